@@ -9,9 +9,9 @@ import { planFromPlain, runScenario } from '../../sim/hunt/trial.ts';
 import type { System } from '../../sim/index.ts';
 import { formatProblems, plainScenario } from '../../sim/scenario/load.ts';
 import type { Plain } from '../../sim/scenario/plain.ts';
+import { codeHash } from '../code-hash.ts';
 import { InputError } from '../errors.ts';
 import { EXIT, type ExitCode, exitAfter } from '../exit-code.ts';
-import { Journal } from '../journal.ts';
 import { loadSource } from '../load.ts';
 import { HUNT_WORKER } from '../modules.ts';
 import { wholeNumber } from '../numbers.ts';
@@ -20,6 +20,7 @@ import { Pool } from '../pool.ts';
 import { refusedSource } from '../refused.ts';
 import type { EndSignal, Shell } from '../shell.ts';
 import { HuntProgress } from './hunt-progress.ts';
+import { beginJournal, type OpenJournal, resumeJournal } from './journal.ts';
 import { print } from './report.ts';
 import { Results } from './results.ts';
 import type { WorkerData } from './worker.ts';
@@ -61,19 +62,17 @@ export async function hunt(
   const workers = options.workers === undefined ? availableParallelism() : wholeNumber('--workers', options.workers, 1);
   const set = options.set ?? [];
   const { base, system, text } = await loadHunt(file, set, shell);
-  const head = { command: 'hunt', scenario: text, overrides: set, events: atMost };
-  const journal =
-    options.resume === true
-      ? Journal.resume<SeedResult>(options.out, head, shell.env)
-      : Journal.begin<SeedResult>(options.out, head, shell.env);
-  runsAsBefore(journal, base, await shell.systems(), atMost);
+  const code = await codeHash(ownModule(shell));
+  const head = { command: 'hunt', code, scenario: text, overrides: set, events: atMost };
+  const opened = (options.resume === true ? resumeJournal : beginJournal)(options.out, head, shell.env);
+  runsAsBefore(opened, base, await shell.systems(), atMost);
   const results = new Results({
     base,
     system,
     file,
     out: options.out,
     env: shell.env,
-    journal,
+    ...opened,
     from,
     count,
     onFound: (failure, seed, path) => progress?.found(failure, seed, path),
@@ -123,12 +122,12 @@ async function writePages({ findings }: Results, shell: Shell): Promise<void> {
 
 /** Runs a seed of the journal again. @throws InputError if the run has changed. */
 function runsAsBefore(
-  { file, entries }: Journal<SeedResult>,
+  { journal: { file }, earlier }: OpenJournal,
   base: HuntBase,
   systems: ReadonlyMap<string, System>,
   atMost: number,
 ): void {
-  const before = entries.find(({ fingerprint }) => fingerprint !== '');
+  const before = earlier.find(({ fingerprint }) => fingerprint !== '');
   if (before === undefined) return;
   const { fingerprint } = runScenario(scenarioForSeed(base, String(before.seed), systems), {
     systems,

@@ -11,17 +11,17 @@ import { type HuntBase, scenarioForSeed } from '../../sim/hunt/swarm.ts';
 import type { System } from '../../sim/index.ts';
 import { InputError } from '../errors.ts';
 import { fromUser } from '../from-user.ts';
-import type { Journal } from '../journal.ts';
 import { reasonOf } from '../reasons.ts';
 import type { Shell } from '../shell.ts';
 import { writeNew } from '../write-file.ts';
+import type { OpenJournal } from './journal.ts';
 
 /** A finding with its file; null if that could not be written. */
 export interface KeptFinding extends Finding {
   readonly file: string | null;
 }
 
-export interface ResultsOptions {
+export interface ResultsOptions extends OpenJournal {
   readonly base: HuntBase;
   readonly system: System;
   /** The scenario's path, as the user wrote it. */
@@ -29,7 +29,6 @@ export interface ResultsOptions {
   /** The folder for findings, as the user wrote it. */
   readonly out: string;
   readonly env: Shell['env'];
-  readonly journal: Journal<SeedResult>;
   /** The first seed, and how many there are. */
   readonly from: number;
   readonly count: number;
@@ -49,7 +48,7 @@ export class Results {
   constructor(options: ResultsOptions) {
     this.options = options;
     this.next = options.from;
-    for (const result of options.journal.entries) {
+    for (const result of options.earlier) {
       const { seed } = result;
       if (seed >= options.from && seed < options.from + options.count) this.waiting.set(seed, result);
     }
@@ -113,7 +112,8 @@ export class Results {
     try {
       return action();
     } catch (error) {
-      this.problem = new InputError(`${this.options.out}: no more findings can be saved there: ${reasonOf(error)}`);
+      const reason = reasonOf((error as Error).cause ?? error);
+      this.problem = new InputError(`${this.options.out}: no more findings can be saved there: ${reason}`);
       return null;
     }
   }

@@ -4,13 +4,13 @@ import { setTimeout } from 'node:timers/promises';
 import type { Job } from 'bullmq';
 import { counted } from '../../sim/report/format.ts';
 import { brokenResult, type RunResult, type RunTask } from '../../sim/study/run.ts';
+import { codeHash } from '../code-hash.ts';
 import { InputError } from '../errors.ts';
 import { type ExitCode, exitAfter } from '../exit-code.ts';
 import { wholeNumber } from '../numbers.ts';
 import { ownModule } from '../own-systems.ts';
 import type { EndSignal, Shell } from '../shell.ts';
 import { StatusLine } from '../status-line.ts';
-import { codeHash } from '../study/code.ts';
 import { studyThreads } from '../study/runs.ts';
 import { otherCode, queueFor } from './codes.ts';
 import type { QueuedRun } from './pool.ts';
@@ -58,6 +58,7 @@ export async function worker(address: string, options: WorkerOptions, shell: She
     return JSON.stringify(result);
   };
   const queue = server.worker(queueFor(code), run, workers);
+  await server.refusing(() => queue.waitUntilReady());
   shell.err.write(`Waits for runs at ${server.name}, with ${counted(workers, 'thread')}. Ctrl-C ends it.\n`);
   const signal = await new Promise<EndSignal>((resolve) => {
     shell.onSignal(resolve);

@@ -2,19 +2,15 @@
  * The runs of a study on the disk: one line of JSON for each. A line says all about its run: with
  * which code, scenario, edits and seed it was made, and what came out. So journals can be joined by
  * writing one after the other, and a line from another study, or from older code, does no harm.
- *
- * A line is appended as soon as its run ends. A killed process leaves at most one incomplete line,
- * the last, which is dropped.
  */
-import { appendFileSync, mkdirSync, readdirSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { RunResult } from '../../sim/study/run.ts';
 import { InputError } from '../errors.ts';
 import { fromUser } from '../from-user.ts';
-import { dropTornLine, parsed, wholeLines } from '../journal.ts';
+import { Journal, readJournal } from '../journal.ts';
 import { reasonOf } from '../reasons.ts';
 import type { Shell } from '../shell.ts';
-import { writeWhole } from '../write-file.ts';
 import type { Shard } from './shard.ts';
 
 export interface JournalLine extends RunResult {
@@ -30,15 +26,6 @@ export function journalName(shard: Shard | null): string {
   return shard === null ? JOURNAL : `journal-${shard.part}-of-${shard.parts}.ndjson`;
 }
 
-/** @throws InputError if the action cannot write, for example because the disk is full. */
-export function saving(place: string, action: () => void): void {
-  try {
-    action();
-  } catch (error) {
-    throw new InputError(`${place}: it cannot be written: ${reasonOf(error)}`);
-  }
-}
-
 /**
  * The lines of all journals in these folders, without repetitions.
  * @throws InputError if two lines disagree about one run.
@@ -46,9 +33,8 @@ export function saving(place: string, action: () => void): void {
 export function linesIn(folders: readonly string[], env: Shell['env']): readonly JournalLine[] {
   const lines = new Map<string, { readonly line: JournalLine; readonly place: string }>();
   for (const file of folders.flatMap((folder) => journalsIn(folder, env))) {
-    for (const [index, text] of wholeLines(file, fromUser(file, env)).entries()) {
+    for (const [index, line] of ([...readJournal(file, env)] as JournalLine[]).entries()) {
       const place = `${file}:${index + 1}`;
-      const line = parsed(text, place) as JournalLine;
       const key = `${line.code} ${line.run}`;
       const known = lines.get(key);
       if (known !== undefined && known.line.fingerprint !== line.fingerprint)
@@ -68,30 +54,7 @@ function journalsIn(folder: string, env: Shell['env']): readonly string[] {
   }
 }
 
-export class StudyJournal {
-  /** As the user would write it. */
-  private readonly file: string;
-  private readonly path: string;
-
-  /** Creates the folder if it is missing. @throws InputError if that is not possible. */
-  constructor(folder: string, env: Shell['env'], name = JOURNAL) {
-    this.file = join(folder, name);
-    this.path = fromUser(this.file, env);
-    saving(folder, () => {
-      mkdirSync(fromUser(folder, env), { recursive: true });
-      // Also finds out whether the file can be written.
-      appendFileSync(this.path, '');
-      dropTornLine(this.path);
-    });
-  }
-
-  append(line: JournalLine): void {
-    saving(this.file, () => appendFileSync(this.path, `${JSON.stringify(line)}\n`));
-  }
-
-  /** Replaces all lines. Threads end in any order, but a finished journal has one order. */
-  write(lines: readonly JournalLine[]): void {
-    const text = lines.map((line) => `${JSON.stringify(line)}\n`).join('');
-    saving(this.file, () => writeWhole(this.path, text));
-  }
+/** Creates the folder if it is missing. @throws InputError if that is not possible. */
+export function studyJournal(folder: string, env: Shell['env'], name = JOURNAL): Journal<JournalLine> {
+  return new Journal(join(folder, name), env);
 }

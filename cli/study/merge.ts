@@ -3,15 +3,15 @@ import { join } from 'node:path';
 import { counted } from '../../sim/report/format.ts';
 import { Results } from '../../sim/study/results.ts';
 import { visible } from '../../sim/visible.ts';
+import { codeHash } from '../code-hash.ts';
 import { paletteFor } from '../colour.ts';
 import { InputError } from '../errors.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
 import { ownModule } from '../own-systems.ts';
 import type { Shell } from '../shell.ts';
 import { typed } from '../typed.ts';
-import { codeHash } from './code.ts';
 import { STUDY, writeStudy } from './folder.ts';
-import { linesIn, StudyJournal } from './journal.ts';
+import { linesIn, studyJournal } from './journal.ts';
 import { loadStudy } from './load.ts';
 import { finishStudy, inOrder, printResults } from './study.ts';
 
@@ -34,7 +34,7 @@ export async function mergeStudy(
   ]);
   const found = linesIn(folders, shell.env);
   if (found.length === 0) throw new InputError(`${folders.join(', ')}: there is no run in any journal`);
-  const journal = new StudyJournal(out, shell.env);
+  const journal = studyJournal(out, shell.env);
   const lines = linesIn([out, ...folders], shell.env);
   const results = new Results(loaded.study);
   for (const line of lines) if (line.code === code) results.add(line);

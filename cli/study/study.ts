@@ -5,6 +5,7 @@ import { comparisonsIn } from '../../sim/study/comparison.ts';
 import { Results } from '../../sim/study/results.ts';
 import type { RunResult } from '../../sim/study/run.ts';
 import { visible } from '../../sim/visible.ts';
+import { codeHash } from '../code-hash.ts';
 import { type Palette, paletteFor } from '../colour.ts';
 import { EXIT, type ExitCode, exitAfter } from '../exit-code.ts';
 import { wholeNumber } from '../numbers.ts';
@@ -14,9 +15,8 @@ import { QueueServer } from '../queue/server.ts';
 import type { Shell } from '../shell.ts';
 import { widthFor } from '../text/layout.ts';
 import { typed } from '../typed.ts';
-import { codeHash } from './code.ts';
 import { type FinishedStudy, folderFor, writeResults, writeStudy } from './folder.ts';
-import { type JournalLine, journalName, linesIn, StudyJournal } from './journal.ts';
+import { type JournalLine, journalName, linesIn, studyJournal } from './journal.ts';
 import { loadStudy, type StudyRequest } from './load.ts';
 import { StudyProgress } from './progress.ts';
 import { runMissing, threadsFor } from './runs.ts';
@@ -40,7 +40,7 @@ export async function study(file: string, options: StudyOptions, shell: Shell): 
   const [loaded, code] = await Promise.all([loadStudy({ file, ...options }, shell), codeHash(ownModule(shell))]);
   const { text } = loaded.source;
   const out = options.out ?? folderFor(file);
-  const journal = new StudyJournal(out, shell.env, journalName(shard));
+  const journal = studyJournal(out, shell.env, journalName(shard));
   const before = linesIn([out], shell.env);
   writeStudy(out, loaded, shell);
   const results = new Results(loaded.study);
@@ -83,7 +83,7 @@ export async function finishStudy(
   shell: Shell,
 ): Promise<ExitCode> {
   const { results, code } = finished;
-  new StudyJournal(out, shell.env).write(inOrder(results, lines, code));
+  studyJournal(out, shell.env).write(inOrder(results, lines, code));
   await writeResults(out, finished, shell);
   shell.err.write(`${visible(out)}/report.html has the plots; open it in a browser\n`);
   return exitCodeFor(results);

@@ -1,4 +1,5 @@
 /** Parts of commands that a whole command seldom shows. */
+
 import { existsSync, readFileSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
@@ -7,11 +8,11 @@ import { dashboardFiles, reportRecorded } from '../../cli/dashboard-files.ts';
 import { withDataFiles } from '../../cli/data-files.ts';
 import { guarded, playAll } from '../../cli/drive.ts';
 import { Defect, InputError } from '../../cli/errors.ts';
-import { Journal } from '../../cli/journal.ts';
+import { beginJournal, resumeJournal } from '../../cli/hunt/journal.ts';
 import { Outputs } from '../../cli/outputs.ts';
 import { reportError } from '../../cli/program.ts';
 import { processShell } from '../../cli/shell.ts';
-import { JOURNAL, linesIn, StudyJournal } from '../../cli/study/journal.ts';
+import { JOURNAL, linesIn, studyJournal } from '../../cli/study/journal.ts';
 import { SetupError, Simulation, SimulationError } from '../../sim/index.ts';
 import { Recorder } from '../../sim/recording/recorder.ts';
 import { GOSSIP, originOf, planFrom } from '../recording/support.ts';
@@ -87,16 +88,16 @@ test('several scenarios end at a signal', async () => {
 
 test('the newest journal of the same runs is resumed', () => {
   const journals = [1, 2, 3].map((entry) => {
-    const journal = Journal.begin<number>(folder, { runs: entry < 3 ? 'same' : 'others' }, {});
-    journal.append(entry);
+    const { journal } = beginJournal(folder, { runs: entry < 3 ? 'same' : 'others' }, {});
+    journal.append(entry as never);
     return journal.file;
   });
   for (const [index, time] of [3000, 1000, 2000].entries()) utimesSync(journals[index], time, time);
-  expect(Journal.resume(folder, { runs: 'same' }, {})).toMatchObject({ file: journals[0], entries: [1] });
-  expect(() => Journal.resume(folder, { runs: 'none' }, {})).toThrow(
+  expect(resumeJournal(folder, { runs: 'same' }, {})).toMatchObject({ journal: { file: journals[0] }, earlier: [1] });
+  expect(() => resumeJournal(folder, { runs: 'none' }, {})).toThrow(
     `${journals[0]}: cannot be resumed, because it has other runs\n  runs: found "same", expected "none"\n  hint: `,
   );
-  expect(() => Journal.resume(folder, { runs: 'x'.repeat(100) }, {})).toThrow('\n  runs: it has changed\n');
+  expect(() => resumeJournal(folder, { runs: 'x'.repeat(100) }, {})).toThrow('\n  runs: it has changed\n');
 });
 
 describe('the journal of a study', () => {
@@ -104,11 +105,11 @@ describe('the journal of a study', () => {
 
   test('keeps each run once, and finds two that differ', () => {
     const [one, other] = ['one', 'other'].map(at);
-    for (const place of [one, other]) new StudyJournal(place, {}).append(line);
-    new StudyJournal(other, {}, 'journal-1-of-2.ndjson').append({ ...line, run: 's' });
+    for (const place of [one, other]) studyJournal(place, {}).append(line);
+    studyJournal(other, {}, 'journal-1-of-2.ndjson').append({ ...line, run: 's' });
     writeFileSync(join(other, 'journal.txt'), 'none');
     expect(linesIn([one, other], {}).map(({ run }) => run)).toEqual(['r', 's']);
-    new StudyJournal(other, {}).write([{ ...line, fingerprint: 'g' }]);
+    studyJournal(other, {}).write([{ ...line, fingerprint: 'g' }]);
     expect(() => linesIn([one, other], {})).toThrow(
       `${join(other, JOURNAL)}:1: this run has another fingerprint than in ${join(one, JOURNAL)}:1`,
     );
@@ -117,7 +118,7 @@ describe('the journal of a study', () => {
 
   test('is refused where nothing can be written', () => {
     writeFileSync(at('file'), '');
-    expect(() => new StudyJournal(at('file'), {})).toThrow(`${at('file')}: it cannot be written: `);
+    expect(() => studyJournal(at('file'), {})).toThrow(`${at('file')}: it cannot be written: `);
   });
 });
 

@@ -100,5 +100,7 @@ describe('a hunt', () => {
     const journal = join(out, 'journal.ndjson');
     writeFileSync(journal, readFileSync(journal, 'utf8').replace(/"fingerprint":"\w+/, '"fingerprint":"0'));
     expect((await hunt(out, GOSSIP, '--resume')).err).toMatch(/seed 1 now gives another run/);
+    writeFileSync(journal, readFileSync(journal, 'utf8').replace(/"code":"\w+/, '"code":"0'));
+    expect((await hunt(out, GOSSIP, '--resume')).err).toMatch(/code: found "0", expected "\w{20}"/);
   });
 });

@@ -2,9 +2,8 @@
 import { appendFileSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { beginJournal, type OpenJournal, resumeJournal } from '../../cli/hunt/journal.ts';
 import { Results } from '../../cli/hunt/results.ts';
-import { Journal } from '../../cli/journal.ts';
-import type { SeedResult } from '../../sim/hunt/findings.ts';
 import { scenarioForSeed } from '../../sim/hunt/swarm.ts';
 import { runScenario } from '../../sim/hunt/trial.ts';
 import { temporaryFolder } from '../cli/fake-shell.ts';
@@ -18,14 +17,14 @@ describe('results of a hunt', () => {
     seed,
     ...runScenario(scenarioForSeed(base, String(seed), systems), { systems }),
   }));
-  const resultsIn = (out: string, journal: Journal<SeedResult>) =>
+  const resultsIn = (out: string, opened: OpenJournal) =>
     new Results({
       base,
       system: planOf(base.scenario).system,
       file: 'gossip.yaml',
       out,
       env: {},
-      journal,
+      ...opened,
       from: 2,
       count: 3,
       onFound: () => {},
@@ -35,14 +34,14 @@ describe('results of a hunt', () => {
 
   test('leave the plain name of a finding to an earlier seed that was cut off', () => {
     const out = join(folder, 'gap');
-    const cutOff = resultsIn(out, Journal.begin(out, {}, {}));
+    const cutOff = resultsIn(out, beginJournal(out, {}, {}));
     cutOff.add(fourth);
     cutOff.add(third);
     expect(readdirSync(out)).toEqual(['journal.ndjson']);
     cutOff.end();
     expect(zombies(cutOff)).toEqual([[3, join(out, 'gossip-no-zombie-seed-3.yaml')]]);
 
-    const resumed = resultsIn(out, Journal.resume(out, {}, {}));
+    const resumed = resultsIn(out, resumeJournal(out, {}, {}));
     expect([...resumed.missing()]).toEqual([2]);
     resumed.add(second);
     expect(resumed.tally.seeds).toBe(3);
@@ -51,7 +50,7 @@ describe('results of a hunt', () => {
 
   test('are all there for the report when they can no longer be written', () => {
     const out = join(folder, 'gone');
-    const results = resultsIn(out, Journal.begin(out, {}, {}));
+    const results = resultsIn(out, beginJournal(out, {}, {}));
     rmSync(out, { recursive: true });
     results.add(second);
     expect(results.problem?.message).toBe(`${out}: no more findings can be saved there: there is no such file`);
@@ -63,26 +62,34 @@ describe('a journal', () => {
   test('returns its entries, without an incomplete last line, and can be continued', () => {
     const out = join(folder, 'journal');
     const head = { command: 'test', text: 'several\nlines' };
-    const first = Journal.begin<number>(out, head, {});
-    for (const entry of [1, 2]) first.append(entry);
+    const first = beginJournal(out, head, {});
+    for (const entry of [1, 2]) first.journal.append(entry as never);
     appendFileSync(join(out, 'journal.ndjson'), '{"torn');
-    const second = Journal.resume<number>(out, head, {});
-    expect(second.entries).toEqual([1, 2]);
-    second.append(3);
-    expect(Journal.resume(out, head, {}).entries).toEqual([1, 2, 3]);
+    const second = resumeJournal(out, head, {});
+    expect(second.earlier).toEqual([1, 2]);
+    second.journal.append(3 as never);
+    expect(resumeJournal(out, head, {}).earlier).toEqual([1, 2, 3]);
   });
 
   test('of another version is refused, with both versions', () => {
     const out = join(folder, 'version');
-    const { file } = Journal.begin(out, {}, {});
+    const { file } = beginJournal(out, {}, {}).journal;
     writeFileSync(file, readFileSync(file, 'utf8').replace(/"engine":"[^"]+"/, '"engine":"0.0.1"'));
-    expect(() => Journal.resume(out, {}, {})).toThrow(/engine: found "0\.0\.1", expected "\d+\.\d+\.\d+"/);
+    expect(() => resumeJournal(out, {}, {})).toThrow(/engine: found "0\.0\.1", expected "\d+\.\d+\.\d+"/);
+  });
+
+  test('of other code is refused, with both hashes; one that names no code is not', () => {
+    const [named, unnamed] = ['code', 'no-code'].map((name) => join(folder, name));
+    beginJournal(named, { code: 'aaa' }, {});
+    expect(() => resumeJournal(named, { code: 'bbb' }, {})).toThrow('code: found "aaa", expected "bbb"');
+    const { file } = beginJournal(unnamed, {}, {}).journal;
+    expect(resumeJournal(unnamed, { code: 'bbb' }, {}).journal.file).toBe(file);
   });
 
   test('with a damaged line in its middle is refused, with the line', () => {
     const out = join(folder, 'damaged');
-    const { file } = Journal.begin(out, {}, {});
+    const { file } = beginJournal(out, {}, {}).journal;
     appendFileSync(file, '1\n{"half\n3\n');
-    expect(() => Journal.resume(out, {}, {})).toThrow(/journal\.ndjson:3: found a damaged line/);
+    expect(() => resumeJournal(out, {}, {})).toThrow(/journal\.ndjson:3: found a damaged line/);
   });
 });

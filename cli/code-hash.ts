@@ -2,12 +2,14 @@
  * A hash of the code that runs depend on: engine, systems, measures, and packages. It is taken from a
  * minified bundle, so comments and formatting do not change it.
  */
+
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { PROJECT } from '../modules.ts';
+import { BUNDLE, PROJECT } from './modules.ts';
+import { writeWhole } from './write-file.ts';
 
-const USED = "export * from './sim/study/run'; export * from './protocols/registry';";
+const USED = ['sim/study/run', 'sim/hunt/swarm', 'sim/hunt/trial', 'protocols/registry'];
 
 let made: Promise<string> | undefined;
 
@@ -20,20 +22,34 @@ export function codeHash(own: string | null): Promise<string> {
 async function hash(own: string | null): Promise<string> {
   const known = await knownHash();
   if (own === null) return known;
-  const { ownScript } = await import('../page/own-script.ts');
+  const { ownScript } = await import('./page/own-script.ts');
   return shortHash(known + ownScript(own));
 }
 
 const shortHash = (code: string | Uint8Array) => createHash('sha256').update(code).digest('hex').slice(0, 20);
 
 async function knownHash(): Promise<string> {
-  // The package has it, made by `scripts/package.mjs`.
-  const made = join(PROJECT, 'code/hash');
-  if (existsSync(made)) return readFileSync(made, 'utf8');
+  if (BUNDLE === null) return hashOfSources();
+  // The package has it, made by `scripts/package.mjs`. A clone makes it once for each bundle.
+  const kept = join(BUNDLE, 'hash');
+  if (existsSync(kept)) return readFileSync(kept, 'utf8');
+  const made = await hashOfSources();
+  try {
+    writeWhole(kept, made);
+  } catch {
+    // A read-only clone makes it each time.
+  }
+  return made;
+}
+
+async function hashOfSources(): Promise<string> {
   const { build, stop } = await import('esbuild');
   const { outputFiles } = await build({
     absWorkingDir: PROJECT,
-    stdin: { contents: USED, resolveDir: PROJECT },
+    stdin: {
+      contents: USED.map((path, index) => `export * as part${index} from './${path}';`).join(''),
+      resolveDir: PROJECT,
+    },
     bundle: true,
     write: false,
     minify: true,

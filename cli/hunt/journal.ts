@@ -1,0 +1,80 @@
+/** The journal of a hunt. Its first line, the head, says what is run; each other line is the result of a seed. */
+import { mkdirSync, readdirSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import packageJson from '../../package.json' with { type: 'json' };
+import type { SeedResult } from '../../sim/hunt/findings.ts';
+import { InputError } from '../errors.ts';
+import { fromUser } from '../from-user.ts';
+import { Journal, lineOf, readJournal } from '../journal.ts';
+import { reasonOf } from '../reasons.ts';
+import type { Shell } from '../shell.ts';
+import { writeNew } from '../write-file.ts';
+
+const FORMAT = 1;
+const NAME = /^journal(-\d+)?\.ndjson$/;
+
+/** What all runs of a journal have in common. Only a hunt with the same head can resume it. */
+export type JournalHead = Readonly<Record<string, unknown>>;
+
+export interface OpenJournal {
+  readonly journal: Journal<SeedResult>;
+  /** The results that it had when it was opened. */
+  readonly earlier: readonly SeedResult[];
+}
+
+/**
+ * Creates a journal, and the folder if it is missing. Other journals stay.
+ * @throws InputError if the folder cannot be written.
+ */
+export function beginJournal(folder: string, head: JournalHead, env: Shell['env']): OpenJournal {
+  const place = fromUser(folder, env);
+  try {
+    mkdirSync(place, { recursive: true });
+    const name = writeNew(place, 'journal', '.ndjson', lineOf(complete(head)));
+    return { journal: new Journal(join(folder, name), env), earlier: [] };
+  } catch (error) {
+    const { code } = error as NodeJS.ErrnoException;
+    const why = code === 'EEXIST' || code === 'ENOTDIR' ? 'it is not a folder' : reasonOf(error);
+    throw new InputError(`${folder}: nothing can be written there: ${why}`);
+  }
+}
+
+/**
+ * Opens the newest journal in the folder that has this head.
+ * @throws InputError if there is none, with the differences to the newest.
+ */
+export function resumeJournal(folder: string, head: JournalHead, env: Shell['env']): OpenJournal {
+  let refusal = `${folder}: there is no journal to resume`;
+  for (const [index, name] of newestFirst(fromUser(folder, env)).entries()) {
+    const file = join(folder, name);
+    const lines = readJournal(file, env);
+    // Older journals do not name their code. The hunt then relies on making one of their runs again.
+    const different = differences({ code: head.code, ...(lines.next().value as JournalHead) }, complete(head));
+    if (different.length === 0) return { earlier: [...lines] as SeedResult[], journal: new Journal(file, env) };
+    if (index === 0) refusal = [`${file}: cannot be resumed, because it has other runs`, ...different].join('\n  ');
+  }
+  throw new InputError(`${refusal}\n  hint: without --resume a new journal is created, and no file is replaced`);
+}
+
+function complete(head: JournalHead): JournalHead {
+  return { type: 'journal', format: FORMAT, engine: packageJson.version, ...head };
+}
+
+function newestFirst(place: string): readonly string[] {
+  try {
+    const age = (name: string) => -statSync(join(place, name)).mtimeMs;
+    return readdirSync(place)
+      .filter((name) => NAME.test(name))
+      .sort((a, b) => age(a) - age(b));
+  } catch {
+    return [];
+  }
+}
+
+function differences(found: JournalHead, wanted: JournalHead): readonly string[] {
+  return Object.entries(wanted).flatMap(([key, value]) => {
+    const [before, now] = [found[key], value].map((each) => JSON.stringify(each) ?? 'nothing');
+    if (before === now) return [];
+    return before.length + now.length > 100 ? `${key}: it has changed` : `${key}: found ${before}, expected ${now}`;
+  });
+}
