@@ -1,9 +1,11 @@
 /** Makes a plan from the arguments of a command. */
+
 import { formatDuration, type Plan, parseDuration } from '../sim/index.ts';
 import type { Problem } from '../sim/scenario/load.ts';
 import { InputError } from './errors.ts';
 import { readScenario, studyIn } from './files.ts';
 import { scenarioNamed } from './find.ts';
+import { fitsInMemory } from './run-size.ts';
 import type { Shell } from './shell.ts';
 import { typed } from './typed.ts';
 
@@ -67,7 +69,8 @@ export async function loadSource({ file: name, seed, set, until }: LoadRequest, 
     shell.systems(),
   ]);
   const text = withDataFiles(written, file, set, shell.env);
-  const loaded = loadScenario(text, { file, systems, overrides: set, ...(seed === undefined ? {} : { seed }) });
+  const options = { file, systems, overrides: set, checkSize: fitsInMemory };
+  const loaded = loadScenario(text, { ...options, ...(seed === undefined ? {} : { seed }) });
   if (!loaded.ok) throw new InputError(formatProblems(loaded.problems.map(withHint), text));
   const { plan, scenario } = loaded;
   const { title, shows, head } = scenario;

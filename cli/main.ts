@@ -1,10 +1,29 @@
 /** The command itself. */
+import { whenMemoryEnds } from './memory.ts';
 import { reportError, runProgram } from './program.ts';
 import { processShell } from './shell.ts';
 
 const shell = processShell();
 // Errors in streams and timers reach no `await`, so they are reported here.
-process.on('uncaughtException', (error) => process.exit(reportError(error, shell)));
+process.on('uncaughtException', end);
+
+/** The guard takes a twentieth of a second, so only commands that run a system have it. */
+let guard: Promise<void> | undefined;
+const systems = async () => {
+  guard ??= whenMemoryEnds(end);
+  await guard;
+  return shell.systems();
+};
 
 // Unlike process.exit, this lets the output be written completely.
-process.exitCode = await runProgram(process.argv.slice(2), shell);
+process.exitCode = await runProgram(process.argv.slice(2), { ...shell, systems });
+// The driver of a queue tries for ever to reach a server that is away.
+setTimeout(() => process.stdout.write('', () => process.stderr.write('', () => process.exit())), 1_000).unref();
+
+/** The message comes last, after a dashboard has given the terminal back. */
+function end(error: unknown): never {
+  process.once('exit', () => {
+    process.exitCode = reportError(error, shell);
+  });
+  process.exit();
+}

@@ -82,8 +82,11 @@ export async function onTerminal(
   // The window was closed. This handler stays: the last writes may fail after the end.
   const onHangUp = () => leave('SIGHUP');
   const handlers = SIGNALS.map((signal) => [signal, () => leave(signal)] as const);
-  // However the process ends, the recording is written.
-  const onExit = () => finishQuietly(session);
+  // However the process ends, the recording is written, and its last message can be read.
+  const onExit = () => {
+    finishQuietly(session);
+    ink?.unmount();
+  };
   const screen = <Screen controls={controls} onKey={guarded(onKey, breakOff)} />;
   let ink: Instance | null = null;
   let stopScript = () => {};

@@ -24,7 +24,8 @@ export async function serve(files: Files, port: number): Promise<Server> {
     response.writeHead(status, { 'content-type': type, 'cache-control': 'no-cache' }).end(content);
   });
   await new Promise<void>((resolve, reject) => {
-    server.once('error', reject);
+    // Stays: a later error, such as too many open files, concerns one visitor only.
+    server.on('error', reject);
     server.listen(port, '127.0.0.1', resolve);
   });
   return server;

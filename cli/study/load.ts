@@ -1,4 +1,5 @@
 /** Reads a study from its file, or makes one from a scenario and options. */
+
 import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { parse } from 'yaml';
@@ -12,6 +13,7 @@ import { readText, studyIn } from '../files.ts';
 import { scenarioNamed } from '../find.ts';
 import { fromUser } from '../from-user.ts';
 import { loadSource, type Source } from '../load.ts';
+import { fitsInMemory } from '../run-size.ts';
 import type { Shell } from '../shell.ts';
 
 export interface StudyRequest {
@@ -47,7 +49,7 @@ export async function loadStudy(request: StudyRequest, shell: Shell): Promise<Lo
   const nextToStudy = join(dirname(file), settings.scenario);
   const isPath = !isScenario && existsSync(fromUser(nextToStudy, shell.env));
   const source = await loadSource({ file: isPath ? nextToStudy : settings.scenario, set: [] }, shell);
-  const study = studyOf(settings, source, problems);
+  const study = studyOf(settings, { ...source, checkSize: fitsInMemory }, problems);
   if (study === null) throw stop();
   return { study, source, plain: plainOf(root) as LoadedStudy['plain'] };
 }

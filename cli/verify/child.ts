@@ -1,7 +1,10 @@
 /** A new process that runs scenarios for `verify`. Its argument is the module of the user's own systems. */
+
 import { systems as known } from '../../protocols/registry.ts';
 import { type Track, trackOf } from '../../sim/compare/track.ts';
 import { loadScenario } from '../../sim/scenario/load.ts';
+import { EXIT } from '../exit-code.ts';
+import { whenMemoryEnds } from '../memory.ts';
 import { joined } from '../own-systems.ts';
 
 export interface TrackRequest {
@@ -15,6 +18,7 @@ export interface TrackRequest {
 
 export type TrackAnswer = { readonly track: Track } | { readonly error: string };
 
+await whenMemoryEnds(() => process.exit(EXIT.wrongInput));
 const systems = await joined(known, process.argv[2] ?? null);
 
 process.on('message', (request: TrackRequest) => {

@@ -1,6 +1,8 @@
 import { type ChildProcess, fork } from 'node:child_process';
 import type { Track } from '../../sim/compare/track.ts';
 import { Defect } from '../errors.ts';
+import { EXIT } from '../exit-code.ts';
+import { outOfMemory } from '../memory.ts';
 import { MODULE_OPTIONS, VERIFY_CHILD } from '../modules.ts';
 import type { TrackAnswer, TrackRequest } from './child.ts';
 
@@ -20,6 +22,7 @@ export class FreshProcess {
     });
     this.ready = new Promise((resolve) => this.child.once('message', () => resolve()));
     this.child.on('exit', (code) => this.answered?.({ error: `the fresh process ended with code ${code}` }));
+    this.child.on('error', ({ message }) => this.answered?.({ error: message }));
     void this.ready.then(() =>
       this.child.on('message', (answer) => {
         this.answered?.(answer as TrackAnswer);
@@ -35,6 +38,7 @@ export class FreshProcess {
     await Promise.race([this.ready, exited]);
     this.child.send(request);
     const answer = await exited;
+    if (this.child.exitCode === EXIT.wrongInput) throw outOfMemory();
     if ('error' in answer) throw new Defect(`in a fresh process: ${answer.error}`);
     return answer.track;
   }

@@ -42,7 +42,17 @@ export interface LoadOptions {
    * process that never existed.
    */
   readonly stored?: boolean;
+  readonly checkSize?: SizeCheck | undefined;
 }
+
+/**
+ * Can refuse a number of nodes, before anything is made for them. Null accepts it.
+ * @param planWith the same scenario with another number, if that is valid.
+ */
+export type SizeCheck = (
+  nodes: number,
+  planWith: (nodes: number) => Plan | null,
+) => { readonly expected: string; readonly hint: string } | null;
 
 /** The parts of a scenario that people read. */
 export interface Scenario {
@@ -114,6 +124,7 @@ function loadTree(parsed: Tree, text: string, options: LoadOptions, problems: Pr
     addIssues(result.error.issues, schema, tree, problems);
     return null;
   }
+  if (isTooLarge(result.data.nodes ?? 0, root, options, problems)) return null;
   const draft = new Draft(tree, problems, result.data.duration, result.data.data, files, result.data.version ?? null);
   const plan = builtPlan(system, result.data, draft);
   if (problems.none && options.stored !== true) checkNames(plan, result.data, draft);
@@ -123,6 +134,16 @@ function loadTree(parsed: Tree, text: string, options: LoadOptions, problems: Pr
     plan: cut(plan, options.until, problems),
     scenario: { head, title, shows: shows ?? title, text, file: options.file },
   };
+}
+
+function isTooLarge(nodes: number, root: Tree, { file, systems, checkSize }: LoadOptions, problems: Problems): boolean {
+  const refusal = checkSize?.(nodes, (fewer) => {
+    const others = new Problems(file);
+    const loaded = loadTree(root, '', { file, systems, overrides: [`nodes=${fewer}`], stored: true }, others);
+    return loaded !== null && others.none ? loaded.plan : null;
+  });
+  if (refusal) problems.value(['nodes'], String(nodes), refusal.expected, refusal.hint);
+  return Boolean(refusal);
 }
 
 function withSeed(root: Tree, seed: string | number | undefined): Tree {

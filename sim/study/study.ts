@@ -2,7 +2,7 @@
 import { stringify } from 'yaml';
 import { counted, formatNumber } from '../report/format.ts';
 import { addIssues } from '../scenario/issues.ts';
-import { loadScenario } from '../scenario/load.ts';
+import { loadScenario, type SizeCheck } from '../scenario/load.ts';
 import { nearestFew } from '../scenario/nearest.ts';
 import type { Plan } from '../scenario/plan.ts';
 import type { Problem, Problems } from '../scenario/problem.ts';
@@ -64,6 +64,7 @@ export interface Base {
   readonly file: string;
   readonly text: string;
   readonly plan: Plan;
+  readonly checkSize?: SizeCheck;
 }
 
 const MOST_CELLS = 10_000;
@@ -110,10 +111,10 @@ export function studyOf(settings: StudySettings, base: Base, problems: Problems)
 function planWith(
   overrides: readonly string[],
   edits: readonly Edit[],
-  { file, text, plan: { system } }: Base,
+  { file, text, plan: { system }, checkSize }: Base,
   problems: Problems,
 ): Plan | null {
-  const loaded = loadScenario(text, { file, systems: new Map([[system.name, system]]), overrides });
+  const loaded = loadScenario(text, { file, systems: new Map([[system.name, system]]), overrides, checkSize });
   if (loaded.ok) return loaded.plan;
   for (const problem of loaded.problems) addProblem(problem, edits, problems);
   return null;

@@ -7,8 +7,10 @@ const ROOT = new URL('../..', import.meta.url).pathname;
 export async function simProcess(
   args: readonly string[],
   during: (child: ChildProcess) => unknown = () => {},
+  nodeOptions = '',
 ): Promise<Omit<Outcome, 'code'> & { readonly code: number | null }> {
-  const child = spawn(process.execPath, ['scripts/sim.mjs', ...args], { cwd: ROOT });
+  const env = { ...process.env, NODE_OPTIONS: `${process.env.NODE_OPTIONS ?? ''} ${nodeOptions}` };
+  const child = spawn(process.execPath, ['scripts/sim.mjs', ...args], { cwd: ROOT, env });
   const [out, err]: [string[], string[]] = [[], []];
   child.stdout.setEncoding('utf8').on('data', (text: string) => out.push(text));
   child.stderr.setEncoding('utf8').on('data', (text: string) => err.push(text));

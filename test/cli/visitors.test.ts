@@ -1,12 +1,16 @@
 /** The site answers whatever a visitor asks, and stays. */
+
 import { mkdirSync, writeFileSync } from 'node:fs';
 import type { AddressInfo } from 'node:net';
 import { connect } from 'node:net';
 import { join } from 'node:path';
+import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { bytesInUse } from '../../cli/run-size.ts';
 import { listed } from '../../cli/site/contents.ts';
 import { serve } from '../../cli/site/serve.ts';
 import { systems } from '../../protocols/registry.ts';
+import { eventually } from '../eventually.ts';
 import { temporaryFolder } from './fake-shell.ts';
 
 const files = new Map([
@@ -56,14 +60,34 @@ describe('the server', () => {
     expect(await get(path)).toEqual(answer);
   });
 
-  test('survives odd addresses, cut connections and many visitors', async () => {
-    const pieces = ['%', '%zz', '..', '//', '\\', '?', '#', '%00', 'é', '%E0%A4%A', ':', '@', '[', '*'];
-    const odd = pieces.flatMap((one) => pieces.map((other) => `/${one}${other}`));
-    for (const address of odd) await ask(`GET ${address} HTTP/1.0\r\n\r\n`);
-    await ask('GET / HT');
-    await ask('\0\0\0');
-    const visits = await Promise.all(Array.from({ length: 50 }, () => get('/')));
-    expect(new Set(visits.map(([status]) => status))).toEqual(new Set(['200']));
+  const pieces = ['%', '%zz', '..', '//', '\\', '?', '#', '%00', 'é', '%E0%A4%A', ':', '@', '[', '*', '~'];
+  const odd = pieces.flatMap((one) => pieces.map((other) => `/${one}${other}`));
+
+  /** Asks, and breaks the connection off. */
+  const cut = () =>
+    new Promise((resolve) => {
+      const socket = connect(port, '127.0.0.1', () =>
+        socket.write('GET / HTTP/1.1\r\n', () => socket.resetAndDestroy()),
+      );
+      socket.on('close', resolve);
+    });
+
+  /** @returns the memory in use afterwards. */
+  async function visits(rounds: number): Promise<number> {
+    for (let round = 0; round < rounds; round++) {
+      for (const address of odd) await ask(`GET ${address} HTTP/1.0\r\n\r\n`);
+      await Promise.all([ask('GET / HT'), ask('\0\0\0'), ...Array.from({ length: 20 }, cut)]);
+      const answers = await Promise.all(Array.from({ length: 50 }, () => get('/')));
+      expect(new Set(answers.map(([status]) => status))).toEqual(new Set(['200']));
+    }
+    await eventually('no connection is left', async () => (await promisify(server.getConnections).call(server)) === 0);
+    return bytesInUse();
+  }
+
+  test('survives odd addresses, cut connections and many visitors, and keeps nothing of them', async () => {
+    const before = await visits(3);
+    // 3,000 requests that were kept would take several megabytes.
+    expect((await visits(10)) - before).toBeLessThan(2_000_000);
   });
 });
 

@@ -1,0 +1,47 @@
+/** How much memory a run may use, and a plain message when it needs more. */
+import { totalmem } from 'node:os';
+import { getHeapStatistics } from 'node:v8';
+import { InputError } from './errors.ts';
+
+const MIB = 1024 * 1024;
+
+/**
+ * No `catch` sees that the heap is full: V8 prints its own stack, and aborts. But it tells a debugger
+ * just before, and makes some room for it. This debugger is inside the process, and opens no port.
+ * @param end must end the process.
+ */
+export async function whenMemoryEnds(end: (error: InputError) => void): Promise<void> {
+  if (!process.features.inspector) return;
+  const { Session } = await import('node:inspector');
+  // Made now: the limit will be another one then.
+  const error = outOfMemory();
+  const session = new Session();
+  session.connect();
+  session.on('Debugger.paused', ({ params }) => params.reason === 'OOM' && end(error));
+  session.post('Debugger.enable');
+}
+
+export function outOfMemory(): InputError {
+  const limit = limitBytes();
+  return new InputError(
+    `Out of memory: the run needs more than the ${sizeText(limit)} that it may use.\n` +
+      `  Try fewer nodes or a shorter run, or look for a state that grows without end.\n  hint: ${hintFor(limit)}`,
+  );
+}
+
+/** A container may have less than its machine. */
+const machineBytes = (): number => Math.min(totalmem(), process.constrainedMemory() || Infinity);
+
+export const limitBytes = (): number => getHeapStatistics().heap_size_limit;
+
+export function hintFor(needed: number): string {
+  const all = machineBytes();
+  if (needed >= all) return `this machine has ${sizeText(all)} in all`;
+  const mib = Math.floor(Math.min(2 * needed, all) / MIB);
+  return `NODE_OPTIONS=--max-old-space-size=${mib} in the environment allows more; this machine has ${sizeText(all)}`;
+}
+
+export function sizeText(bytes: number): string {
+  const mib = Math.round(bytes / MIB);
+  return mib < 1024 ? `${mib} MiB` : `${(mib / 1024).toFixed(1)} GiB`;
+}
