@@ -1,4 +1,4 @@
-/** Which answers a report shows: `--answers` and `--only`. */
+/** Which answers a report shows: `--answers` and `--who`. */
 import type { Plan, Simulation } from '../sim/index.ts';
 import type { TranscriptChoice } from '../sim/report/transcript.ts';
 import { nearestName } from '../sim/scenario/nearest.ts';
@@ -7,18 +7,18 @@ import { InputError } from './errors.ts';
 export interface AnswerOptions {
   readonly answers?: TranscriptChoice['answers'] | undefined;
   /** Names with commas between them. */
-  readonly only?: string | undefined;
+  readonly who?: string | undefined;
 }
 
-/** With `--only`, all answers are wanted. */
-export function answersChosen({ answers, only }: AnswerOptions): TranscriptChoice {
-  const names = only === undefined ? [] : only.split(',').map((name) => name.trim());
+/** With `--who`, all answers are wanted. */
+export function answersChosen({ answers, who }: AnswerOptions): TranscriptChoice {
+  const names = who === undefined ? [] : who.split(',').map((name) => name.trim());
   return { answers: answers ?? (names.length === 0 ? 'some' : 'all'), only: names };
 }
 
 /**
  * Call it before the run, so that the user does not wait for an error, and after it, because some
- * processes join late. @throws InputError for a name in `--only` that no process has.
+ * processes join late. @throws InputError for a name in `--who` that no process has.
  */
 export function checkNames(options: AnswerOptions, { world, plan, nowUs }: Simulation): void {
   if (nowUs === 0 && canGrow(plan)) return;
@@ -28,7 +28,7 @@ export function checkNames(options: AnswerOptions, { world, plan, nowUs }: Simul
     const similar = nearestName(name, names);
     const hint = similar === null ? '' : `\n  hint: did you mean ${similar}?`;
     throw new InputError(
-      `--only: found ${JSON.stringify(name)}, expected the name of a process, such as ${names[0]}${hint}`,
+      `--who: found ${JSON.stringify(name)}, expected the name of a process, such as ${names[0]}${hint}`,
     );
   }
 }

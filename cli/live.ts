@@ -17,7 +17,7 @@ import type { Shell } from './shell.ts';
 
 export interface LiveOptions extends Omit<DashboardFlags, 'script'>, AnswerOptions {
   /** A file of keys. */
-  readonly script?: string | undefined;
+  readonly keys?: string | undefined;
   readonly tui: boolean;
   readonly log?: string | true | undefined;
   readonly trace?: string | undefined;
@@ -46,7 +46,7 @@ const HEADLESS = [
   'json',
   'quiet',
   'answers',
-  'only',
+  'who',
 ] as const;
 
 /** The given options that turn the dashboard off: `--trace`. */
@@ -65,9 +65,9 @@ export async function live(source: Source, options: LiveOptions, shell: Shell): 
   const { plan, title, shows, head, file, text, overrides, seed, limitUs } = source;
   const { speed, paused, at, view, large, light } = options;
   const script =
-    options.script === undefined ? undefined : { file: options.script, text: readText(options.script, shell.env) };
+    options.keys === undefined ? undefined : { file: options.keys, text: readText(options.keys, shell.env) };
   const { stdin, stdout } = shell.terminal ?? process;
-  const outputs = new Outputs({ 'the scenario itself': file, 'the script': options.script }, options, shell);
+  const outputs = new Outputs({ 'the scenario itself': file, 'the script': options.keys }, options, shell);
   await outputs.settle('--record', options.record, 'recording');
   const castPlace = await outputs.settle('--cast', options.cast, 'cast');
   const cast = castPlace && new LineFile('--cast', castPlace);

@@ -41,7 +41,7 @@ export interface DashboardFlags {
   readonly large?: boolean | undefined;
   /** `--light`: for terminals with a light ground. */
   readonly light?: boolean | undefined;
-  /** `--script`: the file's name, and what is in it. */
+  /** `--keys`: the file's name, and what is in it. */
   readonly script?: { readonly file: string; readonly text: string } | undefined;
 }
 

@@ -3,6 +3,7 @@ import { collect } from '../collect.ts';
 import type { ExitCode } from '../exit-code.ts';
 import type { Shell } from '../shell.ts';
 import { examples } from '../typed.ts';
+import { renamed } from './renamed.ts';
 
 const EXAMPLES = [
   'export scenarios/chord-churn.yaml --until 1m --perfetto churn.json',
@@ -24,7 +25,7 @@ export function addExport(program: Command, shell: Shell, done: (code: ExitCode)
     .option('--mermaid <file>', 'a sequence diagram (Mermaid)')
     .option('--from <time>', 'leave out what happened before this virtual time')
     .option('--until <time>', 'stop at this virtual time')
-    .option('--only <names>', 'only these processes: --only ana,bob')
+    .addOption(renamed('--only', '--who <names>', 'only these processes: --who ana,bob'))
     .option('--seed <seed>', "replaces the scenario's seed")
     .option('--set <path=value>', 'edit the scenario first (repeatable)', collect)
     .option('--force', 'replace files that exist, without asking')

@@ -2,6 +2,7 @@ import type { Command } from '@commander-js/extra-typings';
 import type { ExitCode } from '../exit-code.ts';
 import type { Shell } from '../shell.ts';
 import { examples } from '../typed.ts';
+import { renamed } from './renamed.ts';
 
 const NOTES = `
 On a terminal the recording opens in the dashboard. In a pipe, or with --no-tui, --json, --quiet or --rewrite, it plays without one.
@@ -34,7 +35,9 @@ export function addReplay(program: Command, shell: Shell, done: (code: ExitCode)
     .option('--at <time>', 'dashboard: start paused at this virtual time')
     .option('--view <panel>', 'dashboard: the panel to show large')
     .option('--large', 'dashboard: large type, for projectors')
-    .option('--script <file>', 'dashboard: a file of keys to press, one on each line (docs/dashboard.md)')
+    .addOption(
+      renamed('--script', '--keys <file>', 'dashboard: a file of keys to press, one on each line (docs/dashboard.md)'),
+    )
     .option('--no-color', 'no colours')
     .addHelpText('after', NOTES)
     .addHelpText('after', examples(shell.env, ...EXAMPLES))

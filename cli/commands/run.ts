@@ -6,6 +6,7 @@ import type { ExitCode } from '../exit-code.ts';
 import type { Choice } from '../menu.ts';
 import type { Shell } from '../shell.ts';
 import { examples, typed } from '../typed.ts';
+import { renamed } from './renamed.ts';
 
 const EXAMPLES = [
   'scenarios/chord-churn.yaml',
@@ -44,7 +45,7 @@ export function addRun(program: Command, shell: Shell, done: (code: ExitCode) =>
     )
     .option('--json', 'print the whole report as JSON, and nothing else')
     .addOption(new Option('--answers <which>', 'the answers to print').choices(ANSWERS))
-    .option('--only <names>', 'print only what these processes were asked: --only ana,bob')
+    .addOption(renamed('--only', '--who <names>', 'print only what these processes were asked: --who ana,bob'))
     .option('--details', 'print all tables: metrics, distributions, messages, faults')
     .option('--definitions', 'the same, and explain the names below each table')
     .option('--quiet', 'show no progress')
@@ -55,7 +56,9 @@ export function addRun(program: Command, shell: Shell, done: (code: ExitCode) =>
     .option('--view <panel>', 'dashboard: the panel to show large')
     .option('--large', 'dashboard: for projectors: more contrast, and only the picture')
     .option('--light', 'dashboard: colours for a light background')
-    .option('--script <file>', 'dashboard: a file of keys to press, one on each line (docs/dashboard.md)')
+    .addOption(
+      renamed('--script', '--keys <file>', 'dashboard: a file of keys to press, one on each line (docs/dashboard.md)'),
+    )
     .option('--cast <file>', 'dashboard: write the session as an asciicast, paced by virtual time')
     .option('--no-color', 'no colours (NO_COLOR in the environment does the same)')
     .addHelpText('after', examples(shell.env, ...EXAMPLES))

@@ -33,7 +33,7 @@ const FORMATS = {
   }),
   mermaid: (timeline: Timeline, simulation: Simulation): Exported => {
     const { lines, rows, leftOut } = mermaidDiagram(timeline, simulation);
-    const rest = leftOut === 0 ? '' : `; ${counted(leftOut, 'other')} left out: choose with --from, --until and --only`;
+    const rest = leftOut === 0 ? '' : `; ${counted(leftOut, 'other')} left out: choose with --from, --until and --who`;
     return { lines, about: `${counted(rows, 'row')}${rest}` };
   },
 };
@@ -42,7 +42,7 @@ type Format = keyof typeof FORMATS;
 
 interface ExportOptions extends RunOptions, Partial<Readonly<Record<Format, string | undefined>>> {
   readonly from?: string | undefined;
-  readonly only?: string | undefined;
+  readonly who?: string | undefined;
   readonly force?: true | undefined;
 }
 

@@ -24,11 +24,11 @@ export async function replayLive(
   const { file, recording } = replayed;
   const { speed, paused, at, view, large } = options;
   const script =
-    options.script === undefined ? undefined : { file: options.script, text: readText(options.script, shell.env) };
+    options.keys === undefined ? undefined : { file: options.keys, text: readText(options.keys, shell.env) };
   const { stdin, stdout } = shell.terminal ?? process;
   const { seed, overrides } = recording;
   const outputs = new Outputs(
-    { 'the recording that is played': file, 'the scenario itself': scenario.file, 'the script': options.script },
+    { 'the recording that is played': file, 'the scenario itself': scenario.file, 'the script': options.keys },
     options,
     shell,
   );

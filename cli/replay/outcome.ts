@@ -21,7 +21,7 @@ export interface ReplayOptions extends Omit<DashboardFlags, 'script'> {
   readonly record?: string | undefined;
   readonly force?: true | undefined;
   /** A file of keys. */
-  readonly script?: string | undefined;
+  readonly keys?: string | undefined;
   readonly color: boolean;
 }
 

@@ -10,15 +10,12 @@ import { temporaryFolder } from './fake-shell.ts';
 
 const options = optionsOfAll(programFor(processShell(), () => {}));
 
-/** npm knows the beginnings of these as `script-shell` and as an old option that it drops without a trace. */
-const LOST = ['script', 'only'];
-
 const folder = temporaryFolder();
 copyFileSync(new URL('../../.npmrc', import.meta.url).pathname, join(folder, '.npmrc'));
 writeFileSync(join(folder, 'package.json'), JSON.stringify({ scripts: { sim: 'node told.js' } }));
 writeFileSync(join(folder, 'told.js'), 'console.log(JSON.stringify([process.argv.slice(2), process.env]))');
 
-test.each(options.filter(({ name }) => !LOST.includes(name)))('--$name', ({ name, takesValue }) => {
+test.each(options)('--$name', ({ name, takesValue }) => {
   const typed = ['x.yaml', `--${name}`, ...(takesValue ? ['7'] : [])];
   const env = Object.fromEntries(Object.entries(process.env).filter(([key]) => !/^npm_/i.test(key)));
   const run = (args: readonly string[]) => {

@@ -72,7 +72,7 @@ describe('a file that already exists', () => {
   it.each([
     ['--trace', ['ring.yaml', '--quiet', '--trace', 'old']],
     ['--record', ['ring.yaml', '--quiet', '--record', 'old']],
-    ['--cast', ['ring.yaml', '--script', 'keys', '--cast', 'old']],
+    ['--cast', ['ring.yaml', '--keys', 'keys', '--cast', 'old']],
     ['--out', ['shrink', 'ring.yaml', '--set', 'faults=[{at: 10s, crash: n3}]', '--quiet', '--out', 'old']],
   ])('is not replaced by %s without --force, and nothing is run', async (option, args) => {
     const { code, out, err } = await run(...args);
@@ -130,7 +130,7 @@ describe('an output', () => {
     for (const args of [
       ['--trace', 'link'],
       ['--record', './ring.yaml'],
-      ['--script', 'keys', '--cast', 'keys'],
+      ['--keys', 'keys', '--cast', 'keys'],
     ]) {
       expect((await run('ring.yaml', '--force', ...args)).code).toBe(2);
     }
@@ -146,7 +146,7 @@ describe('an output', () => {
 
   it("of the dashboard goes to the user's folder", async () => {
     writeFileSync(at('keys'), 'at 1s\nspace\nn\nx\nc\nw\nctrl+u\ntype branch.yaml\nenter\nq\n');
-    expect((await run('ring.yaml', '--script', 'keys', '--cast', 'a.cast')).code).toBe(0);
+    expect((await run('ring.yaml', '--keys', 'keys', '--cast', 'a.cast')).code).toBe(0);
     expect(textOf('branch.yaml')).toMatch(/after-event: \d+, crash: n/);
     expect(textOf('a.cast')).toMatch(/^\{"version":2,/);
   });
@@ -180,7 +180,7 @@ describe('a full disk', () => {
   });
 
   it('ends a cast only', async () => {
-    const { code, out } = await ended(`${within(16)} ${at('ring.yaml')} --script ${at('keys')} --cast ${at('c')}`);
+    const { code, out } = await ended(`${within(16)} ${at('ring.yaml')} --keys ${at('keys')} --cast ${at('c')}`);
     expect(code).toBe(2);
     expect(out).toMatch(/c is incomplete: .*\.\nIt is good for its first [\d.]+ s\.\n$/);
   });

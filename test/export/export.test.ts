@@ -71,7 +71,7 @@ test('a long diagram is cut, and says so', async () => {
 });
 
 test('only the processes that were asked for have a lifeline', async () => {
-  await exported('--only', 'ana,agent', '--mermaid', join(folder, 'two'));
+  await exported('--who', 'ana,agent', '--mermaid', join(folder, 'two'));
   expect(written('two').match(/participant .*/g)).toEqual(['participant p1 as agent', 'participant p5 as ana']);
 });
 

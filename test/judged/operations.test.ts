@@ -30,7 +30,7 @@ describe('a linearizability check', () => {
     expect([code, out]).toEqual([0, expect.stringContaining('holds   linearizable: always')]);
   });
 
-  test.each(['', '--answers all', '--only replica-1'])('finds a bug at the same time: %j', async (flags) => {
+  test.each(['', '--answers all', '--who replica-1'])('finds a bug at the same time: %j', async (flags) => {
     const [{ result, firstViolatedUs }] = await expectationsOf(
       'half-register.yaml',
       ...flags.split(' ').filter(Boolean),

@@ -27,23 +27,23 @@ const PRINTED: Readonly<Record<string, string>> = {
   '--log': '',
   '--json': '',
   '--answers': 'all',
-  '--only': 'n1',
+  '--who': 'n1',
   '--details': '',
   '--definitions': '',
   '--quiet': '',
 };
 /** Options that write nothing. */
-const OTHERS = `--seed --set --strict --until --force --no-tui --speed --paused --at --view --large --light --script
+const OTHERS = `--seed --set --strict --until --force --no-tui --speed --paused --at --view --large --light --keys
   --no-color`.split(/\s+/);
 
 /** Here one output has the other in another form. */
 const CONTAINED: Readonly<Record<string, string>> = {
   '--junit --json': 'the JSON has the result that is otherwise a line',
   '--json --answers': 'the JSON has the answers',
-  '--json --only': 'the JSON has the answers',
+  '--json --who': 'the JSON has the answers',
   '--json --details': 'the JSON always has all tables',
   '--json --definitions': 'the JSON always has all tables',
-  '--answers --only': 'all answers, but only of these processes',
+  '--answers --who': 'all answers, but only of these processes',
 };
 
 const fileOf = (option: string) => join(folder, option.slice(2));
@@ -114,7 +114,7 @@ test('the answers in the JSON are those that are asked for', async () => {
     return JSON.parse(out).transcript;
   };
   const all = await transcriptOf('--answers', 'all');
-  const only = await transcriptOf('--only', 'n1');
+  const only = await transcriptOf('--who', 'n1');
   expect([all.leftOut, all.lines.length > 50]).toEqual([0, true]);
   expect(only.lines).toEqual(all.lines.filter(({ at }: { at: string }) => at === 'n1'));
 });
@@ -129,7 +129,7 @@ test.each([
   '--json',
   '--quiet',
   '--answers',
-  '--only',
+  '--who',
 ])('--cast is refused with %s, which turns the dashboard off', async (option) => {
   const { code, err } = await outputsOf('--cast', option);
   expect([code, err]).toEqual([2, `--cast records the dashboard, so it cannot be used with ${option}\n`]);

@@ -66,7 +66,7 @@ describe('a key press', () => {
   });
 });
 
-describe('the file of --script', () => {
+describe('the file of --keys', () => {
   it('is keys, texts, waits and times, with remarks', () => {
     const text = '# a demonstration\nspace\n\nat 1m20s\nx\nwait 500ms\n/\ntype n 3\n#\n';
     expect(parseScript(text, 'keys.txt')).toEqual({

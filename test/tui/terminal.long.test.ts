@@ -79,7 +79,7 @@ describe.skipIf(!hasTmux).concurrent('on a terminal', () => {
   it('plays a script to its end', () => {
     const file = join(folder, 'keys');
     writeFileSync(file, 'n\nwait 100ms\nat 2s\nspace\nx\nc\n6\nwait 200ms\nq\n');
-    return onTerminal(`${RING} --script ${file}`, SMALL, (terminal) => terminal.left(0));
+    return onTerminal(`${RING} --keys ${file}`, SMALL, (terminal) => terminal.left(0));
   });
 });
 

@@ -167,7 +167,7 @@ export function keyText(key: string): string {
   return KEY_TEXTS[key] ?? key;
 }
 
-/** Every name that a key can have, for the file of `--script`. */
+/** Every name that a key can have, for the file of `--keys`. */
 export const KEY_NAMES: ReadonlySet<string> = new Set([
   ...BY_KEY.keys(),
   'backspace',

@@ -1,5 +1,5 @@
 /**
- * The file of `--script`: keys for a demonstration or a test, one on each line.
+ * The file of `--keys`: keys for a demonstration or a test, one on each line.
  *
  *     space           a key, by its name or its character
  *     type node:n3    the rest of the line, character by character
