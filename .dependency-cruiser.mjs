@@ -171,10 +171,10 @@ export default {
     {
       name: 'no-cycles',
       comment:
-        'In a cycle no file can be read, tested or moved first. Move what both sides need into a third file. Types count too.',
+        'In a cycle no file can be read, tested or moved first. Move what both sides need into a third file. Types count too. The one exception is the engine, which holds its parts, and whose type they know.',
       severity: 'error',
       from: { path: '^(sim|protocols|lib|session|cli|tui|web|test|bench|scripts)/' },
-      to: { circular: true },
+      to: { circular: true, viaOnly: { pathNot: '^sim/engine/engine\\.ts$' } },
     },
     {
       name: 'no-undeclared-packages',

@@ -1,11 +1,13 @@
 /** What users wait for: the Chord work as one whole command, against the same work in a plain loop, in turn. */
+
 import { spawnSync } from 'node:child_process';
+import { buildSync } from 'esbuild';
 import { asRatio, asSeconds, held, type Outcome, type Row } from './row.ts';
 
 const ROUNDS = 3;
 const MEMORY_GOAL_MB = 250;
 const SIMULATOR = ['scripts/sim.mjs', 'bench/scenarios/chord-large.yaml'];
-const PLAIN_LOOP = ['--import', 'tsx', 'bench/plain-chord.ts'];
+const PLAIN_LOOP = ['out/plain-chord.mjs'];
 
 /** Makes a process say at its end what it has cost. */
 const COUNTING = `data:text/javascript,process.on('exit',()=>console.error(JSON.stringify(process.resourceUsage())))`;
@@ -25,7 +27,8 @@ function costOf(command: readonly string[]): Cost {
 export const commandRow: Row = {
   name: 'Chord, 10,000 nodes, the whole command',
   run(): Outcome {
-    // The first command after a change makes a bundle.
+    // Both start from a bundle. The first command after a change makes its own.
+    buildSync({ entryPoints: ['bench/plain-chord.ts'], outfile: PLAIN_LOOP[0], format: 'esm' });
     costOf(['scripts/sim.mjs', 'list']);
     const rounds = Array.from({ length: ROUNDS }, () => ({ plain: costOf(PLAIN_LOOP), simulator: costOf(SIMULATOR) }));
     const byRatio = rounds

@@ -3,7 +3,6 @@
  * of its own: what the compiler learned from one load is no help, and no hindrance, to the next. `npm run bench -- --help` says what else there is.
  */
 import { fork } from 'node:child_process';
-import { accountRows } from './ablation.ts';
 import { chordRows, speedRows } from './chord-rows.ts';
 import { commandRow } from './command.ts';
 import { dashboardRows } from './dashboard.ts';
@@ -13,7 +12,6 @@ import { hourRows } from './hour.ts';
 import { invariantRows } from './invariants.ts';
 import { BARE_PENDING, bareRate } from './measure.ts';
 import { pageRows } from './page.ts';
-import { measureParts } from './parts.ts';
 import { asCount, asMillions, type Outcome, type Row } from './row.ts';
 import { scalingLines } from './scaling.ts';
 import { closingLines, failureLine, headLine, machineLines, outcomeLine } from './table.ts';
@@ -22,7 +20,6 @@ const HELP = `npm run bench                 every row but the large ones
 npm run bench -- --all        the large ones too: minutes each, and up to 16 GiB
 npm run bench -- WORDS        rows whose name contains the words; large ones if no other does (million nodes)
 npm run bench -- scaling      what a message costs with 1,000 to 1,000,000 nodes
-npm run bench -- parts        where an event's time goes (needs Linux perf)
 npm run bench -- --list       the names of all rows
 Exit code 1 if a first mark is missed or a row fails, 2 for words that fit no row. A goal that is not reached is said, and no failure.`;
 
@@ -32,7 +29,6 @@ const rows: readonly Row[] = [
   ...chordRows,
   rumorRow,
   timerRow,
-  ...accountRows,
   ...invariantRows,
   ...hourRows,
   ...dashboardRows,
@@ -70,10 +66,6 @@ async function command(words: readonly string[]): Promise<number> {
     return 0;
   }
   if (wanted === 'scaling') return measureScaling();
-  if (wanted === 'parts') {
-    console.log([...machineLines(), ''].join('\n'));
-    return measureParts();
-  }
   const chosen = chosenRows(wanted, words.includes('--all'));
   if (chosen.length === 0) {
     console.error(`No row's name contains "${wanted}". npm run bench -- --list shows them.`);

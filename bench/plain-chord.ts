@@ -1,7 +1,7 @@
 /**
  * What the Chord work of `scenarios/chord-large.yaml` costs in a plain loop, written for this one purpose: pure machines, one heap
  * for timers, one queue for messages, which all take 50 ms. There are no time-outs, faults, history or report. It is the yardstick for
- * the simulator, which does the same work as one whole command: `node --import tsx bench/plain-chord.ts`.
+ * the simulator, which does the same work as one whole command: `npm run bench -- whole command`.
  */
 const NODES = 10_000;
 const END_US = 1000e6;

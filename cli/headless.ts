@@ -1,9 +1,12 @@
 /** A run without a dashboard: progress on standard error, then a report on standard output. */
+
 import packageJson from '../package.json' with { type: 'json' };
-import { Simulation } from '../sim/index.ts';
+import { Simulation, type SimulationOptions } from '../sim/index.ts';
 import type { Recorder } from '../sim/recording/recorder.ts';
 import type { HowEnded } from '../sim/recording/recording.ts';
 import type { About, Report } from '../sim/report/report.ts';
+import { SHORT_RUN } from '../sim/report/transcript.ts';
+import { StepRecorder } from '../sim/steps/recorder.ts';
 import type { TraceLine } from '../sim/trace/lines.ts';
 import type { TraceWriter } from '../sim/trace/writer.ts';
 import { type AnswerOptions, answersChosen, checkNames } from './answers.ts';
@@ -14,8 +17,9 @@ import { EXIT, type ExitCode, exitAfter, exitFor } from './exit-code.ts';
 import { type Incomplete, incompleteLines } from './incomplete.ts';
 import { LineFile } from './line-file.ts';
 import type { Source } from './load.ts';
-import { type RunObserver, withLog } from './log.ts';
+import { NoteLog } from './log.ts';
 import { type OutputPlace, Outputs } from './outputs.ts';
+import { ownModule } from './own-systems.ts';
 import { Progress } from './progress.ts';
 import { reasonNotWritten } from './reasons.ts';
 import type { EndSignal, Shell } from './shell.ts';
@@ -51,11 +55,13 @@ export async function headless(source: Source, options: HeadlessOptions, shell: 
     ['--gauges', await outputs.settle('--gauges', options.gauges, 'table of gauges')],
   ] as const;
   const trace = tracePlace === null ? null : await openTrace(tracePlace, source);
+  const log = options.log === undefined ? undefined : new NoteLog(options.log, shell);
+  const readers = [trace?.writer, log].filter((reader) => reader !== undefined);
   const { simulation, signal, recording } = await play(
     source,
     options,
     recordPlace,
-    withLog(options.log, trace?.writer ?? null, shell),
+    readers.length === 0 ? null : new StepRecorder(...readers),
     shell,
   ).catch((error: unknown) => {
     // The last line shows the event that threw.
@@ -108,7 +114,7 @@ async function play(
   source: Source,
   options: HeadlessOptions,
   recordPlace: OutputPlace | null,
-  writer: RunObserver | null,
+  observer: StepRecorder | null,
   shell: Shell,
 ): Promise<{ simulation: Simulation; signal: EndSignal | null; recording: RecordingSession | null }> {
   const { plan, file, limitUs } = source;
@@ -117,12 +123,10 @@ async function play(
   const progress = isQuiet ? null : new Progress(shell, limitUs);
   let session: RecordingSession | null = null;
   try {
-    // The report or a table has all answers, so the run must keep them.
-    const wantsAll = answersChosen(options).answers === 'all' || options.requests !== undefined;
-    const kept = wantsAll ? { keepFirst: Number.POSITIVE_INFINITY } : {};
-    const simulation = guarded({ seed: plan.seed }, file, () => new Simulation(plan, { observer: writer, ...kept }));
+    const kept = keptFor(options, ownModule(shell) !== null);
+    shell.beforeRun?.(plan);
+    const simulation = guarded({ seed: plan.seed }, file, () => new Simulation(plan, { observer, ...kept }));
     checkNames(options, simulation);
-    writer?.attach(simulation);
     session = recordPlace === null ? null : await openRecording(recordPlace, source, simulation, shell);
     const onTick = () => {
       progress?.tick(simulation);
@@ -137,6 +141,18 @@ async function play(
     if (error instanceof Defect) throw await withCommand(error, source);
     throw error;
   }
+}
+
+/**
+ * A run computes and keeps only what its report and tables will show.
+ * @param hasOwnSystems their gauges may break a rule, and their checks may read old operations.
+ */
+function keptFor(options: HeadlessOptions, hasOwnSystems: boolean): SimulationOptions {
+  const gauges =
+    hasOwnSystems || (options.json ?? options.details ?? options.definitions ?? options.gauges) !== undefined;
+  if (answersChosen(options).answers === 'all' || options.requests !== undefined)
+    return { gauges, keepFirst: Infinity };
+  return hasOwnSystems ? {} : { gauges, keepFirst: SHORT_RUN };
 }
 
 interface RecordingSession {

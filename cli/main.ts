@@ -1,8 +1,11 @@
 /** The command itself. */
+
 import { whenMemoryEnds } from './memory.ts';
 import { reportError, runProgram } from './program.ts';
 import { processShell } from './shell.ts';
+import { tuneCollector, tuneCompiler } from './v8.ts';
 
+tuneCollector();
 const shell = processShell();
 // Errors in streams and timers reach no `await`, so they are reported here.
 process.on('uncaughtException', end);
@@ -16,7 +19,7 @@ const systems = async () => {
 };
 
 // Unlike process.exit, this lets the output be written completely.
-process.exitCode = await runProgram(process.argv.slice(2), { ...shell, systems });
+process.exitCode = await runProgram(process.argv.slice(2), { ...shell, systems, beforeRun: tuneCompiler });
 // The driver of a queue tries for ever to reach a server that is away.
 setTimeout(() => process.stdout.write('', () => process.stderr.write('', () => process.exit())), 1_000).unref();
 

@@ -1,4 +1,4 @@
-import type { System } from '../sim/index.ts';
+import type { Plan, System } from '../sim/index.ts';
 import { visibleText } from '../sim/visible.ts';
 import { EXIT } from './exit-code.ts';
 import { reasonOf } from './reasons.ts';
@@ -12,6 +12,8 @@ export interface Shell {
   readonly systems: () => Promise<ReadonlyMap<string, System>>;
   /** The value of `--systems`, if it was given: a module with the user's own systems. */
   readonly systemsOption: () => string | undefined;
+  /** Called before the only run of a command, if it has a process of its own. */
+  readonly beforeRun?: (plan: Plan) => void;
   /** The wall clock in milliseconds, for progress only. */
   readonly nowMs: () => number;
   /** Lets signals and output happen between two parts of a long run. */

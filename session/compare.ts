@@ -1,6 +1,8 @@
 /** Finds where two lines of a run first differ. */
+
 import type { ObservedEvent } from '../sim/index.ts';
 import { formatNumber, formatValue } from '../sim/report/format.ts';
+import { factText } from '../sim/steps/words.ts';
 import { figuresOf } from './figures.ts';
 import { type Line, lastCommon } from './line.ts';
 import type { Player } from './player.ts';
@@ -114,8 +116,5 @@ function isSame(a: ObservedEvent | undefined, b: ObservedEvent | undefined): boo
 }
 
 function eventText(event: ObservedEvent, texts: Texts): EventText {
-  const { number, timeUs, kind, process, peer, subject } = event;
-  const what = subject === null ? kind : kind === 'timer' ? texts.timer(subject) : texts.message(subject);
-  const from = peer >= 0 ? ` from ${texts.name(peer)}` : '';
-  return { event: number, timeUs, text: process < 0 ? what : `${texts.name(process)}: ${what}${from}` };
+  return { event: event.number, timeUs: event.timeUs, text: factText({ what: 'event', event }, texts) };
 }

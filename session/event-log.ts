@@ -3,20 +3,19 @@
  * markers of the whole line. It observes the run and changes nothing. When the run goes back, later
  * entries go.
  */
+
 import {
   type Address,
   type Breakdown,
   breakdownText,
-  type Effect,
-  type Input,
   type Kinded,
   type ObservedDrop,
   type ObservedEvent,
-  type Observer,
   type OperationRecord,
   type Plan,
   type Simulation,
 } from '../sim/index.ts';
+import { type Fact, type FactOf, type StepReader, StepRecorder } from '../sim/steps/recorder.ts';
 import { comparePositions, type Position } from './line.ts';
 import { Markers } from './markers.ts';
 
@@ -73,6 +72,8 @@ export function isLostOnTheWay({ detail }: Entry): boolean {
   return detail === 'lost' || detail === 'cut' || detail === 'removed';
 }
 
+type Parts = Partial<Entry> & Pick<Entry, 'kind'>;
+
 const WINDOW = 4000;
 
 /** Said of a property that may be false for a while. */
@@ -80,49 +81,29 @@ export function notTrue({ timeUs }: { readonly timeUs: number }): string {
   return timeUs === 0 ? 'is not true yet' : 'is not true for now';
 }
 
-const NETWORK_EVENTS = new Set(['connect', 'accept', 'retransmit', 'timeout', 'held']);
+const NETWORK_EVENTS = new Set(['connect', 'accept', 'retransmit', 'timeout', 'held', 'failure']);
 
-export class EventLog {
+export class EventLog implements StepReader {
   /** The markers of the current line. */
   markers: Markers;
-  /** Undefined while muted: an observer without this method costs the engine nothing. */
-  event: ((event: ObservedEvent) => void) | undefined;
-  effect: ((process: Address, effect: Effect) => void) | undefined;
-  input: ((process: Address, input: Input<never>) => void) | undefined;
+  /** For the engine. */
+  readonly recorder = new StepRecorder(this);
   private kept: Entry[] = [];
   /** All entries from this event on are kept. */
   private from = 0;
-  private muted = false;
   private simulation: Simulation | null = null;
   private at: ObservedEvent | null = null;
   private listener: ((event: ObservedEvent) => void) | null = null;
-  private readonly operationLabels: Set<string>;
   readonly plan: Plan;
 
   constructor(plan: Plan) {
     this.plan = plan;
     this.markers = new Markers(plan.expect);
-    this.operationLabels = new Set(
-      plan.actions.filter(({ action }) => action.kind === 'operation').map(({ label }) => label),
-    );
-    this.event = this.onEvent;
-    this.effect = this.onEffect;
-    this.input = this.onInput;
   }
 
   /** Called when the simulation is ready. The starts at time 0 were logged before. */
   attach(simulation: Simulation): void {
     this.simulation = simulation;
-  }
-
-  /** For the engine, which accepts a missing method but not one that may be undefined. */
-  get observer(): Observer {
-    return this as Observer;
-  }
-
-  /** Actions with this label are operations, not faults. */
-  addOperation(label: string): void {
-    this.operationLabels.add(label);
   }
 
   /** Also passes each event to a listener; null removes it. */
@@ -141,16 +122,13 @@ export class EventLog {
   }
 
   get isMuted(): boolean {
-    return this.muted;
+    return this.recorder.isMuted;
   }
 
   /** While muted, the log adds only markers. Afterwards it starts again, because it has a gap. */
   mute(muted: boolean): void {
-    if (muted === this.muted) return;
-    this.muted = muted;
-    this.event = muted ? undefined : this.onEvent;
-    this.effect = muted ? undefined : this.onEffect;
-    this.input = muted ? undefined : this.onInput;
+    if (muted === this.isMuted) return;
+    this.recorder.interrupt(muted);
     this.at = null;
     if (!muted) {
       this.kept = [];
@@ -175,67 +153,61 @@ export class EventLog {
       }
     }
     this.at = null;
+    this.recorder.interrupt();
   }
 
-  // --- Observer ---
+  read(fact: Fact): void {
+    if (fact.what === 'event') this.event(fact.event);
+    else if (fact.what === 'input') this.input(fact);
+    else if (fact.what === 'effect') this.effect(fact);
+    else if (fact.what === 'drop') this.dropped(fact.drop);
+    else if (fact.what === 'began') this.began(fact.record);
+    else if (fact.what === 'ended') this.ended(fact.record);
+    else if (fact.what === 'fault') this.fault(fact);
+    else if (fact.what === 'property') this.property(fact);
+    else if (fact.what === 'breakdown') this.brokeDown(fact.breakdown);
+  }
 
-  private readonly onEvent = (event: ObservedEvent): void => {
+  private event(event: ObservedEvent): void {
     this.at = event;
     this.listener?.(event);
-    const { process, peer, subject, kind } = event;
-    const detail = kind === 'start' ? 'starts' : subject === null ? kind : '';
-    this.add({ kind: kindOfEvent(event), process, peer, subject, detail });
-  };
+    const { process, peer, subject, kind, says } = event;
+    this.add({ kind: kindOfEvent(event), process, peer, subject, detail: says ?? (subject === null ? kind : '') });
+  }
 
-  private readonly onInput = (process: Address, input: Input<never>): void => {
+  private input({ process, input }: FactOf<'input'>): void {
     const step = { before: this.simulation?.world.process(process).state ?? null };
-    const last = this.kept.at(-1);
-    if (last !== undefined && isPlaceholder(last, this.at) && (last.process === process || last.process < 0)) {
-      this.kept[this.kept.length - 1] = { ...last, ...inputParts(input), process, step };
-    } else {
-      this.add({ ...inputParts(input), process, step });
-    }
-  };
+    this.fill({ ...inputParts(input), process, step }, (last) => last.process === process || last.process < 0);
+  }
 
-  began(record: OperationRecord): void {
-    const { issuer, operation } = record;
+  private began({ issuer, operation }: OperationRecord): void {
     this.markers.add({ ...this.now(), kind: 'begun', process: issuer, operation });
   }
 
-  private readonly onEffect = (process: Address, effect: Effect): void => {
+  private effect({ process, effect }: FactOf<'effect'>): void {
     if (effect.kind === 'note') this.add({ kind: 'note', process, subject: effect.value as Kinded });
     else if (effect.kind === 'exit') this.add({ kind: 'leave', process, detail: 'leaves' });
-  };
+  }
 
-  dropped(drop: ObservedDrop): void {
-    if (this.muted) return;
-    const { reason, from, to, message } = drop;
+  private dropped({ reason, from, to, message }: ObservedDrop): void {
     this.add({ kind: 'loss', process: to, peer: from, subject: message, detail: reason, bad: true });
   }
 
-  ended(record: OperationRecord): void {
+  private ended(record: OperationRecord): void {
     const verdict = record.judgement?.verdict ?? 'aborted';
     const good = this.plan.system.judge.verdicts[verdict]?.good ?? false;
     this.markers.add({ ...this.now(), kind: 'ended', record, good });
-    if (this.muted) return;
     const { issuer: process, outcome: subject, startUs: bornUs } = record;
     const mark = good ? 'right' : verdict === 'aborted' ? null : 'wrong';
     this.add({ kind: 'outcome', process, subject, detail: verdict, bad: mark === 'wrong', mark, bornUs });
   }
 
-  action(label: string, changed: number): void {
-    const isOperation = this.operationLabels.has(label);
-    if (!isOperation) this.markers.add({ ...this.now(), kind: 'fault', label, changed });
-    if (this.muted || isOperation) return;
-    const last = this.kept.at(-1);
-    const fault = { kind: 'fault' as const, detail: label, bad: true };
-    // The label says more than the entry of the event, so it replaces that entry.
-    if (last !== undefined && isPlaceholder(last, this.at) && last.kind === 'schedule')
-      this.kept[this.kept.length - 1] = { ...last, ...fault };
-    else this.add({ ...fault });
+  private fault({ label, changed }: FactOf<'fault'>): void {
+    this.markers.add({ ...this.now(), kind: 'fault', label, changed });
+    this.fill({ kind: 'fault', detail: label, bad: true }, (last) => last.kind === 'schedule');
   }
 
-  property(name: string, holds: boolean, message: string | null): void {
+  private property({ name, holds, message }: FactOf<'property'>): void {
     // A property that holds at its first check is no news.
     const isFirst = this.simulation === null || this.simulation.events === 0;
     const now = this.now();
@@ -243,7 +215,7 @@ export class EventLog {
       const kind = holds ? 'restored' : 'violated';
       this.markers.add({ ...now, kind, label: name, why: message, meaning: 'allowed' });
     }
-    if (this.muted) return;
+    if (this.isMuted) return;
     if (this.simulation !== null) this.markers.see(this.simulation);
     const meaning = this.markers.meaningAt(now.event, name);
     const mark = meaning !== 'allowed' ? meaning : holds ? 'right' : null;
@@ -252,16 +224,24 @@ export class EventLog {
     this.add({ kind: 'property', detail, bad: mark === 'wrong', mark });
   }
 
-  brokeDown(breakdown: Breakdown): void {
+  private brokeDown(breakdown: Breakdown): void {
     const { rule, process } = breakdown;
     const why = breakdownText(breakdown);
     this.markers.add({ ...this.now(), kind: 'violated', label: rule, why, meaning: 'wrong' });
-    if (this.muted) return;
     const detail = `${rule} is violated: ${why}`;
     this.add({ kind: 'property', process: process ?? -1, detail, bad: true, mark: 'wrong' });
   }
 
-  private add(parts: Partial<Entry> & Pick<Entry, 'kind'>): void {
+  /** These parts say more than the entry of their event, so they replace it if they fit. */
+  private fill(parts: Parts, fits: (last: Entry) => boolean): void {
+    const last = this.kept.at(-1);
+    if (last !== undefined && isPlaceholder(last, this.at) && fits(last))
+      this.kept[this.kept.length - 1] = { ...last, ...parts };
+    else this.add(parts);
+  }
+
+  private add(parts: Parts): void {
+    if (this.isMuted) return;
     const { sequence = -1, cause = -1, bornUs = 0 } = this.at ?? {};
     const nothing = { process: -1, peer: -1, subject: null, detail: '', bad: false, mark: null, step: null };
     this.kept.push({ ...this.now(), ...nothing, sequence, cause, bornUs, ...parts });
@@ -288,7 +268,7 @@ function isPlaceholder(entry: Entry, at: ObservedEvent | null): boolean {
   );
 }
 
-function kindOfEvent({ kind }: ObservedEvent): EntryKind {
+function kindOfEvent({ kind, says }: ObservedEvent): EntryKind {
   switch (kind) {
     case 'datagram':
       return 'message';
@@ -298,13 +278,14 @@ function kindOfEvent({ kind }: ObservedEvent): EntryKind {
     case 'start':
       return kind;
     default:
-      return NETWORK_EVENTS.has(kind) || kind === 'failure' ? 'network' : 'schedule';
+      if (says !== null) return 'note';
+      return NETWORK_EVENTS.has(kind) ? 'network' : 'schedule';
   }
 }
 
-function inputParts(input: Input<never>): Partial<Entry> & Pick<Entry, 'kind'> {
+function inputParts(input: FactOf<'input'>['input']): Parts {
   // The machine has its own types. For the log, everything with a kind can be a subject.
-  const given = input as Input<never> & { message?: Kinded; timer?: Kinded; operation?: Kinded };
+  const given = input as FactOf<'input'>['input'] & { message?: Kinded; timer?: Kinded; operation?: Kinded };
   const parts = { subject: given.message ?? given.timer ?? given.operation ?? null, detail: '', bad: false };
   switch (given.kind) {
     case 'datagram':

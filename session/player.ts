@@ -84,7 +84,7 @@ export class Player {
   constructor(plan: Plan, limitUs = plan.durationUs) {
     this.limitUs = Math.min(limitUs, plan.durationUs);
     this.log = new EventLog(plan);
-    this.simulation = new Simulation(this.log.plan, { observer: this.log.observer });
+    this.simulation = new Simulation(this.log.plan, { observer: this.log.recorder });
     if (this.simulation.breakdown !== null) throw new BrokenStart(breakdownText(this.simulation.breakdown));
     this.log.attach(this.simulation);
     this.markers.set(TRUNK.id, this.log.markers);
@@ -495,7 +495,6 @@ export class Player {
   ): { readonly tally: FaultTally; readonly isKept: boolean } {
     this.settle();
     const { simulation, line } = this;
-    if (action.kind === 'operation') this.log.addOperation(label);
     const before = simulation.snapshot();
     const injection: Injection = { afterEvent: simulation.events, action, label, entry };
     const injections = [...line.injections.slice(0, simulation.injections.length), injection];

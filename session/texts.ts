@@ -1,6 +1,7 @@
 /** Texts for what happens in a run: the system's own texts, or JSON where it has none. */
-import { readableState, valueText } from '../sim/explain/words.ts';
+
 import { type Address, formatDuration, type Kinded, type System, type World } from '../sim/index.ts';
+import { LOSSES, readableState, valueText } from '../sim/steps/words.ts';
 import { type Entry, notTrue } from './event-log.ts';
 import type { Marker } from './markers.ts';
 
@@ -83,7 +84,7 @@ export class Texts {
         return `${detail}${outcome} (${formatDuration(entry.timeUs - entry.bornUs)})`;
       }
       case 'note':
-        return this.textOf('note', subject);
+        return this.textOf('note', subject) + detail;
       case 'loss':
         return `${this.message(subject)}, ${LOSSES[detail] ?? detail}`;
       case 'failure':
@@ -101,14 +102,3 @@ export class Texts {
     return value === null || value === undefined ? '' : valueText(what, value as Kinded, this);
   }
 }
-
-const LOSSES: Readonly<Record<string, string>> = {
-  lost: 'lost on the way',
-  cut: 'cut off',
-  nat: 'stopped by the NAT of the receiver',
-  dead: 'the receiver is down',
-  late: 'too late',
-  unknown: 'no such process',
-  removed: 'dropped by hand',
-  abandoned: 'never sent',
-};

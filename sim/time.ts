@@ -26,5 +26,7 @@ export function formatInstant(us: number): string {
 }
 
 function trimmed(value: number): string {
-  return String(Number(value.toFixed(3)));
+  const thousandths = Math.round(value * 1000);
+  // `toFixed` is slow, and rounds otherwise only half-way between two.
+  return String(Math.abs(value * 1000 - thousandths) < 0.49 ? thousandths / 1000 : Number(value.toFixed(3)));
 }

@@ -1,5 +1,5 @@
 /** Explores a small scenario exhaustively, and prints the shortest path to a violation. */
-import { readableState } from '../../sim/explain/words.ts';
+
 import { formatDuration, parseDuration, SetupError } from '../../sim/index.ts';
 import { moveText } from '../../sim/model-check/move-text.ts';
 import type { Model } from '../../sim/model-check/moves.ts';
@@ -7,6 +7,7 @@ import { checkedProperties, Search, type SearchResult } from '../../sim/model-ch
 import { CheckError, type ModelOptions, modelOf } from '../../sim/model-check/start.ts';
 import { ModelWorld } from '../../sim/model-check/world.ts';
 import { counted, formatNumber } from '../../sim/report/format.ts';
+import { readableState } from '../../sim/steps/words.ts';
 import { visible, visibleText } from '../../sim/visible.ts';
 import { type Palette, paletteFor } from '../colour.ts';
 import { InputError, refusal } from '../errors.ts';

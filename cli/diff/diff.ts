@@ -1,6 +1,8 @@
 /** Plays two runs up to the first event that differs, and shows events, effects and states. */
 import { differences } from '../../sim/compare/differences.ts';
 import { Lockstep, type Side } from '../../sim/compare/lockstep.ts';
+import { breakdownText, type Effect, formatDuration, type Kinded } from '../../sim/index.ts';
+import { counted, formatNumber } from '../../sim/report/format.ts';
 import {
   datedEventText,
   nameOf,
@@ -8,9 +10,7 @@ import {
   type TextContext,
   textContextOf,
   valueText,
-} from '../../sim/explain/words.ts';
-import { breakdownText, type Effect, formatDuration, type Kinded } from '../../sim/index.ts';
-import { counted, formatNumber } from '../../sim/report/format.ts';
+} from '../../sim/steps/words.ts';
 import { visible } from '../../sim/visible.ts';
 import { type Palette, paletteFor } from '../colour.ts';
 import { guarded, playAll } from '../drive.ts';

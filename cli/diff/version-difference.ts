@@ -1,10 +1,11 @@
 /** What differs between two versions of the code: as data, and as text. */
+
 import { type Difference, differences } from '../../sim/compare/differences.ts';
 import type { StateComparison, Touch } from '../../sim/compare/states.ts';
-import { nameOf, readableState, type TextContext, textContextOf } from '../../sim/explain/words.ts';
 import { formatDuration } from '../../sim/index.ts';
 import { counted } from '../../sim/report/format.ts';
 import type { Report } from '../../sim/report/report.ts';
+import { factText, nameOf, readableState, type TextContext, textContextOf } from '../../sim/steps/words.ts';
 import { visible } from '../../sim/visible.ts';
 import { paletteFor } from '../colour.ts';
 import type { Shell } from '../shell.ts';
@@ -43,7 +44,7 @@ export function stateOf(comparison: StateComparison): Pick<VersionDifference, 's
   const [earlier, current] = comparison.statesOf(process);
   const readable = differences(readableState(earlier, before), readableState(current, now));
   const causes = (touches: readonly Touch[], context: TextContext) =>
-    touches.map(({ event, text }) => ({ event, text: text(context) }));
+    touches.map(({ event, fact }) => ({ event, text: factText(fact, context) }));
   const state = {
     us,
     process: nameOf(process, now),

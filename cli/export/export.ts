@@ -1,11 +1,12 @@
 /** `export`: writes a run for other tools. */
-import { textContextOf } from '../../sim/explain/words.ts';
+
 import { mermaidDiagram } from '../../sim/export/mermaid.ts';
 import { perfettoLines } from '../../sim/export/perfetto.ts';
 import { shivizLines } from '../../sim/export/shiviz.ts';
 import { among, type Timeline, TimelineWriter } from '../../sim/export/timeline.ts';
 import { formatDuration, parseDuration, type Simulation } from '../../sim/index.ts';
 import { counted } from '../../sim/report/format.ts';
+import { textContextOf } from '../../sim/steps/words.ts';
 import { visible } from '../../sim/visible.ts';
 import { answersChosen, checkNames } from '../answers.ts';
 import { guarded, playAll } from '../drive.ts';

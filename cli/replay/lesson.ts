@@ -1,6 +1,5 @@
 /** A lesson in a plain terminal: stops with notes and questions, and the events between them. */
 import { createInterface } from 'node:readline';
-import { readableState, textContextOf } from '../../sim/explain/words.ts';
 import { formatDuration, type Plan, type Simulation } from '../../sim/index.ts';
 import { Highlights } from '../../sim/recording/highlights.ts';
 import {
@@ -15,6 +14,7 @@ import {
 import type { Recording } from '../../sim/recording/recording.ts';
 import { Replay } from '../../sim/recording/replay.ts';
 import { capitalized, counted } from '../../sim/report/format.ts';
+import { readableState, textContextOf } from '../../sim/steps/words.ts';
 import { visible, visibleIn, visibleText } from '../../sim/visible.ts';
 import type { Palette } from '../colour.ts';
 import type { Shell } from '../shell.ts';
@@ -74,9 +74,10 @@ class LessonRun {
   private stop = -1;
 
   constructor(recording: Recording, plan: Plan) {
-    this.highlights = new Highlights(plan.system);
+    this.highlights = new Highlights();
     this.replay = new Replay(recording, plan, this.highlights);
-    this.highlights.follow(this.replay.simulation);
+    // The first starts and checks are no news.
+    this.highlights.take();
   }
 
   /** False if the run diverges from the recording before this stop. */

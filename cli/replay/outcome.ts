@@ -1,10 +1,10 @@
 /** The options of `replay`, and the text of its result. */
 import packageJson from '../../package.json' with { type: 'json' };
-import { textContextOf } from '../../sim/explain/words.ts';
 import { formatDuration } from '../../sim/index.ts';
 import { bookmarksOf, injectionsOf, type Recording } from '../../sim/recording/recording.ts';
 import { divergenceLines, type Replay } from '../../sim/recording/replay.ts';
 import { capitalized, counted, formatNumber } from '../../sim/report/format.ts';
+import { textContextOf } from '../../sim/steps/words.ts';
 import { visible, visibleText } from '../../sim/visible.ts';
 import type { DashboardFlags } from '../../tui/index.ts';
 import { paletteFor } from '../colour.ts';

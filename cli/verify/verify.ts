@@ -2,9 +2,9 @@
 
 import { Lockstep, ofPlan } from '../../sim/compare/lockstep.ts';
 import { eventsBetween, firstDifference, type Track } from '../../sim/compare/track.ts';
-import { datedEventText, textContextOf } from '../../sim/explain/words.ts';
 import { type Breakdown, breakdownText, formatDuration, type Plan } from '../../sim/index.ts';
 import { counted } from '../../sim/report/format.ts';
+import { datedEventText, textContextOf } from '../../sim/steps/words.ts';
 import { visible } from '../../sim/visible.ts';
 import { paletteFor } from '../colour.ts';
 import { guarded } from '../drive.ts';

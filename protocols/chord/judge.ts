@@ -6,7 +6,7 @@
  * yet makes their answers wrong, as in the papers.
  */
 import { type Address, counted, type Judge, type Judgement, type OfKind, type World } from '../../sim/protocol.ts';
-import { forEach, get, set, type Trie } from '../common/trie.ts';
+import { entriesOf, get, set, type Trie } from '../common/trie.ts';
 import { fileIn, hasFile } from './files.ts';
 import { successorIndex } from './identifiers.ts';
 import { membersOf, nameOf } from './ring.ts';
@@ -66,7 +66,9 @@ export const judge: Judge<ChordTypes, Judged> = {
     if (outcome === null) return { verdict: 'failed', why: 'it ended without an outcome' };
     const judgement = judgeSubject(operation, outcome) ?? verdictOn(outcome, { judged, atStart, issuer, world });
     const measures = measuresOf(outcome, world.config.verifies);
-    return measures === null ? judgement : { ...judgement, measures };
+    if (measures === null) return judgement;
+    // Nearly all are correct, and a spread is slow.
+    return judgement === CORRECT ? { verdict: 'correct', measures } : { ...judgement, measures };
   },
 
   stretch: {
@@ -159,10 +161,13 @@ export function storedFile(judged: Judged, index: number): SharedFile {
   return index < placed.length ? placed[index] : (get(judged.added, index - placed.length) as SharedFile);
 }
 
-/** Calls `visit` for every file that was ever acknowledged as stored. */
-export function forEachStored(judged: Judged, visit: (file: SharedFile) => void): void {
-  for (const file of judged.placed) visit(file);
-  forEach(judged.added, (file) => visit(file));
+const lists = new WeakMap<Judged, readonly SharedFile[]>();
+
+/** Every file that was ever acknowledged as stored. */
+export function storedFiles(judged: Judged): readonly SharedFile[] {
+  const files = lists.get(judged) ?? judged.placed.concat(entriesOf(judged.added).map(([, file]) => file));
+  lists.set(judged, files);
+  return files;
 }
 
 // Verdicts

@@ -59,17 +59,27 @@ function newLookup(goal: Goal, key: number, avoid: readonly Address[], timeouts 
   return { goal, key, trail: null, hops: 0, timeouts, deadAnswers: 0, avoid };
 }
 
+function foundBy(lookup: Lookup, owner: Peer | null, predecessor: Peer | null, candidates: readonly Peer[]): Found {
+  const { goal, key, trail, hops, timeouts, deadAnswers, avoid } = lookup;
+  return { goal, key, trail, hops, timeouts, deadAnswers, avoid, owner, predecessor, candidates };
+}
+
 /** The next step by this peer's own tables. */
 function goOn(state: PeerState, lookup: Lookup, ctx: ChordContext): PeerState {
   const { config } = ctx;
   const { key, avoid } = lookup;
   const { me: predecessor, successors: candidates } = state;
   const owner = ownerIn(state, key, config, avoid);
-  if (owner !== null) return settle(state, { ...lookup, owner, predecessor, candidates }, ctx);
+  if (owner !== null) return settle(state, foundBy(lookup, owner, predecessor, candidates), ctx);
   const next = closestPreceding(state, key, config.ringSize, avoid);
   if (next === null) return fail(state, lookup, ctx);
   if (!config.recursive) return askNext(state, lookup, next, NO_PROCESS, ctx);
-  return sendOut(state, newLookup(lookup.goal, key, avoid.concat(next.address), lookup.timeouts), next.address, ctx);
+  return sendOut(state, newLookup(lookup.goal, key, appended(avoid, next.address), lookup.timeouts), next.address, ctx);
+}
+
+/** The list is nearly always empty, and `concat` is slow. */
+function appended<T>(list: readonly T[], item: T): readonly T[] {
+  return list.length === 0 ? [item] : [...list, item];
 }
 
 /** Whether the lookup is part of maintenance: its messages have kinds of their own. */
@@ -88,7 +98,7 @@ function settle(state: PeerState, found: Found, ctx: ChordContext): PeerState {
 }
 
 function fail(state: PeerState, lookup: Lookup, ctx: ChordContext): PeerState {
-  return end(state, { ...lookup, owner: null, predecessor: null, candidates: NONE }, ctx);
+  return end(state, foundBy(lookup, null, null, NONE), ctx);
 }
 
 function end(state: PeerState, found: Found, ctx: ChordContext): PeerState {
@@ -235,7 +245,7 @@ function sendOut(state: PeerState, lookup: Lookup, to: Address, ctx: ChordContex
   const kind = isMaintenance(goal) ? 'findFinger' : 'findSuccessor';
   ctx.send(to, { kind, key, initiator: me, lookup: number, hops: 1, predecessor: null, trail: null });
   ctx.setTimer({ kind: 'lookupTimeout', lookup: number }, ctx.config.lookupTimeoutUs, number);
-  return withPending(state, pending.concat({ number, lookup }), number + 1);
+  return withPending(state, appended(pending, { number, lookup }), number + 1);
 }
 
 /**
@@ -299,7 +309,7 @@ export const requests = { nextHop: onNextHop, nextFingerHop: onNextHop } satisfi
 
 export const answers = {
   search(state, { lookup, asked }, answer, ctx) {
-    const { key, trail, hops, timeouts, avoid } = lookup;
+    const { goal, key, trail, hops, timeouts, deadAnswers, avoid } = lookup;
     const isAgain = trail?.peer.address === asked.address;
     if (answer.kind !== 'nextHopIs' && answer.kind !== 'nextFingerHopIs') {
       // It is dead, or no member: for this lookup that is the same.
@@ -307,8 +317,10 @@ export const answers = {
       return isAgain ? stepBack(state, next, asked.address, ctx) : askNamer(state, next, asked.address, ctx);
     }
     const { peer, final, candidates } = answer;
-    const reached = isAgain ? lookup : { ...lookup, trail: { peer: asked, before: trail }, hops: hops + 1 };
-    if (peer !== null && final) return settle(state, { ...reached, owner: peer, predecessor: asked, candidates }, ctx);
+    const reached = isAgain
+      ? lookup
+      : { goal, key, trail: { peer: asked, before: trail }, hops: hops + 1, timeouts, deadAnswers, avoid };
+    if (peer !== null && final) return settle(state, foundBy(reached, peer, asked, candidates), ctx);
     if (peer !== null && between(asked.id, peer.id, key) && !avoid.includes(peer.address)) {
       return askNext(state, reached, peer, NO_PROCESS, ctx);
     }

@@ -1,7 +1,7 @@
 /** Numbers on a run, with their definitions. */
 import { kindsFor, type MetricDefinition, type RunSummary, SECOND, type World } from '../../sim/protocol.ts';
 import { fingerStart, successorIndex } from './identifiers.ts';
-import { forEachStored, type Judged, storedCount } from './judge.ts';
+import { type Judged, storedCount, storedFiles } from './judge.ts';
 import { MESSAGES } from './messages.ts';
 import { isSuccessor, type Ring, ringOf, ringsIn } from './ring.ts';
 import { firstFreeFinger, isKnown, type Peer, type PeerState } from './state.ts';
@@ -184,9 +184,7 @@ function keysOf({ world, members: all }: Ring, judged: Judged): Gauges {
   // Without files all these numbers are 0, and a large ring is spared the counting.
   const members = storedCount(judged) === 0 ? [] : all;
   const perPeer = members.map(() => 0);
-  forEachStored(judged, ({ key }) => {
-    if (members.length > 0) perPeer[successorIndex(members, key)]++;
-  });
+  if (members.length > 0) for (const { key } of storedFiles(judged)) perPeer[successorIndex(members, key)]++;
   const perHost = new Map<string, number>();
   members.forEach(({ address }, i) => {
     const { host } = world.process(address);

@@ -8,9 +8,9 @@
 import type { Property, Violation, World } from '../../sim/protocol.ts';
 import { fileIn } from './files.ts';
 import { between, fingerStart, successorIndex, wayTo } from './identifiers.ts';
-import { forEachStored, type Judged } from './judge.ts';
+import { type Judged, storedFiles } from './judge.ts';
 import { extendedList, isSuccessor, nameOf, principalsOf, type Ring, ringOf, ringsIn } from './ring.ts';
-import { idealSuccessors, type Peer, type PeerState, type SharedFile, sameList, samePeer } from './state.ts';
+import { idealSuccessors, NONE, type Peer, type PeerState, sameList, samePeer } from './state.ts';
 import type { ChordTypes } from './types.ts';
 
 type ChordProperty = Property<ChordTypes, Judged>;
@@ -188,14 +188,16 @@ const orderedAppendages: Statement = (ring) => {
 // Files
 
 const noStoredKeyLost: ChordProperty['check'] = (world, judged) => {
-  const held = new Set<string>();
-  for (const { address } of judged.timeline.members) {
-    for (const file of world.process(address).state.store) held.add(file.name);
-  }
-  const lost: SharedFile[] = [];
-  forEachStored(judged, (file) => {
-    if (!held.has(file.name)) lost.push(file);
+  const { members } = judged.timeline;
+  const stores = members.map(({ address }) => world.process(address).state.store);
+  // Nearly every file is with its successor, or with the member behind a newcomer.
+  const moved = storedFiles(judged).filter(({ key, name }) => {
+    const at = successorIndex(members, key);
+    return fileIn(stores[at] ?? NONE, key, name) === null && fileIn(stores[at + 1] ?? NONE, key, name) === null;
   });
+  const missing = new Set(moved.map(({ name }) => name));
+  for (const store of stores) if (missing.size > 0) for (const { name } of store) missing.delete(name);
+  const lost = moved.filter(({ name }) => missing.has(name));
   if (lost.length === 0) return null;
   const shown = lost.slice(0, 3).map((file) => `${file.name} (key ${file.key})`);
   const more = lost.length > shown.length ? ` and ${lost.length - shown.length} more` : '';
@@ -204,15 +206,16 @@ const noStoredKeyLost: ChordProperty['check'] = (world, judged) => {
 
 const keysInPlace: ChordProperty['check'] = (world, judged) => {
   const { members } = judged.timeline;
-  let found: Violation | null = null;
-  forEachStored(judged, ({ key, name: file }) => {
-    if (found !== null || members.length === 0) return;
-    const places = idealSuccessors(members, successorIndex(members, key) - 1, world.config.replicas);
-    const without = places.find(({ address }) => fileIn(world.process(address).state.store, key, file) === null);
-    if (without !== undefined)
-      found = violation(`${nameOf(world, without)} does not have ${file} (key ${key})`, [without]);
-  });
-  return found;
+  const copies = Math.min(world.config.replicas, members.length);
+  for (const { key, name: file } of storedFiles(judged)) {
+    const first = successorIndex(members, key);
+    for (let i = first; i < first + copies; i++) {
+      const peer = members[i % members.length];
+      if (fileIn(world.process(peer.address).state.store, key, file) === null)
+        return violation(`${nameOf(world, peer)} does not have ${file} (key ${key})`, [peer]);
+    }
+  }
+  return null;
 };
 
 export const properties: Readonly<Record<string, ChordProperty>> = {

@@ -24,14 +24,24 @@ export interface Ring {
   readonly before: readonly (Peer | undefined)[];
 }
 
+/**
+ * Most properties ask for the ring after the same event, and most events change one list only. So
+ * the last results are kept for as long as the members are the same.
+ */
+const predecessors = new WeakMap<readonly Peer[], Ring['before']>();
+const lastRings = new WeakMap<readonly Peer[], Rings>();
+
 /** @param members as `membersOf` gives them; a judge has them at hand. */
 export function ringOf(world: World<ChordTypes>, members: readonly Peer[]): Ring {
   const states = members.map(({ address }) => world.process(address).state);
-  const before = new Array<Peer | undefined>(world.size);
-  for (let i = 0; i < members.length; i++) {
-    before[members[i].address] = members[i === 0 ? members.length - 1 : i - 1];
-  }
-  return { world, members, states, before };
+  return { world, members, states, before: predecessors.get(members) ?? predecessorsIn(members, world.size) };
+}
+
+function predecessorsIn(members: readonly Peer[], size: number): Ring['before'] {
+  const before = new Array<Peer | undefined>(size);
+  for (let i = 0; i < members.length; i++) before[members[i].address] = members.at(i - 1);
+  predecessors.set(members, before);
+  return before;
 }
 
 /** The members now, sorted by identifier. */
@@ -65,12 +75,20 @@ export interface Rings {
   readonly cutOff: readonly Peer[];
 }
 
-/** Follows best successors from each member until they end, or come to a member that was met before. */
 export function ringsIn({ members, states, before }: Ring): Rings {
+  const bestOf = ({ successors }: PeerState) => successors.find(({ address }) => before[address] !== undefined);
+  const last = lastRings.get(members);
+  if (last !== undefined && states.every((state) => bestOf(state) === last.bestSuccessor[state.me.address]))
+    return last;
   const bestSuccessor = new Array<Peer | undefined>(before.length);
-  for (const { me, successors } of states) {
-    bestSuccessor[me.address] = successors.find(({ address }) => before[address] !== undefined);
-  }
+  for (const state of states) bestSuccessor[state.me.address] = bestOf(state);
+  const rings = followed(members, bestSuccessor);
+  lastRings.set(members, rings);
+  return rings;
+}
+
+/** Follows best successors from each member until they end, or come to a member that was met before. */
+function followed(members: readonly Peer[], bestSuccessor: Rings['bestSuccessor']): Rings {
   const rings: Peer[][] = [];
   const cutOff = new Map<number, Peer>();
   const met = new Set<number>();

@@ -207,14 +207,15 @@ export function isResponsible({ me, predecessor, successors }: PeerState, key: n
 export function idealSuccessors(members: readonly Peer[], index: number, length: number): Peer[] {
   const list: Peer[] = [];
   for (let i = 1; i <= Math.min(length, members.length); i++) list.push(members[(index + i) % members.length]);
-  return list;
+  // A copy has no spare room, so more peers fit into the processor's cache.
+  return list.slice();
 }
 
 /** Every finger as the membership says. */
 export function idealFingers(members: readonly Peer[], id: number, idBits: number, size: number): Peer[] {
   const fingers: Peer[] = [];
   for (let i = 0; i < idBits; i++) fingers.push(members[successorIndex(members, fingerStart(id, i, size))]);
-  return fingers;
+  return fingers.slice();
 }
 
 /**

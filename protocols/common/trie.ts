@@ -60,8 +60,12 @@ export function remove<V>(trie: Trie<V>, key: Key): Trie<V> {
 /** Calls `visit` for each entry, in the order of the hashes. */
 export function forEach<V>(trie: Trie<V>, visit: (value: V, key: Key) => void): void {
   if (trie === null) return;
-  if ('children' in trie) for (const child of trie.children) forEach(child, visit);
-  else for (const [key, value] of trie.entries) visit(value, key);
+  // Properties do this after most events, and iterators over frozen lists are slow.
+  if ('children' in trie) {
+    for (let i = 0; i < WAYS; i++) if (trie.children[i] !== null) forEach(trie.children[i], visit);
+  } else {
+    for (let i = 0; i < trie.entries.length; i++) visit(trie.entries[i][1], trie.entries[i][0]);
+  }
 }
 
 /** All entries, in the order of the hashes. */

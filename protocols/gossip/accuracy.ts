@@ -85,7 +85,7 @@ export function pushSumRounds({
 }
 
 function livePeers(world: World<GossipTypes>): readonly ProcessView<GossipTypes>[] {
-  return Array.from({ length: world.size }, (_, address) => address)
-    .filter((address) => world.alive(address))
-    .map((address) => world.process(address));
+  const live: ProcessView<GossipTypes>[] = [];
+  for (let address = 0; address < world.size; address++) if (world.alive(address)) live.push(world.process(address));
+  return live;
 }

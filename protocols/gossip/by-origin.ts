@@ -28,7 +28,7 @@ export function find<T extends Keyed>(table: readonly T[], origin: Address): T |
 export function put<T extends Keyed>(table: readonly T[], element: T): readonly T[] {
   const at = lowerBound(table, element.origin);
   if (at === table.length) return table.length === 0 ? [element] : [...table, element];
-  const copy = table.slice();
+  const copy = [...table];
   copy.splice(at, table[at].origin === element.origin ? 1 : 0, element);
   return copy;
 }

@@ -140,7 +140,10 @@ export const PROPERTIES = {
     description: 'No live peer suspects a live peer.',
     source: 'accuracy of a failure detector (Chandra and Toueg 1996, section 3)',
     ...explained(
-      (world) => suspicion(world, (holder, origin) => world.alive(origin) && isSuspected(holder, origin)),
+      (world) =>
+        world.config.suspicionUs === null
+          ? null
+          : suspicion(world, (holder, origin) => world.alive(origin) && isSuspected(holder, origin)),
       whySuspected,
     ),
     touchedBy: suspicionsTouched,
@@ -154,6 +157,16 @@ export const PROPERTIES = {
   },
 } satisfies Readonly<Record<string, GossipProperty>>;
 
+/** Five properties go through the origins after the same event, and a list is much faster than a trie. */
+let last = { origins: null as Judged['origins'], list: [] as { truth: OriginTruth; origin: Address }[] };
+
+function originsOf({ origins }: Judged): Readonly<typeof last.list> {
+  if (origins === last.origins) return last.list;
+  last = { origins, list: [] };
+  forEach(origins, (truth, origin) => last.list.push({ truth, origin: Number(origin) }));
+  return last.list;
+}
+
 /** The first violation that concerns a live origin. */
 function firstOrigin(
   judged: Judged,
@@ -161,8 +174,8 @@ function firstOrigin(
   broken: (truth: OriginTruth, origin: Address) => Violation | null,
 ): Violation | null {
   let found: Violation | null = null;
-  forEach(judged.origins, (truth, origin) => {
-    found ??= world.alive(Number(origin)) ? broken(truth, Number(origin)) : null;
+  originsOf(judged).forEach(({ truth, origin }) => {
+    found ??= world.alive(origin) ? broken(truth, origin) : null;
   });
   return found;
 }
@@ -216,11 +229,11 @@ function checkAge(world: GossipWorld, judged: Judged): Violation | null {
   if (boundUs === null) return null;
   const sinceUs = world.nowUs - boundUs;
   let found: Violation | null = null;
-  forEach(judged.origins, (truth, origin) => {
+  originsOf(judged).forEach(({ truth, origin }) => {
     const firstRecent = firstMadeSince(truth, sinceUs);
     if (found !== null || holdersOfOlder(truth, firstRecent) === 0) return;
     const isOld = ({ metadata }: Entry) => indexOf(truth, metadata) < firstRecent;
-    found = holding(world, Number(origin), isOld, `was made more than ${formatDuration(boundUs)} ago`);
+    found = holding(world, origin, isOld, `was made more than ${formatDuration(boundUs)} ago`);
   });
   return found;
 }
@@ -240,14 +253,14 @@ function checkAnswers(world: GossipWorld, judged: Judged): Violation | null {
   const boundUs = world.config.maxAgeUs + world.config.slackUs;
   const sinceUs = world.nowUs - boundUs;
   let found: Violation | null = null;
-  forEach(judged.origins, (truth, origin) => {
+  originsOf(judged).forEach(({ truth, origin }) => {
     const firstRecent = firstMadeSince(truth, sinceUs);
     if (found !== null || holdersOfOlder(truth, firstRecent) === 0) return;
     const isUsed = (entry: Entry) =>
       indexOf(truth, entry.metadata) < firstRecent && isUsable(entry, world.nowUs, world.config);
     found = holding(
       world,
-      Number(origin),
+      origin,
       isUsed,
       `it uses in answers, and which was made more than ${formatDuration(boundUs)} ago`,
     );

@@ -45,7 +45,7 @@ export function toArray<T>(sequence: Sequence<T>): readonly T[] {
 }
 
 function put<T>(node: Node<T>, level: number, index: number, element: T): Node<T> {
-  const copy = node.slice() as unknown[];
+  const copy = [...node] as unknown[];
   const place = slot(index, level);
   copy[place] = level === 0 ? element : put((node[place] as Node<T> | undefined) ?? [], level - 1, index, element);
   return copy as unknown as Node<T>;

@@ -5,14 +5,16 @@
  * Playing them in turns also finds runs that share hidden state, such as a counter of a module or a
  * cache: they soon differ.
  */
+
 import type { Effect } from '../contract/effect.ts';
 import type { Address } from '../contract/protocol-types.ts';
-import type { ObservedEvent, Observer } from '../engine/observer.ts';
+import type { ObservedEvent } from '../engine/observer.ts';
 import { Simulation } from '../engine/simulation.ts';
 import type { Recording } from '../recording/recording.ts';
 import { Replay } from '../recording/replay.ts';
 import { type Trail, TrailRecorder } from '../recording/trail.ts';
 import type { Plan } from '../scenario/plan.ts';
+import { type StepReader, StepRecorder } from '../steps/recorder.ts';
 
 /** A run that can be played event by event: of a plan, or of a recording. */
 export interface Playable {
@@ -21,20 +23,20 @@ export interface Playable {
   step(untilUs: number): boolean;
 }
 
-export type MakePlayable = (observer: Observer) => Playable;
+export type MakePlayable = (reader: StepReader) => Playable;
 
 /** @param freeze whether every rule of the contract is checked. */
 export function ofPlan(plan: Plan, freeze = false): MakePlayable {
-  return (observer) => {
-    const simulation = new Simulation(plan, { observer, freeze });
+  return (reader) => {
+    const simulation = new Simulation(plan, { observer: new StepRecorder(reader), freeze });
     return { simulation, step: (untilUs) => simulation.runUntil(untilUs, 1) === 1 };
   };
 }
 
 /** Plays the recorded run with its injections, up to the end of the recording. */
 export function ofRecording(recording: Recording, plan: Plan): MakePlayable {
-  return (observer) => {
-    const replay = new Replay(recording, plan, observer);
+  return (reader) => {
+    const replay = new Replay(recording, plan, reader);
     const { simulation } = replay;
     return { simulation, step: (untilUs) => simulation.nextEventUs <= untilUs && replay.play(1) === 1 };
   };
@@ -115,8 +117,10 @@ class OneSide implements Side {
 
   constructor(make: MakePlayable) {
     this.playable = make({
-      event: (event) => this.last.push(event),
-      effect: (process, effect) => this.effects.push({ process, effect }),
+      read: (fact) => {
+        if (fact.what === 'event') this.last.push(fact.event);
+        if (fact.what === 'effect') this.effects.push(fact);
+      },
     });
     this.simulation = this.playable.simulation;
   }

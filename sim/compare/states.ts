@@ -3,18 +3,18 @@
  * when the events differ, because a different message may come long before a different state. So
  * it compares the runs whenever time advances, not after each event.
  */
-import type { Input } from '../contract/input.ts';
+
 import type { Address } from '../contract/protocol-types.ts';
-import type { ObservedEvent, Observer } from '../engine/observer.ts';
+import type { Observer } from '../engine/observer.ts';
 import type { Simulation } from '../engine/simulation.ts';
-import { eventText, inputText, type TextContext } from '../explain/words.ts';
+import { actorOf, type Fact, type StepReader, StepRecorder } from '../steps/recorder.ts';
 import { type Difference, differences } from './differences.ts';
 
 /** Something that happened to a process and may have changed its state. */
 export interface Touch {
   readonly process: Address;
   readonly event: number;
-  readonly text: (context: TextContext) => string;
+  readonly fact: Fact;
 }
 
 export interface StateDifference {
@@ -100,14 +100,14 @@ export class StateComparison {
   }
 }
 
-class Run implements Observer {
+class Run implements StepReader {
   readonly simulation: Simulation;
   /** Since the last comparison. */
   touches: Touch[] = [];
   private current = 0;
 
   constructor(make: MakeRun) {
-    this.simulation = make(this);
+    this.simulation = make(new StepRecorder(this));
   }
 
   /** Returns the processes that it touched, and −1 for a fault. */
@@ -122,21 +122,10 @@ class Run implements Observer {
     return address < world.size ? world.process(address).state : undefined;
   }
 
-  event(event: ObservedEvent): void {
-    this.current = event.number;
-    if (event.kind === 'start') this.touch(event.process, (context) => eventText(event, context));
-  }
-
-  input(process: Address, input: Input<never>): void {
-    this.touch(process, (context) => inputText(process, input, context));
-  }
-
-  action(label: string): void {
-    this.touch(-1, () => label);
-  }
-
-  private touch(process: Address, text: Touch['text']): void {
-    this.touches.push({ process, event: this.current, text });
+  read(fact: Fact): void {
+    if (fact.what === 'event') this.current = fact.event.number;
+    const process = 'label' in fact ? -1 : actorOf(fact);
+    if (process !== null) this.touches.push({ process, event: this.current, fact });
   }
 }
 

@@ -68,17 +68,15 @@ export class EffectList<P extends ProtocolTypes> implements Effects<P> {
     us: number,
     name: string,
   ): void {
-    if (this.count === this.rows.length) this.rows.push({ kind, target, value, tag, us, name });
-    else {
-      const row = this.rows[this.count];
-      row.kind = kind;
-      row.target = target;
-      row.value = value;
-      row.tag = tag;
-      row.us = us;
-      row.name = name;
-    }
-    this.count++;
+    // Nulls, because a field of numbers would turn all addresses into floats after the first large id.
+    this.rows[this.count] ??= { kind, target: null, value, tag, us: null, name } as never;
+    const row = this.rows[this.count++];
+    row.kind = kind;
+    row.target = target;
+    row.value = value;
+    row.tag = tag;
+    row.us = us;
+    row.name = name;
   }
 }
 

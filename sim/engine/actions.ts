@@ -1,13 +1,14 @@
 import type { Address, Kinded, ProtocolTypes } from '../contract/protocol-types.ts';
-import type { Cut, Degradation, FaultRun, New } from '../faults/fault.ts';
+import type { Cut, Degradation, FaultRun, New, ProcessControl } from '../faults/fault.ts';
 import { FAULTS } from '../faults/kinds.ts';
 import type { Action, FaultRate, Plan, Selector, TimedAction } from '../scenario/plan.ts';
 import type { AddressSet } from './address-set.ts';
 import { callSystem } from './breakdown.ts';
-import { type Engine, mayFail, scheduleArrival } from './engine.ts';
-import { ACTION, ACTION_END, FAULT_RATE, RESTART } from './event-kind.ts';
-import { isMessage } from './event-queue.ts';
+import { scheduleArrival } from './draws.ts';
+import type { Engine } from './engine.ts';
+import { ACTION, ACTION_END, FAULT_RATE, isMessage, RESTART } from './event-kind.ts';
 import type { ProcessRecord } from './process-record.ts';
+import type { Saved } from './saved.ts';
 import { drawAny, matches, resolve, resolveSides } from './selection.ts';
 import type { Unserved } from './unserved.ts';
 
@@ -39,7 +40,8 @@ export interface Ending {
  * what they change. The faults themselves are in `sim/faults`; this class is their `FaultRun`.
  */
 export class Actions<P extends ProtocolTypes> implements FaultRun {
-  readonly engine: Engine<P>;
+  readonly control: ProcessControl;
+  private readonly engine: Engine<P>;
   private readonly plan: Plan<P>;
   private readonly unserved: Unserved<P>;
   /** One for each action, then one for each fault rate, then one for each injection. */
@@ -56,6 +58,7 @@ export class Actions<P extends ProtocolTypes> implements FaultRun {
 
   constructor(engine: Engine<P>, unserved: Unserved<P>) {
     this.engine = engine;
+    this.control = engine.lifecycle;
     this.unserved = unserved;
     this.plan = engine.plan;
     this.tallies = [...this.plan.actions, ...this.plan.faultRates].map((entry) => tallyOf(entry));
@@ -63,7 +66,7 @@ export class Actions<P extends ProtocolTypes> implements FaultRun {
 
   begin(): void {
     const { engine, plan } = this;
-    this.supervised = plan.supervise.map(({ who }) => drawAny(who, engine, engine.streams.faults));
+    this.supervised = plan.supervise.map(({ who }) => drawAny(who, engine.members, engine.streams.faults));
     plan.actions.forEach((timed, index) => {
       if (timed.afterEvent === null) engine.schedule(timed.atUs, ACTION, index, -1, 0, null);
     });
@@ -74,7 +77,7 @@ export class Actions<P extends ProtocolTypes> implements FaultRun {
 
   /** Schedules a restart if the crashed process has a service manager. */
   crashed(process: ProcessRecord<P>): void {
-    const manager = this.supervised.findIndex((who) => matches(process, who, this.engine));
+    const manager = this.supervised.findIndex((who) => matches(process, who, this.engine.members));
     if (manager >= 0) this.restartAfter(process, this.plan.supervise[manager].afterUs);
   }
 
@@ -104,7 +107,7 @@ export class Actions<P extends ProtocolTypes> implements FaultRun {
       tally.why = null;
       if (tally.isFault) this.engine.disturbed();
     }
-    this.engine.observer?.action?.(tally.label, changed, tally.lasts);
+    this.engine.observer?.action?.(tally.label, changed, tally.lasts, tally.isFault);
   }
 
   /** Returns how many processes, hosts or messages it changed at once. */
@@ -136,7 +139,7 @@ export class Actions<P extends ProtocolTypes> implements FaultRun {
   }
 
   private select(who: Selector): readonly ProcessRecord[] {
-    const addresses = resolve(who, this.engine, this.engine.streams.faults);
+    const addresses = resolve(who, this.engine.members, this.engine.streams.faults);
     if (addresses.length === 0) this.noChange('no process matches');
     return addresses.map((address) => this.engine.processes[address]);
   }
@@ -147,7 +150,7 @@ export class Actions<P extends ProtocolTypes> implements FaultRun {
   }
 
   mayFail(process: ProcessRecord): boolean {
-    return mayFail(this.engine, process);
+    return this.engine.lifecycle.mayFail(process);
   }
 
   restartAfter(process: ProcessRecord, delayUs: number): void {
@@ -155,7 +158,7 @@ export class Actions<P extends ProtocolTypes> implements FaultRun {
   }
 
   sides(selectors: readonly Selector[]): readonly AddressSet[] {
-    return resolveSides(selectors, this.engine, this.engine.streams.faults);
+    return resolveSides(selectors, this.engine.members, this.engine.streams.faults);
   }
 
   cut(cut: New<Cut>, forUs: number | null, why: string): number {
@@ -219,13 +222,15 @@ export class Actions<P extends ProtocolTypes> implements FaultRun {
     const changes =
       place === null
         ? engine.network.end(id)
-        : endings.get(place) === id && endings.delete(place) && FAULTS[kind].end?.(engine.processes[target], engine);
+        : endings.get(place) === id &&
+          endings.delete(place) &&
+          FAULTS[kind].end?.(engine.processes[target], this.control);
     if (changes) engine.disturbed();
   }
 
   onRestart(address: Address, incarnation: number): void {
     const process = this.engine.processes[address];
-    if (process.incarnation === incarnation && this.engine.restart(process)) this.engine.disturbed();
+    if (process.incarnation === incarnation && this.engine.lifecycle.restart(process)) this.engine.disturbed();
   }
 
   private joinMany(args: Readonly<Record<string, unknown>>, count: number): number {
@@ -242,7 +247,7 @@ export class Actions<P extends ProtocolTypes> implements FaultRun {
         this.noChange(`host ${engine.processes[spec.again].host} is down`);
         break;
       }
-      engine.spawn(spec);
+      engine.lifecycle.spawn(spec);
       joined++;
     }
     return joined;
@@ -255,9 +260,9 @@ export class Actions<P extends ProtocolTypes> implements FaultRun {
       this.noChange(`the system ${this.plan.system.name} has no groups to scale`);
       return 0;
     }
-    for (const spec of change.join) engine.spawn(spec);
+    for (const spec of change.join) engine.lifecycle.spawn(spec);
     let left = 0;
-    for (const address of change.leave) if (engine.askToLeave(engine.processes[address])) left++;
+    for (const address of change.leave) if (engine.lifecycle.askToLeave(engine.processes[address])) left++;
     if (change.join.length + left === 0) this.noChange(`${group} already had that size`);
     return change.join.length + left;
   }
@@ -266,7 +271,7 @@ export class Actions<P extends ProtocolTypes> implements FaultRun {
     const { engine } = this;
     const spec = this.plan.system.operations[name];
     let issued = 0;
-    for (const address of resolve(node, engine, engine.streams.faults)) {
+    for (const address of resolve(node, engine.members, engine.streams.faults)) {
       const issuer = engine.processes[address];
       if (!issuer.live || spec.issuable?.(issuer) === false) {
         this.noChange(issuer.live ? `${issuer.name} cannot do that now` : `${issuer.name} was not running`);
@@ -281,7 +286,7 @@ export class Actions<P extends ProtocolTypes> implements FaultRun {
         this.noChange('no operation was possible');
         continue;
       }
-      engine.issue(spec, operation, address, true);
+      engine.operations.issue(spec, operation, address, true);
       issued++;
     }
     if (issued === 0) this.tally.why ??= 'no process matches';
@@ -300,23 +305,17 @@ export class Actions<P extends ProtocolTypes> implements FaultRun {
     this.scheduleFaultRate(index, rate, this.engine.nowUs);
   }
 
-  snapshot(): ActionsState {
+  snapshot() {
     const { tallies, nextId, endings } = this;
     return { tallies: tallies.map((tally) => ({ ...tally })), nextId, endings: new Map(endings) };
   }
 
-  restore(state: ActionsState): void {
+  restore(state: Saved<Actions<P>>): void {
     this.tallies.length = 0;
     for (const tally of state.tallies) this.tallies.push({ ...tally });
     this.nextId = state.nextId;
     this.endings = new Map(state.endings);
   }
-}
-
-export interface ActionsState {
-  readonly tallies: readonly FaultTally[];
-  readonly nextId: number;
-  readonly endings: ReadonlyMap<string, number>;
 }
 
 function tallyOf(entry: TimedAction | FaultRate): FaultTally {

@@ -1,42 +1,54 @@
 import type { ProtocolTypes } from '../contract/protocol-types.ts';
-import type { StreamsState } from '../random/streams.ts';
-import type { Breakdown } from './breakdown.ts';
-import type { CountersState } from './counters.ts';
-import type { EnvironmentState } from './environment.ts';
-import type { ScheduledEvent } from './event-queue.ts';
-import type { FingerprintState } from './fingerprint.ts';
-import type { HistoryState } from './history.ts';
-import type { InjectionsState } from './injections.ts';
-import type { MeasurementsState } from './measurements.ts';
-import type { MembersState } from './members.ts';
-import type { NetworkState } from './network.ts';
-import type { TransportState } from './transport.ts';
+import type { Engine } from './engine.ts';
+import type { Saved } from './saved.ts';
 
-/**
- * The complete state of a run at one moment. Small, because it shares process states with the run.
- */
-export interface Checkpoint {
-  readonly nowUs: number;
-  readonly events: number;
-  readonly current: number;
-  readonly fingerprint: FingerprintState;
-  /** The pending events. They never change, so the run and its checkpoints share them. */
-  readonly pending: readonly ScheduledEvent[];
-  readonly scheduled: number;
-  readonly streams: StreamsState;
-  readonly members: MembersState;
-  readonly transport: TransportState;
-  readonly network: NetworkState;
-  readonly counters: CountersState;
-  readonly environment: EnvironmentState;
-  readonly history: HistoryState<ProtocolTypes>;
-  readonly measurements: MeasurementsState;
-  readonly injections: InjectionsState;
-  readonly judged: unknown;
-  readonly lastDisturbanceUs: number | null;
-  readonly stepIds: number;
-  readonly finished: boolean;
-  readonly breakdown: Breakdown | null;
-  readonly eventsAtThisInstant: number;
-  readonly timersAtThisInstant: number;
+/** The engine's own values. */
+const VALUES = [
+  'nowUs',
+  'events',
+  'scheduled',
+  'current',
+  'eventsAtThisInstant',
+  'timersAtThisInstant',
+  'judged',
+  'lastDisturbanceUs',
+  'finished',
+  'breakdown',
+] as const;
+
+/** Its parts that have a state, each with `snapshot` and `restore`. */
+const PARTS = [
+  'fingerprint',
+  'queue',
+  'streams',
+  'members',
+  'transport',
+  'transfers',
+  'network',
+  'counters',
+  'environment',
+  'history',
+  'measurements',
+  'injections',
+] as const;
+
+/** The complete state of a run at one moment. Small, because it shares states and events with the run. */
+export type Checkpoint = Readonly<Pick<Engine, (typeof VALUES)[number]>> & {
+  readonly [Part in (typeof PARTS)[number]]: Saved<Engine[Part]>;
+};
+
+export function checkpointOf<P extends ProtocolTypes>(engine: Engine<P>): Checkpoint {
+  const values = VALUES.map((name) => [name, engine[name]]);
+  return Object.fromEntries([...values, ...PARTS.map((name) => [name, engine[name].snapshot()])]);
+}
+
+export function restore<P extends ProtocolTypes>(engine: Engine<P>, saved: Checkpoint): void {
+  const { processes, lifecycle, network, members, timers } = engine;
+  for (const name of VALUES) engine[name] = saved[name] as never;
+  for (const name of PARTS) {
+    engine[name].restore(saved[name] as never);
+    // On another branch, the address of a newcomer may have belonged to another process.
+    if (name === 'members') for (const process of processes.slice(lifecycle.founders)) network.place(process, members);
+  }
+  timers.restore(saved.queue);
 }

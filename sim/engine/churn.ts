@@ -4,7 +4,8 @@ import { restUs } from '../random/equilibrium.ts';
 import type { ChurnPlan, Plan } from '../scenario/plan.ts';
 import { SECOND } from '../time.ts';
 import { callSystem } from './breakdown.ts';
-import { type Engine, mayFail, pickLive, scheduleArrival } from './engine.ts';
+import { pickAmong, scheduleArrival } from './draws.ts';
+import type { Engine } from './engine.ts';
 import { CHURN, SESSION } from './event-kind.ts';
 import { awayInEquilibrium, type Changes, tracedChanges } from './presence.ts';
 import type { ProcessRecord } from './process-record.ts';
@@ -109,8 +110,9 @@ export class Churn<P extends ProtocolTypes> {
       this.join(index, () => this.plan.system.membership.join(engine.world, {}, engine.streams.churn));
       return;
     }
-    const process = pickLive(engine, engine.streams.churn, (candidate) => this.isMember(candidate, index));
-    if (process !== null) this.remove(index, process, what === CRASH);
+    const { live, processes } = engine.members;
+    const address = pickAmong(live, engine.streams.churn, (each) => this.isMember(processes[each], index));
+    if (address !== null) this.remove(index, processes[address], what === CRASH);
   }
 
   private join(index: number, newcomer: () => ProcessSpec<P> | null): void {
@@ -120,7 +122,7 @@ export class Churn<P extends ProtocolTypes> {
       this.tallies[index].notJoined++;
       return;
     }
-    const { name } = engine.spawn(spec);
+    const { name } = engine.lifecycle.spawn(spec);
     this.tallies[index].joins++;
     engine.disturbed();
     engine.observer?.action?.(`churn: ${name} joins`, 1);
@@ -147,7 +149,7 @@ export class Churn<P extends ProtocolTypes> {
     if (process.live) {
       // It was asked to leave while it was paused, and leaves when it is resumed.
       this.scheduleReplacement(index, ended, SECOND);
-    } else if (engine.restart(process, true)) {
+    } else if (engine.lifecycle.restart(process, true)) {
       const isNew = ended.incarnation === 0;
       this.tallies[index][isNew ? 'joins' : 'returns']++;
       engine.disturbed();
@@ -213,8 +215,8 @@ export class Churn<P extends ProtocolTypes> {
     const { engine } = this;
     const churn = this.plan.churn[index];
     if (this.countMembers(index) <= churn.keep) return false;
-    if (churn.guard && !mayFail(engine, process)) return false;
-    const removed = crashes ? engine.crash(process) : engine.askToLeave(process);
+    if (churn.guard && !engine.lifecycle.mayFail(process)) return false;
+    const removed = crashes ? engine.lifecycle.crash(process) : engine.lifecycle.askToLeave(process);
     if (removed) {
       this.tallies[index][crashes ? 'crashes' : 'leaves']++;
       engine.disturbed();
@@ -225,7 +227,7 @@ export class Churn<P extends ProtocolTypes> {
 
   private countMembers(index: number): number {
     const { engine } = this;
-    return engine.live.filter((address) => this.isMember(engine.processes[address], index)).length;
+    return engine.members.live.filter((address) => this.isMember(engine.processes[address], index)).length;
   }
 
   private isMember(process: ProcessRecord<P>, index: number): boolean {

@@ -1,4 +1,5 @@
 import { hashText } from './fingerprint.ts';
+import type { Saved } from './saved.ts';
 
 /** Why a message did not reach a process. */
 export type DropReason =
@@ -103,7 +104,7 @@ export class Counters {
     return sent;
   }
 
-  snapshot(): CountersState {
+  snapshot() {
     return {
       figures: [this.sent, this.duplicated, this.delivered, this.dropped, this.retransmitted, this.bytes],
       droppedBy: { ...this.droppedBy },
@@ -111,15 +112,9 @@ export class Counters {
     };
   }
 
-  restore(state: CountersState): void {
+  restore(state: Saved<Counters>): void {
     [this.sent, this.duplicated, this.delivered, this.dropped, this.retransmitted, this.bytes] = state.figures;
     Object.assign(this.droppedBy, state.droppedBy);
     for (const tally of this.tallies) tally.sent = state.sentByKind[tally.kind] ?? 0;
   }
-}
-
-export interface CountersState {
-  readonly figures: readonly [number, number, number, number, number, number];
-  readonly droppedBy: Readonly<Record<DropReason, number>>;
-  readonly sentByKind: Readonly<Record<string, number>>;
 }

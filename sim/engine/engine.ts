@@ -1,67 +1,245 @@
-import type { Address, ProtocolTypes } from '../contract/protocol-types.ts';
-import type { OperationSpec, ProcessSpec } from '../contract/system.ts';
-import type { World } from '../contract/world.ts';
-import type { ProcessControl } from '../faults/fault.ts';
-import type { Stream } from '../random/stream.ts';
-import type { Streams } from '../random/streams.ts';
+import type { Kinded, OperationId, ProtocolTypes } from '../contract/protocol-types.ts';
+import type { Observation } from '../contract/world.ts';
+import { Streams } from '../random/streams.ts';
 import type { Plan } from '../scenario/plan.ts';
-import type { Kernel } from './kernel.ts';
-import type { ProcessRecord, ProcessTable } from './process-record.ts';
-import type { Population } from './selection.ts';
+import { type Breakdown, BrokenRule, callSystem, systemFrames } from './breakdown.ts';
+import { Counters } from './counters.ts';
+import { Environment } from './environment.ts';
+import { EVENTS, REPLY } from './event-kind.ts';
+import { EventQueue, ScheduledEvent } from './event-queue.ts';
+import { Fingerprint } from './fingerprint.ts';
+import { deepFreeze } from './freeze.ts';
+import { History } from './history.ts';
+import { Injections } from './injections.ts';
+import { Lifecycle } from './lifecycle.ts';
+import { Machines } from './machines.ts';
+import { Measurements } from './measurements.ts';
+import { Members } from './members.ts';
+import { Network } from './network.ts';
+import { type Observer, observed } from './observer.ts';
+import { Operations } from './operations.ts';
+import { queueArrivals } from './path/arrivals.ts';
+import { Transfers } from './path/transfers.ts';
+import { SimulatedWorld } from './simulated-world.ts';
+import { checkTimeAdvances } from './standstill.ts';
+import type { Tape } from './tape.ts';
+import { Timers } from './timers.ts';
+import { Transport } from './transport.ts';
 
-/** The engine as the environment sees it: the data that it reads and the actions that it takes. */
-export interface Engine<P extends ProtocolTypes> extends Kernel, Population, ProcessControl {
+export interface SimulationOptions {
+  readonly observer?: Observer | null;
+  /**
+   * Checks every rule of the contract, even without the plan's `strict`: freezes states, messages
+   * and inputs, and accepts only plain data from machines.
+   */
+  readonly freeze?: boolean;
+  /** Keep this many full records, then only bad ones and every 100th. Default: 100,000. */
+  readonly keepFirst?: number;
+  /** False if nothing will show the system's gauges over time. Then only expectations make it read them. */
+  readonly gauges?: boolean;
+}
+
+/**
+ * The event loop, and all parts of a run. `advance` takes the first event, and `event-kind.ts` says
+ * which part handles it. Each part knows the engine, and finds the others here.
+ */
+export class Engine<P extends ProtocolTypes = ProtocolTypes> {
   readonly plan: Plan<P>;
-  readonly processes: readonly ProcessRecord<P>[];
-  readonly table: ProcessTable<P>;
-  readonly world: World<P>;
-  readonly judged: unknown;
-  /** Processes that gave up: they ended by themselves, although they were not asked to leave. */
-  readonly dark: readonly Address[];
+  readonly observer: Observer | null;
+  tape: Tape | null = null;
+  /** See `SimulationOptions`. */
+  readonly freeze: boolean;
+
+  readonly queue = new EventQueue();
+  readonly counters = new Counters();
+  readonly fingerprint = new Fingerprint();
+  readonly members = new Members<P>();
+  readonly processes = this.members.processes;
+  readonly table = this.members.table;
+  readonly world: SimulatedWorld<P> = new SimulatedWorld(this);
+  readonly timers: Timers<P> = new Timers(this);
+  readonly lifecycle: Lifecycle<P> = new Lifecycle(this);
+  readonly operations: Operations<P> = new Operations(this);
   readonly streams: Streams;
-  /** @param returns whether it starts even if it left. Default: depends on the system. */
-  restart(process: ProcessRecord<P>, returns?: boolean): boolean;
-  spawn(spec: ProcessSpec<P>): ProcessRecord<P>;
-  /** @param scripted true if the scenario's script asks for it. */
-  issue(spec: OperationSpec<P>, operation: P['Operation'], issuer: Address, scripted?: boolean): void;
-  skipped(operation: string): void;
-  /** Records a change of the membership or the network: deadlines start here. */
-  disturbed(): void;
-}
+  readonly network: Network;
+  readonly transfers: Transfers<P>;
+  readonly transport: Transport<P>;
+  readonly machines: Machines<P>;
+  readonly history: History<P>;
+  readonly environment: Environment<P>;
+  readonly injections: Injections<P>;
+  readonly measurements: Measurements<P>;
 
-/** Whether the system's failure guard allows this process to crash or leave. */
-export function mayFail<P extends ProtocolTypes>(engine: Engine<P>, process: ProcessRecord<P>): boolean {
-  return engine.plan.system.membership.mayFail?.(engine.world, process.address) ?? true;
-}
+  nowUs = 0;
+  /** How many events were handled, and how many were ever scheduled. */
+  events = 0;
+  scheduled = 0;
+  /** The sequence number of the current event, and the operation that led to it; −1 for none. */
+  current = -1;
+  operation: OperationId = -1;
+  /** Events since time last advanced, and the timers among them that were set at this time. */
+  eventsAtThisInstant = 0;
+  timersAtThisInstant = 0;
+  /** The judge's state. It begins after the first processes have started. */
+  judged: unknown = null;
+  hasBegun = false;
+  lastDisturbanceUs: number | null = null;
+  finished = false;
+  /** Why the run cannot continue, or null. */
+  breakdown: Breakdown | null = null;
 
-/** Schedules the next arrival of a Poisson process, if it is not too late. */
-export function scheduleArrival<P extends ProtocolTypes>(
-  engine: Engine<P>,
-  what: { readonly kind: number; readonly target: number; readonly extra: number },
-  perSecond: number,
-  fromUs: number,
-  untilUs: number,
-  random: Stream,
-): void {
-  if (perSecond <= 0) return;
-  const atUs = fromUs + Math.round(random.exponential(1e6 / perSecond));
-  if (atUs > untilUs) return;
-  engine.schedule(atUs - engine.nowUs, what.kind, what.target, -1, what.extra, null);
-}
-
-/** Draws one live process that matches, or null. */
-export function pickLive<P extends ProtocolTypes>(
-  engine: Engine<P>,
-  random: Stream,
-  wanted: (process: ProcessRecord<P>) => boolean,
-): ProcessRecord<P> | null {
-  const { live, processes } = engine;
-  if (live.length === 0) return null;
-  // Rejection is fast if most processes match. Otherwise, list the matching ones.
-  for (let tries = 0; tries < 16; tries++) {
-    const candidate = processes[live[random.int(live.length)]];
-    if (wanted(candidate)) return candidate;
+  constructor(plan: Plan<P>, options: SimulationOptions) {
+    this.plan = plan;
+    this.observer = options.observer ?? null;
+    this.freeze = options.freeze ?? plan.strict;
+    if (this.freeze) deepFreeze(plan.config);
+    this.streams = new Streams(plan.seed);
+    this.network = new Network(plan.network, this.streams, (fault) => this.environment.actions.onAffected(fault));
+    this.transfers = new Transfers(this, plan.network.transfers !== 'queued');
+    this.transport = new Transport(this);
+    this.machines = new Machines(this);
+    this.history = new History(plan.system.judge, plan.measureFromUs, options.keepFirst);
+    this.environment = new Environment(this);
+    this.injections = new Injections(this);
+    try {
+      this.lifecycle.populate();
+    } catch (error) {
+      this.breakdown = this.breakdownFor(error);
+    }
+    this.measurements = new Measurements(this, options.gauges ?? true);
   }
-  const candidates = live.filter((address) => wanted(processes[address]));
-  return candidates.length === 0 ? null : processes[random.pick(candidates)];
+
+  /** Starts the first processes and schedules the scenario's actions. */
+  begin(): void {
+    if (this.breakdown !== null) {
+      this.observer?.brokeDown?.(this.breakdown);
+      return;
+    }
+    try {
+      this.network.resolveSelectors(this.members, this.streams.setup);
+      this.lifecycle.startFounders();
+      this.judged = callSystem('the judge', () => this.plan.system.judge.init(this.world));
+      if (this.freeze) deepFreeze(this.judged);
+      this.hasBegun = true;
+      this.environment.begin();
+      for (const process of this.processes) if (process.live) this.environment.started(process);
+      this.measurements.begin();
+      queueArrivals(this);
+      this.injections.strike();
+    } catch (error) {
+      this.recordBreakdown(error);
+    }
+  }
+
+  /** Handles events up to a time or number, and returns how many. Stops at a breakdown. */
+  advance(limitUs: number, atMost: number): number {
+    const { queue, measurements, injections } = this;
+    let handled = 0;
+    try {
+      while (handled < atMost && this.breakdown === null) {
+        const event = queue.first();
+        const firstUs = event?.timeUs ?? Infinity;
+        const betweenUs = Math.min(measurements.nextUs, injections.nextUs);
+        if (betweenUs < firstUs && betweenUs <= limitUs) {
+          this.nowUs = betweenUs;
+          measurements.measure();
+          injections.strike();
+          continue;
+        }
+        if (event === null || firstUs > limitUs) {
+          this.nowUs = Math.max(this.nowUs, limitUs);
+          if (limitUs >= this.plan.durationUs) this.finish();
+          break;
+        }
+        handled++;
+        queue.remove(event);
+        this.handle(event);
+      }
+    } catch (error) {
+      this.recordBreakdown(error);
+    }
+    return handled;
+  }
+
+  private handle(event: ScheduledEvent): void {
+    const { fingerprint, observer, measurements, injections } = this;
+    const { timeUs, sequence, kind, target, peer, payload } = event;
+    const hasAdvanced = timeUs !== this.nowUs;
+    this.nowUs = timeUs;
+    this.current = sequence;
+    this.operation = event.operation;
+    this.events++;
+    fingerprint.mixEvent(timeUs | 0, (kind << 24) ^ target ^ Math.imul(peer, 0x61c88647), sequence | 0);
+    if (observer !== null && observer.isMuted !== true) observer.event?.(observed(event, this));
+    if (hasAdvanced) this.eventsAtThisInstant = 0;
+    else checkTimeAdvances(event, this);
+    if (kind <= REPLY) fingerprint.mix(this.counters.tally((payload as Kinded).kind).hash);
+    EVENTS[kind].handle(event, this as unknown as Engine);
+    this.operation = -1;
+    if (measurements.checkEachEvent) measurements.check();
+    if (this.network.path.lines !== null) queueArrivals(this);
+    if (injections.nextUs <= timeUs) injections.strike();
+  }
+
+  /** Schedules an event, caused by the current one. See `ScheduledEvent` for the arguments. */
+  schedule(
+    delayUs: number,
+    kind: number,
+    target: number,
+    peer: number,
+    extra: number,
+    payload: unknown,
+  ): ScheduledEvent {
+    const { nowUs, current } = this;
+    const timeUs = nowUs + delayUs;
+    const event = new ScheduledEvent(timeUs, this.scheduled++, kind, target, peer, extra, payload, current, nowUs);
+    event.operation = this.operation;
+    this.queue.add(event);
+    return event;
+  }
+
+  finish(): void {
+    if (this.finished) return;
+    this.finished = true;
+    this.measurements.checkAtEnd();
+  }
+
+  /** Tells the judge. */
+  observe(seen: Observation<P>): void {
+    if (!this.hasBegun) return;
+    const before = this.judged;
+    this.judged = callSystem('the judge', () => this.plan.system.judge.observe(before, seen, this.world));
+    if (this.freeze) deepFreeze(this.judged);
+    // Properties may read the judge's state and which processes are live.
+    if (this.judged !== before || seen.kind === 'started' || seen.kind === 'stopped')
+      this.measurements.monitors.touchAll();
+  }
+
+  /** Records a change of the membership or the network: deadlines start here. */
+  disturbed(): void {
+    this.lastDisturbanceUs = this.nowUs;
+    // Properties may also depend on pauses and partitions.
+    this.measurements.monitors.touchAll();
+  }
+
+  /** Ends the run if the system under test broke a rule. Rethrows all other errors. */
+  recordBreakdown(error: unknown): void {
+    this.breakdown = this.breakdownFor(error);
+    this.observer?.brokeDown?.(this.breakdown);
+  }
+
+  private breakdownFor(error: unknown): Breakdown {
+    if (!(error instanceof BrokenRule)) throw error;
+    const { rule, message, isMachine } = error;
+    const { nowUs: timeUs, events: event, machines } = this;
+    return {
+      rule,
+      message,
+      process: isMachine ? machines.context.self : null,
+      input: isMachine ? machines.input : null,
+      stack: systemFrames(error.cause),
+      timeUs,
+      event,
+    };
+  }
 }

@@ -1,13 +1,15 @@
-import type { Address, ProtocolTypes } from '../contract/protocol-types.ts';
+import type { ProtocolTypes } from '../contract/protocol-types.ts';
 import { SetupError } from '../contract/system.ts';
-import type { Place, Plan, TimedAction } from '../scenario/plan.ts';
-import { Actions, type ActionsState, type Ending, type FaultTally } from './actions.ts';
-import { Churn, type ChurnTally, type EndedSession } from './churn.ts';
+import type { Place, Plan } from '../scenario/plan.ts';
+import { Actions, type Ending } from './actions.ts';
+import { Churn, type EndedSession } from './churn.ts';
 import type { Engine } from './engine.ts';
 import { ACTION, ACTION_END, CHURN, FAULT_RATE, RESTART, SESSION, WORKLOAD } from './event-kind.ts';
+import type { ScheduledEvent } from './event-queue.ts';
 import type { ProcessRecord } from './process-record.ts';
-import { Unserved, type UnservedState } from './unserved.ts';
-import { Workloads, type WorkloadsState } from './workloads.ts';
+import type { Saved } from './saved.ts';
+import { Unserved } from './unserved.ts';
+import { Workloads } from './workloads.ts';
 
 /**
  * Everything in a run that is not the protocol: actions, churn, workload and faults by rate. It
@@ -15,8 +17,8 @@ import { Workloads, type WorkloadsState } from './workloads.ts';
  */
 export class Environment<P extends ProtocolTypes> {
   private readonly plan: Plan<P>;
-  private readonly actions: Actions<P>;
-  private readonly churn: Churn<P>;
+  readonly actions: Actions<P>;
+  readonly churn: Churn<P>;
   private readonly workloads: Workloads<P>;
   private readonly questions: Unserved<P>;
 
@@ -28,22 +30,9 @@ export class Environment<P extends ProtocolTypes> {
     this.workloads = new Workloads(engine, this.questions);
   }
 
-  get tallies(): readonly FaultTally[] {
-    return this.actions.tallies;
-  }
-
-  get churnTallies(): readonly ChurnTally[] {
-    return this.churn.tallies;
-  }
-
   /** Questions of the workload that no process took, by operation. */
   get unserved(): Readonly<Record<string, number>> {
     return this.questions.total(this.workloads.issuers);
-  }
-
-  /** Called once, when the processes of time 0 exist. @returns those that arrive later. */
-  settle(): ReadonlySet<Address> {
-    return this.churn.settle();
   }
 
   begin(): void {
@@ -57,29 +46,16 @@ export class Environment<P extends ProtocolTypes> {
     this.churn.started(process);
   }
 
-  crashed(process: ProcessRecord<P>): void {
-    this.actions.crashed(process);
-  }
-
-  /** Carries out one of the plan's actions, by its index. */
-  strikePlanned(index: number): void {
-    this.handle(ACTION, index, -1, 0, null);
-  }
-
-  /** Carries out an action that is not in the scenario. */
-  strikeNow(timed: TimedAction): FaultTally {
-    return this.actions.strikeNow(timed);
-  }
-
-  /** The network calls this for each message that the fault affects. */
-  onAffected(fault: number): void {
-    this.actions.onAffected(fault);
-  }
-
   /**
    * Handles the environment's events. @throws SetupError with the place of the scenario's entry.
    */
-  handle(kind: number, target: number, peer: number, extra: number, payload: unknown): void {
+  handle({
+    kind,
+    target,
+    peer,
+    extra,
+    payload,
+  }: Pick<ScheduledEvent, 'kind' | 'target' | 'peer' | 'extra' | 'payload'>): void {
     try {
       this.carryOut(kind, target, peer, extra, payload);
     } catch (error) {
@@ -123,7 +99,7 @@ export class Environment<P extends ProtocolTypes> {
     }
   }
 
-  snapshot(): EnvironmentState {
+  snapshot() {
     return {
       actions: this.actions.snapshot(),
       churn: this.churn.snapshot(),
@@ -132,17 +108,10 @@ export class Environment<P extends ProtocolTypes> {
     };
   }
 
-  restore(state: EnvironmentState): void {
+  restore(state: Saved<Environment<P>>): void {
     this.actions.restore(state.actions);
     this.churn.restore(state.churn);
     this.workloads.restore(state.workloads);
     this.questions.restore(state.unserved);
   }
-}
-
-export interface EnvironmentState {
-  readonly actions: ActionsState;
-  readonly churn: readonly ChurnTally[];
-  readonly workloads: WorkloadsState;
-  readonly unserved: UnservedState;
 }

@@ -1,66 +1,72 @@
-/**
- * The kinds of events. They are numbers, because each event is compared and hashed. They are part
- * of the fingerprint: if you change them, say so in the commit.
- */
-export const DEAD = 0;
-/** A datagram reaches its receiver. */
-export const DATAGRAM = 1;
-/** A process's timer fires. */
-export const TIMER = 2;
-/** A request reaches its receiver. */
-export const REQUEST = 3;
-/** A reply reaches the requester. */
-export const REPLY = 4;
-/** A request times out. */
-export const TIMEOUT = 5;
-/** A connection request reaches the receiver's host (TCP only). */
-export const CONNECT = 6;
-/** The acceptance of a connection reaches the requester (TCP only). */
-export const ACCEPT = 7;
-/** The requester learns that its request was refused, reset or unreachable. */
-export const FAILURE = 8;
-/** A lost segment is sent again (TCP only). */
-export const RETRANSMIT = 9;
-/** An input that waited during a pause reaches its process. */
-export const HELD = 10;
-/** A process restarts. */
-export const RESTART = 11;
-/** A timed action of the scenario starts. */
-export const ACTION = 12;
-/** A fault with a duration ends. */
-export const ACTION_END = 13;
-/** Churn by rate: a process joins, leaves or crashes. */
-export const CHURN = 14;
-/** A process's session ends. */
-export const SESSION = 15;
-/** A workload starts an operation. */
-export const WORKLOAD = 16;
-/** A fault by rate starts. */
-export const FAULT_RATE = 17;
-/** A process starts for the first time. Never queued, only counted and hashed. */
-export const START = 18;
-/** A file or another large message has left its sender, so others get more of the lines. */
-export const TRANSMITTED = 19;
+/** The kinds of events, and which part of the engine handles each. */
+import type { Engine } from './engine.ts';
+import type { ScheduledEvent } from './event-queue.ts';
 
-export const EVENT_NAMES: readonly string[] = [
-  'dead',
-  'datagram',
-  'timer',
-  'request',
-  'reply',
-  'timeout',
-  'connect',
-  'accept',
-  'failure',
-  'retransmit',
-  'held',
-  'restart',
-  'action',
-  'action-end',
-  'churn',
-  'session',
-  'workload',
-  'fault-rate',
-  'start',
-  'transmitted',
-];
+interface EventKind {
+  /** As in traces. */
+  readonly name: string;
+  /** Whether its `target` and `peer` are both processes, or only its `target`, or neither. */
+  readonly about: 'pair' | 'process' | 'scenario';
+  readonly handle: (event: ScheduledEvent, engine: Engine) => void;
+  /** What its process does, if logs and exports should tell it although no machine gets an input. */
+  readonly says: string | null;
+}
+
+/** By number. Numbers are part of the fingerprint, so they never change. */
+export const EVENTS: EventKind[] = [];
+
+function kind(
+  number: number,
+  name: string,
+  about: EventKind['about'],
+  handle: EventKind['handle'],
+  says: string | null = null,
+): number {
+  EVENTS[number] = { name, about, handle, says };
+  return number;
+}
+
+const byEnvironment: EventKind['handle'] = (event, { environment }) => environment.handle(event);
+
+/** A datagram reaches its receiver. */
+export const DATAGRAM = kind(1, 'datagram', 'pair', (event, { transport }) => transport.onDatagram(event));
+/** A process's timer fires. */
+export const TIMER = kind(2, 'timer', 'process', (event, { timers }) => timers.fire(event));
+/** A request reaches its receiver. */
+export const REQUEST = kind(3, 'request', 'pair', (event, { transport }) => transport.onRequest(event));
+/** A reply reaches the requester. */
+export const REPLY = kind(4, 'reply', 'pair', (event, { transport }) => transport.onReply(event));
+/** A request times out. */
+export const TIMEOUT = kind(5, 'timeout', 'pair', (event, { transport }) => transport.onTimeout(event));
+/** A connection request reaches the receiver's host (TCP only). */
+export const CONNECT = kind(6, 'connect', 'pair', (event, { transport }) => transport.onConnect(event));
+/** The acceptance of a connection reaches the requester (TCP only). */
+export const ACCEPT = kind(7, 'accept', 'pair', (event, { transport }) => transport.onAccept(event));
+/** The requester learns that its request was refused, reset or unreachable. */
+export const FAILURE = kind(8, 'failure', 'pair', (event, { transport }) => transport.onFailure(event));
+/** A lost segment is sent again (TCP only). */
+export const RETRANSMIT = kind(9, 'retransmit', 'pair', (event, { transport }) => transport.onRetransmit(event));
+/** An input that waited during a pause reaches its process. */
+export const HELD = kind(10, 'held', 'process', (event, { lifecycle }) => lifecycle.releaseHeld(event));
+/** A process restarts. */
+export const RESTART = kind(11, 'restart', 'process', byEnvironment);
+/** A timed action of the scenario starts. */
+export const ACTION = kind(12, 'action', 'scenario', byEnvironment);
+/** A fault with a duration ends. */
+export const ACTION_END = kind(13, 'action-end', 'scenario', byEnvironment);
+/** Churn by rate: a process joins, leaves or crashes. */
+export const CHURN = kind(14, 'churn', 'scenario', byEnvironment);
+/** A process's session ends. */
+export const SESSION = kind(15, 'session', 'process', byEnvironment);
+/** A workload starts an operation. */
+export const WORKLOAD = kind(16, 'workload', 'scenario', byEnvironment);
+/** A fault by rate starts. */
+export const FAULT_RATE = kind(17, 'fault-rate', 'scenario', byEnvironment);
+/** A process starts for the first time. Never queued, only counted and hashed. */
+export const START = kind(18, 'start', 'process', () => {}, 'starts');
+/** A file or another large message has left its sender, so others get more of the lines. */
+export const TRANSMITTED = kind(19, 'transmitted', 'scenario', (_, { transport }) => transport.onTransmitted());
+
+export function isMessage({ kind }: ScheduledEvent): boolean {
+  return kind === DATAGRAM || kind === REQUEST || kind === REPLY;
+}

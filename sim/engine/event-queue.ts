@@ -1,5 +1,3 @@
-import { DATAGRAM, REPLY, REQUEST } from './event-kind.ts';
-
 /** A future event. Only the queue and the timer lists change its links. */
 export class ScheduledEvent {
   readonly timeUs: number;
@@ -18,6 +16,8 @@ export class ScheduledEvent {
   readonly cause: number;
   /** When it was scheduled. */
   readonly bornUs: number;
+  /** The client's operation that led to it; negative for none. It may have ended since. */
+  operation = -1;
 
   /** Its lane (null for the heap), and its neighbours there. */
   lane: Lane | null = null;
@@ -25,7 +25,7 @@ export class ScheduledEvent {
   next: ScheduledEvent | null = null;
   /** Its index in the heap. */
   heapIndex = -1;
-  /** The next timer of the same process. */
+  /** The next timer of the same process and kind. */
   nextTimer: ScheduledEvent | null = null;
 
   constructor(
@@ -53,10 +53,6 @@ export class ScheduledEvent {
   isBefore(other: ScheduledEvent): boolean {
     return this.timeUs < other.timeUs || (this.timeUs === other.timeUs && this.sequence < other.sequence);
   }
-}
-
-export function isMessage({ kind }: ScheduledEvent): boolean {
-  return kind === DATAGRAM || kind === REQUEST || kind === REPLY;
 }
 
 /**

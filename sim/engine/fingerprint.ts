@@ -1,3 +1,5 @@
+import type { Saved } from './saved.ts';
+
 /**
  * A 64-bit hash of a run's events, computed in two 32-bit halves. Runs with equal fingerprints
  * after the same number of events had the same events. It protects against accidents, not attacks.
@@ -44,19 +46,14 @@ export class Fingerprint {
     return hex(this.high) + hex(this.low);
   }
 
-  snapshot(): FingerprintState {
+  snapshot() {
     return { high: this.high, low: this.low };
   }
 
-  restore(state: FingerprintState): void {
+  restore(state: Saved<Fingerprint>): void {
     this.high = state.high;
     this.low = state.low;
   }
-}
-
-export interface FingerprintState {
-  readonly high: number;
-  readonly low: number;
 }
 
 /** FNV-1a over UTF-16 code units. */

@@ -1,5 +1,31 @@
-/** Plain objects with all their parts frozen, which `Object.isFrozen` cannot tell. */
-const frozen = new WeakSet<object>();
+/** Its constructor returns another object, so a subclass adds its private fields to that one. */
+class Host {
+  constructor(value: object) {
+    // biome-ignore lint/correctness/noConstructorReturn: that is its purpose
+    return value;
+  }
+}
+
+/**
+ * Knows the plain objects with all their parts frozen, which `Object.isFrozen` cannot tell. No
+ * other code can see a private field. A WeakSet for all took a third of the time of a hunt.
+ */
+class Checked extends Host {
+  #isPlain = true;
+  /** Objects that came frozen: some engines add no field to them. */
+  private static readonly others = new WeakSet<object>();
+
+  static has(value: object): boolean {
+    return #isPlain in value ? value.#isPlain : !Object.isExtensible(value) && Checked.others.has(value);
+  }
+
+  static set(value: object, isPlain: boolean): void {
+    if (Object.isExtensible(value)) new Checked(value);
+    else if (#isPlain in value) value.#isPlain = isPlain;
+    else if (isPlain) Checked.others.add(value);
+    else Checked.others.delete(value);
+  }
+}
 
 /** Freezes a value and all its parts, so that a machine that changes it throws. */
 export function deepFreeze<T>(value: T): T {
@@ -14,14 +40,14 @@ export function deepFreeze<T>(value: T): T {
 export function freezeAndCheck(value: unknown): string | null {
   if (typeof value === 'string' || typeof value === 'boolean' || value === null) return null;
   if (typeof value === 'number') return Number.isFinite(value) ? null : ` is ${value}`;
-  if (typeof value === 'object') return frozen.has(value) ? null : freezeObject(value);
+  if (typeof value === 'object') return Checked.has(value) ? null : freezeObject(value);
   return value === undefined ? ' is undefined' : ` is a ${typeof value}`;
 }
 
 function freezeObject(value: object): string | null {
   if (ArrayBuffer.isView(value)) return ` is a ${value.constructor.name}`;
   // Added before its parts, which may refer to it.
-  frozen.add(value);
+  Checked.set(value, true);
   Object.freeze(value);
   let found = classOf(value);
   if (Array.isArray(value)) {
@@ -35,7 +61,7 @@ function freezeObject(value: object): string | null {
       if (inner !== null) found ??= `.${key}${inner}`;
     }
   }
-  if (found !== null) frozen.delete(value);
+  if (found !== null) Checked.set(value, false);
   return found;
 }
 

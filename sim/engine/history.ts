@@ -1,9 +1,11 @@
 import type { Address, Kinded, OperationId, ProtocolTypes } from '../contract/protocol-types.ts';
 import type { Judge } from '../contract/system.ts';
 import type { Judgement, OperationRecord, World } from '../contract/world.ts';
-import { callSystem } from './breakdown.ts';
-import { Columns, type ColumnsState } from './columns.ts';
-import { Log, type LogState } from './log.ts';
+import { thrownBy } from './breakdown.ts';
+import { ById } from './by-id.ts';
+import { Columns } from './columns.ts';
+import { Log } from './log.ts';
+import type { Saved } from './saved.ts';
 
 export interface EndedRecord<P extends ProtocolTypes> extends OperationRecord<P> {
   readonly endUs: number;
@@ -22,6 +24,8 @@ const ABORTED: Judgement = { verdict: 'aborted' };
  */
 export class History<P extends ProtocolTypes> {
   length = 0;
+  /** How many steps of the protocol a script asked for. They have no client, and ids from −1 downwards. */
+  steps = 0;
   /** Workload arrivals without a possible operation, by operation name. */
   skipped: Record<string, number> = {};
   /** Microseconds from invocation to return, by verdict. A column's length counts operations. */
@@ -37,8 +41,7 @@ export class History<P extends ProtocolTypes> {
   private readonly judge: Judge<P, unknown>;
   private readonly measureFromUs: number;
   private readonly keepFirst: number;
-  /** By id, in order of their starts. */
-  private readonly running = new Map<OperationId, Running<P>>();
+  private readonly running = new ById<Running<P>>();
   /** In order of their ends. */
   private readonly kept = new Log<EndedRecord<P>>();
   /** A cache of `records`. */
@@ -72,7 +75,7 @@ export class History<P extends ProtocolTypes> {
 
   /** Pending operations, in order of id. */
   pending(): OperationRecord<P>[] {
-    return Array.from(this.running.values(), ({ record }) => record);
+    return this.running.values().map(({ record }) => record);
   }
 
   begin(
@@ -95,9 +98,13 @@ export class History<P extends ProtocolTypes> {
       startSequence,
       scripted,
     };
-    this.running.set(record.id, { record, judged });
+    this.running.add({ id: record.id, record, judged });
     this.sorted = null;
     return record;
+  }
+
+  skip(operation: string): void {
+    this.skipped[operation] = (this.skipped[operation] ?? 0) + 1;
   }
 
   /** The process of a pending operation; −1 if it has ended or never began. */
@@ -110,10 +117,25 @@ export class History<P extends ProtocolTypes> {
     if (running === undefined) throw new RangeError(`operation ${id} is not pending`);
     const { issuer, operation, startUs, startSequence, scripted } = running.record;
     const status = 'completed' as const;
-    const how = { status, outcome, startSequence, scripted };
-    const unjudged = { id, issuer, operation, startUs, endUs, ...how, judgement: null };
-    const judgement = callSystem('the judge', () => this.judge.verdict(judged, running.judged, unjudged, world));
-    return this.end({ id, issuer, operation, startUs, endUs, ...how, judgement });
+    const unjudged = {
+      id,
+      issuer,
+      operation,
+      startUs,
+      endUs,
+      status,
+      outcome,
+      judgement: null,
+      startSequence,
+      scripted,
+    };
+    let judgement: Judgement;
+    try {
+      judgement = this.judge.verdict(judged, running.judged, unjudged, world);
+    } catch (error) {
+      throw thrownBy('the judge', error);
+    }
+    return this.end({ id, issuer, operation, startUs, endUs, status, outcome, judgement, startSequence, scripted });
   }
 
   /** Adds a number to the judge's measures. */
@@ -123,12 +145,8 @@ export class History<P extends ProtocolTypes> {
 
   /** Aborts the pending operations of a process that ended. */
   abort(issuer: Address, endUs: number): EndedRecord<P>[] {
-    const aborted: EndedRecord<P>[] = [];
-    for (const { record } of this.running.values()) {
-      if (record.issuer !== issuer) continue;
-      aborted.push(this.end({ ...record, endUs, status: 'aborted', judgement: ABORTED }));
-    }
-    return aborted;
+    const own = this.running.values(({ record }) => record.issuer === issuer);
+    return own.map(({ record }) => this.end({ ...record, endUs, status: 'aborted', judgement: ABORTED }));
   }
 
   /** Counts measured operations with this verdict; without one, all except aborted ones. */
@@ -170,11 +188,12 @@ export class History<P extends ProtocolTypes> {
     return verdict !== ABORTED.verdict && this.judge.verdicts[verdict]?.good !== true;
   }
 
-  snapshot(): HistoryState<P> {
+  snapshot() {
     return {
       length: this.length,
+      steps: this.steps,
       skipped: { ...this.skipped },
-      running: [...this.running.values()],
+      running: this.running.values(),
       kept: this.kept.snapshot(),
       forgotten: this.forgotten,
       latencies: this.latencies.snapshot(),
@@ -185,11 +204,11 @@ export class History<P extends ProtocolTypes> {
     };
   }
 
-  restore(saved: HistoryState<P>): void {
+  restore(saved: Saved<History<P>>): void {
     this.length = saved.length;
+    this.steps = saved.steps;
     this.skipped = { ...saved.skipped };
-    this.running.clear();
-    for (const running of saved.running) this.running.set(running.record.id, running);
+    this.running.replace(saved.running);
     this.kept.restore(saved.kept);
     this.forgotten = saved.forgotten;
     this.latencies.restore(saved.latencies);
@@ -202,21 +221,8 @@ export class History<P extends ProtocolTypes> {
 }
 
 interface Running<P extends ProtocolTypes> {
+  readonly id: OperationId;
   readonly record: OperationRecord<P>;
   /** The judge's state when the operation began. */
   readonly judged: unknown;
-}
-
-/** A snapshot of a history; ended operations are shared. */
-export interface HistoryState<P extends ProtocolTypes> {
-  readonly length: number;
-  readonly skipped: Readonly<Record<string, number>>;
-  readonly running: readonly Running<P>[];
-  readonly kept: LogState<EndedRecord<P>>;
-  readonly forgotten: number;
-  readonly latencies: ColumnsState;
-  readonly warmUp: ColumnsState;
-  readonly measures: ColumnsState;
-  readonly firstBadUs: Readonly<Record<string, number>>;
-  readonly corrected: Readonly<Record<string, number>>;
 }

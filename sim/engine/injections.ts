@@ -2,21 +2,10 @@ import type { ProtocolTypes } from '../contract/protocol-types.ts';
 import type { Action, TimedAction } from '../scenario/plan.ts';
 import type { FaultTally } from './actions.ts';
 import type { Engine } from './engine.ts';
-import type { Environment } from './environment.ts';
-import { type Fingerprint, hashText } from './fingerprint.ts';
-import type { Measurements } from './measurements.ts';
+import { ACTION } from './event-kind.ts';
+import { hashText } from './fingerprint.ts';
 import { queueArrivals } from './path/arrivals.ts';
-
-/** The parts of a run that injections use. */
-export interface InjectedRun<P extends ProtocolTypes> extends Engine<P> {
-  readonly events: number;
-  readonly fingerprint: Fingerprint;
-  readonly environment: Environment<P>;
-  readonly measurements: Measurements<P>;
-  finished: boolean;
-  finish(): void;
-  recordBreakdown(error: unknown): void;
-}
+import type { Saved } from './saved.ts';
 
 /**
  * Actions that happen after a given event. A user injects them by hand. A plan that contains the
@@ -25,12 +14,12 @@ export interface InjectedRun<P extends ProtocolTypes> extends Engine<P> {
 export class Injections<P extends ProtocolTypes> {
   /** Injected by hand, in order. */
   manual: readonly TimedAction[] = [];
-  private readonly run: InjectedRun<P>;
+  private readonly run: Engine<P>;
   /** Indices of the plan's injections, in order. */
   private readonly planned: readonly number[];
   private nextIndex = 0;
 
-  constructor(run: InjectedRun<P>) {
+  constructor(run: Engine<P>) {
     this.run = run;
     const { actions } = run.plan;
     const eventBefore = (index: number): number => actions[index].afterEvent ?? 0;
@@ -52,7 +41,7 @@ export class Injections<P extends ProtocolTypes> {
     while (this.nextUs <= run.nowUs) {
       const index = this.planned[this.nextIndex++];
       this.prepare(run.plan.actions[index].action);
-      run.environment.strikePlanned(index);
+      run.environment.handle({ kind: ACTION, target: index, peer: -1, extra: 0, payload: null });
       queueArrivals(run);
       if (run.measurements.checkEachEvent) run.measurements.check();
     }
@@ -65,14 +54,14 @@ export class Injections<P extends ProtocolTypes> {
     this.manual = [...this.manual, timed];
     this.prepare(action);
     try {
-      const tally = environment.strikeNow(timed);
+      const tally = environment.actions.strikeNow(timed);
       queueArrivals(run);
       if (measurements.checkEachEvent) measurements.check();
       return tally;
     } catch (error) {
       run.recordBreakdown(error);
       // The action changed at least one thing.
-      return { ...environment.tallies[environment.tallies.length - 1], changed: 1 };
+      return { ...environment.actions.tallies[environment.actions.tallies.length - 1], changed: 1 };
     }
   }
 
@@ -93,17 +82,12 @@ export class Injections<P extends ProtocolTypes> {
     fingerprint.mixNumber(nowUs);
   }
 
-  snapshot(): InjectionsState {
+  snapshot() {
     return { manual: this.manual, nextIndex: this.nextIndex };
   }
 
-  restore({ manual, nextIndex }: InjectionsState): void {
+  restore({ manual, nextIndex }: Saved<Injections<P>>): void {
     this.manual = manual;
     this.nextIndex = nextIndex;
   }
-}
-
-export interface InjectionsState {
-  readonly manual: readonly TimedAction[];
-  readonly nextIndex: number;
 }

@@ -2,17 +2,9 @@ import type { ProtocolTypes } from '../contract/protocol-types.ts';
 import type { RunSummary, RunTotals } from '../contract/system.ts';
 import { callSystem, checkDeclared } from './breakdown.ts';
 import type { Engine } from './engine.ts';
-import type { History } from './history.ts';
-import { type CheckedRun, Monitors, type MonitorsState, type Watch } from './monitors.ts';
-import { Series, type SeriesState } from './series.ts';
-
-/** The parts of a run that measurements read. */
-export interface MeasuredRun<P extends ProtocolTypes> extends Engine<P>, CheckedRun<P> {
-  readonly history: History<P>;
-  readonly lastDisturbanceUs: number | null;
-  /** Virtual time that all processes together were up. */
-  readonly processUpUs: number;
-}
+import { Monitors, type Watch } from './monitors.ts';
+import type { Saved } from './saved.ts';
+import { Series } from './series.ts';
 
 /**
  * Samples gauges, checks properties and measures the run. This happens between events, so it does
@@ -25,14 +17,16 @@ export class Measurements<P extends ProtocolTypes> {
   readonly checkEachEvent: boolean;
   /** The time of the next measurement. */
   nextUs = 0;
-  private readonly run: MeasuredRun<P>;
+  private readonly run: Engine<P>;
+  private readonly samplesGauges: boolean;
   private readonly checkUs: number;
   private nextCheckUs: number;
   private nextSampleUs: number;
   /** The totals at the start of the measured time; null before. */
   private before: RunTotals | null = null;
 
-  constructor(run: MeasuredRun<P>) {
+  /** @param gauges see `SimulationOptions`. */
+  constructor(run: Engine<P>, gauges: boolean) {
     const { check, durationUs, expect, sampleUs, system } = run.plan;
     this.run = run;
     const watched = new Set(
@@ -41,6 +35,7 @@ export class Measurements<P extends ProtocolTypes> {
       ),
     );
     this.monitors = new Monitors([...watched].map((name) => [name, system.properties[name]] as const));
+    this.samplesGauges = gauges || expect.some(({ subject }) => Object.hasOwn(system.metrics, subject.name));
     this.series = new Series(sampleUs);
     this.checkEachEvent = check === 'event' || (check === 'auto' && run.processes.length <= 128);
     this.checkUs = typeof check === 'number' ? check : Math.max(1, Math.round(durationUs / 100));
@@ -102,18 +97,18 @@ export class Measurements<P extends ProtocolTypes> {
   }
 
   private sample(): void {
-    const { nowUs, live, counters, history } = this.run;
+    const { nowUs, members, counters, history } = this.run;
     this.series.add(nowUs, {
-      'live processes': live.length,
+      'live processes': members.live.length,
       'messages sent': counters.sent,
       'operations begun': history.length,
-      ...this.gauges(),
+      ...(this.samplesGauges ? this.gauges() : {}),
     });
   }
 
   private totalsNow(): RunTotals {
-    const { judged, counters, processUpUs } = this.run;
-    return { judged, gauges: this.gauges(), sentByKind: counters.sentByKind(), processUpUs };
+    const { judged, counters, members, nowUs } = this.run;
+    return { judged, gauges: this.gauges(), sentByKind: counters.sentByKind(), processUpUs: members.upUs(nowUs) };
   }
 
   private gauges(): Readonly<Record<string, number>> {
@@ -125,7 +120,7 @@ export class Measurements<P extends ProtocolTypes> {
 
   /** The summary of the run so far. */
   summary(): RunSummary<P, unknown> {
-    const { world, judged, plan, counters, history, lastDisturbanceUs, processUpUs } = this.run;
+    const { world, judged, plan, counters, history, lastDisturbanceUs, members, nowUs } = this.run;
     const holdsSinceUs: Record<string, number | null> = {};
     for (const watch of this.monitors.all) holdsSinceUs[watch.name] = watch.holds === true ? watch.sinceUs : null;
     // The measured time has not begun, so there is nothing to measure.
@@ -141,11 +136,11 @@ export class Measurements<P extends ProtocolTypes> {
       sentByKind,
       holdsSinceUs,
       lastDisturbanceUs,
-      processUpUs: processUpUs - before.processUpUs,
+      processUpUs: members.upUs(nowUs) - before.processUpUs,
     };
   }
 
-  snapshot(): MeasurementsState {
+  snapshot() {
     const { nextCheckUs, nextSampleUs, before } = this;
     return {
       monitors: this.monitors.snapshot(),
@@ -156,7 +151,7 @@ export class Measurements<P extends ProtocolTypes> {
     };
   }
 
-  restore(state: MeasurementsState): void {
+  restore(state: Saved<Measurements<P>>): void {
     this.monitors.restore(state.monitors);
     this.series.restore(state.series);
     this.nextCheckUs = state.nextCheckUs;
@@ -164,12 +159,4 @@ export class Measurements<P extends ProtocolTypes> {
     this.before = state.before;
     this.updateNext();
   }
-}
-
-export interface MeasurementsState {
-  readonly monitors: MonitorsState;
-  readonly series: SeriesState;
-  readonly nextCheckUs: number;
-  readonly nextSampleUs: number;
-  readonly before: RunTotals | null;
 }

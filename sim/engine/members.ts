@@ -1,12 +1,12 @@
 import type { Machine } from '../contract/machine.ts';
 import type { Address, ProtocolTypes } from '../contract/protocol-types.ts';
 import type { ProcessSpec } from '../contract/system.ts';
-import type { Stream } from '../random/stream.ts';
 import { BrokenRule } from './breakdown.ts';
-import { Host, type HostState, ProcessRecord, type ProcessState, ProcessTable } from './process-record.ts';
+import { Host, ProcessRecord, ProcessTable } from './process-record.ts';
+import type { Saved } from './saved.ts';
 
 /** All processes, past and present, and their hosts. */
-export class Members<P extends ProtocolTypes> {
+export class Members<P extends ProtocolTypes = ProtocolTypes> {
   readonly processes: ProcessRecord<P>[] = [];
   readonly table = new ProcessTable<P>();
   readonly hosts = new Map<string, Host>();
@@ -14,7 +14,7 @@ export class Members<P extends ProtocolTypes> {
   readonly live: Address[] = [];
   /** Processes that gave up: they ended by themselves, although they were not asked to leave. */
   readonly dark: Address[] = [];
-  sharedHosts = false;
+  private sharedHosts = false;
   private readonly names = new Map<string, Address>();
   /** Whether any clock was ever wrong. */
   private skewed = false;
@@ -55,6 +55,10 @@ export class Members<P extends ProtocolTypes> {
   named(name: string): ProcessRecord<P> | undefined {
     const address = this.names.get(name);
     return address === undefined ? undefined : this.processes[address];
+  }
+
+  shareHost(one: Address, other: Address): boolean {
+    return one === other || (this.sharedHosts && this.processes[one].hostRecord === this.processes[other].hostRecord);
   }
 
   started(process: ProcessRecord<P>, nowUs: number): void {
@@ -102,33 +106,33 @@ export class Members<P extends ProtocolTypes> {
     return this.skewed ? this.processes[address].hostRecord.realUs(localUs) : localUs;
   }
 
-  snapshot(): MembersState {
+  snapshot() {
     return {
       processes: this.processes.map((record) => ({
-        record: record as unknown as ProcessRecord,
+        record,
         state: record.snapshot(),
       })),
-      hosts: [...this.hosts.values()].map((host) => ({ host, state: host.snapshot() })),
+      hosts: [...this.hosts.values()].map((host) => ({ host, state: { ...host } })),
       live: this.live.slice(),
       dark: this.dark.slice(),
       endedUpUs: this.endedUpUs,
     };
   }
 
-  restore(saved: MembersState, newStream: (address: Address) => Stream): void {
+  restore(saved: Saved<Members<P>>): void {
     this.processes.length = 0;
     // `World.states` shows this array, and another branch may have had more processes.
     this.table.states.length = saved.processes.length;
     this.names.clear();
     for (const { record, state } of saved.processes) {
-      record.restore(state, newStream);
-      this.processes.push(record as ProcessRecord<P>);
+      record.restore(state);
+      this.processes.push(record);
       this.names.set(record.name, record.address);
     }
     this.hosts.clear();
     this.skewed = false;
     for (const { host, state } of saved.hosts) {
-      host.restore(state);
+      Object.assign(host, state);
       this.skewed ||= host.skewed;
       this.hosts.set(host.name, host);
     }
@@ -145,13 +149,4 @@ export function freeName(role: string, address: Address, others: { named(name: s
   let number = address;
   while (others.named(`${role}-${number}`) !== undefined) number++;
   return `${role}-${number}`;
-}
-
-export interface MembersState {
-  /** Includes the records, because other branches may have other processes. */
-  readonly processes: readonly { readonly record: ProcessRecord; readonly state: ProcessState }[];
-  readonly hosts: readonly { readonly host: Host; readonly state: HostState }[];
-  readonly live: readonly Address[];
-  readonly dark: readonly Address[];
-  readonly endedUpUs: number;
 }

@@ -3,7 +3,8 @@ import type { Property } from '../contract/system.ts';
 import { type Violation, violationOf } from '../contract/violation.ts';
 import type { World } from '../contract/world.ts';
 import { callSystem } from './breakdown.ts';
-import type { Reads } from './simulated-world.ts';
+import type { Engine } from './engine.ts';
+import type { Saved } from './saved.ts';
 
 /** A violation when it was first observed, with the states of its processes. */
 export interface ObservedViolation {
@@ -42,18 +43,6 @@ export interface Watch {
   readonly trueIntervals: readonly Interval[];
   /** When the check gave up, and why. Only what was seen before is certain. Null if it never did. */
   readonly gaveUp: { readonly timeUs: number; readonly message: string } | null;
-}
-
-/** A run, as checks see it. */
-export interface CheckedRun<P extends ProtocolTypes> {
-  readonly world: World<P>;
-  readonly judged: unknown;
-  /** The number of events so far. */
-  readonly events: number;
-  /** What the current check has read. */
-  readonly reads: Reads;
-  /** Whether the world still has all operations. */
-  readonly hasAllOperations: boolean;
 }
 
 /**
@@ -125,7 +114,7 @@ export class Monitors<P extends ProtocolTypes> {
   }
 
   /** Checks the marked properties, and reports those that changed. */
-  check(run: CheckedRun<P>, changed: (watch: Watch) => void): void {
+  check(run: Engine<P>, changed: (watch: Watch) => void): void {
     if (!this.anyDirty) return;
     this.anyDirty = false;
     for (let i = 0; i < this.dirty.length; i++) {
@@ -142,7 +131,7 @@ export class Monitors<P extends ProtocolTypes> {
    * Checks the properties that read the time once more, at the end of the run: they may have changed
    * since the last event that touched them. A check that finds nothing new does not count.
    */
-  checkAtEnd(run: CheckedRun<P>, changed: (watch: Watch) => void): void {
+  checkAtEnd(run: Engine<P>, changed: (watch: Watch) => void): void {
     this.check(run, changed);
     for (let i = 0; i < this.readsTime.length; i++) {
       if (!this.readsTime[i]) continue;
@@ -154,7 +143,8 @@ export class Monitors<P extends ProtocolTypes> {
     }
   }
 
-  private violationNow(index: number, { world, judged, reads, hasAllOperations }: CheckedRun<P>): Violation | null {
+  private violationNow(index: number, { world, judged, history }: Engine<P>): Violation | null {
+    const { reads } = world;
     const [name, property] = this.properties[index];
     reads.operations = false;
     reads.messages = false;
@@ -164,10 +154,10 @@ export class Monitors<P extends ProtocolTypes> {
     this.readsTime[index] = reads.time;
     // Each event can change the messages in flight.
     if (reads.messages) this.mark(index);
-    return reads.operations && !hasAllOperations ? FORGOTTEN : violation;
+    return reads.operations && history.forgotten > 0 ? FORGOTTEN : violation;
   }
 
-  snapshot(): MonitorsState {
+  snapshot() {
     const { watches, dirty, readsOperations, readsTime } = this;
     return {
       watches: watches.slice(),
@@ -177,7 +167,7 @@ export class Monitors<P extends ProtocolTypes> {
     };
   }
 
-  restore(state: MonitorsState): void {
+  restore(state: Saved<Monitors<P>>): void {
     this.watches = state.watches.slice();
     state.dirty.forEach((isDirty, i) => {
       this.dirty[i] = isDirty;
@@ -186,13 +176,6 @@ export class Monitors<P extends ProtocolTypes> {
     });
     this.anyDirty = state.dirty.some((isDirty) => isDirty);
   }
-}
-
-export interface MonitorsState {
-  readonly watches: readonly Watch[];
-  readonly dirty: readonly boolean[];
-  readonly readsOperations: readonly boolean[];
-  readonly readsTime: readonly boolean[];
 }
 
 const FORGOTTEN: Violation = {
@@ -204,7 +187,7 @@ const FORGOTTEN: Violation = {
 function updated<P extends ProtocolTypes>(
   watch: Watch,
   violation: Violation | null,
-  { world, events }: CheckedRun<P>,
+  { world, events }: Engine<P>,
 ): Watch {
   const { nowUs } = world;
   const checks = watch.checks + 1;
@@ -220,7 +203,7 @@ function updated<P extends ProtocolTypes>(
   }
   const holds = violation === null;
   const lastViolation = violation ?? watch.lastViolation;
-  if (holds === watch.holds) return { ...watch, checks, checkedUs: nowUs, lastViolation };
+  if (holds === watch.holds) return checkedAgain(watch, nowUs, lastViolation);
   const observed = violation === null ? null : withStates(violation, world, events);
   const broke = watch.everHeld ? observed : null;
   return {
@@ -239,6 +222,25 @@ function updated<P extends ProtocolTypes>(
       : watch.trueIntervals.map((interval) =>
           interval.untilUs === null ? { fromUs: interval.fromUs, untilUs: nowUs } : interval,
         ),
+  };
+}
+
+/** Written out, since nearly every check ends here: a spread would take longer than most checks. */
+function checkedAgain(watch: Watch, checkedUs: number, lastViolation: Violation | null): Watch {
+  const { name, holds, sinceUs, everHeld, firstViolation, firstBreak, lastBreak, trueIntervals, gaveUp } = watch;
+  return {
+    name,
+    holds,
+    sinceUs,
+    checks: watch.checks + 1,
+    checkedUs,
+    everHeld,
+    firstViolation,
+    firstBreak,
+    lastBreak,
+    lastViolation,
+    trueIntervals,
+    gaveUp,
   };
 }
 

@@ -7,12 +7,14 @@ import type { Stream } from '../random/stream.ts';
 import type { Streams } from '../random/streams.ts';
 import type { LinkRule, NetworkPlan, Selector } from '../scenario/plan.ts';
 import { type AddressSet, contains } from './address-set.ts';
+import type { Members } from './members.ts';
 import { transmissionUs } from './path/access-lines.ts';
 import type { Line } from './path/fair-shares.ts';
 import { linkKey } from './path/model.ts';
 import { Path } from './path/path.ts';
 import type { ProcessRecord } from './process-record.ts';
-import { drawAny, matches, type Population } from './selection.ts';
+import type { Saved } from './saved.ts';
+import { drawAny, matches } from './selection.ts';
 
 /** The current behaviour of a link. */
 export interface Link {
@@ -78,9 +80,9 @@ export class Network {
   }
 
   /** Draws `any` in all selectors of the network, and applies them to all processes of time 0. */
-  resolveSelectors(population: Population, random: Random): void {
+  resolveSelectors(members: Members, random: Random): void {
     const { regions, links } = this.plan;
-    const drawAnyIn = (selector: Selector) => drawAny(selector, population, random);
+    const drawAnyIn = (selector: Selector) => drawAny(selector, members, random);
     this.placement = (regions?.placement ?? []).map(({ region, who }) => ({ region, who: drawAnyIn(who) }));
     this.rules = links.map((rule) => ({
       rule: { ...rule, from: drawAnyIn(rule.from), to: drawAnyIn(rule.to) },
@@ -89,22 +91,22 @@ export class Network {
     }));
     this.path = new Path(this.plan, this.streams, drawAnyIn);
     this.updateUniformDelay();
-    for (const process of population.processes) this.place(process, population);
+    for (const process of members.processes) this.place(process, members);
   }
 
   /** Finds the region and link rules of a process. Also called for each newcomer. */
-  place(process: ProcessRecord, population: Population): void {
-    this.path.place(process, population);
+  place(process: ProcessRecord, members: Members): void {
+    this.path.place(process, members);
     const { address } = process;
     const { placement } = this;
     if (placement.length > 0) {
       const everywhere = placement.map(({ who }) => who);
-      const place = placement.findLast(({ who }) => matches(process, who, population, everywhere));
+      const place = placement.findLast(({ who }) => matches(process, who, members, everywhere));
       this.regionOf[address] = place?.region ?? 0;
     }
     for (const { rule, from, to } of this.rules) {
-      from[address] = matches(process, rule.from, population, [rule.to]);
-      to[address] = matches(process, rule.to, population, [rule.from]);
+      from[address] = matches(process, rule.from, members, [rule.to]);
+      to[address] = matches(process, rule.to, members, [rule.from]);
     }
   }
 
@@ -151,10 +153,11 @@ export class Network {
   /** The mean delay between processes on different hosts, without faults and queues. */
   meanDelayUs(from: Address, to: Address): number {
     if (this.plan.roundUs !== null) return 0;
-    const special = this.rules.findLast((each) => each.rule.latency !== undefined && isOn(each, from, to));
     const { byRegion, regionOf } = this;
     const usual = byRegion === null ? this.defaultLink : byRegion[regionOf[from] ?? 0][regionOf[to] ?? 0];
-    return this.path.distanceUs(from, to) + meanUs(special?.rule.latency ?? usual.latency);
+    let { latency } = usual;
+    for (const each of this.rules) if (isOn(each, from, to)) latency = each.rule.latency ?? latency;
+    return this.path.distanceUs(from, to) + meanUs(latency);
   }
 
   /** Draws the delay of a packet, including the wait for bandwidth. */
@@ -241,7 +244,7 @@ export class Network {
     this.uniformDelayUs = plain && defaultLink.latency.kind === 'constant' ? defaultLink.latency.us : -1;
   }
 
-  snapshot(): NetworkState {
+  snapshot() {
     return {
       cuts: this.cuts,
       degradations: this.degradations,
@@ -250,20 +253,13 @@ export class Network {
     };
   }
 
-  restore(state: NetworkState): void {
+  restore(state: Saved<Network>): void {
     this.cuts = state.cuts;
     this.degradations = state.degradations;
     this.busyUntilUs = new Map(state.busyUntilUs);
     this.path.restore(state.path);
     this.updateUniformDelay();
   }
-}
-
-export interface NetworkState {
-  readonly cuts: readonly Cut[];
-  readonly degradations: readonly Degradation[];
-  readonly busyUntilUs: readonly (readonly [number, number])[];
-  readonly path: readonly unknown[];
 }
 
 /** Whether the rule is about packets from one to the other. */

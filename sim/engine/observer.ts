@@ -1,17 +1,22 @@
 import type { Effect } from '../contract/effect.ts';
 import type { Input } from '../contract/input.ts';
-import type { Address, Kinded } from '../contract/protocol-types.ts';
+import type { Address, Kinded, OperationId, ProtocolTypes } from '../contract/protocol-types.ts';
 import type { OperationRecord, ProcessView } from '../contract/world.ts';
 import type { Breakdown } from './breakdown.ts';
 import type { DropReason } from './counters.ts';
-import { EVENT_NAMES, HELD, RESTART, SESSION, TIMER } from './event-kind.ts';
-import { isMessage, type ScheduledEvent } from './event-queue.ts';
+import type { Engine } from './engine.ts';
+import { EVENTS, isMessage, TIMER } from './event-kind.ts';
+import type { ScheduledEvent } from './event-queue.ts';
 
 /**
- * Receives everything that happens in a run: for traces, event logs and space-time diagrams. It
+ * Receives everything that happens in a run: `StepRecorder` does, or a user's own program. It
  * must not change anything: the fingerprint is the same with and without an observer.
  */
 export interface Observer {
+  /** While this is true, it gets no events, inputs and effects, and costs next to nothing. */
+  readonly isMuted?: boolean;
+  /** Gets the `Simulation`, before its first process starts. */
+  created?(simulation: unknown): void;
   /** An event is about to be handled. */
   event?(event: ObservedEvent): void;
   /** A process is about to handle an input, as part of the last event. */
@@ -27,8 +32,11 @@ export interface Observer {
   /**
    * A fault, membership change or other action of the environment happened.
    * @param lasts links were cut or degraded; this changes something only when it affects a message.
+   * @param isFault false for an operation or a step that a script asks for.
    */
-  action?(label: string, changed: number, lasts?: boolean): void;
+  action?(label: string, changed: number, lasts?: boolean, isFault?: boolean): void;
+  /** A process has crashed (`down`) or exited (`gone`). */
+  stopped?(process: Address, status: 'down' | 'gone'): void;
   /** A watched property became true or false. */
   property?(name: string, holds: boolean, message: string | null): void;
   /** The system under test broke a rule of the contract, which ends the run. */
@@ -40,7 +48,7 @@ export interface ObservedEvent {
   readonly number: number;
   readonly sequence: number;
   readonly timeUs: number;
-  /** One of `EVENT_NAMES`. */
+  /** Its name in `event-kind.ts`. */
   readonly kind: string;
   /** The process concerned, −1 for none. */
   readonly process: Address;
@@ -52,6 +60,10 @@ export interface ObservedEvent {
   readonly bornUs: number;
   /** The message or timer, or null. */
   readonly subject: Kinded | null;
+  /** The pending operation of a client that led to it, or null. */
+  readonly operation: OperationId | null;
+  /** What the process does, for an event that is told although it is no input; else null. */
+  readonly says: string | null;
   /** The process that starts; null for other events. */
   readonly started: Pick<ProcessView, 'name' | 'role' | 'host'> | null;
 }
@@ -63,38 +75,24 @@ export interface ObservedDrop {
   readonly message: Kinded;
 }
 
-/** @param number see `ObservedEvent`. */
-export function observed(event: ScheduledEvent, number: number): ObservedEvent {
+export function observed<P extends ProtocolTypes>(
+  event: ScheduledEvent,
+  { events, history }: Engine<P>,
+): ObservedEvent {
+  const { name, about, says } = EVENTS[event.kind];
   const { sequence, timeUs, kind, target, peer, cause, bornUs, payload } = event;
   return {
-    number,
+    number: events,
     sequence,
     timeUs,
-    kind: EVENT_NAMES[kind],
-    process: kind <= HELD || kind === RESTART || kind === SESSION ? target : -1,
-    peer: kind <= HELD ? peer : -1,
+    kind: name,
+    process: about === 'scenario' ? -1 : target,
+    peer: about === 'pair' ? peer : -1,
     cause,
     bornUs,
     subject: isMessage(event) || kind === TIMER ? (payload as Kinded) : null,
+    operation: history.issuerOfPending(event.operation) < 0 ? null : event.operation,
+    says,
     started: null,
-  };
-}
-
-/** An observer that passes everything on to both, in this order. */
-export function both(first: Observer, second: Observer): Observer {
-  const tell = (something: (observer: Observer) => void) => {
-    something(first);
-    something(second);
-  };
-  return {
-    event: (event) => tell((each) => each.event?.(event)),
-    input: (process, input) => tell((each) => each.input?.(process, input)),
-    effect: (process, effect) => tell((each) => each.effect?.(process, effect)),
-    dropped: (drop) => tell((each) => each.dropped?.(drop)),
-    began: (record) => tell((each) => each.began?.(record)),
-    ended: (record) => tell((each) => each.ended?.(record)),
-    action: (label, changed, lasts) => tell((each) => each.action?.(label, changed, lasts)),
-    property: (name, holds, message) => tell((each) => each.property?.(name, holds, message)),
-    brokeDown: (breakdown) => tell((each) => each.brokeDown?.(breakdown)),
   };
 }

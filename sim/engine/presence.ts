@@ -35,7 +35,7 @@ export function tracedChanges<P extends ProtocolTypes>(
 ): Changes {
   if (trace === null) return new Map();
   const { file, processes } = trace;
-  const unknown = processes.filter(({ name }) => engine.named(name) === undefined);
+  const unknown = processes.filter(({ name }) => engine.members.named(name) === undefined);
   if (unknown.length === processes.length) {
     return new Map(members.slice(0, processes.length).map(({ address }, i) => [address, processes[i].changesUs]));
   }
@@ -44,5 +44,5 @@ export function tracedChanges<P extends ProtocolTypes>(
     error.place = place;
     throw error;
   }
-  return new Map(processes.map(({ name, changesUs }) => [engine.named(name)?.address ?? -1, changesUs]));
+  return new Map(processes.map(({ name, changesUs }) => [engine.members.named(name)?.address ?? -1, changesUs]));
 }

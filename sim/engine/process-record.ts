@@ -2,8 +2,8 @@ import type { Input } from '../contract/input.ts';
 import type { Machine } from '../contract/machine.ts';
 import type { Address, ProtocolTypes } from '../contract/protocol-types.ts';
 import type { ProcessStatus, ProcessView } from '../contract/world.ts';
-import type { Stream, StreamState } from '../random/stream.ts';
-import type { ScheduledEvent } from './event-queue.ts';
+import type { Stream } from '../random/stream.ts';
+import type { Saved } from './saved.ts';
 
 /** A computer with its own clock, on which processes run. */
 export class Host {
@@ -40,29 +40,6 @@ export class Host {
     this.anchorLocalUs = nowUs + offsetUs;
     this.rate = rate;
   }
-
-  snapshot(): HostState {
-    const { up, skewed, anchorUs, anchorLocalUs, rate } = this;
-    return { up, skewed, anchorUs, anchorLocalUs, rate, processes: this.processes };
-  }
-
-  restore(saved: HostState): void {
-    this.up = saved.up;
-    this.skewed = saved.skewed;
-    this.anchorUs = saved.anchorUs;
-    this.anchorLocalUs = saved.anchorLocalUs;
-    this.rate = saved.rate;
-    this.processes = saved.processes;
-  }
-}
-
-export interface HostState {
-  readonly up: boolean;
-  readonly skewed: boolean;
-  readonly anchorUs: number;
-  readonly anchorLocalUs: number;
-  readonly rate: number;
-  readonly processes: readonly Address[];
 }
 
 /** A waiting input. A timer's id allows it to be cancelled. */
@@ -86,14 +63,10 @@ export class ProcessTable<P extends ProtocolTypes> {
   readonly records: ProcessRecord<P>[] = [];
   readonly states: P['State'][] = [];
   readonly machines: Machine<P>[] = [];
-  /** Created at the first draw: most processes of a large run never draw. */
-  readonly streams: (Stream | null)[] = [];
   /** CLOSED, OPEN or HOLDING. */
   gates = new Uint8Array(64);
   /** How many times each process was started. */
   incarnations = new Int32Array(64);
-  /** The first timer of each process. */
-  readonly firstTimer: (ScheduledEvent | null)[] = [];
   /** The first sent and accepted request of each process, as slots of the request table; or −1. */
   firstRequest = new Int32Array(64).fill(-1);
   firstAccepted = new Int32Array(64).fill(-1);
@@ -104,10 +77,8 @@ export class ProcessTable<P extends ProtocolTypes> {
     this.records[address] = record;
     this.states[address] = null;
     this.machines[address] = machine;
-    this.streams[address] = null;
     this.gates[address] = CLOSED;
     this.incarnations[address] = 0;
-    this.firstTimer[address] = null;
     this.firstRequest[address] = -1;
     this.firstAccepted[address] = -1;
   }
@@ -142,6 +113,8 @@ export class ProcessRecord<P extends ProtocolTypes = ProtocolTypes> implements P
   stoppedAtUs: number | null = null;
   /** Whether the environment has asked it to leave. */
   isLeaving = false;
+  /** Created at the first draw: most processes of a large run never draw. */
+  stream: Stream | null = null;
   readonly machine: Machine<P>;
   readonly role: string;
   readonly name: string;
@@ -214,46 +187,27 @@ export class ProcessRecord<P extends ProtocolTypes = ProtocolTypes> implements P
     return this.table.gates[this.address] !== CLOSED;
   }
 
-  snapshot(): ProcessState {
-    const { table, address } = this;
+  forgetHeldTimer(kind: string, id: number): void {
+    const isOther = ({ input, timerId }: Held<P>) =>
+      input.kind !== 'timer' || timerId !== id || input.timer.kind !== kind;
+    this.waiting &&= this.waiting.filter(isOther);
+  }
+
+  snapshot() {
+    const { status, incarnation, state, durable, boot, startedAtUs, stoppedAtUs, isLeaving, liveIndex, stream } = this;
     return {
-      status: this.status,
-      incarnation: this.incarnation,
-      state: this.state,
-      durable: this.durable,
-      boot: this.boot,
-      startedAtUs: this.startedAtUs,
-      stoppedAtUs: this.stoppedAtUs,
-      isLeaving: this.isLeaving,
-      stream: table.streams[address]?.snapshot() ?? null,
-      firstRequest: table.firstRequest[address],
-      firstAccepted: table.firstAccepted[address],
-      liveIndex: this.liveIndex,
-      held: this.held === null ? null : this.held.slice(),
+      fields: { status, incarnation, state, durable, boot, startedAtUs, stoppedAtUs, isLeaving, liveIndex, stream },
+      stream: stream?.snapshot() ?? null,
+      held: this.held?.slice() ?? null,
     };
   }
 
-  restore(saved: ProcessState, newStream: (address: Address) => Stream): void {
-    const { table, address } = this;
-    const stream = table.streams[address] ?? null;
+  restore({ fields, stream, held }: Saved<ProcessRecord<P>>): void {
     // On another branch, this address may have belonged to another process.
-    table.add(this);
-    this.status = saved.status;
-    this.incarnation = saved.incarnation;
-    this.state = saved.state;
-    this.durable = saved.durable;
-    this.boot = saved.boot;
-    this.startedAtUs = saved.startedAtUs;
-    this.stoppedAtUs = saved.stoppedAtUs;
-    this.isLeaving = saved.isLeaving;
-    table.firstRequest[address] = saved.firstRequest;
-    table.firstAccepted[address] = saved.firstAccepted;
-    this.liveIndex = saved.liveIndex;
-    this.held = saved.held === null ? null : (saved.held.slice() as Held<P>[]);
-    if (saved.stream !== null) {
-      table.streams[address] = stream ?? newStream(address);
-      table.streams[address].restore(saved.stream);
-    }
+    this.table.add(this);
+    Object.assign(this, fields);
+    this.held = held?.slice() ?? null;
+    if (stream !== null) this.stream?.restore(stream);
   }
 }
 
@@ -310,21 +264,4 @@ export class ProcessCursor<P extends ProtocolTypes> implements ProcessView<P> {
   private get record(): ProcessRecord<P> {
     return this.table.records[this.address];
   }
-}
-
-/** A snapshot of a process; it shares the states. */
-export interface ProcessState {
-  readonly status: ProcessStatus;
-  readonly incarnation: number;
-  readonly state: unknown;
-  readonly durable: unknown;
-  readonly boot: unknown;
-  readonly startedAtUs: number;
-  readonly stoppedAtUs: number | null;
-  readonly isLeaving: boolean;
-  readonly stream: StreamState | null;
-  readonly firstRequest: number;
-  readonly firstAccepted: number;
-  readonly liveIndex: number;
-  readonly held: readonly unknown[] | null;
 }

@@ -1,27 +1,40 @@
 import type { Address, Kinded, ProtocolTypes, RequestId } from '../contract/protocol-types.ts';
 import type { ScheduledEvent } from './event-queue.ts';
 import type { ProcessTable } from './process-record.ts';
+import type { Saved } from './saved.ts';
 
 /** A request that still waits for an answer. */
-export interface PendingRequest {
+export class PendingRequest {
   readonly id: RequestId;
   readonly from: Address;
   readonly to: Address;
   readonly message: Kinded;
   readonly tag: unknown;
   /** Null after the time-out. */
-  timeout: ScheduledEvent | null;
+  timeout: ScheduledEvent | null = null;
   /** Whether the message was sent; before that, it waits for the connection. */
-  sent: boolean;
+  sent = false;
   /** The receiver's incarnation that accepted the connection (over UDP: the packet); 0 for none. */
-  acceptedBy: number;
-  answered: boolean;
+  acceptedBy = 0;
+  answered = false;
   // Neighbours in the requester's list and in the receiver's list of accepted requests; −1 for
   // none.
-  nextOwn: number;
-  previousOwn: number;
-  nextAccepted: number;
-  previousAccepted: number;
+  nextOwn = -1;
+  previousOwn = -1;
+  nextAccepted = -1;
+  previousAccepted = -1;
+
+  constructor(id: RequestId, from: Address, to: Address, message: Kinded, tag: unknown) {
+    this.id = id;
+    this.from = from;
+    this.to = to;
+    this.message = message;
+    this.tag = tag;
+  }
+
+  copy(): PendingRequest {
+    return Object.assign(new PendingRequest(this.id, this.from, this.to, this.message, this.tag), this);
+  }
 }
 
 /**
@@ -45,21 +58,8 @@ export class RequestTable {
     const slot = this.free.pop() ?? this.slots.push(null) - 1;
     const use = (this.uses[slot] ?? 0) + 1;
     this.uses[slot] = use;
-    const request: PendingRequest = {
-      id: use * SLOTS + slot,
-      from: requester,
-      to,
-      message,
-      tag,
-      timeout: null,
-      sent: false,
-      acceptedBy: 0,
-      answered: false,
-      nextOwn: firstRequest[requester],
-      previousOwn: -1,
-      nextAccepted: -1,
-      previousAccepted: -1,
-    };
+    const request = new PendingRequest(use * SLOTS + slot, requester, to, message, tag);
+    request.nextOwn = firstRequest[requester];
     if (firstRequest[requester] >= 0) this.at(firstRequest[requester]).previousOwn = slot;
     firstRequest[requester] = slot;
     this.slots[slot] = request;
@@ -140,18 +140,22 @@ export class RequestTable {
     return found;
   }
 
-  snapshot(): RequestTableState {
+  snapshot() {
     return {
-      slots: this.slots.map((request) => (request === null ? null : { ...request })),
+      slots: this.slots.map((request) => request?.copy() ?? null),
       uses: this.uses.slice(),
       free: this.free.slice(),
+      firstRequest: this.table.firstRequest.slice(),
+      firstAccepted: this.table.firstAccepted.slice(),
     };
   }
 
-  restore(state: RequestTableState): void {
-    this.slots = state.slots.map((request) => (request === null ? null : { ...request }));
+  restore(state: Saved<RequestTable>): void {
+    this.slots = state.slots.map((request) => request?.copy() ?? null);
     this.uses = state.uses.slice();
     this.free = state.free.slice();
+    this.table.firstRequest.set(state.firstRequest);
+    this.table.firstAccepted.set(state.firstAccepted);
   }
 }
 
@@ -161,10 +165,4 @@ const SLOTS = 0x100_0000;
 /** The lowest bits of the id. A division would be five times slower. */
 function slotOf(id: RequestId): number {
   return id & (SLOTS - 1);
-}
-
-export interface RequestTableState {
-  readonly slots: readonly (PendingRequest | null)[];
-  readonly uses: readonly number[];
-  readonly free: readonly number[];
 }

@@ -1,27 +1,19 @@
 import type { Address } from '../contract/protocol-types.ts';
+import type { ProcessView } from '../contract/world.ts';
 import type { Random } from '../random/random.ts';
 import type { Selector, SelectorTerm } from '../scenario/plan.ts';
 import type { AddressSet } from './address-set.ts';
-import type { Host, ProcessRecord } from './process-record.ts';
-
-/** The processes and hosts that selectors refer to. */
-export interface Population {
-  readonly processes: readonly ProcessRecord[];
-  readonly hosts: ReadonlyMap<string, Host>;
-  named(name: string): ProcessRecord | undefined;
-  /** The live processes, in an order that only the run determines. */
-  readonly live: readonly Address[];
-}
+import type { Members } from './members.ts';
 
 /** The selected addresses now, ascending. `rest` alone means all. @param random draws for `any`. */
-export function resolve(selector: Selector, population: Population, random: Random): Address[] {
-  return [...resolveSides([selector], population, random)[0].addresses].sort((a, b) => a - b);
+export function resolve(selector: Selector, members: Members, random: Random): Address[] {
+  return [...resolveSides([selector], members, random)[0].addresses].sort((a, b) => a - b);
 }
 
 /** Resolves several sides. `rest` is all that no side names or draws. */
-export function resolveSides(sides: readonly Selector[], population: Population, random: Random): AddressSet[] {
-  const { processes } = population;
-  const found = sides.map((side) => new Set(side.flatMap((term) => resolveTerm(term, population, random))));
+export function resolveSides(sides: readonly Selector[], members: Members, random: Random): AddressSet[] {
+  const { processes } = members;
+  const found = sides.map((side) => new Set(side.flatMap((term) => resolveTerm(term, members, random))));
   const taken = new Set(found.flatMap((addresses) => [...addresses]));
   return sides.map((side, i) => {
     if (side.some((term) => term.kind === 'rest')) {
@@ -36,8 +28,8 @@ function isOpenEnded(selector: Selector): boolean {
   return selector.some((term) => term.kind === 'all' || term.kind === 'rest');
 }
 
-function resolveTerm(term: SelectorTerm, population: Population, random: Random): readonly Address[] {
-  const { processes, live } = population;
+function resolveTerm(term: SelectorTerm, members: Members, random: Random): readonly Address[] {
+  const { processes, live } = members;
   switch (term.kind) {
     case 'all':
       return processes.map((process) => process.address);
@@ -46,19 +38,19 @@ function resolveTerm(term: SelectorTerm, population: Population, random: Random)
     case 'any':
       return sample(live, term.count, random);
     case 'name':
-      return resolveName(term.name, population);
+      return resolveName(term.name, members);
     case 'rest':
       return [];
   }
 }
 
-function resolveName(name: string, population: Population): readonly Address[] {
-  const process = population.named(name);
+function resolveName(name: string, members: Members): readonly Address[] {
+  const process = members.named(name);
   if (process !== undefined) return [process.address];
-  const host = population.hosts.get(name);
+  const host = members.hosts.get(name);
   if (host !== undefined) return host.processes;
-  if (isAddress(name)) return Number(name) < population.processes.length ? [Number(name)] : [];
-  return population.processes.filter((candidate) => candidate.role === name).map((candidate) => candidate.address);
+  if (isAddress(name)) return Number(name) < members.processes.length ? [Number(name)] : [];
+  return members.processes.filter((candidate) => candidate.role === name).map((candidate) => candidate.address);
 }
 
 function isAddress(name: string): boolean {
@@ -81,8 +73,8 @@ function sample<T>(items: readonly T[], count: number, random: Random): T[] {
 // --- Selectors for the whole run: service managers, workloads, regions, links ---
 
 /** Replaces `any` by a draw from all processes at the start. */
-export function drawAny(selector: Selector, population: Population, random: Random): Selector {
-  const addresses = population.processes.map((process) => process.address);
+export function drawAny(selector: Selector, members: Members, random: Random): Selector {
+  const addresses = members.processes.map((process) => process.address);
   return selector.flatMap((term): Selector => {
     if (term.kind !== 'any') return [term];
     return sample(addresses, term.count, random).map((address) => ({ kind: 'range', from: address, to: address }));
@@ -94,34 +86,36 @@ export function drawAny(selector: Selector, population: Population, random: Rand
  * @param others the other sides, which determine `rest`.
  */
 export function matches(
-  process: ProcessRecord,
+  process: ProcessView,
   selector: Selector,
-  population: Population,
+  members: Members,
   others: readonly Selector[] = [],
 ): boolean {
-  return selector.some((term) =>
-    term.kind === 'rest'
-      ? !others.some((other) => other.some((each) => matchesTerm(process, each, population)))
-      : matchesTerm(process, term, population),
-  );
+  for (const term of selector)
+    if (term.kind === 'rest' ? isRest(process, members, others) : matchesTerm(process, term, members)) return true;
+  return false;
 }
 
-function matchesTerm(process: ProcessRecord, term: SelectorTerm, population: Population): boolean {
+function isRest(process: ProcessView, members: Members, others: readonly Selector[]): boolean {
+  return !others.some((other) => other.some((each) => matchesTerm(process, each, members)));
+}
+
+function matchesTerm(process: ProcessView, term: SelectorTerm, members: Members): boolean {
   switch (term.kind) {
     case 'all':
       return true;
     case 'range':
       return term.from <= process.address && process.address <= term.to;
     case 'name':
-      return matchesName(process, term.name, population);
+      return matchesName(process, term.name, members);
     default:
       return false;
   }
 }
 
-function matchesName(process: ProcessRecord, name: string, population: Population): boolean {
-  const named = population.named(name);
+function matchesName(process: ProcessView, name: string, members: Members): boolean {
+  const named = members.named(name);
   if (named !== undefined) return named.address === process.address;
-  if (population.hosts.has(name)) return process.host === name;
+  if (members.hosts.has(name)) return process.host === name;
   return isAddress(name) ? Number(name) === process.address : process.role === name;
 }

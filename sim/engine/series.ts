@@ -1,4 +1,5 @@
-import { Log, type LogState } from './log.ts';
+import { Log } from './log.ts';
+import type { Saved } from './saved.ts';
 
 /** Time series of gauges: one sample in each period of virtual time. */
 export class Series {
@@ -35,14 +36,14 @@ export class Series {
     return column;
   }
 
-  snapshot(): SeriesState {
+  snapshot() {
     return {
       times: this.times.snapshot(),
       columns: [...this.columns].map(([name, column]) => [name, column.snapshot()] as const),
     };
   }
 
-  restore(state: SeriesState): void {
+  restore(state: Saved<Series>): void {
     this.times.restore(state.times);
     const before = new Map(this.columns);
     this.columns.clear();
@@ -54,9 +55,4 @@ export class Series {
       this.values.set(name, column.items);
     }
   }
-}
-
-export interface SeriesState {
-  readonly times: LogState<number>;
-  readonly columns: readonly (readonly [string, LogState<number>])[];
 }

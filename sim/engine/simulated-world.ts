@@ -1,26 +1,11 @@
 import type { Address, Kinded, ProtocolTypes } from '../contract/protocol-types.ts';
 import type { InFlight, OperationRecord, World } from '../contract/world.ts';
-import type { Plan } from '../scenario/plan.ts';
-import { DATAGRAM, REQUEST } from './event-kind.ts';
-import { type EventQueue, isMessage } from './event-queue.ts';
-import type { History } from './history.ts';
-import type { Network } from './network.ts';
-import type { ProcessRecord, ProcessTable } from './process-record.ts';
-
-/** The parts of a run that the world shows. */
-export interface WorldSource<P extends ProtocolTypes> {
-  readonly nowUs: number;
-  readonly plan: Plan<P>;
-  readonly processes: readonly ProcessRecord<P>[];
-  readonly table: Pick<ProcessTable<P>, 'states'>;
-  readonly network: Network;
-  readonly queue: EventQueue;
-  readonly history: History<P>;
-  named(name: string): ProcessRecord<P> | undefined;
-}
+import type { Engine } from './engine.ts';
+import { DATAGRAM, isMessage, REQUEST } from './event-kind.ts';
+import type { ProcessRecord } from './process-record.ts';
 
 /** What a check has read besides states. It is set to false before the check. */
-export interface Reads {
+interface Reads {
   operations: boolean;
   messages: boolean;
   time: boolean;
@@ -29,52 +14,52 @@ export interface Reads {
 /** The public view of the run, always of the present moment. */
 export class SimulatedWorld<P extends ProtocolTypes> implements World<P> {
   readonly reads: Reads = { operations: false, messages: false, time: false };
-  private readonly source: WorldSource<P>;
+  private readonly engine: Engine<P>;
 
-  constructor(source: WorldSource<P>) {
-    this.source = source;
+  constructor(engine: Engine<P>) {
+    this.engine = engine;
   }
 
   get nowUs(): number {
     this.reads.time = true;
-    return this.source.nowUs;
+    return this.engine.nowUs;
   }
 
   get seed(): string {
-    return this.source.plan.seed;
+    return this.engine.plan.seed;
   }
 
   get config(): P['Config'] {
-    return this.source.plan.config;
+    return this.engine.plan.config;
   }
 
   get size(): number {
-    return this.source.processes.length;
+    return this.engine.processes.length;
   }
 
   process(address: Address): ProcessRecord<P> {
-    const process = this.source.processes[address];
+    const process = this.engine.processes[address];
     if (process === undefined) throw new RangeError(`there is no process ${address}`);
     return process;
   }
 
   named(name: string): ProcessRecord<P> | undefined {
-    return this.source.named(name);
+    return this.engine.members.named(name);
   }
 
   alive(address: Address): boolean {
-    return this.source.processes[address]?.live ?? false;
+    return this.engine.processes[address]?.live ?? false;
   }
 
   reachable(from: Address, to: Address): boolean {
     const sender = this.process(from).hostRecord;
     const receiver = this.process(to).hostRecord;
-    return sender.up && receiver.up && (sender === receiver || !this.source.network.isCut(from, to));
+    return sender.up && receiver.up && (sender === receiver || !this.engine.network.isCut(from, to));
   }
 
   inFlight(): readonly InFlight<P>[] {
     this.reads.messages = true;
-    const messages = this.source.queue.inOrder().filter(isMessage);
+    const messages = this.engine.queue.inOrder().filter(isMessage);
     return messages.map(({ sequence, kind, peer, target, bornUs, timeUs, cause, payload }) => ({
       sequence,
       transport: kind === DATAGRAM ? 'datagram' : kind === REQUEST ? 'request' : 'reply',
@@ -89,11 +74,11 @@ export class SimulatedWorld<P extends ProtocolTypes> implements World<P> {
 
   pending(): readonly OperationRecord<P>[] {
     this.reads.operations = true;
-    return this.source.history.pending();
+    return this.engine.history.pending();
   }
 
   ended(): readonly OperationRecord<P>[] {
     this.reads.operations = true;
-    return this.source.history.readEnded();
+    return this.engine.history.readEnded();
   }
 }

@@ -4,16 +4,21 @@ import type { OperationRecord, World } from '../contract/world.ts';
 import type { Plan, TimedAction } from '../scenario/plan.ts';
 import type { FaultTally } from './actions.ts';
 import { type Breakdown, breakdownText } from './breakdown.ts';
-import type { Checkpoint } from './checkpoint.ts';
+import { type Checkpoint, checkpointOf, restore } from './checkpoint.ts';
 import type { ChurnTally } from './churn.ts';
-import { Core } from './core.ts';
 import type { Counters } from './counters.ts';
+import { Engine, type SimulationOptions } from './engine.ts';
 import type { History } from './history.ts';
 import type { Watch } from './monitors.ts';
-import type { SimulationOptions } from './runtime.ts';
 import type { Series } from './series.ts';
 import type { ShortTimeout } from './short-timeouts.ts';
+import type { Tape } from './tape.ts';
 import type { PendingTimer } from './timers.ts';
+
+/** An error of the engine, or a breakdown in `Simulation.run`, with its place in the run. */
+export class SimulationError extends Error {
+  override readonly name = 'SimulationError';
+}
 
 /**
  * A run of a plan. `step` and `runUntil` continue it; `snapshot` and `restore` move it to any
@@ -22,126 +27,127 @@ import type { PendingTimer } from './timers.ts';
 export class Simulation<P extends ProtocolTypes = ProtocolTypes> {
   readonly plan: Plan<P>;
   readonly world: World<P>;
-  private readonly core: Core<P>;
+  private readonly engine: Engine<P>;
 
   constructor(plan: Plan<P>, options: SimulationOptions = {}) {
     this.plan = plan;
-    this.core = new Core(plan, options);
-    this.world = this.core.world;
-    this.core.begin();
+    this.engine = new Engine(plan, options);
+    this.world = this.engine.world;
+    options.observer?.created?.(this);
+    this.engine.begin();
   }
 
   /** Virtual time in microseconds. */
   get nowUs(): number {
-    return this.core.nowUs;
+    return this.engine.nowUs;
   }
 
   /** The number of events so far, including the starts at time 0. */
   get events(): number {
-    return this.core.events;
+    return this.engine.events;
   }
 
   /** A hash of all events so far: sixteen hexadecimal digits. */
   get fingerprint(): string {
-    return this.core.fingerprint.text;
+    return this.engine.fingerprint.text;
   }
 
   /** Whether the run has reached its duration. */
   get finished(): boolean {
-    return this.core.finished;
+    return this.engine.finished;
   }
 
   /** The rule that the system broke, which ended the run; null if the run can continue. */
   get breakdown(): Breakdown | null {
-    return this.core.breakdown;
+    return this.engine.breakdown;
   }
 
   /** Time-outs that were shorter than the round trips that they covered, by kind of request. */
   get shortTimeouts(): readonly ShortTimeout[] {
-    return this.core.transport.shortTimeouts.all;
+    return this.engine.transport.shortTimeouts.all;
   }
 
   get counters(): Counters {
-    return this.core.counters;
+    return this.engine.counters;
   }
 
   get judged(): unknown {
-    return this.core.judged;
+    return this.engine.judged;
   }
 
   /** Operations by id; in a long run only a sample (see `keepFirst`). `ended` counts all. */
   get history(): readonly OperationRecord<P>[] {
-    return this.core.history.records;
+    return this.engine.history.records;
   }
 
   /** The numbers of all ended operations. */
   get ended(): Pick<History<P>, 'latencies' | 'warmUp' | 'measures' | 'firstBadUs' | 'corrected'> {
-    return this.core.history;
+    return this.engine.history;
   }
 
   /** Workload arrivals without a possible operation, by operation name. */
   get skipped(): Readonly<Record<string, number>> {
-    return this.core.history.skipped;
+    return this.engine.history.skipped;
   }
 
   /** Questions of the workload that no process took, by operation name: none could answer. */
   get unserved(): Readonly<Record<string, number>> {
-    return this.core.environment.unserved;
+    return this.engine.environment.unserved;
   }
 
   get watches(): readonly Watch[] {
-    return this.core.measurements.monitors.all;
+    return this.engine.measurements.monitors.all;
   }
 
   get faults(): readonly FaultTally[] {
-    return this.core.environment.tallies;
+    return this.engine.environment.actions.tallies;
   }
 
   get churn(): readonly ChurnTally[] {
-    return this.core.environment.churnTallies;
+    return this.engine.environment.churn.tallies;
   }
 
   get series(): Series {
-    return this.core.measurements.series;
+    return this.engine.measurements.series;
   }
 
   get lastDisturbanceUs(): number | null {
-    return this.core.lastDisturbanceUs;
+    return this.engine.lastDisturbanceUs;
   }
 
   /** Actions injected by hand, in order. A scenario that contains them gives the same run. */
   get injections(): readonly TimedAction[] {
-    return this.core.injections.manual;
+    return this.engine.injections.manual;
   }
 
   get pendingEvents(): number {
-    return this.core.queue.size;
+    return this.engine.queue.size;
   }
 
   /** The time of the next event, or Infinity. */
   get nextEventUs(): number {
-    return this.core.queue.first()?.timeUs ?? Infinity;
+    return this.engine.queue.first()?.timeUs ?? Infinity;
   }
 
   /** The timers of a process, soonest first, in virtual time. */
   timersOf(address: Address): readonly PendingTimer[] {
-    return this.core.timers.of(address);
+    return this.engine.timers.of(address);
   }
 
   /** The pending requests of a process, in the order in which they were sent. */
   requestsOf(address: Address): readonly { readonly to: Address; readonly message: Kinded; readonly tag: unknown }[] {
-    const latestFirst = this.core.transport.requests.of(address);
+    const latestFirst = this.engine.transport.requests.of(address);
     return latestFirst.reverse().map(({ to, message, tag }) => ({ to, message, tag }));
   }
 
   /** Counts messages in the network, and those that wait for a paused process or a connection. */
   countInFlight(): number {
-    return this.core.countInFlight();
+    return this.engine.transport.countInFlight();
   }
 
   /** Handles the next event; false if the run has ended. */
   step(): boolean {
-    return this.core.advance(this.plan.durationUs, 1) === 1;
+    return this.engine.advance(this.plan.durationUs, 1) === 1;
   }
 
   /**
@@ -149,31 +155,38 @@ export class Simulation<P extends ProtocolTypes = ProtocolTypes> {
    * Afterwards, virtual time is `timeUs`, unless `atMost` stopped the run.
    */
   runUntil(timeUs: number, atMost = Infinity): number {
-    return this.core.advance(Math.min(timeUs, this.plan.durationUs), atMost);
+    return this.engine.advance(Math.min(timeUs, this.plan.durationUs), atMost);
   }
 
   /** Runs to the end. @throws SimulationError if the run breaks down: for tests and benchmarks. */
   run(): void {
-    this.core.advance(this.plan.durationUs, Infinity);
-    if (this.breakdown !== null) throw this.core.errorNow(breakdownText(this.breakdown));
+    this.engine.advance(this.plan.durationUs, Infinity);
+    const { breakdown, events, nowUs, plan } = this;
+    if (breakdown !== null)
+      throw new SimulationError(`${breakdownText(breakdown)} (event ${events}, at ${nowUs} us, seed ${plan.seed})`);
   }
 
   /** Carries out an action before the next event. A plan with `injections` gives the same run. */
   inject(action: TimedAction['action'], label: string): FaultTally {
-    return this.core.injections.inject(action, label);
+    return this.engine.injections.inject(action, label);
+  }
+
+  /** From now on, this tape records what chance decides, or repeats it. */
+  useTape(tape: Tape | null): void {
+    this.engine.tape = tape;
   }
 
   /** The summary of the run so far. */
   summary(): RunSummary<P, unknown> {
-    return this.core.measurements.summary();
+    return this.engine.measurements.summary();
   }
 
   snapshot(): Checkpoint {
-    return this.core.snapshot();
+    return checkpointOf(this.engine);
   }
 
   /** Returns to a checkpoint of this simulation: earlier, later, or on another branch. */
   restore(checkpoint: Checkpoint): void {
-    this.core.restore(checkpoint);
+    restore(this.engine, checkpoint);
   }
 }

@@ -1,14 +1,15 @@
 import type { FailureReason } from '../contract/input.ts';
+import { bytesOf } from '../contract/messages.ts';
 import type { Address, Kinded, ProtocolTypes, RequestId } from '../contract/protocol-types.ts';
-import type { NetworkPlan } from '../scenario/plan.ts';
 import type { DropReason } from './counters.ts';
-import { ACCEPT, CONNECT, DATAGRAM, FAILURE, REPLY, REQUEST, RETRANSMIT, TIMEOUT } from './event-kind.ts';
+import type { Engine } from './engine.ts';
+import { ACCEPT, CONNECT, DATAGRAM, FAILURE, isMessage, REPLY, REQUEST, RETRANSMIT, TIMEOUT } from './event-kind.ts';
 import type { ScheduledEvent } from './event-queue.ts';
-import type { Kernel } from './kernel.ts';
-import type { TransfersState } from './path/transfers.ts';
-import { CLOSED, type ProcessRecord, type ProcessTable } from './process-record.ts';
-import { type PendingRequest, RequestTable, type RequestTableState } from './request-table.ts';
-import { type ShortTimeout, ShortTimeouts } from './short-timeouts.ts';
+import { carriesMessage } from './machines.ts';
+import { CLOSED, type ProcessRecord } from './process-record.ts';
+import { type PendingRequest, RequestTable } from './request-table.ts';
+import type { Saved } from './saved.ts';
+import { ShortTimeouts } from './short-timeouts.ts';
 
 /** The group index of messages without a group. */
 const UNICAST = 0;
@@ -31,9 +32,8 @@ const UNICAST = 0;
  *
  * The counters count the request and its reply as messages, but not the connection set-up.
  */
-export class Transport {
-  private readonly kernel: Kernel;
-  private readonly table: ProcessTable<ProtocolTypes>;
+export class Transport<P extends ProtocolTypes> {
+  private readonly engine: Engine<P>;
   private readonly overTcp: boolean;
   private readonly rtoUs: number;
   private readonly retries: number;
@@ -43,10 +43,10 @@ export class Transport {
   private readonly groups = new Map<string, readonly Address[]>();
   private readonly groupNames: (string | null)[] = [null];
 
-  constructor(kernel: Kernel, table: ProcessTable<ProtocolTypes>, plan: NetworkPlan) {
-    this.kernel = kernel;
-    this.table = table;
-    this.requests = new RequestTable(table);
+  constructor(engine: Engine<P>) {
+    const plan = engine.plan.network;
+    this.engine = engine;
+    this.requests = new RequestTable(engine.table);
     this.overTcp = plan.requests.transport === 'tcp';
     this.rtoUs = plan.requests.rtoUs;
     this.retries = plan.requests.retries;
@@ -55,32 +55,34 @@ export class Transport {
   // --- Datagrams ---
 
   datagram(from: Address, to: Address, message: Kinded): void {
-    const { kernel } = this;
-    kernel.counters.countSent(message.kind);
-    if (to < 0 || to >= kernel.processes.length) {
+    const { engine } = this;
+    engine.counters.countSent(message.kind);
+    if (to < 0 || to >= engine.processes.length) {
       this.drop('unknown', from, to, message);
       return;
     }
-    const { uniformDelayUs } = kernel.network;
-    if (uniformDelayUs >= 0 && !this.isLocal(from, to)) {
-      kernel.schedule(uniformDelayUs, DATAGRAM, to, from, UNICAST, message);
+    const { uniformDelayUs } = engine.network;
+    if (uniformDelayUs >= 0 && engine.tape === null && !this.isLocal(from, to)) {
+      engine.schedule(uniformDelayUs, DATAGRAM, to, from, UNICAST, message);
       return;
     }
     this.sendCopy(from, to, message, UNICAST);
   }
 
-  onDatagram(group: number, to: Address, from: Address, message: Kinded): void {
-    if (this.isLive(to)) this.kernel.arrive(to, this.kernel.inputs.datagram(from, message, this.groupNames[group]));
+  onDatagram({ extra, target: to, peer: from, payload }: ScheduledEvent): void {
+    const message = payload as Kinded;
+    if (this.isLive(to))
+      this.engine.machines.arrive(to, { kind: 'datagram', from, message, group: this.groupNames[extra] });
     else this.drop('dead', from, to, message);
   }
 
-  multicast(from: ProcessRecord, group: string, message: Kinded): void {
+  multicast(from: Address, group: string, message: Kinded): void {
     const members = this.groups.get(group);
     if (members === undefined) return;
     const index = this.groupIndex(group);
     for (const to of members) {
-      this.kernel.counters.countSent(message.kind);
-      this.sendCopy(from.address, to, message, index);
+      this.engine.counters.countSent(message.kind);
+      this.sendCopy(from, to, message, index);
     }
   }
 
@@ -108,10 +110,14 @@ export class Transport {
   }
 
   private sendCopy(from: Address, to: Address, message: Kinded, group: number): void {
-    const { kernel } = this;
-    const { network } = kernel;
+    const { engine } = this;
+    const { network } = engine;
+    if (engine.tape?.send(from, to, message, '', engine) === false) {
+      this.drop('removed', from, to, message);
+      return;
+    }
     if (this.isLocal(from, to)) {
-      kernel.schedule(network.localDelayUs(), DATAGRAM, to, from, group, message);
+      engine.schedule(network.localDelayUs(), DATAGRAM, to, from, group, message);
       return;
     }
     if (network.cutBetween(from, to) !== null) {
@@ -120,41 +126,41 @@ export class Transport {
     }
     const link = network.link(from, to);
     const { loss, duplicate } = link;
-    const bytes = network.weighs(link) ? kernel.sizeOf(message) : 0;
-    kernel.counters.bytes += bytes;
-    const isTransfer = kernel.transfers.takes(bytes);
+    const bytes = network.weighs(link) ? bytesOf(engine.plan.system.messages, message) : 0;
+    engine.counters.bytes += bytes;
+    const isTransfer = engine.transfers.takes(bytes);
     const queuedBytes = isTransfer ? 0 : bytes;
-    const pathUs = network.path.send(from, to, queuedBytes, kernel.nowUs);
+    const pathUs = network.path.send(from, to, queuedBytes, engine.nowUs);
     if (typeof pathUs === 'string') {
       this.drop(pathUs, from, to, message);
       return;
     }
     // A lost copy also uses the link's bandwidth: it is lost on the way.
-    const delayUs = pathUs + network.delayUs(link, from, to, queuedBytes, kernel.nowUs + pathUs);
-    if (network.chance(loss)) {
+    const delayUs = pathUs + network.delayUs(link, from, to, queuedBytes, engine.nowUs + pathUs);
+    if (this.isLost(loss)) {
       this.drop('lost', from, to, message);
     } else {
-      const packet = kernel.schedule(delayUs, DATAGRAM, to, from, group, message);
-      if (isTransfer) kernel.transfers.begin(packet, bytes, network.linesOf(link, from, to));
+      const packet = engine.schedule(engine.tape?.delayUs(delayUs) ?? delayUs, DATAGRAM, to, from, group, message);
+      if (isTransfer) engine.transfers.begin(packet, bytes, network.linesOf(link, from, to));
     }
     if (!isTransfer && network.chance(duplicate)) {
-      kernel.counters.duplicated++;
-      const againUs = pathUs + network.delayUs(network.link(from, to), from, to, 0, kernel.nowUs + pathUs);
-      kernel.schedule(againUs, DATAGRAM, to, from, group, message);
+      engine.counters.duplicated++;
+      const againUs = pathUs + network.delayUs(network.link(from, to), from, to, 0, engine.nowUs + pathUs);
+      engine.schedule(againUs, DATAGRAM, to, from, group, message);
     }
   }
 
   // --- Requests: the requester's side ---
 
   request(from: Address, to: Address, message: Kinded, tag: unknown, timeoutUs: number): void {
-    const { kernel } = this;
-    kernel.counters.countSent(message.kind);
+    const { engine } = this;
+    engine.counters.countSent(message.kind);
     const request = this.requests.open(from, to, message, tag);
-    request.timeout = kernel.schedule(timeoutUs, TIMEOUT, from, to, request.id, null);
-    if (to < 0 || to >= kernel.processes.length) {
+    request.timeout = engine.schedule(timeoutUs, TIMEOUT, from, to, request.id, null);
+    if (to < 0 || to >= engine.processes.length) {
       request.sent = true;
       this.drop('unknown', from, to, message);
-      kernel.schedule(0, FAILURE, from, to, request.id, 'unreachable');
+      engine.schedule(0, FAILURE, from, to, request.id, 'unreachable');
       return;
     }
     if (this.overTcp) this.segment(CONNECT, request.id, from, to, null, 0);
@@ -167,39 +173,43 @@ export class Transport {
     this.segment(REQUEST, id, from, to, message, 0);
   }
 
-  onAccept(id: RequestId): void {
+  onAccept({ extra: id }: ScheduledEvent): void {
     const request = this.requests.get(id);
     if (request !== null) this.sendRequest(request);
   }
 
-  onReply(id: RequestId, to: Address, from: Address, message: Kinded): void {
+  onReply({ extra: id, target: to, peer: from, payload }: ScheduledEvent): void {
+    const message = payload as Kinded;
     const request = this.requests.get(id);
     if (request === null) {
       this.drop('late', from, to, message);
       return;
     }
     this.close(request);
-    this.kernel.arrive(to, this.kernel.inputs.reply(from, message, request.tag));
+    this.engine.machines.arrive(to, { kind: 'reply', from, message, tag: request.tag });
   }
 
-  onFailure(id: RequestId, requester: Address, reason: FailureReason): void {
+  onFailure({ extra: id, payload }: ScheduledEvent): void {
     const request = this.requests.get(id);
-    if (request === null) return;
-    this.close(request);
-    this.kernel.arrive(requester, this.kernel.inputs.failure(request.to, reason, request.tag));
+    if (request !== null) this.fail(request, payload as FailureReason);
   }
 
-  onTimeout(id: RequestId, requester: Address): void {
-    const request = this.requests.get(id);
-    if (request === null) return;
-    if (request.timeout !== null) this.compareWithPath(request, request.timeout);
+  /** Only a pending request has this event. */
+  onTimeout(event: ScheduledEvent): void {
+    const request = this.requests.get(event.extra) as PendingRequest;
+    this.compareWithPath(request, event);
     request.timeout = null;
-    this.onFailure(id, requester, 'timeout');
+    this.fail(request, 'timeout');
+  }
+
+  private fail(request: PendingRequest, reason: FailureReason): void {
+    this.close(request);
+    this.engine.machines.arrive(request.from, { kind: 'failure', to: request.to, reason, tag: request.tag });
   }
 
   private compareWithPath({ from, to, message }: PendingRequest, { timeUs, bornUs }: ScheduledEvent): void {
-    if (to < 0 || to >= this.kernel.processes.length || this.isLocal(from, to)) return;
-    const { network } = this.kernel;
+    if (to < 0 || to >= this.engine.processes.length || this.isLocal(from, to)) return;
+    const { network } = this.engine;
     const roundTripUs = network.meanDelayUs(from, to) + network.meanDelayUs(to, from);
     // Over TCP, the connection needs one before the request.
     this.shortTimeouts.add(message, timeUs - bornUs, this.overTcp ? 2 * roundTripUs : roundTripUs);
@@ -207,14 +217,14 @@ export class Transport {
 
   /** Ends a request that has an answer or a failure. */
   private close(request: PendingRequest): void {
-    if (request.timeout !== null) this.kernel.queue.remove(request.timeout);
+    if (request.timeout !== null) this.engine.queue.remove(request.timeout);
     if (!request.sent) this.drop('abandoned', request.from, request.to, request.message);
     this.requests.close(request);
   }
 
   // --- Requests: the receiver's side ---
 
-  onConnect(id: RequestId, to: Address, from: Address): void {
+  onConnect({ extra: id, target: to, peer: from }: ScheduledEvent): void {
     const request = this.requests.get(id);
     if (request === null) return;
     if (this.isLive(to)) {
@@ -225,28 +235,29 @@ export class Transport {
     }
   }
 
-  onRequest(id: RequestId, to: Address, from: Address, message: Kinded): void {
+  onRequest({ extra: id, target: to, peer: from, payload }: ScheduledEvent): void {
+    const message = payload as Kinded;
     const request = this.requests.get(id);
     // A connection ends with the incarnation that accepted it.
     const isForEarlierIncarnation =
-      this.overTcp && request !== null && request.acceptedBy !== this.table.incarnations[to];
+      this.overTcp && request !== null && request.acceptedBy !== this.engine.table.incarnations[to];
     if (!this.isLive(to) || isForEarlierIncarnation) {
       this.drop('dead', from, to, message);
       if (this.overTcp && this.isHostUp(to)) this.segment(FAILURE, id, to, from, 'reset', 0);
       return;
     }
     if (!this.overTcp && request !== null) this.requests.accept(request, to);
-    this.kernel.arrive(to, this.kernel.inputs.request(from, id, message));
+    this.engine.machines.arrive(to, { kind: 'request', from, id, message });
   }
 
   reply(from: Address, id: RequestId, message: Kinded): void {
-    this.kernel.counters.countSent(message.kind);
+    this.engine.counters.countSent(message.kind);
     const request = this.requests.get(id);
     if (
       request === null ||
       request.answered ||
       request.to !== from ||
-      request.acceptedBy !== this.table.incarnations[from]
+      request.acceptedBy !== this.engine.table.incarnations[from]
     ) {
       this.drop('late', from, request === null ? -1 : request.from, message);
       return;
@@ -258,7 +269,7 @@ export class Transport {
   /** Ends the requests of a dead process. Over TCP, its host resets those that it accepted. */
   ended(process: ProcessRecord): void {
     const { address } = process;
-    for (const { kind, peer, target, extra, payload } of this.kernel.transfers.stop(
+    for (const { kind, peer, target, extra, payload } of this.engine.transfers.stop(
       address,
       process.status === 'down',
     )) {
@@ -289,36 +300,40 @@ export class Transport {
     payload: Kinded | FailureReason | null,
     attempt: number,
   ): void {
-    const { kernel } = this;
-    const { network } = kernel;
-    if (network.uniformDelayUs >= 0 && !this.isLocal(from, to)) {
-      kernel.schedule(network.uniformDelayUs, stage, to, from, id, payload);
+    const { engine } = this;
+    const { network } = engine;
+    if (network.uniformDelayUs >= 0 && engine.tape === null && !this.isLocal(from, to)) {
+      engine.schedule(network.uniformDelayUs, stage, to, from, id, payload);
+      return;
+    }
+    const message = typeof payload === 'string' ? null : payload;
+    if (engine.tape?.send(from, to, message, `${stage} ${attempt}`, engine) === false) {
+      this.dropSegment('removed', stage, from, to, payload);
       return;
     }
     if (this.isLocal(from, to)) {
-      kernel.schedule(network.localDelayUs(), stage, to, from, id, payload);
+      engine.schedule(network.localDelayUs(), stage, to, from, id, payload);
       return;
     }
     const cut = network.cutBetween(from, to);
     if (cut?.answers && (stage === CONNECT || stage === REQUEST)) {
       this.dropSegment('cut', stage, from, to, payload);
-      kernel.schedule(0, FAILURE, from, to, id, 'unreachable');
+      engine.schedule(0, FAILURE, from, to, id, 'unreachable');
       return;
     }
     const link = network.link(from, to);
     const { loss } = link;
-    const isMessage = stage === REQUEST || stage === REPLY;
-    const bytes = isMessage && network.weighs(link) ? kernel.sizeOf(payload as Kinded) : 0;
-    kernel.counters.bytes += bytes;
-    const isTransfer = kernel.transfers.takes(bytes);
+    const bytes = message !== null && network.weighs(link) ? bytesOf(engine.plan.system.messages, message) : 0;
+    engine.counters.bytes += bytes;
+    const isTransfer = engine.transfers.takes(bytes);
     const queuedBytes = isTransfer ? 0 : bytes;
-    const pathUs = cut === null ? network.path.send(from, to, queuedBytes, kernel.nowUs) : 'cut';
+    const pathUs = cut === null ? network.path.send(from, to, queuedBytes, engine.nowUs) : 'cut';
     const isOnItsWay = typeof pathUs === 'number';
     const leftUs = isOnItsWay ? pathUs : 0;
-    const delayUs = leftUs + network.delayUs(link, from, to, queuedBytes, kernel.nowUs + leftUs);
-    if (isOnItsWay && !network.chance(loss)) {
-      const packet = kernel.schedule(delayUs, stage, to, from, id, payload);
-      if (isTransfer) kernel.transfers.begin(packet, bytes, network.linesOf(link, from, to));
+    const delayUs = leftUs + network.delayUs(link, from, to, queuedBytes, engine.nowUs + leftUs);
+    if (isOnItsWay && !this.isLost(loss)) {
+      const packet = engine.schedule(engine.tape?.delayUs(delayUs) ?? delayUs, stage, to, from, id, payload);
+      if (isTransfer) engine.transfers.begin(packet, bytes, network.linesOf(link, from, to));
       return;
     }
     if (!this.overTcp || attempt >= this.retries) {
@@ -328,16 +343,17 @@ export class Transport {
     // Doubled each time (RFC 6298, 5.5). A shift would overflow for long time-outs.
     let waitUs = this.rtoUs;
     for (let i = 0; i < attempt; i++) waitUs += waitUs;
-    kernel.counters.retransmitted++;
-    kernel.schedule(waitUs, RETRANSMIT, from, to, id, {
+    engine.counters.retransmitted++;
+    engine.schedule(waitUs, RETRANSMIT, from, to, id, {
       stage,
       payload,
       attempt: attempt + 1,
     } satisfies Retransmission);
   }
 
-  onRetransmit(id: RequestId, from: ProcessRecord, to: Address, again: Retransmission): void {
-    const { stage, payload, attempt } = again;
+  onRetransmit({ extra: id, target, peer: to, payload: again }: ScheduledEvent): void {
+    const { stage, payload, attempt } = again as Retransmission;
+    const from = this.engine.processes[target];
     // A process's sockets end with it, but its host sends refusals and resets.
     const alive = stage === FAILURE ? from.hostRecord.up : from.live;
     if (!alive) this.dropSegment('dead', stage, from.address, to, payload);
@@ -347,7 +363,7 @@ export class Transport {
 
   /** A file has left its sender. If a partition cut it off meanwhile, it does not arrive. */
   onTransmitted(): void {
-    const { transfers, network } = this.kernel;
+    const { transfers, network } = this.engine;
     const isCut = (from: Address, to: Address) => network.cutBetween(from, to) !== null;
     for (const { peer, target, payload } of transfers.onEnd(isCut)) this.drop('cut', peer, target, payload as Kinded);
   }
@@ -365,54 +381,61 @@ export class Transport {
   // --- Helpers ---
 
   drop(reason: DropReason, from: Address, to: Address, message: Kinded): void {
-    this.kernel.counters.drop(reason);
-    this.kernel.observer?.dropped?.({ reason, from, to, message });
+    this.engine.counters.drop(reason);
+    this.engine.observer?.dropped?.({ reason, from, to, message });
+  }
+
+  private isLost(loss: number): boolean {
+    return this.engine.network.chance(loss) && (this.engine.tape?.loses() ?? true);
   }
 
   private isLive(address: Address): boolean {
-    return this.table.gates[address] !== CLOSED;
+    return this.engine.table.gates[address] !== CLOSED;
   }
 
   private isHostUp(address: Address): boolean {
-    return this.kernel.processes[address].hostRecord.up;
+    return this.engine.processes[address].hostRecord.up;
   }
 
   private isLocal(from: Address, to: Address): boolean {
-    if (from === to) return true;
-    const { kernel } = this;
-    return kernel.sharedHosts && kernel.processes[from].hostRecord === kernel.processes[to].hostRecord;
+    return this.engine.members.shareHost(from, to);
   }
 
-  snapshot(): TransportState {
+  countInFlight(): number {
+    let count = this.requests.filter((request) => !request.sent).length;
+    for (const process of this.engine.processes)
+      count += process.held?.filter(({ input }) => carriesMessage(input)).length ?? 0;
+    for (const event of this.engine.queue.snapshot()) {
+      if (isMessage(event)) count++;
+      else if (event.kind === RETRANSMIT) {
+        const { stage } = event.payload as Retransmission;
+        if (stage === REQUEST || stage === REPLY) count++;
+      }
+    }
+    return count;
+  }
+
+  snapshot() {
     const { requests, groups, shortTimeouts } = this;
     return {
       requests: requests.snapshot(),
       groups: [...groups],
       shortTimeouts: shortTimeouts.snapshot(),
-      transfers: this.kernel.transfers.snapshot(),
     };
   }
 
-  restore(state: TransportState): void {
+  restore(state: Saved<Transport<P>>): void {
     this.requests.restore(state.requests);
     this.shortTimeouts.restore(state.shortTimeouts);
-    this.kernel.transfers.restore(state.transfers);
     this.groups.clear();
     for (const [group, members] of state.groups) this.groups.set(group, members);
   }
 }
 
-export interface Retransmission {
+interface Retransmission {
   readonly stage: number;
   readonly payload: Kinded | FailureReason | null;
   readonly attempt: number;
-}
-
-export interface TransportState {
-  readonly requests: RequestTableState;
-  readonly groups: readonly (readonly [string, readonly Address[]])[];
-  readonly shortTimeouts: ReadonlyMap<string, ShortTimeout>;
-  readonly transfers: TransfersState;
 }
 
 /** The index of the address in a sorted list, or where to insert it. */

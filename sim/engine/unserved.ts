@@ -1,9 +1,11 @@
-import type { ProtocolTypes } from '../contract/protocol-types.ts';
+import type { Address, ProtocolTypes } from '../contract/protocol-types.ts';
 import type { OperationSpec } from '../contract/system.ts';
-import type { Stream, StreamState } from '../random/stream.ts';
+import type { Stream } from '../random/stream.ts';
 import type { Plan, Selector, WorkloadPlan } from '../scenario/plan.ts';
+import { pickAmong } from './draws.ts';
 import type { Engine } from './engine.ts';
-import type { ProcessRecord } from './process-record.ts';
+import { CLOSED, ProcessCursor, type ProcessRecord } from './process-record.ts';
+import type { Saved } from './saved.ts';
 import { matches } from './selection.ts';
 
 /**
@@ -18,11 +20,13 @@ export class Unserved<P extends ProtocolTypes> {
   private readonly engine: Engine<P>;
   private readonly plan: Plan<P>;
   private readonly random: Stream;
+  private readonly cursor: ProcessCursor<P>;
   private counts: Record<string, number> = {};
 
   constructor(engine: Engine<P>) {
     this.engine = engine;
     this.plan = engine.plan;
+    this.cursor = new ProcessCursor(engine.table);
     this.random = engine.streams.named('unserved');
   }
 
@@ -30,25 +34,14 @@ export class Unserved<P extends ProtocolTypes> {
   beforeTaken(workload: WorkloadPlan, issuers: Selector): void {
     const { users, issuable } = this.plan.system.operations[workload.operation];
     if (users === undefined || workload.perNode) return;
-    const isClient = (process: ProcessRecord<P>) => users(process) && matches(process, issuers, this.engine);
+    const { members } = this.engine;
+    const isClient = (address: Address) => users(this.cursor.at(address)) && matches(this.cursor, issuers, members);
     for (;;) {
-      const process = this.drawn(isClient);
-      if (process === null || (process.live && issuable?.(process) !== false)) return;
+      const address = pickAmong(members.live, this.random, isClient, members.dark);
+      if (address === null) return;
+      if (members.table.gates[address] !== CLOSED && issuable?.(this.cursor.at(address)) !== false) return;
       this.add(workload.operation, 1);
     }
-  }
-
-  /** A random participant that matches: live, or one that gave up. */
-  private drawn(wanted: (process: ProcessRecord<P>) => boolean): ProcessRecord<P> | null {
-    const { live, dark, processes } = this.engine;
-    // As in `pickLive`: rejection is fast if most match.
-    for (let tries = 0; tries < 16; tries++) {
-      const place = this.random.int(live.length + dark.length);
-      const candidate = processes[place < live.length ? live[place] : dark[place - live.length]];
-      if (wanted(candidate)) return candidate;
-    }
-    const matching = [...live, ...dark].filter((address) => wanted(processes[address]));
-    return matching.length === 0 ? null : processes[this.random.pick(matching)];
   }
 
   /** No process can take a question. @returns false if no client had one. */
@@ -61,8 +54,10 @@ export class Unserved<P extends ProtocolTypes> {
 
   /** Without `users`, processes that cannot be asked now may just be busy. */
   private hasUsers(spec: OperationSpec<P>, issuers: Selector): boolean {
-    const { live, processes } = this.engine;
-    return spec.users !== undefined || !live.some((address) => matches(processes[address], issuers, this.engine));
+    const { live, processes } = this.engine.members;
+    return (
+      spec.users !== undefined || !live.some((address) => matches(processes[address], issuers, this.engine.members))
+    );
   }
 
   add(operation: string, count: number): void {
@@ -83,28 +78,23 @@ export class Unserved<P extends ProtocolTypes> {
 
   /** What the clients of processes that gave up would have asked since, one by one. */
   private ofDark(workload: WorkloadPlan, issuers: Selector): number {
-    const { dark, processes, nowUs } = this.engine;
+    const { members, processes, nowUs } = this.engine;
     const { arrivals, fromUs, untilUs, operation } = workload;
     const { users } = this.plan.system.operations[operation];
     const everyUs = arrivals.kind === 'rate' ? 1e6 / arrivals.perSecond : arrivals.us;
-    return dark
+    return members.dark
       .map((address) => processes[address])
-      .filter((process) => users?.(process) && matches(process, issuers, this.engine))
+      .filter((process) => users?.(process) && matches(process, issuers, this.engine.members))
       .map(({ stoppedAtUs }) => Math.max(stoppedAtUs ?? 0, fromUs, this.plan.measureFromUs))
       .reduce((count, sinceUs) => count + Math.max(0, Math.floor((Math.min(nowUs, untilUs) - sinceUs) / everyUs)), 0);
   }
 
-  snapshot(): UnservedState {
+  snapshot() {
     return { counts: { ...this.counts }, random: this.random.snapshot() };
   }
 
-  restore({ counts, random }: UnservedState): void {
+  restore({ counts, random }: Saved<Unserved<P>>): void {
     this.counts = { ...counts };
     this.random.restore(random);
   }
-}
-
-export interface UnservedState {
-  readonly counts: Readonly<Record<string, number>>;
-  readonly random: StreamState;
 }

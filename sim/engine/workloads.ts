@@ -2,10 +2,12 @@ import type { Address, ProtocolTypes } from '../contract/protocol-types.ts';
 import type { OperationDraw } from '../contract/system.ts';
 import type { ProcessView } from '../contract/world.ts';
 import type { Plan, Selector, WorkloadPlan } from '../scenario/plan.ts';
-import { callSystem } from './breakdown.ts';
-import { type Engine, pickLive } from './engine.ts';
+import { thrownBy } from './breakdown.ts';
+import { pickAmong } from './draws.ts';
+import type { Engine } from './engine.ts';
 import { WORKLOAD } from './event-kind.ts';
 import { CLOSED, ProcessCursor, type ProcessRecord } from './process-record.ts';
+import type { Saved } from './saved.ts';
 import { drawAny, matches } from './selection.ts';
 import type { Unserved } from './unserved.ts';
 import { Zipf } from './zipf.ts';
@@ -38,7 +40,7 @@ export class Workloads<P extends ProtocolTypes> {
   /** `any` is drawn before anything else. */
   begin(): void {
     const { engine, plan } = this;
-    this.issuers = plan.workload.map(({ issuers }) => drawAny(issuers, engine, engine.streams.workload));
+    this.issuers = plan.workload.map(({ issuers }) => drawAny(issuers, engine.members, engine.streams.workload));
     plan.workload.forEach((workload, index) => {
       if (!workload.perNode) this.scheduleWorkload(index, workload, -1, 0, workload.fromUs, true);
     });
@@ -50,7 +52,7 @@ export class Workloads<P extends ProtocolTypes> {
     const { address, incarnation } = process;
     for (let index = 0; index < plan.workload.length; index++) {
       const workload = plan.workload[index];
-      if (!workload.perNode || !matches(process, this.issuers[index], engine)) continue;
+      if (!workload.perNode || !matches(process, this.issuers[index], engine.members)) continue;
       const fromUs = Math.max(engine.nowUs, workload.fromUs);
       this.scheduleWorkload(index, workload, address, incarnation, fromUs, true);
     }
@@ -91,29 +93,27 @@ export class Workloads<P extends ProtocolTypes> {
       issuer = this.issuable(workload, this.cursor.at(address)) ? address : null;
     } else {
       this.scheduleWorkload(index, workload, -1, 0, engine.nowUs, false);
-      const picked = pickLive(
-        engine,
-        engine.streams.workload,
-        (candidate) => matches(candidate, this.issuers[index], engine) && this.issuable(workload, candidate),
-      );
-      issuer = picked === null ? null : picked.address;
+      issuer = pickAmong(engine.members.live, engine.streams.workload, (candidate) => {
+        const process = this.cursor.at(candidate);
+        return matches(process, this.issuers[index], engine.members) && this.issuable(workload, process);
+      });
     }
     const spec = this.plan.system.operations[workload.operation];
-    const operation =
-      issuer === null
-        ? null
-        : callSystem(`the operation ${workload.operation}`, () =>
-            spec.make(workload.arguments, this.drawFor(index, workload, issuer)),
-          );
+    let operation: P['Operation'] | null;
+    try {
+      operation = issuer === null ? null : spec.make(workload.arguments, this.drawFor(index, workload, issuer));
+    } catch (error) {
+      throw thrownBy(`the operation ${workload.operation}`, error);
+    }
     if (issuer === null || operation === null) {
       const asked = address < 0 ? null : engine.processes[address];
       const isUnserved = issuer === null && this.unserved.noneTakes(workload, this.issuers[index], asked);
-      if (!isUnserved) engine.skipped(workload.operation);
+      if (!isUnserved) engine.history.skip(workload.operation);
       return;
     }
     this.unserved.beforeTaken(workload, this.issuers[index]);
     this.issued[index]++;
-    engine.issue(spec, operation, issuer);
+    engine.operations.issue(spec, operation, issuer);
   }
 
   /** Reuses one object for each workload, because `make` keeps none. */
@@ -147,15 +147,11 @@ export class Workloads<P extends ProtocolTypes> {
     return zipf.draw(random);
   }
 
-  snapshot(): WorkloadsState {
+  snapshot() {
     return { issued: this.issued.slice() };
   }
 
-  restore(state: WorkloadsState): void {
+  restore(state: Saved<Workloads<P>>): void {
     this.issued = state.issued.slice();
   }
-}
-
-export interface WorkloadsState {
-  readonly issued: readonly number[];
 }

@@ -10,10 +10,10 @@ import type { Address, Kinded } from '../contract/protocol-types.ts';
 import { DEFECT, type Failure } from '../hunt/failure.ts';
 import { type HasTime, unlessOutOfTime } from '../hunt/has-time.ts';
 import type { Plan } from '../scenario/plan.ts';
+import { factText, nameOf, type TextContext, textContextOf, valueText } from '../steps/words.ts';
 import { formatDuration } from '../time.ts';
 import { type Chronicle, causesOf, chronicleOf, onsetOf, type RunStep } from './chronicle.ts';
 import { type Relevance, relevanceOf } from './relevance.ts';
-import { inputText, nameOf, type TextContext, textContextOf, valueText } from './words.ts';
 
 export interface StoryLine {
   readonly us: number;
@@ -105,7 +105,7 @@ function answeredBy({ steps }: Chronicle, isRelevant: (index: number) => boolean
 function exchangeText(question: RunStep, answer: RunStep, context: TextContext): string {
   const [{ process, input }] = question.inputs;
   const reply = answer.inputs[0].input as { readonly message?: Kinded };
-  return `${inputText(process, input, context)} → ${valueText('message', reply.message as Kinded, context)}`;
+  return `${factText({ what: 'input', process, input }, context)} → ${valueText('message', reply.message as Kinded, context)}`;
 }
 
 /** Messages that mattered, missing answers that made a process act, and the step that failed. */
@@ -163,7 +163,9 @@ function textsOf(
       : [];
   const ends = event.kind === 'action-end' ? [`the fault that began at ${formatDuration(event.bornUs)} ends`] : [];
   const handed = inputs.flatMap(({ process, input }) =>
-    isRelevant || input.kind === 'operation' || input.kind === 'leave' ? [inputText(process, input, context)] : [],
+    isRelevant || input.kind === 'operation' || input.kind === 'leave'
+      ? [factText({ what: 'input', process, input }, context)]
+      : [],
   );
   return [...faults, ...ends, ...starts, ...handed];
 }

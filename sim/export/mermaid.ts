@@ -1,7 +1,8 @@
 /** A sequence diagram for Mermaid (https://mermaid.js.org), which GitHub and many editors draw. */
-import type { Address, Kinded } from '../contract/protocol-types.ts';
+
+import type { Address } from '../contract/protocol-types.ts';
 import type { Simulation } from '../engine/simulation.ts';
-import { answerOf, nameOf, type TextContext, textContextOf, valueText } from '../explain/words.ts';
+import { answerOf, factText, nameOf, type TextContext, textContextOf, valueText } from '../steps/words.ts';
 import { formatDuration } from '../time.ts';
 import type { Step, Timeline } from './timeline.ts';
 
@@ -92,9 +93,12 @@ function rowsOf(
   return rows.sort((a, b) => a.us - b.us);
 }
 
-function messageRow({ us, process, input }: Step, context: TextContext): Row | null {
-  if (input === null || !(input.kind in ARROWS)) return null;
-  const { kind, from, message } = input as { kind: keyof typeof ARROWS; from: Address; message: Kinded };
+function messageRow({ us, process, fact }: Step, context: TextContext): Row | null {
+  // Each lane begins with a start.
+  if (fact.what === 'event' && fact.event.kind !== 'start')
+    return { us, processes: [process], arrow: '', text: factText(fact, context) };
+  if (fact.what !== 'input' || !('from' in fact.input)) return null;
+  const { kind, from, message } = fact.input;
   return { us, processes: [from, process], arrow: ARROWS[kind], text: valueText('message', message, context) };
 }
 

@@ -3,11 +3,13 @@
  * for its steps, and others for what clients ask it. Arrows lead from the step that sent a message
  * to the step that received it.
  */
+
 import type { Address, Kinded } from '../contract/protocol-types.ts';
 import type { OperationRecord } from '../contract/world.ts';
 import type { Simulation } from '../engine/simulation.ts';
-import { answerOf, nameOf, type TextContext, textContextOf, valueText } from '../explain/words.ts';
-import { type Step, stepText, type Timeline } from './timeline.ts';
+import type { FactOf } from '../steps/recorder.ts';
+import { answerOf, factText, nameOf, type TextContext, textContextOf, valueText } from '../steps/words.ts';
+import type { Step, Timeline } from './timeline.ts';
 
 /** An event of the format: https://docs.google.com/document/d/1CvAClvFfyA5R-PhYUmn5OOQtYMH4h6I0nSsKchNAySU. */
 type TraceEvent = { readonly ph: string; readonly pid: number } & Readonly<Record<string, unknown>>;
@@ -57,21 +59,22 @@ function* stepEvents(steps: readonly Step[], context: TextContext): Generator<Tr
   const times = timesOf(steps);
   let flow = 0;
   for (const step of steps) {
-    const { process, input, sender } = step;
+    const { process, fact, sender } = step;
     const where = { pid: pidOf(process), tid: trackOf(process, 0) };
     const time = times.get(step);
-    yield { ph: 'X', name: kindOf(step), ...time, ...where, args: { what: stepText(step, context) } };
+    yield { ph: 'X', name: kindOf(step), ...time, ...where, args: { what: factText(step.fact, context) } };
     const sent = sender === null ? undefined : times.get(sender);
     if (sender === null || sent === undefined) continue;
-    const arrow = { name: 'message', cat: input?.kind, id: ++flow };
+    const arrow = { name: 'message', cat: (fact as FactOf<'input'>).input.kind, id: ++flow };
     yield { ph: 's', ...arrow, ts: sent.ts, pid: pidOf(sender.process), tid: trackOf(sender.process, 0) };
     yield { ph: 'f', bp: 'e', ...arrow, ts: time?.ts, ...where };
   }
 }
 
 /** The kind of the message or timer, so that Perfetto can count and colour them. */
-function kindOf({ input }: Step): string {
-  if (input === null) return 'start';
+function kindOf({ fact }: Step): string {
+  if (fact.what === 'event') return fact.event.kind;
+  const { input } = fact as FactOf<'input'>;
   const { message, timer, operation } = input as { message?: Kinded; timer?: Kinded; operation?: Kinded };
   return (message ?? timer ?? operation ?? input).kind;
 }

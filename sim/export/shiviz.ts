@@ -3,11 +3,12 @@
  * (https://bestchai.bitbucket.io/shiviz/). A clock counts the steps of each process that the
  * present one can know of (Mattern 1989).
  */
+
 import type { Address } from '../contract/protocol-types.ts';
-import { nameOf, type TextContext } from '../explain/words.ts';
+import { factText, nameOf, type TextContext } from '../steps/words.ts';
 import { formatDuration } from '../time.ts';
 import { visible } from '../visible.ts';
-import { type Step, stepText, type Timeline } from './timeline.ts';
+import type { Step, Timeline } from './timeline.ts';
 
 /** ShiViz takes the regular expression from the first line, and the second line separates runs. */
 const HEAD = ['(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)', ''];
@@ -27,7 +28,7 @@ export function* shivizLines({ steps }: Timeline, context: TextContext): Generat
     after.set(step, clock);
     last.set(process, clock);
     yield `${host} ${JSON.stringify(clock)}`;
-    yield `${formatDuration(us)} ${visible(stepText(step, context))}`;
+    yield `${formatDuration(us)} ${visible(factText(step.fact, context))}`;
   }
 }
 

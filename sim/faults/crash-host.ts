@@ -11,10 +11,10 @@ export const crashHost = defineFault({
   strike: ({ who, restartAfterUs }, run) =>
     run.eachHost(
       who,
-      (process) => run.engine.crashHost(process) || run.noChange(`host ${process.host} was already down`),
+      (process) => run.control.crashHost(process) || run.noChange(`host ${process.host} was already down`),
       restartAfterUs,
     ),
-  end: (process, engine) => engine.restartHost(process),
+  end: (process, control) => control.restartHost(process),
   members: 'return',
 });
 
@@ -26,6 +26,6 @@ export const restartHost = defineFault({
   label: ({ who }) => `restart host ${selectorText(who)}`,
   entry: ({ who }) => nodeFaultEntry(who),
   strike: ({ who }, run) =>
-    run.eachHost(who, (process) => run.engine.restartHost(process) || run.noChange(`host ${process.host} was up`)),
+    run.eachHost(who, (process) => run.control.restartHost(process) || run.noChange(`host ${process.host} was up`)),
   members: 'return',
 });

@@ -11,7 +11,7 @@ export const crash = defineFault({
   strike: ({ who, restartAfterUs, guard }, run) =>
     run.eachProcess(who, (process) => {
       if (guard && !run.mayFail(process)) return run.noChange(`the failure guard protects ${process.name}`);
-      if (!run.engine.crash(process)) return run.noChange(`${process.name} was not running`);
+      if (!run.control.crash(process)) return run.noChange(`${process.name} was not running`);
       if (restartAfterUs !== null) run.restartAfter(process, restartAfterUs);
       return true;
     }),
@@ -28,7 +28,7 @@ export const restart = defineFault({
   entry: ({ who }) => nodeFaultEntry(who),
   strike: ({ who }, run) =>
     run.eachProcess(who, (process) => {
-      if (run.engine.restart(process)) return true;
+      if (run.control.restart(process)) return true;
       const { name, status, hostRecord } = process;
       const isHeldBack = status === 'down' && !hostRecord.up;
       return run.noChange(isHeldBack ? `host ${hostRecord.name} is down` : `${name} was not down but ${status}`);

@@ -20,7 +20,7 @@ export interface Fault<Args> {
   /** Applies the fault. Returns how many processes, hosts or messages it changed at once. */
   strike(args: Args, run: FaultRun): number;
   /** Ends what `eachProcess` or `eachHost` started. Returns whether that changed anything. */
-  end?(process: ProcessRecord, engine: ProcessControl): boolean;
+  end?(process: ProcessRecord, control: ProcessControl): boolean;
   /** Its effect on one process in `check`. Without this, `check` does not support it. */
   readonly explored?: 'crash' | 'restart' | 'leave';
   /** For `shrink`: whether processes leave or return. */
@@ -36,7 +36,7 @@ export function defineFault<Args>(fault: Fault<Args>): Fault<Args> {
 
 /** The part of the run that faults can use. */
 export interface FaultRun {
-  readonly engine: ProcessControl;
+  readonly control: ProcessControl;
   /** Calls `act` for each selected process, until `forUs` is over. Returns how many it changed. */
   eachProcess(who: Selector, act: (process: ProcessRecord) => boolean, forUs?: number | null): number;
   /** The same, once for each host of the selected processes. */

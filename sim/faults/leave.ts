@@ -9,7 +9,7 @@ export const leave = defineFault({
   strike: ({ who, guard }, run) =>
     run.eachProcess(who, (process) => {
       if (guard && !run.mayFail(process)) return run.noChange(`the failure guard protects ${process.name}`);
-      return run.engine.askToLeave(process) || run.noChange(`${process.name} was not running`);
+      return run.control.askToLeave(process) || run.noChange(`${process.name} was not running`);
     }),
   explored: 'leave',
   members: 'go',

@@ -12,10 +12,10 @@ export const pause = defineFault({
   strike: ({ who, forUs }, run) =>
     run.eachProcess(
       who,
-      (process) => run.engine.pause(process) || run.noChange(`${process.name} was not running`),
+      (process) => run.control.pause(process) || run.noChange(`${process.name} was not running`),
       forUs,
     ),
-  end: (process, engine) => engine.resume(process),
+  end: (process, control) => control.resume(process),
 });
 
 export const resume = defineFault({
@@ -23,5 +23,5 @@ export const resume = defineFault({
   label: ({ who }) => `resume ${selectorText(who)}`,
   entry: ({ who }) => nodeFaultEntry(who),
   strike: ({ who }, run) =>
-    run.eachProcess(who, (process) => run.engine.resume(process) || run.noChange(`${process.name} was not paused`)),
+    run.eachProcess(who, (process) => run.control.resume(process) || run.noChange(`${process.name} was not paused`)),
 });

@@ -39,13 +39,13 @@ export const skew = defineFault({
     run.eachHost(
       who,
       (process) => {
-        run.engine.setClock(process, offsetUs, 1 + driftPpm / 1e6);
+        run.control.setClock(process, offsetUs, 1 + driftPpm / 1e6);
         return true;
       },
       forUs,
     ),
-  end(process, engine) {
-    engine.setClock(process, 0, 1);
+  end(process, control) {
+    control.setClock(process, 0, 1);
     return true;
   },
 });

@@ -1,7 +1,7 @@
 /** Texts for the moves of a path. */
 import type { Kinded } from '../contract/protocol-types.ts';
-import { nameOf, type TextContext, valueText } from '../explain/words.ts';
 import { FAULTS } from '../faults/kinds.ts';
+import { nameOf, type TextContext, valueText } from '../steps/words.ts';
 import type { Model } from './moves.ts';
 import type { PathStep } from './search.ts';
 import { ModelWorld } from './world.ts';

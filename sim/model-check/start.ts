@@ -120,7 +120,7 @@ function stateOf(plan: Plan, afterUs: number, left: Allowance): ModelState {
   const { members, transport, judged } = simulation.snapshot();
   const processes = members.processes.map(({ record, state }, address): ModelProcess => {
     const { name, role, host } = simulation.world.process(address);
-    const { status, incarnation, durable, boot } = state;
+    const { status, incarnation, durable, boot } = state.fields;
     const timers = simulation.timersOf(address).map(({ timer, id }) => ({ timer, id }));
     timers.sort((a, b) => (a.timer.kind === b.timer.kind ? a.id - b.id : a.timer.kind < b.timer.kind ? -1 : 1));
     const known = { address, name, role, host, boot, status, incarnation, durable, timers };

@@ -2,12 +2,11 @@
  * Collects the important events of a part of a run: faults, property changes, operations that went
  * wrong, and notes of the protocol. Keeps the first few of each kind and counts the others.
  */
-import type { Effect } from '../contract/effect.ts';
-import type { Address, Kinded } from '../contract/protocol-types.ts';
+
 import type { System } from '../contract/system.ts';
-import type { OperationRecord, World } from '../contract/world.ts';
-import type { Observer } from '../engine/observer.ts';
-import { nameOf, valueText } from '../explain/words.ts';
+import type { Simulation } from '../engine/simulation.ts';
+import type { Fact, StepReader } from '../steps/recorder.ts';
+import { factText, textContextOf } from '../steps/words.ts';
 
 export type HighlightKind = 'fault' | 'property' | 'operation' | 'note';
 
@@ -24,20 +23,9 @@ const NO_HIGHLIGHTS: Readonly<Record<HighlightKind, number>> = { fault: 0, prope
 /** How many of each kind are kept. */
 const KEPT: Readonly<Record<HighlightKind, number>> = { fault: 8, property: 8, operation: 4, note: 4 };
 
-export class Highlights implements Observer {
-  readonly system: System;
-  private run: { readonly nowUs: number; readonly world: World } | null = null;
+export class Highlights implements StepReader {
   private kept: Highlight[] = [];
   private counts: Record<HighlightKind, number> = { ...NO_HIGHLIGHTS };
-
-  constructor(system: System) {
-    this.system = system;
-  }
-
-  /** Starts collecting, after the first process starts and property checks. */
-  follow(run: { readonly nowUs: number; readonly world: World }): void {
-    this.run = run;
-  }
 
   /** The events since the last call, and how many more of each kind there were. */
   take(): { readonly shown: readonly Highlight[]; readonly more: Readonly<Record<HighlightKind, number>> } {
@@ -49,40 +37,18 @@ export class Highlights implements Observer {
     return { shown, more };
   }
 
-  action(label: string, changed: number): void {
-    this.add('fault', changed === 0 ? label : `${label} (${changed} changed)`, false);
+  read(fact: Fact, _step: unknown, run: Simulation): void {
+    const kind = kindOf(fact, run.plan.system);
+    if (kind === null || this.counts[kind]++ >= KEPT[kind]) return;
+    const changed = 'changed' in fact && fact.changed > 0 ? ` (${fact.changed} changed)` : '';
+    const bad = kind === 'operation' || (fact.what === 'property' && !fact.holds);
+    this.kept.push({ kind, us: run.nowUs, text: factText(fact, textContextOf(run)) + changed, bad });
   }
+}
 
-  property(name: string, holds: boolean, message: string | null): void {
-    const why = message === null ? '' : `: ${message}`;
-    this.add('property', holds ? `${name} holds` : `${name} is violated${why}`, !holds);
-  }
-
-  ended(record: OperationRecord): void {
-    const { judgement, issuer, operation } = record;
-    if (judgement === null || this.run === null) return;
-    if (this.system.judge.verdicts[judgement.verdict]?.good === true) return;
-    const what = valueText('operation', operation, { system: this.system, world: this.run.world });
-    const why = judgement.why === undefined ? '' : `: ${judgement.why}`;
-    this.add('operation', `${this.name(issuer)}: ${what}, ${judgement.verdict}${why}`, true);
-  }
-
-  effect(process: Address, effect: Effect): void {
-    if (effect.kind === 'note' && this.run !== null)
-      this.add(
-        'note',
-        `${this.name(process)}: ${valueText('note', effect.value as Kinded, { system: this.system, world: this.run.world })}`,
-        false,
-      );
-  }
-
-  private name(address: Address): string {
-    return this.run === null ? String(address) : nameOf(address, this.run);
-  }
-
-  private add(kind: HighlightKind, text: string, bad: boolean): void {
-    const { run } = this;
-    if (run === null) return;
-    if (this.counts[kind]++ < KEPT[kind]) this.kept.push({ kind, us: run.nowUs, text, bad });
-  }
+function kindOf(fact: Fact, { judge }: System): HighlightKind | null {
+  if (fact.what === 'fault' || fact.what === 'script') return 'fault';
+  if (fact.what === 'ended') return judge.verdicts[fact.record.judgement?.verdict ?? '']?.good ? null : 'operation';
+  if (fact.what === 'effect') return fact.effect.kind === 'note' ? 'note' : null;
+  return fact.what === 'property' ? 'property' : null;
 }

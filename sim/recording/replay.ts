@@ -3,13 +3,15 @@
  * checks every fingerprint. If one differs, the replay stops, because it is another run from there
  * on.
  */
+
 import type { ProtocolTypes } from '../contract/protocol-types.ts';
 import { breakdownText } from '../engine/breakdown.ts';
-import { both, type ObservedEvent, type Observer } from '../engine/observer.ts';
+import type { ObservedEvent } from '../engine/observer.ts';
 import { Simulation } from '../engine/simulation.ts';
-import { datedEventText, type TextContext } from '../explain/words.ts';
 import type { Plan } from '../scenario/plan.ts';
 import { isEarlier } from '../scenario/version.ts';
+import { type Fact, type StepReader, StepRecorder } from '../steps/recorder.ts';
+import { datedEventText, type TextContext } from '../steps/words.ts';
 import type { Injection, RecordedMoment, Recording, Spot } from './recording.ts';
 import { type Mismatch, TrailChecker } from './trail.ts';
 
@@ -35,12 +37,12 @@ export class Replay<P extends ProtocolTypes = ProtocolTypes> {
   private nextMoment = 0;
   private over = false;
 
-  /** @param plan the plan of the recording. @param observer also gets all events. */
-  constructor(recording: Recording, plan: Plan<P>, observer: Observer | null = null) {
+  /** @param plan the plan of the recording. @param readers also get all steps. */
+  constructor(recording: Recording, plan: Plan<P>, ...readers: readonly StepReader[]) {
     this.recording = recording;
     this.checker = new TrailChecker(recording.trail);
-    const listener: Observer = { event: (event) => this.hear(event) };
-    this.simulation = new Simulation(plan, { observer: observer === null ? listener : both(listener, observer) });
+    const read = (fact: Fact) => fact.what === 'event' && this.hear(fact.event);
+    this.simulation = new Simulation(plan, { observer: new StepRecorder({ read }, ...readers) });
     this.look();
   }
 

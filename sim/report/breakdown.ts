@@ -2,7 +2,7 @@
 import type { ProtocolTypes } from '../contract/protocol-types.ts';
 import { RULES, type Rule } from '../engine/breakdown.ts';
 import type { Simulation } from '../engine/simulation.ts';
-import { inputText } from '../explain/words.ts';
+import { factText } from '../steps/words.ts';
 import { commandTo, type RunArguments } from './violations.ts';
 
 export interface BreakdownReport {
@@ -46,9 +46,9 @@ export function breakdownReport<P extends ProtocolTypes>(
 function inputOf<P extends ProtocolTypes>({ breakdown, plan, world }: Simulation<P>): string | null {
   if (breakdown === null || breakdown.process === null || breakdown.input === null) return null;
   const { process, input } = breakdown;
-  const context = { system: plan.system, world } as unknown as Parameters<typeof inputText>[2];
+  const context = { system: plan.system, world } as unknown as Parameters<typeof factText>[1];
   try {
-    return inputText(process, input as never, context);
+    return factText({ what: 'input', process, input }, context);
   } catch {
     // The system's description may throw too if the input is invalid.
     return input.kind;

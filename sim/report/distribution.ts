@@ -29,23 +29,24 @@ export interface DistributionReport extends Readonly<Record<Percentile, number>>
 }
 
 /**
- * The distribution of a list of values; null if it is empty.
+ * The distribution of a list of values; null if it is empty. Sorts a typed array in place.
  * @param name the name of the measure, for the message.
  * @throws RangeError for a value that is not a finite number.
  */
-export function distributionOf(values: readonly number[] | Float64Array, name = ''): DistributionReport | null {
+export function distributionOf(list: readonly number[] | Float64Array, name = ''): DistributionReport | null {
+  const values = list instanceof Float64Array ? list : Float64Array.from(list);
   const count = values.length;
   if (count === 0) return null;
   let sum = 0;
-  for (const value of values) sum += value;
+  for (let i = 0; i < count; i++) sum += values[i];
   if (!Number.isFinite(sum)) {
-    const wrong = Array.from(values).find((value) => !Number.isFinite(value)) ?? sum;
+    const wrong = values.find((value) => !Number.isFinite(value)) ?? sum;
     throw new RangeError(`"${name}" was measured as ${wrong}`);
   }
   const mean = sum / count;
   let squares = 0;
-  for (const value of values) squares += (value - mean) * (value - mean);
-  const sorted = Float64Array.from(values).sort();
+  for (let i = 0; i < count; i++) squares += (values[i] - mean) * (values[i] - mean);
+  const sorted = values.sort();
   const percentile = (tenths: number) => sorted[Math.max(0, Math.ceil((count * tenths) / 1000) - 1)];
   return {
     count,

@@ -21,7 +21,7 @@ export function histogramOf(sorted: Float64Array): Histogram {
   const binOf = (value: number) => Math.floor(value / width);
   const first = binOf(least);
   const counts = new Array<number>(binOf(greatest) - first + 1).fill(0);
-  for (const value of sorted) counts[binOf(value) - first]++;
+  for (let i = 0; i < sorted.length; i++) counts[binOf(sorted[i]) - first]++;
   return { from: withoutNoise(first * width), width, counts };
 }
 

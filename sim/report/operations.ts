@@ -82,6 +82,7 @@ function reportOn<P extends ProtocolTypes>(
   const measured = pending.filter(({ startUs }) => startUs >= plan.measureFromUs).length;
   const completed = ended.filter(({ name }) => name !== 'aborted');
   const correct = numbersIn(completed.filter(({ name }) => verdictNamed(plan.system, name).good));
+  const correctLatency = distributionOf(correct);
   const unserved = simulation.unserved[operation] ?? 0;
   const begun = countIn(ended) + measured;
   const warmUp = {
@@ -98,9 +99,9 @@ function reportOn<P extends ProtocolTypes>(
     skipped: skipped[operation] ?? 0,
     unserved,
     verdicts: verdictsOf(ended, unserved, plan.system),
-    latency: distributionOf(numbersIn(completed)),
-    correctLatency: distributionOf(correct),
-    timeToCorrectUs: correct.sort()[Math.ceil((begun + unserved) / 2) - 1] ?? null,
+    latency: correct.length === countIn(completed) ? correctLatency : distributionOf(numbersIn(completed)),
+    correctLatency,
+    timeToCorrectUs: correct[Math.ceil((begun + unserved) / 2) - 1] ?? null,
     firstBadUs: simulation.ended.firstBadUs[operation] ?? null,
     ...(warmUp.begun === 0 ? {} : { warmUp }),
   };

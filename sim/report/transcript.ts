@@ -3,7 +3,7 @@ import type { Kinded, ProtocolTypes } from '../contract/protocol-types.ts';
 import type { Answer, System } from '../contract/system.ts';
 import type { OperationRecord } from '../contract/world.ts';
 import type { Simulation } from '../engine/simulation.ts';
-import { answerOf, nameOf, textContextOf, valueText } from '../explain/words.ts';
+import { answerOf, nameOf, textContextOf, valueText } from '../steps/words.ts';
 
 export interface TranscriptReport extends TranscriptChoice {
   /** In order of time. */

@@ -2,8 +2,8 @@
 import type { ProtocolTypes } from '../contract/protocol-types.ts';
 import { violationAt, type Watch } from '../engine/monitors.ts';
 import type { Simulation } from '../engine/simulation.ts';
-import { readableState, textContextOf } from '../explain/words.ts';
 import { parseDuration } from '../scenario/quantities.ts';
+import { readableState, textContextOf } from '../steps/words.ts';
 import { formatDuration } from '../time.ts';
 import { exactSeconds } from './format.ts';
 import { gapsOf, isMeantToBreak } from './requirement.ts';

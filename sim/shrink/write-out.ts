@@ -6,17 +6,16 @@
  * If the system can name its members (`Membership.written`), the scenario can also begin with the
  * members of a later time, without the events before it.
  */
-import type { Input } from '../contract/input.ts';
+
 import type { Address, Kinded } from '../contract/protocol-types.ts';
 import type { WrittenMembership } from '../contract/system.ts';
-import type { ProcessStatus } from '../contract/world.ts';
-import type { ObservedEvent } from '../engine/observer.ts';
 import { Simulation } from '../engine/simulation.ts';
 import { FAULTS } from '../faults/kinds.ts';
 import { checkTime, type HasTime, runWithin } from '../hunt/has-time.ts';
 import type { Random } from '../random/random.ts';
 import { durationOf, durationText, entriesOf, isPlainMap, type Plain, withKey } from '../scenario/plain.ts';
 import type { Plan } from '../scenario/plan.ts';
+import { type Fact, type RunStep, type StepReader, StepRecorder } from '../steps/recorder.ts';
 
 /**
  * Replaces the workload with a script of its operations up to that time.
@@ -130,14 +129,39 @@ export interface WrittenChurn {
 
 /** The joins, leaves and crashes of a run up to that time. @throws OutOfTime */
 export function churnOf(plan: Plan, untilUs: number, hasTime: HasTime): WrittenChurn {
-  const watcher = new StatusWatcher();
-  const simulation = new Simulation(plan, { observer: watcher });
-  watcher.begin(simulation);
+  const strikes: Strike[] = [];
+  let before = null as ({ readonly step: RunStep } & ReturnType<typeof membersOf>) | null;
+  const read: StepReader['read'] = (fact, step, run) => {
+    if (step === null || fact.what !== 'event') return;
+    if (BY_RATE.has(fact.event.kind) || fact.event.kind === 'action') before = { step, ...membersOf(run) };
+  };
+  const simulation = new Simulation(plan, { observer: new StepRecorder({ read }) });
   while (simulation.nextEventUs <= untilUs && simulation.step()) {
-    watcher.after(simulation);
     checkTime(simulation, hasTime);
+    if (before === null) continue;
+    const { step, members, coming, size } = before;
+    const byRate = BY_RATE.has(step.event.kind);
+    const changes = step.facts.flatMap((fact) => changeIn(fact, size, byRate) ?? []);
+    if (changes.length > 0) strikes.push({ us: simulation.nowUs, byRate, members, coming, changes });
+    before = null;
   }
-  return { strikes: watcher.strikes, simulation, guarded: plan.churn.some(({ guard }) => guard) };
+  return { strikes, simulation, guarded: plan.churn.some(({ guard }) => guard) };
+}
+
+function membersOf({ plan, world }: Simulation) {
+  const { churns, hasJoined } = plan.system.membership;
+  const isMember = (address: Address) => [churns, hasJoined].every((is) => is?.(world.process(address)) ?? true);
+  const live = Array.from({ length: world.size }, (_, address) => address).filter((address) => world.alive(address));
+  return { members: live.filter(isMember), coming: live.filter((address) => !isMember(address)), size: world.size };
+}
+
+/** @param size the number of processes before the step. */
+function changeIn(fact: Fact, size: number, byRate: boolean): Change | null {
+  if (fact.what === 'input' && fact.input.kind === 'leave') return { kind: 'leave', address: fact.process };
+  if (fact.what === 'stopped' && fact.status === 'down') return { kind: 'crash', address: fact.process };
+  if (fact.what !== 'event' || fact.event.kind !== 'start') return null;
+  const address = fact.event.process;
+  return address >= size ? { kind: 'join', address } : byRate ? { kind: 'restart', address } : null;
 }
 
 function isRated(entry: Plain): boolean {
@@ -253,58 +277,4 @@ function renamed(value: unknown, names: ReadonlyMap<string, unknown>): unknown {
   if (Array.isArray(value)) return value.map((each) => renamed(each, names));
   if (!isPlainMap(value)) return value;
   return Object.fromEntries(Object.entries(value).map(([key, each]) => [key, renamed(each, names)]));
-}
-
-/** Records which processes each event of the environment changed. */
-class StatusWatcher {
-  readonly strikes: Strike[] = [];
-  private statuses: readonly ProcessStatus[] = [];
-  private members: readonly Address[] = [];
-  private current: ObservedEvent | null = null;
-  private leaving: Address[] = [];
-
-  begin(simulation: Simulation): void {
-    this.look(simulation);
-    this.current = null;
-  }
-
-  event(event: ObservedEvent): void {
-    if (event.kind !== 'start') this.current = event;
-  }
-
-  input(process: Address, input: Input<never>): void {
-    if (input.kind === 'leave') this.leaving.push(process);
-  }
-
-  after(simulation: Simulation): void {
-    const { statuses, members, leaving } = this;
-    this.look(simulation);
-    this.leaving = [];
-    const kind = this.current?.kind ?? '';
-    const byRate = BY_RATE.has(kind);
-    if (!byRate && kind !== 'action') return;
-    const changes: Change[] = leaving.map((address) => ({ kind: 'leave', address }));
-    statuses.forEach((status, address) => {
-      if (isUp(status) && this.statuses[address] === 'down') changes.push({ kind: 'crash', address });
-      if (byRate && !isUp(status) && isUp(this.statuses[address])) changes.push({ kind: 'restart', address });
-    });
-    for (let address = statuses.length; address < this.statuses.length; address++)
-      changes.push({ kind: 'join', address });
-    if (changes.length === 0) return;
-    const coming = statuses.flatMap((status, address) => (isUp(status) && !members.includes(address) ? [address] : []));
-    this.strikes.push({ us: simulation.nowUs, byRate, members, coming, changes });
-  }
-
-  private look({ plan, world }: Simulation): void {
-    const { churns, hasJoined } = plan.system.membership;
-    const isMember = (process: never) => (churns?.(process) ?? true) && (hasJoined?.(process) ?? true);
-    this.statuses = Array.from({ length: world.size }, (_, address) => world.process(address).status);
-    this.members = this.statuses.flatMap((status, address) =>
-      isUp(status) && isMember(world.process(address) as never) ? [address] : [],
-    );
-  }
-}
-
-function isUp(status: ProcessStatus): boolean {
-  return status === 'up' || status === 'paused';
 }

@@ -1,20 +1,20 @@
 /**
- * Writes a trace of what an observer receives. An event's line is written when the next event
+ * Writes a trace of the steps of a run. An event's line is written when the next event
  * begins, because its consequences follow it. The fingerprint is the same with and without a trace.
  *
  * A process that starts during an event (a join, a restart) gets its own `start` line while that
  * event is still being handled. Its consequences go to that line, and all others to the event's
  * line.
  */
+
 import type { Effect } from '../contract/effect.ts';
 import type { Input } from '../contract/input.ts';
 import type { Address, Kinded, ProtocolTypes } from '../contract/protocol-types.ts';
-import type { OperationRecord } from '../contract/world.ts';
-import type { Breakdown } from '../engine/breakdown.ts';
-import type { ObservedDrop, ObservedEvent, Observer } from '../engine/observer.ts';
+import type { ObservedEvent } from '../engine/observer.ts';
 import type { Simulation } from '../engine/simulation.ts';
 import { hashOf } from '../scenario/hash.ts';
 import type { Plan } from '../scenario/plan.ts';
+import type { Fact, RunStep, StepReader } from '../steps/recorder.ts';
 import { type Consequence, type EndLine, type EventLine, type Manifest, TRACE_FORMAT } from './lines.ts';
 import { patchOf } from './patch.ts';
 import { TraceTally } from './tally.ts';
@@ -50,24 +50,18 @@ interface OpenLine {
   readonly subject: Kinded | null;
 }
 
-export class TraceWriter implements Observer {
+export class TraceWriter implements StepReader {
   private readonly write: (line: string) => void;
   private readonly tally = new TraceTally();
   /** The current event, and then the processes that it started. */
   private open: OpenLine[] = [];
   /** The last data that each process saved. */
   private readonly durables = new Map<Address, unknown>();
-  private simulation: Pick<Simulation, 'nowUs'> | null = null;
 
   /** @param write receives each line, without a line feed. */
   constructor(manifest: Manifest, write: (line: string) => void) {
     this.write = write;
     write(JSON.stringify(manifest));
-  }
-
-  /** Gives access to the run's clock: a property may change between two events. */
-  attach(simulation: Pick<Simulation, 'nowUs'>): void {
-    this.simulation = simulation;
   }
 
   /** Writes the remaining lines and the end. */
@@ -89,68 +83,53 @@ export class TraceWriter implements Observer {
     this.write(JSON.stringify(end));
   }
 
-  // --- Observer ---
-
-  event(event: ObservedEvent): void {
-    const isPart = event.kind === 'start' && event.cause >= 0;
-    if (!isPart) this.flush();
-    const { process, subject } = event;
-    this.open.push({ line: eventLineOf(event), process, subject });
+  read(fact: Fact, step: RunStep | null, { nowUs }: Simulation): void {
+    if (fact.what === 'event') {
+      if (fact.event === step?.event) this.flush();
+      const { process, subject } = fact.event;
+      this.open.push({ line: eventLineOf(fact.event), process, subject });
+      return;
+    }
+    const process = 'process' in fact ? fact.process : fact.what === 'ended' ? fact.record.issuer : null;
+    const isResult = fact.what === 'property' || fact.what === 'breakdown';
+    const open = this.open.findLast((each) => isResult || each.process === process) ?? this.open.at(0);
+    const written = this.consequenceOf(fact, open?.subject ?? null, nowUs);
+    if (written !== null)
+      open?.line.follows.push(process === null || process === open.process ? written : { ...written, process });
   }
 
-  input(process: Address, input: Input<never>): void {
-    const open = this.lineOf(process);
-    if (open !== undefined) this.add(open, process, inputOf(input as Input<ProtocolTypes>, open.subject));
-  }
-
-  effect(process: Address, effect: Effect): void {
-    const open = this.lineOf(process);
-    if (open !== undefined) this.add(open, process, effectOf(effect, this.durables.get(process) ?? null));
-    if (effect.kind === 'save') this.durables.set(process, effect.value);
-  }
-
-  dropped({ reason, from, to, message }: ObservedDrop): void {
-    const open = this.open[0];
-    const isSubject = message === open?.subject;
-    open?.line.follows.push({ what: 'drop', reason, from, to, ...(isSubject ? {} : { message }) });
-  }
-
-  ended({ id, issuer, status, judgement, startUs }: OperationRecord): void {
-    const open = this.lineOf(issuer);
-    if (open === undefined || judgement === null || status === 'pending') return;
-    const { verdict, measures, why } = judgement;
-    this.add(open, issuer, {
-      what: 'verdict',
-      id,
-      status,
-      verdict,
-      startUs,
-      ...(measures === undefined ? {} : { measures }),
-      ...(why === undefined ? {} : { why }),
-    });
-  }
-
-  action(label: string, changed: number): void {
-    this.open[0]?.line.follows.push({ what: 'action', label, changed });
-  }
-
-  property(name: string, holds: boolean, message: string | null): void {
-    const open = this.open[this.open.length - 1];
-    const us = this.simulation?.nowUs ?? 0;
-    open?.line.follows.push({ what: 'property', us, name, holds, ...(message === null ? {} : { message }) });
-  }
-
-  brokeDown({ rule, message, stack }: Breakdown): void {
-    this.open.at(-1)?.line.follows.push({ what: 'breakdown', rule, message, stack: [...stack] });
-  }
-
-  /** The line for something that a process did. */
-  private lineOf(process: Address): OpenLine | undefined {
-    return this.open.findLast((open) => open.process === process) ?? this.open[0];
-  }
-
-  private add({ line, process: owner }: OpenLine, process: Address, consequence: Consequence): void {
-    line.follows.push(process === owner ? consequence : { ...consequence, process });
+  /** Null for what a trace does not have. */
+  private consequenceOf(fact: Fact, subject: Kinded | null, us: number): Consequence | null {
+    switch (fact.what) {
+      case 'input':
+        return inputOf(fact.input, subject);
+      case 'effect': {
+        const saved = this.durables.get(fact.process) ?? null;
+        if (fact.effect.kind === 'save') this.durables.set(fact.process, fact.effect.value);
+        return effectOf(fact.effect, saved);
+      }
+      case 'drop': {
+        const { reason, from, to, message } = fact.drop;
+        return { what: 'drop', reason, from, to, ...unlessSubject(subject, message) };
+      }
+      case 'ended': {
+        const { id, status, judgement, startUs } = fact.record;
+        if (judgement === null || status === 'pending') return null;
+        const { verdict, measures, why } = judgement;
+        return { what: 'verdict', id, status, verdict, startUs, measures, why };
+      }
+      case 'fault':
+      case 'script':
+        return { what: 'action', label: fact.label, changed: fact.changed };
+      case 'property':
+        return { what: 'property', us, name: fact.name, holds: fact.holds, message: fact.message ?? undefined };
+      case 'breakdown': {
+        const { rule, message, stack } = fact.breakdown;
+        return { what: 'breakdown', rule, message, stack: [...stack] };
+      }
+      default:
+        return null;
+    }
   }
 
   /** Writes the lines so far. A trace without an end belongs to an interrupted run. */

@@ -3,8 +3,8 @@ import { expect, test } from 'vitest';
 import { Lockstep, ofPlan } from '../../sim/compare/lockstep.ts';
 import { StateComparison } from '../../sim/compare/states.ts';
 import { eventsBetween, firstDifference, type Track, trackOf } from '../../sim/compare/track.ts';
-import { textContextOf } from '../../sim/explain/words.ts';
 import { type Plan, Simulation } from '../../sim/index.ts';
+import { factText, textContextOf } from '../../sim/steps/words.ts';
 import { inLine } from '../lines-of.ts';
 import { loadText } from '../load-text.ts';
 
@@ -23,7 +23,8 @@ function compared(left: Plan, right: Plan, untilUs = 10_000_000): readonly strin
   const { found } = comparison;
   if (found === null) return [`the same up to ${comparison.left.simulation.nowUs / 1e6} s`];
   const context = textContextOf(comparison.left.simulation);
-  const told = (side: typeof found.left) => side.map(({ event, text }) => `${event}: ${text(context)}`).join('; ');
+  const told = (side: typeof found.left) =>
+    side.map(({ event, fact }) => `${event}: ${factText(fact, context)}`).join('; ');
   return [
     `greeter-${found.process} at ${found.us / 1e6} s: ${comparison.differencesOf(found.process).map(inLine).join(', ')}`,
     `left  ${told(found.left)}`,
@@ -39,7 +40,7 @@ test('finds the first state that differs, and what happened to the process then'
   expect(compared(planWith(''), crash)).toMatchInlineSnapshot(`
     [
       "greeter-2 at 4 s: { path: beats, left: 4, right: 3 }",
-      "left  42: greeter-2: beat",
+      "left  42: timer of greeter-2: beat",
       "right ",
     ]
   `);
@@ -53,7 +54,7 @@ test('finds the first state that differs, and what happened to the process then'
   expect(compared(planWith(''), planWith('config: { beat: 1500ms }'))).toMatchInlineSnapshot(`
     [
       "greeter-0 at 1 s: { path: beats, left: 1, right: 0 }",
-      "left  4: greeter-0: beat",
+      "left  4: timer of greeter-0: beat",
       "right ",
     ]
   `);

@@ -1,6 +1,5 @@
 /** What an observer is told of a run, and two of them of the same run. */
 import { expect, test } from 'vitest';
-import { both } from '../../sim/engine/observer.ts';
 import { type Observer, planOf, Simulation } from '../../sim/index.ts';
 import { who } from './support/names.ts';
 import { alarm, ask, doing, echo, puppets, tell } from './support/puppet.ts';
@@ -29,8 +28,8 @@ function scribe(lines: string[]): Observer {
   };
 }
 
-test('each thing is told once, in order, and to both', () => {
-  const [first, second]: [string[], string[]] = [[], []];
+test('each thing is told once, in order', () => {
+  const first: string[] = [];
   const subject = { kind: 'property', name: 'all are up' } as const;
   const simulation = new Simulation(
     planOf(puppets, {
@@ -44,10 +43,9 @@ test('each thing is told once, in order, and to both', () => {
         doing(2 * S, 0, [alarm(1, -1)]),
       ],
     }),
-    { observer: both(scribe(first), scribe(second)) },
+    { observer: scribe(first) },
   );
   simulation.runUntil(3 * S);
-  expect(second).toEqual(first);
   expect(first.join('\n')).toMatchInlineSnapshot(`
     "1: start 0 -1 #-1 from #-1 at 0 puppet-0
     effect 0 save
@@ -62,7 +60,7 @@ test('each thing is told once, in order, and to both', () => {
     effect 0 setTimer
     effect 0 complete
     ended 0 correct
-    action ["do (effects [{\\"kind\\":\\"send\\",\\"target\\":1,\\"value\\":{\\"kind\\":\\"echo\\",\\"n\\":1},\\"tag\\":null,\\"us\\":0,\\"name\\":\\"\\"},{\\"kind\\":\\"request\\",\\"target\\":1,\\"value\\":{\\"kind\\":\\"echo\\",\\"n\\":2},\\"tag\\":2,\\"us\\":1000000,\\"name\\":\\"\\"},{\\"kind\\":\\"setTimer\\",\\"target\\":1,\\"value\\":{\\"kind\\":\\"alarm\\",\\"n\\":1},\\"tag\\":null,\\"us\\":5000,\\"name\\":\\"alarm\\"}], outcome done) at 0",1,false]
+    action ["do (effects [{\\"kind\\":\\"send\\",\\"target\\":1,\\"value\\":{\\"kind\\":\\"echo\\",\\"n\\":1},\\"tag\\":null,\\"us\\":0,\\"name\\":\\"\\"},{\\"kind\\":\\"request\\",\\"target\\":1,\\"value\\":{\\"kind\\":\\"echo\\",\\"n\\":2},\\"tag\\":2,\\"us\\":1000000,\\"name\\":\\"\\"},{\\"kind\\":\\"setTimer\\",\\"target\\":1,\\"value\\":{\\"kind\\":\\"alarm\\",\\"n\\":1},\\"tag\\":null,\\"us\\":5000,\\"name\\":\\"alarm\\"}], outcome done) at 0",1,false,false]
     4: timer 0 -1 #8 from #0 at 0 alarm
     input 0 timer
     5: datagram 1 0 #5 from #0 at 0 echo
@@ -75,16 +73,16 @@ test('each thing is told once, in order, and to both', () => {
     9: reply 0 1 #11 from #10 at 150000 echoed
     input 0 reply
     10: action -1 -1 #1 from #-1 at 0
-    action ["crash 1, restart after 10us",1,false]
+    action ["crash 1, restart after 10us",1,false,true]
     property ["all are up",false,"puppet-1 is not"]
     11: action -1 -1 #2 from #-1 at 0
-    action ["partition 0 from 1 for 5us",0,true]
+    action ["partition 0 from 1 for 5us",0,true,true]
     12: action -1 -1 #3 from #-1 at 0
     began 1
     input 0 operation
     effect 0 send
     dropped unknown 0 99 echo
-    action ["do (effects [{\\"kind\\":\\"send\\",\\"target\\":99,\\"value\\":{\\"kind\\":\\"echo\\",\\"n\\":3},\\"tag\\":null,\\"us\\":0,\\"name\\":\\"\\"}]) at 0",1,false]
+    action ["do (effects [{\\"kind\\":\\"send\\",\\"target\\":99,\\"value\\":{\\"kind\\":\\"echo\\",\\"n\\":3},\\"tag\\":null,\\"us\\":0,\\"name\\":\\"\\"}]) at 0",1,false,false]
     13: action-end -1 -1 #13 from #2 at 1000000
     14: restart 1 -1 #12 from #1 at 1000000
     15: start 1 -1 #-1 from #12 at 1000010 puppet-1

@@ -14,7 +14,12 @@ const { processes, hosts, live } = (() => {
   const records = members.processes.map(({ record }) => record);
   return { processes: records, hosts: new Map(members.hosts.map(({ host }) => [host.name, host])), live: members.live };
 })();
-const population = { processes, hosts, live, named: (name: string) => processes.find((each) => each.name === name) };
+const population = {
+  processes,
+  hosts,
+  live,
+  named: (name: string) => processes.find((each) => each.name === name),
+} as never;
 const random = () => new Streams('1').faults;
 
 test.each<[string, Selector, readonly number[]]>([

@@ -1,11 +1,13 @@
 /** A small run in each format: a trace, a log for ShiViz, a timeline for Perfetto, a diagram for Mermaid. */
-import { datedEventText, inputText, textContextOf } from '../../sim/explain/words.ts';
+
 import { mermaidDiagram } from '../../sim/export/mermaid.ts';
 import { perfettoLines } from '../../sim/export/perfetto.ts';
 import { shivizLines } from '../../sim/export/shiviz.ts';
 import { among, TimelineWriter } from '../../sim/export/timeline.ts';
 import { type Observer, Simulation } from '../../sim/index.ts';
 import { Highlights } from '../../sim/recording/highlights.ts';
+import { StepRecorder } from '../../sim/steps/recorder.ts';
+import { datedEventText, factText, textContextOf } from '../../sim/steps/words.ts';
 import { manifestOf, TraceWriter } from '../../sim/trace/writer.ts';
 import { linesOf } from '../lines-of.ts';
 import { loadText } from '../load-text.ts';
@@ -21,7 +23,7 @@ testTranscripts('test/export/runs', (text) => {
   return (question) => {
     const [format, fromUs = '0', ...only] = question.split(' ');
     const writer = new TimelineWriter(Number(fromUs));
-    const simulation = played(writer);
+    const simulation = played(new StepRecorder(writer));
     const timeline = only.length === 0 ? writer : among(writer, new Set(only.map(Number)));
     switch (format) {
       case 'mermaid': {
@@ -36,16 +38,15 @@ testTranscripts('test/export/runs', (text) => {
         const lines: string[] = [];
         const source = { plan, file: 'test.yaml', text, overrides: ['seed=1'], engine: '0.0.0-test' };
         const trace = new TraceWriter(manifestOf(source), (line) => lines.push(line));
-        const run = new Simulation(plan, { observer: trace });
-        trace.attach(run);
+        const run = new Simulation(plan, { observer: new StepRecorder(trace) });
         run.run();
         trace.end(run);
         return lines;
       }
       case 'highlights': {
-        const highlights = new Highlights(plan.system);
-        const run = new Simulation(plan, { observer: highlights });
-        highlights.follow(run);
+        const highlights = new Highlights();
+        const run = new Simulation(plan, { observer: new StepRecorder(highlights) });
+        highlights.take();
         run.runUntil(plan.durationUs / 2);
         const first = highlights.take();
         run.run();
@@ -56,7 +57,7 @@ testTranscripts('test/export/runs', (text) => {
         const lines: string[] = [];
         played({
           event: (event) => lines.push(datedEventText(event, context)),
-          input: (process, input) => lines.push(`  ${inputText(process, input, context)}`),
+          input: (process, input) => lines.push(`  ${factText({ what: 'input', process, input }, context)}`),
         });
         return lines;
       }

@@ -41,7 +41,10 @@ export function watchOf(seen: readonly Look[]): Watch {
     look = next;
     monitors.touchAll();
     const reads = { operations: false, messages: false, time: false };
-    monitors.check({ world, judged: null, events: index + 1, reads, hasAllOperations: true }, () => {});
+    monitors.check(
+      { world: Object.assign(world, { reads }), events: index + 1, history: { forgotten: 0 } } as never,
+      () => {},
+    );
   });
   return monitors.all[0];
 }

@@ -67,10 +67,12 @@ describe('the worked changes', () => {
   const fault = changesIn('A fault');
   const message = changesIn('A Chord message');
   const panel = changesIn('A dashboard panel');
-  const all = { ...fault, ...message, ...panel };
+  const event = changesIn('A kind of event');
+  const all = { ...event, ...fault, ...message, ...panel };
 
   test('touch as many files as the page says', () => {
     expect(Object.keys(fault)).toEqual(['sim/faults/reboot.ts', 'sim/faults/index.ts']);
+    expect(Object.keys(event)).toEqual(['sim/engine/event-kind.ts', 'sim/engine/machines.ts']);
     expect(Object.keys(message)).toEqual(['protocols/chord/messages.ts', 'protocols/chord/repair.ts']);
     expect(Object.keys(panel)).toEqual(['tui/components/traffic.tsx', 'tui/components/panels.ts']);
   });
@@ -85,6 +87,17 @@ describe('the worked changes', () => {
     expect(JSON.stringify(messages)).toContain('countFiles');
     run('tsx', ['cli/main.ts', 'a.yaml', '--view', 'traffic', '--at', '5s', '--cast', 'a.cast'], copy);
     expect(readFileSync(join(copy.path, 'a.cast'), 'utf8')).toContain('Traffic');
+  });
+
+  test('work: a new kind of event is in the trace, the log and the exports', () => {
+    const scenario = 'system: chord\nduration: 2s\nnodes: 2\nscript: [ { at: 1s, upload: { node: n1, size: 1kB } } ]\n';
+    const copy = copyWith({ ...event, 'a.yaml': scenario });
+    const textOf = (name: string) => readFileSync(join(copy.path, name), 'utf8');
+    run('tsx', ['cli/main.ts', 'a.yaml', '--trace', 'trace'], copy);
+    expect(textOf('trace')).toContain('"kind":"saved"');
+    run('tsx', ['cli/main.ts', 'export', 'a.yaml', '--mermaid', 'm', '--shiviz', 's', '--perfetto', 'p'], copy);
+    run('tsx', ['cli/main.ts', 'a.yaml', '--view', 'log', '--at', '1.9s', '--cast', 'log'], copy);
+    for (const name of ['m', 's', 'p', 'log']) expect(textOf(name), name).toContain('hears from its disk');
   });
 
   test('compile, and where a part is missing the compiler names it', () => {

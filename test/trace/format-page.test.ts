@@ -1,10 +1,12 @@
 /** The page on the trace format: its example is what the command writes, and its tables leave nothing out. */
+
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { systems } from '../../protocols/registry.ts';
 import { Simulation } from '../../sim/index.ts';
 import { loadScenario } from '../../sim/scenario/load.ts';
+import { StepRecorder } from '../../sim/steps/recorder.ts';
 import { endLine, eventLine, manifestLine } from '../../sim/trace/lines.ts';
 import { readTrace } from '../../sim/trace/reader.ts';
 import { manifestOf, TraceWriter } from '../../sim/trace/writer.ts';
@@ -26,8 +28,7 @@ function traceOf(text: string): readonly string[] {
   const lines: string[] = [];
   const source = { plan: loaded.plan, file: 'tiny.yaml', text, overrides: [], engine: '0.1.0' };
   const writer = new TraceWriter(manifestOf(source), (line) => lines.push(line));
-  const simulation = new Simulation(loaded.plan, { observer: writer });
-  writer.attach(simulation);
+  const simulation = new Simulation(loaded.plan, { observer: new StepRecorder(writer) });
   simulation.run();
   writer.end(simulation);
   return lines;

@@ -2,6 +2,7 @@ import { fc, test } from '@fast-check/vitest';
 import { describe, expect, it } from 'vitest';
 import { planOf, Simulation } from '../../sim/index.ts';
 import type { PlanParts } from '../../sim/scenario/plan-of.ts';
+import { StepRecorder } from '../../sim/steps/recorder.ts';
 import type { Consequence, EndLine, EventLine, Manifest } from '../../sim/trace/lines.ts';
 import { readTrace, TraceError, TraceValidator } from '../../sim/trace/reader.ts';
 import { manifestOf, TraceWriter } from '../../sim/trace/writer.ts';
@@ -38,8 +39,7 @@ function traced(parts: PlanParts, untilUs = Number.POSITIVE_INFINITY) {
   const lines: string[] = [];
   const source = { plan, file: 'greet.yaml', text: 'system: greeters\n', overrides: ['nodes=4'], engine: '1.2.3' };
   const writer = new TraceWriter(manifestOf(source), (line) => lines.push(line));
-  const simulation = new Simulation(plan, { observer: writer });
-  writer.attach(simulation);
+  const simulation = new Simulation(plan, { observer: new StepRecorder(writer) });
   simulation.runUntil(untilUs);
   writer.end(simulation);
   const [manifest, ...rest] = [...readTrace(lines)];

@@ -1,6 +1,7 @@
-import { ACCEPT, CONNECT, DATAGRAM, FAILURE, REPLY, REQUEST } from '../event-kind.ts';
-import { isMessage } from '../event-queue.ts';
-import type { Kernel } from '../kernel.ts';
+import { bytesOf } from '../../contract/messages.ts';
+import type { ProtocolTypes } from '../../contract/protocol-types.ts';
+import type { Engine } from '../engine.ts';
+import { ACCEPT, CONNECT, DATAGRAM, FAILURE, isMessage, REPLY, REQUEST } from '../event-kind.ts';
 import { ReceivedPacket } from './received.ts';
 
 const PACKETS: ReadonlySet<number> = new Set([DATAGRAM, REQUEST, REPLY, CONNECT, ACCEPT, FAILURE]);
@@ -9,18 +10,18 @@ const PACKETS: ReadonlySet<number> = new Set([DATAGRAM, REQUEST, REPLY, CONNECT,
  * Lets packets wait for the access lines of their receivers. A packet takes its place in the queue
  * when it is the next event: only then have all earlier packets been sent.
  */
-export function queueArrivals(kernel: Kernel): void {
-  const { path } = kernel.network;
+export function queueArrivals<P extends ProtocolTypes>(engine: Engine<P>): void {
+  const { path } = engine.network;
   if (path.lines === null) return;
-  const { queue, processes } = kernel;
+  const { queue, processes } = engine;
   for (let event = queue.first(); event !== null; event = queue.first()) {
     if (event instanceof ReceivedPacket || !PACKETS.has(event.kind)) return;
-    const { timeUs, sequence, kind, target, peer, extra, payload, cause, bornUs } = event;
+    const { timeUs, target, peer, payload } = event;
     // A host finds out by itself that another one is unreachable.
     const isLocal = payload === 'unreachable' || processes[target].hostRecord === processes[peer].hostRecord;
-    const bytes = isMessage(event) ? kernel.sizeOf(payload as never) : 0;
+    const bytes = isMessage(event) ? bytesOf(engine.plan.system.messages, payload as never) : 0;
     const receivedUs = isLocal ? timeUs : path.receivedUs(target, bytes, timeUs);
     queue.remove(event);
-    queue.add(new ReceivedPacket(receivedUs, sequence, kind, target, peer, extra, payload, cause, bornUs));
+    queue.add(new ReceivedPacket(event, receivedUs));
   }
 }

@@ -1,9 +1,11 @@
 import type { Address } from '../../contract/protocol-types.ts';
+import type { Stream } from '../../random/stream.ts';
 import type { Streams } from '../../random/streams.ts';
 import type { MatrixPlan, NetworkPlan, PlanePlan, Selector } from '../../scenario/plan.ts';
 import type { DropReason } from '../counters.ts';
+import type { Members } from '../members.ts';
 import type { ProcessRecord } from '../process-record.ts';
-import { matches, type Population } from '../selection.ts';
+import { matches } from '../selection.ts';
 import { AccessLines } from './access-lines.ts';
 import { Bursts } from './bursts.ts';
 import { Matrix, Plane } from './distances.ts';
@@ -16,6 +18,8 @@ import { Nat } from './nat.ts';
 export class Path {
   /** Null if no host has a limit. */
   readonly lines: AccessLines | null;
+  /** The streams that packets draw from. */
+  readonly randoms: Stream[];
   private readonly distances: Plane | Matrix | null;
   /** In the order in which a packet meets them. */
   private readonly models: readonly PathModel[];
@@ -34,7 +38,8 @@ export class Path {
     this.lines = access.length === 0 || roundUs !== null ? null : new AccessLines(access.map(withDrawn));
     if (this.lines !== null) models.push(this.lines);
     if (nat !== null) models.push(new Nat(withDrawn(nat), streams.family('nat')));
-    if (bursts !== null) models.push(new Bursts(bursts, streams.named('bursts')));
+    this.randoms = bursts === null ? [streams.network] : [streams.network, streams.named('bursts')];
+    if (bursts !== null) models.push(new Bursts(bursts, this.randoms[1]));
     this.distances = distances === null || roundUs !== null ? null : distancesOf(distances);
     if (this.distances !== null) models.push(this.distances);
     this.models = models;
@@ -45,11 +50,11 @@ export class Path {
   }
 
   /** Called for each process, in the order of addresses. */
-  place(process: ProcessRecord, population: Population): void {
+  place(process: ProcessRecord, members: Members): void {
     if (this.isEmpty) return;
     const host = this.hosts.add(process);
-    const onHost = process.hostRecord.processes.map((address) => population.processes[address]);
-    const isIn = (who: Selector) => onHost.some((each) => matches(each, who, population));
+    const onHost = process.hostRecord.processes.map((address) => members.processes[address]);
+    const isIn = (who: Selector) => onHost.some((each) => matches(each, who, members));
     for (const model of this.models) model.place?.(host, isIn);
   }
 

@@ -1,7 +1,8 @@
-import type { Address } from '../../contract/protocol-types.ts';
-import type { Clockwork } from '../clockwork.ts';
+import type { Address, ProtocolTypes } from '../../contract/protocol-types.ts';
+import type { Engine } from '../engine.ts';
 import { TRANSMITTED } from '../event-kind.ts';
 import type { ScheduledEvent } from '../event-queue.ts';
+import type { Saved } from '../saved.ts';
 import { fairShares, type Line } from './fair-shares.ts';
 import { ReceivedPacket } from './received.ts';
 
@@ -26,8 +27,8 @@ interface Transfer {
  * Files and other large messages share the lines on their way fairly, as TCP connections do. Whenever one
  * begins or ends, the others get new shares, and so they arrive earlier or later.
  */
-export class Transfers {
-  private readonly engine: Clockwork;
+export class Transfers<P extends ProtocolTypes> {
+  private readonly engine: Engine<P>;
   private readonly isOn: boolean;
   private current: readonly Transfer[] = [];
   private lastChangeUs = 0;
@@ -35,7 +36,7 @@ export class Transfers {
   private nextEnd: ScheduledEvent | null = null;
 
   /** @param isOn false if all messages wait in one queue. */
-  constructor(engine: Clockwork, isOn: boolean) {
+  constructor(engine: Engine<P>, isOn: boolean) {
     this.engine = engine;
     this.isOn = isOn;
   }
@@ -114,26 +115,19 @@ export class Transfers {
   }
 
   private postponed(packet: ScheduledEvent, timeUs: number): ScheduledEvent {
-    const { sequence, kind, target, peer, extra, payload, cause, bornUs } = packet;
-    const later = new ReceivedPacket(timeUs, sequence, kind, target, peer, extra, payload, cause, bornUs);
+    const later = new ReceivedPacket(packet, timeUs);
     this.engine.queue.remove(packet);
     this.engine.queue.add(later);
     return later;
   }
 
-  snapshot(): TransfersState {
+  snapshot() {
     return { current: this.current, lastChangeUs: this.lastChangeUs, nextEnd: this.nextEnd };
   }
 
-  restore({ current, lastChangeUs, nextEnd }: TransfersState): void {
+  restore({ current, lastChangeUs, nextEnd }: Saved<Transfers<P>>): void {
     this.current = current;
     this.lastChangeUs = lastChangeUs;
     this.nextEnd = nextEnd;
   }
-}
-
-export interface TransfersState {
-  readonly current: readonly Transfer[];
-  readonly lastChangeUs: number;
-  readonly nextEnd: ScheduledEvent | null;
 }

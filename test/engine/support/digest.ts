@@ -22,7 +22,7 @@ export function digest<P extends ProtocolTypes>(simulation: Simulation<P>): Reco
     }),
     streams: [checkpoint.streams, checkpoint.members.processes.map(({ state }) => state.stream)],
     reachable: addresses.map((from) => addresses.map((to) => (world.reachable(from, to) ? 1 : 0)).join('')),
-    events: pendingEvents(checkpoint.pending),
+    events: pendingEvents(checkpoint.queue),
     inFlight: world.inFlight(),
     history: simulation.history.slice(),
     pending: world.pending(),

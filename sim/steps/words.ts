@@ -1,4 +1,5 @@
 /** Texts for events and messages, so that all commands describe them in the same words. */
+
 import type { Input } from '../contract/input.ts';
 import { messageText, type NameOf, plainText } from '../contract/messages.ts';
 import type { Address, Kinded, ProtocolTypes } from '../contract/protocol-types.ts';
@@ -7,6 +8,7 @@ import type { OperationRecord, World } from '../contract/world.ts';
 import type { ObservedEvent } from '../engine/observer.ts';
 import type { Simulation } from '../engine/simulation.ts';
 import { formatDuration } from '../time.ts';
+import type { Fact } from './recorder.ts';
 
 /** The system and the processes that a text needs for its names. */
 export interface TextContext {
@@ -58,31 +60,38 @@ export function answerOf(
   return typeof answer === 'string' ? { text: answer } : answer;
 }
 
-/** `n3 receives from n7: metadata of n7, version 4`. */
-export function eventText(event: ObservedEvent, context: TextContext): string {
-  const { kind, subject } = event;
-  const at = event.process >= 0 ? nameOf(event.process, context) : '';
-  const from = event.peer >= 0 ? nameOf(event.peer, context) : '';
-  const message = subject === null ? '' : `: ${valueText(kind === 'timer' ? 'timer' : 'message', subject, context)}`;
-  switch (kind) {
-    case 'datagram':
-      return `${at} receives from ${from}${message}`;
-    case 'request':
-      return `${at} is asked by ${from}${message}`;
-    case 'reply':
-      return `${at} is answered by ${from}${message}`;
-    case 'timer':
-      return `timer of ${at}${message}`;
-    case 'timeout':
-      return `${at} stops waiting for ${from}`;
-    case 'start':
-      return `${at} starts`;
-    case 'connect':
-      return `a connection from ${from} reaches ${at}`;
-    case 'accept':
-      return `${from} accepts the connection of ${at}`;
-    default:
-      return [kind, at, from === '' ? '' : `(${from})`].filter((part) => part !== '').join(' ');
+/** A fact of a step in words: `n7 asks n3: getNeighbours`. */
+export function factText(fact: Fact, context: TextContext): string {
+  const name = (address: Address) => nameOf(address, context);
+  const because = (why: string | null | undefined) => (typeof why === 'string' ? `: ${why}` : '');
+  switch (fact.what) {
+    case 'event':
+      return eventText(fact.event, context);
+    case 'input':
+      return inputText(fact.process, fact.input, context);
+    case 'effect': {
+      const { kind, value } = fact.effect;
+      return `${name(fact.process)}: ${kind === 'note' ? valueText(kind, value as Kinded, context) : kind}`;
+    }
+    case 'drop': {
+      const { from, to, message, reason } = fact.drop;
+      return `${messageLine('datagram', from, to, message, context)}, ${LOSSES[reason]}`;
+    }
+    case 'began':
+    case 'ended': {
+      const { issuer, operation, judgement } = fact.record;
+      const verdict = judgement === null ? '' : `, ${judgement.verdict}${because(judgement.why)}`;
+      return `${name(issuer)}: ${valueText('operation', operation, context)}${verdict}`;
+    }
+    case 'stopped':
+      return `${name(fact.process)} ${fact.status === 'down' ? 'crashes' : 'leaves'}`;
+    case 'fault':
+    case 'script':
+      return fact.label;
+    case 'property':
+      return fact.holds ? `${fact.name} holds` : `${fact.name} is violated${because(fact.message)}`;
+    case 'breakdown':
+      return `${fact.breakdown.rule} is violated: ${fact.breakdown.message}`;
   }
 }
 
@@ -91,32 +100,55 @@ export function datedEventText(event: ObservedEvent, context: TextContext): stri
   return `event ${event.number}, at ${formatDuration(event.timeUs)} (${event.timeUs} us): ${eventText(event, context)}`;
 }
 
-/** An input of a process: `n7 asks n3: getNeighbours`. */
-export function inputText(process: Address, input: Input<never>, context: TextContext): string {
-  const name = nameOf(process, context);
-  // Each system has its own types; texts need only the kind.
-  const given = input as {
-    message?: Kinded;
-    timer?: Kinded;
-    operation?: Kinded;
-    from?: Address;
-    to?: Address;
-    reason?: string;
-  };
-  switch (input.kind) {
+function eventText({ kind, process, peer, subject, says }: ObservedEvent, context: TextContext): string {
+  const [at, from] = [process, peer].map((address) => (address < 0 ? '' : nameOf(address, context)));
+  switch (kind) {
     case 'datagram':
     case 'request':
-    case 'reply': {
-      const verb = { datagram: 'tells', request: 'asks', reply: 'answers' }[input.kind];
-      return `${nameOf(given.from ?? -1, context)} ${verb} ${name}: ${valueText('message', given.message as Kinded, context)}`;
-    }
-    case 'failure':
-      return `${name} gets no answer from ${nameOf(given.to ?? -1, context)} (${given.reason})`;
+    case 'reply':
+      return messageLine(kind, peer, process, subject as Kinded, context);
     case 'timer':
-      return `${name}: ${valueText('timer', given.timer as Kinded, context)}`;
-    case 'operation':
-      return `${name} is asked: ${valueText('operation', given.operation as Kinded, context)}`;
-    case 'leave':
-      return `${name} is asked to leave`;
+      return inputText(process, { kind, timer: subject as Kinded }, context);
+    case 'timeout':
+      return `${at} stops waiting for ${from}`;
+    case 'connect':
+      return `a connection from ${from} reaches ${at}`;
+    case 'accept':
+      return `${from} accepts the connection of ${at}`;
+    default:
+      return says ? `${at} ${says}` : `${kind} ${at} ${from && `(${from})`}`.trimEnd();
   }
 }
+
+function inputText(process: Address, input: Input<ProtocolTypes>, context: TextContext): string {
+  const name = nameOf(process, context);
+  switch (input.kind) {
+    case 'failure':
+      return `${name} gets no answer from ${nameOf(input.to, context)} (${input.reason})`;
+    case 'timer':
+      return `timer of ${name}: ${valueText('timer', input.timer, context)}`;
+    case 'operation':
+      return `a client asks ${name}: ${valueText('operation', input.operation, context)}`;
+    case 'leave':
+      return `${name} is asked to leave`;
+    default:
+      return messageLine(input.kind, input.from, process, input.message, context);
+  }
+}
+
+const VERBS = { datagram: 'tells', request: 'asks', reply: 'answers' };
+
+function messageLine(kind: keyof typeof VERBS, from: Address, to: Address, message: Kinded, context: TextContext) {
+  return `${nameOf(from, context)} ${VERBS[kind]} ${nameOf(to, context)}: ${valueText('message', message, context)}`;
+}
+
+export const LOSSES: Readonly<Record<string, string>> = {
+  lost: 'lost on the way',
+  cut: 'cut off',
+  nat: 'stopped by the NAT of the receiver',
+  dead: 'the receiver is down',
+  late: 'too late',
+  unknown: 'no such process',
+  removed: 'dropped by hand',
+  abandoned: 'never sent',
+};

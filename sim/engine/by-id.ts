@@ -1,0 +1,44 @@
+/**
+ * A map for ids that are given in order, and of which most are soon deleted. Recent ones are in a
+ * ring. A `Map` would copy itself all the time, and its old copies keep much garbage alive.
+ */
+export class ById<T extends { readonly id: number }> {
+  /** Its length is a power of two. An item is at its id modulo the length. */
+  private ring = new Array<T | null>(64).fill(null);
+  /** Items that were still there when the ring came round. */
+  private readonly older = new Map<number, T>();
+
+  get(id: number): T | undefined {
+    const item = this.ring[id & (this.ring.length - 1)];
+    return item !== null && item.id === id ? item : this.older.get(id);
+  }
+
+  add(item: T): void {
+    if (this.older.size > this.ring.length / 16) this.replace(this.values(), 2 * this.ring.length);
+    const place = item.id & (this.ring.length - 1);
+    const before = this.ring[place];
+    if (before !== null) this.older.set(before.id, before);
+    this.ring[place] = item;
+  }
+
+  delete(id: number): void {
+    const place = id & (this.ring.length - 1);
+    if (this.ring[place]?.id === id) this.ring[place] = null;
+    else this.older.delete(id);
+  }
+
+  /** In order of ids. */
+  values(wanted: (item: T) => boolean = () => true): T[] {
+    const recent = this.ring.filter((item): item is T => item !== null && wanted(item));
+    return [...this.older.values()]
+      .filter(wanted)
+      .concat(recent)
+      .sort((a, b) => a.id - b.id);
+  }
+
+  replace(items: readonly T[], length = this.ring.length): void {
+    this.ring = new Array(length).fill(null);
+    this.older.clear();
+    for (const item of items) this.add(item);
+  }
+}

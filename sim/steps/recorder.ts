@@ -1,0 +1,95 @@
+/**
+ * The one place that listens to the engine. It puts what happens into steps, and the trace, the
+ * exports, the logs, `diff`, `shrink` and "why?" read those. `words.ts` says them in words.
+ */
+import type { Effect } from '../contract/effect.ts';
+import type { Input } from '../contract/input.ts';
+import type { Address, ProtocolTypes } from '../contract/protocol-types.ts';
+import type { OperationRecord } from '../contract/world.ts';
+import type { Breakdown } from '../engine/breakdown.ts';
+import type { ObservedDrop, ObservedEvent, Observer } from '../engine/observer.ts';
+import type { Simulation } from '../engine/simulation.ts';
+
+/** One event with all that it did. The event says what caused it, and to which operation it belongs. */
+export interface RunStep {
+  readonly event: ObservedEvent;
+  /** In order; the first is the event itself. The list grows until the next step begins. */
+  readonly facts: readonly Fact[];
+}
+
+/** `Observer` describes each. A process that starts during a step is another `event` of that step. */
+export type Fact =
+  | { readonly what: 'event'; readonly event: ObservedEvent }
+  | { readonly what: 'input'; readonly process: Address; readonly input: Input<ProtocolTypes> }
+  | { readonly what: 'effect'; readonly process: Address; readonly effect: Effect }
+  | { readonly what: 'drop'; readonly drop: ObservedDrop }
+  | { readonly what: 'began'; readonly record: OperationRecord }
+  | { readonly what: 'ended'; readonly record: OperationRecord }
+  | { readonly what: 'stopped'; readonly process: Address; readonly status: 'down' | 'gone' }
+  /** A fault or a change of members; or an operation or a step of the protocol that a script asks for. */
+  | Action<'fault'>
+  | Action<'script'>
+  | { readonly what: 'property'; readonly name: string; readonly holds: boolean; readonly message: string | null }
+  | { readonly what: 'breakdown'; readonly breakdown: Breakdown };
+
+type Action<What> = { readonly what: What; readonly label: string; readonly changed: number; readonly lasts: boolean };
+
+export type FactOf<What extends Fact['what']> = Fact & { readonly what: What };
+
+export interface StepReader {
+  /**
+   * Gets each fact at once, so the run is still at that moment.
+   * @param step null before the first event, and while the recorder is muted.
+   */
+  read(fact: Fact, step: RunStep | null, run: Simulation): void;
+}
+
+export class StepRecorder implements Observer {
+  isMuted = false;
+  private readonly readers: readonly StepReader[];
+  private run!: Simulation;
+  private step: { readonly event: ObservedEvent; readonly facts: Fact[] } | null = null;
+
+  constructor(...readers: readonly StepReader[]) {
+    this.readers = readers;
+  }
+
+  /** Call it when the run goes to another moment, or to change `isMuted`. */
+  interrupt(isMuted = this.isMuted): void {
+    this.isMuted = isMuted;
+    this.step = null;
+  }
+
+  created(run: unknown): void {
+    this.run = run as Simulation;
+  }
+
+  event(event: ObservedEvent): void {
+    if (event.kind !== 'start' || event.cause < 0 || this.step === null) this.step = { event, facts: [] };
+    this.add({ what: 'event', event });
+  }
+
+  input = (process: Address, input: Input<never>) => this.add({ what: 'input', process, input });
+  effect = (process: Address, effect: Effect) => this.add({ what: 'effect', process, effect });
+  dropped = (drop: ObservedDrop) => this.add({ what: 'drop', drop });
+  began = (record: OperationRecord) => this.add({ what: 'began', record });
+  ended = (record: OperationRecord) => this.add({ what: 'ended', record });
+  stopped = (process: Address, status: 'down' | 'gone') => this.add({ what: 'stopped', process, status });
+  action = (label: string, changed: number, lasts = false, isFault = true) =>
+    this.add({ what: isFault ? 'fault' : 'script', label, changed, lasts });
+  property = (name: string, holds: boolean, message: string | null) =>
+    this.add({ what: 'property', name, holds, message });
+  brokeDown = (breakdown: Breakdown) => this.add({ what: 'breakdown', breakdown });
+
+  private add(fact: Fact): void {
+    this.step?.facts.push(fact);
+    for (const reader of this.readers) reader.read(fact, this.step, this.run);
+  }
+}
+
+/** The process that acts in a fact: it gets an input, or its event says what it does. Otherwise null. */
+export function actorOf(fact: Fact): Address | null {
+  if (fact.what === 'input') return fact.process;
+  // Earlier versions, which `diff` also runs, have no `says`.
+  return fact.what === 'event' && (fact.event.says || fact.event.kind === 'start') ? fact.event.process : null;
+}
