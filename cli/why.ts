@@ -1,64 +1,98 @@
 /** `why`: the reason for a wrong answer or a broken property, and the events that led there. */
+
 import { firstBreak, firstWrong } from '../session/first-wrong.ts';
 import type { Marker, PropertyMarker } from '../session/markers.ts';
 import { Player } from '../session/player.ts';
-import { Texts } from '../session/texts.ts';
-import { type Explanation, whyAnswer, whyViolated } from '../session/why.ts';
-import { formatDuration, type OperationRecord, type Plan } from '../sim/index.ts';
+import { questionAt } from '../session/why.ts';
+import { formatDuration, MINUTE, type Plan, RULES } from '../sim/index.ts';
 import { capitalized } from '../sim/report/format.ts';
 import { numbersOf } from '../sim/report/metrics.ts';
 import { isMeantToBreak } from '../sim/report/requirement.ts';
 import { type ExpectationResult, resultsOf } from '../sim/report/results.ts';
+import { entryOf } from '../sim/scenario/label.ts';
 import { didYouMean } from '../sim/scenario/problem.ts';
 import { visible } from '../sim/visible.ts';
+import { explain } from '../sim/why/explain.ts';
+import type { Explanation, Question } from '../sim/why/question.ts';
+import { sentence } from '../sim/why/sentences.ts';
 import { paletteFor } from './colour.ts';
 import { InputError } from './errors.ts';
 import { EXIT, type ExitCode } from './exit-code.ts';
 import { type LoadRequest, loadSource } from './load.ts';
+import { wholeNumber } from './numbers.ts';
 import type { Shell } from './shell.ts';
 import { hanging, widthFor, wrapped } from './text/layout.ts';
 
 interface WhyOptions extends Partial<Pick<LoadRequest, 'seed' | 'set'>> {
   readonly json?: true | undefined;
+  readonly seconds: string;
   readonly color: boolean;
 }
 
 export async function why(
   file: string,
   what: string | undefined,
-  { seed, set = [], json, color }: WhyOptions,
+  { seed, set = [], seconds, json, color }: WhyOptions,
   shell: Shell,
 ): Promise<ExitCode> {
-  const { plan } = await loadSource({ file, seed, set }, shell);
-  const explanation = await explain(plan, what, shell);
-  const text =
-    json === true ? JSON.stringify(jsonOf(explanation), null, 2) : explanationText(explanation, shell, color);
-  shell.out.write(`${text}\n`);
+  const budgetMs = 1000 * wholeNumber('--seconds', seconds, 0);
+  const source = await loadSource({ file, seed, set }, shell);
+  const { plan, question, more } = await asked(source.plan, what, shell);
+  const palette = paletteFor(shell.out, color, shell.env);
+  const width = widthFor(shell.out);
+  const print = (lines: readonly string[]) => json ?? shell.out.write(lines.map((line) => `${line}\n`).join(''));
+  // The time counts from the first explanation. Sentences are printed as they come.
+  let endMs = Infinity;
+  let found: Explanation = { question: '', sentences: [], steps: [], isFinal: false };
+  const show = (better: Explanation) => {
+    if (endMs === Infinity) print(wrapped(visible(better.question), width).map(palette.heading));
+    endMs = Math.min(endMs, shell.nowMs() + budgetMs);
+    print(
+      better.sentences
+        .slice(found.sentences.length)
+        .flatMap(({ text }) => text.split('\n'))
+        .flatMap((text) => wrapped(visible(text), width)),
+    );
+    found = better;
+  };
+  if (typeof question === 'string') show({ ...found, question });
+  else
+    for (const work = explain(plan, question, () => shell.nowMs() < endMs); !found.isFinal; ) {
+      const { value } = work.next();
+      if (value !== undefined) show(value);
+    }
+  show({ ...found, sentences: [...found.sentences, ...more.map((text) => sentence(text))] });
+  print(stepLines(found, width));
+  if (json === true) shell.out.write(`${JSON.stringify(jsonOf(found), null, 2)}\n`);
   return EXIT.ok;
 }
 
-async function explain(plan: Plan, what: string | undefined, { turn }: Shell): Promise<Explanation> {
-  if (what !== undefined && /^#?\d+$/.test(what)) {
-    const player = new Player(plan);
-    const record = answerOf(player, Number(what.replace('#', '')));
-    if (record === null) throw new InputError(`this run has no answer ${what.startsWith('#') ? '' : '#'}${what}`);
-    return whyAnswer(record, player, new Texts(plan.system, player.simulation.world));
-  }
-  if (what !== undefined) checkProperty(what, plan);
-  const player = new Player(what === undefined ? plan : watching(what, plan));
+interface Asked {
+  readonly plan: Plan;
+  /** Only its words, if there is no moment to explain. */
+  readonly question: Question | string;
+  /** What only the whole run can tell. */
+  readonly more: readonly string[];
+}
+
+async function asked(given: Plan, what: string | undefined, { turn }: Shell): Promise<Asked> {
+  const number = what !== undefined && /^#?\d+$/.test(what) ? Number(what.replace('#', '')) : null;
+  if (number !== null) return { plan: given, question: answerIn(given, number), more: [] };
+  const isProperty = what !== undefined && !Object.hasOwn(RULES, what);
+  if (isProperty) checkProperty(what, given);
+  const plan = isProperty ? watching(what, given) : given;
+  const player = new Player(plan);
+  player.log.mute(true);
   const marker = what === undefined ? await toExplain(player, turn) : await firstBreak(player, what, turn);
-  const results = resultsOf(player.simulation, numbersOf(player.simulation)).slice(0, plan.expect.length);
+  const results = resultsOf(player.simulation, numbersOf(player.simulation)).slice(0, given.expect.length);
   if (marker === null && what !== undefined) throw new InputError(`"${what}" does not break in this run`);
   if (marker === null) return whyFailed(results, plan);
-  const texts = new Texts(plan.system, player.simulation.world);
-  if (marker.kind === 'ended') return whyAnswer(marker.record, player, texts);
-  const broken = marker as PropertyMarker;
-  if (plan.system.properties[broken.label] === undefined) return whyViolated(broken, player, texts);
+  const question = questionAt(marker) as Question;
+  if (!('meaning' in marker) || plan.system.properties[marker.label] === undefined) return { plan, question, more: [] };
   const after = player.log.markers.chapters.find(
-    (each) => each.kind === 'restored' && each.label === broken.label && each.timeUs >= broken.timeUs,
+    (each) => each.kind === 'restored' && each.label === marker.label && each.timeUs >= marker.timeUs,
   );
-  const explanation = whyViolated(broken, player, texts);
-  return { ...explanation, sentences: [...explanation.sentences, ...sequel(broken, after, results)] };
+  return { plan, question, more: sequel(marker, after, results) };
 }
 
 /** What failed comes before a flaw that the scenario expects. */
@@ -106,44 +140,57 @@ function sequel(
 const EXPECTS_NOTHING = 'The scenario expects nothing of this property.';
 
 /** A bound that was missed, or a `sometimes` that never came true, has no moment to explain. */
-function whyFailed(results: readonly ExpectationResult[], { system }: Plan): Explanation {
+function whyFailed(results: readonly ExpectationResult[], plan: Plan): Asked {
+  const { system } = plan;
   const failed = results.find(({ result }) => result !== 'passed');
   if (failed === undefined) throw new InputError('nothing goes wrong in this run');
   const { subject, text, finding } = failed;
   const { description } = system.properties[subject] ?? system.metrics[subject] ?? { description: null };
-  const sentences = [`${capitalized(finding)}.`, ...(description === null ? [] : [description])];
-  return { question: `Why did "${text}" fail?`, sentences, steps: [], processes: [] };
+  const more = [`${capitalized(finding)}.`, ...(description === null ? [] : [description])];
+  return { question: `Why did "${text}" fail?`, plan, more };
 }
 
-/** Plays until the operation with this number has been answered. */
-function answerOf(player: Player, number: number): OperationRecord | null {
+/** Plays until the operation with this number has ended, or the run. */
+function answerIn(plan: Plan, number: number): Question {
+  const player = new Player(plan);
+  player.log.mute(true);
   do {
-    const found = player.log.markers.answers(Infinity, Infinity).find(({ id }) => id === number);
-    if (found !== undefined) return found;
+    const found = player.log.markers.answerTo(number);
+    if (found !== undefined) return questionAt(found) as Question;
   } while (player.forward(Infinity, STEP) > 0);
-  return null;
+  const { world, events, nowUs } = player.simulation;
+  const record = world.pending().find(({ id }) => id === number);
+  if (record === undefined) throw new InputError(`this run has no answer #${number}`);
+  return { kind: 'answer', record, event: events, us: Math.min(nowUs, record.startUs + PATIENCE_US) };
 }
 
 const STEP = 2000;
+/** Re-runs wait this long for an answer that never came. */
+const PATIENCE_US = 2 * MINUTE;
 
 function jsonOf({ question, sentences, steps }: Explanation) {
+  const causes = sentences.flatMap(({ text, without }) =>
+    without === undefined
+      ? []
+      : {
+          text,
+          faults: without.actions.map((action) => ({ 'after-event': without.afterEvent, ...entryOf(action, {}) })),
+        },
+  );
   return {
     question,
-    sentences,
-    steps: steps.map(({ entry, text }) => ({ event: entry.event, us: entry.timeUs, text })),
+    sentences: sentences.map(({ text }) => text),
+    steps: steps.map(({ step: { event }, text }) => ({ event: event.number, us: event.timeUs, text })),
+    causes,
+    cure: sentences.flatMap(({ set = [] }) => set),
   };
 }
 
-function explanationText({ question, sentences, steps }: Explanation, { out, env }: Shell, color: boolean): string {
-  const palette = paletteFor(out, color, env);
-  const width = widthFor(out);
-  const times = Math.max(0, ...steps.map(({ entry }) => formatDuration(entry.timeUs).length));
-  return [
-    ...wrapped(visible(question), width).map(palette.heading),
-    ...sentences.flatMap((sentence) => wrapped(visible(sentence), width)),
-    ...(steps.length === 0 ? [] : ['']),
-    ...steps.flatMap(({ entry, text }) =>
-      hanging(`${formatDuration(entry.timeUs).padStart(times)}  `, visible(text), 2, width),
-    ),
-  ].join('\n');
+function stepLines({ steps }: Explanation, width: number): readonly string[] {
+  const times = steps.map(({ step }) => formatDuration(step.event.timeUs));
+  const widest = Math.max(...times.map(({ length }) => length));
+  const lines = steps.flatMap(({ text }, index) =>
+    hanging(`${times[index].padStart(widest)}  `, visible(text), 2, width),
+  );
+  return lines.length === 0 ? [] : ['', ...lines];
 }

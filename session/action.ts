@@ -26,7 +26,9 @@ export type SessionAction =
    * Explains an answer (by its number) or a message (by its sequence number). Without either, the
    * last thing that went wrong before now.
    */
-  | { readonly kind: 'why'; readonly answer?: OperationId; readonly message?: number }
+  | { readonly kind: 'why'; readonly answer?: OperationId; readonly message?: number; readonly property?: string }
+  /** Starts a branch without a cause of the explanation, counted from 0. Default: the next one. */
+  | { readonly kind: 'without'; readonly cause?: number }
   /** Removes the notice and the finding of the last action. */
   | { readonly kind: 'dismiss' }
   // Branches

@@ -187,6 +187,17 @@ export class Driver {
     this.wake();
   }
 
+  /** Does other work after waiting keys, unless the session has ended by then. @returns what cancels it. */
+  meanwhile(work: () => void): () => void {
+    return this.options.clock.soon(() => {
+      try {
+        if (!this.stopped) work();
+      } catch (error) {
+        this.options.fail(error);
+      }
+    });
+  }
+
   stop(): void {
     this.stopped = true;
     this.pending?.();

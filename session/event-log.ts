@@ -160,7 +160,7 @@ export class EventLog implements StepReader {
     if (fact.what === 'event') this.event(fact.event);
     else if (fact.what === 'input') this.input(fact);
     else if (fact.what === 'effect') this.effect(fact);
-    else if (fact.what === 'drop') this.dropped(fact.drop);
+    else if (fact.what === 'drop') this.add(lossParts(fact.drop));
     else if (fact.what === 'began') this.began(fact.record);
     else if (fact.what === 'ended') this.ended(fact.record);
     else if (fact.what === 'fault') this.fault(fact);
@@ -187,10 +187,6 @@ export class EventLog implements StepReader {
   private effect({ process, effect }: FactOf<'effect'>): void {
     if (effect.kind === 'note') this.add({ kind: 'note', process, subject: effect.value as Kinded });
     else if (effect.kind === 'exit') this.add({ kind: 'leave', process, detail: 'leaves' });
-  }
-
-  private dropped({ reason, from, to, message }: ObservedDrop): void {
-    this.add({ kind: 'loss', process: to, peer: from, subject: message, detail: reason, bad: true });
   }
 
   private ended(record: OperationRecord): void {
@@ -243,8 +239,7 @@ export class EventLog implements StepReader {
   private add(parts: Parts): void {
     if (this.isMuted) return;
     const { sequence = -1, cause = -1, bornUs = 0 } = this.at ?? {};
-    const nothing = { process: -1, peer: -1, subject: null, detail: '', bad: false, mark: null, step: null };
-    this.kept.push({ ...this.now(), ...nothing, sequence, cause, bornUs, ...parts });
+    this.kept.push({ ...this.now(), ...NOTHING, sequence, cause, bornUs, ...parts });
     if (this.kept.length <= 2 * WINDOW) return;
     this.kept.splice(0, this.kept.length - WINDOW);
     this.from = this.kept[0].event + 1;
@@ -259,6 +254,25 @@ export class EventLog implements StepReader {
     const event = this.simulation?.events ?? this.at?.number ?? 0;
     return { event, injections: this.simulation?.injections.length ?? 0 };
   }
+}
+
+const NOTHING = { process: -1, peer: -1, subject: null, detail: '', bad: false, mark: null, step: null };
+
+/** The entry for one fact of an explanation. */
+export function entryFor(
+  fact: Fact,
+  { number: event, timeUs, sequence, cause, bornUs, process, says }: ObservedEvent,
+): Entry {
+  const entry = { ...NOTHING, event, injections: 0, timeUs, sequence, cause, bornUs };
+  if (fact.what === 'input') return { ...entry, ...inputParts(fact.input), process: fact.process };
+  if (fact.what === 'drop') return { ...entry, ...lossParts(fact.drop), cause: sequence, bornUs: timeUs };
+  return fact.what === 'fault'
+    ? { ...entry, kind: 'fault', detail: fact.label, bad: true }
+    : { ...entry, kind: 'start', process, detail: says ?? 'starts' };
+}
+
+function lossParts({ reason, from, to, message }: ObservedDrop): Parts {
+  return { kind: 'loss', process: to, peer: from, subject: message, detail: reason, bad: true };
 }
 
 /** Whether the entry only says that there was an event, and not yet what it was about. */

@@ -63,6 +63,11 @@ export class Markers {
     if (!this.run.finished && nowUs >= this.run.nowUs) this.run = { nowUs, finished, lastDisturbanceUs };
   }
 
+  /** The end of the operation with this number, if it is kept. */
+  answerTo(id: number | undefined): Marker | undefined {
+    return this.operations.find((marker) => marker.kind === 'ended' && marker.record.id === id);
+  }
+
   add(marker: Marker): void {
     if (comparePositions(marker, this.completeUpTo) <= 0) return;
     const list = isChapter(marker) ? this.added : this.operations;

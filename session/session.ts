@@ -6,10 +6,12 @@
  *     const state = useSyncExternalStore(session.subscribe, session.getSnapshot);
  *     <button onClick={() => session.act({ kind: 'step', events: -1 })}>back</button>
  */
+
 import { type Address, breakdownText, type Plan, SetupError, type Simulation } from '../sim/index.ts';
 import type { HowEnded } from '../sim/recording/recording.ts';
 import { entryOf, labelOf } from '../sim/scenario/label.ts';
 import type { Scenario } from '../sim/scenario/load.ts';
+import type { Question } from '../sim/why/question.ts';
 import { existingFile, type Refusal, refusalOf, type SessionAction } from './action.ts';
 import type { Clock } from './clock.ts';
 import { compare } from './compare.ts';
@@ -19,7 +21,7 @@ import { Follow } from './follow.ts';
 import { Guide } from './guide.ts';
 import { beginningOf, type LessonProgress, lessonStep } from './lesson.ts';
 import { comparePositions, type Injection, lineText, TRUNK } from './line.ts';
-import { isWrong, type Marker, type Which } from './markers.ts';
+import { isOfProperty, isWrong, type Marker, type Which } from './markers.ts';
 import { type Moment, momentOf } from './moment.ts';
 import { Player } from './player.ts';
 import { type Bookmark, bookmarksOn, type PlacedBookmark } from './recording/cues.ts';
@@ -28,7 +30,7 @@ import { branchScenario, type Edits } from './save.ts';
 import { type Speed, speedText } from './speed.ts';
 import type { Finding, Notice, SessionResult, SessionState } from './state.ts';
 import { Texts } from './texts.ts';
-import { type Explanation, whyAnswer, whyMessage, whyViolated } from './why.ts';
+import { type Explanation, explainInTurns, questionAt } from './why.ts';
 
 export interface SessionOptions {
   readonly plan: Plan;
@@ -72,6 +74,11 @@ export class Session {
   private notice: Notice | null = null;
   private finding: Finding | null = null;
   private explanation: Explanation | null = null;
+  /** The line that it is about, and what stops the work on it. */
+  private explainedLine = TRUNK.id;
+  private stopExplaining = () => {};
+  /** How many of its causes were tried in turn. */
+  private tried = 0;
   private state: SessionState | null = null;
   private last: { readonly moment: Moment; readonly key: string } | null = null;
   /** The broken rule that the user was told about. */
@@ -353,7 +360,10 @@ export class Session {
         this.explain(action);
         return null;
       case 'dismiss':
-        this.explanation = null;
+        this.dismiss();
+        return null;
+      case 'without':
+        this.seeWithout(action.cause);
         return null;
       case 'whatIf':
         this.inject({ action: action.action, entry: entryOf(action.action, this.options.plan.system.operations) });
@@ -413,49 +423,77 @@ export class Session {
     this.onReport({ kind: 'found', marker: found, which });
   }
 
-  private explain({ answer, message }: Extract<SessionAction, { kind: 'why' }>): void {
-    const { driver, player, texts } = this;
+  private explain({ answer, message, property }: Extract<SessionAction, { kind: 'why' }>): void {
+    const { driver, player } = this;
+    const { simulation, log } = player;
     driver.halt();
     this.pause();
-    if (message !== undefined) {
-      this.explanation = whyMessage(message, player, texts);
+    const { events: event, nowUs: us, world } = simulation;
+    const broken = log.markers.chapters.find(
+      (each) => isOfProperty(each, property ?? '') && each.meaning !== 'allowed',
+    );
+    const marker = log.markers.answerTo(answer) ?? broken ?? log.markers.before(event + 1, 'wrong');
+    const sequence = world.inFlight().find((each) => each.sequence === message)?.sequence;
+    const question =
+      sequence === undefined ? marker && questionAt(marker) : ({ kind: 'message', sequence, event, us } as const);
+    if (question === null) {
+      this.notify('Nothing has gone wrong yet.', 'info');
       return;
     }
-    const { events } = player.simulation;
-    const chosen = player.log.markers.answers(events, Infinity).find(({ id }) => id === answer);
-    const wrong = player.log.markers.before(events + 1, 'wrong');
-    const record = chosen ?? (wrong?.kind === 'ended' ? wrong.record : undefined);
-    if (record !== undefined) {
+    if (question.kind !== 'message') this.goToAsked(question);
+    this.dismiss();
+    this.explainedLine = player.line.id;
+    this.stopExplaining = explainInTurns(question, player, driver, (found) => {
+      this.explanation = found;
+      driver.wake();
+    });
+  }
+
+  /** Goes to its moment, and follows the client's question that led there. The log must cover all of that. */
+  private goToAsked(question: Question): void {
+    const { player } = this;
+    const [last] = player.log.markers.answers(question.event, 1);
+    const record = question.kind === 'answer' ? question.record : last?.endUs === question.us ? last : null;
+    if (record !== null) {
+      player.goToTime(record.startUs - 1);
+      player.arrive();
+      while (player.simulation.events < question.event && player.forward(question.us, 1) === 1);
       this.follow.show(record);
-      this.explanation = whyAnswer(record, player, texts);
-    } else if (wrong !== null && 'meaning' in wrong) {
-      this.explanation = whyViolated(wrong, player, texts);
-      this.followFirst(this.explanation);
-    } else {
-      this.notify('Nothing has gone wrong yet.', 'info');
     }
+    player.goToMoment(player.line, { event: question.event, injections: Infinity }, question.us);
+    player.arrive();
   }
 
-  /** Follows the question with which an explanation begins, if it begins with one. */
-  private followFirst({ steps }: Explanation): void {
-    const { simulation, log } = this.player;
-    // Its answer may be what broke the property.
-    const answers = log.markers.answers(simulation.events, 1);
-    const first = steps[0]?.entry;
-    const question = [...simulation.world.pending(), ...answers].find(
-      ({ startSequence, issuer }) => startSequence === first?.sequence && issuer === first.process,
-    );
-    if (question !== undefined) this.follow.show(question);
+  private dismiss(): void {
+    this.stopExplaining();
+    this.explanation = null;
+    this.tried = 0;
   }
 
-  private inject({ action, entry }: Pick<Injection, 'action' | 'entry'>): void {
+  /** Starts a branch just before a cause of the explanation, without it. */
+  private seeWithout(cause: number | undefined): void {
+    const { player } = this;
+    const changes = this.explanation?.sentences.flatMap(({ without }) => without ?? []) ?? [];
+    const change = changes[cause ?? this.tried++ % changes.length];
+    if (change === undefined) {
+      this.notify('No cause is known yet. Ask why first.', 'info');
+      return;
+    }
+    this.driver.halt();
+    const line = player.lines.find(({ id }) => id === this.explainedLine) ?? player.line;
+    player.goTo({ line, event: Math.max(change.afterEvent, player.firstEvent), timeUs: null });
+    player.arrive();
+    for (const [index, action] of change.actions.entries())
+      this.inject({ action, entry: entryOf(action, {}) }, change.labels?.[index]);
+  }
+
+  private inject({ action, entry }: Pick<Injection, 'action' | 'entry'>, label = labelOf(action)): void {
     const { driver, player } = this;
     driver.halt();
     if (player.simulation.breakdown !== null) {
       this.notify('The run cannot continue from here. Step back first.', 'warn');
       return;
     }
-    const label = labelOf(action);
     const lines = player.lines.length;
     const { isKept, tally } = player.inject(action, label, entry);
     if (!isKept) this.notify(`Nothing changed: ${tally.why ?? label}.`, 'warn');

@@ -11,21 +11,34 @@ export interface ExpectationStanding {
   readonly mark: Mark | null;
   /** A few words: since when it holds, or what is missing. */
   readonly note: string;
+  /** The property or rule whose break "why?" can explain, if it is about one. */
+  readonly property: string | null;
 }
 
 export function standingsOf(simulation: Simulation, numbers: Numbers): readonly ExpectationStanding[] {
   const { breakdown } = simulation;
-  const expected = resultsOf(simulation, numbers).map(({ text, requirement, standing, brief, couldNotFail }) => {
-    const isShown = isMeantToBreak(requirement);
-    return {
-      // "no zombie: violated" would read like a mistake.
-      text: isShown ? text.replace(/: .*$/, '') : text,
-      mark: isShown && MARKS[standing] === 'right' ? 'shown' : MARKS[standing],
-      note: couldNotFail === null ? brief : `could not have failed: ${couldNotFail}`,
-    };
-  });
+  const expected = resultsOf(simulation, numbers).map(
+    ({ text, subject, requirement, standing, brief, couldNotFail }) => {
+      const isShown = isMeantToBreak(requirement);
+      return {
+        // "no zombie: violated" would read like a mistake.
+        text: isShown ? text.replace(/: .*$/, '') : text,
+        mark: isShown && MARKS[standing] === 'right' ? 'shown' : MARKS[standing],
+        property: requirement === 'bounds' || requirement === 'sometimes' ? null : subject,
+        note: couldNotFail === null ? brief : `could not have failed: ${couldNotFail}`,
+      };
+    },
+  );
   if (breakdown === null) return expected;
-  return [{ text: `${breakdown.rule} at ${formatDuration(breakdown.timeUs)}`, mark: 'wrong', note: '' }, ...expected];
+  return [
+    {
+      text: `${breakdown.rule} at ${formatDuration(breakdown.timeUs)}`,
+      mark: 'wrong',
+      note: '',
+      property: breakdown.rule,
+    },
+    ...expected,
+  ];
 }
 
 const MARKS: Readonly<Record<Standing, Mark | null>> = { met: 'right', holding: 'right', open: null, broken: 'wrong' };

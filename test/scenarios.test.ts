@@ -90,7 +90,8 @@ describe('every scenario holds what it promises', () => {
     expect([again.err, again.code]).toEqual(['', 0]);
     // What broke comes with a command to see it again, which names the flag.
     const scenario = { ...report.scenario, overrides: ['strict=true'] };
-    expect(JSON.parse(again.out)).toEqual({ ...report, scenario, violations: expect.any(Array) });
+    const why = report.why?.replace(/--seed \S+/, '$& --set strict=true') ?? null;
+    expect(JSON.parse(again.out)).toEqual({ ...report, scenario, why, violations: expect.any(Array) });
   });
 });
 

@@ -135,7 +135,8 @@ export interface PlainInspected extends Omit<Inspected, 'lastStep'> {
 
 export interface PlainExplanation {
   readonly question: string;
-  readonly sentences: readonly string[];
+  readonly sentences: Explanation['sentences'];
+  readonly isFinal: boolean;
   readonly diagram: PlainDiagram;
   /** Those concerned. There may be no lane for all. */
   readonly processes: readonly { readonly address: number; readonly name: string }[];
@@ -220,12 +221,16 @@ function spaceTimeOf(moment: Moment, filter: Filter, selected: number | null): P
   return diagramOf(latest.filter(hasLane).slice(-DIAGRAM_ROWS), lanes, moment.texts);
 }
 
-function explanationOf({ question, sentences, steps, processes }: Explanation, texts: Texts): PlainExplanation {
+function explanationOf(
+  { question, sentences, steps, processes, isFinal }: Explanation,
+  texts: Texts,
+): PlainExplanation {
   const entries = steps.map(({ entry }) => entry);
   const diagram = diagramOf(entries, busiest(entries, processes, DIAGRAM_LANES), texts);
   return {
     question,
     sentences,
+    isFinal,
     diagram: { ...diagram, rows: diagram.rows.map((row, index) => ({ ...row, text: steps[index].text })) },
     processes: processes.map((address) => ({ address, name: texts.name(address) })),
   };

@@ -1,4 +1,4 @@
-import type { Command } from '@commander-js/extra-typings';
+import { type Command, Option } from '@commander-js/extra-typings';
 import { collect } from '../collect.ts';
 import type { ExitCode } from '../exit-code.ts';
 import type { Shell } from '../shell.ts';
@@ -29,6 +29,7 @@ export function addHunt(program: Command, shell: Shell, done: (code: ExitCode) =
     .option('--workers <n>', 'number of threads; default: one for each core')
     .option('--set <path=value>', 'edit the scenario first (repeatable)', collect)
     .option('--out <dir>', 'the folder for scenarios that fail', 'out/hunt')
+    .addOption(new Option('--explain', 'explain each finding, as the command why does').conflicts('json'))
     .option('--pages', 'also write each finding as an HTML page, next to its scenario')
     .option('--resume', 'continue the last hunt of this scenario in the --out folder')
     .option('--events <n>', 'the largest number of events in one run', '2000000')

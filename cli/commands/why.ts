@@ -15,11 +15,14 @@ export function addWhy(program: Command, shell: Shell, done: (code: ExitCode) =>
   program
     .command('why')
     .summary('explain a wrong answer or a broken property')
-    .description('Runs a scenario up to an answer or a violation, and tells why it came to that.')
+    .description(
+      'Runs a scenario up to an answer or a violation, and tells why it came to that. It makes the run again with one thing otherwise, to find what the failure cannot do without.',
+    )
     .argument('<scenario>', 'a scenario file')
     .argument('[what]', 'the number of an answer, or the name of a property; default: the first that is wrong')
     .option('--seed <seed>', "replaces the scenario's seed")
     .option('--set <path=value>', 'edit the scenario first (repeatable)', collect)
+    .option('--seconds <n>', 'how long to look for causes, after the first explanation', '10')
     .option('--json', 'print the result as JSON, and nothing else')
     .option('--no-color', 'no colours')
     .addHelpText('after', examples(shell.env, ...EXAMPLES))

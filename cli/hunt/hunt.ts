@@ -9,6 +9,7 @@ import { planFromPlain, runScenario } from '../../sim/hunt/trial.ts';
 import type { System } from '../../sim/index.ts';
 import { formatProblems, plainScenario } from '../../sim/scenario/load.ts';
 import type { Plain } from '../../sim/scenario/plain.ts';
+import { visible } from '../../sim/visible.ts';
 import { codeHash } from '../code-hash.ts';
 import { InputError } from '../errors.ts';
 import { EXIT, type ExitCode, exitAfter } from '../exit-code.ts';
@@ -33,6 +34,7 @@ export interface HuntOptions {
   readonly set?: readonly string[] | undefined;
   readonly out: string;
   readonly pages?: true | undefined;
+  readonly explain?: true | undefined;
   readonly resume?: true | undefined;
   readonly events: string;
   readonly json?: true | undefined;
@@ -108,8 +110,18 @@ export async function hunt(
   }
   if (results.problem !== null) throw results.problem;
   if (signal !== null) return exitAfter(signal);
+  if (options.explain === true) await explainAll(results, options, shell);
   if (options.pages === true) await writePages(results, shell);
   return results.findings.length === 0 ? EXIT.ok : EXIT.expectationFailed;
+}
+
+async function explainAll({ findings }: Results, { color }: HuntOptions, shell: Shell): Promise<void> {
+  const { why } = await import('../why.ts');
+  for (const { file, failure } of findings) {
+    if (file === null || failure.property === DEFECT) continue;
+    shell.out.write(`\n${visible(file)}\n`);
+    await why(file, failure.property, { seconds: '5', color }, shell);
+  }
 }
 
 async function writePages({ findings }: Results, shell: Shell): Promise<void> {

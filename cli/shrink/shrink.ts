@@ -1,6 +1,5 @@
 /** Makes a failing scenario small, and explains how it fails. */
 import { rmSync } from 'node:fs';
-import { type Story, storyOf, storyText, storyWithin } from '../../sim/explain/story.ts';
 import { findingYaml } from '../../sim/hunt/findings.ts';
 import { type HasTime, unlessOutOfTime } from '../../sim/hunt/has-time.ts';
 import { rangesIn } from '../../sim/hunt/swarm.ts';
@@ -13,6 +12,7 @@ import { entriesOf, type Plain, withKey } from '../../sim/scenario/plain.ts';
 import type { Failing } from '../../sim/shrink/candidate.ts';
 import { firstFailure, Shrinker } from '../../sim/shrink/shrinker.ts';
 import { visible, visibleText } from '../../sim/visible.ts';
+import { type Story, storyOf, storyText, storyWithin, whyFails } from '../../sim/why/story.ts';
 import { type Palette, paletteFor } from '../colour.ts';
 import { Defect, InputError } from '../errors.ts';
 import { EXIT, type ExitCode, exitAfter } from '../exit-code.ts';
@@ -105,11 +105,12 @@ export async function shrink(file: string, options: ShrinkOptions, shell: Shell)
   status?.leave(visible(reached));
   const isChecked = unlessOutOfTime(() => checkReproducible(best, { systems, hasTime })) ?? false;
   const story = stories.get(best) ?? storyWithin(planFromPlain(best.scenario, systems), best.failure, hasTime);
+  const why = whyFails(planFromPlain(best.scenario, systems), best.failure, hasTime);
   const origin = `Found: by shrinking ${file} (it failed after ${formatNumber(failing.failure.event)} events, this one after ${formatNumber(best.failure.event)}).`;
   const text = `${findingYaml(best.scenario, best.failure, origin)}${commented(storyText(story))}`;
   const place = named ?? freePlace(file, shell);
   attempt(place, () => writeTo(place, text));
-  print(file, place.path, failing, best, story, { runs: shrinker.runs, isChecked }, options, shell);
+  print(file, place.path, failing, best, story, { runs: shrinker.runs, isChecked, why }, options, shell);
   return signal === null ? EXIT.ok : exitAfter(signal);
 }
 
@@ -194,7 +195,7 @@ function print(
   from: Failing,
   best: Failing,
   story: Story,
-  { runs, isChecked }: { readonly runs: number; readonly isChecked: boolean },
+  { runs, isChecked, why }: { readonly runs: number; readonly isChecked: boolean; readonly why: readonly string[] },
   { json, color }: ShrinkOptions,
   shell: Shell,
 ): void {
@@ -211,6 +212,7 @@ function print(
       checked: isChecked,
       scenario: best.scenario,
       story,
+      why,
     };
     shell.out.write(`${JSON.stringify(result, null, 2)}\n`);
     return;
@@ -226,6 +228,9 @@ function print(
     '',
     palette.heading('What leads to it'),
     ...storyLines(story, palette, width),
+    '',
+    palette.heading('Why'),
+    ...why.flatMap((text) => paragraph(visible(text), 2, width)),
     '',
     `The small scenario is in ${visible(out)}`,
   ];

@@ -25,7 +25,7 @@ export function reportText(report: Report, page: Page): string {
     section('What broke', [...breakdownLines(report, page), ...violationLines(report, page)], page),
     section('How much', numberLines(report, page), page),
     ...(page.details ? detailSections(report, page) : []),
-    resultLines(report, page),
+    [...resultLines(report, page), ...(report.why === null ? [] : [`Why? ${report.why}`])],
   ];
   return `${sections
     .filter((lines) => lines.length > 0)

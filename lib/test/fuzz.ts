@@ -1,9 +1,9 @@
 import { typed } from '../../cli/typed.ts';
-import { storyText } from '../../sim/explain/story.ts';
 import { findingYaml } from '../../sim/hunt/findings.ts';
 import type { ProtocolTypes } from '../../sim/protocol.ts';
 import { counted, formatNumber } from '../../sim/report/format.ts';
 import { entriesOf, type Plain, withKey } from '../../sim/scenario/plain.ts';
+import { storyText } from '../../sim/why/story.ts';
 import { errorAtCallOf } from './caller.ts';
 import { withChecks } from './checks.ts';
 import { FailureFiles } from './failure-files.ts';
@@ -72,7 +72,7 @@ function scenarioText<P extends ProtocolTypes, Settings>(
   return findingYaml(known, failure, `Found: by the test "${test}", with seed ${seed}.`);
 }
 
-function messageFor({ seed, original, small, story }: Found, files: FailureFiles, hasPage: boolean): string {
+function messageFor({ seed, original, small, story, why }: Found, files: FailureFiles, hasPage: boolean): string {
   const { property, message, event, text } = small.failure;
   const replay = `${typed(process.env)} ${files.scenario}`;
   return [
@@ -80,6 +80,9 @@ function messageFor({ seed, original, small, story }: Found, files: FailureFiles
     '',
     'What leads to it',
     ...storyText(story).map((line) => `  ${line}`),
+    '',
+    'Why',
+    ...why.map((line) => `  ${line}`),
     '',
     `Expected: ${text}`,
     `It fails after ${counted(event, 'event')}; the run that was found first, after ${formatNumber(original.failure.event)}.`,

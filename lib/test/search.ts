@@ -1,12 +1,13 @@
 /** Looks for a run that fails, and makes it small. The same seed gives the same result on any machine. */
-import { type Story, storyWithin } from '../../sim/explain/story.ts';
-import { type HasTime, unlessOutOfTime } from '../../sim/hunt/has-time.ts';
+
+import { eventBudget, type HasTime, unlessOutOfTime } from '../../sim/hunt/has-time.ts';
 import { type HuntBase, scenarioForSeed } from '../../sim/hunt/swarm.ts';
 import { planFromPlain, runScenario } from '../../sim/hunt/trial.ts';
 import type { System } from '../../sim/protocol.ts';
 import type { Plain } from '../../sim/scenario/plain.ts';
 import type { Failing } from '../../sim/shrink/candidate.ts';
 import { firstFailure, Shrinker } from '../../sim/shrink/shrinker.ts';
+import { type Story, storyWithin, whyFails } from '../../sim/why/story.ts';
 
 type Systems = ReadonlyMap<string, System>;
 
@@ -16,6 +17,7 @@ export interface Found {
   readonly original: Failing;
   readonly small: Failing;
   readonly story: Story;
+  readonly why: readonly string[];
 }
 
 /**
@@ -46,19 +48,10 @@ async function explained(scenario: Plain, seed: number, systems: Systems): Promi
   const original = firstFailure(scenario, { systems, hasTime: () => true });
   if (original === null) throw new Error(`seed ${seed} fails only sometimes, so the system is not deterministic`);
   const small = await new Shrinker(original, { systems, hasTime: budget(), turn: otherWork }).run();
-  const story = storyWithin(planFromPlain(small.scenario, systems), small.failure, budget());
-  return { seed, original, small, story };
+  const plan = planFromPlain(small.scenario, systems);
+  const story = storyWithin(plan, small.failure, budget());
+  return { seed, original, small, story, why: whyFails(plan, small.failure, budget()) };
 }
 
-/** Events for all runs together, and how many of them the start of a run costs. */
-const MOST_EVENTS = 3_000_000;
-const START = 1_000;
-
-/** Counts events, not seconds: a slow machine must not give another result. */
-function budget(): HasTime {
-  let left = MOST_EVENTS;
-  return (events = START) => {
-    left -= events;
-    return left > 0;
-  };
-}
+/** Events for all runs together. */
+const budget = () => eventBudget(3_000_000);

@@ -1,12 +1,16 @@
 import { violationOf } from '../../sim/contract/violation.ts';
 import { breakdownText } from '../../sim/engine/breakdown.ts';
 import { Simulation } from '../../sim/engine/simulation.ts';
+import { failuresOf } from '../../sim/hunt/failure.ts';
+import { eventBudget } from '../../sim/hunt/has-time.ts';
 import { type OperationRecord, type ProcessView, type ProtocolTypes, parseDuration } from '../../sim/protocol.ts';
 import { type MessagesReport, messagesReport } from '../../sim/report/messages.ts';
 import { metric, numbersOf } from '../../sim/report/metrics.ts';
 import { type Report, reportOf } from '../../sim/report/report.ts';
 import type { Statistic } from '../../sim/scenario/plan.ts';
 import { didYouMean } from '../../sim/scenario/problem.ts';
+import { planWithInjections } from '../../sim/why/question.ts';
+import { whyFails } from '../../sim/why/story.ts';
 import { errorAtCallOf } from './caller.ts';
 import { type AnySystem, type Duration, planFor, type Scenario } from './scenario.ts';
 
@@ -105,6 +109,13 @@ export class Run<P extends ProtocolTypes = ProtocolTypes> {
   /** Everything that the command prints with `--json`; see `docs/report-format.md`. */
   get report(): Report {
     return reportOf(this.simulation, { title: 'test', file: 'test', overrides: [] });
+  }
+
+  /** Why the first property in `expect` has failed, or '' if none has. For the message of an assertion. */
+  why(): string {
+    const run = this.simulation as unknown as Simulation;
+    const [failure] = failuresOf(run);
+    return failure === undefined ? '' : whyFails(planWithInjections(run), failure, eventBudget(3_000_000)).join('\n');
   }
 
   private checkRules(entry: Parameters<typeof errorAtCallOf>[0]): this {

@@ -1,9 +1,26 @@
 /** Why a lookup gave a wrong answer, in plain sentences. */
-import { formatDuration, type OperationRecord, type Reason, type World } from '../../sim/protocol.ts';
+import type { Flaws } from '../../sim/protocol.ts';
+import { formatDuration, MINUTE, type OperationRecord, type Reason, type World } from '../../sim/protocol.ts';
 import { beforeText } from '../common/texts.ts';
 import { successorIndex } from './identifiers.ts';
 import { membersOf } from './ring.ts';
 import type { ChordTypes } from './types.ts';
+
+export const flaws: Flaws = {
+  keepsSuccessorList: {
+    sentence: 'A peer knows only one successor.',
+    breaks: ['at least one ring', 'at most one ring', 'connected appendages', 'ideal ring', 'ideal pointers'],
+  },
+  replicates: { sentence: 'Only one peer keeps each file.', breaks: ['lost', 'no stored key lost'] },
+  adoptsUnchecked: {
+    sentence: 'A peer takes a new successor without asking whether it is alive.',
+    breaks: ['at least one ring', 'ordered ring', 'valid ring', 'one live successor'],
+  },
+  joinsWithList: {
+    sentence: 'A newcomer knows only one successor at first.',
+    breaks: ['connected appendages', 'one live successor'],
+  },
+};
 
 export function explain({ outcome, issuer }: OperationRecord<ChordTypes>, world: World<ChordTypes>): Reason | null {
   if (outcome?.kind !== 'found') return null;
@@ -21,7 +38,11 @@ export function explain({ outcome, issuer }: OperationRecord<ChordTypes>, world:
     const died = `${answer.name} stopped ${beforeText(answer.stoppedAtUs, world.nowUs)}, and ${namedBy.name} had not noticed.`;
     return { sentences: [died, check], processes: [...processes, missing.address] };
   }
-  const isNew = missing.startedAtUs > 0;
+  if (missing.state.phase === 'leaving') {
+    const early = `${missing.name} was leaving, but not gone yet, and ${namedBy.name} already named the peer behind it.`;
+    return { sentences: [early], processes: [...processes, missing.address] };
+  }
+  const isNew = missing.startedAtUs > Math.max(0, world.nowUs - MINUTE);
   const unknown = `${namedBy.name} did not know ${missing.name}${isNew ? ' yet' : ''}, and named the peer behind it.`;
   const joined = `${missing.name} started to join only ${beforeText(missing.startedAtUs, world.nowUs)}.`;
   return { sentences: [unknown, ...(isNew ? [joined] : []), check], processes: [...processes, missing.address] };

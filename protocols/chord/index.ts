@@ -12,7 +12,7 @@
 import type { System } from '../../sim/protocol.ts';
 import { type ChordSettings, chordSettings, configureChord } from './config.ts';
 import { describe } from './describe.ts';
-import { explain } from './explain.ts';
+import { explain, flaws } from './explain.ts';
 import { type Judged, judge } from './judge.ts';
 import { membership } from './membership.ts';
 import { MESSAGES } from './messages.ts';
@@ -46,5 +46,6 @@ export const chord: System<ChordTypes, Judged, ChordSettings, ChordView> = {
   messages: MESSAGES,
   describe,
   explain,
+  flaws,
   view,
 };

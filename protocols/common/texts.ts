@@ -1,3 +1,4 @@
+import type { Address, ProtocolTypes, World } from '../../sim/protocol.ts';
 import { byAddress, formatDuration, type Kinded, type NameOf, type OfKind } from '../../sim/protocol.ts';
 
 /** A text for each kind of value. The compiler names a kind that has none. */
@@ -16,4 +17,10 @@ export function byKind<T extends Kinded>(texts: Texts<T>): (value: T, nameOf?: N
 export function beforeText(us: number, nowUs: number): string {
   const tenths = Math.round((nowUs - us) / 100_000);
   return tenths === 0 ? 'just before' : `${formatDuration(tenths * 100_000)} before`;
+}
+
+/** `n3 stopped 5s before`. */
+export function stoppedText<P extends ProtocolTypes>(address: Address, world: World<P>): string {
+  const { name, stoppedAtUs } = world.process(address);
+  return `${name} stopped ${beforeText(stoppedAtUs ?? world.nowUs, world.nowUs)}`;
 }

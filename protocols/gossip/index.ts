@@ -11,7 +11,7 @@
 import type { System } from '../../sim/protocol.ts';
 import { configure, type GossipSettings, gossipSettings } from './config.ts';
 import { describe } from './describe.ts';
-import { explain } from './explain.ts';
+import { explain, flaws } from './explain.ts';
 import { judge } from './judge.ts';
 import type { Judged } from './judged.ts';
 import { membership } from './membership.ts';
@@ -42,6 +42,7 @@ export const gossip: System<GossipTypes, Judged, GossipSettings, GossipView> = {
   messages: MESSAGES,
   describe,
   explain,
+  flaws,
   corrections: [
     { since: '0.3.0', what: 'Lists of members use no metadata older than `maxAge`, if the variant promises that.' },
   ],

@@ -5,7 +5,6 @@ import {
   formatNumber,
   type ProcessView,
   type Property,
-  type Reason,
   type Violation,
   type World,
 } from '../../sim/protocol.ts';
@@ -15,7 +14,7 @@ import { meanOf, TOLERANCE, worstEstimate } from './accuracy.ts';
 import { isUsable } from './answer.ts';
 import { find } from './by-origin.ts';
 import type { GossipConfig } from './config.ts';
-import { whyAgain, whyIgnored, whyKept, whyOldVersion, whySuspected } from './explain.ts';
+import { whatItKnows } from './explain.ts';
 import type { Judged } from './judged.ts';
 import { UNPUBLISHED } from './metadata.ts';
 import { at } from './sequence.ts';
@@ -48,19 +47,13 @@ export function goneBoundUs({ expiryUs, t4Us, spreadBoundUs }: GossipConfig): nu
 }
 
 /** A check that finds a holder and an origin, and why the one knows the other wrongly. */
-function explained(
-  check: GossipProperty['check'],
-  why: (holder: Address, origin: Address, world: GossipWorld, judged: Judged) => Reason | null,
-): Pick<GossipProperty, 'check' | 'explain'> {
+function explained(check: GossipProperty['check']): Pick<GossipProperty, 'check' | 'explain'> {
   const explain: GossipProperty['explain'] = (world, judged) => {
     const [holder, origin] = check(world, judged)?.processes ?? [];
-    return origin === undefined ? null : why(holder, origin, world, judged);
+    return origin === undefined ? null : whatItKnows(holder, origin, world);
   };
   return { check, explain };
 }
-
-const whyOld = (holder: Address, origin: Address, world: GossipWorld, judged: Judged) =>
-  world.alive(origin) ? whyOldVersion(holder, origin, world, judged) : whyKept(holder, origin, world);
 
 export const PROPERTIES = {
   'version monotonic': {
@@ -78,10 +71,8 @@ export const PROPERTIES = {
   'all up to date': {
     description: 'Every live peer knows the latest published file names of every other live peer.',
     source: 'invariant of the protocol: convergence, when folders stop changing and faults stop',
-    ...explained(
-      (world, judged) =>
-        firstOrigin(judged, world, (truth, origin) => lacksVersion(truth, origin, truth.firstWithNames, world, judged)),
-      whyOldVersion,
+    ...explained((world, judged) =>
+      firstOrigin(judged, world, (truth, origin) => lacksVersion(truth, origin, truth.firstWithNames, world, judged)),
     ),
     touchedBy: storeTouched,
   },
@@ -90,19 +81,19 @@ export const PROPERTIES = {
       'Every version reaches all live peers within a time limit, unless a later one does. The limit follows from the number ' +
       'of peers, the periods and the setting `allowedLoss`. (Metadata that expires before new versions arrive breaks this.)',
     source: 'invariant of the protocol: convergence within a bound that follows from n, t2, t3 and the loss',
-    ...explained(checkConvergence, whyOldVersion),
+    ...explained(checkConvergence),
     touchedBy: storeTouched,
   },
   'dead metadata gone': {
     description: "No peer holds a dead peer's metadata longer after its death than it takes to spread and to expire.",
     source: 'invariant of the protocol: expiry; broken as described by the flaw of the zombie',
-    ...explained(checkDead, whyKept),
+    ...explained(checkDead),
     touchedBy: storeTouched,
   },
   'no zombie': {
     description: 'No peer holds metadata that is older than `expiry` and one period of activity 4.',
     source: 'the zombie: any receipt of the same version refreshes an entry',
-    ...explained(checkAge, whyOld),
+    ...explained(checkAge),
     touchedBy: storeTouched,
   },
   'restarts heard': {
@@ -110,19 +101,19 @@ export const PROPERTIES = {
       'After a restart, a peer\'s new metadata replaces that of its earlier incarnation at all peers within the time limit of "convergence".',
     source:
       'the mute restart: a peer that restarts counts its versions from the beginning, and the others ignore them as outdated',
-    ...explained(checkRestarts, whyIgnored),
+    ...explained(checkRestarts),
     touchedBy: storeTouched,
   },
   'no flicker': {
     description: 'No peer learns an expired version again.',
     source: 'the flicker: a peer deletes an expired version, then learns it again from a peer that still has it',
-    ...explained((_world, { flickers }) => flickers.last, whyAgain),
+    ...explained((_world, { flickers }) => flickers.last),
     touchedBy: storeTouched,
   },
   'no stale names': {
     description: 'No live peer uses metadata older than `maxAge` in its answers (if clocks are right).',
     source: 'stale names: a peer behind a partition goes on answering from old metadata',
-    ...explained(checkAnswers, whyOld),
+    ...explained(checkAnswers),
     touchedBy: storeTouched,
   },
   'means accurate': {
@@ -139,12 +130,10 @@ export const PROPERTIES = {
   'no false suspicion': {
     description: 'No live peer suspects a live peer.',
     source: 'accuracy of a failure detector (Chandra and Toueg 1996, section 3)',
-    ...explained(
-      (world) =>
-        world.config.suspicionUs === null
-          ? null
-          : suspicion(world, (holder, origin) => world.alive(origin) && isSuspected(holder, origin)),
-      whySuspected,
+    ...explained((world) =>
+      world.config.suspicionUs === null
+        ? null
+        : suspicion(world, (holder, origin) => world.alive(origin) && isSuspected(holder, origin)),
     ),
     touchedBy: suspicionsTouched,
   },

@@ -27,7 +27,7 @@ import { client } from './client.ts';
 import { configure, type NewsSettings, newsSettings } from './config.ts';
 import { database } from './database.ts';
 import { describe } from './describe.ts';
-import { explain } from './explain.ts';
+import { flaws } from './explain.ts';
 import { gateway } from './gateway.ts';
 import { judge } from './judge.ts';
 import type { Judged } from './judged.ts';
@@ -79,6 +79,6 @@ export const news: System<NewsTypes, Judged, NewsSettings, NewsView> = {
   summary,
   messages: MESSAGES,
   describe,
-  explain,
+  flaws,
   view,
 };

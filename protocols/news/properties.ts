@@ -1,14 +1,6 @@
 /** What the system promises, and which flaw breaks it. */
 import type { Address, Property, Violation, World } from '../../sim/protocol.ts';
 import { violation } from '../common/world.ts';
-import {
-  explainAssignments,
-  explainFailure,
-  explainOrphan,
-  explainTwice,
-  explainUnreadLost,
-  explainUnreadTwice,
-} from './explain.ts';
 import type { Anomaly, Judged } from './judged.ts';
 import { processes } from './membership.ts';
 import { groups, has, keysOf, SEPARATOR, scan, type Table, type Tables } from './tables.ts';
@@ -28,7 +20,6 @@ export const PROPERTIES: Readonly<Record<string, NewsProperty>> = {
     'publish twice',
     'An operation never publishes its news more than once.',
     'Invariants; flaw 2, the double publication',
-    explainTwice,
   ),
   'only its author removes news': never(
     'removed by another',
@@ -42,7 +33,6 @@ export const PROPERTIES: Readonly<Record<string, NewsProperty>> = {
       const message = orphan(tables);
       return message === null ? null : violation(message);
     },
-    explain: explainOrphan,
     touchedBy: touchesJudge,
   },
   'clients read their writes': never(
@@ -62,26 +52,22 @@ export const PROPERTIES: Readonly<Record<string, NewsProperty>> = {
     'unread twice',
     'A reading of unread news never delivers news that the user has already received.',
     'Flaw 4, the reading in two steps',
-    explainUnreadTwice,
   ),
   'no unread news is lost': never(
     'unread lost',
     'News never count as read if the user has not received them.',
     'Flaw 4, the reading in two steps',
-    explainUnreadLost,
   ),
   'no area is served by two nodes': {
     description: 'All agents send the clients of an area to the same commission.',
     source: 'Invariants; flaw 3, the lost update',
     check: servedByTwo,
-    explain: explainAssignments,
     touchedBy: changesView,
   },
   'no assignment is overwritten': never(
     'overwritten assignment',
     'An area keeps its commission while that is marked as alive (otherwise it is a lost update).',
     'Flaw 3, the lost update',
-    explainAssignments,
   ),
   'every area is served': {
     description: 'Every area is assigned to a live commission: its gateway and at least one replica are up.',
@@ -101,7 +87,6 @@ export const PROPERTIES: Readonly<Record<string, NewsProperty>> = {
     'needless failure',
     'A client gives up an operation only if all agents, all commissions or all databases were down at some moment. Broken links do not count.',
     'Flaw 1, the dead node, and flaw 6, no fail-over',
-    explainFailure,
   ),
   'one database acknowledges': {
     description:
@@ -113,16 +98,10 @@ export const PROPERTIES: Readonly<Record<string, NewsProperty>> = {
 };
 
 /** A property that is false for good after this anomaly. */
-function never(
-  anomaly: Anomaly,
-  description: string,
-  source: string,
-  explain: NewsProperty['explain'] = () => null,
-): NewsProperty {
+function never(anomaly: Anomaly, description: string, source: string): NewsProperty {
   return {
     description,
     source,
-    explain,
     check: (_world, { anomalies }) => {
       const seen = anomalies[anomaly];
       if (seen === undefined) return null;

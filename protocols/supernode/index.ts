@@ -10,7 +10,7 @@
 import type { System } from '../../sim/protocol.ts';
 import { configure, type SupernodeSettings, supernodeSettings } from './config.ts';
 import { describe } from './describe.ts';
-import { explain } from './explain.ts';
+import { explain, flaws } from './explain.ts';
 import { judge } from './judge.ts';
 import type { Judged } from './judged.ts';
 import { membership } from './membership.ts';
@@ -49,5 +49,6 @@ export const supernode: System<SupernodeTypes, Judged, SupernodeSettings, Supern
   messages: MESSAGES,
   describe,
   explain,
+  flaws,
   view,
 };

@@ -5,7 +5,7 @@ import { checkIndexes } from '../common/registrations.ts';
 import { addressesIn, entriesOf, has } from '../common/trie.ts';
 import { firstOf, nameOf, namesOf, violation } from '../common/world.ts';
 import { detectionBoundUs } from './config.ts';
-import { whyInaccurate, whyRemovedAlive, whyUnregistered } from './explain.ts';
+import { whyInaccurate } from './explain.ts';
 import type { Judged } from './judged.ts';
 import { homeOf, ownEntries } from './node-registration.ts';
 import type { Entry } from './resources.ts';
@@ -22,7 +22,7 @@ export const PROPERTIES = {
       'After a fault this takes a few evaluations.',
     source: 'index accuracy; broken for good when a supernode restarts, because it has forgotten its nodes',
     check: checkAccuracy,
-    explain: whyInaccurate,
+    explain: (world) => whyInaccurate(world),
     touchedBy: (before, after) => indexChanged(before, after) || registrationChanged(before, after),
   },
   'no location of a removed node': {
@@ -55,7 +55,6 @@ export const PROPERTIES = {
   'live nodes kept': {
     description: 'No live node is ever removed as dead. Without loss and faults this is always true.',
     source: 'detection',
-    explain: whyRemovedAlive,
     check: (_, { falseRemovals }) =>
       falseRemovals === 0 ? null : violation(`live nodes that were removed as dead: ${falseRemovals}`),
     touchedBy: indexChanged,
@@ -73,7 +72,6 @@ export const PROPERTIES = {
     description: 'Each live node is registered with a live supernode.',
     source: 'broken for good when a supernode restarts, or stays down',
     check: checkRegistered,
-    explain: whyUnregistered,
     touchedBy: indexChanged,
   },
   'found through the group': {

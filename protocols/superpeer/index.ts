@@ -12,7 +12,7 @@ import type { System } from '../../sim/protocol.ts';
 import { balancer } from './balancer.ts';
 import { configure, type SuperpeerSettings, superpeerSettings } from './config.ts';
 import { describe } from './describe.ts';
-import { explain } from './explain.ts';
+import { explain, flaws } from './explain.ts';
 import { judge } from './judge.ts';
 import type { Judged } from './judged.ts';
 import { membership } from './membership.ts';
@@ -55,5 +55,6 @@ export const superpeer: System<SuperpeerTypes, Judged, SuperpeerSettings, Superp
   messages: MESSAGES,
   describe,
   explain,
+  flaws,
   view,
 };

@@ -5,7 +5,7 @@ import { addressesIn } from '../common/trie.ts';
 import { firstOf, nameOf, namesOf, violation } from '../common/world.ts';
 import { liveGroups } from './balancer.ts';
 import { groupOf, rehomingBoundUs } from './config.ts';
-import { explainDark, explainIndex } from './explain.ts';
+import { explainDark } from './explain.ts';
 import type { Judged } from './judged.ts';
 import type { State } from './state.ts';
 import { isOrphan, livePeers, liveSuperpeers, type SuperpeerWorld } from './truth.ts';
@@ -20,7 +20,6 @@ export const PROPERTIES = {
       'After a fault this takes some time.',
     source: 'broken for good as described: a crashed peer stays in the index',
     check: checkAccuracy,
-    explain: explainIndex,
     touchedBy: registrationsOrHomeChanged,
   },
   'registered once': {

@@ -34,9 +34,13 @@ export async function tryDefect(
   return tryDefect(copy, defect, others, limitMs);
 }
 
+const QUICK_MS = 1_000;
+
 function within(limitMs: number, tests: readonly TestFile[]): readonly string[] {
   let leftMs = limitMs;
   return tests.flatMap(({ path, ms }) => {
+    // A quick test may check what a module built once for all, which counts for another test.
+    if (ms <= QUICK_MS) return [path];
     if (ms > leftMs) return [];
     leftMs -= ms;
     return [path];

@@ -45,6 +45,8 @@ export interface System<P extends ProtocolTypes = ProtocolTypes, J = unknown, Se
   readonly describe?: Describe<P>;
   /** Why this answer was wrong. Asked right after it, while the world is still as it was. */
   explain?(record: OperationRecord<P>, world: World<P>, judged: J): Reason | null;
+  /** By trait. "Why?" tries only these, in this order, and shows a sentence if its trait prevents the failure. Default: it tries all. */
+  readonly flaws?: Flaws;
   /** What its processes did wrong in earlier versions: a recording from then may differ because of it. */
   readonly corrections?: readonly Correction[];
   /** The data for the system's picture, without colours or screen coordinates. */
@@ -288,7 +290,10 @@ export interface Property<P extends ProtocolTypes, J = unknown> {
   explain?(world: World<P>, judged: J): Reason | null;
 }
 
-/** An explanation for people. */
+/** What a system does wrong, and the verdicts and properties that this can lead to. */
+export type Flaws = Readonly<Record<string, { readonly sentence: string; readonly breaks: readonly string[] }>>;
+
+/** An explanation for people. It should say only what the world shows at that moment. */
 export interface Reason {
   /** Short sentences, the reason first: "24 did not know 52 yet." */
   readonly sentences: readonly string[];

@@ -98,10 +98,14 @@ export class Actions<P extends ProtocolTypes> implements FaultRun {
     this.kind = action.kind;
     this.tally = tally;
     this.fault = fault;
+    if (this.engine.environment.isSkipping) {
+      if (action.kind === 'join') this.apply(action);
+      return;
+    }
     tally.struck++;
     tally.lasts = false;
     tally.why = null;
-    const changed = this.apply(action);
+    const changed = this.apply(this.engine.tape?.action(action) ?? action);
     tally.changed += changed;
     if (changed > 0) {
       tally.why = null;
@@ -139,7 +143,7 @@ export class Actions<P extends ProtocolTypes> implements FaultRun {
   }
 
   private select(who: Selector): readonly ProcessRecord[] {
-    const addresses = resolve(who, this.engine.members, this.engine.streams.faults);
+    const addresses = this.engine.choice('who', resolve(who, this.engine.members, this.engine.streams.faults));
     if (addresses.length === 0) this.noChange('no process matches');
     return addresses.map((address) => this.engine.processes[address]);
   }
@@ -158,7 +162,7 @@ export class Actions<P extends ProtocolTypes> implements FaultRun {
   }
 
   sides(selectors: readonly Selector[]): readonly AddressSet[] {
-    return resolveSides(selectors, this.engine.members, this.engine.streams.faults);
+    return this.engine.choice('sides', resolveSides(selectors, this.engine.members, this.engine.streams.faults));
   }
 
   cut(cut: New<Cut>, forUs: number | null, why: string): number {
@@ -194,6 +198,16 @@ export class Actions<P extends ProtocolTypes> implements FaultRun {
     counters.drop('removed');
     observer?.dropped?.({ reason: 'removed', from: event.peer, to: event.target, message: event.payload as Kinded });
     return true;
+  }
+
+  except(kind: 'deliver' | 'skip', number: number): boolean {
+    const { engine } = this;
+    const isToCome =
+      kind === 'deliver'
+        ? number > engine.losses
+        : number >= engine.scheduled || engine.queue.snapshot().some(({ sequence }) => sequence === number);
+    if (isToCome) engine.exceptions = [...engine.exceptions, `${kind} ${number}`];
+    return isToCome;
   }
 
   // --- Later events ---
@@ -238,7 +252,8 @@ export class Actions<P extends ProtocolTypes> implements FaultRun {
     let joined = 0;
     for (let i = 0; i < count; i++) {
       const { membership } = this.plan.system;
-      const spec = callSystem('the membership', () => membership.join(engine.world, args, engine.streams.faults));
+      const drawn = callSystem('the membership', () => membership.join(engine.world, args, engine.streams.faults));
+      const spec = engine.choice(`join ${engine.world.size}`, drawn);
       if (spec === null) {
         this.noChange('no process can join now');
         break;
@@ -271,7 +286,7 @@ export class Actions<P extends ProtocolTypes> implements FaultRun {
     const { engine } = this;
     const spec = this.plan.system.operations[name];
     let issued = 0;
-    for (const address of resolve(node, engine.members, engine.streams.faults)) {
+    for (const address of engine.choice('who', resolve(node, engine.members, engine.streams.faults))) {
       const issuer = engine.processes[address];
       if (!issuer.live || spec.issuable?.(issuer) === false) {
         this.noChange(issuer.live ? `${issuer.name} cannot do that now` : `${issuer.name} was not running`);
@@ -281,7 +296,8 @@ export class Actions<P extends ProtocolTypes> implements FaultRun {
       const index = (n: number) => engine.streams.faults.int(n);
       const { world, judged, streams } = engine;
       const draw = { world, judged, issuer: address, random: streams.faults, index };
-      const operation = callSystem(`the operation ${name}`, () => spec.make(args, draw));
+      const made = callSystem(`the operation ${name}`, () => spec.make(args, draw));
+      const operation = engine.choice(`question ${address}`, made);
       if (operation === null) {
         this.noChange('no operation was possible');
         continue;

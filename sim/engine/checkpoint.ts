@@ -11,6 +11,8 @@ const VALUES = [
   'eventsAtThisInstant',
   'timersAtThisInstant',
   'judged',
+  'losses',
+  'exceptions',
   'lastDisturbanceUs',
   'finished',
   'breakdown',

@@ -111,18 +111,22 @@ export class Churn<P extends ProtocolTypes> {
       return;
     }
     const { live, processes } = engine.members;
-    const address = pickAmong(live, engine.streams.churn, (each) => this.isMember(processes[each], index));
+    const address = engine.choice(
+      'who',
+      pickAmong(live, engine.streams.churn, (each) => this.isMember(processes[each], index)),
+    );
     if (address !== null) this.remove(index, processes[address], what === CRASH);
   }
 
   private join(index: number, newcomer: () => ProcessSpec<P> | null): void {
     const { engine } = this;
-    const spec = callSystem('the membership', newcomer);
+    const spec = engine.choice(`join ${engine.world.size}`, callSystem('the membership', newcomer));
     if (spec === null) {
       this.tallies[index].notJoined++;
       return;
     }
     const { name } = engine.lifecycle.spawn(spec);
+    if (engine.environment.isSkipping) return;
     this.tallies[index].joins++;
     engine.disturbed();
     engine.observer?.action?.(`churn: ${name} joins`, 1);
@@ -145,7 +149,7 @@ export class Churn<P extends ProtocolTypes> {
   private restart(index: number, process: ProcessRecord<P>, ended: EndedSession): void {
     const { engine } = this;
     // Another action has already restarted it.
-    if (process.incarnation !== ended.incarnation) return;
+    if (process.incarnation !== ended.incarnation || engine.environment.isSkipping) return;
     if (process.live) {
       // It was asked to leave while it was paused, and leaves when it is resumed.
       this.scheduleReplacement(index, ended, SECOND);
@@ -214,7 +218,7 @@ export class Churn<P extends ProtocolTypes> {
   private remove(index: number, process: ProcessRecord<P>, crashes: boolean): boolean {
     const { engine } = this;
     const churn = this.plan.churn[index];
-    if (this.countMembers(index) <= churn.keep) return false;
+    if (engine.environment.isSkipping || this.countMembers(index) <= churn.keep) return false;
     if (churn.guard && !engine.lifecycle.mayFail(process)) return false;
     const removed = crashes ? engine.lifecycle.crash(process) : engine.lifecycle.askToLeave(process);
     if (removed) {

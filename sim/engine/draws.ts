@@ -12,7 +12,8 @@ export function scheduleArrival<P extends ProtocolTypes>(
   random: Stream,
 ): void {
   if (perSecond <= 0) return;
-  const atUs = fromUs + Math.round(random.exponential(1e6 / perSecond));
+  const drawnUs = Math.round(random.exponential(1e6 / perSecond));
+  const atUs = fromUs + (engine.nowUs === 0 ? drawnUs : engine.choice('arrival', drawnUs));
   if (atUs > untilUs) return;
   engine.schedule(atUs - engine.nowUs, what.kind, what.target, -1, what.extra, null);
 }

@@ -37,6 +37,8 @@ export interface SimulationOptions {
   readonly keepFirst?: number;
   /** False if nothing will show the system's gauges over time. Then only expectations make it read them. */
   readonly gauges?: boolean;
+  /** As `setTape`, from the start. */
+  readonly tape?: Tape | null;
 }
 
 /**
@@ -46,7 +48,7 @@ export interface SimulationOptions {
 export class Engine<P extends ProtocolTypes = ProtocolTypes> {
   readonly plan: Plan<P>;
   readonly observer: Observer | null;
-  tape: Tape | null = null;
+  tape: Tape | null;
   /** See `SimulationOptions`. */
   readonly freeze: boolean;
 
@@ -84,6 +86,10 @@ export class Engine<P extends ProtocolTypes = ProtocolTypes> {
   judged: unknown = null;
   hasBegun = false;
   lastDisturbanceUs: number | null = null;
+  /** How many packets chance has lost. */
+  losses = 0;
+  /** What the faults `deliver` and `skip` have asked for. */
+  exceptions: readonly string[] = [];
   finished = false;
   /** Why the run cannot continue, or null. */
   breakdown: Breakdown | null = null;
@@ -91,6 +97,7 @@ export class Engine<P extends ProtocolTypes = ProtocolTypes> {
   constructor(plan: Plan<P>, options: SimulationOptions) {
     this.plan = plan;
     this.observer = options.observer ?? null;
+    this.tape = options.tape ?? null;
     this.freeze = options.freeze ?? plan.strict;
     if (this.freeze) deepFreeze(plan.config);
     this.streams = new Streams(plan.seed);
@@ -202,6 +209,11 @@ export class Engine<P extends ProtocolTypes = ProtocolTypes> {
     if (this.finished) return;
     this.finished = true;
     this.measurements.checkAtEnd();
+  }
+
+  /** A choice of the scenario, or what a tape has in its place. */
+  choice<T>(name: string, chosen: T): T {
+    return this.tape === null ? chosen : this.tape.choice(name, chosen);
   }
 
   /** Tells the judge. */

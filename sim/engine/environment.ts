@@ -1,6 +1,6 @@
 import type { ProtocolTypes } from '../contract/protocol-types.ts';
 import { SetupError } from '../contract/system.ts';
-import type { Place, Plan } from '../scenario/plan.ts';
+import type { Place } from '../scenario/plan.ts';
 import { Actions, type Ending } from './actions.ts';
 import { Churn, type EndedSession } from './churn.ts';
 import type { Engine } from './engine.ts';
@@ -16,14 +16,16 @@ import { Workloads } from './workloads.ts';
  * uses the same event queue, and its own random streams.
  */
 export class Environment<P extends ProtocolTypes> {
-  private readonly plan: Plan<P>;
+  /** The current event schedules the next of its kind, and does nothing else. */
+  isSkipping = false;
+  private readonly engine: Engine<P>;
   readonly actions: Actions<P>;
   readonly churn: Churn<P>;
   private readonly workloads: Workloads<P>;
   private readonly questions: Unserved<P>;
 
   constructor(engine: Engine<P>) {
-    this.plan = engine.plan;
+    this.engine = engine;
     this.questions = new Unserved(engine);
     this.actions = new Actions(engine, this.questions);
     this.churn = new Churn(engine);
@@ -49,23 +51,30 @@ export class Environment<P extends ProtocolTypes> {
   /**
    * Handles the environment's events. @throws SetupError with the place of the scenario's entry.
    */
-  handle({
-    kind,
-    target,
-    peer,
-    extra,
-    payload,
-  }: Pick<ScheduledEvent, 'kind' | 'target' | 'peer' | 'extra' | 'payload'>): void {
+  handle(event: Pick<ScheduledEvent, 'sequence' | 'kind' | 'target' | 'peer' | 'extra' | 'payload'>): void {
+    const { sequence, kind, target, peer, extra, payload } = event;
+    const { tape, exceptions } = this.engine;
+    this.isSkipping =
+      tape?.begin(
+        sequence < 0
+          ? String(target)
+          : `${kind} ${target} ${peer} ${extra} ${(payload as EndedSession | null)?.address}`,
+        sequence,
+        this.engine,
+      ) === false ||
+      (exceptions.length > 0 && exceptions.includes(`skip ${sequence}`));
     try {
       this.carryOut(kind, target, peer, extra, payload);
     } catch (error) {
       if (error instanceof SetupError) error.place = this.placeOf(kind, target);
       throw error;
+    } finally {
+      this.isSkipping = false;
     }
   }
 
   private placeOf(kind: number, target: number): Place | null {
-    const { actions, faultRates, workload } = this.plan;
+    const { actions, faultRates, workload } = this.engine.plan;
     if (kind === ACTION) return actions[target].place;
     if (kind === FAULT_RATE) return faultRates[target].place;
     return kind === WORKLOAD ? workload[target].place : null;

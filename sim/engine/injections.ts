@@ -32,7 +32,11 @@ export class Injections<P extends ProtocolTypes> {
   get nextUs(): number {
     if (this.nextIndex === this.planned.length) return Infinity;
     const { afterEvent, atUs } = this.run.plan.actions[this.planned[this.nextIndex]];
-    return (afterEvent ?? 0) <= this.run.events ? atUs : Infinity;
+    const { events, tape } = this.run;
+    const isDue = (afterEvent ?? 0) <= events;
+    // A re-run may have fewer or more events, so the time counts.
+    if (tape?.otherwise) return tape.timeOf(String(this.planned[this.nextIndex])) + (isDue ? 0 : 1);
+    return isDue ? atUs : Infinity;
   }
 
   /** Carries out the planned injections that are due. */
@@ -41,7 +45,7 @@ export class Injections<P extends ProtocolTypes> {
     while (this.nextUs <= run.nowUs) {
       const index = this.planned[this.nextIndex++];
       this.prepare(run.plan.actions[index].action);
-      run.environment.handle({ kind: ACTION, target: index, peer: -1, extra: 0, payload: null });
+      run.environment.handle({ sequence: -1, kind: ACTION, target: index, peer: -1, extra: 0, payload: null });
       queueArrivals(run);
       if (run.measurements.checkEachEvent) run.measurements.check();
     }

@@ -62,11 +62,15 @@ export class Lifecycle<P extends ProtocolTypes> implements ProcessControl {
 
   spawn(spec: ProcessSpec<P>): ProcessRecord<P> {
     const { engine } = this;
-    if (spec.again !== undefined) return this.startAgain(engine.processes[spec.again], spec.boot);
+    const { isSkipping } = engine.environment;
+    if (spec.again !== undefined)
+      return isSkipping ? engine.processes[spec.again] : this.startAgain(engine.processes[spec.again], spec.boot);
     const process = this.create(spec);
     engine.network.place(process, engine.members);
     try {
-      this.start(process);
+      // One that never comes keeps its address, so that later ones keep theirs.
+      if (isSkipping) this.postpone(process);
+      else this.start(process);
     } catch (error) {
       if (!process.live) engine.members.forget(process);
       throw error;

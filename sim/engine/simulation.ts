@@ -172,7 +172,7 @@ export class Simulation<P extends ProtocolTypes = ProtocolTypes> {
   }
 
   /** From now on, this tape records what chance decides, or repeats it. */
-  useTape(tape: Tape | null): void {
+  setTape(tape: Tape | null): void {
     this.engine.tape = tape;
   }
 

@@ -2,10 +2,12 @@
  * The one door for chance. All packets draw from one stream, so a run with one packet less gives
  * other delays and losses to all later ones. A tape gives each packet a name, and notes where the
  * stream stood for it. In a re-run the packet of that name draws the same, whatever came before.
- * Recording changes no number of the run.
+ * The same goes for what the scenario does. Recording changes no number of the run.
  */
+
 import type { Address, Kinded } from '../contract/protocol-types.ts';
 import type { Stream, StreamState } from '../random/stream.ts';
+import type { Action } from '../scenario/plan.ts';
 import type { Engine } from './engine.ts';
 import { hashText } from './fingerprint.ts';
 
@@ -22,12 +24,28 @@ export interface Packet {
   /** The sequence number of its arrival, if it was not dropped. */
   readonly sequence: number;
   readonly streams: readonly StreamState[];
-  isLost: boolean;
+  /** If chance lost it: how many packets it had lost by then, with this one. */
+  loss: number | null;
+}
+
+/** An event of the scenario: a fault, a join, a client's question. */
+export interface Act {
+  readonly us: number;
+  /** −1 for a change by hand. */
+  readonly sequence: number;
+  readonly streams: readonly StreamState[];
+  /** Which processes it chose and so on, which depends on more than chance. By name and number. */
+  readonly choices: Map<string, unknown>;
+  /** Of its action, if it has one. */
+  kind: string;
+  forUs: number | null;
 }
 
 /** What is different in a re-run. */
 export interface Otherwise {
-  /** Lost packets that arrive. */
+  /** A fault that ends sooner. */
+  readonly shorter?: { readonly act: Act; readonly forUs: number };
+  /** Lost packets that arrive, and acts that do nothing. */
   readonly without?: ReadonlySet<unknown>;
   /** Packets that disappear, and are not sent again. */
   readonly removed?: ReadonlySet<Packet>;
@@ -40,13 +58,17 @@ export interface Otherwise {
 /** A re-run may send a packet a little earlier or later. One that is further away is another packet. */
 const NEAR_US = 500_000;
 
-type Moment = Pick<Engine, 'nowUs' | 'events' | 'scheduled' | 'network'>;
+type Moment = Pick<Engine, 'nowUs' | 'events' | 'scheduled' | 'network' | 'streams'>;
 
 export class Tape {
   /** In the order in which they were sent. */
   readonly packets: Packet[] = [];
+  /** The last one, if the tape has it. */
+  act: Act | undefined;
+  private readonly acts = new Map<string, Act>();
+  private readonly chosen = new Map<string, number>();
   /** Null while it records. */
-  private otherwise: Otherwise | null = null;
+  otherwise: Otherwise | null = null;
   private readonly byName = new Map<string, Packet[]>();
   /** How many packets of each name were sent at the last instant. */
   private readonly counts = new Map<string, number>();
@@ -77,7 +99,7 @@ export class Tape {
     const others = this.byName.get(name) ?? [];
     if (this.otherwise === null) {
       const streams = network.path.randoms.map((stream) => stream.snapshot());
-      this.packet = { from, to, message, us, event, number, sequence, streams, isLost: false };
+      this.packet = { from, to, message, us, event, number, sequence, streams, loss: null };
       this.packets.push(this.packet);
       if (others.push(this.packet) === 1) this.byName.set(name, others);
       return true;
@@ -92,10 +114,51 @@ export class Tape {
   }
 
   /** Chance would lose that packet. @returns whether it is lost. */
-  loses(): boolean {
+  loses(loss: number): boolean {
     const { otherwise, packet } = this;
-    if (otherwise === null && packet !== undefined) packet.isLost = true;
+    if (otherwise === null && packet !== undefined) packet.loss = loss;
     return otherwise?.isLossless !== true && otherwise?.without?.has(packet) !== true;
+  }
+
+  /** The scenario is about to act. @returns false if it should do nothing. */
+  begin(name: string, sequence: number, { nowUs: us, streams }: Moment): boolean {
+    const randoms = [streams.workload, streams.churn, streams.faults];
+    const key = sequence < 0 ? name : `${name} ${us}`;
+    if (this.otherwise === null)
+      this.acts.set(key, {
+        us,
+        sequence,
+        streams: randoms.map((each) => each.snapshot()),
+        choices: new Map(),
+        kind: '',
+        forUs: null,
+      });
+    this.act = this.acts.get(key);
+    this.chosen.clear();
+    for (const [index, state] of this.act?.streams.entries() ?? []) randoms[index].restore(state);
+    return this.otherwise?.without?.has(this.act) !== true;
+  }
+
+  /** When the change by hand with this name happened; Infinity if the tape does not have it. */
+  timeOf(name: string): number {
+    return this.acts.get(name)?.us ?? Infinity;
+  }
+
+  /** What that act chose on the tape. It draws in any case, so that its later draws stay. */
+  choice<T>(name: string, chosen: T): T {
+    this.chosen.set(name, (this.chosen.get(name) ?? 0) + 1);
+    const key = `${name} ${this.chosen.get(name)}`;
+    if (this.otherwise === null) this.act?.choices.set(key, chosen);
+    return this.act?.choices.has(key) ? (this.act.choices.get(key) as T) : chosen;
+  }
+
+  /** The action of that act. */
+  action(action: Action): Action {
+    const { act, otherwise } = this;
+    if (act !== undefined) Object.assign(act, { kind: action.kind, forUs: 'forUs' in action ? action.forUs : null });
+    return otherwise?.shorter && otherwise.shorter.act === act
+      ? ({ ...action, forUs: otherwise.shorter.forUs } as Action)
+      : action;
   }
 
   /** The delay of that packet. */

@@ -386,7 +386,9 @@ export class Transport<P extends ProtocolTypes> {
   }
 
   private isLost(loss: number): boolean {
-    return this.engine.network.chance(loss) && (this.engine.tape?.loses() ?? true);
+    const { engine } = this;
+    if (!engine.network.chance(loss) || engine.exceptions.includes(`deliver ${++engine.losses}`)) return false;
+    return engine.tape?.loses(engine.losses) ?? true;
   }
 
   private isLive(address: Address): boolean {

@@ -98,10 +98,17 @@ export class Workloads<P extends ProtocolTypes> {
         return matches(process, this.issuers[index], engine.members) && this.issuable(workload, process);
       });
     }
+    if (engine.tape !== null) {
+      issuer = engine.choice('who', issuer);
+      if (issuer !== null && !(engine.world.alive(issuer) && this.issuable(workload, this.cursor.at(issuer)))) return;
+    }
     const spec = this.plan.system.operations[workload.operation];
     let operation: P['Operation'] | null;
     try {
-      operation = issuer === null ? null : spec.make(workload.arguments, this.drawFor(index, workload, issuer));
+      operation =
+        issuer === null
+          ? null
+          : engine.choice('question', spec.make(workload.arguments, this.drawFor(index, workload, issuer)));
     } catch (error) {
       throw thrownBy(`the operation ${workload.operation}`, error);
     }
@@ -113,7 +120,7 @@ export class Workloads<P extends ProtocolTypes> {
     }
     this.unserved.beforeTaken(workload, this.issuers[index]);
     this.issued[index]++;
-    engine.operations.issue(spec, operation, issuer);
+    if (!engine.environment.isSkipping) engine.operations.issue(spec, operation, issuer);
   }
 
   /** Reuses one object for each workload, because `make` keeps none. */

@@ -55,6 +55,8 @@ export interface FaultRun {
   heal(): number;
   /** Drops the message whose arrival event has this sequence number. */
   lose(sequence: number): boolean;
+  /** Spares the run a loss or an event of the scenario; false if that is over. */
+  except(kind: 'deliver' | 'skip', number: number): boolean;
 }
 
 /** Actions on processes and hosts. Each returns whether it changed anything. */

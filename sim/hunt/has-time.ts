@@ -45,3 +45,12 @@ export function unlessOutOfTime<T>(work: () => T): T | null {
     throw error;
   }
 }
+
+/** A limit that counts events, not seconds: a slow machine gives the same result. The start of a run counts as 1,000. */
+export function eventBudget(most: number): HasTime {
+  let left = most;
+  return (events = PART) => {
+    left -= events;
+    return left > 0;
+  };
+}

@@ -16,7 +16,7 @@ import { numbersOf, type ValueReport } from './metrics.ts';
 import type { MeasureReport, OperationsReport } from './operations.ts';
 import { type ExpectationResult, overall, resultsOf } from './results.ts';
 import { SOME_ANSWERS, type TranscriptChoice, type TranscriptReport, transcriptOf } from './transcript.ts';
-import { type ViolationReport, violationsReport } from './violations.ts';
+import { type ViolationReport, violationsReport, whyCommand } from './violations.ts';
 import { warningsOf } from './warnings.ts';
 
 export interface Report {
@@ -35,6 +35,8 @@ export interface Report {
   /** The end of the warm-up. Operations, measures, rates and gauges count from here on. */
   readonly measuredFromUs: number;
   readonly violations: readonly ViolationReport[];
+  /** The command that explains what went wrong; null if nothing did. */
+  readonly why: string | null;
   readonly operations: readonly OperationsReport[];
   readonly measures: readonly MeasureReport[];
   readonly values: readonly ValueReport[];
@@ -108,6 +110,7 @@ export function reportOf<P extends ProtocolTypes>(simulation: Simulation<P>, abo
   const expectations = resultsOf(simulation, numbers);
   const origin = { ...about, seed: plan.seed };
   const breakdown = breakdownReport(simulation, origin);
+  const violations = violationsReport(simulation, expectations, origin);
   return {
     format: 2,
     scenario: scenarioReport(simulation, about),
@@ -118,7 +121,8 @@ export function reportOf<P extends ProtocolTypes>(simulation: Simulation<P>, abo
     expectations,
     warnings: warningsOf(simulation),
     measuredFromUs: plan.measureFromUs,
-    violations: violationsReport(simulation, expectations, origin),
+    violations,
+    why: whyCommand(simulation, violations, origin),
     operations: operations.filter(
       (entry) => entry.begun > 0 || entry.warmUp !== undefined || isAskedFor(entry, simulation),
     ),

@@ -98,6 +98,19 @@ export function commandTo(
   return [program, quoted(file), '--seed', quoted(seed), ...sets, ...systems, ...stop].join(' ');
 }
 
+/** Explains a property that failed, or else the first wrong answer, or else a property that was meant to break. */
+export function whyCommand<P extends ProtocolTypes>(
+  { history, plan, injections }: Simulation<P>,
+  violations: readonly ViolationReport[],
+  origin: RunArguments,
+): string | null {
+  const wrong = history.find(({ judgement }) => plan.system.judge.verdicts[judgement?.verdict ?? '']?.good === false);
+  const what = violations.find(({ isFailure }) => isFailure)?.property ?? wrong?.id ?? violations.at(0)?.property;
+  // The scenario does not have the changes by hand.
+  if (what === undefined || injections.length > 0) return null;
+  return `${commandTo(null, { ...origin, program: `${origin.program ?? 'peerscope'} why` })} ${quoted(String(what))}`;
+}
+
 /** A time for `--until`: in short form if that is exact. */
 function until(us: number): string {
   const short = formatDuration(us);

@@ -54,7 +54,7 @@ export function planOf<P extends ProtocolTypes>(system: System<P, any, any, any>
   return {
     system,
     variant,
-    config: configured(system, variant, parts.settings ?? {}, parts.traits ?? {}, { variant, nodes, participants }),
+    ...configured(system, variant, parts.settings ?? {}, parts.traits ?? {}, { variant, nodes, participants }),
     nodes,
     participants,
     seed: String(parts.seed ?? 1),
@@ -104,8 +104,9 @@ function configured<P extends ProtocolTypes>(
   settings: Readonly<Record<string, unknown>>,
   traits: Traits,
   setup: ConfigureSetup,
-): P['Config'] {
+): Pick<Plan<P>, 'config' | 'made'> {
   const chosen = system.variants[variant];
   if (chosen === undefined) throw new RangeError(`${system.name} has no variant "${variant}"`);
-  return system.configure(system.settings.parse(settings), { ...chosen.traits, ...traits }, setup);
+  const made = { settings: system.settings.parse(settings), traits: { ...chosen.traits, ...traits } };
+  return { config: system.configure(made.settings, made.traits, setup), made };
 }

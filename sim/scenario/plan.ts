@@ -2,8 +2,9 @@
  * A scenario in the form that the engine runs: validated, with durations in microseconds. The
  * loader makes it from a file; tests make it from a few fields with `planOf`.
  */
+
 import type { ProtocolTypes } from '../contract/protocol-types.ts';
-import type { Participant, System } from '../contract/system.ts';
+import type { Participant, System, Traits } from '../contract/system.ts';
 import type { FaultAction } from '../faults/kinds.ts';
 import type { Distribution } from '../random/distributions.ts';
 import type { Percentile } from '../report/distribution.ts';
@@ -15,6 +16,8 @@ export interface Plan<P extends ProtocolTypes = ProtocolTypes> {
   readonly system: System<P>;
   readonly variant: string;
   readonly config: P['Config'];
+  /** What `config` was made of, so that it can be made with other traits. */
+  readonly made?: { readonly settings: unknown; readonly traits: Traits };
   readonly nodes: number | null;
   /** From `participants:`; groups are written out. */
   readonly participants: readonly Participant[];

@@ -100,7 +100,7 @@ export function datedEventText(event: ObservedEvent, context: TextContext): stri
   return `event ${event.number}, at ${formatDuration(event.timeUs)} (${event.timeUs} us): ${eventText(event, context)}`;
 }
 
-function eventText({ kind, process, peer, subject, says }: ObservedEvent, context: TextContext): string {
+function eventText({ kind, process, peer, subject, says, bornUs }: ObservedEvent, context: TextContext): string {
   const [at, from] = [process, peer].map((address) => (address < 0 ? '' : nameOf(address, context)));
   switch (kind) {
     case 'datagram':
@@ -111,6 +111,8 @@ function eventText({ kind, process, peer, subject, says }: ObservedEvent, contex
       return inputText(process, { kind, timer: subject as Kinded }, context);
     case 'timeout':
       return `${at} stops waiting for ${from}`;
+    case 'action-end':
+      return `the fault that began at ${formatDuration(bornUs)} ends`;
     case 'connect':
       return `a connection from ${from} reaches ${at}`;
     case 'accept':

@@ -76,7 +76,7 @@ describe('as a process', () => {
   it('returns 1 when an expectation failed', async () => {
     const crash = 'faults=[{ at: 10s, crash: n3 }]';
     const { code, out } = await run([...NODE, scenario('cut.yaml', '20s'), '--quiet', '--set', crash]);
-    expect([code, out.trimEnd().split('\n').at(-1)]).toEqual([
+    expect([code, out.trimEnd().split('\n').at(-2)]).toEqual([
       1,
       expect.stringMatching(/^0 of 1 expectations hold, 1 failed\./),
     ]);

@@ -2,8 +2,11 @@
 
 import { Player } from '../../session/player.ts';
 import { Texts } from '../../session/texts.ts';
-import { type Explanation, whyAnswer, whyViolated } from '../../session/why.ts';
-import { type Plan, type ProtocolTypes, planOf } from '../../sim/index.ts';
+import { type Explanation, forScreens, questionAt } from '../../session/why.ts';
+import { eventBudget } from '../../sim/hunt/has-time.ts';
+import { type Plan, type ProtocolTypes, planOf, type Simulation } from '../../sim/index.ts';
+import { explain } from '../../sim/why/explain.ts';
+import { finished } from '../../sim/why/question.ts';
 import { type AnySystem, type Parts, watching } from './runs.ts';
 
 /** A run, and the properties whose last violation is explained. */
@@ -36,15 +39,22 @@ function whyIn<P extends ProtocolTypes, J>(system: AnySystem<P, J>, { properties
   const broken = properties.flatMap(
     (name) => markers.chapters.findLast((each) => each.kind === 'violated' && each.label === name) ?? [],
   );
-  const explained = [
-    ...answers.map((record) => whyAnswer(record, player, texts)),
-    ...broken.flatMap((marker) => (marker.kind === 'violated' ? whyViolated(marker, player, texts) : [])),
-  ];
+  const explained = [...answers.flatMap(({ id }) => markers.answerTo(id) ?? []), ...broken]
+    .flatMap((marker) => questionAt(marker) ?? [])
+    .map((question) => forScreens(finished(explain(plan, question, eventBudget(100_000)))));
   return explained.map((one) => textOf(one, (address) => texts.name(address))).join('\n\n');
 }
 
 /** With the last steps: the messages that matter are among them. */
 function textOf({ question, sentences, processes, steps }: Explanation, nameOf: (address: number) => string): string {
   const last = steps.slice(-3).map(({ text }) => `  ${text}`);
-  return [question, ...sentences, `about ${processes.map(nameOf).join(', ')}:`, ...last].join('\n');
+  return [question, ...sentences.map(({ text }) => text), `about ${processes.map(nameOf).join(', ')}:`, ...last].join(
+    '\n',
+  );
+}
+
+/** The last sentence about an answer: its cure, if it has one. */
+export function lastWordOn<P extends ProtocolTypes>(id: number, { plan, history, events }: Simulation<P>) {
+  const question = { kind: 'answer', record: history[id], event: events, us: history[id].endUs ?? 0 } as const;
+  return finished(explain(plan as unknown as Plan, question, eventBudget(300_000))).sentences.at(-1)?.text;
 }

@@ -96,7 +96,7 @@ describe('the worked changes', () => {
     run('tsx', ['cli/main.ts', 'a.yaml', '--trace', 'trace'], copy);
     expect(textOf('trace')).toContain('"kind":"saved"');
     run('tsx', ['cli/main.ts', 'export', 'a.yaml', '--mermaid', 'm', '--shiviz', 's', '--perfetto', 'p'], copy);
-    run('tsx', ['cli/main.ts', 'a.yaml', '--view', 'log', '--at', '1.9s', '--cast', 'log'], copy);
+    run('tsx', ['cli/main.ts', 'a.yaml', '--view', 'log', '--at', '1.02s', '--cast', 'log'], copy);
     for (const name of ['m', 's', 'p', 'log']) expect(textOf(name), name).toContain('hears from its disk');
   });
 

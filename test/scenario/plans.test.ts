@@ -26,6 +26,10 @@ const REST = [{ kind: 'rest' }];
 describe('the top of a scenario', () => {
   test('two lines are a scenario, in a quiet network', () => {
     expect(planned('')).toEqual({
+      made: {
+        settings: expect.objectContaining({ patience: 3 }),
+        traits: { answersTwice: false, order: 'fifo', rank: 1 },
+      },
       system: systems.get('echo'),
       variant: 'plain',
       config: { timeoutUs: 500_000, nodes: 2, patience: 3, loud: false, order: 'fifo' },
@@ -660,6 +664,10 @@ describe('a plan from a few fields', () => {
     const window = { fromUs: 0, untilUs: MINUTE };
     const healed = { action: { kind: 'heal' }, label: 'heal', place: null };
     expect(made).toEqual({
+      made: {
+        settings: expect.objectContaining({ patience: 3 }),
+        traits: { answersTwice: false, order: 'fifo', rank: 1 },
+      },
       variant: 'plain',
       config: { timeoutUs: 500_000, nodes: 2, patience: 3, loud: false, order: 'fifo' },
       nodes: null,

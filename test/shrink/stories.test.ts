@@ -2,8 +2,9 @@
  * The story of a failure, as `shrink` prints it. `> story` tells all of it, and `> story 9` as much as
  * nine runs can find out.
  */
-import { storyOf, storyText, storyWithin } from '../../sim/explain/story.ts';
+
 import { runPlan } from '../../sim/hunt/trial.ts';
+import { storyOf, storyText, storyWithin } from '../../sim/why/story.ts';
 import { loadText } from '../load-text.ts';
 import { testTranscripts } from '../transcripts.ts';
 

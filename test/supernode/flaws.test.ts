@@ -2,9 +2,9 @@
 
 import { fc, test as property } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
-import { explain } from '../../protocols/supernode/explain.ts';
 import { MILLISECOND, MINUTE, type NetworkPlan, SECOND } from '../../sim/index.ts';
 import { at, crash, crashAny, crashHost, named, operation, type Parts, partition } from '../common/runs.ts';
+import { lastWordOn } from '../common/why.ts';
 import { runs } from '../long.ts';
 import { nodesWith, participant, run } from './stage.ts';
 
@@ -277,9 +277,8 @@ describe('one location for each file: it is lost when the last node that registe
         { kind: 'notFound' },
       ]);
       expect(result.verdicts()).toEqual({ correct: 1, 'false negative': 1 });
-      const { history, world } = result.simulation;
-      expect(explain(history[1], world)?.sentences[0]).toBe(
-        'node-1 has wanted.txt and had registered it, but supernode-1 keeps one location for each file.',
+      expect(lastWordOn(1, result.simulation)).toContain(
+        'that of the node that registered last. With traits.keepsAllLocations=true',
       );
     },
   );

@@ -3,9 +3,9 @@
 import { fc, test as property } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
 import { rehomingBoundUs } from '../../protocols/superpeer/config.ts';
-import { explain } from '../../protocols/superpeer/explain.ts';
 import { MILLISECOND, MINUTE, type NetworkPlan, SECOND } from '../../sim/index.ts';
 import { at, crash, crashAny, crashHost, named, operation, type Parts, partition } from '../common/runs.ts';
+import { lastWordOn } from '../common/why.ts';
 import { runs } from '../long.ts';
 import { configOf, peers, run } from './stage.ts';
 
@@ -309,9 +309,8 @@ describe('endless searches: superpeers pass a search on without a mark', () => {
     expect(lookups).toEqual([66, 175, 266]);
     const result = run(unmarked);
     expect(result.outcomes('search')).toEqual([{ kind: 'failed', reason: 'its superpeer did not answer: timeout' }]);
-    const { history, world } = result.simulation;
-    expect(explain(history[0], world)?.sentences[0]).toBe(
-      'No peer has nada, but the superpeers still ask each other for it: 67 searches wait for an answer.',
+    expect(lastWordOn(0, result.simulation)).toContain(
+      'so the superpeers ask each other for ever. With traits.marksSearches=true',
     );
   });
 

@@ -113,6 +113,8 @@ const SCENARIOS: readonly Json[] = [
 
 /** Words that are not in SCENARIOS, or that change nothing. */
 const ELSEWHERE: Readonly<Record<string, string>> = {
+  'faults.deliver': 'test/why',
+  'faults.skip': 'test/why',
   title: 'only the report shows it',
   strict: 'the run is the same, with more checks: test/breakdown',
   hunt: 'for another command: test/hunt',

@@ -18,10 +18,14 @@ export function Why(props: PanelProps) {
         {null}
       </Panel>
     );
-  const { question, sentences, steps, processes } = explanation;
+  const { question, sentences, steps, processes, isFinal } = explanation;
   const columns = size.columns - 2;
   const asked = wrapped(question, columns);
-  const told = sentences.flatMap((sentence) => wrapped(sentence, columns));
+  const tries = sentences.some(({ without }) => without !== undefined) ? ['Y shows the run without a cause.'] : [];
+  const texts = [...sentences.map(({ text }) => text), ...(isFinal ? tries : ['Looking for more…'])];
+  const apart = texts.flatMap((text) => wrapped(text, columns));
+  const told = asked.length + apart.length > size.rows ? wrapped(texts.join(' '), columns) : apart;
+
   const rows = Math.max(0, Math.min(steps.length + 3, size.rows - asked.length - told.length - 1));
   const surface = new Surface({ columns: size.columns, rows });
   const entries = steps.map(({ entry }) => entry).slice(-Math.max(0, rows - 2));

@@ -74,6 +74,7 @@ export const BINDINGS: readonly BindingGroup[] = [
       bind('N p', 'previous node', 'previous node', 'Select the previous node.'),
       bind('s', 'select node', 'select', 'Select a node by its name.'),
       bind('y', 'why', 'why?', 'Why? Explains the chosen answer or message, or the last thing that went wrong.'),
+      bind('Y', 'without cause', 'without it', 'Start a branch without the next cause of the explanation.'),
       bind('l', 'follow', 'follow', "Follow the next client's question to its answer."),
       bind('m', 'next message', 'message', 'Select the next message in flight.'),
       bind('M', 'previous message', 'previous message', 'Select the previous message.'),

@@ -46,6 +46,7 @@ export type ActionName =
   | 'previous message'
   | 'filter'
   | 'why'
+  | 'without cause'
   | 'next wrong answer'
   | 'definitions'
   | 'help'

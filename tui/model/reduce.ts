@@ -176,6 +176,8 @@ function named(ui: Ui, name: ActionName, around: Surroundings): Reduced {
       return ask({ ...ui, focus: 'log' }, 'filter', moment);
     case 'next wrong answer':
       return and(ui, { kind: 'goToMarker', direction: 1, which: 'wrong' });
+    case 'without cause':
+      return and(ui, { kind: 'without' });
     case 'why': {
       const chosen = ui.focus === 'answers' ? moment.answers[scrollOf(ui, 'answers')] : undefined;
       if (chosen !== undefined) return and(ui, { kind: 'why', answer: chosen.id });

@@ -89,13 +89,7 @@ export const MESSAGE = style('message');
 /** The line that the cursor is on. */
 export const CURSOR = style('accent', 'inverse');
 
-const HUES: readonly Tone[] = ['hue0', 'hue1', 'hue2', 'hue3', 'hue4', 'hue5'];
 const RAMP: readonly Tone[] = ['ramp0', 'ramp1', 'ramp2', 'ramp3', 'ramp4', 'ramp5'];
-
-/** One of the hues, going round. */
-export function hue(index: number): Tone {
-  return HUES[((index % HUES.length) + HUES.length) % HUES.length];
-}
 
 /** A step of the ramp for a share from 0 (fresh, little) to 1 (stale, much). */
 export function ramp(share: number): Tone {

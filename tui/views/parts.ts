@@ -1,10 +1,6 @@
-/** Pieces that several pictures are made of: lists that say what they leave out, names with their marks, messages on a line of their own. */
-import type { Address, ProcessStatus } from '../../sim/index.ts';
-import { ACCENT, bold, FAINT, MESSAGE, MUTED, PLAIN, type Style, style, WARN } from '../screen/style.ts';
+import { ACCENT, FAINT, MUTED } from '../screen/style.ts';
 import { type Size, type Span, Surface } from '../screen/surface.ts';
-import { statusGlyph, statusTone, type Theme } from '../screen/theme.ts';
 import { widthOf } from '../screen/width.ts';
-import type { PictureProps } from './view.ts';
 
 export type Line = readonly Span[];
 
@@ -46,50 +42,4 @@ export function lengthOf(line: Line): number {
 
 export function counted(count: number, one: string, many = `${one}s`): string {
   return `${count} ${count === 1 ? one : many}`;
-}
-
-export function statusSpan(status: ProcessStatus): Span {
-  return [statusGlyph(status), style(statusTone(status))];
-}
-
-/** What stands before a name: selected, marked, or nothing. */
-export function markSpan({ selected, marked, theme }: Marks, address: Address): Span {
-  if (address === selected) return [theme.glyphs.cursor, bold(ACCENT)];
-  return marked.includes(address) ? [theme.glyphs.marked, style('warn', 'bold')] : [' ', PLAIN];
-}
-
-export function isSingledOut({ selected, marked }: Marks, address: Address): boolean {
-  return address === selected || marked.includes(address);
-}
-
-/** How a name looks: the selected and the marked stand out, those that do not run step back. */
-export function nameStyle({ selected, marked, lastProcess }: Marks, address: Address, status: ProcessStatus): Style {
-  if (address === selected) return bold(ACCENT);
-  if (marked.includes(address)) return bold(WARN);
-  if (status !== 'up') return MUTED;
-  return address === lastProcess ? style('plain', 'bold') : PLAIN;
-}
-
-export type Marks = Pick<PictureProps, 'selected' | 'marked' | 'lastProcess' | 'theme'>;
-
-/** A way in so many columns with a message as far as it has come; `lost` is where it got lost instead. */
-export function track(progress: number, columns: number, glyph: string, isSelected: boolean): readonly Span[] {
-  const room = Math.max(1, columns);
-  const done = Math.min(room - 1, Math.max(0, Math.floor(progress * room)));
-  return [
-    ['─'.repeat(done), isSelected ? ACCENT : MESSAGE],
-    [glyph, bold(isSelected ? ACCENT : MESSAGE)],
-    ['┄'.repeat(room - 1 - done), FAINT],
-  ];
-}
-
-/** The same for a message that got lost there. */
-export function lostTrack(isOnTheWay: boolean, columns: number, { glyphs }: Theme): readonly Span[] {
-  const room = Math.max(1, columns);
-  const done = isOnTheWay ? room >> 1 : room - 1;
-  return [
-    ['─'.repeat(done), FAINT],
-    [glyphs.lost, bold(WARN)],
-    [' '.repeat(room - 1 - done), FAINT],
-  ];
 }

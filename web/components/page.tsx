@@ -68,7 +68,7 @@ function Run({ session, state }: { readonly session: RemoteSession; readonly sta
               <Story page={page} />
             </section>
           )}
-          <Expected page={page} />
+          <Expected page={page} act={act} />
           <Legend page={page} />
         </div>
       )}

@@ -143,7 +143,7 @@ function signOf(mark: ExpectationStanding['mark']): keyof typeof SIGNS {
   return mark === 'right' ? 'good' : (mark ?? 'open');
 }
 
-export function Expected({ page }: { readonly page: PageState }) {
+export function Expected({ page, act }: SideProps) {
   const { standings } = page;
   if (standings.length === 0) return null;
   const held = standings.filter(({ mark }) => mark === 'right' || mark === 'shown').length;
@@ -153,11 +153,16 @@ export function Expected({ page }: { readonly page: PageState }) {
         Expected <small>{`${held} of ${standings.length} hold so far`}</small>
       </h2>
       <ul>
-        {standings.map(({ text, mark, note }) => (
+        {standings.map(({ text, mark, note, property }) => (
           <li key={text} className={signOf(mark)}>
             <b>{SIGNS[signOf(mark)]}</b>
             <span>
-              {text} {note !== '' && <i>– {note}</i>}
+              {text} {note !== '' && <i>– {note}</i>}{' '}
+              {property !== null && (mark === 'wrong' || mark === 'shown') && (
+                <button type="button" className="link" onClick={() => act({ kind: 'why', property })}>
+                  Why?
+                </button>
+              )}
             </span>
           </li>
         ))}

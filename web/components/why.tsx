@@ -10,8 +10,10 @@ const ROW = 58;
 export function Why({ page, act }: { readonly page: PageState; readonly act: Act }) {
   const { explanation } = page;
   if (explanation === null) return null;
-  const { question, sentences, diagram } = explanation;
-  const [reason, ...more] = sentences;
+  const { question, sentences, diagram, isFinal } = explanation;
+  const causes = sentences.filter(({ without }) => without !== undefined);
+  const firstCause = causes.length === 0 ? sentences.length : sentences.indexOf(causes[0]);
+  const [reason, ...more] = sentences.slice(0, firstCause).map(({ text }) => text);
   return (
     <section className="why">
       <button type="button" onClick={() => act({ kind: 'dismiss' })}>
@@ -21,6 +23,23 @@ export function Why({ page, act }: { readonly page: PageState; readonly act: Act
       <p className="reason">
         <strong>{reason}</strong> {more.join(' ')}
       </p>
+      <ul className="causes" aria-live="polite" aria-busy={!isFinal}>
+        {sentences.slice(firstCause).map((each) => (
+          <li key={each.text}>
+            {each.text}{' '}
+            {causes.includes(each) && (
+              <button
+                type="button"
+                className="link"
+                onClick={() => act({ kind: 'without', cause: causes.indexOf(each) })}
+              >
+                See it without this
+              </button>
+            )}
+          </li>
+        ))}
+        {!isFinal && <li>Looking for more…</li>}
+      </ul>
       <div className="story">
         <Diagram {...diagram} rowHeight={ROW} selected={null} />
         <ol>

@@ -31,7 +31,7 @@ export function builtPlan(system: System, settings: ScenarioSettings, draft: Dra
   return {
     system,
     variant: settings.variant,
-    config: configured(system, settings, participants, draft),
+    ...configured(system, settings, participants, draft),
     nodes: settings.nodes ?? null,
     participants,
     seed: String(settings.seed),
@@ -60,7 +60,7 @@ function configured(
   settings: ScenarioSettings,
   participants: readonly Participant[],
   draft: Draft,
-): unknown {
+): Pick<Plan, 'config' | 'made'> {
   const traits = { ...system.variants[settings.variant].traits, ...definedIn(settings.traits) };
   const setup = { variant: settings.variant, nodes: settings.nodes ?? null, participants };
   const corrected = (system.corrections ?? []).filter(({ since }) => draft.isBefore(since));
@@ -70,11 +70,11 @@ function configured(
     ...Object.fromEntries(former.filter(([key]) => !draft.says(['config', key]))),
   };
   try {
-    return system.configure(config, traits, setup);
+    return { config: system.configure(config, traits, setup), made: { settings: config, traits } };
   } catch (error) {
     if (!(error instanceof SetupError)) throw error;
     refuse(error, settings, draft);
-    return null;
+    return { config: null };
   }
 }
 

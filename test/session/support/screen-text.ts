@@ -27,7 +27,7 @@ export function screenLines(state: SessionState): readonly string[] {
 export function explanationLines({ question, sentences, steps, processes }: Explanation): readonly string[] {
   return [
     question,
-    ...sentences.map((sentence) => `- ${sentence}`),
+    ...sentences.map(({ text }) => `- ${text}`),
     ...steps.map(({ entry, text }) => `${formatDuration(entry.timeUs)}  ${text}`),
     `concerned: ${processes.join(' ')}`,
   ];

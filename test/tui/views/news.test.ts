@@ -53,7 +53,7 @@ describe('the whole screen', () => {
 
   it.each([
     ['double-publish', /news 103 ✗ published twice/],
-    ['two-agents', /agent1 and agent2 found an area/],
+    ['two-agents', /agent1 sends clients of culture/],
     ['dead-node', /ana → agent1 → commission2 ✕ ✗ failed/],
     ['unread-twice', /✗ ana got it twice/],
     ['orphaned', /✗ sport is deleted/],

@@ -1,0 +1,25 @@
+/** The opposites of faults. With them, "why?" shows a run without one of its causes. */
+import { z } from 'zod';
+import { defineFault } from './fault.ts';
+
+export const deliver = defineFault({
+  schema: z
+    .int()
+    .min(1)
+    .transform((loss) => ({ loss }))
+    .describe('Lets a packet arrive that chance would lose: 3 is the third such packet of the run.'),
+  label: ({ loss }) => `deliver lost packet ${loss}`,
+  entry: ({ loss }) => loss,
+  strike: ({ loss }, run) => Number(run.except('deliver', loss) || run.noChange('that packet was lost before')),
+});
+
+export const skip = defineFault({
+  schema: z
+    .int()
+    .min(0)
+    .transform((sequence) => ({ sequence }))
+    .describe('Leaves out the fault, join or question whose event has this sequence number.'),
+  label: ({ sequence }) => `skip event ${sequence}`,
+  entry: ({ sequence }) => sequence,
+  strike: ({ sequence }, run) => Number(run.except('skip', sequence) || run.noChange('that event is over')),
+});

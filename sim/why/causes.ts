@@ -1,0 +1,183 @@
+/**
+ * Finds what a failure cannot do without. It goes back in rings of time, and leaves out all faults,
+ * questions and losses of a ring that it can. What is left is told only if the real run, without
+ * just that, does not fail: with the same chance, with other delays, and when a user tries it by hand.
+ */
+import type { Act, Packet } from '../engine/tape.ts';
+import type { Action } from '../scenario/plan.ts';
+import { SECOND } from '../time.ts';
+import type { Lab, Outcome } from './lab.ts';
+import { processesOf, type Sentence, type ToldStep, type Work } from './question.ts';
+
+/** Something that a re-run can do without. */
+export interface Thing extends ToldStep {
+  readonly kind: 'fault' | 'question' | 'loss';
+  readonly mark: Act | Packet;
+  /** Leaves it out by hand; null if nothing can. */
+  readonly undo: Action | null;
+}
+
+/** One thing that is needed, or several that can stand in for each other. */
+export type Cause = readonly Thing[];
+
+/** If more things are needed at once, it was chance. */
+const MOST_NEEDED = 6;
+export const SEEDS = [1, 2, 3];
+
+const stillFails = (outcome: Outcome) => outcome === 'fails' || outcome === 'later';
+export const isPrevented = (outcome: Outcome) => outcome === 'holds' || outcome === 'later';
+
+export class CauseSearch {
+  /** In order of time. */
+  readonly things: readonly Thing[];
+  readonly causes: Cause[] = [];
+  private readonly lab: Lab;
+  private readonly concerned: readonly number[];
+  /** The run still fails without all of these. */
+  private needless: readonly Thing[];
+  private readonly endUs: number;
+
+  /** @param concerned processes whose losses and questions are suspected first. */
+  constructor(lab: Lab, concerned: readonly number[]) {
+    this.lab = lab;
+    this.concerned = concerned;
+    this.things = thingsIn(lab);
+    this.endUs = lab.deadlineUs ?? lab.question.us;
+    this.needless = this.things.filter(({ mark }) => mark.us > this.endUs);
+  }
+
+  /** @param tell gets each cause when it is found, the nearest first. */
+  *search(tell: (cause: Cause) => Work<void>): Work<void> {
+    const { question } = this.lab;
+    let lengthUs = Math.max(SECOND, question.kind === 'answer' ? 2 * (question.us - question.record.startUs) : 0);
+    let older = except(this.things, this.needless);
+    // A fault or a loss ends the search: what led to it is taken as given.
+    for (; older.length > 0 && this.causes.flat().every(({ kind }) => kind === 'question'); lengthUs *= 3) {
+      const ring = older.filter(({ mark }) => mark.us >= this.endUs - lengthUs);
+      older = except(older, ring);
+      yield* this.searchIn(ring, tell);
+      if (this.causes.length > 1) break;
+    }
+    // But a few older faults are soon tried, and one of them may have caused the loss.
+    const faults = older.filter(({ kind }) => kind === 'fault');
+    if (faults.length <= 3) yield* this.searchIn(faults, tell);
+  }
+
+  private *searchIn(ring: readonly Thing[], tell: (cause: Cause) => Work<void>): Work<void> {
+    if (ring.length === 0) return;
+    const failsWith = (kept: readonly Thing[]) => this.ends(stillFails, [...this.needless, ...except(ring, kept)]);
+    const near = ring.filter(
+      ({ kind, fact }) => kind === 'fault' || processesOf(fact).every((each) => this.concerned.includes(each)),
+    );
+    const needed = (yield* failsWith([])) ? [] : yield* fewest((yield* failsWith(near)) ? near : ring, failsWith);
+    this.needless = [...this.needless, ...except(ring, needed)];
+    for (const thing of needed.length > MOST_NEEDED ? needed.filter(({ kind }) => kind === 'fault') : needed) {
+      const cause = this.causes.flat().includes(thing) ? null : yield* this.withStandIns(thing);
+      if (cause === null || (yield* this.isLuck(cause))) continue;
+      this.causes.push(cause);
+      yield* tell(cause);
+    }
+  }
+
+  /** The thing, and the others of its kind that would have done the same. Null if that does not explain it. */
+  private *withStandIns(thing: Thing): Work<Cause | null> {
+    const outcome = yield* this.without([thing]);
+    if (isPrevented(outcome)) return [thing];
+    if (outcome === 'other' || thing.kind !== 'fault') return null;
+    const others = this.things.filter((each) => each.kind === 'fault' && each !== thing && each.mark.us <= this.endUs);
+    const prevents = (some: readonly Thing[]) => this.ends(isPrevented, [thing, ...some]);
+    if (!(yield* prevents(others))) return null;
+    const all = [thing, ...(yield* fewest(others, prevents))].sort(byTime);
+    return all.length > MOST_NEEDED || (yield* this.ends(isPrevented, except(all, [thing]))) ? null : all;
+  }
+
+  /** Whether leaving it out only sent the run on a lucky way. */
+  private *isLuck(cause: Cause): Work<boolean> {
+    for (const seed of SEEDS) if ((yield* this.without(cause, seed)) === 'fails') return true;
+    const change = changeFor(cause);
+    return change !== undefined && (yield* this.lab.byHand(change)) === 'fails';
+  }
+
+  private *ends(as: (outcome: Outcome) => boolean, without: readonly Thing[]): Work<boolean> {
+    return as(yield* this.without(without));
+  }
+
+  /** @param seed for other delays from the first thing on. */
+  private without(things: readonly Thing[], seed?: number): Work<Outcome> {
+    const [first] = things.toSorted(byTime);
+    const delays = seed === undefined ? {} : { delays: { fromUs: first.mark.us, seed } };
+    const event = Math.min(first?.step.event.number ?? Infinity, this.lab.failedEvent);
+    return this.lab.rerun({ without: new Set(things.map(({ mark }) => mark)), ...delays }, event);
+  }
+
+  /** How long a fault may last without harm; 0 if that is not known. */
+  *harmlessUs({ mark, step }: Thing): Work<number> {
+    if (!('forUs' in mark) || mark.forUs === null) return 0;
+    let [harmless, harmful] = [0, mark.forUs];
+    for (let round = 0; round < 6; round++) {
+      const forUs = Number(((harmless + harmful) / 2).toPrecision(2));
+      if ((yield* this.lab.rerun({ shorter: { act: mark, forUs } }, step.event.number)) === 'holds') harmless = forUs;
+      else harmful = forUs;
+    }
+    return harmless;
+  }
+
+  /** With how many of the other delays it fails without any thing; null if it does not with its own. */
+  *failsByItself(): Work<number | null> {
+    const { fromUs, plan } = this.lab;
+    if (fromUs > 0 || plan.network.bursts !== null) return null;
+    const nothing = { without: new Set(this.things.map(({ mark }) => mark)), isLossless: true };
+    if (!stillFails(yield* this.lab.rerun(nothing, 0))) return null;
+    let count = 0;
+    for (const seed of SEEDS)
+      if (stillFails(yield* this.lab.rerun({ ...nothing, delays: { fromUs, seed } }, 0))) count++;
+    return count;
+  }
+}
+
+export function changeFor(cause: Cause): Sentence['without'] {
+  const actions = cause.flatMap(({ undo }) => undo ?? []);
+  return actions.length < cause.length ? undefined : { afterEvent: cause[0].step.event.number - 1, actions };
+}
+
+/**
+ * A part of `all` that is enough, and of which no item can go. It leaves out large parts first, so k
+ * items among n cost about k · log n runs (Zeller and Hildebrandt 2002).
+ */
+export function* fewest<T>(all: readonly T[], isEnough: (kept: readonly T[]) => Work<boolean>): Work<readonly T[]> {
+  let kept = all;
+  for (let size = kept.length; size > 1; ) {
+    size = Math.ceil(size / 2);
+    for (let end = kept.length; end > 0; end -= size) {
+      const less = [...kept.slice(0, Math.max(0, end - size)), ...kept.slice(end)];
+      if (less.length > 0 && (yield* isEnough(less))) kept = less;
+    }
+  }
+  return kept;
+}
+
+function thingsIn({ acts, tape, steps, question }: Lab): readonly Thing[] {
+  const own = question.kind === 'answer' ? question.record : null;
+  const done = [...acts].flatMap(([mark, { step, fact }]): Thing[] => {
+    const isOwn = fact.what === 'input' && step.event.sequence === own?.startSequence;
+    if (isOwn || mark.kind === 'heal') return [];
+    const undo = mark.sequence < 0 ? null : ({ kind: 'skip', sequence: mark.sequence } as const);
+    return [{ kind: fact.what === 'fault' ? 'fault' : 'question', mark, step, fact, undo }];
+  });
+  let at = 0;
+  const lost = tape.packets.flatMap((mark): Thing[] => {
+    while (steps[at + 1]?.event.number <= mark.event) at++;
+    if (mark.loss === null) return [];
+    const drop = { ...mark, message: mark.message ?? { kind: 'a packet of a connection' }, reason: 'lost' } as const;
+    const undo = steps[at].event.sequence < 0 ? null : ({ kind: 'deliver', loss: mark.loss } as const);
+    return [{ kind: 'loss', mark, step: steps[at], fact: { what: 'drop', drop }, undo }];
+  });
+  return [...done, ...lost].sort(byTime);
+}
+
+export const byTime = (one: ToldStep, other: ToldStep): number => one.step.event.number - other.step.event.number;
+
+function except<T>(all: readonly T[], some: readonly T[]): readonly T[] {
+  const gone = new Set(some);
+  return all.filter((each) => !gone.has(each));
+}

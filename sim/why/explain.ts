@@ -1,0 +1,110 @@
+/**
+ * "Why?" for any protocol. Read this file first. `lab.ts` makes the run again with something
+ * otherwise. With it, `causes.ts` finds what the failure cannot do without, `cures.ts` the trait that
+ * prevents it, and `messages.ts` the steps between. Each sentence that they add was seen in a re-run.
+ */
+import { type HasTime, OutOfTime } from '../hunt/has-time.ts';
+import type { Plan } from '../scenario/plan.ts';
+import { formatDuration } from '../time.ts';
+import { byTime, CauseSearch } from './causes.ts';
+import { cureOf } from './cures.ts';
+import { Lab } from './lab.ts';
+import { chainTo, mattering, neededMessages } from './messages.ts';
+import { type Explanation, processesOf, type Question, type Sentence, type ToldStep, type Work } from './question.ts';
+import { causeSentence, cureSentence, near, noCauseSentence, opening, sentence, stepText } from './sentences.ts';
+
+/** A longer chain loses its middle. */
+const MOST_LINKS = 12;
+const MOST_MESSAGES = 4;
+const MOST_TRIED = 24;
+
+/**
+ * Gives better and better explanations, and returns the last one. Between them it gives nothing,
+ * every few milliseconds, so that the caller can do other work.
+ */
+export function* explain(
+  plan: Plan,
+  asked: Question,
+  hasTime: HasTime,
+): Generator<Explanation | undefined, Explanation> {
+  const lab = new Lab(plan, asked, hasTime);
+  const draft: Draft = { question: 'Why?', sentences: [], steps: [] };
+  let count = 0;
+  try {
+    for (const _ of write(draft, lab)) {
+      yield draft.sentences.length === count ? undefined : explanationOf(draft, lab, false);
+      count = draft.sentences.length;
+    }
+  } catch (error) {
+    if (!(error instanceof OutOfTime)) throw error;
+    draft.sentences.push(sentence('There was no time to try everything'));
+  }
+  return explanationOf(draft, lab, true);
+}
+
+interface Draft {
+  question: string;
+  readonly sentences: Sentence[];
+  readonly steps: ToldStep[];
+}
+
+function explanationOf({ question, sentences, steps }: Draft, { context }: Lab, isFinal: boolean): Explanation {
+  const once = [...new Map(steps.map((told) => [told.fact, told])).values()].sort(byTime);
+  return {
+    question,
+    sentences: [...sentences],
+    steps: once.map((told) => ({ ...told, text: stepText(told, context) })),
+    isFinal,
+  };
+}
+
+function* write(draft: Draft, lab: Lab): Work<void> {
+  const { sentences, steps } = draft;
+  yield* lab.record();
+  const first = opening(lab.question, lab.run);
+  const chain = chainTo(lastStep(lab), lab.steps);
+  draft.question = first.question;
+  sentences.push(...first.sentences);
+  steps.push(
+    ...chain.slice(0, 2),
+    ...chain.slice(2 - MOST_LINKS),
+    ...mattering(first.reason, lab.steps, MOST_MESSAGES),
+  );
+  if (!isFailure(lab)) return;
+  yield;
+  yield* lab.recordRest();
+  if (lab.deadlineUs !== null) sentences.push(sentence(`It was still false at ${near(lab.deadlineUs)}`));
+  const concerned = sentences.flatMap(({ processes }) => processes);
+  const search = new CauseSearch(lab, [...concerned, ...chain.flatMap(({ fact }) => processesOf(fact))]);
+  yield* search.search(function* (cause) {
+    sentences.push(causeSentence(cause, lab));
+    steps.push(...cause);
+    const us = cause.length === 1 ? yield* search.harmlessUs(cause[0]) : 0;
+    if (us > 0) sentences.push(sentence(`${formatDuration(us)} of it would have done no harm`));
+  });
+  const { length } = search.causes;
+  if (length === 0) sentences.push(noCauseSentence(yield* search.failsByItself()));
+  if (length > 1) sentences.push(sentence(`It needs ${length === 2 ? 'both' : 'all of these'}`));
+  const cure = yield* cureOf(lab);
+  if (cure.length > 0) sentences.push(cureSentence(cure, lab));
+  // The way of an answer is its chain.
+  if (lab.question.kind === 'answer') return;
+  const needed: ToldStep[] = [];
+  yield* neededMessages(lab, concerned, lab.fromUs, MOST_TRIED, needed);
+  steps.push(...needed.sort(byTime).slice(-MOST_MESSAGES));
+}
+
+function lastStep({ question, steps, run }: Lab) {
+  if (question.kind === 'message') {
+    const cause = run.world.inFlight().find(({ sequence }) => sequence === question.sequence)?.cause;
+    return steps.findLast(({ event }) => event.sequence === cause);
+  }
+  if (question.kind === 'property' || question.record.endUs !== null) return steps.at(-1);
+  const { id, startSequence } = question.record;
+  return steps.findLast(({ event }) => event.operation === id || event.sequence === startSequence);
+}
+
+function isFailure({ question, plan }: Lab): boolean {
+  if (question.kind !== 'answer') return question.kind === 'property' && question.state !== 'true';
+  return plan.system.judge.verdicts[question.record.judgement?.verdict ?? '']?.good !== true;
+}

@@ -1,0 +1,208 @@
+/** Makes a run once more with a tape, and then again and again with something otherwise. */
+import type { OperationRecord } from '../contract/world.ts';
+import type { Checkpoint } from '../engine/checkpoint.ts';
+import { Simulation } from '../engine/simulation.ts';
+import { type Act, type Otherwise, Tape } from '../engine/tape.ts';
+import { kindOf } from '../hunt/failure.ts';
+import { type HasTime, OutOfTime } from '../hunt/has-time.ts';
+import type { Plan } from '../scenario/plan.ts';
+import { type Fact, type RunStep, StepRecorder } from '../steps/recorder.ts';
+import { type TextContext, textContextOf } from '../steps/words.ts';
+import { SECOND } from '../time.ts';
+import type { Question, Sentence, ToldStep, Work } from './question.ts';
+
+/**
+ * How a re-run ends. `later`: not this failure, but soon one of its kind. `other`: neither the
+ * failure nor its opposite, for example because the question was never asked.
+ */
+export type Outcome = 'fails' | 'later' | 'holds' | 'other';
+
+/** About this many events before a failure are recorded. What is older is taken as given. */
+const MOST_RECORDED = 100_000;
+/** Events between two pauses, and at least between two checkpoints. */
+const PART = 250;
+
+export class Lab {
+  readonly question: Question;
+  readonly plan: Plan;
+  /** It is at the moment of the question after `record`, and anywhere after a re-run. */
+  readonly run: Simulation;
+  readonly tape = new Tape();
+  readonly steps: RunStep[] = [];
+  /** What the scenario did, where that changed something. */
+  readonly acts = new Map<Act, ToldStep>();
+  /** When the tape begins. */
+  readonly fromUs: number;
+  /** For a property that had time to become true: when it was still false. Otherwise null. */
+  deadlineUs: number | null = null;
+  /** The number of the last event before the moment of the question. */
+  failedEvent = 0;
+  /** For texts. It keeps the names that a re-run may not have. */
+  context: TextContext;
+  private readonly hasTime: HasTime;
+  private readonly recorder = new StepRecorder(this);
+  private readonly checkpoints: Checkpoint[] = [];
+  private isRecording = true;
+  private outcome: Outcome | null = null;
+  /** What was wrong, and since when the property had been true before. */
+  private message = '';
+  private heldSinceUs = 0;
+  private untilUs = 0;
+
+  constructor(plan: Plan, question: Question, hasTime: HasTime) {
+    const name = question.kind === 'property' ? question.name : null;
+    const startUs = question.kind === 'answer' ? question.record.startUs - 1 : Infinity;
+    this.question = question;
+    this.hasTime = hasTime;
+    this.plan = { ...plan, expect: plan.expect.filter(({ subject }) => subject.name === name) };
+    this.fromUs = Math.max(0, Math.min(startUs, Math.floor(question.us * (1 - MOST_RECORDED / (question.event + 1)))));
+    this.recorder.interrupt(this.fromUs > 0);
+    this.run = this.start(this.plan, this.fromUs > 0 ? null : this.tape);
+    this.context = textContextOf(this.run);
+  }
+
+  private start(plan: Plan, tape: Tape | null): Simulation {
+    return new Simulation(plan, { observer: this.recorder, gauges: false, tape });
+  }
+
+  /** Plays up to the moment of the question. */
+  *record(): Work<void> {
+    const { run, question, fromUs } = this;
+    if (fromUs > 0) {
+      while (run.runUntil(fromUs, PART) === PART) yield* this.pause();
+      run.setTape(this.tape);
+      this.recorder.interrupt(false);
+    }
+    yield* this.recordUntil(question.us, () => run.events >= question.event && run.nextEventUs <= question.us);
+    this.failedEvent = run.events;
+    const [watch] = run.watches;
+    this.message = run.breakdown?.message ?? watch?.lastViolation?.message ?? '';
+    this.heldSinceUs = watch?.trueIntervals.at(-1)?.fromUs ?? 0;
+  }
+
+  /** Plays on, since a re-run may fail a little later, and a property may have time to become true. */
+  *recordRest(): Work<void> {
+    const { run, question, plan } = this;
+    const requirements = plan.expect.map(({ requirement }) => requirement);
+    const patient = requirements.find((each) => 'withinUs' in each || each.kind === 'violated for good');
+    if (
+      run.watches[0]?.everHeld === false ||
+      (patient !== undefined && requirements.every(({ kind }) => kind !== 'always'))
+    ) {
+      yield* this.recordUntil(plan.durationUs, () => run.watches[0].holds === true);
+      const falseUntilUs = run.watches[0].holds ? run.watches[0].sinceUs - 1 : run.nowUs;
+      const dueUs =
+        patient !== undefined && 'withinUs' in patient
+          ? patient.withinUs + ('us' in patient.since ? patient.since.us : (run.lastDisturbanceUs ?? 0))
+          : falseUntilUs;
+      if (dueUs > question.us && dueUs <= falseUntilUs) this.deadlineUs = dueUs;
+    }
+    this.untilUs =
+      this.deadlineUs ?? question.us + Math.min(Math.max(Math.floor(question.us / 20), 2 * SECOND), 15 * SECOND);
+    yield* this.recordUntil(this.untilUs, () => false);
+    const all = Array.from({ length: run.world.size }, (_, address) => run.world.process(address));
+    this.context = { ...this.context, world: { size: all.length, process: (address) => all[address] } };
+    this.isRecording = false;
+    this.recorder.interrupt(true);
+  }
+
+  private *recordUntil(untilUs: number, isOver: () => boolean): Work<void> {
+    const { run, checkpoints } = this;
+    for (let count = 1; !isOver(); count++) {
+      const isDue = run.events - (checkpoints.at(-1)?.events ?? -Infinity) > PART + 10 * run.world.size;
+      if (isDue && run.nextEventUs > run.nowUs) checkpoints.push(run.snapshot());
+      if (run.runUntil(untilUs, 1) === 0) return;
+      if (count % PART === 0) yield* this.pause();
+    }
+  }
+
+  /** The run again. @param event the first one that is otherwise. @param isPunctual it ends at the time of the failure. */
+  *rerun(otherwise: Otherwise, event: number, plan = this.plan, isPunctual = false): Work<Outcome> {
+    this.tape.repeat(otherwise);
+    return yield* this.played(
+      () => this.before(event, plan, this.tape),
+      isPunctual ? (this.deadlineUs ?? this.question.us) : this.untilUs,
+    );
+  }
+
+  /** The same as a user would try it: without the tape, so chance is another from the change on. */
+  *byHand({ afterEvent, actions }: NonNullable<Sentence['without']>, plan = this.plan): Work<Outcome> {
+    return yield* this.played(() => {
+      const run = this.before(afterEvent + 1, plan, null);
+      while (run.events < afterEvent && run.step());
+      for (const action of actions) run.inject(action, '');
+      return run;
+    });
+  }
+
+  private before(event: number, plan: Plan, tape: Tape | null): Simulation {
+    const checkpoint = this.checkpoints.findLast(({ events }) => events < event);
+    if (checkpoint === undefined || plan !== this.plan) return this.start(plan, tape);
+    this.run.restore(checkpoint);
+    this.run.setTape(tape);
+    return this.run;
+  }
+
+  private *played(begin: () => Simulation, untilUs = this.untilUs): Work<Outcome> {
+    yield* this.pause();
+    const { question } = this;
+    this.outcome = null;
+    try {
+      const run = begin();
+      // Without an answer, a protocol may ask for ever.
+      const most = run.events + 4 * this.steps.length + 10_000;
+      while (this.outcome === null && run.runUntil(untilUs, PART) === PART) {
+        if (run.events > most) return 'other';
+        yield* this.pause();
+      }
+      if (this.outcome !== null) return this.outcome;
+      if (question.kind !== 'answer') return this.deadlineUs === null || run.watches[0].holds ? 'holds' : 'fails';
+      const waits = run.world.pending().some((record) => isSame(record, question.record));
+      return waits && question.record.endUs === null ? 'fails' : 'other';
+    } catch (error) {
+      if (error instanceof OutOfTime) throw error;
+      // The scenario may name a process that never came.
+      return 'other';
+    }
+  }
+
+  private *pause(): Work<void> {
+    if (!this.hasTime(PART)) throw new OutOfTime();
+    yield;
+  }
+
+  read(fact: Fact, step: RunStep | null, run: Simulation): void {
+    if (!this.isRecording) this.outcome ??= this.outcomeOf(fact, run);
+    if (step === null) return;
+    if (step.facts.length === 1) this.steps.push(step);
+    const isAct =
+      fact.what === 'fault' ? fact.changed > 0 || fact.lasts : fact.what === 'input' && fact.input.kind === 'operation';
+    if (isAct && this.tape.act !== undefined && !this.acts.has(this.tape.act))
+      this.acts.set(this.tape.act, { step, fact });
+  }
+
+  private outcomeOf(fact: Fact, run: Simulation): Outcome | null {
+    const { question } = this;
+    if (question.kind === 'answer' && fact.what === 'ended' && isSame(fact.record, question.record)) {
+      const verdict = fact.record.judgement?.verdict ?? '';
+      if (verdict === question.record.judgement?.verdict) return 'fails';
+      return this.plan.system.judge.verdicts[verdict]?.good ? 'holds' : 'other';
+    }
+    const isViolation = fact.what === 'property' && run.watches[0].everHeld && this.deadlineUs === null;
+    const message = fact.what === 'breakdown' ? fact.breakdown.message : isViolation ? fact.message : null;
+    if (message === null || (isViolation && run.nowUs <= this.heldSinceUs && run.nowUs < question.us)) return null;
+    if (timeless(message) === timeless(this.message)) return 'fails';
+    if (kindOf(message, run) !== kindOf(this.message, run)) return 'other';
+    return run.nowUs > question.us ? 'later' : 'fails';
+  }
+}
+
+/** Numbers of operations change when one is left out. */
+function isSame(one: OperationRecord, other: OperationRecord): boolean {
+  if (one.startUs !== other.startUs || one.issuer !== other.issuer) return false;
+  return JSON.stringify(one.operation) === JSON.stringify(other.operation);
+}
+
+function timeless(message: string): string {
+  return message.split('\n')[0].replace(/\d[\d.]*(?:us|ms|s|m|h)(?![a-z])/g, '#');
+}

@@ -1,0 +1,74 @@
+/** What "why?" is asked about, and what comes back. */
+
+import type { Address } from '../contract/protocol-types.ts';
+import type { OperationRecord } from '../contract/world.ts';
+import type { Simulation } from '../engine/simulation.ts';
+import type { Failure } from '../hunt/failure.ts';
+import type { Action, Plan } from '../scenario/plan.ts';
+import type { Fact, RunStep } from '../steps/recorder.ts';
+
+/** Its moment is right after `event`, or at the time `us`, whichever comes first. */
+export type Question = { readonly event: number; readonly us: number } & (
+  | { readonly kind: 'answer'; readonly record: OperationRecord }
+  /** Also a rule of the contract. */
+  | { readonly kind: 'property'; readonly name: string; readonly state: 'violated' | 'not true' | 'true' }
+  /** One in flight, by the sequence number of its arrival. */
+  | { readonly kind: 'message'; readonly sequence: number }
+);
+
+export function questionOf({ property: name, event, us, sinceUs, kind }: Failure): Question {
+  return { kind: 'property', name, state: 'violated', event, us: kind === 'safety' ? us : sinceUs };
+}
+
+/** The plan that gives this run, with its changes by hand. */
+export function planWithInjections({ plan, injections }: Simulation): Plan {
+  return { ...plan, actions: [...plan.actions, ...injections] };
+}
+
+export interface Explanation {
+  readonly question: string;
+  /** A later explanation of the same question has the same sentences, and more behind them. */
+  readonly sentences: readonly Sentence[];
+  /** What led there, in order. */
+  readonly steps: readonly (ToldStep & { readonly text: string })[];
+  /** False while a better one may follow. */
+  readonly isFinal: boolean;
+}
+
+export interface Sentence {
+  readonly text: string;
+  /** The processes that it is about. */
+  readonly processes: readonly Address[];
+  /** For a cause: the change by hand that gives the run without it, and the event after which to make it. */
+  readonly without?: {
+    readonly afterEvent: number;
+    readonly actions: readonly Action[];
+    readonly labels?: readonly string[];
+  };
+  /** For a cure: the edits of the scenario, as for `--set`. */
+  readonly set?: readonly string[];
+}
+
+/** One fact of a step. */
+export interface ToldStep {
+  readonly step: RunStep;
+  readonly fact: Fact;
+}
+
+/** Work that pauses often, so that a screen stays alive. */
+export type Work<Result> = Generator<undefined, Result>;
+
+export function finished<Result>(work: Generator<unknown, Result>): Result {
+  for (;;) {
+    const next = work.next();
+    if (next.done) return next.value;
+  }
+}
+
+export function processesOf(fact: Fact): readonly Address[] {
+  if (fact.what === 'drop') return [fact.drop.from, fact.drop.to];
+  if (fact.what === 'event') return fact.event.kind === 'start' ? [fact.event.process] : [];
+  if (fact.what !== 'input') return fact.what === 'stopped' ? [fact.process] : [];
+  const { input, process } = fact;
+  return 'from' in input ? [input.from, process] : 'to' in input ? [process, input.to] : [process];
+}

@@ -1,0 +1,118 @@
+/** The words of an explanation. */
+import type { Reason } from '../contract/system.ts';
+import { breakdownText } from '../engine/breakdown.ts';
+import type { Simulation } from '../engine/simulation.ts';
+import { factText, nameOf, type TextContext, textContextOf, valueText } from '../steps/words.ts';
+import { formatDuration, SECOND } from '../time.ts';
+import { type Cause, changeFor, SEEDS, type Thing } from './causes.ts';
+import type { Trait } from './cures.ts';
+import type { Lab } from './lab.ts';
+import { processesOf, type Question, type Sentence, type ToldStep } from './question.ts';
+
+export function sentence(text: string, processes: readonly number[] = []): Sentence {
+  return { text: /[.!?]$/.test(text) ? text : `${text}.`, processes };
+}
+
+/** What a run says at the moment of the question. The system's own reason comes first. */
+export function opening(asked: Question, run: Simulation): { question: string; sentences: Sentence[]; reason: Reason } {
+  const context = textContextOf(run);
+  const name = (address: number) => nameOf(address, context);
+  const { world, judged, plan, breakdown } = run;
+  const made = (
+    question: string,
+    given: Reason | null | undefined,
+    texts: readonly (string | undefined)[],
+    about: readonly number[],
+  ) => {
+    const reason = given ?? { sentences: [], processes: [] };
+    const own = reason.sentences.map((text) => sentence(text, reason.processes));
+    return { question, reason, sentences: [...own, ...texts.flatMap((text) => (text ? sentence(text, about) : []))] };
+  };
+  if (asked.kind === 'answer') {
+    const { id, issuer, operation, outcome, judgement, startUs, endUs } = asked.record;
+    const question = `#${id}, ${name(issuer)}: ${sentence(valueText('operation', operation, context)).text} Why ${judgement?.verdict ?? 'no answer'}?`;
+    if (endUs === null)
+      return made(question, null, [`${name(issuer)} was asked at ${near(startUs)}, and never answered`], [issuer]);
+    const plain =
+      outcome === null
+        ? `${name(issuer)} ended before it could answer`
+        : `The answer came after ${formatDuration(endUs - startUs)}: ${valueText('outcome', outcome, context)}`;
+    return made(question, plan.system.explain?.(asked.record, world, judged), [judgement?.why ?? plain], [issuer]);
+  }
+  if (asked.kind === 'message') {
+    const [{ from, to, message, sentAtUs }] = world.inFlight().filter(({ sequence }) => sequence === asked.sequence);
+    const question = `Why did ${name(from)} send this to ${name(to)}: ${valueText('message', message, context)}?`;
+    return made(question, null, [`It was sent at ${formatDuration(sentAtUs)}`], [from, to]);
+  }
+  const question = `Why was "${asked.name}" ${asked.state} at ${formatDuration(asked.us)}?`;
+  if (breakdown?.rule === asked.name)
+    return made(question, null, [breakdownText(breakdown)], breakdown.process === null ? [] : [breakdown.process]);
+  const property = plan.system.properties[asked.name];
+  const watch = run.watches.find((each) => each.name === asked.name);
+  if (watch?.holds !== false) return made(question, null, [property?.description], []);
+  // An answer that broke it has a reason too.
+  const answer = run.history.findLast(({ endUs }) => endUs === asked.us);
+  const reason = property.explain?.(world, judged) ?? (answer && plan.system.explain?.(answer, world, judged));
+  const texts = [
+    watch.lastViolation?.message,
+    watch.everHeld ? '' : 'It was false from the start',
+    reason ? '' : `What must hold: ${property.description}`,
+  ];
+  return made(question, reason, texts, watch.lastViolation?.processes ?? []);
+}
+
+/** Rounded, as people say it. */
+export function near(us: number): string {
+  const unit = us < SECOND ? 1000 : SECOND / 10;
+  return formatDuration(Math.round(us / unit) * unit);
+}
+
+/** With the processes that the label of a fault does not name: `crash any 2 (n3, n7)`. */
+export function stepText({ step, fact }: ToldStep, context: TextContext): string {
+  const text = factText(fact, context);
+  if (fact.what !== 'fault') return step.event.kind === 'restart' ? `${text} again` : text;
+  const struck = step.facts.filter(({ what }) => what === 'event' || what === 'stopped').flatMap(processesOf);
+  const lacking = struck
+    .map((address) => nameOf(address, context))
+    .filter((name) => !text.split(/[ ,()]+/).includes(name));
+  return text.replace(/^churn: /, '') + (lacking.length === 0 ? '' : ` (${lacking.join(', ')})`);
+}
+
+function otherwise({ question, deadlineUs }: Lab): string {
+  if (question.kind === 'answer')
+    return question.record.outcome === null ? 'the right answer would have come' : 'the answer would have been right';
+  return deadlineUs === null ? 'it would not have happened' : `it would have been true at ${near(deadlineUs)}`;
+}
+
+export function causeSentence(cause: Cause, lab: Lab): Sentence {
+  const named = (thing: Thing) => `"${stepText(thing, lab.context)}" at ${near(thing.mark.us)}`;
+  const [{ fact, mark }] = cause;
+  let text = `Without ${named(cause[0])}, ${otherwise(lab)}`;
+  if (fact.what === 'drop') {
+    const [from, to] = processesOf(fact).map((address) => nameOf(address, lab.context));
+    const message = valueText('message', fact.drop.message, lab.context);
+    const what = 'message' in mark && mark.message === null ? message : `"${message}"`;
+    text = `${from} sent ${what} to ${to} at ${near(mark.us)}, but it was lost. Had it arrived, ${otherwise(lab)}`;
+  } else if (cause.length > 1) {
+    const [each, all] = cause.length === 2 ? ['Either of these two', 'both'] : ['Each of these', 'all of them'];
+    text = `${each} would have been enough: ${cause.map(named).join(', ')}. Without ${all}, ${otherwise(lab)}`;
+  }
+  const facts = cause.flatMap((thing) => (thing.kind === 'fault' ? thing.step.facts : thing.fact));
+  const labels = cause.map((thing) => (thing.kind === 'loss' ? 'the lost packet arrives' : `without ${named(thing)}`));
+  const without = changeFor(cause);
+  return { ...sentence(text, facts.flatMap(processesOf)), ...(without && { without: { ...without, labels } }) };
+}
+
+export function cureSentence(traits: readonly Trait[], lab: Lab): Sentence {
+  const set = traits.map(([name, value]) => `traits.${name}=${value}`);
+  const words = traits.flatMap(([name]) => lab.plan.system.flaws?.[name]?.sentence ?? []);
+  return { ...sentence([...words, `With ${set.join(' and ')}, ${otherwise(lab)}`].join(' ')), set };
+}
+
+/** @param count see `failsByItself`. */
+export function noCauseSentence(count: number | null): Sentence {
+  if (count === null) return sentence('The cause is not known: nothing that was tried explained it');
+  const needs = 'It needs no fault, no lost message and no other question';
+  if (count < SEEDS.length) return sentence(`${needs}. It is a race: with other delays it does not always happen`);
+  return sentence(`${needs}. The protocol did it with all ${count + 1} sets of delays that were tried`);
+}
