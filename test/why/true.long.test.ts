@@ -138,7 +138,7 @@ test('a leaver is not called a newcomer, and its cause is found far into a run',
 });
 
 test('a hunt explains its findings', async () => {
-  const own = ['--systems', 'docs/examples/lock/lock.ts'];
-  const { out } = await simProcess(['hunt', LOCK, ...own, '--explain', '--seeds', '20', '--out', folder]);
-  expect(out.replaceAll('\n', ' ')).toMatch(/Why was "one holder" violated .* Without ".*, it would not have happened/);
+  const edits = ['--set', 'duration=2m', '--set', 'hunt={ nodes: [ 4, 6 ] }'];
+  const { out } = await simProcess(['hunt', 'superpeer-crash', ...edits, '--explain', '--seeds', '6', '--out', folder]);
+  expect(out).toMatch(/\.yaml\nWhy was "no peer goes dark" violated at /);
 });
