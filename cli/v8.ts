@@ -1,4 +1,4 @@
-/** Two settings of V8 that `docs/performance.md` measures. They change no run. */
+/** Settings of V8 that `docs/performance.md` measures. They change no run. */
 import { setFlagsFromString } from 'node:v8';
 import type { Plan } from '../sim/index.ts';
 import { SECOND } from '../sim/time.ts';
@@ -6,6 +6,8 @@ import { SECOND } from '../sim/time.ts';
 /** Early in a run all operations are still under way, so V8 would take such objects for long-lived for ever. */
 export function tuneCollector(): void {
   setFlagsFromString('--no-allocation-site-pretenuring');
+  // By default the heap may grow to four times what is in use, and most of it is garbage.
+  setFlagsFromString('--heap-growing-percent=60');
 }
 
 /** All processes together run for less virtual time than this in a run of a second or two. */
