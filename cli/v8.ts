@@ -1,4 +1,4 @@
-/** Settings of V8 that `docs/performance.md` measures. They change no run. */
+/** Settings of V8 that make the command faster. They change no run. */
 import { setFlagsFromString } from 'node:v8';
 import type { Plan } from '../sim/index.ts';
 import { SECOND } from '../sim/time.ts';
