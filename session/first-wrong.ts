@@ -5,7 +5,7 @@
 import { earliest, isOfProperty, type Marker, type PropertyMarker } from './markers.ts';
 import type { Player } from './player.ts';
 
-const SLICE = 20_000;
+const SLICE = 10_000;
 
 /** Other work can be done after each slice. */
 type Turn = () => Promise<void>;
@@ -17,12 +17,14 @@ export interface FirstWrong {
   readonly any: Marker | null;
 }
 
-export async function firstWrong(player: Player, turn: Turn): Promise<FirstWrong> {
+/** @param endsAtAnswer the run is not played beyond a wrong answer, which then comes before deadlines that are missed later. */
+export async function firstWrong(player: Player, turn: Turn, endsAtAnswer = false): Promise<FirstWrong> {
   let found: FirstWrong = { failed: null, any: null };
   await playToEnd(player, turn, () => {
     const { markers } = player.log;
     const failed = earliest(found.failed, markers.after(-1, 'failed'));
     found = { failed, any: earliest(found.any, markers.after(-1, 'wrong')) };
+    return endsAtAnswer && failed?.kind === 'ended';
   });
   return found;
 }
@@ -40,13 +42,15 @@ export async function firstBreak(player: Player, property: string, turn: Turn): 
     first ??= broken.find(({ timeUs }) => timeUs > 0) ?? null;
     objected = all.find(({ meaning }) => meaning === 'wrong') ?? all.find(({ meaning }) => meaning === 'shown') ?? null;
     if (player.isAtEnd) first ??= broken[0] ?? null;
+    return false;
   });
   return objected ?? first;
 }
 
-async function playToEnd(player: Player, turn: Turn, look: () => void): Promise<void> {
+/** @param look says whether that is enough. */
+async function playToEnd(player: Player, turn: Turn, look: () => boolean): Promise<void> {
   for (let isOver = false; !isOver; await turn()) {
-    isOver = player.forward(Infinity, SLICE) < SLICE;
-    look();
+    const isAtEnd = player.forward(Infinity, SLICE) < SLICE;
+    isOver = look() || isAtEnd;
   }
 }

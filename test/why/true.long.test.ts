@@ -1,11 +1,16 @@
 /**
  * Each cause and each cure that "why?" names is proved without its tape and its judge: the entry is
- * taken out of the scenario, or the one packet arrives, or the trait is set. Then the report decides.
+ * taken out of the scenario, or the one packet arrives, or the trait is set. Then `run --json` decides.
  */
 
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { type Document, isMap, isSeq, parseDocument } from 'yaml';
 import { type ObservedEvent, type Plan, parseDuration, Simulation, type TimedAction } from '../../sim/index.ts';
-import { reportOf } from '../../sim/report/report.ts';
+import type { Report } from '../../sim/report/report.ts';
+import { entryOf } from '../../sim/scenario/label.ts';
+import { textContextOf, valueText } from '../../sim/steps/words.ts';
 import type { Question, Sentence } from '../../sim/why/question.ts';
 import { simProcess } from '../cli/as-process.ts';
 import { sim, temporaryFolder } from '../cli/fake-shell.ts';
@@ -29,67 +34,111 @@ const CASES: readonly (readonly [file: string, set?: readonly string[], property
   ['docs/examples/kademlia/kademlia.yaml'],
 ];
 
-const timed = (action: TimedAction['action'], atUs: number, afterEvent: number | null) => ({
-  action,
-  atUs,
-  afterEvent,
-  label: '',
-  place: null,
-});
+const folder = temporaryFolder();
 
-/** What comes from a rate has no entry that could go. */
-function without(plan: Plan, { afterEvent, actions }: NonNullable<Sentence['without']>): Plan {
+type Edit = (scenario: Document) => void;
+
+const add =
+  (entry: object): Edit =>
+  (scenario) =>
+    scenario.has('script')
+      ? scenario.addIn(['script'], scenario.createNode(entry))
+      : scenario.set('script', scenario.createNode([entry]));
+
+/** Keeps the entries of `script` and `faults` at whose lines this is true. */
+function keep(text: string, isKept: (lines: readonly number[]) => boolean): Edit {
+  const lineAt = (offset: number) => text.slice(0, offset).trimEnd().split('\n').length;
+  return (scenario) => {
+    for (const list of [scenario.get('script'), scenario.get('faults')].filter(isSeq))
+      list.items = list.items.filter(
+        (item) => !isMap(item) || !item.range || isKept([lineAt(item.range[0] + 1), lineAt(item.range[1])]),
+      );
+  };
+}
+
+const covers = ([first, last]: readonly number[], { place }: TimedAction) =>
+  place !== null && place.line >= first && place.line <= last;
+
+/** The entry goes. What comes from a rate has none, so it is skipped; a lost packet is delivered. */
+function without(plan: Plan, text: string, { afterEvent, actions }: NonNullable<Sentence['without']>): readonly Edit[] {
   const entries = new Map<number, TimedAction | undefined>();
   const waiting = plan.actions.toSorted((a, b) => a.atUs - b.atUs);
   const event = ({ kind, sequence }: ObservedEvent) => kind === 'action' && entries.set(sequence, waiting.shift());
   new Simulation({ ...plan, expect: [] }, { observer: { event } }).runUntil(waiting.at(-1)?.atUs ?? 0);
-  const gone = actions.map((action) => (action.kind === 'skip' ? entries.get(action.sequence) : undefined));
-  const added = actions.flatMap((action, index) => (gone[index] === undefined ? timed(action, 0, afterEvent) : []));
-  return { ...plan, actions: [...plan.actions.filter((each) => !gone.includes(each)), ...added] };
+  return actions.map((action) => {
+    const gone = action.kind === 'skip' ? entries.get(action.sequence) : undefined;
+    return gone === undefined
+      ? add({ 'after-event': afterEvent, ...entryOf(action) })
+      : keep(text, (lines) => !covers(lines, gone));
+  });
 }
 
-function reportAt(plan: Plan, us: number) {
-  const run = new Simulation(plan, { gauges: false });
-  run.runUntil(us);
-  return { ...reportOf(run, { title: '', file: '', overrides: [], transcript: { answers: 'all', only: [] } }), run };
+/** Only the question itself stays. */
+function quiet(plan: Plan, text: string, question: Question): readonly Edit[] {
+  const asking = plan.actions.filter(({ atUs }) => question.kind === 'answer' && atUs === question.record.startUs);
+  return [
+    keep(text, (lines) => asking.some((action) => covers(lines, action))),
+    (scenario) => {
+      for (const path of [['workload'], ['churn'], ['network', 'loss']])
+        if (scenario.hasIn(path)) scenario.deleteIn(path);
+    },
+  ];
+}
+
+interface Trial {
+  readonly text: string;
+  readonly set: readonly string[];
+  readonly edits: readonly Edit[];
+}
+
+/** `run --json` on the edited file. */
+async function reportOn({ text, set, edits }: Trial, expected: readonly object[], untilUs: number): Promise<Report> {
+  const scenario = parseDocument(text);
+  for (const edit of edits) edit(scenario);
+  scenario.set('expect', expected);
+  const file = join(folder, 'edited.yaml');
+  writeFileSync(file, String(scenario));
+  const options = ['--json', '--answers', 'all', '--until', `${untilUs}us`, ...set.flatMap((each) => ['--set', each])];
+  const { out, err } = await sim(['run', file, ...options], { systems });
+  if (out === '') throw new Error(err);
+  return JSON.parse(out);
 }
 
 /** @param dueUs for a property that had time to become true. */
-type Asked = Question & { readonly dueUs: number | null };
-
-function goesWell(plan: Plan, question: Asked, mayAsk = true): boolean {
-  if (question.kind !== 'answer') {
-    const expect = plan.expect.filter(({ subject }) => 'name' in question && subject.name === question.name);
-    const [{ holds, firstBreak }] = reportAt({ ...plan, expect }, question.dueUs ?? question.us + 1_000_000).run
-      .watches;
-    return holds === true && (question.dueUs !== null || firstBreak === null);
+async function goesWell(plan: Plan, question: Question, dueUs: number | null, trial: Trial): Promise<boolean> {
+  if (question.kind === 'message') throw new Error('a message does not fail');
+  if (question.kind === 'property') {
+    const untilUs = dueUs ?? Math.min(plan.durationUs, question.us + 1_000_000);
+    const expected = [{ [question.name]: `always from ${untilUs - 1}us` }, { [question.name]: 'violated' }];
+    const [atTheEnd, broken] = (await reportOn(trial, expected, untilUs)).expectations;
+    return atTheEnd.standing !== 'broken' && (dueUs !== null || broken.standing !== 'met');
   }
   const { operation, issuer, startUs } = question.record;
-  const { run, transcript } = reportAt({ ...plan, expect: [] }, question.us + 30_000_000);
-  const same = run.history.findLast(
-    (each) =>
-      each.startUs === startUs &&
-      each.issuer === issuer &&
-      JSON.stringify(each.operation) === JSON.stringify(operation),
-  );
-  if (same !== undefined || !mayAsk)
-    return transcript.lines.some((line) => line.kind === 'answer' && line.id === same?.id && line.good);
-  // With other processes alive, the workload asks other questions. So a script asks this one.
-  const again = { ...plan.system.operations[operation.kind], make: () => operation };
-  const asked = timed(
-    { kind: 'operation', name: 'again', arguments: {}, node: [{ kind: 'range', from: issuer, to: issuer }] },
-    startUs,
-    1,
-  );
-  const system = { ...plan.system, operations: { ...plan.system.operations, again } };
-  return goesWell(
-    { ...plan, system, actions: [...plan.actions, { ...asked, afterEvent: plan.actions.at(-1)?.afterEvent ?? 1 }] },
-    question,
-    false,
-  );
+  const run = new Simulation({ ...plan, expect: [] });
+  run.runUntil(question.us);
+  const [node, asked] = [run.world.process(issuer).name, valueText('operation', operation, textContextOf(run))];
+  const answerIn = async (more: readonly Edit[]) => {
+    const untilUs = Math.min(plan.durationUs, question.us + 30_000_000);
+    const { transcript } = await reportOn({ ...trial, edits: [...trial.edits, ...more] }, [], untilUs);
+    const answers = transcript.lines.filter((line) => line.kind === 'answer');
+    return answers.findLast((line) => line.startUs === startUs && line.at === node && line.question === asked);
+  };
+  // With other processes alive, the workload asks other questions. So the script asks this one.
+  const { kind, name, ...rest } = operation as Record<string, unknown> & { readonly kind: string };
+  const { shape } = plan.system.operations[kind].arguments;
+  const given = name === undefined ? rest : { ['resource' in shape ? 'resource' : 'file']: name };
+  const again: Edit = (scenario) => {
+    // One more entry takes one more sequence number.
+    const skips = scenario.get('script');
+    for (const entry of isSeq(skips) ? skips.items : [])
+      if (isMap(entry) && entry.has('skip')) entry.set('skip', Number(entry.get('skip')) + 1);
+    add({ at: `${startUs}us`, [kind]: { node, ...given } })(scenario);
+  };
+  const same = (await answerIn([])) ?? (await answerIn([again]));
+  if (same === undefined) throw new Error(`${node} was not asked: ${asked}`);
+  return same.good === true;
 }
 
-const folder = temporaryFolder();
 const told: string[] = [];
 
 test.each(CASES.map(([file, set = [], property]) => ({ file, set, property })))(
@@ -99,22 +148,15 @@ test.each(CASES.map(([file, set = [], property]) => ({ file, set, property })))(
     const asked = await questionIn(plan, property);
     const found = explained(plan, asked);
     const [due] = found.sentences.flatMap(({ text }) => /^It was still false at (.*)\.$/.exec(text)?.[1] ?? []);
-    const question = { ...asked, dueUs: parseDuration(due ?? '') };
-    expect(goesWell(plan, question)).toBe(false);
+    const scenario = readFileSync(file, 'utf8');
+    const isWell = (edits: readonly Edit[], cure: readonly string[] = []) =>
+      goesWell(plan, asked, parseDuration(due ?? ''), { text: scenario, set: [...set, ...cure], edits });
+    expect(await isWell([])).toBe(false);
     for (const { text, without: change, set: cure } of found.sentences) {
-      if (change !== undefined) expect.soft(goesWell(without(plan, change), question), text).toBe(true);
-      if (cure !== undefined) expect.soft(goesWell(planIn(file, [...set, ...cure]), question), text).toBe(true);
-      if (!text.startsWith('It needs no fault')) continue;
-      const actions = plan.actions.filter(({ atUs }) => question.kind === 'answer' && atUs === question.record.startUs);
-      const quiet = {
-        ...plan,
-        actions,
-        workload: [],
-        churn: [],
-        faultRates: [],
-        network: { ...plan.network, loss: 0 },
-      };
-      expect.soft(goesWell(quiet, question), text).toBe(false);
+      if (change !== undefined) expect.soft(await isWell(without(plan, scenario, change)), text).toBe(true);
+      if (cure !== undefined) expect.soft(await isWell([], cure), text).toBe(true);
+      if (text.startsWith('It needs no fault'))
+        expect.soft(await isWell(quiet(plan, scenario, asked)), text).toBe(false);
     }
     told.push(
       [
