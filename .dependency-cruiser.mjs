@@ -2,9 +2,9 @@
 //
 //   protocols → sim/protocol.ts, zod, @noble/hashes
 //   sim       → nothing of ours, a short list of packages
-//   session   → sim, each protocol's view, yaml
-//   tui       → session, sim, and each protocol's view
-//   web       → session, sim, each protocol's view; its worker: protocols/registry.ts
+//   session   → sim, yaml
+//   tui       → session, sim
+//   web       → session, sim; its worker: protocols/registry.ts
 //   cli       → session, sim, protocols/registry.ts, tui by dynamic import, and types of web
 //   lib       → what users of the npm package may import
 //   test, bench, scripts → everything;  no other folder imports lib, tui, web, cli, test, bench or scripts
@@ -103,13 +103,11 @@ export default {
       to: { path: `^(tui|web|cli)/|${anyPackage}`, pathNot: packages('yaml') },
     },
     {
-      name: 'screens-see-views-only',
-      comment:
-        "A screen draws a protocol's view model. If it looked into the state, each change of a protocol would break the " +
-        'screen. Put what it needs into protocols/<name>/view.ts.',
+      name: 'screens-know-no-protocol',
+      comment: 'A screen draws scenes, so it works for any protocol. Put what it needs into protocols/<name>/scene.ts.',
       severity: 'error',
       from: { path: '^(session|tui|web)/', pathNot: '^web/engine(-own)?\\.ts$' },
-      to: { path: '^protocols/', pathNot: '^protocols/[^/]+/view\\.ts$' },
+      to: { path: '^protocols/' },
     },
     {
       name: 'cli-asks-the-registry',

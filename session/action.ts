@@ -22,9 +22,13 @@ export type SessionAction =
   | { readonly kind: 'select'; readonly peer: Address | null }
   /** Follows the next operation. */
   | { readonly kind: 'follow' }
+  /** Goes to an answer, and stays with its request. Null lets go. */
+  | { readonly kind: 'hold'; readonly answer: OperationId | null }
+  /** Holds the followed request, and goes to its next (1) or previous (−1) message. */
+  | { readonly kind: 'stepRequest'; readonly direction: 1 | -1 }
   /**
    * Explains an answer (by its number) or a message (by its sequence number). Without either, the
-   * last thing that went wrong before now.
+   * held request, or the last thing that went wrong before now.
    */
   | { readonly kind: 'why'; readonly answer?: OperationId; readonly message?: number; readonly property?: string }
   /** Starts a branch without a cause of the explanation, counted from 0. Default: the next one. */

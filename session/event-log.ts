@@ -61,6 +61,8 @@ export interface Entry extends Position {
   readonly sequence: number;
   /** Sequence number of the event that caused it, −1 for the scenario. */
   readonly cause: number;
+  /** The client's operation that led to it, or null. */
+  readonly operation: number | null;
   /** When the message was sent or the timer was set. */
   readonly bornUs: number;
   /** The state of the process before this step; null if no process took a step. */
@@ -114,6 +116,13 @@ export class EventLog implements StepReader {
   /** The latest entries, oldest first. */
   get entries(): readonly Entry[] {
     return this.kept;
+  }
+
+  /** The entry of a property that the latest event broke, if that is wrong or a flaw to be shown. */
+  get justBroken(): Entry | undefined {
+    const { event } = this.position();
+    const latest = this.kept.slice(this.kept.findLastIndex((entry) => entry.event !== event) + 1);
+    return latest.find(({ kind, mark }) => kind === 'property' && (mark === 'wrong' || mark === 'shown'));
   }
 
   /** Whether the log is complete from that event on. */
@@ -193,9 +202,9 @@ export class EventLog implements StepReader {
     const verdict = record.judgement?.verdict ?? 'aborted';
     const good = this.plan.system.judge.verdicts[verdict]?.good ?? false;
     this.markers.add({ ...this.now(), kind: 'ended', record, good });
-    const { issuer: process, outcome: subject, startUs: bornUs } = record;
+    const { issuer: process, outcome: subject, startUs: bornUs, id: operation } = record;
     const mark = good ? 'right' : verdict === 'aborted' ? null : 'wrong';
-    this.add({ kind: 'outcome', process, subject, detail: verdict, bad: mark === 'wrong', mark, bornUs });
+    this.add({ kind: 'outcome', process, subject, detail: verdict, bad: mark === 'wrong', mark, bornUs, operation });
   }
 
   private fault({ label, changed }: FactOf<'fault'>): void {
@@ -238,8 +247,8 @@ export class EventLog implements StepReader {
 
   private add(parts: Parts): void {
     if (this.isMuted) return;
-    const { sequence = -1, cause = -1, bornUs = 0 } = this.at ?? {};
-    this.kept.push({ ...this.now(), ...NOTHING, sequence, cause, bornUs, ...parts });
+    const { sequence = -1, cause = -1, bornUs = 0, operation = null } = this.at ?? {};
+    this.kept.push({ ...this.now(), ...NOTHING, sequence, cause, bornUs, operation, ...parts });
     if (this.kept.length <= 2 * WINDOW) return;
     this.kept.splice(0, this.kept.length - WINDOW);
     this.from = this.kept[0].event + 1;
@@ -261,9 +270,9 @@ const NOTHING = { process: -1, peer: -1, subject: null, detail: '', bad: false, 
 /** The entry for one fact of an explanation. */
 export function entryFor(
   fact: Fact,
-  { number: event, timeUs, sequence, cause, bornUs, process, says }: ObservedEvent,
+  { number: event, timeUs, sequence, cause, bornUs, process, says, operation }: ObservedEvent,
 ): Entry {
-  const entry = { ...NOTHING, event, injections: 0, timeUs, sequence, cause, bornUs };
+  const entry = { ...NOTHING, event, injections: 0, timeUs, sequence, cause, bornUs, operation };
   if (fact.what === 'input') return { ...entry, ...inputParts(fact.input), process: fact.process };
   if (fact.what === 'drop') return { ...entry, ...lossParts(fact.drop), cause: sequence, bornUs: timeUs };
   return fact.what === 'fault'

@@ -4,19 +4,21 @@ import {
   formatDuration,
   type InFlight,
   type Kinded,
-  type Leg,
   type MetricDefinition,
   type OperationRecord,
   type ProcessStatus,
   type Simulation,
+  type Words,
   type World,
 } from '../sim/index.ts';
+import { partsOf } from '../sim/scenario/head.ts';
 import type { Scenario } from '../sim/scenario/load.ts';
 import { type Entry, isLostOnTheWay } from './event-log.ts';
 import type { Figures } from './figures.ts';
-import { type Trail, trailOf } from './follow.ts';
 import type { Line } from './line.ts';
 import type { Marker } from './markers.ts';
+import { type Looking, type ShownScene, sceneOf } from './picture/scene.ts';
+import { clipped, plainText } from './picture/signs.ts';
 import type { Player } from './player.ts';
 import { type ExpectationStanding, standingsOf } from './standing.ts';
 import type { Texts } from './texts.ts';
@@ -37,14 +39,13 @@ export interface Moment {
   readonly flights: readonly Flight[];
   /** Messages that were lost recently, the latest last. */
   readonly losses: readonly Loss[];
-  /** The system's own view model. */
-  readonly view: unknown;
+  readonly scene: ShownScene;
   /** The latest answers, the last one first. */
   readonly answers: readonly OperationRecord[];
   /** The operation that the screen follows. */
   readonly followed: OperationRecord | null;
-  /** Its messages so far. */
-  readonly legs: readonly Leg[];
+  /** If the user holds it: which of its messages this is. */
+  readonly held: string | null;
   /** What happens now, in one sentence. */
   readonly sentence: string;
   /** The latest events, oldest first. */
@@ -58,8 +59,6 @@ export interface Moment {
   readonly counts: Counts;
   /** Details of the selected process. */
   readonly inspected: Inspected | null;
-  /** The process of the last event, or −1. */
-  readonly lastProcess: Address;
   readonly operations: readonly OperationFacts[];
   readonly texts: Texts;
   isGood(verdict: string): boolean;
@@ -67,6 +66,8 @@ export interface Moment {
 
 export interface About {
   readonly title: string;
+  /** What it shows, what to look at, and what to expect. */
+  readonly parts: ReturnType<typeof partsOf>;
   readonly file: string;
   readonly system: string;
   readonly variant: string;
@@ -89,8 +90,6 @@ export interface Peer {
   readonly name: string;
   readonly role: string;
   readonly status: ProcessStatus;
-  /** It crashed or left so recently that a viewer has hardly seen it. */
-  readonly hasJustStopped: boolean;
 }
 
 export interface Flight {
@@ -152,13 +151,11 @@ export interface OperationFacts {
   readonly arguments: readonly { readonly name: string; readonly description: string }[];
 }
 
-export interface Focus {
-  readonly selected: Address | null;
+export interface Focus extends Omit<Looking, 'answers' | 'isHeld' | 'broken'>, Pick<Moment, 'held'> {
   /** Losses are shown for this long, in virtual time. */
   readonly lossesForUs: number;
-  /** Processes that stopped are shown for this long. */
-  readonly recentUs: number;
-  readonly followed: OperationRecord | null;
+  /** The list of answers ends with this event. */
+  readonly listedUpTo: number;
 }
 
 /** More messages than this are counted, but not shown: no screen has room for them. */
@@ -177,14 +174,19 @@ export function momentOf(
   const { world, plan } = simulation;
   // A copy, because the log changes.
   const entries = log.entries.slice();
-  const peers = Array.from({ length: world.size }, (_, address) => peerOf(world, address, focus.recentUs));
-  const { selected, followed } = focus;
-  const trail = followed === null ? null : trailOf(followed, entries);
-  const legs = trail?.legs ?? [];
-  const view = plan.system.view(world, simulation.judged, { selected, followed, legs });
+  const peers = Array.from({ length: world.size }, (_, address) => peerOf(world, address));
+  const { followed, trail, held } = focus;
+  const answers = log.markers.answers(focus.listedUpTo, MOST_ANSWERS);
+  // An answer that lies ahead may name processes that do not exist yet.
+  const past = answers.filter(({ endUs }) => (endUs ?? 0) <= simulation.nowUs);
+  const { detail } = log.justBroken ?? {};
+  const broken: Words =
+    detail === undefined ? [] : clipped([['✗ ', 'wrong'], detail.replace(/^.*?(?= is violated)/, '"$&"')], 100);
+  const scene = sceneOf(simulation, { ...focus, answers: past, broken, isHeld: held !== null }, texts);
   return {
     about: {
       title: scenario.title,
+      parts: partsOf(scenario.head),
       file: scenario.file,
       system: plan.system.name,
       variant: plan.variant,
@@ -205,13 +207,13 @@ export function momentOf(
       isCurrent: each === line,
     })),
     peers,
-    flights: flightsOf(world, texts, trail),
+    flights: flightsOf(world, texts, new Set(trail.map(({ sequence }) => sequence))),
     losses: lossesOf(entries, simulation.nowUs, simulation.events, focus.lossesForUs, texts),
-    view,
-    answers: log.markers.answers(simulation.events, MOST_ANSWERS),
+    scene,
+    answers,
     followed,
-    legs,
-    sentence: sentenceOf(followed, entries.at(-1), texts),
+    held,
+    sentence: plainText(scene.now) || eventText(entries.at(-1), texts),
     entries,
     chapters: [...log.markers.chapters, ...bookmarks].sort((a, b) => a.event - b.event),
     bookmarks,
@@ -225,23 +227,14 @@ export function momentOf(
       flying: simulation.counters.inFlight,
     },
     inspected: focus.selected === null || focus.selected >= world.size ? null : inspect(player, focus.selected, texts),
-    lastProcess: entries.at(-1)?.process ?? -1,
     operations: operationsOf(player),
     texts,
     isGood: (verdict) => plan.system.judge.verdicts[verdict]?.good === true,
   };
 }
 
-/** The followed question, with its answer; before the first question, the last event. */
-function sentenceOf(followed: OperationRecord | null, last: Entry | undefined, texts: Texts): string {
-  if (followed !== null) {
-    const { issuer, operation, outcome, judgement } = followed;
-    const question = `${texts.name(issuer)}: ${texts.operation(operation)}`;
-    if (judgement === null) return question;
-    const verdict = outcome === null ? 'the process ended' : judgement.verdict;
-    return `${question} → ${outcome === null ? 'no answer' : texts.outcome(outcome)} (${verdict})`;
-  }
-  if (last === undefined) return 'Nothing has happened yet.';
+function eventText(last: Entry | undefined, texts: Texts): string {
+  if (last === undefined || last.timeUs === 0) return 'Nothing has happened yet.';
   const name = texts.name(last.process);
   return name === '' ? texts.entry(last) : `${name}: ${texts.entry(last)}`;
 }
@@ -278,33 +271,33 @@ const RATES = [
   ['operations begun', 'operations', "Clients' operations begun in a second of virtual time."],
 ] as const;
 
-function peerOf(world: World, address: Address, recentUs: number): Peer {
-  const { name, role, status, stoppedAtUs } = world.process(address);
-  const isStopped = status === 'down' || status === 'gone';
-  const hasJustStopped = isStopped && stoppedAtUs !== null && world.nowUs - stoppedAtUs <= recentUs;
-  return { address, name, role, status, hasJustStopped };
+function peerOf(world: World, address: Address): Peer {
+  const { name, role, status } = world.process(address);
+  return { address, name, role, status };
 }
 
-function flightsOf(world: World, texts: Texts, trail: Trail | null): Flight[] {
+function flightsOf(world: World, texts: Texts, followed: ReadonlySet<number>): Flight[] {
   const flying = world.inFlight();
-  return flying.slice(0, MOST_FLIGHTS).map((sent) => {
-    const { sequence, transport, from, to, sentAtUs, arrivesAtUs, message } = sent;
-    const way = arrivesAtUs - sentAtUs;
-    return {
-      sequence,
-      transport,
-      from,
-      to,
-      kind: (message as Kinded).kind,
-      sentAtUs,
-      isFollowed: trail?.isPart(sent) ?? false,
-      arrivesAtUs,
-      progress: way <= 0 ? 1 : Math.min(1, Math.max(0, (world.nowUs - sentAtUs) / way)),
-      get text() {
-        return texts.message(message);
-      },
-    };
-  });
+  return flying
+    .filter(({ sequence }, index) => index < MOST_FLIGHTS || followed.has(sequence))
+    .map((sent) => {
+      const { sequence, transport, from, to, sentAtUs, arrivesAtUs, message } = sent;
+      const way = arrivesAtUs - sentAtUs;
+      return {
+        sequence,
+        transport,
+        from,
+        to,
+        kind: (message as Kinded).kind,
+        sentAtUs,
+        isFollowed: followed.has(sequence),
+        arrivesAtUs,
+        progress: way <= 0 ? 1 : Math.min(1, Math.max(0, (world.nowUs - sentAtUs) / way)),
+        get text() {
+          return texts.message(message);
+        },
+      };
+    });
 }
 
 function lossesOf(entries: readonly Entry[], nowUs: number, event: number, forUs: number, texts: Texts): Loss[] {
@@ -333,7 +326,7 @@ function inspect(player: Player, address: Address, texts: Texts): Inspected {
   const process = world.process(address);
   const entry = log.entries.findLast((candidate) => candidate.step !== null && candidate.process === address);
   return {
-    peer: peerOf(world, address, 0),
+    peer: peerOf(world, address),
     host: process.host,
     incarnation: process.incarnation,
     state: texts.state(process.state),

@@ -30,7 +30,8 @@ import { branchScenario, type Edits } from './save.ts';
 import { type Speed, speedText } from './speed.ts';
 import type { Finding, Notice, SessionResult, SessionState } from './state.ts';
 import { Texts } from './texts.ts';
-import { type Explanation, explainInTurns, questionAt } from './why.ts';
+import { trailThrough } from './trail.ts';
+import { Explainer, questionAt } from './why.ts';
 
 export interface SessionOptions {
   readonly plan: Plan;
@@ -67,18 +68,13 @@ export class Session {
   private readonly texts: Texts;
   private readonly figures: CurrentFigures;
   private readonly follow: Follow;
+  private readonly why: Explainer;
   private readonly listeners = new Set<() => void>();
   private bookmarks: readonly PlacedBookmark[] = [];
   private selected: Address | null = null;
   private lesson: LessonProgress | null;
   private notice: Notice | null = null;
   private finding: Finding | null = null;
-  private explanation: Explanation | null = null;
-  /** The line that it is about, and what stops the work on it. */
-  private explainedLine = TRUNK.id;
-  private stopExplaining = () => {};
-  /** How many of its causes were tried in turn. */
-  private tried = 0;
   private state: SessionState | null = null;
   private last: { readonly moment: Moment; readonly key: string } | null = null;
   /** The broken rule that the user was told about. */
@@ -105,6 +101,7 @@ export class Session {
       report: (report) => this.onReport(report),
       fail,
     });
+    this.why = new Explainer(this.player, this.driver);
     this.recordings =
       recordings === undefined
         ? null
@@ -150,7 +147,7 @@ export class Session {
   };
 
   readonly getSnapshot = (): SessionState => {
-    const { player, driver, recordings, selected, lesson, notice, finding, explanation } = this;
+    const { player, driver, recordings, selected, lesson, notice, finding } = this;
     const { pace } = driver;
     const next: SessionState = {
       moment: this.moment(),
@@ -159,7 +156,7 @@ export class Session {
       lesson,
       notice,
       finding,
-      explanation,
+      explanation: this.why.explanation,
       travelling: player.isTravelling && pace.direction === 1 ? player.progress : null,
       searching: driver.isSearching,
       lagging: driver.isLagging,
@@ -208,29 +205,52 @@ export class Session {
     const { simulation, line } = player;
     const { playing, speed } = driver.pace;
     const figures = this.figures.read(driver.isBusy);
-    const followed = this.follow.current(playing, player.isTravelling || driver.isSearching);
-    const key = [
-      simulation.events,
-      simulation.nowUs,
-      simulation.injections.length,
-      line.id,
-      player.lines.length,
-      line.injections.length,
-      this.bookmarks.length,
-      player.log.markers.chapters.length,
-      player.log.entries.length,
-      selected,
-      playing,
-      figures.event,
-      followed?.id,
-    ].join(' ');
-    if (this.last?.key !== key) {
+    const { explanation, isHere } = this.why;
+    const current = this.follow.current(playing, player.isTravelling || driver.isSearching);
+    // A request that has nothing to do with the explanation would only distract.
+    const followed = isHere && this.follow.heldAt === null && current?.endUs !== simulation.nowUs ? null : current;
+    const key = () =>
+      [
+        simulation.events,
+        simulation.nowUs,
+        simulation.injections.length,
+        line.id,
+        player.lines.length,
+        line.injections.length,
+        this.bookmarks.length,
+        player.log.markers.chapters.length,
+        player.log.entries.length,
+        selected,
+        playing,
+        figures.event,
+        followed?.id,
+        this.follow.heldAt,
+        driver.isBusy,
+        explanation?.processes,
+        explanation?.steps.length,
+      ].join(' ');
+    if (this.last?.key !== key()) {
       // Losses stay long enough to be seen, however fast the run plays.
       const factor = speed.kind === 'time' ? speed.factor : 1;
       const lossesForUs = playing && speed.kind === 'time' ? 700_000 * factor : 0;
       const bookmarks = bookmarksOn(line, this.bookmarks);
-      const focus = { selected, lossesForUs, recentUs: 3_000_000 * factor, followed };
-      this.last = { key, moment: momentOf(player, this.options.scenario, this.texts, figures, bookmarks, focus) };
+      const focus = {
+        selected,
+        followed,
+        lossesForUs,
+        recentUs: player.isAtEnd ? 0 : 3_000_000 * (playing ? Math.min(factor, 10) : 1),
+        trail:
+          followed === null
+            ? trailThrough((isHere && explanation?.steps) || [])
+            : this.follow.trail(followed, !driver.isBusy),
+        held: this.follow.heldText(this.texts),
+        listedUpTo: this.follow.heldAt ?? simulation.events,
+        explained: explanation?.processes ?? null,
+      };
+      this.last = {
+        key: key(),
+        moment: momentOf(player, this.options.scenario, this.texts, figures, bookmarks, focus),
+      };
     }
     return this.last.moment;
   }
@@ -356,11 +376,17 @@ export class Session {
       case 'follow':
         if (this.follow.next() === null) this.notify('No operation has begun yet.', 'info');
         return null;
+      case 'hold':
+        this.hold(action.answer);
+        return null;
+      case 'stepRequest':
+        this.stepRequest(action.direction);
+        return null;
       case 'why':
         this.explain(action);
         return null;
       case 'dismiss':
-        this.dismiss();
+        this.why.dismiss();
         return null;
       case 'without':
         this.seeWithout(action.cause);
@@ -400,6 +426,31 @@ export class Session {
     this.follow.release();
   }
 
+  private hold(answer: number | null): void {
+    const { player, driver, follow } = this;
+    const marker = player.log.markers.answerTo(answer ?? undefined);
+    if (marker?.kind !== 'ended') {
+      follow.heldAt = null;
+      return;
+    }
+    this.pause();
+    driver.halt();
+    follow.hold(marker.record, player.simulation.events);
+    driver.seekEvent(marker.event);
+  }
+
+  private stepRequest(direction: 1 | -1): void {
+    const { player, driver, follow } = this;
+    this.pause();
+    if (follow.heldAt === null) {
+      driver.halt();
+      const followed = follow.current(false, false);
+      if (followed !== null) follow.hold(followed, player.simulation.events);
+    }
+    if (follow.heldAt === null) this.notify('No operation has begun yet.', 'info');
+    else driver.seekEvent(follow.stop(direction));
+  }
+
   private pause(): void {
     const { driver } = this;
     if (driver.pace.playing) driver.setPace({ ...driver.pace, playing: false });
@@ -432,7 +483,8 @@ export class Session {
     const broken = log.markers.chapters.find(
       (each) => isOfProperty(each, property ?? '') && each.meaning !== 'allowed',
     );
-    const marker = log.markers.answerTo(answer) ?? broken ?? log.markers.before(event + 1, 'wrong');
+    const held = this.follow.heldAt === null ? undefined : this.follow.current(false, false)?.id;
+    const marker = broken ?? log.markers.answerTo(answer ?? held) ?? log.markers.before(event + 1, 'wrong');
     const sequence = world.inFlight().find((each) => each.sequence === message)?.sequence;
     const question =
       sequence === undefined ? marker && questionAt(marker) : ({ kind: 'message', sequence, event, us } as const);
@@ -440,51 +492,28 @@ export class Session {
       this.notify('Nothing has gone wrong yet.', 'info');
       return;
     }
-    if (question.kind !== 'message') this.goToAsked(question);
-    this.dismiss();
-    this.explainedLine = player.line.id;
-    this.stopExplaining = explainInTurns(question, player, driver, (found) => {
-      this.explanation = found;
-      driver.wake();
-    });
+    if (question.kind !== 'message') this.goToAsked(question, answer !== undefined || held !== undefined);
+    this.why.ask(question);
   }
 
-  /** Goes to its moment, and follows the client's question that led there. The log must cover all of that. */
-  private goToAsked(question: Question): void {
+  /** Goes to its moment, and follows the client's question that led there. */
+  private goToAsked(question: Question, holds: boolean): void {
     const { player } = this;
     const [last] = player.log.markers.answers(question.event, 1);
     const record = question.kind === 'answer' ? question.record : last?.endUs === question.us ? last : null;
-    if (record !== null) {
-      player.goToTime(record.startUs - 1);
-      player.arrive();
-      while (player.simulation.events < question.event && player.forward(question.us, 1) === 1);
-      this.follow.show(record);
-    }
+    if (record === null) this.follow.release();
+    else if (holds) this.follow.hold(record, player.simulation.events);
+    else this.follow.show(record);
     player.goToMoment(player.line, { event: question.event, injections: Infinity }, question.us);
     player.arrive();
   }
 
-  private dismiss(): void {
-    this.stopExplaining();
-    this.explanation = null;
-    this.tried = 0;
-  }
-
   /** Starts a branch just before a cause of the explanation, without it. */
   private seeWithout(cause: number | undefined): void {
-    const { player } = this;
-    const changes = this.explanation?.sentences.flatMap(({ without }) => without ?? []) ?? [];
-    const change = changes[cause ?? this.tried++ % changes.length];
-    if (change === undefined) {
-      this.notify('No cause is known yet. Ask why first.', 'info');
-      return;
-    }
-    this.driver.halt();
-    const line = player.lines.find(({ id }) => id === this.explainedLine) ?? player.line;
-    player.goTo({ line, event: Math.max(change.afterEvent, player.firstEvent), timeUs: null });
-    player.arrive();
-    for (const [index, action] of change.actions.entries())
-      this.inject({ action, entry: entryOf(action, {}) }, change.labels?.[index]);
+    const change = this.why.goBefore(cause);
+    if (change === undefined) this.notify('No cause is known yet. Ask why first.', 'info');
+    for (const [index, action] of change?.actions.entries() ?? [])
+      this.inject({ action, entry: entryOf(action, {}) }, change?.labels?.[index]);
   }
 
   private inject({ action, entry }: Pick<Injection, 'action' | 'entry'>, label = labelOf(action)): void {
@@ -494,6 +523,7 @@ export class Session {
       this.notify('The run cannot continue from here. Step back first.', 'warn');
       return;
     }
+    this.follow.heldAt = null;
     const lines = player.lines.length;
     const { isKept, tally } = player.inject(action, label, entry);
     if (!isKept) this.notify(`Nothing changed: ${tally.why ?? label}.`, 'warn');
@@ -532,6 +562,7 @@ export class Session {
       return;
     }
     this.pause();
+    this.follow.heldAt = null;
     driver.switchTo(target);
     this.notify(`Now on ${lineText(target)}.`, 'info');
   }
@@ -611,6 +642,8 @@ const TRIP_ENDERS: ReadonlySet<SessionAction['kind']> = new Set([
   'goToEvent',
   'goToMarker',
   'halt',
+  'hold',
+  'stepRequest',
   'whatIf',
   'operate',
   'switchTo',

@@ -1,5 +1,5 @@
 /** What the screens show of the expectations: the results of the report, as they are now. */
-import { formatDuration, type Simulation } from '../sim/index.ts';
+import { type Expectation, formatDuration, type Simulation } from '../sim/index.ts';
 import type { Numbers } from '../sim/report/metrics.ts';
 import { isMeantToBreak, type Standing } from '../sim/report/requirement.ts';
 import { resultsOf } from '../sim/report/results.ts';
@@ -18,11 +18,11 @@ export interface ExpectationStanding {
 export function standingsOf(simulation: Simulation, numbers: Numbers): readonly ExpectationStanding[] {
   const { breakdown } = simulation;
   const expected = resultsOf(simulation, numbers).map(
-    ({ text, subject, requirement, standing, brief, couldNotFail }) => {
+    ({ text, subject, requirement, standing, brief, couldNotFail }, index) => {
       const isShown = isMeantToBreak(requirement);
       return {
         // "no zombie: violated" would read like a mistake.
-        text: isShown ? text.replace(/: .*$/, '') : text,
+        text: isShown ? text.replace(/: .*$/, '') : inWords(simulation.plan.expect[index]),
         mark: isShown && MARKS[standing] === 'right' ? 'shown' : MARKS[standing],
         property: requirement === 'bounds' || requirement === 'sometimes' ? null : subject,
         note: couldNotFail === null ? brief : `could not have failed: ${couldNotFail}`,
@@ -39,6 +39,17 @@ export function standingsOf(simulation: Simulation, numbers: Numbers): readonly 
     },
     ...expected,
   ];
+}
+
+/** A deadline as a time of the run: "stable within 1m30s of 1m10s" is for those who write scenarios. */
+function inWords({ text, subject, requirement }: Expectation): string {
+  if (!('since' in requirement)) return text;
+  const { kind, since, withinUs } = requirement;
+  const due =
+    since.kind === 'instant'
+      ? `by ${formatDuration(since.us + withinUs)}`
+      : `within ${formatDuration(withinUs)} of the last fault`;
+  return `${subject.name}: true ${due}${kind === 'stable' ? ', and stays true' : ''}`;
 }
 
 const MARKS: Readonly<Record<Standing, Mark | null>> = { met: 'right', holding: 'right', open: null, broken: 'wrong' };

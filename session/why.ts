@@ -3,7 +3,13 @@
 import { eventBudget } from '../sim/hunt/has-time.ts';
 import type { Address } from '../sim/index.ts';
 import { explain } from '../sim/why/explain.ts';
-import { type Explanation as Found, planWithInjections, processesOf, type Question } from '../sim/why/question.ts';
+import {
+  type Explanation as Found,
+  planWithInjections,
+  processesOf,
+  type Question,
+  type Sentence,
+} from '../sim/why/question.ts';
 import { opening } from '../sim/why/sentences.ts';
 import type { Driver } from './driver.ts';
 import { type Entry, entryFor } from './event-log.ts';
@@ -30,24 +36,62 @@ const BUDGET = 1_500_000;
 /** Pauses of the work, a millisecond or two apart, before the screen gets its turn: at first, and later. */
 const [AT_ONCE, SLICE] = [200, 20];
 
-/** Explains the player's moment. @returns what stops the work. */
-export function explainInTurns(
-  question: Question,
-  { simulation }: Player,
-  driver: Driver,
-  show: (found: Explanation) => void,
-): () => void {
-  const work = explain(planWithInjections(simulation), question, eventBudget(question.event + BUDGET));
-  let cancel = () => {};
-  const turn = (pauses: number) => {
-    let found: Found | undefined;
-    for (let left = pauses; left > 0 && found === undefined; left--) found = work.next().value;
-    if (found !== undefined) show(forScreens(found));
-    if (found?.isFinal !== true) cancel = driver.meanwhile(() => turn(SLICE));
-  };
-  show(forScreens({ ...opening(question, simulation), steps: [], isFinal: false }));
-  turn(AT_ONCE);
-  return () => cancel();
+export class Explainer {
+  /** Shown until it is dismissed. */
+  explanation: Explanation | null = null;
+  private readonly player: Player;
+  private readonly driver: Driver;
+  private asked: { readonly question: Question; readonly line: number } | null = null;
+  private stop = () => {};
+  /** How many of its causes were tried in turn. */
+  private tried = 0;
+
+  constructor(player: Player, driver: Driver) {
+    this.player = player;
+    this.driver = driver;
+  }
+
+  /** Explains the player's moment. */
+  ask(question: Question): void {
+    const { simulation, line } = this.player;
+    this.dismiss();
+    this.asked = { question, line: line.id };
+    this.explanation = forScreens({ ...opening(question, simulation), steps: [], isFinal: false });
+    const work = explain(planWithInjections(simulation), question, eventBudget(question.event + BUDGET));
+    const turn = (pauses: number) => {
+      let found: Found | undefined;
+      for (let left = pauses; left > 0 && found === undefined; left--) found = work.next().value;
+      if (found !== undefined) this.explanation = forScreens(found);
+      if (found !== undefined) this.driver.wake();
+      if (found?.isFinal !== true) this.stop = this.driver.meanwhile(() => turn(SLICE));
+    };
+    turn(AT_ONCE);
+  }
+
+  dismiss(): void {
+    this.stop();
+    this.explanation = null;
+    this.asked = null;
+    this.tried = 0;
+  }
+
+  /** Whether the run stands at the moment that is explained. */
+  get isHere(): boolean {
+    return this.asked?.line === this.player.line.id && this.asked.question.event === this.player.simulation.events;
+  }
+
+  /** Goes to the moment before a cause, by default the next one. @returns the change that leaves it out. */
+  goBefore(cause: number | undefined): Sentence['without'] {
+    const { player } = this;
+    const changes = this.explanation?.sentences.flatMap(({ without }) => without ?? []) ?? [];
+    const change = changes[cause ?? this.tried++ % changes.length];
+    if (change === undefined) return undefined;
+    this.driver.halt();
+    const line = player.lines.find(({ id }) => id === this.asked?.line) ?? player.line;
+    player.goTo({ line, event: Math.max(change.afterEvent, player.firstEvent), timeUs: null });
+    player.arrive();
+    return change;
+  }
 }
 
 export function forScreens({ question, sentences, steps, isFinal }: Found): Explanation {

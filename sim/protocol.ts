@@ -8,6 +8,7 @@ export type * from './contract/input.ts';
 export * from './contract/machine.ts';
 export * from './contract/messages.ts';
 export * from './contract/protocol-types.ts';
+export * from './contract/scene.ts';
 export * from './contract/system.ts';
 export type { Finding, Violation } from './contract/violation.ts';
 export type * from './contract/world.ts';

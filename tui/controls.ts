@@ -15,13 +15,13 @@ import { initialScreen, type PanelName, type Screen, type Ui } from './model/ui.
 import { layoutOf } from './screen/layout.ts';
 import type { Size } from './screen/surface.ts';
 import { type Colours, type Theme, themeOf } from './screen/theme.ts';
-import { pictureOf } from './views/index.ts';
 
 export interface ControlsOptions extends SessionOptions {
   readonly size: Size;
   readonly colours: Colours;
   readonly large: boolean;
   readonly main: PanelName;
+  readonly introduces?: boolean;
   readonly quit: () => void;
   /** Draws the whole screen again. */
   readonly repaint?: () => void;
@@ -84,6 +84,7 @@ export class Controls {
 
   /** A key was pressed. @param key its name or character. */
   press(key: string): void {
+    this.screen = { ...this.screen, introduces: false };
     const action = pressed(key, this.ui);
     if (action !== null) this.dispatch(action);
   }
@@ -119,9 +120,14 @@ export class Controls {
     const { ui, state } = this.getSnapshot();
     const { moment } = state;
     const { size } = ui;
+    const { form, marks } = moment.scene;
+    const onRing =
+      form === 'ring'
+        ? marks.flatMap(({ process, state }) => (state === 'stopped' || state === 'gone' ? [] : (process ?? [])))
+        : [];
     return {
       moment,
-      order: pictureOf(moment.about.system).order?.(moment.view) ?? moment.peers.map(({ address }) => address),
+      order: [...new Set([...onRing, ...moment.peers.map(({ address }) => address)])],
       panels: layoutOf(size, ui, moment).columns.flatMap(({ panels }) => panels.map(({ name }) => name)),
       page: Math.max(1, Math.floor(size.rows / 3)),
       pathAtCursor: pathAtCursor(ui, moment),

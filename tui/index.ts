@@ -12,6 +12,7 @@ import type { Session, SessionOptions } from '../session/session.ts';
 import { parseSpeed, REAL_TIME, type Speed } from '../session/speed.ts';
 import type { SessionResult } from '../session/state.ts';
 import { parseDuration } from '../sim/index.ts';
+import { partsOf } from '../sim/scenario/head.ts';
 import { nearest } from '../sim/scenario/nearest.ts';
 import { castLines, settle, stoppedClock } from './cast.ts';
 import { PANELS } from './components/panels.ts';
@@ -121,6 +122,7 @@ interface Settings {
   readonly speed: Speed;
   readonly playing: boolean;
   readonly atUs: number | null;
+  readonly introduces: boolean;
   readonly main: PanelName;
   readonly steps: readonly ScriptStep[] | null;
 }
@@ -128,8 +130,10 @@ interface Settings {
 function settingsOf({
   flags,
   plan,
+  scenario,
+  recordings,
   limitUs = plan.durationUs,
-}: Pick<DashboardOptions, 'flags' | 'plan' | 'limitUs'>): Settings {
+}: Pick<DashboardOptions, 'flags' | 'plan' | 'scenario' | 'recordings' | 'limitUs'>): Settings {
   const atUs = flags.at === undefined ? null : parseDuration(flags.at);
   if (flags.at !== undefined && (atUs === null || atUs > limitUs)) {
     throw new DashboardError(`--at ${flags.at}: expected a time of the run, such as 3m20s`);
@@ -137,13 +141,22 @@ function settingsOf({
   const speed = flags.speed === undefined ? REAL_TIME : parseSpeed(flags.speed);
   if (speed === null)
     throw new DashboardError(`--speed ${flags.speed}: expected 0.1, x10, 4/s (events a second) or max`);
+  const isPlain = [flags.paused, flags.speed, flags.script, recordings?.replay].every((wish) => !wish);
   return {
+    introduces: atUs === null && flags.view === undefined && partsOf(scenario.head).length > 0,
     speed,
     playing: flags.paused !== true && atUs === null,
-    atUs,
+    atUs: atUs ?? (isPlain ? openingUs(plan, limitUs) : null),
     main: mainOf(flags.view),
     steps: stepsOf(flags.script),
   };
+}
+
+/** Shortly before peers begin to come and go, if the scenario does nothing else for a long time; otherwise null. */
+function openingUs({ actions, churn }: DashboardOptions['plan'], limitUs: number): number | null {
+  const firstUs = Math.min(...churn.map(({ fromUs }) => fromUs));
+  const isQuiet = firstUs >= 20e6 && firstUs < limitUs && actions.every(({ atUs }) => atUs >= firstUs);
+  return isQuiet ? firstUs - 2e6 : null;
 }
 
 function mainOf(view: string | undefined): PanelName {
@@ -165,9 +178,21 @@ function stepsOf(script: DashboardFlags['script']): readonly ScriptStep[] | null
 
 function screenOptions(
   { plan, limitUs, scenario, edits, flags, recordings, save }: Omit<DashboardOptions, 'terminal' | 'colour'>,
-  { main, speed, playing }: Settings,
+  { main, speed, playing, introduces }: Settings,
 ) {
-  return { plan, limitUs, scenario, edits, recordings, save, large: flags.large ?? false, main, speed, playing };
+  return {
+    plan,
+    limitUs,
+    scenario,
+    edits,
+    recordings,
+    save,
+    large: flags.large ?? false,
+    main,
+    speed,
+    playing,
+    introduces,
+  };
 }
 
 /** Where there is no terminal, a cast has this size. */

@@ -20,6 +20,7 @@ export interface RemoteState {
   readonly refusal: string | null;
   /** Another version made the run's address, and the run is not the same in this one. */
   readonly isOther: boolean;
+  readonly hasActed: boolean;
 }
 
 export class RemoteSession {
@@ -50,6 +51,7 @@ export class RemoteSession {
   readonly getSnapshot = (): RemoteState => this.state;
 
   readonly act: Act = (action) => {
+    this.state = { ...this.state, hasActed: true };
     this.ask({ kind: 'act', action });
   };
 
@@ -146,5 +148,5 @@ export class RemoteSession {
 }
 
 function beginningOf(run: RunData): RemoteState {
-  return { run, page: null, atMs: 0, outline: null, failure: null, refusal: null, isOther: false };
+  return { run, page: null, atMs: 0, outline: null, failure: null, refusal: null, isOther: false, hasActed: false };
 }

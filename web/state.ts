@@ -24,7 +24,7 @@ import type { Finding, SessionState } from '../session/state.ts';
 import type { Texts } from '../session/texts.ts';
 import { type Choice, choices } from '../session/what-if.ts';
 import type { Explanation } from '../session/why.ts';
-import type { Leg, OperationRecord } from '../sim/index.ts';
+import type { OperationRecord } from '../sim/index.ts';
 import { type LessonChoice, lessonPanel } from '../sim/recording/lesson.ts';
 import { headline } from '../sim/report/format.ts';
 
@@ -43,11 +43,11 @@ export interface PageState {
   readonly peers: readonly Peer[];
   readonly flights: readonly Flight[];
   readonly losses: readonly Loss[];
-  readonly view: unknown;
+  readonly scene: Moment['scene'];
   readonly selected: number | null;
   readonly inspected: PlainInspected | null;
   readonly followed: PlainAnswer | null;
-  readonly legs: readonly Leg[];
+  readonly held: string | null;
   readonly answers: readonly PlainAnswer[];
   readonly counts: AnswerCounts;
   readonly standings: readonly ExpectationStanding[];
@@ -85,7 +85,7 @@ export interface PlainAnswer {
   readonly at: string;
   readonly question: string;
   readonly answer: string;
-  /** As the protocol gave it; its picture knows the type. */
+  /** As the protocol gave it. */
   readonly outcome: unknown;
   /** Null while there is no answer. */
   readonly verdict: string | null;
@@ -180,11 +180,11 @@ export function pageStateOf(state: SessionState, filter: string): PageState {
     // Their texts are made when they are asked for, and a message between threads has only values.
     flights: moment.flights.map((flight) => ({ ...flight, text: flight.text })),
     losses: moment.losses.map((loss) => ({ ...loss, text: loss.text })),
-    view: moment.view,
+    scene: moment.scene,
     selected,
     inspected: inspectedOf(moment),
     followed: moment.followed === null ? null : answerOf(moment.followed, moment),
-    legs: moment.legs,
+    held: moment.held,
     answers: moment.answers.map((record) => answerOf(record, moment)),
     counts: answerCounts(moment.figures),
     standings: moment.standings,

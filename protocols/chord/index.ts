@@ -7,7 +7,7 @@
  *   `routines.ts`, and arithmetic on the circle from `identifiers.ts`.
  * - What a scenario can say: `config.ts`, `variants.ts`, `membership.ts`, `operations.ts`.
  * - What is said of a run: `judge.ts` (with `timeline.ts`, membership through time), `properties.ts` (with `ring.ts`,
- *   the ring in Zave's terms), `metrics.ts`, `describe.ts`, `view.ts`.
+ *   the ring in Zave's terms), `metrics.ts`, `describe.ts`, `view.ts`, `scene.ts`.
  */
 import type { System } from '../../sim/protocol.ts';
 import { type ChordSettings, chordSettings, configureChord } from './config.ts';
@@ -20,6 +20,7 @@ import { gauges, metrics, summary } from './metrics.ts';
 import { operations } from './operations.ts';
 import { peer } from './peer.ts';
 import { properties } from './properties.ts';
+import { scene } from './scene.ts';
 import type { ChordTypes } from './types.ts';
 import { variants } from './variants.ts';
 import { type ChordView, view } from './view.ts';
@@ -47,5 +48,6 @@ export const chord: System<ChordTypes, Judged, ChordSettings, ChordView> = {
   describe,
   explain,
   flaws,
+  scene,
   view,
 };

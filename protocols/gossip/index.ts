@@ -20,6 +20,7 @@ import { gauges, METRICS, summary } from './metrics.ts';
 import { OPERATIONS } from './operations.ts';
 import { peer } from './peer.ts';
 import { PROPERTIES } from './properties.ts';
+import { scene } from './scene.ts';
 import type { GossipTypes } from './types.ts';
 import { VARIANTS } from './variants.ts';
 import { type GossipView, view } from './view.ts';
@@ -46,5 +47,6 @@ export const gossip: System<GossipTypes, Judged, GossipSettings, GossipView> = {
   corrections: [
     { since: '0.3.0', what: 'Lists of members use no metadata older than `maxAge`, if the variant promises that.' },
   ],
+  scene,
   view,
 };

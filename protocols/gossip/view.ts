@@ -84,8 +84,19 @@ export interface Talk {
 export const MATRIX_SIDE = 64;
 
 export function view(world: World<GossipTypes>, judged: Judged, focus: ViewFocus): GossipView {
-  const shown = windowOf(world.size, focus.selected ?? 0);
-  const origins = publishedAround(judged, focus.selected ?? 0);
+  return viewWith(world, judged, focus.selected ?? 0, []);
+}
+
+/** The peers around one, and some more wherever they are. */
+export function viewWith(
+  world: World<GossipTypes>,
+  judged: Judged,
+  around: Address,
+  more: readonly Address[],
+): GossipView {
+  const sorted = (...peers: readonly Address[]) => [...new Set(peers)].sort((a, b) => a - b);
+  const shown = sorted(...windowOf(world.size, around), ...more);
+  const origins = sorted(...publishedAround(judged, around), ...more.filter((peer) => get(judged.origins, peer)));
   return {
     strategy: world.config.strategy,
     peers: shown.map((address) => peerView(world, address)),

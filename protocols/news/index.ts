@@ -37,6 +37,7 @@ import { gauges, METRICS, summary } from './metrics.ts';
 import { node } from './node.ts';
 import { OPERATIONS } from './operations.ts';
 import { PROPERTIES } from './properties.ts';
+import { scene } from './scene.ts';
 import type { NewsTypes } from './types.ts';
 import { VARIANTS } from './variants.ts';
 import { type NewsView, view } from './view.ts';
@@ -80,5 +81,6 @@ export const news: System<NewsTypes, Judged, NewsSettings, NewsView> = {
   messages: MESSAGES,
   describe,
   flaws,
+  scene,
   view,
 };

@@ -19,6 +19,7 @@ import { gauges, METRICS, summary } from './metrics.ts';
 import { node } from './node.ts';
 import { OPERATIONS } from './operations.ts';
 import { PROPERTIES } from './properties.ts';
+import { scene } from './scene.ts';
 import { supernode as supernodeMachine } from './supernode.ts';
 import type { SupernodeTypes } from './types.ts';
 import { VARIANTS } from './variants.ts';
@@ -50,5 +51,6 @@ export const supernode: System<SupernodeTypes, Judged, SupernodeSettings, Supern
   describe,
   explain,
   flaws,
+  scene,
   view,
 };

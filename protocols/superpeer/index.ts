@@ -21,6 +21,7 @@ import { gauges, METRICS, summary } from './metrics.ts';
 import { OPERATIONS } from './operations.ts';
 import { peer } from './peer.ts';
 import { PROPERTIES } from './properties.ts';
+import { scene } from './scene.ts';
 import { superpeer as superpeerMachine } from './superpeer.ts';
 import type { SuperpeerTypes } from './types.ts';
 import { VARIANTS } from './variants.ts';
@@ -56,5 +57,6 @@ export const superpeer: System<SuperpeerTypes, Judged, SuperpeerSettings, Superp
   describe,
   explain,
   flaws,
+  scene,
   view,
 };

@@ -3,6 +3,7 @@ import type { Random } from '../random/random.ts';
 import type { Machine } from './machine.ts';
 import type { MessageTable, NameOf } from './messages.ts';
 import type { Address, Kinded, ProtocolTypes } from './protocol-types.ts';
+import type { Scene, SceneFocus } from './scene.ts';
 import type { Violation } from './violation.ts';
 import type { Judgement, Observation, OperationRecord, ProcessView, World } from './world.ts';
 
@@ -49,7 +50,9 @@ export interface System<P extends ProtocolTypes = ProtocolTypes, J = unknown, Se
   readonly flaws?: Flaws;
   /** What its processes did wrong in earlier versions: a recording from then may differ because of it. */
   readonly corrections?: readonly Correction[];
-  /** The data for the system's picture, without colours or screen coordinates. */
+  /** Its picture. Default: the processes on a circle, and who asks whom. */
+  scene?(world: World<P>, judged: J, focus: SceneFocus<P>): Scene;
+  /** The world in the system's own terms, for programs. Without a scene, a `CircleView` is drawn. */
   view(world: World<P>, judged: J, focus: ViewFocus): View;
 }
 
@@ -392,10 +395,7 @@ export interface Leg {
   readonly subject: Kinded | null;
 }
 
-/**
- * What `view` can return for a system of your own. The page draws its processes on a circle, in this
- * order, with the links. The dashboard marks the processes that have a link with the selected one.
- */
+/** What `view` can return: the processes are drawn on a circle, in this order, with the links. */
 export interface CircleView {
   /** Processes that are missing here come last. */
   readonly order: readonly Address[];

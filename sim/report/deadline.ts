@@ -30,7 +30,7 @@ export function deadlineFinding(requirement: Deadline, decision: Decision, watch
     const finding = `the deadline, ${at(deadlineUs)}, is after the end of the run, ${at(nowUs)}`;
     return { standing, brief: `due by ${at(deadlineUs)}`, finding };
   }
-  if (nowUs < sinceUs) return soFar(standing, `from ${at(sinceUs)} on`, run);
+  if (nowUs < sinceUs) return soFar(standing, `not checked before ${at(sinceUs)}`, run);
   const trueUs = atUs ?? firstWithin(watch.trueIntervals, deadlineUs, nowUs);
   if (trueUs === null || (requirement.kind === 'stable' && atUs === null))
     return stillFalse(requirement, standing, deadlineUs, watch, run);

@@ -93,7 +93,7 @@ function propertyFinding(
     case 'always':
       if (atUs !== null) return broke(`false at ${when}`, because(watch, atUs), atUs);
       if (standing === 'met') return { standing, brief: '', finding: `held ${checked(watch)}` };
-      if (standing === 'open') return soFar(standing, `from ${at(requirement.fromUs)} on`, evidence);
+      if (standing === 'open') return soFar(standing, `not checked before ${at(requirement.fromUs)}`, evidence);
       return soFar(standing, '', evidence, 'held so far');
     case 'never':
       if (atUs !== null) return broke(`true at ${when}`, '', atUs);

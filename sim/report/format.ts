@@ -29,12 +29,17 @@ export function formatValue(value: number, unit: string, digits = 4): string {
     case 'ratio':
       return formatShare(value);
     case '':
+    case 'count':
       return formatNumber(value, digits);
     default:
       return unit.startsWith('1/')
         ? `${formatNumber(value, digits)}${unit.slice(1)}`
-        : `${formatNumber(value, digits)} ${unit}`;
+        : `${formatNumber(value, digits)} ${value === 1 ? singularOf(unit) : unit}`;
   }
+}
+
+function singularOf(unit: string): string {
+  return unit.replace(/(?<=[a-z]{2})ies$/, 'y').replace(/(?<=ch)es$|(?<=[a-z]{2}[^s])s$/, '');
 }
 
 /** An exact virtual time for an option: `12.000001s`. */

@@ -18,6 +18,15 @@ export function headOf(text: string): Head {
   return { head: lines.join('\n').trim(), shows };
 }
 
+/** What a head says after `Shows:`, `Look at:` and `Expect:`. */
+export function partsOf(head: string): readonly (readonly [name: string, text: string])[] {
+  const lines = head.split('\n');
+  return lines.flatMap((line, index) => {
+    const [, name, text] = /^ *(Shows|Look at|Expect): *(\S.*)/.exec(line) ?? [];
+    return name === undefined ? [] : [[name, [text, ...continued(lines, index)].join(' ')] as const];
+  });
+}
+
 const SHOWS = /^ *Shows: *\S/;
 
 /** The comments before the content, divided by empty lines. */

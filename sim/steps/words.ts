@@ -13,7 +13,7 @@ import type { Fact } from './recorder.ts';
 /** The system and the processes that a text needs for its names. */
 export interface TextContext {
   readonly system: Pick<System, 'describe' | 'messages' | 'corrections'>;
-  readonly world: Pick<World, 'size' | 'process'>;
+  readonly world: Pick<World, 'size' | 'process' | 'named'>;
 }
 
 export function textContextOf<P extends ProtocolTypes>({

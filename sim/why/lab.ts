@@ -101,7 +101,8 @@ export class Lab {
       this.deadlineUs ?? question.us + Math.min(Math.max(Math.floor(question.us / 20), 2 * SECOND), 15 * SECOND);
     yield* this.recordUntil(this.untilUs, () => false);
     const all = Array.from({ length: run.world.size }, (_, address) => run.world.process(address));
-    this.context = { ...this.context, world: { size: all.length, process: (address) => all[address] } };
+    const named = (name: string) => all.find((process) => process.name === name);
+    this.context = { ...this.context, world: { size: all.length, process: (address) => all[address], named } };
     this.isRecording = false;
     this.recorder.interrupt(true);
   }

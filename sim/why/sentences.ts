@@ -9,8 +9,17 @@ import type { Trait } from './cures.ts';
 import type { Lab } from './lab.ts';
 import { processesOf, type Question, type Sentence, type ToldStep } from './question.ts';
 
+/** A fault that strikes more processes is told without their names. */
+const MOST_NAMED = 8;
+
 export function sentence(text: string, processes: readonly number[] = []): Sentence {
   return { text: /[.!?]$/.test(text) ? text : `${text}.`, processes };
+}
+
+/** It is also about the processes whose names it has. A mere number may be a key, so that does not count. */
+function naming(text: string, about: readonly number[], { world }: TextContext): Sentence {
+  const named = (text.match(/\p{L}[\p{L}\d-]*/gu) ?? []).flatMap((word) => world.named(word)?.address ?? []);
+  return sentence(text, [...new Set([...about, ...named])]);
 }
 
 /** What a run says at the moment of the question. The system's own reason comes first. */
@@ -25,8 +34,12 @@ export function opening(asked: Question, run: Simulation): { question: string; s
     about: readonly number[],
   ) => {
     const reason = given ?? { sentences: [], processes: [] };
-    const own = reason.sentences.map((text) => sentence(text, reason.processes));
-    return { question, reason, sentences: [...own, ...texts.flatMap((text) => (text ? sentence(text, about) : []))] };
+    const own = reason.sentences.map((text) => naming(text, reason.processes, context));
+    return {
+      question,
+      reason,
+      sentences: [...own, ...texts.flatMap((text) => (text ? naming(text, about, context) : []))],
+    };
   };
   if (asked.kind === 'answer') {
     const { id, issuer, operation, outcome, judgement, startUs, endUs } = asked.record;
@@ -75,7 +88,8 @@ export function stepText({ step, fact }: ToldStep, context: TextContext): string
   const lacking = struck
     .map((address) => nameOf(address, context))
     .filter((name) => !text.split(/[ ,()]+/).includes(name));
-  return text.replace(/^churn: /, '') + (lacking.length === 0 ? '' : ` (${lacking.join(', ')})`);
+  const isTold = lacking.length > 0 && lacking.length <= MOST_NAMED;
+  return text.replace(/^churn: /, '') + (isTold ? ` (${lacking.join(', ')})` : '');
 }
 
 function otherwise({ question, deadlineUs }: Lab): string {
@@ -98,9 +112,13 @@ export function causeSentence(cause: Cause, lab: Lab): Sentence {
     text = `${each} would have been enough: ${cause.map(named).join(', ')}. Without ${all}, ${otherwise(lab)}`;
   }
   const facts = cause.flatMap((thing) => (thing.kind === 'fault' ? thing.step.facts : thing.fact));
+  const struck = [...new Set(facts.flatMap(processesOf))];
   const labels = cause.map((thing) => (thing.kind === 'loss' ? 'the lost packet arrives' : `without ${named(thing)}`));
   const without = changeFor(cause);
-  return { ...sentence(text, facts.flatMap(processesOf)), ...(without && { without: { ...without, labels } }) };
+  return {
+    ...naming(text, struck.length > MOST_NAMED ? [] : struck, lab.context),
+    ...(without && { without: { ...without, labels } }),
+  };
 }
 
 export function cureSentence(traits: readonly Trait[], lab: Lab): Sentence {

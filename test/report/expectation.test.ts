@@ -241,7 +241,7 @@ describe('the screens say in a few words', () => {
     [sometimes, '0- 20+ 30-', until(60), 'met', 'at 20us'],
     [always(), '0+', until(60), 'holding', ''],
     [always(), '0+ 20- 30+', until(60), 'broken', 'false at 20us'],
-    [always(70), '0+', until(60), 'open', 'from 70us on'],
+    [always(70), '0+', until(60), 'open', 'not checked before 70us'],
     [violated, '0-', until(60), 'open', 'not true yet'],
     [violated, '0+ 20- 30+', until(60), 'met', 'broke at 20us, as expected'],
     [forGood, '0+ 20-', until(60), 'holding', 'false since 20us, as expected'],
@@ -253,7 +253,7 @@ describe('the screens say in a few words', () => {
     [stable(20, lastFault), '0+ 10- 35+', { lastFaultUs: 10 }, 'broken', '5us late, at 35us'],
     [stable(20, lastFault), '0+', until(40), 'holding', 'so far'],
     [stable(20, lastFault), '0+', { lastFaultUs: null, complete: false }, 'open', 'no fault yet'],
-    [eventually(20, instant(50)), '0-', until(40), 'open', 'from 50us on'],
+    [eventually(20, instant(50)), '0-', until(40), 'open', 'not checked before 50us'],
   ])('%j, seen %s, %j: %s', (requirement, text, given, standing, brief) => {
     expect(ofProperty(requirement, seen(text), given)).toMatchObject({ standing, brief });
   });

@@ -19,7 +19,7 @@ describe('a sitting', () => {
     const { dashboard, press, screen } = sit(quietPlan());
     press('g', ...keysOf('2s'), 'enter', 's', ...keysOf('n3'), 'enter');
     expect(dashboard.ui.selected).toBe(3);
-    expect(screen()).toContain('▸● n3');
+    expect(screen()).toContain('▸n3');
     press('enter');
     expect(dashboard.ui.main).toBe('inspector');
     expect(screen()).toContain('Timers');

@@ -89,6 +89,8 @@ describe('the clock on the wall', () => {
     expect(event).toBeGreaterThan(10_000);
     expect(player.log.coversFrom(event - 400)).toBe(true);
     const known = player.simulation.fingerprint;
+    // The first frame of the pause looks up the messages of the followed request.
+    session.getSnapshot();
     let executed = 0;
     const original = player.simulation.runUntil.bind(player.simulation);
     player.simulation.runUntil = (timeUs, atMost) => {

@@ -111,7 +111,7 @@ describe('without colours', () => {
     const rows = frameOf(dashboard).join('\n');
     // biome-ignore lint/suspicious/noControlCharactersInRegex: escape sequences begin with one
     expect(rows.match(/\u001b\[[\d;]*m/g)?.filter((codes) => /[34]8;|\[(?:\d;)*[39]\d/.test(codes))).toEqual([]);
-    for (const sign of ['▸● n2', '✕', '○', '‖ paused', '▸Log']) expect(coloured).toContain(sign);
+    for (const sign of ['▸n2', '✕', '∘', '‖ paused', '▸Log']) expect(coloured).toContain(sign);
   });
 });
 

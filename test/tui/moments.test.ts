@@ -1,7 +1,6 @@
 /** A run of each system at its start, at its first fault and at its end, as it is seen on three terminals. */
 
 import { describe, expect, it } from 'vitest';
-import type { ChordView } from '../../protocols/chord/view.ts';
 import { isLong } from '../long.ts';
 import { screenText } from './support/golden.ts';
 import { shipped } from './support/scenarios.ts';
@@ -35,14 +34,3 @@ describe.each(['chord-churn', 'supernode-failover', 'superpeer-crash', 'news-dea
     });
   },
 );
-
-it('when peers have come and gone, every living member is on the ring', () => {
-  const { plan, scenario } = shipped('chord-come-and-go');
-  const { dashboard, session, press } = sit(plan, { scenario, size: { columns: 120, rows: 40 } });
-  press('end');
-  const { view } = session.getSnapshot().moment;
-  const { members, rings, peers } = view as ChordView;
-  const living = peers.filter(({ status, phase }) => status === 'up' && phase === 'member');
-  expect([rings, living.length, living.every(({ onRing }) => onRing)]).toEqual([1, members, true]);
-  expect(screenText(dashboard)).toContain(`${members} members`);
-});

@@ -4,10 +4,9 @@ import { createElement } from 'react';
 import { describe, expect, it } from 'vitest';
 import { sparkline, thinned } from '../../session/sparkline.ts';
 import { Canvas, plot } from '../../tui/screen/canvas.ts';
-import { placeLabel } from '../../tui/screen/labels.ts';
 import { bold, inverted, MUTED, PLAIN, style } from '../../tui/screen/style.ts';
 import { Surface } from '../../tui/screen/surface.ts';
-import { GLYPHS, themeOf } from '../../tui/screen/theme.ts';
+import { themeOf } from '../../tui/screen/theme.ts';
 import { clipped, padded, widthOf, wrapped } from '../../tui/screen/width.ts';
 import { runs } from '../long.ts';
 
@@ -70,7 +69,7 @@ describe('a surface', () => {
     fc.assert(
       fc.property(writes, (all) => {
         const surface = new Surface({ columns: 20, rows: 4 });
-        for (const [x, y, text] of all) surface.text(x, y, text, style('warn', 'bold'));
+        for (const [x, y, text] of all) surface.text(x, y, text, bold(style('warn')));
         for (let y = 0; y < 4; y++) {
           expect(widthOf(surface.plainRow(y))).toBe(20);
           expect(fits(surface.styledRows(themeOf('dark'))[y], 20)).toBe(true);
@@ -122,26 +121,15 @@ describe('a theme', () => {
   it('has nothing faint in large type', () => {
     expect(themeOf('dark', true).change(null, style('muted'))).toBe('\u001b[1m');
   });
-
-  it('has glyphs of one column, all different where they mean different things', () => {
-    for (const glyph of Object.values(GLYPHS)) expect(widthOf(glyph)).toBe(1);
-    const states = [GLYPHS.up, GLYPHS.paused, GLYPHS.down, GLYPHS.gone, GLYPHS.joining, GLYPHS.marked];
-    expect(new Set(states).size).toBe(states.length);
-  });
 });
 
 describe('dots', () => {
-  it('make lines and circles', () => {
+  it('make lines', () => {
     const canvas = new Canvas(4, 2);
     canvas.line(0, 0, 7, 7, PLAIN);
     const surface = new Surface({ columns: 4, rows: 2 });
     canvas.drawOn(surface);
     expect(surface.plain()).toBe('⠑⢄\n  ⠑⢄');
-    const round = new Canvas(8, 4);
-    round.arc({ x: 8, y: 8 }, { x: 7.5, y: 7.5 }, 0, 1, PLAIN);
-    const ring = new Surface({ columns: 8, rows: 4 });
-    round.drawOn(ring);
-    expect(ring.plain()).toBe([' ⡤⠒⠉⠉⠒⢤', '⡜      ⢣', '⢣      ⡜', ' ⠓⠤⣀⣀⠤⠚'].join('\n'));
   });
 
   it('outside are not drawn', () => {
@@ -177,18 +165,5 @@ describe('numbers as bars', () => {
   it('are plotted as a line', () => {
     expect(plot([0, 1, 2, 3], 4, 2, PLAIN, 0, 3).plain()).toBe(' ⢀⠔⠉\n⡔⠁');
     expect(plot([0, Number.NaN, 3], 4, 2, PLAIN, 0, 3).plain()).toBe('   ⠈\n⡀');
-  });
-});
-
-describe('labels', () => {
-  it('stand where there is room, with room around them, or nowhere', () => {
-    const surface = new Surface({ columns: 12, rows: 3 });
-    surface.put(5, 1, '●');
-    expect(placeLabel(surface, { x: 5, y: 1 }, 'one', PLAIN)).toBe(true);
-    expect(placeLabel(surface, { x: 5, y: 1 }, 'two', PLAIN)).toBe(true);
-    expect(placeLabel(surface, { x: 5, y: 1 }, 'three', PLAIN)).toBe(true);
-    expect(placeLabel(surface, { x: 5, y: 1 }, 'a long one', PLAIN)).toBe(true);
-    expect(placeLabel(surface, { x: 5, y: 1 }, 'five', PLAIN)).toBe(false);
-    expect(surface.plain()).toBe('a long one\n two ● one\n   three');
   });
 });

@@ -1,11 +1,14 @@
 /** The editor in a real browser: it completes keys and values, and shows a mistake until it is corrected. */
+import { readFileSync } from 'node:fs';
 import type { Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { serve } from '../../cli/site/serve.ts';
 import { executablePath, launch } from '../../scripts/browser.ts';
+import { unpacked } from '../../web/link.ts';
 import { LOCAL, newTab, site, soon } from './browser.ts';
+import { expectPinned } from './pinned.ts';
 
 let browser: Browser;
 let server: Server;
@@ -39,6 +42,16 @@ describe.skipIf(executablePath === undefined)('the editor', () => {
     server?.close();
   });
 
+  it('begins with a small scenario and its run', async () => {
+    await page.frameLocator('iframe').locator('#picture').waitFor();
+    await expectPinned(page, '.editor', 'editor');
+  });
+
+  it('explains a key under the pointer', async () => {
+    await page.locator('.cm-line span', { hasText: 'idBits' }).hover();
+    expect(await page.locator('.meaning').textContent()).toMatch(/bits/i);
+  });
+
   it('completes a key, and then its value', async () => {
     await goToEndOfLine(7);
     await page.keyboard.press('Enter');
@@ -65,7 +78,11 @@ describe.skipIf(executablePath === undefined)('the editor', () => {
     await soon(async () => expect(await mistakes.textContent()).toMatch(/^3:8nodes: found "8x", expected a number/));
     expect(await page.locator('.cm-lintRange-error').textContent()).toBe('8x');
     expect(await page.getByRole('button', { name: '1 mistake to correct' }).isDisabled()).toBe(true);
-    await page.keyboard.press('Backspace');
+    await expectPinned(page, '.editor', 'editor-mistake');
+    await goToEndOfLine(5);
+    await mistakes.getByRole('button').click();
+    await page.keyboard.press('ArrowRight');
+    await page.keyboard.press('Delete');
     await soon(async () => expect(await mistakes.textContent()).toBe(''));
   });
 
@@ -92,6 +109,34 @@ describe.skipIf(executablePath === undefined)('the editor', () => {
     await page.keyboard.type('5');
     await page.keyboard.press('Control+Enter');
     await soon(async () => expect(await peers.count()).toBe(5));
+  });
+
+  it('keeps text and seed in its address', async () => {
+    await page.getByLabel('Seed').fill('7');
+    await soon(async () => expect((await unpacked(page.url().split('#')[1])).seed).toBe('7'));
+    await page.reload();
+    expect([await textOfLine(3), await page.getByLabel('Seed').inputValue()]).toEqual(['nodes: 5', '7']);
+  });
+
+  it('saves the text, and opens a file', async () => {
+    const [download] = await Promise.all([page.waitForEvent('download'), page.getByText('Save').click()]);
+    expect(download.suggestedFilename()).toBe('my-scenario.yaml');
+    expect(readFileSync(await download.path(), 'utf8')).toContain('nodes: 5\n');
+    const [chooser] = await Promise.all([
+      page.waitForEvent('filechooser'),
+      page.getByText('Open', { exact: true }).click(),
+    ]);
+    await chooser.setFiles('scenarios/chord-ring.yaml');
+    await page.locator('header .title', { hasText: 'chord-ring.yaml' }).waitFor();
+    expect([await textOfLine(1), await page.getByLabel('Seed').inputValue()]).toEqual([
+      readFileSync('scenarios/chord-ring.yaml', 'utf8').split('\n')[0],
+      '',
+    ]);
+  });
+
+  it('says that an address is cut', async () => {
+    await page.evaluate("location.hash = 'cut'");
+    await page.getByText(/^This address is incomplete, so its scenario cannot be read/).waitFor();
   });
 
   it('keeps to the policy of the site', () => expect(problems).toEqual([]));

@@ -72,7 +72,7 @@ describe.skipIf(executablePath === undefined)('a run in the browser', () => {
     await page.getByRole('button', { name: 'Play' }).waitFor();
 
     // The wheel brings closer what is under the pointer, and a click still meets it.
-    const peer = page.locator('.peer:not(.crashed)').first();
+    const peer = page.locator('.peer:has(.dot.up)').first();
     const { x, y, width, height } = (await peer.locator('.hit').boundingBox()) ?? { x: 0, y: 0, width: 0, height: 0 };
     await page.mouse.move(x + width / 2, y + height / 2);
     await page.mouse.wheel(0, -300);

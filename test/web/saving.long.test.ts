@@ -72,7 +72,7 @@ describe.skipIf(executablePath === undefined)('a page', () => {
 
   it('shows branches as a tree, and says what differs', async () => {
     const { page } = opened;
-    await page.locator('.peer:not(.crashed) .hit').first().click({ force: true });
+    await page.locator('.peer:has(.dot.up) .hit').first().click({ force: true });
     await page.getByRole('button', { name: /^crash / }).click();
     await page.getByRole('tab', { name: 'Branches' }).click();
     await page.locator('.branch.current', { hasText: /crash \w+/ }).waitFor();
@@ -86,7 +86,7 @@ describe.skipIf(executablePath === undefined)('a page', () => {
 
   it('saves a recording with the changes, which "replay" accepts and a page opens', async () => {
     const { page, problems } = opened;
-    await page.locator('.peer:not(.crashed) .hit').first().click({ force: true });
+    await page.locator('.peer:has(.dot.up) .hit').first().click({ force: true });
     await page.getByRole('button', { name: /^crash / }).click();
     await page.getByRole('button', { name: 'Back to the run' }).waitFor();
     const fingerprint = await fingerprintOf(page);

@@ -9,6 +9,7 @@ import type { Files } from '../../cli/site/site.ts';
 import { executablePath, launch } from '../../scripts/browser.ts';
 import { packed, unpacked } from '../../web/link.ts';
 import { eventOf, fingerprintOf, LOCAL, newTab, site } from './browser.ts';
+import { expectPinned } from './pinned.ts';
 
 let files: Files;
 
@@ -59,6 +60,7 @@ describe.skipIf(executablePath === undefined)('in a browser', () => {
 
   it('leads from the first page to a run, and copies the moment with what the reader changed', async () => {
     await page.goto(address);
+    await expectPinned(page, '#root', 'site');
     await page.getByRole('link', { name: 'Peers come and go' }).click();
     await arrived();
     await page.locator('.peer .hit').first().click({ force: true });
@@ -80,6 +82,20 @@ describe.skipIf(executablePath === undefined)('in a browser', () => {
     await page.goto('about:blank');
     await page.goto(`${place}#${await packed(other)}`);
     await page.getByText('version 0.0.1 made it').waitFor();
+  });
+
+  it('opens a file without an address, and says that an address is cut', async () => {
+    await page.goto(`${address}/run.html#cut`);
+    await page.getByText('This address is not complete. Copy it again, from its start to its end.').waitFor();
+    await page.goto('about:blank');
+    await page.goto(`${address}/run.html`);
+    await page.getByLabel('Open a run').setInputFiles('README.md');
+    await expectPinned(page, '#root', 'first-file');
+    await page.getByLabel('Open a run').setInputFiles('scenarios/chord-ring.yaml');
+    await arrived();
+    await expectPinned(page, 'header', 'site-header');
+    await page.getByRole('button', { name: 'Edit' }).click();
+    await page.locator('.editor .title', { hasText: 'chord-ring.yaml' }).waitFor();
   });
 
   it('shows a run in a frame of another page', async () => {

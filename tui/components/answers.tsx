@@ -14,7 +14,7 @@ import { Line, Lines } from './text.tsx';
 export function Answers(props: PanelProps) {
   const { ui, moment, size } = props;
   const cursor = ui.focus === 'answers' ? Math.min(scrollOf(ui, 'answers'), moment.answers.length - 1) : -1;
-  const first = Math.max(0, cursor - size.rows + 2);
+  const first = Math.max(0, cursor - (size.rows >> 1) + 1);
   const answers = moment.answers.slice(first).map((record) => linesOf(record, props));
   const lines = answers.flat().slice(0, size.rows);
   const chosen = cursor < 0 ? -1 : answers.slice(0, cursor - first).flat().length;
@@ -25,7 +25,7 @@ export function Answers(props: PanelProps) {
       title="Answers"
       note={countsOf(props)}
       keys={[
-        ['⏎', 'go there'],
+        ['⏎', 'hold'],
         [keyOf('why'), 'why'],
       ]}
     >

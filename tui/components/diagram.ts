@@ -8,9 +8,8 @@ import { clockText, type Flight } from '../../session/moment.ts';
 import { senderRows } from '../../session/space-time.ts';
 import type { Address } from '../../sim/index.ts';
 import { Canvas } from '../screen/canvas.ts';
-import { ACCENT, bold, FAINT, MESSAGE, MUTED, PLAIN, type Style, style, WARN } from '../screen/style.ts';
+import { ACCENT, bold, FAINT, MESSAGE, MUTED, PLAIN, type Style, WARN } from '../screen/style.ts';
 import type { Size, Surface } from '../screen/surface.ts';
-import type { Theme } from '../screen/theme.ts';
 import { clipped, clippedAtStart, padded, widthOf } from '../screen/width.ts';
 import { lookOf } from './log.tsx';
 import type { PanelProps } from './panel.tsx';
@@ -48,7 +47,6 @@ export class Diagram {
   private readonly rows: readonly Entry[];
   private readonly lanes: ReadonlyMap<Address, number>;
   private readonly props: PanelProps;
-  private readonly theme: Theme;
   private readonly flights: readonly Flight[];
   private readonly sentAt: ReturnType<typeof senderRows>;
   /** How many rows the names need: neighbours stand at different heights if they are long. */
@@ -60,7 +58,6 @@ export class Diagram {
     rows: readonly Entry[],
     lanes: readonly Lane[],
     props: PanelProps,
-    theme: Theme,
     flights: readonly Flight[] = [],
   ) {
     const step = lanes.length < 2 ? surface.columns : lanes[1].x - lanes[0].x;
@@ -71,7 +68,6 @@ export class Diagram {
     this.rows = rows.slice(-Math.max(1, surface.rows - 1 - this.heights));
     this.sentAt = senderRows(this.rows);
     this.props = props;
-    this.theme = theme;
     this.flights = flights;
     this.lanes = new Map(lanes.map(({ address, x }) => [address, x]));
     this.canvas = new Canvas(surface.columns, surface.rows);
@@ -99,7 +95,7 @@ export class Diagram {
     for (const [address, x] of this.lanes) {
       const name = clippedAtStart(moment.texts.name(address), this.nameWidth);
       const height = lane++ % this.heights;
-      const look = address === ui.selected ? bold(ACCENT) : ui.marked.includes(address) ? style('warn', 'bold') : MUTED;
+      const look = address === ui.selected ? bold(ACCENT) : ui.marked.includes(address) ? bold(WARN) : MUTED;
       this.surface.text(x - (widthOf(name) >> 1), height, name, look);
       for (let y = height + 1; y < this.surface.rows; y++) this.surface.put(x, y, '┊', FAINT);
     }
@@ -148,7 +144,6 @@ export class Diagram {
 
   private drawEvent(entry: Entry, row: number): void {
     const { moment, ui } = this.props;
-    const { theme } = this;
     const y = this.yOf(row);
     const isLast = entry.event === moment.events;
     this.surface.text(
@@ -161,20 +156,20 @@ export class Diagram {
     if (x !== undefined) {
       const [glyph, look] = lookOf(entry);
       const from = this.lanes.get(entry.peer);
-      if (entry.kind === 'loss' && from !== undefined) this.drawCross(entry, y, from, x, theme.glyphs.lost);
+      if (entry.kind === 'loss' && from !== undefined) this.drawCross(entry, y, from, x);
       else if (entry.process !== ui.selected) this.surface.put(x, y, glyph, look);
       else this.surface.put(x, y, glyph, bold(look));
       const arrives = entry.kind === 'message' || entry.kind === 'request' || entry.kind === 'reply';
       if (arrives && from !== undefined && from !== x) {
-        this.surface.put(x + (from < x ? -1 : 1), y, from < x ? theme.glyphs.right : theme.glyphs.left, MESSAGE);
+        this.surface.put(x + (from < x ? -1 : 1), y, from < x ? '▶' : '◀', MESSAGE);
       }
     }
     this.drawWords(entry, y);
   }
 
-  private drawCross(entry: Entry, y: number, from: number, to: number, cross: string): void {
+  private drawCross(entry: Entry, y: number, from: number, to: number): void {
     const x = isLostOnTheWay(entry) ? Math.round((from + to) / 2) : to + (from < to ? -1 : 1);
-    this.surface.put(x, y, cross, bold(WARN));
+    this.surface.put(x, y, '×', bold(WARN));
   }
 
   private drawWords(entry: Entry, y: number): void {

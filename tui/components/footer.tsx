@@ -16,7 +16,7 @@ const TONES: Readonly<Record<'info' | 'good' | 'warn' | 'bad', Style>> = {
 
 export function Footer({ ui, moment, size }: PanelProps) {
   const always = keySpans([keyAnd('help', ui), keyAnd('quit', ui)]);
-  let left: readonly Span[] = noticeSpans(ui);
+  let left: readonly Span[] = noticeSpans(ui, moment.held);
   // A dialog shows its own keys.
   if (ui.overlay === null) {
     for (const name of actionsNow(ui, moment)) {
@@ -28,8 +28,8 @@ export function Footer({ ui, moment, size }: PanelProps) {
   return <Ends left={left} right={always} />;
 }
 
-function noticeSpans({ notice }: Ui): readonly Span[] {
-  if (notice === null) return [];
+function noticeSpans({ notice }: Ui, held: string | null): readonly Span[] {
+  if (notice === null) return held === null ? [] : [...keySpans([['( )', 'message']]), [` ${held} `, INFO]];
   const back = notice.next?.kind === 'switchTo' ? ` Back with ${keyOf('to the trunk')}.` : '';
   return [[` ${notice.text}${back} `, TONES[notice.tone]]];
 }

@@ -9,7 +9,8 @@ import type { Activity } from '../../session/state.ts';
 import { formatDuration } from '../../sim/index.ts';
 import { capitalized } from '../../sim/report/format.ts';
 import type { Ui } from '../model/ui.ts';
-import { ACCENT, BAD, bold, FAINT, GOOD, INFO, MUTED, PLAIN, STRONG, style, WARN } from '../screen/style.ts';
+import { spansOf } from '../picture/signs.ts';
+import { ACCENT, BAD, bold, FAINT, GOOD, INFO, inverted, MUTED, PLAIN, STRONG, style, WARN } from '../screen/style.ts';
 import type { Span } from '../screen/surface.ts';
 import { grouped, widthOf } from '../screen/width.ts';
 import { FALSE_FOR_NOW, MARKS } from './marks.ts';
@@ -26,10 +27,11 @@ export interface HeaderProps {
 
 export function Header(props: HeaderProps) {
   const { moment, activity, columns, rows } = props;
+  const now = moment.scene.now.length > 0 ? moment.scene.now : [moment.sentence];
   return (
     <Box flexDirection="column" flexShrink={0}>
       <Title moment={moment} activity={activity} />
-      <Line spans={[[` ${moment.sentence}`, STRONG]]} />
+      <Line spans={spansOf([' ', ...now]).map(([text, look]) => [text, bold(look)])} />
       <Timeline {...props} />
       <Expectations standings={moment.standings} columns={columns} rows={rows} />
     </Box>
@@ -49,7 +51,7 @@ function Title({ moment, activity }: Pick<HeaderProps, 'moment' | 'activity'>) {
 /** Which line this is, whether it is recorded, and whether it differs from what was recorded. */
 function badgesOf({ line }: Moment, { recording, differs }: Activity): readonly Span[] {
   const badge = (text: string, tone: 'warn' | 'bad'): Span[] => [
-    [` ${text} `, style(tone, 'inverse')],
+    [` ${text} `, inverted(style(tone))],
     [' ', PLAIN],
   ];
   return [

@@ -1,15 +1,15 @@
 /** Pages over the whole screen: all keys with the signs of the picture, and what the numbers mean. */
 import type { Moment } from '../../session/moment.ts';
+import { legendOf } from '../../session/picture/signs.ts';
 import { BINDINGS, type BindingGroup, keyText, LESSON_BINDINGS } from '../keys/bindings.ts';
 import type { Ui } from '../model/ui.ts';
+import { spanOf } from '../picture/signs.ts';
 import { ACCENT, bold, MUTED, PLAIN, STRONG } from '../screen/style.ts';
 import type { Size, Span } from '../screen/surface.ts';
 import { padded, wrapped } from '../screen/width.ts';
-import { pictureOf } from '../views/index.ts';
 import { Dialog } from './dialog.tsx';
 import { definitionsOf } from './metrics.tsx';
 import { Scrolled } from './panel.tsx';
-import { useTheme } from './text.tsx';
 
 type Spans = readonly Span[];
 
@@ -25,11 +25,17 @@ const KEYS = [
   ['esc', 'close'],
 ] as const;
 
+const SIGNS = [
+  { text: '1▶', word: 'a message of the followed request, and its step' },
+  { text: '×', word: 'a message was lost here' },
+  { text: '◈', word: 'the selected message' },
+  { text: '▸ ◆', word: 'before a name: selected, and marked for a partition' },
+];
+
 export function Help({ moment, ui, size, scroll }: PageProps) {
-  const theme = useTheme();
   const columns = size.columns - 6;
   const groups = ui.lesson === null ? BINDINGS : [LESSON_BINDINGS, ...BINDINGS];
-  const signs = pictureOf(moment.about.system).legend(theme);
+  const signs = [...legendOf(moment.scene), ...SIGNS].map((sign): Spans => [spanOf(sign), [sign.word, PLAIN]]);
   const lines = [
     ...groups.flatMap((group) => groupLines(group, columns)),
     [['Signs in the picture', bold(ACCENT)]] satisfies Spans,

@@ -2,9 +2,8 @@
 import { clockText, type Inspected, type Moment, shortDuration } from '../../session/moment.ts';
 import { keyOf } from '../keys/bindings.ts';
 import { scrollOf, type Ui } from '../model/ui.ts';
-import { ACCENT, FAINT, MESSAGE, MUTED, PLAIN, STRONG, style, WARN } from '../screen/style.ts';
+import { ACCENT, BAD, FAINT, GOOD, MESSAGE, MUTED, PLAIN, STRONG, WARN } from '../screen/style.ts';
 import type { Span } from '../screen/surface.ts';
-import { statusGlyph, statusTone } from '../screen/theme.ts';
 import { padded } from '../screen/width.ts';
 import { lookOf } from './log.tsx';
 import { Panel, type PanelProps } from './panel.tsx';
@@ -16,6 +15,8 @@ interface Row {
   /** The part of the state that this row can open or close. */
   readonly path: string | null;
 }
+
+const STATUS = { up: ['● ', GOOD], paused: ['◐ ', WARN], down: ['✕ ', BAD], gone: ['○ ', FAINT] } as const;
 
 export function Inspector(props: PanelProps) {
   const { ui, moment, size } = props;
@@ -52,11 +53,7 @@ export function Inspector(props: PanelProps) {
 }
 
 function titleOf({ peer }: Inspected): readonly Span[] {
-  return [
-    [`${statusGlyph(peer.status)} `, style(statusTone(peer.status))],
-    [peer.name, STRONG],
-    [` ${peer.role}, ${peer.status}`, MUTED],
-  ];
+  return [STATUS[peer.status], [peer.name, STRONG], [` ${peer.role}, ${peer.status}`, MUTED]];
 }
 
 function cursorIn(rows: readonly Row[], ui: Ui): number {

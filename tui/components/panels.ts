@@ -1,5 +1,7 @@
 /** All panels, by the names that `--view` takes. A new one is a file in this folder and a line here. */
+
 import type { ComponentType } from 'react';
+import { About } from './about.tsx';
 import { Answers } from './answers.tsx';
 import { Branches } from './branches.tsx';
 import { Inspector } from './inspector.tsx';
@@ -14,6 +16,7 @@ import { Why } from './why.tsx';
 export const PANELS: Readonly<Record<string, ComponentType<PanelProps>>> = {
   picture: Picture,
   'space-time': SpaceTime,
+  about: About,
   answers: Answers,
   log: Log,
   metrics: Metrics,

@@ -5,7 +5,7 @@ import { FAINT, MUTED } from '../screen/style.ts';
 import { Surface } from '../screen/surface.ts';
 import { Diagram, lanesFor, mostLanes } from './diagram.ts';
 import { Panel, type PanelProps } from './panel.tsx';
-import { Drawing, useTheme } from './text.tsx';
+import { Drawing } from './text.tsx';
 
 export function SpaceTime(props: PanelProps) {
   const { ui, moment, size } = props;
@@ -15,9 +15,8 @@ export function SpaceTime(props: PanelProps) {
   const chosen = [...(ui.selected === null ? [] : [ui.selected]), ...ui.marked];
   const lanes = lanesFor(lanesOf(rows, chosen, mostLanes(size)), size);
   const hidden = [...all].filter((address) => !lanes.some((lane) => lane.address === address)).length;
-  const theme = useTheme();
   if (size.rows < 4 || size.columns < 20 || lanes.length === 0) surface.text(1, 0, 'No events yet.', MUTED);
-  else new Diagram(surface, rows, lanes, props, theme, moment.flights).draw();
+  else new Diagram(surface, rows, lanes, props, moment.flights).draw();
   return (
     <Panel
       {...props}

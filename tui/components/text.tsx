@@ -8,7 +8,7 @@ import { padded, widthOf } from '../screen/width.ts';
 
 export const ThemeContext = createContext<Theme>(themeOf('none'));
 
-export function useTheme(): Theme {
+function useTheme(): Theme {
   return useContext(ThemeContext);
 }
 

@@ -6,11 +6,10 @@ import { type Span, Surface } from '../screen/surface.ts';
 import { wrapped } from '../screen/width.ts';
 import { Diagram, lanesFor, mostLanes } from './diagram.ts';
 import { Panel, type PanelProps } from './panel.tsx';
-import { Drawing, Lines, useTheme } from './text.tsx';
+import { Drawing, Lines } from './text.tsx';
 
 export function Why(props: PanelProps) {
   const { ui, size } = props;
-  const theme = useTheme();
   const { explanation } = ui;
   if (explanation === null)
     return (
@@ -30,7 +29,7 @@ export function Why(props: PanelProps) {
   const surface = new Surface({ columns: size.columns, rows });
   const entries = steps.map(({ entry }) => entry).slice(-Math.max(0, rows - 2));
   const shown = busiest(entries, processes, mostLanes(size));
-  if (rows > 3) new Diagram(surface, entries, lanesFor(shown, size), props, theme).draw();
+  if (rows > 3) new Diagram(surface, entries, lanesFor(shown, size), props).draw();
   return (
     <Panel {...props} name="why" title="Why?" keys={[['esc', 'close']]}>
       <Lines

@@ -6,7 +6,7 @@ import { lineText } from '../../session/line.ts';
 import type { Moment } from '../../session/moment.ts';
 import { cutLink, selectedPeer } from '../../session/what-if.ts';
 import { formatDuration, parseDuration } from '../../sim/index.ts';
-import { counted } from '../views/parts.ts';
+import { counted } from '../screen/width.ts';
 import type { Command, Edit } from './action.ts';
 import type { Prompt, PromptPurpose, Screen, Ui } from './ui.ts';
 

@@ -110,6 +110,11 @@ function named(ui: Ui, name: ActionName, around: Surroundings): Reduced {
       return and(ui, { kind: 'goToMarker', direction: 1, which: 'chapters' });
     case 'previous chapter':
       return and(ui, { kind: 'goToMarker', direction: -1, which: 'chapters' });
+    case 'request forward':
+    case 'request back':
+      return and(ui, { kind: 'stepRequest', direction: name === 'request back' ? -1 : 1 });
+    case 'show about':
+      return only(shown(ui, 'about'));
     case 'to the start':
       return and(ui, { kind: 'goToEvent', event: moment.firstEvent });
     case 'to the end':
@@ -159,7 +164,7 @@ function named(ui: Ui, name: ActionName, around: Surroundings): Reduced {
     case 'enter':
       return entered(ui, around);
     case 'close':
-      return closed(ui);
+      return closed(ui, moment);
     case 'next node':
       return and(ui, { kind: 'select', peer: neighbour(around.order, ui.selected, 1) });
     case 'previous node':
@@ -252,7 +257,7 @@ function neighbour<T>(list: readonly T[], of: T | null, step: 1 | -1): T {
 }
 
 /** Arrow keys: what they move depends on what is open and where the focus is. */
-function moved(ui: Ui, by: number, { order }: Surroundings): Reduced {
+function moved(ui: Ui, by: number, { order, moment }: Surroundings): Reduced {
   const { overlay, focus } = ui;
   if (overlay?.kind === 'help' || overlay?.kind === 'definitions')
     return only({ ...ui, overlay: { ...overlay, scroll: Math.max(0, overlay.scroll + by) } });
@@ -262,6 +267,11 @@ function moved(ui: Ui, by: number, { order }: Surroundings): Reduced {
       return and(ui, { kind: 'select', peer: neighbour(order, ui.selected, by > 0 ? 1 : -1) });
     case 'branches':
       return only({ ...ui, branch: Math.max(0, ui.branch + Math.sign(by)) });
+    case 'answers': {
+      // The run stands, or the list would move under the cursor.
+      const answers = Math.max(0, Math.min(moment.answers.length - 1, scrollOf(ui, 'answers') + by));
+      return and({ ...ui, scroll: { ...ui.scroll, answers } }, { kind: 'pause' });
+    }
     case 'log':
       // The log is read from its end: up is further back.
       return only({ ...ui, scroll: { ...ui.scroll, log: Math.max(0, scrollOf(ui, 'log') - by) } });
@@ -283,17 +293,18 @@ function entered(ui: Ui, { moment, pathAtCursor }: Surroundings): Reduced {
   }
   if (ui.focus === 'answers') {
     const answer = moment.answers[scrollOf(ui, 'answers')];
-    return answer?.endUs == null ? only(ui) : and(ui, { kind: 'goTo', timeUs: answer.endUs });
+    return answer === undefined ? only(ui) : and({ ...ui, main: 'picture' }, { kind: 'hold', answer: answer.id });
   }
   if (ui.selected === null) return noticed(ui, SELECT_FIRST);
   return only({ ...ui, main: 'inspector', focus: 'inspector' });
 }
 
 /** One thing after the other: what is open, the main panel, the filter, the message, the marks, the node. */
-function closed(ui: Ui): Reduced {
+function closed(ui: Ui, { held }: Moment): Reduced {
   if (ui.overlay !== null) return only({ ...ui, overlay: null });
   if (ui.explanation !== null) return and(ui, { kind: 'dismiss' });
   if (ui.main !== 'picture') return only({ ...ui, main: 'picture', focus: home(ui) });
+  if (held !== null) return and({ ...ui, scroll: { ...ui.scroll, answers: 0 } }, { kind: 'hold', answer: null });
   if (ui.focus === 'log' && isFiltering(ui.filter)) return only({ ...ui, filter: NO_FILTER });
   if (ui.message !== null) return only({ ...ui, message: null });
   if (ui.marked.length > 0) return only({ ...ui, marked: [] });

@@ -6,7 +6,7 @@ import type { Address } from '../../sim/index.ts';
 import type { Size } from '../screen/surface.ts';
 import type { Colours } from '../screen/theme.ts';
 
-/** A panel's name in `tui/panels/index.ts`. Each can fill the main place; those beside it depend on the size of the screen. */
+/** A panel's name in `tui/components/panels.ts`. Each can fill the main place; those beside it depend on the size of the screen. */
 export type PanelName = string;
 
 export interface Screen {
@@ -30,6 +30,8 @@ export interface Screen {
   readonly notice: Notice | null;
   readonly colours: Colours;
   readonly large: boolean;
+  /** Until the first key, the screen says what the scenario is about. */
+  readonly introduces: boolean;
   readonly isQuitting: boolean;
 }
 
@@ -61,14 +63,18 @@ export function scrollOf({ scroll }: Pick<Screen, 'scroll'>, panel: PanelName): 
 }
 
 export function initialScreen(
-  of: Pick<Screen, 'size' | 'main' | 'colours' | 'large'> & { readonly hasLesson?: boolean },
+  of: Pick<Screen, 'size' | 'main' | 'colours' | 'large'> & {
+    readonly hasLesson?: boolean;
+    readonly introduces?: boolean;
+  },
 ): Screen {
-  const { size, main, colours, large, hasLesson = false } = of;
+  const { size, main, colours, large, hasLesson = false, introduces = false } = of;
   return {
     size,
     main,
     colours,
     large,
+    introduces,
     focus: main !== 'picture' ? main : hasLesson ? 'lesson' : 'log',
     marked: [],
     message: null,

@@ -58,59 +58,16 @@ export class Canvas {
     }
   }
 
-  /** A curve from one point to another, drawn towards a third (a quadratic Bézier curve). */
-  curve(from: Point, towards: Point, to: Point, style: Style, rank = 0, every = 1): void {
-    const steps = Math.max(2, Math.ceil(distance(from, towards) + distance(towards, to)));
-    for (let i = 0; i <= steps; i += every) {
-      const { x, y } = onCurve(from, towards, to, i / steps);
-      this.dot(x, y, style, rank);
-    }
-  }
-
-  /** Part of an ellipse, from one angle to another (in turns, clockwise from the top). */
-  arc(centre: Point, radii: Point, fromTurn: number, toTurn: number, style: Style, rank = 0, every = 1): void {
-    const steps = Math.max(2, Math.ceil(Math.abs(toTurn - fromTurn) * 2 * Math.PI * Math.max(radii.x, radii.y)));
-    for (let i = 0; i <= steps; i += every) {
-      const { x, y } = onEllipse(centre, radii, fromTurn + ((toTurn - fromTurn) * i) / steps);
-      this.dot(x, y, style, rank);
-    }
-  }
-
-  /** Puts the cells that have dots on a surface; the others leave what is there. @param under only where nothing is there yet. */
-  drawOn(surface: Surface, x = 0, y = 0, under = false): void {
+  /** Puts the cells that have dots on a surface; the others leave what is there. */
+  drawOn(surface: Surface): void {
     for (let row = 0; row < this.rows; row++) {
       for (let column = 0; column < this.columns; column++) {
         const cell = row * this.columns + column;
         const style = this.styles[cell];
-        if (under && !surface.isFree(x + column, y + row)) continue;
-        if (style !== null) surface.put(x + column, y + row, String.fromCharCode(0x2800 + this.bits[cell]), style);
+        if (style !== null) surface.put(column, row, String.fromCharCode(0x2800 + this.bits[cell]), style);
       }
     }
   }
-}
-
-export interface Point {
-  readonly x: number;
-  readonly y: number;
-}
-
-/** The point of an ellipse at that angle: in turns, 0 at the top, clockwise. */
-export function onEllipse(centre: Point, radii: Point, turn: number): Point {
-  const angle = turn * 2 * Math.PI;
-  return { x: centre.x + radii.x * Math.sin(angle), y: centre.y - radii.y * Math.cos(angle) };
-}
-
-/** The point of a quadratic Bézier curve after that share of it. */
-export function onCurve(from: Point, towards: Point, to: Point, share: number): Point {
-  const rest = 1 - share;
-  return {
-    x: rest * rest * from.x + 2 * rest * share * towards.x + share * share * to.x,
-    y: rest * rest * from.y + 2 * rest * share * towards.y + share * share * to.y,
-  };
-}
-
-function distance(a: Point, b: Point): number {
-  return Math.hypot(a.x - b.x, a.y - b.y);
 }
 
 /** A line chart of numbers in so many cells, from `min` to `max`; numbers that are none leave a gap. */

@@ -26,7 +26,7 @@ const HEADER_ROWS = 3;
 const FOOTER_ROWS = 1;
 const GAP = 1;
 
-type Wishes = Pick<Ui, 'main' | 'focus' | 'large' | 'selected' | 'lesson' | 'explanation'>;
+type Wishes = Pick<Ui, 'main' | 'focus' | 'large' | 'selected' | 'lesson' | 'explanation' | 'introduces'>;
 
 export function layoutOf(size: Size, ui: Wishes, { standings }: Pick<Moment, 'standings'>): Layout {
   const { columns } = size;
@@ -59,15 +59,15 @@ function columnsOf({ columns, rows }: Size, ui: Wishes): readonly Column[] {
 }
 
 /** What may stand beside the main panel, the most useful first. */
-function besides({ main, focus, selected, lesson, explanation }: Wishes): readonly PanelName[] {
-  const notes = explanation !== null ? ['why'] : lesson !== null ? ['lesson'] : [];
+function besides({ main, focus, selected, lesson, explanation, introduces }: Wishes): readonly PanelName[] {
+  const notes = explanation !== null ? ['why'] : lesson !== null ? ['lesson'] : introduces ? ['about'] : [];
   const usual = selected === null ? ['answers', 'metrics', 'inspector'] : ['inspector', 'answers', 'metrics'];
   const all = [...notes, focus, 'picture', ...usual, 'log', 'space-time', 'branches'];
   return [...new Set(all)].filter((name) => name !== main);
 }
 
 /** Rows by weight: a log needs few, a picture and notes need many. */
-const WEIGHTS: Readonly<Record<PanelName, number>> = { log: 2, metrics: 3, picture: 5, lesson: 5, why: 6 };
+const WEIGHTS: Readonly<Record<PanelName, number>> = { log: 2, metrics: 3, picture: 5, lesson: 5, why: 6, about: 4 };
 
 function stacked(width: number, rows: number, names: readonly PanelName[]): Column {
   const weightOf = (name: PanelName) => WEIGHTS[name] ?? 3;

@@ -81,27 +81,6 @@ export class Surface {
     return this.contains(x, y) ? this.styles[y * this.columns + x] : PLAIN;
   }
 
-  /** Whether so many cells from there to the right are inside and empty. */
-  isFree(x: number, y: number, columns = 1): boolean {
-    for (let i = 0; i < columns; i++) if (this.at(x + i, y) !== ' ') return false;
-    return true;
-  }
-
-  /** Changes how cells look and leaves what they say. */
-  restyle(x: number, y: number, columns: number, change: (style: Style) => Style): void {
-    for (let i = Math.max(0, x); i < Math.min(this.columns, x + columns); i++) {
-      if (y >= 0 && y < this.rows) this.styles[y * this.columns + i] = change(this.styles[y * this.columns + i]);
-    }
-  }
-
-  horizontal(x: number, y: number, columns: number, character: string, style: Style): void {
-    for (let i = 0; i < columns; i++) this.put(x + i, y, character, style);
-  }
-
-  vertical(x: number, y: number, rows: number, character: string, style: Style): void {
-    for (let i = 0; i < rows; i++) this.put(x, y + i, character, style);
-  }
-
   /** Lays another surface over this one, with its left upper corner there. */
   lay(other: Surface, x: number, y: number): void {
     for (let row = 0; row < other.rows; row++) {
@@ -136,7 +115,7 @@ export class Surface {
     const first = y * this.columns;
     // Ink looks at each character, so blanks at the end are left out.
     let end = first + this.columns;
-    while (end > first && this.characters[end - 1] === ' ' && !isSeenOnBlanks(this.styles[end - 1])) end--;
+    while (end > first && this.characters[end - 1] === ' ' && !this.styles[end - 1].inverse) end--;
     for (let i = first; i < end; i++) {
       const style = this.styles[i];
       if (style !== current) text += theme.change(current, style);
@@ -173,5 +152,3 @@ export class Surface {
     if (x + width < this.columns && this.characters[after] === CONTINUED) this.characters[after] = ' ';
   }
 }
-
-const isSeenOnBlanks = ({ inverse, underline }: Style) => inverse || underline;

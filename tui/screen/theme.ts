@@ -1,5 +1,4 @@
 /** What tones look like. Without colours, the glyphs and words say the same. */
-import type { ProcessStatus } from '../../sim/index.ts';
 import type { Span, Style, Tone } from './style.ts';
 import { printable } from './width.ts';
 
@@ -13,7 +12,6 @@ export interface Theme {
   readonly colours: Colours;
   /** For projectors: more contrast, and no faint text. */
   readonly large: boolean;
-  readonly glyphs: typeof GLYPHS;
   /**
    * The escape sequences that lead from one style to the next; '' if they look the same. Null is
    * what the terminal has before and after a text.
@@ -22,29 +20,6 @@ export interface Theme {
   /** The texts with their escape sequences. */
   paint(spans: readonly Span[]): string;
 }
-
-/** One column each in every terminal. The shape alone says what it means. */
-export const GLYPHS = {
-  up: '●',
-  paused: '◐',
-  down: '✕',
-  gone: '○',
-  /** Started, but not yet one of them. */
-  joining: '◌',
-  marked: '◆',
-  cursor: '▸',
-  datagram: '•',
-  request: '▹',
-  reply: '◃',
-  lost: '×',
-  right: '▶',
-  left: '◀',
-  holds: '✓',
-  violated: '✗',
-  open: '…',
-  bookmark: '⚑',
-  fault: '▾',
-} as const;
 
 const DARK: Readonly<Record<Tone, string>> = {
   plain: '',
@@ -56,18 +31,6 @@ const DARK: Readonly<Record<Tone, string>> = {
   bad: '38;5;210',
   info: '38;5;110',
   message: '38;5;222',
-  hue0: '38;5;75',
-  hue1: '38;5;179',
-  hue2: '38;5;114',
-  hue3: '38;5;176',
-  hue4: '38;5;80',
-  hue5: '38;5;209',
-  ramp0: '38;5;71',
-  ramp1: '38;5;107',
-  ramp2: '38;5;143',
-  ramp3: '38;5;179',
-  ramp4: '38;5;209',
-  ramp5: '38;5;203',
 };
 
 const LIGHT: Readonly<Record<Tone, string>> = {
@@ -80,18 +43,6 @@ const LIGHT: Readonly<Record<Tone, string>> = {
   bad: '38;5;124',
   info: '38;5;24',
   message: '38;5;94',
-  hue0: '38;5;26',
-  hue1: '38;5;130',
-  hue2: '38;5;28',
-  hue3: '38;5;90',
-  hue4: '38;5;30',
-  hue5: '38;5;166',
-  ramp0: '38;5;28',
-  ramp1: '38;5;64',
-  ramp2: '38;5;100',
-  ramp3: '38;5;136',
-  ramp4: '38;5;166',
-  ramp5: '38;5;124',
 };
 
 const COLOURS_16: Readonly<Record<Tone, string>> = {
@@ -104,18 +55,6 @@ const COLOURS_16: Readonly<Record<Tone, string>> = {
   bad: '91',
   info: '36',
   message: '93',
-  hue0: '94',
-  hue1: '33',
-  hue2: '32',
-  hue3: '35',
-  hue4: '36',
-  hue5: '91',
-  ramp0: '32',
-  ramp1: '32',
-  ramp2: '36',
-  ramp3: '33',
-  ramp4: '91',
-  ramp5: '91',
 };
 
 const PALETTES: Readonly<Record<Colours, Readonly<Record<Tone, string>> | null>> = {
@@ -148,7 +87,6 @@ function newTheme(colours: Colours, large: boolean): Theme {
   return {
     colours,
     large,
-    glyphs: GLYPHS,
     change,
     paint(spans) {
       let line = '';
@@ -182,7 +120,6 @@ function codesOf(style: Style | null, palette: Readonly<Record<Tone, string>> | 
   const isBold = style.bold || (large && style.tone !== 'faint');
   const codes: readonly Code[] = [
     { on: isBold ? '1' : '', off: '22' },
-    { on: style.underline ? '4' : '', off: '24' },
     { on: style.inverse ? '7' : '', off: '27' },
     { on: palette?.[tone] ?? '', off: '39' },
   ];
@@ -191,20 +128,3 @@ function codesOf(style: Style | null, palette: Readonly<Record<Tone, string>> | 
 
 /** A projector shows no grey on black. */
 const LARGE: Partial<Record<Tone, Tone>> = { faint: 'muted', muted: 'plain' };
-
-export function statusGlyph(status: ProcessStatus): string {
-  return GLYPHS[status];
-}
-
-export function statusTone(status: ProcessStatus): Tone {
-  switch (status) {
-    case 'up':
-      return 'good';
-    case 'paused':
-      return 'warn';
-    case 'down':
-      return 'bad';
-    case 'gone':
-      return 'faint';
-  }
-}

@@ -1,5 +1,5 @@
 /** A lesson fills the left side: what to look at, then a question. The picture has the letters to choose from. */
-import { pictureOf } from '../pictures/index.ts';
+import { Card } from '../picture/aside.tsx';
 import type { Act } from '../remote.ts';
 import type { PageState, PlainLesson } from '../state.ts';
 
@@ -12,7 +12,6 @@ export function Lesson({ page, act }: LessonProps) {
   const { lesson } = page;
   if (lesson === null) return null;
   const { heading, paragraphs, question, stop, stops, inspects, isOver, isOnTheWay } = lesson;
-  const { Card } = pictureOf(page.about.system);
   return (
     <>
       <section className="lesson">
@@ -25,7 +24,7 @@ export function Lesson({ page, act }: LessonProps) {
             {paragraphs.map((paragraph) => (
               <p key={paragraph}>{paragraph}</p>
             ))}
-            {inspects && !isOnTheWay && Card !== undefined && <Card page={page} />}
+            {inspects && !isOnTheWay && <Card scene={page.scene} />}
             {question !== null && <h2>{question}</h2>}
             <Answer lesson={lesson} />
           </>

@@ -1,6 +1,7 @@
 /** The whole page of one run. */
 import { useCallback, useSyncExternalStore } from 'react';
-import { pictureOf } from '../pictures/index.ts';
+import { Aside } from '../picture/aside.tsx';
+import { Legend } from '../picture/signs.tsx';
 import { isEmbedded, version } from '../place.ts';
 import type { Act, RemoteSession, RemoteState } from '../remote.ts';
 import type { PageState } from '../state.ts';
@@ -9,8 +10,9 @@ import { Opening } from './files.tsx';
 import { EmbeddedHeader, Header } from './header.tsx';
 import { useKeys } from './keys.ts';
 import { Lesson } from './lesson.tsx';
+import { Now } from './now.tsx';
 import { Selected } from './selected.tsx';
-import { Expected, Legend, Sentence, Side } from './side.tsx';
+import { Expected, Side } from './side.tsx';
 import { Stage } from './stage.tsx';
 import { Timeline } from './timeline.tsx';
 import { Why } from './why.tsx';
@@ -33,8 +35,7 @@ function Run({ session, state }: { readonly session: RemoteSession; readonly sta
   const isNarrow = useMedia('(max-width: 1199px)');
   if (failure !== null) return <pre className="failure">{failure}</pre>;
   if (page === null) return <p className="waiting">Running …</p>;
-  const { about, explanation, lesson, notice } = page;
-  const { Story } = pictureOf(about.system);
+  const { scene, explanation, lesson, notice } = page;
   const layout = explanation !== null ? 'explains' : lesson !== null ? 'teaches' : 'watches';
   return (
     <div
@@ -49,7 +50,7 @@ function Run({ session, state }: { readonly session: RemoteSession; readonly sta
       ) : (
         explanation === null && (
           <div className="left">
-            <Sentence page={page} />
+            <Now page={page} act={act} introduces={!state.hasActed && !isEmbedded} />
             {!isNarrow && !isEmbedded && <Selected page={page} act={act} />}
           </div>
         )
@@ -63,13 +64,13 @@ function Run({ session, state }: { readonly session: RemoteSession; readonly sta
           ) : (
             <Side page={page} outline={outline} act={act} ask={session.ask} />
           )}
-          {isNarrow && Story !== undefined && (
+          {isNarrow && (
             <section>
-              <Story page={page} />
+              <Aside scene={scene} />
             </section>
           )}
           <Expected page={page} act={act} />
-          <Legend page={page} />
+          <Legend scene={scene} />
         </div>
       )}
       {isOther && (
@@ -101,7 +102,9 @@ function keysOf(page: PageState | null, act: Act): Readonly<Record<string, () =>
     '!': () => act({ kind: 'goToMarker', direction: 1, which: 'wrong' }),
     y: () => act({ kind: 'why' }),
     l: () => act({ kind: 'follow' }),
-    Escape: () => act({ kind: 'dismiss' }),
+    ')': () => act({ kind: 'stepRequest', direction: 1 }),
+    '(': () => act({ kind: 'stepRequest', direction: -1 }),
+    Escape: () => act(page?.explanation === null ? { kind: 'hold', answer: null } : { kind: 'dismiss' }),
     ...Object.fromEntries(letters),
   };
 }

@@ -1,6 +1,6 @@
 /** The selected process: what it knows, what it waits for, and what can be done to it. */
 import { type SyntheticEvent, useState } from 'react';
-import { pictureOf } from '../pictures/index.ts';
+import { Card } from '../picture/aside.tsx';
 import type { Act } from '../remote.ts';
 import type { PageState } from '../state.ts';
 
@@ -12,7 +12,6 @@ interface SelectedProps {
 export function Selected({ page, act }: SelectedProps) {
   const { inspected, whatIf } = page;
   if (inspected === null) return <p className="hint">Click a process to see what it knows, or to change the run.</p>;
-  const { Card } = pictureOf(page.about.system);
   const { peer, timers, waitsFor } = inspected;
   const possible = whatIf.filter(({ obstacle, does }) => obstacle === null && typeof does === 'object').slice(0, 5);
   return (
@@ -26,7 +25,7 @@ export function Selected({ page, act }: SelectedProps) {
           ×
         </button>
       </h2>
-      {Card === undefined ? <State value={inspected.state} /> : <Card page={page} />}
+      {page.scene.card === undefined ? <State value={inspected.state} /> : <Card scene={page.scene} />}
       {waitsFor.length > 0 && <p className="hint">Waits for {waitsFor.join('; ')}</p>}
       {timers.length > 0 && (
         <p className="hint">

@@ -2,7 +2,6 @@
 import { useState } from 'react';
 import type { ExpectationStanding } from '../../session/standing.ts';
 import type { Outline } from '../engine.ts';
-import { pictureOf } from '../pictures/index.ts';
 import type { Act, RemoteSession } from '../remote.ts';
 import type { PageState, PlainAnswer } from '../state.ts';
 import { Branches } from './branches.tsx';
@@ -13,33 +12,6 @@ import { SpaceTime } from './space-time.tsx';
 interface SideProps {
   readonly page: PageState;
   readonly act: Act;
-}
-
-export function Sentence({ page }: { readonly page: PageState }) {
-  const { sentence, Story } = pictureOf(page.about.system);
-  const { followed } = page;
-  return (
-    <section>
-      <h1 className="sentence" aria-live={page.playing ? 'off' : 'polite'}>
-        {sentence?.(page) ?? <Told page={page} />}
-      </h1>
-      {sentence === undefined && followed !== null && followed.verdict !== null && (
-        <p className={`reply ${markOf(followed)}`}>
-          <b>{SIGNS[markOf(followed)]}</b> {followed.answer || 'no answer'}
-        </p>
-      )}
-      {Story !== undefined && <Story page={page} />}
-    </section>
-  );
-}
-
-function Told({ page: { followed } }: { readonly page: PageState }) {
-  if (followed === null) return 'No questions yet.';
-  return (
-    <>
-      <em className="accent">{followed.at}</em>: {followed.question}
-    </>
-  );
 }
 
 interface TabsProps extends SideProps {
@@ -76,8 +48,8 @@ export function Side({ page, act, outline, ask }: TabsProps) {
 }
 
 function Answers({ page, act }: SideProps) {
-  const { answers, counts, about } = page;
-  const columns = pictureOf(about.system).answers?.columns;
+  const { answers, counts, scene } = page;
+  const columns = scene.table?.columns;
   return (
     <section className="answers">
       <p className="hint">
@@ -103,12 +75,17 @@ function Answers({ page, act }: SideProps) {
 }
 
 function Answer({ page, answer, act }: SideProps & { readonly answer: PlainAnswer }) {
-  const { id, at, question, answer: text, good, why, endUs } = answer;
-  const { columns, cells } = pictureOf(page.about.system).answers ?? {};
-  const values = good ? cells?.(answer, page) : null;
+  const { id, at, question, answer: text, good, why } = answer;
+  const { columns, rows } = page.scene.table ?? {};
+  const values = good ? rows?.[id] : null;
   return (
     <li className={markOf(answer)}>
-      <button type="button" title={`${at}: ${question}: ${text}`} onClick={() => act({ kind: 'goTo', timeUs: endUs })}>
+      <button
+        type="button"
+        title={`${at}: ${question}: ${text}`}
+        aria-pressed={page.held !== null && page.followed?.id === id}
+        onClick={() => act({ kind: 'hold', answer: id })}
+      >
         <b>{SIGNS[markOf(answer)]}</b>
         {values == null ? (
           <span>
@@ -168,14 +145,5 @@ export function Expected({ page, act }: SideProps) {
         ))}
       </ul>
     </section>
-  );
-}
-
-export function Legend({ page }: { readonly page: PageState }) {
-  const { Legend: Signs } = pictureOf(page.about.system);
-  return (
-    <ul className="legend">
-      <Signs />
-    </ul>
   );
 }

@@ -8,7 +8,9 @@ import {
   useRef,
   useState,
 } from 'react';
-import { pictureOf } from '../pictures/index.ts';
+import { plainText } from '../../session/picture/signs.ts';
+import { framed } from '../picture/frame.ts';
+import { Picture } from '../picture/picture.tsx';
 import type { Act, RemoteState } from '../remote.ts';
 import type { PageState } from '../state.ts';
 import { isOpenChoice } from './lesson.tsx';
@@ -24,12 +26,13 @@ export interface StageProps {
 export function Stage({ state, page, act }: StageProps) {
   const box = useRef<HTMLDivElement>(null);
   const picture = useRef<SVGSVGElement>(null);
-  const room = useRoom(box, page.lesson !== null);
+  const room = useRoom(box);
   const { frame, zoomBy, showAll } = useZoom(picture, room);
-  const { width, height, unit } = room;
+  const { width, height } = room;
+  const view = framed(page, frame);
   const [near, setNear] = useState<NearMessage | null>(null);
   const onMove = ({ nativeEvent: { offsetX, offsetY } }: PointerEvent) => {
-    setNear(page.playing ? null : messageAt(page, { x: offsetX / unit, y: offsetY / unit }, frame));
+    setNear(page.playing ? null : messageAt(page, { x: offsetX, y: offsetY }, view));
   };
   const onSelect = (address: number | null) => {
     const peer = address === null ? '' : page.peers[address].name;
@@ -39,7 +42,6 @@ export function Stage({ state, page, act }: StageProps) {
         : { kind: 'select', peer: address },
     );
   };
-  const { Picture } = pictureOf(page.about.system);
   const isWhole = frame.scale === 1;
   return (
     <div className="stage" ref={box}>
@@ -50,10 +52,10 @@ export function Stage({ state, page, act }: StageProps) {
             ref={picture}
             className={isWhole ? '' : 'closer'}
             viewBox={`0 0 ${width} ${height}`}
-            width={width * unit}
-            height={height * unit}
+            width={width}
+            height={height}
             role="application"
-            aria-label={page.sentence}
+            aria-label={`Picture: ${plainText(page.scene.now) || page.about.title}`}
             // biome-ignore lint/a11y/noNoninteractiveTabindex: arrow keys go from peer to peer
             tabIndex={0}
             onKeyDown={walk}
@@ -65,16 +67,16 @@ export function Stage({ state, page, act }: StageProps) {
             }
           >
             <Arrows />
-            <Picture page={page} frame={frame} onSelect={onSelect} />
+            <Picture page={page} view={view} onSelect={onSelect} />
           </svg>
           {near !== null && (
-            <p className="tip" style={{ left: near.place.x * unit + 14, top: near.place.y * unit - 14 }}>
+            <p className="tip" style={{ left: near.place.x + 14, top: near.place.y - 14 }}>
               {near.flight.text}
               <small>Click to lose it</small>
             </p>
           )}
           {!page.playing && <InWords page={page} />}
-          <Messages state={state} page={page} frame={frame} />
+          <Messages state={state} page={page} view={view} />
           <div className="zoom">
             {!isWhole && (
               <button type="button" onClick={showAll}>
@@ -96,7 +98,14 @@ export function Stage({ state, page, act }: StageProps) {
 
 /** The picture as a table, for screen readers. */
 function InWords({ page }: { readonly page: PageState }) {
-  const words = pictureOf(page.about.system).inWords?.(page);
+  const { marks, links = [], axis = [] } = page.scene;
+  const words = new Map(
+    marks.map(({ process, word, note, lines = [], cells = [], queue }) => {
+      const newest = cells.flatMap(({ kind }, column) => (kind === 'newest' ? `knows ${axis[column].label}` : []));
+      return [process, [word, note, queue && `${queue} waiting`, ...lines.map(plainText), ...newest].filter(Boolean)];
+    }),
+  );
+  for (const { from, to, word = 'line' } of links) words.get(from)?.push(`${word} to ${page.peers[to]?.name}`);
   return (
     <table className="unseen">
       <caption>{page.sentence}</caption>
@@ -114,7 +123,7 @@ function InWords({ page }: { readonly page: PageState }) {
             <th>{name}</th>
             <td>{role}</td>
             <td>{status}</td>
-            <td>{words?.(address)}</td>
+            <td>{words.get(address)?.join(', ')}</td>
           </tr>
         ))}
       </tbody>
@@ -122,8 +131,7 @@ function InWords({ page }: { readonly page: PageState }) {
   );
 }
 
-/** A lesson is read from afar, so its picture is larger where there is room. */
-function useRoom(box: RefObject<HTMLElement | null>, isLesson: boolean): Room {
+function useRoom(box: RefObject<HTMLElement | null>): Room {
   const [size, setSize] = useState({ width: 0, height: 0 });
   useLayoutEffect(() => {
     if (box.current === null) return;
@@ -133,8 +141,7 @@ function useRoom(box: RefObject<HTMLElement | null>, isLesson: boolean): Room {
     observer.observe(box.current);
     return () => observer.disconnect();
   }, [box]);
-  const unit = isLesson ? Math.min(1.5, Math.max(1, size.width / 480)) : 1;
-  return { width: size.width / unit, height: size.height / unit, unit };
+  return size;
 }
 
 const STEPS: Readonly<Record<string, number>> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };

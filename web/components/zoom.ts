@@ -2,13 +2,13 @@
 import { select } from 'd3-selection';
 import { type ZoomBehavior, type ZoomTransform, zoom, zoomIdentity, zoomTransform } from 'd3-zoom';
 import { type RefObject, useLayoutEffect, useRef, useState } from 'react';
-import type { Frame } from '../pictures/picture.ts';
+import type { Frame } from '../picture/frame.ts';
 import { useKeys } from './keys.ts';
 
 /** Enough to tell a thousand peers on a ring apart. */
 const CLOSEST = 32;
 
-export type Room = Pick<Frame, 'width' | 'height' | 'unit'>;
+export type Room = Pick<Frame, 'width' | 'height'>;
 
 interface Zoom {
   readonly frame: Frame;
@@ -16,7 +16,7 @@ interface Zoom {
   readonly showAll: () => void;
 }
 
-export function useZoom(picture: RefObject<SVGSVGElement | null>, { width, height, unit }: Room): Zoom {
+export function useZoom(picture: RefObject<SVGSVGElement | null>, { width, height }: Room): Zoom {
   const [{ k: scale, x: left, y: top }, setTransform] = useState(zoomIdentity);
   const behaviour = useRef<ZoomBehavior<SVGSVGElement, unknown>>(null);
   const change = (call: (behaviour: ZoomBehavior<SVGSVGElement, unknown>, svg: SVGSVGElement) => void) => {
@@ -43,7 +43,7 @@ export function useZoom(picture: RefObject<SVGSVGElement | null>, { width, heigh
     behaviour.current.transform(svg, zoomIdentity);
   }, [picture, width, height]);
   useKeys({ '+': () => zoomBy(1.5), '=': () => zoomBy(1.5), '-': () => zoomBy(1 / 1.5), 0: showAll });
-  return { frame: { width, height, unit, scale, left, top }, zoomBy, showAll };
+  return { frame: { width, height, scale, left, top }, zoomBy, showAll };
 }
 
 /** On a page that is longer than the screen, the wheel and one finger scroll. */

@@ -1,6 +1,8 @@
 /** Small drawings of the five systems, with the signs of the large pictures. */
 import type { ReactNode } from 'react';
+import type { SceneMark, SceneTone } from '../../sim/index.ts';
 import { Arrows } from '../components/stage.tsx';
+import { Shape } from '../picture/signs.tsx';
 
 type Point = readonly [x: number, y: number];
 
@@ -15,36 +17,26 @@ function Sketch({ children }: { readonly children: ReactNode }) {
   );
 }
 
-function Dot({
-  at: [x, y],
-  kind = 'member',
-  r = 5.5,
-}: {
+interface SignProps {
   readonly at: Point;
-  readonly kind?: string;
+  readonly tone?: SceneTone;
   readonly r?: number;
-}) {
+  readonly mark?: Partial<SceneMark>;
+}
+
+function Dot({ at: [x, y], tone = 'plain', r = 5, mark }: SignProps) {
   return (
-    <g className={kind}>
-      <circle className="dot" cx={x} cy={y} r={r} />
+    <g className={`is-${tone}`}>
+      <Shape mark={{ at: 0, state: 'up', ...mark }} at={{ x, y }} r={r} />
     </g>
   );
 }
 
-function Box({ at: [x, y], kind = 'member' }: { readonly at: Point; readonly kind?: string }) {
-  return (
-    <g className={kind}>
-      <rect className="dot" x={x - 12} y={y - 12} width={24} height={24} rx={5} />
-    </g>
-  );
-}
-
-function Key({ at: [x, y] }: { readonly at: Point }) {
-  return <path className="key" d={`M${x},${y - 7}l7,7l-7,7l-7,-7z`} />;
-}
+const Box = (props: SignProps) => <Dot r={11} mark={{ shape: 'square' }} {...props} />;
+const Key = (props: SignProps) => <Dot r={7} mark={{ shape: 'diamond' }} {...props} />;
 
 const Link = ({ from, to }: { readonly from: Point; readonly to: Point }) => (
-  <path className="spoke" d={`M${from}L${to}`} />
+  <path className="stroke normal" d={`M${from}L${to}`} />
 );
 
 /** An arrow that leaves room for the signs at its ends. */
@@ -59,7 +51,7 @@ function Way({
 }) {
   const length = Math.hypot(bx - ax, by - ay);
   const [dx, dy] = [((bx - ax) * gap) / length, ((by - ay) * gap) / length];
-  return <path className="way" d={`M${ax + dx},${ay + dy}L${bx - dx},${by - dy}`} markerEnd="url(#way)" />;
+  return <path className="stroke" d={`M${ax + dx},${ay + dy}L${bx - dx},${by - dy}`} markerEnd="url(#way)" />;
 }
 
 /** `turn` counts clockwise from the top, from 0 to 1. */
@@ -73,14 +65,14 @@ function Chord() {
   const way = [0.75, 0.2, 0.47].map(onRing);
   return (
     <Sketch>
-      <circle className="band" cx={120} cy={80} r={58} strokeWidth={6} />
+      <circle className="band" cx={120} cy={80} r={58} />
       {others.map((at) => (
         <Dot key={String(at)} at={at} />
       ))}
       <Way from={way[0]} to={way[1]} />
       <Way from={way[1]} to={way[2]} />
       {way.map((at) => (
-        <Dot key={String(at)} at={at} kind="followed" />
+        <Dot key={String(at)} at={at} tone="followed" />
       ))}
       <Key at={onRing(0.505)} />
     </Sketch>
@@ -106,9 +98,9 @@ function Supernode() {
         <Link key={String(at)} from={at} to={servers[index < 3 ? 0 : 1]} />
       ))}
       {nodes.map((at, index) => (
-        <Dot key={String(at)} at={at} kind={index === 0 ? 'followed' : 'member'} />
+        <Dot key={String(at)} at={at} tone={index === 0 ? 'followed' : 'plain'} />
       ))}
-      <Box at={servers[0]} kind="followed" />
+      <Box at={servers[0]} tone="followed" />
       <Box at={servers[1]} />
       <Way from={nodes[0]} to={servers[0]} gap={15} />
       <Way from={servers[0]} to={servers[1]} gap={18} />
@@ -140,7 +132,7 @@ function Superpeer() {
         <Dot key={String(at)} at={at} r={4} />
       ))}
       {hubs.map((at, index) => (
-        <Dot key={String(at)} at={at} r={10} kind={index === 1 ? 'member' : 'followed'} />
+        <Dot key={String(at)} at={at} r={10} tone={index === 1 ? 'plain' : 'followed'} />
       ))}
       <Way from={hubs[0]} to={hubs[2]} gap={14} />
     </Sketch>
@@ -163,17 +155,15 @@ function News() {
         <Link key={`a ${at}`} from={agent} to={at} />,
         <Link key={`b ${at}`} from={at} to={database} />,
       ])}
-      <Dot at={[28, 80]} kind="followed" />
+      <Dot at={[28, 80]} tone="followed" />
       <Way from={[28, 80]} to={agent} gap={14} />
       <Way from={agent} to={replicas[2]} gap={18} />
       <Way from={replicas[2]} to={database} gap={18} />
-      <Box at={agent} kind="followed" />
+      <Box at={agent} tone="followed" />
       {replicas.map((at, index) => (
-        <Box key={String(at)} at={at} kind={index === 2 ? 'followed' : 'member'} />
+        <Box key={String(at)} at={at} tone={index === 2 ? 'followed' : 'plain'} />
       ))}
-      <g className="member">
-        <path className="dot" d="M184,62v36a16,6 0 0 0 32,0v-36a16,6 0 0 0 -32,0a16,6 0 0 0 32,0" />
-      </g>
+      <path className="dot up" d="M184,62v36a16,6 0 0 0 32,0v-36a16,6 0 0 0 -32,0a16,6 0 0 0 32,0" />
     </Sketch>
   );
 }
@@ -186,13 +176,8 @@ function Gossip() {
       {cells.map(({ row, column }) => {
         // An even mix that is the same each time.
         const isKnown = (row * 5 + column * 7 + row * column) % 4 !== 0;
-        const size = isKnown ? 10 : 4;
-        const [x, y] = [32 + column * 16.2, 38 + row * 17];
-        return (
-          <g key={`${row} ${column}`} className={column === 7 ? 'followed' : 'member'}>
-            <rect className="dot" x={x - size / 2} y={y - size / 2} width={size} height={size} rx={2} />
-          </g>
-        );
+        const at = [32 + column * 16.2, 38 + row * 17] as const;
+        return <Box key={String(at)} at={at} r={isKnown ? 4.5 : 2} tone={column === 7 ? 'followed' : 'plain'} />;
       })}
     </Sketch>
   );
@@ -203,12 +188,12 @@ function Joining() {
   const [from, to] = [onRing(0.25), onRing(0.38)];
   return (
     <Sketch>
-      <circle className="band" cx={120} cy={80} r={58} strokeWidth={6} />
-      <path className="band sought" strokeWidth={6} d={`M${from}A58,58 0 0 1 ${to}`} />
+      <circle className="band" cx={120} cy={80} r={58} />
+      <path className="band sought" d={`M${from}A58,58 0 0 1 ${to}`} />
       {[0.08, 0.22, 0.5, 0.67, 0.85].map((turn) => (
         <Dot key={turn} at={onRing(turn)} />
       ))}
-      <Dot at={to} kind="joining" r={7} />
+      <Dot at={to} tone="right" mark={{ state: 'new' }} r={7} />
       <Key at={onRing(0.28)} />
       <Key at={onRing(0.33)} />
     </Sketch>
@@ -223,9 +208,9 @@ function Spreading() {
   const line = known.join('L');
   return (
     <Sketch>
-      <path className="filled" d={`M36,126L${line}V126z`} />
-      <path className="spoke" d="M36,126H204" />
-      <path className="way" d={`M${line}`} />
+      <path className="area" d={`M36,126L${line}V126z`} />
+      <path className="stroke normal" d="M36,126H204" />
+      <path className="stroke" d={`M${line}`} />
     </Sketch>
   );
 }

@@ -13,23 +13,24 @@
  */
 import {
   byAddress,
-  type CircleView,
   defineSystem,
   type Random,
+  type Scene,
+  type SceneFocus,
+  type SceneMark,
   settings,
-  type ViewFocus,
   type World,
   z,
   zPeriod,
 } from 'peerscope/protocol';
-import { byDistance } from './identifiers.ts';
+import { BITS, hashOf, idOf } from './identifiers.ts';
 import { type Judged, judge, properties } from './judge.ts';
 import { peer } from './peer.ts';
 import { type Config, type KademliaTypes, messages } from './types.ts';
 
 const zKey = z.union([z.string(), z.int()]).transform(String);
 
-export const kademlia = defineSystem<KademliaTypes, Judged, Omit<Config, 'nodes' | 'keepsSilent'>, CircleView>({
+export const kademlia = defineSystem<KademliaTypes, Judged, Omit<Config, 'nodes' | 'keepsSilent'>>({
   name: 'kademlia',
   title: 'A distributed hash table with the XOR metric',
   settings: settings({
@@ -83,7 +84,7 @@ export const kademlia = defineSystem<KademliaTypes, Judged, Omit<Config, 'nodes'
     'closest found': { unit: 'ratio', description: 'How many of the k closest live peers got a new value.' },
   },
   messages,
-  view,
+  scene,
   describe: {
     operation: (asked) => (asked.kind === 'find' ? `find ${asked.key}` : `store ${asked.key}: ${asked.value}`),
     outcome(outcome, nameOf = byAddress) {
@@ -102,11 +103,26 @@ export const kademlia = defineSystem<KademliaTypes, Judged, Omit<Config, 'nodes'
   },
 });
 
-/** The peers in order of their identifiers, and those that the selected one knows. */
-function view(world: World<KademliaTypes>, _judged: Judged, { selected }: ViewFocus): CircleView {
-  const peers = Array.from({ length: world.size }, (_, address) => address);
+/** Peers and the sought key at their identifiers, the peers that store it, and those that the selected one knows. */
+function scene(
+  world: World<KademliaTypes>,
+  _judged: Judged,
+  { shown, selected, followed }: SceneFocus<KademliaTypes>,
+): Scene {
+  const key = followed?.operation.key;
+  const marks: SceneMark[] = shown.map(({ address, state }) => ({
+    process: address,
+    at: idOf(address) / 2 ** BITS,
+    ...(key !== undefined && key in state.values && { shape: 'square', word: 'stores the value' }),
+  }));
+  if (key !== undefined)
+    marks.push({ at: hashOf(key) / 2 ** BITS, shape: 'diamond', word: 'key', label: key, isNamed: true });
   const known = selected === null ? [] : world.process(selected).state.buckets.flat();
-  return { order: byDistance(peers, 0), links: known.map(({ peer }) => [selected ?? peer, peer]) };
+  return {
+    form: 'circle',
+    marks,
+    links: known.map(({ peer }) => ({ from: selected ?? peer, to: peer, kind: 'known', word: 'in a bucket' })),
+  };
 }
 
 /** A newcomer knows one live peer. */

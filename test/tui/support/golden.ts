@@ -31,11 +31,11 @@ export async function expectStyledFrame(shown: Controls | Surface, name: string)
 
 const colourOf = (tone: Tone) =>
   themeOf('dark')
-    .change(null, { tone, bold: false, underline: false, inverse: false } satisfies Style)
+    .change(null, { tone, bold: false, inverse: false } satisfies Style)
     .slice(2, -1);
 const NAMES = new Map(TONES.toReversed().map((tone) => [colourOf(tone), tone]));
-const EXTRAS: Readonly<Record<string, string>> = { '1': 'bold', '4': 'underline', '7': 'inverse' };
-const ENDS: Readonly<Record<string, string>> = { '22': 'bold', '24': 'underline', '27': 'inverse' };
+const EXTRAS: Readonly<Record<string, string>> = { '1': 'bold', '7': 'inverse' };
+const ENDS: Readonly<Record<string, string>> = { '22': 'bold', '27': 'inverse' };
 
 /** Writes the style before each text that has another one than the text before. */
 function withWords(row: string): string {
@@ -54,7 +54,7 @@ function withWords(row: string): string {
     }
     const style = [colour, ...[...extras].sort()].filter((word) => word !== '').join(' ');
     // The colour of a space cannot be seen.
-    const isSeen = text.trim() !== '' || extras.has('inverse') || extras.has('underline');
+    const isSeen = text.trim() !== '' || extras.has('inverse');
     if (style !== written && isSeen) {
       result += `⟨${style}⟩`;
       written = style;

@@ -10,7 +10,6 @@ import type { Scenario } from '../../../sim/scenario/load.ts';
 import { initialScreen, type Ui } from '../../../tui/model/ui.ts';
 import type { Size } from '../../../tui/screen/surface.ts';
 import { type Theme, themeOf } from '../../../tui/screen/theme.ts';
-import type { PictureProps } from '../../../tui/views/view.ts';
 
 export const RELAY_SCENARIO: Scenario = {
   head: 'Shows: numbers go round.',
@@ -43,6 +42,10 @@ export function momentAt(
     lossesForUs: 0,
     recentUs: 3e6,
     followed,
+    trail: [],
+    held: null,
+    explained: null,
+    listedUpTo: simulation.events,
   });
 }
 
@@ -50,32 +53,4 @@ export function uiOf(size: Size, changes: Partial<Ui> = {}): Ui {
   const pace = { playing: false, direction: 1, speed: REAL_TIME } as const;
   const screen = initialScreen({ size, main: 'picture', colours: 'none', large: false });
   return { ...screen, pace, selected: null, lesson: null, explanation: null, ...changes };
-}
-
-/** What a picture is given. */
-export function pictureProps<View>(
-  player: Player,
-  size: Size,
-  changes: Partial<PictureProps<View>> = {},
-): PictureProps<View> {
-  const selected = changes.selected ?? null;
-  const followed = player.simulation.world.pending()[0] ?? null;
-  const moment = momentAt(player, selected, RELAY_SCENARIO, followed);
-  return {
-    view: moment.view as View,
-    nowUs: moment.nowUs,
-    peers: moment.peers,
-    flights: moment.flights,
-    losses: moment.losses,
-    selected,
-    marked: [],
-    message: null,
-    followed,
-    legs: moment.legs,
-    concerned: null,
-    lastProcess: moment.lastProcess,
-    size,
-    theme: PLAIN_THEME,
-    ...changes,
-  };
 }

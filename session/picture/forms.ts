@@ -1,0 +1,164 @@
+/** Where each form puts the marks of a scene. */
+import type { Arrow } from '../../sim/index.ts';
+import type { ShownMark, ShownScene } from './scene.ts';
+import { between, distance, heading, type Point, type Sheet, straight } from './sheet.ts';
+import { clipped } from './signs.ts';
+
+const [UP, RIGHT, DOWN] = [0, 0.25, 0.5].map(heading);
+
+export function circle({ form, marks, arrows }: ShownScene, sheet: Sheet): readonly Arrow[] {
+  const { width, height, isGrid } = sheet.room;
+  const processes = marks.filter(({ process }) => process !== undefined);
+  const longest = processes.reduce((most, { label, out = 1 }) => Math.max(most, out > 0.6 ? label.length : 0), 4);
+  const top = form === 'ring' && isGrid ? 0 : 2;
+  const across = Math.max(2, width / 2 - Math.min(longest + 3, width / 5));
+  const down = Math.max(2, Math.min(across * (form === 'ring' ? 1 : 1.3), (height - top) / 2 - (isGrid ? 2.5 : 5.5)));
+  const radii = { x: Math.min(across, down * (form === 'ring' ? 1 : 1.6)), y: down };
+  const centre = { x: width / 2, y: (height + top) / 2 };
+  const inner = processes.filter(({ out = 1 }) => out <= 0.6).length;
+  for (const mark of marks) {
+    const { at, out = 1, process } = mark;
+    const { x, y } = heading(at);
+    // A sought key stands inside the ring, so that no peer hides it.
+    const inset = process === undefined && mark.label !== '' ? 2.4 : 0;
+    const side = process === undefined ? { x: -x, y: -y } : out > 0.6 ? { x, y } : out > 0 && y < 0 ? UP : DOWN;
+    const space = (Math.PI * (radii.x + radii.y)) / (out > 0.6 ? processes.length - inner : 2 * inner);
+    sheet.put(
+      mark,
+      { x: centre.x + x * (radii.x * out - inset), y: centre.y + y * (radii.y * out - inset) },
+      side,
+      space,
+    );
+  }
+  // Long lines are nearly straight. Short ones bow inwards, past the marks in between.
+  if (inner === 0) sheet.bend = (a, b) => between(between(a, b, 0.5), centre, distance(a, b) < down ? 0.35 : 0.2);
+  // Otherwise a line across the middle would seem to pass through the mark there.
+  else
+    sheet.bend = (a, b) => {
+      const middle = between(a, b, 0.5);
+      return distance(middle, centre) < 2 ? { x: middle.x + (b.y - a.y) / 3, y: middle.y - (b.x - a.x) / 3 } : middle;
+    };
+  if (form === 'ring') sheet.ring = { ...centre, radius: down };
+  return arrows;
+}
+
+export function columns({ marks, axis = [], arrows }: ShownScene, sheet: Sheet): readonly Arrow[] {
+  const { width, height } = sheet.room;
+  const count = marks.reduce((most, { at }) => Math.max(most, at + 1), axis.length);
+  const each = width / count;
+  for (const { label, at } of axis)
+    sheet.write({ words: clipped([[label, 'quiet']], each + 2), x: each * (at + 0.5), y: 3, align: 0.5 });
+  for (let column = 0; column < count; column++) {
+    const own = marks.filter(({ at }) => at === column);
+    const isList = own.length * 4 > height - 4 && own[0]?.shape === 'dot';
+    if (isList) block(own, { x: each * column + 1.5, y: 4 }, { x: each - 2, y: height - 4 }, sheet);
+    else {
+      const space = (height - 5) / own.length;
+      // Labels of neighbouring columns take turns, because they are often wider than a column.
+      for (const [row, mark] of own.entries())
+        sheet.put(
+          mark,
+          { x: each * (column + 0.5), y: 4.5 + space * (row + 0.5) },
+          space < 4 ? RIGHT : column % 2 === 1 ? UP : DOWN,
+          space,
+        );
+    }
+  }
+  // A line that passes a column bends around it.
+  sheet.bend = (a, b) => ({ x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 + (Math.abs(a.mark.at - b.mark.at) > 1 ? 7 : 0) });
+  return arrows;
+}
+
+/** A row for each mark, or a block of dots if they are too many. */
+function block(marks: readonly ShownMark[], corner: Point, size: Point, sheet: Sheet): void {
+  const isList = marks.length * 2 <= size.y;
+  const space = Math.max(
+    0.1,
+    isList ? size.y / marks.length : Math.min(2, Math.sqrt(Math.abs(size.x * size.y) / marks.length) * 0.9),
+  );
+  const rows = Math.max(1, Math.floor(size.y / space + 1e-9));
+  for (const [index, mark] of marks.entries()) {
+    const at = { x: corner.x + Math.floor(index / rows) * space, y: corner.y + ((index % rows) + 0.5) * space };
+    sheet.put(isList || mark.weight >= 2 || !sheet.room.isGrid ? mark : { ...mark, label: '' }, at, RIGHT, space);
+  }
+}
+
+/** From the top: the members of each lane, its head, the messages between heads, and what each head holds. */
+export function lanes({ marks, arrows }: ShownScene, sheet: Sheet): readonly Arrow[] {
+  const { width, height, isGrid } = sheet.room;
+  const heads = marks.filter(({ shape }) => shape === 'square');
+  const members = heads.map((head) => marks.filter((mark) => mark.at === head.at && mark !== head));
+  const each = width / heads.length;
+  const pitch = isGrid ? 2 : 2.6;
+  const top = Math.min(2 * Math.floor(height * 0.18), pitch * Math.max(0, ...members.map(({ length }) => length)));
+  const headY = top + (isGrid ? 1 : 3);
+  const [rowHeight, rows] = [height < 44 ? 2 : isGrid ? 4 : height / 14, height < 28 ? 3 : 4];
+  const firstY = headY + rowHeight + (isGrid ? 0 : 1.5);
+  const bottom = firstY + rowHeight * (rows - 1) + 1;
+  heads.forEach((head, lane) => {
+    const { x } = sheet.snap({ x: each * lane + (isGrid ? 1 : 2.5), y: 0 });
+    const rise = Math.min(top, pitch * members[lane].length);
+    block(members[lane], { x: x + 3, y: top - rise }, { x: each - 5, y: rise }, sheet);
+    sheet.put(
+      { ...head, lines: [], weight: heads.length > 8 && head.weight < 3 ? 1 : head.weight },
+      { x, y: headY },
+      RIGHT,
+      each,
+    );
+    sheet.strokes.push({ curve: straight({ x, y: headY }, { x, y: bottom - 0.5 }), kind: 'normal' });
+    for (const [row, line] of (each < 8 ? [] : (head.lines ?? [])).slice(0, (height - bottom) / pitch).entries())
+      sheet.write({
+        words: clipped(line, each - 1),
+        x: x - 0.5,
+        y: bottom + 1 + pitch * row,
+        align: 0,
+      });
+  });
+  sheet.bend = (a, b) =>
+    a.y === b.y ? { x: (a.x + b.x) / 2, y: a.y + 6 } : { x: Math.min(a.x, b.x), y: Math.min(a.y, b.y) };
+  const isAcross = ({ from, to }: Arrow) => [from, to].every((end) => sheet.spotOf(end)?.mark.shape === 'square');
+  const across = arrows.filter(isAcross);
+  // If there are too many, the first message and the one that misled keep their rows.
+  const ranked = [...across.filter(({ isWrong }, index) => isWrong || index === 0), ...across.toReversed()];
+  const steps = [...new Set(ranked.map(({ step }) => step))].slice(0, rows).sort((a, b) => a - b);
+  for (const [row, step] of steps.entries())
+    drawRow(
+      across.filter((arrow) => arrow.step === step),
+      firstY + row * rowHeight,
+      rowHeight,
+      sheet,
+    );
+  return arrows.filter((arrow) => !isAcross(arrow));
+}
+
+/** The copies of one multicast, with its words above the longest line, or on it. */
+function drawRow(arrows: readonly Arrow[], y: number, rowHeight: number, sheet: Sheet): void {
+  const [{ from, words, isWrong }] = arrows;
+  const xOf = (process: number) => sheet.spotOf(process)?.x ?? 0;
+  const x = xOf(from);
+  let longest = 0;
+  for (const { to, fate } of arrows) {
+    const length = xOf(to) - x - Math.sign(xOf(to) - x) * (fate === 'lost' ? 3 : 1);
+    sheet.strokes.push({ curve: straight({ x, y }, { x: x + length, y }), kind: isWrong ? 'misleading' : fate });
+    if (Math.abs(length) > Math.abs(longest)) longest = length;
+    sheet.reserve({ x: x + length, y }, 0.5);
+  }
+  const at = { x: x + Math.sign(longest) * 1.5, y: y - (rowHeight > 2 ? 1.6 : 0), align: Number(longest < 0) };
+  words.some((text) => sheet.write({ words: [[text, isWrong ? 'wrong' : 'followed']], ...at }));
+}
+
+export function plot({ marks, axis = [], arrows }: ShownScene, sheet: Sheet): readonly Arrow[] {
+  const { width, height } = sheet.room;
+  const left = Math.max(0, ...axis.map(({ label }) => label.length)) + 2;
+  const place = (at: number, out: number) => ({
+    x: left + (width - left - 1) * at,
+    y: height - 3 - (height - 8) * out,
+  });
+  for (const { label, at, isFollowed } of axis) {
+    sheet.write({ words: [[label, isFollowed ? 'followed' : 'quiet']], x: left - 1, y: place(0, at).y, align: 1 });
+    sheet.strokes.push({ curve: straight(place(0, at), place(1, at)), kind: 'normal' });
+  }
+  for (const mark of marks)
+    sheet.put(mark, place(mark.at, mark.out ?? 1), UP, Math.max(1.3, (width - left) / marks.length));
+  return arrows;
+}

@@ -1,0 +1,63 @@
+/** What the signs and words of a scene mean, for both screens. */
+import type { Scene, SceneCell, SceneLink, SceneMark, SceneTone, Words } from '../../sim/index.ts';
+
+export const plainText = (words: Words) => words.map((each) => (typeof each === 'string' ? each : each[0])).join('');
+
+export function clipped(words: Words, length: number): Words {
+  if (plainText(words).length <= length) return words;
+  let left = Math.floor(length) - 1;
+  const kept = words.map((each): Words[number] => {
+    const [text, tone] = typeof each === 'string' ? ([each, 'plain'] as const) : each;
+    left -= text.length;
+    return [text.slice(0, Math.max(0, left + text.length)), tone];
+  });
+  return [...kept, ['…', 'quiet']];
+}
+
+const TONES = {
+  up: 'plain',
+  new: 'right',
+  apart: 'sought',
+  leaving: 'sought',
+  paused: 'sought',
+  stopped: 'quiet',
+  gone: 'quiet',
+  stale: 'wrong',
+} as const;
+
+export function toneOf({ shape, state = 'up' }: SceneMark): SceneTone {
+  return shape === 'diamond' ? 'sought' : TONES[state];
+}
+
+export const CELLS: Readonly<Record<SceneCell['kind'], { readonly word: string; readonly tone: SceneTone }>> = {
+  overdue: { word: 'should be forgotten', tone: 'wrong' },
+  suspected: { word: 'wrongly suspected', tone: 'sought' },
+  newest: { word: 'newest', tone: 'plain' },
+  behind: { word: 'one behind', tone: 'quiet' },
+  older: { word: 'older', tone: 'quiet' },
+  coming: { word: 'on its way', tone: 'quiet' },
+  unknown: { word: 'empty: unknown', tone: 'faded' },
+};
+
+export type Sign = { readonly word: string } & (
+  | { readonly mark: SceneMark }
+  | { readonly link: SceneLink['kind'] }
+  | { readonly cell: SceneCell['kind'] }
+  | { readonly text: string }
+);
+
+/** The signs that the scene has now. Unusual ones come first, because a narrow screen cuts the list. */
+export function legendOf({ marks, links = [] }: Scene): readonly Sign[] {
+  const kinds = new Set(marks.flatMap(({ cells = [] }) => cells.map(({ kind }) => kind)));
+  const different = [...new Map(marks.map((mark) => [mark.word ?? '', mark]))].map(([word, mark]) => ({ word, mark }));
+  return [
+    ...(Object.keys(CELLS) as SceneCell['kind'][])
+      .filter((cell) => kinds.has(cell))
+      .map((cell) => ({ ...CELLS[cell], cell })),
+    ...different.filter(({ mark }) => mark.state !== 'up'),
+    ...new Map(links.map(({ word = '', kind }) => [word, { word, link: kind }])).values(),
+    ...different.filter(({ mark }) => mark.state === 'up'),
+    { word: marks.some(({ queue }) => queue) ? 'a request waits' : '', text: '▮' },
+    { word: marks.some(({ waits }) => waits) ? 'waits for answers' : '', text: '◕' },
+  ].filter(({ word }) => word !== '');
+}

@@ -1,0 +1,132 @@
+/** What a picture shows, as plain data without colours or coordinates. The terminal and the page draw the same scene. */
+import type { Address, Kinded, OperationId, ProtocolTypes } from './protocol-types.ts';
+import type { OperationRecord, ProcessView, World } from './world.ts';
+
+export interface Scene {
+  /**
+   * - `circle`: `at` is the share of a turn, clockwise from the top.
+   * - `ring`: the same, and what lies between two processes belongs to the second one.
+   * - `columns`: `at` is the number of a column.
+   * - `lanes`: the same, with a square as the head of each. Messages between heads have rows and words.
+   * - `matrix`: each mark is a row of cells.
+   * - `plot`: `at` goes from left to right, and `out` from the bottom to the top.
+   */
+  readonly form: 'circle' | 'ring' | 'columns' | 'lanes' | 'matrix' | 'plot';
+  readonly marks: readonly SceneMark[];
+  readonly links?: readonly SceneLink[];
+  /** Default: those of the focus. */
+  readonly arrows?: readonly Arrow[];
+  /** The names of columns, or of the levels of a plot. */
+  readonly axis?: readonly { readonly label: string; readonly at: number; readonly isFollowed?: boolean }[];
+  /** What happens now, in one sentence. Default: the followed question and its answer. */
+  readonly now?: Words | undefined;
+  /** One more line. Default: who asked whom. */
+  readonly detail?: Words | undefined;
+  /** Some numbers about the whole. */
+  readonly facts?: readonly Words[];
+  /** What the selected process knows. Default: its state. */
+  readonly card?: readonly (readonly [name: string, words: Words])[] | undefined;
+  /** These stand beside the picture, where there is room. */
+  readonly hint?: string;
+  readonly list?: readonly Words[];
+  readonly bars?: readonly { readonly label: string; readonly value: number; readonly text: string }[];
+  readonly curve?: SceneCurve;
+  /** Answers as a table. One without a row is shown as a sentence. */
+  readonly table?: { readonly columns: readonly string[]; readonly rows: Record<OperationId, readonly string[]> };
+}
+
+/** What a word or a sign means. Each screen has a colour for it. */
+export type SceneTone = 'plain' | 'quiet' | 'faded' | 'followed' | 'sought' | 'right' | 'wrong';
+export type Words = readonly (string | readonly [text: string, tone: SceneTone])[];
+
+/** A process, or a thing such as a key. */
+export interface SceneMark {
+  readonly process?: Address;
+  readonly at: number;
+  /** From the middle (0) to the edge (1, the default). */
+  readonly out?: number;
+  readonly shape?: 'dot' | 'hub' | 'square' | 'diamond';
+  /** `stale`: dead, but others still count on it. Processes that are paused or have stopped need none. */
+  readonly state?: 'up' | 'new' | 'apart' | 'leaving' | 'paused' | 'stopped' | 'gone' | 'stale';
+  /** For the legend. Default: the role. */
+  readonly word?: string;
+  /** Default: the name. */
+  readonly label?: string;
+  /** Beside the label, if there is room. */
+  readonly note?: string;
+  /** What it holds, line by line. */
+  readonly lines?: readonly Words[];
+  readonly cells?: readonly SceneCell[];
+  /** It has a label however many others there are. */
+  readonly isNamed?: boolean;
+  /** Requests that wait for it. */
+  readonly queue?: number;
+  /** It waits for answers, and this share of its time is left. */
+  readonly waits?: number;
+}
+
+export interface SceneCell {
+  readonly kind: 'unknown' | 'older' | 'behind' | 'newest' | 'coming' | 'overdue' | 'suspected';
+  readonly text?: string;
+}
+
+export interface SceneLink {
+  readonly from: Address;
+  readonly to: Address;
+  readonly kind: 'normal' | 'known' | 'wrong';
+  /** For the legend. */
+  readonly word?: string;
+}
+
+/** A count that grows in steps, from the time 0 until `nowUs`. */
+export interface SceneCurve {
+  readonly steps: readonly { readonly us: number; readonly count: number }[];
+  readonly most: number;
+  readonly nowUs: number;
+  readonly endUs: number;
+}
+
+/** A message of the followed request. Its reply has no arrow of its own. */
+export interface Arrow {
+  readonly from: Address;
+  readonly to: Address;
+  readonly message: Kinded;
+  readonly reply: Kinded | null;
+  /** From 1. Messages that leave at once have the same. */
+  readonly step: number;
+  readonly fate: 'sent' | 'arrived' | 'lost';
+  /** The wrong answer came this way. */
+  readonly isWrong: boolean;
+  /** What it says, from long to short. A screen takes the first that fits. */
+  readonly words: readonly string[];
+}
+
+/** What the viewer looks at. */
+export interface SceneFocus<P extends ProtocolTypes = ProtocolTypes> {
+  readonly selected: Address | null;
+  readonly followed: OperationRecord<P> | null;
+  /** Whether the viewer chose it. */
+  readonly isHeld: boolean;
+  readonly arrows: readonly Arrow[];
+  /** The latest ones. */
+  readonly answers: readonly OperationRecord<P>[];
+  /** Processes that need a mark: selected, on the way of the request, or in an explanation. */
+  readonly named: ReadonlySet<Address>;
+  /** These, and those that run or have just stopped. Marks of others are left out, unless they are `stale`. */
+  readonly shown: readonly ProcessView<P>[];
+}
+
+/** A scene with the processes on a circle: `scene: circle(({ state }) => ({ note: state.value }))`. */
+export function circle<P extends ProtocolTypes>(
+  markOf: (process: ProcessView<P>, world: World<P>) => Partial<SceneMark> = () => ({}),
+): (world: World<P>, judged: unknown, focus: SceneFocus<P>) => Scene {
+  return (world, _judged, { shown }) => ({
+    form: 'circle',
+    marks: shown.map((process, index) => ({
+      process: process.address,
+      // A few processes keep their places when one stops.
+      at: world.size <= 12 ? process.address / world.size : index / shown.length,
+      ...markOf(process, world),
+    })),
+  });
+}

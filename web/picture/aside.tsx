@@ -1,0 +1,80 @@
+/** The parts of a scene that stand beside its picture. */
+import type { Scene, SceneCurve } from '../../sim/index.ts';
+import { formatDuration } from '../../sim/time.ts';
+import { Toned } from './signs.tsx';
+
+export function Aside({ scene: { bars = [], curve, list = [], hint, card } }: { readonly scene: Scene }) {
+  const most = Math.max(1, ...bars.map(({ value }) => value));
+  return (
+    <>
+      {bars.length > 0 && (
+        <table className="distances">
+          <tbody>
+            {bars.map(({ label, value, text }) => (
+              <tr key={label}>
+                <th>{label}</th>
+                <td>
+                  <span style={{ width: `${Math.max(2, (55 * value) / most)}%` }} />
+                  {text}
+                </td>
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      )}
+      {curve !== undefined && <Chart {...curve} />}
+      <ul className="lines">
+        {list.slice(0, 9).map((words, index) => (
+          <li key={index}>
+            <Toned words={words} />
+          </li>
+        ))}
+      </ul>
+      {card === undefined && hint !== undefined && <p className="hint">{hint}</p>}
+    </>
+  );
+}
+
+export function Card({ scene: { card = [] } }: { readonly scene: Scene }) {
+  return (
+    <table>
+      <tbody>
+        {card.map(([name, words], index) => (
+          <tr key={index}>
+            <th>{name}</th>
+            <td>
+              <Toned words={words} />
+            </td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+const [WIDTH, HEIGHT, LEFT] = [312, 170, 40];
+
+function Chart({ steps, most, nowUs, endUs }: SceneCurve) {
+  const x = (us: number) => LEFT + ((WIDTH - LEFT) * Math.min(us, endUs)) / endUs;
+  const y = (count: number) => HEIGHT - 24 - ((HEIGHT - 40) * count) / Math.max(1, most);
+  const line = `M${x(0)},${y(0)}${steps.map(({ us, count }) => `H${x(us)}V${y(count)}`).join('')}H${x(nowUs)}`;
+  return (
+    <svg className="curve" viewBox={`0 0 ${WIDTH} ${HEIGHT}`} width={WIDTH} height={HEIGHT} aria-hidden="true">
+      {[...new Set([0, most >> 1, most])].map((count) => (
+        <g key={count}>
+          <path className="grid" d={`M${LEFT},${y(count)}H${WIDTH}`} />
+          <text className="axis" x={LEFT - 6} y={y(count) + 5} textAnchor="end">
+            {count}
+          </text>
+        </g>
+      ))}
+      <path className="area" d={`${line}V${y(0)}z`} />
+      <path className="spread" d={line} />
+      {[0, endUs].map((us) => (
+        <text key={us} className="axis" x={x(us)} y={HEIGHT - 4} textAnchor={us === 0 ? 'start' : 'end'}>
+          {us === 0 ? '0s' : formatDuration(us)}
+        </text>
+      ))}
+    </svg>
+  );
+}

@@ -1,0 +1,96 @@
+/** How the page shows the signs and tones of a scene. `picture.css` has their colours. */
+import type { Point } from '../../session/picture/sheet.ts';
+import { CELLS, legendOf, toneOf } from '../../session/picture/signs.ts';
+import type { Scene, SceneCell, SceneMark, Words } from '../../sim/index.ts';
+
+export const point = ({ x, y }: Point) => `${x.toFixed(1)},${y.toFixed(1)}`;
+export const cross = ({ x, y }: Point, r: number) =>
+  `M${x - r},${y - r}l${2 * r},${2 * r}m0,${-2 * r}l${-2 * r},${2 * r}`;
+export const disc = ({ x, y }: Point, r: number) =>
+  `M${point({ x: x - r, y })}a${r},${r} 0 1 0 ${2 * r},0a${r},${r} 0 1 0 ${-2 * r},0`;
+
+export function Toned({ words, as: Tag = 'em' }: { readonly words: Words; readonly as?: 'em' | 'tspan' }) {
+  return words.map((each, index) =>
+    typeof each === 'string' ? (
+      each
+    ) : (
+      <Tag key={index} className={`is-${each[1]}`}>
+        {each[0]}
+      </Tag>
+    ),
+  );
+}
+
+export function Shape({
+  mark: { shape, state },
+  at,
+  r,
+}: {
+  readonly mark: SceneMark;
+  readonly at: Point;
+  readonly r: number;
+}) {
+  const { x, y } = at;
+  if (shape === 'diamond') return <path className="key" d={`M${x},${y - r}l${r},${r}l${-r},${r}l${-r},${-r}z`} />;
+  return (
+    <>
+      <rect
+        className={`dot ${state}`}
+        x={x - r}
+        y={y - r}
+        width={2 * r}
+        height={2 * r}
+        rx={shape === 'square' ? r / 3 : r}
+      />
+      {(state === 'stopped' || state === 'stale') && <path className="glyph" d={cross(at, 0.4 * r)} />}
+      {state === 'paused' && (
+        <path className="glyph" d={`M${x - r / 4},${y - r / 3}v${r / 1.5}m${r / 2},0v${-r / 1.5}`} />
+      )}
+    </>
+  );
+}
+
+const SHARES = { unknown: 0, older: 0.2, behind: 0.38, newest: 0.72, coming: 0.5, overdue: 0.6, suspected: 0.72 };
+
+/** Cells are many, so all of a kind share one path. */
+export function cellPath(kind: SceneCell['kind'], at: Point, side: number): string {
+  const r = (side * SHARES[kind]) / 2;
+  if (kind === 'overdue') return cross(at, r);
+  return kind === 'coming'
+    ? disc(at, r)
+    : r === 0
+      ? ''
+      : `M${point({ x: at.x - r, y: at.y - r })}h${2 * r}v${2 * r}h${-2 * r}z`;
+}
+
+const MIDDLE = { x: 10, y: 10 };
+
+export function Legend({ scene }: { readonly scene: Scene }) {
+  return (
+    <ul className="legend">
+      {[...legendOf(scene), { word: 'message', text: '•' }].map((sign) => (
+        <li key={sign.word}>
+          <svg
+            viewBox="0 0 20 20"
+            width="20"
+            height="20"
+            aria-hidden="true"
+            className={`is-${'mark' in sign ? toneOf(sign.mark) : 'quiet'}`}
+          >
+            {'mark' in sign && <Shape mark={sign.mark} at={MIDDLE} r={sign.mark.shape === 'hub' ? 9 : 6.5} />}
+            {'cell' in sign && (
+              <path className={`cells ${sign.cell} is-${CELLS[sign.cell].tone}`} d={cellPath(sign.cell, MIDDLE, 18)} />
+            )}
+            {'link' in sign && <path className={`stroke ${sign.link}`} d="M0,10H20" />}
+            {'text' in sign && (
+              <text className="words" x="10" y="10" textAnchor="middle">
+                {sign.text}
+              </text>
+            )}
+          </svg>
+          {sign.word}
+        </li>
+      ))}
+    </ul>
+  );
+}
