@@ -22,11 +22,11 @@ interface Line {
   readonly changes: Change[];
 }
 
-/** @param folder where the path of each defect begins */
-export function* draw(sources: Sources, folder: string, seed: string): Generator<Defect> {
+/** @param folders the path of each defect begins with one of them */
+export function* draw(sources: Sources, folders: readonly string[], seed: string): Generator<Defect> {
   const random = seedrandom(seed);
   const take = <T>(list: T[]): T => list.splice(Math.floor(random() * list.length), 1)[0];
-  const lines = linesOf(sources).filter(({ path }) => path.startsWith(folder));
+  const lines = linesOf(sources).filter(({ path }) => folders.some((folder) => path.startsWith(folder)));
   while (lines.length > 0) {
     const { path, number, changes } = take(lines);
     while (changes.length > 0) {

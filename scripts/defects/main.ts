@@ -1,7 +1,7 @@
 /**
  * `npm run defects -- 90 --seed 1`: plants 90 defects at random, one at a time, and counts how many the
  * tests catch. It works on copies of the last commit. If you stop it, the same command continues.
- * `--in cli/study` plants them only there.
+ * `--in tui,web` plants them in other folders, and `--tests test/tui,test/web` runs only those tests.
  */
 import { execFileSync } from 'node:child_process';
 import { appendFileSync, existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
@@ -24,7 +24,8 @@ const { values, positionals } = parseArgs({
   options: {
     seed: { type: 'string', default: '1' },
     limit: { type: 'string', default: '60' },
-    in: { type: 'string', default: '' },
+    in: { type: 'string', default: 'sim,protocols,session,cli' },
+    tests: { type: 'string', default: 'test/' },
   },
 });
 const count = Number(positionals[0] ?? 90);
@@ -32,9 +33,10 @@ const limitMs = 1000 * Number(values.limit);
 
 const root = process.cwd();
 const commit = execFileSync('git', ['rev-parse', '--short', 'HEAD'], { encoding: 'utf8' }).trim();
-const folder = `out/defects/${commit}`;
+const results = `out/defects/${values.tests.replaceAll('/', '-')}`;
+const folder = `${results}/${commit}`;
 mkdirSync(folder, { recursive: true });
-const log = `${folder}/seed-${values.seed}${values.in.replaceAll('/', '-')}.jsonl`;
+const log = `${folder}/seed-${values.seed}-${values.in.replaceAll('/', '-')}.jsonl`;
 const earlier: readonly Entry[] = existsSync(log)
   ? readFileSync(log, 'utf8')
       .trim()
@@ -48,8 +50,8 @@ process.on('exit', () => {
 });
 for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => process.exit(1));
 const sources = readSources(copies[0]);
-const tests = await testFiles(copies[0], sources, join(root, 'out/defects'));
-const defects = draw(sources, values.in, values.seed);
+const tests = await testFiles(copies[0], sources, join(root, results), values.tests.split(','));
+const defects = draw(sources, values.in.split(','), values.seed);
 const entries: Entry[] = [];
 let drawn = 0;
 await Promise.all(copies.map(tryDefects));

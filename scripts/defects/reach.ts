@@ -24,7 +24,12 @@ interface Report {
 }
 
 /** The test files that pass at the last commit, with what they execute. `folder` has a folder for each commit. */
-export async function testFiles(copy: string, sources: Sources, folder: string): Promise<readonly TestFile[]> {
+export async function testFiles(
+  copy: string,
+  sources: Sources,
+  folder: string,
+  wanted: readonly string[],
+): Promise<readonly TestFile[]> {
   const git = (...args: string[]): string[] => execFileSync('git', args, { encoding: 'utf8' }).trim().split('\n');
   const keptFor = (commit: string): string => join(folder, commit, 'tests.json');
   const commits = git('log', '--format=%h');
@@ -32,12 +37,13 @@ export async function testFiles(copy: string, sources: Sources, folder: string):
   const earlier: readonly TestFile[] = known === undefined ? [] : JSON.parse(readFileSync(keptFor(known), 'utf8'));
   if (known === commits[0]) return earlier;
   const changed = new Set(known === undefined ? [] : git('diff', '--name-only', '--no-renames', known, 'HEAD'));
-  const isTest = (path: string): boolean => path.endsWith('.test.ts') && existsSync(join(copy, path));
+  const isTest = (path: string): boolean =>
+    path.endsWith('.test.ts') && wanted.some((each) => path.startsWith(each)) && existsSync(join(copy, path));
   const kept = earlier
     .filter(({ path }) => !changed.has(path))
     .map((test) => ({ ...test, blocks: [...new Set(test.blocks.map((name) => stillKnown(name, changed)))] }));
-  const again = [...changed].filter(isTest);
-  const measured = known !== undefined && again.length === 0 ? [] : await measure(copy, sources, again);
+  const again = known === undefined ? wanted : [...changed].filter(isTest);
+  const measured = again.length === 0 ? [] : await measure(copy, sources, again);
   const files = [...kept, ...measured];
   writeFileSync(keptFor(commits[0]), JSON.stringify(files));
   return files;
@@ -49,7 +55,6 @@ function stillKnown(block: string, changed: ReadonlySet<string>): string {
   return changed.has(path) ? `${path} ${ANY}` : block;
 }
 
-/** Runs these test files, or all if there is none. */
 async function measure(copy: string, sources: Sources, tests: readonly string[]): Promise<readonly TestFile[]> {
   const names: string[] = [];
   for (const [path, file] of sources.files) {
@@ -93,7 +98,9 @@ export function testsOf(
   const file = sources.files.get(path);
   const index = file === undefined ? 0 : blockAt(place, blocksOf(file));
   const distances = distancesTo(path, sources);
-  const distanceOf = ({ blocks }: TestFile): number => {
+  const distanceOf = ({ blocks, path: test }: TestFile): number => {
+    // A browser reports no blocks.
+    if (path.startsWith('web/') && test.startsWith('test/web/')) return 1;
     // A test without any block compares what modules make while they load, such as descriptions.
     if (blocks.includes(`${path} ${index}`) || (index === 0 && blocks.length === 0)) return 0;
     if (blocks.includes(`${path} ${ANY}`)) return 1;

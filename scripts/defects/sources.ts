@@ -3,7 +3,7 @@ import { join, relative } from 'node:path';
 import type { SourceFile } from 'typescript/unstable/ast';
 import { API } from 'typescript/unstable/sync';
 
-export const FOLDERS = ['sim/', 'protocols/', 'session/', 'cli/'] as const;
+export const FOLDERS = ['sim/', 'protocols/', 'session/', 'cli/', 'tui/', 'web/'] as const;
 
 export interface Sources {
   /** By their paths in the project, such as `sim/engine.ts`. */
@@ -16,20 +16,25 @@ export interface Sources {
 export function readSources(root: string): Sources {
   const changed = new Map<string, string>();
   const api = new API({ cwd: root, fs: { readFile: (file) => changed.get(file) } });
-  const openProjects = [join(root, 'tsconfig.json')];
-  const { program } = api.updateSnapshot({ openProjects }).getProjects()[0];
-  const paths = program.getSourceFileNames().map((file) => relative(root, file));
-  const files = paths
+  const configs = ['tsconfig.json', 'web/tsconfig.json'].map((config) => join(root, config));
+  const first = api.updateSnapshot({ openProjects: configs });
+  const programOf = (snapshot: typeof first, path: string) =>
+    snapshot
+      .getProjects()
+      .filter(({ configFileName }) => configFileName === configs[Number(path.startsWith('web/'))])[0].program;
+  const names = new Set(first.getProjects().flatMap(({ program }) => program.getSourceFileNames()));
+  const files = [...names]
+    .map((file) => relative(root, file))
     .filter((path) => FOLDERS.some((folder) => path.startsWith(folder)))
     .sort()
-    .map((path) => [path, program.getSourceFile(join(root, path)) as SourceFile] as const);
+    .map((path) => [path, programOf(first, path).getSourceFile(join(root, path)) as SourceFile] as const);
   return {
     files: new Map(files),
     compiles(path, text) {
       const file = join(root, path);
       changed.set(file, text);
       const snapshot = api.updateSnapshot({ fileChanges: { changed: [file] } });
-      const { program } = snapshot.getProjects()[0];
+      const program = programOf(snapshot, path);
       const mistakes = program.getSyntacticDiagnostics(file).length + program.getSemanticDiagnostics(file).length;
       changed.delete(file);
       api.updateSnapshot({ fileChanges: { changed: [file] } }).dispose();

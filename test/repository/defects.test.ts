@@ -19,7 +19,7 @@ test('are one for each line of code, all compile, and types and assertions have 
   });
   const sources = readSources(repository.path);
   const drawn = (seed: string) =>
-    [...draw(sources, '', seed)].map(({ line, before, after }) => [line, before, '', after]);
+    [...draw(sources, [''], seed)].map(({ line, before, after }) => [line, before, '', after]);
   const several = ['1', '2', '3', '4', '5', '6'].map(drawn);
   const again = drawn('1');
   sources.close();
