@@ -97,7 +97,7 @@ async function asked(given: Plan, what: string | undefined, { turn }: Shell): Pr
 
 /** What failed comes before a flaw that the scenario expects. */
 async function toExplain(player: Player, turn: Shell['turn']): Promise<Marker | null> {
-  const { failed, any } = await firstWrong(player, turn, true);
+  const { failed, any } = await firstWrong(player, turn);
   return failed ?? any;
 }
 

@@ -17,14 +17,14 @@ export interface FirstWrong {
   readonly any: Marker | null;
 }
 
-/** @param endsAtAnswer the run is not played beyond a wrong answer, which then comes before deadlines that are missed later. */
-export async function firstWrong(player: Player, turn: Turn, endsAtAnswer = false): Promise<FirstWrong> {
+/** It stops at a wrong answer, which so comes before deadlines that are missed later. */
+export async function firstWrong(player: Player, turn: Turn, mostEvents = Infinity): Promise<FirstWrong> {
   let found: FirstWrong = { failed: null, any: null };
   await playToEnd(player, turn, () => {
     const { markers } = player.log;
     const failed = earliest(found.failed, markers.after(-1, 'failed'));
     found = { failed, any: earliest(found.any, markers.after(-1, 'wrong')) };
-    return endsAtAnswer && failed?.kind === 'ended';
+    return failed?.kind === 'ended' || player.simulation.events >= mostEvents;
   });
   return found;
 }

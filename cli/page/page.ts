@@ -59,8 +59,11 @@ async function scenarioRun(file: string, { seed, set = [] }: PageOptions, shell:
   return runOf(await loadSource({ file, seed, set }, shell), shell);
 }
 
+/** A page would need too long to open at a later event. */
+const MOST_EVENTS = 1_000_000;
+
 async function runOf({ plan, title, file, text, seed, overrides }: Source, shell: Shell): Promise<Opened> {
-  const event = (await firstWrong(new Player(plan), shell.turn)).any?.event ?? null;
+  const event = (await firstWrong(new Player(plan), shell.turn, MOST_EVENTS)).any?.event ?? null;
   const scenario = { file, text };
   return {
     title,

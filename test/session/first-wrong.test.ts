@@ -28,6 +28,19 @@ ${rest}
 
 const GREETING = 'script: [ { at: 6s, greet: { node: greeter-0, target: 1 } } ]';
 
+test('plays no further than a wrong answer, or than it may', async () => {
+  const text = 'system: greeters\nduration: 10h\nnodes: 3\nfaults: [ { at: 5s, crash: greeter-1 } ]\n';
+  for (const [more, most] of [
+    [GREETING, Infinity],
+    ['', 15_000],
+  ] as const) {
+    const player = new Player(loadText(text + more).plan);
+    await firstWrong(player, turn, most);
+    expect(player.simulation.events).toBeLessThan(21_000);
+    expect(player.isAtEnd).toBe(false);
+  }
+});
+
 test('finds the wrong answer, the failed property, or the expected flaw', async () => {
   expect([
     await found('all are up: always'),

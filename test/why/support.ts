@@ -31,7 +31,7 @@ export async function questionIn(plan: Plan, property?: string): Promise<Questio
   const turn = async () => {};
   const marker = await (property
     ? firstBreak(player, property, turn)
-    : firstWrong(player, turn, true).then(({ failed, any }) => failed ?? any));
+    : firstWrong(player, turn).then(({ failed, any }) => failed ?? any));
   if (marker === null) throw new Error('nothing goes wrong');
   return questionAt(marker) as Question;
 }
