@@ -23,15 +23,18 @@ export function scene(world: World<ChordTypes>, judged: Judged, focus: Focus): S
   const { ringSize, peers, members, selected } = ring;
   const byAddress = new Map(peers.map((peer) => [peer.address, peer]));
   const { outcome = null } = focus.followed ?? {};
-  const marks = focus.shown.map(
-    ({ address, name, boot: { me } }): SceneMark => ({
+  const marks = focus.shown.map(({ address, name, boot: { me } }): SceneMark => {
+    const [state, word] = signOf(byAddress.get(address));
+    const isNamed = outcome?.kind === 'found' && outcome.owner.address === address;
+    return {
       process: address,
       at: me.id / ringSize,
       note: name === String(me.id) ? '' : String(me.id),
-      isNamed: outcome?.kind === 'found' && outcome.owner.address === address,
-      ...signOf(byAddress.get(address)),
-    }),
-  );
+      isNamed,
+      state,
+      word,
+    };
+  });
   const stored = peers.flatMap(({ keys }) => keys);
   const keys = Math.max(stored.length, members) <= FEW ? stored : (byAddress.get(focus.selected ?? -1)?.keys ?? []);
   const keyMark = (key: number): SceneMark => ({ at: key / ringSize, shape: 'diamond', word: 'key' });
@@ -58,10 +61,10 @@ export function scene(world: World<ChordTypes>, judged: Judged, focus: Focus): S
   };
 }
 
-function signOf(peer: PeerView | undefined): Partial<SceneMark> {
-  if (peer?.phase === 'leaving') return { state: 'leaving', word: 'leaving' };
-  if (peer?.phase !== 'member') return { state: 'new', word: 'joining' };
-  return peer.onRing ? { word: 'member' } : { state: 'apart', word: 'not on the ring' };
+function signOf(peer: PeerView | undefined) {
+  if (peer?.phase === 'leaving') return ['leaving', 'leaving'] as const;
+  if (peer?.phase !== 'member') return ['new', 'joining'] as const;
+  return peer.onRing ? (['up', 'member'] as const) : (['apart', 'not on the ring'] as const);
 }
 
 function fingersOf(world: World<ChordTypes>, { selected: from }: Focus): readonly SceneLink[] {

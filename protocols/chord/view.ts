@@ -119,14 +119,20 @@ export function view(world: World<ChordTypes>, judged: Judged, focus: ViewFocus)
 function peerView(ring: Ring, address: Address, onRing: boolean): PeerView {
   const { name, status, state, boot } = ring.world.process(address);
   const { me } = boot;
-  const common = { address, name, id: me.id, status, phase: state.phase, onRing, files: state.store.length };
   const before = ring.before[address];
-  if (before === undefined) return { ...common, successor: null, predecessor: null, keys: [] };
+  const isMember = before !== undefined;
+  const { phase, store, successors, predecessor } = state;
   return {
-    ...common,
-    successor: state.successors.length === 0 ? null : pointer(ring, state.successors[0], memberAfter(ring, me, 0)),
-    predecessor: state.predecessor === null ? null : pointer(ring, state.predecessor, before),
-    keys: keysOn(state),
+    address,
+    name,
+    id: me.id,
+    status,
+    phase,
+    onRing,
+    files: store.length,
+    successor: isMember && successors.length > 0 ? pointer(ring, successors[0], memberAfter(ring, me, 0)) : null,
+    predecessor: isMember && predecessor !== null ? pointer(ring, predecessor, before) : null,
+    keys: isMember ? keysOn(state) : [],
   };
 }
 

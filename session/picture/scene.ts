@@ -74,9 +74,10 @@ export function sceneOf(simulation: Simulation, looking: Looking, texts: Texts):
     const process = address < 0 ? null : world.process(address);
     if (process !== null && !isShown(process) && !isNamed && given.state !== 'stale') return [];
     const mark = completed(given, process);
-    const weight = first.has(address) ? 3 : way.has(address) || isNamed ? 2 : mark.state === 'up' ? 0 : 1;
+    mark.weight = first.has(address) ? 3 : way.has(address) || isNamed ? 2 : mark.state === 'up' ? 0 : 1;
     const isFollowed = address === selected || (way.has(address) && mark.state === 'up');
-    return [{ ...mark, weight, tone: stepsBack && weight < 2 ? 'faded' : isFollowed ? 'followed' : toneOf(mark) }];
+    mark.tone = stepsBack && mark.weight < 2 ? 'faded' : isFollowed ? 'followed' : toneOf(mark);
+    return [mark];
   });
   return { ...scene, marks, arrows, stepsBack, now, detail, card: scene.card?.filter(([, words]) => words.length > 0) };
 }
@@ -88,9 +89,14 @@ const STATUS = {
   gone: { state: 'gone', word: 'has left', queue: 0 },
 } as const;
 
-function completed(mark: SceneMark, process: ProcessView | null): Omit<ShownMark, 'tone' | 'weight'> {
+function completed(
+  mark: SceneMark,
+  process: ProcessView | null,
+): { -readonly [Key in keyof ShownMark]: ShownMark[Key] } {
   const { name = '', role = '', status = 'up' } = process ?? {};
-  return { shape: 'dot', state: 'up', word: role, label: name, ...mark, ...(mark.state !== 'stale' && STATUS[status]) };
+  const usual = { shape: 'dot', state: 'up', word: role, label: name, tone: 'plain', weight: 0 } as const;
+  // For a thousand marks in each frame, this is much faster than spreading.
+  return Object.assign(usual, mark, mark.state === 'stale' ? null : STATUS[status]);
 }
 
 /** The scene of a system without one. If its `view` is a `CircleView`, that gives the order and the links. */

@@ -67,7 +67,8 @@ export class Sheet {
     const full = mark.label === '' ? 0.55 : { dot: 1, diamond: 1, square: 1.4, hub: 1.8 }[mark.shape];
     const wanted = Math.min(full, Math.max(mark.weight > 0 ? 0.75 : 0, 0.28 * space));
     const size = this.room.isGrid ? Math.min(0.5, wanted) : Math.max(wanted, mark.least ?? 0);
-    const spot = { ...(size < 0.5 ? at : this.snap(at)), mark, side, size, space };
+    const { x, y } = size < 0.5 ? at : this.snap(at);
+    const spot = { x, y, mark, side, size, space };
     this.spots.push(spot);
     this.byProcess.set(mark.process, spot);
     this.reserve(this.snap(at), Math.max(0.5, size));
