@@ -1,4 +1,5 @@
 /** The files that may get a defect, as TypeScript sees them. */
+import { existsSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import type { SourceFile } from 'typescript/unstable/ast';
 import { API } from 'typescript/unstable/sync';
@@ -16,7 +17,7 @@ export interface Sources {
 export function readSources(root: string): Sources {
   const changed = new Map<string, string>();
   const api = new API({ cwd: root, fs: { readFile: (file) => changed.get(file) } });
-  const configs = ['tsconfig.json', 'web/tsconfig.json'].map((config) => join(root, config));
+  const configs = ['tsconfig.json', 'web/tsconfig.json'].map((config) => join(root, config)).filter(existsSync);
   const first = api.updateSnapshot({ openProjects: configs });
   const programOf = (snapshot: typeof first, path: string) =>
     snapshot
