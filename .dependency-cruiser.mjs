@@ -1,4 +1,4 @@
-// Who may import whom, as rules: `npm run arrows`.
+// The allowed imports, as rules: `npm run arrows`.
 //
 //   protocols → sim/protocol.ts, zod, @noble/hashes
 //   sim       → nothing of ours, a short list of packages

@@ -17,7 +17,7 @@ export function sparkline(values: readonly number[], columns: number): string {
     .join('');
 }
 
-/** So many values that stand for all: the mean of each stretch. */
+/** Fewer values that stand for all: the mean of each stretch. */
 export function thinned(values: readonly number[], count: number): readonly number[] {
   if (values.length <= count) return values;
   return Array.from({ length: Math.max(0, count) }, (_, i) => {

@@ -104,7 +104,7 @@ function wayBack(
   return first < 0 ? chain : chain.slice(0, first + (chain[first].kind === 'message' ? 1 : 0));
 }
 
-/** Who asked whom, in order. A message that was sent again has one arrow. */
+/** The arrows of a trail, in order. A message that was sent again has one arrow. */
 export function arrowsOf(
   trail: readonly Sent[],
   isWrong: boolean,

@@ -1,6 +1,7 @@
 /**
- * A session as an asciicast (version 2, https://docs.asciinema.org/manual/asciicast/v2/): played by the clock of the cast, which goes on by the same
- * step for each frame, so that the same scenario and the same keys give the same bytes on every machine. Chapters are the run's markers.
+ * A session as an asciicast (version 2, https://docs.asciinema.org/manual/asciicast/v2/).
+ * Its clock advances by the same step for each frame, so the same scenario and keys always give the
+ * same bytes. The run's markers become chapters.
  */
 
 import type { Clock } from '../session/clock.ts';
@@ -15,7 +16,7 @@ import { ScriptRunner } from './script-runner.ts';
 const FRAMES_PER_SECOND = 12;
 /** How long the last picture stays. */
 const AFTERMATH_S = 2;
-/** A run at full speed is over in so many seconds of a cast. */
+/** A run at full speed takes this many seconds in a cast. */
 const FULL_SPEED_S = 20;
 
 export interface CastOptions {
@@ -25,7 +26,7 @@ export interface CastOptions {
 }
 
 /** A clock that only its owner moves. */
-class CastClock implements Clock {
+export class CastClock implements Clock {
   ms = 0;
 
   now(): number {
@@ -41,12 +42,7 @@ class CastClock implements Clock {
   }
 }
 
-/** A clock that stands. */
-export function stoppedClock(): Clock {
-  return new CastClock();
-}
-
-/** The lines of the cast, in order; at last the session that they show. */
+/** Yields the lines of the cast, and returns their session. */
 export function* castLines({ screen: options, steps, title }: CastOptions): Generator<string, Session> {
   const clock = new CastClock();
   let failure: unknown = null;
@@ -92,7 +88,7 @@ export function* castLines({ screen: options, steps, title }: CastOptions): Gene
   }
 }
 
-/** One frame's worth of the run; exactly to the moment that the script waits for. */
+/** Plays one frame, but not beyond the moment that the script waits for. */
 function advance(dashboard: Controls, runner: ScriptRunner): void {
   const { driver, player } = dashboard.session;
   const { simulation } = player;
@@ -113,7 +109,7 @@ function advance(dashboard: Controls, runner: ScriptRunner): void {
   }
 }
 
-/** What a key set off is over before the next frame: a cast has no reason to show waiting. */
+/** Finishes the work of a key before the next frame, so that a cast shows no waiting. */
 export function settle({ player, driver }: Session): void {
   while (player.isTravelling || driver.isSearching) driver.elapse(0, () => false);
 }

@@ -1,6 +1,6 @@
 /**
- * What stands between a session and its screen: keys become actions, and the reducer says what the
- * terminal remembers next and what the session does. `<Dashboard>` shows the state. Without a
+ * Connects a session to its screen. Keys become actions, and the reducer turns those into the next
+ * state and commands for the session. `<Dashboard>` shows the state. Without a
  * terminal, tests and casts use the same class.
  */
 import { Session, type SessionOptions } from '../session/session.ts';
@@ -142,7 +142,7 @@ function uiOf(screen: Screen, { pace, selected, lesson, explanation }: SessionSt
   return { ...screen, pace, selected, lesson, explanation };
 }
 
-/** The screen, with what the session has to say since its last state. */
+/** The screen, with the session's latest notice or finding. */
 function withNews(screen: Screen, before: SessionState, now: SessionState): Screen {
   const { notice, finding, lesson } = now;
   const isElsewhere =

@@ -1,5 +1,5 @@
 /**
- * The dashboard's door. The command imports this file late, since Ink and React take as long to load as a short run takes in all:
+ * The entry point of the dashboard. The command imports it late, because Ink and React are slow to load:
  *
  *     const { dashboard } = await import('../tui/index.ts');
  *     const { simulation, ending } = await dashboard({ plan, scenario, edits, terminal, … });
@@ -14,7 +14,7 @@ import type { SessionResult } from '../session/state.ts';
 import { parseDuration } from '../sim/index.ts';
 import { partsOf } from '../sim/scenario/head.ts';
 import { nearest } from '../sim/scenario/nearest.ts';
-import { castLines, settle, stoppedClock } from './cast.ts';
+import { CastClock, castLines, settle } from './cast.ts';
 import { PANELS } from './components/panels.ts';
 import { Controls } from './controls.ts';
 import { frameOf } from './frame.tsx';
@@ -30,17 +30,17 @@ export type { Ending, Terminal } from './terminal.tsx';
 
 /** What the flags say, as text; all may be left out. */
 export interface DashboardFlags {
-  /** `--speed`: `0.1`, `x10`, `4/s` (events a second), `max`. Default: as fast as the clock on the wall. */
+  /** `--speed`: `0.1`, `x10`, `4/s` (events a second), `max`. Default: real time. */
   readonly speed?: string | undefined;
-  /** `--paused`: stands at first. */
+  /** `--paused`: starts paused. */
   readonly paused?: boolean | undefined;
-  /** `--at 3m20s`: begins there, and stands. */
+  /** `--at 3m20s`: starts there, paused. */
   readonly at?: string | undefined;
   /** `--view`: what fills the main place. */
   readonly view?: string | undefined;
   /** `--large`: large type, for projectors. */
   readonly large?: boolean | undefined;
-  /** `--light`: for terminals with a light ground. */
+  /** `--light`: for terminals with a light background. */
   readonly light?: boolean | undefined;
   /** `--keys`: the file's name, and what is in it. */
   readonly script?: { readonly file: string; readonly text: string } | undefined;
@@ -62,12 +62,12 @@ export interface DashboardResult extends SessionResult {
   readonly ending: Ending;
 }
 
-/** A flag that makes no sense; the message says what it takes. */
+/** An invalid flag. The message says what was expected. */
 export class DashboardError extends Error {
   override readonly name = 'DashboardError';
 }
 
-/** Opens the dashboard and comes back when it is left. @throws DashboardError for flags. Whatever happens, the screen is restored. */
+/** Shows the dashboard until the user quits. It always restores the screen. @throws DashboardError */
 export async function dashboard(options: DashboardOptions): Promise<DashboardResult> {
   const settings = settingsOf(options);
   const { terminal } = options;
@@ -93,7 +93,7 @@ export async function dashboard(options: DashboardOptions): Promise<DashboardRes
 /** One frame as text, without a terminal: what the screen shows at `flags.at`, after the keys of `flags.script`. For documents. */
 export function frameText(options: Omit<DashboardOptions, 'terminal' | 'colour'>, size: Size): string {
   const settings = settingsOf(options);
-  const clock = stoppedClock();
+  const clock = new CastClock();
   const shown = new Controls({
     ...screenOptions(options, settings),
     size,
@@ -176,23 +176,8 @@ function stepsOf(script: DashboardFlags['script']): readonly ScriptStep[] | null
   return parsed.steps;
 }
 
-function screenOptions(
-  { plan, limitUs, scenario, edits, flags, recordings, save }: Omit<DashboardOptions, 'terminal' | 'colour'>,
-  { main, speed, playing, introduces }: Settings,
-) {
-  return {
-    plan,
-    limitUs,
-    scenario,
-    edits,
-    recordings,
-    save,
-    large: flags.large ?? false,
-    main,
-    speed,
-    playing,
-    introduces,
-  };
+function screenOptions(options: Omit<DashboardOptions, 'terminal' | 'colour'>, settings: Settings) {
+  return { ...options, ...settings, large: options.flags.large ?? false };
 }
 
 /** Where there is no terminal, a cast has this size. */
@@ -211,7 +196,7 @@ function coloursOf({ terminal, colour, flags }: DashboardOptions): Colours {
   return flags.light === true ? 'light' : 'dark';
 }
 
-/** Plays the session by the clock of the cast, and hands on what it shows. */
+/** Plays the session by the clock of the cast, and passes on its frames. */
 function writeCast(
   options: DashboardOptions,
   settings: Settings,
@@ -232,7 +217,7 @@ function writeCast(
 
 type Files = Pick<DashboardOptions, 'save' | 'recordings'>;
 
-/** The files of a session, and the same for the cast of it: there they answer as they did, and write nothing. */
+/** The files of a session, and stand-ins for its cast, which give the same results but write nothing. */
 function filesOf({ save, recordings }: Files): { readonly now: Files; readonly again: Files } {
   const saved = save && remembered(save, true);
   if (recordings === undefined) return { now: { save: saved?.now }, again: { save: saved?.again } };
@@ -253,7 +238,7 @@ function filesOf({ save, recordings }: Files): { readonly now: Files; readonly a
 
 const NO_FILE: RecordingTarget = { write: () => {} };
 
-/** What is done now, and what it answered or threw, in the same order, again. @param otherwise the answer where there was none. */
+/** Records the results of a function, to repeat them later. @param otherwise the result when none is left. */
 function remembered<Given extends readonly unknown[], Answer>(
   act: (...given: Given) => Answer,
   otherwise: Answer,

@@ -1,4 +1,4 @@
-/** Feeds the keys of a script to a dashboard: each when the run has done what the one before wanted. */
+/** Sends the keys of a script to a dashboard. Each key waits until the previous one has finished. */
 
 import type { Controls } from './controls.ts';
 import type { ScriptStep } from './keys/script.ts';
@@ -18,7 +18,7 @@ export class ScriptRunner {
     return this.next >= this.steps.length;
   }
 
-  /** The virtual time that it waits for, if that is what it waits for. */
+  /** The virtual time that it waits for, if any. */
   get awaitedUs(): number | null {
     const step = this.steps[this.next];
     return step?.kind === 'at' ? step.timeUs : null;
@@ -42,7 +42,7 @@ export class ScriptRunner {
           break;
         case 'at': {
           if (player.simulation.nowUs < step.timeUs && !player.isAtEnd) {
-            // A run that stands would never come there.
+            // A paused run would never get there.
             if (!driver.pace.playing || driver.pace.direction === -1) driver.seekTime(step.timeUs);
             return;
           }

@@ -19,13 +19,13 @@ export interface Terminal {
   readonly env: Readonly<Record<string, string | undefined>>;
 }
 
-/** How it was left: by a key, or by a signal from outside. */
+/** How the session ended: by a key, or by a signal. */
 export type Ending = 'quit' | 'SIGINT' | 'SIGTERM' | 'SIGHUP';
 
 export interface Sitting {
   readonly session: Session;
   readonly ending: Ending;
-  /** The keys that were pressed, as a script: played again it shows the same. */
+  /** The keys that were pressed, as a script that repeats the session. */
   readonly keys: readonly ScriptStep[];
 }
 
@@ -128,12 +128,12 @@ function Screen({ controls, onKey }: { readonly controls: Controls; readonly onK
   return <Dashboard session={controls} size={controls.ui.size} theme={controls.theme} />;
 }
 
-/** Where there is something worse to tell than that a recording could not be written. */
+/** For use after a worse error, which a failed recording must not hide. */
 function finishQuietly({ recordings }: Session): void {
   try {
     recordings?.finish('unfinished');
   } catch {
-    // What was written last is what there is.
+    // The file keeps what was written last.
   }
 }
 
@@ -169,10 +169,10 @@ function sizeOf({ columns, rows }: NodeJS.WriteStream): Size {
   return { columns: columns ?? 80, rows: rows ?? 24 };
 }
 
-/** No wait in a diary is longer: a presenter talks, a cast goes on. */
+/** The longest wait in a cast. A presenter may talk for much longer. */
 const LONGEST_WAIT_MS = 2000;
 
-/** Writes down which keys were pressed when: at which virtual time while the run plays, after how long while it stands. */
+/** Records keys with their times: virtual time while the run plays, real time while it is paused. */
 class Diary {
   readonly steps: ScriptStep[] = [];
   private readonly session: Session;

@@ -53,7 +53,7 @@ export function matrix({ marks, axis = [], arrows }: ShownScene, sheet: Sheet): 
   return arrows;
 }
 
-/** At most so many groups of neighbours. Important items stay alone. */
+/** Groups of neighbours, at most `most`. Important items stay alone. */
 function grouped<T>(items: readonly T[], most: number, isAlone: (item: T) => boolean): readonly (readonly T[])[] {
   const alone = items.filter(isAlone).slice(0, Math.max(0, most - 1));
   const size = Math.ceil((items.length - alone.length) / Math.max(1, Math.floor(most) - alone.length));

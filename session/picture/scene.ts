@@ -44,7 +44,7 @@ export interface Looking extends Pick<SceneFocus, 'selected' | 'followed' | 'isH
   readonly trail: readonly Sent[];
   /** About the property that has just broken; or empty. */
   readonly broken: Words;
-  /** Those of whom an open explanation speaks; null without one. */
+  /** The processes in an open explanation; null without one. */
   readonly explained: readonly Address[] | null;
   /** Processes that stopped are shown for this long. */
   readonly recentUs: number;

@@ -20,7 +20,7 @@ export interface Scene {
   readonly axis?: readonly { readonly label: string; readonly at: number; readonly isFollowed?: boolean }[];
   /** What happens now, in one sentence. Default: the followed question and its answer. */
   readonly now?: Words | undefined;
-  /** One more line. Default: who asked whom. */
+  /** One more line. Default: the way of the request. */
   readonly detail?: Words | undefined;
   /** Some numbers about the whole. */
   readonly facts?: readonly Words[];

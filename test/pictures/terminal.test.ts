@@ -150,7 +150,7 @@ describe('a system of your own', () => {
     return run;
   };
 
-  it('shows who asks whom without any code', async () => {
+  it('shows the requests without any code', async () => {
     await expectFrame(drawn({ scene: undefined }).picture({ columns: 76, rows: 24 }), 'own-plain');
   });
 

@@ -6,10 +6,9 @@ import { at, finishExplaining, opened } from '../pictures/support.ts';
 import { expectStyledFrame } from './support/golden.ts';
 import { keysOf } from './support/sitting.ts';
 
-const run = opened('chord-come-and-go');
 const typed = (text: string) => [...keysOf(text), 'enter'];
 
-it.each([
+const STEPS: readonly (readonly [name: string, keys: readonly string[]])[] = [
   ['start', []],
   ['about', ['8', 'down']],
   ['wrong-answer', ['1', '!']],
@@ -30,24 +29,24 @@ it.each([
   ['backwards', ['escape', '1', '+', '+', 'r']],
   ['large', ['space', 'L']],
   ['end', ['L', 't', 'end']],
-])('%s', async (name, keys) => {
-  for (const key of keys) {
-    run.press(key);
-    finishExplaining(run);
-  }
-  await expectStyledFrame(run.dashboard, `colours/${name}`);
-});
+];
 
-it.each([
-  [40, 12],
-  [39, 12],
-  [60, 20],
-  [79, 30],
-  [100, 24],
-  [160, 50],
-])('at %i × %i', async (columns, rows) => {
-  run.dashboard.resize({ columns, rows });
-  await expectStyledFrame(run.dashboard, `colours/size-${columns}x${rows}`);
+const SIZES = ['40x12', '39x12', '60x20', '79x30', '100x24', '160x50'];
+
+it('shows each step, and the last one in several sizes', async () => {
+  const run = opened('chord-come-and-go');
+  for (const [name, keys] of STEPS) {
+    for (const key of keys) {
+      run.press(key);
+      finishExplaining(run);
+    }
+    await expectStyledFrame(run.dashboard, `colours/${name}`);
+  }
+  for (const size of SIZES) {
+    const [columns, rows] = size.split('x').map(Number);
+    run.dashboard.resize({ columns, rows });
+    await expectStyledFrame(run.dashboard, `colours/size-${size}`);
+  }
 });
 
 it.each(['16', 'dark', 'light'] as const)('has a colour of its own for each meaning: %s', (colours) => {

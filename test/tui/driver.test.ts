@@ -22,7 +22,7 @@ describe('the clock on the wall', () => {
     expect(frames()).toBeLessThan(35);
   });
 
-  it('plays so many events a second', () => {
+  it('plays a number of events a second', () => {
     const { session, clock, press } = sit(quietPlan(), { speed: { kind: 'events', perSecond: 4 } });
     const before = session.player.simulation.events;
     press('space');
@@ -54,7 +54,7 @@ describe('the clock on the wall', () => {
       speed: { kind: 'max' },
       playing: true,
       changed() {
-        // A frame is dear here, so they are rare.
+        // A frame is expensive here, so they are rare.
         clock.costMs = 10;
         clock.now();
         clock.costMs = 1;

@@ -112,7 +112,7 @@ describe.skipIf(!hasTmux).concurrent('on a terminal', () => {
         await shows(SMALL, tenBefore);
         at.press(...Array<string>(10).fill('right'));
         await shows(SMALL, shownAt(there));
-        // Lays itself out anew; selects and inspects.
+        // Adapts its layout; selects and inspects.
         at.resize(MIDDLE);
         await shows(MIDDLE, shownAt(there));
         const { name: node } = there.world.process(firstAlive(there.world));

@@ -42,7 +42,7 @@ function place({ session }: ReturnType<typeof attend>): unknown {
 
 describe('the lessons that ship', () => {
   it.each(files)(
-    '%s: goes from stop to stop to its end, each at its very moment, with whom it looks at selected',
+    '%s: goes from stop to stop to its end, each at its exact moment, with its process selected',
     (file) => {
       const lesson = attend(file);
       const { dashboard, session, clock, press, screen, stops } = lesson;
@@ -129,7 +129,7 @@ describe('on the way', () => {
     expect(place(lesson)).toMatchObject({ event: stops[1].event, us: stops[1].us });
   });
 
-  it('whoever goes elsewhere is back where he was, and can go on from there', () => {
+  it('returns to the last stop when the user goes elsewhere, and goes on from there', () => {
     const lesson = attend(RING);
     const { session, clock, press, screen, stops } = lesson;
     press('enter', 'enter');
@@ -249,13 +249,13 @@ describe('a stop before something is done at the same event', () => {
     press('3');
     clock.pass(200);
     expect(shown()).toEqual([later.fingerprint, 'down']);
-    // Whoever plays on from before it sees it happen.
+    // Playing from an earlier moment shows it.
     press('1');
     clock.pass(200);
     press('right');
     expect(session.getSnapshot().moment.inspected?.peer.status).toBe('down');
     expect(lessonOf(recording, '').stops).toHaveLength(3);
-    // Whoever does something else there stays after that, whatever is looked at in between.
+    // After another change there, the run stays behind that change.
     press('1');
     clock.pass(200);
     press('s', ...keysOf('n2'), 'enter', 'x', 'c');

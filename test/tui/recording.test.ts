@@ -157,7 +157,7 @@ describe('a sitting that is recorded', () => {
     let steps = 0;
     const machine: typeof node.machine = {
       ...node.machine,
-      // After so many steps in each of the runs, that which is shown and that which is recorded.
+      // After this many steps of the shown run and of the recorded one.
       handle(state, input, context) {
         if (input.kind === 'operation' && context.nowUs > 2_000_000) throw new Error('it broke, as it should');
         steps++;
@@ -481,7 +481,7 @@ describe('a recording that is played', () => {
       expect(text).toContain(`event ${lines?.differs} is the first that differs`);
       expect(text).toContain(`expected ${lines?.expected}, found ${lines?.found}`);
       expect(session.recordings?.replay?.divergence).toEqual(lines);
-      // Nobody who looks at it forgets it.
+      // It stays on the screen.
       press('escape');
       expect(screen()).not.toContain('is the first that differs');
       expect(screen()).toContain('✗ differs');

@@ -25,7 +25,7 @@ const anyText = fc.oneof(
   ),
 );
 
-/** Whether a terminal's width rules (those of string-width, which Ink cuts by) let the row into so many columns. */
+/** Whether a terminal's width rules (those of string-width, which Ink cuts by) let the row into that many columns. */
 function fits(row: string, columns: number): boolean {
   return renderToString(createElement(Text, { wrap: 'truncate' }, `${row}|`), { columns: columns + 1 }).endsWith('|');
 }

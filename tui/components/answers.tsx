@@ -2,11 +2,11 @@
 import { answerCounts } from '../../session/figures.ts';
 import { shortDuration } from '../../session/moment.ts';
 import type { OperationRecord } from '../../sim/index.ts';
+import { formatNumber } from '../../sim/report/format.ts';
 import { keyOf } from '../keys/bindings.ts';
 import { scrollOf } from '../model/ui.ts';
 import { ACCENT, BAD, bold, MUTED, PLAIN } from '../screen/style.ts';
 import type { Span } from '../screen/surface.ts';
-import { grouped } from '../screen/width.ts';
 import { MARKS, NO_ANSWER } from './marks.ts';
 import { Panel, type PanelProps } from './panel.tsx';
 import { Line, Lines } from './text.tsx';
@@ -38,9 +38,9 @@ export function Answers(props: PanelProps) {
 function countsOf({ moment }: PanelProps): readonly Span[] {
   const { right, wrong, unserved } = answerCounts(moment.figures);
   return [
-    [`${grouped(right)} right`, MUTED],
-    [wrong === 0 ? '' : `, ${grouped(wrong)} wrong`, BAD],
-    [unserved === 0 ? '' : `, ${grouped(unserved)} unserved`, BAD],
+    [`${formatNumber(right)} right`, MUTED],
+    [wrong === 0 ? '' : `, ${formatNumber(wrong)} wrong`, BAD],
+    [unserved === 0 ? '' : `, ${formatNumber(unserved)} unserved`, BAD],
   ];
 }
 

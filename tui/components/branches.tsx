@@ -1,9 +1,10 @@
-/** The lines of the run: the trunk, and its branches. */
+/** The trunk and its branches. */
 import { Box } from 'ink';
+import { formatNumber } from '../../sim/report/format.ts';
 import { keyOf } from '../keys/bindings.ts';
 import { ACCENT, bold, FAINT, MUTED, PLAIN, STRONG, WARN } from '../screen/style.ts';
 import type { Span } from '../screen/surface.ts';
-import { grouped, padded } from '../screen/width.ts';
+import { padded } from '../screen/width.ts';
 import { Panel, type PanelProps } from './panel.tsx';
 import { Line, Lines } from './text.tsx';
 
@@ -18,7 +19,7 @@ export function Branches(props: PanelProps) {
       note={[
         ['fingerprint ', MUTED],
         [moment.fingerprint, PLAIN],
-        [` after #${grouped(moment.events)}`, MUTED],
+        [` after #${formatNumber(moment.events)}`, MUTED],
       ]}
       keys={[
         ['⏎', 'go there'],
@@ -31,7 +32,7 @@ export function Branches(props: PanelProps) {
         const spans: readonly Span[] = [
           [isCurrent ? ' ● ' : ' ○ ', isCurrent ? ACCENT : MUTED],
           [padded(line.name, 10), isCurrent ? bold(ACCENT) : STRONG],
-          [`  seen up to #${grouped(frontier)}`, MUTED],
+          [`  seen up to #${formatNumber(frontier)}`, MUTED],
           [parent === null ? '' : `  from ${parent}`, FAINT],
         ];
         return (
@@ -43,7 +44,7 @@ export function Branches(props: PanelProps) {
                 spans={[
                   ['      ▾ ', WARN],
                   [label, PLAIN],
-                  [`  after #${grouped(afterEvent)}`, MUTED],
+                  [`  after #${formatNumber(afterEvent)}`, MUTED],
                 ]}
               />
             ))}

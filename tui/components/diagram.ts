@@ -111,7 +111,7 @@ export class Diagram {
     else this.line(from, this.sentAt(entry), to, row, MESSAGE);
   }
 
-  /** Lost when it was sent, it never came further than half-way; dropped on arrival, it came all the way. */
+  /** A message that the network lost ends half-way. One that no process took goes all the way. */
   private drawLoss(entry: Entry, row: number, from: number, to: number): void {
     if (isLostOnTheWay(entry)) {
       const middle = Math.round((from + to) / 2);
@@ -121,7 +121,7 @@ export class Diagram {
     }
   }
 
-  /** From the event that sent it as far as it has come: the present is the line below the last row. */
+  /** A message in flight ends at the present, which is below the last row. */
   private drawFlight(flight: Flight): void {
     const from = this.lanes.get(flight.from);
     const to = this.lanes.get(flight.to);
@@ -178,7 +178,7 @@ export class Diagram {
     const { moment } = this.props;
     const [, look] = lookOf(entry);
     const x = this.surface.columns - words;
-    // Of a node that has no column the words must say whose event it is.
+    // If the node has no column, the words must name it.
     const whose = this.lanes.has(entry.process) ? '' : `${moment.texts.name(entry.process)}: `;
     this.surface.text(x, y, clipped(whose + moment.texts.entry(entry), words), entry.bad ? look : MUTED);
   }

@@ -1,6 +1,5 @@
 /** The last row: a notice if there is one, and the keys that act now. */
-import { bindingOf, keyOf } from '../keys/bindings.ts';
-import type { ActionName } from '../model/action.ts';
+import { type ActionName, bindingOf, keyOf } from '../keys/bindings.ts';
 import type { Ui } from '../model/ui.ts';
 import { BAD, GOOD, INFO, type Style, WARN } from '../screen/style.ts';
 import type { Span } from '../screen/surface.ts';

@@ -7,12 +7,12 @@ import { speedText } from '../../session/speed.ts';
 import type { ExpectationStanding } from '../../session/standing.ts';
 import type { Activity } from '../../session/state.ts';
 import { formatDuration } from '../../sim/index.ts';
-import { capitalized } from '../../sim/report/format.ts';
+import { capitalized, formatNumber } from '../../sim/report/format.ts';
 import type { Ui } from '../model/ui.ts';
 import { spansOf } from '../picture/signs.ts';
 import { ACCENT, BAD, bold, FAINT, GOOD, INFO, inverted, MUTED, PLAIN, STRONG, style, WARN } from '../screen/style.ts';
 import type { Span } from '../screen/surface.ts';
-import { grouped, widthOf } from '../screen/width.ts';
+import { widthOf } from '../screen/width.ts';
 import { FALSE_FOR_NOW, MARKS } from './marks.ts';
 import { Ends, Line, Lines, lengthOf } from './text.tsx';
 
@@ -69,7 +69,7 @@ function Timeline({ ui, moment, activity, columns }: HeaderProps) {
     ...paceSpans(ui, activity),
     [`  ${clockText(nowUs, about.durationUs)}  `, STRONG],
   ];
-  const right: readonly Span[] = [[`  ${formatDuration(about.durationUs)}  #${grouped(events)} `, MUTED]];
+  const right: readonly Span[] = [[`  ${formatDuration(about.durationUs)}  #${formatNumber(events)} `, MUTED]];
   const room = columns - lengthOf(left) - lengthOf(right);
   return <Line spans={[...left, ...track(moment, Math.max(0, room)), ...right]} />;
 }

@@ -3,11 +3,12 @@ import { Box } from 'ink';
 import type { LessonProgress } from '../../session/lesson.ts';
 import type { Moment } from '../../session/moment.ts';
 import { lessonPanel } from '../../sim/recording/lesson.ts';
+import { formatNumber } from '../../sim/report/format.ts';
 import { keyOf } from '../keys/bindings.ts';
 import { scrollOf } from '../model/ui.ts';
 import { ACCENT, bold, GOOD, MUTED, PLAIN, type Style, WARN } from '../screen/style.ts';
 import type { Span } from '../screen/surface.ts';
-import { grouped, wrapped } from '../screen/width.ts';
+import { wrapped } from '../screen/width.ts';
 import { keySpans, Panel, type PanelProps, Scrolled } from './panel.tsx';
 import { Line } from './text.tsx';
 
@@ -90,7 +91,7 @@ function pageOf({ lesson, state, from, isOver, agreed }: LessonProgress, moment:
   return {
     told: [
       [stop.title, bold(ACCENT)],
-      [panel.place.replace(/\d+$/, (event) => `#${grouped(Number(event))}`), MUTED],
+      [panel.place.replace(/\d+$/, (event) => `#${formatNumber(Number(event))}`), MUTED],
       ...(isHere ? [] : [[`The run is elsewhere. ${state.stop + 1} goes back.`, WARN] satisfies Paragraph]),
       ...panel.paragraphs.flatMap((paragraph): Paragraph[] => [GAP, [paragraph, PLAIN]]),
     ],

@@ -2,11 +2,12 @@
 import type { Entry, EntryKind } from '../../session/event-log.ts';
 import { filterText, isFiltering, lastPassing } from '../../session/filter.ts';
 import { clockText } from '../../session/moment.ts';
+import { counted, formatNumber } from '../../sim/report/format.ts';
 import { keyOf } from '../keys/bindings.ts';
 import { scrollOf } from '../model/ui.ts';
 import { ACCENT, FAINT, GOOD, INFO, MESSAGE, MUTED, PLAIN, WARN } from '../screen/style.ts';
 import type { Span } from '../screen/surface.ts';
-import { counted, grouped, padded, widthOf } from '../screen/width.ts';
+import { padded, widthOf } from '../screen/width.ts';
 import { FALSE_FOR_NOW, MARKS, type Sign } from './marks.ts';
 import { Panel, type PanelProps } from './panel.tsx';
 import { Line, Lines } from './text.tsx';
@@ -68,7 +69,7 @@ function widthsFor(entries: readonly Entry[], { moment, size }: PanelProps): Wid
   const { texts, about } = moment;
   const last = entries.at(-1)?.event ?? 0;
   return {
-    event: size.columns >= 60 ? grouped(last).length + 1 : 0,
+    event: size.columns >= 60 ? formatNumber(last).length + 1 : 0,
     time: size.columns >= 44 ? clockText(0, about.durationUs).length : 0,
     node: Math.min(16, Math.max(2, ...entries.map((entry) => widthOf(texts.name(entry.process))))),
   };
@@ -84,7 +85,7 @@ function entrySpans(entry: Entry, widths: Widths, { ui, moment }: PanelProps): r
   const sender = entry.peer < 0 || entry.kind === 'failure' ? '' : `${texts.name(entry.peer)}: `;
   return [
     [isNow ? '▸' : ' ', ACCENT],
-    [widths.event === 0 ? '' : `${padded(`#${grouped(entry.event)}`, widths.event, 'right')} `, FAINT],
+    [widths.event === 0 ? '' : `${padded(`#${formatNumber(entry.event)}`, widths.event, 'right')} `, FAINT],
     [widths.time === 0 ? '' : `${clockText(entry.timeUs, about.durationUs)} `, isNow ? PLAIN : MUTED],
     [`${padded(texts.name(entry.process), widths.node)} `, isFollowed ? ACCENT : PLAIN],
     [`${glyph} `, look],

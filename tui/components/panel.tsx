@@ -51,7 +51,7 @@ export function keySpans(keys: readonly (readonly [key: string, does: string])[]
   ]);
 }
 
-/** The part of a long list that is scrolled to, and how much is below it. */
+/** The visible part of a long list, and the number of lines below it. */
 export function Scrolled({
   lines,
   first,

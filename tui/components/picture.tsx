@@ -1,8 +1,8 @@
 /** The system's own picture. */
 
+import { counted } from '../../sim/report/format.ts';
 import { pictureOf } from '../picture/picture.ts';
 import { MUTED } from '../screen/style.ts';
-import { counted } from '../screen/width.ts';
 import { Panel, type PanelProps } from './panel.tsx';
 import { Drawing } from './text.tsx';
 

@@ -2,12 +2,13 @@
 import type { Difference } from '../../session/compare.ts';
 import { clockText, type Moment } from '../../session/moment.ts';
 import { choices } from '../../session/what-if.ts';
+import { formatNumber } from '../../sim/report/format.ts';
 import { withKey } from '../keys/bindings.ts';
 import { promptWords } from '../model/prompt.ts';
 import type { Prompt, Ui } from '../model/ui.ts';
 import { ACCENT, BAD, bold, FAINT, inverted, MUTED, PLAIN, STRONG, WARN } from '../screen/style.ts';
 import type { Size, Span } from '../screen/surface.ts';
-import { grouped, padded, wrapped } from '../screen/width.ts';
+import { padded, wrapped } from '../screen/width.ts';
 import { Dialog } from './dialog.tsx';
 import { Lines, lengthOf } from './text.tsx';
 
@@ -81,7 +82,7 @@ export function WhatIf({ ui, moment, size }: QuestionProps) {
       [isPossible ? '' : `  ${withKey(obstacle)}`, FAINT],
     ];
   });
-  const title = `What if, after #${grouped(moment.events)}, …`;
+  const title = `What if, after #${formatNumber(moment.events)}, …`;
   return <Text title={title} lines={lines} keys={[['esc', 'cancel']]} size={size} />;
 }
 
@@ -95,7 +96,7 @@ export function Comparison({ difference, moment, size }: QuestionProps & { reado
   const lines: readonly Spans[] = [
     [
       ['The last common event is ', MUTED],
-      [`#${grouped(difference.lastCommonEvent)}`, STRONG],
+      [`#${formatNumber(difference.lastCommonEvent)}`, STRONG],
       [` at ${clockText(difference.lastCommonUs, durationUs)}.`, MUTED],
     ],
     ...names.flatMap((name, index) =>
@@ -113,7 +114,7 @@ export function Comparison({ difference, moment, size }: QuestionProps & { reado
       ? []
       : names.map((name, index): Spans => {
           const event = first[index];
-          const when = event === null ? '' : `#${grouped(event.event)} ${clockText(event.timeUs, durationUs)}  `;
+          const when = event === null ? '' : `#${formatNumber(event.event)} ${clockText(event.timeUs, durationUs)}  `;
           return [
             [`  ${name.padEnd(width)}  `, ACCENT],
             [when, MUTED],

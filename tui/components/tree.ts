@@ -5,16 +5,16 @@ export interface TreeLine {
   /** `successors.0.id`. */
   readonly path: string;
   readonly name: string;
-  /** Of a leaf, or a branch in short. */
+  /** The value of a leaf, or a summary of a branch. */
   readonly value: string;
   /** Whether it has parts, and whether they are shown. */
   readonly branch: 'open' | 'shut' | null;
-  /** It, or something in it, is not what it was. */
+  /** Whether it or one of its parts has changed. */
   readonly changed: boolean;
 }
 
 export interface TreeOptions {
-  /** Paths of branches that are shown the other way than by default: by default the first level is open. */
+  /** Paths that the user has opened or closed. By default only the first level is open. */
   readonly toggled: readonly string[];
   /** What to compare with; undefined for nothing. */
   readonly before: unknown;
@@ -58,7 +58,7 @@ export interface Change {
   readonly after: string;
 }
 
-/** What differs between two values, part by part, as deep as both have the same shape; at most so many. */
+/** The first parts that differ between two values. It goes as deep as both have the same shape. */
 export function changesBetween(before: unknown, after: unknown, most = 12): readonly Change[] {
   const changes: Change[] = [];
   const visit = (a: unknown, b: unknown, path: string): void => {
@@ -96,7 +96,7 @@ function partOf(value: unknown, key: string): unknown {
   return (value as Readonly<Record<string, unknown>>)[key];
 }
 
-/** A large map in a state is a hash trie of plain data (its leaves have entries, its branches sixteen children); one wants to see what is in it. */
+/** A large map in a state is a hash trie. The tree shows its entries, and not its nodes. */
 interface TableLeaf {
   readonly hash: number;
   readonly entries: readonly (readonly [string | number, unknown])[];
@@ -108,7 +108,7 @@ interface TableBranch {
 
 const known = new WeakMap<object, readonly Part[] | null>();
 
-/** The entries of such a map, by key; null for what is none. */
+/** The entries of such a map, by key; null if the value is no such map. */
 function tableParts(value: object): readonly Part[] | null {
   let parts = known.get(value);
   if (parts === undefined) {

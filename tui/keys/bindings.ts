@@ -1,11 +1,13 @@
 /** Which key is which action. The help page, the footer and the tests are made from this table. */
 import { SELECT_MESSAGE, SELECT_NODE } from '../../session/what-if.ts';
-import type { ActionName } from '../model/action.ts';
 
-export interface Binding {
+/** The table below defines the actions. The compiler checks that the reducer knows each one. */
+export type ActionName = ((typeof GROUPS)[number] | typeof LESSON_BINDINGS)['bindings'][number]['action'];
+
+export interface Binding<Name = ActionName> {
   /** Any of these. */
   readonly keys: readonly string[];
-  readonly action: ActionName;
+  readonly action: Name;
   /** In a word, for the footer and the panels. */
   readonly short: string;
   /** In a sentence, for the help page. */
@@ -17,14 +19,14 @@ export interface BindingGroup {
   readonly bindings: readonly Binding[];
 }
 
-const bind = (keys: string, action: ActionName, short: string, help: string): Binding => ({
+const bind = <const Name>(keys: string, action: Name, short: string, help: string): Binding<Name> => ({
   keys: keys.split(' '),
   action,
   short,
   help,
 });
 
-export const BINDINGS: readonly BindingGroup[] = [
+const GROUPS = [
   {
     title: 'Time',
     bindings: [
@@ -114,8 +116,10 @@ export const BINDINGS: readonly BindingGroup[] = [
   },
 ];
 
+export const BINDINGS: readonly BindingGroup[] = GROUPS;
+
 /** Keys that act in a lesson, as long as the focus is on its panel. */
-export const LESSON_BINDINGS: BindingGroup = {
+export const LESSON_BINDINGS = {
   title: 'In a lesson',
   bindings: [
     bind('enter', 'lesson on', 'on', 'To the question, then to the next stop. On the way there: jump to it.'),
@@ -124,14 +128,13 @@ export const LESSON_BINDINGS: BindingGroup = {
   ],
 };
 
+const ALL = BINDINGS.flatMap(({ bindings }) => bindings);
 const BY_KEY: ReadonlyMap<string, Binding> = new Map(
-  BINDINGS.flatMap(({ bindings }) => bindings).flatMap((binding) => binding.keys.map((key) => [key, binding] as const)),
+  ALL.flatMap((binding) => binding.keys.map((key) => [key, binding])),
 );
 
 const BY_ACTION: ReadonlyMap<ActionName, Binding> = new Map(
-  [...BINDINGS, LESSON_BINDINGS]
-    .flatMap(({ bindings }) => bindings)
-    .map((binding) => [binding.action, binding] as const),
+  [...ALL, ...LESSON_BINDINGS.bindings].map((binding) => [binding.action, binding]),
 );
 
 export function actionOf(key: string): ActionName | null {

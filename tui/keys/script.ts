@@ -3,7 +3,7 @@
  *
  *     space           a key, by its name or its character
  *     type node:n3    the rest of the line, character by character
- *     wait 500ms      so long on the clock of the wall (in a cast: of the cast)
+ *     wait 500ms      in real time, or in the time of the cast
  *     at 10s          until the run has come to that virtual time
  *     # a remark
  */

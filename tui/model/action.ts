@@ -1,74 +1,8 @@
-/** What can happen on the terminal: the named actions that keys stand for, text for a prompt, another size. */
+/** The inputs of the reducer: named actions, text for a prompt, and a new size. */
 import type { SessionAction } from '../../session/action.ts';
+import type { ActionName } from '../keys/bindings.ts';
 import type { Size } from '../screen/surface.ts';
 import type { Screen } from './ui.ts';
-
-/** Named actions without parameters: what the table of keys maps to. */
-export type ActionName =
-  // Time
-  | 'play or pause'
-  | 'event forward'
-  | 'event back'
-  | 'ten forward'
-  | 'ten back'
-  | 'next marker'
-  | 'previous marker'
-  | 'next chapter'
-  | 'previous chapter'
-  | 'request forward'
-  | 'request back'
-  | 'go to'
-  | 'to the start'
-  | 'to the end'
-  | 'faster'
-  | 'slower'
-  | 'full speed'
-  | 'play backwards'
-  // Looking
-  | 'show picture'
-  | 'show space-time'
-  | 'show log'
-  | 'show about'
-  | 'show answers'
-  | 'show metrics'
-  | 'show inspector'
-  | 'show branches'
-  | 'next panel'
-  | 'previous panel'
-  | 'up'
-  | 'down'
-  | 'page up'
-  | 'page down'
-  | 'enter'
-  | 'close'
-  | 'next node'
-  | 'previous node'
-  | 'select node'
-  | 'follow'
-  | 'next message'
-  | 'previous message'
-  | 'filter'
-  | 'why'
-  | 'without cause'
-  | 'next wrong answer'
-  | 'definitions'
-  | 'help'
-  | 'large type'
-  | 'colours'
-  | 'repaint'
-  // Doing
-  | 'what if'
-  | 'mark'
-  | 'bookmark'
-  | 'to the trunk'
-  | 'compare'
-  | 'save branch'
-  | 'record'
-  | 'quit'
-  // In a lesson
-  | 'lesson on'
-  | 'lesson back'
-  | 'lesson stop';
 
 export type UiAction =
   | { readonly type: 'named'; readonly name: ActionName }
@@ -82,10 +16,10 @@ export type UiAction =
 
 export type Edit = 'left' | 'right' | 'start' | 'end' | 'rub out' | 'delete' | 'clear' | 'submit' | 'cancel';
 
-/** What the reducer wants done: nearly always by the session. */
+/** An effect of the reducer. The session carries out nearly all of them. */
 export type Command = SessionAction | { readonly kind: 'repaint' } | { readonly kind: 'quit' };
 
-/** What the terminal remembers next, and what is to be done. */
+/** The next state of the terminal, and the commands to carry out. */
 export interface Reduced {
   readonly ui: Screen;
   readonly commands: readonly Command[];

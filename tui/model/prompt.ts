@@ -6,7 +6,7 @@ import { lineText } from '../../session/line.ts';
 import type { Moment } from '../../session/moment.ts';
 import { cutLink, selectedPeer } from '../../session/what-if.ts';
 import { formatDuration, parseDuration } from '../../sim/index.ts';
-import { counted } from '../screen/width.ts';
+import { counted } from '../../sim/report/format.ts';
 import type { Command, Edit } from './action.ts';
 import type { Prompt, PromptPurpose, Screen, Ui } from './ui.ts';
 
@@ -92,7 +92,7 @@ export function typed(prompt: Prompt, text: string): Prompt {
   };
 }
 
-/** What an answer does: a changed dashboard, commands, or why it cannot be. */
+/** The result of an answer: a new state with commands, or the reason for a refusal. */
 export type Answer =
   | { readonly ok: true; readonly ui: Screen; readonly commands: readonly Command[] }
   | { readonly ok: false; readonly error: string };
@@ -144,7 +144,7 @@ export function answered({ purpose, text, confirms }: Prompt, ui: Ui, moment: Mo
   }
 }
 
-/** The prompt again, with what was wrong; the same answer once more may write over a file. */
+/** Shows the prompt again with the mistake. Repeating the answer may replace a file. */
 export function refusedPrompt(prompt: Prompt, { why, fileExists = false }: Refusal): Prompt {
   const error = fileExists ? `${why}; ⏎ again replaces it` : why;
   return { ...prompt, error, confirms: prompt.text.trim() };
@@ -177,7 +177,7 @@ export function openingText(purpose: PromptPurpose, ui: Ui, moment: Moment): str
   }
 }
 
-/** Whom the selected message goes to or comes from, or another marked node. */
+/** The other end of the selected message, or another marked node. */
 function otherEnd(ui: Ui, moment: Moment): string {
   const flight = moment.flights.find(({ sequence }) => sequence === ui.message);
   if (flight !== undefined && flight.from === ui.selected) return moment.peers[flight.to]?.name ?? '';

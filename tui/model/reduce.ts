@@ -1,30 +1,30 @@
-/** The terminal as a reducer: what it remembers, and a key, give what it remembers next and what is to be done. It does nothing itself. */
+/** The terminal's reducer. A state and an action give the next state and some commands. */
 
 import { isFiltering, NO_FILTER } from '../../session/filter.ts';
 import type { Moment } from '../../session/moment.ts';
 import { nextSpeed } from '../../session/speed.ts';
 import { choices } from '../../session/what-if.ts';
-import { withKey } from '../keys/bindings.ts';
+import { type ActionName, withKey } from '../keys/bindings.ts';
 import type { Colours } from '../screen/theme.ts';
-import type { ActionName, Command, Reduced, UiAction } from './action.ts';
+import type { Command, Reduced, UiAction } from './action.ts';
 import { answered, edited, openingText, promptFor, typed } from './prompt.ts';
 import { type PanelName, type PromptPurpose, type Screen, scrollOf, type Ui } from './ui.ts';
 
-/** What the reducer knows of the world beside the moment: in what order `n` goes, what the cursor of the inspector is on. */
+/** What the reducer needs besides its state, such as the order in which `n` selects nodes. */
 export interface Surroundings {
   readonly moment: Moment;
   readonly order: readonly number[];
-  /** Panels that are to be seen now; the focus goes through these. */
+  /** The visible panels. The focus moves through these. */
   readonly panels: readonly PanelName[];
-  /** Rows that a page is. */
+  /** The number of rows in a page. */
   readonly page: number;
-  /** The path that the cursor of the inspector is on, if it can be opened or shut. */
+  /** The path that the cursor of the inspector is on, if it can be opened or closed. */
   readonly pathAtCursor: string | null;
-  /** Whether a way to a far moment, or a search, is under way. */
+  /** Whether a long jump or a search is in progress. */
   readonly isUnderWay: boolean;
   /** What the terminal can show. */
   readonly colours: Colours;
-  /** Where a recording of the branch may go: the file that it goes to already, or a name that is free. */
+  /** The file for a recording: the current one, or a free name. */
   readonly recordingName: () => string;
 }
 
@@ -88,33 +88,33 @@ function choose(ui: Ui, key: string, moment: Moment): Reduced {
 
 // --- Named actions ---
 
+/** Actions that are always the same command. */
+const COMMANDS = {
+  'event forward': { kind: 'step', events: 1 },
+  'event back': { kind: 'step', events: -1 },
+  'ten forward': { kind: 'step', events: 10 },
+  'ten back': { kind: 'step', events: -10 },
+  'next marker': { kind: 'goToMarker', direction: 1, which: 'all' },
+  'previous marker': { kind: 'goToMarker', direction: -1, which: 'all' },
+  'next chapter': { kind: 'goToMarker', direction: 1, which: 'chapters' },
+  'previous chapter': { kind: 'goToMarker', direction: -1, which: 'chapters' },
+  'request forward': { kind: 'stepRequest', direction: 1 },
+  'request back': { kind: 'stepRequest', direction: -1 },
+  'full speed': { kind: 'play', speed: { kind: 'max' } },
+  follow: { kind: 'follow' },
+  'next wrong answer': { kind: 'goToMarker', direction: 1, which: 'wrong' },
+  'without cause': { kind: 'without' },
+  repaint: { kind: 'repaint' },
+  'lesson on': { kind: 'lesson', step: { kind: 'next' } },
+  'lesson back': { kind: 'lesson', step: { kind: 'back' } },
+} as const satisfies Partial<Record<ActionName, Command>>;
+
 function named(ui: Ui, name: ActionName, around: Surroundings): Reduced {
   const { moment } = around;
   if (around.isUnderWay && (name === 'play or pause' || name === 'close')) return and(ui, { kind: 'halt' });
   switch (name) {
     case 'play or pause':
       return playOrPause(ui, moment);
-    case 'event forward':
-      return and(ui, { kind: 'step', events: 1 });
-    case 'event back':
-      return and(ui, { kind: 'step', events: -1 });
-    case 'ten forward':
-      return and(ui, { kind: 'step', events: 10 });
-    case 'ten back':
-      return and(ui, { kind: 'step', events: -10 });
-    case 'next marker':
-      return and(ui, { kind: 'goToMarker', direction: 1, which: 'all' });
-    case 'previous marker':
-      return and(ui, { kind: 'goToMarker', direction: -1, which: 'all' });
-    case 'next chapter':
-      return and(ui, { kind: 'goToMarker', direction: 1, which: 'chapters' });
-    case 'previous chapter':
-      return and(ui, { kind: 'goToMarker', direction: -1, which: 'chapters' });
-    case 'request forward':
-    case 'request back':
-      return and(ui, { kind: 'stepRequest', direction: name === 'request back' ? -1 : 1 });
-    case 'show about':
-      return only(shown(ui, 'about'));
     case 'to the start':
       return and(ui, { kind: 'goToEvent', event: moment.firstEvent });
     case 'to the end':
@@ -123,24 +123,18 @@ function named(ui: Ui, name: ActionName, around: Surroundings): Reduced {
       return and(ui, { kind: 'setSpeed', speed: nextSpeed(ui.pace.speed, 1) });
     case 'slower':
       return and(ui, { kind: 'setSpeed', speed: nextSpeed(ui.pace.speed, -1) });
-    case 'full speed':
-      return and(ui, { kind: 'play', speed: { kind: 'max' } });
     case 'play backwards':
       return and(ui, { kind: 'play', direction: ui.pace.direction === 1 || !ui.pace.playing ? -1 : 1 });
     case 'go to':
       return ask(ui, 'seek', moment);
     case 'show picture':
-      return only(shown(ui, 'picture'));
     case 'show space-time':
-      return only(shown(ui, 'space-time'));
     case 'show log':
-      return only(shown(ui, 'log'));
     case 'show answers':
-      return only(shown(ui, 'answers'));
     case 'show metrics':
-      return only(shown(ui, 'metrics'));
     case 'show inspector':
-      return only(shown(ui, 'inspector'));
+    case 'show about':
+      return only(shown(ui, name.replace('show ', '')));
     case 'show branches':
       return only({
         ...shown(ui, 'branches'),
@@ -171,18 +165,12 @@ function named(ui: Ui, name: ActionName, around: Surroundings): Reduced {
       return and(ui, { kind: 'select', peer: neighbour(around.order, ui.selected, -1) });
     case 'select node':
       return ask(ui, 'select', moment);
-    case 'follow':
-      return and(ui, { kind: 'follow' });
     case 'next message':
       return withMessage(ui, 1, moment);
     case 'previous message':
       return withMessage(ui, -1, moment);
     case 'filter':
       return ask({ ...ui, focus: 'log' }, 'filter', moment);
-    case 'next wrong answer':
-      return and(ui, { kind: 'goToMarker', direction: 1, which: 'wrong' });
-    case 'without cause':
-      return and(ui, { kind: 'without' });
     case 'why': {
       const chosen = ui.focus === 'answers' ? moment.answers[scrollOf(ui, 'answers')] : undefined;
       if (chosen !== undefined) return and(ui, { kind: 'why', answer: chosen.id });
@@ -196,8 +184,6 @@ function named(ui: Ui, name: ActionName, around: Surroundings): Reduced {
       return only({ ...ui, large: !ui.large });
     case 'colours':
       return only({ ...ui, colours: nextColours(ui.colours, around.colours) });
-    case 'repaint':
-      return and(ui, { kind: 'repaint' });
     case 'what if':
       return only({ ...ui, overlay: { kind: 'what-if' } });
     case 'mark':
@@ -214,18 +200,16 @@ function named(ui: Ui, name: ActionName, around: Surroundings): Reduced {
       return ask(ui, 'save', moment);
     case 'record':
       return ask(ui, 'record', moment, around.recordingName());
-    case 'lesson on':
-      return and(ui, { kind: 'lesson', step: { kind: 'next' } });
-    case 'lesson back':
-      return and(ui, { kind: 'lesson', step: { kind: 'back' } });
     case 'lesson stop':
       return only(ui);
     case 'quit':
       return and({ ...ui, isQuitting: true }, { kind: 'quit' });
+    default:
+      return and(ui, COMMANDS[name]);
   }
 }
 
-/** The terminal's own ground, the other ground, no colours. Sixteen colours fit both grounds. */
+/** In turn: the terminal's background, the other one, no colours. Sixteen colours fit both. */
 function nextColours(now: Colours, own: Colours): Colours {
   const order: readonly Colours[] =
     own === 'dark' ? ['dark', 'light', 'none'] : own === 'light' ? ['light', 'dark', 'none'] : [own, 'none'];
@@ -245,7 +229,7 @@ function shown(ui: Ui, panel: PanelName): Screen {
   return { ...ui, main, focus: main === panel ? main : home(ui), overlay: null };
 }
 
-/** Where the focus is when nothing but the picture is looked at. */
+/** The panel that has the focus while the picture is in the main place. */
 function home({ lesson }: Ui): PanelName {
   return lesson === null ? 'picture' : 'lesson';
 }
@@ -299,7 +283,7 @@ function entered(ui: Ui, { moment, pathAtCursor }: Surroundings): Reduced {
   return only({ ...ui, main: 'inspector', focus: 'inspector' });
 }
 
-/** One thing after the other: what is open, the main panel, the filter, the message, the marks, the node. */
+/** Each press closes one thing, in the order below. */
 function closed(ui: Ui, { held }: Moment): Reduced {
   if (ui.overlay !== null) return only({ ...ui, overlay: null });
   if (ui.explanation !== null) return and(ui, { kind: 'dismiss' });
@@ -331,7 +315,7 @@ function marked(ui: Ui): Reduced {
 }
 
 function switched(ui: Ui, line: number, moment: Moment): Reduced {
-  // Messages of one line mean nothing on another.
+  // A selected message belongs to its branch.
   const message = line === moment.line.id ? ui.message : null;
   return and({ ...ui, message }, { kind: 'switchTo', line });
 }

@@ -1,4 +1,4 @@
-/** What the terminal remembers by itself: what is open, what is scrolled to. All else is the session's. */
+/** The terminal's own state: open panels, cursors and scroll positions. The session has the rest. */
 
 import { type Filter, NO_FILTER } from '../../session/filter.ts';
 import type { Finding, Notice, SessionState } from '../../session/state.ts';
@@ -21,12 +21,12 @@ export interface Screen {
   readonly filter: Filter;
   /** Lines that a panel is scrolled by; for the log, from its end backwards. */
   readonly scroll: Readonly<Partial<Record<PanelName, number>>>;
-  /** Paths in the inspector's tree whose state is the other than by default. */
+  /** Paths in the inspector's tree that the user has opened or closed. */
   readonly toggled: readonly string[];
   /** The line of the branches' list that the cursor is on. */
   readonly branch: number;
   readonly overlay: Overlay | null;
-  /** A line for the moment, from the session or from here; the next key takes it away. */
+  /** A short message in the footer. The next key removes it. */
   readonly notice: Notice | null;
   readonly colours: Colours;
   readonly large: boolean;
@@ -48,11 +48,11 @@ export type Overlay =
 export interface Prompt {
   readonly purpose: PromptPurpose;
   readonly text: string;
-  /** Before which character the cursor stands. */
+  /** The index of the character after the cursor. */
   readonly cursor: number;
   /** What was wrong with the last answer. */
   readonly error: string | null;
-  /** The answer that is taken when it is given once more: it writes over a file. */
+  /** An answer that would replace a file. It is accepted when the user repeats it. */
   readonly confirms?: string;
 }
 

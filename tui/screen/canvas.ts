@@ -40,7 +40,7 @@ export class Canvas {
   dot(x: number, y: number, style: Style, rank = 0): void {
     const column = Math.floor(x);
     const row = Math.floor(y);
-    // Written so that a place that is no number is outside too.
+    // In this form, NaN is outside too.
     if (!(column >= 0 && row >= 0 && column < this.width && row < this.height)) return;
     const cell = (row >> 2) * this.columns + (column >> 1);
     this.bits[cell] |= BITS[row & 3][column & 1];
@@ -50,7 +50,7 @@ export class Canvas {
     }
   }
 
-  /** A straight line. @param every draws one dot in so many: 1 is solid, 3 is dotted. */
+  /** A straight line. @param every the distance between dots: 1 is solid, 3 is dotted. */
   line(x0: number, y0: number, x1: number, y1: number, style: Style, rank = 0, every = 1): void {
     const steps = Math.max(1, Math.ceil(Math.max(Math.abs(x1 - x0), Math.abs(y1 - y0))));
     for (let i = 0; i <= steps; i += every) {
@@ -70,7 +70,7 @@ export class Canvas {
   }
 }
 
-/** A line chart of numbers in so many cells, from `min` to `max`; numbers that are none leave a gap. */
+/** A line chart from `min` to `max`. NaN leaves a gap. */
 export function plot(
   values: readonly number[],
   columns: number,

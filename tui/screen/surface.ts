@@ -1,6 +1,6 @@
 /**
- * A rectangle of cells that pictures and panels draw on and that becomes rows of text. Everything that is drawn is cut at the
- * edges, and a character that is two columns wide owns both, so no row is ever wider than the surface, whatever is drawn.
+ * A rectangle of cells that pictures and panels draw on. Everything is cut at the edges, and a wide
+ * character takes two cells. So no row is ever wider than the surface.
  */
 import { PLAIN, type Span, type Style } from './style.ts';
 import type { Theme } from './theme.ts';
@@ -81,7 +81,7 @@ export class Surface {
     return this.contains(x, y) ? this.styles[y * this.columns + x] : PLAIN;
   }
 
-  /** Lays another surface over this one, with its left upper corner there. */
+  /** Copies another surface onto this one, with its top left corner at that cell. */
   lay(other: Surface, x: number, y: number): void {
     for (let row = 0; row < other.rows; row++) {
       for (let column = 0; column < other.columns; column++) {

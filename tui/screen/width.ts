@@ -71,12 +71,3 @@ export function padded(text: string, columns: number, align: 'left' | 'right' = 
 export function wrapped(text: string, columns: number): readonly string[] {
   return columns <= 0 ? [] : wrapAnsi(text, columns, { hard: true }).split('\n');
 }
-
-export function grouped(value: number): string {
-  return String(value).replace(/\B(?=(\d{3})+$)/g, ',');
-}
-
-/** `1 message`, `2 messages`. */
-export function counted(count: number, one: string, many = `${one}s`): string {
-  return `${grouped(count)} ${count === 1 ? one : many}`;
-}

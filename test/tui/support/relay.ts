@@ -84,7 +84,7 @@ export const relay: System<RelayTypes, number, z.output<typeof relaySettings>, R
     ask: {
       plural: 'asks',
       description: 'Ask another node for its number.',
-      arguments: z.strictObject({ of: z.int().min(0).describe('Address of whom to ask.') }),
+      arguments: z.strictObject({ of: z.int().min(0).describe('The address to ask.') }),
       make: (args, draw) => ({
         kind: 'ask',
         of: typeof args.of === 'number' ? args.of : draw.random.int(draw.world.config.nodes),

@@ -74,7 +74,7 @@ class Server {
 
   tell(command: string): void {
     this.ask(command).catch(() => {
-      // Whoever looks next hears of it.
+      // The next call reports it.
     });
   }
 
