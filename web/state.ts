@@ -3,217 +3,80 @@
  * frame. It is made from the same state that the terminal shows.
  */
 
-import { type Entry, type EntryKind, isLostOnTheWay, type Mark } from '../session/event-log.ts';
-import { type AnswerCounts, answerCounts } from '../session/figures.ts';
+import { type Entry, type EntryKind, isLostOnTheWay } from '../session/event-log.ts';
+import { answerCounts } from '../session/figures.ts';
 import { type Filter, lastPassing, NO_FILTER, parseFilter } from '../session/filter.ts';
 import type { Marker } from '../session/markers.ts';
-import type {
-  About,
-  Flight,
-  Gauge,
-  Inspected,
-  LineFacts,
-  Loss,
-  Moment,
-  OperationFacts,
-  Peer,
-} from '../session/moment.ts';
+import type { LineFacts, Moment } from '../session/moment.ts';
 import { busiest, lanesOf, latestRows, senderRows } from '../session/space-time.ts';
-import type { ExpectationStanding } from '../session/standing.ts';
-import type { Finding, SessionState } from '../session/state.ts';
+import type { SessionState } from '../session/state.ts';
 import type { Texts } from '../session/texts.ts';
-import { type Choice, choices } from '../session/what-if.ts';
+import { choices } from '../session/what-if.ts';
 import type { Explanation } from '../session/why.ts';
 import type { OperationRecord } from '../sim/index.ts';
-import { type LessonChoice, lessonPanel } from '../sim/recording/lesson.ts';
+import { lessonPanel } from '../sim/recording/lesson.ts';
 import { headline } from '../sim/report/format.ts';
 
-export interface PageState {
-  readonly about: About;
-  readonly nowUs: number;
-  readonly events: number;
-  readonly fingerprint: string;
-  readonly finished: boolean;
-  readonly playing: boolean;
-  /** Virtual time over real time; null at full speed. */
-  readonly factor: number | null;
-  /** How much of a long jump is done, from 0 to 1; null if there is none. */
-  readonly travelling: number | null;
-  readonly sentence: string;
-  readonly peers: readonly Peer[];
-  readonly flights: readonly Flight[];
-  readonly losses: readonly Loss[];
-  readonly scene: Moment['scene'];
-  readonly selected: number | null;
-  readonly inspected: PlainInspected | null;
-  readonly followed: PlainAnswer | null;
-  readonly held: string | null;
-  readonly answers: readonly PlainAnswer[];
-  readonly counts: AnswerCounts;
-  readonly standings: readonly ExpectationStanding[];
-  readonly markers: readonly PlainMarker[];
-  /** The latest events that pass the filter, oldest first. */
-  readonly log: readonly PlainEntry[];
-  /** What is wrong with the text of the filter, or null. */
-  readonly filterError: string | null;
-  readonly spaceTime: PlainDiagram;
-  readonly gauges: readonly Gauge[];
-  readonly lines: readonly PlainLine[];
-  readonly whatIf: readonly Choice[];
-  /** What the selected process can be asked. */
-  readonly operations: readonly OperationFacts[];
-  readonly explanation: PlainExplanation | null;
-  readonly lesson: PlainLesson | null;
-  readonly notice: { readonly text: string; readonly tone: string } | null;
-  readonly finding: Finding | null;
-}
-
-export interface PlainLine {
-  readonly id: number;
-  readonly name: string;
-  readonly parent: number | null;
-  readonly isCurrent: boolean;
-  /** The last event that was shown. */
-  readonly seenUpTo: number;
-  /** What the user changed on this line, and not on its parent. */
-  readonly changes: readonly { readonly text: string; readonly afterEvent: number }[];
-}
-
-export interface PlainAnswer {
-  readonly id: number;
-  readonly issuer: number;
-  readonly at: string;
-  readonly question: string;
-  readonly answer: string;
-  /** As the protocol gave it. */
-  readonly outcome: unknown;
-  /** Null while there is no answer. */
-  readonly verdict: string | null;
-  readonly good: boolean;
-  readonly why: string | null;
-  readonly startUs: number;
-  readonly endUs: number;
-}
-
-export interface PlainMarker {
-  readonly us: number;
-  readonly event: number;
-  readonly kind: Marker['kind'];
-  readonly text: string;
-  /** The property that became true or false; null for other markers. */
-  readonly property: string | null;
-}
-
-export interface PlainEntry {
-  readonly event: number;
-  readonly us: number;
-  readonly kind: EntryKind;
-  readonly at: string;
-  readonly from: string;
-  readonly text: string;
-  readonly mark: Mark | null;
-}
-
-/** A space-time diagram: lanes for processes, rows for events. */
-export interface PlainDiagram {
-  readonly lanes: readonly { readonly address: number; readonly name: string }[];
-  readonly rows: readonly PlainRow[];
-}
-
-export interface PlainRow extends PlainEntry {
-  readonly process: number;
-  readonly peer: number;
-  /** The row from which a message was sent, which may be between two rows; null for other events. */
-  readonly sentAt: number | null;
-  /** The network lost the message half-way. */
-  readonly isOnTheWay: boolean;
-}
-
-export interface PlainInspected extends Omit<Inspected, 'lastStep'> {
-  readonly waitsFor: readonly string[];
-}
-
-export interface PlainExplanation {
-  readonly question: string;
-  readonly sentences: Explanation['sentences'];
-  readonly isFinal: boolean;
-  readonly diagram: PlainDiagram;
-  /** Those concerned. There may be no lane for all. */
-  readonly processes: readonly { readonly address: number; readonly name: string }[];
-}
-
-export interface PlainLesson {
-  readonly title: string;
-  readonly stop: number;
-  readonly stops: number;
-  readonly heading: string;
-  readonly paragraphs: readonly string[];
-  readonly question: string | null;
-  readonly choices: readonly LessonChoice[];
-  /** Whether to show what the selected process knows. */
-  readonly inspects: boolean;
-  readonly isOnTheWay: boolean;
-  readonly isOver: boolean;
-}
+export type PageState = ReturnType<typeof pageStateOf>;
+export type PlainAnswer = ReturnType<typeof answerOf>;
+export type PlainMarker = ReturnType<typeof plainMarker>;
+export type PlainLine = ReturnType<typeof lineOf>;
+export type PlainLesson = NonNullable<PageState['lesson']>;
+export type PlainDiagram = ReturnType<typeof diagramOf>;
+export type PlainRow = PlainDiagram['rows'][number];
 
 const LOG_ROWS = 120;
 const DIAGRAM_ROWS = 40;
 const DIAGRAM_LANES = 6;
 
 /** @param filter the text with which the user chooses events, as in the terminal. */
-export function pageStateOf(state: SessionState, filter: string): PageState {
+export function pageStateOf(state: SessionState, filter: string) {
   const { moment, pace, selected, explanation, notice, finding, travelling } = state;
+  // These have functions, or more than the page needs. All the rest is sent as it is.
+  const { texts, isGood: _, line: __, figures, entries, chapters, inspected, followed, ...same } = moment;
   const parsed = parseFilter(filter);
   const chosen = 'error' in parsed ? NO_FILTER : parsed;
-  const { texts } = moment;
   return {
-    about: { ...moment.about, title: headline(moment.about) },
-    nowUs: moment.nowUs,
-    events: moment.events,
-    fingerprint: moment.fingerprint,
-    finished: moment.finished,
-    playing: pace.playing,
-    factor: pace.speed.kind === 'time' ? pace.speed.factor * pace.direction : null,
-    travelling,
-    sentence: moment.sentence,
-    peers: moment.peers,
-    // Their texts are made when they are asked for, and a message between threads has only values.
-    flights: moment.flights.map((flight) => ({ ...flight, text: flight.text })),
-    losses: moment.losses.map((loss) => ({ ...loss, text: loss.text })),
-    scene: moment.scene,
+    ...same,
     selected,
-    inspected: inspectedOf(moment),
-    followed: moment.followed === null ? null : answerOf(moment.followed, moment),
-    held: moment.held,
+    travelling,
+    notice,
+    finding,
+    about: { ...moment.about, title: headline(moment.about) },
+    playing: pace.playing,
+    /** Virtual time over real time; null at full speed. */
+    factor: pace.speed.kind === 'time' ? pace.speed.factor * pace.direction : null,
+    inspected: inspected && {
+      ...inspected,
+      lastStep: null,
+      waitsFor: inspected.waits.map(({ to, text }) => `${texts.name(to)}: ${text}`),
+    },
+    followedId: followed?.id,
     answers: moment.answers.map((record) => answerOf(record, moment)),
-    counts: answerCounts(moment.figures),
-    standings: moment.standings,
-    markers: moment.chapters.map((marker) => plainMarker(marker, texts)),
-    log: lastPassing(chosen, moment.entries, texts, LOG_ROWS).map((entry) => entryOf(entry, texts)),
+    counts: answerCounts(figures),
+    markers: chapters.map((marker) => plainMarker(marker, texts)),
+    /** The latest events that pass the filter, oldest first. */
+    log: lastPassing(chosen, entries, texts, LOG_ROWS).map((entry) => entryOf(entry, texts)),
     filterError: 'error' in parsed ? parsed.error : null,
     spaceTime: spaceTimeOf(moment, chosen, selected),
-    gauges: moment.gauges,
     lines: moment.lines.map((facts) => lineOf(facts, moment)),
-    operations: moment.operations,
     whatIf: choices({ selected, marked: [], message: null }, moment),
-    explanation: explanation === null ? null : explanationOf(explanation, texts),
+    explanation: explanation && explanationOf(explanation, texts),
     lesson: lessonOf(state),
-    notice: notice === null ? null : { text: notice.text, tone: notice.tone },
-    finding,
   };
 }
 
-export function plainMarker(marker: Marker, texts: Texts): PlainMarker {
+export function plainMarker(marker: Marker, texts: Texts) {
   const { timeUs, event, kind } = marker;
   return { us: timeUs, event, kind, text: texts.marker(marker), property: 'meaning' in marker ? marker.label : null };
 }
 
-function entryOf(entry: Entry, texts: Texts): PlainEntry {
+function entryOf(entry: Entry, texts: Texts) {
   const { event, timeUs, kind, process, peer, mark } = entry;
   return { event, us: timeUs, kind, at: texts.name(process), from: texts.name(peer), text: texts.entry(entry), mark };
 }
 
-function spaceTimeOf(moment: Moment, filter: Filter, selected: number | null): PlainDiagram {
+function spaceTimeOf(moment: Moment, filter: Filter, selected: number | null) {
   const latest = latestRows(filter, moment, 4 * DIAGRAM_ROWS);
   const lanes = lanesOf(latest, selected === null ? [] : [selected], DIAGRAM_LANES);
   const hasLane = ({ kind, process, peer }: Entry) =>
@@ -221,10 +84,7 @@ function spaceTimeOf(moment: Moment, filter: Filter, selected: number | null): P
   return diagramOf(latest.filter(hasLane).slice(-DIAGRAM_ROWS), lanes, moment.texts);
 }
 
-function explanationOf(
-  { question, sentences, steps, processes, isFinal }: Explanation,
-  texts: Texts,
-): PlainExplanation {
+function explanationOf({ question, sentences, steps, processes, isFinal }: Explanation, texts: Texts) {
   const entries = steps.map(({ entry }) => entry);
   const diagram = diagramOf(entries, busiest(entries, processes, DIAGRAM_LANES), texts);
   return {
@@ -232,13 +92,12 @@ function explanationOf(
     sentences,
     isFinal,
     diagram: { ...diagram, rows: diagram.rows.map((row, index) => ({ ...row, text: steps[index].text })) },
-    processes: processes.map((address) => ({ address, name: texts.name(address) })),
   };
 }
 
 const SENT: ReadonlySet<EntryKind> = new Set(['message', 'request', 'reply', 'loss']);
 
-function diagramOf(entries: readonly Entry[], lanes: readonly number[], texts: Texts): PlainDiagram {
+function diagramOf(entries: readonly Entry[], lanes: readonly number[], texts: Texts) {
   const senderRow = senderRows(entries);
   return {
     lanes: lanes.map((address) => ({ address, name: texts.name(address) })),
@@ -246,13 +105,14 @@ function diagramOf(entries: readonly Entry[], lanes: readonly number[], texts: T
       ...entryOf(entry, texts),
       process: entry.process,
       peer: entry.peer,
+      /** The row from which a message was sent, which may be between two rows; null for other events. */
       sentAt: SENT.has(entry.kind) ? senderRow(entry) : null,
       isOnTheWay: entry.kind === 'loss' && isLostOnTheWay(entry),
     })),
   };
 }
 
-function lineOf({ line, frontier, isCurrent }: LineFacts, { lines }: Moment): PlainLine {
+function lineOf({ line, frontier, isCurrent }: LineFacts, { lines }: Moment) {
   const inherited = lines.find((each) => each.line.id === line.parent)?.line.injections ?? [];
   const own = line.injections.filter((injection) => !inherited.includes(injection));
   return {
@@ -261,26 +121,20 @@ function lineOf({ line, frontier, isCurrent }: LineFacts, { lines }: Moment): Pl
     parent: line.parent,
     isCurrent,
     seenUpTo: frontier,
+    /** What the user changed on this line, and not on its parent. */
     changes: own.map(({ label, afterEvent }) => ({ text: label, afterEvent })),
   };
 }
 
-function inspectedOf({ inspected, texts }: Moment): PlainInspected | null {
-  if (inspected === null) return null;
-  const { lastStep: _, ...rest } = inspected;
-  return { ...rest, waitsFor: inspected.waits.map(({ to, text }) => `${texts.name(to)}: ${text}`) };
-}
-
-export function answerOf(record: OperationRecord, { texts, isGood }: Moment): PlainAnswer {
+export function answerOf(record: OperationRecord, { texts, isGood }: Moment) {
   const { id, issuer, operation, outcome, judgement, startUs, endUs } = record;
   const verdict = judgement?.verdict ?? null;
   return {
     id,
-    issuer,
     at: texts.name(issuer),
     question: texts.operation(operation),
     answer: outcome === null ? '' : texts.outcome(outcome),
-    outcome,
+    hasOutcome: outcome !== null,
     verdict,
     good: verdict !== null && isGood(verdict),
     why: judgement?.why ?? null,
@@ -289,12 +143,11 @@ export function answerOf(record: OperationRecord, { texts, isGood }: Moment): Pl
   };
 }
 
-function lessonOf({ lesson: progress }: SessionState): PlainLesson | null {
+function lessonOf({ lesson: progress }: SessionState) {
   if (progress === null) return null;
   const { lesson, state, from, isOver } = progress;
   const panel = lessonPanel(lesson, state);
   return {
-    title: lesson.title,
     stop: state.stop,
     stops: lesson.stops.length,
     heading: lesson.stops[state.stop]?.title ?? '',

@@ -83,7 +83,7 @@ function Answer({ page, answer, act }: SideProps & { readonly answer: PlainAnswe
       <button
         type="button"
         title={`${at}: ${question}: ${text}`}
-        aria-pressed={page.held !== null && page.followed?.id === id}
+        aria-pressed={page.held !== null && page.followedId === id}
         onClick={() => act({ kind: 'hold', answer: id })}
       >
         <b>{SIGNS[markOf(answer)]}</b>
@@ -112,8 +112,8 @@ function Answer({ page, answer, act }: SideProps & { readonly answer: PlainAnswe
 const SIGNS = { good: '✓', wrong: '✕', shown: '✕', open: '◷', ended: '–' } as const;
 
 /** A process that ended first has given no wrong answer. */
-function markOf({ good, outcome }: PlainAnswer): 'good' | 'wrong' | 'ended' {
-  return good ? 'good' : outcome === null ? 'ended' : 'wrong';
+function markOf({ good, hasOutcome }: PlainAnswer): 'good' | 'wrong' | 'ended' {
+  return good ? 'good' : hasOutcome ? 'wrong' : 'ended';
 }
 
 function signOf(mark: ExpectationStanding['mark']): keyof typeof SIGNS {
