@@ -12,11 +12,19 @@ export interface DocPage {
 
 /** @param root the project's folder. */
 export function docPages(root: string): readonly DocPage[] {
-  return readdirSync(join(root, 'docs'), { recursive: true, encoding: 'utf8' })
+  const pages = readdirSync(join(root, 'docs'), { recursive: true, encoding: 'utf8' })
     .map((file) => posix.join('docs', file.replaceAll('\\', '/')))
     .filter((file) => file.endsWith('.md'))
     .sort()
     .map((file) => pageOf(file, readFileSync(join(root, file), 'utf8')));
+  // Each line has a former page, and the one that has its content now.
+  const moved = [...readFileSync(join(root, 'docs/moved.txt'), 'utf8').matchAll(/^(\S+) (\S+)/gm)];
+  const hints = moved
+    .filter(([, from]) => !pages.some(({ name }) => name === from))
+    .map(([, from, to]) =>
+      pageOf(`${from}.md`, `# This page has moved\n\n[Read on](${posix.relative(posix.dirname(from), to)}.md)`),
+    );
+  return [...pages, ...hints];
 }
 
 function pageOf(file: string, text: string): DocPage {

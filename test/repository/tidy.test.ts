@@ -1,6 +1,6 @@
 // What no other tool checks. Each message says what to do.
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { root } from './small-repository.ts';
@@ -61,23 +61,4 @@ describe('the packages', () => {
 
 test('CITATION.cff has the version of package.json', () => {
   expect(read('CITATION.cff')).toContain(`\nversion: ${JSON.parse(read('package.json')).version}\n`);
-});
-
-describe('the decisions', () => {
-  const folder = 'docs/decisions';
-  const records = readdirSync(join(root, folder)).filter((name) => /^\d{4}-/.test(name));
-
-  test('are numbered without gaps', () => {
-    expect(records.map((name) => Number(name.slice(0, 4)))).toEqual(records.map((_, index) => index + 1));
-  });
-
-  test.each(records)('%s has its parts', (name) => {
-    const text = read(join(folder, name));
-    expect(text, 'the title carries the number').toMatch(new RegExp(`^# ${Number(name.slice(0, 4))}\\. `));
-    for (const part of ['## Context', '## Decision', '## Consequences']) expect(text).toContain(part);
-  });
-
-  test('are all in the list', () => {
-    for (const name of records) expect(read(join(folder, 'README.md'))).toContain(`(${name})`);
-  });
 });

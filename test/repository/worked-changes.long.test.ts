@@ -8,7 +8,17 @@ import { lendPackages, run, type SmallRepository, smallRepository } from './smal
 /** New texts of files, by their paths. */
 type Changes = Readonly<Record<string, string>>;
 
-const SOURCES = ['sim', 'protocols', 'session', 'tui', 'cli', 'package.json', 'tsconfig.json'];
+const SOURCES = [
+  'sim',
+  'protocols',
+  'session',
+  'tui',
+  'cli',
+  'lib',
+  'docs/examples/lock',
+  'package.json',
+  'tsconfig.json',
+];
 const copies: SmallRepository[] = [];
 
 afterEach(() => {
@@ -68,7 +78,8 @@ describe('the worked changes', () => {
   const message = changesIn('A Chord message');
   const panel = changesIn('A dashboard panel');
   const event = changesIn('A kind of event');
-  const all = { ...event, ...fault, ...message, ...panel };
+  const picture = changesIn('A picture for a new system');
+  const all = { ...picture, ...event, ...fault, ...message, ...panel };
 
   test('touch as many files as the page says', () => {
     expect(Object.keys(fault)).toEqual(['sim/faults/reboot.ts', 'sim/faults/index.ts']);
@@ -98,6 +109,14 @@ describe('the worked changes', () => {
     run('tsx', ['cli/main.ts', 'export', 'a.yaml', '--mermaid', 'm', '--shiviz', 's', '--perfetto', 'p'], copy);
     run('tsx', ['cli/main.ts', 'a.yaml', '--view', 'log', '--at', '1.02s', '--cast', 'log'], copy);
     for (const name of ['m', 's', 'p', 'log']) expect(textOf(name), name).toContain('hears from its disk');
+  });
+
+  test('work: the dashboard draws the new picture', () => {
+    expect(Object.keys(picture)).toEqual(['docs/examples/lock/scene.ts', 'docs/examples/lock/lock.ts']);
+    const copy = copyWith(picture);
+    const lock = ['docs/examples/lock/lock.yaml', '--systems', 'docs/examples/lock/lock.ts'];
+    run('tsx', ['cli/main.ts', ...lock, '--at', '35s', '--cast', 'a.cast'], copy);
+    expect(readFileSync(join(copy.path, 'a.cast'), 'utf8')).toMatch(/holds the lock.*a request waits/s);
   });
 
   test('compile, and where a part is missing the compiler names it', () => {

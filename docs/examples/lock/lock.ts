@@ -22,7 +22,7 @@ interface State {
   readonly holds: boolean;
 }
 
-interface LockTypes extends ProtocolTypes {
+export interface LockTypes extends ProtocolTypes {
   State: State;
   Message: { readonly kind: 'lock' | 'unlock' | 'granted' | 'ok' };
   Timer: { readonly kind: 'lease over' } | { readonly kind: 'work done'; readonly id: OperationId };
