@@ -47,6 +47,12 @@ async function castOf(keys: string): Promise<{ readonly text: string; readonly f
 const cast = castOf(KEYS);
 
 describe('a cast', () => {
+  it('has its frames and chapters at the pinned times', async () => {
+    const lines = (await cast).text.trimEnd().split('\n');
+    const short = lines.map((line) => (line.length > 100 ? `${line.slice(0, 60)}… ${line.length}` : line));
+    await expect(`${[lines[0], ...short.slice(1)].join('\n')}\n`).toMatchFileSnapshot('frames/cast.txt');
+  });
+
   it.runIf(isLong)('is the same byte for byte, and ends with the run as it is without a dashboard', async () => {
     const [first, second] = [await cast, await castOf(KEYS)];
     expect(second.text).toBe(first.text);

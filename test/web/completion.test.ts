@@ -5,6 +5,7 @@ import { scenarioJsonSchema } from '../../sim/scenario/json-schema.ts';
 import { loadScenario } from '../../sim/scenario/load.ts';
 import { first } from '../../web/editor/first.ts';
 import { completionsAt, explanationAt } from '../../web/editor/language/complete.ts';
+import { clock, timeOf } from '../../web/text.ts';
 
 const schema = scenarioJsonSchema(systems);
 
@@ -49,6 +50,37 @@ it.each([
   const names = offered(text);
   expect(names).toEqual(expect.arrayContaining(some));
   for (const name of none) expect(names).not.toContain(name);
+});
+
+it('gives each offer its text, its default and its meaning', async () => {
+  const places = [
+    '|',
+    'variant: |',
+    'network: |',
+    'network: { | }',
+    'config: { routing: | }',
+    'faults:\n  - { at: 1s, crash: { | } }',
+  ];
+  const lines = places.flatMap((place) => {
+    const text = `system: chord\n${place}`;
+    const { options = [] } = completionsAt(text.replace('|', ''), text.indexOf('|'), schema) ?? {};
+    return [
+      place,
+      ...options.map(
+        ({ description, ...rest }) => `  ${JSON.stringify([...Object.values(rest), description.slice(0, 30)])}`,
+      ),
+    ];
+  });
+  await expect(`${lines.join('\n')}\n`).toMatchFileSnapshot('pinned/offers.txt');
+});
+
+it.each([
+  [0, 1, '0:00.0'],
+  [103_645_000, 3, '1:43.645'],
+  [3_723_000_000, 0, '1:02:03'],
+  [3_600_000_000, 0, '1:00:00'],
+])('writes and reads the time %i', (us, decimals, text) => {
+  expect([clock(us, decimals), timeOf(text), timeOf(`${text}x`)]).toEqual([text, us, null]);
 });
 
 it('replaces the word at the cursor, and keeps a colon that is there', () => {

@@ -6,7 +6,8 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { serve } from '../../cli/site/serve.ts';
 import { executablePath, launch } from '../../scripts/browser.ts';
-import { unpacked } from '../../web/link.ts';
+import { first } from '../../web/editor/first.ts';
+import { packed, unpacked } from '../../web/link.ts';
 import { LOCAL, newTab, site, soon } from './browser.ts';
 import { expectPinned } from './pinned.ts';
 
@@ -45,6 +46,12 @@ describe.skipIf(executablePath === undefined)('the editor', () => {
   it('begins with a small scenario and its run', async () => {
     await page.frameLocator('iframe').locator('#picture').waitFor();
     await expectPinned(page, '.editor', 'editor');
+  });
+
+  it('has keys in the accent colour, comments in grey, and letters of one width', async () => {
+    const looks = `[...document.querySelector('.source .text').shadowRoot.querySelectorAll('.cm-line > span')]
+      .slice(0, 2).map((part) => getComputedStyle(part)).map(({ color, fontFamily }) => color + fontFamily.split(',')[0])`;
+    expect(await page.evaluate(looks)).toEqual(['rgb(95, 112, 124)"IBM Plex Mono"', 'rgb(11, 92, 213)"IBM Plex Mono"']);
   });
 
   it('explains a key under the pointer', async () => {
@@ -132,6 +139,23 @@ describe.skipIf(executablePath === undefined)('the editor', () => {
       readFileSync('scenarios/chord-ring.yaml', 'utf8').split('\n')[0],
       '',
     ]);
+  });
+
+  it('shows text or run on a phone, and what changed the scenario from outside', async () => {
+    const run = { ...first, overrides: ['nodes=4', 'duration=90s'] };
+    await page.setViewportSize({ width: 390, height: 844 });
+    await page.evaluate(`location.hash = '${await packed(run)}'`);
+    await page.getByText('Changed: nodes=4, duration=90s').waitFor();
+    await page.locator('iframe').waitFor({ state: 'attached' });
+    await page.getByRole('tab', { name: 'Run' }).click();
+    const peers = page.frameLocator('iframe').locator('#picture .peer');
+    await soon(async () => expect(await peers.count()).toBe(4));
+    await page.getByRole('tab', { name: 'Text' }).click();
+    await page.getByRole('button', { name: 'Undo' }).click();
+    await soon(async () => expect((await unpacked(page.url().split('#')[1])).overrides).toEqual([]));
+    await page.getByRole('tab', { name: 'Run' }).click();
+    await page.locator('.editor.shows-run').waitFor();
+    await soon(async () => expect(await peers.count()).toBe(8));
   });
 
   it('says that an address is cut', async () => {

@@ -40,7 +40,7 @@ export async function expectPinned(page: Page, selector: string, name: string): 
   for (let same = 0, looks = 0; seen !== pinned && same < patience && looks < 8 * patience; looks++) {
     if (looks > 0) await sleep(POLL_MS);
     const now = String(await page.evaluate(`(${OUTLINE})(${JSON.stringify(selector)})`));
-    same = now === seen ? same + 1 : 0;
+    same = now === seen && now.trim() !== '' ? same + 1 : 0;
     seen = now;
   }
   expect(seen.trim()).not.toBe('');

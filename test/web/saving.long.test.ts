@@ -8,6 +8,7 @@ import { systems } from '../../protocols/registry.ts';
 import { executablePath, launch } from '../../scripts/browser.ts';
 import { sim, temporaryFolder } from '../cli/fake-shell.ts';
 import { eventOf, fingerprintOf, newTab, open, soon, type Tab, written } from './browser.ts';
+import { expectPinned } from './pinned.ts';
 
 const folder = temporaryFolder();
 let browser: Browser;
@@ -16,7 +17,7 @@ let opened: Tab;
 describe.skipIf(executablePath === undefined)('a page', () => {
   beforeAll(async () => {
     browser = await launch();
-    opened = await newTab(browser);
+    opened = await newTab(browser, { permissions: ['clipboard-read', 'clipboard-write'] });
     await open(opened, await written('scenarios/news-unread-twice.yaml', folder));
   });
   afterAll(() => browser?.close());
@@ -95,6 +96,7 @@ describe.skipIf(executablePath === undefined)('a page', () => {
 
     // The change would be lost, so the page asks first.
     await drop(page, file);
+    await expectPinned(page, 'dialog', 'open-changed');
     await page.getByRole('button', { name: 'Stay here' }).click();
     expect(await fingerprintOf(page)).toBe(fingerprint);
     await drop(page, file);
@@ -119,8 +121,50 @@ describe.skipIf(executablePath === undefined)('a page', () => {
     await drop(page, 'docs/pictures/why.png');
     expect(await page.getByRole('dialog').textContent()).toContain('why.png has no run in it');
     await page.keyboard.press('Escape');
+    await drop(page, 'test/files/cases/windows-1252.yaml');
+    expect(await page.getByRole('dialog', { name: 'This file cannot be opened' }).textContent()).toContain(
+      'it is not UTF-8',
+    );
+    await page.keyboard.press('Escape');
     expect(await page.locator('header').textContent()).toContain('superpeer');
     expect(problems).toEqual([]);
+  });
+
+  it('invites a file that is dragged over it, and opens another page from the menu', async () => {
+    const { page } = opened;
+    await drop(page, 'README.md', 'dragover');
+    await page.getByText('Drop a scenario, a recording or a page here to open it.').waitFor();
+    await drop(page, 'README.md', 'dragleave');
+    await page.locator('.drop').waitFor({ state: 'detached' });
+    await page.getByText('File', { exact: true }).click();
+    const [chooser] = await Promise.all([page.waitForEvent('filechooser'), page.getByText('Open …').click()]);
+    await chooser.setFiles(await written('scenarios/supernode-lost-query.yaml', folder));
+    await page.locator('[aria-busy=false] header .system', { hasText: 'supernode' }).waitFor();
+    expect(await page.locator('.menu[open]').count()).toBe(0);
+    expect(await page.title()).toBe(`${await page.locator('header .title').textContent()} · Peerscope`);
+  });
+
+  it('names its files, saves the diagram, and copies the picture', async () => {
+    const { page } = opened;
+    const name = `supernode-lost-query-${await eventOf(page)}`;
+    const picture = await saved(page, 'Picture, as SVG');
+    expect([basename(picture), readFileSync(picture, 'utf8').includes('href="data:image/png')]).toEqual([
+      `${name}.svg`,
+      true,
+    ]);
+    for (const [entry, ending] of [
+      ['Picture, as PNG', 'png'],
+      ['Answers, as', 'csv'],
+      ['Recording', 'recording'],
+    ])
+      expect(basename(await saved(page, entry))).toBe(`${name}.${ending}`);
+    await page.getByRole('tab', { name: 'Diagram' }).click();
+    const [download] = await Promise.all([page.waitForEvent('download'), page.getByText('Save as SVG').click()]);
+    expect(download.suggestedFilename()).toBe(`${name}-space-time.svg`);
+    await page.getByText('File', { exact: true }).click();
+    await page.getByText('Picture, copied').click();
+    const types = 'navigator.clipboard.read().then(([item]) => item?.types)';
+    await soon(async () => expect(await page.evaluate(types)).toEqual(['image/png']));
   });
 });
 
@@ -150,11 +194,11 @@ function looksOf(page: Page): Promise<unknown> {
 }
 
 /** Drops a file on the page, as from a folder of the desktop. */
-async function drop(page: Page, file: string): Promise<void> {
+async function drop(page: Page, file: string, event = 'drop'): Promise<void> {
   const given = JSON.stringify([readFileSync(file, 'latin1'), basename(file)]);
   await page.evaluate(`(([content, name]) => {
     const dataTransfer = new DataTransfer();
     dataTransfer.items.add(new File([Uint8Array.from(content, (each) => each.charCodeAt(0))], name));
-    document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true }));
+    document.body.dispatchEvent(new DragEvent('${event}', { dataTransfer, bubbles: true }));
   })(${given})`);
 }

@@ -209,6 +209,25 @@ describe.skipIf(executablePath === undefined)('the page', () => {
     await page.locator('.selected').waitFor({ state: 'detached' });
   });
 
+  it('paints a loss, and moves messages while it plays', async () => {
+    const file = join(folder, 'slow.yaml');
+    writeFileSync(
+      file,
+      'system: chord\nnodes: 4\nduration: 10m\nnetwork: { latency: 400ms }\nfaults: [ { at: 1s, isolate: n1 }, { at: 2s, pause: n2 } ]\n',
+    );
+    await show(file, '0:03.0');
+    await pin('#picture, .legend', 'paused');
+    await page.getByRole('tab', { name: 'Log' }).click();
+    await page.getByLabel('Kind of event').selectOption('losses');
+    await soon(async () => expect(await page.locator('.log li').first().textContent()).toMatch(/cut off|never sent/));
+    await page.locator('.log button').first().click();
+    await soon(async () => expect((await painted())[2].count).toBeGreaterThan(0));
+    await button('Play').click();
+    const places = new Set<number>();
+    await soon(async () => expect(places.add((await painted())[1].x).size).toBeGreaterThan(3));
+    await reads('.now span', 'playing');
+  });
+
   it('draws a thousand peers as a crowd', async () => {
     const file = join(folder, 'crowd.yaml');
     writeFileSync(

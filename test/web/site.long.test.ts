@@ -106,6 +106,9 @@ describe.skipIf(executablePath === undefined)('in a browser', () => {
     await page.evaluate(`document.body.innerHTML = ${JSON.stringify(frame)}`);
     const inside = page.frameLocator('iframe');
     await inside.locator('#picture').waitFor();
+    await inside.locator('.page.embedded .sentence').waitFor();
+    expect(await inside.locator('.right, .selected, .about[open]').count()).toBe(0);
+    expect(frame).toMatch(/ width="800" height="560" title="A run in Peerscope"/);
     expect(await inside.getByRole('link', { name: 'Open in Peerscope' }).getAttribute('href')).not.toContain('embed');
     expect(problems).toEqual([]);
   });
