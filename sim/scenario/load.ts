@@ -3,14 +3,12 @@
  *
  * The steps: parse the YAML with places (`yaml.ts`), apply the overrides (`overrides.ts`), parse
  * with the schema of the system (`language/`), and make the plan and check the parts against each
- * other (`build/`). Each step reports all its problems, and the next one runs only if there are
+ * other (`planning/`). Each step reports all its problems, and the next one runs only if there are
  * none.
  */
 import type { z } from 'zod';
 import type { System } from '../contract/system.ts';
 import { formatDuration } from '../time.ts';
-import { Draft } from './build/draft.ts';
-import { builtPlan } from './build/plan.ts';
 import { withCauses } from './causes.ts';
 import { headOf } from './head.ts';
 import { addIssues } from './issues.ts';
@@ -19,6 +17,8 @@ import { withLinks } from './links.ts';
 import { checkNames } from './names/check.ts';
 import { withOverrides } from './overrides.ts';
 import type { Plan, ReadFile } from './plan.ts';
+import { Draft } from './planning/draft.ts';
+import { builtPlan } from './planning/plan.ts';
 import { type Problem, Problems, shown } from './problem.ts';
 import { parseDuration } from './quantities.ts';
 import { parsedWithSpellings } from './spelling.ts';

@@ -12,7 +12,7 @@ import { type ParticipantsSettings, participants } from './participants.ts';
 
 /**
  * The schema for scenarios of one system, with its settings, traits, operations, properties and
- * metrics. The output has converted units; `build` makes a plan from it.
+ * metrics. The output has converted units; `planning/` makes a plan from it.
  */
 export function scenarioSchema(system: System) {
   const { fault, action } = timetableEntries(system);

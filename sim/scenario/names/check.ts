@@ -6,10 +6,10 @@
  */
 import type { ProcessSpec } from '../../contract/system.ts';
 import { foundersOf } from '../../engine/founders.ts';
-import { type ActionSettings, actionsOf } from '../build/actions.ts';
-import type { Draft } from '../build/draft.ts';
 import type { ScenarioSettings } from '../language/scenario.ts';
 import type { Action, Plan, SelectorTerm } from '../plan.ts';
+import { type ActionSettings, actionsOf } from '../planning/actions.ts';
+import type { Draft } from '../planning/draft.ts';
 import { selectorText } from '../selector.ts';
 import { type Path, spotOf } from '../tree.ts';
 import { parseSelectorTerm } from '../units.ts';
