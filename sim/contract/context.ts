@@ -4,12 +4,12 @@ import type { Input } from './input.ts';
 import type { Context, Machine, Surroundings } from './machine.ts';
 import type { Address, OperationId, ProtocolTypes, RequestId } from './protocol-types.ts';
 
-type Row<P extends ProtocolTypes> = { -readonly [Field in keyof Effect<P>]: Effect<P>[Field] };
+export type Mutable<T> = { -readonly [Field in keyof T]: T[Field] };
 
 /** Records the effects that a machine asks for, in order. */
 export class EffectList<P extends ProtocolTypes> implements Effects<P> {
   /** The first `count` rows are the effects of this step. Reused, so an effect needs no memory. */
-  readonly rows: Row<P>[] = [];
+  readonly rows: Mutable<Effect<P>>[] = [];
   count = 0;
 
   send(to: Address, message: P['Message']): void {

@@ -1,16 +1,16 @@
 import type { Address, Kinded, ProtocolTypes } from '../contract/protocol-types.ts';
 import type { Cut, Degradation, FaultRun, New, ProcessControl } from '../faults/fault.ts';
 import { FAULTS } from '../faults/kinds.ts';
-import type { Action, FaultRate, Plan, Selector, TimedAction } from '../scenario/plan.ts';
+import type { Action, FaultRate, Selector, TimedAction } from '../scenario/plan.ts';
 import type { AddressSet } from './address-set.ts';
 import { callSystem } from './breakdown.ts';
 import { scheduleArrival } from './draws.ts';
-import type { Engine } from './engine.ts';
 import { ACTION, ACTION_END, FAULT_RATE, isMessage, RESTART } from './event-kind.ts';
+import type { ScheduledEvent } from './event-queue.ts';
+import type { Saved } from './part.ts';
+import { EnginePart } from './part.ts';
 import type { ProcessRecord } from './process-record.ts';
-import type { Saved } from './saved.ts';
 import { drawAny, matches, resolve, resolveSides } from './selection.ts';
-import type { Unserved } from './unserved.ts';
 
 /** How often a fault was applied, and what it changed: without a change it tested nothing. */
 export interface FaultTally {
@@ -28,7 +28,7 @@ export interface FaultTally {
 }
 
 /** The payload of the event that ends a fault. */
-export interface Ending {
+interface Ending {
   readonly id: number;
   readonly kind: string;
   /** The process or host of the fault; null for a fault of the network. */
@@ -39,13 +39,11 @@ export interface Ending {
  * Carries out the scenario's actions (faults, membership changes, operations and steps) and counts
  * what they change. The faults themselves are in `sim/faults`; this class is their `FaultRun`.
  */
-export class Actions<P extends ProtocolTypes> implements FaultRun {
-  readonly control: ProcessControl;
-  private readonly engine: Engine<P>;
-  private readonly plan: Plan<P>;
-  private readonly unserved: Unserved<P>;
+export class Actions<P extends ProtocolTypes> extends EnginePart<P> implements FaultRun {
+  readonly control: ProcessControl = this.engine.lifecycle;
+  private readonly plan = this.engine.plan;
   /** One for each action, then one for each fault rate, then one for each injection. */
-  readonly tallies: FaultTally[];
+  readonly tallies = [...this.plan.actions, ...this.plan.faultRates].map(tallyOf);
   /** The current strike: its kind, its tally, and the tally's index. */
   private kind = '';
   private tally!: FaultTally;
@@ -55,14 +53,6 @@ export class Actions<P extends ProtocolTypes> implements FaultRun {
   private endings = new Map<string, number>();
   /** The processes of each service manager; `any` is already drawn. */
   private supervised: readonly Selector[] = [];
-
-  constructor(engine: Engine<P>, unserved: Unserved<P>) {
-    this.engine = engine;
-    this.control = engine.lifecycle;
-    this.unserved = unserved;
-    this.plan = engine.plan;
-    this.tallies = [...this.plan.actions, ...this.plan.faultRates].map((entry) => tallyOf(entry));
-  }
 
   begin(): void {
     const { engine, plan } = this;
@@ -190,13 +180,12 @@ export class Actions<P extends ProtocolTypes> implements FaultRun {
   }
 
   lose(sequence: number): boolean {
-    const { queue, transfers, counters, observer } = this.engine;
+    const { queue, transfers, transport } = this.engine;
     const event = queue.inOrder().find((each) => each.sequence === sequence);
     if (event === undefined || !isMessage(event)) return false;
     transfers.forget(event);
     queue.remove(event);
-    counters.drop('removed');
-    observer?.dropped?.({ reason: 'removed', from: event.peer, to: event.target, message: event.payload as Kinded });
+    transport.drop('removed', event.peer, event.target, event.payload as Kinded);
     return true;
   }
 
@@ -231,7 +220,8 @@ export class Actions<P extends ProtocolTypes> implements FaultRun {
     return true;
   }
 
-  onEnd({ id, kind, place }: Ending, target: Address): void {
+  onEnd({ target, payload }: Pick<ScheduledEvent, 'target' | 'payload'>): void {
+    const { id, kind, place } = payload as Ending;
     const { engine, endings } = this;
     const changes =
       place === null
@@ -271,10 +261,8 @@ export class Actions<P extends ProtocolTypes> implements FaultRun {
   private scale(group: string, size: number): number {
     const { engine } = this;
     const change = this.plan.system.membership.scale?.(engine.world, group, size, engine.streams.faults);
-    if (change === undefined) {
-      this.noChange(`the system ${this.plan.system.name} has no groups to scale`);
-      return 0;
-    }
+    if (change === undefined)
+      return Number(this.noChange(`the system ${this.plan.system.name} has no groups to scale`));
     for (const spec of change.join) engine.lifecycle.spawn(spec);
     let left = 0;
     for (const address of change.leave) if (engine.lifecycle.askToLeave(engine.processes[address])) left++;
@@ -290,7 +278,7 @@ export class Actions<P extends ProtocolTypes> implements FaultRun {
       const issuer = engine.processes[address];
       if (!issuer.live || spec.issuable?.(issuer) === false) {
         this.noChange(issuer.live ? `${issuer.name} cannot do that now` : `${issuer.name} was not running`);
-        if (spec.step !== true) this.unserved.add(name, 1);
+        if (spec.step !== true) engine.environment.workloads.unserved.add(name, 1);
         continue;
       }
       const index = (n: number) => engine.streams.faults.int(n);
@@ -334,15 +322,7 @@ export class Actions<P extends ProtocolTypes> implements FaultRun {
   }
 }
 
-function tallyOf(entry: TimedAction | FaultRate): FaultTally {
-  const { kind } = entry.action;
-  return {
-    label: entry.label,
-    line: entry.place?.line ?? null,
-    isFault: kind !== 'operation',
-    struck: 0,
-    changed: 0,
-    lasts: false,
-    why: null,
-  };
+function tallyOf({ label, place, action }: TimedAction | FaultRate): FaultTally {
+  const isFault = action.kind !== 'operation';
+  return { label, line: place?.line ?? null, isFault, struck: 0, changed: 0, lasts: false, why: null };
 }

@@ -1,6 +1,6 @@
 import type { ProtocolTypes } from '../contract/protocol-types.ts';
 import type { Engine } from './engine.ts';
-import type { Saved } from './saved.ts';
+import type { Saved } from './part.ts';
 
 /** The engine's own values. */
 const VALUES = [

@@ -1,12 +1,12 @@
 import type { Address, ProtocolTypes } from '../contract/protocol-types.ts';
-import type { ProcessSpec } from '../contract/system.ts';
 import { restUs } from '../random/equilibrium.ts';
-import type { ChurnPlan, Plan } from '../scenario/plan.ts';
+import type { ChurnPlan } from '../scenario/plan.ts';
 import { SECOND } from '../time.ts';
 import { callSystem } from './breakdown.ts';
 import { pickAmong, scheduleArrival } from './draws.ts';
-import type { Engine } from './engine.ts';
 import { CHURN, SESSION } from './event-kind.ts';
+import type { ScheduledEvent } from './event-queue.ts';
+import { EnginePart } from './part.ts';
 import { awayInEquilibrium, type Changes, tracedChanges } from './presence.ts';
 import type { ProcessRecord } from './process-record.ts';
 
@@ -39,22 +39,15 @@ export interface ChurnTally {
 }
 
 /** Lets processes join and leave: by total rates, or each after its own session time. */
-export class Churn<P extends ProtocolTypes> {
-  private readonly engine: Engine<P>;
-  private readonly plan: Plan<P>;
-  tallies: readonly ChurnTally[];
+export class Churn<P extends ProtocolTypes> extends EnginePart<P> {
+  private readonly plan = this.engine.plan;
+  tallies: readonly ChurnTally[] = this.plan.churn.map(({ place }) => {
+    return { line: place?.line ?? null, joins: 0, returns: 0, leaves: 0, crashes: 0, notJoined: 0 };
+  });
   /** For each entry, the processes that are not there at time 0, and when they come. */
   private away: readonly ReadonlyMap<Address, number>[] = [];
   /** For each entry, the changes in its trace. */
   private traced: readonly Changes[] = [];
-
-  constructor(engine: Engine<P>) {
-    this.engine = engine;
-    this.plan = engine.plan;
-    this.tallies = engine.plan.churn.map(({ place }) => {
-      return { line: place?.line ?? null, joins: 0, returns: 0, leaves: 0, crashes: 0, notJoined: 0 };
-    });
-  }
 
   /** Called once, when the processes of time 0 exist. @returns those that arrive later. */
   settle(): ReadonlySet<Address> {
@@ -74,9 +67,7 @@ export class Churn<P extends ProtocolTypes> {
         this.scheduleReplacement(index, { address, incarnation: 0 }, afterUs);
       for (const [address, [firstUs]] of this.traced[index])
         this.scheduleTraced(index, firstUs > 0 ? 0 : 1, { address, incarnation: 0 });
-      this.scheduleChurn(index, churn, JOIN, churn.fromUs);
-      this.scheduleChurn(index, churn, LEAVE, churn.fromUs);
-      this.scheduleChurn(index, churn, CRASH, churn.fromUs);
+      for (const what of [JOIN, LEAVE, CRASH]) this.scheduleChurn(index, churn, what, churn.fromUs);
     });
   }
 
@@ -97,8 +88,9 @@ export class Churn<P extends ProtocolTypes> {
     scheduleArrival(this.engine, arrival, perSecond, fromUs, churn.untilUs, this.engine.streams.churn);
   }
 
-  /** @param ended the session to replace; null for churn by rates. */
-  onChurn(index: number, what: number, ended: EndedSession | null): void {
+  /** The payload is the session to replace; null for churn by rates. */
+  onChurn({ target: index, extra: what, payload }: Pick<ScheduledEvent, 'target' | 'extra' | 'payload'>): void {
+    const ended = payload as EndedSession | null;
     const { engine } = this;
     if (ended !== null) {
       if (what >= TRACED) this.onTraced(index, what - TRACED, ended);
@@ -107,7 +99,7 @@ export class Churn<P extends ProtocolTypes> {
     }
     this.scheduleChurn(index, this.plan.churn[index], what, engine.nowUs);
     if (what === JOIN) {
-      this.join(index, () => this.plan.system.membership.join(engine.world, {}, engine.streams.churn));
+      this.join(index);
       return;
     }
     const { live, processes } = engine.members;
@@ -118,18 +110,21 @@ export class Churn<P extends ProtocolTypes> {
     if (address !== null) this.remove(index, processes[address], what === CRASH);
   }
 
-  private join(index: number, newcomer: () => ProcessSpec<P> | null): void {
+  /** @param replaced the process whose session has ended. */
+  private join(index: number, replaced?: ProcessRecord<P>): void {
     const { engine } = this;
+    const { membership } = this.plan.system;
+    const newcomer = () =>
+      replaced !== undefined && membership.replace !== undefined
+        ? (membership.replace(engine.world, replaced, engine.streams.churn) ?? null)
+        : membership.join(engine.world, {}, engine.streams.churn);
     const spec = engine.choice(`join ${engine.world.size}`, callSystem('the membership', newcomer));
     if (spec === null) {
       this.tallies[index].notJoined++;
       return;
     }
-    const { name } = engine.lifecycle.spawn(spec);
-    if (engine.environment.isSkipping) return;
-    this.tallies[index].joins++;
-    engine.disturbed();
-    engine.observer?.action?.(`churn: ${name} joins`, 1);
+    const process = engine.lifecycle.spawn(spec);
+    if (!engine.environment.isSkipping) this.changed(index, 'joins', process);
   }
 
   private replace(index: number, ended: EndedSession): void {
@@ -141,9 +136,7 @@ export class Churn<P extends ProtocolTypes> {
     const returns = sessions?.return ?? (trace !== null || membership.returns === true);
     // A process that was never there is a newcomer.
     if (returns || ended.incarnation === 0) this.restart(index, process, ended);
-    else if (membership.replace === undefined)
-      this.join(index, () => membership.join(engine.world, {}, engine.streams.churn));
-    else this.join(index, () => membership.replace?.(engine.world, process, engine.streams.churn) ?? null);
+    else this.join(index, process);
   }
 
   private restart(index: number, process: ProcessRecord<P>, ended: EndedSession): void {
@@ -154,10 +147,7 @@ export class Churn<P extends ProtocolTypes> {
       // It was asked to leave while it was paused, and leaves when it is resumed.
       this.scheduleReplacement(index, ended, SECOND);
     } else if (engine.lifecycle.restart(process, true)) {
-      const isNew = ended.incarnation === 0;
-      this.tallies[index][isNew ? 'joins' : 'returns']++;
-      engine.disturbed();
-      engine.observer?.action?.(`churn: ${process.name} ${isNew ? 'joins' : 'comes back'}`, 1);
+      this.changed(index, ended.incarnation === 0 ? 'joins' : 'returns', process);
     } else {
       this.tallies[index].notJoined++;
     }
@@ -221,12 +211,14 @@ export class Churn<P extends ProtocolTypes> {
     if (engine.environment.isSkipping || this.countMembers(index) <= churn.keep) return false;
     if (churn.guard && !engine.lifecycle.mayFail(process)) return false;
     const removed = crashes ? engine.lifecycle.crash(process) : engine.lifecycle.askToLeave(process);
-    if (removed) {
-      this.tallies[index][crashes ? 'crashes' : 'leaves']++;
-      engine.disturbed();
-      engine.observer?.action?.(`churn: ${process.name} ${crashes ? 'crashes' : 'leaves'}`, 1);
-    }
+    if (removed) this.changed(index, crashes ? 'crashes' : 'leaves', process);
     return removed;
+  }
+
+  private changed(index: number, what: 'joins' | 'returns' | 'leaves' | 'crashes', { name }: ProcessRecord<P>): void {
+    this.tallies[index][what]++;
+    this.engine.disturbed();
+    this.engine.observer?.action?.(`churn: ${name} ${what === 'returns' ? 'comes back' : what}`, 1);
   }
 
   private countMembers(index: number): number {

@@ -1,3 +1,5 @@
+import { sumOf } from '../collections.ts';
+
 const CHUNK = 1024;
 
 /** Numbers of one kind of operation, in order of their ends. Checkpoints share its chunks. */
@@ -42,8 +44,12 @@ interface ColumnState {
   readonly chunks: readonly Float64Array[];
 }
 
+export function countIn(columns: readonly Column[]): number {
+  return sumOf(columns, ({ length }) => length);
+}
+
 export function numbersIn(columns: readonly Column[]): Float64Array {
-  const numbers = new Float64Array(columns.reduce((count, { length }) => count + length, 0));
+  const numbers = new Float64Array(countIn(columns));
   let at = 0;
   for (const part of columns.flatMap((column) => column.parts())) {
     numbers.set(part, at);

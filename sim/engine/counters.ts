@@ -1,35 +1,28 @@
 import { hashText } from './fingerprint.ts';
-import type { Saved } from './saved.ts';
+import type { Saved } from './part.ts';
 
-/** Why a message did not reach a process. */
-export type DropReason =
+/** Why a message did not reach a process: a count for each reason. */
+const NO_DROPS = {
   /** The network lost it. */
-  | 'lost'
+  lost: 0,
   /** A partition or an isolation blocked it. */
-  | 'cut'
+  cut: 0,
   /** The NAT of its receiver dropped it. */
-  | 'nat'
+  nat: 0,
   /** Its receiver was not running, or ended before it handled the message. */
-  | 'dead'
+  dead: 0,
   /** A second answer, or an answer to a request that has ended. */
-  | 'late'
+  late: 0,
   /** No process ever had this address. */
-  | 'unknown'
+  unknown: 0,
   /** Removed by the fault `lose`. */
-  | 'removed'
+  removed: 0,
   /** Its connection ended before the message was sent. */
-  | 'abandoned';
+  abandoned: 0,
+};
 
-export const DROP_REASONS: readonly DropReason[] = [
-  'lost',
-  'cut',
-  'nat',
-  'dead',
-  'late',
-  'unknown',
-  'removed',
-  'abandoned',
-];
+export type DropReason = keyof typeof NO_DROPS;
+export const DROP_REASONS = Object.keys(NO_DROPS) as readonly DropReason[];
 
 /** The hash and count of one kind of message, timer or verdict; a text is hashed once per run. */
 export interface KindTally {
@@ -50,16 +43,7 @@ export class Counters {
   retransmitted = 0;
   /** Bytes sent on links or access lines with a bandwidth, including lost and repeated messages. */
   bytes = 0;
-  readonly droppedBy: Record<DropReason, number> = {
-    lost: 0,
-    cut: 0,
-    nat: 0,
-    dead: 0,
-    late: 0,
-    unknown: 0,
-    removed: 0,
-    abandoned: 0,
-  };
+  readonly droppedBy: Record<DropReason, number> = { ...NO_DROPS };
   private readonly tallies: KindTally[] = [];
 
   get inFlight(): number {

@@ -102,7 +102,7 @@ export class Engine<P extends ProtocolTypes = ProtocolTypes> {
     if (this.freeze) deepFreeze(plan.config);
     this.streams = new Streams(plan.seed);
     this.network = new Network(plan.network, this.streams, (fault) => this.environment.actions.onAffected(fault));
-    this.transfers = new Transfers(this, plan.network.transfers !== 'queued');
+    this.transfers = new Transfers(this);
     this.transport = new Transport(this);
     this.machines = new Machines(this);
     this.history = new History(plan.system.judge, plan.measureFromUs, options.keepFirst);

@@ -26,7 +26,18 @@ function kind(
   return number;
 }
 
-const byEnvironment: EventKind['handle'] = (event, { environment }) => environment.handle(event);
+/** An event of the scenario. The environment decides first whether it is skipped. */
+function ofScenario(carryOut: Parameters<Engine['environment']['handle']>[1]): EventKind['handle'] {
+  return (event, { environment }) => environment.handle(event, carryOut);
+}
+
+const onRestart = ofScenario(({ target, extra }, { actions }) => actions.onRestart(target, extra));
+const onAction = ofScenario(({ target }, { actions }) => actions.strikePlanned(target));
+const onActionEnd = ofScenario((event, { actions }) => actions.onEnd(event));
+const onChurn = ofScenario((event, { churn }) => churn.onChurn(event));
+const onSession = ofScenario(({ target, peer, extra }, { churn }) => churn.onSession(target, peer, extra));
+const onWorkload = ofScenario(({ target, peer, extra }, { workloads }) => workloads.onWorkload(target, peer, extra));
+const onFaultRate = ofScenario(({ target }, { actions }) => actions.onFaultRate(target));
 
 /** A datagram reaches its receiver. */
 export const DATAGRAM = kind(1, 'datagram', 'pair', (event, { transport }) => transport.onDatagram(event));
@@ -49,19 +60,19 @@ export const RETRANSMIT = kind(9, 'retransmit', 'pair', (event, { transport }) =
 /** An input that waited during a pause reaches its process. */
 export const HELD = kind(10, 'held', 'process', (event, { lifecycle }) => lifecycle.releaseHeld(event));
 /** A process restarts. */
-export const RESTART = kind(11, 'restart', 'process', byEnvironment);
+export const RESTART = kind(11, 'restart', 'process', onRestart);
 /** A timed action of the scenario starts. */
-export const ACTION = kind(12, 'action', 'scenario', byEnvironment);
+export const ACTION = kind(12, 'action', 'scenario', onAction);
 /** A fault with a duration ends. */
-export const ACTION_END = kind(13, 'action-end', 'scenario', byEnvironment);
+export const ACTION_END = kind(13, 'action-end', 'scenario', onActionEnd);
 /** Churn by rate: a process joins, leaves or crashes. */
-export const CHURN = kind(14, 'churn', 'scenario', byEnvironment);
+export const CHURN = kind(14, 'churn', 'scenario', onChurn);
 /** A process's session ends. */
-export const SESSION = kind(15, 'session', 'process', byEnvironment);
+export const SESSION = kind(15, 'session', 'process', onSession);
 /** A workload starts an operation. */
-export const WORKLOAD = kind(16, 'workload', 'scenario', byEnvironment);
+export const WORKLOAD = kind(16, 'workload', 'scenario', onWorkload);
 /** A fault by rate starts. */
-export const FAULT_RATE = kind(17, 'fault-rate', 'scenario', byEnvironment);
+export const FAULT_RATE = kind(17, 'fault-rate', 'scenario', onFaultRate);
 /** A process starts for the first time. Never queued, only counted and hashed. */
 export const START = kind(18, 'start', 'process', () => {}, 'starts');
 /** A file or another large message has left its sender, so others get more of the lines. */

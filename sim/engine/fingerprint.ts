@@ -1,4 +1,4 @@
-import type { Saved } from './saved.ts';
+import type { Saved } from './part.ts';
 
 /**
  * A 64-bit hash of a run's events, computed in two 32-bit halves. Runs with equal fingerprints

@@ -3,9 +3,9 @@ import type { Judge } from '../contract/system.ts';
 import type { Judgement, OperationRecord, World } from '../contract/world.ts';
 import { thrownBy } from './breakdown.ts';
 import { ById } from './by-id.ts';
-import { Columns } from './columns.ts';
+import { Columns, countIn } from './columns.ts';
 import { Log } from './log.ts';
-import type { Saved } from './saved.ts';
+import type { Saved } from './part.ts';
 
 export interface EndedRecord<P extends ProtocolTypes> extends OperationRecord<P> {
   readonly endUs: number;
@@ -151,10 +151,8 @@ export class History<P extends ProtocolTypes> {
 
   /** Counts measured operations with this verdict; without one, all except aborted ones. */
   countEnded(operation: string, verdict?: string): number {
-    return this.latencies.all
-      .filter((column) => column.operation === operation)
-      .filter(({ name }) => (verdict === undefined ? name !== ABORTED.verdict : name === verdict))
-      .reduce((count, { length }) => count + length, 0);
+    const isCounted = (name: string) => (verdict === undefined ? name !== ABORTED.verdict : name === verdict);
+    return countIn(this.latencies.all.filter((column) => column.operation === operation && isCounted(column.name)));
   }
 
   private end(record: EndedRecord<P>): EndedRecord<P> {

@@ -3,26 +3,21 @@ import type { ProcessSpec } from '../contract/system.ts';
 import type { ProcessControl } from '../faults/fault.ts';
 import type { Plan } from '../scenario/plan.ts';
 import { BrokenRule, callSystem } from './breakdown.ts';
-import type { Engine } from './engine.ts';
 import { HELD, START } from './event-kind.ts';
 import { ScheduledEvent } from './event-queue.ts';
 import { takeFounders } from './founders.ts';
 import { deepFreeze } from './freeze.ts';
 import { carriesMessage } from './machines.ts';
 import { observed } from './observer.ts';
+import { EnginePart } from './part.ts';
 import type { ProcessRecord } from './process-record.ts';
 
 /** What happens to processes and hosts: they start, pause, crash, leave, and start again. */
-export class Lifecycle<P extends ProtocolTypes> implements ProcessControl {
+export class Lifecycle<P extends ProtocolTypes> extends EnginePart<P> implements ProcessControl {
   /** How many processes exist at time 0. */
   founders = 0;
   /** Those of them that arrive later. */
   private absent: ReadonlySet<Address> = new Set();
-  private readonly engine: Engine<P>;
-
-  constructor(engine: Engine<P>) {
-    this.engine = engine;
-  }
 
   populate(): void {
     const { engine } = this;
@@ -55,7 +50,7 @@ export class Lifecycle<P extends ProtocolTypes> implements ProcessControl {
     const { engine } = this;
     const role = engine.plan.system.roles[spec.role];
     if (role === undefined)
-      throw new BrokenRule('valid members', `the system ${engine.plan.system.name} has no role ${spec.role}`, false);
+      throw new BrokenRule('valid members', `the system ${engine.plan.system.name} has no role ${spec.role}`);
     if (engine.freeze) deepFreeze(spec.boot);
     return engine.members.create(spec, role.machine);
   }
@@ -203,8 +198,7 @@ export class Lifecycle<P extends ProtocolTypes> implements ProcessControl {
     const host = process.hostRecord;
     if (!host.up) return false;
     host.up = false;
-    for (const address of host.processes)
-      if (this.engine.processes[address].live) this.end(this.engine.processes[address], 'down');
+    for (const address of host.processes) this.end(this.engine.processes[address], 'down');
     return true;
   }
 
@@ -212,8 +206,7 @@ export class Lifecycle<P extends ProtocolTypes> implements ProcessControl {
     const host = process.hostRecord;
     if (host.up) return false;
     host.up = true;
-    for (const address of host.processes)
-      if (this.engine.processes[address].status === 'down') this.restart(this.engine.processes[address]);
+    for (const address of host.processes) this.restart(this.engine.processes[address], false);
     return true;
   }
 

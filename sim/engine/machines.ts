@@ -7,20 +7,15 @@ import type { Random } from '../random/random.ts';
 import { BrokenRule, errorText, type Rule, ruleOf } from './breakdown.ts';
 import type { Engine } from './engine.ts';
 import { deepFreeze, freezeAndCheck } from './freeze.ts';
+import { EnginePart } from './part.ts';
 import { HOLDING, type ProcessRecord } from './process-record.ts';
 
 /** Gives inputs to machines, checks their results against the contract, and carries out their effects. */
-export class Machines<P extends ProtocolTypes> {
+export class Machines<P extends ProtocolTypes> extends EnginePart<P> {
   /** Has the process of the current or last step, and its effects. */
-  readonly context: EngineContext<P>;
+  readonly context: EngineContext<P> = new EngineContext(this.engine);
   /** The input of that step; null at a start. */
   input: Input<P> | null = null;
-  private readonly engine: Engine<P>;
-
-  constructor(engine: Engine<P>) {
-    this.engine = engine;
-    this.context = new EngineContext(engine);
-  }
 
   /** The first state of a process. Its effects wait for `carryOut`. */
   start({ address, machine, boot, durable }: ProcessRecord<P>): P['State'] {

@@ -3,21 +3,21 @@ import type { RunSummary, RunTotals } from '../contract/system.ts';
 import { callSystem, checkDeclared } from './breakdown.ts';
 import type { Engine } from './engine.ts';
 import { Monitors, type Watch } from './monitors.ts';
-import type { Saved } from './saved.ts';
+import type { Saved } from './part.ts';
+import { EnginePart } from './part.ts';
 import { Series } from './series.ts';
 
 /**
  * Samples gauges, checks properties and measures the run. This happens between events, so it does
  * not change the fingerprint.
  */
-export class Measurements<P extends ProtocolTypes> {
+export class Measurements<P extends ProtocolTypes> extends EnginePart<P> {
   readonly monitors: Monitors<P>;
   readonly series: Series;
   /** Whether to check properties after each event, or every `checkUs`. */
   readonly checkEachEvent: boolean;
   /** The time of the next measurement. */
   nextUs = 0;
-  private readonly run: Engine<P>;
   private readonly samplesGauges: boolean;
   private readonly checkUs: number;
   private nextCheckUs: number;
@@ -26,9 +26,9 @@ export class Measurements<P extends ProtocolTypes> {
   private before: RunTotals | null = null;
 
   /** @param gauges see `SimulationOptions`. */
-  constructor(run: Engine<P>, gauges: boolean) {
-    const { check, durationUs, expect, sampleUs, system } = run.plan;
-    this.run = run;
+  constructor(engine: Engine<P>, gauges: boolean) {
+    super(engine);
+    const { check, durationUs, expect, sampleUs, system } = engine.plan;
     const watched = new Set(
       expect.flatMap(({ subject: { kind, name } }) =>
         kind === 'property' ? name : (system.metrics[name]?.watches ?? []),
@@ -37,16 +37,16 @@ export class Measurements<P extends ProtocolTypes> {
     this.monitors = new Monitors([...watched].map((name) => [name, system.properties[name]] as const));
     this.samplesGauges = gauges || expect.some(({ subject }) => Object.hasOwn(system.metrics, subject.name));
     this.series = new Series(sampleUs);
-    this.checkEachEvent = check === 'event' || (check === 'auto' && run.processes.length <= 128);
+    this.checkEachEvent = check === 'event' || (check === 'auto' && engine.processes.length <= 128);
     this.checkUs = typeof check === 'number' ? check : Math.max(1, Math.round(durationUs / 100));
-    this.nextCheckUs = this.checkEachEvent || this.monitors.count === 0 ? Infinity : this.checkUs;
+    this.nextCheckUs = this.checkEachEvent || watched.size === 0 ? Infinity : this.checkUs;
     this.nextSampleUs = this.sampleTime(0);
     this.updateNext();
   }
 
   /** Called after the first processes have started. */
   begin(): void {
-    const { judged, plan } = this.run;
+    const { judged, plan } = this.engine;
     if (plan.measureFromUs === 0) this.before = { judged, gauges: {}, sentByKind: {}, processUpUs: 0 };
     this.monitors.touchAll();
     this.check();
@@ -55,7 +55,7 @@ export class Measurements<P extends ProtocolTypes> {
 
   /** Takes the measurements that are due. */
   measure(): void {
-    const { nowUs, plan } = this.run;
+    const { nowUs, plan } = this.engine;
     if (this.before === null && nowUs >= plan.measureFromUs) this.before = this.totalsNow();
     if (nowUs >= this.nextSampleUs) {
       this.sample();
@@ -69,21 +69,21 @@ export class Measurements<P extends ProtocolTypes> {
   }
 
   check(): void {
-    this.monitors.check(this.run, this.report);
+    this.monitors.check(this.engine, this.report);
   }
 
   /** The last check of the run. */
   checkAtEnd(): void {
-    this.monitors.checkAtEnd(this.run, this.report);
+    this.monitors.checkAtEnd(this.engine, this.report);
   }
 
   private readonly report = ({ name, holds, lastViolation }: Watch): void => {
     const message = holds === true ? null : (lastViolation?.message ?? null);
-    this.run.observer?.property?.(name, holds === true, message);
+    this.engine.observer?.property?.(name, holds === true, message);
   };
 
   private updateNext(): void {
-    const measureFromUs = this.before === null ? this.run.plan.measureFromUs : Infinity;
+    const measureFromUs = this.before === null ? this.engine.plan.measureFromUs : Infinity;
     this.nextUs = Math.min(this.nextSampleUs, this.nextCheckUs, measureFromUs);
   }
 
@@ -92,12 +92,12 @@ export class Measurements<P extends ProtocolTypes> {
    * the protocol's timers in the same phase.
    */
   private sampleTime(fromUs: number): number {
-    const { plan, streams } = this.run;
+    const { plan, streams } = this.engine;
     return fromUs + streams.samples.int(plan.sampleUs);
   }
 
   private sample(): void {
-    const { nowUs, members, counters, history } = this.run;
+    const { nowUs, members, counters, history } = this.engine;
     this.series.add(nowUs, {
       'live processes': members.live.length,
       'messages sent': counters.sent,
@@ -107,12 +107,12 @@ export class Measurements<P extends ProtocolTypes> {
   }
 
   private totalsNow(): RunTotals {
-    const { judged, counters, members, nowUs } = this.run;
+    const { judged, counters, members, nowUs } = this.engine;
     return { judged, gauges: this.gauges(), sentByKind: counters.sentByKind(), processUpUs: members.upUs(nowUs) };
   }
 
   private gauges(): Readonly<Record<string, number>> {
-    const { plan, world, judged } = this.run;
+    const { plan, world, judged } = this.engine;
     const gauges = callSystem('a gauge', () => plan.system.gauges?.(world, judged) ?? {});
     for (const name of Object.keys(gauges)) checkDeclared('gauge', name, plan.system.metrics);
     return gauges;
@@ -120,7 +120,7 @@ export class Measurements<P extends ProtocolTypes> {
 
   /** The summary of the run so far. */
   summary(): RunSummary<P, unknown> {
-    const { world, judged, plan, counters, history, lastDisturbanceUs, members, nowUs } = this.run;
+    const { world, judged, plan, counters, history, lastDisturbanceUs, members, nowUs } = this.engine;
     const holdsSinceUs: Record<string, number | null> = {};
     for (const watch of this.monitors.all) holdsSinceUs[watch.name] = watch.holds === true ? watch.sinceUs : null;
     // The measured time has not begun, so there is nothing to measure.

@@ -2,8 +2,8 @@ import type { Machine } from '../contract/machine.ts';
 import type { Address, ProtocolTypes } from '../contract/protocol-types.ts';
 import type { ProcessSpec } from '../contract/system.ts';
 import { BrokenRule } from './breakdown.ts';
+import type { Saved } from './part.ts';
 import { Host, ProcessRecord, ProcessTable } from './process-record.ts';
-import type { Saved } from './saved.ts';
 
 /** All processes, past and present, and their hosts. */
 export class Members<P extends ProtocolTypes = ProtocolTypes> {
@@ -25,7 +25,7 @@ export class Members<P extends ProtocolTypes = ProtocolTypes> {
   create(spec: ProcessSpec<P>, machine: Machine<P>): ProcessRecord<P> {
     const address = this.processes.length;
     const name = spec.name ?? freeName(spec.role, address, this);
-    if (this.names.has(name)) throw new BrokenRule('valid members', `two processes are named ${name}`, false);
+    if (this.names.has(name)) throw new BrokenRule('valid members', `two processes are named ${name}`);
     const hostName = spec.host ?? name;
     let host = this.hosts.get(hostName);
     if (host === undefined) {

@@ -4,7 +4,7 @@ import { type Violation, violationOf } from '../contract/violation.ts';
 import type { World } from '../contract/world.ts';
 import { callSystem } from './breakdown.ts';
 import type { Engine } from './engine.ts';
-import type { Saved } from './saved.ts';
+import type { Saved } from './part.ts';
 
 /** A violation when it was first observed, with the states of its processes. */
 export interface ObservedViolation {
@@ -52,11 +52,11 @@ export interface Watch {
 export class Monitors<P extends ProtocolTypes> {
   private readonly properties: readonly (readonly [string, Property<P>])[];
   private watches: Watch[];
-  private readonly dirty: boolean[];
+  private dirty: boolean[];
   /** Whether the last check of the property has read operations. */
-  private readonly readsOperations: boolean[];
+  private readsOperations: boolean[];
   /** Whether it has read the time. */
-  private readonly readsTime: boolean[];
+  private readsTime: boolean[];
   private anyDirty = true;
 
   constructor(properties: readonly (readonly [string, Property<P>])[]) {
@@ -78,10 +78,6 @@ export class Monitors<P extends ProtocolTypes> {
       trueIntervals: [],
       gaveUp: null,
     }));
-  }
-
-  get count(): number {
-    return this.properties.length;
   }
 
   get all(): readonly Watch[] {
@@ -169,11 +165,9 @@ export class Monitors<P extends ProtocolTypes> {
 
   restore(state: Saved<Monitors<P>>): void {
     this.watches = state.watches.slice();
-    state.dirty.forEach((isDirty, i) => {
-      this.dirty[i] = isDirty;
-      this.readsOperations[i] = state.readsOperations[i];
-      this.readsTime[i] = state.readsTime[i];
-    });
+    this.dirty = state.dirty.slice();
+    this.readsOperations = state.readsOperations.slice();
+    this.readsTime = state.readsTime.slice();
     this.anyDirty = state.dirty.some((isDirty) => isDirty);
   }
 }
@@ -192,14 +186,8 @@ function updated<P extends ProtocolTypes>(
   const { nowUs } = world;
   const checks = watch.checks + 1;
   if (violation?.gaveUp === true) {
-    const { message } = violation;
-    return {
-      ...watch,
-      holds: watch.holds ?? true,
-      checks,
-      checkedUs: nowUs,
-      gaveUp: watch.gaveUp ?? { timeUs: nowUs, message },
-    };
+    const gaveUp = watch.gaveUp ?? { timeUs: nowUs, message: violation.message };
+    return { ...watch, holds: watch.holds ?? true, checks, checkedUs: nowUs, gaveUp };
   }
   const holds = violation === null;
   const lastViolation = violation ?? watch.lastViolation;
@@ -253,13 +241,9 @@ export function violationAt(
 }
 
 function withStates<P extends ProtocolTypes>(violation: Violation, world: World<P>, event: number): ObservedViolation {
-  return {
-    timeUs: world.nowUs,
-    event,
-    violation,
-    states: violation.processes.map((address) => {
-      const process = world.process(address);
-      return { address, name: process.name, state: process.state };
-    }),
-  };
+  const states = violation.processes.map((address) => {
+    const { name, state } = world.process(address);
+    return { address, name, state };
+  });
+  return { timeUs: world.nowUs, event, violation, states };
 }

@@ -6,14 +6,14 @@ import type { Random } from '../random/random.ts';
 import type { Stream } from '../random/stream.ts';
 import type { Streams } from '../random/streams.ts';
 import type { LinkRule, NetworkPlan, Selector } from '../scenario/plan.ts';
-import { type AddressSet, contains } from './address-set.ts';
+import { contains } from './address-set.ts';
 import type { Members } from './members.ts';
+import type { Saved } from './part.ts';
 import { transmissionUs } from './path/access-lines.ts';
-import type { Line } from './path/fair-shares.ts';
+import type { SharedLine } from './path/fair-shares.ts';
 import { linkKey } from './path/model.ts';
 import { Path } from './path/path.ts';
 import type { ProcessRecord } from './process-record.ts';
-import type { Saved } from './saved.ts';
 import { drawAny, matches } from './selection.ts';
 
 /** The current behaviour of a link. */
@@ -112,8 +112,7 @@ export class Network {
 
   /** The link between processes on different hosts. Valid until the next call. */
   link(from: Address, to: Address): Link {
-    const base =
-      this.byRegion === null ? this.defaultLink : this.byRegion[this.regionOf[from] ?? 0][this.regionOf[to] ?? 0];
+    const base = this.usualLink(from, to);
     if (this.rules.length === 0 && this.degradations.length === 0) return base;
     const link = this.scratch;
     link.latency = base.latency;
@@ -131,12 +130,18 @@ export class Network {
       if (rule.bandwidth !== undefined) link.bandwidth = rule.bandwidth;
     }
     for (const worse of this.degradations) {
-      if (!linksMatch(worse.from, worse.to, worse.bothWays, from, to)) continue;
+      if (!affects(worse, from, to)) continue;
       link.loss = 1 - (1 - link.loss) * (1 - worse.loss);
       link.duplicate = 1 - (1 - link.duplicate) * (1 - worse.duplicate);
       this.onAffected(worse.fault);
     }
     return link;
+  }
+
+  /** Without link rules and faults. */
+  private usualLink(from: Address, to: Address): Link {
+    const { byRegion, regionOf } = this;
+    return byRegion === null ? this.defaultLink : byRegion[regionOf[from] ?? 0][regionOf[to] ?? 0];
   }
 
   /** Whether the size of a packet on this link matters. */
@@ -145,7 +150,7 @@ export class Network {
   }
 
   /** All limits that a file meets on this link. */
-  linesOf({ bandwidth }: Link, from: Address, to: Address): readonly Line[] {
+  linesOf({ bandwidth }: Link, from: Address, to: Address): readonly SharedLine[] {
     const lines = this.path.linesBetween(from, to);
     return bandwidth === null ? lines : [...lines, { name: `${from} to ${to}`, bitsPerSecond: bandwidth }];
   }
@@ -153,9 +158,7 @@ export class Network {
   /** The mean delay between processes on different hosts, without faults and queues. */
   meanDelayUs(from: Address, to: Address): number {
     if (this.plan.roundUs !== null) return 0;
-    const { byRegion, regionOf } = this;
-    const usual = byRegion === null ? this.defaultLink : byRegion[regionOf[from] ?? 0][regionOf[to] ?? 0];
-    let { latency } = usual;
+    let { latency } = this.usualLink(from, to);
     for (const each of this.rules) if (isOn(each, from, to)) latency = each.rule.latency ?? latency;
     return this.path.distanceUs(from, to) + meanUs(latency);
   }
@@ -164,7 +167,7 @@ export class Network {
   delayUs(link: Link, from: Address, to: Address, bytes: number, nowUs: number): number {
     let delayUs = this.random.sampleUs(link.latency);
     for (const worse of this.degradations) {
-      if (worse.extraLatency !== null && linksMatch(worse.from, worse.to, worse.bothWays, from, to)) {
+      if (worse.extraLatency !== null && affects(worse, from, to)) {
         delayUs += this.random.sampleUs(worse.extraLatency);
       }
     }
@@ -237,7 +240,6 @@ export class Network {
       this.rules.length === 0 &&
       this.byRegion === null &&
       this.path.isEmpty &&
-      defaultLink.latency.kind === 'constant' &&
       defaultLink.loss === 0 &&
       defaultLink.duplicate === 0 &&
       defaultLink.bandwidth === null;
@@ -267,7 +269,7 @@ function isOn({ rule, from: senders, to: receivers }: Rule, from: Address, to: A
   return (senders[from] && receivers[to]) || (rule.bothWays && senders[to] && receivers[from]);
 }
 
-function linksMatch(first: AddressSet, second: AddressSet, bothWays: boolean, from: Address, to: Address): boolean {
+function affects({ from: first, to: second, bothWays }: Degradation, from: Address, to: Address): boolean {
   if (contains(first, from) && contains(second, to)) return true;
   return bothWays && contains(first, to) && contains(second, from);
 }

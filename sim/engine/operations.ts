@@ -2,18 +2,12 @@ import type { Address, OperationId, ProtocolTypes } from '../contract/protocol-t
 import type { OperationSpec } from '../contract/system.ts';
 import type { OperationRecord } from '../contract/world.ts';
 import { checkDeclared } from './breakdown.ts';
-import type { Engine } from './engine.ts';
 import { deepFreeze } from './freeze.ts';
 import type { EndedRecord } from './history.ts';
+import { EnginePart } from './part.ts';
 
 /** The operations of clients, from the question to the judge's verdict. `History` keeps their records. */
-export class Operations<P extends ProtocolTypes> {
-  private readonly engine: Engine<P>;
-
-  constructor(engine: Engine<P>) {
-    this.engine = engine;
-  }
-
+export class Operations<P extends ProtocolTypes> extends EnginePart<P> {
   /** @param scripted true if the scenario's script asks for it. */
   issue(spec: OperationSpec<P>, operation: P['Operation'], issuer: Address, scripted = false): void {
     const { engine } = this;

@@ -3,7 +3,7 @@ import type { Machine } from '../contract/machine.ts';
 import type { Address, ProtocolTypes } from '../contract/protocol-types.ts';
 import type { ProcessStatus, ProcessView } from '../contract/world.ts';
 import type { Stream } from '../random/stream.ts';
-import type { Saved } from './saved.ts';
+import type { Saved } from './part.ts';
 
 /** A computer with its own clock, on which processes run. */
 export class Host {

@@ -1,7 +1,7 @@
 import type { Address, Kinded, ProtocolTypes, RequestId } from '../contract/protocol-types.ts';
 import type { ScheduledEvent } from './event-queue.ts';
+import type { Saved } from './part.ts';
 import type { ProcessTable } from './process-record.ts';
-import type { Saved } from './saved.ts';
 
 /** A request that still waits for an answer. */
 export class PendingRequest {
@@ -133,11 +133,9 @@ export class RequestTable {
     return this.slots[slot] as PendingRequest;
   }
 
-  /** Searches all pending requests. Slow: not for each event. */
-  filter(predicate: (request: PendingRequest) => boolean): PendingRequest[] {
-    const found: PendingRequest[] = [];
-    for (const request of this.slots) if (request !== null && predicate(request)) found.push(request);
-    return found;
+  /** How many still wait for their connection. Slow: not for each event. */
+  countUnsent(): number {
+    return this.slots.filter((request) => request?.sent === false).length;
   }
 
   snapshot() {

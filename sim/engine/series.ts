@@ -1,5 +1,5 @@
 import { Log } from './log.ts';
-import type { Saved } from './saved.ts';
+import type { Saved } from './part.ts';
 
 /** Time series of gauges: one sample in each period of virtual time. */
 export class Series {
@@ -19,18 +19,14 @@ export class Series {
     const { length } = this.timesUs;
     this.times.push(timeUs);
     for (const name of Object.keys(sample)) {
-      let column = this.columns.get(name);
-      if (column === undefined) {
-        column = this.addColumn(name);
-        for (let i = 0; i < length; i++) column.push(Number.NaN);
-      }
+      const column = this.columns.get(name) ?? this.addColumn(name);
+      while (column.items.length < length) column.push(Number.NaN);
       column.push(sample[name]);
     }
     for (const column of this.columns.values()) if (column.items.length === length) column.push(Number.NaN);
   }
 
-  private addColumn(name: string): Log<number> {
-    const column = new Log<number>();
+  private addColumn(name: string, column = new Log<number>()): Log<number> {
     this.columns.set(name, column);
     this.values.set(name, column.items);
     return column;
@@ -48,11 +44,6 @@ export class Series {
     const before = new Map(this.columns);
     this.columns.clear();
     this.values.clear();
-    for (const [name, values] of state.columns) {
-      const column = before.get(name) ?? new Log<number>();
-      column.restore(values);
-      this.columns.set(name, column);
-      this.values.set(name, column.items);
-    }
+    for (const [name, values] of state.columns) this.addColumn(name, before.get(name)).restore(values);
   }
 }

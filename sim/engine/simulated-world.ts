@@ -1,24 +1,13 @@
 import type { Address, Kinded, ProtocolTypes } from '../contract/protocol-types.ts';
 import type { InFlight, OperationRecord, World } from '../contract/world.ts';
-import type { Engine } from './engine.ts';
 import { DATAGRAM, isMessage, REQUEST } from './event-kind.ts';
+import { EnginePart } from './part.ts';
 import type { ProcessRecord } from './process-record.ts';
 
-/** What a check has read besides states. It is set to false before the check. */
-interface Reads {
-  operations: boolean;
-  messages: boolean;
-  time: boolean;
-}
-
 /** The public view of the run, always of the present moment. */
-export class SimulatedWorld<P extends ProtocolTypes> implements World<P> {
-  readonly reads: Reads = { operations: false, messages: false, time: false };
-  private readonly engine: Engine<P>;
-
-  constructor(engine: Engine<P>) {
-    this.engine = engine;
-  }
+export class SimulatedWorld<P extends ProtocolTypes> extends EnginePart<P> implements World<P> {
+  /** What a check has read besides states. It is set to false before the check. */
+  readonly reads = { operations: false, messages: false, time: false };
 
   get nowUs(): number {
     this.reads.time = true;

@@ -31,11 +31,7 @@ export function checkTimeAdvances<P extends ProtocolTypes>(event: ScheduledEvent
     engine.timersAtThisInstant > Math.max(TIMERS_AT_ONE_INSTANT, TIMERS_OF_EACH * processes.length)
   ) {
     const timer = `the timer ${(payload as Kinded).kind} of ${processes[target].name}`;
-    throw new BrokenRule(
-      'time advances',
-      `${timer} fires forever at one time: it is always set again without a delay`,
-      false,
-    );
+    throw new BrokenRule('time advances', `${timer} fires forever at one time: it is always set again without a delay`);
   }
   const ofPairs = Math.min(EVENTS_OF_EACH_PAIR * processes.length * processes.length, MOST_EVENTS_AT_ONE_INSTANT);
   const most = Math.max(EVENTS_AT_ONE_INSTANT, ofPairs);
@@ -43,5 +39,5 @@ export function checkTimeAdvances<P extends ProtocolTypes>(event: ScheduledEvent
   const last = isMessage(event)
     ? `: ${processes[peer].name} and ${processes[target].name} keep sending ${(payload as Kinded).kind}`
     : '';
-  throw new BrokenRule('time advances', `there are more than ${most} events at one time${last}`, false);
+  throw new BrokenRule('time advances', `there are more than ${most} events at one time${last}`);
 }

@@ -5,6 +5,7 @@
  * The same goes for what the scenario does. Recording changes no number of the run.
  */
 
+import { firstIndex } from '../collections.ts';
 import type { Address, Kinded } from '../contract/protocol-types.ts';
 import type { Stream, StreamState } from '../random/stream.ts';
 import type { Action } from '../scenario/plan.ts';
@@ -124,15 +125,10 @@ export class Tape {
   begin(name: string, sequence: number, { nowUs: us, streams }: Moment): boolean {
     const randoms = [streams.workload, streams.churn, streams.faults];
     const key = sequence < 0 ? name : `${name} ${us}`;
-    if (this.otherwise === null)
-      this.acts.set(key, {
-        us,
-        sequence,
-        streams: randoms.map((each) => each.snapshot()),
-        choices: new Map(),
-        kind: '',
-        forUs: null,
-      });
+    if (this.otherwise === null) {
+      const states = randoms.map((each) => each.snapshot());
+      this.acts.set(key, { us, sequence, streams: states, choices: new Map(), kind: '', forUs: null });
+    }
     this.act = this.acts.get(key);
     this.chosen.clear();
     for (const [index, state] of this.act?.streams.entries() ?? []) randoms[index].restore(state);
@@ -172,12 +168,7 @@ export class Tape {
 
 /** @param packets of one name, in order. */
 function nearest(packets: readonly Packet[], us: number, number: number): Packet | undefined {
-  let [low, high] = [0, packets.length - 1];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (packets[middle].us < us) low = middle + 1;
-    else high = middle;
-  }
+  let low = firstIndex(packets.length - 1, (index) => packets[index].us >= us);
   if (low > 0 && us - packets[low - 1].us < packets[low].us - us) low--;
   const packet = packets.at(low - (packets.at(low)?.number ?? 0) + number);
   return packet?.number === number && Math.abs(packet.us - us) <= NEAR_US ? packet : undefined;

@@ -1,7 +1,7 @@
 import type { Address, Kinded, ProtocolTypes } from '../contract/protocol-types.ts';
-import type { Engine } from './engine.ts';
 import { TIMER } from './event-kind.ts';
 import type { ScheduledEvent } from './event-queue.ts';
+import { EnginePart } from './part.ts';
 import { HOLDING } from './process-record.ts';
 
 export interface PendingTimer {
@@ -11,16 +11,11 @@ export interface PendingTimer {
 }
 
 /** For each process, the first of its timers of one kind. `nextTimer` leads to the others. */
-type Column = (ScheduledEvent | null)[];
+type TimerColumn = (ScheduledEvent | null)[];
 
 /** The timers of all processes. Each kind has a column, so setting one timer reads none of the others. */
-export class Timers<P extends ProtocolTypes> {
-  private readonly columns = new Map<string, Column>();
-  private readonly engine: Engine<P>;
-
-  constructor(engine: Engine<P>) {
-    this.engine = engine;
-  }
+export class Timers<P extends ProtocolTypes> extends EnginePart<P> {
+  private readonly columns = new Map<string, TimerColumn>();
 
   /** Sets a timer, or moves it. @param delayUs in virtual time. */
   set(process: Address, timer: Kinded, id: number, delayUs: number): void {
@@ -66,7 +61,7 @@ export class Timers<P extends ProtocolTypes> {
     for (const event of pending) if (event.kind === TIMER) link(event, this.columnOf((event.payload as Kinded).kind));
   }
 
-  private columnOf(kind: string): Column {
+  private columnOf(kind: string): TimerColumn {
     const column = this.columns.get(kind) ?? [];
     if (column.length === 0) this.columns.set(kind, column);
     while (column.length < this.engine.processes.length) column.push(null);
@@ -74,13 +69,13 @@ export class Timers<P extends ProtocolTypes> {
   }
 }
 
-function link(event: ScheduledEvent, column: Column): void {
+function link(event: ScheduledEvent, column: TimerColumn): void {
   event.nextTimer = column[event.target];
   column[event.target] = event;
 }
 
 /** Takes the timer out of its list; null if it is not set. */
-function unlink(process: Address, id: number, column: Column): ScheduledEvent | null {
+function unlink(process: Address, id: number, column: TimerColumn): ScheduledEvent | null {
   let before: ScheduledEvent | null = null;
   for (let event = column[process]; event !== null; before = event, event = event.nextTimer) {
     if (event.extra !== id && !Object.is(event.extra, id)) continue;

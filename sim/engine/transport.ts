@@ -1,15 +1,19 @@
+import { firstIndex } from '../collections.ts';
 import type { FailureReason } from '../contract/input.ts';
 import { bytesOf } from '../contract/messages.ts';
 import type { Address, Kinded, ProtocolTypes, RequestId } from '../contract/protocol-types.ts';
 import type { DropReason } from './counters.ts';
-import type { Engine } from './engine.ts';
 import { ACCEPT, CONNECT, DATAGRAM, FAILURE, isMessage, REPLY, REQUEST, RETRANSMIT, TIMEOUT } from './event-kind.ts';
 import type { ScheduledEvent } from './event-queue.ts';
 import { carriesMessage } from './machines.ts';
+import type { Saved } from './part.ts';
+import { EnginePart } from './part.ts';
 import { CLOSED, type ProcessRecord } from './process-record.ts';
 import { type PendingRequest, RequestTable } from './request-table.ts';
-import type { Saved } from './saved.ts';
 import { ShortTimeouts } from './short-timeouts.ts';
+
+/** What a segment carries: a message, the reason of a failure, or nothing. */
+type Content = Kinded | FailureReason | null;
 
 /** The group index of messages without a group. */
 const UNICAST = 0;
@@ -32,25 +36,14 @@ const UNICAST = 0;
  *
  * The counters count the request and its reply as messages, but not the connection set-up.
  */
-export class Transport<P extends ProtocolTypes> {
-  private readonly engine: Engine<P>;
-  private readonly overTcp: boolean;
-  private readonly rtoUs: number;
-  private readonly retries: number;
-  readonly requests: RequestTable;
+export class Transport<P extends ProtocolTypes> extends EnginePart<P> {
+  private readonly plan = this.engine.plan.network.requests;
+  private readonly overTcp = this.plan.transport === 'tcp';
+  readonly requests = new RequestTable(this.engine.table);
   readonly shortTimeouts = new ShortTimeouts();
   /** Members by address, so that the order of copies does not depend on who joined first. */
   private readonly groups = new Map<string, readonly Address[]>();
   private readonly groupNames: (string | null)[] = [null];
-
-  constructor(engine: Engine<P>) {
-    const plan = engine.plan.network;
-    this.engine = engine;
-    this.requests = new RequestTable(engine.table);
-    this.overTcp = plan.requests.transport === 'tcp';
-    this.rtoUs = plan.requests.rtoUs;
-    this.retries = plan.requests.retries;
-  }
 
   // --- Datagrams ---
 
@@ -88,19 +81,15 @@ export class Transport<P extends ProtocolTypes> {
 
   joinGroup(address: Address, group: string): void {
     const members = this.groups.get(group) ?? [];
-    const place = insertionIndex(members, address);
+    const place = firstIndex(members.length, (index) => members[index] >= address);
     if (members[place] === address) return;
     this.groups.set(group, members.toSpliced(place, 0, address));
   }
 
   leaveGroup(address: Address, group: string): void {
     const members = this.groups.get(group) ?? [];
-    const place = insertionIndex(members, address);
+    const place = firstIndex(members.length, (index) => members[index] >= address);
     if (members[place] === address) this.groups.set(group, members.toSpliced(place, 1));
-  }
-
-  leaveAllGroups(address: Address): void {
-    for (const group of this.groups.keys()) this.leaveGroup(address, group);
   }
 
   /** Messages carry their group as a number. */
@@ -269,16 +258,14 @@ export class Transport<P extends ProtocolTypes> {
   /** Ends the requests of a dead process. Over TCP, its host resets those that it accepted. */
   ended(process: ProcessRecord): void {
     const { address } = process;
-    for (const { kind, peer, target, extra, payload } of this.engine.transfers.stop(
-      address,
-      process.status === 'down',
-    )) {
+    const stopped = this.engine.transfers.stop(address, process.status === 'down');
+    for (const { kind, peer, target, extra, payload } of stopped) {
       this.drop('dead', peer, target, payload as Kinded);
       const request = kind === REPLY ? this.requests.get(extra) : null;
       if (request !== null) request.answered = false;
     }
     for (const own of this.requests.of(address)) this.close(own);
-    this.leaveAllGroups(address);
+    for (const group of this.groups.keys()) this.leaveGroup(address, group);
     const orphaned = this.requests.takeAccepted(address);
     if (!this.overTcp || !process.hostRecord.up) return;
     for (const request of orphaned) {
@@ -288,18 +275,8 @@ export class Transport<P extends ProtocolTypes> {
 
   // --- Segments ---
 
-  /**
-   * Sends one segment of a request's connection (over UDP: one packet). `payload` is the message or
-   * the reason of a failure.
-   */
-  private segment(
-    stage: number,
-    id: RequestId,
-    from: Address,
-    to: Address,
-    payload: Kinded | FailureReason | null,
-    attempt: number,
-  ): void {
+  /** Sends one segment of a request's connection (over UDP: one packet). */
+  private segment(stage: number, id: RequestId, from: Address, to: Address, payload: Content, attempt: number): void {
     const { engine } = this;
     const { network } = engine;
     if (network.uniformDelayUs >= 0 && engine.tape === null && !this.isLocal(from, to)) {
@@ -336,19 +313,16 @@ export class Transport<P extends ProtocolTypes> {
       if (isTransfer) engine.transfers.begin(packet, bytes, network.linesOf(link, from, to));
       return;
     }
-    if (!this.overTcp || attempt >= this.retries) {
+    if (!this.overTcp || attempt >= this.plan.retries) {
       this.dropSegment(isOnItsWay ? 'lost' : pathUs, stage, from, to, payload);
       return;
     }
     // Doubled each time (RFC 6298, 5.5). A shift would overflow for long time-outs.
-    let waitUs = this.rtoUs;
+    let waitUs = this.plan.rtoUs;
     for (let i = 0; i < attempt; i++) waitUs += waitUs;
     engine.counters.retransmitted++;
-    engine.schedule(waitUs, RETRANSMIT, from, to, id, {
-      stage,
-      payload,
-      attempt: attempt + 1,
-    } satisfies Retransmission);
+    const again: Retransmission = { stage, payload, attempt: attempt + 1 };
+    engine.schedule(waitUs, RETRANSMIT, from, to, id, again);
   }
 
   onRetransmit({ extra: id, target, peer: to, payload: again }: ScheduledEvent): void {
@@ -368,13 +342,7 @@ export class Transport<P extends ProtocolTypes> {
     for (const { peer, target, payload } of transfers.onEnd(isCut)) this.drop('cut', peer, target, payload as Kinded);
   }
 
-  private dropSegment(
-    reason: DropReason,
-    stage: number,
-    from: Address,
-    to: Address,
-    payload: Kinded | FailureReason | null,
-  ): void {
+  private dropSegment(reason: DropReason, stage: number, from: Address, to: Address, payload: Content): void {
     if (stage === REQUEST || stage === REPLY) this.drop(reason, from, to, payload as Kinded);
   }
 
@@ -404,7 +372,7 @@ export class Transport<P extends ProtocolTypes> {
   }
 
   countInFlight(): number {
-    let count = this.requests.filter((request) => !request.sent).length;
+    let count = this.requests.countUnsent();
     for (const process of this.engine.processes)
       count += process.held?.filter(({ input }) => carriesMessage(input)).length ?? 0;
     for (const event of this.engine.queue.snapshot()) {
@@ -419,11 +387,7 @@ export class Transport<P extends ProtocolTypes> {
 
   snapshot() {
     const { requests, groups, shortTimeouts } = this;
-    return {
-      requests: requests.snapshot(),
-      groups: [...groups],
-      shortTimeouts: shortTimeouts.snapshot(),
-    };
+    return { requests: requests.snapshot(), groups: [...groups], shortTimeouts: shortTimeouts.snapshot() };
   }
 
   restore(state: Saved<Transport<P>>): void {
@@ -436,18 +400,6 @@ export class Transport<P extends ProtocolTypes> {
 
 interface Retransmission {
   readonly stage: number;
-  readonly payload: Kinded | FailureReason | null;
+  readonly payload: Content;
   readonly attempt: number;
-}
-
-/** The index of the address in a sorted list, or where to insert it. */
-function insertionIndex(members: readonly Address[], address: Address): number {
-  let low = 0;
-  let high = members.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (members[middle] < address) low = middle + 1;
-    else high = middle;
-  }
-  return low;
 }

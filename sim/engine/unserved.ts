@@ -1,11 +1,10 @@
 import type { Address, ProtocolTypes } from '../contract/protocol-types.ts';
 import type { OperationSpec } from '../contract/system.ts';
-import type { Stream } from '../random/stream.ts';
-import type { Plan, Selector, WorkloadPlan } from '../scenario/plan.ts';
+import type { Selector, WorkloadPlan } from '../scenario/plan.ts';
 import { pickAmong } from './draws.ts';
-import type { Engine } from './engine.ts';
+import type { Saved } from './part.ts';
+import { EnginePart } from './part.ts';
 import { CLOSED, ProcessCursor, type ProcessRecord } from './process-record.ts';
-import type { Saved } from './saved.ts';
 import { matches } from './selection.ts';
 
 /**
@@ -16,19 +15,11 @@ import { matches } from './selection.ts';
  * random participant: if its process cannot answer, the question is unserved, and the client of the
  * next one asks, until one can. These draws have a stream of their own, so they do not change the run.
  */
-export class Unserved<P extends ProtocolTypes> {
-  private readonly engine: Engine<P>;
-  private readonly plan: Plan<P>;
-  private readonly random: Stream;
-  private readonly cursor: ProcessCursor<P>;
+export class Unserved<P extends ProtocolTypes> extends EnginePart<P> {
+  private readonly plan = this.engine.plan;
+  private readonly random = this.engine.streams.named('unserved');
+  private readonly cursor = new ProcessCursor(this.engine.table);
   private counts: Record<string, number> = {};
-
-  constructor(engine: Engine<P>) {
-    this.engine = engine;
-    this.plan = engine.plan;
-    this.cursor = new ProcessCursor(engine.table);
-    this.random = engine.streams.named('unserved');
-  }
 
   /** A process takes a question of this workload. Counts those that were asked in vain before it. */
   beforeTaken(workload: WorkloadPlan, issuers: Selector): void {

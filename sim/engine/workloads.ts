@@ -1,48 +1,36 @@
+import type { Mutable } from '../contract/context.ts';
 import type { Address, ProtocolTypes } from '../contract/protocol-types.ts';
 import type { OperationDraw } from '../contract/system.ts';
 import type { ProcessView } from '../contract/world.ts';
-import type { Plan, Selector, WorkloadPlan } from '../scenario/plan.ts';
+import type { Selector, WorkloadPlan } from '../scenario/plan.ts';
 import { thrownBy } from './breakdown.ts';
 import { pickAmong } from './draws.ts';
-import type { Engine } from './engine.ts';
 import { WORKLOAD } from './event-kind.ts';
+import type { Saved } from './part.ts';
+import { EnginePart } from './part.ts';
 import { CLOSED, ProcessCursor, type ProcessRecord } from './process-record.ts';
-import type { Saved } from './saved.ts';
 import { drawAny, matches } from './selection.ts';
-import type { Unserved } from './unserved.ts';
+import { Unserved } from './unserved.ts';
 import { Zipf } from './zipf.ts';
 
-type MutableDraw<P extends ProtocolTypes> = {
-  -readonly [K in keyof OperationDraw<P, unknown>]: OperationDraw<P, unknown>[K];
-};
-
 /** Starts client operations at a rate or at regular intervals, for each process or in total. */
-export class Workloads<P extends ProtocolTypes> {
-  private readonly engine: Engine<P>;
-  private readonly plan: Plan<P>;
+export class Workloads<P extends ProtocolTypes> extends EnginePart<P> {
+  private readonly plan = this.engine.plan;
   /** The number of operations so far, by workload. */
-  private issued: number[];
+  private issued = this.plan.workload.map(() => 0);
   /** The processes that each workload asks, with `any` already drawn. */
   issuers: readonly Selector[] = [];
-  private readonly draws: MutableDraw<P>[] = [];
+  private readonly draws: Mutable<OperationDraw<P, unknown>>[] = [];
   private readonly zipfs = new Map<string, Zipf>();
-  private readonly cursor: ProcessCursor<P>;
-  private readonly unserved: Unserved<P>;
-
-  constructor(engine: Engine<P>, unserved: Unserved<P>) {
-    this.engine = engine;
-    this.plan = engine.plan;
-    this.issued = this.plan.workload.map(() => 0);
-    this.cursor = new ProcessCursor(engine.table);
-    this.unserved = unserved;
-  }
+  private readonly cursor = new ProcessCursor(this.engine.table);
+  readonly unserved: Unserved<P> = new Unserved(this.engine);
 
   /** `any` is drawn before anything else. */
   begin(): void {
     const { engine, plan } = this;
     this.issuers = plan.workload.map(({ issuers }) => drawAny(issuers, engine.members, engine.streams.workload));
     plan.workload.forEach((workload, index) => {
-      if (!workload.perNode) this.scheduleWorkload(index, workload, -1, 0, workload.fromUs, true);
+      if (!workload.perNode) this.scheduleWorkload(index, -1, 0, workload.fromUs, true);
     });
   }
 
@@ -54,19 +42,14 @@ export class Workloads<P extends ProtocolTypes> {
       const workload = plan.workload[index];
       if (!workload.perNode || !matches(process, this.issuers[index], engine.members)) continue;
       const fromUs = Math.max(engine.nowUs, workload.fromUs);
-      this.scheduleWorkload(index, workload, address, incarnation, fromUs, true);
+      this.scheduleWorkload(index, address, incarnation, fromUs, true);
     }
   }
 
-  private scheduleWorkload(
-    index: number,
-    workload: WorkloadPlan,
-    address: Address,
-    incarnation: number,
-    fromUs: number,
-    first: boolean,
-  ): void {
+  /** @param address −1 for a workload of all processes together. */
+  private scheduleWorkload(index: number, address: Address, incarnation: number, fromUs: number, first: boolean): void {
     const { engine } = this;
+    const workload = this.plan.workload[index];
     const random = engine.streams.workload;
     const { arrivals } = workload;
     const waitUs =
@@ -89,10 +72,10 @@ export class Workloads<P extends ProtocolTypes> {
       const { gates, incarnations } = engine.table;
       // The next incarnation has its own workload.
       if (gates[address] === CLOSED || incarnations[address] !== incarnation) return;
-      this.scheduleWorkload(index, workload, address, incarnation, engine.nowUs, false);
+      this.scheduleWorkload(index, address, incarnation, engine.nowUs, false);
       issuer = this.issuable(workload, this.cursor.at(address)) ? address : null;
     } else {
-      this.scheduleWorkload(index, workload, -1, 0, engine.nowUs, false);
+      this.scheduleWorkload(index, -1, 0, engine.nowUs, false);
       issuer = pickAmong(engine.members.live, engine.streams.workload, (candidate) => {
         const process = this.cursor.at(candidate);
         return matches(process, this.issuers[index], engine.members) && this.issuable(workload, process);
@@ -125,14 +108,10 @@ export class Workloads<P extends ProtocolTypes> {
 
   /** Reuses one object for each workload, because `make` keeps none. */
   private drawFor(index: number, workload: WorkloadPlan, issuer: Address): OperationDraw<P, unknown> {
-    const { engine } = this;
-    let draw = this.draws[index];
-    if (draw === undefined) {
-      const { world, judged, streams } = engine;
-      draw = { world, judged, issuer, random: streams.workload, index: (n) => this.index(workload, n) };
-      this.draws[index] = draw;
-    }
-    draw.judged = engine.judged;
+    const { world, judged, streams } = this.engine;
+    this.draws[index] ??= { world, judged, issuer, random: streams.workload, index: (n) => this.index(workload, n) };
+    const draw = this.draws[index];
+    draw.judged = judged;
     draw.issuer = issuer;
     return draw;
   }

@@ -2,6 +2,9 @@ import { sha256 } from '@noble/hashes/sha2.js';
 import { utf8ToBytes } from '@noble/hashes/utils.js';
 import { Stream, type StreamState } from './stream.ts';
 
+/** The streams that belong to no process. */
+const SHARED = ['setup', 'network', 'workload', 'churn', 'faults', 'samples'] as const;
+
 /**
  * The run's random streams, forked from its seed by name. So a new draw in one place changes
  * nothing elsewhere. Each process has its own stream, by its address.
@@ -18,12 +21,12 @@ export class Streams {
 
   constructor(seed: string) {
     this.seed = seed;
-    this.setup = new Stream(seedOf(seed, 'setup'));
-    this.network = new Stream(seedOf(seed, 'network'));
-    this.workload = new Stream(seedOf(seed, 'workload'));
-    this.churn = new Stream(seedOf(seed, 'churn'));
-    this.faults = new Stream(seedOf(seed, 'faults'));
-    this.samples = new Stream(seedOf(seed, 'samples'));
+    this.setup = this.named('setup');
+    this.network = this.named('network');
+    this.workload = this.named('workload');
+    this.churn = this.named('churn');
+    this.faults = this.named('faults');
+    this.samples = this.named('samples');
     this.processes = this.family('process');
   }
 
@@ -41,24 +44,12 @@ export class Streams {
     return new StreamFamily(this.seed, label);
   }
 
-  snapshot(): StreamsState {
-    return {
-      setup: this.setup.snapshot(),
-      network: this.network.snapshot(),
-      workload: this.workload.snapshot(),
-      churn: this.churn.snapshot(),
-      faults: this.faults.snapshot(),
-      samples: this.samples.snapshot(),
-    };
+  snapshot(): Readonly<Record<string, StreamState>> {
+    return Object.fromEntries(SHARED.map((name) => [name, this[name].snapshot()]));
   }
 
-  restore(state: StreamsState): void {
-    this.setup.restore(state.setup);
-    this.network.restore(state.network);
-    this.workload.restore(state.workload);
-    this.churn.restore(state.churn);
-    this.faults.restore(state.faults);
-    this.samples.restore(state.samples);
+  restore(state: Readonly<Record<string, StreamState>>): void {
+    for (const name of SHARED) this[name].restore(state[name]);
   }
 }
 
@@ -79,15 +70,6 @@ export class StreamFamily {
     const high = scramble(this.high ^ scramble(low + number));
     return new Stream((high >>> 11) * 0x1_0000_0000 + low);
   }
-}
-
-export interface StreamsState {
-  readonly setup: StreamState;
-  readonly network: StreamState;
-  readonly workload: StreamState;
-  readonly churn: StreamState;
-  readonly faults: StreamState;
-  readonly samples: StreamState;
 }
 
 /** 53 bits of SHA-256(seed, label). */

@@ -1,12 +1,13 @@
 import type { AccessPlan, Selector } from '../../scenario/plan.ts';
-import type { Line } from './fair-shares.ts';
+import type { Saved } from '../part.ts';
+import type { SharedLine } from './fair-shares.ts';
 import type { PathModel } from './model.ts';
 
 /**
  * The line between a host and the Internet. All its links share it. Packets to and from the host wait
  * in two queues without a limit, one for each direction. Files pass beside them: see `transfers.ts`.
  */
-export class AccessLines implements PathModel<AccessState> {
+export class AccessLines implements PathModel {
   private readonly plan: readonly AccessPlan[];
   private readonly up = new Direction();
   private readonly down = new Direction();
@@ -32,7 +33,7 @@ export class AccessLines implements PathModel<AccessState> {
   }
 
   /** The limits that a file meets. */
-  between(from: number, to: number): readonly Line[] {
+  between(from: number, to: number): readonly SharedLine[] {
     const up = this.up.bandwidth[from];
     const down = this.down.bandwidth[to];
     return [
@@ -41,19 +42,14 @@ export class AccessLines implements PathModel<AccessState> {
     ];
   }
 
-  snapshot(): AccessState {
+  snapshot() {
     return { up: this.up.freeAtUs.slice(), down: this.down.freeAtUs.slice() };
   }
 
-  restore({ up, down }: AccessState): void {
+  restore({ up, down }: Saved<AccessLines>): void {
     this.up.freeAtUs = up.slice();
     this.down.freeAtUs = down.slice();
   }
-}
-
-interface AccessState {
-  readonly up: readonly number[];
-  readonly down: readonly number[];
 }
 
 /** The queues of all hosts in one direction. */

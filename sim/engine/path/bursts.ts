@@ -1,6 +1,7 @@
-import type { Stream, StreamState } from '../../random/stream.ts';
+import type { Stream } from '../../random/stream.ts';
 import type { BurstsPlan } from '../../scenario/plan.ts';
 import type { DropReason } from '../counters.ts';
+import type { Saved } from '../part.ts';
 import { linkKey, type PathModel } from './model.ts';
 
 /**
@@ -8,7 +9,7 @@ import { linkKey, type PathModel } from './model.ts';
  * Markov chain with two states, good and bad, that takes a step with each packet. A bad link loses
  * all packets, so a burst has 1 / `end` packets in the mean.
  */
-export class Bursts implements PathModel<BurstsState> {
+export class Bursts implements PathModel {
   private readonly plan: BurstsPlan;
   private readonly random: Stream;
   /** Whether the last packet on a link was lost. */
@@ -29,17 +30,12 @@ export class Bursts implements PathModel<BurstsState> {
     return isBad ? 'lost' : 0;
   }
 
-  snapshot(): BurstsState {
+  snapshot() {
     return { random: this.random.snapshot(), bad: [...this.bad] };
   }
 
-  restore({ random, bad }: BurstsState): void {
+  restore({ random, bad }: Saved<Bursts>): void {
     this.random.restore(random);
     this.bad = new Map(bad);
   }
-}
-
-interface BurstsState {
-  readonly random: StreamState;
-  readonly bad: readonly (readonly [number, boolean])[];
 }

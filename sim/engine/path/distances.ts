@@ -6,7 +6,7 @@ import type { PathModel } from './model.ts';
  * Hosts are points in a square, and the delay between two hosts is their distance. So the triangle
  * inequality holds, as it mostly does on the Internet (Dabek et al. 2004, "Vivaldi").
  */
-export class Plane implements PathModel<null> {
+export class Plane implements PathModel {
   private readonly plan: PlanePlan;
   private readonly random: StreamFamily;
   private readonly points: (readonly [number, number])[] = [];
@@ -30,18 +30,10 @@ export class Plane implements PathModel<null> {
     const [otherX, otherY] = this.points[to];
     return Math.round(Math.sqrt((x - otherX) * (x - otherX) + (y - otherY) * (y - otherY)));
   }
-
-  snapshot(): null {
-    return null;
-  }
-
-  restore(): void {
-    // Places follow from the seed and the scenario.
-  }
 }
 
 /** Measured delays between hosts. Hosts after the last row begin again with the first one. */
-export class Matrix implements PathModel<null> {
+export class Matrix implements PathModel {
   private readonly plan: MatrixPlan;
 
   constructor(plan: MatrixPlan) {
@@ -51,13 +43,5 @@ export class Matrix implements PathModel<null> {
   send(from: number, to: number): number {
     const { size, delaysUs } = this.plan;
     return delaysUs[(from % size) * size + (to % size)];
-  }
-
-  snapshot(): null {
-    return null;
-  }
-
-  restore(): void {
-    // The matrix never changes.
   }
 }

@@ -1,5 +1,7 @@
+import { countEach } from '../../collections.ts';
+
 /** A limit that several transfers share: the access line of a host in one direction, or a link. */
-export interface Line {
+export interface SharedLine {
   readonly name: string;
   readonly bitsPerSecond: number;
 }
@@ -10,12 +12,11 @@ export interface Line {
  * @param ways the lines that each transfer passes.
  * @returns the bits per second of each transfer.
  */
-export function fairShares(ways: readonly (readonly Line[])[]): readonly number[] {
+export function fairShares(ways: readonly (readonly SharedLine[])[]): readonly number[] {
   const shares = ways.map(() => 0);
   const left = new Map(ways.flat().map(({ name, bitsPerSecond }) => [name, bitsPerSecond]));
   for (let open = [...ways.keys()]; open.length > 0; open = open.filter((transfer) => shares[transfer] === 0)) {
-    const users = new Map<string, number>();
-    for (const transfer of open) for (const { name } of ways[transfer]) users.set(name, (users.get(name) ?? 0) + 1);
+    const users = countEach(open.flatMap((transfer) => ways[transfer].map(({ name }) => name)));
     const shareOf = (name: string) => Math.max(1, Math.floor((left.get(name) ?? 0) / (users.get(name) ?? 1)));
     const least = Math.min(...[...users.keys()].map(shareOf));
     // The lines with the smallest share are full now.

@@ -5,7 +5,7 @@ import type { DropReason } from '../counters.ts';
  * A part of the network that a run has only if its scenario asks for it: places of hosts, access
  * lines, bursts of losses, NAT. Models know hosts by number: 0, 1, 2, …
  */
-export interface PathModel<State = unknown> {
+export interface PathModel {
   /**
    * The host has a new process. Called again after a return to a checkpoint, so the result may depend
    * only on the seed and the scenario.
@@ -14,8 +14,9 @@ export interface PathModel<State = unknown> {
   place?(host: number, isIn: (who: Selector) => boolean): void;
   /** What happens to a packet that is sent now: its extra delay, or why it is dropped. */
   send(from: number, to: number, bytes: number, nowUs: number): number | DropReason;
-  snapshot(): State;
-  restore(state: State): void;
+  /** Only for a model with a state that changes in a run. */
+  snapshot?(): unknown;
+  restore?(state: unknown): void;
 }
 
 /** The number of a link, for maps: a text would be slow. */

@@ -1,6 +1,7 @@
 import type { StreamFamily } from '../../random/streams.ts';
 import type { NatPlan, Selector } from '../../scenario/plan.ts';
 import type { DropReason } from '../counters.ts';
+import type { Saved } from '../part.ts';
 import { linkKey, type PathModel } from './model.ts';
 
 /**
@@ -9,7 +10,7 @@ import { linkKey, type PathModel } from './model.ts';
  * within the time-out. All others are dropped without an answer. Only packets from the inside renew
  * the time (REQ-6).
  */
-export class Nat implements PathModel<NatState> {
+export class Nat implements PathModel {
   private readonly plan: NatPlan;
   private readonly random: StreamFamily;
   private readonly isInside: boolean[] = [];
@@ -32,13 +33,11 @@ export class Nat implements PathModel<NatState> {
     return (this.openUntilUs.get(linkKey(to, from)) ?? 0) > nowUs ? 0 : 'nat';
   }
 
-  snapshot(): NatState {
+  snapshot() {
     return [...this.openUntilUs];
   }
 
-  restore(state: NatState): void {
+  restore(state: Saved<Nat>): void {
     this.openUntilUs = new Map(state);
   }
 }
-
-type NatState = readonly (readonly [number, number])[];

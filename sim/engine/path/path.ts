@@ -9,7 +9,7 @@ import { matches } from '../selection.ts';
 import { AccessLines } from './access-lines.ts';
 import { Bursts } from './bursts.ts';
 import { Matrix, Plane } from './distances.ts';
-import type { Line } from './fair-shares.ts';
+import type { SharedLine } from './fair-shares.ts';
 import { HostNumbers } from './hosts.ts';
 import type { PathModel } from './model.ts';
 import { Nat } from './nat.ts';
@@ -80,17 +80,15 @@ export class Path {
   }
 
   /** The access lines between two hosts, for files. */
-  linesBetween(from: Address, to: Address): readonly Line[] {
+  linesBetween(from: Address, to: Address): readonly SharedLine[] {
     return this.lines?.between(this.hosts.of(from), this.hosts.of(to)) ?? [];
   }
 
   snapshot(): readonly unknown[] {
-    return this.models.map((model) => model.snapshot());
+    return this.models.map((model) => model.snapshot?.() ?? null);
   }
 
   restore(states: readonly unknown[]): void {
-    this.models.forEach((model, index) => {
-      model.restore(states[index]);
-    });
+    for (const [index, model] of this.models.entries()) model.restore?.(states[index]);
   }
 }

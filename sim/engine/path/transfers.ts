@@ -1,9 +1,9 @@
 import type { Address, ProtocolTypes } from '../../contract/protocol-types.ts';
-import type { Engine } from '../engine.ts';
 import { TRANSMITTED } from '../event-kind.ts';
 import type { ScheduledEvent } from '../event-queue.ts';
-import type { Saved } from '../saved.ts';
-import { fairShares, type Line } from './fair-shares.ts';
+import type { Saved } from '../part.ts';
+import { EnginePart } from '../part.ts';
+import { fairShares, type SharedLine } from './fair-shares.ts';
 import { ReceivedPacket } from './received.ts';
 
 /** Larger messages than this are more than one packet (of Ethernet), so others can pass between them. */
@@ -16,7 +16,7 @@ interface Transfer {
   /** From the end of the transmission to the arrival. */
   readonly latencyUs: number;
   /** The limits on its way. */
-  readonly lines: readonly Line[];
+  readonly lines: readonly SharedLine[];
   /** What is left to send since the last change, and when this will be done. */
   readonly bits: number;
   readonly perSecond: number;
@@ -27,26 +27,20 @@ interface Transfer {
  * Files and other large messages share the lines on their way fairly, as TCP connections do. Whenever one
  * begins or ends, the others get new shares, and so they arrive earlier or later.
  */
-export class Transfers<P extends ProtocolTypes> {
-  private readonly engine: Engine<P>;
-  private readonly isOn: boolean;
+export class Transfers<P extends ProtocolTypes> extends EnginePart<P> {
+  /** False if all messages wait in one queue. */
+  private readonly isOn = this.engine.plan.network.transfers !== 'queued';
   private current: readonly Transfer[] = [];
   private lastChangeUs = 0;
   /** The end of the first transmission that ends. */
   private nextEnd: ScheduledEvent | null = null;
-
-  /** @param isOn false if all messages wait in one queue. */
-  constructor(engine: Engine<P>, isOn: boolean) {
-    this.engine = engine;
-    this.isOn = isOn;
-  }
 
   takes(bytes: number): boolean {
     return this.isOn && bytes > PACKET_BYTES;
   }
 
   /** @param packet its arrival, if sending it took no time. */
-  begin(packet: ScheduledEvent, bytes: number, lines: readonly Line[]): void {
+  begin(packet: ScheduledEvent, bytes: number, lines: readonly SharedLine[]): void {
     if (lines.length === 0) return;
     const { timeUs, bornUs } = packet;
     const transfer = { packet, latencyUs: timeUs - bornUs, lines, bits: 8 * bytes, perSecond: 0, endUs: Infinity };
