@@ -1,10 +1,10 @@
 import { z } from 'zod';
-import { expectation } from '../scenario/expectation.ts';
+import { expecting } from '../scenario/expectation.ts';
 import { defineFault } from './fault.ts';
 
 export const heal = defineFault({
   schema: z
-    .union([z.literal('all'), z.null()], { error: expectation('all') })
+    .union([z.literal('all'), z.null()], expecting('all'))
     .transform(() => ({}))
     .meta({ id: 'heal', description: 'Ends every partition, isolation and degradation: `heal: all`.' }),
   label: () => 'heal',

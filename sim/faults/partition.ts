@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { expectation } from '../scenario/expectation.ts';
+import { expecting } from '../scenario/expectation.ts';
 import { durationText } from '../scenario/quantities.ts';
 import { hasRest, type Selector, selectorEntry, selectorText } from '../scenario/selector.ts';
 import { settings, zSelectors } from '../scenario/units.ts';
@@ -20,10 +20,11 @@ const long = settings({
 /** Processes on no side are not affected. */
 export const partition = defineFault({
   schema: z
-    .union([zSelectors.transform((between) => ({ ...usual, between })), long], {
-      error: expectation("the sides, such as ['0-9', rest], or a map with `between`"),
-    })
-    .refine(({ between }) => between.filter(hasRest).length <= 1, { error: expectation('`rest` on one side only') })
+    .union(
+      [zSelectors.transform((between) => ({ ...usual, between })), long],
+      expecting("the sides, such as ['0-9', rest], or a map with `between`"),
+    )
+    .refine(({ between }) => between.filter(hasRest).length <= 1, expecting('`rest` on one side only'))
     .transform(({ between, 'one-way': oneWay, answers, for: forUs }) => {
       const sides: readonly Selector[] = between;
       return { sides, oneWay, answers, forUs };

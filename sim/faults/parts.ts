@@ -1,6 +1,6 @@
 /** Parts of entries that several faults share, read and written. */
 import { z } from 'zod';
-import { expectation, refuse } from '../scenario/expectation.ts';
+import { expecting, refuse } from '../scenario/expectation.ts';
 import { refuseRest, zNodes } from '../scenario/language/selectors.ts';
 import { durationText } from '../scenario/quantities.ts';
 import { type Selector, selectorEntry } from '../scenario/selector.ts';
@@ -17,7 +17,7 @@ const RESTART_EXPECTED = 'a duration, such as after 10s';
 
 /** `restart: after 10s`; null without it. */
 export const restartDelay = z
-  .string({ error: expectation(RESTART_EXPECTED) })
+  .string(expecting(RESTART_EXPECTED))
   .transform((text, ctx) => parseDuration(text.replace(/^after +/, '')) ?? refuse(ctx, RESTART_EXPECTED))
   .optional()
   .transform((us) => us ?? null)
@@ -42,16 +42,16 @@ export const nodes = zNodes.describe('Names, addresses, ranges, roles, all, any 
  * parts, which all have defaults.
  */
 export function zNodeFault<const Parts extends z.core.$ZodLooseShape>(parts: Parts) {
-  type Entry = { readonly who: Selector } & { readonly [Name in keyof Parts]: z.output<Parts[Name]> };
+  type Parsed = { readonly who: Selector } & { readonly [Name in keyof Parts]: z.output<Parts[Name]> };
   const usual = settings(parts).parse({});
   const short = zSelector
-    .transform((who) => ({ ...usual, who }) as Entry)
+    .transform((who) => ({ ...usual, who }) as Parsed)
     .superRefine(({ who }, ctx) => refuseRest(who, ctx));
   const long = settings({ nodes, ...parts }).transform((entry) => {
     const { nodes: who, ...rest } = entry as { readonly nodes: Selector };
-    return { ...rest, who } as Entry;
+    return { ...rest, who } as Parsed;
   });
-  return z.union([short, long], { error: expectation(`${SELECTOR_EXPECTED}; or a map with \`nodes\``) });
+  return z.union([short, long], expecting(`${SELECTOR_EXPECTED}; or a map with \`nodes\``));
 }
 
 /** Writes such an entry. Omits parts that are null or false. */

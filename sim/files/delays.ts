@@ -9,7 +9,7 @@
  */
 import { counted } from '../report/format.ts';
 import { type Graph, graphIn } from './graph.ts';
-import { isEmpty, numberIn, type Row, tableOf } from './table.ts';
+import { isEmpty, numberIn, type TableRow, tableOf } from './table.ts';
 
 export interface Delays {
   /** The number of hosts. */
@@ -103,7 +103,7 @@ class Matrix {
 }
 
 /** @returns null if the table is no square, nor half of one. */
-function squareIn(all: readonly Row[], most: number): Delays | Flaw | null {
+function squareIn(all: readonly TableRow[], most: number): Delays | Flaw | null {
   const rows = withoutNames(all);
   const shape = shapeOf(rows);
   if (shape === null || 'found' in shape) return shape;
@@ -129,7 +129,7 @@ interface Shape {
 }
 
 /** A whole square, or the half below or above its diagonal, with the diagonal or without it. */
-function shapeOf(rows: readonly Row[]): Shape | Flaw | null {
+function shapeOf(rows: readonly TableRow[]): Shape | Flaw | null {
   const size = rows.length;
   if (size === 0) return { found: 'no numbers', expected: 'a row for each host' };
   const lengths = rows.map(({ cells }) => cells.length);
@@ -139,7 +139,7 @@ function shapeOf(rows: readonly Row[]): Shape | Flaw | null {
   const isLower = lengths.every((length, index) => length === index + 1);
   const isUpper = lengths.every((length, index) => length === size - index);
   if (!isLower && !isUpper) {
-    const { line, cells } = rows.find((row) => row.cells.length !== size) as Row;
+    const { line, cells } = rows.find((row) => row.cells.length !== size) as TableRow;
     const found = `${counted(cells.length, 'value')} in line ${line}`;
     return { found, expected: `${size}, because the file has ${size} rows` };
   }
@@ -152,7 +152,7 @@ function shapeOf(rows: readonly Row[]): Shape | Flaw | null {
 }
 
 /** Three rows of three numbers may also be three links. */
-function isSymmetric(rows: readonly Row[]): boolean {
+function isSymmetric(rows: readonly TableRow[]): boolean {
   return (
     rows.every(({ cells }, index) => !(numberIn(cells[index]) > 0)) ||
     rows.every(({ cells }, row) => cells.every((cell, column) => cell === rows[column].cells[row]))
@@ -160,7 +160,7 @@ function isSymmetric(rows: readonly Row[]): boolean {
 }
 
 /** Leaves out a title, names above the columns, and names or numbers before the rows. */
-function withoutNames(all: readonly Row[]): readonly Row[] {
+function withoutNames(all: readonly TableRow[]): readonly TableRow[] {
   const isName = (cell = '') => Number.isNaN(numberIn(cell)) && !isEmpty(cell);
   const start = all.findIndex(({ cells }) => cells.filter((cell) => cell !== '').length > 1 || !isName(cells[0]));
   const [head, ...body] = all.slice(Math.max(start, 0));

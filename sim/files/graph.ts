@@ -6,7 +6,7 @@ import { counted } from '../report/format.ts';
 import type { Edge, Edges } from './edges.ts';
 import { edgesInGml } from './gml.ts';
 import { edgesInGraphml } from './graphml.ts';
-import { isEmpty, numberIn, plainName, type Row, type Table, tableOf } from './table.ts';
+import { isEmpty, numberIn, plainName, type Table, type TableRow, tableOf } from './table.ts';
 
 export interface Graph {
   readonly nodes: readonly string[];
@@ -78,7 +78,7 @@ function isLink({ length }: readonly string[], separator: Table['separator']): b
 }
 
 /** `FromNodeId ToNodeId` */
-function isHead(row: Row | undefined): boolean {
+function isHead(row: TableRow | undefined): boolean {
   const [from = '', to = ''] = row?.cells.map(plainName) ?? [];
   return /^(from|source|src)/.test(from) && /^(to|target|dest|dst)/.test(to);
 }

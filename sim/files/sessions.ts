@@ -8,7 +8,7 @@
 import { counted } from '../report/format.ts';
 import { parseDuration } from '../scenario/quantities.ts';
 import { dateIn, dateText, unixTimeIn } from './dates.ts';
-import { isEmpty, numberIn, plainName, type Row, type Table } from './table.ts';
+import { isEmpty, numberIn, plainName, type Table, type TableRow } from './table.ts';
 
 export interface Sessions {
   /** In the order of their first lines. */
@@ -18,10 +18,10 @@ export interface Sessions {
 }
 
 /** Reports a wrong cell. */
-type Wrong = (row: Row, cell: number, expected: string) => void;
+type Wrong = (row: TableRow, cell: number, expected: string) => void;
 
 interface Session {
-  readonly row: Row;
+  readonly row: TableRow;
   readonly name: string;
   /** The cells with its times. */
   readonly up: number;

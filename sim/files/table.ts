@@ -4,7 +4,7 @@
  */
 
 /** A line of the table. */
-export interface Row {
+export interface TableRow {
   readonly file: string;
   /** From 1. */
   readonly line: number;
@@ -14,7 +14,7 @@ export interface Row {
 }
 
 export interface Table {
-  readonly rows: readonly Row[];
+  readonly rows: readonly TableRow[];
   /** The words of each comment above the first row: archives name their columns there. */
   readonly comments: readonly (readonly string[])[];
   /** What separates the cells; a space stands for any number of spaces and tabs. */
@@ -28,7 +28,7 @@ export function tableOf(file: string, text: string): Table {
   const lines = text.split('\n');
   const contents = lines.map(withoutComment);
   const separator = separatorOf(contents.filter((line) => line !== '').slice(0, SAMPLE));
-  const rows: Row[] = [];
+  const rows: TableRow[] = [];
   for (const [index, content] of contents.entries()) {
     if (content === '') continue;
     const cells = cellsOf(content, separator);
@@ -78,7 +78,7 @@ function cellsOf(line: string, separator: Separator): readonly string[] {
 }
 
 /** The column of a cell in its line, from 1. */
-export function columnOf({ text, cells }: Row, cell: number): number {
+export function columnOf({ text, cells }: TableRow, cell: number): number {
   let at = 0;
   for (const before of cells.slice(0, cell)) at = text.indexOf(before, at) + before.length;
   const found = text.indexOf(cells[cell] ?? '', at);

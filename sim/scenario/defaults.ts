@@ -1,29 +1,29 @@
 import { MILLISECOND } from '../time.ts';
-import { network } from './language/network.ts';
+import { type NetworkSettings, network } from './language/network.ts';
 import type { NetworkPlan } from './plan.ts';
 
-const settings = network.parse({});
+/** The plan of a network, without distances and regions: these need the rest of the scenario. */
+export function networkOf(settings: NetworkSettings): NetworkPlan {
+  const { latency, loss, duplicate, requests, links } = settings;
+  return {
+    latency,
+    distances: null,
+    loss,
+    bursts: settings.bursts ?? null,
+    duplicate,
+    bandwidth: settings.bandwidth ?? null,
+    access: [settings.access].flat(),
+    nat: settings.nat ?? null,
+    localLatency: settings.local,
+    requests: { transport: requests.transport, rtoUs: requests.rto, retries: requests.retries },
+    regions: null,
+    links,
+    roundUs: settings.rounds ?? null,
+  };
+}
 
-/** The network of a scenario without `network:`, from the defaults of the scenario language. */
-export const QUIET_NETWORK: NetworkPlan = {
-  latency: settings.latency,
-  distances: null,
-  loss: settings.loss,
-  bursts: null,
-  duplicate: settings.duplicate,
-  bandwidth: null,
-  access: [],
-  nat: null,
-  localLatency: settings.local,
-  requests: {
-    transport: settings.requests.transport,
-    rtoUs: settings.requests.rto,
-    retries: settings.requests.retries,
-  },
-  regions: null,
-  links: [],
-  roundUs: null,
-};
+/** The network of a scenario without `network:`. */
+export const QUIET_NETWORK = networkOf(network.parse({}));
 
 /**
  * 200 samples in a run, at least a millisecond apart. A sample reads every process, so large systems have fewer: 40 with

@@ -7,6 +7,11 @@ export function expectation(expected: string): string {
   return PREFIX + expected;
 }
 
+/** The same as the option of a schema. */
+export function expecting(expected: string): { readonly error: string } {
+  return { error: expectation(expected) };
+}
+
 /** The text that was passed to `expectation`; null for other messages. */
 export function expectationIn(message: string): string | null {
   return message.startsWith(PREFIX) ? message.slice(PREFIX.length) : null;

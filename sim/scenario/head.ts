@@ -13,8 +13,7 @@ export function headOf(text: string): Head {
   const blocks = blocksOf(text);
   // The first comment may be a licence.
   const lines = blocks.find((block) => block.some((line) => SHOWS.test(line))) ?? blocks[0] ?? [];
-  const first = lines.findIndex((line) => SHOWS.test(line));
-  const shows = first < 0 ? null : [lines[first].replace(/^ *Shows: */, ''), ...continued(lines, first)].join(' ');
+  const shows = partsOf(lines.join('\n')).find(([name]) => name === 'Shows')?.[1] ?? null;
   return { head: lines.join('\n').trim(), shows };
 }
 
@@ -22,7 +21,7 @@ export function headOf(text: string): Head {
 export function partsOf(head: string): readonly (readonly [name: string, text: string])[] {
   const lines = head.split('\n');
   return lines.flatMap((line, index) => {
-    const [, name, text] = /^ *(Shows|Look at|Expect): *(\S.*)/.exec(line) ?? [];
+    const [, name, text] = /^ *(Shows|Look at|Expect): *(\S.*)/s.exec(line) ?? [];
     return name === undefined ? [] : [[name, [text, ...continued(lines, index)].join(' ')] as const];
   });
 }

@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { expectationIn } from './expectation.ts';
 import { didYouMean, type Problems, shown } from './problem.ts';
 import { successorOf } from './renamed.ts';
-import { type Path, pathText, plainOf, type Tree, treeAt } from './tree.ts';
+import { type Path, pathText, plainAt, plainOf, type Tree, treeAt } from './tree.ts';
 
 type Issue = z.core.$ZodIssue;
 
@@ -21,8 +21,7 @@ export function addIssues(issues: readonly Issue[], schema: z.core.$ZodType, roo
 
 function addIssue(issue: Issue, schema: z.core.$ZodType, root: Tree, problems: Problems): void {
   const path = issue.path;
-  const tree = treeAt(root, path);
-  const value = tree === undefined ? undefined : plainOf(tree);
+  const value = plainAt(root, path);
   if (issue.code === 'unrecognized_keys') {
     const known = knownKeys(schema, path, plainOf(root));
     for (const key of issue.keys) {
@@ -48,12 +47,8 @@ function unfolded(issue: Issue, prefix: Path, root: Tree): readonly Issue[] {
   const whole = { ...issue, path } as Issue;
   if (issue.code === 'invalid_union') {
     if (expectationIn(issue.message) !== null && treeAt(root, path)?.kind === 'scalar') return [whole];
-    return (
-      meantOption(
-        issue.errors.map((option) => option.flatMap((each) => unfolded(each, path, root))),
-        path,
-      ) ?? [whole]
-    );
+    const options = issue.errors.map((option) => option.flatMap((each) => unfolded(each, path, root)));
+    return meantOption(options, path) ?? [whole];
   }
   if (issue.code === 'invalid_key' || issue.code === 'invalid_element') {
     return issue.issues.flatMap((each) => unfolded(each, path, root));
@@ -83,11 +78,11 @@ function expectedIn(issue: Issue): string {
     case 'invalid_type':
       return TYPES[issue.expected] ?? issue.expected;
     case 'invalid_value':
-      return issue.values.length === 1 ? literal(issue.values[0]) : `${ONE_OF}${issue.values.map(literal).join(', ')}`;
+      return issue.values.length === 1 ? String(issue.values[0]) : `${ONE_OF}${issue.values.map(String).join(', ')}`;
     case 'too_small':
-      return `${sized(issue.origin)} of ${issue.inclusive === false ? 'more than' : 'at least'} ${issue.minimum}`;
+      return `${SIZED[issue.origin] ?? 'a number'} of ${issue.inclusive === false ? 'more than' : 'at least'} ${issue.minimum}`;
     case 'too_big':
-      return `${sized(issue.origin)} of ${issue.inclusive === false ? 'less than' : 'at most'} ${issue.maximum}`;
+      return `${SIZED[issue.origin] ?? 'a number'} of ${issue.inclusive === false ? 'less than' : 'at most'} ${issue.maximum}`;
     case 'not_multiple_of':
       return `a multiple of ${issue.divisor}`;
     case 'invalid_format':
@@ -119,39 +114,23 @@ const TYPES: Readonly<Record<string, string>> = {
   null: 'nothing',
 };
 
-function sized(origin: string): string {
-  switch (origin) {
-    case 'string':
-      return 'a text with a length';
-    case 'array':
-      return 'a list with a length';
-    case 'int':
-      return 'a whole number';
-    default:
-      return 'a number';
-  }
-}
-
-function literal(value: z.core.util.Primitive): string {
-  return typeof value === 'string' ? value : String(value);
-}
+/** What has a minimum or a maximum, if it is not a number. */
+const SIZED: Readonly<Record<string, string>> = {
+  string: 'a text with a length',
+  array: 'a list with a length',
+  int: 'a whole number',
+};
 
 function hintFor(issue: Issue, expected: string, value: unknown): string | null {
   if (issue.code === 'custom' && issue.params?.hint) return issue.params.hint;
   if (expected.startsWith(ONE_OF) && typeof value === 'string') {
     return didYouMean(value, expected.slice(ONE_OF.length).split(', '));
   }
-  const isOurs = expectationIn(issue.message) !== null;
-  if (
-    !isOurs &&
-    issue.code === 'invalid_type' &&
-    issue.expected === 'string' &&
-    typeof value !== 'object' &&
-    value !== undefined
-  ) {
-    return `write it in quotes: "${String(value)}"`;
-  }
-  return null;
+  const wantsText =
+    expectationIn(issue.message) === null && issue.code === 'invalid_type' && issue.expected === 'string';
+  return wantsText && typeof value !== 'object' && value !== undefined
+    ? `write it in quotes: "${String(value)}"`
+    : null;
 }
 
 /** The keys that a schema allows at a path, in any option that has an object there. */

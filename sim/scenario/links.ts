@@ -6,14 +6,14 @@ import { graphIn } from '../files/graph.ts';
 import { contentOf } from './data.ts';
 import type { ReadFile } from './plan.ts';
 import type { Problems } from './problem.ts';
-import { type MapTree, plainOf, plainTree, spotOf, treeAt, withTree } from './tree.ts';
+import { type MapTree, plainAt, plainOf, plainTree, spotOf, treeAt, withTree } from './tree.ts';
 
 const PATH = ['config', 'topology'];
 
 /** @param files gets the file and what was found in it. */
 export function withLinks(root: MapTree, problems: Problems, files: ReadFile[]): MapTree {
-  const file = fileIn(root);
-  if (file === null) return root;
+  const file = plainAt(root, [...PATH, 'file']);
+  if (typeof file !== 'string') return root;
   const text = contentOf(plainOf(treeAt(root, ['data']) ?? root), file, [...PATH, 'file'], problems);
   if (text === null) return root;
   const graph = graphOrNull(file, text);
@@ -32,11 +32,4 @@ function graphOrNull(file: string, text: string) {
   } catch {
     return null; // not XML
   }
-}
-
-/** The file of a topology; null if the scenario names none. */
-function fileIn(root: MapTree): string | null {
-  const topology = treeAt(root, PATH);
-  const file = topology === undefined ? null : (plainOf(topology) as { readonly file?: unknown } | null)?.file;
-  return typeof file === 'string' ? file : null;
 }

@@ -7,6 +7,7 @@
  * none.
  */
 import type { z } from 'zod';
+import { cached } from '../collections.ts';
 import type { System } from '../contract/system.ts';
 import { formatDuration } from '../time.ts';
 import { withCauses } from './causes.ts';
@@ -18,11 +19,11 @@ import { checkNames } from './names/check.ts';
 import { withOverrides } from './overrides.ts';
 import type { Plan, ReadFile } from './plan.ts';
 import { Draft } from './planning/draft.ts';
-import { builtPlan } from './planning/plan.ts';
+import { planFromSettings } from './planning/plan.ts';
 import { type Problem, Problems, shown } from './problem.ts';
 import { parseDuration } from './quantities.ts';
 import { parsedWithSpellings } from './spelling.ts';
-import { type MapTree, mapTree, plainOf, plainTree, type SourceSpot, scalarTree, type Tree } from './tree.ts';
+import { type MapTree, mapTree, plainAt, plainOf, plainTree, type SourceSpot, scalarTree, type Tree } from './tree.ts';
 import { treeFromYaml } from './yaml.ts';
 
 export { formatProblems, type Problem } from './problem.ts';
@@ -67,13 +68,13 @@ export interface Scenario {
 }
 
 export type Loaded =
-  /** `files` are those that the scenario names. */
   | { readonly ok: true; readonly plan: Plan; readonly scenario: Scenario }
   | { readonly ok: false; readonly problems: readonly Problem[] };
 
 export function loadScenario(text: string, options: LoadOptions): Loaded {
   const problems = new Problems(options.file);
-  const loaded = load(text, options, problems);
+  const parsed = treeFromYaml(text, problems);
+  const loaded = parsed && loadTree(parsed, text, options, problems);
   return loaded !== null && problems.none
     ? { ok: true, ...loaded }
     : { ok: false, problems: withCauses(problems.sorted(), text) };
@@ -99,11 +100,6 @@ export function plainScenario(text: string, options: Pick<LoadOptions, 'file' | 
     : { ok: false as const, problems: problems.sorted() };
 }
 
-function load(text: string, options: LoadOptions, problems: Problems) {
-  const parsed = treeFromYaml(text, problems);
-  return parsed === null ? null : loadTree(parsed, text, options, problems);
-}
-
 function loadTree(parsed: Tree, text: string, options: LoadOptions, problems: Problems) {
   const root = withSeed(withOverrides(parsed, options.overrides ?? [], problems), options.seed);
   problems.root = root;
@@ -125,8 +121,8 @@ function loadTree(parsed: Tree, text: string, options: LoadOptions, problems: Pr
     return null;
   }
   if (isTooLarge(result.data.nodes ?? 0, root, options, problems)) return null;
-  const draft = new Draft(tree, problems, result.data.duration, result.data.data, files, result.data.version ?? null);
-  const plan = builtPlan(system, result.data, draft);
+  const draft = new Draft(tree, result.data, files, problems);
+  const plan = planFromSettings(system, result.data, draft);
   if (problems.none && options.stored !== true) checkNames(plan, result.data, draft);
   const { head, shows } = headOf(text);
   const title = result.data.title ?? shows ?? options.file;
@@ -160,8 +156,7 @@ function withoutEmpty(root: MapTree): MapTree {
 
 function systemOf(root: MapTree, systems: ReadonlyMap<string, System>, problems: Problems): System | null {
   const names = [...systems.keys()];
-  const entry = root.entries.get('system');
-  const name = entry === undefined ? undefined : plainOf(entry.tree);
+  const name = plainAt(root, ['system']);
   const system = typeof name === 'string' ? (systems.get(name) ?? systems.get(name.toLowerCase())) : undefined;
   if (system !== undefined) return system;
   if (typeof name === 'string') problems.unknown(['system'], 'system', name, names);
@@ -169,16 +164,8 @@ function systemOf(root: MapTree, systems: ReadonlyMap<string, System>, problems:
   return null;
 }
 
-const schemas = new WeakMap<System, z.ZodType<ScenarioSettings>>();
-
 /** Schemas are expensive to build and have no state. */
-function schemaOf(system: System): z.ZodType<ScenarioSettings> {
-  const known = schemas.get(system);
-  if (known !== undefined) return known;
-  const schema = scenarioSchema(system);
-  schemas.set(system, schema);
-  return schema;
-}
+const schemaOf: (system: System) => z.ZodType<ScenarioSettings> = cached(scenarioSchema);
 
 function cut(plan: Plan, until: string | undefined, problems: Problems): Plan {
   if (until === undefined) return plan;
@@ -186,13 +173,8 @@ function cut(plan: Plan, until: string | undefined, problems: Problems): Plan {
   const spot: SourceSpot = { kind: 'option', option: '--until' };
   if (us === null || us === 0) problems.at(spot, [], shown(until), 'a duration such as 2m');
   else if (us > plan.durationUs) {
-    problems.at(
-      spot,
-      [],
-      until,
-      `at most the scenario's duration, ${formatDuration(plan.durationUs)}`,
-      '--set duration=… makes it longer',
-    );
+    const expected = `at most the scenario's duration, ${formatDuration(plan.durationUs)}`;
+    problems.at(spot, [], until, expected, '--set duration=… makes it longer');
   } else return { ...plan, durationUs: us };
   return plan;
 }

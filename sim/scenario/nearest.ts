@@ -34,17 +34,10 @@ function lastNumber(name: string): number {
 }
 
 /** Up to three of the most similar names, the nearest first. */
-export function nearestFew(found: string, known: readonly string[]): readonly string[] {
-  const similar: string[] = [];
-  while (similar.length < 3) {
-    const next = nearest(
-      found,
-      known.filter((each) => !similar.includes(each)),
-    );
-    if (next === null) break;
-    similar.push(next);
-  }
-  return similar;
+export function nearestFew(found: string, known: readonly string[], most = 3): readonly string[] {
+  const first = most === 0 ? null : nearest(found, known);
+  const others = known.filter((name) => name !== first);
+  return first === null ? [] : [first, ...nearestFew(found, others, most - 1)];
 }
 
 function plain(name: string): string {

@@ -1,6 +1,6 @@
 /** `--set path=value`: the same as editing the file at that path. */
 import { type Problems, shown } from './problem.ts';
-import { childOf, listTree, type MapEntry, mapTree, type SourceSpot, type Tree } from './tree.ts';
+import { childOf, listTree, mapTree, type SourceSpot, type Tree, withEntry } from './tree.ts';
 import { treeFromOverride } from './yaml.ts';
 
 /** Applies the overrides in order. Invalid ones are added to the problems. */
@@ -40,15 +40,11 @@ function placed(
     return child && mapTree(spot, new Map([[key, { keySpot: spot, tree: child }]]));
   }
   switch (tree.kind) {
-    case 'scalar':
-      problems.at(
-        spot,
-        keys.slice(0, depth),
-        shown(tree.value),
-        `a map or a list with "${key}" in it`,
-        'replace the complete value',
-      );
+    case 'scalar': {
+      const expected = `a map or a list with "${key}" in it`;
+      problems.at(spot, keys.slice(0, depth), shown(tree.value), expected, 'replace the complete value');
       return null;
+    }
     case 'list': {
       const index = /^\d{1,6}$/.test(key) ? Number(key) : -1;
       if (index < 0 || index > tree.items.length) {
@@ -56,13 +52,11 @@ function placed(
         return null;
       }
       const child = below(tree);
-      return child && listTree(tree.spot, [...tree.items.slice(0, index), child, ...tree.items.slice(index + 1)]);
+      return child && listTree(tree.spot, tree.items.toSpliced(index, 1, child));
     }
     case 'map': {
       const child = below(tree);
-      if (child === null) return null;
-      const entry: MapEntry = { keySpot: tree.entries.get(key)?.keySpot ?? spot, tree: child };
-      return mapTree(tree.spot, new Map([...tree.entries, [key, entry]]));
+      return child && withEntry(tree, key, child, spot);
     }
   }
 }

@@ -1,16 +1,20 @@
 /** Scenarios as plain values, as in YAML, for `hunt` and `shrink`. They are immutable. */
 import { Document, isMap, isPair, isScalar, isSeq, type Node, visit } from 'yaml';
 import { visible } from '../visible.ts';
-
-export { durationText } from './quantities.ts';
-
 import { parseDuration, parsePercentage } from './quantities.ts';
 import { zDistribution } from './units.ts';
+
+export { durationText } from './quantities.ts';
 
 export type Plain = Readonly<Record<string, unknown>>;
 
 export function isPlainMap(value: unknown): value is Plain {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
+}
+
+/** The value if it is a map, or else an empty one. */
+export function mapIn(value: unknown): Plain {
+  return isPlainMap(value) ? value : {};
 }
 
 /** The entries of a key that may hold one value or a list of them. */
@@ -29,6 +33,11 @@ export function withKey(scenario: Plain, key: string, value: unknown): Plain {
   return { ...scenario, [key]: value };
 }
 
+/** Sets several keys in the same way. */
+export function withKeys(scenario: Plain, values: Plain): Plain {
+  return Object.entries(values).reduce((rest, [key, value]) => withKey(rest, key, value), scenario);
+}
+
 /** Changes each entry of these lists; null removes the entry. */
 export function withEntries(scenario: Plain, keys: readonly string[], change: (entry: Plain) => Plain | null): Plain {
   const changed = (key: string) => entriesOf(scenario, key).flatMap((entry) => change(entry) ?? []);
@@ -39,8 +48,7 @@ export function withEntries(scenario: Plain, keys: readonly string[], change: (e
 export function withPath(scenario: Plain, path: readonly string[], value: unknown): Plain {
   const [key, ...rest] = path;
   if (rest.length === 0) return withKey(scenario, key, value);
-  const below = scenario[key];
-  return withKey(scenario, key, withPath(isPlainMap(below) ? below : {}, rest, value));
+  return withKey(scenario, key, withPath(mapIn(scenario[key]), rest, value));
 }
 
 /** A duration from YAML in microseconds; null for other values. */
@@ -88,10 +96,7 @@ const ORDER = [
 ];
 
 function inOrder(scenario: Plain): Plain {
-  const keys = [
-    ...ORDER.filter((key) => key in scenario),
-    ...Object.keys(scenario).filter((key) => !ORDER.includes(key)),
-  ];
+  const keys = [...new Set([...ORDER.filter((key) => key in scenario), ...Object.keys(scenario)])];
   return Object.fromEntries(keys.map((key) => [key, key === 'seed' ? seedValue(scenario.seed) : scenario[key]]));
 }
 
@@ -111,4 +116,9 @@ function inFlow(path: readonly unknown[]): boolean {
   const hasLines = top.key.value === 'participants' || (LISTS.has(String(top.key.value)) && isSeq(top.value as Node));
   // True for the entries, false for the list or map itself.
   return !hasLines || nodes.some((each) => each === top.value);
+}
+
+/** Whether a fault happens at random times. */
+export function isRated(entry: Plain): boolean {
+  return entry.rate !== undefined;
 }

@@ -1,3 +1,4 @@
+/** Where every plan is put together: those of programs, and those that the loader makes of a scenario. */
 import type { ProtocolTypes } from '../contract/protocol-types.ts';
 import type { ConfigureSetup, Participant, System, Traits } from '../contract/system.ts';
 import { MINUTE } from '../time.ts';
@@ -44,17 +45,49 @@ export interface PlanParts {
  * Makes a complete plan from a few fields, with the defaults of the scenario language.
  * @throws ZodError for invalid settings. @throws SetupError if settings contradict each other.
  */
+export function planOf<P extends ProtocolTypes>(system: AnySystem<P>, parts: PlanParts = {}): Plan<P> {
+  const { variant } = setupOf(system, parts);
+  if (system.variants[variant] === undefined) throw new RangeError(`${system.name} has no variant "${variant}"`);
+  return planWith(system, configured(system, system.settings.parse(parts.settings ?? {}), parts), parts);
+}
+
 // biome-ignore lint/suspicious/noExplicitAny: a plan does not depend on the types of judge, settings and view
-export function planOf<P extends ProtocolTypes>(system: System<P, any, any, any>, parts: PlanParts = {}): Plan<P> {
-  const variant = parts.variant ?? system.defaultVariant;
-  const nodes = parts.nodes ?? null;
-  const participants = parts.participants ?? [];
+type AnySystem<P extends ProtocolTypes> = System<P, any, any, any>;
+
+export type Configuration<P extends ProtocolTypes = ProtocolTypes> = Pick<Plan<P>, 'config' | 'made'>;
+
+/** @param settings as the system's schema has parsed them. @throws SetupError */
+export function configured<P extends ProtocolTypes>(
+  system: AnySystem<P>,
+  settings: unknown,
+  parts: PlanParts,
+): Configuration<P> {
+  const setup = setupOf(system, parts);
+  const traits = { ...system.variants[setup.variant].traits, ...parts.traits };
+  return { config: system.configure(settings, traits, setup), made: { settings, traits } };
+}
+
+function setupOf({ defaultVariant }: Pick<System, 'defaultVariant'>, parts: PlanParts): ConfigureSetup {
+  return {
+    variant: parts.variant ?? defaultVariant,
+    nodes: parts.nodes ?? null,
+    participants: parts.participants ?? [],
+  };
+}
+
+/** Fills in the defaults of all parts that are missing. */
+export function planWith<P extends ProtocolTypes>(
+  system: AnySystem<P>,
+  configuration: Configuration<P>,
+  parts: PlanParts,
+): Plan<P> {
+  const { variant, nodes, participants } = setupOf(system, parts);
   const durationUs = parts.durationUs ?? MINUTE;
   const window = { fromUs: 0, untilUs: durationUs };
   return {
     system,
     variant,
-    ...configured(system, variant, parts.settings ?? {}, parts.traits ?? {}, { variant, nodes, participants }),
+    ...configuration,
     nodes,
     participants,
     seed: String(parts.seed ?? 1),
@@ -95,18 +128,4 @@ const ANY_WORKLOAD: Omit<WorkloadPlan, 'operation' | 'arrivals' | 'fromUs' | 'un
 
 function unplaced(action: Action): { readonly label: string; readonly place: null } {
   return { label: labelOf(action), place: null };
-}
-
-function configured<P extends ProtocolTypes>(
-  // biome-ignore lint/suspicious/noExplicitAny: as above
-  system: System<P, any, any, any>,
-  variant: string,
-  settings: Readonly<Record<string, unknown>>,
-  traits: Traits,
-  setup: ConfigureSetup,
-): Pick<Plan<P>, 'config' | 'made'> {
-  const chosen = system.variants[variant];
-  if (chosen === undefined) throw new RangeError(`${system.name} has no variant "${variant}"`);
-  const made = { settings: system.settings.parse(settings), traits: { ...chosen.traits, ...traits } };
-  return { config: system.configure(made.settings, made.traits, setup), made };
 }

@@ -1,5 +1,7 @@
 /** The problems of a scenario: one entry for each mistake that the user must correct. */
-import { columnOf, type Row } from '../files/table.ts';
+
+import { groupBy } from '../collections.ts';
+import { columnOf, type TableRow } from '../files/table.ts';
 import { visible } from '../visible.ts';
 import { nearest } from './nearest.ts';
 import { keySpotOf, type Path, pathText, type SourceSpot, spotOf, type Tree } from './tree.ts';
@@ -57,7 +59,7 @@ export class Problems {
   }
 
   /** Reports a wrong cell in a file that the scenario names. */
-  cell(row: Row, cell: number, expected: string): void {
+  cell(row: TableRow, cell: number, expected: string): void {
     const { file, line, text, cells } = row;
     const found = shown(cells[cell]);
     this.list.push({ file, line, column: columnOf(row, cell), path: '', found, expected, hint: null, excerpt: text });
@@ -73,18 +75,9 @@ export class Problems {
 
   /** In the order of the file, then overrides, without duplicates. */
   sorted(): readonly Problem[] {
-    const seen = new Set<string>();
-    return this.list
-      .filter((problem) => {
-        const key = JSON.stringify(problem);
-        return !seen.has(key) && seen.add(key);
-      })
-      .sort(
-        (a, b) =>
-          (a.line ?? Number.POSITIVE_INFINITY) - (b.line ?? Number.POSITIVE_INFINITY) ||
-          (a.column ?? 0) - (b.column ?? 0) ||
-          0,
-      );
+    const different = new Map(this.list.map((problem) => [JSON.stringify(problem), problem]));
+    const lineOf = ({ line }: Problem) => line ?? Number.MAX_SAFE_INTEGER;
+    return [...different.values()].sort((a, b) => lineOf(a) - lineOf(b) || (a.column ?? 0) - (b.column ?? 0));
   }
 }
 
@@ -123,12 +116,9 @@ export function shortText(problem: Problem): string {
  */
 export function formatProblems(problems: readonly Problem[], text?: string): string {
   const lines = text?.split(/\r?\n/) ?? [];
-  const kinds = new Map<string, Problem[]>();
-  for (const problem of problems) {
-    const { file, path, found, expected } = problem;
-    const kind = [file, path.replace(/\d+/g, '*'), found, expected].join('\n');
-    kinds.set(kind, [...(kinds.get(kind) ?? []), problem]);
-  }
+  const kinds = groupBy(problems, ({ file, path, found, expected }) =>
+    [file, path.replace(/\d+/g, '*'), found, expected].join('\n'),
+  );
   return Array.from(kinds.values(), (alike) => alikeText(alike, lines)).join('\n');
 }
 

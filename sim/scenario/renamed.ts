@@ -2,7 +2,8 @@
  * Keys that earlier versions had in scenarios, and what to write today. The error for the unknown
  * key gives it as a hint, so that each old file can be brought up to date.
  */
-import { type Path, plainOf, type Tree, treeAt } from './tree.ts';
+import type { Path, Tree } from './tree.ts';
+import { plainAt } from './tree.ts';
 
 /** By system and path, without the indexes of lists. */
 const SUCCESSORS: Readonly<Record<string, string>> = {
@@ -15,7 +16,6 @@ const SUCCESSORS: Readonly<Record<string, string>> = {
 
 /** What to write in place of this key; null if no version had it. */
 export function successorOf(path: Path, root: Tree): string | null {
-  const system = treeAt(root, ['system']);
   const keys = path.filter((key) => typeof key === 'string').join('.');
-  return SUCCESSORS[`${system === undefined ? '' : plainOf(system)} ${keys}`] ?? null;
+  return SUCCESSORS[`${plainAt(root, ['system'])} ${keys}`] ?? null;
 }

@@ -2,6 +2,7 @@
  * The tree of a parsed scenario. Each value has its place in the file. Trees are immutable; an
  * alias shares the tree of its anchor.
  */
+import { sumOf } from '../collections.ts';
 
 /** A place in the file (from 1), or an option of the command (`--set config.stabilize`). */
 export type SourceSpot =
@@ -10,30 +11,19 @@ export type SourceSpot =
 
 export type Scalar = string | number | boolean | null;
 
-export type Tree = ScalarTree | ListTree | MapTree;
-
-interface TreeBase {
+export type Tree = (
+  | { readonly kind: 'scalar'; readonly value: Scalar }
+  | { readonly kind: 'list'; readonly items: readonly Tree[] }
+  | { readonly kind: 'map'; readonly entries: ReadonlyMap<string, MapEntry> }
+) & {
   readonly spot: SourceSpot;
   /** The number of nodes. The nodes of an alias count each time. */
   readonly size: number;
   /** The depth of the tree; 1 for a scalar. */
   readonly height: number;
-}
+};
 
-export interface ScalarTree extends TreeBase {
-  readonly kind: 'scalar';
-  readonly value: Scalar;
-}
-
-export interface ListTree extends TreeBase {
-  readonly kind: 'list';
-  readonly items: readonly Tree[];
-}
-
-export interface MapTree extends TreeBase {
-  readonly kind: 'map';
-  readonly entries: ReadonlyMap<string, MapEntry>;
-}
+export type MapTree = Tree & { readonly kind: 'map' };
 
 export interface MapEntry {
   readonly keySpot: SourceSpot;
@@ -42,11 +32,11 @@ export interface MapEntry {
 
 export type Path = readonly PropertyKey[];
 
-export function scalarTree(spot: SourceSpot, value: Scalar): ScalarTree {
+export function scalarTree(spot: SourceSpot, value: Scalar): Tree {
   return { kind: 'scalar', spot, value, size: 1, height: 1 };
 }
 
-export function listTree(spot: SourceSpot, items: readonly Tree[]): ListTree {
+export function listTree(spot: SourceSpot, items: readonly Tree[]): Tree {
   return { kind: 'list', spot, items, ...measured(items) };
 }
 
@@ -54,14 +44,9 @@ export function mapTree(spot: SourceSpot, entries: ReadonlyMap<string, MapEntry>
   return { kind: 'map', spot, entries, ...measured([...entries.values()].map((entry) => entry.tree)) };
 }
 
-function measured(children: readonly Tree[]): { readonly size: number; readonly height: number } {
-  let size = 1;
-  let height = 0;
-  for (const child of children) {
-    size += child.size;
-    height = Math.max(height, child.height);
-  }
-  return { size, height: height + 1 };
+function measured(children: readonly Tree[]): Pick<Tree, 'size' | 'height'> {
+  const highest = children.reduce((most, { height }) => Math.max(most, height), 0);
+  return { size: 1 + sumOf(children, ({ size }) => size), height: 1 + highest };
 }
 
 /** The plain value, as JSON would have it. */
@@ -96,12 +81,19 @@ export function childOf(tree: Tree, key: PropertyKey): Tree | undefined {
 
 /** The tree at a path, or undefined. */
 export function treeAt(root: Tree, path: Path): Tree | undefined {
-  let tree: Tree | undefined = root;
-  for (const key of path) {
-    if (tree === undefined) return undefined;
-    tree = childOf(tree, key);
-  }
-  return tree;
+  return path.reduce<Tree | undefined>((tree, key) => tree && childOf(tree, key), root);
+}
+
+/** The plain value at a path, or undefined. */
+export function plainAt(root: Tree, path: Path): unknown {
+  const tree = treeAt(root, path);
+  return tree && plainOf(tree);
+}
+
+/** The map with this value at a key. @param spot the place of the key, if it is new. */
+export function withEntry(map: MapTree, key: string, tree: Tree, spot: SourceSpot): MapTree {
+  const keySpot = map.entries.get(key)?.keySpot ?? spot;
+  return mapTree(map.spot, new Map([...map.entries, [key, { keySpot, tree }]]));
 }
 
 /** The tree with another value at a path that it has. */
@@ -111,20 +103,12 @@ export function withTree(root: Tree, [key, ...rest]: Path, value: Tree): Tree {
   if (child === undefined) return root;
   const below = withTree(child, rest, value);
   if (root.kind === 'list') return listTree(root.spot, root.items.with(Number(key), below));
-  if (root.kind !== 'map') return root;
-  const entry = root.entries.get(String(key)) as MapEntry;
-  return mapTree(root.spot, new Map([...root.entries, [String(key), { ...entry, tree: below }]]));
+  return root.kind === 'map' ? withEntry(root, String(key), below, below.spot) : root;
 }
 
 /** The place of the value at a path; if it does not exist, of the nearest value around it. */
 export function spotOf(root: Tree, path: Path): SourceSpot {
-  let tree = root;
-  for (const key of path) {
-    const child = childOf(tree, key);
-    if (child === undefined) break;
-    tree = child;
-  }
-  return tree.spot;
+  return treeAt(root, path)?.spot ?? spotOf(root, path.slice(0, -1));
 }
 
 /** The place of the last key of a path; like `spotOf` if it is not a key of a map. */

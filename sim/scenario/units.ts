@@ -12,8 +12,9 @@
  */
 import { z } from 'zod';
 import type { Distribution } from '../random/distributions.ts';
-import { expectation, refuse } from './expectation.ts';
-import { nearest } from './nearest.ts';
+import { expectation, expecting, refuse } from './expectation.ts';
+import { range } from './language/shapes.ts';
+import { didYouMean } from './problem.ts';
 import * as quantity from './quantities.ts';
 import type { Selector, SelectorTerm } from './selector.ts';
 
@@ -38,12 +39,8 @@ export function settings<const Shape extends z.core.$ZodLooseShape>(shape: Shape
 }
 
 function unknownKeys(keys: readonly string[], known: readonly string[]): string {
-  return keys
-    .map((key) => {
-      const meant = nearest(key, known);
-      return `unknown key "${key}"${meant === null ? `, expected one of: ${known.join(', ')}` : `, did you mean "${meant}"?`}`;
-    })
-    .join('; ');
+  const hint = (key: string) => didYouMean(key, known) ?? `expected one of: ${known.join(', ')}`;
+  return keys.map((key) => `unknown key "${key}", ${hint(key)}`).join('; ');
 }
 
 /** A quantity written as a text or a number. `readText` returns null for an invalid text. */
@@ -54,7 +51,7 @@ function quantityOf(
   readText: (text: string) => number | null,
 ) {
   return z
-    .union([z.string().regex(pattern, { error: expectation(expected) }), number], { error: expectation(expected) })
+    .union([z.string().regex(pattern, expecting(expected)), number], expecting(expected))
     .transform((value, ctx) => {
       const read = typeof value === 'number' ? value : readText(value);
       return read === null ? refuse(ctx, expected) : read;
@@ -103,7 +100,7 @@ const MAX_RATE = 1_000_000;
 
 /** `5/s`, `0.2/min`, `1/20m` → events a second. */
 export const zRate = quantityOf('a rate such as 5/s, 0.2/min or 1/20m', quantity.RATE, z.literal(0), quantity.parseRate)
-  .refine((perSecond) => perSecond <= MAX_RATE, { error: expectation(`a rate of at most ${MAX_RATE}/s`) })
+  .refine((perSecond) => perSecond <= MAX_RATE, expecting(`a rate of at most ${MAX_RATE}/s`))
   .meta({
     id: 'rate',
     description: 'A rate: a number of events, a slash and a unit of time (s, min, h) or a duration.',
@@ -116,13 +113,10 @@ const PROBABILITY_EXPECTED = 'a probability from 0 to 1, or from 0% to 100%';
 export const zProbability = quantityOf(
   PROBABILITY_EXPECTED,
   quantity.PERCENTAGE,
-  z
-    .number()
-    .min(0, { error: expectation(PROBABILITY_EXPECTED) })
-    .max(1, { error: expectation(PROBABILITY_EXPECTED) }),
+  z.number().min(0, expecting(PROBABILITY_EXPECTED)).max(1, expecting(PROBABILITY_EXPECTED)),
   quantity.parsePercentage,
 )
-  .refine((value) => value <= 1, { error: expectation(PROBABILITY_EXPECTED) })
+  .refine((value) => value <= 1, expecting(PROBABILITY_EXPECTED))
   .meta({
     id: 'probability',
     description: 'A probability: a number from 0 to 1, or a percentage.',
@@ -135,7 +129,7 @@ const SIZE_EXPECTED = 'a size in whole bytes, such as 100, 64KiB or 1MB';
 export const zSize = quantityOf(
   SIZE_EXPECTED,
   quantity.SIZE,
-  z.int({ error: expectation(SIZE_EXPECTED) }).min(0, { error: expectation(SIZE_EXPECTED) }),
+  z.int(expecting(SIZE_EXPECTED)).min(0, expecting(SIZE_EXPECTED)),
   quantity.parseSize,
 ).meta({
   id: 'size',
@@ -154,13 +148,11 @@ export const zBandwidth = positiveOf(
   examples: ['10Mbit/s', '1MB/s'],
 });
 
-const positive = z.number().positive({ error: expectation('a number greater than 0') });
+const positive = z.number().positive(expecting('a number greater than 0'));
 
 const distributionKinds = {
   constant: zDuration.optional().describe('Always this duration.'),
-  uniform: z
-    .tuple([zDuration, zDuration], { error: expectation('two durations, [lowest, highest]') })
-    .refine(([low, high]) => low <= high, { error: expectation('two durations, the lower one first') })
+  uniform: range(zDuration, 'durations', '[lowest, highest]')
     .optional()
     .describe('Uniform from the first to the second duration.'),
   exponential: zPeriod.optional().describe('Exponential with this mean.'),
@@ -186,8 +178,8 @@ const distributionKinds = {
     .optional()
     .describe('Weibull: the share exp(−(x/scale)^shape) is above x.'),
   empirical: z
-    .array(zDuration, { error: expectation('a list of durations') })
-    .min(1, { error: expectation('at least one duration') })
+    .array(zDuration, expecting('a list of durations'))
+    .min(1, expecting('at least one duration'))
     .optional()
     .describe('One of these durations, all equally likely.'),
 };
@@ -196,12 +188,12 @@ const KINDS = Object.keys(distributionKinds).join(', ');
 const DISTRIBUTION_EXPECTED = `a duration, or one of ${KINDS}, such as { exponential: 50ms }`;
 
 const distributionObject = settings(distributionKinds)
-  .refine((kinds) => Object.keys(kinds).length === 1, { error: expectation(`exactly one of ${KINDS}`) })
+  .refine((kinds) => Object.keys(kinds).length === 1, expecting(`exactly one of ${KINDS}`))
   .meta({ minProperties: 1, maxProperties: 1 });
 
 /** A duration (constant), or a distribution such as `{ exponential: 50ms }`. */
 export const zDistribution = z
-  .union([zDuration, distributionObject], { error: expectation(DISTRIBUTION_EXPECTED) })
+  .union([zDuration, distributionObject], expecting(DISTRIBUTION_EXPECTED))
   .transform(
     (value): Distribution => (typeof value === 'number' ? { kind: 'constant', us: value } : distributionFrom(value)),
   )
@@ -246,7 +238,7 @@ export function isName(text: string): boolean {
 }
 
 const selectorTerm = z
-  .union([z.string(), z.int().min(0)], { error: expectation(SELECTOR_EXPECTED) })
+  .union([z.string(), z.int().min(0)], expecting(SELECTOR_EXPECTED))
   .transform((value, ctx): SelectorTerm => parseSelectorTerm(String(value)) ?? refuse(ctx, SELECTOR_EXPECTED));
 
 /** Parses one term of a selector, or returns null. A number may be the name of a process. */
@@ -264,9 +256,10 @@ export function parseSelectorTerm(text: string): SelectorTerm | null {
 
 /** A selector: one term, or a list of terms for their union. */
 export const zSelector = z
-  .union([selectorTerm, z.array(selectorTerm).min(1, { error: expectation('at least one process to select') })], {
-    error: expectation(SELECTOR_EXPECTED),
-  })
+  .union(
+    [selectorTerm, z.array(selectorTerm).min(1, expecting('at least one process to select'))],
+    expecting(SELECTOR_EXPECTED),
+  )
   .transform((value): Selector => (Array.isArray(value) ? value : [value]))
   .meta({
     id: 'selector',
@@ -276,8 +269,8 @@ export const zSelector = z
 
 /** The sides of a partition or link: at least two selectors. */
 export const zSelectors = z
-  .array(zSelector, { error: expectation("a list of sides, such as ['0-9', rest]") })
-  .min(2, { error: expectation("at least two sides, such as ['0-9', rest]") })
+  .array(zSelector, expecting("a list of sides, such as ['0-9', rest]"))
+  .min(2, expecting("at least two sides, such as ['0-9', rest]"))
   .meta({
     id: 'sides',
     description: 'A list of sides, each a selector. `rest` is all processes that the others do not name.',

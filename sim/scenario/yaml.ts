@@ -3,18 +3,10 @@
  * and limits on size, depth and expanded aliases, so that no file can use up the memory.
  */
 import { isAlias, isMap, isScalar, isSeq, type Pair, parseDocument, type YAMLError, type YAMLMap } from 'yaml';
+import { firstIndex } from '../collections.ts';
 import { isTooLong } from './data.ts';
 import type { Problems } from './problem.ts';
-import {
-  listTree,
-  type MapEntry,
-  mapTree,
-  type Path,
-  type Scalar,
-  type SourceSpot,
-  scalarTree,
-  type Tree,
-} from './tree.ts';
+import { listTree, type MapEntry, mapTree, type Path, type SourceSpot, scalarTree, type Tree } from './tree.ts';
 
 export const MAX_YAML_NODES = 100_000;
 export const MAX_DEPTH = 48;
@@ -36,14 +28,8 @@ function locator(text: string): Locate {
   const starts = [0];
   for (let at = text.indexOf('\n'); at >= 0; at = text.indexOf('\n', at + 1)) starts.push(at + 1);
   return (offset) => {
-    let low = 0;
-    let high = starts.length - 1;
-    while (low < high) {
-      const middle = (low + high + 1) >> 1;
-      if (starts[middle] <= offset) low = middle;
-      else high = middle - 1;
-    }
-    return { kind: 'file', line: low + 1, column: offset - starts[low] + 1 };
+    const line = firstIndex(starts.length, (index) => starts[index] > offset);
+    return { kind: 'file', line, column: offset - starts[line - 1] + 1 };
   };
 }
 
@@ -54,12 +40,7 @@ export function treeFromOverride(text: string, path: string, problems: Problems)
 }
 
 function parsed(text: string, problems: Problems, locate: Locate): Tree | null {
-  const document = parseDocument(text, {
-    prettyErrors: false,
-    version: '1.2',
-    schema: 'core',
-    merge: false,
-  });
+  const document = parseDocument(text, { prettyErrors: false, version: '1.2', schema: 'core', merge: false });
   const complaints = [...document.errors, ...document.warnings];
   for (const error of complaints) problems.at(locate(error.pos[0]), [], null, complaint(error));
   if (complaints.length > 0) return null;
@@ -122,15 +103,13 @@ class Converter {
       return this.refuse(spot, path, `a scenario cannot have the tag ${tag}`);
     if (isMap(node)) return this.map(node, spot, path, depth);
     if (isSeq(node)) {
-      return listTree(
-        spot,
-        node.items.map((item, index) => this.tree(item, [...path, index], spot, depth + 1)),
-      );
+      const items = node.items.map((item, index) => this.tree(item, [...path, index], spot, depth + 1));
+      return listTree(spot, items);
     }
     if (node === null) return scalarTree(spot, null);
     const value: unknown = isScalar(node) ? node.value : undefined;
     if (value === null || typeof value === 'string' || typeof value === 'boolean' || typeof value === 'number') {
-      return scalarTree(spot, value satisfies Scalar);
+      return scalarTree(spot, value);
     }
     return this.refuse(spot, path, 'a scenario can have only maps, lists, texts, numbers, true and false');
   }

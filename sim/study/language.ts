@@ -1,13 +1,11 @@
 /** The schema of study files. `factors.ts` reads what stands under `vary:`. */
 import { z } from 'zod';
-import { expectation } from '../scenario/expectation.ts';
+import { expecting } from '../scenario/expectation.ts';
 import { settings, zDuration, zProbability } from '../scenario/units.ts';
 
 const count = (least: number) => z.int().min(least).max(100_000);
-const names = z.union([z.string(), z.array(z.string()).min(1)], { error: expectation('a measure, or a list of them') });
-const edits = z.record(z.string(), z.unknown(), {
-  error: expectation('settings of the scenario, such as { nodes: 64 }'),
-});
+const names = z.union([z.string(), z.array(z.string()).min(1)], expecting('a measure, or a list of them'));
+const edits = z.record(z.string(), z.unknown(), expecting('settings of the scenario, such as { nodes: 64 }'));
 
 const REPEAT_EXPECTED = 'a number of runs, or { until: 5%, at least: 10, at most: 50 }';
 
@@ -19,11 +17,12 @@ const repeat = z
         until: zProbability.describe('The half-width of each 95 % interval, as a share of the mean.'),
         'at least': count(2).default(10).describe('The number of runs of each cell before the first look.'),
         'at most': count(2).default(50).describe('The largest number of runs of each cell.'),
-      }).refine((bounds) => bounds['at least'] <= bounds['at most'], {
-        error: expectation('`at least` not greater than `at most`'),
-      }),
+      }).refine(
+        (bounds) => bounds['at least'] <= bounds['at most'],
+        expecting('`at least` not greater than `at most`'),
+      ),
     ],
-    { error: expectation(REPEAT_EXPECTED) },
+    expecting(REPEAT_EXPECTED),
   )
   .transform((value) =>
     typeof value === 'number'
@@ -42,16 +41,14 @@ const design = z
         (cells) => ({ kind: 'latin hypercube', cells: cells['latin hypercube'] }) as const,
       ),
     ],
-    { error: expectation(DESIGN_EXPECTED) },
+    expecting(DESIGN_EXPECTED),
   )
   .describe('How cells are chosen: each combination of the levels, or that many random ones.');
 
 export type Design = z.output<typeof design>;
 
 const published = z
-  .array(z.array(z.unknown(), { error: expectation('a row of the table, as a list') }).min(1), {
-    error: expectation('the rows of a table'),
-  })
+  .array(z.array(z.unknown(), expecting('a row of the table, as a list')).min(1), expecting('the rows of a table'))
   .min(2);
 
 export const studySchema = settings({
@@ -61,7 +58,7 @@ export const studySchema = settings({
   scenario: z.string().min(1).describe('The scenario: a path from this file, or a name.'),
   set: edits.prefault({}).describe('Edits of the scenario that all runs have.'),
   vary: z
-    .record(z.string(), z.unknown(), { error: expectation('a map from a factor to its levels') })
+    .record(z.string(), z.unknown(), expecting('a map from a factor to its levels'))
     .prefault({})
     .describe('What differs between the cells; default: nothing, so there is one cell.'),
   design: design.prefault('grid'),
@@ -77,10 +74,7 @@ export const studySchema = settings({
     x: z.string().optional().describe('The factor on the horizontal axis; default: the first.'),
     y: z.string().optional().describe('The measure on the vertical axis; default: the first.'),
     lines: z.string().optional().describe('The factor with a line for each level; default: the second.'),
-    scale: z
-      .enum(['linear', 'log'], { error: expectation('linear or log') })
-      .default('linear')
-      .describe('Of the vertical axes.'),
+    scale: z.enum(['linear', 'log'], expecting('linear or log')).default('linear').describe('Of the vertical axes.'),
   }).prefault({}),
 });
 

@@ -1,16 +1,16 @@
 import { z } from 'zod';
+import { mapValues } from '../../collections.ts';
 import type { System } from '../../contract/system.ts';
 import { FAULTS } from '../../faults/kinds.ts';
 import { MAX_GROUP, MAX_JOINS } from '../bounds.ts';
-import { expectation } from '../expectation.ts';
+import { expecting } from '../expectation.ts';
 import { settings, zDuration, zRate } from '../units.ts';
 import { zNodes } from './selectors.ts';
+import { expectingKind, withoutClashes } from './shapes.ts';
 
 const scale = z
   .record(z.string(), z.int().min(0).max(MAX_GROUP))
-  .refine((groups) => Object.keys(groups).length > 0, {
-    error: expectation('a group and its size, such as { commission1: 5 }'),
-  })
+  .refine((groups) => Object.keys(groups).length > 0, expecting('a group and its size, such as { commission1: 5 }'))
   .meta({ id: 'scale', description: 'Sets the size of groups of processes: { commission1: 5 }.' });
 
 /** Actions at a time or with a rate: all faults, `join` and `scale`. */
@@ -19,15 +19,12 @@ function faultShape(system: System) {
   const count = z.int().min(1).max(MAX_JOINS);
   const long = settings({ count: count.default(1).describe('How many.'), ...own });
   const join = z
-    .union([count, long], {
-      error: expectation(`the number of processes that join, at most ${MAX_JOINS}, or a map of arguments`),
-    })
+    .union([count, long], expecting(`the number of processes that join, at most ${MAX_JOINS}, or a map of arguments`))
     .meta({
       id: `${system.name}-join`,
       description: 'Processes join: their number, or a map with the arguments of the system.',
     });
-  const faults = Object.fromEntries(Object.entries(FAULTS).map(([kind, { schema }]) => [kind, schema]));
-  return { ...faults, scale, join };
+  return { ...mapValues(FAULTS, ({ schema }) => schema), scale, join };
 }
 
 /** Operations in a script: `lookup: { node: 8, key: 54 }`. */
@@ -56,34 +53,17 @@ function stepSchema(system: System): z.ZodType | null {
   if (step !== undefined) {
     if (names.length > 0)
       throw new Error(`${system.name} has the operation "step", so ${names.join(', ')} cannot be steps too`);
-    return settings({
-      node: stepper,
-      ...withoutClashes(step.arguments.shape, ['node'], `${system.name}: step`),
-    }).describe(STEP);
+    const own = withoutClashes(step.arguments.shape, ['node'], `${system.name}: step`);
+    return settings({ node: stepper, ...own }).describe(STEP);
   }
   const [first, ...more] = steps.map(([name, spec]) => {
     const own = withoutClashes(spec.arguments.shape, ['node', 'do'], `${system.name}: ${name}`);
     return settings({ do: z.literal(name).describe(spec.description), node: stepper, ...own });
   });
   if (first === undefined) return null;
-  const isNoMap = (issue: { readonly code: string }) => issue.code === 'invalid_type';
   return z
-    .discriminatedUnion('do', [first, ...more], {
-      error: (issue) => expectation(isNoMap(issue) ? 'a map with `node` and `do`' : `one of: ${names.join(', ')}`),
-    })
+    .discriminatedUnion('do', [first, ...more], expectingKind('a map with `node` and `do`', names))
     .describe(STEP);
-}
-
-/** @throws Error if a system uses a name that is already a key of the scenario language. */
-export function withoutClashes<T extends Readonly<Record<string, unknown>>>(
-  shape: T,
-  taken: readonly string[],
-  where: string,
-  what = 'an argument',
-): T {
-  const clash = taken.find((name) => Object.hasOwn(shape, name));
-  if (clash !== undefined) throw new Error(`${where} has ${what} "${clash}", a word of the scenario language`);
-  return shape;
 }
 
 const whenShape = {
@@ -119,10 +99,10 @@ export function timetableEntries(system: System) {
 /** An entry with exactly one action, and keys for its time. */
 function entryOf(id: string, when: Readonly<Record<string, z.ZodType>>, actions: Readonly<Record<string, z.ZodType>>) {
   const names = Object.keys(actions);
-  const optional = Object.fromEntries(Object.entries(actions).map(([name, schema]) => [name, schema.optional()]));
-  return settings({ ...when, ...optional })
-    .refine((entry) => names.filter((name) => Object.hasOwn(entry, name)).length === 1, {
-      error: expectation(`exactly one of: ${names.join(', ')}`),
-    })
+  return settings({ ...when, ...mapValues(actions, (schema) => schema.optional()) })
+    .refine(
+      (entry) => names.filter((name) => Object.hasOwn(entry, name)).length === 1,
+      expecting(`exactly one of: ${names.join(', ')}`),
+    )
     .meta({ id, oneOf: names.map((name) => ({ required: [name] })) });
 }

@@ -1,18 +1,13 @@
 /** The parts of a scenario without fixed times: churn, workload, supervision. */
 import { z } from 'zod';
 import type { System } from '../../contract/system.ts';
-import { expectation } from '../expectation.ts';
+import { expecting } from '../expectation.ts';
 import { settings, zDistribution, zDuration, zPeriod, zProbability, zRate } from '../units.ts';
-import { withoutClashes } from './actions.ts';
 import { zNodes } from './selectors.ts';
+import { oneOrMore, withoutClashes } from './shapes.ts';
 
 const from = zDuration.optional().meta({ id: 'from', description: 'Start; default: the start of the run.' });
 const until = zDuration.optional().meta({ id: 'until', description: 'End; default: the end of the run.' });
-
-/** One value, or a list of them. */
-export function oneOrMore<T extends z.ZodType>(schema: T, what: string) {
-  return z.union([z.array(schema), schema], { error: expectation(`${what}, or a list of them`) });
-}
 
 const crashes = zProbability.prefault(0).describe('Probability that a session ends in a crash and not in a leave.');
 
@@ -31,9 +26,10 @@ const sessions = settings({
 });
 
 const trace = z
-  .union([z.string(), settings({ file: z.string().describe('The file.'), crashes })], {
-    error: expectation('the name of a file, or { file: sessions.csv, crashes: 50% }'),
-  })
+  .union(
+    [z.string(), settings({ file: z.string().describe('The file.'), crashes })],
+    expecting('the name of a file, or { file: sessions.csv, crashes: 50% }'),
+  )
   .transform((given) => (typeof given === 'string' ? { file: given, crashes: 0 } : given));
 
 const churnEntry = settings({
@@ -68,7 +64,7 @@ export const supervise = oneOrMore(superviseEntry, 'a map with nodes and after')
 const zipf = settings({
   zipf: z
     .number()
-    .positive({ error: expectation('an exponent greater than 0') })
+    .positive(expecting('an exponent greater than 0'))
     .max(100)
     .describe('Exponent: the i-th most popular item has weight 1/i^exponent.'),
 });
@@ -87,7 +83,7 @@ const workloadShape = {
     .meta(shared('per', 'all: the rate of all issuers together. node: the rate of each issuer.')),
   by: zNodes.prefault('all').meta(shared('by', 'The processes that issue the operations.')),
   keys: z
-    .union([z.literal('uniform'), zipf], { error: expectation('uniform or { zipf: 1.1 }') })
+    .union([z.literal('uniform'), zipf], expecting('uniform or { zipf: 1.1 }'))
     .default('uniform')
     .meta(shared('keys', 'How items are chosen: uniformly, or by Zipf with item 0 as the most popular.')),
   from,
@@ -115,7 +111,7 @@ export function workloadEntry(system: System) {
     }),
   );
   return settings(shape)
-    .refine((entry) => Object.keys(entry).length === 1, { error: expectation(`exactly one of: ${names.join(', ')}`) })
+    .refine((entry) => Object.keys(entry).length === 1, expecting(`exactly one of: ${names.join(', ')}`))
     .meta({ id: `${system.name}-workload`, minProperties: 1, maxProperties: 1 });
 }
 

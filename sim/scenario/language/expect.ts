@@ -1,11 +1,12 @@
 import { z } from 'zod';
 import { ENGINE_VERDICTS } from '../../contract/engine-verdicts.ts';
 import type { MetricDefinition, System } from '../../contract/system.ts';
-import { expectation } from '../expectation.ts';
+import { expectation, expecting } from '../expectation.ts';
 import type { Statistic } from '../plan.ts';
 import { parsePercentage } from '../quantities.ts';
 import { settings, zDuration, zRate, zSize } from '../units.ts';
 import { REQUIREMENT_EXPECTED, type RequirementSettings, requirement } from './requirement.ts';
+import { range } from './shapes.ts';
 
 export interface BoundsSettings {
   readonly min: number | null;
@@ -59,7 +60,7 @@ export function expectEntry(system: System) {
             .describe(`${property.description} As a metric: ${metric.description}`);
   }
   return settings(shape)
-    .refine((entry) => Object.keys(entry).length === 1, { error: expectation('one property or metric in each entry') })
+    .refine((entry) => Object.keys(entry).length === 1, expecting('one property or metric in each entry'))
     .transform((entry) => entry as ExpectSettings)
     .meta({ id: `${system.name}-expectation`, minProperties: 1, maxProperties: 1 });
 }
@@ -82,59 +83,33 @@ export function derivedMetrics(system: System): readonly (readonly [string, Deri
   const verdicts = { ...own, ...ENGINE_VERDICTS, ...own };
   return Object.values(system.operations)
     .filter((spec) => spec.step !== true)
-    .flatMap(({ plural }) => [
-      [plural, { unit: '', distribution: false, description: `The number of ${plural}.` }] as const,
-      [
-        `${plural} latency`,
-        { unit: 'us', distribution: true, description: `Time from invocation to return of the ${plural} that ended.` },
-      ] as const,
-      ...Object.entries(verdicts).map(
-        ([verdict, { description }]) =>
-          [
-            `${plural} ${verdict}`,
-            {
-              unit: 'ratio',
-              distribution: false,
-              shareOf: `${plural} ${JUDGED}`,
-              description: `Share of the judged ${plural} with the verdict "${verdict}": ${description}`,
-            },
-          ] as const,
-      ),
-      [
-        `${plural} ${FIRST_BAD}`,
-        {
-          unit: 'us',
-          distribution: false,
-          description: `Time from the end of the warm-up to the first of the ${plural} with a bad verdict; the whole time if there is none.`,
-        },
-      ] as const,
-      [
-        `${plural} ${CORRECT_LATENCY}`,
-        {
-          unit: 'us',
-          distribution: true,
-          description: `Time from invocation to return of the ${plural} with a good verdict.`,
-        },
-      ] as const,
-      [
-        `${plural} ${TIME_TO_CORRECT}`,
-        {
-          unit: 'us',
-          distribution: false,
-          description: `Median time until one of the ${plural} has a good verdict. Those without one count as longer than all others.`,
-        },
-      ] as const,
-      [
-        `${plural} ${JUDGED}`,
-        { unit: '', distribution: false, description: `The number of ${plural} with a verdict.` },
-      ] as const,
-    ]);
+    .flatMap(({ plural }) => {
+      const metric = (end: string, unit: string, description: string, more: Partial<DerivedMetric> = {}) =>
+        [`${plural}${end && ` ${end}`}`, { unit, distribution: false, description, ...more }] as const;
+      const latency = (end: string, which: string) =>
+        metric(end, 'us', `Time from invocation to return of the ${plural} ${which}.`, { distribution: true });
+      const share = (verdict: string, description: string) =>
+        metric(verdict, 'ratio', `Share of the judged ${plural} with the verdict "${verdict}": ${description}`, {
+          shareOf: `${plural} ${JUDGED}`,
+        });
+      const firstBad = `Time from the end of the warm-up to the first of the ${plural} with a bad verdict; the whole time if there is none.`;
+      const toCorrect = `Median time until one of the ${plural} has a good verdict. Those without one count as longer than all others.`;
+      return [
+        metric('', '', `The number of ${plural}.`),
+        latency('latency', 'that ended'),
+        ...Object.entries(verdicts).map(([verdict, { description }]) => share(verdict, description)),
+        metric(FIRST_BAD, 'us', firstBad),
+        latency(CORRECT_LATENCY, 'with a good verdict'),
+        metric(TIME_TO_CORRECT, 'us', toCorrect),
+        metric(JUDGED, '', `The number of ${plural} with a verdict.`),
+      ];
+    });
 }
 
 const BOUNDS_EXPECTED = 'bounds, such as { at least: 5 }, { at most: 5 }, { between: [3, 5] } or { exactly: 5 }';
 const DISTRIBUTION_EXPECTED = 'bounds for its statistics, such as { mean: { between: [3, 5] }, p99: { at most: 9 } }';
-const WORDS_OR_BOUNDS_ERROR = { error: expectation(`${REQUIREMENT_EXPECTED}, or ${BOUNDS_EXPECTED}`) };
-const BOUNDS_ERROR = { error: expectation(`${BOUNDS_EXPECTED}, or ${DISTRIBUTION_EXPECTED}`) };
+const WORDS_OR_BOUNDS_ERROR = expecting(`${REQUIREMENT_EXPECTED}, or ${BOUNDS_EXPECTED}`);
+const BOUNDS_ERROR = expecting(`${BOUNDS_EXPECTED}, or ${DISTRIBUTION_EXPECTED}`);
 
 /** Makes only one schema for each unit, and so one definition in the JSON Schema. */
 function perUnit<T>(name: string, make: (unit: string) => z.ZodType<T>): (unit: string) => z.ZodType<T> {
@@ -153,34 +128,26 @@ const boundsOf = perUnit('bounds', (unit) => {
   const object = settings({
     'at least': value.optional().describe('The smallest value that passes.'),
     'at most': value.optional().describe('The largest value that passes.'),
-    between: z
-      .tuple([value, value], { error: expectation('two values, [least, most]') })
-      .refine(([least, most]) => least <= most, { error: expectation('two values, the lower one first') })
-      .optional()
-      .describe('The smallest and the largest value that pass.'),
+    between: range(value, 'values').optional().describe('The smallest and the largest value that pass.'),
     exactly: value.optional().describe('The only value that passes.'),
   })
-    .refine(
-      (bounds) => [['at least', 'at most'], ['between'], ['exactly']].some((form) => within(Object.keys(bounds), form)),
-      {
-        error: expectation(BOUNDS_EXPECTED),
-      },
-    )
+    .refine((bounds) => isOneForm(Object.keys(bounds)), expecting(BOUNDS_EXPECTED))
     .transform(
       (bounds): BoundsSettings => ({
         min: bounds['at least'] ?? bounds.between?.[0] ?? bounds.exactly ?? null,
         max: bounds['at most'] ?? bounds.between?.[1] ?? bounds.exactly ?? null,
       }),
     )
-    .refine(({ min, max }) => min === null || max === null || min <= max, {
-      error: expectation('`at least` not greater than `at most`'),
-    });
+    .refine(
+      ({ min, max }) => min === null || max === null || min <= max,
+      expecting('`at least` not greater than `at most`'),
+    );
   const exactly = value.transform((only): BoundsSettings => ({ min: only, max: only }));
-  return z.union([exactly, object], { error: expectation(BOUNDS_EXPECTED) });
+  return z.union([exactly, object], expecting(BOUNDS_EXPECTED));
 });
 
-function within(keys: readonly string[], form: readonly string[]): boolean {
-  return keys.length > 0 && keys.every((key) => form.includes(key));
+function isOneForm(keys: readonly string[]): boolean {
+  return keys.length === 1 || (keys.length === 2 && keys.every((key) => key.startsWith('at ')));
 }
 
 const scalarBounds = perUnit('value', (unit) =>
@@ -196,7 +163,7 @@ const distributionBounds = perUnit('statistics', (unit) => {
     .strictObject(Object.fromEntries(statistics), {
       error: (issue) => (issue.code === 'invalid_type' ? expectation(DISTRIBUTION_EXPECTED) : undefined),
     })
-    .refine((parts) => Object.keys(parts).length > 0, { error: expectation(DISTRIBUTION_EXPECTED) })
+    .refine((parts) => Object.keys(parts).length > 0, expecting(DISTRIBUTION_EXPECTED))
     .transform(
       (parts): MetricSettings => ({
         parts: Object.entries(parts).flatMap(([statistic, bounds]) =>
@@ -209,7 +176,7 @@ const distributionBounds = perUnit('statistics', (unit) => {
 /** For metrics that may be single values or distributions, depending on the run. */
 const eitherBounds = perUnit('metric', (unit) => z.union([scalarBounds(unit), distributionBounds(unit)], BOUNDS_ERROR));
 
-const RATIO_ERROR = { error: expectation('a ratio such as 99% or 0.99') };
+const RATIO_ERROR = expecting('a ratio such as 99% or 0.99');
 
 const ratio = z
   .union([z.string().regex(/^\d+(\.\d+)?%$/, RATIO_ERROR), z.number()], RATIO_ERROR)
@@ -223,11 +190,11 @@ export function zValueIn(unit: string): z.ZodType<number> {
     case 'ratio':
       return ratio;
     case '1/s':
-      return z.union([zRate, z.number()], { error: expectation('a rate such as 5/s') });
+      return z.union([zRate, z.number()], expecting('a rate such as 5/s'));
     case 'B':
     case 'bytes':
       return zSize;
     default:
-      return z.number({ error: expectation(unit === '' ? 'a number' : `a number (${unit})`) });
+      return z.number(expecting(unit === '' ? 'a number' : `a number (${unit})`));
   }
 }

@@ -1,16 +1,9 @@
 /** `hunt:`, the parts of a scenario that `hunt` may vary. Other commands ignore it. */
 import { z } from 'zod';
 import { MAX_JOINS, MAX_NODES } from '../bounds.ts';
-import { expectation } from '../expectation.ts';
+import { expecting } from '../expectation.ts';
 import { settings, zDuration, zPeriod, zProbability } from '../units.ts';
-
-function range<T extends z.ZodType<number>>(value: T, what: string) {
-  return z
-    .tuple([value, value], { error: expectation(`two ${what}, [least, most]`) })
-    .refine(([least, most]) => (least as number) <= (most as number), {
-      error: expectation(`two ${what}, the lower one first`),
-    });
-}
+import { range } from './shapes.ts';
 
 export const hunt = settings({
   nodes: range(z.int().min(1).max(MAX_NODES), 'numbers')
@@ -33,9 +26,7 @@ export const hunt = settings({
     .array(
       z
         .record(z.string(), z.unknown())
-        .refine((fault) => !(Number(fault['up to']) > MAX_JOINS), {
-          error: expectation(`\`up to\` with at most ${MAX_JOINS}`),
-        })
+        .refine((fault) => !(Number(fault['up to']) > MAX_JOINS), expecting(`\`up to\` with at most ${MAX_JOINS}`))
         .meta({ description: 'A fault without a time. `up to` sets how many of it may happen; default: 2.' }),
     )
     .optional()

@@ -2,9 +2,9 @@ import { z } from 'zod';
 import { refuse } from '../expectation.ts';
 import type { LinkRule } from '../plan.ts';
 import { settings, zBandwidth, zDistribution, zPeriod, zProbability, zSelector } from '../units.ts';
-import { oneOrMore } from './activity.ts';
 import { access, bursts, matrix, nat, plane } from './path.ts';
 import { ends, endsOf } from './selectors.ts';
+import { oneOrMore } from './shapes.ts';
 
 const requests = settings({
   transport: z
@@ -76,9 +76,6 @@ export const network = settings({
   rounds: zPeriod
     .optional()
     .describe('Lock-step rounds of this length: timers fire only at its multiples, and messages take no time.'),
-}).meta({
-  id: 'network',
-  description: 'Latency, loss, bandwidth and requests. By default nothing is lost.',
-});
+}).meta({ id: 'network', description: 'Latency, loss, bandwidth and requests. By default nothing is lost.' });
 
 export type NetworkSettings = z.output<typeof network>;

@@ -2,15 +2,15 @@
 import { z } from 'zod';
 import type { System } from '../../contract/system.ts';
 import { MAX_NODES } from '../bounds.ts';
-import { expectation } from '../expectation.ts';
+import { expecting } from '../expectation.ts';
 import { isName, NAME_EXPECTED, settings } from '../units.ts';
-import { withoutClashes } from './actions.ts';
+import { expectingKind, withoutClashes } from './shapes.ts';
 
 /** The keys that all roles have. */
 const shared = {
   host: z
     .string()
-    .refine(isName, { error: expectation(NAME_EXPECTED) })
+    .refine(isName, expecting(NAME_EXPECTED))
     .optional()
     .describe('Its machine. Participants with the same host share it. Default: a machine of its own.'),
   count: z
@@ -44,17 +44,18 @@ export function participants(system: System): z.ZodType<ParticipantsSettings> | 
   });
   if (first === undefined) return null;
   const names = roles.map(([role]) => role);
-  const isNoMap = (issue: { readonly code: string }) => issue.code === 'invalid_type';
-  const one = z.discriminatedUnion('role', [first, ...others], {
-    error: (issue) => expectation(isNoMap(issue) ? "a map with the participant's keys" : `one of: ${names.join(', ')}`),
-  });
+  const one = z.discriminatedUnion(
+    'role',
+    [first, ...others],
+    expectingKind("a map with the participant's keys", names),
+  );
   const empty = z.null().transform(() => ({}));
   const participant = z
     .union([one, empty.pipe(one)])
     .transform((given): ParticipantSettings => ({ ...given, role: (given.role as string | undefined) ?? names[0] }));
   return z
     .record(z.string(), participant)
-    .refine((all) => Object.keys(all).length > 0, { error: expectation('at least one participant') })
+    .refine((all) => Object.keys(all).length > 0, expecting('at least one participant'))
     .meta({
       id: `${system.name}-participants`,
       description:

@@ -1,6 +1,6 @@
 /** The parts of `network:` that belong to hosts or to pairs of hosts. */
 import { z } from 'zod';
-import { expectation, refuse } from '../expectation.ts';
+import { expecting, refuse } from '../expectation.ts';
 import type { AccessPlan, BurstsPlan, NatPlan } from '../plan.ts';
 import { settings, zBandwidth, zDuration, zPeriod, zProbability } from '../units.ts';
 import { zNodes } from './selectors.ts';
@@ -8,7 +8,7 @@ import { zNodes } from './selectors.ts';
 export const plane = settings({
   side: zPeriod.prefault('100ms').describe('The side of the square, as a delay.'),
   at: z
-    .record(z.string(), z.tuple([zDuration, zDuration], { error: expectation('two durations, [x, y]') }))
+    .record(z.string(), z.tuple([zDuration, zDuration], expecting('two durations, [x, y]')))
     .prefault({})
     .describe('Given places, by process, host or role: `{ n0: [10ms, 50ms] }`. All others are drawn.'),
 }).describe('Hosts are points in a square. The delay between two hosts is their distance, plus `latency`.');
@@ -29,7 +29,7 @@ export const bursts = settings({
   loss: zProbability.optional().describe('The share of packets that is lost in bursts.'),
   length: z
     .number()
-    .min(1, { error: expectation('at least 1 packet') })
+    .min(1, expecting('at least 1 packet'))
     .optional()
     .describe('The mean length of a burst, in packets.'),
   begin: zProbability.optional().describe('The probability that a burst begins with the next packet.'),

@@ -1,6 +1,6 @@
 /** The texts for requirements of properties: `always`, `stable within 2m of the last fault`. */
 import { z } from 'zod';
-import { expectation } from '../expectation.ts';
+import { expecting, refuse } from '../expectation.ts';
 import type { Since } from '../plan.ts';
 import { DURATION_TEXT, parseDuration } from '../quantities.ts';
 
@@ -23,7 +23,7 @@ export const REQUIREMENT_EXPECTED =
   '"eventually (or stable) within 2m of the last fault (or of 5m)"';
 
 /** Parses a requirement; null if the text is not one. */
-export function parseRequirement(text: string): RequirementSettings | null {
+function parseRequirement(text: string): RequirementSettings | null {
   const plain = text.trim().replace(/\s+/g, ' ');
   const word = WORDS.find((each) => each === plain);
   if (word !== undefined) return { kind: word };
@@ -48,13 +48,8 @@ function instant(text = '0'): Since | null {
 }
 
 export const requirement = z
-  .string({ error: expectation(REQUIREMENT_EXPECTED) })
-  .transform((text, ctx): RequirementSettings => {
-    const read = parseRequirement(text);
-    if (read !== null) return read;
-    ctx.addIssue({ code: 'custom', message: expectation(REQUIREMENT_EXPECTED) });
-    return z.NEVER;
-  })
+  .string(expecting(REQUIREMENT_EXPECTED))
+  .transform((text, ctx) => parseRequirement(text) ?? refuse(ctx, REQUIREMENT_EXPECTED))
   .meta({
     examples: [
       'always',

@@ -1,14 +1,15 @@
 import { z } from 'zod';
 import type { System, Traits } from '../../contract/system.ts';
 import { MAX_NODES } from '../bounds.ts';
-import { expectation } from '../expectation.ts';
+import { expecting } from '../expectation.ts';
 import { settings, zDuration, zPeriod } from '../units.ts';
 import { timetableEntries } from './actions.ts';
-import { churn, oneOrMore, supervise, workloadEntry } from './activity.ts';
+import { churn, supervise, workloadEntry } from './activity.ts';
 import { expectEntry } from './expect.ts';
 import { hunt } from './hunt.ts';
 import { network } from './network.ts';
 import { type ParticipantsSettings, participants } from './participants.ts';
+import { oneOrMore } from './shapes.ts';
 
 /**
  * The schema for scenarios of one system, with its settings, traits, operations, properties and
@@ -25,13 +26,13 @@ export function scenarioSchema(system: System) {
       .describe(`The variant of the protocol.\n${variantsText(system)}`),
     traits: traits(system).prefault({}),
     seed: z
-      .union([z.int(), z.string().min(1)], { error: expectation('a whole number or a text') })
+      .union([z.int(), z.string().min(1)], expecting('a whole number or a text'))
       .default(1)
       .describe('The seed for all random draws. The same seed gives the same run.'),
     version: z
       .union([z.string(), z.number()])
       .transform(String)
-      .refine((text) => /^\d+(\.\d+){0,2}(-.*)?$/.test(text), { error: expectation('a version such as 0.3.0') })
+      .refine((text) => /^\d+(\.\d+){0,2}(-.*)?$/.test(text), expecting('a version such as 0.3.0'))
       .optional()
       .describe(
         'Gives the same run as this earlier version of Peerscope, with the mistakes that were corrected later. Old recordings have it by themselves.',
@@ -61,7 +62,7 @@ export function scenarioSchema(system: System) {
       .prefault([])
       .describe('Expectations. The run passes if all of them hold.'),
     check: z
-      .union([z.enum(['auto', 'event']), zPeriod], { error: expectation('auto, event, or a duration such as 100ms') })
+      .union([z.enum(['auto', 'event']), zPeriod], expecting('auto, event, or a duration such as 100ms'))
       .default('auto')
       .describe(
         'When properties are checked: after each relevant event, periodically, or auto (each event in small runs).',

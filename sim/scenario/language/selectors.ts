@@ -1,6 +1,6 @@
 /** Selectors in a scenario, with checks for `rest`. */
 import type { z } from 'zod';
-import { expectation, refuse } from '../expectation.ts';
+import { expecting, refuse } from '../expectation.ts';
 import { ALL, hasRest, type Selector } from '../selector.ts';
 import { zSelector, zSelectors } from '../units.ts';
 
@@ -19,10 +19,7 @@ export const zNodes = zSelector.transform((selector, ctx) => {
 
 /** The two ends of links, as keys of a map. */
 export const ends = {
-  between: zSelectors
-    .max(2, { error: expectation('two ends') })
-    .optional()
-    .describe('The two ends, for both directions.'),
+  between: zSelectors.max(2, expecting('two ends')).optional().describe('The two ends, for both directions.'),
   from: zSelector.optional().describe('The senders, for one direction only.'),
   to: zSelector.optional().describe('The receivers.'),
 };

@@ -8,7 +8,7 @@ import type { ProcessSpec } from '../../contract/system.ts';
 import { foundersOf } from '../../engine/founders.ts';
 import type { ScenarioSettings } from '../language/scenario.ts';
 import type { Action, Plan, SelectorTerm } from '../plan.ts';
-import { type ActionSettings, actionsOf } from '../planning/actions.ts';
+import { actionsOf, timetableOf } from '../planning/actions.ts';
 import type { Draft } from '../planning/draft.ts';
 import { selectorText } from '../selector.ts';
 import { type Path, spotOf } from '../tree.ts';
@@ -91,10 +91,8 @@ interface Request {
 }
 
 function requestsIn({ system, workload }: Plan, settings: ScenarioSettings, draft: Draft): readonly Request[] {
-  const timed = (['faults', 'script'] as const).flatMap((key) =>
-    draft
-      .entries(key, settings[key] as ActionSettings | readonly ActionSettings[])
-      .flatMap(({ entry, path }) => actionsOf(entry, path, system, draft).map((action) => ({ action, path }))),
+  const timed = timetableOf(settings, draft).flatMap(({ entry, path }) =>
+    actionsOf(entry, path, system, draft).map((action) => ({ action, path })),
   );
   const load = draft.entries('workload', settings.workload).map(({ path }, index): Request => {
     const { operation: name, issuers: node, arguments: args } = workload[index];

@@ -1,6 +1,6 @@
-import { type Path, type SourceSpot, spotOf, type Tree, treeAt } from '../tree.ts';
+import { type Path, type SourceSpot, type Tree, treeAt } from '../tree.ts';
 
-export interface WordPlace {
+interface WordPlace {
   readonly path: Path;
   readonly spot: SourceSpot;
 }
@@ -12,27 +12,20 @@ export interface WordPlace {
 export function placeOfWord(root: Tree, path: Path, word: string): WordPlace {
   const tree = treeAt(root, path);
   if (tree === undefined) return placeOfWord(root, path.slice(0, -1), word);
-  return find(tree, path, word) ?? { path, spot: spotOf(root, path) };
+  const [first = { path, spot: tree.spot }] = placesOf(word, tree, path);
+  return first;
 }
 
-function find(tree: Tree, path: Path, word: string): WordPlace | null {
-  if (tree.kind === 'scalar') {
-    return withoutSpaces(String(tree.value)) === withoutSpaces(word) ? { path, spot: tree.spot } : null;
-  }
-  if (tree.kind === 'list') return first(tree.items, (item, index) => find(item, [...path, index], word));
-  return first([...tree.entries], ([key, { keySpot, tree: below }]) => {
-    const here = [...path, key];
-    return key === word ? { path: here, spot: keySpot } : find(below, here, word);
-  });
+function* placesOf(word: string, tree: Tree, path: Path): Generator<WordPlace> {
+  if (tree.kind === 'list') {
+    for (const [index, item] of tree.items.entries()) yield* placesOf(word, item, [...path, index]);
+  } else if (tree.kind === 'map') {
+    for (const [key, { keySpot, tree: below }] of tree.entries) {
+      if (key === word) yield { path: [...path, key], spot: keySpot };
+      yield* placesOf(word, below, [...path, key]);
+    }
+  } else if (withoutSpaces(String(tree.value)) === withoutSpaces(word)) yield { path, spot: tree.spot };
 }
 
 /** A range may be written with spaces: `0 - 9`. */
 const withoutSpaces = (text: string): string => text.replaceAll(' ', '');
-
-function first<T>(items: readonly T[], of: (item: T, index: number) => WordPlace | null): WordPlace | null {
-  for (const [index, item] of items.entries()) {
-    const found = of(item, index);
-    if (found !== null) return found;
-  }
-  return null;
-}

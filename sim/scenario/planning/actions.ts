@@ -1,13 +1,13 @@
 import type { System } from '../../contract/system.ts';
 import { isFault } from '../../faults/kinds.ts';
-import { labelOf } from '../label.ts';
 import { WHEN_KEYS } from '../language/actions.ts';
+import type { ScenarioSettings } from '../language/scenario.ts';
 import type { Action, FaultRate, Selector, TimedAction } from '../plan.ts';
 import type { Path } from '../tree.ts';
 import type { Draft } from './draft.ts';
 
 /** An entry of `faults` or `script` after parsing: a time, and one action by its name. */
-export interface ActionSettings extends Readonly<Record<string, unknown>> {
+interface ActionSettings extends Readonly<Record<string, unknown>> {
   readonly at?: number | undefined;
   readonly 'after-event'?: number | undefined;
   readonly rate?: number | undefined;
@@ -19,28 +19,26 @@ export interface ActionSettings extends Readonly<Record<string, unknown>> {
 
 type JoinSettings = number | { readonly count: number };
 
-export interface BuiltActions {
-  readonly actions: readonly TimedAction[];
-  readonly faultRates: readonly FaultRate[];
+interface PlannedActions {
+  readonly actions: readonly Omit<TimedAction, 'label'>[];
+  readonly faultRates: readonly Omit<FaultRate, 'label'>[];
+}
+
+/** The entries of `faults`, then those of `script`. */
+export function timetableOf(settings: ScenarioSettings, draft: Draft) {
+  return (['faults', 'script'] as const).flatMap((key) =>
+    draft.entries(key, settings[key] as ActionSettings | readonly ActionSettings[]),
+  );
 }
 
 /** The actions of an entry: several for a `scale` of several groups. */
-export function builtActions(entry: ActionSettings, path: Path, system: System, draft: Draft): BuiltActions {
-  const kind = kindOf(entry);
+export function plannedActions(entry: ActionSettings, path: Path, system: System, draft: Draft): PlannedActions {
   const place = draft.place(path);
-  const described = actionsOf(entry, path, system, draft).map((action) => ({
-    action,
-    label: labelOf(action),
-    place,
-  }));
+  const described = actionsOf(entry, path, system, draft).map((action) => ({ action, place }));
   const given = (['at', 'after-event', 'rate'] as const).filter((key) => entry[key] !== undefined);
   if (given.length !== 1) {
-    const scripted = path[0] === 'script';
-    draft.problems.value(
-      path,
-      given.length === 0 ? `${kind} without a time` : `${given.join(' and ')}`,
-      `exactly one of: at, after-event${scripted ? '' : ', rate'}`,
-    );
+    const found = given.length === 0 ? `${kindOf(entry)} without a time` : given.join(' and ');
+    draft.problems.value(path, found, `exactly one of: at, after-event${path[0] === 'script' ? '' : ', rate'}`);
   }
   for (const key of ['from', 'until'] as const) {
     if (entry[key] !== undefined && entry.rate === undefined)
@@ -62,7 +60,11 @@ function kindOf(entry: ActionSettings): string {
 
 export function actionsOf(entry: ActionSettings, path: Path, system: System, draft: Draft): readonly Action[] {
   const kind = kindOf(entry);
-  if (entry.scale !== undefined) return scalings(entry.scale, [...path, kind], system, draft);
+  if (entry.scale !== undefined) {
+    if (system.membership.scale === undefined)
+      draft.problems.key([...path, kind], 'scale', `an action of ${system.name}, which has no groups to scale`);
+    return Object.entries(entry.scale).map(([group, size]) => ({ kind: 'scale', group, size }));
+  }
   if (entry.join !== undefined) return [joinOf(entry.join)];
   const action = { kind, ...(entry[kind] as object) };
   return [isFault(action) ? action : operationOf(kind, entry, system)];
@@ -74,17 +76,6 @@ function joinOf(given: JoinSettings): Action {
   return { kind: 'join', arguments: rest, count };
 }
 
-function scalings(
-  groups: Readonly<Record<string, number>>,
-  path: Path,
-  system: System,
-  draft: Draft,
-): readonly Action[] {
-  if (system.membership.scale === undefined)
-    draft.problems.key(path, 'scale', `an action of ${system.name}, which has no groups to scale`);
-  return Object.entries(groups).map(([group, size]) => ({ kind: 'scale', group, size }));
-}
-
 function operationOf(kind: string, entry: Readonly<Record<string, unknown>>, system: System): Action {
   const { node, ...given } = entry[kind] as { readonly node: Selector; readonly do?: unknown };
   // In a `step`, `do` names the operation, unless the system has an operation called `step`.
@@ -94,15 +85,14 @@ function operationOf(kind: string, entry: Readonly<Record<string, unknown>>, sys
   return { kind: 'operation', name: String(name), node, arguments: args };
 }
 
-/** When the last fault ends, timed or by rate; null if there are none. */
-export function lastDisturbanceUs({ actions, faultRates }: BuiltActions): number | null {
-  const ends = [
+/** When each fault ends, timed or by rate. */
+export function disturbanceEnds({ actions, faultRates }: PlannedActions): readonly number[] {
+  return [
     ...actions
       .filter((timed) => timed.action.kind !== 'operation' && timed.afterEvent === null)
       .map((timed) => timed.atUs + lastsUs(timed.action)),
     ...faultRates.filter((rate) => rate.perSecond > 0).map((rate) => rate.untilUs + lastsUs(rate.action)),
   ];
-  return ends.length === 0 ? null : Math.max(...ends);
 }
 
 function lastsUs(action: Action): number {

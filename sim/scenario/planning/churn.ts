@@ -1,4 +1,5 @@
 import { sessionsIn } from '../../files/sessions.ts';
+import { tableOf } from '../../files/table.ts';
 import { meanUs } from '../../random/equilibrium.ts';
 import { formatDuration } from '../../time.ts';
 import type { ScenarioSettings } from '../language/scenario.ts';
@@ -44,12 +45,12 @@ function checkEquilibrium({ sessions, from = 0 }: ChurnSettings, path: Path, dra
 
 /** The sessions of each participant in the file. */
 function tracedProcesses(file: string, path: Path, draft: Draft): readonly TracedProcess[] {
-  const table = draft.table(path, file);
-  if (table === null) return [];
+  const text = draft.content(path, file);
+  if (text === null) return [];
   const { problems, durationUs } = draft;
-  const { participants, form } = sessionsIn(table, durationUs, (row, cell, expected) =>
-    problems.cell(row, cell, expected),
-  );
+  const table = tableOf(file, text);
+  if (table.rows.length === 0) problems.value(path, null, `${file} has no rows`);
+  const { participants, form } = sessionsIn(table, durationUs, problems.cell.bind(problems));
   draft.files.push({ file, form });
   const isLate = participants.every(({ changesUs }) => changesUs[0] >= durationUs);
   if (isLate && problems.none && participants.length > 0)

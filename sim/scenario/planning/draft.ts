@@ -1,9 +1,9 @@
-import { type Table, tableOf } from '../../files/table.ts';
 import { formatDuration } from '../../time.ts';
 import { contentOf } from '../data.ts';
+import type { ScenarioSettings } from '../language/scenario.ts';
 import type { Place, ReadFile } from '../plan.ts';
 import { type Problems, shown } from '../problem.ts';
-import { type Path, plainOf, spotOf, type Tree, treeAt } from '../tree.ts';
+import { type Path, plainAt, spotOf, type Tree, treeAt } from '../tree.ts';
 import { isEarlier } from '../version.ts';
 
 /** A scenario that fits the schema, while its parts are checked against each other. */
@@ -13,46 +13,24 @@ export class Draft {
   readonly durationUs: number;
   /** What was found in the files that the scenario names. */
   readonly files: ReadFile[];
-  private readonly data: Readonly<Record<string, string>>;
-  private readonly version: string | null;
+  private readonly settings: ScenarioSettings;
 
-  /**
-   * @param data the content of files, by the names that the scenario has for them.
-   * @param version the version of Peerscope whose run it is; null for this one.
-   */
-  constructor(
-    root: Tree,
-    problems: Problems,
-    durationUs: number,
-    data: Readonly<Record<string, string>>,
-    files: ReadFile[],
-    version: string | null,
-  ) {
+  constructor(root: Tree, settings: ScenarioSettings, files: ReadFile[], problems: Problems) {
     this.root = root;
-    this.problems = problems;
-    this.durationUs = durationUs;
-    this.data = data;
+    this.settings = settings;
+    this.durationUs = settings.duration;
     this.files = files;
-    this.version = version;
+    this.problems = problems;
   }
 
   /** Whether the run should be as it was before this version of Peerscope. */
   isBefore(version: string): boolean {
-    return this.version !== null && isEarlier(this.version, version);
+    return this.settings.version !== undefined && isEarlier(this.settings.version, version);
   }
 
   /** The content of the file that the scenario names at this path; null if it is missing. */
   content(path: Path, file: string): string | null {
-    return contentOf(this.data, file, path, this.problems);
-  }
-
-  /** The table in that file; null if it is missing. */
-  table(path: Path, file: string): Table | null {
-    const content = this.content(path, file);
-    if (content === null) return null;
-    const table = tableOf(file, content);
-    if (table.rows.length === 0) this.problems.value(path, null, `${file} has no rows`);
-    return table;
+    return contentOf(this.settings.data, file, path, this.problems);
   }
 
   /** The place of an entry in the file; null if it comes from an override. */
@@ -63,8 +41,7 @@ export class Draft {
 
   /** The value at a path as the user wrote it; undefined if there is none. */
   written(path: Path): unknown {
-    const tree = treeAt(this.root, path);
-    return tree === undefined ? undefined : plainOf(tree);
+    return plainAt(this.root, path);
   }
 
   says(path: Path): boolean {
@@ -84,11 +61,7 @@ export class Draft {
   }
 
   /** `from` and `until` of an entry, by default the whole run. */
-  window(
-    path: Path,
-    from: number | undefined,
-    until: number | undefined,
-  ): { readonly fromUs: number; readonly untilUs: number } {
+  window(path: Path, from: number | undefined, until: number | undefined) {
     const fromUs = from ?? 0;
     const untilUs = until ?? this.durationUs;
     if (untilUs > this.durationUs) this.contradiction([...path, 'until'], this.beforeTheEnd('at or before'));

@@ -73,11 +73,8 @@ function propertyRequirement(
 function beginning(since: Since, path: Path, lastFaultUs: number | null, draft: Draft): number | null {
   if (since.kind === 'instant') return since.us;
   if (lastFaultUs === null) {
-    draft.contradiction(
-      path,
-      'a deadline at a fixed time, because the scenario has no faults and no churn',
-      'for example: eventually by 5m',
-    );
+    const expected = 'a deadline at a fixed time, because the scenario has no faults and no churn';
+    draft.contradiction(path, expected, 'for example: eventually by 5m');
   }
   return lastFaultUs;
 }

@@ -1,4 +1,4 @@
-import type { Distribution } from '../../random/distributions.ts';
+import { networkOf } from '../defaults.ts';
 import type { NetworkSettings } from '../language/network.ts';
 import type { NetworkPlan, RegionsPlan } from '../plan.ts';
 import { ALL, hasRest } from '../selector.ts';
@@ -6,34 +6,21 @@ import { distancesPlan } from './distances.ts';
 import type { Draft } from './draft.ts';
 
 export function networkPlan(network: NetworkSettings, draft: Draft): NetworkPlan {
-  const { latency, loss, duplicate, bandwidth, local, requests, regions, links, rounds } = network;
+  const { latency, regions, rounds } = network;
   const distances = distancesPlan(network, draft);
   const former = draft.isBefore('0.4.0') ? 'queued' : 'shared';
-  const isInstant = (distribution: Distribution) => distribution.kind === 'constant' && distribution.us === 0;
-  if (rounds !== undefined && draft.says(['network', 'latency']) && !isInstant(latency)) {
-    draft.contradiction(
-      ['network', 'latency'],
-      'no latency together with `rounds`: in lock-step rounds messages take no time',
-    );
-  }
-  if (regions !== undefined && draft.says(['network', 'latency'])) {
-    draft.contradiction(['network', 'latency'], 'no latency together with `regions`, which set it for every pair');
-  }
+  const path = ['network', 'latency'];
+  const saysLatency = draft.says(path);
+  if (rounds !== undefined && saysLatency && !(latency.kind === 'constant' && latency.us === 0))
+    draft.contradiction(path, 'no latency together with `rounds`: in lock-step rounds messages take no time');
+  if (regions !== undefined && saysLatency)
+    draft.contradiction(path, 'no latency together with `regions`, which set it for every pair');
   return {
-    latency: distances === null || draft.says(['network', 'latency']) ? latency : { kind: 'constant', us: 0 },
+    ...networkOf(network),
+    latency: distances === null || saysLatency ? latency : { kind: 'constant', us: 0 },
     distances,
-    loss,
-    bursts: network.bursts ?? null,
-    duplicate,
-    bandwidth: bandwidth ?? null,
     ...((network.transfers ?? former) === 'queued' ? { transfers: 'queued' } : {}),
-    access: [network.access].flat(),
-    nat: network.nat ?? null,
-    localLatency: local,
-    requests: { transport: requests.transport, rtoUs: requests.rto, retries: requests.retries },
     regions: regions === undefined ? null : regionsPlan(regions, draft),
-    links,
-    roundUs: rounds ?? null,
   };
 }
 
@@ -44,15 +31,10 @@ function regionsPlan(regions: NonNullable<NetworkSettings['regions']>, draft: Dr
     if (names.indexOf(name) < index)
       draft.contradiction([...path, 'names', index], 'a name that no earlier region has');
   });
-  if (latency.length !== names.length)
-    draft.problems.value([...path, 'latency'], `${latency.length} rows`, `${names.length}, one for each region`);
-  latency.forEach((row, index) => {
-    if (row.length === names.length) return;
-    draft.problems.value(
-      [...path, 'latency', index],
-      `${row.length} latencies`,
-      `${names.length}, one for each region`,
-    );
+  const oneEach = `${names.length}, one for each region`;
+  if (latency.length !== names.length) draft.problems.value([...path, 'latency'], `${latency.length} rows`, oneEach);
+  latency.forEach(({ length }, index) => {
+    if (length !== names.length) draft.problems.value([...path, 'latency', index], `${length} latencies`, oneEach);
   });
   const placed = Object.entries(placement).map(([name, who]) => {
     const here = [...path, 'placement', name];

@@ -1,12 +1,13 @@
-import { type Participant, SetupError, type System } from '../../contract/system.ts';
+import type { Traits } from '../../contract/system.ts';
+import { SetupError, type System } from '../../contract/system.ts';
 import { formatDuration } from '../../time.ts';
 import { MAX_LOOKS } from '../bounds.ts';
-import { defaultSampleUs } from '../defaults.ts';
 import { argumentsIn, type WorkloadSettings } from '../language/activity.ts';
 import type { ScenarioSettings } from '../language/scenario.ts';
 import type { Plan, WorkloadPlan } from '../plan.ts';
+import { type Configuration, configured, type PlanParts, planWith } from '../plan-of.ts';
 import type { Path } from '../tree.ts';
-import { type ActionSettings, builtActions, lastDisturbanceUs } from './actions.ts';
+import { disturbanceEnds, plannedActions, timetableOf } from './actions.ts';
 import { churnPlan } from './churn.ts';
 import type { Draft } from './draft.ts';
 import { expectations } from './expect.ts';
@@ -14,32 +15,29 @@ import { networkPlan } from './network.ts';
 import { participantsOf } from './participants.ts';
 
 /** Makes a plan from the parsed scenario. Contradictions are added to the draft's problems. */
-export function builtPlan(system: System, settings: ScenarioSettings, draft: Draft): Plan {
-  const faults = draft.entries<ActionSettings>('faults', settings.faults as readonly ActionSettings[] | ActionSettings);
-  const script = draft.entries<ActionSettings>('script', settings.script as readonly ActionSettings[] | ActionSettings);
-  const built = [...faults, ...script].map(({ entry, path }) => builtActions(entry, path, system, draft));
-  const actions = built.flatMap((each) => each.actions);
-  const faultRates = built.flatMap((each) => each.faultRates);
+export function planFromSettings(system: System, settings: ScenarioSettings, draft: Draft): Plan {
+  const timed = timetableOf(settings, draft).map(({ entry, path }) => plannedActions(entry, path, system, draft));
+  const actions = timed.flatMap((each) => each.actions);
+  const faultRates = timed.flatMap((each) => each.faultRates);
   const churn = draft.entries('churn', settings.churn).map(({ entry, path }) => churnPlan(entry, path, draft));
-  const ends = [lastDisturbanceUs({ actions, faultRates }), ...churn.map((each) => each.untilUs)].filter(
-    (us) => us !== null,
-  );
+  const ends = [...disturbanceEnds({ actions, faultRates }), ...churn.map((each) => each.untilUs)];
+  const lastFaultUs = ends.length === 0 ? null : Math.max(...ends);
   checkLooks('sample', settings.sample, draft);
   checkLooks('check', settings.check, draft);
-  const participants = participantsOf(settings.participants ?? {}, draft);
-  const lastFaultUs = ends.length === 0 ? null : Math.max(...ends);
-  return {
-    system,
+  const setup = {
     variant: settings.variant,
-    ...configured(system, settings, participants, draft),
+    traits: settings.traits as Traits,
     nodes: settings.nodes ?? null,
-    participants,
-    seed: String(settings.seed),
+    participants: participantsOf(settings.participants ?? {}, draft),
+  };
+  const plan = planWith(system, configurationOf(system, settings, setup, draft), {
+    ...setup,
+    seed: settings.seed,
     durationUs: settings.duration,
     network: networkPlan(settings.network, draft),
     churn,
     workload: draft
-      .entries<WorkloadEntry>('workload', settings.workload as readonly WorkloadEntry[] | WorkloadEntry)
+      .entries('workload', settings.workload as readonly LoadByOperation[] | LoadByOperation)
       .map(({ entry, path }) => workloadPlan(entry, path, draft)),
     actions,
     faultRates,
@@ -49,28 +47,18 @@ export function builtPlan(system: System, settings: ScenarioSettings, draft: Dra
       .flatMap(({ entry, path }) => expectations(entry, path, lastFaultUs, draft)),
     check: settings.check,
     strict: settings.strict,
-    sampleUs: settings.sample ?? defaultSampleUs(settings.duration, settings.nodes ?? participants.length),
+    ...(settings.sample === undefined ? {} : { sampleUs: settings.sample }),
     measureFromUs: draft.instant(['measure', 'from'], settings.measure.from),
-    ...(draft.files.length === 0 ? {} : { files: draft.files }),
-  };
+  });
+  return draft.files.length === 0 ? plan : { ...plan, files: draft.files };
 }
 
-function configured(
-  system: System,
-  settings: ScenarioSettings,
-  participants: readonly Participant[],
-  draft: Draft,
-): Pick<Plan, 'config' | 'made'> {
-  const traits = { ...system.variants[settings.variant].traits, ...definedIn(settings.traits) };
-  const setup = { variant: settings.variant, nodes: settings.nodes ?? null, participants };
+function configurationOf(system: System, settings: ScenarioSettings, setup: PlanParts, draft: Draft): Configuration {
   const corrected = (system.corrections ?? []).filter(({ since }) => draft.isBefore(since));
   const former = Object.entries(Object.assign({}, ...corrected.map(({ formerly }) => formerly)));
-  const config = {
-    ...(settings.config as object),
-    ...Object.fromEntries(former.filter(([key]) => !draft.says(['config', key]))),
-  };
+  const unsaid = Object.fromEntries(former.filter(([key]) => !draft.says(['config', key])));
   try {
-    return { config: system.configure(config, traits, setup), made: { settings: config, traits } };
+    return configured(system, { ...(settings.config as object), ...unsaid }, setup);
   } catch (error) {
     if (!(error instanceof SetupError)) throw error;
     refuse(error, settings, draft);
@@ -101,16 +89,9 @@ function refuse({ message, participant }: SetupError, { config }: ScenarioSettin
   else problems.value(['config'], null, message);
 }
 
-function definedIn<T>(values: Readonly<Record<string, T | undefined>>): Readonly<Record<string, T>> {
-  return Object.fromEntries(
-    Object.entries(values).flatMap(([key, value]) => (value === undefined ? [] : [[key, value]])),
-  );
-}
+type LoadByOperation = Readonly<Record<string, WorkloadSettings>>;
 
-/** The name of an operation, and its load. */
-type WorkloadEntry = Readonly<Record<string, WorkloadSettings>>;
-
-function workloadPlan(entry: WorkloadEntry, path: Path, draft: Draft): WorkloadPlan {
+function workloadPlan(entry: LoadByOperation, path: Path, draft: Draft): WorkloadPlan {
   const [operation] = Object.keys(entry);
   const settings = entry[operation];
   const here = [...path, operation];
