@@ -23,10 +23,7 @@ export function withChecks<P extends ProtocolTypes, Settings>(
     if (isNames(checks)) continue;
     for (const [name, check] of Object.entries(checks)) {
       if (Object.hasOwn(properties, name)) throw new Error(`${system.name} already has a property "${name}"`);
-      properties[name] = {
-        description: 'A property of the test.',
-        check: check as Property<P>['check'],
-      };
+      properties[name] = { description: 'A property of the test.', check: check as Property<P>['check'] };
     }
   }
   return { ...system, properties };

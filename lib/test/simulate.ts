@@ -1,3 +1,4 @@
+import { indices } from '../../sim/collections.ts';
 import { violationOf } from '../../sim/contract/violation.ts';
 import { breakdownText } from '../../sim/engine/breakdown.ts';
 import { Simulation } from '../../sim/engine/simulation.ts';
@@ -71,7 +72,7 @@ export class Run<P extends ProtocolTypes = ProtocolTypes> {
   /** All processes, also those that have crashed or left, in the order of their addresses. */
   get nodes(): readonly ProcessView<P>[] {
     const { world } = this.simulation;
-    return Array.from({ length: world.size }, (_, address) => world.process(address));
+    return indices(world.size).map((address) => world.process(address));
   }
 
   /** The clients' operations, with outcomes and verdicts, in the order of their starts. */
@@ -113,7 +114,7 @@ export class Run<P extends ProtocolTypes = ProtocolTypes> {
 
   /** Why the first property in `expect` has failed, or '' if none has. For the message of an assertion. */
   why(): string {
-    const run = this.simulation as unknown as Simulation;
+    const run: Simulation = this.simulation;
     const [failure] = failuresOf(run);
     return failure === undefined ? '' : whyFails(planWithInjections(run), failure, eventBudget(3_000_000)).join('\n');
   }

@@ -13,6 +13,8 @@
  * it is optional in the order, and the search tries it last. The problem is NP-complete, so the
  * search (`search.ts`) has a budget; beyond it the answer is `undecided`.
  */
+
+import { firstIndex, groupBy } from '../collections.ts';
 import type { History, Recorded, SequentialModel } from './model.ts';
 import { findOrder } from './search.ts';
 
@@ -48,7 +50,7 @@ export function checkLinearizability<State, Operation, Outcome>(
   const order: number[] = [];
   let steps = 0;
   let undecided: Linearizability<Operation, Outcome> | null = null;
-  for (const [part, indices] of partsOf(model, history)) {
+  for (const [part, indices] of groupBy(history.keys(), (index) => model.part?.(history[index].operation) ?? '')) {
     const operations = indices.map((index) => history[index]);
     const found = findOrder(model, operations, budget);
     steps += found.steps;
@@ -59,20 +61,6 @@ export function checkLinearizability<State, Operation, Outcome>(
     else order.push(...found.order.map((index) => indices[index]));
   }
   return undecided ?? { kind: 'linearizable', order, steps };
-}
-
-function partsOf<State, Operation, Outcome>(
-  model: SequentialModel<State, Operation, Outcome>,
-  history: History<Operation, Outcome>,
-): ReadonlyMap<string, readonly number[]> {
-  const parts = new Map<string, number[]>();
-  for (const [index, { operation }] of history.entries()) {
-    const name = model.part?.(operation) ?? '';
-    const part = parts.get(name);
-    if (part === undefined) parts.set(name, [index]);
-    else part.push(index);
-  }
-  return parts;
 }
 
 interface Core<Operation, Outcome> {
@@ -115,14 +103,8 @@ function shortestPrefix<Operation, Outcome>(
   violated: (candidate: History<Operation, Outcome>) => boolean,
 ): History<Operation, Outcome> {
   const ends = history.flatMap(({ end }) => (end === null ? [] : [end])).sort((a, b) => a - b);
-  let low = 0;
-  let high = ends.length - 1;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (violated(prefixUntil(history, ends[middle]))) high = middle;
-    else low = middle + 1;
-  }
-  const shortest = prefixUntil(history, ends[low] ?? 0);
+  const first = firstIndex(ends.length - 1, (index) => violated(prefixUntil(history, ends[index])));
+  const shortest = prefixUntil(history, ends[first] ?? 0);
   return violated(shortest) ? shortest : history;
 }
 

@@ -78,13 +78,10 @@ const GAVE_UP: Violation = {
   gaveUp: true,
 };
 
-function recordedOf<Operation extends Kinded, Outcome extends Kinded>({
-  id,
-  operation,
-  outcome,
-  startUs,
-  endUs,
-}: OperationRecord<Asked<Operation, Outcome>>): Identified<Operation, Outcome> {
+function recordedOf<Operation extends Kinded, Outcome extends Kinded>(
+  record: OperationRecord<Asked<Operation, Outcome>>,
+): Identified<Operation, Outcome> {
+  const { id, operation, outcome, startUs, endUs } = record;
   return { id, operation, outcome, start: startUs, end: outcome === null ? null : endUs };
 }
 

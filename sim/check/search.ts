@@ -48,6 +48,7 @@ export function findOrder<State, Operation, Outcome>(
   // last.
   const instants = completed.map((index, i) => (isRead[i] ? 0 : (history[index].guess ?? history[index].end!)));
   const optionalInstants = optional.map((index) => history[index].guess ?? Number.MAX_VALUE);
+  const indexOf = (pick: number) => (pick >= 0 ? completed[pick] : optional[-1 - pick]);
   const instantOf = (pick: number) => (pick >= 0 ? instants[pick] : optionalInstants[-1 - pick]);
   const frontier = (taken: number, early: readonly number[], added: readonly number[]): number[] =>
     candidatesOf(history, completed, optional, taken, early, added).sort((a, b) => instantOf(a) - instantOf(b));
@@ -63,7 +64,7 @@ export function findOrder<State, Operation, Outcome>(
   while (stack.length > 0) {
     const frame = stack[stack.length - 1];
     if (frame.taken === completed.length)
-      return { kind: 'linearizable', order: orderOf(stack, completed, optional), steps };
+      return { kind: 'linearizable', order: stack.slice(1).map(({ pick }) => indexOf(pick)), steps };
     if (frame.next === frame.candidates.length) {
       if (frame.candidates.length > 1) failed.add(keyOf(frame));
       stack.pop();
@@ -72,7 +73,7 @@ export function findOrder<State, Operation, Outcome>(
     if (steps >= budget) return { kind: 'undecided', steps };
     steps++;
     const pick = frame.candidates[frame.next++];
-    const { operation, outcome } = history[pick >= 0 ? completed[pick] : optional[-1 - pick]];
+    const { operation, outcome } = history[indexOf(pick)];
     const state = model.step(frame.state, operation, outcome);
     if (state === null) continue;
     const { taken, early, added } =
@@ -113,10 +114,7 @@ function candidatesOf<Operation, Outcome>(
   return candidates;
 }
 
-function advance(
-  frame: { readonly taken: number; readonly early: readonly number[]; readonly added: readonly number[] },
-  pick: number,
-) {
+function advance(frame: Frame<unknown>, pick: number) {
   if (pick !== frame.taken) return { taken: frame.taken, early: insertSorted(frame.early, pick), added: frame.added };
   let taken = pick + 1;
   while (frame.early.includes(taken)) taken++;
@@ -125,12 +123,4 @@ function advance(
 
 function insertSorted(numbers: readonly number[], number: number): readonly number[] {
   return [...numbers, number].sort((a, b) => a - b);
-}
-
-function orderOf<State>(
-  stack: readonly Frame<State>[],
-  completed: readonly number[],
-  optional: readonly number[],
-): number[] {
-  return stack.slice(1).map(({ pick }) => (pick >= 0 ? completed[pick] : optional[-1 - pick]));
 }

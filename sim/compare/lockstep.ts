@@ -1,19 +1,10 @@
-/**
- * Plays two runs side by side, event by event, up to the first event at which their fingerprints
- * differ. Then the last event and the world of each run can be compared.
- *
- * Playing them in turns also finds runs that share hidden state, such as a counter of a module or a
- * cache: they soon differ.
- */
-
-import type { Effect } from '../contract/effect.ts';
-import type { Address } from '../contract/protocol-types.ts';
 import type { ObservedEvent } from '../engine/observer.ts';
 import { Simulation } from '../engine/simulation.ts';
 import type { Recording } from '../recording/recording.ts';
 import { Replay } from '../recording/replay.ts';
 import { type Trail, TrailRecorder } from '../recording/trail.ts';
 import type { Plan } from '../scenario/plan.ts';
+import type { FactOf } from '../steps/recorder.ts';
 import { type StepReader, StepRecorder } from '../steps/recorder.ts';
 
 /** A run that can be played event by event: of a plan, or of a recording. */
@@ -42,20 +33,12 @@ export function ofRecording(recording: Recording, plan: Plan): MakePlayable {
   };
 }
 
-/** One of the two runs. */
-export interface Side {
-  readonly simulation: Simulation;
-  /** The last event, and the start events of processes that it started. */
-  readonly last: readonly ObservedEvent[];
-  /** The effects of processes in the last event. */
-  readonly effects: readonly { readonly process: Address; readonly effect: Effect }[];
-}
-
 export class Lockstep {
   /** The number of the last event at which both runs are the same. */
   agreed = 0;
   diverged = false;
-  private readonly sides: readonly [OneSide, OneSide];
+  readonly left: Side;
+  readonly right: Side;
   private over = false;
   private readonly untilUs: number;
   private readonly trail = new TrailRecorder(CHECKS);
@@ -63,16 +46,9 @@ export class Lockstep {
   /** @param untilUs virtual time to stop at. */
   constructor(left: MakePlayable, right: MakePlayable, untilUs = Number.POSITIVE_INFINITY) {
     this.untilUs = untilUs;
-    this.sides = [new OneSide(left), new OneSide(right)];
+    this.left = new Side(left);
+    this.right = new Side(right);
     this.compare();
-  }
-
-  get left(): Side {
-    return this.sides[0];
-  }
-
-  get right(): Side {
-    return this.sides[1];
   }
 
   get finished(): boolean {
@@ -86,7 +62,7 @@ export class Lockstep {
 
   /** Plays at most this many events of each run. */
   play(atMost = Number.POSITIVE_INFINITY): void {
-    const [left, right] = this.sides;
+    const { left, right } = this;
     for (let played = 0; played < atMost && !this.finished; played++) {
       const went = left.step(this.untilUs);
       if (went !== right.step(this.untilUs)) this.diverged = true;
@@ -98,9 +74,9 @@ export class Lockstep {
   }
 
   private compare(): void {
-    const [left, right] = this.sides;
+    const { left, right } = this;
     const { fingerprint, events } = left.simulation;
-    if (events >= this.trail.next) this.trail.show(events, fingerprint);
+    this.trail.show(left.simulation);
     if (fingerprint === right.simulation.fingerprint && events === right.simulation.events) this.agreed = events;
     else this.diverged = true;
   }
@@ -109,10 +85,13 @@ export class Lockstep {
 /** Takes a megabyte. Runs with at most this many events are compared at every event. */
 export const CHECKS = 1 << 18;
 
-class OneSide implements Side {
+/** One of the two runs. */
+export class Side {
   readonly simulation: Simulation;
+  /** The last event, and the start events of processes that it started. */
   last: ObservedEvent[] = [];
-  effects: { process: Address; effect: Effect }[] = [];
+  /** The effects of processes in the last event. */
+  effects: FactOf<'effect'>[] = [];
   private readonly playable: Playable;
 
   constructor(make: MakePlayable) {

@@ -4,6 +4,7 @@
  * it compares the runs whenever time advances, not after each event.
  */
 
+import { indices } from '../collections.ts';
 import type { Address } from '../contract/protocol-types.ts';
 import type { Observer } from '../engine/observer.ts';
 import type { Simulation } from '../engine/simulation.ts';
@@ -95,8 +96,7 @@ export class StateComparison {
   }
 
   private everyProcess(): readonly Address[] {
-    const size = Math.max(this.left.simulation.world.size, this.right.simulation.world.size);
-    return Array.from({ length: size }, (_, address) => address);
+    return indices(Math.max(this.left.simulation.world.size, this.right.simulation.world.size));
   }
 }
 

@@ -21,10 +21,8 @@ export interface Track {
 export function trackOf(plan: Plan, untilUs = Number.POSITIVE_INFINITY, atMost = Number.POSITIVE_INFINITY): Track {
   const simulation = new Simulation(plan, { freeze: true });
   const maker = new TrailRecorder(CHECKS);
-  maker.show(simulation.events, simulation.fingerprint);
-  for (let played = 0; played < atMost && simulation.runUntil(untilUs, 1) === 1; played++) {
-    if (simulation.events >= maker.next) maker.show(simulation.events, simulation.fingerprint);
-  }
+  maker.show(simulation);
+  for (let played = 0; played < atMost && simulation.runUntil(untilUs, 1) === 1; played++) maker.show(simulation);
   const { events, nowUs, fingerprint } = simulation;
   return { events, us: nowUs, fingerprint, trail: maker.trail };
 }

@@ -50,7 +50,7 @@ export interface System<P extends ProtocolTypes = ProtocolTypes, J = unknown, Se
   readonly flaws?: Flaws;
   /** What its processes did wrong in earlier versions: a recording from then may differ because of it. */
   readonly corrections?: readonly Correction[];
-  /** Its picture. Default: the processes on a circle, and who asks whom. */
+  /** Its picture. Default: the processes on a circle, and the requests between them. */
   scene?(world: World<P>, judged: J, focus: SceneFocus<P>): Scene;
   /** The world in the system's own terms, for programs. Without a scene, a `CircleView` is drawn. */
   view(world: World<P>, judged: J, focus: ViewFocus): View;

@@ -1,5 +1,6 @@
 /** A sequence diagram for Mermaid (https://mermaid.js.org), which GitHub and many editors draw. */
 
+import { countEach } from '../collections.ts';
 import type { Address } from '../contract/protocol-types.ts';
 import type { Simulation } from '../engine/simulation.ts';
 import { answerOf, factText, nameOf, type TextContext, textContextOf, valueText } from '../steps/words.ts';
@@ -14,7 +15,8 @@ const MOST_CHARACTERS = 60;
 const ARROWS = { datagram: '-)', request: '->>', reply: '-->>' } as const;
 const LOST = '-x';
 
-interface Row {
+/** A message or a note of the diagram. */
+interface Statement {
   readonly us: number;
   /** The sender and the receiver, one process for a note, or none for a note over all. */
   readonly processes: readonly Address[];
@@ -33,7 +35,7 @@ export interface Diagram {
 export function mermaidDiagram(timeline: Timeline, simulation: Simulation): Diagram {
   const context = textContextOf(simulation);
   const isWanted = (process: Address) => timeline.only?.has(process) ?? true;
-  const rows = rowsOf(timeline, simulation, context).filter(({ processes }) => processes.every(isWanted));
+  const rows = rowsOf(timeline, simulation).filter(({ processes }) => processes.every(isWanted));
   const lanes = busiest(rows);
   // Notes need a lane too.
   if (lanes.length === 0) return { lines: ['sequenceDiagram', '  %% No messages'], rows: 0, leftOut: 0 };
@@ -50,27 +52,28 @@ export function mermaidDiagram(timeline: Timeline, simulation: Simulation): Diag
   return { lines, rows: shown.length, leftOut };
 }
 
-function line({ processes, arrow }: Row, lanes: readonly Address[]): string {
+function line({ processes, arrow }: Statement, lanes: readonly Address[]): string {
   const [from, to] = processes;
   if (to !== undefined) return `p${from}${arrow}p${to}`;
   return from === undefined ? `Note over p${lanes[0]},p${lanes.at(-1)}` : `Note over p${from}`;
 }
 
 /** The processes with the most rows, in order of address. */
-function busiest(rows: readonly Row[]): readonly Address[] {
-  const counts = new Map<Address, number>();
-  for (const process of rows.flatMap(({ processes }) => processes)) counts.set(process, (counts.get(process) ?? 0) + 1);
+function busiest(rows: readonly Statement[]): readonly Address[] {
+  const counts = countEach(rows.flatMap(({ processes }) => processes));
   const byCount = [...counts].sort(([, a], [, b]) => b - a).slice(0, MOST_PROCESSES);
   return byCount.map(([process]) => process).sort((a, b) => a - b);
 }
 
-function rowsOf(
-  { steps, losses, incidents, operations }: Timeline,
-  simulation: Simulation,
-  context: TextContext,
-): readonly Row[] {
-  const note = (us: number, process: Address, text: string): Row => ({ us, processes: [process], arrow: '', text });
-  const rows: Row[] = [
+function rowsOf({ steps, losses, incidents, operations }: Timeline, simulation: Simulation): readonly Statement[] {
+  const context = textContextOf(simulation);
+  const note = (us: number, process: Address, text: string): Statement => ({
+    us,
+    processes: [process],
+    arrow: '',
+    text,
+  });
+  const rows: Statement[] = [
     ...incidents.map(({ us, label }) => ({ us, processes: [], arrow: '', text: label })),
     ...operations.map(({ startUs, issuer, operation }) =>
       note(startUs, issuer, valueText('operation', operation, context)),
@@ -82,18 +85,15 @@ function rowsOf(
       arrow: LOST,
       text: `${valueText('message', message, context)} (${reason})`,
     })),
-    ...operations.map((record) =>
-      note(
-        record.endUs ?? record.startUs,
-        record.issuer,
-        `${record.judgement?.verdict ?? 'aborted'}${record.outcome === null ? '' : `: ${answerOf(record, simulation).text}`}`,
-      ),
-    ),
+    ...operations.map((record) => {
+      const answer = record.outcome === null ? '' : `: ${answerOf(record, simulation).text}`;
+      return note(record.endUs ?? record.startUs, record.issuer, `${record.judgement?.verdict ?? 'aborted'}${answer}`);
+    }),
   ];
   return rows.sort((a, b) => a.us - b.us);
 }
 
-function messageRow({ us, process, fact }: Step, context: TextContext): Row | null {
+function messageRow({ us, process, fact }: Step, context: TextContext): Statement | null {
   // Each lane begins with a start.
   if (fact.what === 'event' && fact.event.kind !== 'start')
     return { us, processes: [process], arrow: '', text: factText(fact, context) };

@@ -83,14 +83,14 @@ function kindOf({ fact }: Step): string {
 function timesOf(steps: readonly Step[]): ReadonlyMap<Step, { readonly ts: number; readonly dur: number }> {
   const times = new Map<Step, { ts: number; dur: number }>();
   /** The start of the last step of each process, in nanoseconds. */
-  const last = new Map<Address, { readonly ns: number; readonly step: Step }>();
+  const last = new Map<Address, { readonly ns: number; readonly time: { dur: number } }>();
   for (const step of steps) {
     const before = last.get(step.process);
     const ns = Math.max(step.us * 1_000, (before?.ns ?? -1) + 1);
-    const earlier = before === undefined ? undefined : times.get(before.step);
-    if (before !== undefined && earlier !== undefined) earlier.dur = Math.min(WIDTH_US, inUs(ns - before.ns));
-    times.set(step, { ts: inUs(ns), dur: WIDTH_US });
-    last.set(step.process, { ns, step });
+    if (before !== undefined) before.time.dur = Math.min(WIDTH_US, inUs(ns - before.ns));
+    const time = { ts: inUs(ns), dur: WIDTH_US };
+    times.set(step, time);
+    last.set(step.process, { ns, time });
   }
   return times;
 }
@@ -115,15 +115,8 @@ function* operationEvents(operations: readonly OperationRecord[], simulation: Si
       ...(judgement?.why === undefined ? {} : { why: judgement.why }),
       ...(outcome === null ? {} : { answer: answerOf(record, simulation).text }),
     };
-    yield {
-      ph: 'X',
-      name: valueText('operation', operation, context),
-      ts: startUs,
-      dur,
-      pid: pidOf(issuer),
-      tid,
-      args,
-    };
+    const name = valueText('operation', operation, context);
+    yield { ph: 'X', name, ts: startUs, dur, pid: pidOf(issuer), tid, args };
   }
 }
 

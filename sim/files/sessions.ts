@@ -5,6 +5,8 @@
  *     peer-a 2 600 3600 7200 14000   one participant in each line: the number of sessions, then their times
  *     # … node_name event_type event_start_time event_end_time    events of an archive, some of them sessions
  */
+
+import { groupBy, indices } from '../collections.ts';
 import { counted } from '../report/format.ts';
 import { parseDuration } from '../scenario/quantities.ts';
 import { dateIn, dateText, unixTimeIn } from './dates.ts';
@@ -34,17 +36,14 @@ const TIME = 'a time: a duration such as 90s or 1h30m, a number of seconds, or a
 export function sessionsIn(table: Table, endUs: number, wrong: Wrong): Sessions {
   const sessions = sessionsOf(table, wrong);
   const firstUs = firstDateOf(sessions);
-  const byName = new Map<string, [Session, number][]>();
-  for (const session of sessions) {
-    const { row, name, up } = session;
-    const upUs = timeIn(row.cells[up], firstUs);
-    if (upUs === null) wrong(row, up, TIME);
-    else if (byName.has(name)) byName.get(name)?.push([session, upUs]);
-    else byName.set(name, [[session, upUs]]);
-  }
-  const participants = Array.from(byName, ([name, its]) => {
+  const begun = sessions.flatMap((session) => {
+    const upUs = timeIn(session.row.cells[session.up], firstUs);
+    if (upUs === null) wrong(session.row, session.up, TIME);
+    return upUs === null ? [] : [{ ...session, upUs }];
+  });
+  const participants = [...groupBy(begun, ({ name }) => name)].map(([name, its]) => {
     const changesUs: number[] = [];
-    for (const [{ row, up, down }, upUs] of its.sort(([, a], [, b]) => a - b)) {
+    for (const { row, up, down, upUs } of its.sort((a, b) => a.upUs - b.upUs)) {
       const end = row.cells[down] ?? '';
       const downUs = isEmpty(end) && end !== '' ? Math.max(endUs, upUs + 1) : timeIn(end, firstUs);
       if (upUs < (changesUs.at(-1) ?? 0)) wrong(row, up, `a time after the last session of ${name}`);
@@ -94,12 +93,7 @@ function sessionsOf(table: Table, wrong: Wrong): readonly Session[] {
   }
   if (rows.every(({ cells }) => cells.length >= 4 && cells.length === 2 + 2 * Number(cells[1]))) {
     return rows.flatMap((row) =>
-      Array.from({ length: Number(row.cells[1]) }, (_, index) => ({
-        row,
-        name: row.cells[0],
-        up: 2 + 2 * index,
-        down: 3 + 2 * index,
-      })),
+      indices(Number(row.cells[1])).map((i) => ({ row, name: row.cells[0], up: 2 + 2 * i, down: 3 + 2 * i })),
     );
   }
   return rows.flatMap((row) => {

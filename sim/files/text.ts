@@ -2,6 +2,7 @@
  * The text in a file, as people's programs save it: UTF-8 or UTF-16, with or without a byte order mark,
  * with the line ends of any system. All files that people bring are read here.
  */
+import { firstIndex } from '../collections.ts';
 
 /** The file has no text that can be read for certain. The message says what it has instead. */
 export class NotText extends Error {
@@ -69,12 +70,7 @@ function firstWrongByte(bytes: Uint8Array): number {
       return false;
     }
   };
-  let right = 0;
-  for (let wrong = bytes.length + 1; wrong - right > 1; ) {
-    const middle = (right + wrong) >> 1;
-    if (isRight(middle, true)) right = middle;
-    else wrong = middle;
-  }
+  let right = firstIndex(bytes.length, (length) => !isRight(length + 1, true));
   // A letter that had begun there may be what is wrong.
   while (!isRight(right, false)) right--;
   return right;

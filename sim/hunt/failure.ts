@@ -6,11 +6,13 @@
  * with the same key probably show the same flaw. A hunt keeps the first run for each key, and the
  * shrinker keeps the key.
  */
+
+import { leavesOf } from '../collections.ts';
 import type { OperationRecord, World } from '../contract/world.ts';
-import { type Breakdown, breakdownText } from '../engine/breakdown.ts';
-import { violationAt, type Watch } from '../engine/monitors.ts';
+import { type Breakdown, breakdownText, errorText } from '../engine/breakdown.ts';
+import { violationAt } from '../engine/monitors.ts';
 import type { Simulation } from '../engine/simulation.ts';
-import { decide, isDecidedAtTheEnd, isMeantToBreak, type PropertyRequirement } from '../report/requirement.ts';
+import { decide, isDecidedAtTheEnd, isMeantToBreak } from '../report/requirement.ts';
 import type { Expectation, Requirement } from '../scenario/plan.ts';
 
 export interface Failure {
@@ -48,13 +50,8 @@ export function couldFail(simulation: Simulation): boolean {
   return simulation.plan.expect.some((expectation) => testIn(expectation, simulation) !== null);
 }
 
-interface PropertyTest {
-  readonly watch: Watch;
-  readonly requirement: PropertyRequirement;
-}
-
 /** Null if the expectation cannot fail in this run. */
-function testIn({ subject, requirement }: Expectation, simulation: Simulation): PropertyTest | null {
+function testIn({ subject, requirement }: Expectation, simulation: Simulation) {
   const watch = simulation.watches.find(({ name }) => name === subject.name);
   // A `sometimes` that never came true is a weakness of the scenario, not a flaw of the system.
   if (requirement.kind === 'bounds' || requirement.kind === 'sometimes' || watch === undefined || watch.holds === null)
@@ -98,37 +95,21 @@ function hasDeadline(requirement: Requirement, { plan }: Simulation): boolean {
 
 function brokenRule(breakdown: Breakdown, simulation: Simulation): Failure {
   const { rule, message, stack, timeUs, event } = breakdown;
-  return {
-    // The same message from two places is two flaws.
-    key: [`${rule}: ${kindOf(message, simulation)}`, ...stack.slice(0, 1)].join(' at '),
-    property: rule,
-    message: breakdownText(breakdown),
-    text: `${rule}: always`,
-    us: timeUs,
-    event,
-    sinceUs: timeUs,
-    kind: 'safety',
-  };
+  // The same message from two places is two flaws.
+  const key = [`${rule}: ${kindOf(message, simulation)}`, ...stack.slice(0, 1)].join(' at ');
+  return { key, property: rule, message: breakdownText(breakdown), text: `${rule}: always`, ...seenAt(timeUs, event) };
+}
+
+function seenAt(us: number, event: number): Pick<Failure, 'us' | 'event' | 'sinceUs' | 'kind'> {
+  return { us, event, sinceUs: us, kind: 'safety' };
 }
 
 /** An error of the engine as a failure. */
-export function defectOf(
-  error: unknown,
-  simulation: Pick<Simulation, 'world' | 'history' | 'nowUs' | 'events'> | null,
-): Failure {
-  const text = error instanceof Error ? error.message : String(error);
+export function defectOf(error: unknown, run: Simulation | null): Failure {
   // Another place in the run is still the same failure.
-  const message = text.replace(/ \(event \d+, at \d+ us, seed .*\)$/s, '');
-  return {
-    key: `${DEFECT}: ${kindOf(message, simulation)}`,
-    property: DEFECT,
-    message,
-    text: 'nothing throws',
-    us: simulation?.nowUs ?? 0,
-    event: simulation?.events ?? 0,
-    sinceUs: simulation?.nowUs ?? 0,
-    kind: 'safety',
-  };
+  const message = errorText(error).replace(/ \(event \d+, at \d+ us, seed .*\)$/s, '');
+  const key = `${DEFECT}: ${kindOf(message, run)}`;
+  return { key, property: DEFECT, message, text: 'nothing throws', ...seenAt(run?.nowUs ?? 0, run?.events ?? 0) };
 }
 
 /** Where `kindOf` looks for names. */
@@ -144,7 +125,7 @@ export interface Names {
  */
 export function kindOf(message: string, names: Names | null): string {
   const [line] = message.split('\n');
-  const fromClients = names === null ? NO_WORDS : namedByClients(names.history);
+  const fromClients = namedByClients(names?.history ?? []);
   const words = line
     .replace(/ \([^()]*\)/g, '')
     .replace(/(?<![\w.-])(?:\d+(?:\.\d+)?(?:us|ms|s|m|h))+(?![\w-])/g, '#')
@@ -155,7 +136,7 @@ export function kindOf(message: string, names: Names | null): string {
   return collapsed(collapsed(words.replace(/#(?: #)+/g, '#')));
 }
 
-function generic(word: string, names: Names | null, fromClients: ReadonlySet<string>): string {
+function generic(word: string, names: Names | null, fromClients: ReadonlySet<unknown>): string {
   return names?.world.named(word)?.role ?? (fromClients.has(word) || /\d/.test(word) ? '*' : word);
 }
 
@@ -164,21 +145,10 @@ function collapsed(text: string): string {
   return text.replace(/(\S+?)(?:(?:,| and|, and| →|;)? \1)+(?![\w#*])/g, '$1').replace(/(\S+) and # more/g, '$1');
 }
 
-const NO_WORDS: ReadonlySet<string> = new Set();
-
 /** How many operations to search for names: later ones rarely have new names. */
 const SEARCHED_OPERATIONS = 2000;
 
-function namedByClients(history: Names['history']): ReadonlySet<string> {
-  const words = new Set<string>();
-  for (const { operation } of history.slice(0, SEARCHED_OPERATIONS)) {
-    const { kind: _, ...rest } = operation;
-    gather(rest, words);
-  }
-  return words;
-}
-
-function gather(value: unknown, into: Set<string>): void {
-  if (typeof value === 'string') into.add(value);
-  else if (typeof value === 'object' && value !== null) for (const each of Object.values(value)) gather(each, into);
+function namedByClients(history: Names['history']): ReadonlySet<unknown> {
+  const searched = history.slice(0, SEARCHED_OPERATIONS);
+  return new Set(searched.flatMap(({ operation: { kind: _, ...rest } }) => leavesOf(rest)));
 }

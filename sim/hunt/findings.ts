@@ -39,13 +39,9 @@ export class HuntTally {
     if (couldFail) this.couldFail++;
     for (const failure of failures) {
       const known = this.byKey.get(failure.key);
-      const isFirst = known === undefined || seed < known.firstSeed;
-      this.byKey.set(failure.key, {
-        key: failure.key,
-        failure: isFirst ? failure : known.failure,
-        firstSeed: isFirst ? seed : known.firstSeed,
-        times: (known?.times ?? 0) + 1,
-      });
+      const first =
+        known === undefined || seed < known.firstSeed ? { key: failure.key, failure, firstSeed: seed } : known;
+      this.byKey.set(failure.key, { ...first, times: (known?.times ?? 0) + 1 });
     }
   }
 

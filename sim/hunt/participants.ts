@@ -1,6 +1,8 @@
 /** Runs with only some of the scenario's participants, because one of them may hide a flaw. */
+
+import { leavesOf } from '../collections.ts';
 import type { Random } from '../random/random.ts';
-import { isPlainMap, type Plain } from '../scenario/plain.ts';
+import { isPlainMap, mapIn, type Plain } from '../scenario/plain.ts';
 
 /**
  * Leaves out participants of the ordinary role, and makes their groups smaller. One stays, and
@@ -10,7 +12,7 @@ import { isPlainMap, type Plain } from '../scenario/plain.ts';
 export function withFewerParticipants(scenario: Plain, random: Random): Plain {
   const { participants, ...rest } = scenario;
   if (!isPlainMap(participants)) return scenario;
-  const entries = Object.entries(participants).map(([name, entry]) => [name, isPlainMap(entry) ? entry : {}] as const);
+  const entries = Object.entries(participants).map(([name, entry]) => [name, mapIn(entry)] as const);
   const ordinary = entries.filter(([, { role }]) => role === undefined);
   if (ordinary.length === 0) return scenario;
   const [one] = random.pick(ordinary);
@@ -39,5 +41,5 @@ function lastNamed(group: string, words: ReadonlySet<string>): number {
 }
 
 function wordsIn(value: unknown): readonly string[] {
-  return typeof value === 'object' && value !== null ? Object.values(value).flatMap(wordsIn) : [String(value)];
+  return leavesOf(value).map(String);
 }

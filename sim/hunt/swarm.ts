@@ -11,20 +11,25 @@
  * strengths and latencies are random, but never worse than in the scenario, which sets the limits
  * that a system must tolerate. Faults end early enough for deadlines that count from the last one.
  */
+
+import { mapValues } from '../collections.ts';
 import type { System } from '../contract/system.ts';
 import type { Random } from '../random/random.ts';
 import { Stream } from '../random/stream.ts';
 import { seedOf } from '../random/streams.ts';
+import { WHEN_KEYS } from '../scenario/language/actions.ts';
 import { type HuntSettings, hunt } from '../scenario/language/hunt.ts';
 import {
   durationOf,
   durationText,
   entriesOf,
   isPlainMap,
+  mapIn,
   meanOf,
   type Plain,
   probabilityOf,
   withKey,
+  withKeys,
   withPath,
 } from '../scenario/plain.ts';
 import type { Plan } from '../scenario/plan.ts';
@@ -90,13 +95,11 @@ function drawnFor(base: HuntBase, seed: string, systems: ReadonlyMap<string, Sys
   // The system may need all participants, and the rest of the scenario all nodes.
   const complete = withKey(varied, 'nodes', nodesWithin(base));
   const largest = withKey(varied, 'nodes', base.settings.nodes?.[1] ?? base.scenario.nodes);
-  return (
-    fitted(smaller, systems) ??
-    fitted(varied, systems) ??
-    fitted(complete, systems) ??
-    fitted(largest, systems) ??
-    varied
-  );
+  for (const candidate of [smaller, varied, complete, largest]) {
+    const fitting = fitted(candidate, systems);
+    if (fitting !== null) return fitting;
+  }
+  return varied;
 }
 
 /** As many nodes as in the scenario, or as close to that as the range allows. */
@@ -116,7 +119,7 @@ function variation(base: HuntBase, seed: string): Plain {
   }
   for (const [path, values] of Object.entries(settings.vary ?? {}))
     drawn = withPath(drawn, path.split('.'), random.pick(values));
-  drawn = withKey(drawn, 'network', network(isPlainMap(drawn.network) ? drawn.network : {}, settings, random));
+  drawn = withKey(drawn, 'network', network(mapIn(drawn.network), settings, random));
   drawn = withKey(drawn, 'workload', workload(entriesOf(drawn, 'workload'), base, random));
   return disturbed(drawn, base, random);
 }
@@ -166,11 +169,8 @@ function latency([least, most]: readonly [number, number], random: Random): unkn
 
 // --- Workload ---
 
-function workload(
-  entries: readonly Plain[],
-  { settings, quietClients, untilUs }: HuntBase,
-  random: Random,
-): readonly Plain[] {
+function workload(entries: readonly Plain[], base: HuntBase, random: Random): readonly Plain[] {
+  const { settings, quietClients, untilUs } = base;
   const [least, most] = settings.rates ?? [0.3, 3];
   const kept = entries.filter(() => !random.chance(0.2));
   return (kept.length > 0 ? kept : entries).map((entry) => {
@@ -186,7 +186,7 @@ function workload(
 // --- Faults and churn ---
 
 const UP_TO = 'up to';
-const WHEN = ['at', 'after-event', 'rate', 'from', 'until', UP_TO];
+const WHEN = [...WHEN_KEYS, UP_TO];
 
 /** The faults that a seed may have. Their times are drawn. */
 export function templatesOf({ scenario, settings }: HuntBase): readonly Plain[] {
@@ -209,7 +209,7 @@ function disturbed(scenario: Plain, base: HuntBase, random: Random): Plain {
   const churn = churns
     .filter((_, index) => isOn[templates.length + index])
     .map((entry) => churnFrom(entry, base, random));
-  return withKey(withKey(scenario, 'faults', faults), 'churn', churn);
+  return withKeys(scenario, { faults, churn });
 }
 
 function faultsFrom(template: Plain, { untilUs }: HuntBase, random: Random): readonly Plain[] {
@@ -244,7 +244,7 @@ function withoutAfter(value: unknown): unknown {
 function weakened(fault: unknown, random: Random): unknown {
   if (typeof fault === 'number' && Number.isInteger(fault) && fault > 1) return 1 + random.int(fault);
   if (!isPlainMap(fault)) return fewer(fault, random);
-  return Object.fromEntries(Object.entries(fault).map(([key, value]) => [key, weakenedPart(key, value, random)]));
+  return mapValues(fault, (value, key) => weakenedPart(key, value, random));
 }
 
 function weakenedPart(key: string, value: unknown, random: Random): unknown {
@@ -254,11 +254,10 @@ function weakenedPart(key: string, value: unknown, random: Random): unknown {
     case 'count':
       return typeof value === 'number' ? 1 + random.int(value) : value;
     case 'for':
+    case 'by':
       return scaledDuration(value, random.pick(STRENGTHS));
     case 'restart':
       return `after ${String(scaledDuration(withoutAfter(value), random.pick(STRENGTHS)))}`;
-    case 'by':
-      return scaledDuration(value, random.pick(STRENGTHS));
     case 'loss':
     case 'duplicate':
       return rounded(probabilityOf(value) * random.pick(STRENGTHS));
@@ -288,9 +287,7 @@ function earlier(written: unknown, untilUs: number): string {
 }
 
 function scaledRates(entry: Plain, keys: readonly string[], factor: number): Plain {
-  return Object.fromEntries(
-    Object.entries(entry).map(([key, value]) => [key, keys.includes(key) ? scaledRate(value, factor) : value]),
-  );
+  return mapValues(entry, (value, key) => (keys.includes(key) ? scaledRate(value, factor) : value));
 }
 
 function scaledRate(value: unknown, factor: number): unknown {

@@ -73,28 +73,27 @@ export function runPlan(
     for (let look = 1; look <= LOOKS; look++) {
       const untilUs = look === LOOKS ? plan.durationUs : Math.floor((plan.durationUs / LOOKS) * look);
       const room = atMost - simulation.events;
-      if (room <= 0 || runWithin(simulation, untilUs, room, hasTime) >= room)
-        return ended(simulation, failuresOf(simulation), true);
-      const failures = failuresOf(simulation);
-      if (failures.length > 0 && !toTheEnd) return ended(simulation, failures, false);
+      if (room <= 0 || runWithin(simulation, untilUs, room, hasTime) >= room) return ended(simulation, true);
+      if (!toTheEnd && failuresOf(simulation).length > 0) break;
     }
-    return ended(simulation, failuresOf(simulation), false);
+    return ended(simulation, false);
   } catch (error) {
     if (error instanceof OutOfTime) throw error;
     if (error instanceof SetupError) throw new ScenarioError([wrongSetup(error)]);
     const failure = defectOf(error, simulation);
-    return {
-      failures: [failure],
-      events: failure.event,
-      us: failure.us,
-      fingerprint: '',
-      cutShort: false,
-      couldFail: true,
-    };
+    const { event: events, us } = failure;
+    return { failures: [failure], events, us, fingerprint: '', cutShort: false, couldFail: true };
   }
 }
 
-function ended(simulation: Simulation, failures: readonly Failure[], cutShort: boolean): Trial {
+function ended(simulation: Simulation, cutShort: boolean): Trial {
   const { events, nowUs, fingerprint } = simulation;
-  return { failures, events, us: nowUs, fingerprint, cutShort, couldFail: couldFail(simulation) };
+  return {
+    failures: failuresOf(simulation),
+    events,
+    us: nowUs,
+    fingerprint,
+    cutShort,
+    couldFail: couldFail(simulation),
+  };
 }

@@ -1,7 +1,9 @@
 /** What a hunt varies from seed to seed, for its report. */
+
+import { indices } from '../collections.ts';
 import type { System } from '../contract/system.ts';
 import { Stream } from '../random/stream.ts';
-import { durationText, entriesOf, isPlainMap, type Plain } from '../scenario/plain.ts';
+import { durationText, entriesOf, isPlainMap, mapIn, type Plain } from '../scenario/plain.ts';
 import { SECOND } from '../time.ts';
 import { withFewerParticipants } from './participants.ts';
 import { faultIn, type HuntBase, highest, latencyRange, templatesOf } from './swarm.ts';
@@ -28,7 +30,7 @@ export interface Varied {
 
 export function variedBy(base: HuntBase): Varied {
   const { scenario, settings } = base;
-  const network = isPlainMap(scenario.network) ? scenario.network : {};
+  const network = mapIn(scenario.network);
   const range = latencyRange(network, settings);
   return {
     nodes: settings.nodes ?? null,
@@ -46,9 +48,7 @@ export function variedBy(base: HuntBase): Varied {
 /** Which ones are needed depends on the whole scenario, so a few draws show it. */
 function mayLackParticipants(scenario: Plain): boolean {
   const text = JSON.stringify(scenario);
-  return Array.from({ length: 20 }, (_, seed) => withFewerParticipants(scenario, new Stream(seed))).some(
-    (smaller) => JSON.stringify(smaller) !== text,
-  );
+  return indices(20).some((seed) => JSON.stringify(withFewerParticipants(scenario, new Stream(seed))) !== text);
 }
 
 function variedOperations(entries: readonly Plain[]): readonly string[] {

@@ -90,7 +90,7 @@ export function everyChoice<T>(act: (random: Choices) => T, hashOf: (result: T) 
     const result = act(random);
     results.push(result);
     const { sizes } = random;
-    const withValue = (draw: number, value: number) => [...picked, ...zeros(draw - picked.length), value];
+    const withValue = (draw: number, value: number) => [...picked, ...new Array(draw - picked.length).fill(0), value];
     const isDuration = (draw: number) =>
       [1, MOST_VALUES - 1].every((value) => hashOf(act(new Choices(withValue(draw, value)))) === hashOf(result));
     for (let draw = sizes.length - 1; draw >= picked.length; draw--) {
@@ -103,8 +103,4 @@ export function everyChoice<T>(act: (random: Choices) => T, hashOf: (result: T) 
   };
   tryFrom([]);
   return { results, truncated };
-}
-
-function zeros(count: number): readonly number[] {
-  return Array.from({ length: count }, () => 0);
 }

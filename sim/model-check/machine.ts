@@ -2,7 +2,10 @@
  * Runs one step of a process in the model, and carries out the effects of its machine: the same
  * ones as in the engine, but without time. The changes go into a draft of the next state.
  */
-import { type Step, startOf, stepOf } from '../contract/context.ts';
+
+import { mapValues } from '../collections.ts';
+import type { Mutable } from '../contract/context.ts';
+import { startOf, stepOf } from '../contract/context.ts';
 import type { Effect } from '../contract/effect.ts';
 import type { Input } from '../contract/input.ts';
 import type { Surroundings } from '../contract/machine.ts';
@@ -12,7 +15,7 @@ import type { Observation, OperationRecord } from '../contract/world.ts';
 import { freeName } from '../engine/members.ts';
 import type { Random } from '../random/random.ts';
 import type { Plan } from '../scenario/plan.ts';
-import type { ModelProcess, ModelRequest, ModelState } from './state.ts';
+import type { ModelProcess, ModelRequest, ModelState, ModelTimer } from './state.ts';
 import { ModelWorld } from './world.ts';
 
 export interface Setting {
@@ -21,8 +24,6 @@ export interface Setting {
   readonly nowUs: number;
 }
 
-type Open<T> = { -readonly [Key in keyof T]: T[Key] };
-
 /** A request's id is the sender's address times this, plus the number of its earlier requests. */
 const REQUESTS_PER_PROCESS = 1_000_000;
 
@@ -30,7 +31,7 @@ const REQUESTS_PER_PROCESS = 1_000_000;
 export class Draft {
   readonly setting: Setting;
   private readonly random: Random;
-  private readonly at: Open<ModelState>;
+  private readonly at: Mutable<ModelState>;
   private begun: boolean;
 
   constructor(from: ModelState, setting: Setting, random: Random, begun = true) {
@@ -49,7 +50,7 @@ export class Draft {
     return new ModelWorld(this.at, plan, nowUs);
   }
 
-  change(change: (at: Open<ModelState>) => Partial<ModelState>): void {
+  change(change: (at: Mutable<ModelState>) => Partial<ModelState>): void {
     Object.assign(this.at, change(this.at));
   }
 
@@ -59,7 +60,14 @@ export class Draft {
     const process = this.at.processes[address];
     if (process.status !== 'up') return;
     const machine = this.setting.plan.system.roles[process.role].machine;
-    this.take(process, stepOf(machine, process.state, input, this.surroundingsOf(address)));
+    const before = process.state;
+    const { state: after, effects } = stepOf(machine, before, input, this.surroundingsOf(address));
+    if (after !== before) {
+      this.put({ ...process, state: after });
+      if (this.setting.plan.system.judge.watches?.(before, after))
+        this.observe({ kind: 'changed', address, before, after });
+    }
+    this.perform(address, effects);
   }
 
   start(address: Address): void {
@@ -74,16 +82,6 @@ export class Draft {
 
   private surroundingsOf(self: Address): Surroundings<ProtocolTypes> {
     return { self, nowUs: this.setting.nowUs, config: this.setting.plan.config, random: this.random };
-  }
-
-  private take(process: ModelProcess, { state, effects }: Step<ProtocolTypes>): void {
-    const before = process.state;
-    if (state !== before) {
-      this.put({ ...this.at.processes[process.address], state });
-      if (this.setting.plan.system.judge.watches?.(before, state))
-        this.observe({ kind: 'changed', address: process.address, before, after: state });
-    }
-    this.perform(process.address, effects);
   }
 
   private observe(seen: Observation): void {
@@ -145,7 +143,7 @@ export class Draft {
     if (exits) this.end(address, 'gone');
   }
 
-  private put(process: ModelProcess): void {
+  put(process: ModelProcess): void {
     this.at.processes = this.at.processes.with(process.address, process);
   }
 
@@ -170,7 +168,7 @@ export class Draft {
   }
 
   /** The error of a request to a dead process. */
-  get refusal(): 'refused' | 'timeout' {
+  private get refusal(): 'refused' | 'timeout' {
     return this.setting.plan.network.requests.transport === 'tcp' ? 'refused' : 'timeout';
   }
 
@@ -242,9 +240,7 @@ export class Draft {
     const overTcp = this.setting.plan.network.requests.transport === 'tcp';
     this.put({ ...process, status, timers: [] });
     this.at.messages = this.at.messages.filter(({ to }) => to !== address);
-    this.at.groups = Object.fromEntries(
-      Object.entries(this.at.groups).map(([name, members]) => [name, members.filter((each) => each !== address)]),
-    );
+    this.at.groups = mapValues(this.at.groups, (members) => members.filter((each) => each !== address));
     this.at.requests = this.at.requests
       .filter(({ from }) => from !== address)
       .map((request) => {
@@ -260,7 +256,7 @@ export class Draft {
     this.observe({ kind: 'stopped', address, status });
   }
 
-  hasReply(id: RequestId): boolean {
+  private hasReply(id: RequestId): boolean {
     return this.at.messages.some((message) => message.kind === 'reply' && message.id === id);
   }
 
@@ -289,10 +285,7 @@ export class Draft {
   }
 }
 
-function byKind(
-  a: { readonly timer: Kinded; readonly id: number },
-  b: { readonly timer: Kinded; readonly id: number },
-): number {
+export function byKind(a: ModelTimer, b: ModelTimer): number {
   if (a.timer.kind !== b.timer.kind) return a.timer.kind < b.timer.kind ? -1 : 1;
   return a.id - b.id;
 }

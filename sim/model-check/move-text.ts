@@ -1,12 +1,13 @@
 /** Texts for the moves of a path. */
 import type { Kinded } from '../contract/protocol-types.ts';
 import { FAULTS } from '../faults/kinds.ts';
-import { nameOf, type TextContext, valueText } from '../steps/words.ts';
-import type { Model } from './moves.ts';
+import { messageLine, nameOf, type TextContext, valueText } from '../steps/words.ts';
+import type { Model, Move } from './moves.ts';
 import type { PathStep } from './search.ts';
 import { ModelWorld } from './world.ts';
 
-export function moveText({ before, move, after }: PathStep, model: Model): string {
+export function moveText(step: PathStep, model: Model): string {
+  const { before, move, after } = step;
   const { plan, nowUs } = model;
   const context: TextContext = { system: plan.system, world: new ModelWorld(after, plan, nowUs) };
   const name = (address: number) => nameOf(address, context);
@@ -15,13 +16,9 @@ export function moveText({ before, move, after }: PathStep, model: Model): strin
     case 'duplicate':
     case 'lose': {
       const { kind, from, to, message } = before.messages[move.message];
-      const verb = { datagram: 'tells', request: 'asks', reply: 'answers' }[kind];
-      const exchange = `${name(from)} ${verb} ${name(to)}: ${valueText('message', message, context)}`;
-      return move.kind === 'lose'
-        ? `lost: ${exchange}`
-        : move.kind === 'duplicate'
-          ? `${exchange} (first of two copies)`
-          : exchange;
+      const exchange = messageLine(kind, from, to, message, context);
+      if (move.kind === 'lose') return `lost: ${exchange}`;
+      return move.kind === 'duplicate' ? `${exchange} (first of two copies)` : exchange;
     }
     case 'fire': {
       const { timer } = before.processes[move.address].timers[move.timer];
@@ -35,27 +32,18 @@ export function moveText({ before, move, after }: PathStep, model: Model): strin
     case 'restart':
       return `${name(move.address)} starts again`;
     case 'act':
-      return actText(move.act, move.on, { before, move, after }, model, context);
+      return actText(move, step, model, context);
   }
 }
 
-function actText(
-  act: number,
-  on: readonly number[],
-  { before, after }: PathStep,
-  model: Model,
-  context: TextContext,
-): string {
+function actText({ act, on }: Move & { kind: 'act' }, { before, after }: PathStep, model: Model, context: TextContext) {
   const { action, label } = model.acts[act];
   const names = on.map((address) => nameOf(address, context));
   switch (action.kind) {
-    case 'join':
-      return `${
-        after.processes
-          .slice(before.processes.length)
-          .map(({ name }) => name)
-          .join(', ') || 'no process'
-      } joins`;
+    case 'join': {
+      const newcomers = after.processes.slice(before.processes.length).map(({ name }) => name);
+      return `${newcomers.join(', ') || 'no process'} joins`;
+    }
     case 'operation': {
       const issued = after.operations.find(({ record }) => record.id === act)?.record.operation;
       return `${names.join(', ')} is asked: ${issued === undefined ? action.name : valueText('operation', issued as Kinded, context)}`;

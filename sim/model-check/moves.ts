@@ -1,11 +1,12 @@
 /** The possible moves in a state of the model, and the states that they lead to. */
 import type { Address } from '../contract/protocol-types.ts';
-import { type OperationDraw, SetupError } from '../contract/system.ts';
+import { SetupError } from '../contract/system.ts';
 import { FAULTS } from '../faults/kinds.ts';
 import type { Action, Place, Selector } from '../scenario/plan.ts';
 import { type Choices, everyChoice } from './choices.ts';
 import { Draft, type Setting } from './machine.ts';
 import { type ModelMessage, type ModelState, stateHash } from './state.ts';
+import { ModelWorld } from './world.ts';
 
 /** An action of the scenario, which can happen once, at any time. */
 export interface Act {
@@ -97,7 +98,7 @@ function carryOut(draft: Draft, move: Move, model: Model, random: Choices): void
       const { timer } = process.timers[move.timer];
       const fired = { ...process.fired, [timer.kind]: (process.fired[timer.kind] ?? 0) + 1 };
       const timers = process.timers.toSpliced(move.timer, 1);
-      draft.change(({ processes }) => ({ processes: processes.with(move.address, { ...process, timers, fired }) }));
+      draft.put({ ...process, timers, fired });
       draft.hand(move.address, { kind: 'timer', timer });
       return;
     }
@@ -152,7 +153,7 @@ function restart(draft: Draft, address: Address, random: Choices): void {
   const { membership } = draft.setting.plan.system;
   const view = draft.world.process(address);
   const boot = membership.reboot === undefined ? view.boot : membership.reboot(draft.world, view, random);
-  draft.change(({ processes }) => ({ processes: processes.with(address, { ...processes[address], boot }) }));
+  draft.put({ ...draft.state.processes[address], boot });
   draft.start(address);
 }
 
@@ -167,14 +168,14 @@ function strike(draft: Draft, { action }: Act, { act, on }: Move & { kind: 'act'
     case 'operation': {
       const spec = system.operations[action.name];
       const [issuer] = on;
-      const draw: OperationDraw<never, unknown> = {
-        world: draft.world as never,
+      const draw = {
+        world: draft.world,
         judged: draft.state.judged,
         issuer,
         random,
-        index: (n) => random.int(n),
+        index: (n: number) => random.int(n),
       };
-      const operation = spec.make(action.arguments, draw as never);
+      const operation = spec.make(action.arguments, draw);
       if (operation !== null) draft.issue(spec, operation, issuer, act);
       return;
     }
@@ -191,20 +192,19 @@ function strike(draft: Draft, { action }: Act, { act, on }: Move & { kind: 'act'
 
 /** The processes that an action can affect now: one list for each possible choice. */
 function targetsOf(action: Action, at: ModelState, model: Model): readonly (readonly Address[])[] {
+  const world = new ModelWorld(at, model.plan, model.nowUs);
   switch (action.kind) {
     case 'join':
       return [[]];
     case 'operation': {
       const spec = model.plan.system.operations[action.name];
-      const world = new Draft(at, model, NO_CHOICES).world;
       return chosen(action.node, at, 'up').filter(
-        ([issuer]) => issuer !== undefined && (spec.issuable?.(world.process(issuer) as never) ?? true),
+        ([issuer]) => issuer !== undefined && (spec.issuable?.(world.process(issuer)) ?? true),
       );
     }
     default: {
       const { explored } = FAULTS[action.kind];
       if (explored === undefined || !('who' in action)) return [];
-      const world = new Draft(at, model, NO_CHOICES).world;
       const mayFail = (address: Address) =>
         !('guard' in action && action.guard) || (model.plan.system.membership.mayFail?.(world, address) ?? true);
       return chosen(action.who, at, explored === 'restart' ? 'down' : 'up').filter((on) => on.every(mayFail));
@@ -212,24 +212,14 @@ function targetsOf(action: Action, at: ModelState, model: Model): readonly (read
   }
 }
 
-const NO_CHOICES = null as never;
-
 /** `any` gives one list for each process. Other selectors give one list of all that match. */
 function chosen(selector: Selector, { processes }: ModelState, status: 'up' | 'down'): readonly (readonly Address[])[] {
   const candidates = processes.filter((process) => process.status === status);
   if (selector.some((term) => term.kind === 'any')) return candidates.map(({ address }) => [address]);
   const meant = candidates.filter(({ address, name, role, host }) =>
     selector.some((term) => {
-      switch (term.kind) {
-        case 'all':
-          return true;
-        case 'range':
-          return term.from <= address && address <= term.to;
-        case 'name':
-          return [name, host, role, String(address)].includes(term.name);
-        default:
-          return false;
-      }
+      if (term.kind === 'range') return term.from <= address && address <= term.to;
+      return term.kind === 'name' ? [name, host, role, String(address)].includes(term.name) : term.kind === 'all';
     }),
   );
   return meant.length === 0 ? [] : [meant.map(({ address }) => address)];

@@ -123,18 +123,14 @@ export class Search {
   }
 
   private deepen(): void {
-    if (this.next.length === 0) {
-      this.ending = 'covered';
-      return;
+    if (this.next.length === 0) this.ending = 'covered';
+    else if (this.depth === this.bounds.depth) this.ending = 'depth';
+    else {
+      this.depth++;
+      this.frontier = this.next;
+      this.next = [];
+      this.place = 0;
     }
-    if (this.depth === this.bounds.depth) {
-      this.ending = 'depth';
-      return;
-    }
-    this.depth++;
-    this.frontier = this.next;
-    this.next = [];
-    this.place = 0;
   }
 
   private attempt(state: ModelState, node: number, move: Move): void {

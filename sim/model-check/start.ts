@@ -7,7 +7,7 @@ import { MAX_JOINS } from '../scenario/bounds.ts';
 import { labelOf } from '../scenario/label.ts';
 import type { Plan } from '../scenario/plan.ts';
 import { formatDuration } from '../time.ts';
-import { Draft, type Setting } from './machine.ts';
+import { byKind, Draft, type Setting } from './machine.ts';
 import type { Act, Bounds, Model } from './moves.ts';
 import type { Allowance, ModelProcess, ModelState } from './state.ts';
 import { ModelWorld } from './world.ts';
@@ -100,13 +100,8 @@ function beginning(setting: Setting, left: Allowance): ModelState {
   const { nodes, participants, seed } = plan;
   const { setup } = new Streams(seed);
   const draft = new Draft({ ...NOTHING, left }, setting, setup, false);
-  const specs = plan.system.membership.populate(plan.config as never, {
-    nodes,
-    participants,
-    seed,
-    random: setup,
-    absent: new Set(),
-  });
+  const founding = { nodes, participants, seed, random: setup, absent: new Set<number>() };
+  const specs = plan.system.membership.populate(plan.config, founding);
   for (const spec of specs) draft.spawn(spec);
   for (const { address } of draft.state.processes) draft.start(address);
   draft.begin();
@@ -122,7 +117,7 @@ function stateOf(plan: Plan, afterUs: number, left: Allowance): ModelState {
     const { name, role, host } = simulation.world.process(address);
     const { status, incarnation, durable, boot } = state.fields;
     const timers = simulation.timersOf(address).map(({ timer, id }) => ({ timer, id }));
-    timers.sort((a, b) => (a.timer.kind === b.timer.kind ? a.id - b.id : a.timer.kind < b.timer.kind ? -1 : 1));
+    timers.sort(byKind);
     const known = { address, name, role, host, boot, status, incarnation, durable, timers };
     return { ...known, state: record.state, fired: {}, requestCount: 0 };
   });

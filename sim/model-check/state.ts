@@ -5,6 +5,8 @@
  * The model has no time, so it cannot show effects of waiting, and timers fire in any order. It
  * also has no latency, bandwidth or partitions. Every process has its own host.
  */
+
+import { cached } from '../collections.ts';
 import type { Address, Kinded, RequestId } from '../contract/protocol-types.ts';
 import type { OperationRecord, ProcessStatus } from '../contract/world.ts';
 
@@ -122,12 +124,8 @@ function sumOf(values: readonly object[]): Lanes {
   return [high, low];
 }
 
-const known = new WeakMap<object, Lanes>();
-
 /** Objects are shared between states, so the hash of each one is stored. */
-function lanesOf(value: object): Lanes {
-  const before = known.get(value);
-  if (before !== undefined) return before;
+const lanesOf = cached((value: object): Lanes => {
   const text = JSON.stringify(value);
   let high = 0x811c9dc5 | 0;
   let low = 0x2f0b4ac7 | 0;
@@ -137,7 +135,5 @@ function lanesOf(value: object): Lanes {
     low = Math.imul(low ^ code, 0x5bd1e995);
     low ^= low >>> 15;
   }
-  const lanes: Lanes = [high, low];
-  known.set(value, lanes);
-  return lanes;
-}
+  return [high, low];
+});

@@ -1,3 +1,4 @@
+import { cached } from '../collections.ts';
 import type { Address, ProtocolTypes } from '../contract/protocol-types.ts';
 import type { InFlight, OperationRecord, ProcessView, World } from '../contract/world.ts';
 import type { Plan } from '../scenario/plan.ts';
@@ -66,14 +67,8 @@ export class ModelWorld implements World {
   }
 }
 
-const views = new WeakMap<ModelProcess, ProcessView<ProtocolTypes>>();
-
 /** Always the same view for a process object, because judges compare views. */
-function viewOf(process: ModelProcess): ProcessView<ProtocolTypes> {
-  const known = views.get(process);
-  if (known !== undefined) return known;
+const viewOf = cached((process: ModelProcess): ProcessView => {
   const { address, name, role, host, status, incarnation, state, boot } = process;
-  const view = { address, name, role, host, status, incarnation, state, boot, startedAtUs: 0, stoppedAtUs: null };
-  views.set(process, view);
-  return view;
-}
+  return { address, name, role, host, status, incarnation, state, boot, startedAtUs: 0, stoppedAtUs: null };
+});

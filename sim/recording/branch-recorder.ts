@@ -1,16 +1,10 @@
-/**
- * Records a branch of the dashboard while the user plays it: plays the branch again from its
- * beginning, in small parts, up to the user's current place (`aim`). New injections and bookmarks
- * become new cues. If a cue that was already played changes, a new recorder is needed.
- */
-import type { ProtocolTypes } from '../contract/protocol-types.ts';
 import { Simulation } from '../engine/simulation.ts';
 import type { Plan } from '../scenario/plan.ts';
-import { type Cue, Recorder } from './recorder.ts';
+import { type Cue, mayPass, Recorder } from './recorder.ts';
 import type { HowEnded, Origin, Recording, Spot } from './recording.ts';
 
-export class BranchRecorder<P extends ProtocolTypes = ProtocolTypes> {
-  private readonly recorder: Recorder<P>;
+export class BranchRecorder {
+  private readonly recorder: Recorder;
   private cues: readonly Cue[] = [];
   private until: Spot = { event: 0, us: 0 };
   /** The number of cues that were played. */
@@ -18,7 +12,7 @@ export class BranchRecorder<P extends ProtocolTypes = ProtocolTypes> {
   /** Whether time has passed since the last event. */
   private hasPassed = false;
 
-  constructor(plan: Plan<P>, origin: Origin) {
+  constructor(plan: Plan, origin: Origin) {
     this.recorder = new Recorder(new Simulation(plan), origin);
   }
 
@@ -67,7 +61,7 @@ export class BranchRecorder<P extends ProtocolTypes = ProtocolTypes> {
       this.hasPassed = false;
       played++;
     }
-    if (simulation.events === event && this.mayPass(us)) {
+    if (simulation.events === event && mayPass(simulation, us)) {
       recorder.play(us);
       this.hasPassed = true;
     }
@@ -81,17 +75,12 @@ export class BranchRecorder<P extends ProtocolTypes = ProtocolTypes> {
   }
 
   private isAt({ event, us }: Spot): boolean {
-    return this.recorder.simulation.events >= event && !this.mayPass(us);
+    return this.recorder.simulation.events >= event && !mayPass(this.recorder.simulation, us);
   }
 
   private isPast({ event, us }: Spot): boolean {
     const { simulation } = this.recorder;
     return event < simulation.events || (event === simulation.events && this.hasPassed && us < simulation.nowUs);
-  }
-
-  private mayPass(us: number): boolean {
-    const { simulation } = this.recorder;
-    return us > simulation.nowUs && simulation.nextEventUs > us;
   }
 }
 

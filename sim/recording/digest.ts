@@ -1,12 +1,10 @@
-/** The last line of a recording: the SHA-256 of all bytes before it, to find accidental changes. */
-import { sha256 } from '@noble/hashes/sha2.js';
-import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
+import { hashOf } from '../scenario/hash.ts';
 
 const KEY = 'sha256: ';
 
 /** The text with its digest. @param body ends with a line feed. */
 export function withDigest(body: string): string {
-  return `${body}${KEY}${bytesToHex(sha256(utf8ToBytes(body)))}\n`;
+  return `${body}${KEY}${hashOf(body)}\n`;
 }
 
 export type DigestStatus = 'whole' | 'changed' | 'missing';

@@ -4,6 +4,7 @@
  */
 import { parse } from 'yaml';
 import { z } from 'zod';
+import { errorText } from '../engine/breakdown.ts';
 import { isFault } from '../faults/kinds.ts';
 import { roughTextOf, textOf } from '../files/text.ts';
 import { MAX_GROUP, MAX_JOINS } from '../scenario/bounds.ts';
@@ -14,7 +15,6 @@ import { digestStatus, withoutDigest } from './digest.ts';
 import { BY_TIME } from './recorder.ts';
 import {
   HOW_ENDED,
-  type HowEnded,
   LETTERS,
   RECORDING_FORMAT,
   RECORDING_HEADER,
@@ -46,35 +46,27 @@ export interface ReadOptions {
 
 /** @param file the name of the file, for messages. @throws RecordingError */
 export function readRecording(found: Uint8Array, file: string, options: ReadOptions = {}): Recording {
+  const flawed = (flaw: Flaw, what: string) => new RecordingError(file, flaw, what);
   const text = asWritten(found);
   const version = versionOf(text);
-  if (version === null) {
-    throw new RecordingError(
-      file,
-      'foreign',
-      `not a recording of Peerscope: expected the first line to be "${RECORDING_HEADER}${RECORDING_FORMAT}"`,
-    );
-  }
+  const header = `${RECORDING_HEADER}${RECORDING_FORMAT}`;
+  if (version === null)
+    throw flawed('foreign', `not a recording of Peerscope: expected the first line to be "${header}"`);
   if (version > RECORDING_FORMAT) {
-    throw new RecordingError(
-      file,
-      'future',
-      `a recording of format ${version}: this version reads format ${RECORDING_FORMAT}; you need a newer one`,
-    );
+    const known = `this version reads format ${RECORDING_FORMAT}; you need a newer one`;
+    throw flawed('future', `a recording of format ${version}: ${known}`);
   }
-  if (version < 1) throw new RecordingError(file, 'foreign', `there is no format ${version} of recordings`);
+  if (version < 1) throw flawed('foreign', `there is no format ${version} of recordings`);
   const isDraft = options.draft === true;
   const status = isDraft ? 'whole' : digestStatus(text);
-  if (status === 'missing') {
-    throw new RecordingError(
-      file,
-      'cut',
-      'the recording is incomplete: its last line should be the digest (sha256: …)',
-    );
+  if (status === 'missing')
+    throw flawed('cut', 'the recording is incomplete: its last line should be the digest (sha256: …)');
+  try {
+    textOf(found);
+  } catch (error) {
+    throw flawed('malformed', errorText(error));
   }
-  checkEncoding(found, file);
-  if (status === 'changed')
-    throw new RecordingError(file, 'changed', 'the recording was changed: its digest does not match its content');
+  if (status === 'changed') throw flawed('changed', 'the recording was changed: its digest does not match its content');
   return recordingOf(text, file, isDraft);
 }
 
@@ -95,14 +87,6 @@ function asWritten(bytes: Uint8Array): string {
 function versionOf(text: string): number | null {
   const found = /^peerscope-recording: (\d{1,6})\n/.exec(text);
   return found === null ? null : Number(found[1]);
-}
-
-function checkEncoding(bytes: Uint8Array, file: string): void {
-  try {
-    textOf(bytes);
-  } catch (error) {
-    throw new RecordingError(file, 'malformed', (error as Error).message);
-  }
 }
 
 // --- The content ---
@@ -174,57 +158,48 @@ const checks = z
       .max(MOST_CHECKS, { error: `expected at most ${MOST_CHECKS} checks` }),
   );
 
-const origin = {
+const ended = z.strictObject({ ...place, how: z.enum(HOW_ENDED) });
+const trail = z.strictObject({ every: z.int().min(1), checks });
+
+const content = z.strictObject({
   'peerscope-recording': z.literal(RECORDING_FORMAT),
   engine: z.string(),
   file: z.string(),
   seed: z.string().nullable(),
   overrides: z.array(z.string()),
-};
-const ended = z.strictObject({ ...place, how: z.enum(HOW_ENDED as [HowEnded, ...HowEnded[]]) });
-const trail = z.strictObject({ every: z.int().min(1), checks });
-
-const content = z.strictObject({
-  ...origin,
   ended,
-  moments: z.array(z.unknown()).transform((entries, context) => momentsFrom(entries, MOMENTS, context)),
+  moments: moments(injectionEntry, bookmarkEntry),
   trail,
   scenario: z.string(),
 });
 
-const draftContent = z.strictObject({
-  ...origin,
+const draftContent = content.extend({
   engine: z.string().default(''),
   seed: z.string().nullable().default(null),
   overrides: z.array(z.string()).default([]),
   ended: ended.default({ event: BY_TIME, us: Number.MAX_SAFE_INTEGER, how: 'complete', fingerprint: UNKNOWN }),
-  moments: z.array(z.unknown()).transform((entries, context) => momentsFrom(entries, DRAFT_MOMENTS, context)),
+  moments: moments(draftInjection, draftBookmark),
   trail: trail.default({ every: 1, checks: [] }),
   /** Empty for the text of `file`, which the caller must read. */
   scenario: z.string().default(''),
 });
 
-const MOMENTS = { injection: injectionEntry, bookmark: bookmarkEntry };
-const DRAFT_MOMENTS = { injection: draftInjection, bookmark: draftBookmark };
+type WrittenMoment = z.output<typeof injectionEntry> | z.output<typeof bookmarkEntry>;
 
-function momentsFrom(
-  entries: readonly unknown[],
-  schemas: typeof MOMENTS | typeof DRAFT_MOMENTS,
-  context: z.RefinementCtx,
-): RecordedMoment[] {
-  return entries.map((entry, index) => {
-    const isInjection = typeof entry === 'object' && entry !== null && 'inject' in entry;
-    const parsed = isInjection ? schemas.injection.safeParse(entry) : schemas.bookmark.safeParse(entry);
-    if (parsed.success) return momentOf(parsed.data);
-    for (const issue of parsed.error.issues)
-      context.addIssue({ code: 'custom', message: issue.message, path: [index, ...issue.path] });
-    return z.NEVER;
-  });
+/** No union: its issues would not say what is wrong with the kind that was meant. */
+function moments(ofInjection: z.ZodType<WrittenMoment>, ofBookmark: z.ZodType<WrittenMoment>) {
+  return z.array(
+    z.unknown().transform((entry, context) => {
+      const isInjection = typeof entry === 'object' && entry !== null && 'inject' in entry;
+      const parsed = (isInjection ? ofInjection : ofBookmark).safeParse(entry);
+      if (parsed.success) return momentOf(parsed.data);
+      for (const { message, path } of parsed.error.issues) context.addIssue({ code: 'custom', message, path });
+      return z.NEVER;
+    }),
+  );
 }
 
-type Entry = z.output<typeof injectionEntry> | z.output<typeof bookmarkEntry>;
-
-function momentOf(entry: Entry): RecordedMoment {
+function momentOf(entry: WrittenMoment): RecordedMoment {
   const { event, us, fingerprint: found } = entry;
   const here = { event, us, fingerprint: found };
   if ('inject' in entry) return { kind: 'injection', ...here, label: entry.inject, action: entry.action };
@@ -238,7 +213,7 @@ function recordingOf(text: string, file: string, isDraft: boolean): Recording {
   try {
     plain = parse(withoutDigest(text), { version: '1.2', schema: 'core', merge: false, maxAliasCount: 0 });
   } catch (error) {
-    throw malformed(error instanceof Error ? error.message.split('\n')[0] : String(error));
+    throw malformed(errorText(error).split('\n')[0]);
   }
   const parsed = (isDraft ? draftContent : content).safeParse(plain);
   if (!parsed.success) {

@@ -1,12 +1,3 @@
-/**
- * Records a run while playing it. Injections and bookmarks go through the recorder too.
- * `recording()` works at any time, and returns a valid recording of the run so far.
- *
- * The dashboard can move back and forth in a run, so it plays the run itself. A `BranchRecorder`
- * then records the current branch by playing it again in small parts; `recordRun` does it all at
- * once.
- */
-import type { ProtocolTypes } from '../contract/protocol-types.ts';
 import { SetupError } from '../contract/system.ts';
 import type { FaultTally } from '../engine/actions.ts';
 import { Simulation } from '../engine/simulation.ts';
@@ -18,28 +9,24 @@ import { TrailRecorder } from './trail.ts';
 export type BookmarkText = Pick<Bookmark, 'title'> &
   Partial<Pick<Bookmark, 'note' | 'ask' | 'choices' | 'look' | 'panel'>>;
 
-export class Recorder<P extends ProtocolTypes = ProtocolTypes> {
-  readonly simulation: Simulation<P>;
+export class Recorder {
+  readonly simulation: Simulation;
   private readonly origin: Origin;
   private readonly trail = new TrailRecorder();
   private readonly moments: RecordedMoment[] = [];
 
   /** @param simulation at its beginning. */
-  constructor(simulation: Simulation<P>, origin: Origin) {
+  constructor(simulation: Simulation, origin: Origin) {
     this.simulation = simulation;
     this.origin = origin;
-    this.look();
+    this.trail.show(simulation);
   }
 
   /** Like the simulation's `runUntil`, but event by event, so that the trail misses none. */
   play(timeUs: number, atMost = Number.POSITIVE_INFINITY): number {
     const { simulation } = this;
     let played = 0;
-    while (played < atMost) {
-      if (simulation.runUntil(timeUs, 1) === 0) break;
-      played++;
-      this.look();
-    }
+    for (; played < atMost && simulation.runUntil(timeUs, 1) === 1; played++) this.trail.show(simulation);
     return played;
   }
 
@@ -72,11 +59,6 @@ export class Recorder<P extends ProtocolTypes = ProtocolTypes> {
     const { events, nowUs, fingerprint } = this.simulation;
     return { event: events, us: nowUs, fingerprint };
   }
-
-  private look(): void {
-    const { events } = this.simulation;
-    if (events >= this.trail.next) this.trail.show(events, this.simulation.fingerprint);
-  }
 }
 
 /** An injection or bookmark to record, at its place in the run. */
@@ -89,20 +71,13 @@ export type Cue =
  * @param cues in the order of the run.
  * @param until where to stop: the last event, and a time after it.
  */
-export function recordRun<P extends ProtocolTypes>(
-  plan: Plan<P>,
-  origin: Origin,
-  cues: readonly Cue[],
-  until: Spot,
-  how: HowEnded,
-): Recording {
+export function recordRun(plan: Plan, origin: Origin, cues: readonly Cue[], until: Spot, how: HowEnded): Recording {
   const recorder = new Recorder(new Simulation(plan), origin);
-  const go = (place: Spot) => playTo(recorder.simulation, place, (timeUs, atMost) => recorder.play(timeUs, atMost));
   for (const cue of cues) {
-    go(cue);
+    playTo(recorder, cue);
     perform(recorder, cue);
   }
-  go(until);
+  playTo(recorder, until);
   return recorder.recording(how);
 }
 
@@ -123,18 +98,16 @@ function perform(recorder: Recorder, cue: Cue): void {
 export const BY_TIME = 0;
 
 /** Plays a run to a later place: first to its event, then to its time. */
-export function playTo(
-  simulation: Simulation,
-  { event, us }: Spot,
-  play: (timeUs: number, atMost: number) => number,
-): void {
-  if (event === BY_TIME) {
-    if (us > simulation.nowUs) play(us, Number.POSITIVE_INFINITY);
-    return;
-  }
-  while (simulation.events < event && play(Number.POSITIVE_INFINITY, 1) === 1);
-  // Another event before that time would be one too many.
-  if (us > simulation.nowUs && simulation.nextEventUs > us) play(us, Number.POSITIVE_INFINITY);
+function playTo(recorder: Recorder, { event, us }: Spot): void {
+  const { simulation } = recorder;
+  while (simulation.events < event && recorder.play(Number.POSITIVE_INFINITY, 1) === 1);
+  // After an event with a number, another event before that time would be one too many.
+  if (event === BY_TIME ? us > simulation.nowUs : mayPass(simulation, us)) recorder.play(us);
+}
+
+/** Whether time can pass until then without an event. */
+export function mayPass({ nowUs, nextEventUs }: Simulation, us: number): boolean {
+  return us > nowUs && nextEventUs > us;
 }
 
 /**
@@ -142,9 +115,9 @@ export function playTo(
  * as the run is the same; after that, they keep their times.
  * @param agreed the last event at which both runs are the same (from `Replay`); 0 if unknown.
  */
-export function recordAgain<P extends ProtocolTypes>(
+export function recordAgain(
   { seed, overrides, scenario, moments, ended }: Recording,
-  plan: Plan<P>,
+  plan: Plan,
   engine: string,
   agreed: number,
 ): Recording {

@@ -86,9 +86,9 @@ export interface Choices {
  * - `broken`: the system broke a rule of the contract at its last event, for example by an error.
  * - `unfinished`: the recording was written during the run, and the process was killed later.
  */
-export type HowEnded = 'complete' | 'stopped' | 'interrupted' | 'broken' | 'unfinished';
+export type HowEnded = (typeof HOW_ENDED)[number];
 
-export const HOW_ENDED: readonly HowEnded[] = ['complete', 'stopped', 'interrupted', 'broken', 'unfinished'];
+export const HOW_ENDED = ['complete', 'stopped', 'interrupted', 'broken', 'unfinished'] as const;
 
 export interface Ended extends Spot {
   readonly how: HowEnded;

@@ -4,19 +4,25 @@
  * on.
  */
 
-import type { ProtocolTypes } from '../contract/protocol-types.ts';
-import { breakdownText } from '../engine/breakdown.ts';
+import { breakdownText, errorText } from '../engine/breakdown.ts';
 import type { ObservedEvent } from '../engine/observer.ts';
 import { Simulation } from '../engine/simulation.ts';
 import type { Plan } from '../scenario/plan.ts';
 import { isEarlier } from '../scenario/version.ts';
 import { type Fact, type StepReader, StepRecorder } from '../steps/recorder.ts';
 import { datedEventText, type TextContext } from '../steps/words.ts';
+import { mayPass } from './recorder.ts';
 import type { Injection, RecordedMoment, Recording, Spot } from './recording.ts';
-import { type Mismatch, TrailChecker } from './trail.ts';
+import { checkOf } from './trail.ts';
 
 /** Where a replay differs from its recording. */
-export interface Divergence extends Mismatch {
+export interface Divergence {
+  /** The last event number at which both were the same. */
+  readonly agreed: number;
+  /** The first check that differs. The first different event is this one or before. */
+  readonly differs: number;
+  readonly expected: string;
+  readonly found: string;
   /** The check that found it. */
   readonly at: 'trail' | 'moment' | 'end';
   /** The events of the replay after `agreed` up to `differs`, or the first of them. */
@@ -28,19 +34,20 @@ export interface Divergence extends Mismatch {
 /** How many events are kept since the last check. */
 const KEPT = 64;
 
-export class Replay<P extends ProtocolTypes = ProtocolTypes> {
+export class Replay {
   readonly recording: Recording;
-  readonly simulation: Simulation<P>;
+  readonly simulation: Simulation;
   divergence: Divergence | null = null;
-  private readonly checker: TrailChecker;
+  /** The last event at which the run is known to be the same, and the events after it. */
+  private agreed = 0;
   private readonly since: ObservedEvent[] = [];
+  private nextCheck = 0;
   private nextMoment = 0;
   private over = false;
 
   /** @param plan the plan of the recording. @param readers also get all steps. */
-  constructor(recording: Recording, plan: Plan<P>, ...readers: readonly StepReader[]) {
+  constructor(recording: Recording, plan: Plan, ...readers: readonly StepReader[]) {
     this.recording = recording;
-    this.checker = new TrailChecker(recording.trail);
     const read = (fact: Fact) => fact.what === 'event' && this.hear(fact.event);
     this.simulation = new Simulation(plan, { observer: new StepRecorder({ read }, ...readers) });
     this.look();
@@ -85,46 +92,37 @@ export class Replay<P extends ProtocolTypes = ProtocolTypes> {
     const { simulation } = this;
     if (simulation.events < event) return false;
     // The moment may be at a time between two events.
-    if (us > simulation.nowUs && simulation.nextEventUs > us) simulation.runUntil(us);
+    if (mayPass(simulation, us)) simulation.runUntil(us);
     return true;
   }
 
   private step(): boolean {
-    let stepped: boolean;
     try {
-      stepped = this.simulation.step();
+      if (this.simulation.step()) return this.look();
     } catch (error) {
-      const { events } = this.simulation;
-      this.diverge(
-        { agreed: this.checker.agreedUntil, differs: events, expected: 'an event', found: 'an error' },
-        'trail',
-        String(error),
-      );
-      return false;
+      return this.diverge('trail', 'an event', 'an error', String(error));
     }
-    if (!stepped) {
-      const { events } = this.simulation;
-      const { event } = this.goal;
-      const { breakdown } = this.simulation;
-      const why = breakdown === null ? '' : `: ${breakdownText(breakdown)}`;
-      const instead = `the run ends after event ${events}, the recorded one had ${event} and more${why}`;
-      this.diverge(
-        { agreed: this.checker.agreedUntil, differs: event, expected: 'an event', found: 'the end' },
-        'end',
-        instead,
-      );
-      return false;
-    }
-    this.look();
-    return !this.finished;
+    const { events, breakdown } = this.simulation;
+    const { event } = this.goal;
+    const why = breakdown === null ? '' : `: ${breakdownText(breakdown)}`;
+    const instead = `the run ends after event ${events}, the recorded one had ${event} and more${why}`;
+    return this.diverge('end', 'an event', 'the end', instead, event);
   }
 
-  private look(): void {
+  /** Compares the run with the checks of the trail that are due. False if it differs. */
+  private look(): boolean {
+    const { every, checks } = this.recording.trail;
     const { events } = this.simulation;
-    if (events < this.checker.next) return;
-    const mismatch = this.checker.show(events, this.simulation.fingerprint);
-    if (mismatch !== null) this.diverge(mismatch, 'trail', null);
-    else this.since.length = 0;
+    const due = Math.min(checks.length, Math.floor(events / every));
+    if (due <= this.nextCheck) return true;
+    const found = checkOf(this.simulation.fingerprint);
+    for (const expected of checks.slice(this.nextCheck, due)) {
+      if (expected !== found) return this.diverge('trail', expected, found);
+      this.nextCheck++;
+      this.agreed = events;
+    }
+    this.since.length = 0;
+    return true;
   }
 
   /** Plays the next moment, or checks the end. */
@@ -147,11 +145,7 @@ export class Replay<P extends ProtocolTypes = ProtocolTypes> {
       this.simulation.inject(action, label);
       return true;
     } catch (error) {
-      const { events } = this.simulation;
-      const why = error instanceof Error ? error.message : String(error);
-      const mismatch = { agreed: this.checker.agreedUntil, differs: events, expected: label, found: 'an error' };
-      this.diverge(mismatch, 'moment', `"${label}" cannot be done: ${why}`);
-      return false;
+      return this.diverge('moment', label, 'an error', `"${label}" cannot be done: ${errorText(error)}`);
     }
   }
 
@@ -165,17 +159,24 @@ export class Replay<P extends ProtocolTypes = ProtocolTypes> {
     const { events, fingerprint } = this.simulation;
     const isThere = spot.event === place.event && spot.us === place.us;
     if (isThere && fingerprint === place.fingerprint) {
-      this.checker.agree(events);
+      this.agreed = events;
       this.since.length = 0;
       return;
     }
     const expected = isThere ? place.fingerprint : `event ${place.event} at ${place.us} us`;
     const found = isThere ? fingerprint : `event ${spot.event} at ${spot.us} us`;
-    this.diverge({ agreed: this.checker.agreedUntil, differs: events, expected, found }, at, null);
+    this.diverge(at, expected, found);
   }
 
-  private diverge(mismatch: Mismatch, at: Divergence['at'], instead: string | null): void {
-    this.divergence ??= { ...mismatch, at, events: this.since.slice(), instead };
+  private diverge(
+    at: Divergence['at'],
+    expected: string,
+    found: string,
+    instead: string | null = null,
+    differs = this.simulation.events,
+  ): false {
+    this.divergence ??= { agreed: this.agreed, differs, expected, found, at, events: this.since.slice(), instead };
+    return false;
   }
 
   private hear(event: ObservedEvent): void {

@@ -1,3 +1,5 @@
+import type { Simulation } from '../engine/simulation.ts';
+
 /**
  * Short checks of a run at regular intervals: the last three hexadecimal digits of its fingerprint.
  * The next check finds a difference with a probability of 4095 in 4096. In addition, each moment
@@ -30,15 +32,10 @@ export class TrailRecorder {
     this.most = most;
   }
 
-  /** The event number of the next check. */
-  get next(): number {
-    return (this.checks.length + 1) * this.every;
-  }
-
-  /** Adds the run's fingerprint between two steps. A step may count as several events. */
-  show(events: number, fingerprint: string): void {
-    while (this.next <= events) {
-      this.checks.push(checkOf(fingerprint));
+  /** Looks at the run between two steps. A step may count as several events. */
+  show(run: Pick<Simulation, 'events' | 'fingerprint'>): void {
+    while ((this.checks.length + 1) * this.every <= run.events) {
+      this.checks.push(checkOf(run.fingerprint));
       if (this.checks.length < this.most) continue;
       this.checks = this.checks.filter((_, index) => index % 2 === 1);
       this.every *= 2;
@@ -47,53 +44,5 @@ export class TrailRecorder {
 
   get trail(): Trail {
     return { every: this.every, checks: this.checks.slice() };
-  }
-}
-
-/** Where two runs, or a run and its recording, begin to differ. */
-export interface Mismatch {
-  /** The last event number at which both were the same. */
-  readonly agreed: number;
-  /** The first check that differs. The first different event is this one or before. */
-  readonly differs: number;
-  readonly expected: string;
-  readonly found: string;
-}
-
-/** Compares a run with a trail while it is played forward. */
-export class TrailChecker {
-  private readonly trail: Trail;
-  private place = 0;
-  private agreed = 0;
-
-  constructor(trail: Trail) {
-    this.trail = trail;
-  }
-
-  /** The event number of the next check; Infinity after the last one. */
-  get next(): number {
-    return this.place < this.trail.checks.length ? (this.place + 1) * this.trail.every : Number.POSITIVE_INFINITY;
-  }
-
-  /** The last event number at which the run is known to be the same. */
-  get agreedUntil(): number {
-    return this.agreed;
-  }
-
-  /** Checks the run between two steps. @returns where it differs from the trail, or null. */
-  show(events: number, fingerprint: string): Mismatch | null {
-    const found = checkOf(fingerprint);
-    while (this.next <= events) {
-      const expected = this.trail.checks[this.place];
-      if (expected !== found) return { agreed: this.agreed, differs: events, expected, found };
-      this.place++;
-      this.agreed = events;
-    }
-    return null;
-  }
-
-  /** Notes that the complete fingerprint was the same at that event number. */
-  agree(events: number): void {
-    this.agreed = Math.max(this.agreed, events);
   }
 }

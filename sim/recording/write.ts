@@ -20,7 +20,7 @@ export function recordingText(recording: Recording): string {
     { trail: { every: trail.every, checks: checkLines(trail.checks) } },
     { scenario: scenario.text },
   ];
-  return withDigest(`${headerLine()}${HEAD}${parts.map(yamlOf).join('')}`);
+  return withDigest(`${RECORDING_HEADER}${RECORDING_FORMAT}\n${HEAD}${parts.map(yamlOf).join('')}`);
 }
 
 /** Writes texts as readable blocks; in quotes if a block would change them. */
@@ -28,11 +28,6 @@ function yamlOf(part: unknown): string {
   const readable = stringify(part, { lineWidth: 0, blockQuote: 'literal' });
   if (JSON.stringify(parse(readable)) === JSON.stringify(part)) return readable;
   return stringify(part, { lineWidth: 0, blockQuote: false, defaultStringType: 'QUOTE_DOUBLE' });
-}
-
-/** The first line of every recording. */
-export function headerLine(): string {
-  return `${RECORDING_HEADER}${RECORDING_FORMAT}\n`;
 }
 
 /** Leaves out default values. */

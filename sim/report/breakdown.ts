@@ -1,5 +1,3 @@
-/** The broken rule that ended the run, where it was, and a command to repeat it. */
-import type { ProtocolTypes } from '../contract/protocol-types.ts';
 import { RULES, type Rule } from '../engine/breakdown.ts';
 import type { Simulation } from '../engine/simulation.ts';
 import { factText } from '../steps/words.ts';
@@ -22,10 +20,7 @@ export interface BreakdownReport {
   readonly command: string;
 }
 
-export function breakdownReport<P extends ProtocolTypes>(
-  simulation: Simulation<P>,
-  origin: RunArguments,
-): BreakdownReport | null {
+export function breakdownReport(simulation: Simulation, origin: RunArguments): BreakdownReport | null {
   const { breakdown, world } = simulation;
   if (breakdown === null) return null;
   const { rule, message, process, stack, timeUs, event } = breakdown;
@@ -43,12 +38,11 @@ export function breakdownReport<P extends ProtocolTypes>(
   };
 }
 
-function inputOf<P extends ProtocolTypes>({ breakdown, plan, world }: Simulation<P>): string | null {
+function inputOf({ breakdown, plan, world }: Simulation): string | null {
   if (breakdown === null || breakdown.process === null || breakdown.input === null) return null;
   const { process, input } = breakdown;
-  const context = { system: plan.system, world } as unknown as Parameters<typeof factText>[1];
   try {
-    return factText({ what: 'input', process, input }, context);
+    return factText({ what: 'input', process, input }, { system: plan.system, world });
   } catch {
     // The system's description may throw too if the input is invalid.
     return input.kind;

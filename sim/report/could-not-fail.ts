@@ -1,8 +1,3 @@
-/**
- * Expectations that say nothing about a run, because nothing in it could have broken them. They keep
- * their result, and the report names them: the scenario may not test what its author thinks.
- */
-import type { ProtocolTypes } from '../contract/protocol-types.ts';
 import type { System } from '../contract/system.ts';
 import type { Watch } from '../engine/monitors.ts';
 import type { Simulation } from '../engine/simulation.ts';
@@ -13,9 +8,9 @@ import { metric, type Numbers } from './metrics.ts';
 import type { PropertyRequirement } from './requirement.ts';
 
 /** @returns why an expectation that did not fail could not fail; null if it could. */
-export function whyItCouldNotFail<P extends ProtocolTypes>(
+export function whyItCouldNotFail(
   { subject, requirement }: Expectation,
-  { plan, watches }: Simulation<P>,
+  { plan, watches }: Simulation,
   numbers: Numbers,
 ): string | null {
   if (requirement.kind === 'bounds') {
@@ -26,8 +21,9 @@ export function whyItCouldNotFail<P extends ProtocolTypes>(
   }
   const watch = watches.find(({ name }) => name === subject.name);
   if (watch === undefined || !FORBIDS.has(requirement.kind)) return null;
+  const hasAnswers = numbers.operations.some(({ completed, warmUp }) => completed > 0 || warmUp !== undefined);
   const isAboutAnswers = plan.system.properties[subject.name]?.aboutAnswers === true;
-  return isAboutAnswers && answersIn(numbers) === 0 ? 'no client got an answer' : whyUntouched(requirement, watch);
+  return isAboutAnswers && !hasAnswers ? 'no client got an answer' : whyUntouched(requirement, watch);
 }
 
 /** Requirements that hold if nothing happens. The others need an event. */
@@ -40,17 +36,9 @@ function whyUntouched(requirement: PropertyRequirement, { checks, checkedUs }: W
   return `nothing that matters for it changed after ${fromUs === 0 ? 'the start' : formatDuration(fromUs)}`;
 }
 
-function answersIn({ operations }: Numbers): number {
-  return operations.reduce((sum, { completed, warmUp }) => sum + completed + (warmUp?.begun ?? 0), 0);
-}
-
 /** Counts, times and shares of operations have natural limits. Other metrics may have any value. */
-function isWithinAnyway<P extends ProtocolTypes>(
-  name: string,
-  { min, max }: Requirement & { kind: 'bounds' },
-  system: System<P>,
-): boolean {
-  const derived = derivedMetrics(system as unknown as System).find(([known]) => known === name);
+function isWithinAnyway(name: string, { min, max }: Requirement & { kind: 'bounds' }, system: System): boolean {
+  const derived = derivedMetrics(system).find(([known]) => known === name);
   if (derived === undefined) return false;
   const most = derived[1].unit === 'ratio' ? 1 : Infinity;
   return (min === null || min <= 0) && (max === null || max >= most);

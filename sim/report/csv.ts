@@ -1,6 +1,8 @@
 /** Tables as CSV (RFC 4180). */
 
-export function csvText(rows: readonly (readonly (string | number | null)[])[]): string {
+export type CsvTable = readonly (readonly (string | number | null)[])[];
+
+export function csvText(rows: CsvTable): string {
   return rows.map((row) => `${row.map(field).join(',')}\r\n`).join('');
 }
 

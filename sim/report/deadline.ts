@@ -6,15 +6,7 @@
 import type { Watch } from '../engine/monitors.ts';
 import { formatDuration as at } from '../time.ts';
 import { type Finding, lastSeen, soFar } from './finding.ts';
-import {
-  type Deadline,
-  type Decision,
-  firstWithin,
-  gapsOf,
-  type RunSoFar,
-  type Standing,
-  windowOf,
-} from './requirement.ts';
+import { type Deadline, type Decision, firstWithin, gapsOf, type RunSoFar, windowOf } from './requirement.ts';
 
 export function deadlineFinding(requirement: Deadline, decision: Decision, watch: Watch, run: RunSoFar): Finding {
   const { standing, atUs } = decision;
@@ -26,16 +18,16 @@ export function deadlineFinding(requirement: Deadline, decision: Decision, watch
     return { standing, brief: 'no fault', finding };
   }
   const { sinceUs, deadlineUs } = window;
+  const missed = { kind: requirement.kind, standing, deadlineUs };
   if (finished && standing === 'open') {
     const finding = `the deadline, ${at(deadlineUs)}, is after the end of the run, ${at(nowUs)}`;
     return { standing, brief: `due by ${at(deadlineUs)}`, finding };
   }
   if (nowUs < sinceUs) return soFar(standing, `not checked before ${at(sinceUs)}`, run);
   const trueUs = atUs ?? firstWithin(watch.trueIntervals, deadlineUs, nowUs);
-  if (trueUs === null || (requirement.kind === 'stable' && atUs === null))
-    return stillFalse(requirement, standing, deadlineUs, watch, run);
+  if (trueUs === null || (requirement.kind === 'stable' && atUs === null)) return stillFalse(missed, watch, run);
   const numbers = { trueSinceUs: trueUs, measured: trueUs - sinceUs, unit: 'us', margin: deadlineUs - trueUs };
-  if (trueUs > deadlineUs) return { ...late(requirement, standing, deadlineUs, trueUs, watch, run), ...numbers };
+  if (trueUs > deadlineUs) return { ...late(missed, trueUs, watch, run), ...numbers };
   if (standing === 'holding') {
     const since = trueUs === sinceUs ? 'so far' : `since ${at(trueUs)}`;
     return { ...soFar(standing, since, run, `true ${since}`), ...numbers };
@@ -43,7 +35,9 @@ export function deadlineFinding(requirement: Deadline, decision: Decision, watch
   return { ...inTime(requirement, sinceUs, deadlineUs, trueUs), ...numbers };
 }
 
-function stillFalse({ kind }: Deadline, standing: Standing, deadlineUs: number, watch: Watch, run: RunSoFar): Finding {
+type Missed = Pick<Deadline, 'kind'> & Pick<Decision, 'standing'> & { readonly deadlineUs: number };
+
+function stillFalse({ kind, standing, deadlineUs }: Missed, watch: Watch, run: RunSoFar): Finding {
   const due = `due by ${at(deadlineUs)}`;
   const brief = run.finished ? 'false at the end' : run.nowUs < deadlineUs ? due : `late, ${due}`;
   if (standing === 'open') return soFar(standing, brief, run, `false so far, ${due}`);
@@ -56,14 +50,7 @@ function stillFalse({ kind }: Deadline, standing: Standing, deadlineUs: number, 
 }
 
 /** The system did what it should, but after the deadline. */
-function late(
-  { kind }: Deadline,
-  standing: Standing,
-  deadlineUs: number,
-  trueUs: number,
-  watch: Watch,
-  run: RunSoFar,
-): Finding {
+function late({ kind, standing, deadlineUs }: Missed, trueUs: number, watch: Watch, run: RunSoFar): Finding {
   const by = at(trueUs - deadlineUs);
   const brief = `${by} late, at ${at(trueUs)}`;
   if (standing === 'open') return soFar(standing, brief, run);

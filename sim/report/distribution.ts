@@ -1,4 +1,6 @@
 /** Distributions of what was measured. */
+
+import { mapValues } from '../collections.ts';
 import { type Histogram, histogramOf } from './histogram.ts';
 
 /** The percentiles of a report, in tenths of a percent. */
@@ -47,23 +49,19 @@ export function distributionOf(list: readonly number[] | Float64Array, name = ''
   let squares = 0;
   for (let i = 0; i < count; i++) squares += (values[i] - mean) * (values[i] - mean);
   const sorted = values.sort();
-  const percentile = (tenths: number) => sorted[Math.max(0, Math.ceil((count * tenths) / 1000) - 1)];
+  const percentiles = mapValues(PERCENTILES, (_, each) => percentile(sorted, each as Percentile));
   return {
     count,
     mean,
     deviation: Math.sqrt(squares / Math.max(1, count - 1)),
     min: sorted[0],
-    p1: percentile(PERCENTILES.p1),
-    p5: percentile(PERCENTILES.p5),
-    p10: percentile(PERCENTILES.p10),
-    p25: percentile(PERCENTILES.p25),
-    p50: percentile(PERCENTILES.p50),
-    p75: percentile(PERCENTILES.p75),
-    p90: percentile(PERCENTILES.p90),
-    p95: percentile(PERCENTILES.p95),
-    p99: percentile(PERCENTILES.p99),
-    'p99.9': percentile(PERCENTILES['p99.9']),
+    ...(percentiles as Record<Percentile, number>),
     max: sorted[count - 1],
     histogram: histogramOf(sorted),
   };
+}
+
+/** By nearest rank. */
+export function percentile(sorted: Float64Array, name: Percentile): number {
+  return sorted[Math.max(0, Math.ceil((sorted.length * PERCENTILES[name]) / 1000) - 1)];
 }

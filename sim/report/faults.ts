@@ -1,5 +1,3 @@
-/** What each fault and scripted action changed. One that changed nothing has tested nothing. */
-import type { ProtocolTypes } from '../contract/protocol-types.ts';
 import type { FaultTally } from '../engine/actions.ts';
 import type { Simulation } from '../engine/simulation.ts';
 import type { Plan } from '../scenario/plan.ts';
@@ -21,26 +19,16 @@ export interface FaultReport {
   readonly nothingBecause: string | null;
 }
 
-export function faultsReport<P extends ProtocolTypes>(simulation: Simulation<P>): readonly FaultReport[] {
+export function faultsReport(simulation: Simulation): readonly FaultReport[] {
   return simulation.faults.map((tally, index) => {
     const { label, line, isFault, struck, changed } = tally;
-    return {
-      label,
-      line,
-      isFault,
-      isRandom: index >= simulation.plan.actions.length,
-      struck,
-      changed,
-      nothingBecause: changed > 0 ? null : why(tally, index, simulation),
-    };
+    const isRandom = index >= simulation.plan.actions.length;
+    const nothingBecause = changed > 0 ? null : why(tally, index, simulation);
+    return { label, line, isFault, isRandom, struck, changed, nothingBecause };
   });
 }
 
-function why<P extends ProtocolTypes>(
-  tally: FaultTally,
-  index: number,
-  { plan, nowUs, finished }: Simulation<P>,
-): string {
+function why(tally: FaultTally, index: number, { plan, nowUs, finished }: Simulation): string {
   if (tally.struck > 0) return tally.why ?? 'it changed nothing';
   const timed = plan.actions[index];
   if (timed === undefined) return rateOf(plan, index);
@@ -51,7 +39,7 @@ function why<P extends ProtocolTypes>(
 }
 
 /** Faults from rates come after the timed ones. */
-function rateOf<P extends ProtocolTypes>({ actions, faultRates }: Plan<P>, index: number): string {
+function rateOf({ actions, faultRates }: Plan, index: number): string {
   const rate = faultRates[index - actions.length];
   return rate === undefined
     ? 'it did not happen'

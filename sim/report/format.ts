@@ -25,7 +25,8 @@ export function formatShare(ratio: number, decimals = 3): string {
 export function formatValue(value: number, unit: string, digits = 4): string {
   switch (unit) {
     case 'us':
-      return formatDuration(roundedUs(value));
+      // Fractions of a microsecond are shown only for very short durations.
+      return formatDuration(Math.abs(value) < 1000 ? value : Math.round(value));
     case 'ratio':
       return formatShare(value);
     case '':
@@ -51,12 +52,6 @@ export function exactSeconds(us: number): string {
 /** `1 lookup`, `2 lookups`. */
 export function counted(count: number, singular: string, plural = `${singular}s`): string {
   return `${formatNumber(count)} ${count === 1 ? singular : plural}`;
-}
-
-/** Fractions of a microsecond are shown only for very short durations. */
-function roundedUs(us: number): number {
-  if (Math.abs(us) < 1000) return us;
-  return Math.round(us);
 }
 
 function grouped(text: string): string {

@@ -1,4 +1,5 @@
 import { CORRECT_LATENCY } from '../scenario/language/expect.ts';
+import type { CsvTable } from './csv.ts';
 import type { DistributionReport } from './distribution.ts';
 import { binsOf } from './histogram.ts';
 import type { Report } from './report.ts';
@@ -23,7 +24,7 @@ function latencyNamed(name: string, distribution: DistributionReport | null): re
 }
 
 /** Rows for a CSV file, one for each bin. */
-export function histogramRows(report: Report): readonly (readonly (string | number)[])[] {
+export function histogramRows(report: Report): CsvTable {
   const rows = distributionsIn(report).flatMap(({ name, unit, distribution: { histogram } }) =>
     binsOf(histogram).map(({ from, to, count }) => [name, unit, from, to, count]),
   );

@@ -1,5 +1,3 @@
-/** Counts of messages. Requests and replies count too, connection segments do not. */
-import type { ProtocolTypes } from '../contract/protocol-types.ts';
 import type { DropReason } from '../engine/counters.ts';
 import type { Simulation } from '../engine/simulation.ts';
 
@@ -19,17 +17,8 @@ export interface MessagesReport {
   readonly sentByKind: Readonly<Record<string, number>>;
 }
 
-export function messagesReport<P extends ProtocolTypes>({ counters }: Simulation<P>): MessagesReport {
+export function messagesReport({ counters }: Simulation): MessagesReport {
   const { sent, duplicated, delivered, dropped, inFlight, retransmitted, bytes } = counters;
-  return {
-    sent,
-    duplicated,
-    delivered,
-    dropped,
-    inFlight,
-    retransmitted,
-    bytes,
-    droppedBy: { ...counters.droppedBy },
-    sentByKind: counters.sentByKind(),
-  };
+  const byKind = { droppedBy: { ...counters.droppedBy }, sentByKind: counters.sentByKind() };
+  return { sent, duplicated, delivered, dropped, inFlight, retransmitted, bytes, ...byKind };
 }

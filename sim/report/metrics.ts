@@ -1,7 +1,6 @@
 /** The numbers at the end of a run, and the values of all metrics for bounds. */
 
 import { ENGINE_VERDICTS } from '../contract/engine-verdicts.ts';
-import type { ProtocolTypes } from '../contract/protocol-types.ts';
 import type { Simulation } from '../engine/simulation.ts';
 import { CORRECT_LATENCY, FIRST_BAD, JUDGED, TIME_TO_CORRECT } from '../scenario/language/expect.ts';
 import type { Statistic } from '../scenario/plan.ts';
@@ -34,7 +33,7 @@ export interface ValueReport {
 }
 
 /** The numbers of the summary, then the gauges that it does not have. Empty after a breakdown. */
-export function valuesReport<P extends ProtocolTypes>(simulation: Simulation<P>): readonly ValueReport[] {
+export function valuesReport(simulation: Simulation): readonly ValueReport[] {
   const { plan, world, judged, breakdown } = simulation;
   if (breakdown !== null) return [];
   const { system } = plan;
@@ -63,7 +62,7 @@ export function valuesReport<P extends ProtocolTypes>(simulation: Simulation<P>)
 }
 
 /** The readings of a gauge after the warm-up; null if there are none. */
-function readingsOf<P extends ProtocolTypes>(name: string, { series, plan }: Simulation<P>): DistributionReport | null {
+function readingsOf(name: string, { series, plan }: Simulation): DistributionReport | null {
   const values = series.values.get(name) ?? [];
   return distributionOf(
     values.filter((value, index) => series.timesUs[index] >= plan.measureFromUs && Number.isFinite(value)),
@@ -81,7 +80,7 @@ export interface Numbers {
   readonly measured: { readonly fromUs: number; readonly untilUs: number };
 }
 
-export function numbersOf<P extends ProtocolTypes>(simulation: Simulation<P>): Numbers {
+export function numbersOf(simulation: Simulation): Numbers {
   return {
     verdicts: new Set([...Object.keys(simulation.plan.system.judge.verdicts), ...Object.keys(ENGINE_VERDICTS)]),
     operations: operationsReport(simulation),

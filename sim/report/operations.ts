@@ -1,10 +1,11 @@
 /** The results of the clients' operations, by kind. */
 
+import { groupBy } from '../collections.ts';
 import { ENGINE_VERDICTS, UNSERVED } from '../contract/engine-verdicts.ts';
-import type { Kinded, ProtocolTypes } from '../contract/protocol-types.ts';
+import type { Kinded } from '../contract/protocol-types.ts';
 import type { System } from '../contract/system.ts';
 import type { OperationRecord } from '../contract/world.ts';
-import { type Column, numbersIn } from '../engine/columns.ts';
+import { type Column, countIn, numbersIn } from '../engine/columns.ts';
 import type { Simulation } from '../engine/simulation.ts';
 import { type DistributionReport, distributionOf } from './distribution.ts';
 
@@ -58,7 +59,7 @@ export interface MeasureReport {
 }
 
 /** All operations of the system, in its order, including unused ones. */
-export function operationsReport<P extends ProtocolTypes>(simulation: Simulation<P>): readonly OperationsReport[] {
+export function operationsReport(simulation: Simulation): readonly OperationsReport[] {
   const { plan, ended, world } = simulation;
   const pending = world.pending();
   const names = new Set([
@@ -69,11 +70,7 @@ export function operationsReport<P extends ProtocolTypes>(simulation: Simulation
   return [...names].map((name) => reportOn(name, simulation, pending));
 }
 
-function reportOn<P extends ProtocolTypes>(
-  operation: string,
-  simulation: Simulation<P>,
-  allPending: readonly OperationRecord<P>[],
-): OperationsReport {
+function reportOn(operation: string, simulation: Simulation, allPending: readonly OperationRecord[]): OperationsReport {
   const { plan, skipped } = simulation;
   const isOfThese = (column: Column) => column.operation === operation;
   const ended = simulation.ended.latencies.all.filter(isOfThese);
@@ -107,15 +104,7 @@ function reportOn<P extends ProtocolTypes>(
   };
 }
 
-function countIn(columns: readonly Column[]): number {
-  return columns.reduce((count, { length }) => count + length, 0);
-}
-
-function verdictsOf<P extends ProtocolTypes>(
-  ended: readonly Column[],
-  unserved: number,
-  system: System<P>,
-): readonly VerdictReport[] {
+function verdictsOf(ended: readonly Column[], unserved: number, system: System): readonly VerdictReport[] {
   const counts = new Map(ended.map(({ name, length }) => [name, length]));
   // The judge gives this verdict too, if the process that was asked could not know the answer.
   if (unserved > 0) counts.set(UNSERVED, (counts.get(UNSERVED) ?? 0) + unserved);
@@ -126,35 +115,24 @@ function verdictsOf<P extends ProtocolTypes>(
 }
 
 /** The distributions of the judge's measures, over all kinds of operations. */
-export function measuresReport<P extends ProtocolTypes>({ plan, ended }: Simulation<P>): readonly MeasureReport[] {
+export function measuresReport({ plan, ended }: Simulation): readonly MeasureReport[] {
   const order = Object.keys(plan.system.metrics);
-  const measures = ended.measures.all;
-  return [...new Set(measures.map(({ name }) => name))]
-    .sort((a, b) => order.indexOf(a) - order.indexOf(b))
-    .map((name) => {
-      const numbers = numbersIn(measures.filter((column) => column.name === name));
-      return {
-        name,
-        ...definition(plan.system, name),
-        distribution: distributionOf(numbers, name) as DistributionReport,
-      };
+  return [...groupBy(ended.measures.all, ({ name }) => name)]
+    .sort(([a], [b]) => order.indexOf(a) - order.indexOf(b))
+    .map(([name, columns]) => {
+      const distribution = distributionOf(numbersIn(columns), name) as DistributionReport;
+      return { name, ...definition(plan.system, name), distribution };
     });
 }
 
-export function definition<P extends ProtocolTypes>(
-  { metrics }: System<P>,
-  name: string,
-): { unit: string; description: string } {
+export function definition({ metrics }: System, name: string): { unit: string; description: string } {
   return { unit: metrics[name]?.unit ?? '', description: metrics[name]?.description ?? '' };
 }
 
-function verdictNamed<P extends ProtocolTypes>(
-  { judge }: System<P>,
-  verdict: string,
-): { good: boolean; description: string } {
+function verdictNamed({ judge }: System, verdict: string): { good: boolean; description: string } {
   return judge.verdicts[verdict] ?? ENGINE_VERDICTS[verdict] ?? { good: false, description: '' };
 }
 
-function isBad<P extends ProtocolTypes>(verdict: string, system: System<P>): boolean {
+function isBad(verdict: string, system: System): boolean {
   return verdict !== 'aborted' && !verdictNamed(system, verdict).good;
 }

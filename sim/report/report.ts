@@ -2,6 +2,8 @@
  * The report: all results of a run, as plain data for JSON. It depends only on the run, so the same
  * scenario and seed give the same report. The command prints it as text, or as JSON with `--json`.
  */
+
+import { mapValues } from '../collections.ts';
 import type { ProtocolTypes } from '../contract/protocol-types.ts';
 import type { ProcessStatus } from '../contract/world.ts';
 import type { ChurnTally } from '../engine/churn.ts';
@@ -135,24 +137,14 @@ export function reportOf<P extends ProtocolTypes>(simulation: Simulation<P>, abo
   };
 }
 
-function scenarioReport<P extends ProtocolTypes>({ plan }: Simulation<P>, about: About): ScenarioReport {
+function scenarioReport({ plan }: Simulation, about: About): ScenarioReport {
   const { system, variant, nodes, seed, files } = plan;
   const { title, file, text, overrides } = about;
   const sha256 = text === undefined ? null : hashOf(text);
-  return {
-    title,
-    file,
-    sha256,
-    system: system.name,
-    variant,
-    nodes,
-    seed,
-    overrides,
-    ...(files === undefined ? {} : { files }),
-  };
+  return { title, file, sha256, system: system.name, variant, nodes, seed, overrides, ...(files && { files }) };
 }
 
-function runReport<P extends ProtocolTypes>(simulation: Simulation<P>, about: About): RunReport {
+function runReport(simulation: Simulation, about: About): RunReport {
   const { plan, world, nowUs, events, fingerprint, lastDisturbanceUs, breakdown } = simulation;
   const cutShort = breakdown === null ? (about.cutShort ?? 'stopped') : 'broken';
   const processes = { created: world.size, up: 0, paused: 0, down: 0, gone: 0 };
@@ -175,17 +167,13 @@ function runReport<P extends ProtocolTypes>(simulation: Simulation<P>, about: Ab
 }
 
 /** Whether the scenario has a workload of this operation: then the report shows it even with 0. */
-function isAskedFor<P extends ProtocolTypes>(
-  { operation, skipped }: OperationsReport,
-  { plan }: Simulation<P>,
-): boolean {
+function isAskedFor({ operation, skipped }: OperationsReport, { plan }: Simulation): boolean {
   return skipped > 0 || plan.workload.some((workload) => workload.operation === operation);
 }
 
-function seriesReport<P extends ProtocolTypes>({ series }: Simulation<P>): SeriesReport {
-  const values: Record<string, readonly (number | null)[]> = {};
-  for (const [name, column] of series.values) {
-    values[name] = column.map((value) => (Number.isFinite(value) ? value : null));
-  }
+function seriesReport({ series }: Simulation): SeriesReport {
+  const values = mapValues(Object.fromEntries(series.values), (column) =>
+    column.map((value) => (Number.isFinite(value) ? value : null)),
+  );
   return { periodUs: series.periodUs, timesUs: series.timesUs.slice(), values };
 }

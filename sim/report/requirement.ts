@@ -148,17 +148,14 @@ type Truth = Pick<Watch, 'holds' | 'trueIntervals' | 'firstViolation'>;
 /** The stretches in which the property was false, in order. The last may have no end. */
 export function gapsOf({ holds, trueIntervals, firstViolation }: Truth): readonly Interval[] {
   if (holds === null) return [];
-  const gaps: Interval[] = [];
   const [first] = trueIntervals;
   // The first check is at time 0, so any time before the first stretch is a gap.
   if (first === undefined) return [{ fromUs: 0, untilUs: null }];
   const falseAtFirst = first.fromUs > 0 || (firstViolation?.timeUs === 0 && first.untilUs !== 0);
-  if (falseAtFirst) gaps.push({ fromUs: 0, untilUs: first.fromUs });
-  trueIntervals.forEach((stretch, index) => {
-    if (stretch.untilUs === null) return;
-    gaps.push({ fromUs: stretch.untilUs, untilUs: trueIntervals[index + 1]?.fromUs ?? null });
-  });
-  return gaps;
+  const later = trueIntervals.flatMap(({ untilUs }, index) =>
+    untilUs === null ? [] : [{ fromUs: untilUs, untilUs: trueIntervals[index + 1]?.fromUs ?? null }],
+  );
+  return falseAtFirst ? [{ fromUs: 0, untilUs: first.fromUs }, ...later] : later;
 }
 
 /** The first time from `fromUs` to `untilUs` (inclusive) in one of the stretches, or null. */

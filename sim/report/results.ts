@@ -1,8 +1,3 @@
-/**
- * The expectations of a run with their results, now or at its end. The report and the screens use
- * this.
- */
-import type { ProtocolTypes } from '../contract/protocol-types.ts';
 import type { Simulation } from '../engine/simulation.ts';
 import type { Statistic } from '../scenario/plan.ts';
 import { formatDuration } from '../time.ts';
@@ -15,10 +10,7 @@ export interface ExpectationResult extends Evaluation {
   readonly couldNotFail: string | null;
 }
 
-export function resultsOf<P extends ProtocolTypes>(
-  simulation: Simulation<P>,
-  numbers: Numbers,
-): readonly ExpectationResult[] {
+export function resultsOf(simulation: Simulation, numbers: Numbers): readonly ExpectationResult[] {
   const { plan, nowUs, finished, lastDisturbanceUs, watches } = simulation;
   const evidence = {
     nowUs,
@@ -35,8 +27,8 @@ export function resultsOf<P extends ProtocolTypes>(
 }
 
 /** A time until a property is true for good has no value while it is false, such as `convergence time`. */
-export function measuredIn<P extends ProtocolTypes>(
-  { plan, watches }: Simulation<P>,
+export function measuredIn(
+  { plan, watches }: Simulation,
   numbers: Numbers,
   name: string,
   statistic: Statistic | null,

@@ -1,9 +1,8 @@
 /** Tables of a run for R, pandas and spreadsheets. The names of their columns need no change there. */
 import type { Simulation } from '../engine/simulation.ts';
+import type { CsvTable } from './csv.ts';
 import type { SeriesReport } from './report.ts';
 import { transcriptOf } from './transcript.ts';
-
-type Rows = readonly (readonly (string | number | null)[])[];
 
 const REQUESTS = [
   'id',
@@ -19,7 +18,7 @@ const REQUESTS = [
 ];
 
 /** What clients asked, and which answers they got. The simulation must keep all operations. */
-export function requestRows(simulation: Simulation): Rows {
+export function requestRows(simulation: Simulation): CsvTable {
   const { lines } = transcriptOf(simulation, { answers: 'all', only: [] });
   const rows = lines.flatMap((line) => {
     if (line.kind !== 'answer') return [];
@@ -32,7 +31,7 @@ export function requestRows(simulation: Simulation): Rows {
 }
 
 /** The gauges over time, each in a column. */
-export function gaugeRows({ timesUs, values }: SeriesReport): Rows {
+export function gaugeRows({ timesUs, values }: SeriesReport): CsvTable {
   const names = Object.keys(values);
   const rows = timesUs.map((us, index) => [us, ...names.map((name) => values[name][index])]);
   return [['time_us', ...names.map(columnName)], ...rows];

@@ -2,6 +2,7 @@
 import type { Kinded, ProtocolTypes } from '../contract/protocol-types.ts';
 import type { Answer, System } from '../contract/system.ts';
 import type { OperationRecord } from '../contract/world.ts';
+import { countIn } from '../engine/columns.ts';
 import type { Simulation } from '../engine/simulation.ts';
 import { answerOf, nameOf, textContextOf, valueText } from '../steps/words.ts';
 
@@ -65,22 +66,15 @@ export function transcriptOf<P extends ProtocolTypes>(
   simulation: Simulation<P>,
   { answers, only }: TranscriptChoice,
 ): TranscriptReport {
-  const { history } = simulation;
-  const system = simulation.plan.system as unknown as System;
-  const total = countBegun(simulation);
-  const asked = history.filter(
-    ({ issuer }) => only.length === 0 || only.includes(simulation.world.process(issuer).name),
-  ) as unknown as readonly OperationRecord[];
+  const { history, ended, world } = simulation;
+  const { system } = simulation.plan;
+  const total = countIn([...ended.latencies.all, ...ended.warmUp.all]) + world.pending().length;
+  const asked = history.filter(({ issuer }) => only.length === 0 || only.includes(world.process(issuer).name));
   const chosen = chooseFrom(asked, answers, total, system);
   const actions = only.length > 0 || answers === 'wrong' || answers === 'none' ? [] : actionLines(simulation);
-  const lines = [...actions, ...chosen.map((record) => answerLine(record, simulation as unknown as Simulation))];
+  const lines = [...actions, ...chosen.map((record) => answerLine(record, simulation))];
   lines.sort((a, b) => a.startUs - b.startUs);
   return { answers, only, lines, leftOut: total - chosen.length };
-}
-
-function countBegun<P extends ProtocolTypes>({ ended, world }: Simulation<P>): number {
-  const columns = [...ended.latencies.all, ...ended.warmUp.all];
-  return columns.reduce((count, { length }) => count + length, world.pending().length);
 }
 
 function chooseFrom(
@@ -92,10 +86,8 @@ function chooseFrom(
   if (answers === 'none') return [];
   if (answers === 'all' || (answers === 'some' && total <= SHORT_RUN)) return records;
   if (answers === 'wrong') return records.filter((record) => isGood(record, system) === false);
-  const examples = examplesOf(
-    records.filter(({ scripted }) => !scripted),
-    system,
-  );
+  const drawn = records.filter(({ scripted }) => !scripted);
+  const examples = examplesOf(drawn, system);
   return records.filter((record) => record.scripted || examples.has(record));
 }
 
@@ -143,7 +135,7 @@ function answerLine(record: OperationRecord, simulation: Simulation): AnswerLine
 }
 
 /** Operations have lines of their own; steps of the protocol have no answer. */
-function actionLines<P extends ProtocolTypes>({ plan, faults }: Simulation<P>): readonly ActionLine[] {
+function actionLines({ plan, faults }: Simulation): readonly ActionLine[] {
   return plan.actions.flatMap(({ action, atUs, afterEvent, label }, index) => {
     const { struck, changed, why } = faults[index];
     const isStep = action.kind === 'operation' && plan.system.operations[action.name].step === true;

@@ -1,11 +1,7 @@
-/** The first relevant violation of each property, and a command that runs up to it. */
-import type { ProtocolTypes } from '../contract/protocol-types.ts';
 import { violationAt, type Watch } from '../engine/monitors.ts';
 import type { Simulation } from '../engine/simulation.ts';
-import { parseDuration } from '../scenario/quantities.ts';
+import { durationText } from '../scenario/quantities.ts';
 import { readableState, textContextOf } from '../steps/words.ts';
-import { formatDuration } from '../time.ts';
-import { exactSeconds } from './format.ts';
 import { gapsOf, isMeantToBreak } from './requirement.ts';
 import type { ExpectationResult } from './results.ts';
 
@@ -42,8 +38,8 @@ export interface RunArguments {
  * others, for example with `always from 1m`, only the time is known, and the command shows the
  * rest.
  */
-export function violationsReport<P extends ProtocolTypes>(
-  simulation: Simulation<P>,
+export function violationsReport(
+  simulation: Simulation,
   results: readonly ExpectationResult[],
   origin: RunArguments,
 ): readonly ViolationReport[] {
@@ -64,8 +60,8 @@ export function violationsReport<P extends ProtocolTypes>(
   });
 }
 
-function sighted<P extends ProtocolTypes>(
-  simulation: Simulation<P>,
+function sighted(
+  simulation: Simulation,
   property: string,
   timeUs: number,
 ): Pick<ViolationReport, 'event' | 'message' | 'states'> {
@@ -94,13 +90,13 @@ export function commandTo(
   const sets = overrides.flatMap((override) => ['--set', quoted(override)]);
   const systems = systemsOption === undefined ? [] : ['--systems', quoted(systemsOption)];
   // Any run shows the state at time 0.
-  const stop = timeUs === null || timeUs === 0 ? [] : ['--until', until(timeUs)];
+  const stop = timeUs === null || timeUs === 0 ? [] : ['--until', durationText(timeUs)];
   return [program, quoted(file), '--seed', quoted(seed), ...sets, ...systems, ...stop].join(' ');
 }
 
 /** Explains a property that failed, or else the first wrong answer, or else a property that was meant to break. */
-export function whyCommand<P extends ProtocolTypes>(
-  { history, plan, injections }: Simulation<P>,
+export function whyCommand(
+  { history, plan, injections }: Simulation,
   violations: readonly ViolationReport[],
   origin: RunArguments,
 ): string | null {
@@ -109,12 +105,6 @@ export function whyCommand<P extends ProtocolTypes>(
   // The scenario does not have the changes by hand.
   if (what === undefined || injections.length > 0) return null;
   return `${commandTo(null, { ...origin, program: `${origin.program ?? 'peerscope'} why` })} ${quoted(String(what))}`;
-}
-
-/** A time for `--until`: in short form if that is exact. */
-function until(us: number): string {
-  const short = formatDuration(us);
-  return parseDuration(short) === us ? short : exactSeconds(us);
 }
 
 /** For a POSIX shell. */

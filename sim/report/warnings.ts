@@ -1,6 +1,4 @@
-/** What makes the numbers of a run doubtful, although no expectation may notice it. */
-import type { ProtocolTypes } from '../contract/protocol-types.ts';
-import type { ShortTimeout } from '../engine/short-timeouts.ts';
+import { countEach, groupBy, indices, sumOf } from '../collections.ts';
 import type { Simulation } from '../engine/simulation.ts';
 import type { Plan } from '../scenario/plan.ts';
 import { formatDuration } from '../time.ts';
@@ -12,29 +10,24 @@ const LEAST_SHARE = 0.1;
 /** Requests of a kind that must have been in vain, as a share: with a random latency, some always are. */
 const IN_VAIN = 0.1;
 
-export function warningsOf<P extends ProtocolTypes>(simulation: Simulation<P>): readonly string[] {
+export function warningsOf(simulation: Simulation): readonly string[] {
   return [...notJoined(simulation), ...shortTimeouts(simulation), ...unusedSessions(simulation.plan)];
 }
 
 /** `7 of 8 peers could not join: n1, n2, n3, n4, n5 and 2 more.` */
-function notJoined<P extends ProtocolTypes>({ plan, world, nowUs }: Simulation<P>): readonly string[] {
+function notJoined({ plan, world, nowUs }: Simulation): readonly string[] {
   const { isOutside } = plan.system.membership;
   if (isOutside === undefined) return [];
-  const roles = new Map<string, string[]>();
-  const sizes: Record<string, number> = {};
-  for (let address = 0; address < world.size; address++) {
-    const process = world.process(address);
-    const { role, name } = process;
-    sizes[role] = (sizes[role] ?? 0) + 1;
+  const all = indices(world.size).map((address) => world.process(address));
+  const sizes = countEach(all.map(({ role }) => role));
+  const outside = all.filter((process) => {
     const isNew = nowUs - process.startedAtUs < LEAST_SHARE * plan.durationUs;
-    if (world.alive(address) && !isNew && isOutside(process)) {
-      roles.set(role, [...(roles.get(role) ?? []), name]);
-    }
-  }
-  return Array.from(
-    roles,
-    ([role, names]) => `${formatNumber(names.length)} of ${counted(sizes[role], role)} could not join: ${some(names)}.`,
-  );
+    return world.alive(process.address) && !isNew && isOutside(process);
+  });
+  return [...groupBy(outside, ({ role }) => role)].map(([role, processes]) => {
+    const names = processes.map(({ name }) => name);
+    return `${formatNumber(names.length)} of ${counted(sizes.get(role) ?? 0, role)} could not join: ${some(names)}.`;
+  });
 }
 
 function some(names: readonly string[]): string {
@@ -43,7 +36,7 @@ function some(names: readonly string[]): string {
 }
 
 /** Parts of a measured trace that this run has no place for. */
-function unusedSessions<P extends ProtocolTypes>(plan: Plan<P>): readonly string[] {
+function unusedSessions(plan: Plan): readonly string[] {
   const nodes = plan.nodes ?? plan.participants.length;
   return plan.churn.flatMap(({ trace }) => {
     if (trace === null) return [];
@@ -64,18 +57,14 @@ function unusedSessions<P extends ProtocolTypes>(plan: Plan<P>): readonly string
 }
 
 /** `The time-out of nextHop (500ms) is shorter than its round trips (520ms), so 448 requests were in vain.` */
-function shortTimeouts<P extends ProtocolTypes>({ shortTimeouts: all, counters }: Simulation<P>): readonly string[] {
+function shortTimeouts({ shortTimeouts: all, counters }: Simulation): readonly string[] {
   const sent = counters.sentByKind();
   const bad = all.filter(({ message, count }) => count >= IN_VAIN * (sent[message] ?? 0));
   // Most systems have one time-out for several kinds of requests.
-  const alike = new Map<string, ShortTimeout[]>();
-  for (const one of bad) {
-    const times = `${formatDuration(one.timeoutUs)} ${formatDuration(one.roundTripsUs)}`;
-    alike.set(times, [...(alike.get(times) ?? []), one]);
-  }
+  const alike = groupBy(bad, (one) => `${formatDuration(one.timeoutUs)} ${formatDuration(one.roundTripsUs)}`);
   return Array.from(alike.values(), (same) => {
     const [{ timeoutUs, roundTripsUs }] = same;
-    const count = same.reduce((total, one) => total + one.count, 0);
+    const count = sumOf(same, (one) => one.count);
     const kinds = same.map(({ message }) => message).join(', ');
     return `The time-out of ${kinds} (${formatDuration(timeoutUs)}) is shorter than the round trips that it covers (${formatDuration(roundTripsUs)}): ${counted(count, 'request')} could not be answered in time.`;
   });

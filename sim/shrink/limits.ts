@@ -4,11 +4,12 @@
  * would fail for another reason. The ranges in `hunt:` say what the user wants to know about.
  */
 import { z } from 'zod';
+import { cached } from '../collections.ts';
 import type { System } from '../contract/system.ts';
 import type { HasTime } from '../hunt/has-time.ts';
 import { DEFAULT_LATENCY } from '../hunt/swarm.ts';
 import { hunt } from '../scenario/language/hunt.ts';
-import { entriesOf, isPlainMap, meanOf, type Plain } from '../scenario/plain.ts';
+import { entriesOf, mapIn, meanOf, type Plain } from '../scenario/plain.ts';
 import type { Plan } from '../scenario/plan.ts';
 import { churnOf } from './write-out.ts';
 
@@ -50,7 +51,7 @@ export class Limits {
   private sizeOf({ nodes, config }: Plain): number | null {
     if (typeof nodes === 'number') return nodes;
     const [key = ''] = Object.keys(this.system.membership.written?.config([]) ?? {});
-    const members = isPlainMap(config) ? config[key] : undefined;
+    const members = mapIn(config)[key];
     return Array.isArray(members) ? members.length : null;
   }
 
@@ -65,7 +66,7 @@ export class Limits {
   }
 
   private setting({ config }: Plain, name: string): number | null {
-    const value = isPlainMap(config) ? config[name] : undefined;
+    const value = mapIn(config)[name];
     if (typeof value === 'number') return value;
     return countsOf(this.system).get(name)?.usual ?? null;
   }
@@ -79,28 +80,19 @@ function isWithin([least, most]: Range, value: number | null): boolean {
 
 /** Null if regions or rounds set all latencies. */
 function meanLatencyOf({ network }: Plain): number | null {
-  const { regions, rounds, latency = DEFAULT_LATENCY } = isPlainMap(network) ? network : {};
+  const { regions, rounds, latency = DEFAULT_LATENCY } = mapIn(network);
   return regions === undefined && rounds === undefined ? meanOf(latency) : null;
 }
 
-const counts = new WeakMap<System, ReadonlyMap<string, { readonly least: number; readonly usual: number | null }>>();
-
 /** The settings of a system that are whole numbers, with minimum and default. */
-export function countsOf(
-  system: System,
-): ReadonlyMap<string, { readonly least: number; readonly usual: number | null }> {
-  const known = counts.get(system);
-  if (known !== undefined) return known;
+export const countsOf = cached((system: System) => {
   const schema = z.toJSONSchema(system.settings, { io: 'input', unrepresentable: 'any' }) as {
     readonly properties?: Readonly<Record<string, { type?: string; minimum?: number; default?: unknown }>>;
   };
-  const found = new Map(
-    Object.entries(schema.properties ?? {}).flatMap(([name, { type, minimum, default: usual }]) =>
-      type === 'integer' && minimum !== undefined && minimum >= 0
-        ? [[name, { least: minimum, usual: typeof usual === 'number' ? usual : null }] as const]
-        : [],
-    ),
-  );
-  counts.set(system, found);
-  return found;
-}
+  const counts = new Map<string, { readonly least: number; readonly usual: number | null }>();
+  for (const [name, { type, minimum = -1, default: usual }] of Object.entries(schema.properties ?? {})) {
+    if (type === 'integer' && minimum >= 0)
+      counts.set(name, { least: minimum, usual: typeof usual === 'number' ? usual : null });
+  }
+  return counts;
+});

@@ -1,11 +1,13 @@
 /** Steps that replace churn with single faults, and steps that remove members and their faults. */
+
+import { leavesOf } from '../collections.ts';
 import type { System } from '../contract/system.ts';
 import type { HasTime } from '../hunt/has-time.ts';
 import { planFromPlain } from '../hunt/trial.ts';
 import { entriesOf, isPlainMap, type Plain, withEntries, withKey } from '../scenario/plain.ts';
 import type { Failing } from './candidate.ts';
 import { fewer } from './smaller.ts';
-import { churnOf, type WrittenChurn, withBeginningWritten, withChurnWritten, withoutStrangers } from './write-out.ts';
+import { churnOf, withBeginningWritten, withChurnWritten, withoutStrangers } from './write-out.ts';
 
 /**
  * Writes churn as single faults. First tries short ends of the run, without the churn after the
@@ -19,15 +21,10 @@ export function* churnWritten(
   const churn = churnOf(planFromPlain(scenario, systems), failure.us, hasTime);
   const { strikes } = churn;
   const before = { ...churn, strikes: strikes.filter(({ us }) => us <= failure.sinceUs) };
-  for (const first of latestFirst(before.strikes)) yield* begun(scenario, before, first);
-  if (before.strikes.length < strikes.length) yield* begun(scenario, churn, 0);
+  for (const first of latestFirst(before.strikes)) yield* withBeginningWritten(scenario, before, first);
+  if (before.strikes.length < strikes.length) yield* withBeginningWritten(scenario, churn, 0);
   for (const written of [withChurnWritten(scenario, before), withChurnWritten(scenario, churn)])
     if (written !== null) yield written;
-}
-
-function* begun(scenario: Plain, churn: WrittenChurn, first: number): Generator<Plain> {
-  const beginning = withBeginningWritten(scenario, churn, first);
-  if (beginning !== null) yield beginning;
 }
 
 /** The first index of the last 1, 2, 3, 4, 6, 8, … strikes, and of all. */
@@ -43,9 +40,7 @@ export function* fewerMembers(scenario: Plain, system: System | undefined): Gene
   const [key] = Object.keys(written.config([]));
   const listed = scenario.config[key];
   if (!Array.isArray(listed)) return;
-  const newcomers = entriesOf(scenario, 'faults').flatMap(({ join }) =>
-    isPlainMap(join) ? Object.values(join).slice(0, 1) : [],
-  );
+  const newcomers = entriesOf(scenario, 'faults').flatMap(newcomerIn);
   const names = [...new Set([...listed, ...newcomers].map(String))];
   for (const kept of fewer(names)) {
     const gone = new Set(names.filter((name) => !kept.includes(name)));
@@ -80,7 +75,5 @@ export function withoutMembers(scenario: Plain, gone: ReadonlySet<string>): Plai
 
 /** Whether an entry names one of the removed members. */
 function isAbout({ at: _, ...rest }: Plain, gone: ReadonlySet<string>): boolean {
-  const isOrHas = (value: unknown): boolean =>
-    typeof value === 'object' && value !== null ? Object.values(value).some(isOrHas) : gone.has(String(value));
-  return isOrHas(rest);
+  return leavesOf(rest).some((value) => gone.has(String(value)));
 }

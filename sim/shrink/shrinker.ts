@@ -13,12 +13,14 @@
  * are specific to scenarios, because the parts of a scenario depend on each other (times and
  * durations, names and numbers of nodes).
  */
+
+import { leavesOf, mapValues, sumOf } from '../collections.ts';
 import type { System } from '../contract/system.ts';
 import type { Failure } from '../hunt/failure.ts';
 import { onlyFailing } from '../hunt/findings.ts';
 import { type HasTime, OutOfTime, unlessOutOfTime } from '../hunt/has-time.ts';
-import { planFromPlain, runPlan, ScenarioError, type Trial } from '../hunt/trial.ts';
-import { entriesOf, isDistribution, isPlainMap, type Plain, withEntries, withKey } from '../scenario/plain.ts';
+import { planFromPlain, runScenario, ScenarioError } from '../hunt/trial.ts';
+import { entriesOf, isDistribution, isPlainMap, isRated, type Plain, withEntries, withKey } from '../scenario/plain.ts';
 import type { Candidate, Failing } from './candidate.ts';
 import { Limits } from './limits.ts';
 import { stepsFor } from './steps.ts';
@@ -135,14 +137,9 @@ export class Shrinker {
 /** Without faults and churn, a deadline after the last fault counts from the start of the run. */
 function withoutLastFault(scenario: Plain): Plain {
   if (entriesOf(scenario, 'faults').length + entriesOf(scenario, 'churn').length > 0) return scenario;
-  return withEntries(scenario, ['expect'], (entry) =>
-    Object.fromEntries(
-      Object.entries(entry).map(([name, text]) => [
-        name,
-        typeof text === 'string' ? text.replace(/ within (\S+) of the last fault$/, ' after $1') : text,
-      ]),
-    ),
-  );
+  const fromStart = (text: unknown) =>
+    typeof text === 'string' ? text.replace(/ within (\S+) of the last fault$/, ' after $1') : text;
+  return withEntries(scenario, ['expect'], (entry) => mapValues(entry, fromStart));
 }
 
 /** Attempts before the shortest one continues with more patience, and the factor for its seeds. */
@@ -158,14 +155,14 @@ const NO_AIM = { measure: () => 0, enough: 0 };
 
 /** The number of entries with rates, which do not say when something happens. */
 function drawnIn(scenario: Plain): number {
-  const rated = entriesOf(scenario, 'faults').filter((entry) => entry.rate !== undefined);
+  const rated = entriesOf(scenario, 'faults').filter(isRated);
   return entriesOf(scenario, 'churn').length + entriesOf(scenario, 'workload').length + rated.length;
 }
 
 /** The first failure of a scenario, or null. @throws ScenarioError, OutOfTime */
 export function firstFailure(scenario: Plain, options: Pick<ShrinkerOptions, 'systems' | 'hasTime'>): Failing | null {
   const { systems, hasTime } = options;
-  const { failures, events } = runPlan(planFromPlain(scenario, systems), { strict: true, hasTime });
+  const { failures, events } = runScenario(scenario, { systems, strict: true, hasTime });
   if (failures.length === 0) return null;
   const [failure] = failures;
   const alone = onlyFailing(scenario, failure);
@@ -185,21 +182,18 @@ function failingFrom(
   { systems, hasTime }: Pick<ShrinkerOptions, 'systems' | 'hasTime'>,
   most: number,
 ): Failing | 'wrong' | null {
-  let trial: Trial;
+  const room = most - costOf(scenario, 0);
+  if (room <= 0) return null;
+  const atMost = Number.isFinite(room) ? Math.ceil(room) + 1 : 20_000_000;
   try {
-    const room = most - costOf(scenario, 0);
-    if (room <= 0) return null;
-    trial = runPlan(planFromPlain(scenario, systems), {
-      atMost: Number.isFinite(room) ? Math.ceil(room) + 1 : 20_000_000,
-      hasTime,
-    });
+    const { failures, events, cutShort } = runScenario(scenario, { systems, atMost, hasTime });
+    const failure = failures.find((each) => each.key === key);
+    if (failure === undefined || (cutShort && failure.kind === 'liveness')) return null;
+    return { scenario, failure, events, cost: costOf(scenario, failure.event) };
   } catch (error) {
     if (error instanceof ScenarioError) return 'wrong';
     throw error;
   }
-  const failure = trial.failures.find((each) => each.key === key);
-  if (failure === undefined || (trial.cutShort && failure.kind === 'liveness')) return null;
-  return { scenario, failure, events: trial.events, cost: costOf(scenario, failure.event) };
 }
 
 /** How much there is to read: the events up to the failure and the scenario. Rates cost most. */
@@ -208,14 +202,15 @@ export function costOf(scenario: Plain, events: number): number {
     DRAWN * drawnIn(scenario) +
     NAMELESS * namelessIn(scenario) +
     SPREAD * (spreadIn(scenario.network) + spreadIn(scenario.config));
-  return events + 25 * leaves(scenario) + digits(scenario) + drawn;
+  // Each value counts, and round ones are easier to read.
+  return events + drawn + sumOf(leavesOf(scenario), (leaf) => 25 + String(leaf).replace(/\D/g, '').length);
 }
 
 /** Distributions. One changed draw changes all later ones, so too many messages seem to matter. */
 function spreadIn(value: unknown): number {
   if (!isPlainMap(value)) return 0;
   if (isDistribution(value)) return 1;
-  return Object.values(value).reduce((sum: number, each) => sum + spreadIn(each), 0);
+  return sumOf(Object.values(value), spreadIn);
 }
 
 const SPREAD = 100;
@@ -229,18 +224,3 @@ const NAMELESS = 100;
 
 /** More than the cost of the single events of a rate, so that these are an improvement. */
 const DRAWN = 20_000;
-
-/** The number of values in the scenario. */
-function leaves(value: unknown): number {
-  return sum(value, () => 1);
-}
-
-/** Round values are easier to read. */
-function digits(value: unknown): number {
-  return sum(value, (leaf) => String(leaf).replace(/[^0-9]/g, '').length);
-}
-
-function sum(value: unknown, cost: (leaf: unknown) => number): number {
-  if (typeof value !== 'object' || value === null) return cost(value);
-  return Object.values(value).reduce((total: number, each) => total + sum(each, cost), 0);
-}

@@ -3,16 +3,20 @@
  * faults (Jackson's small-scope hypothesis; Andoni et al., MIT 2003), but less often, so several seeds
  * are tried. This is for scenarios with churn and rates, whose single events cannot be removed.
  */
+
+import { mapValues } from '../collections.ts';
 import {
   durationOf,
   durationText,
   entriesOf,
   isPlainMap,
+  isRated,
   type Plain,
   withEntries,
   withKey,
 } from '../scenario/plain.ts';
 import type { Candidate, Failing } from './candidate.ts';
+import { roundedTo } from './smaller.ts';
 
 /** Faults and churn end after this many seconds. */
 const WINDOWS_S = [10, 20, 40, 5, 80];
@@ -33,11 +37,9 @@ export function* smallRuns({ scenario, failure }: Failing, most: Plain, patience
   for (let block = 0; block < TURNS * patience; block++) {
     for (const us of windows) {
       const small = withKey(scaled(scenario, us, us / lastUs), 'duration', durationText(us + quietUs));
+      const seeds = { from: block * BLOCK + 1, count: BLOCK };
       for (const nodes of nodesOf(scenario, most))
-        yield {
-          scenario: nodes === null ? small : withKey(small, 'nodes', nodes),
-          seeds: { from: block * BLOCK + 1, count: BLOCK },
-        };
+        yield { scenario: nodes === null ? small : { ...small, nodes }, seeds };
     }
   }
 }
@@ -51,10 +53,7 @@ function nodesOf(scenario: Plain, { nodes: most }: Plain): readonly (number | nu
 
 /** When the last rate ends; null if there are no rates. */
 function lastDisturbance(scenario: Plain): number | null {
-  const rated = [
-    ...entriesOf(scenario, 'churn'),
-    ...entriesOf(scenario, 'faults').filter(({ rate }) => rate !== undefined),
-  ];
+  const rated = [...entriesOf(scenario, 'churn'), ...entriesOf(scenario, 'faults').filter(isRated)];
   const durationUs = durationOf(scenario.duration);
   if (rated.length === 0 || durationUs === null) return null;
   return Math.max(...rated.map(({ until }) => durationOf(until) ?? durationUs));
@@ -65,18 +64,12 @@ function scaled(scenario: Plain, untilUs: number, factor: number): Plain {
   const shorter = (entry: Plain): Plain => {
     const times = ['at', 'from', 'until'].flatMap((key) => {
       const us = durationOf(entry[key]);
-      return us === null ? [] : [[key, durationText(Math.min(untilUs, rounded(us * factor)))] as const];
+      return us === null ? [] : [[key, durationText(Math.min(untilUs, roundedTo(us * factor, 100_000)))] as const];
     });
     return { ...entry, ...Object.fromEntries(times) };
   };
   const part = (value: unknown) => (isPlainMap(value) ? shorter(value) : value);
   let small = withEntries(scenario, ['churn'], (entry) => ({ until: durationText(untilUs), ...shorter(entry) }));
-  small = withEntries(small, ['workload'], (entry) =>
-    Object.fromEntries(Object.entries(entry).map(([name, load]) => [name, part(load)])),
-  );
+  small = withEntries(small, ['workload'], (entry) => mapValues(entry, part));
   return withEntries(small, ['faults', 'script'], shorter);
-}
-
-function rounded(us: number): number {
-  return Math.round(us / 100_000) * 100_000;
 }

@@ -2,6 +2,8 @@
  * The steps that make a failing scenario smaller. The steps that remove most come first. Each makes
  * candidates from the best scenario so far; invalid candidates are skipped.
  */
+
+import { mapValues } from '../collections.ts';
 import type { System } from '../contract/system.ts';
 import { FAULTS } from '../faults/kinds.ts';
 import type { HasTime } from '../hunt/has-time.ts';
@@ -13,11 +15,13 @@ import {
   entriesOf,
   isDistribution,
   isPlainMap,
+  mapIn,
   meanOf,
   type Plain,
   probabilityOf,
   withEntries,
   withKey,
+  withKeys,
   withPath,
 } from '../scenario/plain.ts';
 import { parseRate } from '../scenario/quantities.ts';
@@ -27,7 +31,7 @@ import { countsOf } from './limits.ts';
 import { churnWritten, fewerFaults, fewerMembers } from './members.ts';
 import { fewerParticipants, simplerParticipants } from './participants.ts';
 import { smallRuns } from './small-runs.ts';
-import { fewer, smallerThan } from './smaller.ts';
+import { fewer, roundedTo, smallerThan } from './smaller.ts';
 import { namesAtStart, withOperationsWritten } from './write-out.ts';
 
 export interface ShrinkStep {
@@ -51,52 +55,43 @@ export function stepsFor(
   { systems, original, patience, hasTime }: ShrinkSetting,
 ): readonly ShrinkStep[] {
   const system = systems.get(String(scenario.system));
-  /** With a few other seeds. */
-  const moved = (scenarios: Iterable<Plain>) => seeded(scenarios, 4 * patience);
-  /** With more seeds, for the steps that make the story much shorter. */
-  const reseeded = (scenarios: Iterable<Plain>) => seeded(scenarios, 16 * patience);
-  /** Not for `supervise`: without restarts, a crash would be worse than in the original. */
-  const without = (key: 'churn' | 'faults' | 'workload' | 'script'): ShrinkStep => ({
-    name: `fewer ${key}`,
-    candidates: ({ scenario: from }) => reseeded(key === 'faults' ? fewerFaults(from) : fewerEntries(from, key)),
+  /** @param seeds how many other seeds each candidate gets. */
+  const step = (name: string, seeds: number, make: (from: Plain, failing: Failing) => Iterable<Plain>): ShrinkStep => ({
+    name,
+    *candidates(failing) {
+      for (const scenario of make(failing.scenario, failing)) yield { scenario, seeds: { from: 1, count: seeds } };
+    },
   });
+  const few = 4 * patience;
+  /** For the steps that make the story much shorter. */
+  const many = 16 * patience;
+  /** Not for `supervise`: without restarts, a crash would be worse than in the original. */
+  const without = (key: string) => step(`fewer ${key}`, many, (from) => fewerEntries(from, key));
   return [
     { name: 'a small run', candidates: (failing) => smallRuns(failing, original, patience) },
-    { name: 'shorter', candidates: (failing) => same(shorter(failing)) },
-    { name: 'without whole parts', candidates: ({ scenario: from }) => moved(withoutParts(from)) },
-    { name: 'fewer nodes', candidates: ({ scenario: from }) => moved(fewerNodes(from)) },
-    { name: 'fewer participants', candidates: ({ scenario: from }) => moved(fewerParticipants(from)) },
-    { name: 'smaller numbers', candidates: ({ scenario: from }) => moved(smallerNumbers(from, system)) },
+    step('shorter', 0, (_, failing) => shorter(failing)),
+    step('without whole parts', few, withoutParts),
+    step('fewer nodes', few, fewerNodes),
+    step('fewer participants', few, fewerParticipants),
+    step('smaller numbers', few, (from) => smallerNumbers(from, system)),
     without('churn'),
     without('workload'),
-    { name: 'churn written out', candidates: (failing) => reseeded(churnWritten(failing, systems, hasTime)) },
-    { name: 'operations written out', candidates: (failing) => moved(operationsWritten(failing, systems, hasTime)) },
-    without('faults'),
+    step('churn written out', many, (_, failing) => churnWritten(failing, systems, hasTime)),
+    step('operations written out', few, (_, failing) => operationsWritten(failing, systems, hasTime)),
+    step('fewer faults', many, fewerFaults),
     without('script'),
-    { name: 'fewer members', candidates: ({ scenario: from }) => reseeded(fewerMembers(from, system)) },
-    { name: 'lower rates', candidates: ({ scenario: from }) => moved(lowerRates(from)) },
-    { name: 'names', candidates: (failing) => moved(named(failing, systems)) },
-    { name: 'simpler network', candidates: ({ scenario: from }) => reseeded(simplerNetwork(from)) },
-    { name: 'steadier periods', candidates: ({ scenario: from }) => reseeded(steadierPeriods(from)) },
-    { name: 'weaker faults', candidates: ({ scenario: from }) => moved(oneChanged(from, 'faults', weakenings)) },
-    { name: 'earlier', candidates: ({ scenario: from }) => moved(earlier(from)) },
-    { name: 'rounder times', candidates: ({ scenario: from }) => moved(rounder(from)) },
-    { name: 'without settings', candidates: ({ scenario: from }) => moved(withoutSettings(from)) },
-    {
-      name: 'simpler participants',
-      candidates: ({ scenario: from }) => moved(simplerParticipants(from, system?.margins ?? [])),
-    },
-    { name: 'a simple seed', candidates: ({ scenario: from }) => same([withKey(from, 'seed', '1')]) },
+    step('fewer members', many, (from) => fewerMembers(from, system)),
+    step('lower rates', few, lowerRates),
+    step('names', few, (from) => named(from, systems)),
+    step('simpler network', many, simplerNetwork),
+    step('steadier periods', many, steadierPeriods),
+    step('weaker faults', few, (from) => oneChanged(from, 'faults', weakenings)),
+    step('earlier', few, earlier),
+    step('rounder times', few, rounder),
+    step('without settings', few, withoutSettings),
+    step('simpler participants', few, (from) => simplerParticipants(from, system?.margins ?? [])),
+    step('a simple seed', 0, (from) => [withKey(from, 'seed', '1')]),
   ];
-}
-
-function* seeded(scenarios: Iterable<Plain>, count: number): Generator<Candidate> {
-  for (const scenario of scenarios) yield { scenario, seeds: { from: 1, count } };
-}
-
-/** With its own seed only. */
-function same(scenarios: Iterable<Plain>): Generator<Candidate> {
-  return seeded(scenarios, 0);
 }
 
 // --- Less of everything ---
@@ -121,17 +116,14 @@ const TIMED = ['faults', 'script'];
 function until(scenario: Plain, us: number): Plain {
   const text = durationText(us);
   // The warm-up may be longer than the run now, and properties do not need it.
-  let cut = withKey(withKey(scenario, 'measure', undefined), 'duration', text);
+  let cut = withKeys(scenario, { measure: undefined, duration: text });
   cut = withEntries(cut, TIMED, (entry) => ((durationOf(entry.at) ?? 0) < us ? windowed(entry, us) : null));
   cut = withEntries(cut, ['churn'], (entry) => windowed(entry, us));
-  cut = withEntries(cut, ['workload'], (entry) => {
-    const [name] = Object.keys(entry);
-    return { [name]: isPlainMap(entry[name]) ? windowed(entry[name], us) : entry[name] };
-  });
-  const words = (old: unknown) => (old === `stable by ${String(scenario.duration)}` ? `stable by ${text}` : old);
-  return withEntries(cut, ['expect'], (entry) =>
-    Object.fromEntries(Object.entries(entry).map(([name, old]) => [name, words(old)])),
+  cut = withEntries(cut, ['workload'], (entry) =>
+    mapValues(entry, (load) => (isPlainMap(load) ? windowed(load, us) : load)),
   );
+  const words = (old: unknown) => (old === `stable by ${String(scenario.duration)}` ? `stable by ${text}` : old);
+  return withEntries(cut, ['expect'], (entry) => mapValues(entry, words));
 }
 
 /** Removes an `until` after the end of the run. */
@@ -153,7 +145,7 @@ function* fewerNodes(scenario: Plain): Generator<Plain> {
 
 /** Reduces the settings that are whole numbers, including defaults. */
 function* smallerNumbers(scenario: Plain, system: System | undefined): Generator<Plain> {
-  const config = isPlainMap(scenario.config) ? scenario.config : {};
+  const config = mapIn(scenario.config);
   for (const [name, { least, usual }] of system === undefined ? [] : countsOf(system)) {
     const now = typeof config[name] === 'number' ? config[name] : usual;
     if (now === null) continue;
@@ -209,7 +201,7 @@ function lowerRates(scenario: Plain): Iterable<Plain> {
 const MOST_NAMES = 24;
 
 /** Replaces `any` with names, so that a reader knows the process. */
-function named({ scenario }: Failing, systems: ReadonlyMap<string, System>): Iterable<Plain> {
+function named(scenario: Plain, systems: ReadonlyMap<string, System>): Iterable<Plain> {
   const names = namesAtStart(planFromPlain(scenario, systems)).slice(0, MOST_NAMES);
   return oneChanged(scenario, 'faults', (entry) =>
     names.map((name) => withName(entry, name)).filter((other) => other !== null),
@@ -254,7 +246,7 @@ function* simplerNetwork(scenario: Plain): Generator<Plain> {
 
 /** Replaces random periods with their mean. */
 function* steadierPeriods(scenario: Plain): Generator<Plain> {
-  const config = isPlainMap(scenario.config) ? scenario.config : {};
+  const config = mapIn(scenario.config);
   const drawn = Object.entries(config).filter(([, value]) => isDistribution(value));
   const steady = ([name, value]: readonly [string, unknown]) => [name, durationText(meanOf(value))] as const;
   yield withKey(scenario, 'config', { ...config, ...Object.fromEntries(drawn.map(steady)) });
@@ -287,9 +279,8 @@ function* weakenings(entry: Plain): Generator<Plain> {
       if (us !== null)
         for (const shorterUs of rounds(us / 2))
           yield { ...entry, [key]: { ...value, [part]: durationText(shorterUs) } };
-      for (const inner of weakenings({ [part]: value[part] })) {
-        if (part === 'nodes') yield { ...entry, [key]: { ...value, ...inner } };
-      }
+      if (part === 'nodes')
+        for (const inner of weakenings({ nodes: value.nodes })) yield { ...entry, [key]: { ...value, ...inner } };
     }
   }
 }
@@ -319,12 +310,12 @@ function* earlier(scenario: Plain): Generator<Plain> {
 
 function* rounder(scenario: Plain): Generator<Plain> {
   for (const unit of [MINUTE, 10 * SECOND, SECOND, 100 * MILLISECOND, MILLISECOND]) {
-    yield timesMapped(scenario, (us) => Math.round(us / unit) * unit);
+    yield timesMapped(scenario, (us) => roundedTo(us, unit));
   }
   const near = (entry: Plain) => {
     const us = durationOf(entry.at) ?? 0;
-    const times = [10 * SECOND, SECOND, 100 * MILLISECOND, 10 * MILLISECOND, MILLISECOND].map(
-      (unit) => Math.round(us / unit) * unit,
+    const times = [10 * SECOND, SECOND, 100 * MILLISECOND, 10 * MILLISECOND, MILLISECOND].map((unit) =>
+      roundedTo(us, unit),
     );
     return times.filter((time) => time !== us).map((time) => ({ ...entry, at: durationText(time) }));
   };
@@ -339,15 +330,12 @@ function timesMapped(scenario: Plain, map: (us: number) => number): Plain {
     const us = durationOf(entry.at);
     if (us === null) return entry;
     const goal = Math.max(0, map(us));
-    return { ...entry, at: durationText(goal < SECOND ? goal : Math.round(goal / MILLISECOND) * MILLISECOND) };
+    return { ...entry, at: durationText(goal < SECOND ? goal : roundedTo(goal, MILLISECOND)) };
   });
 }
 
-function* rounds(us: number): Generator<number> {
-  for (const unit of [MINUTE, 10 * SECOND, SECOND, 100 * MILLISECOND]) {
-    const round = Math.round(us / unit) * unit;
-    if (round > 0) yield round;
-  }
+function rounds(us: number): readonly number[] {
+  return [MINUTE, 10 * SECOND, SECOND, 100 * MILLISECOND].map((unit) => roundedTo(us, unit)).filter((each) => each > 0);
 }
 
 function* withoutSettings(scenario: Plain): Generator<Plain> {

@@ -7,13 +7,23 @@
  * members of a later time, without the events before it.
  */
 
+import { indices, leavesOf, mapValues } from '../collections.ts';
 import type { Address, Kinded } from '../contract/protocol-types.ts';
 import type { WrittenMembership } from '../contract/system.ts';
 import { Simulation } from '../engine/simulation.ts';
 import { FAULTS } from '../faults/kinds.ts';
 import { checkTime, type HasTime, runWithin } from '../hunt/has-time.ts';
 import type { Random } from '../random/random.ts';
-import { durationOf, durationText, entriesOf, isPlainMap, type Plain, withKey } from '../scenario/plain.ts';
+import {
+  durationOf,
+  durationText,
+  entriesOf,
+  isPlainMap,
+  isRated,
+  mapIn,
+  type Plain,
+  withKeys,
+} from '../scenario/plain.ts';
 import type { Plan } from '../scenario/plan.ts';
 import { type Fact, type RunStep, type StepReader, StepRecorder } from '../steps/recorder.ts';
 
@@ -45,11 +55,7 @@ export function withOperationsWritten(
     if (args === null) return null;
     script.push({ at, [operation.kind]: { node: simulation.world.process(issuer).name, ...args } });
   }
-  return withKey(
-    withKey(scenario, 'workload', kept),
-    'script',
-    [...entriesOf(scenario, 'script'), ...script].sort(byTime),
-  );
+  return withKeys(scenario, { workload: kept, script: [...entriesOf(scenario, 'script'), ...script].sort(byTime) });
 }
 
 function byTime(a: Plain, b: Plain): number {
@@ -75,13 +81,8 @@ function argumentsOf(operation: Kinded, issuer: Address, simulation: Simulation)
 /** Possible arguments: fields with the same name, or any text of the operation. */
 function guesses(operation: Kinded, known: readonly string[]): readonly Plain[] {
   const own = Object.entries(operation).filter(([key, value]) => known.includes(key) && value !== null);
-  const texts = textsIn(operation);
+  const texts = leavesOf(operation).filter((value) => typeof value === 'string');
   return [Object.fromEntries(own), ...known.flatMap((key) => texts.map((text) => ({ [key]: text })))];
-}
-
-function textsIn(value: unknown): readonly string[] {
-  if (typeof value === 'string') return [value];
-  return typeof value === 'object' && value !== null ? Object.values(value).flatMap(textsIn) : [];
 }
 
 function noChance(): never {
@@ -89,15 +90,12 @@ function noChance(): never {
 }
 
 /** Throws if the arguments do not determine the operation completely. */
-const NO_CHANCE = {
-  index: noChance,
-  random: new Proxy({} as Random, { get: noChance }),
-};
+const NO_CHANCE = { index: noChance, random: new Proxy({} as Random, { get: noChance }) };
 
 /** The names of all processes at time 0. */
 export function namesAtStart(plan: Plan): readonly string[] {
   const { world } = new Simulation(plan);
-  return Array.from({ length: world.size }, (_, address) => world.process(address).name);
+  return indices(world.size).map((address) => world.process(address).name);
 }
 
 /** Kinds of events that come from rates. */
@@ -151,7 +149,7 @@ export function churnOf(plan: Plan, untilUs: number, hasTime: HasTime): WrittenC
 function membersOf({ plan, world }: Simulation) {
   const { churns, hasJoined } = plan.system.membership;
   const isMember = (address: Address) => [churns, hasJoined].every((is) => is?.(world.process(address)) ?? true);
-  const live = Array.from({ length: world.size }, (_, address) => address).filter((address) => world.alive(address));
+  const live = indices(world.size).filter((address) => world.alive(address));
   return { members: live.filter(isMember), coming: live.filter((address) => !isMember(address)), size: world.size };
 }
 
@@ -162,10 +160,6 @@ function changeIn(fact: Fact, size: number, byRate: boolean): Change | null {
   if (fact.what !== 'event' || fact.event.kind !== 'start') return null;
   const address = fact.event.process;
   return address >= size ? { kind: 'join', address } : byRate ? { kind: 'restart', address } : null;
-}
-
-function isRated(entry: Plain): boolean {
-  return entry.rate !== undefined;
 }
 
 /** Replaces churn and fault rates with single faults; null if there are none. */
@@ -184,7 +178,7 @@ export function withChurnWritten(scenario: Plain, churn: WrittenChurn): Plain | 
     ];
   });
   const kept = entriesOf(scenario, 'faults').filter((entry) => !isRated(entry));
-  return withKey(withKey(scenario, 'churn', undefined), 'faults', [...kept, ...faults]);
+  return withKeys(scenario, { churn: undefined, faults: [...kept, ...faults] });
 }
 
 function struck(at: string, { kind }: Change, name: unknown, { guarded }: WrittenChurn): Plain {
@@ -192,21 +186,21 @@ function struck(at: string, { kind }: Change, name: unknown, { guarded }: Writte
 }
 
 /**
- * The scenario from that strike on, beginning with the members of that time. Null if the system
+ * The scenario from that strike on, beginning with the members of that time. None if the system
  * cannot name its members, if there were none, or if processes restart later.
  */
-export function withBeginningWritten(scenario: Plain, churn: WrittenChurn, first: number): Plain | null {
+export function* withBeginningWritten(scenario: Plain, churn: WrittenChurn, first: number): Generator<Plain> {
   const { strikes, simulation } = churn;
   const { plan, world } = simulation;
   const { written } = plan.system.membership;
   const { us: fromUs, members, coming } = strikes[first];
-  if (written === undefined || members.length === 0 || comeBack(scenario)) return null;
+  if (written === undefined || members.length === 0 || comeBack(scenario)) return;
   const nameOf = (address: Address) => writtenName(written, churn, address);
   const later = strikes.slice(first);
   const newcomers = later.flatMap(({ changes }) => changes.filter(({ kind }) => kind === 'join'));
   const known = new Set([...members, ...coming, ...newcomers.map(({ address }) => address)]);
   const strangers = new Set(
-    Array.from({ length: world.size }, (_, address) => address)
+    indices(world.size)
       .filter((address) => !known.has(address))
       .map((address) => String(nameOf(address))),
   );
@@ -218,9 +212,7 @@ export function withBeginningWritten(scenario: Plain, churn: WrittenChurn, first
       change.kind === 'join' ? joins(at, change.address) : struck(at, change, nameOf(change.address), churn),
     );
   });
-  const names = new Map(
-    Array.from({ length: world.size }, (_, address) => [world.process(address).name, nameOf(address)]),
-  );
+  const names = new Map(indices(world.size).map((address) => [world.process(address).name, nameOf(address)]));
   const kept = (key: string) =>
     entriesOf(scenario, key).flatMap((entry) => {
       const atUs = durationOf(entry.at);
@@ -228,15 +220,15 @@ export function withBeginningWritten(scenario: Plain, churn: WrittenChurn, first
       return [{ ...(renamed(entry, names) as Plain), at: durationText(atUs - fromUs) }];
     });
   const settings = written.config(members.map((address) => world.process(address)));
-  const others = ['churn', 'nodes', 'measure'].reduce((rest, key) => withKey(rest, key, undefined), scenario);
-  const begun = withKey(others, 'config', { ...(isPlainMap(scenario.config) ? scenario.config : {}), ...settings });
-  const all = [...kept('faults'), ...coming.map((address) => joins('0s', address)), ...faults];
-  const durationUs = plan.durationUs - fromUs;
-  return withKey(
-    withKey(withKey(begun, 'faults', all), 'script', kept('script')),
-    'duration',
-    durationText(durationUs),
-  );
+  yield withKeys(scenario, {
+    churn: undefined,
+    nodes: undefined,
+    measure: undefined,
+    config: { ...mapIn(scenario.config), ...settings },
+    faults: [...kept('faults'), ...coming.map((address) => joins('0s', address)), ...faults],
+    script: kept('script'),
+    duration: durationText(plan.durationUs - fromUs),
+  });
 }
 
 /** Whether processes may restart. */
@@ -275,6 +267,5 @@ function writtenName(written: WrittenMembership<never>, { simulation }: WrittenC
 function renamed(value: unknown, names: ReadonlyMap<string, unknown>): unknown {
   if (typeof value === 'string') return names.get(value) ?? value;
   if (Array.isArray(value)) return value.map((each) => renamed(each, names));
-  if (!isPlainMap(value)) return value;
-  return Object.fromEntries(Object.entries(value).map(([key, each]) => [key, renamed(each, names)]));
+  return isPlainMap(value) ? mapValues(value, (each) => renamed(each, names)) : value;
 }

@@ -16,12 +16,8 @@ export interface TextContext {
   readonly world: Pick<World, 'size' | 'process' | 'named'>;
 }
 
-export function textContextOf<P extends ProtocolTypes>({
-  plan,
-  world,
-}: Pick<Simulation<P>, 'plan' | 'world'>): TextContext {
-  // Texts work with the values of any system, so its type does not matter here.
-  return { system: plan.system as unknown as System, world: world as unknown as World };
+export function textContextOf({ plan, world }: Pick<Simulation, 'plan' | 'world'>): TextContext {
+  return { system: plan.system, world };
 }
 
 /** The name of a process; its address if it does not exist (yet). */
@@ -140,7 +136,13 @@ function inputText(process: Address, input: Input<ProtocolTypes>, context: TextC
 
 const VERBS = { datagram: 'tells', request: 'asks', reply: 'answers' };
 
-function messageLine(kind: keyof typeof VERBS, from: Address, to: Address, message: Kinded, context: TextContext) {
+export function messageLine(
+  kind: keyof typeof VERBS,
+  from: Address,
+  to: Address,
+  message: Kinded,
+  context: TextContext,
+) {
   return `${nameOf(from, context)} ${VERBS[kind]} ${nameOf(to, context)}: ${valueText('message', message, context)}`;
 }
 

@@ -1,6 +1,8 @@
 /** The cells of a study: combinations of levels, each of which is run many times. */
+
+import { indices } from '../collections.ts';
 import { Stream } from '../random/stream.ts';
-import type { Edit, Factor, Level } from './factors.ts';
+import type { Factor, Level } from './factors.ts';
 import type { Design } from './language.ts';
 
 export interface Cell {
@@ -16,25 +18,14 @@ export function cellsOf(factors: readonly Factor[], design: Design): readonly Ce
     );
   }
   const random = new Stream(1);
-  const places = factors.map(() => (design.kind === 'random' ? independent : evenly)(design.cells, random));
-  return Array.from({ length: design.cells }, (_, cell) => ({
-    levels: factors.map((factor, index) => factor.levelAt(places[index][cell])),
-  }));
-}
-
-function independent(count: number, random: Stream): readonly number[] {
-  return Array.from({ length: count }, () => random.double());
-}
-
-/** One place in each of `count` equal parts, in random order (McKay, Beckman and Conover 1979). */
-function evenly(count: number, random: Stream): readonly number[] {
-  return random
-    .shuffle(Array.from({ length: count }, (_, part) => part))
-    .map((part) => (part + random.double()) / count);
-}
-
-export function editsOf({ levels }: Cell): readonly Edit[] {
-  return levels.flatMap(({ edits }) => edits);
+  const cells = indices(design.cells);
+  // A Latin hypercube has one place in each of equal parts, in random order (McKay, Beckman and Conover 1979).
+  const places = factors.map(() =>
+    design.kind === 'random'
+      ? cells.map(() => random.double())
+      : random.shuffle(cells).map((part) => (part + random.double()) / cells.length),
+  );
+  return cells.map((cell) => ({ levels: factors.map((factor, index) => factor.levelAt(places[index][cell])) }));
 }
 
 /** `period 5s, churn high`. */

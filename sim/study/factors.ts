@@ -53,7 +53,8 @@ export function factorOf(name: string, written: unknown, design: Design, problem
     problems.key(at, name, 'a name that the results do not use for something else', HINT);
     return null;
   }
-  if (Array.isArray(written) || isRange(written)) return factorOfPath(name, name, written, at, design, problems);
+  if (Array.isArray(written) || isRange(written))
+    return factorOfPath(name, { path: name, value: written, at }, design, problems);
   if (!isPlainMap(written) || Object.keys(written).length === 0) {
     problems.value(at, shown(written), EXPECTED);
     return null;
@@ -61,33 +62,24 @@ export function factorOf(name: string, written: unknown, design: Design, problem
   const entries = Object.entries(written);
   const [[path, values]] = entries;
   if (entries.length === 1 && (Array.isArray(values) || isRange(values)))
-    return factorOfPath(name, path, values, [...at, path], design, problems);
+    return factorOfPath(name, { path, value: values, at: [...at, path] }, design, problems);
   const wrong = entries.find(([, edits]) => !isPlainMap(edits));
   if (wrong !== undefined) {
     problems.value([...at, wrong[0]], shown(wrong[1]), EXPECTED);
     return null;
   }
-  return fromLevels(
-    name,
-    entries.map(([label, edits]) => ({
-      label: visible(label),
-      number: null,
-      edits: Object.entries(edits as object).map(([key, value]) => ({ path: key, value, at: [...at, label, key] })),
-    })),
-  );
+  const levels = entries.map(([label, edits]) => ({
+    label: visible(label),
+    number: null,
+    edits: Object.entries(edits as object).map(([key, value]) => ({ path: key, value, at: [...at, label, key] })),
+  }));
+  return fromLevels(name, levels);
 }
 
 const EXPECTED =
   'a list of values, a range such as { from: 1s, to: 9s, step: 2s }, one setting with these, or named levels such as { low: { nodes: 8 }, high: { nodes: 99 } }';
 
-function factorOfPath(
-  name: string,
-  path: string,
-  values: unknown,
-  at: Path,
-  design: Design,
-  problems: Problems,
-): Factor | null {
+function factorOfPath(name: string, { path, value: values, at }: Edit, design: Design, problems: Problems) {
   const level = (value: unknown, place: Path): Level => ({
     label: visible(typeof value === 'object' ? JSON.stringify(value) : String(value)),
     number: numberOf(value),

@@ -92,22 +92,11 @@ export function valueIn(values: RunValues, name: string): number | null {
   return values[name] ?? values[`${name} mean`] ?? (name.endsWith(' count') ? 0 : missingShare(values, name));
 }
 
-export function isShare({ unit }: Measure): boolean {
-  return unit === 'ratio';
-}
-
 /** @param run one that broke has no values. */
 export function outcomeOf(run: RunNumbers & { readonly broke?: string }, measure: Measure): Outcome {
   if (run.broke !== undefined) return { value: null, trials: null, isUnended: false };
   const { values, unended = [] } = run;
-  return {
-    value: valueIn(values, measure.name),
-    trials: trialsIn(values, measure),
-    isUnended: unended.includes(measure.name),
-  };
-}
-
-function trialsIn(values: RunValues, { name, shareOf }: Measure): number | null {
-  if (name === EXPECTATIONS_MET.name) return 1;
-  return shareOf === undefined ? null : valueIn(values, shareOf);
+  const { name, shareOf } = measure;
+  const trials = name === EXPECTATIONS_MET.name ? 1 : shareOf === undefined ? null : valueIn(values, shareOf);
+  return { value: valueIn(values, name), trials, isUnended: unended.includes(name) };
 }

@@ -3,13 +3,7 @@
  * healed: these are infinite, so they are larger than all others.
  */
 import { exp, ln } from '../random/exact.ts';
-import { PERCENTILES, type Percentile } from '../report/distribution.ts';
 import type { Interval } from './intervals.ts';
-
-/** By nearest rank, as in reports. */
-export function percentile(sorted: Float64Array, name: Percentile): number {
-  return sorted[Math.max(0, Math.ceil((sorted.length * PERCENTILES[name]) / 1000) - 1)];
-}
 
 /**
  * A 95 % interval for the median, whatever the distribution: two values with the same rank from below

@@ -1,4 +1,6 @@
 /** What one table and one plot show: a measure, or a distribution with all its shares. */
+
+import { groupBy } from '../collections.ts';
 import type { Factor, Level } from './factors.ts';
 import type { Measure } from './measures.ts';
 import type { Published } from './published.ts';
@@ -37,13 +39,8 @@ export function panelsOf(results: Results): readonly Panel[] {
     const share = shareIn(name);
     return share === null ? name : `share of each ${share.of}`;
   };
-  return [...new Set([plot.y, ...measures].map(nameOf))].map((name) =>
-    panelOf(
-      name,
-      measures.flatMap((measure, index) => (nameOf(measure) === name ? index : [])),
-      results,
-    ),
-  );
+  const byName = groupBy(measures.keys(), (index) => nameOf(measures[index]));
+  return [...new Set([plot.y, ...measures].map(nameOf))].map((name) => panelOf(name, byName.get(name) ?? [], results));
 }
 
 function panelOf(name: string, indices: readonly number[], results: Results): Panel {
@@ -61,22 +58,13 @@ function panelOf(name: string, indices: readonly number[], results: Results): Pa
       published: result.cell.published[measure],
     })),
   );
-  const scale = scaleFor(
-    unit,
-    rows.map(({ estimate }) => estimate),
-  );
+  const estimates = rows.map(({ estimate }) => estimate);
+  const scale = scaleFor(unit, estimates);
   const { x, lines, isLogarithmic } = plot;
-  if (values.length === 0) return { name, description, scale, factors, x, lines, isLogarithmic, rows };
+  const panel = { name, description, scale, factors, x, lines, isLogarithmic, rows };
+  if (values.length === 0) return panel;
   const [{ of }] = shares;
   const value: Factor = { name: of, levels: values, unit: '', levelAt: () => values[0] };
-  return {
-    name,
-    description: `How the values of "${of}" are distributed within a run.`,
-    scale,
-    factors: [...factors, value],
-    x: factors.length,
-    lines: 0,
-    isLogarithmic,
-    rows,
-  };
+  const how = `How the values of "${of}" are distributed within a run.`;
+  return { ...panel, description: how, factors: [...factors, value], x: factors.length, lines: 0 };
 }

@@ -30,17 +30,17 @@ export interface Published {
 
 type Band = readonly [number, number];
 
-interface Entry {
+/** A value of the table, and where the study has it. */
+interface TableValue {
   readonly value: unknown;
   readonly at: Path;
 }
 
-type Row = readonly Entry[];
 /** Names are in the first row. */
-export type Table = readonly Row[];
+export type Table = readonly (readonly TableValue[])[];
 
 const WITHIN = 'within';
-const nameIn = ({ value }: Entry) => String(value);
+const nameIn = ({ value }: TableValue) => String(value);
 
 /** Turns a table that lies on its side. Empty if problems were added. */
 export function tableOf(
@@ -48,7 +48,7 @@ export function tableOf(
   factors: readonly Factor[],
   problems: Problems,
 ): Table {
-  const rows = written.map((row, y) => row.map((value, x): Entry => ({ value, at: ['published', y, x] })));
+  const rows = written.map((row, y) => row.map((value, x): TableValue => ({ value, at: ['published', y, x] })));
   const [head = []] = rows;
   const ragged = rows.findIndex(({ length }) => length !== head.length);
   if (ragged >= 0) {
@@ -104,20 +104,20 @@ export function publishedIn(
   };
 }
 
-function levelIn({ name, levels }: Factor, { value, at }: Entry, problems: Problems): string {
+function levelIn({ name, levels }: Factor, { value, at }: TableValue, problems: Problems): string {
   const known = levels.map(({ label }) => label);
   if (!known.includes(String(value))) problems.unknown(at, `level of ${name}`, String(value), known);
   return String(value);
 }
 
-function publishedOf(entry: Entry, within: Entry | null, unit: string, problems: Problems): Published | null {
+function publishedOf(entry: TableValue, within: TableValue | null, unit: string, problems: Problems): Published | null {
   const value = numberOf(entry, unit, problems);
   if (value === null) return null;
   return { value, band: within === null || within.value === null ? null : bandOf(value, within, unit, problems) };
 }
 
 /** `10%` of the value, `0.15` around it, or `[0, 0.004]`. */
-function bandOf(value: number, within: Entry, unit: string, problems: Problems): Band | null {
+function bandOf(value: number, within: TableValue, unit: string, problems: Problems): Band | null {
   if (Array.isArray(within.value)) {
     const ends = within.value.map((end, index) => numberOf({ value: end, at: [...within.at, index] }, unit, problems));
     const [low, high] = ends;
@@ -132,7 +132,7 @@ function bandOf(value: number, within: Entry, unit: string, problems: Problems):
 }
 
 /** Null if a problem was added. */
-function numberOf({ value, at }: Entry, unit: string, problems: Problems): number | null {
+function numberOf({ value, at }: TableValue, unit: string, problems: Problems): number | null {
   const result = zValueIn(unit).safeParse(value);
   if (result.success) return result.data;
   const [{ message }] = result.error.issues;

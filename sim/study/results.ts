@@ -1,9 +1,11 @@
 /** The runs of a study so far, what they say, and which are missing. */
+
+import { indices } from '../collections.ts';
 import { differenceOf } from './difference.ts';
-import { isShare, type Measure, outcomeOf } from './measures.ts';
+import { type Measure, outcomeOf } from './measures.ts';
 import { runsNeeded } from './repeat.ts';
 import { type RunResult, type RunTask, taskOf } from './run.ts';
-import { type Estimate, estimateOf, type Method, type Outcome } from './statistics.ts';
+import { type Estimate, estimateOf, type Method } from './statistics.ts';
 import type { Study, StudyCell } from './study.ts';
 
 export interface CellResult {
@@ -56,22 +58,15 @@ export class Results {
   cells(): readonly CellResult[] {
     return this.study.cells.map((cell, index) => {
       const needed = this.needed(index);
-      const runs = Array.from({ length: needed }, (_, seed) => this.result(index, seed + 1) ?? []).flat();
-      const estimates = this.study.measures.map((measure) =>
-        estimateOf(
-          runs.map((run) => outcomeOf(run, measure)),
-          this.method(measure),
-        ),
-      );
-      return { cell, runs, needed, estimates };
+      const runs = this.runsUpTo(index, needed);
+      return { cell, runs, needed, estimates: this.estimates(runs) };
     });
   }
 
   /** All finished runs, also those that no longer count, by cell and seed. */
   runs(): readonly RunResult[] {
-    const seeds = Array.from({ length: this.study.repeat.atMost }, (_, index) => index + 1);
-    const all = this.study.cells.flatMap((_, cell) => seeds.flatMap((seed) => this.result(cell, seed) ?? []));
-    return [...new Set(all)];
+    const { cells, repeat } = this.study;
+    return [...new Set(cells.flatMap((_, cell) => this.runsUpTo(cell, repeat.atMost)))];
   }
 
   /** Each cell against the one that has the first level of a factor. A random design has none. */
@@ -83,34 +78,37 @@ export class Results {
         levels.every((level, each) => level === (each === factor ? first : cell.levels[each])),
       );
       if (reference < 0 || reference === index) return [];
+      const [these, those] = [index, reference].map((each) => this.firstRuns(each));
       const estimates = measures.map((measure) =>
-        differenceOf(this.outcomes(index, measure), this.outcomes(reference, measure), this.method(measure)),
+        differenceOf(outcomesOf(these, measure), outcomesOf(those, measure), this.method(measure)),
       );
       return { factor, cell, against: cells[reference], estimates };
     });
   }
 
   private method(measure: Measure): Method {
-    return { isShare: isShare(measure), isSequential: this.study.repeat.within !== null };
+    return { isShare: measure.unit === 'ratio', isSequential: this.study.repeat.within !== null };
+  }
+
+  private estimates(runs: readonly RunResult[]): readonly (Estimate | null)[] {
+    return this.study.measures.map((measure) => estimateOf(outcomesOf(runs, measure), this.method(measure)));
   }
 
   private needed(cell: number): number {
-    const { repeat, measures } = this.study;
-    const outcomes = measures.map((measure) => this.outcomes(cell, measure));
-    return runsNeeded(repeat, outcomes[0].length, (runs) =>
-      measures.map((measure, index) => estimateOf(outcomes[index].slice(0, runs), this.method(measure))),
-    );
+    const runs = this.firstRuns(cell);
+    return runsNeeded(this.study.repeat, runs.length, (count) => this.estimates(runs.slice(0, count)));
   }
 
-  /** Those of the runs 1, 2, … up to the first unfinished one. */
-  private outcomes(cell: number, measure: Measure): readonly Outcome[] {
-    const outcomes: Outcome[] = [];
-    for (let seed = 1; seed <= this.study.repeat.atMost; seed++) {
-      const result = this.result(cell, seed);
-      if (result === undefined) break;
-      outcomes.push(outcomeOf(result, measure));
-    }
-    return outcomes;
+  /** The runs 1, 2, … up to the first unfinished one. */
+  private firstRuns(cell: number): readonly RunResult[] {
+    let seeds = 0;
+    while (seeds < this.study.repeat.atMost && this.result(cell, seeds + 1) !== undefined) seeds++;
+    return this.runsUpTo(cell, seeds);
+  }
+
+  /** The finished runs with the seeds up to this one. */
+  private runsUpTo(cell: number, seed: number): readonly RunResult[] {
+    return indices(seed).flatMap((index) => this.result(cell, index + 1) ?? []);
   }
 
   private result(cell: number, seed: number): RunResult | undefined {
@@ -122,3 +120,5 @@ export class Results {
     return this.tasks[cell][seed];
   }
 }
+
+const outcomesOf = (runs: readonly RunResult[], measure: Measure) => runs.map((run) => outcomeOf(run, measure));

@@ -32,10 +32,7 @@ export function hashOfScenario(text: string, set: readonly string[]): string | n
 }
 
 /** @param cell its edits, and the hash of the edited scenario. */
-export function taskOf(
-  { hash, set }: { readonly hash: string; readonly set: readonly string[] },
-  seed: string,
-): RunTask {
+export function taskOf({ hash, set }: Pick<RunTask, 'set'> & { readonly hash: string }, seed: string): RunTask {
   return { run: hashOf(`${hash} ${seed}`).slice(0, 20), seed, set };
 }
 

@@ -2,6 +2,8 @@
  * How the values within a run are distributed, if they are whole numbers: `path length = 5` is the
  * share of the lookups whose path has the length 5.
  */
+
+import { countEach, groupBy } from '../collections.ts';
 import { numbersIn } from '../engine/columns.ts';
 import type { Simulation } from '../engine/simulation.ts';
 
@@ -10,12 +12,10 @@ const SHARE = /^(.+) = (\d+)$/;
 const MOST_VALUES = 40;
 
 export function sharesOf({ ended }: Simulation): Readonly<Record<string, number>> {
-  const columns = ended.measures.all;
   const shares: Record<string, number> = {};
-  for (const name of new Set(columns.map((column) => column.name))) {
-    const numbers = numbersIn(columns.filter((column) => column.name === name));
-    const counts = new Map<number, number>();
-    for (const number of numbers) counts.set(number, (counts.get(number) ?? 0) + 1);
+  for (const [name, columns] of groupBy(ended.measures.all, (column) => column.name)) {
+    const numbers = numbersIn(columns);
+    const counts = countEach(numbers);
     if (counts.size > MOST_VALUES || ![...counts.keys()].every(Number.isInteger)) continue;
     for (const [number, count] of counts) shares[`${name} = ${number}`] = count / numbers.length;
   }

@@ -9,7 +9,7 @@ import type { Problem, Problems } from '../scenario/problem.ts';
 import { durationText } from '../scenario/quantities.ts';
 import { keySpotOf, plainOf, type Tree } from '../scenario/tree.ts';
 import { visible } from '../visible.ts';
-import { type Cell, cellName, cellsOf, editsOf } from './cells.ts';
+import { type Cell, cellName, cellsOf } from './cells.ts';
 import { type Edit, type Factor, factorOf } from './factors.ts';
 import { type StudySettings, studySchema } from './language.ts';
 import { EXPECTATIONS_MET, type Measure, measuresOf, shareNamed } from './measures.ts';
@@ -82,18 +82,14 @@ export function studyOf(settings: StudySettings, base: Base, problems: Problems)
   if (!problems.none) return null;
   const count = factors.reduce((product, { levels }) => product * Math.max(1, levels.length), 1);
   if (settings.design.kind === 'grid' && count > MOST_CELLS) {
-    problems.value(
-      ['vary'],
-      counted(count, 'cell'),
-      `at most ${formatNumber(MOST_CELLS)}`,
-      'a random design has fewer',
-    );
+    const expected = `at most ${formatNumber(MOST_CELLS)}`;
+    problems.value(['vary'], counted(count, 'cell'), expected, 'a random design has fewer');
     return null;
   }
   const common = [...Object.entries(settings.set).map(edit), ...measuring(settings, measures)];
   const cells: StudyCell[] = [];
   for (const cell of cellsOf(factors, settings.design)) {
-    const edits = [...common, ...editsOf(cell)];
+    const edits = [...common, ...cell.levels.flatMap((level) => level.edits)];
     const set = edits.map(overrideOf);
     const plan = planWith(set, edits, base, problems);
     // The other cells probably have the same mistake.

@@ -35,12 +35,8 @@ export function finiteIn({ value, interval }: Shown): readonly number[] {
 /** One for each measure. */
 export function scalesOf(results: Results): readonly Scale[] {
   const cells = results.cells();
-  return results.study.measures.map(({ unit }, index) =>
-    scaleFor(
-      unit,
-      cells.map(({ estimates }) => estimates[index]),
-    ),
-  );
+  const estimatesOf = (measure: number) => cells.map(({ estimates }) => estimates[measure]);
+  return results.study.measures.map(({ unit }, measure) => scaleFor(unit, estimatesOf(measure)));
 }
 
 export function scaleFor(unit: string, estimates: readonly (Estimate | null)[]): Scale {
@@ -99,7 +95,7 @@ function plainText(value: number): string {
   return Number.isFinite(value) ? formatNumber(value) : 'never';
 }
 
-/** So many that a width has two digits. */
+/** The number of decimals with which a width has two digits. */
 function decimalsOf(width: number): number {
   let decimals = 0;
   for (let rest = width; rest > 0 && rest < 9.95 && decimals < 6; rest *= 10) decimals++;

@@ -33,49 +33,23 @@ export const manifestLine = z.strictObject({
   durationUs: us,
 });
 
-/** Keys of all consequences of an event. `process` is omitted if it is the event's process. */
-const common = { process: address.optional() };
+/** A consequence of an event. `process` is omitted if it is the event's process. */
+function consequence<const What extends string, Shape extends z.core.$ZodShape>(what: What, shape: Shape) {
+  return z.strictObject({ what: z.literal(what), process: address.optional(), ...shape });
+}
+
+/** Omitted if it is the event's own message or timer. */
+const subject = kinded.optional();
+const reason = z.enum(['refused', 'timeout', 'unreachable', 'reset']);
 
 const input = z.discriminatedUnion('kind', [
-  z.strictObject({
-    what: z.literal('input'),
-    kind: z.literal('datagram'),
-    ...common,
-    from: address,
-    group: z.string().nullable(),
-    message: kinded.optional(),
-  }),
-  z.strictObject({
-    what: z.literal('input'),
-    kind: z.literal('request'),
-    ...common,
-    from: address,
-    id: z.int(),
-    message: kinded.optional(),
-  }),
-  z.strictObject({
-    what: z.literal('input'),
-    kind: z.literal('reply'),
-    ...common,
-    from: address,
-    message: kinded.optional(),
-  }),
-  z.strictObject({
-    what: z.literal('input'),
-    kind: z.literal('failure'),
-    ...common,
-    to: anyAddress,
-    reason: z.enum(['refused', 'timeout', 'unreachable', 'reset']),
-  }),
-  z.strictObject({ what: z.literal('input'), kind: z.literal('timer'), ...common, timer: kinded.optional() }),
-  z.strictObject({
-    what: z.literal('input'),
-    kind: z.literal('operation'),
-    ...common,
-    id: z.int(),
-    operation: kinded,
-  }),
-  z.strictObject({ what: z.literal('input'), kind: z.literal('leave'), ...common }),
+  consequence('input', { kind: z.literal('datagram'), from: address, group: z.string().nullable(), message: subject }),
+  consequence('input', { kind: z.literal('request'), from: address, id: z.int(), message: subject }),
+  consequence('input', { kind: z.literal('reply'), from: address, message: subject }),
+  consequence('input', { kind: z.literal('failure'), to: anyAddress, reason }),
+  consequence('input', { kind: z.literal('timer'), timer: subject }),
+  consequence('input', { kind: z.literal('operation'), id: z.int(), operation: kinded }),
+  consequence('input', { kind: z.literal('leave') }),
 ]);
 
 const patchOperation = z.discriminatedUnion('op', [
@@ -85,39 +59,23 @@ const patchOperation = z.discriminatedUnion('op', [
 ]);
 
 const effects = [
-  z.strictObject({ what: z.literal('send'), ...common, to: anyAddress, message: kinded }),
-  z.strictObject({ what: z.literal('multicast'), ...common, group: z.string(), message: kinded }),
-  z.strictObject({ what: z.literal('joinGroup'), ...common, group: z.string() }),
-  z.strictObject({ what: z.literal('leaveGroup'), ...common, group: z.string() }),
-  z.strictObject({
-    what: z.literal('request'),
-    ...common,
-    to: anyAddress,
-    message: kinded,
-    tag: z.unknown().optional(),
-    timeoutUs: z.number(),
-  }),
-  z.strictObject({ what: z.literal('reply'), ...common, id: z.int(), message: kinded }),
-  z.strictObject({ what: z.literal('setTimer'), ...common, timer: kinded, id: z.int(), delayUs: z.number() }),
-  z.strictObject({ what: z.literal('cancelTimer'), ...common, timer: z.string(), id: z.int() }),
-  z.strictObject({ what: z.literal('save'), ...common, patch: z.array(patchOperation) }),
-  z.strictObject({ what: z.literal('complete'), ...common, id: z.int(), outcome: kinded }),
-  z.strictObject({ what: z.literal('exit'), ...common }),
-  z.strictObject({ what: z.literal('note'), ...common, note: kinded }),
+  consequence('send', { to: anyAddress, message: kinded }),
+  consequence('multicast', { group: z.string(), message: kinded }),
+  consequence('joinGroup', { group: z.string() }),
+  consequence('leaveGroup', { group: z.string() }),
+  consequence('request', { to: anyAddress, message: kinded, tag: z.unknown().optional(), timeoutUs: z.number() }),
+  consequence('reply', { id: z.int(), message: kinded }),
+  consequence('setTimer', { timer: kinded, id: z.int(), delayUs: z.number() }),
+  consequence('cancelTimer', { timer: z.string(), id: z.int() }),
+  consequence('save', { patch: z.array(patchOperation) }),
+  consequence('complete', { id: z.int(), outcome: kinded }),
+  consequence('exit', {}),
+  consequence('note', { note: kinded }),
 ] as const;
 
-const consequences = [
-  z.strictObject({
-    what: z.literal('drop'),
-    ...common,
-    reason: z.string(),
-    from: anyAddress,
-    to: anyAddress,
-    message: kinded.optional(),
-  }),
-  z.strictObject({
-    what: z.literal('verdict'),
-    ...common,
+const results = [
+  consequence('drop', { reason: z.string(), from: anyAddress, to: anyAddress, message: subject }),
+  consequence('verdict', {
     id: z.int().min(0),
     status: z.enum(['completed', 'aborted']),
     verdict: z.string(),
@@ -125,22 +83,9 @@ const consequences = [
     measures: z.record(z.string(), z.number()).optional(),
     why: z.string().optional(),
   }),
-  z.strictObject({ what: z.literal('action'), ...common, label: z.string(), changed: z.int().min(0) }),
-  z.strictObject({
-    what: z.literal('property'),
-    ...common,
-    us,
-    name: z.string(),
-    holds: z.boolean(),
-    message: z.string().optional(),
-  }),
-  z.strictObject({
-    what: z.literal('breakdown'),
-    ...common,
-    rule: z.string(),
-    message: z.string(),
-    stack: z.array(z.string()),
-  }),
+  consequence('action', { label: z.string(), changed: z.int().min(0) }),
+  consequence('property', { us, name: z.string(), holds: z.boolean(), message: z.string().optional() }),
+  consequence('breakdown', { rule: z.string(), message: z.string(), stack: z.array(z.string()) }),
 ] as const;
 
 export const eventLine = z.strictObject({
@@ -158,7 +103,7 @@ export const eventLine = z.strictObject({
   bornUs: us,
   message: kinded.optional(),
   timer: kinded.optional(),
-  follows: z.array(z.discriminatedUnion('what', [input, ...effects, ...consequences])),
+  follows: z.array(z.discriminatedUnion('what', [input, ...effects, ...results])),
 });
 
 export const endLine = z.strictObject({

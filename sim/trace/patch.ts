@@ -3,6 +3,7 @@
  * state as a whole; writing all of it each time would make traces very large. States share
  * unchanged parts, so the comparison stops at equal references.
  */
+import { isPlainMap, type Plain } from '../scenario/plain.ts';
 
 export type PatchOperation =
   | { readonly op: 'add' | 'replace'; readonly path: string; readonly value: unknown }
@@ -25,11 +26,11 @@ export function applyPatch(value: unknown, patch: Patch): unknown {
 function compare(path: string, before: unknown, after: unknown, patch: PatchOperation[]): void {
   if (before === after) return;
   if (Array.isArray(before) && Array.isArray(after)) compareArrays(path, before, after, patch);
-  else if (isObject(before) && isObject(after)) compareObjects(path, before, after, patch);
+  else if (isPlainMap(before) && isPlainMap(after)) compareObjects(path, before, after, patch);
   else patch.push({ op: 'replace', path, value: after });
 }
 
-function compareObjects(path: string, before: JsonObject, after: JsonObject, patch: PatchOperation[]): void {
+function compareObjects(path: string, before: Plain, after: Plain, patch: PatchOperation[]): void {
   for (const key of Object.keys(before)) {
     if (!Object.hasOwn(after, key)) patch.push({ op: 'remove', path: `${path}/${escaped(key)}` });
   }
@@ -43,12 +44,7 @@ function compareObjects(path: string, before: JsonObject, after: JsonObject, pat
 /**
  * Most changes affect one element or the end. After larger ones, a copy is shorter than a patch.
  */
-function compareArrays(
-  path: string,
-  before: readonly unknown[],
-  after: readonly unknown[],
-  patch: PatchOperation[],
-): void {
+function compareArrays(path: string, before: unknown[], after: unknown[], patch: PatchOperation[]): void {
   const common = Math.min(before.length, after.length);
   let changed = 0;
   for (let i = 0; i < common; i++) if (before[i] !== after[i]) changed++;
@@ -60,12 +56,6 @@ function compareArrays(
   for (let i = 0; i < common; i++) compare(`${path}/${i}`, before[i], after[i], patch);
   for (let i = before.length - 1; i >= common; i--) patch.push({ op: 'remove', path: `${path}/${i}` });
   for (let i = common; i < after.length; i++) patch.push({ op: 'add', path: `${path}/-`, value: after[i] });
-}
-
-type JsonObject = Readonly<Record<string, unknown>>;
-
-function isObject(value: unknown): value is JsonObject {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
 function escaped(key: string): string {
@@ -85,7 +75,7 @@ function apply(value: unknown, [key, ...rest]: readonly string[], operation: Pat
     return operation.value;
   }
   if (Array.isArray(value)) return applyToArray(value, key, rest, operation);
-  if (!isObject(value)) throw patchError(operation);
+  if (!isPlainMap(value)) throw patchError(operation);
   const isLast = rest.length === 0;
   if (!Object.hasOwn(value, key) && !(isLast && operation.op === 'add')) throw patchError(operation);
   if (isLast && operation.op === 'remove')
@@ -93,12 +83,7 @@ function apply(value: unknown, [key, ...rest]: readonly string[], operation: Pat
   return { ...value, [key]: apply(value[key], rest, operation) };
 }
 
-function applyToArray(
-  value: readonly unknown[],
-  key: string,
-  rest: readonly string[],
-  operation: PatchOperation,
-): unknown {
+function applyToArray(value: unknown[], key: string, rest: readonly string[], operation: PatchOperation): unknown {
   const isLast = rest.length === 0;
   const index = key === '-' && isLast && operation.op === 'add' ? value.length : Number(key);
   const isAppended = index === value.length && isLast && operation.op === 'add';

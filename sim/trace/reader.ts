@@ -1,7 +1,7 @@
 import type { Address } from '../contract/protocol-types.ts';
 import { type EndLine, type EventLine, type Manifest, type TraceLine, traceLine } from './lines.ts';
 import { applyPatch, type Patch } from './patch.ts';
-import { TraceTally } from './tally.ts';
+import { byName, TraceTally } from './tally.ts';
 
 /** An invalid line of a trace. */
 export class TraceError extends Error {
@@ -59,11 +59,8 @@ export class TraceValidator {
 
   /** Call this after the last line. */
   finish(): EndLine {
-    if (this.end === null) {
-      this.line++;
-      this.fail('the trace has no end: its run was interrupted');
-    }
-    return this.end as EndLine;
+    this.line++;
+    return this.end ?? this.fail('the trace has no end: its run was interrupted');
   }
 
   private parse(text: string): TraceLine {
@@ -128,7 +125,8 @@ export class TraceValidator {
     const counted = this.tally.all;
     for (const [what, stated] of Object.entries(line.counts)) {
       const found = JSON.stringify(counted[what as keyof typeof counted]);
-      if (JSON.stringify(sorted(stated)) !== found) this.fail(`the end's counts of ${what} should be ${found}`);
+      if (JSON.stringify(byName(Object.entries(stated))) !== found)
+        this.fail(`the end's counts of ${what} should be ${found}`);
     }
     this.end = line;
   }
@@ -136,8 +134,4 @@ export class TraceValidator {
   private fail(what: string): never {
     throw new TraceError(this.line, what);
   }
-}
-
-function sorted(counts: Readonly<Record<string, number>>): Record<string, number> {
-  return Object.fromEntries(Object.entries(counts).sort(([a], [b]) => (a < b ? -1 : 1)));
 }

@@ -1,3 +1,4 @@
+import { mapValues } from '../collections.ts';
 import type { EndLine, EventLine } from './lines.ts';
 
 const NO_EFFECT: ReadonlySet<string> = new Set(['input', 'drop', 'verdict', 'action', 'property', 'breakdown']);
@@ -5,37 +6,27 @@ const NO_EFFECT: ReadonlySet<string> = new Set(['input', 'drop', 'verdict', 'act
 /** The counts for a trace's end line, for the writer and the validator. */
 export class TraceTally {
   events = 0;
-  private readonly counts = {
-    events: new Counts(),
-    effects: new Counts(),
-    drops: new Counts(),
-    verdicts: new Counts(),
-  };
+  private readonly counts = { events: new Map(), effects: new Map(), drops: new Map(), verdicts: new Map() };
 
   add({ kind, follows }: EventLine): void {
     this.events++;
-    this.counts.events.add(kind);
+    this.count('events', kind);
     for (const consequence of follows) {
-      if (consequence.what === 'drop') this.counts.drops.add(consequence.reason);
-      else if (consequence.what === 'verdict') this.counts.verdicts.add(consequence.verdict);
-      else if (!NO_EFFECT.has(consequence.what)) this.counts.effects.add(consequence.what);
+      if (consequence.what === 'drop') this.count('drops', consequence.reason);
+      else if (consequence.what === 'verdict') this.count('verdicts', consequence.verdict);
+      else if (!NO_EFFECT.has(consequence.what)) this.count('effects', consequence.what);
     }
   }
 
   get all(): EndLine['counts'] {
-    const { events, effects, drops, verdicts } = this.counts;
-    return { events: events.sorted(), effects: effects.sorted(), drops: drops.sorted(), verdicts: verdicts.sorted() };
+    return mapValues(this.counts, byName) as EndLine['counts'];
+  }
+
+  private count(what: keyof EndLine['counts'], name: string): void {
+    this.counts[what].set(name, (this.counts[what].get(name) ?? 0) + 1);
   }
 }
 
-class Counts {
-  private readonly map = new Map<string, number>();
-
-  add(name: string): void {
-    this.map.set(name, (this.map.get(name) ?? 0) + 1);
-  }
-
-  sorted(): Record<string, number> {
-    return Object.fromEntries([...this.map.keys()].sort().map((name) => [name, this.map.get(name) ?? 0]));
-  }
+export function byName(counts: Iterable<[string, number]>): Record<string, number> {
+  return Object.fromEntries([...counts].sort(([a], [b]) => (a < b ? -1 : 1)));
 }

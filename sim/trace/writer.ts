@@ -19,7 +19,7 @@ import { type Consequence, type EndLine, type EventLine, type Manifest, TRACE_FO
 import { patchOf } from './patch.ts';
 import { TraceTally } from './tally.ts';
 
-export interface TraceSource<P extends ProtocolTypes = ProtocolTypes> {
+export interface TraceSource<P extends ProtocolTypes> {
   readonly plan: Plan<P>;
   readonly file: string;
   /** The scenario's text. */
@@ -44,7 +44,7 @@ export function manifestOf<P extends ProtocolTypes>({ plan, file, text, override
 }
 
 /** A line that is not complete yet. */
-interface OpenLine {
+interface UnwrittenEvent {
   readonly line: EventLine;
   readonly process: Address;
   readonly subject: Kinded | null;
@@ -54,7 +54,7 @@ export class TraceWriter implements StepReader {
   private readonly write: (line: string) => void;
   private readonly tally = new TraceTally();
   /** The current event, and then the processes that it started. */
-  private open: OpenLine[] = [];
+  private open: UnwrittenEvent[] = [];
   /** The last data that each process saved. */
   private readonly durables = new Map<Address, unknown>();
 
@@ -65,21 +65,10 @@ export class TraceWriter implements StepReader {
   }
 
   /** Writes the remaining lines and the end. */
-  end({
-    nowUs,
-    finished,
-    events,
-    fingerprint,
-  }: Pick<Simulation, 'nowUs' | 'finished' | 'events' | 'fingerprint'>): void {
+  end(run: Pick<Simulation, 'nowUs' | 'finished' | 'events' | 'fingerprint'>): void {
     this.flush();
-    const end: EndLine = {
-      type: 'end',
-      us: nowUs,
-      complete: finished,
-      events,
-      fingerprint,
-      counts: this.tally.all,
-    };
+    const { nowUs: us, finished: complete, events, fingerprint } = run;
+    const end: EndLine = { type: 'end', us, complete, events, fingerprint, counts: this.tally.all };
     this.write(JSON.stringify(end));
   }
 
@@ -110,7 +99,7 @@ export class TraceWriter implements StepReader {
       }
       case 'drop': {
         const { reason, from, to, message } = fact.drop;
-        return { what: 'drop', reason, from, to, ...unlessSubject(subject, message) };
+        return { what: 'drop', reason, from, to, message: message === subject ? undefined : message };
       }
       case 'ended': {
         const { id, status, judgement, startUs } = fact.record;
@@ -160,39 +149,16 @@ function eventLineOf(event: ObservedEvent): EventLine {
   };
 }
 
-/** Omits the message or timer if it is the event's own. */
+/** Omits the tag, and the message or timer if it is the event's own. */
 function inputOf(input: Input<ProtocolTypes>, subject: Kinded | null): Consequence {
-  const what = 'input';
-  switch (input.kind) {
-    case 'datagram': {
-      const { kind, from, group } = input;
-      return { what, kind, from, group, ...unlessSubject(subject, input.message) };
-    }
-    case 'request': {
-      const { kind, from, id } = input;
-      return { what, kind, from, id, ...unlessSubject(subject, input.message) };
-    }
-    case 'reply': {
-      const { kind, from } = input;
-      return { what, kind, from, ...unlessSubject(subject, input.message) };
-    }
-    case 'failure': {
-      const { kind, to, reason } = input;
-      return { what, kind, to, reason };
-    }
-    case 'timer':
-      return { what, kind: input.kind, ...(input.timer === subject ? {} : { timer: input.timer }) };
-    case 'operation': {
-      const { kind, id, operation } = input;
-      return { what, kind, id, operation };
-    }
-    case 'leave':
-      return { what, kind: input.kind };
-  }
-}
-
-function unlessSubject(subject: Kinded | null, message: Kinded): { message?: Kinded } {
-  return message === subject ? {} : { message };
+  const {
+    message,
+    timer,
+    tag: _,
+    ...rest
+  } = input as { kind: string; message?: Kinded; timer?: Kinded; tag?: unknown };
+  const unlessSubject = (value: Kinded | undefined) => (value === subject ? undefined : value);
+  return { what: 'input', ...rest, message: unlessSubject(message), timer: unlessSubject(timer) } as Consequence;
 }
 
 /**
