@@ -17,7 +17,7 @@ const PAIRS = 500;
 
 interface PollTypes extends ProtocolTypes {
   Config: null;
-  /** Whom to watch, −1 for nobody. */
+  /** The process to watch; −1 for none. */
   Boot: number;
   State: { readonly target: number; readonly missed: number };
   Message: { readonly kind: 'ping' | 'pong' };

@@ -124,7 +124,7 @@ describe('streams are independent', () => {
   test('draws for churn, workload and faults do not change messages', () => {
     const plain = traffic(base);
     expect(plain.length).toBeGreaterThan(100);
-    // Arrivals draw, then find that nobody may go, nothing is to be asked, or nobody is named.
+    // Arrivals draw, then find that no process may go, there is nothing to ask, or no process is named.
     expect(traffic({ ...base, churn: [{ crashesPerSecond: 20, leavesPerSecond: 20, keep: 50 }] })).toEqual(plain);
     expect(
       traffic({
@@ -144,7 +144,7 @@ describe('streams are independent', () => {
   });
 
   test('a process that draws more does not change the draws of others', () => {
-    // Nobody hears anybody: what each does depends on its own stream alone.
+    // No process hears another: what each does depends on its own stream alone.
     const deaf: PlanParts = {
       nodes: 3,
       network: { loss: 1, localLatency: { kind: 'constant', us: 1 } },

@@ -68,7 +68,7 @@ const chatter = (seconds: number, nodes = 4): Timed[] =>
     ),
   );
 
-/** Who heard from whom of what was told at that time, as `01 02 10 …`. */
+/** The senders and receivers of the messages that were sent at that time, as `01 02 10 …`. */
 function heard(simulation: Simulation<PuppetTypes>, seconds: number): string {
   const pairs: string[] = [];
   for (let to = 0; to < simulation.world.size; to++) {

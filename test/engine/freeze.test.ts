@@ -17,7 +17,7 @@ function withMachine(machine: PuppetMachine): System<PuppetTypes> {
   return { ...puppets, roles: { puppet: role, extra: role } } as System<PuppetTypes>;
 }
 
-/** Made anew for each run: one that freezes leaves them frozen. */
+/** Made again for each run: one that freezes leaves them frozen. */
 const actions = (): readonly (Pick<TimedAction, 'action'> & Partial<TimedAction>)[] => [
   doing(0, 0, [tell(1, 1), ask(1, echo(2)), remark(1)]),
   { atUs: 1 * S, action: { kind: 'crash', who: who(1), restartAfterUs: S, guard: false } },
@@ -84,7 +84,7 @@ describe('a machine that changes', () => {
     test(`${what} is caught`, () => {
       const system = withMachine(machine);
       expect(() => run(system, true)).toThrow(/puppet-\d threw on \w+: Cannot .*event \d+/);
-      // Nobody looks where it is not asked for.
+      // Nothing is checked unless the run asks for it.
       expect(() => run(system, false)).not.toThrow();
     });
   }

@@ -334,7 +334,7 @@ describe('lock-step rounds', () => {
   });
 
   test('all timers of a round fire before the messages that they cause', () => {
-    // Each puppet is asked at once by all the others when their timers fire: nobody hears of it before its own timer has fired.
+    // Each puppet is asked at once by all the others when their timers fire: no puppet hears of it before its own timer has fired.
     const order: string[] = [];
     const simulation = new Simulation(
       planOf(puppets, {

@@ -93,7 +93,7 @@ function areaUntil(nowUs: number, { area, waiting, sinceUs }: StationState): num
   return area + waiting.length * (nowUs - sinceUs);
 }
 
-/** Mean wait in seconds, and the two sides of Little's law, of one run of so many jobs. */
+/** Mean wait in seconds, and the two sides of Little's law, of one run of that many jobs. */
 function observe(seed: number, service: StationConfig['service'], jobs: number) {
   const system = systemOf<StationTypes>({
     name: 'station',

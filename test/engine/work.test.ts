@@ -28,7 +28,7 @@ interface Run {
 const WARM_UP = 40_000;
 const EVENTS = 20_000;
 
-/** The work of so many events in a run that has settled. */
+/** The work of that many events in a run that has settled. */
 function workOf(run: Run): Work {
   run.runUntil(Infinity, WARM_UP);
   const before = run.events;
@@ -80,7 +80,7 @@ describe('for each event', () => {
 
 describe('what stays in memory', () => {
   test('of a lookup: its numbers in the history', () => {
-    // So many that what else the program keeps meanwhile, compiled code and half-filled buffers, is little beside them.
+    // Enough that other memory, such as compiled code and half-filled buffers, is small beside them.
     const run = chordRun(500);
     run.runUntil(100 * SECOND);
     const before = reachableBytes();

@@ -166,7 +166,7 @@ describe('narrowings', () => {
 
 describe('the budget', () => {
   test('ends a search that takes too long: the answer is undecided', () => {
-    // Twenty additions that nobody knows the fate of, and a sum that none of their 2^20 choices gives.
+    // Twenty additions with unknown outcomes, and a sum that none of their 2^20 choices gives.
     const history = [...Array.from({ length: 20 }, (_, i) => mayAdd(2 * (i + 1), 0)), saw(1, 1, 2)];
     expect(checkLinearizability(REGISTER, history, { budget: 1_000 })).toMatchObject({
       kind: 'undecided',

@@ -212,7 +212,7 @@ describe('what becomes of an expectation on a property', () => {
     });
   });
 
-  it('is undecided for a property that nobody looked at', () => {
+  it('is undecided for a property that was never checked', () => {
     const evidence: Evidence = {
       nowUs: END,
       finished: true,

@@ -1,4 +1,4 @@
-/** What a property was each time somebody looked, and the watch that the real monitors make of it. */
+/** What a property was at each check, and the watch that the real monitors make of it. */
 import fc from 'fast-check';
 import { Monitors, type Watch } from '../../sim/engine/monitors.ts';
 import type { Property, ProtocolTypes, World } from '../../sim/protocol.ts';

@@ -316,7 +316,7 @@ describe('churn, supervision and workload', () => {
       { arrivals: { kind: 'rate', perSecond: 1 }, keys: { kind: 'zipf', exponent: 1.1 } },
     ],
     [
-      'by some, from then to then, so many',
+      'by some, from then to then, with a count',
       'rate: 1/s, by: 0-3, from: 1m, until: 2m, count: 100',
       {
         arrivals: { kind: 'rate', perSecond: 1 },

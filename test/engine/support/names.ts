@@ -7,7 +7,7 @@ export function who(...names: readonly (string | number)[]): Selector {
   );
 }
 
-/** A selector of so many live processes. */
+/** A selector of that many live processes. */
 export function any(count: number): Selector {
   return [{ kind: 'any', count }];
 }

@@ -19,7 +19,7 @@ export function chiSquare(counts: readonly number[], expected: readonly number[]
   return counts.reduce((sum, count, i) => sum + (count - expected[i]) ** 2 / expected[i], 0);
 }
 
-/** What chi-square of so many degrees of freedom exceeds with probability 0.001 (Wilson and Hilferty's approximation). */
+/** What chi-square with that many degrees of freedom exceeds with probability 0.001 (Wilson and Hilferty's approximation). */
 export function chiSquareBound(degrees: number): number {
   const spread = 2 / (9 * degrees);
   return degrees * (1 - spread + 3.09 * Math.sqrt(spread)) ** 3;

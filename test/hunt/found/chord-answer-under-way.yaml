@@ -1,4 +1,4 @@
-# Shows: a member fails while its answer is on the way, and whoever adopts that answer is left with a list of dead ones.
+# Shows: a member fails while its answer is on the way, and a peer that adopts that answer is left with a list of dead ones.
 # Found: by hunting through scenarios/hunt/chord-correct.yaml, seed 611.
 # Mended: the failure guard counts lists that are under way like those that are held; in the proof a query and its update are one step.
 system: chord

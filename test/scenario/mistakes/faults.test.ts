@@ -47,7 +47,7 @@ mistakesIn('faults', [
     '4:49 faults.0.crash.restart: found "soon", expected a duration, such as after 10s',
   ],
   [
-    'a crash of nobody',
+    'a crash of no process',
     'faults: [ { at: 1m, crash: { restart: after 3s } } ]',
     '4:28 faults.0.crash.nodes: found nothing, expected the name of a process, host or role, …',
   ],

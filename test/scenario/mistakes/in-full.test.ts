@@ -81,7 +81,7 @@ mistakesIn('long texts, to the end', [
     `4:21 supervise.nodes: found an empty map, expected ${SELECTOR}`,
   ],
   [
-    'a selector of nobody',
+    'a selector of no process',
     'supervise: { nodes: [], after: 1s }',
     '4:21 supervise.nodes: found an empty list, expected at least one process to select',
   ],
