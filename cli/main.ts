@@ -1,9 +1,9 @@
 /** The command itself. */
 
-import { whenMemoryEnds } from './memory.ts';
 import { reportError, runProgram } from './program.ts';
-import { processShell } from './shell.ts';
-import { tuneCollector, tuneCompiler } from './v8.ts';
+import { whenMemoryEnds } from './shell/memory.ts';
+import { processShell } from './shell/shell.ts';
+import { tuneCollector, tuneCompiler } from './shell/v8.ts';
 
 tuneCollector();
 const shell = processShell();

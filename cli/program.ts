@@ -8,6 +8,7 @@ import { addExport } from './commands/export.ts';
 import { addHunt } from './commands/hunt.ts';
 import { addList } from './commands/list.ts';
 import { addNew } from './commands/new.ts';
+import { optionsOfAll, takenByNpm } from './commands/npm-flags.ts';
 import { addPage } from './commands/page.ts';
 import { addReplay } from './commands/replay.ts';
 import { addRun } from './commands/run.ts';
@@ -18,12 +19,11 @@ import { addVerify } from './commands/verify.ts';
 import { addWeb } from './commands/web.ts';
 import { addWhy } from './commands/why.ts';
 import { addWorker } from './commands/worker.ts';
-import { Defect, InputError } from './errors.ts';
-import { EXIT, type ExitCode } from './exit-code.ts';
-import { optionsOfAll, takenByNpm } from './npm-flags.ts';
-import { withOwnSystems } from './own-systems.ts';
-import type { Shell } from './shell.ts';
-import { examples, typed } from './typed.ts';
+import { withOwnSystems } from './load/own-systems.ts';
+import { Defect, InputError } from './shell/errors.ts';
+import { EXIT, type ExitCode } from './shell/exit-code.ts';
+import type { Shell } from './shell/shell.ts';
+import { examples, typed } from './shell/typed.ts';
 
 const EXIT_CODES = `
 Exit codes:

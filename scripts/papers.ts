@@ -5,9 +5,9 @@
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
-import { EXIT, type ExitCode } from '../cli/exit-code.ts';
 import { runProgram } from '../cli/program.ts';
-import { processShell } from '../cli/shell.ts';
+import { EXIT, type ExitCode } from '../cli/shell/exit-code.ts';
+import { processShell } from '../cli/shell/shell.ts';
 import { folderFor } from '../cli/study/folder.ts';
 import { table } from '../cli/text/layout.ts';
 

@@ -4,7 +4,7 @@
  */
 import { readdirSync } from 'node:fs';
 import { runProgram } from '../cli/program.ts';
-import type { Shell, Sink } from '../cli/shell.ts';
+import type { Shell, Sink } from '../cli/shell/shell.ts';
 import { systems } from '../protocols/registry.ts';
 
 /** The README and all pages below `docs/`. */

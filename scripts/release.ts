@@ -3,7 +3,7 @@
 
 import { execFileSync } from 'node:child_process';
 import { readFileSync, renameSync, writeFileSync } from 'node:fs';
-import { pack } from '../cli/pack.ts';
+import { pack } from '../cli/new/pack.ts';
 
 /** Files that name the version, besides npm's own. */
 const FILES = ['CITATION.cff', 'docs/package.md', 'docs/report-format.md'];

@@ -1,10 +1,10 @@
 import type { Command } from '@commander-js/extra-typings';
-import { collect } from '../collect.ts';
-import { InputError } from '../errors.ts';
-import type { ExitCode } from '../exit-code.ts';
-import { isClone } from '../modules.ts';
-import type { Shell } from '../shell.ts';
-import { examples } from '../typed.ts';
+import { InputError } from '../shell/errors.ts';
+import type { ExitCode } from '../shell/exit-code.ts';
+import { isClone } from '../shell/modules.ts';
+import type { Shell } from '../shell/shell.ts';
+import { examples } from '../shell/typed.ts';
+import { collect } from './collect.ts';
 
 const NOTES = `
 Exit codes: 0 both runs are the same, 1 they differ, 2 the input is wrong.`;

@@ -1,6 +1,6 @@
 import type { Command } from '@commander-js/extra-typings';
-import type { ExitCode } from '../exit-code.ts';
-import type { Shell } from '../shell.ts';
+import type { ExitCode } from '../shell/exit-code.ts';
+import type { Shell } from '../shell/shell.ts';
 
 /** `list [dir]`: the scenarios in a directory. */
 export function addList(program: Command, shell: Shell, done: (code: ExitCode) => void): void {
@@ -12,7 +12,7 @@ export function addList(program: Command, shell: Shell, done: (code: ExitCode) =
     .option('--json', 'print the list as JSON, and nothing else')
     .option('--no-color', 'no colours')
     .action(async (dir, options) => {
-      const { list } = await import('../list.ts');
+      const { list } = await import('../list/list.ts');
       done(await list(dir, options, shell));
     });
 }

@@ -1,7 +1,7 @@
 import { type Command, Option } from '@commander-js/extra-typings';
-import type { ExitCode } from '../exit-code.ts';
-import type { Shell } from '../shell.ts';
-import { examples } from '../typed.ts';
+import type { ExitCode } from '../shell/exit-code.ts';
+import type { Shell } from '../shell/shell.ts';
+import { examples } from '../shell/typed.ts';
 
 /** `new <folder>`: a project for a protocol of one's own. */
 export function addNew(program: Command, shell: Shell, done: (code: ExitCode) => void): void {
@@ -17,7 +17,7 @@ export function addNew(program: Command, shell: Shell, done: (code: ExitCode) =>
         .default('ping' as const),
     )
     .action(async (folder, { example }) => {
-      const { newProject } = await import('../new-project.ts');
+      const { newProject } = await import('../new/new-project.ts');
       done(newProject(folder, example, shell));
     });
 }

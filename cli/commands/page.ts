@@ -1,8 +1,8 @@
 import type { Command } from '@commander-js/extra-typings';
-import { collect } from '../collect.ts';
-import type { ExitCode } from '../exit-code.ts';
-import type { Shell } from '../shell.ts';
-import { examples } from '../typed.ts';
+import type { ExitCode } from '../shell/exit-code.ts';
+import type { Shell } from '../shell/shell.ts';
+import { examples } from '../shell/typed.ts';
+import { collect } from './collect.ts';
 
 const EXAMPLES = [
   'page scenarios/chord-churn.yaml --out churn.html',

@@ -1,11 +1,11 @@
 import { type Command, type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
 import { ANSWERS } from '../../sim/report/transcript.ts';
-import { collect } from '../collect.ts';
-import { InputError } from '../errors.ts';
-import type { ExitCode } from '../exit-code.ts';
-import type { Choice } from '../menu.ts';
-import type { Shell } from '../shell.ts';
-import { examples, typed } from '../typed.ts';
+import type { Choice } from '../list/menu.ts';
+import { InputError } from '../shell/errors.ts';
+import type { ExitCode } from '../shell/exit-code.ts';
+import type { Shell } from '../shell/shell.ts';
+import { examples, typed } from '../shell/typed.ts';
+import { collect } from './collect.ts';
 import { renamed } from './renamed.ts';
 
 const EXAMPLES = [
@@ -65,7 +65,7 @@ export function addRun(program: Command, shell: Shell, done: (code: ExitCode) =>
     .action(async (files, options) => {
       if (files.length > 1 || (files.length === 1 && options.junit !== undefined)) {
         checkForSeveral(options);
-        const { runAll } = await import('../run-all.ts');
+        const { runAll } = await import('../run/run-all.ts');
         done(await runAll(files, { ...options, set: editsOf(options) }, shell));
         return;
       }
@@ -78,9 +78,9 @@ export function addRun(program: Command, shell: Shell, done: (code: ExitCode) =>
         done(await replay(file, { ...options, lesson: true }, shell));
         return;
       }
-      const { loadSource } = await import('../load.ts');
+      const { loadSource } = await import('../load/load.ts');
       const source = await loadSource({ file, ...options, set: editsOf(options) }, shell);
-      const { live, wantsDashboard, withoutDashboard } = await import('../live.ts');
+      const { live, wantsDashboard, withoutDashboard } = await import('../run/live.ts');
       if (wantsDashboard(options, shell)) {
         done(await live(source, options, shell));
         return;
@@ -89,7 +89,7 @@ export function addRun(program: Command, shell: Shell, done: (code: ExitCode) =>
         const others = withoutDashboard(options).join(', ');
         throw new InputError(`--cast records the dashboard, so it cannot be used with ${others}`);
       }
-      const { headless } = await import('../headless.ts');
+      const { headless } = await import('../run/headless.ts');
       done(await headless(source, options, shell));
     });
 }
@@ -126,6 +126,6 @@ async function chosen(
   if (json === true || quiet === true || junit !== undefined) {
     throw new InputError(`Which scenario?\n  hint: ${typed(shell.env)} list shows them`);
   }
-  const { menu } = await import('../menu.ts');
+  const { menu } = await import('../list/menu.ts');
   return menu(color, shell);
 }

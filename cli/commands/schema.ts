@@ -1,7 +1,7 @@
 import type { Command } from '@commander-js/extra-typings';
-import { EXIT, type ExitCode } from '../exit-code.ts';
-import type { Shell } from '../shell.ts';
-import { examples } from '../typed.ts';
+import { EXIT, type ExitCode } from '../shell/exit-code.ts';
+import type { Shell } from '../shell/shell.ts';
+import { examples } from '../shell/typed.ts';
 
 /** `schema`: lets editors complete and explain scenarios. */
 export function addSchema(program: Command, shell: Shell, done: (code: ExitCode) => void): void {

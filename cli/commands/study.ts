@@ -1,8 +1,8 @@
 import { type Command, Option } from '@commander-js/extra-typings';
-import { collect } from '../collect.ts';
-import type { ExitCode } from '../exit-code.ts';
-import type { Shell } from '../shell.ts';
-import { examples } from '../typed.ts';
+import type { ExitCode } from '../shell/exit-code.ts';
+import type { Shell } from '../shell/shell.ts';
+import { examples } from '../shell/typed.ts';
+import { collect } from './collect.ts';
 
 const NOTES = `
 Exit codes: 0 all runs ended, 1 some broke a rule or a figure is outside its published band,

@@ -1,10 +1,10 @@
 import type { Command } from '@commander-js/extra-typings';
-import { collect } from '../collect.ts';
-import { InputError } from '../errors.ts';
-import { EXIT, type ExitCode } from '../exit-code.ts';
-import { wholeNumber } from '../numbers.ts';
-import type { Shell } from '../shell.ts';
-import { examples } from '../typed.ts';
+import { InputError } from '../shell/errors.ts';
+import { EXIT, type ExitCode } from '../shell/exit-code.ts';
+import type { Shell } from '../shell/shell.ts';
+import { examples } from '../shell/typed.ts';
+import { collect } from './collect.ts';
+import { wholeNumber } from './numbers.ts';
 
 const NOTES = `
 Exit codes: 0 no difference, 1 the system broke a rule, 2 a scenario is invalid, 3 two runs of one scenario differ.`;

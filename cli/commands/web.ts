@@ -1,7 +1,7 @@
 import type { Command } from '@commander-js/extra-typings';
-import type { ExitCode } from '../exit-code.ts';
-import type { Shell } from '../shell.ts';
-import { examples } from '../typed.ts';
+import type { ExitCode } from '../shell/exit-code.ts';
+import type { Shell } from '../shell/shell.ts';
+import { examples } from '../shell/typed.ts';
 
 const EXAMPLES = ['web', 'web --build public'];
 

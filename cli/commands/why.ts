@@ -1,8 +1,8 @@
 import type { Command } from '@commander-js/extra-typings';
-import { collect } from '../collect.ts';
-import type { ExitCode } from '../exit-code.ts';
-import type { Shell } from '../shell.ts';
-import { examples } from '../typed.ts';
+import type { ExitCode } from '../shell/exit-code.ts';
+import type { Shell } from '../shell/shell.ts';
+import { examples } from '../shell/typed.ts';
+import { collect } from './collect.ts';
 
 const EXAMPLES = [
   'why scenarios/chord-churn.yaml          # the first wrong answer or failure',
@@ -27,7 +27,7 @@ export function addWhy(program: Command, shell: Shell, done: (code: ExitCode) =>
     .option('--no-color', 'no colours')
     .addHelpText('after', examples(shell.env, ...EXAMPLES))
     .action(async (file, what, options) => {
-      const { why } = await import('../why.ts');
+      const { why } = await import('../why/why.ts');
       done(await why(file, what, options, shell));
     });
 }

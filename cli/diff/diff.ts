@@ -12,11 +12,11 @@ import {
   valueText,
 } from '../../sim/steps/words.ts';
 import { visible } from '../../sim/visible.ts';
-import { type Palette, paletteFor } from '../colour.ts';
-import { guarded, playAll } from '../drive.ts';
-import { EXIT, type ExitCode, exitAfter } from '../exit-code.ts';
-import { type RunOptions, runIn } from '../run-in.ts';
-import type { EndSignal, Shell } from '../shell.ts';
+import { type RunOptions, runIn } from '../load/run-in.ts';
+import { guarded, playAll } from '../run/drive.ts';
+import { type Palette, paletteFor } from '../shell/colour.ts';
+import { EXIT, type ExitCode, exitAfter } from '../shell/exit-code.ts';
+import type { EndSignal, Shell } from '../shell/shell.ts';
 import { eventWithOrigin } from '../text/origin.ts';
 import { leafLines } from './leaves.ts';
 import { sideBySide } from './side-by-side.ts';

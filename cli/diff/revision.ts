@@ -5,8 +5,8 @@ import { type BuildFailure, build, type Plugin } from 'esbuild';
 import type { Simulation, System } from '../../sim/index.ts';
 import type { reportOf } from '../../sim/report/report.ts';
 import type { formatProblems, loadScenario } from '../../sim/scenario/load.ts';
-import { InputError } from '../errors.ts';
-import { PROJECT } from '../modules.ts';
+import { InputError } from '../shell/errors.ts';
+import { PROJECT } from '../shell/modules.ts';
 
 /** What a comparison needs of the other version. */
 export interface Revision {

@@ -7,8 +7,8 @@ import { counted } from '../../sim/report/format.ts';
 import type { Report } from '../../sim/report/report.ts';
 import { factText, nameOf, readableState, type TextContext, textContextOf } from '../../sim/steps/words.ts';
 import { visible } from '../../sim/visible.ts';
-import { paletteFor } from '../colour.ts';
-import type { Shell } from '../shell.ts';
+import { paletteFor } from '../shell/colour.ts';
+import type { Shell } from '../shell/shell.ts';
 import { leafLines } from './leaves.ts';
 import { sideBySide } from './side-by-side.ts';
 

@@ -8,14 +8,14 @@ import { formatDuration, parseDuration, type Simulation } from '../../sim/index.
 import { counted } from '../../sim/report/format.ts';
 import { textContextOf } from '../../sim/steps/words.ts';
 import { visible } from '../../sim/visible.ts';
-import { answersChosen, checkNames } from '../answers.ts';
-import { guarded, playAll } from '../drive.ts';
-import { InputError } from '../errors.ts';
-import { EXIT, type ExitCode, exitAfter } from '../exit-code.ts';
-import { LineFile } from '../line-file.ts';
-import { type OutputPlace, Outputs } from '../outputs.ts';
-import { type RunOptions, runIn } from '../run-in.ts';
-import type { Shell } from '../shell.ts';
+import { LineFile } from '../files/line-file.ts';
+import { type OutputPlace, Outputs } from '../files/outputs.ts';
+import { type RunOptions, runIn } from '../load/run-in.ts';
+import { answersChosen, checkNames } from '../run/answers.ts';
+import { guarded, playAll } from '../run/drive.ts';
+import { InputError } from '../shell/errors.ts';
+import { EXIT, type ExitCode, exitAfter } from '../shell/exit-code.ts';
+import type { Shell } from '../shell/shell.ts';
 
 interface Exported {
   readonly lines: Iterable<string>;

@@ -1,8 +1,8 @@
 /** Progress of a hunt: a bar, the rate, and the findings so far. */
 import type { Failure } from '../../sim/hunt/failure.ts';
 import { counted, formatNumber } from '../../sim/report/format.ts';
-import type { Shell } from '../shell.ts';
-import { bar, StatusLine } from '../status-line.ts';
+import type { Shell } from '../shell/shell.ts';
+import { bar, StatusLine } from '../shell/status-line.ts';
 import type { Results } from './results.ts';
 
 const LINE_MS = 10_000;

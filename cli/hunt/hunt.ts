@@ -10,16 +10,16 @@ import type { System } from '../../sim/index.ts';
 import { formatProblems, plainScenario } from '../../sim/scenario/load.ts';
 import type { Plain } from '../../sim/scenario/plain.ts';
 import { visible } from '../../sim/visible.ts';
-import { codeHash } from '../code-hash.ts';
-import { InputError } from '../errors.ts';
-import { EXIT, type ExitCode, exitAfter } from '../exit-code.ts';
-import { loadSource } from '../load.ts';
-import { HUNT_WORKER } from '../modules.ts';
-import { wholeNumber } from '../numbers.ts';
-import { ownModule } from '../own-systems.ts';
-import { Pool } from '../pool.ts';
-import { refusedSource } from '../refused.ts';
-import type { EndSignal, Shell } from '../shell.ts';
+import { wholeNumber } from '../commands/numbers.ts';
+import { codeHash } from '../cores/code-hash.ts';
+import { Pool } from '../cores/pool.ts';
+import { loadSource } from '../load/load.ts';
+import { ownModule } from '../load/own-systems.ts';
+import { refusedSource } from '../load/refused.ts';
+import { InputError } from '../shell/errors.ts';
+import { EXIT, type ExitCode, exitAfter } from '../shell/exit-code.ts';
+import { HUNT_WORKER } from '../shell/modules.ts';
+import type { EndSignal, Shell } from '../shell/shell.ts';
 import { HuntProgress } from './hunt-progress.ts';
 import { beginJournal, type OpenJournal, resumeJournal } from './journal.ts';
 import { print } from './report.ts';
@@ -116,7 +116,7 @@ export async function hunt(
 }
 
 async function explainAll({ findings }: Results, { color }: HuntOptions, shell: Shell): Promise<void> {
-  const { why } = await import('../why.ts');
+  const { why } = await import('../why/why.ts');
   for (const { file, failure } of findings) {
     if (file === null || failure.property === DEFECT) continue;
     shell.out.write(`\n${visible(file)}\n`);

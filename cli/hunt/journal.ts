@@ -3,12 +3,12 @@ import { mkdirSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import packageJson from '../../package.json' with { type: 'json' };
 import type { SeedResult } from '../../sim/hunt/findings.ts';
-import { InputError } from '../errors.ts';
-import { fromUser } from '../from-user.ts';
-import { Journal, lineOf, readJournal } from '../journal.ts';
-import { reasonOf } from '../reasons.ts';
-import type { Shell } from '../shell.ts';
-import { writeNew } from '../write-file.ts';
+import { Journal, lineOf, readJournal } from '../cores/journal.ts';
+import { reasonOf } from '../files/reasons.ts';
+import { writeNew } from '../files/write.ts';
+import { InputError } from '../shell/errors.ts';
+import { fromUser } from '../shell/from-user.ts';
+import type { Shell } from '../shell/shell.ts';
 
 const FORMAT = 1;
 const NAME = /^journal(-\d+)?\.ndjson$/;

@@ -4,10 +4,10 @@ import { proposedFaults, type Varied, variedBy } from '../../sim/hunt/varied.ts'
 import { formatDuration, type System } from '../../sim/index.ts';
 import { counted, formatNumber } from '../../sim/report/format.ts';
 import { visible, visibleIn } from '../../sim/visible.ts';
-import { type Palette, paletteFor } from '../colour.ts';
-import type { Shell } from '../shell.ts';
+import { type Palette, paletteFor } from '../shell/colour.ts';
+import type { Shell } from '../shell/shell.ts';
+import { typed } from '../shell/typed.ts';
 import { hanging, paragraph, widthFor } from '../text/layout.ts';
-import { typed } from '../typed.ts';
 import type { KeptFinding, Results } from './results.ts';
 
 export interface Hunted {

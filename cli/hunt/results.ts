@@ -9,11 +9,11 @@ import type { Failure } from '../../sim/hunt/failure.ts';
 import { type Finding, findingName, findingYaml, HuntTally, type SeedResult } from '../../sim/hunt/findings.ts';
 import { type HuntBase, scenarioForSeed } from '../../sim/hunt/swarm.ts';
 import type { System } from '../../sim/index.ts';
-import { InputError } from '../errors.ts';
-import { fromUser } from '../from-user.ts';
-import { reasonOf } from '../reasons.ts';
-import type { Shell } from '../shell.ts';
-import { writeNew } from '../write-file.ts';
+import { reasonOf } from '../files/reasons.ts';
+import { writeNew } from '../files/write.ts';
+import { InputError } from '../shell/errors.ts';
+import { fromUser } from '../shell/from-user.ts';
+import type { Shell } from '../shell/shell.ts';
 import type { OpenJournal } from './journal.ts';
 
 /** A finding with its file; null if that could not be written. */

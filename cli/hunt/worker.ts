@@ -4,7 +4,7 @@ import { systems as known } from '../../protocols/registry.ts';
 import type { SeedResult } from '../../sim/hunt/findings.ts';
 import { type HuntBase, scenarioForSeed } from '../../sim/hunt/swarm.ts';
 import { runScenario } from '../../sim/hunt/trial.ts';
-import { joined } from '../own-systems.ts';
+import { joined } from '../load/own-systems.ts';
 
 export interface WorkerData {
   readonly base: HuntBase;

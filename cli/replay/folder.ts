@@ -8,13 +8,13 @@ import { formatDuration } from '../../sim/index.ts';
 import { bookmarksOf, injectionsOf, type Recording } from '../../sim/recording/recording.ts';
 import { Replay } from '../../sim/recording/replay.ts';
 import { visible } from '../../sim/visible.ts';
-import { guarded } from '../drive.ts';
-import { InputError } from '../errors.ts';
-import { EXIT, type ExitCode } from '../exit-code.ts';
-import { fromUser } from '../from-user.ts';
-import { loadRecording } from '../recording-file.ts';
-import type { Shell } from '../shell.ts';
-import { planOfRecording } from './plan.ts';
+import { loadRecording } from '../files/recording-file.ts';
+import { planOfRecording } from '../load/recorded.ts';
+import { guarded } from '../run/drive.ts';
+import { InputError } from '../shell/errors.ts';
+import { EXIT, type ExitCode } from '../shell/exit-code.ts';
+import { fromUser } from '../shell/from-user.ts';
+import type { Shell } from '../shell/shell.ts';
 
 const SLICE = 20_000;
 

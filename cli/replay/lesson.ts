@@ -16,8 +16,8 @@ import { Replay } from '../../sim/recording/replay.ts';
 import { capitalized, counted } from '../../sim/report/format.ts';
 import { readableState, textContextOf } from '../../sim/steps/words.ts';
 import { visible, visibleIn, visibleText } from '../../sim/visible.ts';
-import type { Palette } from '../colour.ts';
-import type { Shell } from '../shell.ts';
+import type { Palette } from '../shell/colour.ts';
+import type { Shell } from '../shell/shell.ts';
 import { flowWithin } from '../text/flow.ts';
 import { hanging, paragraph } from '../text/layout.ts';
 

@@ -3,16 +3,16 @@
 import type { RecordingFiles } from '../../session/recording/recording-session.ts';
 import { SetupError } from '../../sim/index.ts';
 import { visible } from '../../sim/visible.ts';
-import { isColoured } from '../colour.ts';
-import { dashboardFiles, reportRecorded } from '../dashboard-files.ts';
-import { InputError, refusal } from '../errors.ts';
-import { EXIT, type ExitCode, exitAfter } from '../exit-code.ts';
-import { readText } from '../files.ts';
-import { incompleteLines } from '../incomplete.ts';
-import { Outputs } from '../outputs.ts';
-import type { Shell } from '../shell.ts';
+import { incompleteLines } from '../files/incomplete.ts';
+import { Outputs } from '../files/outputs.ts';
+import { readText } from '../files/read.ts';
+import type { planOfRecording } from '../load/recorded.ts';
+import { dashboardFiles, reportRecorded } from '../run/dashboard-files.ts';
+import { isColoured } from '../shell/colour.ts';
+import { InputError, refusal } from '../shell/errors.ts';
+import { EXIT, type ExitCode, exitAfter } from '../shell/exit-code.ts';
+import type { Shell } from '../shell/shell.ts';
 import { type ReplayOptions, reportDivergence, sameText } from './outcome.ts';
-import type { planOfRecording } from './plan.ts';
 
 export async function replayLive(
   replayed: NonNullable<RecordingFiles['replay']>,

@@ -7,8 +7,8 @@ import { capitalized, counted, formatNumber } from '../../sim/report/format.ts';
 import { textContextOf } from '../../sim/steps/words.ts';
 import { visible, visibleText } from '../../sim/visible.ts';
 import type { DashboardFlags } from '../../tui/index.ts';
-import { paletteFor } from '../colour.ts';
-import type { Shell } from '../shell.ts';
+import { paletteFor } from '../shell/colour.ts';
+import type { Shell } from '../shell/shell.ts';
 import { hanging, widthFor } from '../text/layout.ts';
 
 export interface ReplayOptions extends Omit<DashboardFlags, 'script'> {

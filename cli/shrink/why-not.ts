@@ -2,7 +2,7 @@ import { type HasTime, runWithin } from '../../sim/hunt/has-time.ts';
 import { Simulation } from '../../sim/index.ts';
 import { numbersOf } from '../../sim/report/metrics.ts';
 import { resultsOf } from '../../sim/report/results.ts';
-import type { Source } from '../load.ts';
+import type { Source } from '../load/load.ts';
 
 /** Why there is nothing to shrink, although an expectation may have failed. @throws OutOfTime */
 export function whyNot({ plan, file, program }: Source, property: string | undefined, hasTime: HasTime): string {

@@ -9,8 +9,8 @@ import { RecordingError, readRecording } from '../../sim/recording/read.ts';
 import { headline } from '../../sim/report/format.ts';
 import { formatProblems, loadScenario } from '../../sim/scenario/load.ts';
 import type { RunData } from '../../web/run-data.ts';
-import { InputError } from '../errors.ts';
-import { reasonOf } from '../reasons.ts';
+import { reasonOf } from '../files/reasons.ts';
+import { InputError } from '../shell/errors.ts';
 
 /** A run that has a page of its own. */
 export interface Listed {

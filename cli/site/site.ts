@@ -7,9 +7,9 @@ import { join, posix } from 'node:path';
 import packageJson from '../../package.json' with { type: 'json' };
 import type { System } from '../../sim/index.ts';
 import type { Contents } from '../../web/site/contents.ts';
-import { PROJECT } from '../modules.ts';
 import { bundle, bundled } from '../page/bundle.ts';
 import { dataOf, documentOf, ROOT as REACT_ROOT } from '../page/html.ts';
+import { PROJECT } from '../shell/modules.ts';
 import { type Listed, listed } from './contents.ts';
 import { type DocPage, docPages } from './docs.ts';
 

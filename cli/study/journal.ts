@@ -6,11 +6,11 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { RunResult } from '../../sim/study/run.ts';
-import { InputError } from '../errors.ts';
-import { fromUser } from '../from-user.ts';
-import { Journal, readJournal } from '../journal.ts';
-import { reasonOf } from '../reasons.ts';
-import type { Shell } from '../shell.ts';
+import { Journal, readJournal } from '../cores/journal.ts';
+import { reasonOf } from '../files/reasons.ts';
+import { InputError } from '../shell/errors.ts';
+import { fromUser } from '../shell/from-user.ts';
+import type { Shell } from '../shell/shell.ts';
 import type { Shard } from './shard.ts';
 
 export interface JournalLine extends RunResult {

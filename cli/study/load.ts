@@ -8,13 +8,13 @@ import { Problems } from '../../sim/scenario/problem.ts';
 import { type MapEntry, mapTree, plainOf, plainTree, type SourceSpot, type Tree } from '../../sim/scenario/tree.ts';
 import { treeFromYaml } from '../../sim/scenario/yaml.ts';
 import { type Study, settingsOf, studyOf } from '../../sim/study/study.ts';
-import { InputError } from '../errors.ts';
-import { readText, studyIn } from '../files.ts';
-import { scenarioNamed } from '../find.ts';
-import { fromUser } from '../from-user.ts';
-import { loadSource, type Source } from '../load.ts';
-import { fitsInMemory } from '../run-size.ts';
-import type { Shell } from '../shell.ts';
+import { readText, studyIn } from '../files/read.ts';
+import { scenarioNamed } from '../load/find.ts';
+import { loadSource, type Source } from '../load/load.ts';
+import { fitsInMemory } from '../load/run-size.ts';
+import { InputError } from '../shell/errors.ts';
+import { fromUser } from '../shell/from-user.ts';
+import type { Shell } from '../shell/shell.ts';
 
 export interface StudyRequest {
   /** A study, or a scenario to vary or to repeat. */

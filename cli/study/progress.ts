@@ -3,11 +3,11 @@ import { counted, formatNumber } from '../../sim/report/format.ts';
 import { panelsOf } from '../../sim/study/panels.ts';
 import type { Results } from '../../sim/study/results.ts';
 import type { LiveText } from '../../tui/live-text.tsx';
-import type { Palette } from '../colour.ts';
-import { timeLeft } from '../progress.ts';
-import { screenOf } from '../screen.ts';
-import type { Shell } from '../shell.ts';
-import { bar, StatusLine } from '../status-line.ts';
+import type { Palette } from '../shell/colour.ts';
+import { timeLeft } from '../shell/progress.ts';
+import { screenOf } from '../shell/screen.ts';
+import type { Shell } from '../shell/shell.ts';
+import { bar, StatusLine } from '../shell/status-line.ts';
 import { panelLines } from './panel.ts';
 import type { Share } from './shard.ts';
 

@@ -1,9 +1,9 @@
 /** Makes the missing runs of a study, here or elsewhere. */
 import { brokenResult, type RunResult, type RunTask } from '../../sim/study/run.ts';
-import { STUDY_WORKER } from '../modules.ts';
-import { ownModule } from '../own-systems.ts';
-import { Pool } from '../pool.ts';
-import type { EndSignal, Shell } from '../shell.ts';
+import { Pool } from '../cores/pool.ts';
+import { ownModule } from '../load/own-systems.ts';
+import { STUDY_WORKER } from '../shell/modules.ts';
+import type { EndSignal, Shell } from '../shell/shell.ts';
 import type { StudyJob, WorkerData } from './thread.ts';
 
 export interface Runs {

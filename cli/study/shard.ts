@@ -1,7 +1,7 @@
 /** `--shard 3/10`: one of ten parts of a study, for machines that share nothing. */
 import type { Results } from '../../sim/study/results.ts';
 import type { RunTask } from '../../sim/study/run.ts';
-import { InputError } from '../errors.ts';
+import { InputError } from '../shell/errors.ts';
 
 export interface Shard {
   readonly part: number;

@@ -2,7 +2,7 @@
 import { Piscina } from 'piscina';
 import { systems } from '../../protocols/registry.ts';
 import { Plans, type RunResult, type RunTask, runOf } from '../../sim/study/run.ts';
-import { joined } from '../own-systems.ts';
+import { joined } from '../load/own-systems.ts';
 
 export interface WorkerData {
   readonly ownSystems: string | null;

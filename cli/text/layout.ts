@@ -1,5 +1,5 @@
 /** Plain text in columns. Widths count characters without colour codes. */
-import type { Sink } from '../shell.ts';
+import type { Sink } from '../shell/shell.ts';
 
 /** The width of a report: that of the terminal, unless lines would be hard to read. */
 export function widthFor({ isTerminal, columns }: Sink): number {

@@ -1,4 +1,4 @@
-import type { Palette } from '../colour.ts';
+import type { Palette } from '../shell/colour.ts';
 import { hanging } from './layout.ts';
 
 /** The layout of a report. */

@@ -3,9 +3,9 @@
 import { systems as known } from '../../protocols/registry.ts';
 import { type Track, trackOf } from '../../sim/compare/track.ts';
 import { loadScenario } from '../../sim/scenario/load.ts';
-import { EXIT } from '../exit-code.ts';
-import { whenMemoryEnds } from '../memory.ts';
-import { joined } from '../own-systems.ts';
+import { joined } from '../load/own-systems.ts';
+import { EXIT } from '../shell/exit-code.ts';
+import { whenMemoryEnds } from '../shell/memory.ts';
 
 export interface TrackRequest {
   readonly file: string;

@@ -1,9 +1,9 @@
 import { type ChildProcess, fork } from 'node:child_process';
 import type { Track } from '../../sim/compare/track.ts';
-import { Defect } from '../errors.ts';
-import { EXIT } from '../exit-code.ts';
-import { outOfMemory } from '../memory.ts';
-import { MODULE_OPTIONS, VERIFY_CHILD } from '../modules.ts';
+import { Defect } from '../shell/errors.ts';
+import { EXIT } from '../shell/exit-code.ts';
+import { outOfMemory } from '../shell/memory.ts';
+import { MODULE_OPTIONS, VERIFY_CHILD } from '../shell/modules.ts';
 import type { TrackAnswer, TrackRequest } from './child.ts';
 
 /** A new process, which has run nothing before. */

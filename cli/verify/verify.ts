@@ -6,14 +6,14 @@ import { type Breakdown, breakdownText, formatDuration, type Plan } from '../../
 import { counted } from '../../sim/report/format.ts';
 import { datedEventText, textContextOf } from '../../sim/steps/words.ts';
 import { visible } from '../../sim/visible.ts';
-import { paletteFor } from '../colour.ts';
-import { guarded } from '../drive.ts';
-import { EXIT, type ExitCode, exitAfter } from '../exit-code.ts';
-import { loadSource, type Source } from '../load.ts';
-import { wholeNumber } from '../numbers.ts';
-import { ownModule } from '../own-systems.ts';
-import type { EndSignal, Shell } from '../shell.ts';
-import { StatusLine } from '../status-line.ts';
+import { wholeNumber } from '../commands/numbers.ts';
+import { loadSource, type Source } from '../load/load.ts';
+import { ownModule } from '../load/own-systems.ts';
+import { guarded } from '../run/drive.ts';
+import { paletteFor } from '../shell/colour.ts';
+import { EXIT, type ExitCode, exitAfter } from '../shell/exit-code.ts';
+import type { EndSignal, Shell } from '../shell/shell.ts';
+import { StatusLine } from '../shell/status-line.ts';
 import { eventWithOrigin } from '../text/origin.ts';
 import { FreshProcess } from './fresh.ts';
 

@@ -27,7 +27,7 @@ export class FailureFiles {
     writeFileSync(this.scenario, scenario);
     const [{ runProgram }, { processShell }] = await Promise.all([
       import('../../cli/program.ts'),
-      import('../../cli/shell.ts'),
+      import('../../cli/shell/shell.ts'),
     ]);
     const silent = { write: () => {}, isTerminal: false, columns: 80 };
     const shell = { ...processShell(), out: silent, err: silent, terminal: null };

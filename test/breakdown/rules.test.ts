@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { hunt } from '../../cli/hunt/hunt.ts';
-import type { Shell } from '../../cli/shell.ts';
+import type { Shell } from '../../cli/shell/shell.ts';
 import { verify } from '../../cli/verify/verify.ts';
 import { type Plan, planOf, Simulation } from '../../sim/index.ts';
 import type { Report } from '../../sim/report/report.ts';

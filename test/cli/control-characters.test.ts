@@ -6,7 +6,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { escapeControls } from '../../cli/shell.ts';
+import { escapeControls } from '../../cli/shell/shell.ts';
 import { systems } from '../../protocols/registry.ts';
 import { visible, visibleText } from '../../sim/visible.ts';
 import { hasTmux, TmuxTerminal } from '../tui/support/tmux.ts';

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { afterAll } from 'vitest';
 import { runProgram } from '../../cli/program.ts';
-import type { EndSignal, Shell, Sink } from '../../cli/shell.ts';
+import type { EndSignal, Shell, Sink } from '../../cli/shell/shell.ts';
 import type { System } from '../../sim/index.ts';
 import { systems } from '../report/greeters.ts';
 

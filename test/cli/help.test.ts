@@ -1,13 +1,15 @@
 /** What `--help` says: each option has a description, and the examples use files, commands and options that exist. */
-import { existsSync, readdirSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import { programFor } from '../../cli/program.ts';
+import { processShell } from '../../cli/shell/shell.ts';
 import { sim } from './fake-shell.ts';
 import { compareTranscript } from './transcript.ts';
 
 test('the help of each command', () => compareTranscript('help.txt'));
 
-const commands = readdirSync('cli/commands')
-  .map((file) => file.replace('.ts', ''))
+const commands = programFor(processShell(), () => {})
+  .commands.map((command) => command.name())
   .filter((name) => name !== 'run');
 
 const helpOf = async (name: string): Promise<string> => (await sim([...(name === 'run' ? [] : [name]), '--help'])).out;

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { DOMParser } from 'linkedom';
 import { expect, test } from 'vitest';
-import { junitText } from '../../cli/junit.ts';
+import { junitText } from '../../cli/run/junit.ts';
 import { sim, temporaryFolder } from './fake-shell.ts';
 
 test('each expectation is a test case, and a scenario that cannot run is an error', async () => {

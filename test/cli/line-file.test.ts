@@ -2,9 +2,9 @@
 import { closeSync, existsSync, mkdirSync, openSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { LineFile } from '../../cli/line-file.ts';
-import { placeOf } from '../../cli/outputs.ts';
-import { RecordingFile } from '../../cli/recording-file.ts';
+import { LineFile } from '../../cli/files/line-file.ts';
+import { placeOf } from '../../cli/files/outputs.ts';
+import { RecordingFile } from '../../cli/files/recording-file.ts';
 import { Simulation } from '../../sim/index.ts';
 import { readRecording } from '../../sim/recording/read.ts';
 import { Recorder } from '../../sim/recording/recorder.ts';

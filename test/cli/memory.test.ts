@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { hintFor, sizeText } from '../../cli/memory.ts';
+import { hintFor, sizeText } from '../../cli/shell/memory.ts';
 import { systems } from '../../protocols/registry.ts';
 import { sim, temporaryFolder } from './fake-shell.ts';
 

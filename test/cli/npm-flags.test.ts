@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { optionsOfAll, takenByNpm as takenOf } from '../../cli/npm-flags.ts';
+import { optionsOfAll, takenByNpm as takenOf } from '../../cli/commands/npm-flags.ts';
 import { programFor } from '../../cli/program.ts';
-import { processShell } from '../../cli/shell.ts';
+import { processShell } from '../../cli/shell/shell.ts';
 
 const OPTIONS = optionsOfAll(programFor(processShell(), () => {}));
 const takenByNpm = (args: readonly string[], env: Parameters<typeof takenOf>[2]) => takenOf(args, OPTIONS, env);

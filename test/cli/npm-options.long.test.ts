@@ -3,9 +3,9 @@ import { execFileSync } from 'node:child_process';
 import { copyFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { optionsOfAll, takenByNpm } from '../../cli/npm-flags.ts';
+import { optionsOfAll, takenByNpm } from '../../cli/commands/npm-flags.ts';
 import { programFor } from '../../cli/program.ts';
-import { processShell } from '../../cli/shell.ts';
+import { processShell } from '../../cli/shell/shell.ts';
 import { temporaryFolder } from './fake-shell.ts';
 
 const options = optionsOfAll(programFor(processShell(), () => {}));

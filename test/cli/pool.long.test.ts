@@ -1,7 +1,7 @@
 /** Threads that die, throw, or are ended. */
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { Pool } from '../../cli/pool.ts';
+import { Pool } from '../../cli/cores/pool.ts';
 
 const worker = join(import.meta.dirname, 'echo-worker.ts');
 const poolOf = (workers: number) =>

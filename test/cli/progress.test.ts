@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { costLine, Progress, progressLine } from '../../cli/progress.ts';
+import { costLine, Progress, progressLine } from '../../cli/shell/progress.ts';
 
 const SECOND = 1_000_000;
 

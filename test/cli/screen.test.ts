@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { screenOf } from '../../cli/screen.ts';
-import type { Shell } from '../../cli/shell.ts';
+import { screenOf } from '../../cli/shell/screen.ts';
+import type { Shell } from '../../cli/shell/shell.ts';
 
 const terminal = {} as Shell['terminal'];
 

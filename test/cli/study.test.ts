@@ -2,7 +2,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { it } from 'vitest';
-import { codeHash } from '../../cli/code-hash.ts';
+import { codeHash } from '../../cli/cores/code-hash.ts';
 import { loadStudy } from '../../cli/study/load.ts';
 import { Results } from '../../sim/study/results.ts';
 import { Plans, runOf } from '../../sim/study/run.ts';

@@ -6,7 +6,7 @@ import { connect } from 'node:net';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { bytesInUse } from '../../cli/run-size.ts';
+import { bytesInUse } from '../../cli/load/run-size.ts';
 import { listed } from '../../cli/site/contents.ts';
 import { serve } from '../../cli/site/serve.ts';
 import { systems } from '../../protocols/registry.ts';

@@ -1,17 +1,17 @@
 /** The small texts and rules that many commands share. */
 import { describe, expect, test } from 'vitest';
-import { isColoured, paletteFor } from '../../cli/colour.ts';
-import { InputError, refusal } from '../../cli/errors.ts';
-import { exitAfter, exitFor } from '../../cli/exit-code.ts';
-import { fromUser } from '../../cli/from-user.ts';
-import { incompleteLines } from '../../cli/incomplete.ts';
-import { wholeNumber } from '../../cli/numbers.ts';
-import { costLine, timeLeft } from '../../cli/progress.ts';
-import { reasonNotWritten, reasonOf } from '../../cli/reasons.ts';
-import { bar, StatusLine } from '../../cli/status-line.ts';
+import { wholeNumber } from '../../cli/commands/numbers.ts';
+import { incompleteLines } from '../../cli/files/incomplete.ts';
+import { reasonNotWritten, reasonOf } from '../../cli/files/reasons.ts';
+import { isColoured, paletteFor } from '../../cli/shell/colour.ts';
+import { InputError, refusal } from '../../cli/shell/errors.ts';
+import { exitAfter, exitFor } from '../../cli/shell/exit-code.ts';
+import { fromUser } from '../../cli/shell/from-user.ts';
+import { costLine, timeLeft } from '../../cli/shell/progress.ts';
+import { bar, StatusLine } from '../../cli/shell/status-line.ts';
+import { examples, typed } from '../../cli/shell/typed.ts';
 import { flow, flowWithin } from '../../cli/text/flow.ts';
 import { hanging, paragraph, table, widthFor } from '../../cli/text/layout.ts';
-import { examples, typed } from '../../cli/typed.ts';
 import { SetupError } from '../../sim/index.ts';
 import { withColourNames } from './colours.ts';
 

@@ -4,7 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import type { Shell } from '../../cli/shell.ts';
+import type { Shell } from '../../cli/shell/shell.ts';
 import { verify } from '../../cli/verify/verify.ts';
 import { Lockstep, ofPlan } from '../../sim/compare/lockstep.ts';
 import { firstDifference, trackOf } from '../../sim/compare/track.ts';

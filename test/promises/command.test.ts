@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { programFor, reportError } from '../../cli/program.ts';
-import type { EndSignal } from '../../cli/shell.ts';
+import type { EndSignal } from '../../cli/shell/shell.ts';
 import packageJson from '../../package.json' with { type: 'json' };
 import { systems } from '../../protocols/registry.ts';
 import { inShell, sim, temporaryFolder } from '../cli/fake-shell.ts';

@@ -3,7 +3,7 @@ import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { programFor } from '../../cli/program.ts';
-import type { Shell } from '../../cli/shell.ts';
+import type { Shell } from '../../cli/shell/shell.ts';
 import { systems } from '../../protocols/registry.ts';
 import { inShell, sim, temporaryFolder } from '../cli/fake-shell.ts';
 

@@ -1,0 +1,62 @@
+/**
+ * A hash of the code that runs depend on: engine, systems, measures, and packages. It is taken from a
+ * minified bundle, so comments and formatting do not change it.
+ */
+
+import { createHash } from 'node:crypto';
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { writeWhole } from '../files/write.ts';
+import { BUNDLE, PROJECT } from '../shell/modules.ts';
+
+const USED = ['sim/study/run', 'sim/hunt/swarm', 'sim/hunt/trial', 'protocols/registry'];
+
+let made: Promise<string> | undefined;
+
+/** @param own the module of the user's own systems. It is the same for the whole process. */
+export function codeHash(own: string | null): Promise<string> {
+  made ??= hash(own);
+  return made;
+}
+
+async function hash(own: string | null): Promise<string> {
+  const known = await knownHash();
+  if (own === null) return known;
+  const { ownScript } = await import('../page/own-script.ts');
+  return shortHash(known + ownScript(own));
+}
+
+const shortHash = (code: string | Uint8Array) => createHash('sha256').update(code).digest('hex').slice(0, 20);
+
+async function knownHash(): Promise<string> {
+  if (BUNDLE === null) return hashOfSources();
+  // The package has it, made by `scripts/package.mjs`. A clone makes it once for each bundle.
+  const kept = join(BUNDLE, 'hash');
+  if (existsSync(kept)) return readFileSync(kept, 'utf8');
+  const made = await hashOfSources();
+  try {
+    writeWhole(kept, made);
+  } catch {
+    // A read-only clone makes it each time.
+  }
+  return made;
+}
+
+async function hashOfSources(): Promise<string> {
+  const { build, stop } = await import('esbuild');
+  const { outputFiles } = await build({
+    absWorkingDir: PROJECT,
+    stdin: {
+      contents: USED.map((path, index) => `export * as part${index} from './${path}';`).join(''),
+      resolveDir: PROJECT,
+    },
+    bundle: true,
+    write: false,
+    minify: true,
+    format: 'esm',
+    legalComments: 'none',
+  });
+  // Its process would end with Ctrl-C, and the next build would fail.
+  await stop();
+  return shortHash(outputFiles[0].contents);
+}

@@ -1,0 +1,85 @@
+/**
+ * The results of many runs, each written as soon as its run ends, so that an interrupted hunt or
+ * study can continue.
+ *
+ * A journal is NDJSON. Lines are only appended, so a killed process leaves at most one incomplete
+ * line, the last, which is dropped.
+ */
+import { appendFileSync, mkdirSync, readFileSync, truncateSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { roughTextOf } from '../../sim/files/text.ts';
+import { reasonOf } from '../files/reasons.ts';
+import { writeWhole } from '../files/write.ts';
+import { InputError } from '../shell/errors.ts';
+import { fromUser } from '../shell/from-user.ts';
+import type { Shell } from '../shell/shell.ts';
+
+export class Journal<Line> {
+  /** As the user would write it. */
+  readonly file: string;
+  private readonly path: string;
+
+  /** Opens it for more lines, and creates what is missing. @throws InputError if that is not possible. */
+  constructor(file: string, env: Shell['env']) {
+    this.file = file;
+    this.path = fromUser(file, env);
+    saving(dirname(file), () => {
+      mkdirSync(dirname(this.path), { recursive: true });
+      // Also finds out whether the file can be written.
+      appendFileSync(this.path, '');
+      dropTornLine(this.path);
+    });
+  }
+
+  append(line: Line): void {
+    saving(this.file, () => appendFileSync(this.path, lineOf(line)));
+  }
+
+  /** Replaces all lines. Threads end in any order, but a finished journal has one order. */
+  write(lines: readonly Line[]): void {
+    saving(this.file, () => writeWhole(this.path, lines.map(lineOf).join('')));
+  }
+}
+
+/** The complete lines of a journal. @throws InputError when it comes to a damaged one. */
+export function* readJournal(file: string, env: Shell['env']): Generator<unknown, undefined> {
+  for (const [index, line] of wholeLines(file, env).entries()) yield parsed(line, `${file}:${index + 1}`);
+}
+
+export function lineOf(value: unknown): string {
+  return `${JSON.stringify(value)}\n`;
+}
+
+/** @throws InputError if the action cannot write, for example because the disk is full. */
+export function saving(place: string, action: () => void): void {
+  try {
+    action();
+  } catch (error) {
+    throw new InputError(`${place}: it cannot be written: ${reasonOf(error)}`, { cause: error });
+  }
+}
+
+function wholeLines(file: string, env: Shell['env']): readonly string[] {
+  try {
+    return roughTextOf(readFileSync(fromUser(file, env)))
+      .split('\n')
+      .slice(0, -1);
+  } catch (error) {
+    throw new InputError(`${file}: ${reasonOf(error)}`);
+  }
+}
+
+/** Removes an incomplete last line, so that the next entry begins a new one. */
+function dropTornLine(path: string): void {
+  const bytes = readFileSync(path);
+  const end = bytes.lastIndexOf('\n') + 1;
+  if (end < bytes.length) truncateSync(path, end);
+}
+
+export function parsed(line: string, place: string): unknown {
+  try {
+    return JSON.parse(line);
+  } catch {
+    throw new InputError(`${place}: found a damaged line, expected JSON`);
+  }
+}

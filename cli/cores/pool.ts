@@ -1,0 +1,85 @@
+/**
+ * Runs tasks in worker threads. If a thread dies, another one tries its task again; a task that
+ * ends three threads has a result of its own. Results do not depend on the number or speed of
+ * threads.
+ */
+import { Piscina } from 'piscina';
+import { MODULE_OPTIONS } from '../shell/modules.ts';
+
+/** How often a task is tried if its thread dies. */
+const TRIES = 3;
+
+export interface PoolOptions<Task, Result> {
+  readonly workers: number;
+  /** The module whose default export runs one task. */
+  readonly worker: string;
+  /** What all tasks need. */
+  readonly data: unknown;
+  /** The result of a task that ends each thread. */
+  readonly fatal: (task: Task, message: string) => Result;
+}
+
+export class Pool<Task, Result> {
+  /** Threads that died and were replaced. */
+  deaths = 0;
+  private readonly piscina: Piscina<Task, Result>;
+  private readonly workers: number;
+  private readonly fatal: PoolOptions<Task, Result>['fatal'];
+  private closing: Promise<void> | null = null;
+
+  constructor({ workers, worker, data, fatal }: PoolOptions<Task, Result>) {
+    this.workers = workers;
+    this.fatal = fatal;
+    this.piscina = new Piscina({
+      filename: worker,
+      minThreads: workers,
+      maxThreads: workers,
+      execArgv: [...MODULE_OPTIONS],
+      workerData: data,
+    });
+  }
+
+  /** Runs tasks until none is left or `wantsMore` returns false, and waits for the last ones. */
+  async run(tasks: Iterable<Task>, wantsMore: () => boolean, done: (result: Result) => void): Promise<void> {
+    const iterator = tasks[Symbol.iterator]();
+    // Two tasks for each thread, so that no thread waits.
+    const lane = async () => {
+      for (let next = iterator.next(); !next.done && this.closing === null && wantsMore(); next = iterator.next()) {
+        const result = await this.one(next.value);
+        if (result === null) return;
+        done(result);
+      }
+    };
+    await Promise.all(Array.from({ length: this.workers * 2 }, lane));
+  }
+
+  /** Ends the threads, also in the middle of their runs. */
+  close(): Promise<void> {
+    // Once only: a second time would let Piscina replace the threads that are ending.
+    this.closing ??= this.piscina.destroy();
+    return this.closing;
+  }
+
+  /** Runs one task. Null if the pool was closed in the meantime. */
+  async one(task: Task): Promise<Result | null> {
+    for (let attempt = 1; ; attempt++) {
+      try {
+        return await this.piscina.run(task);
+      } catch (error) {
+        if (this.closing !== null) return null;
+        if (!isDeath(error)) throw error;
+        this.deaths++;
+        if (attempt === TRIES) return this.fatal(task, `the thread that runs it dies: ${(error as Error).message}`);
+      }
+    }
+  }
+}
+
+/** Whether the thread ended, and not the run in it. */
+function isDeath(error: unknown): boolean {
+  const { name, message } = error as Error;
+  return (
+    name !== 'ScenarioError' &&
+    /worker exited|out of memory|ERR_WORKER/i.test(`${message} ${String((error as { code?: string }).code)}`)
+  );
+}

@@ -1,0 +1,116 @@
+import { closeSync, ftruncateSync, openSync, rmSync, writeSync } from 'node:fs';
+import { InputError } from '../shell/errors.ts';
+import type { Incomplete } from './incomplete.ts';
+import { descriptorOf, type OutputPlace } from './outputs.ts';
+import { reasonNotWritten, reasonOf } from './reasons.ts';
+import { draftFor, putInPlace } from './write.ts';
+
+const BUFFERED_CHARACTERS = 1 << 18;
+const LINE_FEED = 10;
+/** Traces and casts begin with one header line. */
+const HEAD = 1;
+
+/**
+ * A file of lines, written synchronously in large pieces. If writing fails, the file ends with its
+ * last complete line, and the run continues.
+ */
+export class LineFile {
+  private readonly place: OutputPlace;
+  /** The file that is written: the final one, or a draft next to the one that it will replace. */
+  private readonly file: string;
+  private readonly descriptor: number;
+  private readonly isOurs: boolean;
+  private buffered: string[] = [];
+  private characters = 0;
+  private lines = 0;
+  /** Length of the file up to its last complete line. */
+  private bytes = 0;
+  private lastLine = '';
+  private problem: string | null = null;
+
+  /** @param option names the file in messages. @throws InputError if it cannot be written. */
+  constructor(option: string, place: OutputPlace) {
+    this.place = place;
+    const given = descriptorOf(place.file);
+    this.isOurs = given === null;
+    try {
+      this.file = place.holds === 'file' ? draftFor(place.file) : place.file;
+      this.descriptor = given ?? openSync(this.file, place.holds === 'nothing' ? 'wx' : 'w');
+    } catch (error) {
+      throw new InputError(`${option}: ${place.path} cannot be written: ${reasonNotWritten(error)}`);
+    }
+  }
+
+  writeLine(line: string): void {
+    if (this.problem !== null) return;
+    this.lines++;
+    this.buffered.push(line, '\n');
+    this.characters += line.length;
+    if (this.characters > BUFFERED_CHARACTERS) this.flush();
+  }
+
+  /** Writes the buffer, and moves a draft to its final name. */
+  close(): void {
+    this.flush();
+    try {
+      if (this.isOurs) closeSync(this.descriptor);
+      // Only the header was written, so the old file stays.
+      if (this.lines <= HEAD && this.place.holds !== 'other') rmSync(this.file);
+      else if (this.problem === null) putInPlace(this.file, this.place.file);
+    } catch (error) {
+      this.problem ??= reasonOf(error);
+    }
+  }
+
+  /** @param reached reads the position from a line. @returns null if the file is complete. */
+  incomplete(reached: (lastLine: string) => Incomplete['reached']): Incomplete | null {
+    const { place, file, problem, lastLine } = this;
+    if (problem === null) return null;
+    const isDraft = file !== place.file;
+    return {
+      file: isDraft ? file : place.path,
+      why: problem,
+      reached: lastLine === '' ? null : reached(lastLine),
+      toReplace: isDraft ? place.path : null,
+    };
+  }
+
+  private flush(): void {
+    const bytes = Buffer.from(this.buffered.join(''));
+    this.buffered = [];
+    this.characters = 0;
+    let written = 0;
+    try {
+      while (written < bytes.length) written += this.write(bytes, written);
+    } catch (error) {
+      this.problem = reasonOf(error);
+    }
+    const whole = bytes.subarray(0, bytes.subarray(0, written).lastIndexOf(LINE_FEED) + 1);
+    this.bytes += whole.length;
+    if (whole.length > 0) {
+      this.lastLine = whole.subarray(whole.subarray(0, -1).lastIndexOf(LINE_FEED) + 1, -1).toString();
+    }
+    // A file that the shell opened may have other content too.
+    if (written > whole.length && this.isOurs) this.cutOff();
+  }
+
+  private write(bytes: Uint8Array, from: number): number {
+    try {
+      return writeSync(this.descriptor, bytes, from);
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).code !== 'EAGAIN') throw error;
+      // The reader of a pipe is slower than this process.
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 5);
+      return 0;
+    }
+  }
+
+  /** Removes an incomplete line. */
+  private cutOff(): void {
+    try {
+      ftruncateSync(this.descriptor, this.bytes);
+    } catch {
+      // A pipe cannot be truncated.
+    }
+  }
+}

@@ -1,0 +1,119 @@
+/**
+ * Decides where a command writes, before it runs. An output never replaces a file that is read or
+ * another output, and it replaces an existing file only if the user agrees. Devices and pipes need
+ * no protection.
+ */
+import { lstatSync, readlinkSync, realpathSync, statSync } from 'node:fs';
+import { basename, dirname, join, resolve } from 'node:path';
+import { ask } from '../shell/ask.ts';
+import { InputError } from '../shell/errors.ts';
+import { fromUser } from '../shell/from-user.ts';
+import type { Shell } from '../shell/shell.ts';
+
+export interface OutputPlace {
+  /** As the user wrote it. */
+  readonly path: string;
+  /** The file after following links. */
+  readonly file: string;
+  /** What is there now. `other` is what no file can replace: a device, a pipe, a folder. */
+  readonly holds: 'nothing' | 'file' | 'other';
+}
+
+export function placeOf(path: string, env: Shell['env']): OutputPlace {
+  const named = fromUser(path, env);
+  // Also when the shell has redirected them to a file.
+  if (descriptorOf(named) !== null) return { path, file: named, holds: 'other' };
+  const stats = statOf(named);
+  return { path, file: afterLinks(named), holds: stats === null ? 'nothing' : stats.isFile() ? 'file' : 'other' };
+}
+
+/** The number in `/dev/fd/3`; null for other paths. */
+export function descriptorOf(file: string): number | null {
+  const [, name, number] = /^\/dev\/(stdout|stderr|fd\/(\d+))$/.exec(file) ?? [];
+  if (name === undefined) return null;
+  return name === 'stdout' ? 1 : name === 'stderr' ? 2 : Number(number);
+}
+
+export class Outputs {
+  private readonly shell: Shell;
+  private readonly force: boolean;
+  /** Files that must not be replaced, and what each of them is. */
+  private readonly protectedFiles: { readonly file: string; readonly is: string }[];
+
+  /** @param reads the input files, by their description: `{ 'the scenario itself': 'a.yaml' }`. */
+  constructor(
+    reads: Readonly<Record<string, string | undefined>>,
+    { force = false }: { readonly force?: boolean | undefined },
+    shell: Shell,
+  ) {
+    this.shell = shell;
+    this.force = force;
+    this.protectedFiles = Object.entries(reads).flatMap(([is, path]) =>
+      path === undefined ? [] : [{ is, file: placeOf(path, shell.env).file }],
+    );
+  }
+
+  /**
+   * The place that an option names, or null without one. Asks before it replaces a file.
+   * @param kind what will be written: `trace`. @throws InputError if it may not be written there.
+   */
+  async settle(option: string, path: string | undefined, kind: string): Promise<OutputPlace | null> {
+    if (path === undefined) return null;
+    const place = this.placeFor(path, kind, `${option}: `);
+    if (place.holds === 'file' && !this.force) await this.ask(place, option);
+    this.keep(place, kind);
+    return place;
+  }
+
+  /** @throws InputError for an input or another output, except an earlier recording. */
+  placeFor(path: string, kind: string, where = ''): OutputPlace {
+    const place = placeOf(path, this.shell.env);
+    if (place.holds === 'other') return place;
+    const other = this.protectedFiles.find(({ file, is }) => is !== outputOf(kind) && isSame(file, place.file));
+    if (other !== undefined) throw new InputError(`${where}${path} is ${other.is}`);
+    return place;
+  }
+
+  /** Protects the file from all later outputs. */
+  keep({ file }: OutputPlace, kind: string): void {
+    this.protectedFiles.push({ file, is: outputOf(kind) });
+  }
+
+  private async ask({ path }: OutputPlace, option: string): Promise<void> {
+    const { terminal } = this.shell;
+    if (terminal === null) throw new InputError(`${option}: ${path} already exists; --force replaces it`);
+    if (/^y(es)?$/i.test(await ask(`${path} exists. Replace it? [y/N] `, terminal))) return;
+    throw new InputError(`${path} stays as it is; nothing was run`);
+  }
+}
+
+function outputOf(what: string): string {
+  return `the ${what} of this run`;
+}
+
+/** Follows links, also for a file that does not exist yet. */
+function afterLinks(path: string): string {
+  try {
+    return realpathSync(path);
+  } catch (error) {
+    const folder = dirname(path);
+    if ((error as NodeJS.ErrnoException).code !== 'ENOENT' || folder === path) return path;
+    const place = join(afterLinks(folder), basename(path));
+    const isLink = lstatSync(place, { throwIfNoEntry: false })?.isSymbolicLink() === true;
+    return isLink ? afterLinks(resolve(dirname(place), readlinkSync(place))) : place;
+  }
+}
+
+/** One file can have several names without symbolic links: upper and lower case, or hard links. */
+function isSame(a: string, b: string): boolean {
+  const [one, other] = [statOf(a), statOf(b)];
+  return a === b || (one !== null && other !== null && one.ino === other.ino && one.dev === other.dev);
+}
+
+function statOf(path: string) {
+  try {
+    return statSync(path, { bigint: true });
+  } catch {
+    return null;
+  }
+}

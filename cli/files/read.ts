@@ -1,0 +1,97 @@
+/** Reads scenarios from the disk, and explains why one cannot be read. */
+import { closeSync, fstatSync, openSync, readdirSync, readSync, statSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import { textOf } from '../../sim/files/text.ts';
+import { MAX_DATA_LENGTH, MAX_TEXT_LENGTH } from '../../sim/scenario/bounds.ts';
+import { isTooLong } from '../../sim/scenario/data.ts';
+import { nearest } from '../../sim/scenario/nearest.ts';
+import { similarNames } from '../load/find.ts';
+import { InputError } from '../shell/errors.ts';
+import { fromUser } from '../shell/from-user.ts';
+import type { Shell } from '../shell/shell.ts';
+import { typed } from '../shell/typed.ts';
+import { reasonOf } from './reasons.ts';
+
+/**
+ * Reads any file: also a pipe, a device without an end, or a file larger than the memory.
+ * @param most the largest number of bytes. @throws the system's error, or that it is too large.
+ */
+export function readBytes(path: string, most: number): Buffer {
+  const file = openSync(path, 'r');
+  try {
+    const { size } = fstatSync(file);
+    if (size > most) throw tooLarge(most);
+    const parts: Buffer[] = [];
+    let length = 0;
+    for (;;) {
+      const part = Buffer.allocUnsafe(65_536);
+      const read = readSync(file, part);
+      if (read === 0) return Buffer.concat(parts);
+      parts.push(part.subarray(0, read));
+      length += read;
+      if (length > most) throw tooLarge(most);
+    }
+  } finally {
+    closeSync(file);
+  }
+}
+
+function tooLarge(most: number): Error {
+  return new Error(`it is larger than ${most / 1_048_576} MiB, the limit for such a file`);
+}
+
+/** The question of a study; null for a scenario. */
+export function studyIn(text: string): string | null {
+  return /^study: *(.+)$/m.exec(text)?.[1] ?? null;
+}
+
+export function isFolder(path: string, env: Shell['env']): boolean {
+  return statSync(fromUser(path, env), { throwIfNoEntry: false })?.isDirectory() === true;
+}
+
+/** A scenario's text, or a file of keys. @throws like `readBytes`. */
+export function readTextAt(path: string): string {
+  const text = textOf(readBytes(path, MAX_TEXT_LENGTH + MAX_DATA_LENGTH));
+  if (isTooLong(text)) throw tooLarge(MAX_TEXT_LENGTH);
+  return text;
+}
+
+/** @throws InputError with the reason. @param commands names that the user may have meant. */
+export function readScenario(file: string, env: Shell['env'], commands: readonly string[]): string {
+  const path = fromUser(file, env);
+  try {
+    return readTextAt(path);
+  } catch (error) {
+    const { code } = error as NodeJS.ErrnoException;
+    const hint =
+      code === 'ENOENT' ? hintFor(file, path, commands, env) : code === 'EISDIR' ? `${typed(env)} list ${file}` : null;
+    throw new InputError(`${file}: ${reasonOf(error)}${hint === null ? '' : `\n  hint: ${hint}`}`);
+  }
+}
+
+function hintFor(file: string, path: string, commands: readonly string[], env: Shell['env']): string {
+  const command = file.includes('/') || file.includes('.') ? null : nearest(file, commands);
+  if (command !== null) return `did you mean the command "${command}"?`;
+  const neighbour = nearest(basename(path), scenarioFilesIn(dirname(path)));
+  if (neighbour !== null) return `did you mean ${join(dirname(file), neighbour)}?`;
+  const similar = similarNames(file);
+  if (similar.length > 0) return `did you mean ${similar.join(', ')}?`;
+  return `${typed(env)} list shows the scenarios`;
+}
+
+function scenarioFilesIn(folder: string): readonly string[] {
+  try {
+    return readdirSync(folder).filter((name) => /\.ya?ml$/.test(name));
+  } catch {
+    return [];
+  }
+}
+
+/** Reads a file that the user named. @throws InputError with the reason. */
+export function readText(file: string, env: Shell['env']): string {
+  try {
+    return readTextAt(fromUser(file, env));
+  } catch (error) {
+    throw new InputError(`${file}: ${reasonOf(error)}`);
+  }
+}

@@ -1,0 +1,149 @@
+/** Recordings on the disk. Each write replaces the whole file at once, so it is always valid. */
+import { rmSync } from 'node:fs';
+import { runInPage } from '../../session/recording/in-page.ts';
+import { roughTextOf } from '../../sim/files/text.ts';
+import { looksLikeRecording, type ReadOptions, RecordingError, readRecording } from '../../sim/recording/read.ts';
+import type { Ended, Recording } from '../../sim/recording/recording.ts';
+import { recordingText } from '../../sim/recording/write.ts';
+import { MAX_DATA_LENGTH } from '../../sim/scenario/bounds.ts';
+import type { RunData } from '../../web/run-data.ts';
+import { InputError } from '../shell/errors.ts';
+import { fromUser } from '../shell/from-user.ts';
+import type { Shell } from '../shell/shell.ts';
+import { typed } from '../shell/typed.ts';
+import type { Incomplete } from './incomplete.ts';
+import type { OutputPlace } from './outputs.ts';
+import { readBytes } from './read.ts';
+import { reasonOf } from './reasons.ts';
+import { draftFor, putInPlace, writeWhole } from './write.ts';
+
+/** The time between two writes. A killed process loses at most this much. */
+const FLUSH_MS = 2_000;
+
+/** A recording, written every two seconds. An old file stays until the new one is complete. */
+export class RecordingFile {
+  private readonly place: OutputPlace;
+  private readonly nowMs: () => number;
+  private nextMs: number;
+  /** The file that is written: the final one, or a draft next to an existing one. */
+  private file: string | null = null;
+  /** The end of the recording that was written last. */
+  private reached: Ended | null = null;
+  /** Why the last write failed; null if it did not. */
+  private problem: string | null = null;
+
+  constructor(place: OutputPlace, { nowMs }: Pick<Shell, 'nowMs'>) {
+    this.place = place;
+    this.nowMs = nowMs;
+    this.nextMs = nowMs() + FLUSH_MS;
+  }
+
+  /** @throws InputError if it cannot be written. */
+  write(recording: Recording): void {
+    const { place } = this;
+    this.nextMs = this.nowMs() + FLUSH_MS;
+    try {
+      // The write would replace a device with a file.
+      if (place.holds === 'other') throw new Error('it is not a file');
+      this.file ??= place.holds === 'file' ? draftFor(place.file) : place.file;
+      writeWhole(this.file, recordingText(recording));
+      this.reached = recording.ended;
+      if (recording.ended.how !== 'unfinished') this.complete();
+      this.problem = null;
+    } catch (error) {
+      this.problem = whyNot(error);
+      if (this.reached === null && this.isDraft) rmSync(this.file ?? '', { force: true });
+      throw refusal(place.path, this.problem);
+    }
+  }
+
+  /** Writes the recording if the last write is two seconds old. */
+  writeNowAndThen(recording: () => Recording): void {
+    if (this.nowMs() >= this.nextMs) this.attempt(recording());
+  }
+
+  /** Like `write`, but does not throw: `incomplete` has the problem. */
+  attempt(recording: Recording): void {
+    try {
+      this.write(recording);
+    } catch {
+      // The run continues without its recording. The next write may succeed.
+    }
+  }
+
+  /** Null if the recording was written completely. */
+  get incomplete(): Incomplete | null {
+    const { place, file, isDraft, reached, problem } = this;
+    if (problem === null) return null;
+    return {
+      file: isDraft && file !== null ? file : place.path,
+      why: problem,
+      reached: reached === null ? null : { event: reached.event, us: reached.us },
+      toReplace: isDraft ? place.path : null,
+    };
+  }
+
+  private get isDraft(): boolean {
+    return this.file !== null && this.file !== this.place.file;
+  }
+
+  private complete(): void {
+    if (this.file !== null) putInPlace(this.file, this.place.file);
+    this.file = this.place.file;
+  }
+}
+
+/** Replaces a recording with a new version of it. @throws InputError if it cannot be written. */
+export function replaceRecording({ path, file }: OutputPlace, recording: Recording): void {
+  try {
+    writeWhole(file, recordingText(recording));
+  } catch (error) {
+    throw refusal(path, whyNot(error));
+  }
+}
+
+function whyNot(error: unknown): string {
+  const { code } = error as NodeJS.ErrnoException;
+  return code === 'ENOENT' || code === 'ENOTDIR' ? 'there is no such folder' : reasonOf(error);
+}
+
+function refusal(path: string, why: string): InputError {
+  return new InputError(`${path}: the recording cannot be written: ${why}`);
+}
+
+/** Room for a scenario of 1 MiB with its data, and a long session. */
+const LARGEST = 4 * 1_048_576 + MAX_DATA_LENGTH;
+
+/** Whether the file begins like a recording; false if it cannot be read. */
+export function isRecording(file: string, env: Shell['env']): boolean {
+  try {
+    return looksLikeRecording(readBytes(fromUser(file, env), LARGEST));
+  } catch {
+    return false;
+  }
+}
+
+/** The recording in a page that `page` wrote; null for other files. @throws InputError for a page without one. */
+function inPage(bytes: Uint8Array, file: string): Uint8Array | null {
+  const run = runInPage(roughTextOf(bytes)) as RunData | null;
+  if (run === null) return null;
+  if (run.recording === null) throw new InputError(`${file}: this page has no recording in it`);
+  return new TextEncoder().encode(run.recording);
+}
+
+/** Also reads the recording in a page. @throws InputError if the file is not a valid recording. */
+export function loadRecording(file: string, env: Shell['env'], options: ReadOptions = {}): Recording {
+  let bytes: Uint8Array;
+  try {
+    bytes = readBytes(fromUser(file, env), LARGEST);
+  } catch (error) {
+    throw new InputError(`${file}: ${reasonOf(error)}`);
+  }
+  try {
+    return readRecording(inPage(bytes, file) ?? bytes, file, options);
+  } catch (error) {
+    if (!(error instanceof RecordingError)) throw error;
+    const hint = `\n  hint: if you changed it on purpose, run ${typed(env)} replay --rewrite ${file}`;
+    throw new InputError(error.flaw === 'changed' ? error.message + hint : error.message);
+  }
+}

@@ -1,0 +1,98 @@
+/** The scenarios in a directory, and what each one shows. */
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import type { System } from '../../sim/index.ts';
+import { capitalized } from '../../sim/report/format.ts';
+import { loadScenario } from '../../sim/scenario/load.ts';
+import { visibleIn } from '../../sim/visible.ts';
+import { isFolder, readTextAt, studyIn } from '../files/read.ts';
+import { reasonOf } from '../files/reasons.ts';
+import { withDataFiles } from '../load/data-files.ts';
+import { inProject } from '../load/find.ts';
+import { type Palette, paletteFor } from '../shell/colour.ts';
+import { InputError } from '../shell/errors.ts';
+import { EXIT, type ExitCode } from '../shell/exit-code.ts';
+import { fromUser } from '../shell/from-user.ts';
+import type { Shell } from '../shell/shell.ts';
+import { typed } from '../shell/typed.ts';
+import { paragraph, widthFor } from '../text/layout.ts';
+import { lessonLines, lessonsIn } from './lessons.ts';
+
+export interface ListOptions {
+  readonly json?: true | undefined;
+  readonly color: boolean;
+}
+
+export async function list(named: string | undefined, { json, color }: ListOptions, shell: Shell): Promise<ExitCode> {
+  const { out, env } = shell;
+  const dir = named ?? (isFolder('scenarios', env) ? 'scenarios' : inProject('.', env));
+  const files = scenariosIn(dir, env);
+  const systems = await shell.systems();
+  const lessons = lessonsIn(dir, env);
+  const entries = files.map((file) => entryOf(file, systems, env));
+  if (json === true) {
+    out.write(`${JSON.stringify({ lessons, scenarios: entries }, null, 2)}\n`);
+    return EXIT.ok;
+  }
+  const palette = paletteFor(out, color, env);
+  const width = widthFor(out);
+  for (const line of lessonLines(lessons, palette, width, typed(env))) out.write(`${line}\n`);
+  for (const entry of entries) out.write(`${entryText(visibleIn(entry), palette, width)}\n`);
+  if (entries.length === 0) out.write(`There is no scenario (*.yaml) in ${dir}.\n`);
+  return EXIT.ok;
+}
+
+interface Entry {
+  readonly file: string;
+  readonly system: string | null;
+  readonly shows: string;
+  /** Why the scenario is invalid; null if it is valid. */
+  readonly broken: string | null;
+}
+
+/** Paths as the user would write them, in order. */
+function scenariosIn(dir: string, env: Shell['env']): readonly string[] {
+  try {
+    return readdirSync(fromUser(dir, env), { withFileTypes: true, recursive: true })
+      .filter((entry) => entry.isFile() && /\.ya?ml$/.test(entry.name))
+      .map((entry) => join(dir, entry.parentPath.slice(fromUser(dir, env).length), entry.name))
+      .sort();
+  } catch (error) {
+    const isFile = (error as NodeJS.ErrnoException).code === 'ENOTDIR';
+    const reason = isFile ? 'it is a file' : reasonOf(error).replace('no such file', 'no such directory');
+    throw new InputError(`${dir}: ${reason}`);
+  }
+}
+
+function entryOf(file: string, systems: ReadonlyMap<string, System>, env: Shell['env']): Entry {
+  let text: string;
+  try {
+    text = withDataFiles(readTextAt(fromUser(file, env)), file, [], env);
+  } catch (error) {
+    return { file, system: null, shows: '', broken: reasonOf(error) };
+  }
+  const study = studyIn(text);
+  if (study !== null) return { file, system: 'study', shows: study, broken: null };
+  const loaded = loadScenario(text, { file, systems });
+  if (loaded.ok) return { file, system: loaded.plan.system.name, shows: loaded.scenario.shows, broken: null };
+  const [first] = loaded.problems;
+  const place = first.line === null ? '' : `line ${first.line}: `;
+  const count = loaded.problems.length;
+  const more = count === 1 ? '' : ` (and ${count - 1} more)`;
+  const what = first.found === null ? first.expected : `found ${first.found}`;
+  return {
+    file,
+    system: null,
+    shows: '',
+    broken: `${place}${first.path === '' ? '' : `${first.path}: `}${what}${more}`,
+  };
+}
+
+function entryText({ file, system, shows, broken }: Entry, palette: Palette, width: number): string {
+  const head = palette.heading(file) + (system === null ? '' : palette.dim(` (${system})`));
+  const body =
+    broken === null
+      ? paragraph(capitalized(shows), 2, width)
+      : paragraph(`invalid: ${broken}`, 2, width).map(palette.bad);
+  return [head, ...body].join('\n');
+}

@@ -1,0 +1,45 @@
+import { dirname, resolve } from 'node:path';
+import { textOf } from '../../sim/files/text.ts';
+import { MAX_DATA_LENGTH } from '../../sim/scenario/bounds.ts';
+import { withData } from '../../sim/scenario/data.ts';
+import { plainScenario } from '../../sim/scenario/load.ts';
+import { isPlainMap } from '../../sim/scenario/plain.ts';
+import { readBytes } from '../files/read.ts';
+import { reasonOf } from '../files/reasons.ts';
+import { InputError } from '../shell/errors.ts';
+import { fromUser } from '../shell/from-user.ts';
+import type { Shell } from '../shell/shell.ts';
+
+/**
+ * Adds the contents of the files that a scenario names to its text. The loader reports a file that does
+ * not exist. @param overrides may name other files.
+ */
+export function withDataFiles(text: string, file: string, overrides: readonly string[], env: Shell['env']): string {
+  if (![text, ...overrides].some((each) => /matrix|trace|topology/.test(each))) return text;
+  const folder = dirname(fromUser(file, env));
+  const contents: Record<string, string> = {};
+  for (const name of filesIn(text, file, overrides)) {
+    try {
+      contents[name] = textOf(readBytes(resolve(folder, name), MAX_DATA_LENGTH));
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).code === 'ENOENT') continue;
+      throw new InputError(`${file}: ${name} cannot be read: ${reasonOf(error)}`);
+    }
+  }
+  return withData(text, contents);
+}
+
+/** The names of a matrix, a graph and of traces; none if the text has data already. */
+function filesIn(text: string, file: string, overrides: readonly string[]): readonly string[] {
+  const plain = plainScenario(text, { file, overrides });
+  if (!plain.ok || !isPlainMap(plain.scenario) || plain.scenario.data !== undefined) return [];
+  const { network, churn, config } = plain.scenario;
+  const named = [
+    isPlainMap(network) ? network.matrix : null,
+    isPlainMap(config) && isPlainMap(config.topology) ? config.topology : null,
+    ...[churn].flat().map((entry) => (isPlainMap(entry) ? entry.trace : null)),
+  ];
+  return named
+    .map((entry) => (isPlainMap(entry) ? entry.file : entry))
+    .filter((name): name is string => typeof name === 'string');
+}

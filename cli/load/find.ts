@@ -1,0 +1,43 @@
+/** Finds Peerscope's own scenarios by name: `chord-churn` is `scenarios/chord-churn.yaml`. */
+import { existsSync, readdirSync } from 'node:fs';
+import { join, relative, resolve } from 'node:path';
+import { nearestFew } from '../../sim/scenario/nearest.ts';
+import { InputError } from '../shell/errors.ts';
+import { fromUser } from '../shell/from-user.ts';
+import { PROJECT } from '../shell/modules.ts';
+import type { Shell } from '../shell/shell.ts';
+
+const FOLDER = join(PROJECT, 'scenarios');
+const ENDING = /\.ya?ml$/;
+
+/** The file that a user means; the same text if there is none. @throws InputError for several. */
+export function scenarioNamed(name: string, env: Shell['env']): string {
+  if (existsSync(fromUser(name, env))) return name;
+  const wanted = name.replace(ENDING, '');
+  const names = scenarioNames();
+  const fitting = names.includes(wanted) ? [wanted] : names.filter((known) => known.endsWith(`/${wanted}`));
+  if (fitting.length === 0) return name;
+  // `chord` alone means the demonstration of Chord.
+  const found = fitting.length === 1 ? fitting[0] : fitting.find((known) => known === `originals/${wanted}`);
+  if (found !== undefined) return inProject(`${found}.yaml`, env);
+  throw new InputError(`${name}: several scenarios have this name\n${fitting.map((each) => `  ${each}`).join('\n')}`);
+}
+
+/** A file in the folder of scenarios, as the user would write it. */
+export function inProject(file: string, env: Shell['env']): string {
+  return relative(fromUser('.', env), resolve(FOLDER, file));
+}
+
+/** The most similar names, for a hint. */
+export function similarNames(name: string): readonly string[] {
+  return nearestFew(name.replace(ENDING, ''), scenarioNames());
+}
+
+/** Below the folder, without their ending: `originals/chord`. */
+function scenarioNames(): readonly string[] {
+  if (!existsSync(FOLDER)) return [];
+  return readdirSync(FOLDER, { recursive: true, encoding: 'utf8' })
+    .filter((file) => file.endsWith('.yaml'))
+    .map((file) => join(file).replaceAll('\\', '/').replace(ENDING, ''))
+    .sort();
+}

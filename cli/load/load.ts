@@ -1,0 +1,112 @@
+/** Makes a plan from the arguments of a command. */
+
+import { formatDuration, type Plan, parseDuration } from '../../sim/index.ts';
+import type { Problem } from '../../sim/scenario/load.ts';
+import { readScenario, studyIn } from '../files/read.ts';
+import { InputError } from '../shell/errors.ts';
+import type { Shell } from '../shell/shell.ts';
+import { typed } from '../shell/typed.ts';
+import { scenarioNamed } from './find.ts';
+import { fitsInMemory } from './run-size.ts';
+
+export interface LoadRequest {
+  /** A path, or the name of one of the project's scenarios. */
+  readonly file: string;
+  readonly seed?: string | undefined;
+  /** Edits of the scenario, `path=value`. */
+  readonly set: readonly string[];
+  readonly until?: string | undefined;
+}
+
+/** A scenario that can be run. */
+export interface Source {
+  readonly plan: Plan;
+  readonly title: string;
+  /** What the scenario shows, as a sentence. */
+  readonly shows: string;
+  /** The comments at the head of the file. */
+  readonly head: string;
+  /** `--seed`, if it was given. */
+  readonly seed: string | undefined;
+  /** From the user's folder. */
+  readonly file: string;
+  readonly text: string;
+  readonly overrides: readonly string[];
+  readonly systemsOption: string | undefined;
+  /** How the user starts Peerscope, for the commands of the report. */
+  readonly program: string;
+  /** Virtual time to stop at: the duration, or `--until`, which does not change the plan. */
+  readonly limitUs: number;
+}
+
+/** Names that a user may have meant instead of a file. */
+const COMMANDS = [
+  'run',
+  'list',
+  'replay',
+  'why',
+  'verify',
+  'diff',
+  'export',
+  'hunt',
+  'study',
+  'shrink',
+  'check',
+  'schema',
+  'new',
+  'help',
+];
+
+/** @throws InputError with everything that is wrong. */
+export async function loadSource({ file: name, seed, set, until }: LoadRequest, shell: Shell): Promise<Source> {
+  const file = scenarioNamed(name, shell.env);
+  const written = readScenario(file, shell.env, COMMANDS);
+  if (studyIn(written) !== null)
+    throw new InputError(`${file} is a study, not a scenario\n  hint: ${typed(shell.env)} study ${file}`);
+  const [{ loadScenario, formatProblems }, { withDataFiles }, systems] = await Promise.all([
+    import('../../sim/scenario/load.ts'),
+    import('./data-files.ts'),
+    shell.systems(),
+  ]);
+  const text = withDataFiles(written, file, set, shell.env);
+  const options = { file, systems, overrides: set, checkSize: fitsInMemory };
+  const loaded = loadScenario(text, { ...options, ...(seed === undefined ? {} : { seed }) });
+  if (!loaded.ok) throw new InputError(formatProblems(loaded.problems.map(withHint), text));
+  const { plan, scenario } = loaded;
+  const { title, shows, head } = scenario;
+  const limitUs = limitOf(until, plan.durationUs);
+  return {
+    plan,
+    title,
+    shows,
+    head,
+    seed,
+    file,
+    text,
+    overrides: set,
+    systemsOption: shell.systemsOption(),
+    program: typed(shell.env),
+    limitUs,
+  };
+}
+
+/** The user may have forgotten where the system is. */
+function withHint(problem: Problem): Problem {
+  if (problem.path !== 'system' || problem.hint !== null) return problem;
+  return { ...problem, hint: '--systems names a module with your own' };
+}
+
+/** `--until`. @throws InputError if it is not within the duration. */
+export function limitOf(until: string | undefined, durationUs: number): number {
+  if (until === undefined) return durationUs;
+  const us = parseDuration(until);
+  if (us === null || us === 0) {
+    throw new InputError(
+      `--until: found ${JSON.stringify(until)}, expected a duration greater than 0, such as 2m or 1.5s`,
+    );
+  }
+  if (us <= durationUs) return us;
+  throw new InputError(
+    `--until: found ${until}, expected at most the scenario's duration, ${formatDuration(durationUs)}\n  hint: --set duration=${until} makes it longer`,
+  );
+}

@@ -1,0 +1,96 @@
+/**
+ * The user's own systems: `--systems my-systems.ts`, or once for all commands in `package.json`:
+ * `"peerscope": { "systems": "my-systems.ts" }`.
+ */
+import { existsSync, readFileSync } from 'node:fs';
+import { dirname, join, relative, resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import type { System } from '../../sim/index.ts';
+import { parsed } from '../cores/journal.ts';
+import { InputError } from '../shell/errors.ts';
+import { fromUser } from '../shell/from-user.ts';
+import type { Shell } from '../shell/shell.ts';
+
+type Systems = ReadonlyMap<string, System>;
+
+/** The shell with the user's own systems. @param option the value of `--systems`. */
+export function withOwnSystems(outside: Shell, option: () => string | undefined): Shell {
+  const shell = { ...outside, systemsOption: option };
+  return { ...shell, systems: async () => joined(await outside.systems(), ownModule(shell)) };
+}
+
+/** The path of the module with the user's own systems; null if there are none. */
+export function ownModule({ systemsOption, env }: Pick<Shell, 'systemsOption' | 'env'>): string | null {
+  const option = systemsOption();
+  if (option !== undefined) return existing(fromUser(option, env), `--systems: ${option}`);
+  const file = nearest('package.json', fromUser('.', env));
+  if (file === null) return null;
+  const { peerscope } = parsed(readFileSync(file, 'utf8'), file) as { peerscope?: { systems?: string } };
+  const named = peerscope?.systems;
+  if (named === undefined) return null;
+  return existing(resolve(dirname(file), named), `${file}: peerscope.systems: ${named}`);
+}
+
+/** @param module the path of a module that exports systems. @throws InputError if it does not. */
+export async function joined(known: Systems, module: string | null): Promise<Systems> {
+  if (module === null) return known;
+  const file = relative('.', module);
+  // Loaded late, because `--help` needs no system.
+  const { systemsIn } = await import('../../protocols/registry.ts');
+  const all = new Map(known);
+  const own = systemsIn(await loaded(module, file));
+  if (own.length === 0)
+    throw new InputError(
+      `${file}: it exports no system\n  hint: export const ring = defineSystem({ name: 'ring', … })`,
+    );
+  for (const system of own) {
+    if (all.has(system.name)) throw new InputError(`${file}: there is already a system with the name "${system.name}"`);
+    all.set(system.name, system);
+  }
+  return all;
+}
+
+/** The file in this folder, or in the nearest one above it. */
+function nearest(name: string, folder: string): string | null {
+  const file = join(folder, name);
+  if (existsSync(file)) return file;
+  return dirname(folder) === folder ? null : nearest(name, dirname(folder));
+}
+
+function existing(file: string, named: string): string {
+  if (existsSync(file)) return file;
+  throw new InputError(`${named}: there is no such file`);
+}
+
+async function loaded(module: string, file: string): Promise<object> {
+  try {
+    // Also a module in JavaScript may import one in TypeScript, or Peerscope.
+    const { runTypeScript } = await import('../typescript/hooks.ts');
+    await runTypeScript();
+    return await import(pathToFileURL(module).href);
+  } catch (error) {
+    throw new InputError(`${file}: it cannot be loaded\n  ${await mistakeIn(module, error as Error)}`);
+  }
+}
+
+/** What is wrong, with its place. */
+async function mistakeIn(module: string, error: Error): Promise<string> {
+  if (/ES Module|outside a module/.test(error.message)) return 'its package.json needs "type": "module"';
+  const wrong = await wrongSyntaxIn(module);
+  if (wrong !== null) return wrong;
+  const { systemFrames } = await import('../../sim/engine/breakdown.ts');
+  const place = systemFrames(error)[0];
+  return place === undefined ? error.message : `${error.message}\n  at ${place}`;
+}
+
+/** Node does not tell where it is. */
+async function wrongSyntaxIn(module: string): Promise<string | null> {
+  const { ownScript } = await import('../page/own-script.ts');
+  try {
+    ownScript(module);
+  } catch (error) {
+    const [, file, text, place] = /^Error transforming (.+?): (.+) \((\d+:\d+)\)$/.exec((error as Error).message) ?? [];
+    if (file !== undefined) return `${text}\n  at ${relative('.', file)}:${place}`;
+  }
+  return null;
+}

@@ -1,0 +1,49 @@
+import { getHeapStatistics, setFlagsFromString } from 'node:v8';
+import { runInNewContext } from 'node:vm';
+import { type Plan, Simulation } from '../../sim/index.ts';
+import type { SizeCheck } from '../../sim/scenario/load.ts';
+
+import { hintFor, limitBytes, sizeText } from '../shell/memory.ts';
+
+/** The sizes of the two runs that are measured. */
+const [SMALL, LARGER] = [500, 1_500];
+/** If each node may use this much, measuring is not worth its time. */
+const PLENTY_BYTES = 64 * 1024;
+
+/**
+ * Starts the same scenario with few nodes and with some more, and measures what a node takes. So it
+ * works for any system. A run grows after its start, so it needs at least the estimate.
+ */
+export const fitsInMemory: SizeCheck = (nodes, planWith) => {
+  const limit = limitBytes();
+  if (nodes <= LARGER || nodes * PLENTY_BYTES < limit) return null;
+  // The first start also compiles code and fills caches.
+  const [, small, larger] = [SMALL, SMALL, LARGER].map((size) => bytesAtStart(() => planWith(size)));
+  if (small === null || larger === null) return null;
+  const needed = (nodes * (larger - small)) / (LARGER - SMALL);
+  if (needed <= limit) return null;
+  return {
+    expected: `fewer: they need ${sizeText(needed)} of memory or more, and a run may use ${sizeText(limit)}`,
+    hint: hintFor(needed),
+  };
+};
+
+/** All memory in use while a run has just started; null if it cannot start. */
+function bytesAtStart(load: () => Plan | null): number | null {
+  try {
+    const plan = load();
+    const simulation = plan === null ? null : new Simulation(plan);
+    const bytes = bytesInUse();
+    return simulation?.breakdown === null ? bytes : null;
+  } catch {
+    // If the real run has the same mistake, it reports it.
+    return null;
+  }
+}
+
+/** Without garbage. */
+export function bytesInUse(): number {
+  setFlagsFromString('--expose-gc');
+  runInNewContext('gc()');
+  return getHeapStatistics().used_heap_size;
+}

@@ -1,0 +1,38 @@
+/** Which answers a report shows: `--answers` and `--who`. */
+import type { Plan, Simulation } from '../../sim/index.ts';
+import type { TranscriptChoice } from '../../sim/report/transcript.ts';
+import { nearestName } from '../../sim/scenario/nearest.ts';
+import { InputError } from '../shell/errors.ts';
+
+export interface AnswerOptions {
+  readonly answers?: TranscriptChoice['answers'] | undefined;
+  /** Names with commas between them. */
+  readonly who?: string | undefined;
+}
+
+/** With `--who`, all answers are wanted. */
+export function answersChosen({ answers, who }: AnswerOptions): TranscriptChoice {
+  const names = who === undefined ? [] : who.split(',').map((name) => name.trim());
+  return { answers: answers ?? (names.length === 0 ? 'some' : 'all'), only: names };
+}
+
+/**
+ * Call it before the run, so that the user does not wait for an error, and after it, because some
+ * processes join late. @throws InputError for a name in `--who` that no process has.
+ */
+export function checkNames(options: AnswerOptions, { world, plan, nowUs }: Simulation): void {
+  if (nowUs === 0 && canGrow(plan)) return;
+  for (const name of answersChosen(options).only) {
+    if (world.named(name) !== undefined) continue;
+    const names = Array.from({ length: world.size }, (_, address) => world.process(address).name);
+    const similar = nearestName(name, names);
+    const hint = similar === null ? '' : `\n  hint: did you mean ${similar}?`;
+    throw new InputError(
+      `--who: found ${JSON.stringify(name)}, expected the name of a process, such as ${names[0]}${hint}`,
+    );
+  }
+}
+
+function canGrow({ churn, actions }: Plan): boolean {
+  return churn.length > 0 || actions.some(({ action }) => action.kind === 'join' || action.kind === 'scale');
+}

@@ -1,0 +1,77 @@
+/** The files that the dashboard writes: recordings and saved branches. */
+import packageJson from '../../package.json' with { type: 'json' };
+import type { RecordingFiles } from '../../session/recording/recording-session.ts';
+import type { SaveFile } from '../../session/session.ts';
+import type { SessionResult } from '../../session/state.ts';
+import { formatDuration } from '../../sim/index.ts';
+import { bookmarksOf, injectionsOf, type Origin } from '../../sim/recording/recording.ts';
+import { counted } from '../../sim/report/format.ts';
+import { visibleText } from '../../sim/visible.ts';
+import type { Incomplete } from '../files/incomplete.ts';
+import { type Outputs, placeOf } from '../files/outputs.ts';
+import { reasonNotWritten } from '../files/reasons.ts';
+import { RecordingFile } from '../files/recording-file.ts';
+import { writeTo } from '../files/write.ts';
+import { InputError } from '../shell/errors.ts';
+import type { Shell } from '../shell/shell.ts';
+import { typed } from '../shell/typed.ts';
+
+export interface DashboardFiles {
+  readonly recordings: RecordingFiles;
+  readonly save: SaveFile;
+  /** The recordings that could not be written completely. */
+  readonly incomplete: () => readonly Incomplete[];
+}
+
+/** @param record the file of `--record`; the user has agreed to replace it if it exists. */
+export function dashboardFiles(
+  origin: Omit<Origin, 'engine'>,
+  record: string | undefined,
+  replay: RecordingFiles['replay'],
+  outputs: Outputs,
+  shell: Shell,
+): DashboardFiles {
+  const files: RecordingFile[] = [];
+  return {
+    recordings: {
+      origin: { engine: packageJson.version, ...origin },
+      open(path, mayReplace) {
+        const place = outputs.placeFor(path, 'recording');
+        if (place.holds === 'file' && !mayReplace) return null;
+        outputs.keep(place, 'recording');
+        const file = new RecordingFile(place, shell);
+        files.push(file);
+        return file;
+      },
+      exists: (path) => placeOf(path, shell.env).holds !== 'nothing',
+      record: record ?? null,
+      replay,
+    },
+    save(path, text, mayReplace) {
+      const place = outputs.placeFor(path, 'saved branch');
+      if (place.holds === 'file' && !mayReplace) return false;
+      try {
+        writeTo(place, text);
+      } catch (error) {
+        throw new InputError(`${path}: ${reasonNotWritten(error)}`);
+      }
+      return true;
+    },
+    incomplete: () => files.flatMap(({ incomplete }) => incomplete ?? []),
+  };
+}
+
+/** Prints what was recorded. @throws its problem, except a file error: the report has those. */
+export function reportRecorded({ made, problem }: SessionResult, { out, env }: Pick<Shell, 'out' | 'env'>): void {
+  if (problem !== null && !(problem instanceof InputError)) throw problem;
+  if (made === null) return;
+  const { path, line, recording } = made;
+  const injections = counted(injectionsOf(recording).length, 'injection');
+  const bookmarks = counted(bookmarksOf(recording).length, 'bookmark');
+  const { event, us, fingerprint } = recording.ended;
+  out.write(
+    visibleText(
+      `\nRecorded the ${line} in ${path}: ${counted(event, 'event')} to ${formatDuration(us)}, ${injections}, ${bookmarks}, fingerprint ${fingerprint}\n  ${typed(env)} replay ${path}\n`,
+    ),
+  );
+}

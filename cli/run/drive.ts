@@ -1,0 +1,78 @@
+/** Plays a run to its end in batches, and checks for signals between them. */
+import { type ProtocolTypes, SetupError, type Simulation, SimulationError } from '../../sim/index.ts';
+import type { Recorder } from '../../sim/recording/recorder.ts';
+import { Defect, refusal } from '../shell/errors.ts';
+import type { Reached } from '../shell/progress.ts';
+import type { EndSignal, Shell } from '../shell/shell.ts';
+
+export interface Drive {
+  /** Virtual time to stop at. */
+  readonly limitUs: number;
+  readonly onTick: (position: Reached) => void;
+  /** The scenario's file, for messages. */
+  readonly file: string;
+  /** Plays the run in place of the simulation's own `runUntil`, to record it. */
+  readonly player?: Pick<Recorder, 'play'> | null;
+}
+
+/** How long a batch should take: short enough for Ctrl-C and for smooth progress. */
+const BATCH_MS = 30;
+const LARGEST_BATCH = 1_000_000;
+
+/** Plays to the limit or until a signal, and returns the signal or null. Finishes each batch. */
+export async function drive<P extends ProtocolTypes>(
+  simulation: Simulation<P>,
+  { limitUs, onTick, file, player = null }: Drive,
+  shell: Shell,
+): Promise<EndSignal | null> {
+  let signal: EndSignal | null = null;
+  const stopListening = shell.onSignal((received) => {
+    signal = received;
+  });
+  const play = (batch: number) => (player === null ? simulation.runUntil(limitUs, batch) : player.play(limitUs, batch));
+  try {
+    let batch = 1_000;
+    for (;;) {
+      const startedMs = shell.nowMs();
+      const isOver = guarded(simulation, file, () => play(batch)) < batch;
+      await shell.turn();
+      if (isOver || signal !== null) return isOver ? null : signal;
+      onTick(simulation);
+      const tookMs = shell.nowMs() - startedMs;
+      batch = Math.min(LARGEST_BATCH, Math.max(1, Math.round(batch * Math.min(4, BATCH_MS / Math.max(tookMs, 1)))));
+    }
+  } finally {
+    stopListening();
+  }
+}
+
+/** Calls each part until it returns false, one after the other. Returns the signal that stopped it, or null. */
+export async function playAll(parts: readonly (() => boolean)[], shell: Shell): Promise<EndSignal | null> {
+  let signal: EndSignal | null = null;
+  const stopListening = shell.onSignal((received) => {
+    signal = received;
+  });
+  try {
+    for (const part of parts) while (signal === null && part()) await shell.turn();
+    return signal;
+  } finally {
+    stopListening();
+  }
+}
+
+/** Does something with the run. Errors become an InputError, or a Defect that says where it was. */
+export function guarded<T>(
+  run: Pick<Simulation, 'nowUs' | 'events' | 'plan'> | { seed: string },
+  file: string,
+  act: () => T,
+): T {
+  try {
+    return act();
+  } catch (error) {
+    if (error instanceof SetupError) throw refusal(error, file);
+    const message = error instanceof Error ? error.message : String(error);
+    if (error instanceof SimulationError) throw new Defect(message, { cause: error });
+    const place = 'plan' in run ? `event ${run.events}, at ${run.nowUs} us, seed ${run.plan.seed}` : `seed ${run.seed}`;
+    throw new Defect(`${message} (${place})`, { cause: error });
+  }
+}

@@ -1,0 +1,31 @@
+/**
+ * The entry modules of worker threads and child processes. They run the same code as this process:
+ * the sources, or the bundle (`scripts/bundle.mjs`), where all files are in one folder.
+ */
+import { existsSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+
+const isBundled = basename(import.meta.url) !== 'modules.ts';
+
+/** The folder of the project or of the npm package: it has the sources, the scenarios and the documentation. */
+export const PROJECT = fileURLToPath(new URL('../../', import.meta.url));
+
+/** The folder of the bundle that runs; null for the sources. */
+export const BUNDLE = isBundled ? fileURLToPath(new URL('.', import.meta.url)) : null;
+
+/** Whether the program runs in a clone: the npm package does not have this script. */
+export const isClone = existsSync(join(PROJECT, 'scripts/sim.mjs'));
+
+export const HUNT_WORKER = fileOf('../hunt/worker.ts');
+export const STUDY_WORKER = fileOf('../study/thread.ts');
+export const VERIFY_CHILD = fileOf('../verify/child.ts');
+
+/** Node's options for running them. */
+export const MODULE_OPTIONS: readonly string[] = isBundled
+  ? ['--enable-source-maps']
+  : ['--import', new URL('../../scripts/typescript.mjs', import.meta.url).href];
+
+function fileOf(source: string): string {
+  return fileURLToPath(new URL(isBundled ? basename(source).replace(/ts$/, 'js') : source, import.meta.url));
+}

@@ -1,0 +1,74 @@
+/** Progress of a run, and how long it took. */
+import { formatDuration } from '../../sim/index.ts';
+import { counted, formatNumber } from '../../sim/report/format.ts';
+import type { Shell } from './shell.ts';
+import { StatusLine } from './status-line.ts';
+
+export interface Reached {
+  readonly nowUs: number;
+  readonly events: number;
+}
+
+/** On a terminal one line that is updated, elsewhere a new line from time to time. */
+export class Progress {
+  private readonly line: StatusLine;
+  private readonly limitUs: number;
+
+  constructor(shell: Pick<Shell, 'err' | 'nowMs'>, limitUs: number) {
+    this.line = new StatusLine(shell, 5_000, 60_000);
+    this.limitUs = limitUs;
+  }
+
+  tick(reached: Reached): void {
+    this.line.show(() => progressLine(reached, this.limitUs, this.line.elapsedMs));
+  }
+
+  /** Replaces the progress line with the total time. */
+  finish(reached: Reached): void {
+    this.line.leave(costLine(reached, this.line.elapsedMs));
+  }
+
+  /** Removes the progress line, before an error message. */
+  clear(): void {
+    this.line.leave();
+  }
+}
+
+/** `3m20s of 10m (33%), 1,234,567 events, 850,000/s, about 12 s left`. */
+export function progressLine({ nowUs, events }: Reached, limitUs: number, elapsedMs: number): string {
+  const share = limitUs === 0 ? 1 : nowUs / limitUs;
+  const parts = [
+    `${formatDuration(wholeSeconds(nowUs))} of ${formatDuration(limitUs)} (${Math.floor(share * 100)}%)`,
+    counted(events, 'event'),
+    `${perSecond(events, elapsedMs)}/s`,
+  ];
+  // Too early for an estimate.
+  if (share > 0.02) parts.push(`about ${timeLeft((elapsedMs * (1 - share)) / share)} left`);
+  return parts.join(', ');
+}
+
+export function costLine({ nowUs, events }: Reached, elapsedMs: number): string {
+  const virtual = `${formatDuration(nowUs)} of virtual time in ${wallTime(elapsedMs)}`;
+  return `${virtual}: ${counted(events, 'event')}, ${perSecond(events, elapsedMs)}/s`;
+}
+
+function wholeSeconds(us: number): number {
+  return us < 1_000_000 ? us : us - (us % 1_000_000);
+}
+
+/** Three digits: the others change from run to run. */
+function perSecond(events: number, elapsedMs: number): string {
+  return formatNumber(Number(((events * 1000) / Math.max(1, elapsedMs)).toPrecision(3)));
+}
+
+/** An estimate needs no fractions. */
+export function timeLeft(ms: number): string {
+  return ms < 10_000 ? `${Math.ceil(ms / 1000)} s` : wallTime(ms);
+}
+
+function wallTime(ms: number): string {
+  if (ms < 1_000) return `${Math.round(ms)} ms`;
+  if (ms < 10_000) return `${(ms / 1000).toFixed(1)} s`;
+  const whole = Math.round(ms / 1000);
+  return whole < 120 ? `${whole} s` : `${Math.round(whole / 60)} min`;
+}

@@ -1,0 +1,107 @@
+import type { Plan, System } from '../../sim/index.ts';
+import { visibleText } from '../../sim/visible.ts';
+import { reasonOf } from '../files/reasons.ts';
+import { EXIT } from './exit-code.ts';
+
+/** Everything outside the program that a command uses. */
+export interface Shell {
+  readonly out: Sink;
+  readonly err: Sink;
+  readonly env: Readonly<Record<string, string | undefined>>;
+  /** The systems that scenarios may name. Loaded only when needed: `--help` needs none. */
+  readonly systems: () => Promise<ReadonlyMap<string, System>>;
+  /** The value of `--systems`, if it was given: a module with the user's own systems. */
+  readonly systemsOption: () => string | undefined;
+  /** Called before the only run of a command, if it has a process of its own. */
+  readonly beforeRun?: (plan: Plan) => void;
+  /** The wall clock in milliseconds, for progress only. */
+  readonly nowMs: () => number;
+  /** Lets signals and output happen between two parts of a long run. */
+  readonly turn: () => Promise<void>;
+  /**
+   * Calls the handler on the first signal. Another signal more than a second later ends the
+   * process. Returns a function that stops listening.
+   */
+  readonly onSignal: (handler: (signal: EndSignal) => void) => () => void;
+  /** For a program that uses the whole screen; null if input or output is not a terminal. */
+  readonly terminal: { readonly stdin: NodeJS.ReadStream; readonly stdout: NodeJS.WriteStream } | null;
+}
+
+export type EndSignal = 'SIGINT' | 'SIGTERM';
+
+/** Where text goes. */
+export interface Sink {
+  write(text: string): void;
+  readonly isTerminal: boolean;
+  readonly columns: number;
+}
+
+export function processShell(): Shell {
+  return {
+    out: sinkOf(process.stdout),
+    err: sinkOf(process.stderr),
+    env: process.env,
+    systems: async () => (await import('../../protocols/registry.ts')).systems,
+    systemsOption: () => undefined,
+    nowMs: () => performance.now(),
+    turn: () => new Promise((resolve) => setImmediate(resolve)),
+    onSignal,
+    terminal:
+      process.stdin.isTTY === true && process.stdout.isTTY === true
+        ? { stdin: process.stdin, stdout: process.stdout }
+        : null,
+  };
+}
+
+function sinkOf(stream: NodeJS.WriteStream): Sink {
+  stream.on('error', (error: NodeJS.ErrnoException) => {
+    // A reader that stops early (`| head`) or a closed window is not an error.
+    if (error.code === 'EPIPE' || error.code === 'EIO') return;
+    if (stream !== process.stderr) process.stderr.write(`the output cannot be written: ${reasonOf(error)}\n`);
+    process.exit(EXIT.wrongInput);
+  });
+  return {
+    write: (text) => {
+      stream.write(escapeControls(text));
+    },
+    get isTerminal() {
+      return stream.isTTY === true;
+    },
+    get columns() {
+      return stream.columns ?? 80;
+    },
+  };
+}
+
+/** People press Ctrl-C twice: the second signal must not end the process before its report. */
+const SAME_SIGNAL_MS = 1_000;
+/** Codes that the command itself writes: colours, and clearing a line before an update. */
+// biome-ignore lint/suspicious/noControlCharactersInRegex: codes begin with one
+const OURS = /(^\r|\u001b\[[\d;]*[mK])/;
+
+/** Shows all other control characters as text, in case the code that made the line did not. */
+export function escapeControls(text: string): string {
+  return text
+    .split(OURS)
+    .map((part, index) => (index % 2 === 1 ? part : visibleText(part)))
+    .join('');
+}
+
+function onSignal(handler: (signal: EndSignal) => void): () => void {
+  let isTold = false;
+  const stop = () => {
+    process.off('SIGINT', listener);
+    process.off('SIGTERM', listener);
+  };
+  const listener = (signal: NodeJS.Signals) => {
+    if (isTold) return;
+    isTold = true;
+    setTimeout(stop, SAME_SIGNAL_MS).unref();
+    handler(signal as EndSignal);
+  };
+  process.on('SIGINT', listener);
+  process.on('SIGTERM', listener);
+  return () => {
+    if (!isTold) stop();
+  };
+}

@@ -1,0 +1,22 @@
+/** Settings of V8 that make the command faster. They change no run. */
+import { setFlagsFromString } from 'node:v8';
+import type { Plan } from '../../sim/index.ts';
+import { SECOND } from '../../sim/time.ts';
+
+/** Early in a run all operations are still under way, so V8 would take such objects for long-lived for ever. */
+export function tuneCollector(): void {
+  setFlagsFromString('--no-allocation-site-pretenuring');
+  // By default the heap may grow to four times what is in use, and most of it is garbage.
+  setFlagsFromString('--heap-growing-percent=60');
+}
+
+/** All processes together run for less virtual time than this in a run of a second or two. */
+const SHORT_US = 100_000 * SECOND;
+
+/** A short run ends before thorough compiling pays. */
+export function tuneCompiler({ nodes, participants, durationUs }: Plan): void {
+  if ((nodes ?? participants.length) * durationUs > SHORT_US) return;
+  setFlagsFromString('--max-inlined-bytecode-size-cumulative=150');
+  // Later versions have no such flag.
+  if (process.versions.node.startsWith('20.')) setFlagsFromString('--interrupt-budget=300000');
+}

@@ -1,0 +1,196 @@
+/** `why`: the reason for a wrong answer or a broken property, and the events that led there. */
+
+import { firstBreak, firstWrong } from '../../session/first-wrong.ts';
+import type { Marker, PropertyMarker } from '../../session/markers.ts';
+import { Player } from '../../session/player.ts';
+import { questionAt } from '../../session/why.ts';
+import { formatDuration, MINUTE, type Plan, RULES } from '../../sim/index.ts';
+import { capitalized } from '../../sim/report/format.ts';
+import { numbersOf } from '../../sim/report/metrics.ts';
+import { isMeantToBreak } from '../../sim/report/requirement.ts';
+import { type ExpectationResult, resultsOf } from '../../sim/report/results.ts';
+import { entryOf } from '../../sim/scenario/label.ts';
+import { didYouMean } from '../../sim/scenario/problem.ts';
+import { visible } from '../../sim/visible.ts';
+import { explain } from '../../sim/why/explain.ts';
+import type { Explanation, Question } from '../../sim/why/question.ts';
+import { sentence } from '../../sim/why/sentences.ts';
+import { wholeNumber } from '../commands/numbers.ts';
+import { type LoadRequest, loadSource } from '../load/load.ts';
+import { paletteFor } from '../shell/colour.ts';
+import { InputError } from '../shell/errors.ts';
+import { EXIT, type ExitCode } from '../shell/exit-code.ts';
+import type { Shell } from '../shell/shell.ts';
+import { hanging, widthFor, wrapped } from '../text/layout.ts';
+
+interface WhyOptions extends Partial<Pick<LoadRequest, 'seed' | 'set'>> {
+  readonly json?: true | undefined;
+  readonly seconds: string;
+  readonly color: boolean;
+}
+
+export async function why(
+  file: string,
+  what: string | undefined,
+  { seed, set = [], seconds, json, color }: WhyOptions,
+  shell: Shell,
+): Promise<ExitCode> {
+  const budgetMs = 1000 * wholeNumber('--seconds', seconds, 0);
+  const source = await loadSource({ file, seed, set }, shell);
+  const { plan, question, more } = await asked(source.plan, what, shell);
+  const palette = paletteFor(shell.out, color, shell.env);
+  const width = widthFor(shell.out);
+  const print = (lines: readonly string[]) => json ?? shell.out.write(lines.map((line) => `${line}\n`).join(''));
+  // The time counts from the first explanation. Sentences are printed as they come.
+  let endMs = Infinity;
+  let found: Explanation = { question: '', sentences: [], steps: [], isFinal: false };
+  const show = (better: Explanation) => {
+    if (endMs === Infinity) print(wrapped(visible(better.question), width).map(palette.heading));
+    endMs = Math.min(endMs, shell.nowMs() + budgetMs);
+    print(
+      better.sentences
+        .slice(found.sentences.length)
+        .flatMap(({ text }) => text.split('\n'))
+        .flatMap((text) => wrapped(visible(text), width)),
+    );
+    found = better;
+  };
+  if (typeof question === 'string') show({ ...found, question });
+  else
+    for (const work = explain(plan, question, () => shell.nowMs() < endMs); !found.isFinal; ) {
+      const { value } = work.next();
+      if (value !== undefined) show(value);
+    }
+  show({ ...found, sentences: [...found.sentences, ...more.map((text) => sentence(text))] });
+  print(stepLines(found, width));
+  if (json === true) shell.out.write(`${JSON.stringify(jsonOf(found), null, 2)}\n`);
+  return EXIT.ok;
+}
+
+interface Asked {
+  readonly plan: Plan;
+  /** Only its words, if there is no moment to explain. */
+  readonly question: Question | string;
+  /** What only the whole run can tell. */
+  readonly more: readonly string[];
+}
+
+async function asked(given: Plan, what: string | undefined, { turn }: Shell): Promise<Asked> {
+  const number = what !== undefined && /^#?\d+$/.test(what) ? Number(what.replace('#', '')) : null;
+  if (number !== null) return { plan: given, question: answerIn(given, number), more: [] };
+  const isProperty = what !== undefined && !Object.hasOwn(RULES, what);
+  if (isProperty) checkProperty(what, given);
+  const plan = isProperty ? watching(what, given) : given;
+  const player = new Player(plan);
+  player.log.mute(true);
+  const marker = what === undefined ? await toExplain(player, turn) : await firstBreak(player, what, turn);
+  const results = resultsOf(player.simulation, numbersOf(player.simulation)).slice(0, given.expect.length);
+  if (marker === null && what !== undefined) throw new InputError(`"${what}" does not break in this run`);
+  if (marker === null) return whyFailed(results, plan);
+  const question = questionAt(marker) as Question;
+  if (!('meaning' in marker) || plan.system.properties[marker.label] === undefined) return { plan, question, more: [] };
+  const after = player.log.markers.chapters.find(
+    (each) => each.kind === 'restored' && each.label === marker.label && each.timeUs >= marker.timeUs,
+  );
+  return { plan, question, more: sequel(marker, after, results) };
+}
+
+/** What failed comes before a flaw that the scenario expects. */
+async function toExplain(player: Player, turn: Shell['turn']): Promise<Marker | null> {
+  const { failed, any } = await firstWrong(player, turn);
+  return failed ?? any;
+}
+
+function checkProperty(name: string, { system }: Plan): void {
+  const known = Object.keys(system.properties);
+  if (known.includes(name)) return;
+  const hint = didYouMean(name, known);
+  throw new InputError(
+    `found "${name}", expected the number of an answer or one of: ${known.join(', ')}${hint === null ? '' : `\n  hint: ${hint}`}`,
+  );
+}
+
+/** Only properties in `expect:` are checked during a run. */
+function watching(name: string, plan: Plan): Plan {
+  const subject = { kind: 'property', name } as const;
+  return {
+    ...plan,
+    expect: [...plan.expect, { text: name, place: null, subject, requirement: { kind: 'sometimes' } }],
+  };
+}
+
+/** Whether the property became true again, and what the scenario says to that. */
+function sequel(
+  { label, timeUs, kind }: PropertyMarker,
+  after: Marker | undefined,
+  results: readonly ExpectationResult[],
+): readonly string[] {
+  const again =
+    after === undefined
+      ? 'It stayed false until the end.'
+      : `It was true again ${formatDuration(after.timeUs - timeUs)} later, at ${formatDuration(after.timeUs)}.`;
+  const concerned = results.filter(({ subject, requirement }) => subject === label && requirement !== 'bounds');
+  const verdicts = concerned.map(({ text, requirement, result, brief }) => {
+    if (result !== 'passed') return `"${text}" failed: ${brief}.`;
+    return `The scenario ${isMeantToBreak(requirement) ? 'expects' : 'allows'} this: "${text}" holds.`;
+  });
+  return [...(kind === 'violated' ? [again] : []), ...(verdicts.length === 0 ? [EXPECTS_NOTHING] : verdicts)];
+}
+
+const EXPECTS_NOTHING = 'The scenario expects nothing of this property.';
+
+/** A bound that was missed, or a `sometimes` that never came true, has no moment to explain. */
+function whyFailed(results: readonly ExpectationResult[], plan: Plan): Asked {
+  const { system } = plan;
+  const failed = results.find(({ result }) => result !== 'passed');
+  if (failed === undefined) throw new InputError('nothing goes wrong in this run');
+  const { subject, text, finding } = failed;
+  const { description } = system.properties[subject] ?? system.metrics[subject] ?? { description: null };
+  const more = [`${capitalized(finding)}.`, ...(description === null ? [] : [description])];
+  return { question: `Why did "${text}" fail?`, plan, more };
+}
+
+/** Plays until the operation with this number has ended, or the run. */
+function answerIn(plan: Plan, number: number): Question {
+  const player = new Player(plan);
+  player.log.mute(true);
+  do {
+    const found = player.log.markers.answerTo(number);
+    if (found !== undefined) return questionAt(found) as Question;
+  } while (player.forward(Infinity, STEP) > 0);
+  const { world, events, nowUs } = player.simulation;
+  const record = world.pending().find(({ id }) => id === number);
+  if (record === undefined) throw new InputError(`this run has no answer #${number}`);
+  return { kind: 'answer', record, event: events, us: Math.min(nowUs, record.startUs + PATIENCE_US) };
+}
+
+const STEP = 2000;
+/** Re-runs wait this long for an answer that never came. */
+const PATIENCE_US = 2 * MINUTE;
+
+function jsonOf({ question, sentences, steps }: Explanation) {
+  const causes = sentences.flatMap(({ text, without }) =>
+    without === undefined
+      ? []
+      : {
+          text,
+          faults: without.actions.map((action) => ({ 'after-event': without.afterEvent, ...entryOf(action, {}) })),
+        },
+  );
+  return {
+    question,
+    sentences: sentences.map(({ text }) => text),
+    steps: steps.map(({ step: { event }, text }) => ({ event: event.number, us: event.timeUs, text })),
+    causes,
+    cure: sentences.flatMap(({ set = [] }) => set),
+  };
+}
+
+function stepLines({ steps }: Explanation, width: number): readonly string[] {
+  const times = steps.map(({ step }) => formatDuration(step.event.timeUs));
+  const widest = Math.max(...times.map(({ length }) => length));
+  const lines = steps.flatMap(({ text }, index) =>
+    hanging(`${times[index].padStart(widest)}  `, visible(text), 2, width),
+  );
+  return lines.length === 0 ? [] : ['', ...lines];
+}
