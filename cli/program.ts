@@ -2,28 +2,18 @@
 import { Command, CommanderError, type CommandUnknownOpts } from '@commander-js/extra-typings';
 import packageJson from '../package.json' with { type: 'json' };
 import { visibleText } from '../sim/visible.ts';
-import { addCheck } from './commands/check.ts';
-import { addDiff } from './commands/diff.ts';
-import { addExport } from './commands/export.ts';
-import { addHunt } from './commands/hunt.ts';
-import { addList } from './commands/list.ts';
-import { addNew } from './commands/new.ts';
+import { adding, examples } from './commands/command.ts';
+import { diffCommand, verifyCommand } from './commands/comparing.ts';
+import { checkCommand, type HuntOptions, huntCommand, shrinkCommand, whyCommand } from './commands/failures.ts';
 import { optionsOfAll, takenByNpm } from './commands/npm-flags.ts';
-import { addPage } from './commands/page.ts';
-import { addReplay } from './commands/replay.ts';
-import { addRun } from './commands/run.ts';
-import { addSchema } from './commands/schema.ts';
-import { addShrink } from './commands/shrink.ts';
-import { addStudy } from './commands/study.ts';
-import { addVerify } from './commands/verify.ts';
-import { addWeb } from './commands/web.ts';
-import { addWhy } from './commands/why.ts';
-import { addWorker } from './commands/worker.ts';
+import { replayCommand, runCommand } from './commands/running.ts';
+import { mergeCommand, studyCommand, workerCommand } from './commands/studies.ts';
+import { exportCommand, listCommand, newCommand, pageCommand, schemaCommand, webCommand } from './commands/tools.ts';
 import { withOwnSystems } from './load/own-systems.ts';
 import { Defect, InputError } from './shell/errors.ts';
 import { EXIT, type ExitCode } from './shell/exit-code.ts';
 import type { Shell } from './shell/shell.ts';
-import { examples, typed } from './shell/typed.ts';
+import { typed } from './shell/user.ts';
 
 const EXIT_CODES = `
 Exit codes:
@@ -80,22 +70,37 @@ export function programFor(outside: Shell, done: (code: ExitCode) => void): Comm
       getErrHelpWidth: () => shell.err.columns,
     })
     .addHelpText('after', () => `\n${optionsOf(run)}${EXIT_CODES}${examples(shell.env, ...EXAMPLES)}`);
-  const run = addRun(program, shell, done);
-  addList(program, shell, done);
-  addReplay(program, shell, done);
-  addWhy(program, shell, done);
-  addPage(program, shell, done);
-  addExport(program, shell, done);
-  addWeb(program, shell, done);
-  addVerify(program, shell, done);
-  addDiff(program, shell, done);
-  addHunt(program, shell, done);
-  addStudy(program, shell, done);
-  addWorker(program, shell, done);
-  addShrink(program, shell, done);
-  addCheck(program, shell, done);
-  addSchema(program, shell, done);
-  addNew(program, shell, done);
+  /** Loads the function of a command only when it is called. It gets the shell in place of Commander's last argument. */
+  const lazily =
+    <Args extends unknown[]>(load: () => Promise<(...args: [...Args, Shell]) => ExitCode | Promise<ExitCode>>) =>
+    async (...args: [...Args, unknown]) =>
+      done(await (await load())(...(args.slice(0, -1) as Args), shell));
+  const add = adding(program, shell.env);
+  const run = runCommand(add).action(lazily(async () => (await import('./run/run.ts')).run));
+  listCommand(add).action(lazily(async () => (await import('./list/list.ts')).list));
+  replayCommand(add).action(lazily(async () => (await import('./replay/replay.ts')).replay));
+  whyCommand(add).action(lazily(async () => (await import('./why/why.ts')).why));
+  pageCommand(add).action(lazily(async () => (await import('./page/page.ts')).page));
+  exportCommand(add).action(lazily(async () => (await import('./export/export.ts')).exportRun));
+  webCommand(add).action(lazily(async () => (await import('./site/web.ts')).web));
+  verifyCommand(add).action(lazily(async () => (await import('./verify/verify.ts')).verify));
+  diffCommand(add).action(lazily(async () => (await import('./diff/diff.ts')).diff));
+  huntCommand(add).action(lazily<[string, HuntOptions]>(async () => (await import('./hunt/hunt.ts')).hunt));
+  const study = studyCommand(add).action(lazily(async () => (await import('./study/study.ts')).study));
+  mergeCommand(adding(study, shell.env)).action(async (folders, _, merge) => {
+    const { mergeStudy } = await import('./study/merge.ts');
+    // `study` takes the options that it has too.
+    done(await mergeStudy(folders, merge.optsWithGlobals(), shell));
+  });
+  workerCommand(add).action(lazily(async () => (await import('./queue/worker.ts')).worker));
+  shrinkCommand(add).action(lazily(async () => (await import('./shrink/shrink.ts')).shrink));
+  checkCommand(add).action(lazily(async () => (await import('./check/check.ts')).check));
+  schemaCommand(add).action(async () => {
+    const { schemaText } = await import('../sim/scenario/json-schema.ts');
+    shell.out.write(schemaText(await shell.systems()));
+    done(EXIT.ok);
+  });
+  newCommand(add).action(lazily(async () => (await import('./new/new-project.ts')).newProject));
   return program;
 }
 

@@ -2,31 +2,17 @@
 // Prints the output of a check only if it failed, and how to correct it.
 
 import { spawnSync } from 'node:child_process';
-import { existsSync } from 'node:fs';
 
 const checks = [
   { name: 'format', command: 'biome check --linter-enabled=false', remedy: 'npm run format corrects it' },
   { name: 'lint', command: 'biome lint --error-on-warnings', remedy: 'each message says what to write instead' },
   { name: 'types', command: 'npm run --silent types', remedy: 'npm run types shows it again' },
-  {
-    name: 'arrows',
-    command: 'npm run --silent arrows',
-    remedy: 'each rule gives its reason',
-  },
-  {
-    name: 'schema',
-    command: 'npm run --silent schema -- --check',
-    remedy: 'npm run schema updates the file',
-    needs: 'scripts/schema.ts',
-  },
+  { name: 'arrows', command: 'npm run --silent arrows', remedy: 'each rule gives its reason' },
+  { name: 'schema', command: 'npm run --silent schema -- --check', remedy: 'npm run schema updates the file' },
 ];
 
 let failures = 0;
-for (const { name, command, remedy, needs } of checks) {
-  if (needs !== undefined && !existsSync(needs)) {
-    console.log(`skipped ${name}: there is no ${needs}`);
-    continue;
-  }
+for (const { name, command, remedy } of checks) {
   const started = performance.now();
   // A shell finds the commands in node_modules/.bin on every system: npm adds it to the path.
   const { status, stdout, stderr } = spawnSync(command, {

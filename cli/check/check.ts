@@ -9,32 +9,18 @@ import { ModelWorld } from '../../sim/model-check/world.ts';
 import { counted, formatNumber } from '../../sim/report/format.ts';
 import { readableState } from '../../sim/steps/words.ts';
 import { visible, visibleText } from '../../sim/visible.ts';
-import { wholeNumber } from '../commands/numbers.ts';
+import type { CheckOptions } from '../commands/failures.ts';
+import { wholeNumber } from '../commands/options.ts';
 import { loadSource } from '../load/load.ts';
-import { type Palette, paletteFor } from '../shell/colour.ts';
-import { InputError, refusal } from '../shell/errors.ts';
+import { InputError, refusal, unexpected } from '../shell/errors.ts';
 import { EXIT, type ExitCode, exitAfter } from '../shell/exit-code.ts';
-import type { EndSignal, Shell } from '../shell/shell.ts';
+import { type EndSignal, listening, printJson, printLines, type Shell } from '../shell/shell.ts';
 import { StatusLine } from '../shell/status-line.ts';
 import { flowWithin } from '../text/flow.ts';
-import { hanging, paragraph, widthFor } from '../text/layout.ts';
-
-export interface CheckOptions {
-  readonly depth: string;
-  readonly rounds: string;
-  readonly losses: string;
-  readonly duplicates: string;
-  readonly timeouts: string;
-  readonly after: string;
-  readonly states: string;
-  readonly set?: readonly string[] | undefined;
-  readonly json?: true | undefined;
-  readonly quiet?: true | undefined;
-  readonly color: boolean;
-}
+import { hanging, type Layout, layoutFor, paragraph } from '../text/layout.ts';
 
 export async function check(file: string, options: CheckOptions, shell: Shell): Promise<ExitCode> {
-  const { plan } = await loadSource({ file, set: options.set ?? [] }, shell);
+  const { plan } = await loadSource(file, options, shell);
   if (checkedProperties(plan).length === 0) {
     throw new InputError(
       `${file}: the scenario expects no property to hold always, so there is nothing to check\n  hint: expect: [ <property>: always ]`,
@@ -58,7 +44,7 @@ export async function check(file: string, options: CheckOptions, shell: Shell): 
 
 function modelOptions({ rounds, losses, duplicates, timeouts, after }: CheckOptions): ModelOptions {
   const afterUs = after === '0' ? 0 : parseDuration(after);
-  if (afterUs === null) throw new InputError(`--after: found ${JSON.stringify(after)}, expected a time such as 2s`);
+  if (afterUs === null) throw unexpected('--after', after, 'a time such as 2s');
   return {
     rounds: wholeNumber('--rounds', rounds, 0),
     losses: wholeNumber('--losses', losses, 0),
@@ -82,20 +68,17 @@ function withInputErrors<T>(file: string, make: () => T): T {
 const SLICE_MS = 30;
 
 async function explore(search: Search, file: string, { quiet }: CheckOptions, shell: Shell): Promise<EndSignal | null> {
-  let signal: EndSignal | null = null;
-  const stopListening = shell.onSignal((received) => {
-    signal = received;
-  });
   const status = quiet === true ? null : new StatusLine(shell);
   const text = () => progressText(search, status?.elapsedMs ?? 0);
-  while (!search.finished && signal === null) {
-    const untilMs = shell.nowMs() + SLICE_MS;
-    do withInputErrors(file, () => search.run(1));
-    while (!search.finished && shell.nowMs() < untilMs);
-    await shell.turn();
-    status?.show(text);
-  }
-  stopListening();
+  const signal = await listening(shell, async (goesOn) => {
+    while (!search.finished && goesOn()) {
+      const untilMs = shell.nowMs() + SLICE_MS;
+      do withInputErrors(file, () => search.run(1));
+      while (!search.finished && shell.nowMs() < untilMs);
+      await shell.turn();
+      status?.show(text);
+    }
+  });
   status?.leave(text());
   return signal;
 }
@@ -119,21 +102,21 @@ function print(file: string, result: SearchResult, model: Model, { json, color }
   const path = found === null ? [] : found.path.map((step) => moveText(step, model));
   if (json === true) {
     const violation = found === null ? null : { property: found.property, message: found.violation.message, path };
-    shell.out.write(`${JSON.stringify({ file, states, moves, depth, ending, truncated, idle, violation }, null, 2)}\n`);
+    printJson(shell, { file, states, moves, depth, ending, truncated, idle, violation });
     return;
   }
-  const palette = paletteFor(shell.out, color, shell.env);
-  const width = widthFor(shell.out);
-  const lines = [
+  const layout = layoutFor(shell, color);
+  const { palette } = layout;
+  printLines(shell, [
     palette.heading(
       `${visible(file)}: ${counted(states, 'state')}, ${counted(moves, 'move')}, depth ${depth}: ${ENDINGS[ending]}`,
     ),
     ...(truncated ? [palette.warning('  some random draws have too many values; not all of them were tried')] : []),
     ...idle.map((label) => palette.warning(`  "${visible(label)}" was not possible in any explored state`)),
-    ...(found === null ? [palette.good(`  ${propertyNames(model)}: never violated`)] : []),
-    ...(found === null ? [] : foundLines(found, path, model, palette, width)),
-  ];
-  shell.out.write(`${lines.join('\n')}\n`);
+    ...(found === null
+      ? [palette.good(`  ${propertyNames(model)}: never violated`)]
+      : foundLines(found, path, model, layout)),
+  ]);
 }
 
 function propertyNames({ plan }: Model): string {
@@ -148,8 +131,7 @@ function foundLines(
   { property, violation, at }: NonNullable<SearchResult['found']>,
   path: readonly string[],
   { plan, nowUs }: Model,
-  palette: Palette,
-  width: number,
+  { palette, width }: Layout,
 ): readonly string[] {
   const speaker = { system: plan.system, world: new ModelWorld(at, plan, nowUs) };
   const steps = path.flatMap((text, index) =>

@@ -4,7 +4,7 @@
  */
 
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
-import { isInProject, isStartedByNpm } from '../shell/from-user.ts';
+import { isInProject, isStartedByNpm } from '../shell/user.ts';
 
 /** An option of a command, as the command declares it. */
 export interface Option {
@@ -25,7 +25,7 @@ export function optionsOfAll(program: CommandUnknownOpts): readonly Option[] {
   return [...byName.values()];
 }
 
-/** npm prints its own version, and says in the environment that no colours are wanted: see `colour.ts`. */
+/** npm prints its own version, and says in the environment that no colours are wanted: see `shell/terminal.ts`. */
 const NPM_DOES_THEM = ['version', 'no-color'];
 
 /** npm completes a name that is the beginning of an option of its own. */

@@ -8,13 +8,12 @@
 import { appendFileSync, mkdirSync, readFileSync, truncateSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { roughTextOf } from '../../sim/files/text.ts';
-import { reasonOf } from '../files/reasons.ts';
 import { writeWhole } from '../files/write.ts';
-import { InputError } from '../shell/errors.ts';
-import { fromUser } from '../shell/from-user.ts';
+import { InputError, trying } from '../shell/errors.ts';
 import type { Shell } from '../shell/shell.ts';
+import { fromUser } from '../shell/user.ts';
 
-export class Journal<Line> {
+export class Journal<Result> {
   /** As the user would write it. */
   readonly file: string;
   private readonly path: string;
@@ -31,19 +30,20 @@ export class Journal<Line> {
     });
   }
 
-  append(line: Line): void {
+  append(line: Result): void {
     saving(this.file, () => appendFileSync(this.path, lineOf(line)));
   }
 
   /** Replaces all lines. Threads end in any order, but a finished journal has one order. */
-  write(lines: readonly Line[]): void {
+  write(lines: readonly Result[]): void {
     saving(this.file, () => writeWhole(this.path, lines.map(lineOf).join('')));
   }
 }
 
 /** The complete lines of a journal. @throws InputError when it comes to a damaged one. */
 export function* readJournal(file: string, env: Shell['env']): Generator<unknown, undefined> {
-  for (const [index, line] of wholeLines(file, env).entries()) yield parsed(line, `${file}:${index + 1}`);
+  const text = trying(file, () => roughTextOf(readFileSync(fromUser(file, env))));
+  for (const [index, line] of text.split('\n').slice(0, -1).entries()) yield parsed(line, `${file}:${index + 1}`);
 }
 
 export function lineOf(value: unknown): string {
@@ -52,21 +52,7 @@ export function lineOf(value: unknown): string {
 
 /** @throws InputError if the action cannot write, for example because the disk is full. */
 export function saving(place: string, action: () => void): void {
-  try {
-    action();
-  } catch (error) {
-    throw new InputError(`${place}: it cannot be written: ${reasonOf(error)}`, { cause: error });
-  }
-}
-
-function wholeLines(file: string, env: Shell['env']): readonly string[] {
-  try {
-    return roughTextOf(readFileSync(fromUser(file, env)))
-      .split('\n')
-      .slice(0, -1);
-  } catch (error) {
-    throw new InputError(`${file}: ${reasonOf(error)}`);
-  }
+  trying(`${place}: it cannot be written`, action);
 }
 
 /** Removes an incomplete last line, so that the next entry begins a new one. */

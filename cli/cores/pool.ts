@@ -3,8 +3,12 @@
  * ends three threads has a result of its own. Results do not depend on the number or speed of
  * threads.
  */
+
+import { availableParallelism } from 'node:os';
 import { Piscina } from 'piscina';
+import { wholeNumber } from '../commands/options.ts';
 import { MODULE_OPTIONS } from '../shell/modules.ts';
+import { type EndSignal, listening, type Shell } from '../shell/shell.ts';
 
 /** How often a task is tried if its thread dies. */
 const TRIES = 3;
@@ -73,6 +77,20 @@ export class Pool<Task, Result> {
       }
     }
   }
+}
+
+/** @param option the value of `--workers`. */
+export function threadCount(option?: string): number {
+  return option === undefined ? availableParallelism() : wholeNumber('--workers', option, 1);
+}
+
+/** Does the work, and then closes the pool. A signal closes it at once. @returns that signal, or null. */
+export function working(
+  pool: { close(): Promise<void> },
+  shell: Shell,
+  work: (goesOn: () => boolean) => Promise<void>,
+): Promise<EndSignal | null> {
+  return listening(shell, work, () => void pool.close()).finally(() => pool.close());
 }
 
 /** Whether the thread ended, and not the run in it. */

@@ -3,26 +3,26 @@ import { differences } from '../../sim/compare/differences.ts';
 import { type MakeRun, StateComparison } from '../../sim/compare/states.ts';
 import { formatDuration, Simulation } from '../../sim/index.ts';
 import { type About, reportOf } from '../../sim/report/report.ts';
+import type { DiffOptions } from '../commands/comparing.ts';
 import { isRecording } from '../files/recording-file.ts';
 import { loadSource, type Source } from '../load/load.ts';
 import { guarded, playAll } from '../run/drive.ts';
-import { InputError } from '../shell/errors.ts';
+import { InputError, trying } from '../shell/errors.ts';
 import { EXIT, type ExitCode, exitAfter } from '../shell/exit-code.ts';
-import type { EndSignal, Shell } from '../shell/shell.ts';
+import { printJson, printLines, type Shell } from '../shell/shell.ts';
 import { StatusLine } from '../shell/status-line.ts';
-import type { DiffOptions } from './diff.ts';
 import { type Revision, revisionAt } from './revision.ts';
 import { outcomeOf, stateOf, textOf, type VersionDifference } from './version-difference.ts';
 
 export async function diffAgainst(
   file: string,
   revision: string,
-  { set = [], seed, until, json, color }: DiffOptions,
+  options: DiffOptions,
   shell: Shell,
   repository?: string,
 ): Promise<ExitCode> {
   if (isRecording(file, shell.env)) throw new InputError(`--against works with scenarios; ${file} is a recording`);
-  const source = await loadSource({ file, set, seed, until }, shell);
+  const source = await loadSource(file, options, shell);
   const { limitUs } = source;
   const earlier = await revisionAt(revision, repository);
   const makeEarlier = earlierRun(source, revision, earlier);
@@ -31,44 +31,24 @@ export async function diffAgainst(
 
   const comparison = new StateComparison(makeEarlier, makeRun, limitUs);
   const [before, now] = [makeEarlier(), makeRun()];
-  const signal = await play(
-    comparison,
-    [
-      [revision, before],
-      ['now', now],
-    ],
-    limitUs,
-    shell,
-  );
-  if (signal !== null) return exitAfter(signal);
-
-  const about: About = { ...source, title: source.shows };
-  const outcomes = differences(outcomeOf(earlier.reportOf(before, about)), outcomeOf(reportOf(now, about)));
-  const result: VersionDifference = { against: revision, ...stateOf(comparison), outcomes, events: now.events };
-  if (json === true) shell.out.write(`${JSON.stringify(result, null, 2)}\n`);
-  else shell.out.write(`${textOf(result, color, shell).join('\n')}\n`);
-  return result.state === null && outcomes.length === 0 ? EXIT.ok : EXIT.expectationFailed;
-}
-
-/** Plays both versions up to the first different state, and then each to its end. */
-function play(
-  comparison: StateComparison,
-  runs: readonly (readonly [name: string, run: Simulation])[],
-  limitUs: number,
-  shell: Shell,
-): Promise<EndSignal | null> {
   const status = new StatusLine(shell);
   const part = (what: string, run: Simulation, goOn: () => boolean) => () => {
     status.show(() => `${what}: ${formatDuration(run.nowUs)} of ${formatDuration(limitUs)}`);
     return goOn();
   };
-  return playAll(
-    [
-      part('comparing states', comparison.left.simulation, () => comparison.play(BATCH)),
-      ...runs.map(([name, run]) => part(`outcome of ${name}`, run, () => run.runUntil(limitUs, BATCH) === BATCH)),
-    ],
-    shell,
-  ).finally(() => status.leave());
+  const toEnd = (name: string, run: Simulation) =>
+    part(`outcome of ${name}`, run, () => run.runUntil(limitUs, BATCH) === BATCH);
+  const toFirstDifference = part('comparing states', comparison.left.simulation, () => comparison.play(BATCH));
+  const parts = [toFirstDifference, toEnd(revision, before), toEnd('now', now)];
+  const signal = await playAll(parts, shell).finally(() => status.leave());
+  if (signal !== null) return exitAfter(signal);
+
+  const about: About = { ...source, title: source.shows };
+  const outcomes = differences(outcomeOf(earlier.reportOf(before, about)), outcomeOf(reportOf(now, about)));
+  const result: VersionDifference = { against: revision, ...stateOf(comparison), outcomes, events: now.events };
+  if (options.json === true) printJson(shell, result);
+  else printLines(shell, textOf(result, options.color, shell));
+  return result.state === null && outcomes.length === 0 ? EXIT.ok : EXIT.expectationFailed;
 }
 
 /** @throws InputError if that version cannot run the scenario. */
@@ -80,13 +60,8 @@ function earlierRun(
   const loaded = loadScenario(text, { file, systems, overrides, ...(seed === undefined ? {} : { seed }) });
   if (!loaded.ok)
     throw new InputError(`${revision} cannot run this scenario:\n${formatProblems(loaded.problems, text)}`);
-  return (observer) => {
-    try {
-      return new Simulation(loaded.plan, observer && { observer });
-    } catch (error) {
-      throw new InputError(`${revision} cannot run this scenario: ${(error as Error).message}`);
-    }
-  };
+  return (observer) =>
+    trying(`${revision} cannot run this scenario`, () => new Simulation(loaded.plan, observer && { observer }));
 }
 
 const BATCH = 1_000;

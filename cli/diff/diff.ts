@@ -12,38 +12,39 @@ import {
   valueText,
 } from '../../sim/steps/words.ts';
 import { visible } from '../../sim/visible.ts';
-import { type RunOptions, runIn } from '../load/run-in.ts';
+import type { DiffOptions } from '../commands/comparing.ts';
+import { runIn } from '../load/run-in.ts';
 import { guarded, playAll } from '../run/drive.ts';
-import { type Palette, paletteFor } from '../shell/colour.ts';
+import { InputError } from '../shell/errors.ts';
 import { EXIT, type ExitCode, exitAfter } from '../shell/exit-code.ts';
-import type { EndSignal, Shell } from '../shell/shell.ts';
+import { isClone } from '../shell/modules.ts';
+import { printJson, printLines, type Shell } from '../shell/shell.ts';
+import type { Palette } from '../shell/terminal.ts';
+import type { Layout } from '../text/layout.ts';
 import { eventWithOrigin } from '../text/origin.ts';
-import { leafLines } from './leaves.ts';
-import { sideBySide } from './side-by-side.ts';
+import { columnsFor, leafLines, pairs, sideBySide } from './columns.ts';
 
-export interface DiffOptions extends RunOptions {
-  readonly json?: true | undefined;
-  readonly color: boolean;
-}
-
-export async function diff(a: string, b: string, options: DiffOptions, shell: Shell): Promise<ExitCode> {
+export async function diff(a: string, b: string | undefined, options: DiffOptions, shell: Shell): Promise<ExitCode> {
+  if (options.against !== undefined) {
+    if (b !== undefined) throw new InputError(`--against compares two versions of one scenario; found also ${b}`);
+    if (!isClone) throw new InputError('--against needs a clone of Peerscope: the package has no earlier versions');
+    const { diffAgainst } = await import('./against.ts');
+    return diffAgainst(a, options.against, options, shell);
+  }
   const left = await runIn(a, { until: options.until }, shell);
-  const right = await runIn(b, options, shell);
+  const right = await runIn(b ?? a, options, shell);
   const untilUs = Math.min(left.limitUs, right.limitUs);
   const lockstep = guarded({ seed: left.seed }, a, () => new Lockstep(left.make, right.make, untilUs));
   const { state, signal } = await play(lockstep, a, shell);
   if (options.json === true) {
     if (signal !== null) return exitAfter(signal);
-    const names = [left.name, right.name] as const;
-    shell.out.write(`${JSON.stringify(jsonOf(lockstep, state, names), null, 2)}\n`);
+    printJson(shell, jsonOf(lockstep, state, [left.name, right.name]));
     return lockstep.diverged || state !== null ? EXIT.expectationFailed : EXIT.ok;
   }
-  const palette = paletteFor(shell.out, options.color, shell.env);
-  const width = shell.out.isTerminal ? Math.max(60, shell.out.columns) : 100;
-  const page = { palette, width };
+  const page = columnsFor(shell, options.color);
   const { simulation } = lockstep.left;
   if (!lockstep.diverged) {
-    if (state !== null) shell.out.write(`${stateLines(state, page).join('\n')}\n`);
+    if (state !== null) printLines(shell, stateLines(state, page));
     const { events, nowUs, fingerprint } = simulation;
     shell.out.write(
       `No different event: ${counted(events, 'event')} to ${formatDuration(nowUs)}, fingerprint ${fingerprint}.\n`,
@@ -52,13 +53,12 @@ export async function diff(a: string, b: string, options: DiffOptions, shell: Sh
     if (signal !== null) return exitAfter(signal);
     return state === null ? EXIT.ok : EXIT.expectationFailed;
   }
-  const lines = [
-    ...sideBySide(left.name, right.name, width).map(palette.heading),
+  printLines(shell, [
+    ...sideBySide(left.name, right.name, page.width).map(page.palette.heading),
     '',
     ...(state === null || state.event > lockstep.agreed ? [] : [...stateLines(state, page), '']),
     ...differenceLines(lockstep, page),
-  ];
-  shell.out.write(`${lines.join('\n')}\n`);
+  ]);
   return EXIT.expectationFailed;
 }
 
@@ -73,17 +73,14 @@ interface StateDifference {
 
 const BATCH = 2_000;
 
-async function play(
-  lockstep: Lockstep,
-  file: string,
-  shell: Shell,
-): Promise<{ state: StateDifference | null; signal: EndSignal | null }> {
-  let state = everyState(lockstep);
+async function play(lockstep: Lockstep, file: string, shell: Shell) {
+  const all = Array.from({ length: lockstep.left.simulation.world.size }, (_, process) => ({ process }));
+  let state = differentState(lockstep, all);
   const part = () =>
     guarded(lockstep.left.simulation, file, () => {
       for (let i = 0; i < BATCH && !lockstep.finished; i++) {
         lockstep.play(1);
-        if (!lockstep.diverged) state ??= touchedStates(lockstep);
+        state ??= differentState(lockstep, lockstep.left.last);
       }
       return !lockstep.finished;
     });
@@ -91,18 +88,9 @@ async function play(
   return { state, signal };
 }
 
-function everyState(lockstep: Lockstep): StateDifference | null {
-  const { size } = lockstep.left.simulation.world;
+function differentState(lockstep: Lockstep, among: readonly { readonly process: number }[]): StateDifference | null {
   if (lockstep.diverged) return null;
-  for (let address = 0; address < size; address++) {
-    const found = stateAt(lockstep, address);
-    if (found !== null) return found;
-  }
-  return null;
-}
-
-function touchedStates(lockstep: Lockstep): StateDifference | null {
-  for (const { process } of lockstep.left.last) {
+  for (const { process } of among) {
     const found = process < 0 ? null : stateAt(lockstep, process);
     if (found !== null) return found;
   }
@@ -115,11 +103,11 @@ function stateAt({ left, right, agreed }: Lockstep, address: number): StateDiffe
   // Compares the full states: the readable ones may leave out what makes the runs differ.
   if (differences(process.state, other.state, 1).length === 0) return null;
   const { nowUs: us } = left.simulation;
-  const [mine, its] = [
-    readableState(process.state, textContextOf(left.simulation)),
-    readableState(other.state, textContextOf(right.simulation)),
-  ];
-  return { event: agreed, us, process: process.name, left: mine, right: its };
+  return { event: agreed, us, process: process.name, left: readable(process, left), right: readable(other, right) };
+}
+
+function readable(process: { readonly state: unknown } | undefined, { simulation }: Side): unknown {
+  return readableState(process?.state, textContextOf(simulation));
 }
 
 // --- Output ---
@@ -145,14 +133,12 @@ function jsonOf({ agreed, diverged, left, right }: Lockstep, state: StateDiffere
   };
 }
 
-interface Page {
-  readonly palette: Palette;
-  readonly width: number;
-}
-
 const SHOWN_PROCESSES = 6;
 
-function stateLines({ event, us, process, left, right }: StateDifference, { palette, width }: Page): readonly string[] {
+function stateLines(
+  { event, us, process, left, right }: StateDifference,
+  { palette, width }: Layout,
+): readonly string[] {
   return [
     palette.heading(
       `The first state that differs: ${visible(process)}, after event ${event}, at ${formatDuration(us)}`,
@@ -161,7 +147,7 @@ function stateLines({ event, us, process, left, right }: StateDifference, { pale
   ];
 }
 
-function differenceLines({ agreed, left, right }: Lockstep, { palette, width }: Page): readonly string[] {
+function differenceLines({ agreed, left, right }: Lockstep, { palette, width }: Layout): readonly string[] {
   const [one, other] = [textContextOf(left.simulation), textContextOf(right.simulation)];
   const before =
     agreed === 0 ? 'They differ from the beginning.' : `The events are the same up to event ${formatNumber(agreed)}.`;
@@ -176,14 +162,6 @@ function differenceLines({ agreed, left, right }: Lockstep, { palette, width }: 
 
 function section(title: string, lines: readonly string[], palette: Palette): readonly string[] {
   return lines.length === 0 ? [] : ['', palette.heading(title), ...lines];
-}
-
-/** Puts the lines of both sides next to each other. */
-function pairs(left: readonly string[], right: readonly string[], width: number): readonly string[] {
-  const rows = Math.max(left.length, right.length);
-  return Array.from({ length: rows }, (_, i) =>
-    sideBySide(left[i] ?? '(nothing)', right[i] ?? '(nothing)', width),
-  ).flat();
 }
 
 /** What happened on each side after the last event that is the same. */
@@ -248,13 +226,7 @@ function statesLines(left: Side, right: Side, width: number): readonly string[] 
     shown++;
     lines.push(
       ...sideBySide(titleOf(before), titleOf(after), width),
-      ...leafLines(
-        differences(
-          readableState(before?.state, textContextOf(left.simulation)),
-          readableState(after?.state, textContextOf(right.simulation)),
-        ),
-        width,
-      ),
+      ...leafLines(differences(readable(before, left), readable(after, right)), width),
     );
   }
   return lines;

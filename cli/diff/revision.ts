@@ -5,7 +5,7 @@ import { type BuildFailure, build, type Plugin } from 'esbuild';
 import type { Simulation, System } from '../../sim/index.ts';
 import type { reportOf } from '../../sim/report/report.ts';
 import type { formatProblems, loadScenario } from '../../sim/scenario/load.ts';
-import { InputError } from '../shell/errors.ts';
+import { InputError, unexpected } from '../shell/errors.ts';
 import { PROJECT } from '../shell/modules.ts';
 
 /** What a comparison needs of the other version. */
@@ -92,7 +92,7 @@ function commitOf(revision: string, repository: string): string {
     if (code === 'ENOENT') throw new InputError('--against needs git, which is not installed');
     if (/not a git repository/.test(String(stderr)))
       throw new InputError(`--against needs earlier versions, but ${repository} is not a git repository`);
-    throw new InputError(`--against: found ${JSON.stringify(revision)}, expected a commit, such as HEAD~1 or main`);
+    throw unexpected('--against', revision, 'a commit, such as HEAD~1 or main');
   }
 }
 

@@ -7,10 +7,8 @@ import { counted } from '../../sim/report/format.ts';
 import type { Report } from '../../sim/report/report.ts';
 import { factText, nameOf, readableState, type TextContext, textContextOf } from '../../sim/steps/words.ts';
 import { visible } from '../../sim/visible.ts';
-import { paletteFor } from '../shell/colour.ts';
 import type { Shell } from '../shell/shell.ts';
-import { leafLines } from './leaves.ts';
-import { sideBySide } from './side-by-side.ts';
+import { columnsFor, leafLines, pairs, sideBySide } from './columns.ts';
 
 export interface VersionDifference {
   readonly against: string;
@@ -75,10 +73,10 @@ export function outcomeOf({ result, expectations, operations, messages }: Report
 export function textOf(
   { against, state, notCompared, outcomes, events }: VersionDifference,
   color: boolean,
-  { out, env }: Shell,
+  shell: Shell,
 ): readonly string[] {
-  const { heading, dim } = paletteFor(out, color, env);
-  const width = out.isTerminal ? Math.max(60, out.columns) : 100;
+  const { palette, width } = columnsFor(shell, color);
+  const { heading, dim } = palette;
   const lines = [...sideBySide(against, 'now', width).map(heading), ''];
   if (notCompared.length > 0)
     lines.push(
@@ -88,17 +86,13 @@ export function textOf(
   if (state === null) lines.push(`All states are the same, in ${counted(events, 'event')}.`);
   else {
     const { us, process } = state;
-    const rows = Math.max(state.before.length, state.now.length);
-    const cause = (causes: readonly Cause[], row: number) =>
-      causes[row] === undefined ? '(nothing)' : `event ${causes[row].event}: ${causes[row].text}`;
+    const cause = ({ event, text }: Cause) => `event ${event}: ${text}`;
     lines.push(
       heading(`The first state that differs: ${visible(process)}, at ${formatDuration(us)}`),
       ...leafLines(state.differences, width),
       '',
       heading('What led to it'),
-      ...Array.from({ length: rows }, (_, row) =>
-        sideBySide(cause(state.before, row), cause(state.now, row), width),
-      ).flat(),
+      ...pairs(state.before.map(cause), state.now.map(cause), width),
     );
   }
   if (outcomes.length === 0) return [...lines, '', 'The outcomes are the same.'];

@@ -8,12 +8,13 @@ import { formatDuration, parseDuration, type Simulation } from '../../sim/index.
 import { counted } from '../../sim/report/format.ts';
 import { textContextOf } from '../../sim/steps/words.ts';
 import { visible } from '../../sim/visible.ts';
+import type { ExportOptions } from '../commands/tools.ts';
 import { LineFile } from '../files/line-file.ts';
 import { type OutputPlace, Outputs } from '../files/outputs.ts';
-import { type RunOptions, runIn } from '../load/run-in.ts';
+import { runIn } from '../load/run-in.ts';
 import { answersChosen, checkNames } from '../run/answers.ts';
 import { guarded, playAll } from '../run/drive.ts';
-import { InputError } from '../shell/errors.ts';
+import { InputError, unexpected } from '../shell/errors.ts';
 import { EXIT, type ExitCode, exitAfter } from '../shell/exit-code.ts';
 import type { Shell } from '../shell/shell.ts';
 
@@ -41,12 +42,6 @@ const FORMATS = {
 
 type Format = keyof typeof FORMATS;
 
-interface ExportOptions extends RunOptions, Partial<Readonly<Record<Format, string | undefined>>> {
-  readonly from?: string | undefined;
-  readonly who?: string | undefined;
-  readonly force?: true | undefined;
-}
-
 const BATCH = 5_000;
 
 export async function exportRun(file: string, options: ExportOptions, shell: Shell): Promise<ExitCode> {
@@ -62,15 +57,11 @@ export async function exportRun(file: string, options: ExportOptions, shell: She
   const writer = new TimelineWriter(fromUs(options.from, limitUs));
   const { simulation, step } = guarded({ seed }, file, () => make(writer));
   checkNames(options, simulation);
-  const signal = await playAll(
-    [
-      () => {
-        for (let i = 0; i < BATCH; i++) if (!step(limitUs)) return false;
-        return true;
-      },
-    ],
-    shell,
-  );
+  const batch = () => {
+    for (let i = 0; i < BATCH; i++) if (!step(limitUs)) return false;
+    return true;
+  };
+  const signal = await playAll([batch], shell);
   if (signal !== null) return exitAfter(signal);
   checkNames(options, simulation);
   const { only } = answersChosen(options);
@@ -95,7 +86,5 @@ function write(place: OutputPlace, lines: Iterable<string>, format: Format): voi
 function fromUs(from: string | undefined, limitUs: number): number {
   const us = parseDuration(from ?? '0');
   if (us !== null && us < limitUs) return us;
-  throw new InputError(
-    `--from: found ${JSON.stringify(from)}, expected a time before the end at ${formatDuration(limitUs)}`,
-  );
+  throw unexpected('--from', from, `a time before the end at ${formatDuration(limitUs)}`);
 }

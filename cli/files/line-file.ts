@@ -1,8 +1,7 @@
 import { closeSync, ftruncateSync, openSync, rmSync, writeSync } from 'node:fs';
-import { InputError } from '../shell/errors.ts';
+import { InputError, reasonNotWritten, reasonOf } from '../shell/errors.ts';
 import type { Incomplete } from './incomplete.ts';
 import { descriptorOf, type OutputPlace } from './outputs.ts';
-import { reasonNotWritten, reasonOf } from './reasons.ts';
 import { draftFor, putInPlace } from './write.ts';
 
 const BUFFERED_CHARACTERS = 1 << 18;

@@ -5,10 +5,10 @@
  */
 import { lstatSync, readlinkSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
-import { ask } from '../shell/ask.ts';
-import { InputError } from '../shell/errors.ts';
-import { fromUser } from '../shell/from-user.ts';
+import { InputError, orNull } from '../shell/errors.ts';
 import type { Shell } from '../shell/shell.ts';
+import { ask } from '../shell/terminal.ts';
+import { fromUser } from '../shell/user.ts';
 
 export interface OutputPlace {
   /** As the user wrote it. */
@@ -111,9 +111,5 @@ function isSame(a: string, b: string): boolean {
 }
 
 function statOf(path: string) {
-  try {
-    return statSync(path, { bigint: true });
-  } catch {
-    return null;
-  }
+  return orNull(() => statSync(path, { bigint: true }));
 }

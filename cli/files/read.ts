@@ -6,11 +6,9 @@ import { MAX_DATA_LENGTH, MAX_TEXT_LENGTH } from '../../sim/scenario/bounds.ts';
 import { isTooLong } from '../../sim/scenario/data.ts';
 import { nearest } from '../../sim/scenario/nearest.ts';
 import { similarNames } from '../load/find.ts';
-import { InputError } from '../shell/errors.ts';
-import { fromUser } from '../shell/from-user.ts';
+import { InputError, orNull, reasonOf, trying } from '../shell/errors.ts';
 import type { Shell } from '../shell/shell.ts';
-import { typed } from '../shell/typed.ts';
-import { reasonOf } from './reasons.ts';
+import { fromUser, typed } from '../shell/user.ts';
 
 /**
  * Reads any file: also a pipe, a device without an end, or a file larger than the memory.
@@ -72,26 +70,19 @@ export function readScenario(file: string, env: Shell['env'], commands: readonly
 function hintFor(file: string, path: string, commands: readonly string[], env: Shell['env']): string {
   const command = file.includes('/') || file.includes('.') ? null : nearest(file, commands);
   if (command !== null) return `did you mean the command "${command}"?`;
-  const neighbour = nearest(basename(path), scenarioFilesIn(dirname(path)));
+  const neighbour = nearest(basename(path), namesIn(dirname(path), /\.ya?ml$/));
   if (neighbour !== null) return `did you mean ${join(dirname(file), neighbour)}?`;
   const similar = similarNames(file);
   if (similar.length > 0) return `did you mean ${similar.join(', ')}?`;
   return `${typed(env)} list shows the scenarios`;
 }
 
-function scenarioFilesIn(folder: string): readonly string[] {
-  try {
-    return readdirSync(folder).filter((name) => /\.ya?ml$/.test(name));
-  } catch {
-    return [];
-  }
+/** The names in a folder that match, sorted; none if it cannot be read. */
+export function namesIn(folder: string, pattern: RegExp): readonly string[] {
+  return (orNull(() => readdirSync(folder)) ?? []).filter((name) => pattern.test(name)).sort();
 }
 
 /** Reads a file that the user named. @throws InputError with the reason. */
 export function readText(file: string, env: Shell['env']): string {
-  try {
-    return readTextAt(fromUser(file, env));
-  } catch (error) {
-    throw new InputError(`${file}: ${reasonOf(error)}`);
-  }
+  return trying(file, () => readTextAt(fromUser(file, env)));
 }

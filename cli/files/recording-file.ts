@@ -7,18 +7,17 @@ import type { Ended, Recording } from '../../sim/recording/recording.ts';
 import { recordingText } from '../../sim/recording/write.ts';
 import { MAX_DATA_LENGTH } from '../../sim/scenario/bounds.ts';
 import type { RunData } from '../../web/run-data.ts';
-import { InputError } from '../shell/errors.ts';
-import { fromUser } from '../shell/from-user.ts';
+import { InputError, orNull, reasonOf, trying } from '../shell/errors.ts';
 import type { Shell } from '../shell/shell.ts';
-import { typed } from '../shell/typed.ts';
+import { fromUser, typed } from '../shell/user.ts';
 import type { Incomplete } from './incomplete.ts';
 import type { OutputPlace } from './outputs.ts';
 import { readBytes } from './read.ts';
-import { reasonOf } from './reasons.ts';
 import { draftFor, putInPlace, writeWhole } from './write.ts';
 
 /** The time between two writes. A killed process loses at most this much. */
 const FLUSH_MS = 2_000;
+const NOT_WRITTEN = 'the recording cannot be written';
 
 /** A recording, written every two seconds. An old file stays until the new one is complete. */
 export class RecordingFile {
@@ -53,7 +52,7 @@ export class RecordingFile {
     } catch (error) {
       this.problem = whyNot(error);
       if (this.reached === null && this.isDraft) rmSync(this.file ?? '', { force: true });
-      throw refusal(place.path, this.problem);
+      throw new InputError(`${place.path}: ${NOT_WRITTEN}: ${this.problem}`);
     }
   }
 
@@ -95,11 +94,7 @@ export class RecordingFile {
 
 /** Replaces a recording with a new version of it. @throws InputError if it cannot be written. */
 export function replaceRecording({ path, file }: OutputPlace, recording: Recording): void {
-  try {
-    writeWhole(file, recordingText(recording));
-  } catch (error) {
-    throw refusal(path, whyNot(error));
-  }
+  trying(`${path}: ${NOT_WRITTEN}`, () => writeWhole(file, recordingText(recording)), whyNot);
 }
 
 function whyNot(error: unknown): string {
@@ -107,20 +102,12 @@ function whyNot(error: unknown): string {
   return code === 'ENOENT' || code === 'ENOTDIR' ? 'there is no such folder' : reasonOf(error);
 }
 
-function refusal(path: string, why: string): InputError {
-  return new InputError(`${path}: the recording cannot be written: ${why}`);
-}
-
 /** Room for a scenario of 1 MiB with its data, and a long session. */
 const LARGEST = 4 * 1_048_576 + MAX_DATA_LENGTH;
 
 /** Whether the file begins like a recording; false if it cannot be read. */
 export function isRecording(file: string, env: Shell['env']): boolean {
-  try {
-    return looksLikeRecording(readBytes(fromUser(file, env), LARGEST));
-  } catch {
-    return false;
-  }
+  return orNull(() => looksLikeRecording(readBytes(fromUser(file, env), LARGEST))) ?? false;
 }
 
 /** The recording in a page that `page` wrote; null for other files. @throws InputError for a page without one. */
@@ -133,12 +120,7 @@ function inPage(bytes: Uint8Array, file: string): Uint8Array | null {
 
 /** Also reads the recording in a page. @throws InputError if the file is not a valid recording. */
 export function loadRecording(file: string, env: Shell['env'], options: ReadOptions = {}): Recording {
-  let bytes: Uint8Array;
-  try {
-    bytes = readBytes(fromUser(file, env), LARGEST);
-  } catch (error) {
-    throw new InputError(`${file}: ${reasonOf(error)}`);
-  }
+  const bytes = trying(file, () => readBytes(fromUser(file, env), LARGEST));
   try {
     return readRecording(inPage(bytes, file) ?? bytes, file, options);
   } catch (error) {

@@ -17,6 +17,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { join } from 'node:path';
+import { orNull, reasonNotWritten, trying } from '../shell/errors.ts';
 import { descriptorOf, type OutputPlace } from './outputs.ts';
 
 /** Creates an empty draft next to a file; returns the file itself if its folder is read-only. */
@@ -55,6 +56,11 @@ export function writeTo({ file, holds }: OutputPlace, text: string): void {
   else writeWhole(file, text);
 }
 
+/** Like `writeTo`. @throws InputError that names the option. */
+export function writeOutput(option: string, place: OutputPlace, text: string): void {
+  trying(`${option}: ${place.path} cannot be written`, () => writeTo(place, text), reasonNotWritten);
+}
+
 /** Writes the complete file or nothing. */
 export function writeWhole(file: string, content: string | Uint8Array): void {
   const draft = draftFor(file);
@@ -79,7 +85,7 @@ export function writeNew(folder: string, name: string, ending: string, text: str
     for (let number = 1; ; number++) {
       const full = `${name}${number === 1 ? '' : `-${number}`}${ending}`;
       const path = join(folder, full);
-      if ((!existsSync(path) && takesName(draft, path)) || hasText(path, text)) return full;
+      if ((!existsSync(path) && takesName(draft, path)) || textIn(path) === text) return full;
     }
   } finally {
     rmSync(draft, { force: true });
@@ -98,19 +104,6 @@ function takesName(draft: string, path: string): boolean {
   return true;
 }
 
-function hasText(path: string, text: string): boolean {
-  try {
-    return readFileSync(path, 'utf8') === text;
-  } catch {
-    return false;
-  }
-}
+const textIn = (path: string) => orNull(() => readFileSync(path, 'utf8'));
 
-function isWritable(file: string): boolean {
-  try {
-    accessSync(file, constants.W_OK);
-    return true;
-  } catch {
-    return false;
-  }
-}
+const isWritable = (file: string) => orNull(() => accessSync(file, constants.W_OK)) !== null;

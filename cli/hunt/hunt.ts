@@ -1,49 +1,34 @@
 /** Runs a scenario with many seeds, and saves the first failure of each kind as a scenario. */
 
-import { availableParallelism } from 'node:os';
 import { DEFECT } from '../../sim/hunt/failure.ts';
 import type { SeedResult } from '../../sim/hunt/findings.ts';
 import { type HuntBase, huntBaseOf, scenarioForSeed } from '../../sim/hunt/swarm.ts';
 import { mistakesInFaults } from '../../sim/hunt/templates.ts';
 import { planFromPlain, runScenario } from '../../sim/hunt/trial.ts';
 import type { System } from '../../sim/index.ts';
-import { formatProblems, plainScenario } from '../../sim/scenario/load.ts';
-import type { Plain } from '../../sim/scenario/plain.ts';
+import { formatProblems } from '../../sim/scenario/load.ts';
 import { visible } from '../../sim/visible.ts';
-import { wholeNumber } from '../commands/numbers.ts';
+import type { HuntOptions } from '../commands/failures.ts';
+import { wholeNumber } from '../commands/options.ts';
 import { codeHash } from '../cores/code-hash.ts';
-import { Pool } from '../cores/pool.ts';
+import { Pool, threadCount, working } from '../cores/pool.ts';
 import { loadSource } from '../load/load.ts';
 import { ownModule } from '../load/own-systems.ts';
-import { refusedSource } from '../load/refused.ts';
-import { InputError } from '../shell/errors.ts';
+import { plainSource, refusedSource } from '../load/varied.ts';
+import { InputError, unexpected } from '../shell/errors.ts';
 import { EXIT, type ExitCode, exitAfter } from '../shell/exit-code.ts';
 import { HUNT_WORKER } from '../shell/modules.ts';
-import type { EndSignal, Shell } from '../shell/shell.ts';
-import { HuntProgress } from './hunt-progress.ts';
+import type { Shell } from '../shell/shell.ts';
+import { StatusLine } from '../shell/status-line.ts';
 import { beginJournal, type OpenJournal, resumeJournal } from './journal.ts';
-import { print } from './report.ts';
+import { print, progressText } from './report.ts';
 import { Results } from './results.ts';
 import type { WorkerData } from './worker.ts';
 
-export interface HuntOptions {
-  readonly seeds: string;
-  readonly from: string;
-  readonly minutes?: string | undefined;
-  readonly workers?: string | undefined;
-  readonly set?: readonly string[] | undefined;
-  readonly out: string;
-  readonly pages?: true | undefined;
-  readonly explain?: true | undefined;
-  readonly resume?: true | undefined;
-  readonly events: string;
-  readonly json?: true | undefined;
-  readonly quiet?: true | undefined;
-  readonly color: boolean;
-}
-
 /** The longest time that a timer can wait: 24 days. */
 const LONGEST_TIMER_MS = 2 ** 31 - 1;
+/** The time between two lines of progress, if there is no terminal. */
+const LINE_MS = 10_000;
 
 /** Replacements for modules, for tests. */
 export interface HuntSetting {
@@ -61,7 +46,7 @@ export async function hunt(
   const atMost = wholeNumber('--events', options.events, 1);
   const untilMs =
     options.minutes === undefined ? Number.POSITIVE_INFINITY : shell.nowMs() + minutes(options.minutes) * 60_000;
-  const workers = options.workers === undefined ? availableParallelism() : wholeNumber('--workers', options.workers, 1);
+  const workers = threadCount(options.workers);
   const set = options.set ?? [];
   const { base, system, text } = await loadHunt(file, set, shell);
   const code = await codeHash(ownModule(shell));
@@ -77,37 +62,32 @@ export async function hunt(
     ...opened,
     from,
     count,
-    onFound: (failure, seed, path) => progress?.found(failure, seed, path),
+    onFound: ({ property }, seed, path) => line?.leave(`${property} fails with seed ${seed}: ${path}`),
   });
-  const progress = options.quiet === true ? null : new HuntProgress(shell, count, results.seeds);
+  const line = options.quiet === true ? null : new StatusLine(shell, LINE_MS);
+  const before = results.seeds;
+  const progress = () =>
+    progressText(results, count, (results.seeds - before) / Math.max(1, line?.elapsedMs ?? 0), pool.deaths);
   const data: WorkerData = { base, ownSystems: ownModule(shell), atMost };
   const pool = new Pool<number, SeedResult>({ workers, worker, data, fatal });
-  let signal: EndSignal | null = null;
-  const stopListening = shell.onSignal((received) => {
-    signal = received;
-    void pool.close();
+  const done = (result: SeedResult) => {
+    results.add(result);
+    line?.show(progress);
+  };
+  const signal = await working(pool, shell, async () => {
+    // Also ends the runs in progress.
+    const limit = setTimeout(() => void pool.close(), Math.min(untilMs - shell.nowMs(), LONGEST_TIMER_MS));
+    try {
+      results.count();
+      await pool.run(results.missing(), () => results.problem === null, done);
+    } finally {
+      clearTimeout(limit);
+      // Prints the findings even after an error.
+      results.end();
+      line?.leave(progress());
+      print({ file, count, base, system }, results, options, shell);
+    }
   });
-  // Also ends the runs in progress.
-  const limit = setTimeout(() => void pool.close(), Math.min(untilMs - shell.nowMs(), LONGEST_TIMER_MS));
-  try {
-    results.count();
-    await pool.run(
-      results.missing(),
-      () => results.problem === null,
-      (result) => {
-        results.add(result);
-        progress?.tick(results, pool.deaths);
-      },
-    );
-  } finally {
-    clearTimeout(limit);
-    // Prints the findings even after an error.
-    results.end();
-    progress?.finish(results, pool.deaths);
-    print({ file, count, base, system }, results, options, shell);
-    stopListening();
-    await pool.close();
-  }
   if (results.problem !== null) throw results.problem;
   if (signal !== null) return exitAfter(signal);
   if (options.explain === true) await explainAll(results, options, shell);
@@ -141,11 +121,8 @@ function runsAsBefore(
 ): void {
   const before = earlier.find(({ fingerprint }) => fingerprint !== '');
   if (before === undefined) return;
-  const { fingerprint } = runScenario(scenarioForSeed(base, String(before.seed), systems), {
-    systems,
-    atMost,
-    strict: true,
-  });
+  const scenario = scenarioForSeed(base, String(before.seed), systems);
+  const { fingerprint } = runScenario(scenario, { systems, atMost, strict: true });
   if (fingerprint !== before.fingerprint)
     throw new InputError(
       `${file}: cannot be resumed: seed ${before.seed} now gives another run, so the program has changed`,
@@ -163,34 +140,23 @@ function fatal(seed: number, message: string): SeedResult {
     sinceUs: 0,
     kind: 'safety',
   } as const;
-  return {
-    seed,
-    failures: [{ ...failure, key: `${DEFECT}: the thread dies` }],
-    events: 0,
-    cutShort: false,
-    fingerprint: '',
-  };
+  const failures = [{ ...failure, key: `${DEFECT}: the thread dies` }];
+  return { seed, failures, events: 0, cutShort: false, fingerprint: '' };
 }
 
 function minutes(text: string): number {
   const value = Number(text);
   if (text.trim() !== '' && value > 0 && Number.isFinite(value)) return value;
-  throw new InputError(`--minutes: found ${JSON.stringify(text)}, expected a number greater than 0`);
+  throw unexpected('--minutes', text, 'a number greater than 0');
 }
 
 /** @throws InputError if the scenario or its `hunt:` is invalid. */
-async function loadHunt(
-  file: string,
-  set: readonly string[],
-  shell: Shell,
-): Promise<{ base: HuntBase; system: System; text: string }> {
-  const source = await loadSource({ file, set }, shell);
+async function loadHunt(file: string, set: readonly string[], shell: Shell) {
+  const source = await loadSource(file, { set }, shell);
   const { plan, text } = source;
   const refused = refusedSource(source);
   if (refused !== null) throw refused;
-  const plain = plainScenario(text, { file, overrides: set });
-  if (!plain.ok) throw new InputError(formatProblems(plain.problems, text));
-  const base = huntBaseOf(plain.scenario as Plain, plan);
+  const base = huntBaseOf(plainSource(source), plan);
   const systems = await shell.systems();
   const mistakes = mistakesInFaults(base, text, { file, systems, overrides: set });
   if (mistakes.length > 0) throw new InputError(formatProblems(mistakes, text));

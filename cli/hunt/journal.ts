@@ -1,14 +1,14 @@
 /** The journal of a hunt. Its first line, the head, says what is run; each other line is the result of a seed. */
-import { mkdirSync, readdirSync, statSync } from 'node:fs';
+import { mkdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import packageJson from '../../package.json' with { type: 'json' };
 import type { SeedResult } from '../../sim/hunt/findings.ts';
 import { Journal, lineOf, readJournal } from '../cores/journal.ts';
-import { reasonOf } from '../files/reasons.ts';
+import { namesIn } from '../files/read.ts';
 import { writeNew } from '../files/write.ts';
-import { InputError } from '../shell/errors.ts';
-import { fromUser } from '../shell/from-user.ts';
+import { InputError, orNull, reasonOf } from '../shell/errors.ts';
 import type { Shell } from '../shell/shell.ts';
+import { fromUser } from '../shell/user.ts';
 
 const FORMAT = 1;
 const NAME = /^journal(-\d+)?\.ndjson$/;
@@ -61,14 +61,8 @@ function complete(head: JournalHead): JournalHead {
 }
 
 function newestFirst(place: string): readonly string[] {
-  try {
-    const age = (name: string) => -statSync(join(place, name)).mtimeMs;
-    return readdirSync(place)
-      .filter((name) => NAME.test(name))
-      .sort((a, b) => age(a) - age(b));
-  } catch {
-    return [];
-  }
+  const age = (name: string) => -statSync(join(place, name)).mtimeMs;
+  return orNull(() => namesIn(place, NAME).toSorted((a, b) => age(a) - age(b))) ?? [];
 }
 
 function differences(found: JournalHead, wanted: JournalHead): readonly string[] {

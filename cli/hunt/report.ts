@@ -1,13 +1,14 @@
-/** The result of a hunt: what it found, or what it tried. */
+/** A hunt in words: its progress, and what it found or tried. */
 import type { HuntBase } from '../../sim/hunt/swarm.ts';
 import { proposedFaults, type Varied, variedBy } from '../../sim/hunt/varied.ts';
 import { formatDuration, type System } from '../../sim/index.ts';
 import { counted, formatNumber } from '../../sim/report/format.ts';
 import { visible, visibleIn } from '../../sim/visible.ts';
-import { type Palette, paletteFor } from '../shell/colour.ts';
-import type { Shell } from '../shell/shell.ts';
-import { typed } from '../shell/typed.ts';
-import { hanging, paragraph, widthFor } from '../text/layout.ts';
+import type { HuntOptions } from '../commands/failures.ts';
+import { barLine } from '../shell/progress.ts';
+import { printJson, printLines, type Shell } from '../shell/shell.ts';
+import { typed } from '../shell/user.ts';
+import { hanging, type Layout, layoutFor, paragraph } from '../text/layout.ts';
 import type { KeptFinding, Results } from './results.ts';
 
 export interface Hunted {
@@ -18,45 +19,41 @@ export interface Hunted {
   readonly system: System;
 }
 
-export function print(
-  hunted: Hunted,
-  { tally, findings: kept }: Results,
-  { json, color }: { readonly json?: true | undefined; readonly color: boolean },
-  { out, env, systemsOption }: Shell,
-): void {
+/** `[############            ] 500 of 1,000 seeds, 33/s, 2 findings (17 times)`. */
+export function progressText({ seeds, tally }: Results, count: number, perMs: number, deaths: number): string {
+  const { times, findings } = tally;
+  const found =
+    findings.length === 0 ? 'nothing found' : `${counted(findings.length, 'finding')} (${counted(times, 'time')})`;
+  const died = deaths === 0 ? '' : `, ${counted(deaths, 'thread')} died and replaced`;
+  return `${barLine(seeds, count, 'seed', perMs)}, ${found}${died}`;
+}
+
+export function print(hunted: Hunted, { tally, findings: kept }: Results, options: HuntOptions, shell: Shell): void {
   const { file, count, base } = hunted;
   const { seeds, events, cutShort, couldFail } = tally;
   const varied = variedBy(base);
-  if (json === true) {
-    const findings = kept.map(({ firstSeed, times, failure, file: path }) => ({
-      firstSeed,
-      times,
-      ...failure,
-      file: path,
-    }));
-    const report = { file, asked: count, seeds, events, cutShort, couldFail, varied, findings };
-    out.write(`${JSON.stringify(report, null, 2)}\n`);
+  if (options.json === true) {
+    const findings = kept.map(({ firstSeed, times, failure, file }) => ({ firstSeed, times, ...failure, file }));
+    printJson(shell, { file, asked: count, seeds, events, cutShort, couldFail, varied, findings });
     return;
   }
-  const palette = paletteFor(out, color, env);
-  const width = widthFor(out);
-  const option = systemsOption();
+  const { palette, width } = layoutFor(shell, options.color);
+  const option = shell.systemsOption();
   const systems = option === undefined ? '' : ` --systems ${option}`;
-  const shrink = (path: string) => `${typed(env)} shrink ${path}${systems}`;
+  const shrink = (path: string) => `${typed(shell.env)} shrink ${path}${systems}`;
   const done = seeds === count ? counted(seeds, 'seed') : `${formatNumber(seeds)} of ${counted(count, 'seed')}`;
-  const lines = [
+  printLines(shell, [
     palette.heading(`${visible(file)}: ${done}, ${counted(events, 'event')}`),
     ...(cutShort === 0
       ? []
       : [palette.warning(`  ${counted(cutShort, 'run')} reached the limit on events (--events) and ended early`)]),
     ...(kept.length === 0
       ? [palette.good('  No run failed.')]
-      : visibleIn(kept).flatMap((finding) => findingLines(finding, shrink, palette, width))),
+      : visibleIn(kept).flatMap((finding) => findingLines(finding, shrink, { palette, width }))),
     ...paragraph(variedText(varied), 2, width),
     ...(kept.length > 0 || seeds === 0 ? [] : weaknessLines(couldFail, varied, hunted, width).map(palette.warning)),
     ...(seeds === count ? [] : [palette.dim('  The same command with --resume continues from here.')]),
-  ];
-  out.write(`${lines.join('\n')}\n`);
+  ]);
 }
 
 /** `The seeds differed in: random draws, latency (5ms to 50ms), workload (lookup).` */
@@ -112,8 +109,7 @@ function weaknessLines(
 function findingLines(
   { failure, firstSeed, times, file }: KeptFinding,
   shrink: (file: string) => string,
-  palette: Palette,
-  width: number,
+  { palette, width }: Layout,
 ): readonly string[] {
   const { property, message, us, kind } = failure;
   const when = kind === 'safety' ? `at ${formatDuration(us)}` : 'in the end';

@@ -9,11 +9,10 @@ import type { Failure } from '../../sim/hunt/failure.ts';
 import { type Finding, findingName, findingYaml, HuntTally, type SeedResult } from '../../sim/hunt/findings.ts';
 import { type HuntBase, scenarioForSeed } from '../../sim/hunt/swarm.ts';
 import type { System } from '../../sim/index.ts';
-import { reasonOf } from '../files/reasons.ts';
 import { writeNew } from '../files/write.ts';
-import { InputError } from '../shell/errors.ts';
-import { fromUser } from '../shell/from-user.ts';
+import { InputError, reasonOf } from '../shell/errors.ts';
 import type { Shell } from '../shell/shell.ts';
+import { fromUser } from '../shell/user.ts';
 import type { OpenJournal } from './journal.ts';
 
 /** A finding with its file; null if that could not be written. */

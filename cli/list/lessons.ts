@@ -1,18 +1,16 @@
 /** The lessons in a folder, for a list: the command that starts one, and a line for each. */
 
-import { readdirSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { bookmarksOf } from '../../sim/recording/recording.ts';
 import { capitalized } from '../../sim/report/format.ts';
 import { headOf } from '../../sim/scenario/head.ts';
 import { visible } from '../../sim/visible.ts';
+import { namesIn } from '../files/read.ts';
 import { loadRecording } from '../files/recording-file.ts';
-import type { Palette } from '../shell/colour.ts';
-import { fromUser } from '../shell/from-user.ts';
+import { orNull } from '../shell/errors.ts';
 import type { Shell } from '../shell/shell.ts';
-import { table } from '../text/layout.ts';
-
-const ENDING = '.recording';
+import { fromUser } from '../shell/user.ts';
+import { type Layout, table } from '../text/layout.ts';
 
 interface ListedLesson {
   readonly file: string;
@@ -22,47 +20,25 @@ interface ListedLesson {
 /** @param dir has the folder `lessons`. */
 export function lessonsIn(dir: string, env: Shell['env']): readonly ListedLesson[] {
   const folder = join(dir, 'lessons');
-  return filesIn(fromUser(folder, env)).flatMap((name) => {
+  return namesIn(fromUser(folder, env), /\.recording$/).flatMap((name) => {
     const file = join(folder, name);
-    const shows = lessonTitle(file, env);
-    return shows === null ? [] : [{ file, shows }];
+    const recording = orNull(() => loadRecording(file, env));
+    if (recording === null || bookmarksOf(recording).length === 0) return [];
+    return [{ file, shows: capitalized(headOf(recording.scenario.text).shows ?? '') }];
   });
 }
 
 export function lessonLines(
   lessons: readonly ListedLesson[],
-  palette: Palette,
-  width: number,
+  { palette, width }: Layout,
   program: string,
 ): readonly string[] {
   if (lessons.length === 0) return [];
-  const rows = lessons.map(({ file, shows }) => [visible(basename(file, ENDING)), visible(shows)]);
+  const rows = lessons.map(({ file, shows }) => [visible(basename(file, '.recording')), visible(shows)]);
   return [
     palette.heading('Lessons'),
     palette.dim(`  ${program} replay --lesson ${visible(lessons[0].file)}`),
     ...table(rows, ['left', 'left'], 2, width),
     '',
   ];
-}
-
-function filesIn(folder: string): readonly string[] {
-  try {
-    return readdirSync(folder)
-      .filter((name) => name.endsWith(ENDING))
-      .sort();
-  } catch {
-    return [];
-  }
-}
-
-/** Null if the file is not a lesson. */
-function lessonTitle(file: string, env: Shell['env']): string | null {
-  try {
-    const recording = loadRecording(file, env);
-    if (bookmarksOf(recording).length === 0) return null;
-    const shows = headOf(recording.scenario.text).shows ?? '';
-    return capitalized(shows);
-  } catch {
-    return null;
-  }
 }

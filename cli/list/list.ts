@@ -5,23 +5,16 @@ import type { System } from '../../sim/index.ts';
 import { capitalized } from '../../sim/report/format.ts';
 import { loadScenario } from '../../sim/scenario/load.ts';
 import { visibleIn } from '../../sim/visible.ts';
+import type { ListOptions } from '../commands/tools.ts';
 import { isFolder, readTextAt, studyIn } from '../files/read.ts';
-import { reasonOf } from '../files/reasons.ts';
 import { withDataFiles } from '../load/data-files.ts';
 import { inProject } from '../load/find.ts';
-import { type Palette, paletteFor } from '../shell/colour.ts';
-import { InputError } from '../shell/errors.ts';
+import { InputError, reasonOf } from '../shell/errors.ts';
 import { EXIT, type ExitCode } from '../shell/exit-code.ts';
-import { fromUser } from '../shell/from-user.ts';
-import type { Shell } from '../shell/shell.ts';
-import { typed } from '../shell/typed.ts';
-import { paragraph, widthFor } from '../text/layout.ts';
+import { printJson, type Shell } from '../shell/shell.ts';
+import { fromUser, typed } from '../shell/user.ts';
+import { type Layout, layoutFor, paragraph } from '../text/layout.ts';
 import { lessonLines, lessonsIn } from './lessons.ts';
-
-export interface ListOptions {
-  readonly json?: true | undefined;
-  readonly color: boolean;
-}
 
 export async function list(named: string | undefined, { json, color }: ListOptions, shell: Shell): Promise<ExitCode> {
   const { out, env } = shell;
@@ -31,18 +24,17 @@ export async function list(named: string | undefined, { json, color }: ListOptio
   const lessons = lessonsIn(dir, env);
   const entries = files.map((file) => entryOf(file, systems, env));
   if (json === true) {
-    out.write(`${JSON.stringify({ lessons, scenarios: entries }, null, 2)}\n`);
+    printJson(shell, { lessons, scenarios: entries });
     return EXIT.ok;
   }
-  const palette = paletteFor(out, color, env);
-  const width = widthFor(out);
-  for (const line of lessonLines(lessons, palette, width, typed(env))) out.write(`${line}\n`);
-  for (const entry of entries) out.write(`${entryText(visibleIn(entry), palette, width)}\n`);
+  const layout = layoutFor(shell, color);
+  for (const line of lessonLines(lessons, layout, typed(env))) out.write(`${line}\n`);
+  for (const entry of entries) out.write(`${entryText(visibleIn(entry), layout)}\n`);
   if (entries.length === 0) out.write(`There is no scenario (*.yaml) in ${dir}.\n`);
   return EXIT.ok;
 }
 
-interface Entry {
+interface ListedScenario {
   readonly file: string;
   readonly system: string | null;
   readonly shows: string;
@@ -64,12 +56,13 @@ function scenariosIn(dir: string, env: Shell['env']): readonly string[] {
   }
 }
 
-function entryOf(file: string, systems: ReadonlyMap<string, System>, env: Shell['env']): Entry {
+function entryOf(file: string, systems: ReadonlyMap<string, System>, env: Shell['env']): ListedScenario {
+  const invalid = (broken: string) => ({ file, system: null, shows: '', broken });
   let text: string;
   try {
     text = withDataFiles(readTextAt(fromUser(file, env)), file, [], env);
   } catch (error) {
-    return { file, system: null, shows: '', broken: reasonOf(error) };
+    return invalid(reasonOf(error));
   }
   const study = studyIn(text);
   if (study !== null) return { file, system: 'study', shows: study, broken: null };
@@ -80,15 +73,10 @@ function entryOf(file: string, systems: ReadonlyMap<string, System>, env: Shell[
   const count = loaded.problems.length;
   const more = count === 1 ? '' : ` (and ${count - 1} more)`;
   const what = first.found === null ? first.expected : `found ${first.found}`;
-  return {
-    file,
-    system: null,
-    shows: '',
-    broken: `${place}${first.path === '' ? '' : `${first.path}: `}${what}${more}`,
-  };
+  return invalid(`${place}${first.path === '' ? '' : `${first.path}: `}${what}${more}`);
 }
 
-function entryText({ file, system, shows, broken }: Entry, palette: Palette, width: number): string {
+function entryText({ file, system, shows, broken }: ListedScenario, { palette, width }: Layout): string {
   const head = palette.heading(file) + (system === null ? '' : palette.dim(` (${system})`));
   const body =
     broken === null

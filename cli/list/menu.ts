@@ -7,11 +7,9 @@ import { headOf } from '../../sim/scenario/head.ts';
 import { visible } from '../../sim/visible.ts';
 import { readTextAt } from '../files/read.ts';
 import { inProject } from '../load/find.ts';
-import { ask } from '../shell/ask.ts';
-import { type Palette, paletteFor } from '../shell/colour.ts';
-import { fromUser } from '../shell/from-user.ts';
 import type { Shell } from '../shell/shell.ts';
-import { typed } from '../shell/typed.ts';
+import { ask, type Palette, paletteFor } from '../shell/terminal.ts';
+import { fromUser, typed } from '../shell/user.ts';
 
 /** After a system's own demonstration, `originals/<system>`. */
 const SECOND: Readonly<Record<string, string>> = {
@@ -28,14 +26,14 @@ export interface Choice {
   readonly isLesson: boolean;
 }
 
-interface Entry extends Choice {
+interface MenuItem extends Choice {
   readonly name: string;
   readonly shows: string;
 }
 
 interface Group {
   readonly title: string;
-  readonly entries: readonly Entry[];
+  readonly entries: readonly MenuItem[];
 }
 
 /** Prints the menu. On a terminal, asks which one to start. @returns null for none. */
@@ -61,7 +59,7 @@ async function groupsOf({ env, systems }: Shell): Promise<readonly Group[]> {
     .filter(({ entries }) => entries.length > 0);
 }
 
-function entryOf(name: string, isLesson: boolean, env: Shell['env']): Entry | null {
+function entryOf(name: string, isLesson: boolean, env: Shell['env']): MenuItem | null {
   const file = inProject(name, env);
   const path = fromUser(file, env);
   if (!existsSync(path)) return null;

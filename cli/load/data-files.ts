@@ -5,10 +5,9 @@ import { withData } from '../../sim/scenario/data.ts';
 import { plainScenario } from '../../sim/scenario/load.ts';
 import { isPlainMap } from '../../sim/scenario/plain.ts';
 import { readBytes } from '../files/read.ts';
-import { reasonOf } from '../files/reasons.ts';
-import { InputError } from '../shell/errors.ts';
-import { fromUser } from '../shell/from-user.ts';
+import { InputError, reasonOf } from '../shell/errors.ts';
 import type { Shell } from '../shell/shell.ts';
+import { fromUser } from '../shell/user.ts';
 
 /**
  * Adds the contents of the files that a scenario names to its text. The loader reports a file that does

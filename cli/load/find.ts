@@ -3,9 +3,9 @@ import { existsSync, readdirSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import { nearestFew } from '../../sim/scenario/nearest.ts';
 import { InputError } from '../shell/errors.ts';
-import { fromUser } from '../shell/from-user.ts';
 import { PROJECT } from '../shell/modules.ts';
 import type { Shell } from '../shell/shell.ts';
+import { fromUser } from '../shell/user.ts';
 
 const FOLDER = join(PROJECT, 'scenarios');
 const ENDING = /\.ya?ml$/;

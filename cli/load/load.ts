@@ -1,36 +1,27 @@
 /** Makes a plan from the arguments of a command. */
 
 import { formatDuration, type Plan, parseDuration } from '../../sim/index.ts';
-import type { Problem } from '../../sim/scenario/load.ts';
+import type { Problem, Scenario } from '../../sim/scenario/load.ts';
 import { readScenario, studyIn } from '../files/read.ts';
-import { InputError } from '../shell/errors.ts';
+import { InputError, unexpected } from '../shell/errors.ts';
 import type { Shell } from '../shell/shell.ts';
-import { typed } from '../shell/typed.ts';
+import { typed } from '../shell/user.ts';
 import { scenarioNamed } from './find.ts';
 import { fitsInMemory } from './run-size.ts';
 
-export interface LoadRequest {
-  /** A path, or the name of one of the project's scenarios. */
-  readonly file: string;
+/** The options that change a scenario or its run. */
+export interface Edits {
   readonly seed?: string | undefined;
   /** Edits of the scenario, `path=value`. */
-  readonly set: readonly string[];
+  readonly set?: readonly string[] | undefined;
   readonly until?: string | undefined;
 }
 
-/** A scenario that can be run. */
-export interface Source {
+/** A scenario that can be run. Its file is named from the user's folder. */
+export interface Source extends Scenario {
   readonly plan: Plan;
-  readonly title: string;
-  /** What the scenario shows, as a sentence. */
-  readonly shows: string;
-  /** The comments at the head of the file. */
-  readonly head: string;
   /** `--seed`, if it was given. */
   readonly seed: string | undefined;
-  /** From the user's folder. */
-  readonly file: string;
-  readonly text: string;
   readonly overrides: readonly string[];
   readonly systemsOption: string | undefined;
   /** How the user starts Peerscope, for the commands of the report. */
@@ -57,8 +48,8 @@ const COMMANDS = [
   'help',
 ];
 
-/** @throws InputError with everything that is wrong. */
-export async function loadSource({ file: name, seed, set, until }: LoadRequest, shell: Shell): Promise<Source> {
+/** @param name a path, or the name of one of the project's scenarios. @throws InputError with everything that is wrong. */
+export async function loadSource(name: string, { seed, set = [], until }: Edits, shell: Shell): Promise<Source> {
   const file = scenarioNamed(name, shell.env);
   const written = readScenario(file, shell.env, COMMANDS);
   if (studyIn(written) !== null)
@@ -73,21 +64,9 @@ export async function loadSource({ file: name, seed, set, until }: LoadRequest, 
   const loaded = loadScenario(text, { ...options, ...(seed === undefined ? {} : { seed }) });
   if (!loaded.ok) throw new InputError(formatProblems(loaded.problems.map(withHint), text));
   const { plan, scenario } = loaded;
-  const { title, shows, head } = scenario;
   const limitUs = limitOf(until, plan.durationUs);
-  return {
-    plan,
-    title,
-    shows,
-    head,
-    seed,
-    file,
-    text,
-    overrides: set,
-    systemsOption: shell.systemsOption(),
-    program: typed(shell.env),
-    limitUs,
-  };
+  const program = typed(shell.env);
+  return { ...scenario, plan, seed, overrides: set, systemsOption: shell.systemsOption(), program, limitUs };
 }
 
 /** The user may have forgotten where the system is. */
@@ -100,11 +79,7 @@ function withHint(problem: Problem): Problem {
 export function limitOf(until: string | undefined, durationUs: number): number {
   if (until === undefined) return durationUs;
   const us = parseDuration(until);
-  if (us === null || us === 0) {
-    throw new InputError(
-      `--until: found ${JSON.stringify(until)}, expected a duration greater than 0, such as 2m or 1.5s`,
-    );
-  }
+  if (us === null || us === 0) throw unexpected('--until', until, 'a duration greater than 0, such as 2m or 1.5s');
   if (us <= durationUs) return us;
   throw new InputError(
     `--until: found ${until}, expected at most the scenario's duration, ${formatDuration(durationUs)}\n  hint: --set duration=${until} makes it longer`,

@@ -8,8 +8,8 @@ import { pathToFileURL } from 'node:url';
 import type { System } from '../../sim/index.ts';
 import { parsed } from '../cores/journal.ts';
 import { InputError } from '../shell/errors.ts';
-import { fromUser } from '../shell/from-user.ts';
 import type { Shell } from '../shell/shell.ts';
+import { fromUser } from '../shell/user.ts';
 
 type Systems = ReadonlyMap<string, System>;
 

@@ -2,25 +2,28 @@ import packageJson from '../../package.json' with { type: 'json' };
 import type { Plan } from '../../sim/index.ts';
 import type { Recording } from '../../sim/recording/recording.ts';
 import { formatProblems, loadScenario, type Scenario } from '../../sim/scenario/load.ts';
+import { loadRecording } from '../files/recording-file.ts';
 import { InputError } from '../shell/errors.ts';
 import type { Shell } from '../shell/shell.ts';
 
-/** The plan of a recording. @throws InputError if this version cannot read the scenario in it. */
-export async function planOfRecording(
-  recording: Recording,
+/** A recording that can be played. */
+export interface Recorded {
+  readonly file: string;
+  readonly recording: Recording;
+  readonly plan: Plan;
+  readonly scenario: Scenario;
+}
+
+/** @throws InputError if it is no recording, or if this version cannot read the scenario in it. */
+export async function loadRecorded(
   file: string,
   shell: Shell,
-): Promise<{ plan: Plan; title: string; scenario: Scenario }> {
+  recording = loadRecording(file, shell.env),
+): Promise<Recorded> {
   const { scenario, overrides, seed } = recording;
   const name = `${file} (the scenario in it, ${scenario.file})`;
-  const options = {
-    file: name,
-    systems: await shell.systems(),
-    overrides,
-    stored: true,
-    ...(seed === null ? {} : { seed }),
-  };
-  const loaded = loadScenario(scenario.text, options);
+  const options = { file: name, systems: await shell.systems(), overrides, stored: true };
+  const loaded = loadScenario(scenario.text, seed === null ? options : { ...options, seed });
   if (!loaded.ok) {
     const version = recording.engine === packageJson.version ? '' : ` of version ${recording.engine}`;
     throw new InputError(
@@ -28,6 +31,5 @@ export async function planOfRecording(
     );
   }
   // Only the messages above name the recording too.
-  const scenarioFile: Scenario = { ...loaded.scenario, file: scenario.file };
-  return { plan: loaded.plan, title: loaded.scenario.title, scenario: scenarioFile };
+  return { file, recording, plan: loaded.plan, scenario: { ...loaded.scenario, file: scenario.file } };
 }

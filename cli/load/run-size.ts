@@ -2,6 +2,7 @@ import { getHeapStatistics, setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { type Plan, Simulation } from '../../sim/index.ts';
 import type { SizeCheck } from '../../sim/scenario/load.ts';
+import { orNull } from '../shell/errors.ts';
 
 import { hintFor, limitBytes, sizeText } from '../shell/memory.ts';
 
@@ -18,7 +19,8 @@ export const fitsInMemory: SizeCheck = (nodes, planWith) => {
   const limit = limitBytes();
   if (nodes <= LARGER || nodes * PLENTY_BYTES < limit) return null;
   // The first start also compiles code and fills caches.
-  const [, small, larger] = [SMALL, SMALL, LARGER].map((size) => bytesAtStart(() => planWith(size)));
+  // If one throws, the real run has the same mistake, and reports it.
+  const [, small, larger] = [SMALL, SMALL, LARGER].map((size) => orNull(() => bytesAtStart(planWith(size))));
   if (small === null || larger === null) return null;
   const needed = (nodes * (larger - small)) / (LARGER - SMALL);
   if (needed <= limit) return null;
@@ -29,16 +31,10 @@ export const fitsInMemory: SizeCheck = (nodes, planWith) => {
 };
 
 /** All memory in use while a run has just started; null if it cannot start. */
-function bytesAtStart(load: () => Plan | null): number | null {
-  try {
-    const plan = load();
-    const simulation = plan === null ? null : new Simulation(plan);
-    const bytes = bytesInUse();
-    return simulation?.breakdown === null ? bytes : null;
-  } catch {
-    // If the real run has the same mistake, it reports it.
-    return null;
-  }
+function bytesAtStart(plan: Plan | null): number | null {
+  const simulation = plan === null ? null : new Simulation(plan);
+  const bytes = bytesInUse();
+  return simulation?.breakdown === null ? bytes : null;
 }
 
 /** Without garbage. */

@@ -1,18 +1,16 @@
 /** `new`: writes a project from `docs/examples`, for a protocol of one's own. */
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
-import { reasonOf } from '../files/reasons.ts';
-import { InputError } from '../shell/errors.ts';
+import type { NewOptions } from '../commands/tools.ts';
+import { InputError, reasonOf } from '../shell/errors.ts';
 import { EXIT, type ExitCode } from '../shell/exit-code.ts';
-import { fromUser } from '../shell/from-user.ts';
 import { isClone, PROJECT } from '../shell/modules.ts';
 import type { Shell } from '../shell/shell.ts';
+import { fromUser } from '../shell/user.ts';
 import { pack } from './pack.ts';
 
+/** Each example has `<name>.ts` with its system, and `<name>.yaml`. */
 const FOLDER = join(PROJECT, 'docs/examples');
-
-/** Each has `<name>.ts` with its system, and `<name>.yaml`. */
-export type Example = 'ping' | 'kademlia';
 
 /** Version 5 cannot report a failed test on Node 20. */
 const VITEST = '^4.1.12';
@@ -30,7 +28,7 @@ const TYPES = {
   },
 };
 
-export function newProject(named: string, example: Example, { out, err, env }: Shell): ExitCode {
+export function newProject(named: string, { example }: NewOptions, { out, err, env }: Shell): ExitCode {
   const folder = fromUser(named, env);
   try {
     mkdirSync(folder, { recursive: true });
@@ -52,7 +50,7 @@ export function newProject(named: string, example: Example, { out, err, env }: S
 
 const jsonText = (value: object) => `${JSON.stringify(value, null, 2)}\n`;
 
-function manifestFor(name: string, example: Example, source: string) {
+function manifestFor(name: string, example: string, source: string) {
   return {
     name: name.toLowerCase().replace(/[^a-z0-9-]+/g, '-'),
     private: true,

@@ -4,6 +4,7 @@
  * script, style and engine.
  */
 import { createHash } from 'node:crypto';
+import packageJson from '../../package.json' with { type: 'json' };
 import type { RunData } from '../../web/run-data.ts';
 import type { Bundle } from './bundle.ts';
 
@@ -30,6 +31,12 @@ ${run === null ? '' : dataOf(run)}
 /** Where React draws. */
 export const ROOT = `<div id="root"></div>
 <noscript>This page runs a simulation, and needs JavaScript.</noscript>`;
+
+/** A run for a page. By default it is the scenario as it is, and opens at its start. */
+export function runData(scenario: RunData['scenario'], more: Partial<RunData>): RunData {
+  const plain = { seed: null, overrides: [], recording: null, event: null, fingerprint: null };
+  return { engine: packageJson.version, scenario, ...plain, ...more };
+}
 
 /** Data for the page's script. */
 export function dataOf(data: unknown, id = 'run'): string {

@@ -3,7 +3,7 @@ import { setTimeout } from 'node:timers/promises';
 import type { QueueEvents } from 'bullmq';
 import type { RunResult, RunTask } from '../../sim/study/run.ts';
 import type { Shell } from '../shell/shell.ts';
-import { typed } from '../shell/typed.ts';
+import { typed } from '../shell/user.ts';
 import type { RunPool } from '../study/runs.ts';
 import { queueFor, registerCode } from './codes.ts';
 import { closed, type QueueServer, type TextQueue, within } from './server.ts';

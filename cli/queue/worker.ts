@@ -1,11 +1,11 @@
 /** `worker`: makes runs for the studies of a queue, until it is stopped. */
-import { availableParallelism } from 'node:os';
 import { setTimeout } from 'node:timers/promises';
 import type { Job } from 'bullmq';
 import { counted } from '../../sim/report/format.ts';
-import { brokenResult, type RunResult, type RunTask } from '../../sim/study/run.ts';
-import { wholeNumber } from '../commands/numbers.ts';
+import { brokenResult } from '../../sim/study/run.ts';
+import type { WorkerOptions } from '../commands/studies.ts';
 import { codeHash } from '../cores/code-hash.ts';
+import { threadCount } from '../cores/pool.ts';
 import { ownModule } from '../load/own-systems.ts';
 import { InputError } from '../shell/errors.ts';
 import { type ExitCode, exitAfter } from '../shell/exit-code.ts';
@@ -22,13 +22,8 @@ const TRIES = 3;
 /** If the server has lost a scenario, it gets it again after some seconds. */
 const LOST_MS = 2_000;
 
-export interface WorkerOptions {
-  readonly workers?: string | undefined;
-  readonly quiet?: true | undefined;
-}
-
 export async function worker(address: string, options: WorkerOptions, shell: Shell): Promise<ExitCode> {
-  const workers = options.workers === undefined ? availableParallelism() : wholeNumber('--workers', options.workers, 1);
+  const workers = threadCount(options.workers);
   const [server, code] = await Promise.all([QueueServer.connect(address, shell), codeHash(ownModule(shell))]);
   const other = await otherCode(code, server);
   if (other !== null)
@@ -47,7 +42,8 @@ export async function worker(address: string, options: WorkerOptions, shell: She
     // The study will add its scenario again.
     if (source === null) await setTimeout(LOST_MS, undefined, { ref: false });
     const make = () => (source === null ? null : threads.one({ text: source, task }));
-    const result = job.stalledCounter < TRIES ? await make() : fatal(task);
+    const result =
+      job.stalledCounter < TRIES ? await make() : brokenResult(task, `${TRIES} workers died with this run`);
     if (result === null) {
       // Or this worker stops: another one gets the run at once.
       await job.moveToWait(token);
@@ -60,15 +56,9 @@ export async function worker(address: string, options: WorkerOptions, shell: She
   const queue = server.worker(queueFor(code), run, workers);
   await server.refusing(() => queue.waitUntilReady());
   shell.err.write(`Waits for runs at ${server.name}, with ${counted(workers, 'thread')}. Ctrl-C ends it.\n`);
-  const signal = await new Promise<EndSignal>((resolve) => {
-    shell.onSignal(resolve);
-  });
+  const signal = await new Promise<EndSignal>((resolve) => shell.onSignal(resolve));
   await threads.close();
   await Promise.all([closed(queue), texts.close()]);
   line.leave(text());
   return exitAfter(signal);
-}
-
-function fatal(task: RunTask): RunResult {
-  return brokenResult(task, `${TRIES} workers died with this run`);
 }

@@ -8,13 +8,12 @@ import { formatDuration } from '../../sim/index.ts';
 import { bookmarksOf, injectionsOf, type Recording } from '../../sim/recording/recording.ts';
 import { Replay } from '../../sim/recording/replay.ts';
 import { visible } from '../../sim/visible.ts';
-import { loadRecording } from '../files/recording-file.ts';
-import { planOfRecording } from '../load/recorded.ts';
+import { loadRecorded } from '../load/recorded.ts';
 import { guarded } from '../run/drive.ts';
 import { InputError } from '../shell/errors.ts';
 import { EXIT, type ExitCode } from '../shell/exit-code.ts';
-import { fromUser } from '../shell/from-user.ts';
 import type { Shell } from '../shell/shell.ts';
+import { fromUser } from '../shell/user.ts';
 
 const SLICE = 20_000;
 
@@ -32,8 +31,7 @@ export async function replayFolder(folder: string, shell: Shell): Promise<ExitCo
 
 async function checked(file: string, shell: Shell): Promise<{ readonly code: ExitCode; readonly text: string }> {
   try {
-    const recording = loadRecording(file, shell.env);
-    const { plan } = await planOfRecording(recording, file, shell);
+    const { recording, plan } = await loadRecorded(file, shell);
     const played = guarded({ seed: plan.seed }, file, () => new Replay(recording, plan));
     while (!played.finished) {
       played.play(SLICE);

@@ -16,20 +16,17 @@ import { Replay } from '../../sim/recording/replay.ts';
 import { capitalized, counted } from '../../sim/report/format.ts';
 import { readableState, textContextOf } from '../../sim/steps/words.ts';
 import { visible, visibleIn, visibleText } from '../../sim/visible.ts';
-import type { Palette } from '../shell/colour.ts';
 import type { Shell } from '../shell/shell.ts';
 import { flowWithin } from '../text/flow.ts';
-import { hanging, paragraph } from '../text/layout.ts';
+import { hanging, type Layout, paragraph } from '../text/layout.ts';
 
 export interface Keys {
   /** Shows the prompt and waits for a line; null at the end of the input. */
   ask(prompt: string): Promise<string | null>;
 }
 
-export interface LessonPage {
+export interface LessonPage extends Layout {
   readonly write: (text: string) => void;
-  readonly palette: Palette;
-  readonly width: number;
 }
 
 /** @returns the replay at the point where the lesson ended: at its end, a divergence, or a quit. */
@@ -70,11 +67,10 @@ export async function playLesson(
 /** Plays the run from stop to stop. */
 class LessonRun {
   readonly replay: Replay;
-  private readonly highlights: Highlights;
+  private readonly highlights = new Highlights();
   private stop = -1;
 
   constructor(recording: Recording, plan: Plan) {
-    this.highlights = new Highlights();
     this.replay = new Replay(recording, plan, this.highlights);
     // The first starts and checks are no news.
     this.highlights.take();
@@ -159,12 +155,8 @@ function actionOf(answer: string | null, { stop }: LessonState): LessonAction | 
     : { kind: 'next' };
 }
 
-export interface OpenKeys extends Keys {
-  close(): void;
-}
-
 /** Reads from the terminal. Without one, the lesson plays without waiting. */
-export function keysOf({ out }: Pick<Shell, 'out'>): OpenKeys {
+export function keysOf({ out }: Pick<Shell, 'out'>): Keys & { close(): void } {
   if (process.stdin.isTTY !== true || !out.isTerminal) return { ask: async () => '', close: () => {} };
   const lines = createInterface({ input: process.stdin, output: process.stdout });
   return {

@@ -1,45 +1,36 @@
-/** The options of `replay`, and the text of its result. */
+/** The result of a replay in words. */
 import packageJson from '../../package.json' with { type: 'json' };
 import { formatDuration } from '../../sim/index.ts';
-import { bookmarksOf, injectionsOf, type Recording } from '../../sim/recording/recording.ts';
+import { bookmarksOf, injectionsOf } from '../../sim/recording/recording.ts';
 import { divergenceLines, type Replay } from '../../sim/recording/replay.ts';
 import { capitalized, counted, formatNumber } from '../../sim/report/format.ts';
 import { textContextOf } from '../../sim/steps/words.ts';
 import { visible, visibleText } from '../../sim/visible.ts';
-import type { DashboardFlags } from '../../tui/index.ts';
-import { paletteFor } from '../shell/colour.ts';
+import type { ReplayOptions } from '../commands/running.ts';
+import type { Recorded } from '../load/recorded.ts';
+import { EXIT, type ExitCode } from '../shell/exit-code.ts';
 import type { Shell } from '../shell/shell.ts';
-import { hanging, widthFor } from '../text/layout.ts';
+import { hanging, layoutFor } from '../text/layout.ts';
 
-export interface ReplayOptions extends Omit<DashboardFlags, 'script'> {
-  readonly lesson?: true | undefined;
-  readonly rewrite?: true | undefined;
-  readonly json?: true | undefined;
-  readonly quiet?: true | undefined;
-  readonly tui: boolean;
-  /** A file for a recording of the session. */
-  readonly record?: string | undefined;
-  readonly force?: true | undefined;
-  /** A file of keys. */
-  readonly keys?: string | undefined;
-  readonly color: boolean;
-}
-
-export function reportDivergence(file: string, { divergence, recording, simulation }: Replay, { err }: Shell): void {
-  if (divergence === null) return;
+/** Also reports where the run differs, if it does. */
+export function exitOfReplay(file: string, { divergence, recording, simulation }: Replay, { err }: Shell): ExitCode {
+  if (divergence === null) return EXIT.ok;
   const lines = divergenceLines(divergence, recording, packageJson.version, textContextOf(simulation));
   err.write(visibleText(`${file}: the run differs from what was recorded\n${lines.join('\n')}\n`));
+  return EXIT.diverged;
 }
 
-export function sameText(
-  recording: Recording,
-  title: string,
+export function stoppedLine(file: string, { simulation }: Replay): string {
+  return `${visible(file)}: stopped at event ${simulation.events}; the same run so far`;
+}
+
+export function sameLines(
+  { recording, scenario }: Recorded,
   { simulation }: Replay,
-  options: Pick<ReplayOptions, 'color'>,
+  { color }: ReplayOptions,
   shell: Shell,
-): string {
-  const palette = paletteFor(shell.out, options.color, shell.env);
-  const width = widthFor(shell.out);
+): readonly string[] {
+  const { palette, width } = layoutFor(shell, color);
   const { ended, trail, engine } = recording;
   const edits = recording.overrides.filter((override) => override !== `version=${engine}`);
   const parts = [
@@ -51,26 +42,22 @@ export function sameText(
     counted(bookmarksOf(recording).length, 'bookmark'),
     ended.how,
   ];
-  const moments = recording.moments.flatMap((moment) =>
-    hanging(
-      `${formatDuration(moment.us)}  `,
-      visible(moment.kind === 'injection' ? moment.label : `[${moment.title}]`),
-      2,
-      width,
-    ),
-  );
+  const moments = recording.moments.flatMap((moment) => {
+    const text = moment.kind === 'injection' ? moment.label : `[${moment.title}]`;
+    return hanging(`${formatDuration(moment.us)}  `, visible(text), 2, width);
+  });
   const checks = trail.checks.length + recording.moments.length + 1;
   const corrected = Object.entries(simulation.ended.corrected).map(
     ([change, count]) => `${formatNumber(count)} ${change}`,
   );
   const same = `The same run: ${counted(simulation.events, 'event')} to ${formatDuration(simulation.nowUs)}, fingerprint ${simulation.fingerprint}, ${counted(checks, 'check')}.`;
   return [
-    palette.heading(visibleText(capitalized(title))),
+    palette.heading(visibleText(capitalized(scenario.title))),
     ...hanging('', visible(parts.join(', ')), 0, width),
     ...moments,
     palette.good(same),
     ...(corrected.length === 0
       ? []
       : hanging('', `Verdicts that earlier versions gave otherwise: ${corrected.join(', ')}.`, 0, width)),
-  ].join('\n');
+  ];
 }

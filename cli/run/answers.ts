@@ -2,13 +2,10 @@
 import type { Plan, Simulation } from '../../sim/index.ts';
 import type { TranscriptChoice } from '../../sim/report/transcript.ts';
 import { nearestName } from '../../sim/scenario/nearest.ts';
-import { InputError } from '../shell/errors.ts';
+import type { RunOptions } from '../commands/running.ts';
+import { unexpected } from '../shell/errors.ts';
 
-export interface AnswerOptions {
-  readonly answers?: TranscriptChoice['answers'] | undefined;
-  /** Names with commas between them. */
-  readonly who?: string | undefined;
-}
+type AnswerOptions = Pick<RunOptions, 'answers' | 'who'>;
 
 /** With `--who`, all answers are wanted. */
 export function answersChosen({ answers, who }: AnswerOptions): TranscriptChoice {
@@ -27,9 +24,7 @@ export function checkNames(options: AnswerOptions, { world, plan, nowUs }: Simul
     const names = Array.from({ length: world.size }, (_, address) => world.process(address).name);
     const similar = nearestName(name, names);
     const hint = similar === null ? '' : `\n  hint: did you mean ${similar}?`;
-    throw new InputError(
-      `--who: found ${JSON.stringify(name)}, expected the name of a process, such as ${names[0]}${hint}`,
-    );
+    throw unexpected('--who', name, `the name of a process, such as ${names[0]}${hint}`);
   }
 }
 

@@ -7,21 +7,12 @@ import { formatDuration } from '../../sim/index.ts';
 import { bookmarksOf, injectionsOf, type Origin } from '../../sim/recording/recording.ts';
 import { counted } from '../../sim/report/format.ts';
 import { visibleText } from '../../sim/visible.ts';
-import type { Incomplete } from '../files/incomplete.ts';
 import { type Outputs, placeOf } from '../files/outputs.ts';
-import { reasonNotWritten } from '../files/reasons.ts';
 import { RecordingFile } from '../files/recording-file.ts';
 import { writeTo } from '../files/write.ts';
-import { InputError } from '../shell/errors.ts';
+import { InputError, reasonNotWritten, trying } from '../shell/errors.ts';
 import type { Shell } from '../shell/shell.ts';
-import { typed } from '../shell/typed.ts';
-
-export interface DashboardFiles {
-  readonly recordings: RecordingFiles;
-  readonly save: SaveFile;
-  /** The recordings that could not be written completely. */
-  readonly incomplete: () => readonly Incomplete[];
-}
+import { typed } from '../shell/user.ts';
 
 /** @param record the file of `--record`; the user has agreed to replace it if it exists. */
 export function dashboardFiles(
@@ -30,35 +21,31 @@ export function dashboardFiles(
   replay: RecordingFiles['replay'],
   outputs: Outputs,
   shell: Shell,
-): DashboardFiles {
+) {
   const files: RecordingFile[] = [];
-  return {
-    recordings: {
-      origin: { engine: packageJson.version, ...origin },
-      open(path, mayReplace) {
-        const place = outputs.placeFor(path, 'recording');
-        if (place.holds === 'file' && !mayReplace) return null;
-        outputs.keep(place, 'recording');
-        const file = new RecordingFile(place, shell);
-        files.push(file);
-        return file;
-      },
-      exists: (path) => placeOf(path, shell.env).holds !== 'nothing',
-      record: record ?? null,
-      replay,
+  const recordings: RecordingFiles = {
+    origin: { engine: packageJson.version, ...origin },
+    open(path, mayReplace) {
+      const place = outputs.placeFor(path, 'recording');
+      if (place.holds === 'file' && !mayReplace) return null;
+      outputs.keep(place, 'recording');
+      const file = new RecordingFile(place, shell);
+      files.push(file);
+      return file;
     },
-    save(path, text, mayReplace) {
-      const place = outputs.placeFor(path, 'saved branch');
-      if (place.holds === 'file' && !mayReplace) return false;
-      try {
-        writeTo(place, text);
-      } catch (error) {
-        throw new InputError(`${path}: ${reasonNotWritten(error)}`);
-      }
-      return true;
-    },
-    incomplete: () => files.flatMap(({ incomplete }) => incomplete ?? []),
+    exists: (path) => placeOf(path, shell.env).holds !== 'nothing',
+    record: record ?? null,
+    replay,
   };
+  const save: SaveFile = (path, text, mayReplace) => {
+    const place = outputs.placeFor(path, 'saved branch');
+    if (place.holds === 'file' && !mayReplace) return false;
+    trying(path, () => writeTo(place, text), reasonNotWritten);
+    return true;
+  };
+  /** The recordings that could not be written completely. */
+  const incomplete = () => files.flatMap((file) => file.incomplete ?? []);
+  return { recordings, save, incomplete };
 }
 
 /** Prints what was recorded. @throws its problem, except a file error: the report has those. */

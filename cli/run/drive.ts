@@ -3,7 +3,7 @@ import { type ProtocolTypes, SetupError, type Simulation, SimulationError } from
 import type { Recorder } from '../../sim/recording/recorder.ts';
 import { Defect, refusal } from '../shell/errors.ts';
 import type { Reached } from '../shell/progress.ts';
-import type { EndSignal, Shell } from '../shell/shell.ts';
+import { type EndSignal, listening, type Shell } from '../shell/shell.ts';
 
 export interface Drive {
   /** Virtual time to stop at. */
@@ -25,39 +25,27 @@ export async function drive<P extends ProtocolTypes>(
   { limitUs, onTick, file, player = null }: Drive,
   shell: Shell,
 ): Promise<EndSignal | null> {
-  let signal: EndSignal | null = null;
-  const stopListening = shell.onSignal((received) => {
-    signal = received;
-  });
   const play = (batch: number) => (player === null ? simulation.runUntil(limitUs, batch) : player.play(limitUs, batch));
-  try {
-    let batch = 1_000;
-    for (;;) {
+  let isOver = false;
+  const signal = await listening(shell, async (goesOn) => {
+    for (let batch = 1_000; ; ) {
       const startedMs = shell.nowMs();
-      const isOver = guarded(simulation, file, () => play(batch)) < batch;
+      isOver = guarded(simulation, file, () => play(batch)) < batch;
       await shell.turn();
-      if (isOver || signal !== null) return isOver ? null : signal;
+      if (isOver || !goesOn()) return;
       onTick(simulation);
       const tookMs = shell.nowMs() - startedMs;
       batch = Math.min(LARGEST_BATCH, Math.max(1, Math.round(batch * Math.min(4, BATCH_MS / Math.max(tookMs, 1)))));
     }
-  } finally {
-    stopListening();
-  }
+  });
+  return isOver ? null : signal;
 }
 
 /** Calls each part until it returns false, one after the other. Returns the signal that stopped it, or null. */
-export async function playAll(parts: readonly (() => boolean)[], shell: Shell): Promise<EndSignal | null> {
-  let signal: EndSignal | null = null;
-  const stopListening = shell.onSignal((received) => {
-    signal = received;
+export function playAll(parts: readonly (() => boolean)[], shell: Shell): Promise<EndSignal | null> {
+  return listening(shell, async (goesOn) => {
+    for (const part of parts) while (goesOn() && part()) await shell.turn();
   });
-  try {
-    for (const part of parts) while (signal === null && part()) await shell.turn();
-    return signal;
-  } finally {
-    stopListening();
-  }
 }
 
 /** Does something with the run. Errors become an InputError, or a Defect that says where it was. */

@@ -2,68 +2,44 @@
 
 import packageJson from '../../package.json' with { type: 'json' };
 import { Simulation, type SimulationOptions } from '../../sim/index.ts';
-import type { Recorder } from '../../sim/recording/recorder.ts';
 import type { HowEnded } from '../../sim/recording/recording.ts';
 import type { About, Report } from '../../sim/report/report.ts';
 import { SHORT_RUN } from '../../sim/report/transcript.ts';
 import { StepRecorder } from '../../sim/steps/recorder.ts';
 import type { TraceLine } from '../../sim/trace/lines.ts';
 import type { TraceWriter } from '../../sim/trace/writer.ts';
+import type { RunOptions } from '../commands/running.ts';
 import { type Incomplete, incompleteLines } from '../files/incomplete.ts';
 import { LineFile } from '../files/line-file.ts';
 import { type OutputPlace, Outputs } from '../files/outputs.ts';
-import { reasonNotWritten } from '../files/reasons.ts';
-import { writeTo } from '../files/write.ts';
+import { writeOutput } from '../files/write.ts';
 import type { Source } from '../load/load.ts';
 import { ownModule } from '../load/own-systems.ts';
-import { paletteFor } from '../shell/colour.ts';
-import { Defect, InputError } from '../shell/errors.ts';
+import { Defect } from '../shell/errors.ts';
 import { EXIT, type ExitCode, exitAfter, exitFor } from '../shell/exit-code.ts';
 import { Progress } from '../shell/progress.ts';
-import type { EndSignal, Shell } from '../shell/shell.ts';
-import { widthFor } from '../text/layout.ts';
-import { type AnswerOptions, answersChosen, checkNames } from './answers.ts';
+import { printJson, printLines, type Shell } from '../shell/shell.ts';
+import { layoutFor } from '../text/layout.ts';
+import { answersChosen, checkNames } from './answers.ts';
 import { drive, guarded } from './drive.ts';
 import { NoteLog } from './log.ts';
 
-export interface HeadlessOptions extends AnswerOptions {
-  readonly trace?: string | undefined;
-  readonly record?: string | undefined;
-  readonly page?: string | undefined;
-  readonly histogram?: string | undefined;
-  readonly requests?: string | undefined;
-  readonly gauges?: string | undefined;
-  /** Replaces files without asking. */
-  readonly force?: true | undefined;
-  /** Prints the notes of these processes (`W,Z`), or of all. */
-  readonly log?: string | true | undefined;
-  readonly json?: true | undefined;
-  readonly quiet?: true | undefined;
-  readonly details?: true | undefined;
-  readonly definitions?: true | undefined;
-  readonly color: boolean;
-}
-
-export async function headless(source: Source, options: HeadlessOptions, shell: Shell): Promise<ExitCode> {
+export async function headless(source: Source, options: RunOptions, shell: Shell): Promise<ExitCode> {
   const outputs = new Outputs({ 'the scenario itself': source.file }, options, shell);
   const tracePlace = await outputs.settle('--trace', options.trace, 'trace');
   const recordPlace = await outputs.settle('--record', options.record, 'recording');
   const pagePlace = await outputs.settle('--page', options.page, 'page');
-  const tables = [
-    ['--histogram', await outputs.settle('--histogram', options.histogram, 'table of histograms')],
-    ['--requests', await outputs.settle('--requests', options.requests, 'table of requests')],
-    ['--gauges', await outputs.settle('--gauges', options.gauges, 'table of gauges')],
-  ] as const;
+  const tables = {
+    histogram: await outputs.settle('--histogram', options.histogram, 'table of histograms'),
+    requests: await outputs.settle('--requests', options.requests, 'table of requests'),
+    gauges: await outputs.settle('--gauges', options.gauges, 'table of gauges'),
+  };
   const trace = tracePlace === null ? null : await openTrace(tracePlace, source);
   const log = options.log === undefined ? undefined : new NoteLog(options.log, shell);
   const readers = [trace?.writer, log].filter((reader) => reader !== undefined);
-  const { simulation, signal, recording } = await play(
-    source,
-    options,
-    recordPlace,
-    readers.length === 0 ? null : new StepRecorder(...readers),
-    shell,
-  ).catch((error: unknown) => {
+  const observer = readers.length === 0 ? null : new StepRecorder(...readers);
+  const played = play(source, options, recordPlace, observer, shell);
+  const { simulation, signal, recording } = await played.catch((error: unknown) => {
     // The last line shows the event that threw.
     trace?.writer.flush();
     trace?.file.close();
@@ -77,7 +53,8 @@ export async function headless(source: Source, options: HeadlessOptions, shell: 
   const cutShort = signal === null ? 'stopped' : 'interrupted';
   const about: About = { ...source, title: source.shows, cutShort, transcript: answersChosen(options) };
   const report = guarded(simulation, source.file, () => reportOf(simulation, about));
-  for (const [option, place] of tables) if (place !== null) await writeTable(option, place, report, simulation);
+  for (const [table, place] of Object.entries(tables))
+    if (place !== null) writeOutput(`--${table}`, place, await tableText(table, report, simulation));
   if (options.log !== undefined) shell.out.write('\n');
   await print(report, incomplete, options, shell);
   // The page repeats the run in the browser, so it is whole also after Ctrl-C.
@@ -90,44 +67,31 @@ export async function headless(source: Source, options: HeadlessOptions, shell: 
   return exitFor(report.result);
 }
 
-type Table = '--histogram' | '--requests' | '--gauges';
-
-async function writeTable(option: Table, place: OutputPlace, report: Report, simulation: Simulation): Promise<void> {
-  const [{ csvText }, { histogramRows }, { gaugeRows, requestRows }] = await Promise.all([
-    import('../../sim/report/csv.ts'),
-    import('../../sim/report/histogram-table.ts'),
-    import('../../sim/report/tables.ts'),
-  ]);
-  const rows = {
-    '--histogram': () => histogramRows(report),
-    '--requests': () => requestRows(simulation),
-    '--gauges': () => gaugeRows(report.series),
-  }[option]();
-  try {
-    writeTo(place, csvText(rows));
-  } catch (error) {
-    throw new InputError(`${option}: ${place.path} cannot be written: ${reasonNotWritten(error)}`);
-  }
+async function tableText(table: string, report: Report, simulation: Simulation): Promise<string> {
+  const { csvText } = await import('../../sim/report/csv.ts');
+  const { histogramRows } = await import('../../sim/report/histogram-table.ts');
+  const { gaugeRows, requestRows } = await import('../../sim/report/tables.ts');
+  if (table === 'histogram') return csvText(histogramRows(report));
+  return csvText(table === 'requests' ? requestRows(simulation) : gaugeRows(report.series));
 }
 
 async function play(
   source: Source,
-  options: HeadlessOptions,
+  options: RunOptions,
   recordPlace: OutputPlace | null,
   observer: StepRecorder | null,
   shell: Shell,
-): Promise<{ simulation: Simulation; signal: EndSignal | null; recording: RecordingSession | null }> {
+) {
   const { plan, file, limitUs } = source;
   // Progress would write over the log.
   const isQuiet = options.quiet === true || options.log !== undefined;
   const progress = isQuiet ? null : new Progress(shell, limitUs);
-  let session: RecordingSession | null = null;
   try {
     const kept = keptFor(options, ownModule(shell) !== null);
     shell.beforeRun?.(plan);
     const simulation = guarded({ seed: plan.seed }, file, () => new Simulation(plan, { observer, ...kept }));
     checkNames(options, simulation);
-    session = recordPlace === null ? null : await openRecording(recordPlace, source, simulation, shell);
+    const session = recordPlace === null ? null : await openRecording(recordPlace, source, simulation, shell);
     const onTick = () => {
       progress?.tick(simulation);
       session?.tick();
@@ -135,7 +99,7 @@ async function play(
     const signal = await drive(simulation, { limitUs, onTick, file, player: session?.recorder ?? null }, shell);
     progress?.finish(simulation);
     session?.end(signal === null ? (simulation.finished ? 'complete' : 'stopped') : 'interrupted');
-    return { simulation, signal, recording: session };
+    return { simulation, signal, recording: session?.file };
   } catch (error) {
     progress?.clear();
     if (error instanceof Defect) throw await withCommand(error, source);
@@ -147,7 +111,7 @@ async function play(
  * A run computes and keeps only what its report and tables will show.
  * @param hasOwnSystems their gauges may break a rule, and their checks may read old operations.
  */
-function keptFor(options: HeadlessOptions, hasOwnSystems: boolean): SimulationOptions {
+function keptFor(options: RunOptions, hasOwnSystems: boolean): SimulationOptions {
   const gauges =
     hasOwnSystems || (options.json ?? options.details ?? options.definitions ?? options.gauges) !== undefined;
   if (answersChosen(options).answers === 'all' || options.requests !== undefined)
@@ -155,23 +119,9 @@ function keptFor(options: HeadlessOptions, hasOwnSystems: boolean): SimulationOp
   return hasOwnSystems ? {} : { gauges, keepFirst: SHORT_RUN };
 }
 
-interface RecordingSession {
-  readonly recorder: Recorder;
-  tick(): void;
-  end(how: HowEnded): void;
-  readonly incomplete: Incomplete | null;
-}
-
-async function openRecording(
-  place: OutputPlace,
-  source: Source,
-  simulation: Simulation,
-  shell: Shell,
-): Promise<RecordingSession> {
-  const [{ Recorder }, { RecordingFile }] = await Promise.all([
-    import('../../sim/recording/recorder.ts'),
-    import('../files/recording-file.ts'),
-  ]);
+async function openRecording(place: OutputPlace, source: Source, simulation: Simulation, shell: Shell) {
+  const { Recorder } = await import('../../sim/recording/recorder.ts');
+  const { RecordingFile } = await import('../files/recording-file.ts');
   const { file, text, overrides } = source;
   const { seed } = simulation.plan;
   const recorder = new Recorder(simulation, { engine: packageJson.version, scenario: { file, text }, seed, overrides });
@@ -181,10 +131,8 @@ async function openRecording(
   return {
     recorder,
     tick: () => recordingFile.writeNowAndThen(() => recorder.recording('unfinished')),
-    end: (how) => recordingFile.attempt(recorder.recording(how)),
-    get incomplete() {
-      return recordingFile.incomplete;
-    },
+    end: (how: HowEnded) => recordingFile.attempt(recorder.recording(how)),
+    file: recordingFile,
   };
 }
 
@@ -216,20 +164,19 @@ export function jsonOf({ format, ...results }: Report, incomplete: readonly Inco
 export async function print(
   report: Report,
   incomplete: readonly Incomplete[],
-  { json, details, definitions, color }: Pick<HeadlessOptions, 'json' | 'details' | 'definitions' | 'color'>,
-  { out, env }: Shell,
+  { json, details, definitions, color }: RunOptions,
+  shell: Shell,
 ): Promise<void> {
-  if (json === true) {
-    out.write(`${JSON.stringify(jsonOf(report, incomplete), null, 2)}\n`);
-    return;
-  }
+  if (json === true) return printJson(shell, jsonOf(report, incomplete));
   const [{ reportText }, { visibleIn }] = await Promise.all([
     import('../text/report.ts'),
     import('../../sim/visible.ts'),
   ]);
-  const width = widthFor(out);
-  const palette = paletteFor(out, color, env);
-  const page = { palette, width, details: (details ?? definitions) === true, definitions: definitions === true };
-  out.write(reportText(visibleIn(report), page));
-  for (const each of incomplete) out.write(`\n${incompleteLines(visibleIn(each)).map(palette.bad).join('\n')}\n`);
+  const page = {
+    ...layoutFor(shell, color),
+    details: (details ?? definitions) === true,
+    definitions: definitions === true,
+  };
+  shell.out.write(reportText(visibleIn(report), page));
+  for (const each of incomplete) printLines(shell, ['', ...incompleteLines(visibleIn(each)).map(page.palette.bad)]);
 }

@@ -3,67 +3,51 @@ import { Simulation } from '../../sim/index.ts';
 import { counted } from '../../sim/report/format.ts';
 import { reportOf } from '../../sim/report/report.ts';
 import { visible, visibleIn, visibleText } from '../../sim/visible.ts';
+import type { RunOptions } from '../commands/running.ts';
 import { Outputs } from '../files/outputs.ts';
-import { reasonNotWritten } from '../files/reasons.ts';
-import { writeTo } from '../files/write.ts';
-import { type LoadRequest, loadSource } from '../load/load.ts';
-import { paletteFor } from '../shell/colour.ts';
+import { writeOutput } from '../files/write.ts';
+import { loadSource } from '../load/load.ts';
 import { InputError } from '../shell/errors.ts';
 import { EXIT, type ExitCode, exitAfter, exitFor } from '../shell/exit-code.ts';
 import { Progress } from '../shell/progress.ts';
-import type { EndSignal, Shell } from '../shell/shell.ts';
-import type { Page } from '../text/page.ts';
+import { listening, printJson, printLines, type Shell } from '../shell/shell.ts';
+import { layoutFor, type Page } from '../text/layout.ts';
 import { countLine, failureLines } from '../text/report.ts';
 import { breakdownLines } from '../text/violations.ts';
 import { drive, guarded } from './drive.ts';
 import { jsonOf } from './headless.ts';
 import { junitText, type Ran } from './junit.ts';
 
-export interface RunAllOptions extends Omit<LoadRequest, 'file'> {
-  readonly junit?: string | undefined;
-  readonly force?: true | undefined;
-  readonly json?: true | undefined;
-  readonly quiet?: true | undefined;
-  readonly color: boolean;
-}
+/** What also works with several scenarios, and with `--junit`. */
+const FOR_SEVERAL = ['seed', 'set', 'strict', 'until', 'junit', 'force', 'json', 'quiet', 'tui', 'color'];
 
-export async function runAll(files: readonly string[], options: RunAllOptions, shell: Shell): Promise<ExitCode> {
+export async function runAll(files: readonly string[], options: RunOptions, shell: Shell): Promise<ExitCode> {
+  const other = Object.keys(options).find((name) => !FOR_SEVERAL.includes(name));
+  if (other !== undefined) throw new InputError(`--${other} works with one scenario only, and not with --junit`);
   const inputs = Object.fromEntries(files.map((file) => [`the scenario ${file}`, file]));
   const junit = await new Outputs(inputs, options, shell).settle('--junit', options.junit, 'test report');
-  const palette = paletteFor(shell.out, options.color, shell.env);
-  const page: Page = {
-    palette,
-    width: shell.out.isTerminal ? shell.out.columns : 100,
-    details: false,
-    definitions: false,
-  };
+  const layout = layoutFor(shell, options.color, shell.out.isTerminal ? shell.out.columns : 100);
+  const page = { ...layout, details: false, definitions: false };
   const all: Ran[] = [];
   // A short scenario may end before it notices the signal; the next ones must not run.
-  const heard: EndSignal[] = [];
-  const stopListening = shell.onSignal((signal) => heard.push(signal));
-  for (const file of files) {
-    const ran = heard.length === 0 ? await run(file, options, shell) : { file, problem: `${file}: not run` };
-    all.push(ran);
-    if (options.json !== true && heard.length === 0) shell.out.write(`${linesOf(ran, page).join('\n')}\n`);
-  }
-  stopListening();
-  const results = all.map((ran) => ('problem' in ran ? ran : jsonOf(ran.report)));
-  if (options.json === true) shell.out.write(`${JSON.stringify(results, null, 2)}\n`);
-  else if (all.length > 1 && heard.length === 0) shell.out.write(`${totalOf(all)}\n`);
-  if (junit !== null) {
-    try {
-      writeTo(junit, junitText(all));
-    } catch (error) {
-      throw new InputError(`--junit: ${junit.path} cannot be written: ${reasonNotWritten(error)}`);
+  const signal = await listening(shell, async (goesOn) => {
+    for (const file of files) {
+      const ran = goesOn() ? await run(file, options, shell) : { file, problem: `${file}: not run` };
+      all.push(ran);
+      if (options.json !== true && goesOn()) printLines(shell, linesOf(ran, page));
     }
-  }
-  return heard.length === 0 ? worst(all) : exitAfter(heard[0]);
+  });
+  const results = all.map((ran) => ('problem' in ran ? ran : jsonOf(ran.report)));
+  if (options.json === true) printJson(shell, results);
+  else if (all.length > 1 && signal === null) shell.out.write(`${totalOf(all)}\n`);
+  if (junit !== null) writeOutput('--junit', junit, junitText(all));
+  return signal === null ? worst(all) : exitAfter(signal);
 }
 
-async function run(file: string, options: RunAllOptions, shell: Shell): Promise<Ran> {
+async function run(file: string, options: RunOptions, shell: Shell): Promise<Ran> {
   const startedMs = shell.nowMs();
   try {
-    const source = await loadSource({ ...options, file }, shell);
+    const source = await loadSource(file, options, shell);
     const { plan, limitUs } = source;
     const progress = options.quiet === true ? null : new Progress(shell, limitUs);
     const simulation = guarded({ seed: plan.seed }, file, () => new Simulation(plan));

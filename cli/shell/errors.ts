@@ -1,3 +1,4 @@
+/** The errors of a command, and those of the operating system in words. */
 import type { SetupError } from '../../sim/index.ts';
 
 /** A mistake that the user can correct. The message explains it; no stack is shown. */
@@ -13,4 +14,57 @@ export class Defect extends Error {
 /** A system's SetupError as an InputError with its place. @param file the scenario that was run. */
 export function refusal({ message, place }: SetupError, file: string): InputError {
   return new InputError(`${file}${place === null ? '' : `:${place.line}:${place.column}`}: ${message}`);
+}
+
+/** For a wrong value of an option. */
+export function unexpected(option: string, found: string | undefined, expected: string): InputError {
+  return new InputError(`${option}: found ${JSON.stringify(found)}, expected ${expected}`);
+}
+
+/** Does something with a file. @throws InputError that says `what: reason` if it fails. */
+export function trying<T>(what: string, act: () => T, reason = reasonOf): T {
+  try {
+    return act();
+  } catch (error) {
+    throw new InputError(`${what}: ${reason(error)}`, { cause: error });
+  }
+}
+
+/** The result, or null if it throws: for a file that need not be there, or need not be valid. */
+export function orNull<T>(act: () => T): T | null {
+  try {
+    return act();
+  } catch {
+    return null;
+  }
+}
+
+const REASONS: Readonly<Record<string, string>> = {
+  ENOENT: 'there is no such file',
+  ENOTDIR: 'there is no such file',
+  EISDIR: 'it is a directory',
+  EACCES: 'permission denied',
+  EPERM: 'permission denied',
+  ENOSPC: 'no space left on the device',
+  EROFS: 'the file system is read-only',
+  EMFILE: 'too many open files',
+  EEXIST: 'a file with this name exists now',
+  EIO: 'the device reports an error',
+  EDQUOT: 'your disk quota is full',
+  EFBIG: 'the file has reached the size limit',
+  EPIPE: 'the reader has closed it',
+  ECONNREFUSED: 'no server answers there',
+  ENOTFOUND: 'there is no such host',
+  EAI_AGAIN: 'the name of the host cannot be looked up',
+};
+
+/** An error of the operating system in words. */
+export function reasonOf(error: unknown): string {
+  const { code, message } = error as NodeJS.ErrnoException;
+  return REASONS[code ?? ''] ?? message;
+}
+
+/** Why a file could not be written. If something is missing, it is the directory. */
+export function reasonNotWritten(error: unknown): string {
+  return reasonOf(error).replace('no such file', 'no such directory');
 }

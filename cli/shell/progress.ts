@@ -2,7 +2,7 @@
 import { formatDuration } from '../../sim/index.ts';
 import { counted, formatNumber } from '../../sim/report/format.ts';
 import type { Shell } from './shell.ts';
-import { StatusLine } from './status-line.ts';
+import { bar, StatusLine } from './status-line.ts';
 
 export interface Reached {
   readonly nowUs: number;
@@ -50,6 +50,11 @@ export function progressLine({ nowUs, events }: Reached, limitUs: number, elapse
 export function costLine({ nowUs, events }: Reached, elapsedMs: number): string {
   const virtual = `${formatDuration(nowUs)} of virtual time in ${wallTime(elapsedMs)}`;
   return `${virtual}: ${counted(events, 'event')}, ${perSecond(events, elapsedMs)}/s`;
+}
+
+/** For many runs: `[######      ] 120 of 240 runs, 4.1/s`. */
+export function barLine(done: number, all: number, what: string, perMs: number): string {
+  return `${bar(done / all)} ${formatNumber(done)} of ${counted(all, what)}, ${formatNumber(perMs * 1000, 2)}/s`;
 }
 
 function wholeSeconds(us: number): number {

@@ -1,6 +1,6 @@
 import type { Plan, System } from '../../sim/index.ts';
 import { visibleText } from '../../sim/visible.ts';
-import { reasonOf } from '../files/reasons.ts';
+import { reasonOf } from './errors.ts';
 import { EXIT } from './exit-code.ts';
 
 /** Everything outside the program that a command uses. */
@@ -34,6 +34,32 @@ export interface Sink {
   write(text: string): void;
   readonly isTerminal: boolean;
   readonly columns: number;
+}
+
+export function printLines({ out }: Pick<Shell, 'out'>, lines: readonly string[]): void {
+  out.write(`${lines.join('\n')}\n`);
+}
+
+export function printJson({ out }: Shell, value: unknown): void {
+  out.write(`${JSON.stringify(value, null, 2)}\n`);
+}
+
+/**
+ * Listens for a signal during the work. After one, `goesOn` is false.
+ * @param interrupt is called at once. @returns the signal, or null.
+ */
+export async function listening(
+  shell: Shell,
+  work: (goesOn: () => boolean) => Promise<void>,
+  interrupt = () => {},
+): Promise<EndSignal | null> {
+  let signal: EndSignal | null = null;
+  const stop = shell.onSignal((received) => {
+    signal = received;
+    interrupt();
+  });
+  await work(() => signal === null).finally(stop);
+  return signal;
 }
 
 export function processShell(): Shell {

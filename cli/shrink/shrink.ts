@@ -7,37 +7,24 @@ import { planFromPlain, runPlan, ScenarioError } from '../../sim/hunt/trial.ts';
 import { formatDuration, type System } from '../../sim/index.ts';
 import { counted, formatNumber } from '../../sim/report/format.ts';
 import { hunt } from '../../sim/scenario/language/hunt.ts';
-import { formatProblems, plainScenario } from '../../sim/scenario/load.ts';
 import { entriesOf, type Plain, withKey } from '../../sim/scenario/plain.ts';
 import type { Failing } from '../../sim/shrink/candidate.ts';
 import { firstFailure, Shrinker } from '../../sim/shrink/shrinker.ts';
 import { visible, visibleText } from '../../sim/visible.ts';
 import { type Story, storyOf, storyText, storyWithin, whyFails } from '../../sim/why/story.ts';
-import { wholeNumber } from '../commands/numbers.ts';
+import type { ShrinkOptions } from '../commands/failures.ts';
+import { wholeNumber } from '../commands/options.ts';
 import { type OutputPlace, Outputs, placeOf } from '../files/outputs.ts';
-import { reasonNotWritten } from '../files/reasons.ts';
 import { draftFor, writeTo } from '../files/write.ts';
 import { loadSource, type Source } from '../load/load.ts';
-import { refusedSource } from '../load/refused.ts';
-import { type Palette, paletteFor } from '../shell/colour.ts';
-import { Defect, InputError } from '../shell/errors.ts';
+import { plainSource, refusedSource } from '../load/varied.ts';
+import { Defect, InputError, reasonNotWritten, trying } from '../shell/errors.ts';
 import { EXIT, type ExitCode, exitAfter } from '../shell/exit-code.ts';
-import type { EndSignal, Shell } from '../shell/shell.ts';
+import { type EndSignal, printJson, printLines, type Shell } from '../shell/shell.ts';
 import { StatusLine } from '../shell/status-line.ts';
-import { hanging, paragraph, widthFor } from '../text/layout.ts';
+import type { Palette } from '../shell/terminal.ts';
+import { hanging, type Layout, layoutFor, paragraph } from '../text/layout.ts';
 import { whyNot } from './why-not.ts';
-
-export interface ShrinkOptions {
-  readonly seed?: string | undefined;
-  readonly set?: readonly string[] | undefined;
-  readonly property?: string | undefined;
-  readonly seconds: string;
-  readonly out?: string | undefined;
-  readonly force?: true | undefined;
-  readonly json?: true | undefined;
-  readonly quiet?: true | undefined;
-  readonly color: boolean;
-}
 
 /** The parts of the time at which the search and the last story of it end. The rest is for checking the result. */
 const SEARCH_SHARE = 0.8;
@@ -52,8 +39,8 @@ export async function shrink(file: string, options: ShrinkOptions, shell: Shell)
   const budgetMs = wholeNumber('--seconds', options.seconds, 1) * 1000;
   const startedMs = shell.nowMs();
   const systems = await shell.systems();
-  const source = await loadSource({ file, seed: options.seed, set: options.set ?? [] }, shell);
-  const scenario = scenarioIn(source, options);
+  const source = await loadSource(file, options, shell);
+  const scenario = scenarioIn(source);
   let endMs = startedMs + budgetMs;
   const within = (share: number) => () => shell.nowMs() < endMs - budgetMs * (1 - share);
   const hasTime = within(1);
@@ -110,16 +97,18 @@ export async function shrink(file: string, options: ShrinkOptions, shell: Shell)
   const text = `${findingYaml(best.scenario, best.failure, origin)}${commented(storyText(story))}`;
   const place = named ?? freePlace(file, shell);
   attempt(place, () => writeTo(place, text));
-  print(file, place.path, failing, best, story, { runs: shrinker.runs, isChecked, why }, options, shell);
+  const { key, property, message } = best.failure;
+  const events = { before: failing.failure.event, after: best.failure.event };
+  const found = { file, out: place.path, key, property, message, events, runs: shrinker.runs, checked: isChecked };
+  if (options.json === true) printJson(shell, { ...found, scenario: best.scenario, story, why });
+  else printLines(shell, resultLines({ ...found, story, why }, layoutFor(shell, options.color)));
   return signal === null ? EXIT.ok : exitAfter(signal);
 }
 
-function scenarioIn({ file, text, overrides }: Source, { seed }: ShrinkOptions): Plain {
-  const plain = plainScenario(text, { file, overrides });
-  if (!plain.ok) throw new InputError(formatProblems(plain.problems, text));
-  const written = plain.scenario as Plain;
+function scenarioIn(source: Source): Plain {
+  const written = plainSource(source);
   const scenario = withKey(written, 'hunt', rangesIn(hunt.parse(written.hunt ?? {})));
-  return seed === undefined ? scenario : withKey(scenario, 'seed', seed);
+  return source.seed === undefined ? scenario : withKey(scenario, 'seed', source.seed);
 }
 
 interface RunLimits {
@@ -178,53 +167,34 @@ function checkWritable(place: OutputPlace): void {
 
 /** @throws InputError if the file operation fails. */
 function attempt({ path }: OutputPlace, act: () => void): void {
-  try {
-    act();
-  } catch (error) {
-    throw new InputError(`--out ${path}: ${reasonNotWritten(error)}`);
-  }
+  trying(`--out ${path}`, act, reasonNotWritten);
 }
 
 function commented(lines: readonly string[]): string {
   return `# What leads to it:\n${lines.map((line) => `#   ${visible(line)}`.trimEnd()).join('\n')}\n`;
 }
 
-function print(
-  file: string,
-  out: string,
-  from: Failing,
-  best: Failing,
-  story: Story,
-  { runs, isChecked, why }: { readonly runs: number; readonly isChecked: boolean; readonly why: readonly string[] },
-  { json, color }: ShrinkOptions,
-  shell: Shell,
-): void {
-  if (json === true) {
-    const { key, property, message } = best.failure;
-    const result = {
-      file,
-      out,
-      key,
-      property,
-      message,
-      events: { before: from.failure.event, after: best.failure.event },
-      runs,
-      checked: isChecked,
-      scenario: best.scenario,
-      story,
-      why,
-    };
-    shell.out.write(`${JSON.stringify(result, null, 2)}\n`);
-    return;
-  }
-  const palette = paletteFor(shell.out, color, shell.env);
-  const width = widthFor(shell.out);
-  const size = `It fails after ${counted(best.failure.event, 'event')}; the original after ${formatNumber(from.failure.event)}. Found in ${counted(runs, 'run')}.`;
-  const lines = [
-    palette.heading(`${best.failure.property}`),
-    ...paragraph(visible(best.failure.message.split('\n')[0]), 2, width).map(palette.bad),
+interface Shrunk {
+  /** The file of the small scenario. */
+  readonly out: string;
+  readonly property: string;
+  readonly message: string;
+  readonly events: { readonly before: number; readonly after: number };
+  readonly runs: number;
+  /** Whether it failed in two more runs. */
+  readonly checked: boolean;
+  readonly story: Story;
+  readonly why: readonly string[];
+}
+
+function resultLines(shrunk: Shrunk, { palette, width }: Layout): readonly string[] {
+  const { out, property, message, events, runs, checked, story, why } = shrunk;
+  const size = `It fails after ${counted(events.after, 'event')}; the original after ${formatNumber(events.before)}. Found in ${counted(runs, 'run')}.`;
+  return [
+    palette.heading(property),
+    ...paragraph(visible(message.split('\n')[0]), 2, width).map(palette.bad),
     ...paragraph(size, 2, width),
-    ...(isChecked ? [] : paragraph('There was no time to check that it fails in every run.', 2, width)),
+    ...(checked ? [] : paragraph('There was no time to check that it fails in every run.', 2, width)),
     '',
     palette.heading('What leads to it'),
     ...storyLines(story, palette, width),
@@ -234,7 +204,6 @@ function print(
     '',
     `The small scenario is in ${visible(out)}`,
   ];
-  shell.out.write(`${lines.join('\n')}\n`);
 }
 
 function storyLines(story: Story, palette: Palette, width: number): readonly string[] {

@@ -2,15 +2,14 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import packageJson from '../../package.json' with { type: 'json' };
 import type { System } from '../../sim/index.ts';
 import { lessonOf } from '../../sim/recording/lesson.ts';
 import { RecordingError, readRecording } from '../../sim/recording/read.ts';
 import { headline } from '../../sim/report/format.ts';
 import { formatProblems, loadScenario } from '../../sim/scenario/load.ts';
 import type { RunData } from '../../web/run-data.ts';
-import { reasonOf } from '../files/reasons.ts';
-import { InputError } from '../shell/errors.ts';
+import { runData } from '../page/html.ts';
+import { InputError, reasonOf } from '../shell/errors.ts';
 
 /** A run that has a page of its own. */
 export interface Listed {
@@ -36,13 +35,10 @@ export function listed(folder: string, systems: Systems, leaveOut: (reason: stri
     .sort((a, b) => rank(a) - rank(b) || (a < b ? -1 : 1))
     .flatMap((name) => {
       try {
-        return [entryOf(name, readFileSync(join(folder, name)), systems)];
+        return [listedRun(name, readFileSync(join(folder, name)), systems)];
       } catch (error) {
-        leaveOut(
-          error instanceof RecordingError || error instanceof InputError
-            ? error.message
-            : `${name}: ${reasonOf(error)}`,
-        );
+        const isExplained = error instanceof RecordingError || error instanceof InputError;
+        leaveOut(isExplained ? error.message : `${name}: ${reasonOf(error)}`);
         return [];
       }
     });
@@ -51,24 +47,15 @@ export function listed(folder: string, systems: Systems, leaveOut: (reason: stri
 /** The original demonstrations come first, and runs that check a paper last. */
 const rank = (name: string) => (name.startsWith('originals/') ? 0 : name.startsWith('papers/') ? 2 : 1);
 
-function entryOf(file: string, bytes: Uint8Array, systems: Systems): Listed {
+function listedRun(file: string, bytes: Uint8Array, systems: Systems): Listed {
   const recording = file.endsWith('.recording') ? readRecording(bytes, file) : null;
   const text = new TextDecoder().decode(bytes);
-  const run: RunData = {
-    engine: packageJson.version,
-    scenario: recording?.scenario ?? { file: basename(file), text },
-    seed: recording?.seed ?? null,
-    overrides: recording?.overrides ?? [],
-    recording: recording === null ? null : text,
-    event: null,
-    fingerprint: null,
-  };
-  const loaded = loadScenario(run.scenario.text, {
-    file,
-    systems,
-    overrides: run.overrides,
-    stored: recording !== null,
-  });
+  const run =
+    recording === null
+      ? runData({ file: basename(file), text }, {})
+      : runData(recording.scenario, { seed: recording.seed, overrides: recording.overrides, recording: text });
+  const options = { file, systems, overrides: run.overrides, stored: recording !== null };
+  const loaded = loadScenario(run.scenario.text, options);
   if (!loaded.ok) throw new InputError(formatProblems(loaded.problems, run.scenario.text));
   const { title } = loaded.scenario;
   return {

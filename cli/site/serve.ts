@@ -1,6 +1,7 @@
 /** Serves the files of the site to browsers on this machine. */
 import { createServer, type Server } from 'node:http';
 import { extname } from 'node:path';
+import { orNull } from '../shell/errors.ts';
 import type { Files } from './site.ts';
 
 const TYPES: Readonly<Record<string, string>> = {
@@ -44,9 +45,5 @@ export function answerTo(url: string, files: Files): Answer {
 
 /** The path in a request, or null if it cannot be read, such as `/100%`. */
 function pathIn(url: string): string | null {
-  try {
-    return decodeURIComponent(new URL(url, 'http://localhost').pathname).slice(1);
-  } catch {
-    return null;
-  }
+  return orNull(() => decodeURIComponent(new URL(url, 'http://localhost').pathname).slice(1));
 }

@@ -4,21 +4,15 @@ import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import type { AddressInfo } from 'node:net';
 import { dirname, join } from 'node:path';
 import { visible, visibleText } from '../../sim/visible.ts';
-import { wholeNumber } from '../commands/numbers.ts';
-import { reasonOf } from '../files/reasons.ts';
+import { wholeNumber } from '../commands/options.ts';
+import type { WebOptions } from '../commands/tools.ts';
 import { ownModule } from '../load/own-systems.ts';
-import { InputError } from '../shell/errors.ts';
+import { InputError, reasonOf, trying } from '../shell/errors.ts';
 import { EXIT, type ExitCode } from '../shell/exit-code.ts';
-import { fromUser } from '../shell/from-user.ts';
 import type { Shell } from '../shell/shell.ts';
+import { fromUser } from '../shell/user.ts';
 import { serve } from './serve.ts';
 import { type Files, siteFiles } from './site.ts';
-
-export interface WebOptions {
-  readonly build?: string | undefined;
-  readonly force?: true | undefined;
-  readonly port: string;
-}
 
 export async function web({ build, force, port }: WebOptions, shell: Shell): Promise<ExitCode> {
   const leaveOut = (reason: string) => shell.err.write(`${visibleText(reason)}\nThis scenario has no page.\n`);
@@ -26,7 +20,7 @@ export async function web({ build, force, port }: WebOptions, shell: Shell): Pro
     const folder = fromUser(build, shell.env);
     if (force !== true) refuseIfUsed(folder, build);
     const files = await siteFiles(await shell.systems(), ownModule(shell), leaveOut);
-    write(files, folder, build);
+    trying(`--build: ${build}`, () => write(files, folder));
     shell.err.write(`${visible(build)}: ${files.size} files for any web host; the first page is index.html\n`);
     return EXIT.ok;
   }
@@ -46,15 +40,11 @@ function refuseIfUsed(folder: string, named: string): void {
   if (names.length > 0) throw new InputError(`--build: ${named} has files already; --force writes there too`);
 }
 
-function write(files: Files, folder: string, named: string): void {
-  try {
-    for (const [name, content] of files) {
-      const file = join(folder, name);
-      mkdirSync(dirname(file), { recursive: true });
-      writeFileSync(file, content);
-    }
-  } catch (error) {
-    throw new InputError(`--build: ${named}: ${reasonOf(error)}`);
+function write(files: Files, folder: string): void {
+  for (const [name, content] of files) {
+    const file = join(folder, name);
+    mkdirSync(dirname(file), { recursive: true });
+    writeFileSync(file, content);
   }
 }
 

@@ -2,7 +2,7 @@
 import { type Comparison, comparisonsIn } from '../../sim/study/comparison.ts';
 import type { Results } from '../../sim/study/results.ts';
 import { bandText, intervalText, numberText, type Scale, scalesOf } from '../../sim/study/words.ts';
-import type { Palette } from '../shell/colour.ts';
+import type { Palette } from '../shell/terminal.ts';
 import { hanging, paragraph } from '../text/layout.ts';
 
 /** The source, and each figure outside its band. Empty for a study without published values. */

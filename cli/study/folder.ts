@@ -13,9 +13,9 @@ import { saving } from '../cores/journal.ts';
 import { writeWhole } from '../files/write.ts';
 import { ownModule } from '../load/own-systems.ts';
 import { bundle } from '../page/bundle.ts';
-import { htmlOf } from '../page/html.ts';
-import { fromUser } from '../shell/from-user.ts';
+import { htmlOf, runData } from '../page/html.ts';
 import type { Shell } from '../shell/shell.ts';
+import { fromUser } from '../shell/user.ts';
 import type { LoadedStudy } from './load.ts';
 import { plotFile, plotName } from './plot-file.ts';
 import { reportHtml } from './report.ts';
@@ -70,15 +70,7 @@ async function linkTo({ cell, runs }: CellResult, { results, source }: FinishedS
   // An interrupted study may have no run of this cell yet.
   const seed = sorted[Math.floor((sorted.length - 1) / 2)]?.seed ?? '1';
   const scenario = { file: SCENARIO, text: source.text };
-  const run = {
-    engine: packageJson.version,
-    scenario,
-    seed,
-    overrides: cell.set,
-    recording: null,
-    event: null,
-    fingerprint: null,
-  };
+  const run = runData(scenario, { seed, overrides: cell.set });
   return `run.html#${await packed(run)}`;
 }
 

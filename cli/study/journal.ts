@@ -7,10 +7,9 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { RunResult } from '../../sim/study/run.ts';
 import { Journal, readJournal } from '../cores/journal.ts';
-import { reasonOf } from '../files/reasons.ts';
-import { InputError } from '../shell/errors.ts';
-import { fromUser } from '../shell/from-user.ts';
+import { InputError, trying } from '../shell/errors.ts';
 import type { Shell } from '../shell/shell.ts';
+import { fromUser } from '../shell/user.ts';
 import type { Shard } from './shard.ts';
 
 export interface JournalLine extends RunResult {
@@ -46,12 +45,8 @@ export function linesIn(folders: readonly string[], env: Shell['env']): readonly
 }
 
 function journalsIn(folder: string, env: Shell['env']): readonly string[] {
-  try {
-    const names = readdirSync(fromUser(folder, env)).filter((name) => JOURNALS.test(name));
-    return names.sort().map((name) => join(folder, name));
-  } catch (error) {
-    throw new InputError(`${folder}: ${reasonOf(error)}`);
-  }
+  const names = trying(folder, () => readdirSync(fromUser(folder, env))).sort();
+  return names.filter((name) => JOURNALS.test(name)).map((name) => join(folder, name));
 }
 
 /** Creates the folder if it is missing. @throws InputError if that is not possible. */

@@ -8,21 +8,18 @@ import { Problems } from '../../sim/scenario/problem.ts';
 import { type MapEntry, mapTree, plainOf, plainTree, type SourceSpot, type Tree } from '../../sim/scenario/tree.ts';
 import { treeFromYaml } from '../../sim/scenario/yaml.ts';
 import { type Study, settingsOf, studyOf } from '../../sim/study/study.ts';
+import type { StudyOptions } from '../commands/studies.ts';
 import { readText, studyIn } from '../files/read.ts';
 import { scenarioNamed } from '../load/find.ts';
 import { loadSource, type Source } from '../load/load.ts';
 import { fitsInMemory } from '../load/run-size.ts';
-import { InputError } from '../shell/errors.ts';
-import { fromUser } from '../shell/from-user.ts';
+import { InputError, unexpected } from '../shell/errors.ts';
 import type { Shell } from '../shell/shell.ts';
+import { fromUser } from '../shell/user.ts';
 
-export interface StudyRequest {
+interface StudyRequest extends Pick<StudyOptions, 'vary' | 'measure' | 'repeat' | 'set'> {
   /** A study, or a scenario to vary or to repeat. */
   readonly file: string;
-  readonly vary?: readonly string[] | undefined;
-  readonly measure?: readonly string[] | undefined;
-  readonly repeat?: string | undefined;
-  readonly set?: readonly string[] | undefined;
 }
 
 export interface LoadedStudy {
@@ -48,7 +45,7 @@ export async function loadStudy(request: StudyRequest, shell: Shell): Promise<Lo
   if (root === null || settings === null) throw stop();
   const nextToStudy = join(dirname(file), settings.scenario);
   const isPath = !isScenario && existsSync(fromUser(nextToStudy, shell.env));
-  const source = await loadSource({ file: isPath ? nextToStudy : settings.scenario, set: [] }, shell);
+  const source = await loadSource(isPath ? nextToStudy : settings.scenario, {}, shell);
   const study = studyOf(settings, { ...source, checkSize: fitsInMemory }, problems);
   if (study === null) throw stop();
   return { study, source, plain: plainOf(root) as LoadedStudy['plain'] };
@@ -83,7 +80,7 @@ type Read = (option: string, text: string) => unknown;
 
 function assigned(option: string, text: string, read: Read): readonly [string, unknown] {
   const [, path, rest] = /^([^=]+)=(.+)$/s.exec(text) ?? [];
-  if (path === undefined) throw new InputError(`${option}: found ${JSON.stringify(text)}, expected path=value`);
+  if (path === undefined) throw unexpected(option, text, 'path=value');
   return [path.trim(), read(`${option} ${path}`, rest)];
 }
 
@@ -94,6 +91,6 @@ const value: Read = (option, text) => {
   try {
     return parse(text);
   } catch (error) {
-    throw new InputError(`${option}: found ${JSON.stringify(text)}, expected YAML: ${(error as Error).message}`);
+    throw unexpected(option, text, `YAML: ${(error as Error).message}`);
   }
 };

@@ -3,22 +3,19 @@ import { join } from 'node:path';
 import { counted } from '../../sim/report/format.ts';
 import { Results } from '../../sim/study/results.ts';
 import { visible } from '../../sim/visible.ts';
+import type { MergeOptions } from '../commands/studies.ts';
 import { codeHash } from '../cores/code-hash.ts';
 import { ownModule } from '../load/own-systems.ts';
-import { paletteFor } from '../shell/colour.ts';
 import { InputError } from '../shell/errors.ts';
 import { EXIT, type ExitCode } from '../shell/exit-code.ts';
-import type { Shell } from '../shell/shell.ts';
-import { typed } from '../shell/typed.ts';
+import { printLines, type Shell } from '../shell/shell.ts';
+import { typed } from '../shell/user.ts';
+import { layoutFor } from '../text/layout.ts';
 import { STUDY, writeStudy } from './folder.ts';
 import { linesIn, studyJournal } from './journal.ts';
 import { loadStudy } from './load.ts';
-import { finishStudy, inOrder, printResults } from './study.ts';
-
-export interface MergeOptions {
-  readonly out?: string | undefined;
-  readonly color: boolean;
-}
+import { finishStudy, inOrder } from './study.ts';
+import { resultLines } from './text.ts';
 
 /** Cells with missing runs that are named. */
 const MOST_NAMED = 20;
@@ -39,12 +36,13 @@ export async function mergeStudy(
   const results = new Results(loaded.study);
   for (const line of lines) if (line.code === code) results.add(line);
   writeStudy(out, loaded, shell);
-  printResults(results, paletteFor(shell.out, color, shell.env), shell);
+  const { palette, width } = layoutFor(shell, color);
+  printLines(shell, resultLines(results, palette, width));
   const missing = results.missing().length;
   if (missing === 0) return finishStudy(out, { ...loaded, results, code }, lines, shell);
   journal.write(inOrder(results, lines, code));
   const others = lines.filter((line) => line.code !== code).length;
-  const text = [
+  printLines(shell, [
     '',
     `${counted(missing, 'run')} ${missing === 1 ? 'is' : 'are'} missing:`,
     ...missingLines(results).map((line) => `  ${line}`),
@@ -52,8 +50,7 @@ export async function mergeStudy(
       ? []
       : [`Not counted: ${counted(others, 'run')} of other code. All machines need the same version.`]),
     `This runs what is missing: ${typed(shell.env)} study ${visible(join(out, STUDY))} --out ${visible(out)}`,
-  ];
-  shell.out.write(`${text.join('\n')}\n`);
+  ]);
   return EXIT.incomplete;
 }
 

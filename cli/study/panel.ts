@@ -3,7 +3,7 @@ import { isWithin } from '../../sim/study/comparison.ts';
 import type { Panel, PanelRow } from '../../sim/study/panels.ts';
 import type { Estimate } from '../../sim/study/statistics.ts';
 import { finiteIn, heading, intervalText, numberText, type Scale, shownOf } from '../../sim/study/words.ts';
-import type { Palette } from '../shell/colour.ts';
+import type { Palette } from '../shell/terminal.ts';
 import { type Align, table, widthOf } from '../text/layout.ts';
 
 /** The mean of each cell with its interval, and what is published. */

@@ -1,6 +1,6 @@
 /** Makes the missing runs of a study, here or elsewhere. */
 import { brokenResult, type RunResult, type RunTask } from '../../sim/study/run.ts';
-import { Pool } from '../cores/pool.ts';
+import { Pool, working } from '../cores/pool.ts';
 import { ownModule } from '../load/own-systems.ts';
 import { STUDY_WORKER } from '../shell/modules.ts';
 import type { EndSignal, Shell } from '../shell/shell.ts';
@@ -40,23 +40,14 @@ export async function runMissing({ missing, done, open }: Runs, shell: Shell): P
   if (tasks.length === 0) return null;
   const pool = await open();
   const made = new Set<string>();
-  let signal: EndSignal | null = null;
-  const stopListening = shell.onSignal((received) => {
-    signal = received;
-    void pool.close();
-  });
-  try {
-    for (; tasks.length > 0 && signal === null; tasks = missing()) {
+  return working(pool, shell, async (goesOn) => {
+    for (; tasks.length > 0 && goesOn(); tasks = missing()) {
       const again = tasks.find(({ run }) => made.has(run));
       if (again !== undefined) throw new RepeatedRunError(again);
       for (const { run } of tasks) made.add(run);
       await pool.run(tasks, done);
     }
-  } finally {
-    stopListening();
-    await pool.close();
-  }
-  return signal;
+  });
 }
 
 /** Threads for the runs of any study. */

@@ -1,7 +1,7 @@
 /** `--shard 3/10`: one of ten parts of a study, for machines that share nothing. */
 import type { Results } from '../../sim/study/results.ts';
 import type { RunTask } from '../../sim/study/run.ts';
-import { InputError } from '../shell/errors.ts';
+import { unexpected } from '../shell/errors.ts';
 
 export interface Shard {
   readonly part: number;
@@ -12,7 +12,7 @@ export interface Shard {
 export function shardOf(text: string): Shard {
   const [, part, parts] = /^(\d{1,6})\/(\d{1,6})$/.exec(text) ?? [];
   if (Number(part) >= 1 && Number(part) <= Number(parts)) return { part: Number(part), parts: Number(parts) };
-  throw new InputError(`--shard: found ${JSON.stringify(text)}, expected a part like 1/10, 2/10, … 10/10`);
+  throw unexpected('--shard', text, 'a part like 1/10, 2/10, … 10/10');
 }
 
 /** What one command has to run. */

@@ -1,40 +1,29 @@
 /** `study`: runs a scenario with many settings and seeds, and writes a folder with the results. */
 
-import { availableParallelism } from 'node:os';
 import { comparisonsIn } from '../../sim/study/comparison.ts';
 import { Results } from '../../sim/study/results.ts';
 import type { RunResult } from '../../sim/study/run.ts';
 import { visible } from '../../sim/visible.ts';
-import { wholeNumber } from '../commands/numbers.ts';
+import type { StudyOptions } from '../commands/studies.ts';
 import { codeHash } from '../cores/code-hash.ts';
+import { threadCount } from '../cores/pool.ts';
 import { ownModule } from '../load/own-systems.ts';
 import { QueuePool } from '../queue/pool.ts';
 import { QueueServer } from '../queue/server.ts';
-import { type Palette, paletteFor } from '../shell/colour.ts';
 import { EXIT, type ExitCode, exitAfter } from '../shell/exit-code.ts';
-import type { Shell } from '../shell/shell.ts';
-import { typed } from '../shell/typed.ts';
-import { widthFor } from '../text/layout.ts';
+import { printJson, printLines, type Shell } from '../shell/shell.ts';
+import { typed } from '../shell/user.ts';
+import { layoutFor } from '../text/layout.ts';
 import { type FinishedStudy, folderFor, writeResults, writeStudy } from './folder.ts';
 import { type JournalLine, journalName, linesIn, studyJournal } from './journal.ts';
-import { loadStudy, type StudyRequest } from './load.ts';
-import { StudyProgress } from './progress.ts';
+import { loadStudy } from './load.ts';
+import { studyProgress } from './progress.ts';
 import { runMissing, threadsFor } from './runs.ts';
 import { shardOf, shareOf, wholeStudy } from './shard.ts';
 import { resultLines } from './text.ts';
 
-export interface StudyOptions extends Omit<StudyRequest, 'file'> {
-  readonly out?: string | undefined;
-  readonly workers?: string | undefined;
-  readonly json?: true | undefined;
-  readonly queue?: string | undefined;
-  readonly shard?: string | undefined;
-  readonly quiet?: true | undefined;
-  readonly color: boolean;
-}
-
 export async function study(file: string, options: StudyOptions, shell: Shell): Promise<ExitCode> {
-  const workers = options.workers === undefined ? availableParallelism() : wholeNumber('--workers', options.workers, 1);
+  const workers = threadCount(options.workers);
   const shard = options.shard === undefined ? null : shardOf(options.shard);
   const server = options.queue === undefined ? null : await QueueServer.connect(options.queue, shell);
   const [loaded, code] = await Promise.all([loadStudy({ file, ...options }, shell), codeHash(ownModule(shell))]);
@@ -46,8 +35,8 @@ export async function study(file: string, options: StudyOptions, shell: Shell): 
   const results = new Results(loaded.study);
   const share = shard === null ? wholeStudy(results) : shareOf(shard, results);
   for (const line of before) if (line.code === code) results.add(line);
-  const palette = paletteFor(shell.out, options.color, shell.env);
-  const progress = options.quiet === true ? null : await StudyProgress.begin(results, share, palette, shell);
+  const { palette, width } = layoutFor(shell, options.color);
+  const progress = options.quiet === true ? null : await studyProgress(results, share, palette, shell);
   const runs = {
     open: () => (server === null ? threadsFor(text, workers, shell) : QueuePool.open(text, code, server, shell)),
     missing: share.missing,
@@ -58,8 +47,8 @@ export async function study(file: string, options: StudyOptions, shell: Shell): 
     },
   };
   const signal = await runMissing(runs, shell).finally(() => progress?.finish());
-  if (options.json === true) shell.out.write(`${JSON.stringify(jsonOf(results), null, 2)}\n`);
-  else if (shard === null) printResults(results, palette, shell);
+  if (options.json === true) printJson(shell, jsonOf(results));
+  else if (shard === null) printLines(shell, resultLines(results, palette, width));
   if (signal !== null) {
     if (shard === null && results.runs().length > 0) {
       await writeResults(out, { ...loaded, results, code }, shell);
@@ -116,9 +105,4 @@ function jsonOf(results: Results) {
     measures: measures.map(({ name, unit }, index) => ({ name, unit, ...estimates[index] })),
   }));
   return { question, cells };
-}
-
-export function printResults(results: Results, palette: Palette, { out }: Shell): void {
-  const width = widthFor(out);
-  out.write(`${resultLines(results, palette, width).join('\n')}\n`);
 }

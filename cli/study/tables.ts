@@ -6,13 +6,13 @@ import type { Published } from '../../sim/study/published.ts';
 import type { Difference, Results } from '../../sim/study/results.ts';
 import type { Estimate } from '../../sim/study/statistics.ts';
 
-type Row = readonly (string | number | null)[];
+type CsvRow = readonly (string | number | null)[];
 
 /**
  * One row for each cell and measure. Percentiles in the name of a measure (`lookups latency p99`) are
  * of the values within one run; the columns `… of runs` tell how single runs differ.
  */
-export function estimateRows(results: Results): readonly Row[] {
+export function estimateRows(results: Results): readonly CsvRow[] {
   const { factors, measures } = results.study;
   const isCompared = comparisonsIn(results).length > 0;
   const rows = results
@@ -32,7 +32,7 @@ export function estimateRows(results: Results): readonly Row[] {
 }
 
 /** One row for each cell, measure, and factor that has its first level in the other cell. */
-export function differenceRows(results: Results): readonly Row[] {
+export function differenceRows(results: Results): readonly CsvRow[] {
   const { factors, measures } = results.study;
   const rowsOf = ({ factor, cell, against, estimates }: Difference) =>
     measures.map(({ name, unit }, index) => [
@@ -55,20 +55,20 @@ const SPREAD = [
 
 const PUBLISHED = ['published', 'band from', 'band to', 'within the band'];
 
-function publishedCells(published: Published | null, estimate: Estimate | null): Row {
+function publishedCells(published: Published | null, estimate: Estimate | null): CsvRow {
   if (published === null) return PUBLISHED.map(() => null);
   const { value, band } = published;
   const isSame = isWithin(estimate?.mean ?? null, published);
   return [value, band?.[0] ?? null, band?.[1] ?? null, isSame === null ? null : isSame ? 'yes' : 'no'];
 }
 
-function intervalCells(estimate: Estimate | null): Row {
+function intervalCells(estimate: Estimate | null): CsvRow {
   if (estimate === null) return [0, null, null, null];
   const { runs, mean, low, high } = estimate;
   return [runs, mean, low, high];
 }
 
-function spreadCells(estimate: Estimate | null): Row {
+function spreadCells(estimate: Estimate | null): CsvRow {
   if (estimate === null) return SPREAD.map(() => null);
   const { deviation, min, p50, p90, max, p50Interval, unended } = estimate;
   return [deviation, min, p50, p90, max, ...(p50Interval ?? [null, null]), unended];

@@ -3,7 +3,7 @@ import { formatDuration } from '../../sim/index.ts';
 import { counted, formatNumber } from '../../sim/report/format.ts';
 import { panelsOf } from '../../sim/study/panels.ts';
 import type { CellResult, Results } from '../../sim/study/results.ts';
-import type { Palette } from '../shell/colour.ts';
+import type { Palette } from '../shell/terminal.ts';
 import { paragraph } from '../text/layout.ts';
 import { comparisonLines } from './comparison.ts';
 import { panelLines } from './panel.ts';

@@ -3,18 +3,17 @@
  * every number. Later code may measure more, or give another run, so older lines are only counted.
  */
 import { existsSync } from 'node:fs';
-import { availableParallelism } from 'node:os';
 import { dirname, join } from 'node:path';
 import { counted } from '../../sim/report/format.ts';
 import { hashOfScenario, type RunResult, taskOf } from '../../sim/study/run.ts';
 import { codeHash } from '../cores/code-hash.ts';
+import { threadCount } from '../cores/pool.ts';
 import { isFolder, readText } from '../files/read.ts';
 import { ownModule } from '../load/own-systems.ts';
 import { InputError } from '../shell/errors.ts';
 import { EXIT, type ExitCode, exitAfter } from '../shell/exit-code.ts';
-import { fromUser } from '../shell/from-user.ts';
 import type { Shell } from '../shell/shell.ts';
-import { typed } from '../shell/typed.ts';
+import { fromUser, typed } from '../shell/user.ts';
 import { folderFor, SCENARIO } from './folder.ts';
 import { JOURNAL, type JournalLine, linesIn } from './journal.ts';
 import { runMissing, threadsFor } from './runs.ts';
@@ -31,7 +30,7 @@ export async function verifyStudy(file: string, sample: number, shell: Shell): P
   const again = new Map<string, RunResult>();
   const missing = () => chosen.flatMap(({ run, seed, set }) => (again.has(run) ? [] : { run, seed, set }));
   const done = (result: RunResult) => void again.set(result.run, result);
-  const open = () => threadsFor(text, availableParallelism(), shell);
+  const open = () => threadsFor(text, threadCount(), shell);
   const signal = await runMissing({ open, missing, done }, shell);
   if (signal !== null) return exitAfter(signal);
   const changed = chosen.filter((line) => !isSame(line, again.get(line.run), code));

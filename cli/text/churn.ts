@@ -1,14 +1,14 @@
 import { counted, formatNumber } from '../../sim/report/format.ts';
 import type { Report } from '../../sim/report/report.ts';
-import { hanging } from './layout.ts';
-import type { Page } from './page.ts';
+import { hanging, type Page } from './layout.ts';
+import { some } from './quantities.ts';
 
 /** What each churn entry of the scenario did, with a warning for processes that could not join. */
 export function churnLines({ churn }: Report, { palette, width }: Page): readonly string[] {
   return churn.flatMap(({ line, joins, returns, leaves, crashes, notJoined }) => {
     const counts = [
       `${formatNumber(joins)} joined`,
-      ...(returns === 0 ? [] : [`${formatNumber(returns)} came back`]),
+      ...some(returns, 'came back'),
       `${formatNumber(leaves)} left`,
       `${formatNumber(crashes)} crashed`,
     ];

@@ -2,8 +2,7 @@ import type { FaultReport } from '../../sim/report/faults.ts';
 import { formatNumber } from '../../sim/report/format.ts';
 import type { Report } from '../../sim/report/report.ts';
 import { visible } from '../../sim/visible.ts';
-import { hanging, table } from './layout.ts';
-import type { Page } from './page.ts';
+import { hanging, type Page, table } from './layout.ts';
 
 /** The faults and what they changed, and all other actions that changed nothing. */
 export function faultLines({ faults, scenario }: Report, page: Page): readonly string[] {

@@ -1,5 +1,24 @@
 /** Plain text in columns. Widths count characters without colour codes. */
-import type { Sink } from '../shell/shell.ts';
+import type { Shell, Sink } from '../shell/shell.ts';
+import { type Palette, paletteFor } from '../shell/terminal.ts';
+
+export interface Layout {
+  readonly palette: Palette;
+  readonly width: number;
+}
+
+/** The layout of a report. */
+export interface Page extends Layout {
+  /** Whether to print all tables. */
+  readonly details: boolean;
+  /** Whether each name in them is followed by what it means. */
+  readonly definitions: boolean;
+}
+
+/** For standard output. @param color false for `--no-color`. */
+export function layoutFor({ out, env }: Shell, color: boolean, width = widthFor(out)): Layout {
+  return { palette: paletteFor(out, color, env), width };
+}
 
 /** The width of a report: that of the terminal, unless lines would be hard to read. */
 export function widthFor({ isTerminal, columns }: Sink): number {
@@ -38,6 +57,12 @@ export function hanging(mark: string, text: string, indent: number, width: numbe
   const inner = indent + widthOf(mark);
   const [first = '', ...rest] = wrapped(text, Math.max(20, width - inner));
   return [`${' '.repeat(indent)}${mark}${first}`, ...rest.map((line) => ' '.repeat(inner) + line)];
+}
+
+/** The definition of a name, if `--definitions` is set. */
+export function definitionLines(name: string, description: string, page: Page): readonly string[] {
+  if (!page.definitions || description === '') return [];
+  return hanging(`${name}: `, description, 4, page.width).map(page.palette.dim);
 }
 
 export type Align = 'left' | 'right';

@@ -1,7 +1,7 @@
 import { counted, formatNumber } from '../../sim/report/format.ts';
 import type { Report } from '../../sim/report/report.ts';
-import { hanging } from './layout.ts';
-import type { Page } from './page.ts';
+import { hanging, type Page } from './layout.ts';
+import { some } from './quantities.ts';
 
 const REASONS: Readonly<Record<string, string>> = {
   lost: 'lost on the way',
@@ -29,18 +29,12 @@ export function messageLines({ messages }: Report, { width }: Page): readonly st
     ...some(retransmitted, 'retransmissions'),
     ...some(bytes, 'bytes'),
   ];
-  const reasons = Object.entries(messages.droppedBy)
-    .filter(([, count]) => count > 0)
-    .map(([reason, count]) => `${formatNumber(count)} ${REASONS[reason] ?? reason}`);
+  const reasons = Object.entries(messages.droppedBy).flatMap(([why, count]) => some(count, REASONS[why] ?? why));
   return [
     ...hanging('', counts.join(', '), 2, width),
     ...(reasons.length === 0 ? [] : hanging('dropped: ', reasons.join(', '), 2, width)),
     ...hanging('by kind: ', kinds(messages.sentByKind).join(', '), 2, width),
   ];
-}
-
-function some(count: number, what: string): readonly string[] {
-  return count === 0 ? [] : [`${formatNumber(count)} ${what}`];
 }
 
 /** The most frequent first. */

@@ -4,8 +4,7 @@ import { formatNumber, formatShare } from '../../sim/report/format.ts';
 import { distributionsIn, type NamedDistribution } from '../../sim/report/histogram-table.ts';
 import type { OperationsReport, VerdictReport } from '../../sim/report/operations.ts';
 import type { Report } from '../../sim/report/report.ts';
-import { hanging, table } from './layout.ts';
-import { definitionLines, type Page } from './page.ts';
+import { definitionLines, hanging, type Page, table } from './layout.ts';
 import { brief, unitSuffix } from './quantities.ts';
 
 /** Counts next to `begun`. A column with only zeros is left out. */

@@ -33,3 +33,8 @@ export function valueAndUnit(value: number, unit: string): readonly [string, str
   if (unit === 'ratio' || unit.startsWith('1/')) return [formatValue(value, unit), ''];
   return [formatNumber(value), unit];
 }
+
+/** `3 came back`, as a part of a list; none for 0. */
+export function some(count: number, what: string): readonly string[] {
+  return count === 0 ? [] : [`${formatNumber(count)} ${what}`];
+}

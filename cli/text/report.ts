@@ -1,15 +1,15 @@
 /** The report as text, in order of interest. The result comes last, where people look when a run ends. */
 import { formatDuration } from '../../sim/index.ts';
 import type { Result } from '../../sim/report/expectation.ts';
-import { capitalized, counted, formatNumber } from '../../sim/report/format.ts';
+import { capitalized, counted } from '../../sim/report/format.ts';
 import type { Report } from '../../sim/report/report.ts';
 import type { ExpectationResult } from '../../sim/report/results.ts';
 import { churnLines } from './churn.ts';
 import { faultLines, idleFaultsText, missedFaultLines } from './faults.ts';
-import { hanging, paragraph, wrapped } from './layout.ts';
+import { hanging, type Page, paragraph, wrapped } from './layout.ts';
 import { messageLines } from './messages.ts';
 import { distributionLines, operationLines } from './operations.ts';
-import type { Page } from './page.ts';
+import { some } from './quantities.ts';
 import { numberLines, storyLines, verdictCountLines } from './summary.ts';
 import { transcriptLines } from './transcript.ts';
 import { valueLines } from './values.ts';
@@ -73,9 +73,7 @@ function earlyEnd({ ending, reachedUs, durationUs }: Report['run']): readonly st
 
 function runLines({ run, measuredFromUs }: Report, { width }: Page): readonly string[] {
   const { processes } = run;
-  const states = (['up', 'paused', 'down', 'gone'] as const)
-    .filter((status) => processes[status] > 0)
-    .map((status) => `${formatNumber(processes[status])} ${status}`);
+  const states = (['up', 'paused', 'down', 'gone'] as const).flatMap((status) => some(processes[status], status));
   const created = counted(processes.created, 'process', 'processes');
   return [
     ...paragraph(`${created}; at the end ${states.join(', ')}`, 2, width),
@@ -90,6 +88,7 @@ function warningLines({ warnings }: Report, { palette, width }: Page): readonly 
 }
 
 const MARKS = { passed: 'holds   ', failed: 'FAILED  ', undecided: 'OPEN    ' } as const;
+const COLOURS = { passed: 'good', failed: 'bad', undecided: 'warning' } as const;
 
 function expectationLines({ expectations, scenario, run }: Report, page: Page): readonly string[] {
   // Why expectations are open is clear if the run ended early: the last line says so.
@@ -135,8 +134,7 @@ function wholeExpectation(expectation: ExpectationResult, file: string, page: Pa
 }
 
 function markOf(result: Result, { palette }: Page): string {
-  const paint = { passed: palette.good, failed: palette.bad, undecided: palette.warning }[result];
-  return paint(MARKS[result]);
+  return palette[COLOURS[result]](MARKS[result]);
 }
 
 /** The result in one line, at the end. */
@@ -147,10 +145,9 @@ function resultLines(report: Report, { palette, width }: Page): readonly string[
     return wrapped(text, width).map(palette.bad);
   }
   if (expectations.length === 0) return [countLine(report)];
-  const paint = { passed: palette.good, failed: palette.bad, undecided: palette.warning }[result];
   const early = run.ending === 'complete' ? '' : ` The run ended early, at ${formatDuration(run.reachedUs)}.`;
   const broken = violations.some(({ isFailure }) => isFailure) ? ' See "What broke" to reproduce it.' : '';
-  return wrapped(countLine(report) + idleFaultsText(report) + early + broken, width).map(paint);
+  return wrapped(countLine(report) + idleFaultsText(report) + early + broken, width).map(palette[COLOURS[result]]);
 }
 
 /** `7 of 9 expectations hold, 1 failed, 1 is open.` */

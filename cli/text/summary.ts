@@ -2,9 +2,8 @@
 import { counted, formatNumber } from '../../sim/report/format.ts';
 import type { VerdictReport } from '../../sim/report/operations.ts';
 import type { Report } from '../../sim/report/report.ts';
-import { hanging, paragraph, table } from './layout.ts';
-import type { Page } from './page.ts';
-import { brief, unitSuffix } from './quantities.ts';
+import { hanging, type Page, paragraph, table } from './layout.ts';
+import { brief, some, unitSuffix } from './quantities.ts';
 
 /** Kinds of operations to name; the others are added up. */
 const KINDS = 3;
@@ -22,12 +21,12 @@ function castText({ run, churn }: Report): string {
   const sum = (key: 'joins' | 'returns' | 'leaves' | 'crashes' | 'notJoined') =>
     churn.reduce((total, tally) => total + tally[key], 0);
   const changes = [
-    [sum('joins'), 'joined later'],
-    [sum('leaves'), 'left'],
-    [sum('crashes'), 'crashed'],
-    [sum('returns'), 'came back'],
-    [sum('notJoined'), 'could not join'],
-  ].flatMap(([count, what]) => (count === 0 ? [] : [`${formatNumber(count as number)} ${what}`]));
+    ...some(sum('joins'), 'joined later'),
+    ...some(sum('leaves'), 'left'),
+    ...some(sum('crashes'), 'crashed'),
+    ...some(sum('returns'), 'came back'),
+    ...some(sum('notJoined'), 'could not join'),
+  ];
   const cast = Object.entries(run.roles).map(([role, count]) => counted(count, role));
   return `In ${brief(run.reachedUs, 'us')}, ${listed(cast)} took part${changes.length === 0 ? '' : `: ${listed(changes)}`}.`;
 }

@@ -4,8 +4,7 @@ import { formatDuration } from '../../sim/index.ts';
 import { counted } from '../../sim/report/format.ts';
 import type { Report } from '../../sim/report/report.ts';
 import type { ActionLine, AnswerLine, TranscriptLine } from '../../sim/report/transcript.ts';
-import { hanging, paragraph, table, widthOf } from './layout.ts';
-import type { Page } from './page.ts';
+import { hanging, type Page, paragraph, table, widthOf } from './layout.ts';
 
 /** Widths of the columns: when, which process, the question. The verdict is on the right. */
 interface Columns {
@@ -24,11 +23,10 @@ export function transcriptLines({ transcript }: Report, page: Page): readonly st
   const verdict = widest(answers.map((line) => verdictOf(line, page)));
   const room = page.width - 2 - time - GAP - at - GAP - GAP - verdict;
   const question = Math.min(widest(answers.map((line) => line.question)), Math.max(20, room));
+  const columns = { time, at, question };
   return [
     ...lines.flatMap((line) =>
-      line.kind === 'answer'
-        ? answerLines(line, { time, at, question }, page)
-        : actionLines(line, { time, at, question }, page),
+      line.kind === 'answer' ? answerLines(line, columns, page) : actionLines(line, columns, page),
     ),
     ...leftOutLines(transcript, page),
   ];

@@ -1,8 +1,7 @@
 import { formatDuration } from '../../sim/index.ts';
 import type { ValueReport } from '../../sim/report/metrics.ts';
 import type { Report } from '../../sim/report/report.ts';
-import { table } from './layout.ts';
-import { definitionLines, type Page } from './page.ts';
+import { definitionLines, type Page, table } from './layout.ts';
 import { brief, valueAndUnit } from './quantities.ts';
 
 /** Numbers of the whole run, numbers of the measured time, then the gauges. */

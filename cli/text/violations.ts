@@ -5,8 +5,7 @@ import type { Report } from '../../sim/report/report.ts';
 import type { ViolationReport } from '../../sim/report/violations.ts';
 import { visible } from '../../sim/visible.ts';
 import { flowWithin } from './flow.ts';
-import { hanging, paragraph } from './layout.ts';
-import type { Page } from './page.ts';
+import { hanging, type Page, paragraph } from './layout.ts';
 
 export function breakdownLines({ breakdown }: Report, { palette, width }: Page): readonly string[] {
   if (breakdown === null) return [];

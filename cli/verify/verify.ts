@@ -6,26 +6,18 @@ import { type Breakdown, breakdownText, formatDuration, type Plan } from '../../
 import { counted } from '../../sim/report/format.ts';
 import { datedEventText, textContextOf } from '../../sim/steps/words.ts';
 import { visible } from '../../sim/visible.ts';
-import { wholeNumber } from '../commands/numbers.ts';
+import type { VerifyOptions } from '../commands/comparing.ts';
+import { wholeNumber } from '../commands/options.ts';
 import { loadSource, type Source } from '../load/load.ts';
 import { ownModule } from '../load/own-systems.ts';
 import { guarded } from '../run/drive.ts';
-import { paletteFor } from '../shell/colour.ts';
+import { InputError } from '../shell/errors.ts';
 import { EXIT, type ExitCode, exitAfter } from '../shell/exit-code.ts';
-import type { EndSignal, Shell } from '../shell/shell.ts';
+import { listening, printJson, type Shell } from '../shell/shell.ts';
 import { StatusLine } from '../shell/status-line.ts';
+import { paletteFor } from '../shell/terminal.ts';
 import { eventWithOrigin } from '../text/origin.ts';
 import { FreshProcess } from './fresh.ts';
-
-export interface VerifyOptions {
-  readonly seeds: string;
-  readonly set?: readonly string[] | undefined;
-  readonly until?: string | undefined;
-  readonly events?: string | undefined;
-  readonly json?: true | undefined;
-  readonly quiet?: true | undefined;
-  readonly color: boolean;
-}
 
 /** The first difference between two runs, or the rule that the system broke in all of them. */
 interface Flaw {
@@ -41,29 +33,37 @@ interface Verdict {
 }
 
 export async function verify(files: readonly string[], options: VerifyOptions, shell: Shell): Promise<ExitCode> {
+  if (options.sample !== undefined) {
+    if (options.json === true) throw new InputError('--json does not work with --sample');
+    const { verifyStudy } = await import('../study/verify.ts');
+    const sample = wholeNumber('--sample', options.sample, 1);
+    const codes: ExitCode[] = [];
+    for (const file of files) codes.push(await verifyStudy(file, sample, shell));
+    return codes.find((code) => code !== EXIT.ok) ?? EXIT.ok;
+  }
   const seeds = wholeNumber('--seeds', options.seeds, 1);
   const atMost = options.events === undefined ? Number.POSITIVE_INFINITY : wholeNumber('--events', options.events, 1);
-  const { set = [], until } = options;
   const sources: Source[] = [];
-  for (const file of files) sources.push(await loadSource({ file, set, until }, shell));
+  for (const file of files) sources.push(await loadSource(file, options, shell));
   const palette = paletteFor(shell.out, options.color, shell.env);
-  const verifier = new Verifier(shell, options.quiet !== true, atMost);
+  const status = options.quiet === true ? null : new StatusLine(shell);
   const width = Math.max(...files.map((file) => file.length));
   const print = (text: string) => options.json === true || shell.out.write(text);
   const verdicts: ({ readonly file: string } & Verdict)[] = [];
-  for (const source of sources) {
-    const verdict = await verifier.scenario(source, seeds);
-    const { runs, events, flaw } = verdict;
-    verdicts.push({ file: source.file, ...verdict });
-    const what = flaw === null ? palette.good('same') : palette.bad(`${flaw.kind} with seed ${visible(flaw.seed)}`);
-    const count = `${counted(runs, 'seed')}, ${counted(events, 'event')}`;
-    print(`${visible(source.file).padEnd(width)}  ${count}: ${what}\n`);
-    if (flaw !== null) print(`${flaw.lines.map(visible).join('\n')}\n`);
-    if (verifier.signal !== null) break;
-  }
-  verifier.close();
-  if (verifier.signal !== null) return exitAfter(verifier.signal);
-  if (options.json === true) shell.out.write(`${JSON.stringify(verdicts, null, 2)}\n`);
+  const signal = await listening(shell, async (goesOn) => {
+    for (const source of sources) {
+      const verdict = await verifySeeds(source, seeds, { shell, status, atMost, goesOn });
+      const { runs, events, flaw } = verdict;
+      verdicts.push({ file: source.file, ...verdict });
+      const what = flaw === null ? palette.good('same') : palette.bad(`${flaw.kind} with seed ${visible(flaw.seed)}`);
+      const count = `${counted(runs, 'seed')}, ${counted(events, 'event')}`;
+      print(`${visible(source.file).padEnd(width)}  ${count}: ${what}\n`);
+      if (flaw !== null) print(`${flaw.lines.map(visible).join('\n')}\n`);
+      if (!goesOn()) break;
+    }
+  });
+  if (signal !== null) return exitAfter(signal);
+  if (options.json === true) printJson(shell, verdicts);
   const total = verdicts.reduce((sum, { runs }) => sum + runs, 0);
   const flaws = verdicts.flatMap(({ flaw }) => flaw?.kind ?? []);
   const whole = `${counted(sources.length, 'scenario')}, ${counted(total, 'seed')}, three runs of each`;
@@ -77,74 +77,69 @@ export async function verify(files: readonly string[], options: VerifyOptions, s
 
 const BATCH = 5_000;
 
-class Verifier {
-  signal: EndSignal | null = null;
-  private readonly shell: Shell;
-  private readonly status: StatusLine | null;
-  private readonly atMost: number;
-  private readonly stopListening: () => void;
+interface Verifying {
+  readonly shell: Shell;
+  readonly status: StatusLine | null;
+  /** Events of each run. */
+  readonly atMost: number;
+  /** False after a signal. */
+  readonly goesOn: () => boolean;
+}
 
-  constructor(shell: Shell, showsProgress: boolean, atMost: number) {
-    this.shell = shell;
-    this.status = showsProgress ? new StatusLine(shell) : null;
-    this.atMost = atMost;
-    this.stopListening = shell.onSignal((signal) => {
-      this.signal = signal;
-    });
-  }
-
-  close(): void {
-    this.stopListening();
-  }
-
-  /** All seeds of a scenario, with one new process for them. Stops at the first flaw. */
-  async scenario(source: Source, seeds: number): Promise<Verdict> {
-    const fresh = new FreshProcess(ownModule(this.shell));
-    let events = 0;
-    let runs = 0;
-    try {
-      for (const seed of seedsOf(source.plan.seed, seeds)) {
-        if (this.signal !== null) break;
-        const { flaw, track } = await this.seed(source, seed, fresh);
-        runs++;
-        events += track.events;
-        this.status?.show(() => visible(`${source.file}: seed ${runs} of ${seeds}, ${counted(events, 'event')}`));
-        if (flaw !== null) return { runs, events, flaw: { seed, ...flaw } };
-      }
-      return { runs, events, flaw: null };
-    } finally {
-      fresh.close();
-      this.status?.leave();
+/** All seeds of a scenario, with one new process for them. Stops at the first flaw. */
+async function verifySeeds(source: Source, seeds: number, verifying: Verifying): Promise<Verdict> {
+  const { shell, status, goesOn } = verifying;
+  const fresh = new FreshProcess(ownModule(shell));
+  let events = 0;
+  let runs = 0;
+  try {
+    for (const seed of seedsOf(source.plan.seed, seeds)) {
+      if (!goesOn()) break;
+      const { flaw, track } = await verifySeed(source, seed, fresh, verifying);
+      runs++;
+      events += track.events;
+      status?.show(() => visible(`${source.file}: seed ${runs} of ${seeds}, ${counted(events, 'event')}`));
+      if (flaw !== null) return { runs, events, flaw: { seed, ...flaw } };
     }
+    return { runs, events, flaw: null };
+  } finally {
+    fresh.close();
+    status?.leave();
   }
+}
 
-  private async seed(
-    source: Source,
-    seed: string,
-    fresh: FreshProcess,
-  ): Promise<{ track: Track; flaw: Omit<Flaw, 'seed'> | null }> {
-    const { file, text, overrides, limitUs } = source;
-    const plan: Plan = { ...source.plan, seed };
-    const untilUs = limitUs < plan.durationUs ? limitUs : null;
-    const atMost = Number.isFinite(this.atMost) ? this.atMost : null;
-    const elsewhere = fresh.track({ file, text, overrides, seed, untilUs, atMost });
-    // Reported below, unless the runs in this process differ already.
-    elsewhere.catch(() => {});
-    const lockstep = guarded({ seed }, file, () => new Lockstep(ofPlan(plan, true), ofPlan(plan, true), limitUs));
-    for (let played = 0; played < this.atMost && !lockstep.finished && this.signal === null; played += BATCH) {
-      guarded(lockstep.left.simulation, file, () => lockstep.play(Math.min(BATCH, this.atMost - played)));
-      await this.shell.turn();
-    }
-    const { events, nowUs: us, fingerprint } = lockstep.left.simulation;
-    const track: Track = { events, us, fingerprint, trail: lockstep.checks };
-    if (lockstep.diverged) return { track, flaw: { kind: 'DIFFERENT', lines: differenceHere(lockstep) } };
-    if (this.signal !== null) return { track, flaw: null };
-    const difference = firstDifference(track, await elsewhere);
-    if (difference !== null)
-      return { track, flaw: { kind: 'DIFFERENT', lines: differenceElsewhere(plan, difference) } };
-    const { breakdown } = lockstep.left.simulation;
-    return { track, flaw: breakdown === null ? null : { kind: 'BROKEN', lines: brokenLines(breakdown) } };
+async function verifySeed(
+  source: Source,
+  seed: string,
+  fresh: FreshProcess,
+  { shell, atMost, goesOn }: Verifying,
+): Promise<{ track: Track; flaw: Omit<Flaw, 'seed'> | null }> {
+  const { file, text, overrides, limitUs } = source;
+  const plan: Plan = { ...source.plan, seed };
+  const untilUs = limitUs < plan.durationUs ? limitUs : null;
+  const elsewhere = fresh.track({
+    file,
+    text,
+    overrides,
+    seed,
+    untilUs,
+    atMost: Number.isFinite(atMost) ? atMost : null,
+  });
+  // Reported below, unless the runs in this process differ already.
+  elsewhere.catch(() => {});
+  const lockstep = guarded({ seed }, file, () => new Lockstep(ofPlan(plan, true), ofPlan(plan, true), limitUs));
+  for (let played = 0; played < atMost && !lockstep.finished && goesOn(); played += BATCH) {
+    guarded(lockstep.left.simulation, file, () => lockstep.play(Math.min(BATCH, atMost - played)));
+    await shell.turn();
   }
+  const { events, nowUs: us, fingerprint } = lockstep.left.simulation;
+  const track: Track = { events, us, fingerprint, trail: lockstep.checks };
+  if (lockstep.diverged) return { track, flaw: { kind: 'DIFFERENT', lines: differenceHere(lockstep) } };
+  if (!goesOn()) return { track, flaw: null };
+  const difference = firstDifference(track, await elsewhere);
+  if (difference !== null) return { track, flaw: { kind: 'DIFFERENT', lines: differenceElsewhere(plan, difference) } };
+  const { breakdown } = lockstep.left.simulation;
+  return { track, flaw: breakdown === null ? null : { kind: 'BROKEN', lines: brokenLines(breakdown) } };
 }
 
 function brokenLines(breakdown: Breakdown): readonly string[] {

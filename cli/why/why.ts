@@ -15,31 +15,24 @@ import { visible } from '../../sim/visible.ts';
 import { explain } from '../../sim/why/explain.ts';
 import type { Explanation, Question } from '../../sim/why/question.ts';
 import { sentence } from '../../sim/why/sentences.ts';
-import { wholeNumber } from '../commands/numbers.ts';
-import { type LoadRequest, loadSource } from '../load/load.ts';
-import { paletteFor } from '../shell/colour.ts';
+import type { WhyOptions } from '../commands/failures.ts';
+import { wholeNumber } from '../commands/options.ts';
+import { loadSource } from '../load/load.ts';
 import { InputError } from '../shell/errors.ts';
 import { EXIT, type ExitCode } from '../shell/exit-code.ts';
-import type { Shell } from '../shell/shell.ts';
-import { hanging, widthFor, wrapped } from '../text/layout.ts';
-
-interface WhyOptions extends Partial<Pick<LoadRequest, 'seed' | 'set'>> {
-  readonly json?: true | undefined;
-  readonly seconds: string;
-  readonly color: boolean;
-}
+import { printJson, type Shell } from '../shell/shell.ts';
+import { hanging, layoutFor, wrapped } from '../text/layout.ts';
 
 export async function why(
   file: string,
   what: string | undefined,
-  { seed, set = [], seconds, json, color }: WhyOptions,
+  { seconds, json, color, ...edits }: WhyOptions,
   shell: Shell,
 ): Promise<ExitCode> {
   const budgetMs = 1000 * wholeNumber('--seconds', seconds, 0);
-  const source = await loadSource({ file, seed, set }, shell);
+  const source = await loadSource(file, edits, shell);
   const { plan, question, more } = await asked(source.plan, what, shell);
-  const palette = paletteFor(shell.out, color, shell.env);
-  const width = widthFor(shell.out);
+  const { palette, width } = layoutFor(shell, color);
   const print = (lines: readonly string[]) => json ?? shell.out.write(lines.map((line) => `${line}\n`).join(''));
   // The time counts from the first explanation. Sentences are printed as they come.
   let endMs = Infinity;
@@ -63,7 +56,7 @@ export async function why(
     }
   show({ ...found, sentences: [...found.sentences, ...more.map((text) => sentence(text))] });
   print(stepLines(found, width));
-  if (json === true) shell.out.write(`${JSON.stringify(jsonOf(found), null, 2)}\n`);
+  if (json === true) printJson(shell, jsonOf(found));
   return EXIT.ok;
 }
 

@@ -1,4 +1,4 @@
-import { typed } from '../../cli/shell/typed.ts';
+import { typed } from '../../cli/shell/user.ts';
 import { findingYaml } from '../../sim/hunt/findings.ts';
 import type { ProtocolTypes } from '../../sim/protocol.ts';
 import { counted, formatNumber } from '../../sim/report/format.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { screenOf } from '../../cli/shell/screen.ts';
 import type { Shell } from '../../cli/shell/shell.ts';
+import { screenOf } from '../../cli/shell/terminal.ts';
 
 const terminal = {} as Shell['terminal'];
 

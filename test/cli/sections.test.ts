@@ -1,6 +1,6 @@
 /** Parts of a report that few runs have. */
 import { expect, test } from 'vitest';
-import { paletteFor } from '../../cli/shell/colour.ts';
+import { paletteFor } from '../../cli/shell/terminal.ts';
 import { churnLines } from '../../cli/text/churn.ts';
 import { messageLines } from '../../cli/text/messages.ts';
 import { countLine } from '../../cli/text/report.ts';

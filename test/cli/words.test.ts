@@ -1,15 +1,14 @@
 /** The small texts and rules that many commands share. */
 import { describe, expect, test } from 'vitest';
-import { wholeNumber } from '../../cli/commands/numbers.ts';
+import { examples } from '../../cli/commands/command.ts';
+import { wholeNumber } from '../../cli/commands/options.ts';
 import { incompleteLines } from '../../cli/files/incomplete.ts';
-import { reasonNotWritten, reasonOf } from '../../cli/files/reasons.ts';
-import { isColoured, paletteFor } from '../../cli/shell/colour.ts';
-import { InputError, refusal } from '../../cli/shell/errors.ts';
+import { InputError, reasonNotWritten, reasonOf, refusal } from '../../cli/shell/errors.ts';
 import { exitAfter, exitFor } from '../../cli/shell/exit-code.ts';
-import { fromUser } from '../../cli/shell/from-user.ts';
 import { costLine, timeLeft } from '../../cli/shell/progress.ts';
 import { bar, StatusLine } from '../../cli/shell/status-line.ts';
-import { examples, typed } from '../../cli/shell/typed.ts';
+import { isColoured, paletteFor } from '../../cli/shell/terminal.ts';
+import { fromUser, typed } from '../../cli/shell/user.ts';
 import { flow, flowWithin } from '../../cli/text/flow.ts';
 import { hanging, paragraph, table, widthFor } from '../../cli/text/layout.ts';
 import { SetupError } from '../../sim/index.ts';

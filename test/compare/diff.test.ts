@@ -4,7 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fc, test as property } from '@fast-check/vitest';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { sideBySide } from '../../cli/diff/side-by-side.ts';
+import { sideBySide } from '../../cli/diff/columns.ts';
 import { systems } from '../../protocols/registry.ts';
 import { differences } from '../../sim/compare/differences.ts';
 import { Simulation } from '../../sim/index.ts';

@@ -1,7 +1,7 @@
 /** Figures inside and outside their published bands, wherever a study shows them. */
 import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { paletteFor } from '../../cli/shell/colour.ts';
+import { paletteFor } from '../../cli/shell/terminal.ts';
 import { loadStudy } from '../../cli/study/load.ts';
 import { reportHtml } from '../../cli/study/report.ts';
 import { exitCodeFor } from '../../cli/study/study.ts';

@@ -4,7 +4,7 @@
  */
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { paletteFor } from '../../cli/shell/colour.ts';
+import { paletteFor } from '../../cli/shell/terminal.ts';
 import { plotFile, plotName } from '../../cli/study/plot-file.ts';
 import { reportHtml } from '../../cli/study/report.ts';
 import { exitCodeFor } from '../../cli/study/study.ts';

@@ -1,4 +1,6 @@
+/** How the user has started Peerscope: from which folder, and with which words. */
 import { resolve } from 'node:path';
+import { isClone } from './modules.ts';
 import type { Shell } from './shell.ts';
 
 /** Whether it was `npm run sim` or `npm start`, here or in a user's project. */
@@ -15,4 +17,16 @@ export function isInProject({ npm_package_name: name = 'peerscope' }: Shell['env
 export function fromUser(path: string, env: Shell['env']): string {
   const isMoved = env.PEERSCOPE_COMMAND !== undefined || (isStartedByNpm(env) && !isInProject(env));
   return resolve((isMoved ? env.INIT_CWD : undefined) ?? '.', path);
+}
+
+export const NPM = 'npm run sim --';
+
+/**
+ * What each message that proposes a command begins it with: `npm run sim --` or `./peerscope` in a clone,
+ * `peerscope` or `npx peerscope` with the npm package.
+ */
+export function typed({ PEERSCOPE_COMMAND: command, npm_lifecycle_event: script }: Shell['env']): string {
+  if (!isClone) return script === undefined ? 'peerscope' : 'npx peerscope';
+  if (command === undefined) return NPM;
+  return command.includes(' ') ? `"${command}"` : command;
 }

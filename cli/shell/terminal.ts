@@ -1,3 +1,5 @@
+/** What a terminal can do: colours, a screen that is drawn again, and questions. */
+import { createInterface } from 'node:readline';
 import type { Shell, Sink } from './shell.ts';
 
 /** Names for what colours mean; without colour each leaves the text as it is. */
@@ -34,4 +36,30 @@ export function isColoured(sink: Sink, wanted: boolean, env: Shell['env']): bool
 
 export function paletteFor(sink: Sink, wanted: boolean, env: Shell['env']): Palette {
   return isColoured(sink, wanted, env) ? COLOURED : PLAIN;
+}
+
+/**
+ * The terminal for what redraws itself, or null: CI systems keep every frame in a log, a dumb terminal cannot move its
+ * cursor, and a screen reader reads everything again. Questions can still be asked there.
+ */
+export function screenOf({ terminal, env }: Pick<Shell, 'terminal' | 'env'>): Shell['terminal'] {
+  const isSet = (value: string | undefined) => value !== undefined && !['', '0', 'false'].includes(value);
+  const isPlain = isSet(env.CI) || isSet(env.INK_SCREEN_READER) || env.TERM === 'dumb';
+  return isPlain ? null : terminal;
+}
+
+/**
+ * Asks on a plain line, so that the terminal's own keys and signals still work.
+ * @returns the answer; an empty one at the end of the input.
+ */
+export function ask(question: string, { stdin, stdout }: NonNullable<Shell['terminal']>): Promise<string> {
+  stdout.write(question);
+  const lines = createInterface({ input: stdin, terminal: false });
+  return new Promise((answered) => {
+    lines.once('line', (line) => {
+      answered(line.trim());
+      lines.close();
+    });
+    lines.once('close', () => answered(''));
+  });
 }

@@ -1,0 +1,44 @@
+/**
+ * How a command is declared. This folder has only words and options, so `--help` loads no simulator.
+ * `program.ts` says which function does the work, and that function gets the type of its options from here.
+ */
+import type { Command, CommandUnknownOpts } from '@commander-js/extra-typings';
+import type { Shell } from '../shell/shell.ts';
+import { NPM, typed } from '../shell/user.ts';
+
+interface CommandHelp {
+  readonly name: string;
+  /** For the list of all commands. */
+  readonly summary: string;
+  readonly description: string;
+  /** After the options. */
+  readonly notes?: string;
+  readonly examples?: readonly string[];
+  readonly isDefault?: true;
+}
+
+export type AddCommand = (help: CommandHelp) => Command;
+
+/** The values of the options that a command declares. */
+export type OptionsOf<Declare extends (add: AddCommand) => { opts(): object }> = Readonly<
+  ReturnType<ReturnType<Declare>['opts']>
+>;
+
+export function adding(parent: CommandUnknownOpts, env: Shell['env']): AddCommand {
+  return ({ name, summary, description, notes, examples: lines, isDefault = false }) => {
+    const command = parent.command(name, { isDefault }).summary(summary).description(description);
+    if (notes !== undefined) command.addHelpText('after', `\n${notes}`);
+    return lines === undefined ? command : command.addHelpText('after', examples(env, ...lines));
+  };
+}
+
+/** The end of a command's help. @param lines the arguments of each example. */
+export function examples(env: Shell['env'], ...lines: readonly string[]): string {
+  const command = typed(env);
+  const commands = lines.map((line) => {
+    // npm would print two lines of its own into the file.
+    const isSilent = command === NPM && line.includes(' > ');
+    return `  ${isSilent ? 'npm run --silent sim --' : command} ${line}\n`;
+  });
+  return `\nExample${lines.length === 1 ? '' : 's'}:\n${commands.join('')}`;
+}

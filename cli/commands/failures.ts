@@ -1,0 +1,107 @@
+/** The commands that find failures, and explain them. */
+import { Option } from '@commander-js/extra-typings';
+import type { AddCommand, OptionsOf } from './command.ts';
+import { AS_JSON, FORCE, NO_COLOR, QUIET, SEED, SET, WORKERS } from './options.ts';
+
+export type WhyOptions = OptionsOf<typeof whyCommand>;
+export const whyCommand = (add: AddCommand) =>
+  add({
+    name: 'why',
+    summary: 'explain a wrong answer or a broken property',
+    description:
+      'Runs a scenario up to an answer or a violation, and tells why it came to that. It makes the run again with one thing otherwise, to find what the failure cannot do without.',
+    examples: [
+      'why scenarios/chord-churn.yaml          # the first wrong answer or failure',
+      'why scenarios/chord-churn.yaml 515      # answer #515 of the report',
+      'why scenarios/gossip-zombie.yaml "no zombie"     # where this property broke',
+    ],
+  })
+    .argument('<scenario>', 'a scenario file')
+    .argument('[what]', 'the number of an answer, or the name of a property; default: the first that is wrong')
+    .option(...SEED)
+    .option(...SET)
+    .option('--seconds <n>', 'how long to look for causes, after the first explanation', '10')
+    .option(...AS_JSON)
+    .option(...NO_COLOR);
+
+export type HuntOptions = OptionsOf<typeof huntCommand>;
+export const huntCommand = (add: AddCommand) =>
+  add({
+    name: 'hunt',
+    summary: 'run a scenario with many seeds, vary it for each, and save the runs that fail',
+    description:
+      'Runs a scenario with many seeds on all cores. Each run has its own faults, latencies, loss, load and settings, within the limits of the scenario and its `hunt:` (docs/hunting.md).',
+    notes: 'Exit codes: 0 no run failed, 1 some failed, 2 the scenario is invalid, 130 interrupted.',
+    examples: [
+      'hunt scenarios/hunt/gossip.yaml',
+      'hunt scenarios/hunt/chord-correct.yaml --seeds 2000 --minutes 10',
+      'hunt scenarios/hunt/chord-correct.yaml --seeds 2000 --resume',
+      'shrink out/hunt/gossip-no-zombie.yaml',
+    ],
+  })
+    .argument('<scenario>', 'a scenario file (YAML)')
+    .option('--seeds <n>', 'how many seeds', '1000')
+    .option('--from <n>', 'the first seed', '1')
+    .option('--minutes <n>', 'stop after this many minutes')
+    .option(...WORKERS)
+    .option(...SET)
+    .option('--out <dir>', 'the folder for scenarios that fail', 'out/hunt')
+    .addOption(new Option('--explain', 'explain each finding, as the command why does').conflicts('json'))
+    .option('--pages', 'also write each finding as an HTML page, next to its scenario')
+    .option('--resume', 'continue the last hunt of this scenario in the --out folder')
+    .option('--events <n>', 'the largest number of events in one run', '2000000')
+    .option(...AS_JSON)
+    .option(...QUIET)
+    .option(...NO_COLOR);
+
+export type ShrinkOptions = OptionsOf<typeof shrinkCommand>;
+export const shrinkCommand = (add: AddCommand) =>
+  add({
+    name: 'shrink',
+    summary: 'make a failing scenario as small as possible, and show what led to the failure',
+    description:
+      'Removes nodes, faults, operations and time from a failing scenario, as long as it still fails in the same way. Then lists the events that led to the failure.',
+    notes:
+      'Exit codes: 0 the smallest scenario that was found is written, 1 the scenario does not fail, 2 it is invalid.',
+    examples: [
+      'shrink out/hunt/gossip-no-zombie.yaml',
+      'shrink scenarios/news-double-publish.yaml --seconds 120 --out small.yaml',
+    ],
+  })
+    .argument('<scenario>', 'a scenario file (YAML) that fails, or that shows a flaw')
+    .option(...SEED)
+    .option(...SET)
+    .option('--property <name>', 'the property that must still fail; default: the first that fails')
+    .option('--seconds <n>', 'the longest time to search', '60')
+    .option('--out <file>', 'the file for the small scenario; default: next to the original, with -small in its name')
+    .option(...FORCE)
+    .option(...AS_JSON)
+    .option(...QUIET)
+    .option(...NO_COLOR);
+
+export type CheckOptions = OptionsOf<typeof checkCommand>;
+export const checkCommand = (add: AddCommand) =>
+  add({
+    name: 'check',
+    summary: 'try every order of messages, time-outs and crashes for a few processes, within bounds',
+    description:
+      'Explores every state that a small system can reach: messages in any order, timers in any order, and each fault and operation of the scenario once, at any moment (docs/hunting.md says what is left out).',
+    notes: 'Exit codes: 0 no violation within the bounds, 1 a violation was found, 2 the scenario cannot be explored.',
+    examples: [
+      'check scenarios/check/chord-paper.yaml',
+      'check scenarios/check/chord-correct.yaml --depth 60',
+      'check scenarios/check/supernode-crossed.yaml --after 2s --rounds 0',
+    ],
+  })
+    .argument('<scenario>', 'a scenario file (YAML) with a few processes')
+    .option('--depth <n>', 'the longest path, in moves', '60')
+    .option('--rounds <n>', 'how often each timer of each process may fire', '1')
+    .option('--losses <n>', 'datagrams that may be lost', '0')
+    .option('--duplicates <n>', 'datagrams that may arrive twice', '0')
+    .option('--timeouts <n>', 'requests that may time out although an answer is on its way', '0')
+    .option('--after <time>', 'start from the state of the run at this time', '0')
+    .option('--states <n>', 'the largest number of states to explore', '2000000')
+    .option(...SET)
+    .option(...AS_JSON)
+    .option(...QUIET)
+    .option(...NO_COLOR);

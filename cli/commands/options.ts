@@ -1,0 +1,34 @@
+/** The options that several commands have, and the values of options. */
+import { Option } from '@commander-js/extra-typings';
+import { unexpected } from '../shell/errors.ts';
+
+/** For an option that may be given several times. */
+export const collect = (value: string, previous: readonly string[] | undefined): readonly string[] => [
+  ...(previous ?? []),
+  value,
+];
+
+export const SEED = ['--seed <seed>', "replaces the scenario's seed"] as const;
+export const SET = ['--set <path=value>', 'edit the scenario first (repeatable)', collect] as const;
+export const WORKERS = ['--workers <n>', 'number of threads; default: one for each core'] as const;
+export const FORCE = ['--force', 'replace files that exist, without asking'] as const;
+export const AS_JSON = ['--json', 'print the result as JSON, and nothing else'] as const;
+export const QUIET = ['--quiet', 'show no progress'] as const;
+export const NO_COLOR = ['--no-color', 'no colours'] as const;
+
+/**
+ * An option whose former name still works, but is not in the help. Without a `--` before them, npm
+ * drops `--only` without a trace, and takes `--script` for its shell, so no message could help.
+ */
+export function renamed<Flags extends string>(former: string, flags: Flags, description: string): Option<Flags> {
+  const option = new Option(flags, description);
+  option.short = former;
+  return option;
+}
+
+/** The value of an option as a whole number. @throws InputError if it is below `least`. */
+export function wholeNumber(option: string, text: string, least: number): number {
+  const value = /^\d{1,12}$/.test(text) ? Number(text) : Number.NaN;
+  if (value >= least) return value;
+  throw unexpected(option, text, `a whole number, at least ${least}`);
+}

@@ -1,0 +1,100 @@
+/** The commands that play a run. */
+import { Option } from '@commander-js/extra-typings';
+import { ANSWERS } from '../../sim/report/transcript.ts';
+import type { AddCommand, OptionsOf } from './command.ts';
+import { AS_JSON, collect, FORCE, NO_COLOR, QUIET, renamed, SEED } from './options.ts';
+
+const NO_TUI = ['--no-tui', 'no dashboard, even on a terminal'] as const;
+const SPEED = [
+  '--speed <speed>',
+  'dashboard: 0.1, x10 (virtual over real time), 4/s (events a second) or max',
+] as const;
+const PAUSED = ['--paused', 'dashboard: start paused'] as const;
+const AT = ['--at <time>', 'dashboard: start paused at this virtual time'] as const;
+const VIEW = ['--view <panel>', 'dashboard: the panel to show large'] as const;
+const keys = () =>
+  renamed('--script', '--keys <file>', 'dashboard: a file of keys to press, one on each line (docs/dashboard.md)');
+
+export type RunOptions = OptionsOf<typeof runCommand>;
+export const runCommand = (add: AddCommand) =>
+  add({
+    name: 'run',
+    summary: 'run a scenario and print a report (the word "run" is optional)',
+    description:
+      'Runs a scenario. Progress goes to standard error, the report to standard output. Several scenarios run one after the other, with a line for each.',
+    examples: [
+      'scenarios/chord-churn.yaml',
+      'scenarios/chord-churn.yaml --seed 7 --set config.successors=1',
+      'scenarios/chord-churn.yaml --until 2m --trace churn.ndjson',
+      'scenarios/chord-churn.yaml --json > report.json',
+      'scenarios/originals/*.yaml --junit results.xml',
+    ],
+    isDefault: true,
+  })
+    .argument('[scenarios...]', 'scenario files (YAML)')
+    .option(...SEED)
+    .option('--set <path=value>', 'edit the scenario first: --set config.successors=1 (repeatable)', collect)
+    .option('--strict', 'check every rule that a protocol must follow, including the slow checks')
+    .option('--until <time>', 'stop at this virtual time (2m, 90.5s); later deadlines stay undecided')
+    .option('--trace <file>', 'write every event and its cause to a file (NDJSON, docs/trace-format.md)')
+    .option('--record <file>', 'write a recording for replay, with or without the dashboard (docs/recordings.md)')
+    .option('--page <file>', 'write the run as one HTML file for any browser (docs/browser.md)')
+    .option('--junit <file>', 'write the expectations as test cases for a CI system (JUnit XML)')
+    .option('--histogram <file>', 'write the histograms of latencies and measures as a table (CSV)')
+    .option('--requests <file>', 'write what clients asked, and the answers, as a table (CSV)')
+    .option('--gauges <file>', 'write the gauges over time as a table (CSV)')
+    .option(...FORCE)
+    .addOption(
+      new Option(
+        '--log [names]',
+        'print what processes note during the run: all, or only W,Z (after the scenario)',
+      ).conflicts('json'),
+    )
+    .option('--json', 'print the whole report as JSON, and nothing else')
+    .addOption(new Option('--answers <which>', 'the answers to print').choices(ANSWERS))
+    .addOption(renamed('--only', '--who <names>', 'print only what these processes were asked: --who ana,bob'))
+    .option('--details', 'print all tables: metrics, distributions, messages, faults')
+    .option('--definitions', 'the same, and explain the names below each table')
+    .option(...QUIET)
+    .option(...NO_TUI)
+    .option(...SPEED)
+    .option(...PAUSED)
+    .option(...AT)
+    .option(...VIEW)
+    .option('--large', 'dashboard: for projectors: more contrast, and only the picture')
+    .option('--light', 'dashboard: colours for a light background')
+    .addOption(keys())
+    .option('--cast <file>', 'dashboard: write the session as an asciicast, paced by virtual time')
+    .option('--no-color', 'no colours (NO_COLOR in the environment does the same)');
+
+export type ReplayOptions = OptionsOf<typeof replayCommand>;
+export const replayCommand = (add: AddCommand) =>
+  add({
+    name: 'replay',
+    summary: 'play a recording again and check that it is the same run; --lesson goes from stop to stop',
+    description: 'Plays a recording again, and checks every fingerprint in it on the way.',
+    notes: `On a terminal the recording opens in the dashboard. In a pipe, or with --no-tui, --json, --quiet or --rewrite, it plays without one.
+
+Exit codes: 0 the same run as recorded, 2 the file is not a complete recording, 3 the run differs from the recording.`,
+    examples: [
+      'scenarios/chord-churn.yaml --record churn.recording',
+      'replay churn.recording',
+      'replay homework                      # checks each recording and page in a folder',
+      'replay --lesson scenarios/lessons/a-key-finds-its-peer.recording',
+    ],
+  })
+    .argument('<recording>', 'a file that --record or the dashboard wrote, or a folder of them')
+    .option('--lesson', 'go from bookmark to bookmark, with their notes and questions')
+    .option('--rewrite', 'play the file and write it again, after you edited it or the program changed')
+    .option(...AS_JSON)
+    .option(...QUIET)
+    .option(...NO_TUI)
+    .option('--record <file>', 'dashboard: record this session, with its "what if" branches')
+    .option(...FORCE)
+    .option(...SPEED)
+    .option(...PAUSED)
+    .option(...AT)
+    .option(...VIEW)
+    .option('--large', 'dashboard: large type, for projectors')
+    .addOption(keys())
+    .option(...NO_COLOR);

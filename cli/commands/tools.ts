@@ -1,0 +1,92 @@
+/** The commands that list or write files: for browsers, editors, other tools and new projects. */
+import { Option } from '@commander-js/extra-typings';
+import type { AddCommand, OptionsOf } from './command.ts';
+import { FORCE, NO_COLOR, renamed, SEED, SET } from './options.ts';
+
+export type ListOptions = OptionsOf<typeof listCommand>;
+export const listCommand = (add: AddCommand) =>
+  add({
+    name: 'list',
+    summary: 'list the scenarios in a directory, and what each one shows',
+    description: 'Lists the scenarios in a directory and its subdirectories: file, system, and the line "Shows:".',
+  })
+    .argument('[dir]', 'where to look; default: scenarios, or the ones of Peerscope')
+    .option('--json', 'print the list as JSON, and nothing else')
+    .option(...NO_COLOR);
+
+export type PageOptions = OptionsOf<typeof pageCommand>;
+export const pageCommand = (add: AddCommand) =>
+  add({
+    name: 'page',
+    summary: 'write a run as one HTML file, for any browser',
+    description:
+      'Writes one HTML file with the run and the simulator in it. It opens from a disk, offline, at the first thing that goes wrong; a lesson opens at its first stop.',
+    examples: [
+      'page scenarios/chord-churn.yaml --out churn.html',
+      'page scenarios/lessons/a-key-finds-its-peer.recording --out lesson.html',
+    ],
+  })
+    .argument('<file>', 'a scenario, a recording or a lesson')
+    .requiredOption('--out <file>', 'the HTML file')
+    .option(...SEED)
+    .option(...SET)
+    .option('--force', 'replace a file that exists, without asking');
+
+export type ExportOptions = OptionsOf<typeof exportCommand>;
+export const exportCommand = (add: AddCommand) =>
+  add({
+    name: 'export',
+    summary: 'write a run for Perfetto, ShiViz or Mermaid',
+    description:
+      'Runs a scenario or a recording, and writes what happened in a format of another tool (docs/tools.md).',
+    examples: [
+      'export scenarios/chord-churn.yaml --until 1m --perfetto churn.json',
+      'export scenarios/gossip-zombie.yaml --from 2m --until 3m --shiviz zombie.log',
+      'export supernode-search --from 10s --until 11s --mermaid search.mmd',
+    ],
+  })
+    .argument('<file>', 'a scenario or a recording')
+    .option('--perfetto <file>', 'a timeline for ui.perfetto.dev (JSON)')
+    .option('--shiviz <file>', 'a log with vector clocks for ShiViz')
+    .option('--mermaid <file>', 'a sequence diagram (Mermaid)')
+    .option('--from <time>', 'leave out what happened before this virtual time')
+    .option('--until <time>', 'stop at this virtual time')
+    .addOption(renamed('--only', '--who <names>', 'only these processes: --who ana,bob'))
+    .option(...SEED)
+    .option(...SET)
+    .option(...FORCE);
+
+export type WebOptions = OptionsOf<typeof webCommand>;
+export const webCommand = (add: AddCommand) =>
+  add({
+    name: 'web',
+    summary: 'open lessons, scenarios and an editor in the browser',
+    description: 'Serves the site to browsers on this machine, or writes it as static files for any web host.',
+    examples: ['web', 'web --build public'],
+  })
+    .option('--build <folder>', 'write the files into this folder')
+    .option('--force', 'write also into a folder that has files')
+    .option('--port <n>', 'the port to serve at', '4170');
+
+export const schemaCommand = (add: AddCommand) =>
+  add({
+    name: 'schema',
+    summary: 'print the JSON Schema of scenarios, for editors',
+    description: 'Prints the JSON Schema (draft 7) of scenario files. Editors use it to complete and explain keys.',
+    examples: ['schema > scenario.schema.json'],
+  });
+
+export type NewOptions = OptionsOf<typeof newCommand>;
+export const newCommand = (add: AddCommand) =>
+  add({
+    name: 'new',
+    summary: 'start a project for a protocol of your own',
+    description: 'Writes a small project that runs at once: a protocol, a scenario and a test.',
+    examples: ['new my-protocol', 'new my-kademlia --example kademlia'],
+  })
+    .argument('<folder>', 'a new folder, or an empty one')
+    .addOption(
+      new Option('--example <name>', 'what it begins with')
+        .choices(['ping', 'kademlia'] as const)
+        .default('ping' as const),
+    );

@@ -1,0 +1,61 @@
+/** Two runs in two columns. */
+import type { Difference } from '../../sim/compare/differences.ts';
+import { counted } from '../../sim/report/format.ts';
+import { visibleText } from '../../sim/visible.ts';
+import type { Shell } from '../shell/shell.ts';
+import { flow } from '../text/flow.ts';
+import { type Layout, layoutFor, widthOf, wrapped } from '../text/layout.ts';
+
+export function columnsFor(shell: Shell, color: boolean): Layout {
+  return layoutFor(shell, color, shell.out.isTerminal ? Math.max(60, shell.out.columns) : 100);
+}
+
+/** Puts the lines of both sides next to each other. */
+export function pairs(left: readonly string[], right: readonly string[], width: number): readonly string[] {
+  const rows = Math.max(left.length, right.length);
+  return Array.from({ length: rows }, (_, i) =>
+    sideBySide(left[i] ?? '(nothing)', right[i] ?? '(nothing)', width),
+  ).flat();
+}
+
+/** Two texts in two columns, with a mark between them where they differ. */
+export function sideBySide(left: string, right: string, width: number): readonly string[] {
+  const half = Math.floor((width - 5) / 2);
+  const lefts = cut(left, half);
+  const rights = cut(right, half);
+  const mark = left === right ? ' ' : '|';
+  return Array.from({ length: Math.max(lefts.length, rights.length) }, (_, i) => {
+    const cell = lefts[i] ?? '';
+    return `  ${cell}${' '.repeat(half - widthOf(cell))} ${mark} ${rights[i] ?? ''}`.trimEnd();
+  });
+}
+
+/** Wrapped at spaces; a word that is too long is broken. */
+function cut(text: string, width: number): readonly string[] {
+  return wrapped(visibleText(text), width).flatMap((line) => {
+    const pieces: string[] = [];
+    for (let at = 0; at < line.length; at += width) pieces.push(line.slice(at, at + width));
+    return pieces;
+  });
+}
+
+const SHOWN = 12;
+const LEAF_CHARACTERS = 200;
+
+/** The parts in which two values differ. */
+export function leafLines(differences: readonly Difference[], width: number): readonly string[] {
+  const rest = differences.length - SHOWN;
+  return [
+    ...differences.slice(0, SHOWN).flatMap(({ path, left, right }) => {
+      const name = path === '' ? '' : `${path}: `;
+      return sideBySide(`${name}${leafText(left)}`, `${name}${leafText(right)}`, width);
+    }),
+    ...(rest > 0 ? [`  and ${counted(rest, 'other difference')}`] : []),
+  ];
+}
+
+function leafText(value: unknown): string {
+  if (value === undefined) return '(nothing)';
+  const text = flow(value);
+  return text.length <= LEAF_CHARACTERS ? text : `${text.slice(0, LEAF_CHARACTERS)}…`;
+}

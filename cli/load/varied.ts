@@ -1,0 +1,27 @@
+/** For `hunt` and `shrink`, which vary a scenario as plain data. Mistakes keep their places in the file. */
+import { runPlan, ScenarioError } from '../../sim/hunt/trial.ts';
+import { formatProblems, plainScenario } from '../../sim/scenario/load.ts';
+import type { Plain } from '../../sim/scenario/plain.ts';
+import { InputError } from '../shell/errors.ts';
+import type { Source } from './load.ts';
+
+export function plainSource({ file, text, overrides }: Source): Plain {
+  const plain = plainScenario(text, { file, overrides });
+  if (!plain.ok) throw new InputError(formatProblems(plain.problems, text));
+  return plain.scenario as Plain;
+}
+
+/** Takes about a second. */
+const MOST_EVENTS = 300_000;
+
+/** Runs the beginning, because a system reports some mistakes only then. Null if it accepts the scenario. */
+export function refusedSource({ file, plan, text }: Source): InputError | null {
+  try {
+    runPlan(plan, { atMost: MOST_EVENTS });
+    return null;
+  } catch (error) {
+    if (!(error instanceof ScenarioError)) throw error;
+    const problems = error.problems.map((problem) => ({ ...problem, file }));
+    return new InputError(formatProblems(problems, text));
+  }
+}
