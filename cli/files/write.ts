@@ -1,0 +1,109 @@
+/**
+ * Writes complete files only. Each file is written as a draft next to its final place and then
+ * renamed. Until then the old file stays, and a killed process never leaves half a file.
+ */
+import {
+  accessSync,
+  closeSync,
+  constants,
+  copyFileSync,
+  existsSync,
+  linkSync,
+  openSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
+import { join } from 'node:path';
+import { orNull, reasonNotWritten, trying } from '../shell/errors.ts';
+import { descriptorOf, type OutputPlace } from './outputs.ts';
+
+/** Creates an empty draft next to a file; returns the file itself if its folder is read-only. */
+export function draftFor(file: string): string {
+  for (let n = 0; ; n++) {
+    const draft = `${file}.${process.pid}-${n}.part`;
+    try {
+      closeSync(openSync(draft, 'wx', statSync(file, { throwIfNoEntry: false })?.mode));
+      return draft;
+    } catch (error) {
+      const { code = '' } = error as NodeJS.ErrnoException;
+      if (code === 'EEXIST') continue;
+      if (['EACCES', 'EPERM', 'EROFS'].includes(code) && isWritable(file)) return file;
+      throw error;
+    }
+  }
+}
+
+/** Moves a draft to its final name. */
+export function putInPlace(draft: string, file: string): void {
+  if (draft === file) return;
+  try {
+    renameSync(draft, file);
+  } catch (error) {
+    // A file that is a mount point cannot be replaced, only overwritten.
+    if ((error as NodeJS.ErrnoException).code !== 'EBUSY') throw error;
+    copyFileSync(draft, file);
+    rmSync(draft);
+  }
+}
+
+/** Writes a text to the place that the user chose. */
+export function writeTo({ file, holds }: OutputPlace, text: string): void {
+  // `writeWhole` would replace a device with a file.
+  if (holds === 'other') writeFileSync(descriptorOf(file) ?? file, text);
+  else writeWhole(file, text);
+}
+
+/** Like `writeTo`. @throws InputError that names the option. */
+export function writeOutput(option: string, place: OutputPlace, text: string): void {
+  trying(`${option}: ${place.path} cannot be written`, () => writeTo(place, text), reasonNotWritten);
+}
+
+/** Writes the complete file or nothing. */
+export function writeWhole(file: string, content: string | Uint8Array): void {
+  const draft = draftFor(file);
+  try {
+    writeFileSync(draft, content);
+    putInPlace(draft, file);
+  } catch (error) {
+    if (draft !== file) rmSync(draft, { force: true });
+    throw error;
+  }
+}
+
+/**
+ * Writes a file without replacing another: as `name.yaml`, or `name-2.yaml` and so on if the name
+ * is taken. A file that already has this text is not written again.
+ * @returns the name of the file.
+ */
+export function writeNew(folder: string, name: string, ending: string, text: string): string {
+  const draft = draftFor(join(folder, '.new'));
+  try {
+    writeFileSync(draft, text, { flush: true });
+    for (let number = 1; ; number++) {
+      const full = `${name}${number === 1 ? '' : `-${number}`}${ending}`;
+      const path = join(folder, full);
+      if ((!existsSync(path) && takesName(draft, path)) || textIn(path) === text) return full;
+    }
+  } finally {
+    rmSync(draft, { force: true });
+  }
+}
+
+/** False if another process has just taken the name. A rename would replace its file. */
+function takesName(draft: string, path: string): boolean {
+  try {
+    linkSync(draft, path);
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === 'EEXIST') return false;
+    // Some file systems have no links.
+    renameSync(draft, path);
+  }
+  return true;
+}
+
+const textIn = (path: string) => orNull(() => readFileSync(path, 'utf8'));
+
+const isWritable = (file: string) => orNull(() => accessSync(file, constants.W_OK)) !== null;

@@ -1,0 +1,30 @@
+/** Shows a run in the dashboard. When the user quits, prints the report of the run so far. */
+import type { RunOptions } from '../commands/running.ts';
+import type { Source } from '../load/load.ts';
+import { EXIT, type ExitCode, exitAfter, exitFor } from '../shell/exit-code.ts';
+import type { Shell } from '../shell/shell.ts';
+import { showDashboard } from './dashboard.ts';
+import { reportRecorded } from './dashboard-files.ts';
+import { headless, print } from './headless.ts';
+
+export async function live(source: Source, options: RunOptions, shell: Shell): Promise<ExitCode> {
+  const { BrokenStart } = await import('../../tui/index.ts');
+  const { plan, title, shows, head, file, text, overrides, seed, limitUs } = source;
+  const scenario = { title, shows, head, file, text };
+  const origin = { scenario: { file, text }, seed: plan.seed, overrides };
+  try {
+    const shown = { plan, limitUs, scenario, edits: { overrides, seed }, origin, replay: null };
+    const result = await showDashboard(shown, options, shell);
+    const { simulation, ending, incomplete } = result;
+    const { reportOf } = await import('../../sim/report/report.ts');
+    const cutShort = ending === 'quit' ? 'stopped' : 'interrupted';
+    const report = reportOf(simulation, { ...source, title: shows, cutShort });
+    await print(report, incomplete, options, shell);
+    reportRecorded(result, shell);
+    if (incomplete.length > 0) return EXIT.wrongInput;
+    return ending === 'quit' ? exitFor(report.result, simulation.nowUs < limitUs) : exitAfter(ending);
+  } catch (error) {
+    if (error instanceof BrokenStart) return headless(source, options, shell);
+    throw error;
+  }
+}

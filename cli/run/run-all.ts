@@ -1,0 +1,88 @@
+/** `run` with several scenarios: one after the other, with a line for each and a total. */
+import { Simulation } from '../../sim/index.ts';
+import { counted } from '../../sim/report/format.ts';
+import { reportOf } from '../../sim/report/report.ts';
+import { visible, visibleIn, visibleText } from '../../sim/visible.ts';
+import type { RunOptions } from '../commands/running.ts';
+import { Outputs } from '../files/outputs.ts';
+import { writeOutput } from '../files/write.ts';
+import { loadSource } from '../load/load.ts';
+import { InputError } from '../shell/errors.ts';
+import { EXIT, type ExitCode, exitAfter, exitFor } from '../shell/exit-code.ts';
+import { Progress } from '../shell/progress.ts';
+import { listening, printJson, printLines, type Shell } from '../shell/shell.ts';
+import { layoutFor, type Page } from '../text/layout.ts';
+import { countLine, failureLines } from '../text/report.ts';
+import { breakdownLines } from '../text/violations.ts';
+import { drive, guarded } from './drive.ts';
+import { jsonOf } from './headless.ts';
+import { junitText, type Ran } from './junit.ts';
+
+/** What also works with several scenarios, and with `--junit`. */
+const FOR_SEVERAL = ['seed', 'set', 'strict', 'until', 'junit', 'force', 'json', 'quiet', 'tui', 'color'];
+
+export async function runAll(files: readonly string[], options: RunOptions, shell: Shell): Promise<ExitCode> {
+  const other = Object.keys(options).find((name) => !FOR_SEVERAL.includes(name));
+  if (other !== undefined) throw new InputError(`--${other} works with one scenario only, and not with --junit`);
+  const inputs = Object.fromEntries(files.map((file) => [`the scenario ${file}`, file]));
+  const junit = await new Outputs(inputs, options, shell).settle('--junit', options.junit, 'test report');
+  const layout = layoutFor(shell, options.color, shell.out.isTerminal ? shell.out.columns : 100);
+  const page = { ...layout, details: false, definitions: false };
+  const all: Ran[] = [];
+  // A short scenario may end before it notices the signal; the next ones must not run.
+  const signal = await listening(shell, async (goesOn) => {
+    for (const file of files) {
+      const ran = goesOn() ? await run(file, options, shell) : { file, problem: `${file}: not run` };
+      all.push(ran);
+      if (options.json !== true && goesOn()) printLines(shell, linesOf(ran, page));
+    }
+  });
+  const results = all.map((ran) => ('problem' in ran ? ran : jsonOf(ran.report)));
+  if (options.json === true) printJson(shell, results);
+  else if (all.length > 1 && signal === null) shell.out.write(`${totalOf(all)}\n`);
+  if (junit !== null) writeOutput('--junit', junit, junitText(all));
+  return signal === null ? worst(all) : exitAfter(signal);
+}
+
+async function run(file: string, options: RunOptions, shell: Shell): Promise<Ran> {
+  const startedMs = shell.nowMs();
+  try {
+    const source = await loadSource(file, options, shell);
+    const { plan, limitUs } = source;
+    const progress = options.quiet === true ? null : new Progress(shell, limitUs);
+    const simulation = guarded({ seed: plan.seed }, file, () => new Simulation(plan));
+    const onTick = () => progress?.tick(simulation);
+    const signal = await drive(simulation, { limitUs, onTick, file }, shell).finally(() => progress?.clear());
+    if (signal !== null) return { file, problem: `${file}: interrupted` };
+    const report = guarded(simulation, file, () => reportOf(simulation, { ...source, title: source.shows }));
+    return { file, seconds: (shell.nowMs() - startedMs) / 1000, report };
+  } catch (error) {
+    // The others still run.
+    if (error instanceof InputError) return { file, problem: error.message };
+    throw error;
+  }
+}
+
+function linesOf(ran: Ran, page: Page): readonly string[] {
+  if ('problem' in ran) return [page.palette.bad(visibleText(ran.problem))];
+  const report = visibleIn(ran.report);
+  const { good, bad } = page.palette;
+  const paint = report.result === 'passed' ? good : bad;
+  const result = report.breakdown === null ? countLine(report) : 'The system broke a rule.';
+  return [`${visible(ran.file)}: ${paint(result)}`, ...breakdownLines(report, page), ...failureLines(report, page)];
+}
+
+/** `4 scenarios: 2 passed, 1 failed, 1 cannot run.` */
+function totalOf(all: readonly Ran[]): string {
+  const results = all.map((ran) => ('problem' in ran ? 'cannot run' : ran.report.result));
+  const counts = ['passed', 'failed', 'undecided', 'cannot run'].flatMap((result) => {
+    const count = results.filter((each) => each === result).length;
+    return count === 0 ? [] : [`${count} ${result}`];
+  });
+  return `${counted(all.length, 'scenario')}: ${counts.join(', ')}.`;
+}
+
+function worst(all: readonly Ran[]): ExitCode {
+  const codes = all.map((ran) => ('problem' in ran ? EXIT.wrongInput : exitFor(ran.report.result)));
+  return Math.max(...codes) as ExitCode;
+}
