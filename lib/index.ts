@@ -1,5 +1,5 @@
 /** `peerscope`: runs a system from your own code, without the command. */
-export { type Step, startOf, stepOf } from '../sim/contract/context.ts';
+export { passOn, type Step, startOf, stepOf } from '../sim/contract/context.ts';
 export { Simulation } from '../sim/engine/simulation.ts';
 export { type Report, reportOf } from '../sim/report/report.ts';
 export type { Plan } from '../sim/scenario/plan.ts';

@@ -4,7 +4,7 @@ import type { ObservedEvent } from '../sim/index.ts';
 import { formatNumber, formatValue } from '../sim/report/format.ts';
 import { factText } from '../sim/steps/words.ts';
 import { figuresOf } from './figures.ts';
-import { type Line, lastCommon } from './line.ts';
+import { lastCommon, type RunLine } from './line.ts';
 import type { Player } from './player.ts';
 import type { Texts } from './texts.ts';
 
@@ -34,7 +34,7 @@ export interface EventText {
 const MOST_EVENTS = 20_000;
 
 /** Executes both lines from their last common event. The player then returns to where it was. */
-export function compare(player: Player, a: Line, b: Line, texts: Texts): Difference {
+export function compare(player: Player, a: RunLine, b: RunLine, texts: Texts): Difference {
   const here = player.here();
   const shared = lastCommon(a, b);
   const [first, second] = [eventsAfter(player, a, shared.event), eventsAfter(player, b, shared.event)];
@@ -42,7 +42,7 @@ export function compare(player: Player, a: Line, b: Line, texts: Texts): Differe
   let same = 0;
   while (same < length && isSame(first[same], second[same])) same++;
   const text = (event: ObservedEvent | undefined) => (event === undefined ? null : eventText(event, texts));
-  const injectedInto = (line: Line) => line.injections.slice(shared.injections).map(({ label }) => label);
+  const injectedInto = (line: RunLine) => line.injections.slice(shared.injections).map(({ label }) => label);
   player.goTo({ line: a, event: shared.event, timeUs: null });
   player.arrive();
   const lastCommonUs = player.simulation.nowUs;
@@ -73,7 +73,7 @@ function sameText(same: number, compared: number): string {
   return `${same === 0 ? '' : `${events(same)}. `}The first event that differs:`;
 }
 
-function eventsAfter(player: Player, line: Line, event: number): readonly ObservedEvent[] {
+function eventsAfter(player: Player, line: RunLine, event: number): readonly ObservedEvent[] {
   player.goTo({ line, event, timeUs: null });
   player.arrive();
   const events: ObservedEvent[] = [];
@@ -88,7 +88,7 @@ function eventsAfter(player: Player, line: Line, event: number): readonly Observ
 }
 
 /** Verdicts, measures and values at that time, as text. */
-function numbersAt(player: Player, line: Line, timeUs: number): ReadonlyMap<string, string> {
+function numbersAt(player: Player, line: RunLine, timeUs: number): ReadonlyMap<string, string> {
   player.goTo({ line, event: null, timeUs });
   player.arrive();
   const { operations, measures, values } = figuresOf(player.simulation);

@@ -4,7 +4,7 @@
  * work.
  */
 import type { Clock } from './clock.ts';
-import type { Line } from './line.ts';
+import type { RunLine } from './line.ts';
 import { earliest, latest, type Marker, type Which } from './markers.ts';
 import type { Player } from './player.ts';
 import type { Speed } from './speed.ts';
@@ -146,7 +146,7 @@ export class Driver {
     this.wake();
   }
 
-  switchTo(line: Line): void {
+  switchTo(line: RunLine): void {
     this.halt();
     this.player.switchTo(line);
     this.wake();

@@ -44,7 +44,7 @@ export type EntryKind = (typeof ENTRY_KINDS)[number];
 export type Mark = 'right' | 'wrong' | 'shown';
 
 /** One thing that happened. An event may add several entries. */
-export interface Entry extends Position {
+export interface LogEntry extends Position {
   readonly timeUs: number;
   readonly kind: EntryKind;
   /** The process concerned, or −1. */
@@ -70,11 +70,11 @@ export interface Entry extends Position {
 }
 
 /** Whether the network lost the message. Otherwise it arrived, but no process took it. */
-export function isLostOnTheWay({ detail }: Entry): boolean {
+export function isLostOnTheWay({ detail }: LogEntry): boolean {
   return detail === 'lost' || detail === 'cut' || detail === 'removed';
 }
 
-type Parts = Partial<Entry> & Pick<Entry, 'kind'>;
+type Parts = Partial<LogEntry> & Pick<LogEntry, 'kind'>;
 
 const WINDOW = 4000;
 
@@ -90,7 +90,7 @@ export class EventLog implements StepReader {
   markers: Markers;
   /** For the engine. */
   readonly recorder = new StepRecorder(this);
-  private kept: Entry[] = [];
+  private kept: LogEntry[] = [];
   /** All entries from this event on are kept. */
   private from = 0;
   private simulation: Simulation | null = null;
@@ -114,12 +114,12 @@ export class EventLog implements StepReader {
   }
 
   /** The latest entries, oldest first. */
-  get entries(): readonly Entry[] {
+  get entries(): readonly LogEntry[] {
     return this.kept;
   }
 
   /** The entry of a property that the latest event broke, if that is wrong or a flaw to be shown. */
-  get justBroken(): Entry | undefined {
+  get justBroken(): LogEntry | undefined {
     const { event } = this.position();
     const latest = this.kept.slice(this.kept.findLastIndex((entry) => entry.event !== event) + 1);
     return latest.find(({ kind, mark }) => kind === 'property' && (mark === 'wrong' || mark === 'shown'));
@@ -238,7 +238,7 @@ export class EventLog implements StepReader {
   }
 
   /** These parts say more than the entry of their event, so they replace it if they fit. */
-  private fill(parts: Parts, fits: (last: Entry) => boolean): void {
+  private fill(parts: Parts, fits: (last: LogEntry) => boolean): void {
     const last = this.kept.at(-1);
     if (last !== undefined && isPlaceholder(last, this.at) && fits(last))
       this.kept[this.kept.length - 1] = { ...last, ...parts };
@@ -271,7 +271,7 @@ const NOTHING = { process: -1, peer: -1, subject: null, detail: '', bad: false, 
 export function entryFor(
   fact: Fact,
   { number: event, timeUs, sequence, cause, bornUs, process, says, operation }: ObservedEvent,
-): Entry {
+): LogEntry {
   const entry = { ...NOTHING, event, injections: 0, timeUs, sequence, cause, bornUs, operation };
   if (fact.what === 'input') return { ...entry, ...inputParts(fact.input), process: fact.process };
   if (fact.what === 'drop') return { ...entry, ...lossParts(fact.drop), cause: sequence, bornUs: timeUs };
@@ -285,7 +285,7 @@ function lossParts({ reason, from, to, message }: ObservedDrop): Parts {
 }
 
 /** Whether the entry only says that there was an event, and not yet what it was about. */
-function isPlaceholder(entry: Entry, at: ObservedEvent | null): boolean {
+function isPlaceholder(entry: LogEntry, at: ObservedEvent | null): boolean {
   return (
     at !== null && entry.event === at.number && entry.step === null && entry.kind !== 'note' && entry.kind !== 'loss'
   );

@@ -1,5 +1,5 @@
 /** Chooses the lines of the log: `node:n3 kind:loss,fault time-out`. */
-import { ENTRY_KINDS, type Entry, type EntryKind } from './event-log.ts';
+import { ENTRY_KINDS, type EntryKind, type LogEntry } from './event-log.ts';
 import type { Texts } from './texts.ts';
 
 export interface Filter {
@@ -50,7 +50,7 @@ function listed(text: string): readonly string[] {
   return text.split(',').filter((each) => each !== '');
 }
 
-export function passes(filter: Filter, entry: Entry, texts: Texts): boolean {
+export function passes(filter: Filter, entry: LogEntry, texts: Texts): boolean {
   const { nodes, kinds, words } = filter;
   if (kinds.length > 0 && !kinds.includes(entry.kind)) return false;
   if (nodes.length > 0) {
@@ -64,9 +64,14 @@ export function passes(filter: Filter, entry: Entry, texts: Texts): boolean {
 }
 
 /** The last `count` entries that pass the filter, oldest first. */
-export function lastPassing(filter: Filter, entries: readonly Entry[], texts: Texts, count: number): readonly Entry[] {
+export function lastPassing(
+  filter: Filter,
+  entries: readonly LogEntry[],
+  texts: Texts,
+  count: number,
+): readonly LogEntry[] {
   if (!isFiltering(filter)) return count >= entries.length ? entries : entries.slice(entries.length - count);
-  const found: Entry[] = [];
+  const found: LogEntry[] = [];
   for (let i = entries.length - 1; i >= 0 && found.length < count; i--) {
     if (passes(filter, entries[i], texts)) found.push(entries[i]);
   }

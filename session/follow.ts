@@ -5,7 +5,7 @@
 
 import type { OperationId, OperationRecord } from '../sim/index.ts';
 import type { Clock } from './clock.ts';
-import type { Entry } from './event-log.ts';
+import type { LogEntry } from './event-log.ts';
 import type { Player } from './player.ts';
 import type { Texts } from './texts.ts';
 import { type Sent, trailOf } from './trail.ts';
@@ -144,12 +144,12 @@ export class Follow {
     player.goToTime(record.startUs - 1);
     if (record.startUs === 0) player.goToEvent(0);
     player.arrive();
-    const entries: Entry[] = [];
-    const isEnd = ({ kind, operation }: Entry) => kind === 'outcome' && operation === record.id;
+    const entries: LogEntry[] = [];
+    const isEnd = ({ kind, operation }: LogEntry) => kind === 'outcome' && operation === record.id;
     for (let isOver = false; !isOver && entries.length < MOST_ENTRIES; ) {
       const last = player.log.entries.at(-1);
       isOver = player.forward(record.endUs ?? Infinity, 1) === 0;
-      const added = player.log.entries.slice(player.log.entries.lastIndexOf(last as Entry) + 1);
+      const added = player.log.entries.slice(player.log.entries.lastIndexOf(last as LogEntry) + 1);
       entries.push(...added);
       isOver ||= added.some(isEnd);
     }

@@ -3,7 +3,7 @@
  * between in a few seconds. Otherwise it stops the run at the end of the recording.
  */
 import type { Driver, Pace } from './driver.ts';
-import { comparePositions, type Line } from './line.ts';
+import { comparePositions, type RunLine } from './line.ts';
 import type { Player } from './player.ts';
 import type { Bookmark } from './recording/cues.ts';
 
@@ -11,7 +11,7 @@ export interface GuideOptions {
   readonly player: Player;
   readonly driver: Driver;
   /** The line of the recording. */
-  readonly line: Line;
+  readonly line: RunLine;
   readonly arrived: (stop: Bookmark) => void;
   readonly ended: () => void;
 }

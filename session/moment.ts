@@ -13,9 +13,9 @@ import {
 } from '../sim/index.ts';
 import { partsOf } from '../sim/scenario/head.ts';
 import type { Scenario } from '../sim/scenario/load.ts';
-import { type Entry, isLostOnTheWay } from './event-log.ts';
+import { isLostOnTheWay, type LogEntry } from './event-log.ts';
 import type { Figures } from './figures.ts';
-import type { Line } from './line.ts';
+import type { RunLine } from './line.ts';
 import type { Marker } from './markers.ts';
 import { type Looking, type ShownScene, sceneOf } from './picture/scene.ts';
 import { clipped, plainText } from './picture/signs.ts';
@@ -31,7 +31,7 @@ export interface Moment {
   readonly firstEvent: number;
   readonly fingerprint: string;
   readonly finished: boolean;
-  readonly line: Line;
+  readonly line: RunLine;
   readonly lines: readonly LineFacts[];
   /** By address. */
   readonly peers: readonly Peer[];
@@ -49,7 +49,7 @@ export interface Moment {
   /** What happens now, in one sentence. */
   readonly sentence: string;
   /** The latest events, oldest first. */
-  readonly entries: readonly Entry[];
+  readonly entries: readonly LogEntry[];
   /** Faults, violations and bookmarks so far, in order. */
   readonly chapters: readonly Marker[];
   readonly bookmarks: readonly Marker[];
@@ -78,7 +78,7 @@ export interface About {
 }
 
 export interface LineFacts {
-  readonly line: Line;
+  readonly line: RunLine;
   readonly parent: string | null;
   readonly frontier: number;
   readonly isCurrent: boolean;
@@ -139,7 +139,7 @@ export interface Inspected {
   readonly incarnation: number;
   readonly state: unknown;
   /** Its last step in the log, and the state before that step; null if the log has none. */
-  readonly lastStep: { readonly entry: Entry; readonly before: unknown } | null;
+  readonly lastStep: { readonly entry: LogEntry; readonly before: unknown } | null;
   readonly timers: readonly { readonly text: string; readonly leftUs: number }[];
   readonly waits: readonly { readonly to: Address; readonly text: string }[];
   readonly operations: readonly { readonly text: string; readonly sinceUs: number }[];
@@ -233,7 +233,7 @@ export function momentOf(
   };
 }
 
-function eventText(last: Entry | undefined, texts: Texts): string {
+function eventText(last: LogEntry | undefined, texts: Texts): string {
   if (last === undefined || last.timeUs === 0) return 'Nothing has happened yet.';
   const name = texts.name(last.process);
   return name === '' ? texts.entry(last) : `${name}: ${texts.entry(last)}`;
@@ -300,7 +300,7 @@ function flightsOf(world: World, texts: Texts, followed: ReadonlySet<number>): F
     });
 }
 
-function lossesOf(entries: readonly Entry[], nowUs: number, event: number, forUs: number, texts: Texts): Loss[] {
+function lossesOf(entries: readonly LogEntry[], nowUs: number, event: number, forUs: number, texts: Texts): Loss[] {
   const losses: Loss[] = [];
   for (let i = entries.length - 1; i >= 0 && losses.length < 60; i--) {
     const entry = entries[i];

@@ -8,13 +8,13 @@
 import { type Action, breakdownText, type Checkpoint, type FaultTally, type Plan, Simulation } from '../sim/index.ts';
 import { Checkpoints, positionOf } from './checkpoints.ts';
 import { EventLog } from './event-log.ts';
-import { comparePositions, earlier, type Injection, type Line, lastCommon, type Position, TRUNK } from './line.ts';
+import { comparePositions, earlier, type Injection, lastCommon, type Position, type RunLine, TRUNK } from './line.ts';
 import type { Marker, Markers } from './markers.ts';
 
 /** Where to go: right after an event, or to a virtual time, after all events of that time. */
 export type Target =
   | {
-      readonly line: Line;
+      readonly line: RunLine;
       readonly event: number;
       readonly timeUs: null;
       /** After this many of the line's injections. Default: after all injections at this event. */
@@ -22,7 +22,7 @@ export type Target =
       /** The clock then goes on to this time, unless there is an event before it. */
       readonly thenUs?: number;
     }
-  | { readonly line: Line; readonly event: null; readonly timeUs: number };
+  | { readonly line: RunLine; readonly event: null; readonly timeUs: number };
 
 /** The run does not play beyond this time of a line until the bound is removed. */
 export interface Bound {
@@ -54,8 +54,8 @@ export class Player {
   readonly log: EventLog;
   readonly limitUs: number;
   /** In the order in which they were made; the trunk is first. */
-  lines: readonly Line[] = [TRUNK];
-  line: Line = TRUNK;
+  lines: readonly RunLine[] = [TRUNK];
+  line: RunLine = TRUNK;
   bound: Bound | null = null;
   /** Injections that struck between two events. A scenario cannot express these. */
   readonly betweenEvents = new Set<Injection>();
@@ -71,7 +71,7 @@ export class Player {
   /** Injections after this position wait until the run continues. */
   private holdAfter: Position | null = null;
   /** The line of a recording. It is complete, so it never becomes longer. */
-  private recordedLine: Line | null = null;
+  private recordedLine: RunLine | null = null;
   /** The run after the starts at time 0. */
   private readonly origin: Checkpoint;
   /** The event at which the current jump started, to show its progress. */
@@ -109,7 +109,7 @@ export class Player {
   }
 
   /** The furthest event that was executed on a line. */
-  frontierOf(line: Line): number {
+  frontierOf(line: RunLine): number {
     return this.furthest.get(line.id)?.event ?? 0;
   }
 
@@ -213,7 +213,7 @@ export class Player {
   }
 
   /** Starts a jump to an exact position of a line, which may be between two events. */
-  goToMoment(line: Line, { event, injections }: Position, timeUs: number): void {
+  goToMoment(line: RunLine, { event, injections }: Position, timeUs: number): void {
     if (line !== this.line) this.leftAt.set(this.line.id, this.here());
     this.goTo({ line, event: Math.max(event, this.firstEvent), timeUs: null, injections, thenUs: timeUs });
   }
@@ -225,7 +225,7 @@ export class Player {
   }
 
   /** Starts a jump to another line: to where the user left it, or to where it branched off. */
-  switchTo(line: Line): void {
+  switchTo(line: RunLine): void {
     if (line === this.line) return;
     this.leftAt.set(this.line.id, this.here());
     const common = lastCommon(this.line, line);
@@ -393,11 +393,11 @@ export class Player {
   }
 
   private checkpointBefore(
-    line: Line,
+    line: RunLine,
     position: Position,
     accepts: (checkpoint: Checkpoint) => boolean = () => true,
   ): Checkpoint {
-    for (let owner: Line | undefined = line; owner !== undefined; owner = this.parentOf(owner)) {
+    for (let owner: RunLine | undefined = line; owner !== undefined; owner = this.parentOf(owner)) {
       const limit = owner === line ? position : earlier(position, lastCommon(owner, line));
       const found = this.checkpointsOf(owner).before(limit, accepts);
       if (found !== null) return found;
@@ -405,7 +405,7 @@ export class Player {
     return this.origin;
   }
 
-  private parentOf(line: Line): Line | undefined {
+  private parentOf(line: RunLine): RunLine | undefined {
     return this.lines.find((candidate) => candidate.id === line.parent);
   }
 
@@ -416,13 +416,13 @@ export class Player {
     this.isAtEvent = true;
   }
 
-  private markersOf(line: Line): Markers {
+  private markersOf(line: RunLine): Markers {
     const known = this.markers.get(line.id);
     if (known === undefined) throw new RangeError(`the line ${line.name} has no markers`);
     return known;
   }
 
-  private checkpointsOf(line: Line): Checkpoints {
+  private checkpointsOf(line: RunLine): Checkpoints {
     let store = this.checkpoints.get(line.id);
     if (store === undefined) {
       store = new Checkpoints(this.simulation.world.size + this.simulation.pendingEvents);
@@ -457,8 +457,8 @@ export class Player {
   // --- Recordings ---
 
   /** Adds the line of a recording, before anything was played, and goes to its start. */
-  addRecording(name: string, injections: readonly Injection[]): Line {
-    const line: Line = { id: this.nextLine++, name, parent: TRUNK.id, injections };
+  addRecording(name: string, injections: readonly Injection[]): RunLine {
+    const line: RunLine = { id: this.nextLine++, name, parent: TRUNK.id, injections };
     this.recordedLine = line;
     this.lines = [...this.lines, line];
     this.markers.set(line.id, this.log.markers.upTo(positionOf(this.origin)));
@@ -469,7 +469,7 @@ export class Player {
   }
 
   /** The furthest position that was executed on a line, and the time that has passed there. */
-  lastSeen(line: Line): Position & { readonly us: number } {
+  lastSeen(line: RunLine): Position & { readonly us: number } {
     const seen = this.furthest.get(line.id) ?? { event: 0, injections: 0 };
     if (this.ended.has(line.id)) return { ...seen, us: this.limitUs };
     const isHere = line.id === this.line.id && comparePositions(seen, this.position) === 0;
@@ -477,7 +477,7 @@ export class Player {
   }
 
   /** Whether a line was executed to the end of the scenario's duration. */
-  isSeenToTheEnd(line: Line): boolean {
+  isSeenToTheEnd(line: RunLine): boolean {
     return this.ended.has(line.id) && this.limitUs === this.simulation.plan.durationUs;
   }
 
@@ -499,7 +499,7 @@ export class Player {
     const injection: Injection = { afterEvent: simulation.events, action, label, entry };
     const injections = [...line.injections.slice(0, simulation.injections.length), injection];
     const isLonger = line !== TRUNK && line !== this.recordedLine && simulation.events >= this.frontierOf(line);
-    const made: Line = isLonger
+    const made: RunLine = isLonger
       ? { ...line, injections }
       : { id: this.nextLine, name: `branch ${this.nextLine}`, parent: line.id, injections };
     const tally = this.injected(action, label, before);
@@ -540,7 +540,7 @@ export class Player {
   }
 
   /** Goes to the furthest position that was executed on a line. */
-  goToFrontier(line: Line): void {
+  goToFrontier(line: RunLine): void {
     if (this.ended.has(line.id)) this.goTo({ line, event: null, timeUs: this.limitUs });
     else this.goTo({ line, event: this.frontierOf(line), timeUs: null });
   }

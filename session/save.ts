@@ -1,6 +1,6 @@
 /** Saves a branch as a scenario file: the original text, with the injections in its script. */
 import { type Document, isMap, isSeq, type Node, parse, parseDocument, visit } from 'yaml';
-import type { Injection, Line } from './line.ts';
+import type { Injection, RunLine } from './line.ts';
 
 /** How the run differs from the scenario's file. */
 export interface Edits {
@@ -17,7 +17,7 @@ export interface Edits {
  */
 export function branchScenario(
   text: string,
-  line: Line,
+  line: RunLine,
   edits: Edits,
   between: ReadonlySet<Injection> = new Set(),
 ): string {

@@ -2,13 +2,13 @@
 
 import { type Address, formatDuration, type Kinded, type System, type World } from '../sim/index.ts';
 import { LOSSES, readableState, valueText } from '../sim/steps/words.ts';
-import { type Entry, notTrue } from './event-log.ts';
+import { type LogEntry, notTrue } from './event-log.ts';
 import type { Marker } from './markers.ts';
 
 export class Texts {
   readonly system: System;
   readonly world: World;
-  private readonly cache = new WeakMap<Entry, string>();
+  private readonly cache = new WeakMap<LogEntry, string>();
 
   constructor(system: System, world: World) {
     this.system = system;
@@ -40,7 +40,7 @@ export class Texts {
   }
 
   /** What happened, without its time and place. */
-  entry(entry: Entry): string {
+  entry(entry: LogEntry): string {
     let text = this.cache.get(entry);
     if (text === undefined) {
       text = this.entryText(entry);
@@ -68,7 +68,7 @@ export class Texts {
     }
   }
 
-  private entryText(entry: Entry): string {
+  private entryText(entry: LogEntry): string {
     const { kind, subject, detail, peer } = entry;
     switch (kind) {
       case 'message':

@@ -1,6 +1,6 @@
 /** The messages of one request. They come from the log, so each arrow of a picture is a message of the run. */
 import type { Address, Arrow, InFlight, Kinded, OperationRecord } from '../sim/index.ts';
-import type { Entry } from './event-log.ts';
+import type { LogEntry } from './event-log.ts';
 
 export interface Sent {
   readonly from: Address;
@@ -17,12 +17,12 @@ export interface Sent {
   readonly isStray: boolean;
 }
 
-const isMessage = ({ kind }: Entry) => kind === 'message' || kind === 'request' || kind === 'reply';
+const isMessage = ({ kind }: LogEntry) => kind === 'message' || kind === 'request' || kind === 'reply';
 
 /** In order of arrival. */
 export function trailOf(
   record: OperationRecord,
-  log: readonly Entry[],
+  log: readonly LogEntry[],
   flying: readonly InFlight[] = [],
 ): readonly Sent[] {
   const end = log.findLastIndex(({ kind, operation }) => kind === 'outcome' && operation === record.id);
@@ -60,7 +60,7 @@ export function trailOf(
 }
 
 /** The messages among the steps of an explanation. */
-export function trailThrough(steps: readonly { readonly entry: Entry }[]): readonly Sent[] {
+export function trailThrough(steps: readonly { readonly entry: LogEntry }[]): readonly Sent[] {
   return steps.flatMap(({ entry }) => {
     const { kind, peer: from, process: to, subject: message, event, sequence, cause } = entry;
     if (message === null || from === to || !(isMessage(entry) || kind === 'loss')) return [];
@@ -71,9 +71,9 @@ export function trailThrough(steps: readonly { readonly entry: Entry }[]): reado
 /** The events that the request caused, directly or through others, by their sequence numbers. */
 function causedBy(
   { id, startSequence, startUs }: OperationRecord,
-  entries: readonly Entry[],
-): ReadonlyMap<number, Entry> {
-  const own = new Map<number, Entry>();
+  entries: readonly LogEntry[],
+): ReadonlyMap<number, LogEntry> {
+  const own = new Map<number, LogEntry>();
   const hasGap = entries[0]?.timeUs > startUs;
   for (const entry of entries) {
     const { kind, cause, sequence, operation } = entry;
@@ -88,12 +88,12 @@ function causedBy(
 
 /** Messages that led to the answer although the request did not cause them: it waited in a queue, or answers were crossed. */
 function wayBack(
-  end: Entry,
-  events: ReadonlyMap<number, Entry>,
-  own: ReadonlyMap<number, Entry>,
+  end: LogEntry,
+  events: ReadonlyMap<number, LogEntry>,
+  own: ReadonlyMap<number, LogEntry>,
   issuer: Address,
-): readonly Entry[] {
-  const chain: Entry[] = [];
+): readonly LogEntry[] {
+  const chain: LogEntry[] = [];
   for (let at = events.get(end.sequence); at !== undefined && !own.has(at.sequence); at = events.get(at.cause)) {
     // What the scenario does has no earlier cause.
     if (at.cause >= at.sequence) break;

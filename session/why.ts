@@ -12,12 +12,12 @@ import {
 } from '../sim/why/question.ts';
 import { opening } from '../sim/why/sentences.ts';
 import type { Driver } from './driver.ts';
-import { type Entry, entryFor } from './event-log.ts';
+import { entryFor, type LogEntry } from './event-log.ts';
 import type { Marker } from './markers.ts';
 import type { Player } from './player.ts';
 
 export interface Explanation extends Omit<Found, 'steps'> {
-  readonly steps: readonly { readonly entry: Entry; readonly text: string }[];
+  readonly steps: readonly { readonly entry: LogEntry; readonly text: string }[];
   /** Those concerned; a screen can hide the others. Those of the sentences come first. */
   readonly processes: readonly Address[];
 }

@@ -3,7 +3,7 @@
  * frame. It is made from the same state that the terminal shows.
  */
 
-import { type Entry, type EntryKind, isLostOnTheWay } from '../session/event-log.ts';
+import { type EntryKind, isLostOnTheWay, type LogEntry } from '../session/event-log.ts';
 import { answerCounts } from '../session/figures.ts';
 import { type Filter, lastPassing, NO_FILTER, parseFilter } from '../session/filter.ts';
 import type { Marker } from '../session/markers.ts';
@@ -71,7 +71,7 @@ export function plainMarker(marker: Marker, texts: Texts) {
   return { us: timeUs, event, kind, text: texts.marker(marker), property: 'meaning' in marker ? marker.label : null };
 }
 
-function entryOf(entry: Entry, texts: Texts) {
+function entryOf(entry: LogEntry, texts: Texts) {
   const { event, timeUs, kind, process, peer, mark } = entry;
   return { event, us: timeUs, kind, at: texts.name(process), from: texts.name(peer), text: texts.entry(entry), mark };
 }
@@ -79,7 +79,7 @@ function entryOf(entry: Entry, texts: Texts) {
 function spaceTimeOf(moment: Moment, filter: Filter, selected: number | null) {
   const latest = latestRows(filter, moment, 4 * DIAGRAM_ROWS);
   const lanes = lanesOf(latest, selected === null ? [] : [selected], DIAGRAM_LANES);
-  const hasLane = ({ kind, process, peer }: Entry) =>
+  const hasLane = ({ kind, process, peer }: LogEntry) =>
     lanes.includes(process) && (kind !== 'loss' || lanes.includes(peer));
   return diagramOf(latest.filter(hasLane).slice(-DIAGRAM_ROWS), lanes, moment.texts);
 }
@@ -97,7 +97,7 @@ function explanationOf({ question, sentences, steps, processes, isFinal }: Expla
 
 const SENT: ReadonlySet<EntryKind> = new Set(['message', 'request', 'reply', 'loss']);
 
-function diagramOf(entries: readonly Entry[], lanes: readonly number[], texts: Texts) {
+function diagramOf(entries: readonly LogEntry[], lanes: readonly number[], texts: Texts) {
   const senderRow = senderRows(entries);
   return {
     lanes: lanes.map((address) => ({ address, name: texts.name(address) })),

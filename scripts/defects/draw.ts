@@ -16,7 +16,7 @@ export interface Defect {
   readonly text: string;
 }
 
-interface Line {
+interface SourceLine {
   readonly path: string;
   readonly number: number;
   readonly changes: Change[];
@@ -38,7 +38,7 @@ export function* draw(sources: Sources, folders: readonly string[], seed: string
   }
 }
 
-function linesOf(sources: Sources): Line[] {
+function linesOf(sources: Sources): SourceLine[] {
   return [...sources.files].flatMap(([path, file]) => {
     const lines = new Map<number, Change[]>();
     for (const change of changesIn(file)) {

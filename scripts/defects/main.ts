@@ -13,7 +13,7 @@ import { type Defect, draw } from './draw.ts';
 import { testFiles, testsOf } from './reach.ts';
 import { FOLDERS, readSources } from './sources.ts';
 
-interface Entry extends Verdict {
+interface TriedDefect extends Verdict {
   readonly place: string;
   readonly change: string;
   readonly seconds: number;
@@ -37,7 +37,7 @@ const results = `out/defects/${values.tests.replaceAll('/', '-')}`;
 const folder = `${results}/${commit}`;
 mkdirSync(folder, { recursive: true });
 const log = `${folder}/seed-${values.seed}-${values.in.replaceAll('/', '-')}.jsonl`;
-const earlier: readonly Entry[] = existsSync(log)
+const earlier: readonly TriedDefect[] = existsSync(log)
   ? readFileSync(log, 'utf8')
       .trim()
       .split('\n')
@@ -52,7 +52,7 @@ for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => process.exi
 const sources = readSources(copies[0]);
 const tests = await testFiles(copies[0], sources, join(root, results), values.tests.split(','));
 const defects = draw(sources, values.in.split(','), values.seed);
-const entries: Entry[] = [];
+const entries: TriedDefect[] = [];
 let drawn = 0;
 await Promise.all(copies.map(tryDefects));
 sources.close();
@@ -70,7 +70,7 @@ async function tryDefects(copy: string): Promise<void> {
   }
 }
 
-async function measure(copy: string, place: string, defect: Defect): Promise<Entry> {
+async function measure(copy: string, place: string, defect: Defect): Promise<TriedDefect> {
   const started = performance.now();
   const verdict = await tryDefect(copy, defect, testsOf(defect.path, defect.start, sources, tests), limitMs);
   const seconds = Math.round((performance.now() - started) / 1000);
@@ -84,13 +84,13 @@ function inLine(text: string): string {
   return line.length > 80 ? `${line.slice(0, 79)}…` : line;
 }
 
-function lineOf({ place, change, caught, by, seconds }: Entry): string {
+function lineOf({ place, change, caught, by, seconds }: TriedDefect): string {
   return `${caught ? 'caught  ' : 'SURVIVED'} ${place}  ${change}  (${by}, ${seconds} s)`;
 }
 
 function report(): void {
   const survivors = entries.filter(({ caught }) => !caught);
-  const share = (all: readonly Entry[]): string => {
+  const share = (all: readonly TriedDefect[]): string => {
     const caught = all.filter((entry) => entry.caught).length;
     return `${caught} of ${all.length} (${Math.round((100 * caught) / all.length)} %)`;
   };

@@ -1,6 +1,6 @@
 /** What a recording keeps of a line: the user's changes and bookmarks, in order. */
 import type { BookmarkText, Cue } from '../../sim/recording/recorder.ts';
-import { comparePositions, type Line, lastCommon, type Position } from '../line.ts';
+import { comparePositions, lastCommon, type Position, type RunLine } from '../line.ts';
 import type { Marker } from '../markers.ts';
 
 /** A moment that the user has marked. */
@@ -12,12 +12,12 @@ export type Bookmark = Marker & {
 
 /** A bookmark and the line that it was set on. */
 export interface PlacedBookmark {
-  readonly line: Line;
+  readonly line: RunLine;
   readonly marker: Bookmark;
 }
 
 /** The bookmarks on a line, in order, including those from before it branched off. */
-export function bookmarksOn(line: Line, bookmarks: readonly PlacedBookmark[]): readonly Bookmark[] {
+export function bookmarksOn(line: RunLine, bookmarks: readonly PlacedBookmark[]): readonly Bookmark[] {
   return bookmarks
     .filter(({ line: own, marker }) => comparePositions(marker, lastCommon(own, line)) <= 0)
     .map(({ marker }) => marker)
@@ -25,7 +25,7 @@ export function bookmarksOn(line: Line, bookmarks: readonly PlacedBookmark[]): r
 }
 
 /** @param seen the furthest position that was executed. Nothing after it is recorded. */
-export function cuesOf(line: Line, bookmarks: readonly Bookmark[], seen: Position): readonly Cue[] {
+export function cuesOf(line: RunLine, bookmarks: readonly Bookmark[], seen: Position): readonly Cue[] {
   const injections = line.injections.map(({ afterEvent, action, label, atUs = 0 }, index): Located => {
     // After the previous injection, and before the next moment.
     const position = { event: afterEvent, injections: index + 0.5 };

@@ -11,7 +11,7 @@ import type { HowEnded, Origin, Recording } from '../../sim/recording/recording.
 import { entryOf } from '../../sim/scenario/label.ts';
 import { existingFile, type Refusal, refusalOf } from '../action.ts';
 import type { Clock } from '../clock.ts';
-import type { Injection, Line } from '../line.ts';
+import type { Injection, RunLine } from '../line.ts';
 import type { Player } from '../player.ts';
 import { Checker } from './checker.ts';
 import { type Bookmark, bookmarksOn, cuesOf, type PlacedBookmark } from './cues.ts';
@@ -65,7 +65,7 @@ const BUSY_GAP_MS = 12;
 export class RecordingSession {
   readonly files: RecordingFiles;
   /** The line of the recording that is played, or null. */
-  readonly line: Line | null;
+  readonly line: RunLine | null;
   /** The bookmarks of the recording that is played, in order. */
   readonly stops: readonly Bookmark[];
   private readonly options: RecordingSessionOptions;

@@ -1,6 +1,6 @@
 /** The small functions of a session: speeds, the filter of the log, rows of bars, clocks, lanes. */
 import { describe, expect, it, test } from 'vitest';
-import type { Entry } from '../../session/event-log.ts';
+import type { LogEntry } from '../../session/event-log.ts';
 import { filterText, isFiltering, lastPassing, parseFilter } from '../../session/filter.ts';
 import { Follow } from '../../session/follow.ts';
 import { clockText, shortDuration } from '../../session/moment.ts';
@@ -56,7 +56,7 @@ const player = new Player(plan);
 player.forward(4_600_000);
 const texts = new Texts(plan.system, player.simulation.world);
 const { entries } = player.log;
-const line = (entry: Entry) => `${entry.event} ${texts.name(entry.process)} ${entry.kind} ${texts.entry(entry)}`;
+const line = (entry: LogEntry) => `${entry.event} ${texts.name(entry.process)} ${entry.kind} ${texts.entry(entry)}`;
 
 describe('the filter of the log', () => {
   const FILTERS = [

@@ -9,7 +9,7 @@ import { ACCENT, BAD, bold, MUTED, PLAIN } from '../screen/style.ts';
 import type { Span } from '../screen/surface.ts';
 import { MARKS, NO_ANSWER } from './marks.ts';
 import { Panel, type PanelProps } from './panel.tsx';
-import { Line, Lines } from './text.tsx';
+import { Lines, TextRow } from './text.tsx';
 
 export function Answers(props: PanelProps) {
   const { ui, moment, size } = props;
@@ -29,7 +29,7 @@ export function Answers(props: PanelProps) {
         [keyOf('why'), 'why'],
       ]}
     >
-      {lines.length === 0 && <Line spans={[[' No answers yet.', MUTED]]} />}
+      {lines.length === 0 && <TextRow spans={[[' No answers yet.', MUTED]]} />}
       <Lines lines={lines} columns={size.columns} cursor={chosen} />
     </Panel>
   );

@@ -6,7 +6,7 @@ import { ACCENT, bold, FAINT, MUTED, PLAIN, STRONG, WARN } from '../screen/style
 import type { Span } from '../screen/surface.ts';
 import { padded } from '../screen/width.ts';
 import { Panel, type PanelProps } from './panel.tsx';
-import { Line, Lines } from './text.tsx';
+import { Lines, TextRow } from './text.tsx';
 
 export function Branches(props: PanelProps) {
   const { ui, moment, size } = props;
@@ -39,7 +39,7 @@ export function Branches(props: PanelProps) {
           <Box key={line.id} flexDirection="column" flexShrink={0}>
             <Lines lines={[spans]} columns={size.columns} cursor={index === cursor ? 0 : -1} />
             {line.injections.map(({ label, afterEvent }) => (
-              <Line
+              <TextRow
                 key={`${afterEvent} ${label}`}
                 spans={[
                   ['      ▾ ', WARN],
@@ -53,8 +53,8 @@ export function Branches(props: PanelProps) {
       })}
       {moment.lines.length === 1 && (
         <Box flexDirection="column" marginTop={1}>
-          <Line spans={[['  What if …? Change the world, and a branch starts here:', MUTED]]} />
-          <Line
+          <TextRow spans={[['  What if …? Change the world, and a branch starts here:', MUTED]]} />
+          <TextRow
             spans={[
               [`  ${keyOf('what if')}`, ACCENT],
               [' crash a node, cut a link, drop a message, start an operation', MUTED],

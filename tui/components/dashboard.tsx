@@ -13,7 +13,7 @@ import { Definitions, Help } from './help.tsx';
 import type { PanelProps } from './panel.tsx';
 import { PANELS } from './panels.ts';
 import { Comparison, Message, Question, WhatIf } from './questions.tsx';
-import { Line, ThemeContext } from './text.tsx';
+import { TextRow, ThemeContext } from './text.tsx';
 
 export interface DashboardProps {
   readonly session: Controls;
@@ -77,9 +77,9 @@ function Open({ overlay, ...props }: PanelProps & { readonly overlay: Overlay })
 function TooSmall({ size }: { readonly size: Size }) {
   return (
     <Box flexDirection="column" width={size.columns} height={size.rows} overflow="hidden">
-      <Line spans={[['This window is too small.', STRONG]]} />
-      <Line spans={[[`needs ${SMALLEST.columns}×${SMALLEST.rows}`, WARN]]} />
-      <Line spans={[[`has ${size.columns}×${size.rows}`, MUTED]]} />
+      <TextRow spans={[['This window is too small.', STRONG]]} />
+      <TextRow spans={[[`needs ${SMALLEST.columns}×${SMALLEST.rows}`, WARN]]} />
+      <TextRow spans={[[`has ${size.columns}×${size.rows}`, MUTED]]} />
     </Box>
   );
 }

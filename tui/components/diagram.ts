@@ -3,7 +3,7 @@
  * event. Messages are arrows from where they were sent to where they arrived; lost ones end in a
  * cross.
  */
-import { type Entry, isLostOnTheWay } from '../../session/event-log.ts';
+import { isLostOnTheWay, type LogEntry } from '../../session/event-log.ts';
 import { clockText, type Flight } from '../../session/moment.ts';
 import { senderRows } from '../../session/space-time.ts';
 import type { Address } from '../../sim/index.ts';
@@ -44,7 +44,7 @@ export function lanesFor(processes: readonly Address[], size: Size): readonly La
 export class Diagram {
   private readonly surface: Surface;
   private readonly canvas: Canvas;
-  private readonly rows: readonly Entry[];
+  private readonly rows: readonly LogEntry[];
   private readonly lanes: ReadonlyMap<Address, number>;
   private readonly props: PanelProps;
   private readonly flights: readonly Flight[];
@@ -55,7 +55,7 @@ export class Diagram {
 
   constructor(
     surface: Surface,
-    rows: readonly Entry[],
+    rows: readonly LogEntry[],
     lanes: readonly Lane[],
     props: PanelProps,
     flights: readonly Flight[] = [],
@@ -101,7 +101,7 @@ export class Diagram {
     }
   }
 
-  private drawMessage(entry: Entry, row: number): void {
+  private drawMessage(entry: LogEntry, row: number): void {
     const isMessage = entry.kind === 'message' || entry.kind === 'request' || entry.kind === 'reply';
     if (!isMessage && entry.kind !== 'loss') return;
     const to = this.lanes.get(entry.process);
@@ -112,7 +112,7 @@ export class Diagram {
   }
 
   /** A message that the network lost ends half-way. One that no process took goes all the way. */
-  private drawLoss(entry: Entry, row: number, from: number, to: number): void {
+  private drawLoss(entry: LogEntry, row: number, from: number, to: number): void {
     if (isLostOnTheWay(entry)) {
       const middle = Math.round((from + to) / 2);
       this.line(from, row, middle, row, WARN);
@@ -142,7 +142,7 @@ export class Diagram {
     this.canvas.line(ax, ay, bx, by, look, look === WARN ? 2 : 1, every);
   }
 
-  private drawEvent(entry: Entry, row: number): void {
+  private drawEvent(entry: LogEntry, row: number): void {
     const { moment, ui } = this.props;
     const y = this.yOf(row);
     const isLast = entry.event === moment.events;
@@ -167,12 +167,12 @@ export class Diagram {
     this.drawWords(entry, y);
   }
 
-  private drawCross(entry: Entry, y: number, from: number, to: number): void {
+  private drawCross(entry: LogEntry, y: number, from: number, to: number): void {
     const x = isLostOnTheWay(entry) ? Math.round((from + to) / 2) : to + (from < to ? -1 : 1);
     this.surface.put(x, y, '×', bold(WARN));
   }
 
-  private drawWords(entry: Entry, y: number): void {
+  private drawWords(entry: LogEntry, y: number): void {
     const { words } = roomOf(this.surface);
     if (words === 0) return;
     const { moment } = this.props;

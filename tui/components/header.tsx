@@ -14,7 +14,7 @@ import { ACCENT, BAD, bold, FAINT, GOOD, INFO, inverted, MUTED, PLAIN, STRONG, s
 import type { Span } from '../screen/surface.ts';
 import { widthOf } from '../screen/width.ts';
 import { FALSE_FOR_NOW, MARKS } from './marks.ts';
-import { Ends, Line, Lines, lengthOf } from './text.tsx';
+import { Ends, Lines, lengthOf, TextRow } from './text.tsx';
 
 export interface HeaderProps {
   readonly ui: Ui;
@@ -31,7 +31,7 @@ export function Header(props: HeaderProps) {
   return (
     <Box flexDirection="column" flexShrink={0}>
       <Title moment={moment} activity={activity} />
-      <Line spans={spansOf([' ', ...now]).map(([text, look]) => [text, bold(look)])} />
+      <TextRow spans={spansOf([' ', ...now]).map(([text, look]) => [text, bold(look)])} />
       <Timeline {...props} />
       <Expectations standings={moment.standings} columns={columns} rows={rows} />
     </Box>
@@ -71,7 +71,7 @@ function Timeline({ ui, moment, activity, columns }: HeaderProps) {
   ];
   const right: readonly Span[] = [[`  ${formatDuration(about.durationUs)}  #${formatNumber(events)} `, MUTED]];
   const room = columns - lengthOf(left) - lengthOf(right);
-  return <Line spans={[...left, ...track(moment, Math.max(0, room)), ...right]} />;
+  return <TextRow spans={[...left, ...track(moment, Math.max(0, room)), ...right]} />;
 }
 
 function paceSpans({ pace }: Ui, { searching, travelling, lagging }: Activity): readonly Span[] {

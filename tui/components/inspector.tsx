@@ -7,10 +7,10 @@ import type { Span } from '../screen/surface.ts';
 import { padded } from '../screen/width.ts';
 import { lookOf } from './log.tsx';
 import { Panel, type PanelProps } from './panel.tsx';
-import { Line, Lines } from './text.tsx';
+import { Lines, TextRow } from './text.tsx';
 import { changesBetween, treeLines } from './tree.ts';
 
-interface Row {
+interface InspectorRow {
   readonly spans: readonly Span[];
   /** The part of the state that this row can open or close. */
   readonly path: string | null;
@@ -39,7 +39,7 @@ export function Inspector(props: PanelProps) {
       ]}
     >
       {inspected === null && (
-        <Line
+        <TextRow
           spans={[[` No node is selected. ${keyOf('next node')} next node, ${keyOf('select node')} by name`, MUTED]]}
         />
       )}
@@ -56,7 +56,7 @@ function titleOf({ peer }: Inspected): readonly Span[] {
   return [STATUS[peer.status], [peer.name, STRONG], [` ${peer.role}, ${peer.status}`, MUTED]];
 }
 
-function cursorIn(rows: readonly Row[], ui: Ui): number {
+function cursorIn(rows: readonly InspectorRow[], ui: Ui): number {
   return Math.max(0, Math.min(scrollOf(ui, 'inspector'), rows.length - 1));
 }
 
@@ -67,7 +67,7 @@ export function pathAtCursor(ui: Ui, moment: Moment): string | null {
   return rows[cursorIn(rows, ui)]?.path ?? null;
 }
 
-function rowsOf(ui: Ui, moment: Moment, inspected: Inspected): readonly Row[] {
+function rowsOf(ui: Ui, moment: Moment, inspected: Inspected): readonly InspectorRow[] {
   return [
     ...lastStepRows(moment, inspected),
     ...stateRows(ui, inspected),
@@ -76,11 +76,11 @@ function rowsOf(ui: Ui, moment: Moment, inspected: Inspected): readonly Row[] {
   ];
 }
 
-const row = (...spans: readonly Span[]): Row => ({ spans: [[' ', PLAIN], ...spans], path: null });
-const title = (words: string): Row => row([words, ACCENT]);
+const row = (...spans: readonly Span[]): InspectorRow => ({ spans: [[' ', PLAIN], ...spans], path: null });
+const title = (words: string): InspectorRow => row([words, ACCENT]);
 const EMPTY = row();
 
-function lastStepRows({ texts, events, about }: Moment, { lastStep, state }: Inspected): readonly Row[] {
+function lastStepRows({ texts, events, about }: Moment, { lastStep, state }: Inspected): readonly InspectorRow[] {
   if (lastStep === null) return [];
   const { entry, before } = lastStep;
   const [glyph, look] = lookOf(entry);
@@ -102,7 +102,7 @@ function lastStepRows({ texts, events, about }: Moment, { lastStep, state }: Ins
   ];
 }
 
-function stateRows(ui: Ui, { state, lastStep, incarnation, peer, host }: Inspected): readonly Row[] {
+function stateRows(ui: Ui, { state, lastStep, incarnation, peer, host }: Inspected): readonly InspectorRow[] {
   const facts = [
     ...(incarnation > 1 ? [`started ${incarnation} times`] : []),
     ...(host === peer.name ? [] : [`on ${host}`]),
@@ -110,7 +110,7 @@ function stateRows(ui: Ui, { state, lastStep, incarnation, peer, host }: Inspect
   const lines = treeLines(state, { toggled: ui.toggled, before: lastStep?.before });
   return [
     row(['State', ACCENT], [`  ${facts.join(', ')}`, FAINT]),
-    ...lines.map((line): Row => {
+    ...lines.map((line): InspectorRow => {
       const sign = line.branch === null ? ' ' : line.branch === 'open' ? '▾' : '▸';
       const { spans } = row(
         [`  ${'  '.repeat(line.depth)}${sign} `, FAINT],
@@ -124,7 +124,7 @@ function stateRows(ui: Ui, { state, lastStep, incarnation, peer, host }: Inspect
   ];
 }
 
-function timerRows({ timers }: Inspected): readonly Row[] {
+function timerRows({ timers }: Inspected): readonly InspectorRow[] {
   if (timers.length === 0) return [];
   const width = Math.min(24, Math.max(...timers.map(({ text }) => text.length)));
   return [
@@ -136,7 +136,7 @@ function timerRows({ timers }: Inspected): readonly Row[] {
   ];
 }
 
-function waitRows({ texts }: Moment, { waits, operations }: Inspected): readonly Row[] {
+function waitRows({ texts }: Moment, { waits, operations }: Inspected): readonly InspectorRow[] {
   if (waits.length + operations.length === 0) return [];
   return [
     title('Waits for'),

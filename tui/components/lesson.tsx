@@ -10,7 +10,7 @@ import { ACCENT, bold, GOOD, MUTED, PLAIN, type Style, WARN } from '../screen/st
 import type { Span } from '../screen/surface.ts';
 import { wrapped } from '../screen/width.ts';
 import { keySpans, Panel, type PanelProps, Scrolled } from './panel.tsx';
-import { Line } from './text.tsx';
+import { TextRow } from './text.tsx';
 
 export function Lesson(props: PanelProps) {
   const { ui, moment, size } = props;
@@ -38,7 +38,7 @@ export function Lesson(props: PanelProps) {
         </Box>
       )}
       <Box flexGrow={1} />
-      <Line
+      <TextRow
         spans={
           ui.focus === 'lesson'
             ? keySpans(keysNow(lesson))

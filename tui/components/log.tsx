@@ -1,5 +1,5 @@
 /** The log of events that pass the filter, the newest at the bottom. */
-import type { Entry, EntryKind } from '../../session/event-log.ts';
+import type { EntryKind, LogEntry } from '../../session/event-log.ts';
 import { filterText, isFiltering, lastPassing } from '../../session/filter.ts';
 import { clockText } from '../../session/moment.ts';
 import { counted, formatNumber } from '../../sim/report/format.ts';
@@ -10,7 +10,7 @@ import type { Span } from '../screen/surface.ts';
 import { padded, widthOf } from '../screen/width.ts';
 import { FALSE_FOR_NOW, MARKS, type Sign } from './marks.ts';
 import { Panel, type PanelProps } from './panel.tsx';
-import { Line, Lines } from './text.tsx';
+import { Lines, TextRow } from './text.tsx';
 
 const KIND_LOOKS: Readonly<Record<EntryKind, Sign>> = {
   message: ['•', MESSAGE],
@@ -52,7 +52,7 @@ export function Log(props: PanelProps) {
       ]}
     >
       {shown.length === 0 && (
-        <Line spans={[[isFiltering(ui.filter) ? ' No event passes the filter.' : ' No events yet.', MUTED]]} />
+        <TextRow spans={[[isFiltering(ui.filter) ? ' No event passes the filter.' : ' No events yet.', MUTED]]} />
       )}
       <Lines lines={shown.map((entry) => entrySpans(entry, widths, props))} columns={size.columns} />
     </Panel>
@@ -65,7 +65,7 @@ interface Widths {
   readonly node: number;
 }
 
-function widthsFor(entries: readonly Entry[], { moment, size }: PanelProps): Widths {
+function widthsFor(entries: readonly LogEntry[], { moment, size }: PanelProps): Widths {
   const { texts, about } = moment;
   const last = entries.at(-1)?.event ?? 0;
   return {
@@ -75,7 +75,7 @@ function widthsFor(entries: readonly Entry[], { moment, size }: PanelProps): Wid
   };
 }
 
-function entrySpans(entry: Entry, widths: Widths, { ui, moment }: PanelProps): readonly Span[] {
+function entrySpans(entry: LogEntry, widths: Widths, { ui, moment }: PanelProps): readonly Span[] {
   const { texts, about, events } = moment;
   const isNow = entry.event === events;
   const isFollowed = ui.selected !== null && (entry.process === ui.selected || entry.peer === ui.selected);
@@ -94,6 +94,6 @@ function entrySpans(entry: Entry, widths: Widths, { ui, moment }: PanelProps): r
   ];
 }
 
-export function lookOf(entry: Entry): Sign {
+export function lookOf(entry: LogEntry): Sign {
   return entry.mark === null ? KIND_LOOKS[entry.kind] : MARKS[entry.mark];
 }

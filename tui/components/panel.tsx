@@ -5,7 +5,7 @@ import type { Moment } from '../../session/moment.ts';
 import type { PanelName, Ui } from '../model/ui.ts';
 import { ACCENT, bold, FAINT, MUTED, STRONG } from '../screen/style.ts';
 import type { Size, Span } from '../screen/surface.ts';
-import { Line, Lines, lengthOf } from './text.tsx';
+import { Lines, lengthOf, TextRow } from './text.tsx';
 
 export interface PanelProps {
   readonly ui: Ui;
@@ -36,7 +36,7 @@ export function Panel({ ui, name, title, note = [], keys = [], size, children }:
   const line: Span = ['─'.repeat(Math.max(0, room)), FAINT];
   return (
     <Box flexDirection="column" width={size.columns} height={size.rows + 1}>
-      <Line spans={room < 0 ? left : [...left, line, ...right]} />
+      <TextRow spans={room < 0 ? left : [...left, line, ...right]} />
       <Box flexDirection="column" height={size.rows}>
         {children}
       </Box>

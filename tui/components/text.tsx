@@ -13,7 +13,7 @@ function useTheme(): Theme {
 }
 
 /** One row, cut at the edge. Colours come from our theme, because those of Ink ignore `NO_COLOR`. */
-export function Line({ spans }: { readonly spans: readonly Span[] }) {
+export function TextRow({ spans }: { readonly spans: readonly Span[] }) {
   const theme = useTheme();
   // A text without characters would have no height.
   return <Text wrap="truncate-end">{theme.paint(spans) || ' '}</Text>;
@@ -48,9 +48,9 @@ export function Paragraph({ spans }: { readonly spans: readonly Span[] }) {
 export function Ends({ left, right }: { readonly left: readonly Span[]; readonly right: readonly Span[] }) {
   return (
     <Box justifyContent="space-between" columnGap={1}>
-      <Line spans={left} />
+      <TextRow spans={left} />
       <Box flexShrink={0}>
-        <Line spans={right} />
+        <TextRow spans={right} />
       </Box>
     </Box>
   );

@@ -4,18 +4,18 @@ export interface Contents {
   readonly systems: readonly SystemEntry[];
 }
 
-export interface Entry {
+export interface ScenarioEntry {
   readonly title: string;
   readonly address: string;
 }
 
-export interface LessonEntry extends Entry {
+export interface LessonEntry extends ScenarioEntry {
   readonly name: string;
   readonly system: string;
   readonly stops: number;
 }
 
-export interface SystemEntry extends Entry {
+export interface SystemEntry extends ScenarioEntry {
   readonly name: string;
-  readonly scenarios: readonly Entry[];
+  readonly scenarios: readonly ScenarioEntry[];
 }
