@@ -10,25 +10,22 @@
  * An entry that arrived at the present instant is not sent on yet. So an update travels one hop in
  * each cycle, even when all peers act at the same time.
  */
-import type { Address } from '../../sim/protocol.ts';
+
+import type { Address, OfKind } from '../../sim/protocol.ts';
+import { receive } from './activities.ts';
 import { find } from './by-origin.ts';
 import type { GossipMessage } from './messages.ts';
 import { type Carried, isNewer, type Stamp, stampOf, UNPUBLISHED } from './metadata.ts';
 import { partnersOf } from './partners.ts';
-import { receive } from './receive.ts';
 import { carry, carryOwn, sendTo, sendToEach } from './sending.ts';
 import type { PeerState } from './state.ts';
 import type { GossipContext } from './types.ts';
 
-type Digest = Extract<GossipMessage, { kind: 'digest' }>;
+type Digest = OfKind<GossipMessage, 'digest'>;
+type Want = OfKind<GossipMessage, 'want'>;
 
 /** Begins a cycle: sends the digest. With push, a peer that holds nothing sends nothing. */
-export function exchange(
-  state: PeerState,
-  mode: Digest['exchange'],
-  ctx: GossipContext,
-  to: readonly Address[] = partnersOf(state, ctx),
-): PeerState {
+export function exchange(state: PeerState, mode: Digest['exchange'], ctx: GossipContext, to = partnersOf(state, ctx)) {
   const stamps: Stamp[] = state.store.map(({ metadata }) => stampOf(metadata));
   if (state.own.version !== UNPUBLISHED) stamps.push(stampOf(state.own));
   if (stamps.length === 0 && mode === 'push') return state;
@@ -49,12 +46,7 @@ export function answerDigest(state: PeerState, from: Address, digest: Digest, ct
 }
 
 /** The partner asks the caller for entries of its digest. */
-export function answerWant(
-  state: PeerState,
-  from: Address,
-  origins: readonly Address[],
-  ctx: GossipContext,
-): PeerState {
+export function answerWant(state: PeerState, from: Address, { origins }: Want, ctx: GossipContext): PeerState {
   const entries = held(state, ctx).filter(({ metadata }) => origins.includes(metadata.origin));
   return sendEntries(state, from, entries, ctx);
 }

@@ -123,61 +123,13 @@ export const gossipSettings = settings({
 
 export type GossipSettings = z.output<typeof gossipSettings>;
 
-export type Strategy = GossipSettings['strategy'];
 export type RumorConfig = GossipSettings['rumor'];
 
-export interface PushSumConfig {
-  /** Null: there is no push-sum. */
-  readonly everyUs: number | null;
-  readonly stop: GossipSettings['pushSum']['stop'];
-}
-
-/**
- * The configuration that machines see: the same for all peers, as their configuration file says.
- */
-export interface GossipConfig {
-  /** Peers that the configuration file lists, at addresses 0 … peers − 1; at least 2. */
-  readonly peers: number;
-  /** Those that run at time 0, from address 0; at most `peers`. */
-  readonly started: number;
-  /** Peers at addresses below this have a folder. */
-  readonly publishers: number;
-  readonly filesAtStart: number;
-  readonly catalogue: number;
-  /** The files that participants name, each once. Workloads ask for these if there are any. */
-  readonly namedFiles: readonly string[];
-
-  readonly t1Us: number;
-  readonly t2Us: number;
-  readonly t3Us: number;
-  readonly t4Us: number;
-  /** Null: nothing ever expires. */
-  readonly expiryUs: number | null;
-  readonly randomPhase: boolean;
-
-  readonly strategy: Strategy;
-  readonly rumor: RumorConfig;
-  readonly pushSum: PushSumConfig;
-  readonly fanout: number;
-  readonly topology: Topology;
-
-  readonly certificateForUs: number;
-  readonly maxAgeUs: number;
-  /** Null: no failure detector. */
-  readonly suspicionUs: number | null;
-
-  /** After this time all connected peers know a version. Only properties use it. */
-  readonly spreadBoundUs: number;
-  readonly slackUs: number;
-  readonly traits: GossipTraits;
-}
+/** What machines see: the same for all peers, as their configuration file says. */
+export type GossipConfig = Readonly<ReturnType<typeof configure>>;
 
 /** @throws SetupError for settings that contradict each other. */
-export function configure(
-  chosen: GossipSettings,
-  traits: Traits,
-  { nodes, participants }: ConfigureSetup,
-): GossipConfig {
+export function configure(chosen: GossipSettings, traits: Traits, { nodes, participants }: ConfigureSetup) {
   const unnamed = nodes ?? Math.min(DEFAULT_NODES, chosen.listed ?? DEFAULT_NODES);
   const started = participants.length || unnamed;
   const peers = chosen.listed ?? started;
@@ -197,28 +149,37 @@ export function configure(
   }
   checkFolders(participants, chosen);
   checkAddresses(participants);
+  const topology = topologyOf(chosen.topology, peers);
   return {
+    /** Peers that the configuration file lists, at addresses 0 … peers − 1; at least 2. */
     peers,
+    /** Those that run at time 0, from address 0; at most `peers`. */
     started,
+    /** Peers at addresses below this have a folder. */
     publishers: chosen.publishers === 'all' ? peers : Math.min(chosen.publishers, peers),
     filesAtStart: chosen.files,
     catalogue: chosen.catalogue,
+    /** The files that participants name, each once. Workloads ask for these if there are any. */
     namedFiles: sortedNames(participants.flatMap(({ settings: { files } }) => (Array.isArray(files) ? files : []))),
     t1Us: chosen.t1,
     t2Us: chosen.t2,
     t3Us: chosen.t3,
     t4Us: chosen.t4,
+    /** Null: nothing ever expires. */
     expiryUs: chosen.expiry,
     randomPhase: chosen.phase === 'random',
     strategy: chosen.strategy,
     rumor: chosen.rumor,
+    /** `everyUs` is null if there is no push-sum. */
     pushSum: { everyUs: chosen.pushSum.every, stop: chosen.pushSum.stop },
     fanout: chosen.fanout,
-    topology: topologyOf(chosen.topology, peers),
+    topology,
     certificateForUs: chosen.certificateFor,
     maxAgeUs: chosen.maxAge,
+    /** Null: no failure detector. */
     suspicionUs: chosen.suspicion,
-    spreadBoundUs: spreadBoundUs(chosen, peers),
+    /** After this time all connected peers know a version. Only properties use it. */
+    spreadBoundUs: spreadBoundUs(chosen, peers, topology),
     slackUs: chosen.slack,
     traits: readTraits<GossipTraits>(VARIANTS.described.traits, traits),
   };
@@ -242,11 +203,10 @@ function checkFolders(participants: readonly Participant[], { catalogue, publish
 /** Datagrams that must arrive for an exchange to succeed. */
 const DATAGRAMS = { described: 1, push: 3, pull: 2, 'push-pull': 3, rumor: 1 } as const;
 
-function spreadBoundUs(chosen: GossipSettings, peers: number): number {
+function spreadBoundUs(chosen: GossipSettings, peers: number, topology: Topology): number {
   const setting = { peers, t2Us: chosen.t2, t3Us: chosen.t3, fanout: chosen.fanout, loss: chosen.allowedLoss };
   const isDescribed = chosen.strategy === 'described';
   const datagrams = DATAGRAMS[chosen.strategy];
-  const topology = topologyOf(chosen.topology, peers);
   if (topology !== 'full') {
     // As described, a peer forwards only one of its entries at a time.
     const cycleUs = isDescribed ? Math.max(chosen.t2, chosen.t3 * (peers - 1)) : chosen.t2;

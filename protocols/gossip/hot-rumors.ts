@@ -1,20 +1,24 @@
 /** How an update becomes a hot rumor, and how a peer loses interest; see `rumor.ts`. */
+
 import type { Address } from '../../sim/protocol.ts';
 import { find, put, without } from './by-origin.ts';
-import { isSame, type Metadata, stampOf } from './metadata.ts';
+import type { GossipConfig } from './config.ts';
+import { isSame, type Metadata, type Stamp, stampOf } from './metadata.ts';
 import type { HotRumor, PeerState } from './state.ts';
+import { CYCLE } from './timers.ts';
 import type { GossipContext } from './types.ts';
 
-const CYCLE = { kind: 'cycle' } as const;
+/** With push, a peer has cycles only while it has a hot rumor. */
+export function pushesRumors({ strategy, rumor }: GossipConfig): boolean {
+  return strategy === 'rumor' && rumor.direction === 'push';
+}
 
-/** A new update becomes a hot rumor. With push, a peer has cycles only while it has a hot rumor. */
-export function becomeInfective(
-  state: PeerState,
-  { origin, incarnation, version }: Metadata,
-  ctx: GossipContext,
-): PeerState {
+/** With the strategy `rumor` a new update becomes a hot rumor. */
+export function becomeInfective(state: PeerState, update: Stamp, ctx: GossipContext): PeerState {
+  if (ctx.config.strategy !== 'rumor') return state;
+  const { origin, incarnation, version } = update;
   const rumor = { origin, incarnation, version, count: 0, needed: false, unneeded: false, spread: false };
-  if (ctx.config.rumor.direction === 'push' && state.hot.length === 0) ctx.setTimer(CYCLE, ctx.config.t2Us);
+  if (pushesRumors(ctx.config) && state.hot.length === 0) ctx.setTimer(CYCLE, ctx.config.t2Us);
   return { ...state, hot: put(state.hot, rumor) };
 }
 

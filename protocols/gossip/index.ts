@@ -2,11 +2,10 @@
  * System 5: gossip. Peers tell each other which files every peer has, by random messages and
  * without a server.
  *
- * Read `peer.ts` first: it describes the protocol and its five activities. These are in
- * `activities.ts` and `receive.ts`; `anti-entropy.ts` and `rumor.ts` have two other strategies,
- * `detector.ts` the failure detector, and `answer.ts` the queries of clients. `messages.ts` has
- * what peers send, and `variants.ts` the flaws of the original. The judge (`judge.ts`,
- * `verdict.ts`) compares what peers know with `truth.ts`.
+ * Read `activities.ts` first: it has the protocol of the report, with its five activities. `peer.ts`
+ * lists the parts that can be added to it. `messages.ts` has what peers send, and `variants.ts` the
+ * flaws of the original. The judge (`judge.ts`, `verdict.ts`) compares what peers know with
+ * `truth.ts`.
  */
 import type { System } from '../../sim/protocol.ts';
 import { configure, type GossipSettings, gossipSettings } from './config.ts';

@@ -10,11 +10,8 @@ export function partnersOf(
   { count = ctx.config.fanout, except = NO_PROCESS } = {},
 ): readonly Address[] {
   if (neighbours === null) return otherPeers(ctx, count, except);
-  return someOf(
-    neighbours.filter((address) => address !== except),
-    count,
-    ctx,
-  );
+  const others = neighbours.filter((address) => address !== except);
+  return someOf(others, count, ctx);
 }
 
 /** A random peer of the file other than this one and `except`, or `NO_PROCESS` if there is none. */

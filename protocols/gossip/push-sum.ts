@@ -11,11 +11,12 @@
  * The paper's peers go on for ever. Courses let a peer stop when its estimate has hardly changed in
  * three rounds in a row. It still adds what arrives, but it sends nothing on.
  */
-import type { Address } from '../../sim/protocol.ts';
-import type { PushSumConfig } from './config.ts';
+
+import type { GossipConfig } from './config.ts';
 import { partnersOf } from './partners.ts';
 import { sendToEach } from './sending.ts';
 import type { PeerState, PushSum } from './state.ts';
+import { SHARE, startPeriodic } from './timers.ts';
 import type { GossipContext } from './types.ts';
 
 /** An estimate that changes by less than this in a round counts as unchanged. */
@@ -24,8 +25,18 @@ const ROUNDS_UNCHANGED = 3;
 /** Numbers near the smallest one lose digits, and then the mean would change. */
 const LEAST_WEIGHT = 1e-250;
 
-export function firstShare(value: number): PushSum {
-  return { sum: value, weight: 1, before: value, hasNews: false, unchanged: 0, rounds: 0 };
+/** A peer takes part with this value, if push-sum is on. */
+export function startPushSum(state: PeerState, value: number, ctx: GossipContext): PeerState {
+  const { everyUs } = ctx.config.pushSum;
+  if (everyUs === null) return state;
+  startPeriodic(SHARE, everyUs, ctx);
+  return { ...state, pushSum: { sum: value, weight: 1, before: value, hasNews: false, unchanged: 0, rounds: 0 } };
+}
+
+export function onRound(state: PeerState, ctx: GossipContext): PeerState {
+  const next = share(state, ctx);
+  if (next.pushSum !== null && !hasStopped(next.pushSum)) ctx.setTimer(SHARE, ctx.config.pushSum.everyUs ?? 0);
+  return next;
 }
 
 export function estimateOf({ sum, weight }: PushSum): number {
@@ -37,13 +48,9 @@ export function hasStopped({ unchanged }: PushSum): boolean {
 }
 
 /** Ends a round and begins the next: shares sum and weight with the partners, unless it stops. */
-export function share(
-  state: PeerState,
-  ctx: GossipContext,
-  to: readonly Address[] = partnersOf(state, ctx),
-): PeerState {
+export function share(state: PeerState, ctx: GossipContext, to = partnersOf(state, ctx)): PeerState {
   if (state.pushSum === null || hasStopped(state.pushSum)) return state;
-  const pushSum = endRound(state.pushSum, ctx.config.pushSum);
+  const pushSum = endRound(state.pushSum, ctx.config);
   if (hasStopped(pushSum)) {
     ctx.note({ kind: 'stopped', estimate: estimateOf(pushSum), rounds: pushSum.rounds });
     return { ...state, pushSum };
@@ -55,7 +62,7 @@ export function share(
   return sendToEach(next, to, { kind: 'share', ...part }, ctx);
 }
 
-function endRound(pushSum: PushSum, { stop }: PushSumConfig): PushSum {
+function endRound(pushSum: PushSum, { pushSum: { stop } }: GossipConfig): PushSum {
   const before = estimateOf(pushSum);
   const counts = pushSum.rounds > 0 && (stop === 'rounds' || (stop === 'arrivals' && pushSum.hasNews));
   if (!counts) return { ...pushSum, before, hasNews: false };

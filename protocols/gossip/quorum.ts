@@ -8,27 +8,21 @@
  * The peer that begins is a member of its quorum. It draws the others at random, and asks them all
  * at the same time. If one does not answer, the operation fails.
  */
-import type { Address, FailureInput, OperationId, ReplyInput, RequestHandlers } from '../../sim/protocol.ts';
-import { look } from './activities.ts';
+
+import { type Address, byMessage, type Handlers, type OperationId, type RequestHandlers } from '../../sim/protocol.ts';
+import { complete } from '../common/answers.ts';
+import { look, receive } from './activities.ts';
 import { filesOf } from './answer.ts';
-import { find } from './by-origin.ts';
 import type { QuorumRequest } from './messages.ts';
-import { type Carried, UNPUBLISHED } from './metadata.ts';
 import { partnersOf } from './partners.ts';
-import { receive } from './receive.ts';
-import { carry, carryOwn, countBytes } from './sending.ts';
+import { carryOwn, copyOf, countBytes, countReceipt } from './sending.ts';
 import type { PeerState } from './state.ts';
-import type { GossipContext, GossipTypes } from './types.ts';
+import type { GossipContext, GossipOutcome, GossipTypes } from './types.ts';
 
 /** A round trip takes much less. */
 const TIMEOUT_US = 5_000_000;
 
-export function read(
-  state: PeerState,
-  id: OperationId,
-  { origin, quorum }: { readonly origin: Address; readonly quorum: number },
-  ctx: GossipContext,
-): PeerState {
+export function read(state: PeerState, id: OperationId, origin: Address, quorum: number, ctx: GossipContext) {
   return askQuorum(state, id, origin, quorum, { kind: 'read', origin }, ctx);
 }
 
@@ -47,21 +41,15 @@ function askQuorum(
   ctx: GossipContext,
 ): PeerState {
   const others = partnersOf(state, ctx, { count: quorum - 1 });
-  if (others.length < quorum - 1) {
-    ctx.complete(operation, { kind: 'noQuorum' });
-    return state;
-  }
-  if (others.length === 0) {
-    ctx.complete(operation, filesOf(state, about, ctx));
-    return state;
-  }
+  if (others.length < quorum - 1) return complete(state, operation, { kind: 'noQuorum' }, ctx);
+  if (others.length === 0) return complete(state, operation, filesOf(state, about, ctx), ctx);
   for (const to of others) ctx.request(to, request, operation, TIMEOUT_US);
   const next = others.reduce((counted) => countBytes(counted, request), state);
   return { ...next, quorums: [...next.quorums, { operation, about, missing: others.length }] };
 }
 
 /** What another member does. */
-export const QUORUM_REQUESTS: RequestHandlers<GossipTypes, QuorumRequest> = {
+const REQUESTS: RequestHandlers<GossipTypes, QuorumRequest> = {
   read(state, { id, message: { origin } }, ctx) {
     const answer = { kind: 'copy', carried: copyOf(state, origin, ctx) } as const;
     ctx.reply(id, answer);
@@ -70,40 +58,30 @@ export const QUORUM_REQUESTS: RequestHandlers<GossipTypes, QuorumRequest> = {
   write(state, { id, message: { carried } }, ctx) {
     const answer = { kind: 'written' } as const;
     ctx.reply(id, answer);
-    return countBytes(receiveCopy(state, carried, ctx), answer);
+    return countBytes(countReceipt(receive(state, carried, ctx)), answer);
   },
 };
 
-function copyOf(state: PeerState, origin: Address, ctx: GossipContext): Carried | null {
-  if (origin === ctx.self) return state.own.version === UNPUBLISHED ? null : carryOwn(state, ctx);
-  const entry = find(state.store, origin);
-  return entry === undefined ? null : carry(entry, ctx);
-}
+/** Only quorums use requests. */
+export const QUORUMS: Pick<Handlers<GossipTypes>, 'onRequest' | 'onReply' | 'onFailure'> = {
+  onRequest: byMessage(REQUESTS),
 
-function receiveCopy(state: PeerState, carried: Carried, ctx: GossipContext): PeerState {
-  const next = receive(state, carried, ctx);
-  return { ...next, receipts: next.receipts + 1 };
-}
-
-/** The last answer completes the operation. */
-export function onReply(state: PeerState, { tag, message }: ReplyInput<GossipTypes>, ctx: GossipContext): PeerState {
-  const next = message.kind === 'copy' && message.carried !== null ? receiveCopy(state, message.carried, ctx) : state;
-  const quorum = next.quorums.find(({ operation }) => operation === tag);
-  if (quorum === undefined) return next;
-  const missing = quorum.missing - 1;
-  if (missing > 0) {
+  /** The last answer completes the operation. */
+  onReply(state, { tag, message }, ctx) {
+    const carried = message.kind === 'copy' ? message.carried : null;
+    const next = carried === null ? state : countReceipt(receive(state, carried, ctx));
+    const quorum = next.quorums.find(({ operation }) => operation === tag);
+    if (quorum === undefined) return next;
+    const missing = quorum.missing - 1;
+    if (missing === 0) return end(next, tag, filesOf(next, quorum.about, ctx), ctx);
     return { ...next, quorums: next.quorums.map((each) => (each === quorum ? { ...quorum, missing } : each)) };
-  }
-  ctx.complete(tag, filesOf(next, quorum.about, ctx));
-  return without(next, tag);
-}
+  },
 
-export function onFailure(state: PeerState, { tag }: FailureInput<GossipTypes>, ctx: GossipContext): PeerState {
-  if (!state.quorums.some(({ operation }) => operation === tag)) return state;
-  ctx.complete(tag, { kind: 'noQuorum' });
-  return without(state, tag);
-}
+  onFailure: (state, { tag }, ctx) =>
+    state.quorums.some(({ operation }) => operation === tag) ? end(state, tag, { kind: 'noQuorum' }, ctx) : state,
+};
 
-function without(state: PeerState, id: OperationId): PeerState {
+function end(state: PeerState, id: OperationId, outcome: GossipOutcome, ctx: GossipContext): PeerState {
+  ctx.complete(id, outcome);
   return { ...state, quorums: state.quorums.filter(({ operation }) => operation !== id) };
 }

@@ -19,15 +19,16 @@
  *   it the same rumor in one cycle were both useful.
  * - A peer that is infected in one cycle spreads the rumor from the next cycle on.
  */
+
 import type { Address } from '../../sim/protocol.ts';
+import { receive } from './activities.ts';
 import { find } from './by-origin.ts';
 import type { RumorConfig } from './config.ts';
 import { endCycle, hearAgain, recordContact } from './hot-rumors.ts';
 import type { Feedback, GossipMessage } from './messages.ts';
-import { type Carried, isSame } from './metadata.ts';
+import { type Carried, isNewer, isSame, type Metadata } from './metadata.ts';
 import { partnersOf } from './partners.ts';
-import { receive, wasUnknown } from './receive.ts';
-import { carry, carryOwn, sendTo, sendToEach } from './sending.ts';
+import { copyOf, sendTo, sendToEach } from './sending.ts';
 import type { HotRumor, PeerState } from './state.ts';
 import type { GossipContext } from './types.ts';
 
@@ -60,13 +61,21 @@ export function receiveRumors(state: PeerState, from: Address, rumors: Rumors, c
     next = sendTo(next, from, { kind: 'feedback', replies }, ctx);
   }
   if (ctx.config.rumor.response === 'heard') {
-    next = withHot(
-      next,
-      rumors.carried.reduce((hot, { metadata }) => hearAgain(hot, metadata, ctx), next.hot),
-    );
+    for (const { metadata } of rumors.carried) next = withHot(next, hearAgain(next.hot, metadata, ctx));
   }
   for (const carried of rumors.carried) next = receive(next, carried, ctx);
   return rumors.pull ? share(next, from, rumors.carried, ctx) : next;
+}
+
+/** Whether the peer did not know this metadata when the present cycle began. */
+function wasUnknown(before: PeerState, metadata: Metadata, ctx: GossipContext): boolean {
+  if (metadata.origin === ctx.self) return false;
+  const entry = find(before.store, metadata.origin);
+  if (entry !== undefined && !isNewer(metadata, entry.metadata)) {
+    return isSame(metadata, entry.metadata) && entry.adoptedAtUs === ctx.nowUs;
+  }
+  const certificate = find(before.certificates, metadata.origin);
+  return certificate === undefined || isNewer(metadata, certificate);
 }
 
 /** A peer asks for hot rumors. */
@@ -78,18 +87,15 @@ export function answerPull(state: PeerState, from: Address, ctx: GossipContext):
 function share(state: PeerState, to: Address, received: readonly Carried[], ctx: GossipContext): PeerState {
   const spread = state.hot.filter(({ origin }) => knownSinceUs(state, origin, ctx) < ctx.nowUs);
   if (spread.length === 0) return state;
-  const known = spread.filter((rumor) =>
-    received.some(({ metadata }) => metadata.origin === rumor.origin && isSame(metadata, rumor)),
-  );
-  const carried = carryHot(
-    spread.filter((rumor) => !known.includes(rumor)),
-    state,
-    ctx,
-  );
-  const next = withHot(
-    state,
-    known.reduce((hot, { origin }) => recordContact(hot, origin, false), state.hot),
-  );
+  let { hot } = state;
+  const news: HotRumor[] = [];
+  for (const rumor of spread) {
+    const isKnown = received.some(({ metadata }) => metadata.origin === rumor.origin && isSame(metadata, rumor));
+    if (isKnown) hot = recordContact(hot, rumor.origin, false);
+    else news.push(rumor);
+  }
+  const carried = carryHot(news, state, ctx);
+  const next = withHot(state, hot);
   return carried.length === 0 ? next : sendTo(next, to, { kind: 'rumors', carried, pull: false }, ctx);
 }
 
@@ -105,11 +111,8 @@ export function receiveFeedback(state: PeerState, replies: readonly Feedback[]):
 function carryHot(hot: readonly HotRumor[], state: PeerState, ctx: GossipContext): readonly Carried[] {
   const carried: Carried[] = [];
   for (const { origin } of hot) {
-    if (origin === ctx.self) carried.push(carryOwn(state, ctx));
-    else {
-      const entry = find(state.store, origin);
-      if (entry !== undefined) carried.push(carry(entry, ctx));
-    }
+    const copy = copyOf(state, origin, ctx);
+    if (copy !== null) carried.push(copy);
   }
   return carried;
 }

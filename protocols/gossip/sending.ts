@@ -1,7 +1,9 @@
-/** How a peer sends: it counts the bytes, and adds the age to metadata (trait `ageTravels`). */
+/** How a peer sends: it counts its traffic, and adds the age to metadata (trait `ageTravels`). */
+
 import { type Address, bytesOf } from '../../sim/protocol.ts';
+import { find } from './by-origin.ts';
 import { type GossipMessage, MESSAGES } from './messages.ts';
-import type { Carried } from './metadata.ts';
+import { type Carried, UNPUBLISHED } from './metadata.ts';
 import type { Entry, PeerState } from './state.ts';
 import type { GossipContext } from './types.ts';
 
@@ -12,6 +14,10 @@ export function sendTo(state: PeerState, to: Address, message: GossipMessage, ct
 
 export function countBytes(state: PeerState, message: GossipMessage): PeerState {
   return { ...state, bytesSent: state.bytesSent + bytesOf(MESSAGES, message) };
+}
+
+export function countReceipt(state: PeerState): PeerState {
+  return { ...state, receipts: state.receipts + 1 };
 }
 
 export function sendToEach(
@@ -29,6 +35,13 @@ export function carry({ metadata, bornAtUs }: Entry, ctx: GossipContext): Carrie
 
 export function carryOwn({ own, ownMadeAtUs }: PeerState, ctx: GossipContext): Carried {
   return { metadata: own, ageUs: ageUs(ownMadeAtUs, ctx) };
+}
+
+/** What the peer holds of this origin, which may be itself; null for nothing. */
+export function copyOf(state: PeerState, origin: Address, ctx: GossipContext): Carried | null {
+  if (origin === ctx.self) return state.own.version === UNPUBLISHED ? null : carryOwn(state, ctx);
+  const entry = find(state.store, origin);
+  return entry === undefined ? null : carry(entry, ctx);
 }
 
 /** Never negative, even if the clock was set back. */

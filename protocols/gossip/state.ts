@@ -1,5 +1,5 @@
 import type { Address, OperationId } from '../../sim/protocol.ts';
-import type { Metadata } from './metadata.ts';
+import type { Metadata, Stamp } from './metadata.ts';
 
 /** What a peer stores of another one. Times are in microseconds, by the holder's clock. */
 export interface Entry {
@@ -15,10 +15,7 @@ export interface Entry {
 }
 
 /** The peer refuses this version of the origin, and older ones. */
-export interface DeathCertificate {
-  readonly origin: Address;
-  readonly incarnation: number;
-  readonly version: number;
+export interface DeathCertificate extends Stamp {
   /** By the holder's clock. */
   readonly writtenAtUs: number;
 }
@@ -29,10 +26,7 @@ export interface Suspicion {
 }
 
 /** An update that the peer still spreads: it is infective (Demers et al. 1987, section 1.4). */
-export interface HotRumor {
-  readonly origin: Address;
-  readonly incarnation: number;
-  readonly version: number;
+export interface HotRumor extends Stamp {
   /** Occasions to lose interest, in a row. Always below k. */
   readonly count: number;
   /** Whether a contact of this cycle needed the rumor. */
@@ -96,4 +90,29 @@ export interface PeerState {
   readonly bytesSent: number;
   /** Messages with metadata received since its start. Only for the metrics. */
   readonly receipts: number;
+}
+
+const NOTHING: readonly never[] = [];
+
+/** A peer that knows nothing of the others yet. */
+export function firstState(
+  own: Metadata,
+  folder: readonly string[],
+  neighbours: PeerState['neighbours'],
+  nowUs: number,
+): PeerState {
+  return {
+    own,
+    ownMadeAtUs: nowUs,
+    folder,
+    neighbours,
+    store: NOTHING,
+    certificates: NOTHING,
+    suspects: NOTHING,
+    hot: NOTHING,
+    pushSum: null,
+    quorums: NOTHING,
+    bytesSent: 0,
+    receipts: 0,
+  };
 }

@@ -37,8 +37,11 @@ export type GossipTimer =
   /** The failure detector's next deadline. */
   | { readonly kind: 'suspect' };
 
+/** Activities 1 to 4. */
+export type Periodic = 'look' | 'tellOwn' | 'tellOther' | 'expire';
+
 /** An activity that a script can start. */
-export type Activity = 'look' | 'tellOwn' | 'tellOther' | 'expire' | 'cycle' | 'share';
+export type Activity = Periodic | 'cycle' | 'share';
 
 export type GossipOperation =
   /** A user puts a file into the peer's folder. */
@@ -46,7 +49,7 @@ export type GossipOperation =
   /** A user deletes a file from the peer's folder. */
   | { readonly kind: 'removeFile'; readonly file: string }
   | { readonly kind: 'whoHas'; readonly file: string }
-  /** Which files does that peer have? So many peers must answer, this one included. */
+  /** Which files does that peer have? `quorum` peers must answer, this one included. */
   | { readonly kind: 'filesOf'; readonly origin: Address; readonly quorum: number }
   /** Publishes the next version, and waits until that many peers have it. */
   | { readonly kind: 'publish'; readonly quorum: number }

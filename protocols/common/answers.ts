@@ -1,0 +1,17 @@
+/** The last step of a handler that answers: each returns the state that it is given. */
+import type { Context, OperationId, ProtocolTypes, RequestId } from '../../sim/protocol.ts';
+
+export function reply<S, P extends ProtocolTypes>(state: S, id: RequestId, message: P['Message'], ctx: Context<P>): S {
+  ctx.reply(id, message);
+  return state;
+}
+
+export function complete<S, P extends ProtocolTypes>(
+  state: S,
+  id: OperationId,
+  outcome: P['Outcome'],
+  ctx: Context<P>,
+): S {
+  ctx.complete(id, outcome);
+  return state;
+}
