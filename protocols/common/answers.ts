@@ -1,6 +1,8 @@
 /** The last step of a handler that answers: each returns the state that it is given. */
 import type { Context, OperationId, ProtocolTypes, RequestId } from '../../sim/protocol.ts';
 
+type Refusing = { complete(id: OperationId, outcome: { kind: 'failed'; reason: string }): void };
+
 export function reply<S, P extends ProtocolTypes>(state: S, id: RequestId, message: P['Message'], ctx: Context<P>): S {
   ctx.reply(id, message);
   return state;
@@ -13,5 +15,10 @@ export function complete<S, P extends ProtocolTypes>(
   ctx: Context<P>,
 ): S {
   ctx.complete(id, outcome);
+  return state;
+}
+
+export function fail<S>(state: S, id: OperationId, reason: string, ctx: Refusing): S {
+  ctx.complete(id, { kind: 'failed', reason });
   return state;
 }

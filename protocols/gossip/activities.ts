@@ -17,7 +17,6 @@
  * Traits mend the flaws of the original (`variants.ts`). The calls into `extensions.ts` are for
  * parts that the report does not have; they change nothing in what a peer stores.
  */
-
 import type { Address } from '../../sim/protocol.ts';
 import { find, keep, put, without } from './by-origin.ts';
 import { onAdopted, onExpired, onPublished, startStrategy } from './extensions.ts';

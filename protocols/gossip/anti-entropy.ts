@@ -10,7 +10,6 @@
  * An entry that arrived at the present instant is not sent on yet. So an update travels one hop in
  * each cycle, even when all peers act at the same time.
  */
-
 import type { Address, OfKind } from '../../sim/protocol.ts';
 import { receive } from './activities.ts';
 import { find } from './by-origin.ts';

@@ -2,7 +2,6 @@
  * What the five activities tell the parts that the report does not have. `activities.ts` knows these
  * parts only through this file. `peer.ts` gives them their own messages, timers and operations.
  */
-
 import type { Address } from '../../sim/protocol.ts';
 import { find, type Keyed, keep } from './by-origin.ts';
 import { heardNewVersion } from './detector.ts';

@@ -1,5 +1,4 @@
 /** How an update becomes a hot rumor, and how a peer loses interest; see `rumor.ts`. */
-
 import type { Address } from '../../sim/protocol.ts';
 import { find, put, without } from './by-origin.ts';
 import type { GossipConfig } from './config.ts';

@@ -1,5 +1,4 @@
 /** What is measured in a run, with definitions. */
-
 import { kindsFor, type MetricDefinition, type RunSummary, type World } from '../../sim/protocol.ts';
 import { meanUs, since } from '../common/tally.ts';
 import { forEach } from '../common/trie.ts';

@@ -1,5 +1,4 @@
 /** What clients can ask a peer. */
-
 import { z } from 'zod';
 import { type Address, type OperationDraw, type OperationSpec, SetupError, settings } from '../../sim/protocol.ts';
 import type { Judged } from './judged.ts';

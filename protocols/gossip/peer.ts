@@ -7,15 +7,8 @@
  * - `quorum.ts` reads and writes metadata without waiting for gossip;
  * - `partners.ts` draws partners, among all peers or among the neighbours of a `topology.ts`.
  */
-
-import {
-  type Address,
-  byMessage,
-  type DatagramHandlers,
-  defineMachine,
-  type OfKind,
-  type OperationInput,
-} from '../../sim/protocol.ts';
+import { type Address, byMessage, type DatagramHandlers, defineMachine, type OfKind } from '../../sim/protocol.ts';
+import { complete } from '../common/answers.ts';
 import { expire, look, onPeriod, receive, start, tellOther, tellOwn } from './activities.ts';
 import { changeFolder, whoHas, whoIsThere } from './answer.ts';
 import { answerDigest, answerWant, exchange, receiveEntries } from './anti-entropy.ts';
@@ -66,7 +59,29 @@ export const peer = defineMachine<GossipTypes>({
     }
   },
 
-  onOperation,
+  onOperation(state, { id, operation }, ctx) {
+    switch (operation.kind) {
+      case 'addFile':
+        return changeFolder(state, id, operation.file, true, ctx);
+      case 'removeFile':
+        return changeFolder(state, id, operation.file, false, ctx);
+      case 'whoHas':
+        return complete(state, id, whoHas(state, operation.file, ctx), ctx);
+      case 'filesOf':
+        return read(state, id, operation.origin, operation.quorum, ctx);
+      case 'publish':
+        return write(state, id, operation.quorum, ctx);
+      case 'whoIsThere':
+        return complete(state, id, whoIsThere(state, ctx), ctx);
+      case 'estimate':
+        if (state.pushSum !== null) ctx.complete(id, { kind: 'estimate', mean: estimateOf(state.pushSum) });
+        return state;
+      case 'step':
+        ctx.complete(id, { kind: 'stepped' });
+        return doOnce(state, operation, ctx);
+    }
+  },
+
   ...QUORUMS,
 });
 
@@ -80,31 +95,6 @@ function cycle(state: PeerState, ctx: GossipContext, to?: readonly Address[]): P
       return spreadRumors(state, ctx, to);
     default:
       return exchange(state, strategy, ctx, to);
-  }
-}
-
-function onOperation(state: PeerState, { id, operation }: OperationInput<GossipTypes>, ctx: GossipContext): PeerState {
-  switch (operation.kind) {
-    case 'addFile':
-      return changeFolder(state, id, operation.file, true, ctx);
-    case 'removeFile':
-      return changeFolder(state, id, operation.file, false, ctx);
-    case 'whoHas':
-      ctx.complete(id, whoHas(state, operation.file, ctx));
-      return state;
-    case 'filesOf':
-      return read(state, id, operation.origin, operation.quorum, ctx);
-    case 'publish':
-      return write(state, id, operation.quorum, ctx);
-    case 'whoIsThere':
-      ctx.complete(id, whoIsThere(state, ctx));
-      return state;
-    case 'estimate':
-      if (state.pushSum !== null) ctx.complete(id, { kind: 'estimate', mean: estimateOf(state.pushSum) });
-      return state;
-    case 'step':
-      ctx.complete(id, { kind: 'stepped' });
-      return doOnce(state, operation, ctx);
   }
 }
 

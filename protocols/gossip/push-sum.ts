@@ -11,7 +11,6 @@
  * The paper's peers go on for ever. Courses let a peer stop when its estimate has hardly changed in
  * three rounds in a row. It still adds what arrives, but it sends nothing on.
  */
-
 import type { GossipConfig } from './config.ts';
 import { partnersOf } from './partners.ts';
 import { sendToEach } from './sending.ts';

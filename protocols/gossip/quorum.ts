@@ -8,7 +8,6 @@
  * The peer that begins is a member of its quorum. It draws the others at random, and asks them all
  * at the same time. If one does not answer, the operation fails.
  */
-
 import { type Address, byMessage, type Handlers, type OperationId, type RequestHandlers } from '../../sim/protocol.ts';
 import { complete } from '../common/answers.ts';
 import { look, receive } from './activities.ts';

@@ -19,7 +19,6 @@
  *   it the same rumor in one cycle were both useful.
  * - A peer that is infected in one cycle spreads the rumor from the next cycle on.
  */
-
 import type { Address } from '../../sim/protocol.ts';
 import { receive } from './activities.ts';
 import { find } from './by-origin.ts';

@@ -1,5 +1,4 @@
 /** How a peer sends: it counts its traffic, and adds the age to metadata (trait `ageTravels`). */
-
 import { type Address, bytesOf } from '../../sim/protocol.ts';
 import { find } from './by-origin.ts';
 import { type GossipMessage, MESSAGES } from './messages.ts';

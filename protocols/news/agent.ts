@@ -13,15 +13,8 @@
  * With the trait `comparesAndSets` the database decides: every assignment is a compare-and-set, and
  * the agent asks the database for every answer.
  */
-import {
-  byMessage,
-  defineMachine,
-  type FailureInput,
-  type OfKind,
-  type ReplyInput,
-  type RequestHandlers,
-  type RequestId,
-} from '../../sim/protocol.ts';
+import { byMessage, defineMachine, type OfKind, type RequestHandlers, type RequestId } from '../../sim/protocol.ts';
+import { reply } from '../common/answers.ts';
 import type { AgentRequest } from './messages.ts';
 import { type CallResult, call, continueServing, onCallFailure, onCallReply, serve } from './serving.ts';
 import { type Answer, type CommissionRow, isAreaOperation, type Overview, type Statement } from './statements.ts';
@@ -44,25 +37,29 @@ const REQUESTS: RequestHandlers<AgentTypes, AgentRequest> = {
     return state;
   },
 };
-const onRequest = byMessage(REQUESTS);
 
-function onTimer(state: AgentState, _input: unknown, ctx: AgentContext): AgentState {
-  ctx.setTimer({ kind: 'health' }, ctx.config.healthEveryUs);
-  refresh(state, ctx);
-  return state;
-}
+export const agent = defineMachine<AgentTypes>({
+  start,
+  onRequest: byMessage(REQUESTS),
 
-function onReply(state: AgentState, { from, message, tag }: ReplyInput<AgentTypes>, ctx: AgentContext): AgentState {
-  if (tag.kind === 'check') return onHealth(state, tag.commission, message.kind === 'healthy', ctx);
-  if (tag.kind === 'confirm') return onConfirmation(state, tag, message.kind === 'healthy', ctx);
-  return onCallResult(state, tag, onCallReply(state, from, message, tag, ctx), ctx);
-}
+  onReply(state, { from, message, tag }, ctx) {
+    if (tag.kind === 'check') return onHealth(state, tag.commission, message.kind === 'healthy', ctx);
+    if (tag.kind === 'confirm') return onConfirmation(state, tag, message.kind === 'healthy', ctx);
+    return onCallResult(state, tag, onCallReply(state, from, message, tag, ctx), ctx);
+  },
 
-function onFailure(state: AgentState, { to, reason, tag }: FailureInput<AgentTypes>, ctx: AgentContext): AgentState {
-  if (tag.kind === 'check') return onHealth(state, tag.commission, false, ctx);
-  if (tag.kind === 'confirm') return onConfirmation(state, tag, false, ctx);
-  return onCallResult(state, tag, onCallFailure(state, to, reason, tag, ctx), ctx);
-}
+  onFailure(state, { to, reason, tag }, ctx) {
+    if (tag.kind === 'check') return onHealth(state, tag.commission, false, ctx);
+    if (tag.kind === 'confirm') return onConfirmation(state, tag, false, ctx);
+    return onCallResult(state, tag, onCallFailure(state, to, reason, tag, ctx), ctx);
+  },
+
+  onTimer(state, _input, ctx) {
+    ctx.setTimer({ kind: 'health' }, ctx.config.healthEveryUs);
+    refresh(state, ctx);
+    return state;
+  },
+});
 
 // --- Calls of the database ---
 
@@ -132,20 +129,14 @@ function locate(state: AgentState, purpose: Locate, ctx: AgentContext): AgentSta
 /** The database has answered which commission serves the area: offer it, or assign one first. */
 function onLocated(state: AgentState, purpose: Locate, answer: Answer, ctx: AgentContext): AgentState {
   const { id, area, avoid } = purpose;
-  if (answer.kind !== 'located') {
-    ctx.reply(id, { kind: 'answer', answer });
-    return state;
-  }
+  if (answer.kind !== 'located') return reply(state, id, { kind: 'answer', answer }, ctx);
   const { commission, candidates } = answer;
   if (commission?.alive === true) {
     const other = commission.name === avoid ? candidates.find(({ name }) => name !== avoid) : undefined;
     offer(purpose, other ?? commission, ctx);
     return state;
   }
-  if (candidates.length === 0) {
-    ctx.reply(id, { kind: 'unavailable', executed: 'no' });
-    return state;
-  }
+  if (candidates.length === 0) return reply(state, id, { kind: 'unavailable', executed: 'no' }, ctx);
   const to = choose(candidates, state.view, ctx);
   if (ctx.config.traits.comparesAndSets) {
     const expected = commission?.name ?? null;
@@ -163,10 +154,10 @@ function offer({ id, area, avoid }: Locate, commission: CommissionRow, ctx: Agen
   if (healthAtRequest) {
     const locate: Locate = { kind: 'locate', id, area, avoid };
     ctx.request(commission.address, { kind: 'checkHealth' }, { kind: 'confirm', commission, locate }, healthTimeoutUs);
-  } else reply(id, commission, ctx);
+  } else sendOffer(id, commission, ctx);
 }
 
-function reply(id: RequestId, { name, address }: CommissionRow, ctx: AgentContext): void {
+function sendOffer(id: RequestId, { name, address }: CommissionRow, ctx: AgentContext): void {
   ctx.reply(id, { kind: 'offer', commission: name, node: address });
 }
 
@@ -178,13 +169,12 @@ function onConfirmation(
   ctx: AgentContext,
 ): AgentState {
   if (alive) {
-    reply(wanted.id, commission, ctx);
+    sendOffer(wanted.id, commission, ctx);
     return state;
   }
   const next = onHealth(state, commission.name, false, ctx);
   if (wanted.avoid === null) return locate(next, { ...wanted, avoid: commission.name }, ctx);
-  ctx.reply(wanted.id, { kind: 'unavailable', executed: 'no' });
-  return next;
+  return reply(next, wanted.id, { kind: 'unavailable', executed: 'no' }, ctx);
 }
 
 /** The live commission that a view assigns the area to, or null. */
@@ -269,5 +259,3 @@ function assignUnserved(state: AgentState, ctx: AgentContext): AgentState {
   }
   return next;
 }
-
-export const agent = defineMachine<AgentTypes>({ start, onRequest, onReply, onFailure, onTimer });

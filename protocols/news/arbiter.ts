@@ -4,6 +4,7 @@
  * configuration.
  */
 import { byMessage, defineMachine, type RequestHandlers } from '../../sim/protocol.ts';
+import { reply } from '../common/answers.ts';
 import type { ArbiterRequest, Configuration } from './messages.ts';
 import type { ArbiterBoot, ArbiterState, ArbiterTypes } from './types.ts';
 
@@ -12,10 +13,8 @@ function start({ databases }: ArbiterBoot, durable: Configuration | null): Arbit
 }
 
 const REQUESTS: RequestHandlers<ArbiterTypes, ArbiterRequest> = {
-  readConfiguration: (state, { id }, ctx) => {
-    ctx.reply(id, { kind: 'configuration', configuration: state.configuration, granted: false });
-    return state;
-  },
+  readConfiguration: (state, { id }, ctx) =>
+    reply(state, id, { kind: 'configuration', configuration: state.configuration, granted: false }, ctx),
   changeConfiguration: (state, { from, id, message }, ctx) => {
     const { epoch, inSync } = state.configuration;
     const granted = message.expectedEpoch === epoch && inSync.includes(from) && inSync.includes(message.primary);

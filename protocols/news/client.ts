@@ -10,15 +10,8 @@
  * A key consists of the client's incarnation, the request's number, and the number below which all
  * requests have ended. The database can forget the answers to those (RIFL: Lee et al., SOSP 2015).
  */
-import {
-  type Address,
-  defineMachine,
-  type FailureInput,
-  type OperationId,
-  type OperationInput,
-  type ReplyInput,
-  type TimerInput,
-} from '../../sim/protocol.ts';
+import { type Address, defineMachine, type OperationId } from '../../sim/protocol.ts';
+import { tryNextAgent } from './gateway.ts';
 import { mayBeExecuted } from './messages.ts';
 import { type Answer, isAreaOperation, type Operation, type Outcome } from './statements.ts';
 import type {
@@ -44,36 +37,32 @@ function start({ opening, ...boot }: ClientBoot, durable: ClientDurable | null, 
   return begin(state, OWN, { kind: durable === null ? opening : 'login' }, ctx);
 }
 
-function onOperation(state: ClientState, input: OperationInput<ClientTypes>, ctx: ClientContext): ClientState {
-  return begin(state, input.id, input.operation, ctx);
-}
+export const client = defineMachine<ClientTypes>({
+  start,
+  onFailure: (state, { tag, reason }, ctx) =>
+    tryAgain(state, tag, tag.kind === 'perform' && mayBeExecuted(reason), ctx),
+  onTimer: (state, { timer }, ctx) => ask(state, timer.attempt, ctx),
+  onOperation: (state, input, ctx) => begin(state, input.id, input.operation, ctx),
 
-function onTimer(state: ClientState, { timer }: TimerInput<ClientTypes>, ctx: ClientContext): ClientState {
-  return ask(state, timer.attempt, ctx);
-}
-
-function onReply(state: ClientState, { from, message, tag }: ReplyInput<ClientTypes>, ctx: ClientContext): ClientState {
-  const { attempt } = tag;
-  switch (message.kind) {
-    case 'offer':
-      return ask(state, { ...attempt, offer: { commission: message.commission, node: message.node } }, ctx);
-    case 'answer':
-      // The agent says that the area does not exist, but an earlier try may have been executed
-      // before it was deleted. The database knows by the key, so the client asks a node.
-      if (tag.kind === 'ask' && attempt.unsure && attempt.avoid !== null) {
-        return ask(state, { ...attempt, offer: attempt.avoid }, ctx);
-      }
-      return onAnswer(state, attempt, message.answer, from, ctx);
-    case 'unavailable':
-      return tryAgain(state, tag, message.executed === 'unknown', ctx);
-    default:
-      return state;
-  }
-}
-
-function onFailure(state: ClientState, { tag, reason }: FailureInput<ClientTypes>, ctx: ClientContext): ClientState {
-  return tryAgain(state, tag, tag.kind === 'perform' && mayBeExecuted(reason), ctx);
-}
+  onReply(state, { from, message, tag }, ctx) {
+    const { attempt } = tag;
+    switch (message.kind) {
+      case 'offer':
+        return ask(state, { ...attempt, offer: { commission: message.commission, node: message.node } }, ctx);
+      case 'answer':
+        // The agent says that the area does not exist, but an earlier try may have been executed
+        // before it was deleted. The database knows by the key, so the client asks a node.
+        if (tag.kind === 'ask' && attempt.unsure && attempt.avoid !== null) {
+          return ask(state, { ...attempt, offer: attempt.avoid }, ctx);
+        }
+        return onAnswer(state, attempt, message.answer, from, ctx);
+      case 'unavailable':
+        return tryAgain(state, tag, message.executed === 'unknown', ctx);
+      default:
+        return state;
+    }
+  },
+});
 
 function begin(state: ClientState, id: OperationId, operation: Operation, ctx: ClientContext): ClientState {
   const { nextNumber: number, open, token } = state;
@@ -110,7 +99,7 @@ function tryAgain(before: ClientState, tag: ClientTag, isUnsure: boolean, ctx: C
   const { attempt } = tag;
   const { id, operation, offer, retries } = attempt;
   const wasAgent = tag.kind === 'ask' || offer === null;
-  const state = wasAgent && traits.triesOtherAgents ? withNextAgent(before) : before;
+  const state = wasAgent ? tryNextAgent(before, ctx) : before;
   const unsure = attempt.unsure || isUnsure;
 
   if (ctx.nowUs + retryAfterUs > attempt.sinceUs + giveUpAfterUs) {
@@ -127,11 +116,6 @@ function tryAgain(before: ClientState, tag: ClientTag, isUnsure: boolean, ctx: C
   const again = { ...attempt, unsure, retries: retries + 1, ...back };
   ctx.setTimer({ kind: 'retry', attempt: again }, retryAfterUs, attempt.number);
   return state;
-}
-
-function withNextAgent(state: ClientState): ClientState {
-  const agent = (state.agent + 1) % state.agents.length;
-  return agent === state.agent ? state : { ...state, agent };
 }
 
 function onAnswer(state: ClientState, attempt: Attempt, answer: Answer, by: Address, ctx: ClientContext): ClientState {
@@ -172,5 +156,3 @@ function end(state: ClientState, { id, number }: Attempt, outcome: Outcome, ctx:
   }
   return { ...state, open: state.open.filter((other) => other !== number), ended: state.ended + 1 };
 }
-
-export const client = defineMachine<ClientTypes>({ start, onReply, onFailure, onTimer, onOperation });

@@ -5,15 +5,7 @@
  *
  * With a standby it is one of a pair: `replication.ts` says when an answer waits for the standby.
  */
-import {
-  byMessage,
-  defineMachine,
-  type FailureInput,
-  type ReplyInput,
-  type RequestHandlers,
-  type RequestId,
-  type TimerInput,
-} from '../../sim/protocol.ts';
+import { byMessage, defineMachine, type RequestHandlers, type RequestId } from '../../sim/protocol.ts';
 import { append, endOf, newLog, replay } from './log.ts';
 import type { DatabaseRequest } from './messages.ts';
 import {
@@ -62,34 +54,34 @@ const REQUESTS: RequestHandlers<DatabaseTypes, DatabaseRequest> = {
   follow: (state, { id, from }, ctx) => onFollow(state, id, from, ctx),
   ship: (state, { id, message }, ctx) => onShip(state, id, message, ctx),
 };
-const onRequest = byMessage(REQUESTS);
 
-function onReply(
-  state: DatabaseState,
-  { message, tag }: ReplyInput<DatabaseTypes>,
-  ctx: DatabaseContext,
-): DatabaseState {
-  if (message.kind === 'configuration') return onConfiguration(state, message, ctx);
-  if (message.kind === 'shipped' && tag.kind === 'ship') return onShipped(state, message, tag, ctx);
-  return state;
-}
+export const database = defineMachine<DatabaseTypes>({
+  start,
+  onRequest: byMessage(REQUESTS),
 
-function onFailure(state: DatabaseState, { tag }: FailureInput<DatabaseTypes>, ctx: DatabaseContext): DatabaseState {
-  if (tag.kind === 'ship') return onShipFailure(state, tag, ctx);
-  // The arbiter did not answer: the heartbeat tries again.
-  return tag.kind === 'follow' ? state : withReplication(state, { changing: false });
-}
+  onReply(state, { message, tag }, ctx) {
+    if (message.kind === 'configuration') return onConfiguration(state, message, ctx);
+    if (message.kind === 'shipped' && tag.kind === 'ship') return onShipped(state, message, tag, ctx);
+    return state;
+  },
 
-function onTimer(state: DatabaseState, { timer }: TimerInput<DatabaseTypes>, ctx: DatabaseContext): DatabaseState {
-  switch (timer.kind) {
-    case 'execute':
-      return executeNext(state, ctx);
-    case 'heartbeat':
-      return onHeartbeat(state, ctx);
-    case 'takeover':
-      return onTakeover(state, ctx);
-  }
-}
+  onFailure(state, { tag }, ctx) {
+    if (tag.kind === 'ship') return onShipFailure(state, tag, ctx);
+    // The arbiter did not answer: the heartbeat tries again.
+    return tag.kind === 'follow' ? state : withReplication(state, { changing: false });
+  },
+
+  onTimer(state, { timer }, ctx) {
+    switch (timer.kind) {
+      case 'execute':
+        return executeNext(state, ctx);
+      case 'heartbeat':
+        return onHeartbeat(state, ctx);
+      case 'takeover':
+        return onTakeover(state, ctx);
+    }
+  },
+});
 
 function onTransact(
   state: DatabaseState,
@@ -125,5 +117,3 @@ function executeNext(state: DatabaseState, ctx: DatabaseContext): DatabaseState 
   if (queue.length > 0) ctx.setTimer({ kind: 'execute' }, ctx.config.transactionUs);
   return answerExecuted({ ...state, durable, tables, queue, executed: [...state.executed, { id, answer }] }, ctx);
 }
-
-export const database = defineMachine<DatabaseTypes>({ start, onRequest, onReply, onFailure, onTimer });

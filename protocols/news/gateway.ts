@@ -6,16 +6,17 @@
  * the next replica gets the request. If the first one may have executed it, this happens only if
  * the request has a key, so that the repetition does no harm (otherwise: the double publication).
  */
-import {
-  type Address,
-  byMessage,
-  defineMachine,
-  type FailureInput,
-  type ReplyInput,
-  type RequestHandlers,
-} from '../../sim/protocol.ts';
+import { type Address, byMessage, defineMachine, type RequestHandlers, type Surroundings } from '../../sim/protocol.ts';
 import { type GatewayRequest, mayBeExecuted } from './messages.ts';
-import type { Forward, GatewayBoot, GatewayContext, GatewayState, GatewayTypes } from './types.ts';
+import type {
+  ClientState,
+  Forward,
+  GatewayBoot,
+  GatewayContext,
+  GatewayState,
+  GatewayTypes,
+  NewsTypes,
+} from './types.ts';
 
 function start(boot: GatewayBoot, _durable: null, ctx: GatewayContext): GatewayState {
   return register({ ...boot, agent: 0, registered: false, replicas: [], turn: 0, forwarding: 0 }, ctx);
@@ -33,33 +34,34 @@ const REQUESTS: RequestHandlers<GatewayTypes, GatewayRequest> = {
   perform: (state, { id, message }, ctx) => forward(state, firstTry(state, id, message), ctx),
   checkHealth: (state, { id, message }, ctx) => forward(state, firstTry(state, id, message), ctx),
 };
-const onRequest = byMessage(REQUESTS);
 
-function onTimer(state: GatewayState, _input: unknown, ctx: GatewayContext): GatewayState {
-  return state.registered ? state : register(state, ctx);
-}
+export const gateway = defineMachine<GatewayTypes>({
+  start,
+  onRequest: byMessage(REQUESTS),
+  onTimer: (state, _input, ctx) => (state.registered ? state : register(state, ctx)),
 
-function onReply(state: GatewayState, { message, tag }: ReplyInput<GatewayTypes>, ctx: GatewayContext): GatewayState {
-  if (tag.kind === 'register') {
-    return message.kind === 'registered' ? { ...state, registered: true } : tryNextAgent(state, ctx);
-  }
-  // This replica did not execute the request, but an earlier one may have.
-  if (message.kind === 'unavailable' && tag.unsure) refuse(tag, ctx);
-  else ctx.reply(tag.id, message);
-  return { ...state, forwarding: state.forwarding - 1 };
-}
+  onReply(state, { message, tag }, ctx) {
+    if (tag.kind === 'register') {
+      return message.kind === 'registered' ? { ...state, registered: true } : tryNextAgent(state, ctx);
+    }
+    // This replica did not execute the request, but an earlier one may have.
+    if (message.kind === 'unavailable' && tag.unsure) refuse(tag, ctx);
+    else ctx.reply(tag.id, message);
+    return { ...state, forwarding: state.forwarding - 1 };
+  },
 
-function onFailure(state: GatewayState, input: FailureInput<GatewayTypes>, ctx: GatewayContext): GatewayState {
-  const { to, reason, tag } = input;
-  if (tag.kind === 'register') return tryNextAgent(state, ctx);
-  const without = withoutReplica({ ...state, forwarding: state.forwarding - 1 }, to);
-  const isUnsure = mayBeExecuted(reason);
-  const isRepeatable = tag.message.kind === 'checkHealth' || tag.message.request.key !== null;
-  const next = { ...tag, unsure: tag.unsure || isUnsure };
-  if (!isUnsure || isRepeatable) return forward(without, next, ctx);
-  refuse(next, ctx);
-  return without;
-}
+  onFailure(state, input, ctx) {
+    const { to, reason, tag } = input;
+    if (tag.kind === 'register') return tryNextAgent(state, ctx);
+    const without = withoutReplica({ ...state, forwarding: state.forwarding - 1 }, to);
+    const isUnsure = mayBeExecuted(reason);
+    const isRepeatable = tag.message.kind === 'checkHealth' || tag.message.request.key !== null;
+    const next = { ...tag, unsure: tag.unsure || isUnsure };
+    if (!isUnsure || isRepeatable) return forward(without, next, ctx);
+    refuse(next, ctx);
+    return without;
+  },
+});
 
 function register(state: GatewayState, ctx: GatewayContext): GatewayState {
   const { clientTimeoutUs, enrolEveryUs } = ctx.config;
@@ -69,7 +71,8 @@ function register(state: GatewayState, ctx: GatewayContext): GatewayState {
   return state;
 }
 
-function tryNextAgent(state: GatewayState, ctx: GatewayContext): GatewayState {
+/** A gateway or a client changes to another agent, because its own did not answer. */
+export function tryNextAgent<S extends GatewayState | ClientState>(state: S, ctx: Surroundings<NewsTypes>): S {
   if (!ctx.config.traits.triesOtherAgents) return state;
   const agent = (state.agent + 1) % state.agents.length;
   return agent === state.agent ? state : { ...state, agent };
@@ -102,5 +105,3 @@ function withoutReplica(state: GatewayState, replica: Address): GatewayState {
   const turn = state.turn > index ? state.turn - 1 : state.turn;
   return { ...state, replicas, turn: turn === replicas.length ? 0 : turn };
 }
-
-export const gateway = defineMachine<GatewayTypes>({ start, onRequest, onReply, onFailure, onTimer });

@@ -60,7 +60,7 @@ export interface UserRequest {
 }
 
 /** The primary sends log entries to its standby. */
-interface Ship {
+export interface Ship {
   readonly kind: 'ship';
   readonly configuration: Configuration;
   /** The epoch in which the sender became primary. */

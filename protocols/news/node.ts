@@ -6,15 +6,8 @@
  * It enrols at its gateway regularly. So the gateway learns of new replicas, and of those that have
  * restarted.
  */
-import {
-  byMessage,
-  defineMachine,
-  type FailureInput,
-  type ReplyInput,
-  type RequestHandlers,
-  type RequestId,
-  type TimerInput,
-} from '../../sim/protocol.ts';
+import { byMessage, defineMachine, type RequestHandlers, type RequestId } from '../../sim/protocol.ts';
+import { reply } from '../common/answers.ts';
 import type { Message, NodeRequest, UserRequest } from './messages.ts';
 import { type CallResult, continueServing, onCallFailure, onCallReply, serve } from './serving.ts';
 import { isAreaOperation } from './statements.ts';
@@ -27,33 +20,31 @@ function start(boot: NodeBoot, _durable: null, ctx: NodeContext): NodeState {
 
 const REQUESTS: RequestHandlers<NodeTypes, NodeRequest> = {
   perform: (state, { id, message }, ctx) => takeOn(state, id, message.request, ctx),
-  checkHealth: (state, { id }, ctx) => {
-    ctx.reply(id, { kind: 'healthy' });
+  checkHealth: (state, { id }, ctx) => reply(state, id, { kind: 'healthy' }, ctx),
+};
+
+export const node = defineMachine<NodeTypes>({
+  start,
+  onRequest: byMessage(REQUESTS),
+  onTimer: (state, { timer }, ctx) => (timer.kind === 'enrol' ? enrol(state, ctx) : work(state, ctx)),
+
+  onReply(state, { from, message, tag }, ctx) {
+    if (tag.kind === 'withdraw') return leaveIfIdle({ ...state, leaving: true }, ctx);
+    if (tag.kind !== 'serve') return state;
+    return onCallResult(state, tag.serving, onCallReply(state, from, message, tag, ctx), ctx);
+  },
+
+  onFailure(state, { to, reason, tag }, ctx) {
+    if (tag.kind === 'withdraw') return leaveIfIdle({ ...state, leaving: true }, ctx);
+    if (tag.kind !== 'serve') return state;
+    return onCallResult(state, tag.serving, onCallFailure(state, to, reason, tag, ctx), ctx);
+  },
+
+  onLeave(state, ctx) {
+    ctx.request(state.gateway, { kind: 'withdraw' }, { kind: 'withdraw' }, ctx.config.gatewayTimeoutUs);
     return state;
   },
-};
-const onRequest = byMessage(REQUESTS);
-
-function onTimer(state: NodeState, { timer }: TimerInput<NodeTypes>, ctx: NodeContext): NodeState {
-  return timer.kind === 'enrol' ? enrol(state, ctx) : work(state, ctx);
-}
-
-function onReply(state: NodeState, { from, message, tag }: ReplyInput<NodeTypes>, ctx: NodeContext): NodeState {
-  if (tag.kind === 'withdraw') return leaveIfIdle({ ...state, leaving: true }, ctx);
-  if (tag.kind !== 'serve') return state;
-  return onCallResult(state, tag.serving, onCallReply(state, from, message, tag, ctx), ctx);
-}
-
-function onFailure(state: NodeState, { to, reason, tag }: FailureInput<NodeTypes>, ctx: NodeContext): NodeState {
-  if (tag.kind === 'withdraw') return leaveIfIdle({ ...state, leaving: true }, ctx);
-  if (tag.kind !== 'serve') return state;
-  return onCallResult(state, tag.serving, onCallFailure(state, to, reason, tag, ctx), ctx);
-}
-
-function onLeave(state: NodeState, ctx: NodeContext): NodeState {
-  ctx.request(state.gateway, { kind: 'withdraw' }, { kind: 'withdraw' }, ctx.config.gatewayTimeoutUs);
-  return state;
-}
+});
 
 function enrol(state: NodeState, ctx: NodeContext): NodeState {
   if (state.leaving) return state;
@@ -65,8 +56,7 @@ function enrol(state: NodeState, ctx: NodeContext): NodeState {
 function takeOn(state: NodeState, id: RequestId, request: UserRequest, ctx: NodeContext): NodeState {
   const isFull = state.queue.length >= ctx.config.queueLimit;
   if (!isAreaOperation(request.operation) || isFull) {
-    ctx.reply(id, { kind: 'unavailable', executed: 'no' });
-    return state;
+    return reply(state, id, { kind: 'unavailable', executed: 'no' }, ctx);
   }
   if (state.queue.length === 0) ctx.setTimer({ kind: 'work' }, ctx.config.workUs);
   return { ...state, queue: [...state.queue, { id, request }], requests: state.requests + 1 };
@@ -103,5 +93,3 @@ function leaveIfIdle(state: NodeState, ctx: NodeContext): NodeState {
   if (state.leaving && state.queue.length === 0 && state.atDatabase === 0) ctx.exit();
   return state;
 }
-
-export const node = defineMachine<NodeTypes>({ start, onRequest, onReply, onFailure, onTimer, onLeave });

@@ -25,8 +25,9 @@
  * So any one of the three processes may fail. If the arbiter fails, the pair continues as it is.
  */
 import type { Address, OfKind, RequestId } from '../../sim/protocol.ts';
+import { reply } from '../common/answers.ts';
 import { append, endOf, entriesAfter, executeAll, type Log, replay, samePosition } from './log.ts';
-import type { Configuration, Message } from './messages.ts';
+import type { Configuration, Message, Ship } from './messages.ts';
 import type { DatabaseContext, DatabaseState, Replication, ShipTag } from './types.ts';
 
 /** The standby is expelled when this many messages in a row have failed. */
@@ -63,11 +64,8 @@ export function becomePrimaryAlone(state: DatabaseState): DatabaseState {
 /** Answers the executed transactions, or sends them to the follower if it must log them first. */
 export function answerExecuted(state: DatabaseState, ctx: DatabaseContext): DatabaseState {
   if (state.replication.required) return shipIfIdle(state, ctx);
-  return answerFirst(
-    state,
-    { count: state.executed.length, tables: state.tables, upTo: endOf(state.durable.log).number },
-    ctx,
-  );
+  const all = { count: state.executed.length, tables: state.tables, upTo: endOf(state.durable.log).number };
+  return answerFirst(state, all, ctx);
 }
 
 /** The first `count` executed transactions are committed: answers them. */
@@ -121,7 +119,7 @@ function admitIfReady(state: DatabaseState, tag: ShipTag, ctx: DatabaseContext):
   const { follower, changing } = state.replication;
   const { inSync } = state.durable.configuration;
   if (follower === null || changing || !tag.required || inSync.includes(follower)) return state;
-  return change(state, ctx.self, [ctx.self, follower], ctx);
+  return change(state, [ctx.self, follower], ctx);
 }
 
 export function onShipFailure(state: DatabaseState, tag: ShipTag, ctx: DatabaseContext): DatabaseState {
@@ -131,15 +129,12 @@ export function onShipFailure(state: DatabaseState, tag: ShipTag, ctx: DatabaseC
   const missed = withReplication(state, { shipping: false, misses });
   if (misses < MISSES) return missed;
   if (!required) return withReplication(missed, { follower: null, misses: 0 });
-  return changing ? missed : change(missed, ctx.self, [ctx.self], ctx);
+  return changing ? missed : change(missed, [ctx.self], ctx);
 }
 
 /** A database that is not in sync asks for the log. */
 export function onFollow(state: DatabaseState, id: RequestId, from: Address, ctx: DatabaseContext): DatabaseState {
-  if (state.duty !== 'primary') {
-    ctx.reply(id, { kind: 'notPrimary', primary: null });
-    return state;
-  }
+  if (state.duty !== 'primary') return reply(state, id, { kind: 'notPrimary', primary: null }, ctx);
   ctx.reply(id, { kind: 'followed' });
   if (state.replication.follower !== null) return state;
   return shipIfIdle(withReplication(state, { follower: from, followerAt: null, misses: 0 }), ctx);
@@ -152,12 +147,7 @@ function isOfThisTerm(state: DatabaseState, tag: ShipTag): boolean {
 // --- Standby ---
 
 /** The primary has sent log entries. */
-export function onShip(
-  state: DatabaseState,
-  id: RequestId,
-  message: OfKind<Message, 'ship'>,
-  ctx: DatabaseContext,
-): DatabaseState {
+export function onShip(state: DatabaseState, id: RequestId, message: Ship, ctx: DatabaseContext): DatabaseState {
   const isOld = message.configuration.epoch < state.durable.configuration.epoch;
   const heard = isOld ? state : followPrimary(state, message.configuration, ctx);
   const logged = isOld ? null : withShipped(heard, message, ctx);
@@ -166,8 +156,7 @@ export function onShip(
   // Saved before the answer.
   if (durable !== state.durable) ctx.save(durable);
   const end = endOf(durable.log);
-  ctx.reply(id, { kind: 'shipped', ok: logged !== null, epoch: durable.configuration.epoch, end });
-  return next;
+  return reply(next, id, { kind: 'shipped', ok: logged !== null, epoch: durable.configuration.epoch, end }, ctx);
 }
 
 /** Follows the primary with this configuration. */
@@ -179,11 +168,7 @@ function followPrimary(state: DatabaseState, configuration: Configuration, ctx: 
 }
 
 /** Appends the entries to the log; null if they do not continue it. */
-function withShipped(
-  state: DatabaseState,
-  message: OfKind<Message, 'ship'>,
-  ctx: DatabaseContext,
-): DatabaseState | null {
+function withShipped(state: DatabaseState, message: Ship, ctx: DatabaseContext): DatabaseState | null {
   const { term, after, entries, confirmed, snapshot } = message;
   const { durable } = state;
   const end = endOf(durable.log);
@@ -210,7 +195,7 @@ export function onTakeover(state: DatabaseState, ctx: DatabaseContext): Database
   if (state.duty !== 'standby' || !ctx.config.traits.promotesStandby) return state;
   ctx.setTimer({ kind: 'takeover' }, ctx.config.takeoverAfterUs);
   const isInSync = state.durable.configuration.inSync.includes(ctx.self);
-  return isInSync && !state.replication.changing ? change(state, ctx.self, [ctx.self], ctx) : state;
+  return isInSync && !state.replication.changing ? change(state, [ctx.self], ctx) : state;
 }
 
 // --- Configuration ---
@@ -238,7 +223,7 @@ export function onConfiguration(
   if (configuration.epoch < epoch || (configuration.epoch === epoch && !isAsking)) return state;
   if (configuration.primary !== ctx.self) return follow(state, configuration, ctx);
   if (granted || !isAsking) return lead(state, configuration, ctx);
-  return change({ ...state, durable: { ...state.durable, configuration } }, ctx.self, configuration.inSync, ctx);
+  return change({ ...state, durable: { ...state.durable, configuration } }, configuration.inSync, ctx);
 }
 
 function follow(state: DatabaseState, configuration: Configuration, ctx: DatabaseContext): DatabaseState {
@@ -287,15 +272,10 @@ function askArbiter(state: DatabaseState, ctx: DatabaseContext): DatabaseState {
   return withReplication(state, { changing: true });
 }
 
-/** Asks the arbiter for another configuration. */
-function change(
-  state: DatabaseState,
-  primary: Address,
-  inSync: readonly Address[],
-  ctx: DatabaseContext,
-): DatabaseState {
+/** Asks the arbiter for a configuration in which this database is primary. */
+function change(state: DatabaseState, inSync: readonly Address[], ctx: DatabaseContext): DatabaseState {
   const expectedEpoch = state.durable.configuration.epoch;
-  const message = { kind: 'changeConfiguration', expectedEpoch, primary, inSync } as const;
+  const message = { kind: 'changeConfiguration', expectedEpoch, primary: ctx.self, inSync } as const;
   ctx.request(state.arbiter!, message, { kind: 'change' }, ctx.config.shipTimeoutUs);
   return withReplication(state, { changing: true });
 }

@@ -57,7 +57,8 @@ export function searched(state: NodeState, pending: PendingSearch, message: Mess
 
 /** The supernode has forgotten the node: the search goes on when it is registered again. */
 function becomeUnknown(state: NodeState, pending: PendingSearch, ctx: SupernodeContext): NodeState {
-  if (pending.asked >= maxAsked(state, ctx.config)) return fail(state, pending, 'its supernode does not know it', ctx);
+  if (pending.asked >= maxAsked(state, ctx.config))
+    return failSearch(state, pending, 'its supernode does not know it', ctx);
   const paused = { ...pause(state, pending), registered: false };
   return state.registering === null ? register(paused, [], ctx) : paused;
 }
@@ -71,7 +72,7 @@ export function searchFailed(
   ctx: SupernodeContext,
 ): NodeState {
   if (!ctx.config.traits.failsOver || pending.asked >= maxAsked(state, ctx.config)) {
-    return fail(state, pending, `its supernode did not answer: ${reason}`, ctx);
+    return failSearch(state, pending, `its supernode did not answer: ${reason}`, ctx);
   }
   const paused = pause(state, pending);
   if (homeOf(state) === supernode) return register(nextHome(paused), [], ctx);
@@ -82,23 +83,18 @@ function pause(state: NodeState, pending: PendingSearch): NodeState {
   return { ...state, paused: [...state.paused, pending] };
 }
 
-function withoutPaused(state: NodeState): NodeState {
-  return { ...state, paused: [] };
-}
-
 /** The node is registered again: continues the paused searches. */
 export function resume(state: NodeState, ctx: SupernodeContext): NodeState {
-  const { paused } = state;
-  return paused.length === 0 ? state : paused.reduce((now, pending) => ask(now, pending, ctx), withoutPaused(state));
+  return unpause(state, (now, pending) => ask(now, pending, ctx));
 }
 
 /** No supernode has registered the node: the paused searches fail. */
 export function failPaused(state: NodeState, ctx: SupernodeContext): NodeState {
-  const { paused } = state;
-  const reason = 'no supernode registered it';
-  return paused.length === 0
-    ? state
-    : paused.reduce((now, pending) => fail(now, pending, reason, ctx), withoutPaused(state));
+  return unpause(state, (now, pending) => failSearch(now, pending, 'no supernode registered it', ctx));
+}
+
+function unpause(state: NodeState, next: (state: NodeState, pending: PendingSearch) => NodeState): NodeState {
+  return state.paused.length === 0 ? state : state.paused.reduce(next, { ...state, paused: [] });
 }
 
 // --- Trying locations ---
@@ -136,11 +132,8 @@ function tryNext(state: NodeState, pending: PendingSearch, ctx: SupernodeContext
 
 function skip(state: NodeState, pending: PendingSearch, ctx: SupernodeContext): NodeState {
   const [{ location }, ...candidates] = pending.candidates;
-  return tryNext(
-    state,
-    { ...pending, candidates, except: [...pending.except, location], failedTries: pending.failedTries + 1 },
-    ctx,
-  );
+  const except = [...pending.except, location];
+  return tryNext(state, { ...pending, candidates, except, failedTries: pending.failedTries + 1 }, ctx);
 }
 
 // --- Asking and answering ---
@@ -169,7 +162,12 @@ function answer(state: NodeState, pending: PendingSearch, ctx: SupernodeContext)
   return { ...state, answered: state.answered + 1 };
 }
 
-function fail(state: NodeState, { operation, via }: PendingSearch, reason: string, ctx: SupernodeContext): NodeState {
+function failSearch(
+  state: NodeState,
+  { operation, via }: PendingSearch,
+  reason: string,
+  ctx: SupernodeContext,
+): NodeState {
   ctx.note({ kind: 'answered', operation, findings: [], via });
   ctx.complete(operation, { kind: 'failed', reason });
   return { ...state, answered: state.answered + 1 };

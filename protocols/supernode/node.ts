@@ -7,16 +7,8 @@
  * Its files are on disk and survive a crash; after a restart it registers again. It leaves without
  * a message, as in the original: its supernode notices by the health checks.
  */
-import {
-  byMessage,
-  defineMachine,
-  type FailureInput,
-  type OperationId,
-  type OperationInput,
-  type ReplyInput,
-  type RequestHandlers,
-  type TimerInput,
-} from '../../sim/protocol.ts';
+import { byMessage, defineMachine, type OperationId, type RequestHandlers } from '../../sim/protocol.ts';
+import { complete, fail, reply } from '../common/answers.ts';
 import type { ToNode } from './messages.ts';
 import { becomeRegistered, homeOf, register, registrationFailed } from './node-registration.ts';
 import { failPaused, resume, search, searched, searchFailed, tried } from './node-search.ts';
@@ -53,97 +45,101 @@ const REQUESTS: RequestHandlers<NodeRole, ToNode> = {
   health,
   fetch(state, { id, message }, ctx) {
     const file = state.resources.find((one) => one.name === message.fileName);
-    ctx.reply(id, file === undefined ? { kind: 'noSuchFile' } : { kind: 'file', content: file.content });
-    return state;
+    return reply(state, id, file === undefined ? { kind: 'noSuchFile' } : { kind: 'file', content: file.content }, ctx);
   },
 };
-const onRequest = byMessage(REQUESTS);
 
-function onReply(state: NodeState, { from, message, tag }: ReplyInput<NodeRole>, ctx: SupernodeContext): NodeState {
-  switch (tag.kind) {
-    case 'registration':
-      return resume(becomeRegistered(state, from, ctx), ctx);
-    case 'search':
-      return searched(state, tag.pending, message, ctx);
-    case 'trial':
-      return tried(state, tag.pending, message.kind === 'file' ? message.content : null, ctx);
-    case 'alive':
-      ctx.complete(tag.operation, { kind: 'aliveNodes', nodes: message.kind === 'aliveNodes' ? message.nodes : [] });
-      return state;
-    case 'report':
-      return state;
-  }
-}
+export const node = defineMachine<NodeRole>({
+  start,
+  onRequest: byMessage(REQUESTS),
 
-function onFailure(state: NodeState, { to, reason, tag }: FailureInput<NodeRole>, ctx: SupernodeContext): NodeState {
-  switch (tag.kind) {
-    case 'registration': {
-      const next = registrationFailed(state, to, reason, ctx);
-      return next.registering === null ? failPaused(next, ctx) : next;
+  onReply(state, { from, message, tag }, ctx) {
+    switch (tag.kind) {
+      case 'registration':
+        return resume(becomeRegistered(state, from, ctx), ctx);
+      case 'search':
+        return searched(state, tag.pending, message, ctx);
+      case 'trial':
+        return tried(state, tag.pending, message.kind === 'file' ? message.content : null, ctx);
+      case 'alive':
+        return complete(
+          state,
+          tag.operation,
+          { kind: 'aliveNodes', nodes: message.kind === 'aliveNodes' ? message.nodes : [] },
+          ctx,
+        );
+      case 'report':
+        return state;
     }
-    case 'search':
-      return searchFailed(state, tag.pending, to, reason, ctx);
-    case 'trial':
-      return tried(state, tag.pending, null, ctx);
-    case 'alive':
-      ctx.complete(tag.operation, { kind: 'failed', reason });
-      return state;
-    case 'report':
-      return state;
-  }
-}
+  },
 
-function onTimer(state: NodeState, { timer }: TimerInput<NodeRole>, ctx: SupernodeContext): NodeState {
-  if (state.registering !== null) return state;
-  switch (timer.kind) {
-    case 'register':
-      return register(state, [], ctx);
-    case 'forgotten':
-      // Its supernode may have forgotten it.
-      return register({ ...state, registered: false }, [], ctx);
-  }
-}
+  onFailure(state, { to, reason, tag }, ctx) {
+    switch (tag.kind) {
+      case 'registration': {
+        const next = registrationFailed(state, to, reason, ctx);
+        return next.registering === null ? failPaused(next, ctx) : next;
+      }
+      case 'search':
+        return searchFailed(state, tag.pending, to, reason, ctx);
+      case 'trial':
+        return tried(state, tag.pending, null, ctx);
+      case 'alive':
+        return fail(state, tag.operation, reason, ctx);
+      case 'report':
+        return state;
+    }
+  },
 
-function onOperation(state: NodeState, { id, operation }: OperationInput<NodeRole>, ctx: SupernodeContext): NodeState {
-  const { resources } = state;
-  switch (operation.kind) {
-    case 'find':
-      return search(state, id, [operation.id], false, ctx);
-    case 'findMany':
-      return search(state, id, idsOf(operation.files), true, ctx);
-    case 'register':
-      return register(state, [{ operation: id, outcome: { kind: 'registered' } }], ctx);
-    case 'addResource': {
-      const added = resourceOf(operation.file);
-      if (resources.some(({ name }) => name === added.name))
-        return fail(state, id, `it has a file ${added.name} already`, ctx);
-      return change(state, [...resources, added], id, { kind: 'added', id: added.id, name: added.name }, ctx);
+  onTimer(state, { timer }, ctx) {
+    if (state.registering !== null) return state;
+    switch (timer.kind) {
+      case 'register':
+        return register(state, [], ctx);
+      case 'forgotten':
+        // Its supernode may have forgotten it.
+        return register({ ...state, registered: false }, [], ctx);
     }
-    case 'removeResource': {
-      const removed = resources.find(({ name }) => name === operation.name);
-      if (removed === undefined) return fail(state, id, `it has no file ${operation.name}`, ctx);
-      const left = resources.filter((one) => one !== removed);
-      return change(state, left, id, { kind: 'removed', id: removed.id, name: removed.name }, ctx);
+  },
+
+  onOperation(state, { id, operation }, ctx) {
+    const { resources } = state;
+    switch (operation.kind) {
+      case 'find':
+        return search(state, id, [operation.id], false, ctx);
+      case 'findMany':
+        return search(state, id, idsOf(operation.files), true, ctx);
+      case 'register':
+        return register(state, [{ operation: id, outcome: { kind: 'registered' } }], ctx);
+      case 'addResource': {
+        const added = resourceOf(operation.file);
+        if (resources.some(({ name }) => name === added.name))
+          return fail(state, id, `it has a file ${added.name} already`, ctx);
+        return change(state, [...resources, added], id, { kind: 'added', id: added.id, name: added.name }, ctx);
+      }
+      case 'removeResource': {
+        const removed = resources.find(({ name }) => name === operation.name);
+        if (removed === undefined) return fail(state, id, `it has no file ${operation.name}`, ctx);
+        const left = resources.filter((one) => one !== removed);
+        return change(state, left, id, { kind: 'removed', id: removed.id, name: removed.name }, ctx);
+      }
+      case 'list':
+        return complete(state, id, { kind: 'listed', files: resources.map(({ id, name }) => ({ id, name })) }, ctx);
+      case 'alive':
+        ctx.request(homeOf(state), { kind: 'alive' }, { kind: 'alive', operation: id }, ctx.config.requestTimeoutUs);
+        return state;
+      case 'search':
+      case 'searchMany':
+      case 'evaluate':
+        return fail(state, id, 'only a supernode can do that', ctx);
     }
-    case 'list':
-      ctx.complete(id, { kind: 'listed', files: resources.map(({ id, name }) => ({ id, name })) });
-      return state;
-    case 'alive':
-      ctx.request(homeOf(state), { kind: 'alive' }, { kind: 'alive', operation: id }, ctx.config.requestTimeoutUs);
-      return state;
-    case 'search':
-    case 'searchMany':
-    case 'evaluate':
-      return fail(state, id, 'only a supernode can do that', ctx);
-  }
-}
+  },
+});
 
 /** Only its own supernode and those that the node has left send health checks. */
 function health(state: NodeState, { id, from }: Incoming<'health'>, ctx: SupernodeContext): NodeState {
   const { traits, forgottenAfterUs } = ctx.config;
   if (from !== homeOf(state)) {
-    ctx.reply(id, { kind: traits.failsOver ? 'registeredElsewhere' : 'healthy' });
-    return state;
+    return reply(state, id, { kind: traits.failsOver ? 'registeredElsewhere' : 'healthy' }, ctx);
   }
   ctx.reply(id, { kind: 'healthy' });
   if (traits.reregisters) ctx.setTimer({ kind: 'forgotten' }, forgottenAfterUs);
@@ -161,10 +157,3 @@ function change(
   ctx.save({ files: resources.map(({ name, content }) => ({ name, content })), starts: state.starts });
   return register({ ...state, resources }, [{ operation, outcome }], ctx);
 }
-
-function fail(state: NodeState, operation: OperationId, reason: string, ctx: SupernodeContext): NodeState {
-  ctx.complete(operation, { kind: 'failed', reason });
-  return state;
-}
-
-export const node = defineMachine<NodeRole>({ start, onRequest, onReply, onFailure, onTimer, onOperation });

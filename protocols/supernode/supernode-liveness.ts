@@ -88,7 +88,7 @@ function withEvaluations(
   ctx: SupernodeContext,
 ): SupernodeState {
   for (const { operation, open } of evaluations) {
-    if (open === 0) ctx.complete(operation, { kind: 'aliveNodes', nodes: aliveNodes(state) });
+    if (open === 0) ctx.complete(operation, { kind: 'aliveNodes', nodes: addressesIn(state.registrations) });
   }
   return { ...state, evaluations: evaluations.filter((one) => one.open > 0) };
 }
@@ -104,11 +104,6 @@ export function report(
   if (node === undefined || !has(state.registrations, node) || state.suspects.includes(node)) return state;
   check(state, node, null, true, ctx);
   return { ...state, suspects: [...state.suspects, node] };
-}
-
-/** The nodes that the supernode thinks alive: all that are registered. */
-export function aliveNodes({ registrations }: SupernodeState): readonly Address[] {
-  return addressesIn(registrations);
 }
 
 /** The list without this node; the same object if it is not there. */

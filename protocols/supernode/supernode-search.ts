@@ -6,7 +6,7 @@
  * In the original a 21 has a location but no id, so the supernode uses it for the oldest id that
  * waits, and answers may cross. Nothing is sent again, so a lost query leads to "not found".
  */
-
+import { reply } from '../common/answers.ts';
 import { holdersOf } from '../common/holder-index.ts';
 import { has } from '../common/trie.ts';
 import { answerClient, viaOf } from './client-answer.ts';
@@ -27,8 +27,7 @@ export function searchForNode(
   ctx: SupernodeContext,
 ): SupernodeState {
   if (ctx.config.traits.reregisters && !has(state.registrations, from)) {
-    ctx.reply(request, { kind: 'unknownNode' });
-    return state;
+    return reply(state, request, { kind: 'unknownNode' }, ctx);
   }
   return search(state, { kind: 'node', request }, ids, except, ctx);
 }
@@ -48,9 +47,7 @@ export function search(
     return { id, answer: settled ? { id, locations, via: 'index' } : null, denials: [] };
   });
   const search: Search = { number: state.lastSearch + 1, asker, parts, except, tries: 0 };
-  if (parts.every((part) => part.answer !== null)) {
-    return answer(state, search, ctx);
-  }
+  if (parts.every((part) => part.answer !== null)) return answer(state, search, ctx);
   return sendQueries({ ...state, searches: [...state.searches, search], lastSearch: search.number }, search, ctx);
 }
 
@@ -156,10 +153,7 @@ function end(state: SupernodeState, search: Search, ctx: SupernodeContext): Supe
 
 function answer(state: SupernodeState, { asker, parts }: Search, ctx: SupernodeContext): SupernodeState {
   const answers = parts.flatMap((part) => part.answer ?? []);
-  if (asker.kind === 'node') {
-    ctx.reply(asker.request, { kind: 'searched', answers });
-    return state;
-  }
+  if (asker.kind === 'node') return reply(state, asker.request, { kind: 'searched', answers }, ctx);
   const findings = answers.map(({ id, locations }) => ({ id, location: locations[0] ?? null }));
   answerClient({ ...asker, via: viaOf(answers) }, findings, ctx);
   return { ...state, answered: state.answered + 1 };

@@ -5,22 +5,15 @@
  *
  * Its index is only in memory: after a restart it has forgotten its nodes.
  */
-import {
-  byMessage,
-  type DatagramHandlers,
-  defineMachine,
-  type FailureInput,
-  type OperationInput,
-  type ReplyInput,
-  type RequestHandlers,
-  type TimerInput,
-} from '../../sim/protocol.ts';
+import { byMessage, type DatagramHandlers, defineMachine, type RequestHandlers } from '../../sim/protocol.ts';
+import { complete, fail, reply } from '../common/answers.ts';
 import { enter, enterAlone } from '../common/holder-index.ts';
 import { EMPTY_REGISTRY, register } from '../common/registrations.ts';
+import { addressesIn } from '../common/trie.ts';
 import type { Datagram, ToSupernode } from './messages.ts';
 import { idsOf } from './resources.ts';
 import type { SupernodeState } from './state.ts';
-import { aliveNodes, checked, evaluate, report, without } from './supernode-liveness.ts';
+import { checked, evaluate, report, without } from './supernode-liveness.ts';
 import { GROUP, receiveWire, search, searchDeadline, searchForNode } from './supernode-search.ts';
 import type { SupernodeBoot, SupernodeContext, SupernodeRole } from './types.ts';
 
@@ -45,7 +38,6 @@ function start(boot: SupernodeBoot, _durable: unknown, ctx: SupernodeContext): S
 const DATAGRAMS: DatagramHandlers<SupernodeRole, Datagram> = {
   wire: (state, { message }, ctx) => receiveWire(state, message.text, ctx),
 };
-const onDatagram = byMessage(DATAGRAMS);
 
 const REQUESTS: RequestHandlers<SupernodeRole, ToSupernode> = {
   register(state, { id, from, message }, ctx) {
@@ -56,57 +48,41 @@ const REQUESTS: RequestHandlers<SupernodeRole, ToSupernode> = {
   },
   search: searchForNode,
   report,
-  alive(state, { id }, ctx) {
-    ctx.reply(id, { kind: 'aliveNodes', nodes: aliveNodes(state) });
-    return state;
-  },
+  alive: (state, { id }, ctx) => reply(state, id, { kind: 'aliveNodes', nodes: addressesIn(state.registrations) }, ctx),
 };
-const onRequest = byMessage(REQUESTS);
-
-function onReply(state: SupernodeState, { message, tag }: ReplyInput<SupernodeRole>, ctx: SupernodeContext) {
-  return checked(state, tag, message, ctx);
-}
-
-function onFailure(state: SupernodeState, { tag }: FailureInput<SupernodeRole>, ctx: SupernodeContext) {
-  return checked(state, tag, null, ctx);
-}
-
-function onTimer(state: SupernodeState, { timer }: TimerInput<SupernodeRole>, ctx: SupernodeContext): SupernodeState {
-  switch (timer.kind) {
-    case 'evaluate': {
-      const next = evaluate(state, null, ctx);
-      ctx.setTimer({ kind: 'evaluate' }, ctx.config.healthEveryUs);
-      return next;
-    }
-    case 'searchDeadline':
-      return searchDeadline(state, timer.search, ctx);
-  }
-}
-
-/** A client asks the supernode directly. */
-function onOperation(state: SupernodeState, { id, operation }: OperationInput<SupernodeRole>, ctx: SupernodeContext) {
-  switch (operation.kind) {
-    case 'search':
-      return search(state, { kind: 'client', operation: id, many: false }, [operation.id], [], ctx);
-    case 'searchMany':
-      return search(state, { kind: 'client', operation: id, many: true }, idsOf(operation.files), [], ctx);
-    case 'alive':
-      ctx.complete(id, { kind: 'aliveNodes', nodes: aliveNodes(state) });
-      return state;
-    case 'evaluate':
-      return evaluate(state, id, ctx);
-    default:
-      ctx.complete(id, { kind: 'failed', reason: 'only a node can do that' });
-      return state;
-  }
-}
 
 export const supernode = defineMachine<SupernodeRole>({
   start,
-  onDatagram,
-  onRequest,
-  onReply,
-  onFailure,
-  onTimer,
-  onOperation,
+  onDatagram: byMessage(DATAGRAMS),
+  onRequest: byMessage(REQUESTS),
+  onReply: (state, { message, tag }, ctx) => checked(state, tag, message, ctx),
+  onFailure: (state, { tag }, ctx) => checked(state, tag, null, ctx),
+
+  onTimer(state, { timer }, ctx) {
+    switch (timer.kind) {
+      case 'evaluate': {
+        const next = evaluate(state, null, ctx);
+        ctx.setTimer({ kind: 'evaluate' }, ctx.config.healthEveryUs);
+        return next;
+      }
+      case 'searchDeadline':
+        return searchDeadline(state, timer.search, ctx);
+    }
+  },
+
+  /** A client asks the supernode directly. */
+  onOperation(state, { id, operation }, ctx) {
+    switch (operation.kind) {
+      case 'search':
+        return search(state, { kind: 'client', operation: id, many: false }, [operation.id], [], ctx);
+      case 'searchMany':
+        return search(state, { kind: 'client', operation: id, many: true }, idsOf(operation.files), [], ctx);
+      case 'alive':
+        return complete(state, id, { kind: 'aliveNodes', nodes: addressesIn(state.registrations) }, ctx);
+      case 'evaluate':
+        return evaluate(state, id, ctx);
+      default:
+        return fail(state, id, 'only a node can do that', ctx);
+    }
+  },
 });

@@ -3,15 +3,8 @@
  * all superpeers, and assigns the peer to a group with a live one: the groups take turns (round
  * robin), or the one with the fewest peers is chosen.
  */
-import {
-  byMessage,
-  type DatagramHandlers,
-  defineMachine,
-  type FailureInput,
-  type ReplyInput,
-  type RequestHandlers,
-  type TimerInput,
-} from '../../sim/protocol.ts';
+import { byMessage, type DatagramHandlers, defineMachine, type RequestHandlers } from '../../sim/protocol.ts';
+import { reply } from '../common/answers.ts';
 import { groupOf, membersOf, type SuperpeerConfig } from './config.ts';
 import type { Datagram, ToBalancer } from './messages.ts';
 import type { BalancerState } from './state.ts';
@@ -34,7 +27,6 @@ function start(_boot: BalancerBoot, _durable: unknown, ctx: SuperpeerContext): B
 const DATAGRAMS: DatagramHandlers<BalancerRole, Datagram> = {
   goodbye: (state, { from }, ctx) => dropSuperpeer(state, from, ctx),
 };
-const onDatagram = byMessage(DATAGRAMS);
 
 const REQUESTS: RequestHandlers<BalancerRole, ToBalancer> = {
   assign,
@@ -43,28 +35,21 @@ const REQUESTS: RequestHandlers<BalancerRole, ToBalancer> = {
     return meetSuperpeer(state, from, ctx);
   },
 };
-const onRequest = byMessage(REQUESTS);
 
-function onReply(state: BalancerState, { from, message }: ReplyInput<BalancerRole>, ctx: SuperpeerContext) {
-  return superpeerAnswered(state, from, message, ctx);
-}
-
-function onFailure(state: BalancerState, { to }: FailureInput<BalancerRole>, ctx: SuperpeerContext) {
-  return dropSuperpeer(state, to, ctx);
-}
-
-function onTimer(state: BalancerState, _input: TimerInput<BalancerRole>, ctx: SuperpeerContext) {
-  return pingSuperpeers(state, ctx);
-}
+export const balancer = defineMachine<BalancerRole>({
+  start,
+  onDatagram: byMessage(DATAGRAMS),
+  onRequest: byMessage(REQUESTS),
+  onReply: (state, { from, message }, ctx) => superpeerAnswered(state, from, message, ctx),
+  onFailure: (state, { to }, ctx) => dropSuperpeer(state, to, ctx),
+  onTimer: (state, _input, ctx) => pingSuperpeers(state, ctx),
+});
 
 /** Assigns the peer to a group, with both partners: if one is down, it may come back. */
 function assign(state: BalancerState, { id, from }: Incoming<'assign'>, ctx: SuperpeerContext): BalancerState {
   const { config } = ctx;
   const live = liveGroups(state, config);
-  if (live.length === 0) {
-    ctx.reply(id, { kind: 'noSuperpeer' });
-    return state;
-  }
+  if (live.length === 0) return reply(state, id, { kind: 'noSuperpeer' }, ctx);
   const group = config.leastLoaded ? leastLoaded(state, live, config) : inTurn(live, state.next);
   const superpeers = membersOf(config, group);
   ctx.note({ kind: 'handed', peer: from, group, superpeers });
@@ -99,5 +84,3 @@ function leastLoaded({ others }: BalancerState, live: readonly number[], config:
   };
   return live.reduce((best, group) => (load(group) < load(best) ? group : best));
 }
-
-export const balancer = defineMachine<BalancerRole>({ start, onDatagram, onRequest, onReply, onFailure, onTimer });

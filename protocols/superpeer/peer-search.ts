@@ -3,11 +3,12 @@
  * turns, and the peer asks the other one if the first fails.
  */
 import type { Address, FailureReason, OfKind, OperationId } from '../../sim/protocol.ts';
+import { complete, fail } from '../common/answers.ts';
 import { searchAnswerTimeoutUs } from './config.ts';
 import type { Message } from './messages.ts';
 import { livePartners, partnerAnswered, partnerFailed } from './peer-home.ts';
 import type { PeerState } from './state.ts';
-import type { PeerTag, PendingSearch, SuperpeerContext, SuperpeerOperation, SuperpeerOutcome } from './types.ts';
+import type { PeerTag, PendingSearch, SuperpeerContext, SuperpeerOperation } from './types.ts';
 
 /** How many superpeers a search may ask, one after the other. */
 const TRIES = 2;
@@ -55,8 +56,8 @@ export function searched(
   const peer = answer.kind === 'hit' ? answer.peer : null;
   ctx.note({ kind: 'answered', operation, name, peer, incomplete });
   const next = { ...partnerAnswered(state, from), answered: state.answered + 1 };
-  if (answer.kind !== 'hit') return finish(next, operation, { kind: 'notFound', incomplete }, ctx);
-  if (!download) return finish(next, operation, { ...answer, kind: 'found' }, ctx);
+  if (answer.kind !== 'hit') return complete(next, operation, { kind: 'notFound', incomplete }, ctx);
+  if (!download) return complete(next, operation, { ...answer, kind: 'found' }, ctx);
   ctx.request(answer.peer, { kind: 'fetch', name }, { kind: 'fetch', operation }, ctx.config.transferTimeoutUs);
   return next;
 }
@@ -68,15 +69,6 @@ export function fetched(
   answer: Message,
   ctx: SuperpeerContext,
 ): PeerState {
-  if (answer.kind === 'file') return finish(state, operation, { kind: 'downloaded', from }, ctx);
+  if (answer.kind === 'file') return complete(state, operation, { kind: 'downloaded', from }, ctx);
   return fail(state, operation, 'the peer that was found does not have it', ctx);
-}
-
-export function fail(state: PeerState, operation: OperationId, reason: string, ctx: SuperpeerContext): PeerState {
-  return finish(state, operation, { kind: 'failed', reason }, ctx);
-}
-
-function finish(state: PeerState, operation: OperationId, outcome: SuperpeerOutcome, ctx: SuperpeerContext): PeerState {
-  ctx.complete(operation, outcome);
-  return state;
 }

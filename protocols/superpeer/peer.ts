@@ -11,13 +11,10 @@ import {
   byMessage,
   type DatagramHandlers,
   defineMachine,
-  type FailureInput,
   type OperationId,
-  type OperationInput,
-  type ReplyInput,
   type RequestHandlers,
-  type TimerInput,
 } from '../../sim/protocol.ts';
+import { complete, fail, reply } from '../common/answers.ts';
 import { membersOf } from './config.ts';
 import type { Datagram, Message, ToPeer, ToSuperpeer } from './messages.ts';
 import {
@@ -37,7 +34,7 @@ import {
   seek,
   withPartner,
 } from './peer-home.ts';
-import { fail, fetched, search, searched, searchFailed } from './peer-search.ts';
+import { fetched, search, searched, searchFailed } from './peer-search.ts';
 import type { PeerState } from './state.ts';
 import type { Incoming, PeerBoot, PeerDisk, PeerRole, SuperpeerContext, SuperpeerOutcome } from './types.ts';
 
@@ -69,102 +66,110 @@ function start(boot: PeerBoot, durable: PeerDisk | null, ctx: SuperpeerContext):
 }
 
 const DATAGRAMS: DatagramHandlers<PeerRole, Datagram> = { goodbye: hearGoodbye };
-const onDatagram = byMessage(DATAGRAMS);
 
 const REQUESTS: RequestHandlers<PeerRole, ToPeer> = { ping, fetch, store };
-const onRequest = byMessage(REQUESTS);
 
-function onReply(state: PeerState, { from, message, tag }: ReplyInput<PeerRole>, ctx: SuperpeerContext): PeerState {
-  switch (tag.kind) {
-    case 'assign':
-      return assigned(state, message, ctx);
-    case 'register':
-      if (state.phase === 'leaving') return onRegistrationEnded(state, from, ctx);
-      return becomeRegistered(state, from, tag.epoch, ctx);
-    case 'keepAlive':
-      return keepAliveAnswered(state, from, message, tag.epoch, ctx);
-    case 'unregister':
-      return onUnregistered(state, from, ctx);
-    case 'search':
-      return searched(state, tag.pending, from, message, ctx);
-    case 'fetch':
-      return fetched(state, tag.operation, from, message, ctx);
-    case 'ask':
-      ctx.complete(tag.operation, outcomeOf(message, from));
-      return partnerAnswered(state, from);
-  }
-}
+export const peer = defineMachine<PeerRole>({
+  start,
+  onDatagram: byMessage(DATAGRAMS),
+  onRequest: byMessage(REQUESTS),
+  onLeave,
 
-function onFailure(state: PeerState, { to, reason, tag }: FailureInput<PeerRole>, ctx: SuperpeerContext): PeerState {
-  switch (tag.kind) {
-    case 'assign':
-      return assignmentFailed(state, ctx);
-    case 'register':
-      if (state.phase === 'leaving') return onRegistrationEnded(state, to, ctx);
-      return partnerFailed(state, to, reason, tag, ctx);
-    case 'keepAlive':
-      return partnerFailed(state, to, reason, tag, ctx);
-    case 'unregister':
-      return onUnregistered(state, to, ctx);
-    case 'search':
-      return searchFailed(state, tag, to, reason, ctx);
-    case 'fetch':
-      return fail(state, tag.operation, `the peer that was found did not send it: ${reason}`, ctx);
-    case 'ask': {
-      const next = partnerFailed(state, to, reason, tag, ctx);
-      return fail(next, tag.operation, `its superpeer did not answer: ${reason}`, ctx);
+  onReply(state, { from, message, tag }, ctx) {
+    switch (tag.kind) {
+      case 'assign':
+        return assigned(state, message, ctx);
+      case 'register':
+        if (state.phase === 'leaving') return onRegistrationEnded(state, from, ctx);
+        return becomeRegistered(state, from, tag.epoch, ctx);
+      case 'keepAlive':
+        return keepAliveAnswered(state, from, message, tag.epoch, ctx);
+      case 'unregister':
+        return onUnregistered(state, from, ctx);
+      case 'search':
+        return searched(state, tag.pending, from, message, ctx);
+      case 'fetch':
+        return fetched(state, tag.operation, from, message, ctx);
+      case 'ask':
+        ctx.complete(tag.operation, outcomeOf(message, from));
+        return partnerAnswered(state, from);
     }
-  }
-}
+  },
 
-function onTimer(state: PeerState, { timer }: TimerInput<PeerRole>, ctx: SuperpeerContext): PeerState {
-  switch (timer.kind) {
-    case 'keepAlive':
-      return keepAlive(state, ctx);
-    case 'seek':
-      return state.phase === 'waiting' ? seek(state, ctx) : state;
-    case 'transferred':
-      ctx.reply(timer.request, { kind: 'file', name: timer.name, bytes: ctx.config.fileBytes });
-      return state;
-  }
-}
+  onFailure(state, { to, reason, tag }, ctx) {
+    switch (tag.kind) {
+      case 'assign':
+        return assignmentFailed(state, ctx);
+      case 'register':
+        if (state.phase === 'leaving') return onRegistrationEnded(state, to, ctx);
+        return partnerFailed(state, to, reason, tag, ctx);
+      case 'keepAlive':
+        return partnerFailed(state, to, reason, tag, ctx);
+      case 'unregister':
+        return onUnregistered(state, to, ctx);
+      case 'search':
+        return searchFailed(state, tag, to, reason, ctx);
+      case 'fetch':
+        return fail(state, tag.operation, `the peer that was found did not send it: ${reason}`, ctx);
+      case 'ask': {
+        const next = partnerFailed(state, to, reason, tag, ctx);
+        return fail(next, tag.operation, `its superpeer did not answer: ${reason}`, ctx);
+      }
+    }
+  },
 
-function onOperation(state: PeerState, { id, operation }: OperationInput<PeerRole>, ctx: SuperpeerContext): PeerState {
-  const { fileBytes, requestTimeoutUs, transferTimeoutUs, uploadsOwnOnly } = ctx.config;
-  const { resources } = state;
-  switch (operation.kind) {
-    case 'search':
-    case 'download':
-      return search(state, id, operation, ctx);
-    case 'upload': {
-      const { name } = operation;
-      if (uploadsOwnOnly && !resources.includes(name)) return fail(state, id, `it does not have ${name}`, ctx);
-      const message = { kind: 'upload', name, bytes: fileBytes } as const;
-      return ask(state, id, message, transferTimeoutUs + requestTimeoutUs, ctx);
+  onTimer(state, { timer }, ctx) {
+    switch (timer.kind) {
+      case 'keepAlive':
+        return keepAlive(state, ctx);
+      case 'seek':
+        return state.phase === 'waiting' ? seek(state, ctx) : state;
+      case 'transferred':
+        return reply(state, timer.request, { kind: 'file', name: timer.name, bytes: ctx.config.fileBytes }, ctx);
     }
-    case 'listResources':
-    case 'listSuperpeers':
-      return ask(state, id, { kind: operation.kind }, requestTimeoutUs, ctx);
-    case 'whichSuperpeer':
-      ctx.complete(id, { kind: 'home', superpeers: livePartners(state).map(({ superpeer }) => superpeer) });
-      return state;
-    case 'addResource': {
-      const { name } = operation;
-      if (resources.includes(name)) return fail(state, id, `it has ${name} already`, ctx);
-      return change(state, id, [...resources, name], ctx);
+  },
+
+  onOperation(state, { id, operation }, ctx) {
+    const { fileBytes, requestTimeoutUs, transferTimeoutUs, uploadsOwnOnly } = ctx.config;
+    const { resources } = state;
+    switch (operation.kind) {
+      case 'search':
+      case 'download':
+        return search(state, id, operation, ctx);
+      case 'upload': {
+        const { name } = operation;
+        if (uploadsOwnOnly && !resources.includes(name)) return fail(state, id, `it does not have ${name}`, ctx);
+        const message = { kind: 'upload', name, bytes: fileBytes } as const;
+        return ask(state, id, message, transferTimeoutUs + requestTimeoutUs, ctx);
+      }
+      case 'listResources':
+      case 'listSuperpeers':
+        return ask(state, id, { kind: operation.kind }, requestTimeoutUs, ctx);
+      case 'whichSuperpeer':
+        return complete(
+          state,
+          id,
+          { kind: 'home', superpeers: livePartners(state).map(({ superpeer }) => superpeer) },
+          ctx,
+        );
+      case 'addResource': {
+        const { name } = operation;
+        if (resources.includes(name)) return fail(state, id, `it has ${name} already`, ctx);
+        return change(state, id, [...resources, name], ctx);
+      }
+      case 'removeResource': {
+        const { name } = operation;
+        if (!resources.includes(name)) return fail(state, id, `it does not have ${name}`, ctx);
+        return change(state, id, without(resources, name), ctx);
+      }
+      case 'changeResource': {
+        const { from, to } = operation;
+        if (!resources.includes(from)) return fail(state, id, `it does not have ${from}`, ctx);
+        return change(state, id, [...without(without(resources, from), to), to], ctx);
+      }
     }
-    case 'removeResource': {
-      const { name } = operation;
-      if (!resources.includes(name)) return fail(state, id, `it does not have ${name}`, ctx);
-      return change(state, id, without(resources, name), ctx);
-    }
-    case 'changeResource': {
-      const { from, to } = operation;
-      if (!resources.includes(from)) return fail(state, id, `it does not have ${from}`, ctx);
-      return change(state, id, [...without(without(resources, from), to), to], ctx);
-    }
-  }
-}
+  },
+});
 
 // --- Serving others ---
 
@@ -189,8 +194,7 @@ function fetch(state: PeerState, { id, message: { name } }: Incoming<'fetch'>, c
 function store(state: PeerState, { id, message: { name } }: Incoming<'store'>, ctx: SuperpeerContext): PeerState {
   const next = state.resources.includes(name) ? state : changeTo(state, [...state.resources, name], ctx);
   const version = ctx.config.traits.ordersRegistrations ? next.version : null;
-  ctx.reply(id, { kind: 'stored', version, resources: next.resources });
-  return next;
+  return reply(next, id, { kind: 'stored', version, resources: next.resources }, ctx);
 }
 
 // --- Its resources ---
@@ -271,14 +275,3 @@ function onUnregistered(state: PeerState, superpeer: Address, ctx: SuperpeerCont
   if (unregistering.length === 0) ctx.exit();
   return { ...state, unregistering };
 }
-
-export const peer = defineMachine<PeerRole>({
-  start,
-  onDatagram,
-  onRequest,
-  onReply,
-  onFailure,
-  onTimer,
-  onOperation,
-  onLeave,
-});

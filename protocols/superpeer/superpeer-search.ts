@@ -13,6 +13,7 @@
  * superpeers too, also the one that asks it. If no peer has the file, this never ends.
  */
 import type { Address, OfKind } from '../../sim/protocol.ts';
+import { reply } from '../common/answers.ts';
 import { holdersOf } from '../common/holder-index.ts';
 import { deadlineUs, groupOf, LONGEST_US, lookupTimeoutUs, type SuperpeerConfig } from './config.ts';
 import type { Message, Query, Reply } from './messages.ts';
@@ -35,10 +36,7 @@ export function search(
   const number = state.lastSearch + 1;
   const counted = { ...state, lastSearch: number, handled: state.handled + 1 };
   const [held] = holdersOf(state.index, name);
-  if (held !== undefined) {
-    ctx.reply(id, { kind: 'hit', peer: held.holder, superpeer: ctx.self });
-    return counted;
-  }
+  if (held !== undefined) return reply(counted, id, { kind: 'hit', peer: held.holder, superpeer: ctx.self }, ctx);
   const query: Query = { origin: ctx.self, startedAtUs: state.startedAtUs, number };
   const started = { number, request: id, name, query, ttl: ctx.config.ttl };
   return askOthers(remember(counted, query, ctx), started, null, ctx);
@@ -50,23 +48,16 @@ export function lookup(state: SuperpeerState, input: Incoming<'lookup'>, ctx: Su
   const { name, ttl, query } = message;
   if (query === null) return search(state, input, ctx);
   const counted = { ...state, handled: state.handled + 1 };
-  if (hasSeen(state, query)) {
-    ctx.reply(id, { kind: 'miss', incomplete: false });
-    return counted;
-  }
+  if (hasSeen(state, query)) return reply(counted, id, { kind: 'miss', incomplete: false }, ctx);
   const [held] = holdersOf(state.index, name);
-  if (held !== undefined) {
-    ctx.reply(id, { kind: 'hit', peer: held.holder, superpeer: ctx.self });
-    return counted;
-  }
+  if (held !== undefined) return reply(counted, id, { kind: 'hit', peer: held.holder, superpeer: ctx.self }, ctx);
   const seen = remember(counted, query, ctx);
   if (ttl > 1) {
     const number = seen.lastSearch + 1;
     return askOthers({ ...seen, lastSearch: number }, { number, request: id, name, query, ttl: ttl - 1 }, from, ctx);
   }
   const incomplete = ctx.config.traits.marksIncomplete && (!state.ready || mayBeIncomplete(state, from, ctx.config));
-  ctx.reply(id, { kind: 'miss', incomplete });
-  return seen;
+  return reply(seen, id, { kind: 'miss', incomplete }, ctx);
 }
 
 /** Whether the search may have missed some superpeers: not in a mesh. */
@@ -86,8 +77,7 @@ function askOthers(
 ): SuperpeerState {
   const { marksSearches, marksIncomplete } = ctx.config.traits;
   if (!marksSearches && state.searches.length >= MOST_WAITING) {
-    ctx.reply(started.request, { kind: 'miss', incomplete: marksIncomplete });
-    return state;
+    return reply(state, started.request, { kind: 'miss', incomplete: marksIncomplete }, ctx);
   }
   const targets = targetsOf(state, from, ctx);
   const active = activeSuperpeers(state);

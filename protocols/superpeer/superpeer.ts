@@ -7,15 +7,8 @@
  * restart it copies the partner's index. Its index is only in memory. Before it leaves, it says
  * goodbye to its peers and to the other superpeers.
  */
-import {
-  byMessage,
-  type DatagramHandlers,
-  defineMachine,
-  type FailureInput,
-  type ReplyInput,
-  type RequestHandlers,
-  type TimerInput,
-} from '../../sim/protocol.ts';
+import { byMessage, type DatagramHandlers, defineMachine, type RequestHandlers } from '../../sim/protocol.ts';
+import { reply } from '../common/answers.ts';
 import { EMPTY_REGISTRY, unregister } from '../common/registrations.ts';
 import { addressesIn, has, sizeOf } from '../common/trie.ts';
 import { groupOf, joinedLater, membersOf } from './config.ts';
@@ -59,7 +52,6 @@ function start(boot: SuperpeerBoot, _durable: unknown, ctx: SuperpeerContext): S
 const DATAGRAMS: DatagramHandlers<SuperpeerRole, Datagram> = {
   goodbye: (state, { from }, ctx) => dropSuperpeer(state, from, ctx),
 };
-const onDatagram = byMessage(DATAGRAMS);
 
 const REQUESTS: RequestHandlers<SuperpeerRole, ToSuperpeer> = {
   register(state, { id, from, message }, ctx) {
@@ -70,105 +62,80 @@ const REQUESTS: RequestHandlers<SuperpeerRole, ToSuperpeer> = {
     ctx.reply(id, { kind: 'unregistered' });
     return unregister(state, from);
   },
-  keepAlive(state, { id, from }, ctx) {
-    ctx.reply(id, { kind: has(state.registrations, from) ? 'stillHere' : 'unknownPeer' });
-    return state;
-  },
+  keepAlive: (state, { id, from }, ctx) =>
+    reply(state, id, { kind: has(state.registrations, from) ? 'stillHere' : 'unknownPeer' }, ctx),
   search,
   lookup,
   upload,
-  listResources(state, { id }, ctx) {
-    ctx.reply(id, { kind: 'resources', entries: entriesIn(state) });
-    return state;
-  },
+  listResources: (state, { id }, ctx) => reply(state, id, { kind: 'resources', entries: entriesIn(state) }, ctx),
   listSuperpeers(state, { id }, ctx) {
     const active = [...activeSuperpeers(state), ctx.self].sort((a, b) => a - b);
     const silent = state.others.filter((other) => !other.active).map((other) => other.superpeer);
-    ctx.reply(id, { kind: 'superpeers', active, silent });
-    return state;
+    return reply(state, id, { kind: 'superpeers', active, silent }, ctx);
   },
   ping(state, { id, from }, ctx) {
     ctx.reply(id, { kind: 'pong', peers: sizeOf(state.registrations) });
     return meetSuperpeer(state, from, ctx);
   },
-  copyIndex(state, { id }, ctx) {
-    ctx.reply(id, { kind: 'indexCopy', registrations: copyOf(state) });
-    return state;
-  },
+  copyIndex: (state, { id }, ctx) => reply(state, id, { kind: 'indexCopy', registrations: copyOf(state) }, ctx),
 };
-const onRequest = byMessage(REQUESTS);
-
-function onReply(
-  state: SuperpeerState,
-  { from, message, tag }: ReplyInput<SuperpeerRole>,
-  ctx: SuperpeerContext,
-): SuperpeerState {
-  switch (tag.kind) {
-    case 'ping':
-      return superpeerAnswered(state, from, message, ctx);
-    case 'pingPeer':
-      return pinged(state, tag, message, ctx);
-    case 'lookup':
-      return onLookupEnded(state, tag.search, from, message, ctx);
-    case 'copyIndex':
-      return takeCopy(state, message, ctx);
-    case 'store':
-      return stored(state, tag, message, ctx);
-  }
-}
-
-function onFailure(
-  state: SuperpeerState,
-  { to, reason, tag }: FailureInput<SuperpeerRole>,
-  ctx: SuperpeerContext,
-): SuperpeerState {
-  switch (tag.kind) {
-    case 'ping':
-      return dropSuperpeer(state, to, ctx);
-    case 'pingPeer':
-      return pinged(state, tag, null, ctx);
-    case 'lookup':
-      return onLookupEnded(state, tag.search, to, null, ctx);
-    case 'copyIndex':
-      return { ...state, ready: true };
-    case 'store':
-      ctx.reply(tag.request, { kind: 'uploadFailed', reason: `the peer did not store it: ${reason}` });
-      return state;
-  }
-}
-
-function onTimer(state: SuperpeerState, { timer }: TimerInput<SuperpeerRole>, ctx: SuperpeerContext): SuperpeerState {
-  switch (timer.kind) {
-    case 'ping':
-      if (joinedLater(ctx.config, ctx.self)) pingBalancer(ctx);
-      return pingSuperpeers(state, ctx);
-    case 'pingPeers':
-      return pingPeers(state, ctx);
-    case 'searchDeadline':
-      return searchDeadline(state, timer.search, ctx);
-  }
-}
-
-function pingBalancer(ctx: SuperpeerContext): void {
-  const { balancer, pingTimeoutUs } = ctx.config;
-  if (balancer !== null) ctx.request(balancer, { kind: 'ping' }, { kind: 'ping' }, pingTimeoutUs);
-}
-
-function onLeave(state: SuperpeerState, ctx: SuperpeerContext): SuperpeerState {
-  const { balancer } = ctx.config;
-  for (const peer of addressesIn(state.registrations)) ctx.send(peer, { kind: 'goodbye' });
-  for (const { superpeer } of state.others) ctx.send(superpeer, { kind: 'goodbye' });
-  if (balancer !== null) ctx.send(balancer, { kind: 'goodbye' });
-  ctx.exit();
-  return state;
-}
 
 export const superpeer = defineMachine<SuperpeerRole>({
   start,
-  onDatagram,
-  onRequest,
-  onReply,
-  onFailure,
-  onTimer,
-  onLeave,
+  onDatagram: byMessage(DATAGRAMS),
+  onRequest: byMessage(REQUESTS),
+
+  onReply(state, { from, message, tag }, ctx) {
+    switch (tag.kind) {
+      case 'ping':
+        return superpeerAnswered(state, from, message, ctx);
+      case 'pingPeer':
+        return pinged(state, tag, message, ctx);
+      case 'lookup':
+        return onLookupEnded(state, tag.search, from, message, ctx);
+      case 'copyIndex':
+        return takeCopy(state, message, ctx);
+      case 'store':
+        return stored(state, tag, message, ctx);
+    }
+  },
+
+  onFailure(state, { to, reason, tag }, ctx) {
+    switch (tag.kind) {
+      case 'ping':
+        return dropSuperpeer(state, to, ctx);
+      case 'pingPeer':
+        return pinged(state, tag, null, ctx);
+      case 'lookup':
+        return onLookupEnded(state, tag.search, to, null, ctx);
+      case 'copyIndex':
+        return { ...state, ready: true };
+      case 'store':
+        return reply(state, tag.request, { kind: 'uploadFailed', reason: `the peer did not store it: ${reason}` }, ctx);
+    }
+  },
+
+  onTimer(state, { timer }, ctx) {
+    const { balancer, pingTimeoutUs } = ctx.config;
+    switch (timer.kind) {
+      case 'ping':
+        if (balancer !== null && joinedLater(ctx.config, ctx.self)) {
+          ctx.request(balancer, { kind: 'ping' }, { kind: 'ping' }, pingTimeoutUs);
+        }
+        return pingSuperpeers(state, ctx);
+      case 'pingPeers':
+        return pingPeers(state, ctx);
+      case 'searchDeadline':
+        return searchDeadline(state, timer.search, ctx);
+    }
+  },
+
+  onLeave(state, ctx) {
+    const { balancer } = ctx.config;
+    for (const peer of addressesIn(state.registrations)) ctx.send(peer, { kind: 'goodbye' });
+    for (const { superpeer } of state.others) ctx.send(superpeer, { kind: 'goodbye' });
+    if (balancer !== null) ctx.send(balancer, { kind: 'goodbye' });
+    ctx.exit();
+    return state;
+  },
 });
