@@ -12,13 +12,15 @@ export function machineIn(address: string | null | undefined): string | null {
 }
 
 /** @throws SetupError if two participants have the same `address`. */
-export function checkAddresses(participants: readonly Participant[]): void {
+export function checkAddresses(
+  participants: readonly Participant[],
+  text = (address: unknown, owner: string) => `${owner} has the same address: ${address}`,
+): void {
   const owners = new Map<unknown, string>();
   for (const participant of participants) {
     const { address } = participant.settings;
     const owner = owners.get(address);
-    if (address !== undefined && owner !== undefined)
-      throw new SetupError(`${owner} has the same address: ${address}`, participant, 'address');
-    owners.set(address, participant.name);
+    if (owner !== undefined) throw new SetupError(text(address, owner), participant, 'address');
+    if (address !== undefined) owners.set(address, participant.name);
   }
 }

@@ -1,6 +1,7 @@
 /** What the systems have in common when a scenario names who takes part. */
 import { z } from 'zod';
 import { type Participant, SetupError } from '../../sim/protocol.ts';
+import { checkAddresses } from './machine.ts';
 
 /** The files of a participant: their names, or a number of files to draw. */
 export const zFiles = z.union([z.int().min(0).max(10_000), z.array(z.string().min(1))], {
@@ -23,6 +24,17 @@ export function hostOf(participant: Participant): string | null {
   const host = address?.split(':')[0] ?? participant.host;
   if (participant.host === null || participant.host === host) return host;
   throw new SetupError(`${address} is not on its host, ${participant.host}`, participant, 'address');
+}
+
+/** @throws SetupError for an address that is not on its host, or that two participants have. */
+export function checkHosts(participants: readonly Participant[]): void {
+  for (const participant of participants) hostOf(participant);
+  checkAddresses(participants, (address, owner) => `${address} is the address of ${owner}`);
+}
+
+/** The files that participants have by name. */
+export function filesNamedBy(participants: readonly Participant[]): readonly string[] {
+  return participants.flatMap(({ settings: { files } }) => (Array.isArray(files) ? (files as readonly string[]) : []));
 }
 
 export function ofRole(participants: readonly Participant[], role: string): readonly Participant[] {

@@ -70,6 +70,11 @@ export function unregister<S extends Registry<Item>>(state: S, holder: Address):
   };
 }
 
+/** Those of the registries that have registered the holder. */
+export function registriesOf<S extends Registry<Item>>(holder: Address, all: readonly (readonly [Address, S])[]) {
+  return all.filter(([, { registrations }]) => has(registrations, holder));
+}
+
 /** A live holder, and what the indexes should have of it. */
 export interface Registered<I extends Item> {
   readonly holder: Address;
@@ -95,13 +100,11 @@ export function checkIndexes<P extends ProtocolTypes, I extends Item>(
   for (const { holder, homes, items } of holders) {
     for (const [registry, { index }] of registries) {
       const known = itemsOf(index, holder);
-      if (!homes.includes(registry)) {
-        if (known === undefined) continue;
-        return wrong(registry, holder, (name) => `has ${name}, which is not registered with it`);
-      }
-      if (known === undefined) {
+      const isHome = homes.includes(registry);
+      if (known === undefined && !isHome) continue;
+      if (known === undefined)
         return wrong(registry, holder, (name) => `does not have ${name}, which is registered with it`);
-      }
+      if (!isHome) return wrong(registry, holder, (name) => `has ${name}, which is not registered with it`);
       if (known.length !== items.length || !known.every((item) => includes(items, item))) {
         return wrong(registry, holder, (name) => `has a wrong list of the resources of ${name}`);
       }

@@ -3,6 +3,7 @@ import {
   type Address,
   byAddress,
   type ProcessStatus,
+  type ProcessView,
   type ProtocolTypes,
   type Violation,
   type World,
@@ -30,6 +31,24 @@ export function liveIn<P extends WithRoles, Role extends P['State']['role']>(
   return live;
 }
 
+/** The addresses of all processes that ever existed. */
+export function addressesOf({ size }: { readonly size: number }): Address[] {
+  return Array.from({ length: size }, (_, address) => address);
+}
+
+export function liveProcesses<P extends ProtocolTypes>(world: World<P>): readonly ProcessView<P>[] {
+  const live: ProcessView<P>[] = [];
+  for (let address = 0; address < world.size; address++) if (world.alive(address)) live.push(world.process(address));
+  return live;
+}
+
+/** The processes of that role, live or not. */
+export function processes<P extends ProtocolTypes>(world: World<P>, role: string): ProcessView<P>[] {
+  return addressesOf(world)
+    .map((address) => world.process(address))
+    .filter((process) => process.role === role);
+}
+
 /** A broken machine may name an address that no process has. */
 export function nameOf<P extends ProtocolTypes>(address: Address, world: World<P>): string {
   return address < world.size ? world.process(address).name : byAddress(address);
@@ -42,6 +61,11 @@ export function namesOf<P extends ProtocolTypes>(addresses: readonly Address[], 
 
 export function violation(message: string, processes: readonly Address[] = []): Violation {
   return { message, processes };
+}
+
+/** A violation that lists these processes, or null if there are none. */
+export function anyOf<P extends ProtocolTypes>(what: string, found: readonly Address[], world: World<P>) {
+  return found.length === 0 ? null : violation(`${what}: ${namesOf(found, world)}`, found);
 }
 
 /** The first of these incidents as a violation, or null if there was none. */
@@ -57,26 +81,4 @@ export interface Pictured {
   readonly status: ProcessStatus;
   /** Whether the user selected it. */
   readonly selected: boolean;
-}
-
-/** A message on its way, for a view. */
-export interface Flight {
-  readonly sequence: number;
-  readonly from: Address;
-  readonly to: Address;
-  /** How far it has come, from 0 to 1. */
-  readonly progress: number;
-}
-
-/** Messages on their way, in order of arrival. */
-export function travellingIn<P extends ProtocolTypes, M extends P['Message']>(
-  world: World<P>,
-  isShown: (message: P['Message']) => message is M,
-): readonly (Flight & { readonly message: M })[] {
-  return world.inFlight().flatMap(({ sequence, from, to, sentAtUs, arrivesAtUs, message }) => {
-    if (!isShown(message)) return [];
-    const durationUs = arrivesAtUs - sentAtUs;
-    const progress = durationUs <= 0 ? 1 : Math.min(1, (world.nowUs - sentAtUs) / durationUs);
-    return [{ sequence, from, to, progress, message }];
-  });
 }

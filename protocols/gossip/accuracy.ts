@@ -1,8 +1,10 @@
 /** How good the estimates of push-sum are, by the values of the live peers. */
-import type { Address, MetricDefinition, ProcessView, RunSummary, World } from '../../sim/protocol.ts';
+import type { Address, MetricDefinition, RunSummary } from '../../sim/protocol.ts';
+import { ratio } from '../common/numbers.ts';
+import { liveProcesses } from '../common/world.ts';
 import type { Judged } from './judged.ts';
 import { estimateOf, hasStopped } from './push-sum.ts';
-import type { GossipTypes } from './types.ts';
+import type { GossipTypes, GossipWorld } from './types.ts';
 
 /** An estimate with a smaller relative error counts as accurate. */
 export const TOLERANCE = 0.01;
@@ -28,8 +30,8 @@ export const ACCURACY_METRICS: Readonly<Record<string, MetricDefinition>> = {
 };
 
 /** The true mean. */
-export function meanOf(world: World<GossipTypes>): number {
-  const live = livePeers(world);
+export function meanOf(world: GossipWorld): number {
+  const live = liveProcesses(world);
   return live.reduce((sum, { boot }) => sum + boot.value, 0) / live.length;
 }
 
@@ -38,17 +40,11 @@ export function errorOf(estimate: number, mean: number): number {
   return Math.abs(estimate - mean) / (Math.abs(mean) || 1);
 }
 
-interface Estimate {
-  readonly address: Address;
-  readonly estimate: number;
-  readonly error: number;
-}
-
 /** The live peer whose estimate is worst; null without push-sum. */
-export function worstEstimate(world: World<GossipTypes>): Estimate | null {
+export function worstEstimate(world: GossipWorld) {
   const mean = meanOf(world);
-  let worst: Estimate | null = null;
-  for (const { address, state } of livePeers(world)) {
+  let worst: { address: Address; estimate: number; error: number } | null = null;
+  for (const { address, state } of liveProcesses(world)) {
     if (state.pushSum === null) continue;
     const estimate = estimateOf(state.pushSum);
     const error = errorOf(estimate, mean);
@@ -58,34 +54,25 @@ export function worstEstimate(world: World<GossipTypes>): Estimate | null {
 }
 
 /** Gauges; none without push-sum. */
-export function accuracy(world: World<GossipTypes>): Readonly<Record<string, number>> {
+export function accuracy(world: GossipWorld): Readonly<Record<string, number>> {
   if (world.config.pushSum.everyUs === null) return {};
-  const live = livePeers(world);
+  const live = liveProcesses(world);
   const stopped = live.filter(({ state: { pushSum } }) => pushSum !== null && hasStopped(pushSum));
   return {
     'largest estimate error': worstEstimate(world)?.error ?? 0,
-    'stopped peers': live.length === 0 ? 0 : stopped.length / live.length,
+    'stopped peers': ratio(stopped.length, live.length),
   };
 }
 
 /** For the summary; nothing without push-sum. */
-export function pushSumRounds({
-  world,
-  holdsSinceUs,
-}: RunSummary<GossipTypes, Judged>): Readonly<Record<string, number>> {
+export function pushSumRounds({ world, holdsSinceUs }: RunSummary<GossipTypes, Judged>): Record<string, number> {
   const { everyUs } = world.config.pushSum;
   if (everyUs === null) return {};
   const accurateSinceUs = holdsSinceUs['means accurate'];
-  const parts = livePeers(world).flatMap(({ state }) => state.pushSum ?? []);
+  const parts = liveProcesses(world).flatMap(({ state }) => state.pushSum ?? []);
   const stopped = parts.filter(hasStopped).map(({ rounds }) => rounds);
   return {
     ...(accurateSinceUs === undefined ? {} : { 'rounds until accurate': (accurateSinceUs ?? Infinity) / everyUs }),
     ...(stopped.length === 0 ? {} : { 'rounds until the last stop': Math.max(...stopped) }),
   };
-}
-
-function livePeers(world: World<GossipTypes>): readonly ProcessView<GossipTypes>[] {
-  const live: ProcessView<GossipTypes>[] = [];
-  for (let address = 0; address < world.size; address++) if (world.alive(address)) live.push(world.process(address));
-  return live;
 }

@@ -4,7 +4,7 @@
 import type { Address, OperationId } from '../../sim/protocol.ts';
 import { find, put } from './by-origin.ts';
 import type { GossipConfig } from './config.ts';
-import { sortedNames, stampOf, UNPUBLISHED } from './metadata.ts';
+import { type Metadata, sortedNames, stampOf, UNPUBLISHED } from './metadata.ts';
 import type { Entry, PeerState } from './state.ts';
 import type { GossipContext, GossipOutcome, Source } from './types.ts';
 
@@ -25,26 +25,21 @@ export function changeFolder(
   return { ...state, folder };
 }
 
-export function whoHas(state: PeerState, file: string, ctx: GossipContext): GossipOutcome {
-  const holders: Source[] = [];
-  for (const entry of state.store) {
-    if (entry.metadata.files.includes(file) && isUsable(entry, ctx.nowUs, ctx.config))
-      holders.push(sourceOf(entry, ctx));
-  }
-  if (state.own.version !== UNPUBLISHED && state.own.files.includes(file)) {
-    holders.splice(indexAfter(holders, ctx.self), 0, ownSource(state, ctx));
-  }
-  return { kind: 'holders', holders };
+export function whoHas({ own, ownMadeAtUs, store }: PeerState, file: string, ctx: GossipContext): GossipOutcome {
+  const others = store
+    .filter((entry) => entry.metadata.files.includes(file) && isUsable(entry, ctx.nowUs, ctx.config))
+    .map(({ metadata, bornAtUs }) => sourceOf(metadata, bornAtUs, ctx));
+  return { kind: 'holders', holders: own.files.includes(file) ? put(others, sourceOf(own, ownMadeAtUs, ctx)) : others };
 }
 
 export function filesOf(state: PeerState, origin: Address, ctx: GossipContext): GossipOutcome {
   if (origin === ctx.self) {
-    const source = state.own.version === UNPUBLISHED ? null : ownSource(state, ctx);
+    const source = state.own.version === UNPUBLISHED ? null : sourceOf(state.own, state.ownMadeAtUs, ctx);
     return { kind: 'files', source, files: state.own.files };
   }
   const entry = find(state.store, origin);
   if (entry === undefined || !isUsable(entry, ctx.nowUs, ctx.config)) return { kind: 'files', source: null, files: [] };
-  return { kind: 'files', source: sourceOf(entry, ctx), files: entry.metadata.files };
+  return { kind: 'files', source: sourceOf(entry.metadata, entry.bornAtUs, ctx), files: entry.metadata.files };
 }
 
 export function whoIsThere({ own, store, suspects }: PeerState, ctx: GossipContext): GossipOutcome {
@@ -59,19 +54,6 @@ export function isUsable(entry: Entry, nowUs: number, { traits, maxAgeUs }: Goss
   return !traits.answersBoundAge || nowUs - entry.bornAtUs <= maxAgeUs;
 }
 
-function sourceOf(entry: Entry, ctx: GossipContext): Source {
-  return { ...stampOf(entry.metadata), ageUs: answerAgeUs(entry.bornAtUs, ctx) };
-}
-
-function ownSource(state: PeerState, ctx: GossipContext): Source {
-  return { ...stampOf(state.own), ageUs: answerAgeUs(state.ownMadeAtUs, ctx) };
-}
-
-function answerAgeUs(bornAtUs: number, ctx: GossipContext): number | null {
-  return ctx.config.traits.answersBoundAge ? Math.max(0, ctx.nowUs - bornAtUs) : null;
-}
-
-function indexAfter(holders: readonly Source[], self: Address): number {
-  const at = holders.findIndex(({ origin }) => origin > self);
-  return at === -1 ? holders.length : at;
+function sourceOf(metadata: Metadata, bornAtUs: number, { nowUs, config }: GossipContext): Source {
+  return { ...stampOf(metadata), ageUs: config.traits.answersBoundAge ? Math.max(0, nowUs - bornAtUs) : null };
 }

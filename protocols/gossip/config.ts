@@ -11,11 +11,12 @@ import {
   zProbability,
 } from '../../sim/protocol.ts';
 import { checkAddresses } from '../common/machine.ts';
+import { filesNamedBy } from '../common/participants.ts';
 import { readTraits } from '../common/traits.ts';
 import { spreadByCyclesUs, spreadByForwardingUs, spreadByHopsUs } from './bounds.ts';
 import { sortedNames } from './metadata.ts';
 import { extentOf, TOPOLOGIES, type Topology, topologyOf } from './topology.ts';
-import { type GossipTraits, VARIANTS } from './variants.ts';
+import { VARIANTS } from './variants.ts';
 
 /** How many peers a scenario without `nodes:` has. */
 export const DEFAULT_NODES = 16;
@@ -160,7 +161,7 @@ export function configure(chosen: GossipSettings, traits: Traits, { nodes, parti
     filesAtStart: chosen.files,
     catalogue: chosen.catalogue,
     /** The files that participants name, each once. Workloads ask for these if there are any. */
-    namedFiles: sortedNames(participants.flatMap(({ settings: { files } }) => (Array.isArray(files) ? files : []))),
+    namedFiles: sortedNames(filesNamedBy(participants)),
     t1Us: chosen.t1,
     t2Us: chosen.t2,
     t3Us: chosen.t3,
@@ -181,7 +182,7 @@ export function configure(chosen: GossipSettings, traits: Traits, { nodes, parti
     /** After this time all connected peers know a version. Only properties use it. */
     spreadBoundUs: spreadBoundUs(chosen, peers, topology),
     slackUs: chosen.slack,
-    traits: readTraits<GossipTraits>(VARIANTS.described.traits, traits),
+    traits: readTraits(VARIANTS.described.traits, traits),
   };
 }
 

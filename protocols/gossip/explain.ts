@@ -1,14 +1,12 @@
 /** Why a peer did not know something, or still believed it, in plain sentences. */
 import type { Flaws, ProcessView } from '../../sim/protocol.ts';
-import { type Address, formatDuration, type OperationRecord, type Reason, type World } from '../../sim/protocol.ts';
+import { type Address, formatDuration, type OperationRecord, type Reason } from '../../sim/protocol.ts';
 import { beforeText, stoppedText } from '../common/texts.ts';
-import { nameOf } from '../common/world.ts';
+import { addressesOf, nameOf } from '../common/world.ts';
 import { find } from './by-origin.ts';
 import { carriedIn, type GossipMessage } from './messages.ts';
-import { isNewer, sameNames, UNPUBLISHED, versionText } from './metadata.ts';
-import type { GossipTypes } from './types.ts';
-
-type GossipWorld = World<GossipTypes>;
+import { isNewer, type Stamp, sameNames, UNPUBLISHED, versionText } from './metadata.ts';
+import type { GossipTypes, GossipWorld } from './types.ts';
 
 export const flaws: Flaws = {
   ageTravels: {
@@ -33,13 +31,12 @@ export function explain(
   { operation, outcome, issuer }: OperationRecord<GossipTypes>,
   world: GossipWorld,
 ): Reason | null {
-  const all = Array.from({ length: world.size }, (_, address) => address);
   /** The first peer that the answer names wrongly, or leaves out. */
   const mistaken = (
     named: readonly { readonly origin: Address }[],
     belongs: (peer: ProcessView<GossipTypes>) => boolean,
   ) =>
-    all.find(
+    addressesOf(world).find(
       (each) => named.some(({ origin }) => origin === each) !== (world.alive(each) && belongs(world.process(each))),
     );
   let origin = operation.kind === 'filesOf' ? operation.origin : undefined;
@@ -81,4 +78,9 @@ function sentencesOn(holder: Address, origin: Address, world: GossipWorld): read
   const has = entry === undefined ? 'had nothing' : `still had version ${versionText(entry.metadata)}`;
   const cut = world.reachable(origin, holder) ? [] : [`The network did not connect ${name} and ${it}.`];
   return [`${it} ${has} of ${name}, which made version ${versionText(own)} ${before(ownMadeAtUs)}.`, ...cut, ...unread];
+}
+
+/** `version 7 of W`, without the incarnation. */
+export function versionOf({ origin, version }: Stamp, world: GossipWorld): string {
+  return `version ${version} of ${nameOf(origin, world)}`;
 }

@@ -5,45 +5,24 @@
  * For each version it keeps the number of its holders, not a list of them: 100,000 peers with one
  * update cost one number.
  */
-import { type Address, counted, type Judge, type Observation, type Violation, type World } from '../../sim/protocol.ts';
-import { count, EMPTY_TALLY } from '../common/tally.ts';
+import { type Address, counted, type Judge, type Observation, type Violation } from '../../sim/protocol.ts';
+import { count } from '../common/tally.ts';
 import { forEach, get, remove, set } from '../common/trie.ts';
-import { nameOf, violation } from '../common/world.ts';
+import { liveProcesses, nameOf, violation } from '../common/world.ts';
 import { find } from './by-origin.ts';
-import type { Judged, Violations } from './judged.ts';
-import { isNewer, UNPUBLISHED } from './metadata.ts';
+import { versionOf } from './explain.ts';
+import { EMPTY_JUDGED, type Judged } from './judged.ts';
+import { isNewer, type Stamp, UNPUBLISHED } from './metadata.ts';
 import type { Entry, PeerState, Suspicion } from './state.ts';
 import { indexOf, make, move, NOTHING_MADE, refreshMilestones } from './truth.ts';
-import type { GossipTypes } from './types.ts';
+import type { GossipTypes, GossipWorld } from './types.ts';
 import { VERDICTS, verdict } from './verdict.ts';
-
-const NO_VIOLATIONS: Violations = { count: 0, last: null };
-const NO_ENTRIES: readonly never[] = [];
 
 export const judge: Judge<GossipTypes, Judged> = {
   init(world) {
-    let judged: Judged = {
-      live: 0,
-      origins: null,
-      endedAtUs: null,
-      dropped: null,
-      regressions: NO_VIOLATIONS,
-      fabrications: NO_VIOLATIONS,
-      flickers: NO_VIOLATIONS,
-      usefulMessages: 0,
-      bytesOfThePast: 0,
-      receiptsOfThePast: 0,
-      detections: EMPTY_TALLY,
-      falseSuspicions: 0,
-      mistakes: EMPTY_TALLY,
-    };
-    for (let address = 0; address < world.size; address++) {
-      if (world.alive(address)) judged = { ...judged, live: judged.live + 1 };
-    }
-    for (let address = 0; address < world.size; address++) {
-      if (world.alive(address)) judged = followPeer(judged, address, world);
-    }
-    return judged;
+    const peers = liveProcesses(world);
+    const first = { ...EMPTY_JUDGED, live: peers.length };
+    return peers.reduce((judged, { address }) => followPeer(judged, address, world), first);
   },
   observe,
   watches: (before, after) =>
@@ -52,7 +31,7 @@ export const judge: Judge<GossipTypes, Judged> = {
   verdicts: VERDICTS,
 };
 
-function observe(judged: Judged, seen: Observation<GossipTypes>, world: World<GossipTypes>): Judged {
+function observe(judged: Judged, seen: Observation<GossipTypes>, world: GossipWorld): Judged {
   switch (seen.kind) {
     case 'started':
       return started(judged, seen.address, world);
@@ -65,7 +44,7 @@ function observe(judged: Judged, seen: Observation<GossipTypes>, world: World<Go
   }
 }
 
-function started(judged: Judged, address: Address, world: World<GossipTypes>): Judged {
+function started(judged: Judged, address: Address, world: GossipWorld): Judged {
   const next: Judged = {
     ...judged,
     live: judged.live + 1,
@@ -76,15 +55,14 @@ function started(judged: Judged, address: Address, world: World<GossipTypes>): J
 }
 
 /** What a peer holds when it starts: nothing, unless its machine is broken. */
-function followPeer(judged: Judged, address: Address, world: World<GossipTypes>): Judged {
+function followPeer(judged: Judged, address: Address, world: GossipWorld): Judged {
   const { state } = world.process(address);
-  let next = judged;
-  if (state.own.version !== UNPUBLISHED) next = followOwn(next, address, state, world);
-  return followStore(next, address, NO_ENTRIES, state.store, world);
+  const next = state.own.version === UNPUBLISHED ? judged : followOwn(judged, address, state, world);
+  return followStore(next, address, [], state.store, world);
 }
 
 /** A peer has ended: its entries are gone, and the shares of the others have grown. */
-function stopped(judged: Judged, address: Address, world: World<GossipTypes>): Judged {
+function stopped(judged: Judged, address: Address, world: GossipWorld): Judged {
   const { state } = world.process(address);
   const live = judged.live - 1;
   const { nowUs } = world;
@@ -110,18 +88,10 @@ function stopped(judged: Judged, address: Address, world: World<GossipTypes>): J
   };
 }
 
-function changed(
-  judged: Judged,
-  address: Address,
-  before: PeerState,
-  after: PeerState,
-  world: World<GossipTypes>,
-): Judged {
+function changed(judged: Judged, address: Address, before: PeerState, after: PeerState, world: GossipWorld): Judged {
   let next = judged;
   if (before.own !== after.own) {
-    if (!isNewer(after.own, before.own)) {
-      next = { ...next, regressions: oneMore(next.regressions, regressed(before.own, after.own, address, world)) };
-    }
+    if (!isNewer(after.own, before.own)) next = regressed(next, before.own, after.own, address, world);
     next = followOwn(next, address, after, world);
   }
   if (before.store !== after.store) next = followStore(next, address, before.store, after.store, world);
@@ -129,7 +99,7 @@ function changed(
   return next;
 }
 
-function followOwn(judged: Judged, address: Address, { own }: PeerState, world: World<GossipTypes>): Judged {
+function followOwn(judged: Judged, address: Address, { own }: PeerState, world: GossipWorld): Judged {
   const truth = get(judged.origins, address) ?? NOTHING_MADE;
   const life = world.process(address).incarnation;
   return {
@@ -143,7 +113,7 @@ function followStore(
   holder: Address,
   before: readonly Entry[],
   after: readonly Entry[],
-  world: World<GossipTypes>,
+  world: GossipWorld,
 ): Judged {
   let next = judged;
   let isUseful = false;
@@ -159,21 +129,14 @@ function followStore(
       j++;
       continue;
     }
-    if (is === undefined || (was !== undefined && was.origin < is.origin)) {
-      next = followEntry(next, holder, was, undefined, world);
-      i++;
-    } else if (was === undefined || is.origin < was.origin) {
-      next = followEntry(next, holder, undefined, is, world);
-      isUseful = true;
-      j++;
-    } else {
-      if (was.metadata !== is.metadata) {
-        next = followEntry(next, holder, was, is, world);
-        isUseful = true;
-      }
-      i++;
-      j++;
+    const isDeleted = is === undefined || (was !== undefined && was.origin < is.origin);
+    const isLearned = !isDeleted && (was === undefined || is.origin < was.origin);
+    if (isDeleted || isLearned || was.metadata !== is.metadata) {
+      next = followEntry(next, holder, isLearned ? undefined : was, isDeleted ? undefined : is, world);
+      isUseful ||= !isDeleted;
     }
+    if (!isLearned) i++;
+    if (!isDeleted) j++;
   }
   return isUseful ? { ...next, usefulMessages: next.usefulMessages + 1 } : next;
 }
@@ -184,7 +147,7 @@ function followEntry(
   holder: Address,
   was: Entry | undefined,
   is: Entry | undefined,
-  world: World<GossipTypes>,
+  world: GossipWorld,
 ): Judged {
   const origin = (is ?? was)?.origin ?? holder;
   const truth = get(judged.origins, origin) ?? NOTHING_MADE;
@@ -192,35 +155,33 @@ function followEntry(
   const to = is === undefined ? -1 : indexOf(truth, is.metadata);
   const dropped = get(get(judged.dropped, holder) ?? null, origin) ?? -1;
   let next = judged;
-  if (is !== undefined && to < 0) {
-    next = { ...next, fabrications: oneMore(next.fabrications, fabricated(is, holder, world)) };
-  }
-  if (was !== undefined && is !== undefined && goesBack(was, is)) {
-    next = { ...next, regressions: oneMore(next.regressions, regressed(was.metadata, is.metadata, holder, world)) };
-  }
-  if (was === undefined && is !== undefined && to >= 0 && to <= dropped) {
-    next = { ...next, flickers: oneMore(next.flickers, flickered(is, holder, world)) };
+  if (is !== undefined) {
+    const { metadata } = is;
+    const holds = (verb: string, rest: string) =>
+      violation(`${nameOf(holder, world)} ${verb} ${versionOf(metadata, world)} ${rest}`, [holder, origin]);
+    if (to < 0)
+      next = oneMore(
+        next,
+        'fabrications',
+        holds('holds', `with ${counted(metadata.files.length, 'file')}, which was never made`),
+      );
+    if (was !== undefined && isNewer(was.metadata, metadata))
+      next = regressed(next, was.metadata, metadata, holder, world);
+    if (was === undefined && to >= 0 && to <= dropped)
+      next = oneMore(next, 'flickers', holds('learned', 'again after it had expired'));
   }
   const { startedAtUs } = world.process(holder);
   const moved = move(truth, { from, to, nowUs: world.nowUs, live: next.live, startedAtUs, known: dropped });
   next = moved === truth ? next : { ...next, origins: set(next.origins, origin, moved) };
-  return to < from && from > dropped ? rememberDropped(next, holder, origin, from) : next;
-}
-
-function rememberDropped(judged: Judged, holder: Address, origin: Address, index: number): Judged {
-  const ofHolder = set(get(judged.dropped, holder) ?? null, origin, index);
-  return { ...judged, dropped: set(judged.dropped, holder, ofHolder) };
-}
-
-function goesBack(was: Entry, is: Entry): boolean {
-  return isNewer(was.metadata, is.metadata);
+  if (to >= from || from <= dropped) return next;
+  return { ...next, dropped: set(next.dropped, holder, set(get(next.dropped, holder) ?? null, origin, from)) };
 }
 
 function followSuspicions(
   judged: Judged,
   before: readonly Suspicion[],
   after: readonly Suspicion[],
-  world: World<GossipTypes>,
+  world: GossipWorld,
 ): Judged {
   let next = judged;
   for (const one of after) {
@@ -238,26 +199,11 @@ function followSuspicions(
   return next;
 }
 
-function oneMore(violations: Violations, last: Violation): Violations {
-  return { count: violations.count + 1, last };
+function oneMore(judged: Judged, kind: 'regressions' | 'fabrications' | 'flickers', last: Violation): Judged {
+  return { ...judged, [kind]: { count: judged[kind].count + 1, last } };
 }
 
-function fabricated({ origin, metadata }: Entry, holder: Address, world: World<GossipTypes>): Violation {
-  const what = `version ${metadata.version} of ${nameOf(origin, world)} with ${counted(metadata.files.length, 'file')}`;
-  return violation(`${nameOf(holder, world)} holds ${what}, which was never made`, [holder, origin]);
-}
-
-function regressed(
-  was: { readonly origin: Address; readonly version: number },
-  is: { readonly version: number },
-  holder: Address,
-  world: World<GossipTypes>,
-): Violation {
-  const versions = `version ${was.version} of ${nameOf(was.origin, world)} to version ${is.version}`;
-  return violation(`${nameOf(holder, world)} went back from ${versions}`, [holder]);
-}
-
-function flickered({ origin, metadata }: Entry, holder: Address, world: World<GossipTypes>): Violation {
-  const what = `version ${metadata.version} of ${nameOf(origin, world)}`;
-  return violation(`${nameOf(holder, world)} learned ${what} again after it had expired`, [holder, origin]);
+function regressed(judged: Judged, was: Stamp, is: Stamp, holder: Address, world: GossipWorld): Judged {
+  const message = `${nameOf(holder, world)} went back from ${versionOf(was, world)} to version ${is.version}`;
+  return oneMore(judged, 'regressions', violation(message, [holder]));
 }

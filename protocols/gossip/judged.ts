@@ -1,6 +1,6 @@
 /** What the judge remembers: an immutable value. */
 import type { Violation } from '../../sim/protocol.ts';
-import type { Tally } from '../common/tally.ts';
+import { EMPTY_TALLY } from '../common/tally.ts';
 import type { Trie } from '../common/trie.ts';
 import type { OriginTruth } from './truth.ts';
 
@@ -10,32 +10,36 @@ export interface Violations {
   readonly last: Violation | null;
 }
 
-export interface Judged {
+const NO_VIOLATIONS: Violations = { count: 0, last: null };
+
+export type Judged = Readonly<typeof EMPTY_JUDGED>;
+
+export const EMPTY_JUDGED = {
   /** Number of live peers, paused ones included. */
-  readonly live: number;
+  live: 0,
   /** By origin: its versions, and how far they have spread. */
-  readonly origins: Trie<OriginTruth>;
+  origins: null as Trie<OriginTruth>,
   /** By dead peer: when it ended. */
-  readonly endedAtUs: Trie<number>;
+  endedAtUs: null as Trie<number>,
   /** By peer and origin: index of the newest version that the peer has dropped in this life. */
-  readonly dropped: Trie<Trie<number>>;
+  dropped: null as Trie<Trie<number>>,
 
   /** A stored version was replaced by an older one of the same incarnation. */
-  readonly regressions: Violations;
+  regressions: NO_VIOLATIONS,
   /** A peer stored a version that its origin never made. */
-  readonly fabrications: Violations;
+  fabrications: NO_VIOLATIONS,
   /** A peer learned an expired version again (the flicker). */
-  readonly flickers: Violations;
+  flickers: NO_VIOLATIONS,
 
   /** Messages from which the receiver learned a version. */
-  readonly usefulMessages: number;
+  usefulMessages: 0,
   /** What peers counted in lives that have ended. */
-  readonly bytesOfThePast: number;
-  readonly receiptsOfThePast: number;
+  bytesOfThePast: 0,
+  receiptsOfThePast: 0,
   /** Suspicions of dead peers: the times from a peer's end to each suspicion. */
-  readonly detections: Tally;
+  detections: EMPTY_TALLY,
   /** Suspicions of live peers. */
-  readonly falseSuspicions: number;
+  falseSuspicions: 0,
   /** How long the false suspicions lasted that have ended. */
-  readonly mistakes: Tally;
-}
+  mistakes: EMPTY_TALLY,
+};

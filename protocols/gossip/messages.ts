@@ -1,5 +1,6 @@
 /** What peers send each other: datagrams, and the requests of quorums. */
 import { type Address, counted, formatNumber, type MessageTable, type NameOf } from '../../sim/protocol.ts';
+import { sum } from '../common/numbers.ts';
 import { type Carried, carriedText, type Stamp, stampText } from './metadata.ts';
 
 export type GossipMessage = GossipDatagram | QuorumRequest | QuorumReply;
@@ -122,10 +123,4 @@ function carriedBytes({ metadata, ageUs }: Carried): number {
 /** Incarnations count from 1. Without the trait `incarnations` they are 0, and not sent. */
 function stampBytes({ incarnation }: Stamp): number {
   return ADDRESS + NUMBER + (incarnation === 0 ? 0 : NUMBER);
-}
-
-function sum<T>(items: readonly T[], size: (item: T) => number): number {
-  let total = 0;
-  for (const item of items) total += size(item);
-  return total;
 }

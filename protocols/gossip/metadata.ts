@@ -50,10 +50,7 @@ export function sortedNames(names: readonly string[]): readonly string[] {
 }
 
 export function sameNames(a: readonly string[], b: readonly string[]): boolean {
-  if (a === b) return true;
-  if (a.length !== b.length) return false;
-  for (let i = 0; i < a.length; i++) if (a[i] !== b[i]) return false;
-  return true;
+  return a === b || (a.length === b.length && a.every((name, i) => name === b[i]));
 }
 
 /** `version 7 of W`. */
@@ -68,11 +65,8 @@ export function versionText({ incarnation, version }: Rank): string {
 
 /** `version 7, files a.txt, b.txt`: what a peer says of its folder. */
 export function folderText(metadata: Metadata): string {
-  return `version ${versionText(metadata)}, ${filesText(metadata.files)}`;
-}
-
-export function filesText(files: readonly string[]): string {
-  return files.length === 0 ? 'no files' : `files ${files.join(', ')}`;
+  const { files } = metadata;
+  return `version ${versionText(metadata)}, ${files.length === 0 ? 'no files' : `files ${files.join(', ')}`}`;
 }
 
 export function carriedText({ metadata, ageUs }: Carried, nameOf: NameOf): string {

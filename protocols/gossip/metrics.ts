@@ -1,13 +1,15 @@
 /** What is measured in a run, with definitions. */
-import { kindsFor, type MetricDefinition, type RunSummary, type World } from '../../sim/protocol.ts';
+import { kindsFor, type MetricDefinition, type RunSummary } from '../../sim/protocol.ts';
+import { mean, ratio, sent, sum } from '../common/numbers.ts';
 import { meanUs, since } from '../common/tally.ts';
-import { forEach } from '../common/trie.ts';
+import { entriesOf, forEach } from '../common/trie.ts';
+import { liveProcesses } from '../common/world.ts';
 import { ACCURACY_METRICS, accuracy, pushSumRounds } from './accuracy.ts';
 import type { Judged } from './judged.ts';
 import { MESSAGES } from './messages.ts';
-import { at } from './sequence.ts';
-import { holdersByIndex, type Made, type OriginTruth, reachedAfterUs } from './truth.ts';
-import type { GossipTypes } from './types.ts';
+import { at, toArray } from './sequence.ts';
+import { holdersByIndex, type Made, reachedAfterUs } from './truth.ts';
+import type { GossipTypes, GossipWorld } from './types.ts';
 
 /** How many versions an entry is behind its origin's newest. */
 const STALENESS = ['entries fresh', 'entries 1 behind', 'entries 2 behind', 'entries 3 or more behind'] as const;
@@ -139,11 +141,12 @@ function timesTo(percent: number): Readonly<Record<string, MetricDefinition>> {
   };
 }
 
-export function gauges(world: World<GossipTypes>, judged: Judged): Readonly<Record<string, number>> {
+export function gauges(world: GossipWorld, judged: Judged): Readonly<Record<string, number>> {
   let covered = 0;
   let origins = 0;
   let deadEntries = 0;
-  const pairs = [0, 0, 0, 0];
+  // Holders, by how many versions they are behind.
+  const pairs = STALENESS.map(() => 0);
   forEach(judged.origins, (truth, origin) => {
     if (truth.made.length === 0) return;
     if (!world.alive(Number(origin))) {
@@ -152,62 +155,32 @@ export function gauges(world: World<GossipTypes>, judged: Judged): Readonly<Reco
     }
     origins++;
     covered += at(truth.made, truth.made.length - 1).reached / judged.live;
-    countStaleness(truth, pairs);
+    const holders = holdersByIndex(truth);
+    for (let i = 0; i < holders.length; i++) pairs[Math.min(holders.length - 1 - i, pairs.length - 1)] += holders[i];
   });
   const all = origins * (judged.live - 1);
-  const known = pairs.reduce((sum, n) => sum + n, 0);
-  const share = (n: number) => (all === 0 ? 0 : n / all);
+  const peers = liveProcesses(world);
   return {
-    coverage: origins === 0 ? 0 : covered / origins,
-    [STALENESS[0]]: share(pairs[0]),
-    [STALENESS[1]]: share(pairs[1]),
-    [STALENESS[2]]: share(pairs[2]),
-    [STALENESS[3]]: share(pairs[3]),
-    'entries missing': share(all - known),
+    coverage: ratio(covered, origins),
+    ...Object.fromEntries(STALENESS.map((name, behind) => [name, ratio(pairs[behind], all)])),
+    'entries missing': ratio(all - sum(pairs, (n) => n), all),
     'dead entries': deadEntries,
-    'bytes sent': countedBy(world, judged).bytes,
-    ...countPeers(world),
+    'bytes sent': judged.bytesOfThePast + sum(peers, ({ state }) => state.bytesSent),
+    'infective peers': peers.filter(({ state }) => state.hot.length > 0).length,
+    'suspected living': sum(peers, ({ state }) => state.suspects.filter(({ origin }) => world.alive(origin)).length),
     ...accuracy(world),
   };
 }
 
-/** Adds an origin's holders to the counts by versions behind. */
-function countStaleness(truth: OriginTruth, pairs: number[]): void {
-  const holders = holdersByIndex(truth);
-  for (let i = 0; i < holders.length; i++) pairs[Math.min(holders.length - 1 - i, pairs.length - 1)] += holders[i];
-}
-
-function countPeers(world: World<GossipTypes>): Readonly<Record<string, number>> {
-  let infective = 0;
-  let suspected = 0;
-  for (let address = 0; address < world.size; address++) {
-    if (!world.alive(address)) continue;
-    const { hot, suspects } = world.process(address).state;
-    if (hot.length > 0) infective++;
-    for (const { origin } of suspects) if (world.alive(origin)) suspected++;
-  }
-  return { 'infective peers': infective, 'suspected living': suspected };
-}
-
-/** What all peers have counted, earlier incarnations included. */
-function countedBy(world: World<GossipTypes>, judged: Judged): { readonly bytes: number; readonly receipts: number } {
-  let bytes = judged.bytesOfThePast;
-  let receipts = judged.receiptsOfThePast;
-  for (let address = 0; address < world.size; address++) {
-    if (!world.alive(address)) continue;
-    const { state } = world.process(address);
-    bytes += state.bytesSent;
-    receipts += state.receipts;
-  }
-  return { bytes, receipts };
-}
-
 export function summary(run: RunSummary<GossipTypes, Judged>): Readonly<Record<string, number>> {
   const { world, judged, sentByKind, processUpUs, before, measuredFromUs } = run;
-  const made = allMade(judged).filter(({ madeAtUs }) => madeAtUs >= measuredFromUs);
-  const entryMessages = sentFor('metadata', sentByKind);
-  const reads = sentFor('quorum reads', sentByKind);
-  const { bytes, receipts } = countedBy(world, judged);
+  const versions = entriesOf(judged.origins).flatMap(([, truth]) => toArray(truth.made));
+  const made = versions.filter(({ madeAtUs }) => madeAtUs >= measuredFromUs);
+  const entryMessages = sent(kindsFor(MESSAGES, 'metadata'), sentByKind);
+  const reads = sent(kindsFor(MESSAGES, 'quorum reads'), sentByKind);
+  const peers = liveProcesses(world);
+  const bytes = judged.bytesOfThePast + sum(peers, ({ state }) => state.bytesSent);
+  const receipts = judged.receiptsOfThePast + sum(peers, ({ state }) => state.receipts);
   const redundant = receipts - judged.usefulMessages;
   const detections = since(before.judged.detections, judged.detections);
   const falseSuspicions = judged.falseSuspicions - before.judged.falseSuspicions;
@@ -232,20 +205,7 @@ export function summary(run: RunSummary<GossipTypes, Judged>): Readonly<Record<s
   };
 }
 
-function sentFor(purpose: string, sentByKind: Readonly<Record<string, number>>): number {
-  return kindsFor(MESSAGES, purpose).reduce((sum, kind) => sum + (sentByKind[kind] ?? 0), 0);
-}
-
-/** All versions ever made, by origin. */
-export function allMade(judged: Judged): readonly Made[] {
-  const all: Made[] = [];
-  forEach(judged.origins, ({ made }) => {
-    for (let i = 0; i < made.length; i++) all.push(at(made, i));
-  });
-  return all;
-}
-
-function spreading(made: readonly Made[], world: World<GossipTypes>): Readonly<Record<string, number>> {
+function spreading(made: readonly Made[], world: GossipWorld): Readonly<Record<string, number>> {
   const { t2Us } = world.config;
   const arrived = made.filter(({ arrivals }) => arrivals > 0);
   const averageUs = mean(arrived.map(({ delaySumUs, arrivals }) => delaySumUs / arrivals));
@@ -268,19 +228,7 @@ function spreading(made: readonly Made[], world: World<GossipTypes>): Readonly<R
   return numbers;
 }
 
-function residue(made: readonly Made[], world: World<GossipTypes>): number {
+function residue(made: readonly Made[], world: GossipWorld): number {
   const old = made.filter(({ madeAtUs }) => madeAtUs <= world.nowUs - world.config.spreadBoundUs);
   return mean((old.length > 0 ? old : made).map(({ arrivals, liveThen }) => 1 - ratio(arrivals + 1, liveThen)));
-}
-
-function mean(values: readonly number[]): number {
-  return ratio(
-    values.reduce((sum, value) => sum + value, 0),
-    values.length,
-  );
-}
-
-/** 0 if there is nothing to divide by. */
-function ratio(part: number, whole: number): number {
-  return whole === 0 ? 0 : part / whole;
 }

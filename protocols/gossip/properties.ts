@@ -6,24 +6,21 @@ import {
   type ProcessView,
   type Property,
   type Violation,
-  type World,
 } from '../../sim/protocol.ts';
-import { forEach, get } from '../common/trie.ts';
+import { entriesOf, forEach, get } from '../common/trie.ts';
 import { nameOf, violation } from '../common/world.ts';
 import { meanOf, TOLERANCE, worstEstimate } from './accuracy.ts';
 import { isUsable } from './answer.ts';
 import { find } from './by-origin.ts';
 import type { GossipConfig } from './config.ts';
-import { whatItKnows } from './explain.ts';
+import { versionOf, whatItKnows } from './explain.ts';
 import type { Judged } from './judged.ts';
-import { UNPUBLISHED } from './metadata.ts';
 import { at } from './sequence.ts';
 import type { Entry, PeerState } from './state.ts';
-import { firstMadeSince, holdersOfOlder, indexOf, type OriginTruth } from './truth.ts';
-import type { GossipTypes } from './types.ts';
+import { firstMadeSince, holdersOfOlder, indexOf, NOTHING_MADE, type OriginTruth } from './truth.ts';
+import type { GossipTypes, GossipWorld } from './types.ts';
 
 type GossipProperty = Property<GossipTypes, Judged>;
-type GossipWorld = World<GossipTypes>;
 
 /**
  * Some of these properties also depend on the time. They are checked again at the next change of
@@ -39,11 +36,6 @@ const suspicionsTouched = (before: PeerState | null, after: PeerState) =>
 /** Metadata of this age has expired and was deleted everywhere. Null if nothing expires. */
 export function ageBoundUs({ expiryUs, t4Us, slackUs }: GossipConfig): number | null {
   return expiryUs === null ? null : expiryUs + t4Us + slackUs;
-}
-
-/** Time from a peer's death until all peers have deleted its metadata. Null if nothing expires. */
-export function goneBoundUs({ expiryUs, t4Us, spreadBoundUs }: GossipConfig): number | null {
-  return expiryUs === null ? null : expiryUs + t4Us + spreadBoundUs;
 }
 
 /** A check that finds a holder and an origin, and why the one knows the other wrongly. */
@@ -72,7 +64,7 @@ export const PROPERTIES = {
     description: 'Every live peer knows the latest published file names of every other live peer.',
     source: 'invariant of the protocol: convergence, when folders stop changing and faults stop',
     ...explained((world, judged) =>
-      firstOrigin(judged, world, (truth, origin) => lacksVersion(truth, origin, truth.firstWithNames, world, judged)),
+      firstOrigin(judged, (truth, origin) => lacksVersion(truth, origin, truth.firstWithNames, world, judged)),
     ),
     touchedBy: storeTouched,
   },
@@ -93,7 +85,7 @@ export const PROPERTIES = {
   'no zombie': {
     description: 'No peer holds metadata that is older than `expiry` and one period of activity 4.',
     source: 'the zombie: any receipt of the same version refreshes an entry',
-    ...explained(checkAge),
+    ...explained((world, judged) => checkAge(world, judged, ageBoundUs(world.config))),
     touchedBy: storeTouched,
   },
   'restarts heard': {
@@ -113,7 +105,7 @@ export const PROPERTIES = {
   'no stale names': {
     description: 'No live peer uses metadata older than `maxAge` in its answers (if clocks are right).',
     source: 'stale names: a peer behind a partition goes on answering from old metadata',
-    ...explained(checkAnswers),
+    ...explained((world, judged) => checkAge(world, judged, world.config.maxAgeUs + world.config.slackUs, true)),
     touchedBy: storeTouched,
   },
   'means accurate': {
@@ -147,31 +139,24 @@ export const PROPERTIES = {
 } satisfies Readonly<Record<string, GossipProperty>>;
 
 /** Five properties go through the origins after the same event, and a list is much faster than a trie. */
-let last = { origins: null as Judged['origins'], list: [] as { truth: OriginTruth; origin: Address }[] };
+let last = { origins: null as Judged['origins'], list: entriesOf<OriginTruth>(null) };
 
-function originsOf({ origins }: Judged): Readonly<typeof last.list> {
-  if (origins === last.origins) return last.list;
-  last = { origins, list: [] };
-  forEach(origins, (truth, origin) => last.list.push({ truth, origin: Number(origin) }));
-  return last.list;
-}
-
-/** The first violation that concerns a live origin. */
+/** The first violation that concerns an origin, live or not. */
 function firstOrigin(
-  judged: Judged,
-  world: GossipWorld,
+  { origins }: Judged,
   broken: (truth: OriginTruth, origin: Address) => Violation | null,
 ): Violation | null {
-  let found: Violation | null = null;
-  originsOf(judged).forEach(({ truth, origin }) => {
-    found ??= world.alive(origin) ? broken(truth, origin) : null;
-  });
-  return found;
+  if (origins !== last.origins) last = { origins, list: entriesOf(origins) };
+  for (const [origin, truth] of last.list) {
+    const found = broken(truth, Number(origin));
+    if (found !== null) return found;
+  }
+  return null;
 }
 
 function checkConvergence(world: GossipWorld, judged: Judged): Violation | null {
   const sinceUs = world.nowUs - world.config.spreadBoundUs;
-  return firstOrigin(judged, world, (truth, origin) => {
+  return firstOrigin(judged, (truth, origin) => {
     if (world.process(origin).startedAtUs > sinceUs) return null;
     return lacksVersion(truth, origin, firstMadeSince(truth, sinceUs) - 1, world, judged, sinceUs);
   });
@@ -186,13 +171,14 @@ function lacksVersion(
   judged: Judged,
   sinceUs = Number.POSITIVE_INFINITY,
 ): Violation | null {
-  // The origin has published nothing in this incarnation.
+  // The origin is dead, or has published nothing in this incarnation.
   if (truth.ownIndex < 0 || index < truth.firstOfLife) return null;
   const required = at(truth.made, index);
   if (required.reached === judged.live) return null;
   return firstPeer(world, (peer) => {
     if (peer.address === origin || peer.startedAtUs > sinceUs) return null;
-    const held = heldIndex(peer, origin, truth);
+    const entry = find(peer.state.store, origin);
+    const held = entry === undefined ? -1 : indexOf(truth, entry.metadata);
     if (held >= index) return null;
     const has = held < 0 ? 'no version' : `version ${at(truth.made, held).metadata.version}`;
     const made = `version ${required.metadata.version} ${ago(world, required.madeAtUs)}`;
@@ -201,35 +187,40 @@ function lacksVersion(
 }
 
 function checkDead(world: GossipWorld, judged: Judged): Violation | null {
-  const boundUs = goneBoundUs(world.config);
-  if (boundUs === null) return null;
+  const { expiryUs, t4Us, spreadBoundUs } = world.config;
+  if (expiryUs === null) return null;
+  return firstDead(judged, (dead, endedAtUs) => {
+    const { made } = get(judged.origins, dead) ?? NOTHING_MADE;
+    const isOverdue = world.nowUs - endedAtUs > expiryUs + t4Us + spreadBoundUs;
+    if (!isOverdue || made.length === 0 || at(made, 0).reached === 0) return null;
+    return holding(world, dead, () => true, `died ${ago(world, endedAtUs)}`);
+  });
+}
+
+function firstDead({ endedAtUs }: Judged, broken: (dead: Address, endedAtUs: number) => Violation | null) {
   let found: Violation | null = null;
-  forEach(judged.endedAtUs, (endedAtUs, dead) => {
-    const truth = get(judged.origins, dead);
-    if (found !== null || truth === undefined || truth.made.length === 0) return;
-    if (world.nowUs - endedAtUs <= boundUs || at(truth.made, 0).reached === 0) return;
-    found = holding(world, Number(dead), () => true, `died ${ago(world, endedAtUs)}`);
+  forEach(endedAtUs, (us, dead) => {
+    found ??= broken(Number(dead), us);
   });
   return found;
 }
 
-function checkAge(world: GossipWorld, judged: Judged): Violation | null {
-  const boundUs = ageBoundUs(world.config);
+/** A peer holds metadata that is older than `boundUs`. @param inAnswers whether only usable entries count. */
+function checkAge(world: GossipWorld, judged: Judged, boundUs: number | null, inAnswers = false): Violation | null {
   if (boundUs === null) return null;
-  const sinceUs = world.nowUs - boundUs;
-  let found: Violation | null = null;
-  originsOf(judged).forEach(({ truth, origin }) => {
-    const firstRecent = firstMadeSince(truth, sinceUs);
-    if (found !== null || holdersOfOlder(truth, firstRecent) === 0) return;
-    const isOld = ({ metadata }: Entry) => indexOf(truth, metadata) < firstRecent;
-    found = holding(world, origin, isOld, `was made more than ${formatDuration(boundUs)} ago`);
+  return firstOrigin(judged, (truth, origin) => {
+    const firstRecent = firstMadeSince(truth, world.nowUs - boundUs);
+    if (holdersOfOlder(truth, firstRecent) === 0) return null;
+    const isOld = (entry: Entry) =>
+      indexOf(truth, entry.metadata) < firstRecent && (!inAnswers || isUsable(entry, world.nowUs, world.config));
+    const what = `was made more than ${formatDuration(boundUs)} ago`;
+    return holding(world, origin, isOld, inAnswers ? `it uses in answers, and which ${what}` : what);
   });
-  return found;
 }
 
 function checkRestarts(world: GossipWorld, judged: Judged): Violation | null {
   const sinceUs = world.nowUs - world.config.spreadBoundUs;
-  return firstOrigin(judged, world, (truth, origin) => {
+  return firstOrigin(judged, (truth, origin) => {
     const first = truth.firstOfLife;
     if (truth.ownIndex < 0 || first === 0 || at(truth.made, first).madeAtUs > sinceUs) return null;
     if (holdersOfOlder(truth, first) === 0) return null;
@@ -238,37 +229,14 @@ function checkRestarts(world: GossipWorld, judged: Judged): Violation | null {
   });
 }
 
-function checkAnswers(world: GossipWorld, judged: Judged): Violation | null {
-  const boundUs = world.config.maxAgeUs + world.config.slackUs;
-  const sinceUs = world.nowUs - boundUs;
-  let found: Violation | null = null;
-  originsOf(judged).forEach(({ truth, origin }) => {
-    const firstRecent = firstMadeSince(truth, sinceUs);
-    if (found !== null || holdersOfOlder(truth, firstRecent) === 0) return;
-    const isUsed = (entry: Entry) =>
-      indexOf(truth, entry.metadata) < firstRecent && isUsable(entry, world.nowUs, world.config);
-    found = holding(
-      world,
-      origin,
-      isUsed,
-      `it uses in answers, and which was made more than ${formatDuration(boundUs)} ago`,
-    );
-  });
-  return found;
-}
-
 function checkSuspicions(world: GossipWorld, judged: Judged): Violation | null {
   const { suspicionUs, spreadBoundUs } = world.config;
   if (suspicionUs === null) return null;
   const endedBeforeUs = world.nowUs - suspicionUs - spreadBoundUs;
-  let found: Violation | null = null;
-  forEach(judged.endedAtUs, (endedAtUs, key) => {
-    const dead = Number(key);
-    if (found !== null || endedAtUs > endedBeforeUs) return;
+  return firstDead(judged, (dead, endedAtUs) => {
     const trusts = (holder: PeerState, origin: Address) => origin === dead && !isSuspected(holder, origin);
-    found = suspicion(world, trusts, endedBeforeUs);
+    return endedAtUs > endedBeforeUs ? null : suspicion(world, trusts, endedBeforeUs);
   });
-  return found;
 }
 
 /** The first peer that holds such metadata. Paused peers cannot delete it, and do not count. */
@@ -283,8 +251,7 @@ function holding(
     if (peer.status !== 'up' || peer.startedAtUs > sinceUs) return null;
     const entry = find(peer.state.store, origin);
     if (entry === undefined || !matches(entry)) return null;
-    const held = `version ${entry.metadata.version} of ${nameOf(origin, world)}`;
-    return violation(`${peer.name} holds ${held}, which ${what}`, [peer.address, origin]);
+    return violation(`${peer.name} holds ${versionOf(entry.metadata, world)}, which ${what}`, [peer.address, origin]);
   });
 }
 
@@ -295,14 +262,11 @@ function suspicion(
 ): Violation | null {
   return firstPeer(world, (peer) => {
     if (peer.startedAtUs > sinceUs) return null;
-    const entry = peer.state.store.find(({ origin }) => wrong(peer.state, origin));
-    if (entry === undefined) return null;
-    const verb = isSuspected(peer.state, entry.origin) ? 'suspects' : 'trusts';
-    const status = world.alive(entry.origin) ? 'alive' : 'dead';
-    return violation(`${peer.name} ${verb} ${nameOf(entry.origin, world)}, which is ${status}`, [
-      peer.address,
-      entry.origin,
-    ]);
+    const origin = peer.state.store.find((entry) => wrong(peer.state, entry.origin))?.origin;
+    if (origin === undefined) return null;
+    const verb = isSuspected(peer.state, origin) ? 'suspects' : 'trusts';
+    const status = world.alive(origin) ? 'alive' : 'dead';
+    return violation(`${peer.name} ${verb} ${nameOf(origin, world)}, which is ${status}`, [peer.address, origin]);
   });
 }
 
@@ -317,13 +281,6 @@ function firstPeer(world: GossipWorld, broken: (peer: ProcessView<GossipTypes>) 
     if (found !== null) return found;
   }
   return null;
-}
-
-/** Index of the version that a peer holds of this origin, which may be itself; −1 for none. */
-function heldIndex(peer: ProcessView<GossipTypes>, origin: Address, truth: OriginTruth): number {
-  if (peer.address === origin) return peer.state.own.version === UNPUBLISHED ? -1 : truth.ownIndex;
-  const entry = find(peer.state.store, origin);
-  return entry === undefined ? -1 : indexOf(truth, entry.metadata);
 }
 
 function ago({ nowUs }: GossipWorld, us: number): string {

@@ -1,5 +1,5 @@
 /** The types of a peer, apart from its messages and its state. */
-import type { Address, Context, OperationId, ProtocolTypes } from '../../sim/protocol.ts';
+import type { Address, Context, OperationId, ProtocolTypes, World } from '../../sim/protocol.ts';
 import type { GossipConfig } from './config.ts';
 import type { GossipMessage } from './messages.ts';
 import type { Metadata, Stamp } from './metadata.ts';
@@ -20,6 +20,7 @@ export interface GossipTypes extends ProtocolTypes {
 }
 
 export type GossipContext = Context<GossipTypes>;
+export type GossipWorld = World<GossipTypes>;
 
 export type GossipTimer =
   /** Activity 1, every t1: publish the next version. */

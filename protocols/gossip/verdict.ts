@@ -7,17 +7,16 @@ import {
   type Judgement,
   type OperationRecord,
   type ProcessView,
-  type World,
 } from '../../sim/protocol.ts';
 import { listed } from '../common/incidents.ts';
 import { get } from '../common/trie.ts';
-import { nameOf } from '../common/world.ts';
+import { addressesOf, liveProcesses, nameOf } from '../common/world.ts';
 import { errorOf, meanOf, TOLERANCE } from './accuracy.ts';
 import type { Judged } from './judged.ts';
 import { isSame, type Metadata, type Stamp } from './metadata.ts';
-import { at, type Sequence } from './sequence.ts';
-import { type Made, NOTHING_MADE } from './truth.ts';
-import type { GossipOperation, GossipOutcome, GossipTypes, Source } from './types.ts';
+import { at } from './sequence.ts';
+import { NOTHING_MADE } from './truth.ts';
+import type { GossipOperation, GossipOutcome, GossipTypes, GossipWorld, Source } from './types.ts';
 
 export const VERDICTS: Judge<GossipTypes, Judged>['verdicts'] = {
   fresh: {
@@ -53,7 +52,7 @@ export function verdict(
   judged: Judged,
   _atStart: Judged,
   record: OperationRecord<GossipTypes>,
-  world: World<GossipTypes>,
+  world: GossipWorld,
 ): Judgement {
   const { operation, outcome, issuer } = record;
   if (outcome?.kind === 'holders' && operation.kind === 'whoHas') {
@@ -87,24 +86,18 @@ function verdictOnHolders(
   file: string,
   holders: readonly Source[],
   issuer: Address,
-  world: World<GossipTypes>,
+  world: GossipWorld,
 ): Judgement {
   const has = (address: Address) => world.alive(address) && world.process(address).state.folder.includes(file);
   const ghosts = holders.map(({ origin }) => origin).filter((origin) => !has(origin));
-  const missing: Address[] = [];
   const named = new Set(holders.map(({ origin }) => origin));
-  for (let address = 0; address < world.size; address++) if (!named.has(address) && has(address)) missing.push(address);
+  const missing = addressesOf(world).filter((address) => !named.has(address) && has(address));
   const staleness = stalenessOf(judged, holders, issuer, world);
-  const measures = {
-    'ghost holders': ghosts.length,
-    'missing holders': missing.length,
-    ...staleness,
-  };
-  const names = (addresses: readonly Address[]) => addresses.map((address) => nameOf(address, world));
+  const measures = { 'ghost holders': ghosts.length, 'missing holders': missing.length, ...staleness };
   const rated = rate(
     measures,
-    [`peers that do not have ${file}`, names(ghosts)],
-    [`peers that have ${file}`, names(missing)],
+    peers(`peers that do not have ${file}`, ghosts, world),
+    peers(`peers that have ${file}`, missing, world),
   );
   return unlessOutdated(rated, staleness['answer age'], world);
 }
@@ -114,7 +107,7 @@ function verdictOnFiles(
   origin: Address,
   answer: Extract<GossipOutcome, { kind: 'files' }>,
   issuer: Address,
-  world: World<GossipTypes>,
+  world: GossipWorld,
 ): Judgement {
   const folder = world.alive(origin) ? world.process(origin).state.folder : [];
   const ghosts = answer.files.filter((file) => !folder.includes(file));
@@ -130,30 +123,26 @@ function verdictOnMembers(
   judged: Judged,
   sources: readonly Metadata[],
   issuer: Address,
-  world: World<GossipTypes>,
+  world: GossipWorld,
 ): Judgement {
   const members = sources.map(({ origin }) => origin);
   const ghosts = members.filter((address) => !world.alive(address));
-  const missing: Address[] = [];
-  for (let address = 0; address < world.size; address++) {
-    const { boot } = world.process(address);
-    if (boot.publishes && world.alive(address) && !members.includes(address)) missing.push(address);
-  }
+  const publishers = liveProcesses(world).filter(({ boot }) => boot.publishes);
+  const missing = publishers.map(({ address }) => address).filter((address) => !members.includes(address));
   const measures = { 'ghost members': ghosts.length, 'missing members': missing.length };
-  const names = (addresses: readonly Address[]) => addresses.map((address) => nameOf(address, world));
-  const rated = rate(measures, ['dead peers', names(ghosts)], ['live peers', names(missing)]);
+  const rated = rate(measures, peers('dead peers', ghosts, world), peers('live peers', missing, world));
   return unlessOutdated(rated, stalenessOf(judged, sources, issuer, world)['answer age'], world);
 }
 
 /** An answer is not good if it is older than the system promises, even if nothing has changed since. */
-function unlessOutdated(rated: Judgement, ageUs: number | undefined, { config }: World<GossipTypes>): Judgement {
+function unlessOutdated(rated: Judgement, ageUs: number | undefined, { config }: GossipWorld): Judgement {
   const { verdict: formerly } = rated;
   if (ageUs === undefined || ageUs <= config.maxAgeUs + config.slackUs || !VERDICTS[formerly].good) return rated;
   const why = `it used metadata that was ${formatDuration(ageUs)} old, and answers promise at most ${formatDuration(config.maxAgeUs)}`;
   return { ...rated, verdict: 'outdated', formerly, why };
 }
 
-function verdictOnEstimate(estimate: number, world: World<GossipTypes>): Judgement {
+function verdictOnEstimate(estimate: number, world: GossipWorld): Judgement {
   const mean = meanOf(world);
   const error = errorOf(estimate, mean);
   const measures = { 'estimate error': error };
@@ -166,7 +155,7 @@ function stalenessOf(
   judged: Judged,
   sources: readonly Stamp[],
   issuer: Address,
-  world: World<GossipTypes>,
+  world: GossipWorld,
 ): Readonly<Record<string, number>> {
   let behind = 0;
   let ageUs = 0;
@@ -175,7 +164,8 @@ function stalenessOf(
     if (source.origin === issuer) continue;
     fromOthers = true;
     const { made } = get(judged.origins, source.origin) ?? NOTHING_MADE;
-    const index = newestWith(made, source);
+    let index = made.length - 1;
+    while (index >= 0 && !isSame(at(made, index).metadata, source)) index--;
     if (index < 0) continue;
     behind = Math.max(behind, made.length - 1 - index);
     ageUs = Math.max(ageUs, world.nowUs - at(made, index).madeAtUs);
@@ -183,13 +173,12 @@ function stalenessOf(
   return fromOthers ? { 'versions behind': behind, 'answer age': ageUs } : { 'versions behind': behind };
 }
 
-function newestWith(made: Sequence<Made>, stamp: Stamp): number {
-  for (let i = made.length - 1; i >= 0; i--) if (isSame(at(made, i).metadata, stamp)) return i;
-  return -1;
-}
-
 /** What is wrong in an answer: a description, and the names of the peers or files. */
 type Mistake = readonly [what: string, names: readonly string[]];
+
+function peers(what: string, addresses: readonly Address[], world: GossipWorld): Mistake {
+  return [what, addresses.map((address) => nameOf(address, world))];
+}
 
 function rate(measures: Readonly<Record<string, number>>, ghosts: Mistake, missing: Mistake): Judgement {
   const text = ([what, names]: Mistake) => `${what}: ${listed(names)}`;

@@ -1,6 +1,6 @@
 /** The data of the picture: known versions, how an update spreads, and messages. */
-import type { Address, ViewFocus, World } from '../../sim/protocol.ts';
-import { entriesOf, get } from '../common/trie.ts';
+import type { Address, ProcessView, ViewFocus } from '../../sim/protocol.ts';
+import { addressesIn, get } from '../common/trie.ts';
 import { find } from './by-origin.ts';
 import type { Judged } from './judged.ts';
 import { carriedIn, type GossipMessage } from './messages.ts';
@@ -8,9 +8,7 @@ import { UNPUBLISHED, versionText } from './metadata.ts';
 import { ageBoundUs } from './properties.ts';
 import { at } from './sequence.ts';
 import { indexOf, MILESTONES, NOTHING_MADE, type OriginTruth } from './truth.ts';
-import type { GossipTypes } from './types.ts';
-
-export type { GossipOperation, GossipOutcome } from './types.ts';
+import type { GossipTypes, GossipWorld } from './types.ts';
 
 export interface GossipView {
   readonly strategy: string;
@@ -83,24 +81,21 @@ export interface Talk {
 /** The greatest number of rows, and of columns. */
 export const MATRIX_SIDE = 64;
 
-export function view(world: World<GossipTypes>, judged: Judged, focus: ViewFocus): GossipView {
+export function view(world: GossipWorld, judged: Judged, focus: ViewFocus): GossipView {
   return viewWith(world, judged, focus.selected ?? 0, []);
 }
 
 /** The peers around one, and some more wherever they are. */
-export function viewWith(
-  world: World<GossipTypes>,
-  judged: Judged,
-  around: Address,
-  more: readonly Address[],
-): GossipView {
+export function viewWith(world: GossipWorld, judged: Judged, around: Address, more: readonly Address[]): GossipView {
   const sorted = (...peers: readonly Address[]) => [...new Set(peers)].sort((a, b) => a - b);
   const shown = sorted(...windowOf(world.size, around), ...more);
   const origins = sorted(...publishedAround(judged, around), ...more.filter((peer) => get(judged.origins, peer)));
+  const truths = origins.map((origin) => get(judged.origins, origin) ?? NOTHING_MADE);
+  const cells = shown.map((row) => origins.map((origin, i) => cellOf(world, row, origin, truths[i])));
   return {
     strategy: world.config.strategy,
-    peers: shown.map((address) => peerView(world, address)),
-    matrix: matrixOf(world, judged, shown, origins),
+    peers: shown.map((address) => peerView(world.process(address))),
+    matrix: { rows: shown, columns: origins, cells },
     updates: origins.map((origin) => updateView(world, judged, origin)),
     talk: world.inFlight().map(({ from, to, message }) => ({ from, to, versions: versionsIn(message) })),
   };
@@ -114,30 +109,12 @@ function windowOf(size: number, focus: number): readonly number[] {
 }
 
 function publishedAround(judged: Judged, focus: Address): readonly Address[] {
-  const published = entriesOf(judged.origins)
-    .map(([address]) => Number(address))
-    .sort((a, b) => a - b);
+  const published = addressesIn(judged.origins);
   const place = published.findIndex((address) => address >= focus);
   return windowOf(published.length, place < 0 ? published.length : place).map((i) => published[i]);
 }
 
-function peerView(world: World<GossipTypes>, address: Address): PeerView {
-  const { name, status, state } = world.process(address);
-  return { address, name, status, folder: state.folder, published: state.own.files };
-}
-
-function matrixOf(
-  world: World<GossipTypes>,
-  judged: Judged,
-  rows: readonly Address[],
-  columns: readonly Address[],
-): Matrix {
-  const truths = columns.map((origin) => get(judged.origins, origin) ?? NOTHING_MADE);
-  const cells = rows.map((row) => columns.map((origin, i) => cellOf(world, row, origin, truths[i])));
-  return { rows, columns, cells };
-}
-
-function cellOf(world: World<GossipTypes>, row: Address, origin: Address, truth: OriginTruth): Cell {
+function cellOf(world: GossipWorld, row: Address, origin: Address, truth: OriginTruth): Cell {
   if (!world.alive(row)) return { kind: 'down' };
   const { state } = world.process(row);
   if (row === origin) {
@@ -156,7 +133,7 @@ function cellOf(world: World<GossipTypes>, row: Address, origin: Address, truth:
   };
 }
 
-function updateView(world: World<GossipTypes>, judged: Judged, origin: Address): UpdateView {
+function updateView(world: GossipWorld, judged: Judged, origin: Address): UpdateView {
   const { made } = get(judged.origins, origin) ?? NOTHING_MADE;
   const { metadata, madeAtUs, reached, milestonesUs } = at(made, made.length - 1);
   return {
@@ -168,6 +145,10 @@ function updateView(world: World<GossipTypes>, judged: Judged, origin: Address):
     live: judged.live,
     curve: milestonesUs.map((afterUs, i) => ({ afterUs, share: MILESTONES[i] / 100 })),
   };
+}
+
+function peerView({ address, name, status, state }: ProcessView<GossipTypes>): PeerView {
+  return { address, name, status, folder: state.folder, published: state.own.files };
 }
 
 function versionsIn(message: GossipMessage): Talk['versions'] {

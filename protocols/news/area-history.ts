@@ -18,6 +18,7 @@ import {
   type OfKind,
   type Recorded,
 } from '../../sim/protocol.ts';
+import { byKind } from '../common/texts.ts';
 import { type AreaEvent, type AreaOutcome, type AreaState, areaModel, NO_AREA } from './area-model.ts';
 import { type AreaRecord, clockUs, type Judged, numberKey, type OpenOperation, titleOf } from './judged.ts';
 import type { Outcome } from './statements.ts';
@@ -193,39 +194,25 @@ function explain(area: string, violation: Violation, judged: Judged): string {
 }
 
 function eventText(event: AreaEvent, judged: Judged): string {
-  switch (event.kind) {
-    case 'addArea':
-      return 'adds the area';
-    case 'deleteArea':
-      return 'deletes the area';
-    case 'subscribe':
-      return 'subscribes';
-    case 'unsubscribe':
-      return 'unsubscribes';
-    case 'read':
-      return event.unread ? 'reads the unread news' : 'reads all news';
-    case 'publish':
-      return `publishes (operation ${event.id})`;
-    case 'deleteNews':
-      return `deletes ${titleOf(judged, event.news)}`;
-    case 'seesArea':
-      return 'lists areas';
-    case 'seesSubscription':
-      return 'lists subscriptions';
-  }
+  return byKind<AreaEvent>({
+    addArea: 'adds the area',
+    deleteArea: 'deletes the area',
+    subscribe: 'subscribes',
+    unsubscribe: 'unsubscribes',
+    read: ({ unread }) => (unread ? 'reads the unread news' : 'reads all news'),
+    publish: ({ id }) => `publishes (operation ${id})`,
+    deleteNews: ({ news }) => `deletes ${titleOf(judged, news)}`,
+    seesArea: 'lists areas',
+    seesSubscription: 'lists subscriptions',
+  })(event);
 }
 
 function outcomeText(outcome: AreaOutcome, judged: Judged): string {
-  switch (outcome.kind) {
-    case 'done':
-      return 'done';
-    case 'seen':
-      return outcome.yes ? 'it is there' : 'it is not there';
-    case 'news':
-      return outcome.news.length === 0 ? 'none' : outcome.news.map((id) => titleOf(judged, id)).join(', ');
-    case 'published':
-      return titleOf(judged, outcome.news);
-    case 'refused':
-      return `refused, ${outcome.reason}`;
-  }
+  return byKind<AreaOutcome>({
+    done: 'done',
+    seen: ({ yes }) => (yes ? 'it is there' : 'it is not there'),
+    news: ({ news }) => news.map((id) => titleOf(judged, id)).join(', ') || 'none',
+    published: ({ news }) => titleOf(judged, news),
+    refused: ({ reason }) => `refused, ${reason}`,
+  })(outcome);
 }

@@ -1,8 +1,8 @@
 import { z } from 'zod';
 import { type ConfigureSetup, formatDuration, SetupError, settings, type Traits, zPeriod } from '../../sim/protocol.ts';
 import { readTraits } from '../common/traits.ts';
-import { type Deployment, deploymentOf, NUMBERS } from './deployment.ts';
-import { type NewsTraits, VARIANTS } from './variants.ts';
+import { deploymentOf, NUMBERS } from './deployment.ts';
+import { VARIANTS } from './variants.ts';
 
 /** What a scenario's `config:` may say. */
 export const newsSettings = settings({
@@ -68,32 +68,11 @@ export const newsSettings = settings({
 export type NewsSettings = z.output<typeof newsSettings>;
 
 /** The configuration as machines see it: durations in microseconds. */
-export interface NewsConfig extends Deployment {
-  readonly traits: NewsTraits;
-  readonly autoLogin: boolean;
-  readonly loginRegisters: boolean;
-  readonly healthEveryUs: number;
-  readonly healthTimeoutUs: number;
-  readonly healthAtRequest: boolean;
-  readonly enrolEveryUs: number;
-  readonly clientTimeoutUs: number;
-  readonly gatewayTimeoutUs: number;
-  readonly databaseTimeoutUs: number;
-  readonly retryAfterUs: number;
-  readonly giveUpAfterUs: number;
-  readonly workUs: number;
-  readonly transactionUs: number;
-  readonly queueLimit: number;
-  readonly readLimit: number | null;
-  readonly compactAfter: number;
-  readonly shipEveryUs: number;
-  readonly shipTimeoutUs: number;
-  readonly takeoverAfterUs: number;
-}
+export type NewsConfig = Readonly<ReturnType<typeof configure>>;
 
 /** @throws SetupError when settings contradict each other. */
-export function configure(set: NewsSettings, given: Traits, setup: ConfigureSetup): NewsConfig {
-  const traits = readTraits<NewsTraits>(VARIANTS.described.traits, given);
+export function configure(set: NewsSettings, given: Traits, setup: ConfigureSetup) {
+  const traits = readTraits(VARIANTS.described.traits, given);
   if (set.healthTimeout > set.healthEvery) {
     throw new SetupError(
       `healthTimeout: ${formatDuration(set.healthTimeout)} is longer than healthEvery (${formatDuration(set.healthEvery)}), so checks of one node would overlap`,

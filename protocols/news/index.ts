@@ -16,7 +16,7 @@
  *   `replication.ts` and `arbiter.ts`;
  * - the judge: `judge.ts`; `truth.ts` follows what is committed, `verdict.ts` rates single
  *   outcomes, and `area-history.ts` checks all outcomes in an area together, with the specification
- *   in `area-model.ts`. `explain.ts` says why something went wrong.
+ *   in `area-model.ts`.
  *
  * `messages.ts` has what the processes send, and `variants.ts` the flaws of the original.
  */
@@ -27,7 +27,6 @@ import { client } from './client.ts';
 import { configure, type NewsSettings, newsSettings } from './config.ts';
 import { database } from './database.ts';
 import { describe } from './describe.ts';
-import { flaws } from './explain.ts';
 import { gateway } from './gateway.ts';
 import { judge } from './judge.ts';
 import type { Judged } from './judged.ts';
@@ -39,7 +38,7 @@ import { OPERATIONS } from './operations.ts';
 import { PROPERTIES } from './properties.ts';
 import { scene } from './scene.ts';
 import type { NewsTypes } from './types.ts';
-import { VARIANTS } from './variants.ts';
+import { flaws, VARIANTS } from './variants.ts';
 import { type NewsView, view } from './view.ts';
 
 export const news: System<NewsTypes, Judged, NewsSettings, NewsView> = {

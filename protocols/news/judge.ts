@@ -1,20 +1,13 @@
 /**
  * The judge: it follows the log, the clients, and which processes are up. It rates each outcome.
  */
-import type {
-  Address,
-  Judge,
-  Judgement,
-  Observation,
-  OperationId,
-  OperationRecord,
-  World,
-} from '../../sim/protocol.ts';
+import type { Address, Judge, Judgement, Observation, OperationId, OperationRecord } from '../../sim/protocol.ts';
 import { initialRecord, recordEnd } from './area-history.ts';
 import {
   type Anomaly,
   type Bucket,
   type Deliveries,
+  EMPTY_JUDGED,
   type Judged,
   numberKey,
   type OpenOperation,
@@ -23,17 +16,15 @@ import {
 } from './judged.ts';
 import { operationText } from './messages.ts';
 import type { NewsRow, Outcome } from './statements.ts';
-import { EMPTY_TABLE, EMPTY_TABLES, get, keysOf, memberKey, put, remove, scan } from './tables.ts';
+import { get, keysOf, memberKey, put, remove, scan } from './tables.ts';
 import { followLog, primaryOf, updateFailovers, withProcess } from './truth.ts';
-import type { ClientState, DatabaseState, NewsTypes, State } from './types.ts';
+import type { ClientState, DatabaseState, NewsTypes, NewsWorld, State } from './types.ts';
 import { deliveredBefore, type Rating, rate, VERDICTS } from './verdict.ts';
-
-type NewsWorld = World<NewsTypes>;
 
 export const judge: Judge<NewsTypes, Judged> = { init, observe, watches, verdict, verdicts: VERDICTS };
 
 function init(world: NewsWorld): Judged {
-  let judged = NOTHING;
+  let judged = EMPTY_JUDGED;
   for (let address = 0; address < world.size; address++) judged = withProcess(judged, address, true, world);
   const primary = primaryOf(world, judged) ?? judged.databases[0];
   const { tables, durable } = world.process(primary).state as DatabaseState;
@@ -41,35 +32,6 @@ function init(world: NewsWorld): Judged {
   for (const area of keysOf(tables.areas)) areas = put(areas, area, initialRecord(tables, area));
   return updateFailovers({ ...judged, primary, tables, areas, upTo: durable.log.snapshotAt }, world, true);
 }
-
-const NOTHING: Judged = {
-  clock: 0,
-  begun: 0,
-  databases: [],
-  primary: 0,
-  epoch: 0,
-  tables: EMPTY_TABLES,
-  upTo: { number: 0, epoch: 0 },
-  changedAt: EMPTY_TABLE,
-  publications: EMPTY_TABLE,
-  published: EMPTY_TABLE,
-  committedAt: EMPTY_TABLE,
-  lastCommit: 0,
-  acknowledged: EMPTY_TABLE,
-  open: EMPTY_TABLE,
-  deliveries: EMPTY_TABLE,
-  uncertain: EMPTY_TABLE,
-  areas: EMPTY_TABLE,
-  services: {},
-  agentsUp: 0,
-  databasesUp: 0,
-  arbiterUp: false,
-  canServeSinceUs: null,
-  failovers: { broken: {}, durationsUs: [] },
-  anomalies: {},
-  totals: { answered: 0, refused: 0, failed: 0, retried: 0, retries: 0 },
-  recent: [],
-};
 
 function observe(judged: Judged, seen: Observation<NewsTypes>, world: NewsWorld): Judged {
   switch (seen.kind) {

@@ -1,8 +1,9 @@
 /** What the judge remembers: an immutable value. */
 import type { Address, OperationId, Recorded } from '../../sim/protocol.ts';
 import type { AreaEvent, AreaOutcome, AreaState } from './area-model.ts';
+import type { Position } from './log.ts';
 import type { Operation } from './statements.ts';
-import { get, type Table, type Tables } from './tables.ts';
+import { EMPTY_TABLE, EMPTY_TABLES, get, type Table, type Tables } from './tables.ts';
 
 /** What may go wrong. The judge counts each kind, and keeps the last occurrence. */
 export type Anomaly =
@@ -87,13 +88,6 @@ export interface Broken {
   readonly hadNode: boolean;
 }
 
-interface Failovers {
-  /** Areas without a live commission. */
-  readonly broken: Readonly<Record<string, Broken>>;
-  /** Durations of the completed fail-overs in microseconds, in order. */
-  readonly durationsUs: readonly number[];
-}
-
 /** Operations ended in one second of virtual time. */
 export interface Bucket {
   readonly second: number;
@@ -101,60 +95,59 @@ export interface Bucket {
   readonly failed: number;
 }
 
-export interface Totals {
-  readonly answered: number;
-  readonly refused: number;
-  readonly failed: number;
-  readonly retried: number;
-  readonly retries: number;
-}
+export type Judged = Readonly<typeof EMPTY_JUDGED>;
 
-export interface Judged {
+export const EMPTY_JUDGED = {
   /** The judge's clock, see `tick`. */
-  readonly clock: number;
-  readonly begun: number;
+  clock: 0,
+  begun: 0,
   // The committed data.
-  readonly databases: readonly Address[];
+  databases: [] as readonly Address[],
   /** The primary database, whose log the judge follows, and the epoch of its configuration. */
-  readonly primary: Address;
-  readonly epoch: number;
-  readonly tables: Tables;
+  primary: 0 as Address,
+  epoch: 0,
+  tables: EMPTY_TABLES,
   /** The last log entry that the judge has followed. */
-  readonly upTo: { readonly number: number; readonly epoch: number };
+  upTo: { number: 0, epoch: 0 } as Position,
   /** When each area, subscription and session was last changed, by the judge's clock. */
-  readonly changedAt: Table<number>;
-  readonly publications: Table<Publication>;
+  changedAt: EMPTY_TABLE as Table<number>,
+  publications: EMPTY_TABLE as Table<Publication>,
   /** By operation: ids of the news that it published. */
-  readonly published: Table<readonly number[]>;
+  published: EMPTY_TABLE as Table<readonly number[]>,
   /** By operation: when it was last committed, by the judge's clock. */
-  readonly committedAt: Table<number>;
+  committedAt: EMPTY_TABLE as Table<number>,
   /** The latest of these times. */
-  readonly lastCommit: number;
+  lastCommit: 0,
   /** By news id: the operation whose client learned that it was published. */
-  readonly acknowledged: Table<OperationId>;
+  acknowledged: EMPTY_TABLE as Table<OperationId>,
   // Operations of clients.
-  readonly open: Table<OpenOperation>;
+  open: EMPTY_TABLE as Table<OpenOperation>,
   /** By area and user. */
-  readonly deliveries: Table<Deliveries>;
+  deliveries: EMPTY_TABLE as Table<Deliveries>,
   /**
    * By area and user: whether some reading may have delivered news without the judge's knowledge.
    */
-  readonly uncertain: Table<true>;
-  readonly areas: Table<AreaRecord>;
+  uncertain: EMPTY_TABLE as Table<true>,
+  areas: EMPTY_TABLE as Table<AreaRecord>,
   // Which processes are up.
-  readonly services: Readonly<Record<string, Service>>;
-  readonly agentsUp: number;
-  readonly databasesUp: number;
-  readonly arbiterUp: boolean;
+  services: {} as Readonly<Record<string, Service>>,
+  agentsUp: 0,
+  databasesUp: 0,
+  arbiterUp: false,
   /** Since when an agent, a commission and the database have all been up, or null. */
-  readonly canServeSinceUs: number | null;
-  readonly failovers: Failovers;
+  canServeSinceUs: null as number | null,
+  failovers: {
+    /** Areas without a live commission. */
+    broken: {} as Readonly<Record<string, Broken>>,
+    /** Durations of the completed fail-overs in microseconds, in order. */
+    durationsUs: [] as readonly number[],
+  },
   // Totals.
-  readonly anomalies: Readonly<Partial<Record<Anomaly, Occurrences>>>;
-  readonly totals: Totals;
+  anomalies: {} as Readonly<Partial<Record<Anomaly, Occurrences>>>,
+  totals: { answered: 0, refused: 0, failed: 0, retried: 0, retries: 0 },
   /** The last seconds in which operations ended, ascending. */
-  readonly recent: readonly Bucket[];
-}
+  recent: [] as readonly Bucket[],
+};
 
 export function withAnomaly(judged: Judged, wrong: Anomaly, message: string, processes: readonly Address[]): Judged {
   const count = (judged.anomalies[wrong]?.count ?? 0) + 1;

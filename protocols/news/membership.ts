@@ -7,14 +7,14 @@ import {
   type ProcessView,
   SetupError,
   settings,
-  type World,
 } from '../../sim/protocol.ts';
+import { checkFree, freeNames } from '../common/newcomers.ts';
+import { processes } from '../common/world.ts';
 import type { NewsConfig } from './config.ts';
 import { ARBITER, PARTICIPANTS, replicaName, userName } from './deployment.ts';
 import { put, seededTables, type Tables } from './tables.ts';
-import type { Boot, ClientBoot, NewsTypes } from './types.ts';
+import type { Boot, NewsTypes, NewsWorld } from './types.ts';
 
-type NewsWorld = World<NewsTypes>;
 type Spec = ProcessSpec<NewsTypes>;
 
 /** The names of commissions that `scale` can add. */
@@ -46,16 +46,11 @@ export const membership: Membership<NewsTypes> = {
   mayFail,
 };
 
-/** The addresses that processes know from the start. They follow from the configuration. */
-interface Directory {
-  readonly databases: readonly Address[];
-  readonly arbiter: Address | null;
-  readonly agents: readonly Address[];
-  readonly gateways: readonly Address[];
-}
-
-/** The order of addresses at the start: databases, arbiter, agents, gateways, replicas, users. */
-function directoryOf(config: NewsConfig): Directory {
+/**
+ * The addresses that processes know from the start. Their order is: databases, arbiter, agents,
+ * gateways, replicas, users.
+ */
+function directoryOf(config: NewsConfig) {
   const databases = config.databases.map((_, i) => i);
   const arbiter = databases.length > 1 ? databases.length : null;
   const firstAgent = databases.length + (arbiter === null ? 0 : 1);
@@ -65,8 +60,7 @@ function directoryOf(config: NewsConfig): Directory {
 }
 
 function populate(config: NewsConfig): Spec[] {
-  const directory = directoryOf(config);
-  const { databases, arbiter, agents, gateways } = directory;
+  const { databases, arbiter, agents, gateways } = directoryOf(config);
   const seed = withCommissions(seededTables(config), config, gateways);
   return [
     ...config.databases.map((place) => spec(place, { role: 'database', arbiter, databases, seed })),
@@ -76,8 +70,14 @@ function populate(config: NewsConfig): Spec[] {
     ...config.commissions.flatMap(({ name, replicas }, i) =>
       replicas.map((place) => spec(place, { role: 'node', commission: name, gateway: gateways[i], databases })),
     ),
+    // Users who are not registered at the start must ask for it themselves.
     ...config.users.map((user) =>
-      spec(user, { role: 'client', user: user.name, opening: openingOf(user, config), agents }),
+      spec(user, {
+        role: 'client',
+        user: user.name,
+        opening: user.registered && config.autoLogin ? 'login' : null,
+        agents,
+      }),
     ),
   ];
 }
@@ -91,11 +91,6 @@ function withCommissions(tables: Tables, config: NewsConfig, gateways: readonly 
   return { ...tables, commissions };
 }
 
-/** Users who are not registered at the start must ask for it themselves. */
-function openingOf({ registered }: { readonly registered: boolean }, { autoLogin }: NewsConfig): ClientBoot['opening'] {
-  return registered && autoLogin ? 'login' : null;
-}
-
 function spec({ name, host = null }: { readonly name: string; readonly host?: string | null }, boot: Boot): Spec {
   return { role: boot.role, name, host, boot };
 }
@@ -104,7 +99,7 @@ function spec({ name, host = null }: { readonly name: string; readonly host?: st
 
 function join(world: NewsWorld, args: Readonly<Record<string, unknown>>): Spec {
   const { commission, name } = args as { commission?: string; name?: string };
-  if (name !== undefined && world.named(name) !== undefined) throw new SetupError(`join: there is a "${name}" already`);
+  checkFree(name, world);
   const group = commission ?? (name === undefined ? shorthanded(world) : undefined);
   if (group !== undefined && world.named(group)?.role !== 'gateway') {
     const known = processes(world, 'gateway').map((gateway) => gateway.name);
@@ -156,15 +151,6 @@ function newUsers(world: NewsWorld, count: number, name?: string): Spec[] {
   return names.map((name) => spec({ name }, { role: 'client', user: name, opening, agents }));
 }
 
-function freeNames(world: NewsWorld, nameOf: (number: number) => string, first: number, count: number): string[] {
-  const names: string[] = [];
-  for (let number = first; names.length < count; number++) {
-    const name = nameOf(number);
-    if (world.named(name) === undefined) names.push(name);
-  }
-  return names;
-}
-
 function unknownGroup(world: NewsWorld, group: string): SetupError {
   const known = processes(world, 'gateway').map(({ name }) => name);
   return new SetupError(
@@ -191,12 +177,6 @@ function scale(world: NewsWorld, group: string, size: number): { readonly join: 
     join: isUsers ? newUsers(world, missing) : newReplicas(world, group, missing),
     leave: there.slice(size).map(({ address }) => address),
   };
-}
-
-export function processes(world: NewsWorld, role: Boot['role']): ProcessView<NewsTypes>[] {
-  return Array.from({ length: world.size }, (_, address) => world.process(address)).filter(
-    (process) => process.role === role,
-  );
 }
 
 // --- Which processes may fail ---

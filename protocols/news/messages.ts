@@ -3,8 +3,8 @@ import {
   type Address,
   counted,
   type FailureReason,
+  type MessageKind,
   type MessageTable,
-  type NameOf,
   type OfKind,
   type OperationId,
 } from '../../sim/protocol.ts';
@@ -115,6 +115,11 @@ const REQUEST = ENVELOPE + 60;
 const ROW = 60;
 const LOG_ENTRY = 120;
 
+const WITH_ANSWER: Omit<MessageKind<{ readonly answer: Answer }>, 'purpose'> = {
+  bytes: ({ answer }) => ENVELOPE + answerBytes(answer),
+  text: ({ answer }) => answerText(answer),
+};
+
 export const MESSAGES: MessageTable<Message> = {
   ask: {
     purpose: 'operations',
@@ -127,11 +132,7 @@ export const MESSAGES: MessageTable<Message> = {
     bytes: ({ request }) => REQUEST + textBytes(request.operation),
     text: ({ request }) => `${request.session.user}: ${operationText(request.operation)}`,
   },
-  answer: {
-    purpose: 'operations',
-    bytes: ({ answer }) => ENVELOPE + answerBytes(answer),
-    text: ({ answer }) => answerText(answer),
-  },
+  answer: { purpose: 'operations', ...WITH_ANSWER },
   unavailable: {
     purpose: 'operations',
     bytes: ENVELOPE,
@@ -152,11 +153,7 @@ export const MESSAGES: MessageTable<Message> = {
     bytes: ({ transaction }) => REQUEST + textBytes(transaction.statement),
     text: ({ transaction }) => statementText(transaction.statement),
   },
-  result: {
-    purpose: 'transactions',
-    bytes: ({ answer }) => ENVELOPE + answerBytes(answer),
-    text: ({ answer }) => answerText(answer),
-  },
+  result: { purpose: 'transactions', ...WITH_ANSWER },
   busy: { purpose: 'transactions', bytes: ENVELOPE, text: () => 'too busy' },
   notPrimary: { purpose: 'transactions', bytes: ENVELOPE, text: () => 'not the primary' },
 
@@ -183,13 +180,13 @@ export const MESSAGES: MessageTable<Message> = {
     purpose: 'replication',
     bytes: ENVELOPE,
     text: ({ primary, inSync, expectedEpoch }, nameOf) =>
-      `make ${nameOf(primary)} primary with ${namesText(inSync, nameOf)} in sync, if the epoch is ${expectedEpoch}`,
+      `make ${nameOf(primary)} primary with ${inSync.map(nameOf).join(', ')} in sync, if the epoch is ${expectedEpoch}`,
   },
   configuration: {
     purpose: 'replication',
     bytes: ENVELOPE,
     text: ({ granted, configuration: { epoch, primary, inSync } }, nameOf) =>
-      `${granted ? 'granted: ' : ''}epoch ${epoch}, primary ${nameOf(primary)}, in sync ${namesText(inSync, nameOf)}`,
+      `${granted ? 'granted: ' : ''}epoch ${epoch}, primary ${nameOf(primary)}, in sync ${inSync.map(nameOf).join(', ')}`,
   },
 };
 
@@ -261,8 +258,4 @@ function listText(items: readonly string[], most: number): string {
   if (items.length === 0) return 'none';
   const shown = items.slice(0, most).join(', ');
   return items.length > most ? `${shown} and ${items.length - most} more` : shown;
-}
-
-function namesText(addresses: readonly Address[], nameOf: NameOf): string {
-  return addresses.map(nameOf).join(', ');
 }

@@ -1,14 +1,13 @@
 /** What is measured in a run, with definitions. */
-import type { MetricDefinition, RunSummary, World } from '../../sim/protocol.ts';
+import type { MetricDefinition, RunSummary } from '../../sim/protocol.ts';
+import { mean, sum } from '../common/numbers.ts';
+import { liveIn } from '../common/world.ts';
 import { checkArea, FINAL_BUDGET } from './area-history.ts';
 import { WINDOW_SECONDS } from './judge.ts';
-import type { Judged, Totals } from './judged.ts';
-import { processes } from './membership.ts';
+import type { Judged } from './judged.ts';
 import { get, keysOf } from './tables.ts';
 import { servedBy } from './truth.ts';
-import type { NewsTypes } from './types.ts';
-
-type NewsWorld = World<NewsTypes>;
+import type { NewsTypes, NewsWorld, State } from './types.ts';
 
 export const METRICS: Readonly<Record<string, MetricDefinition>> = {
   retries: { unit: 'count', description: 'How often a client tried an operation again.' },
@@ -41,21 +40,9 @@ export const METRICS: Readonly<Record<string, MetricDefinition>> = {
     unit: 'us',
     description: 'Time from the failure of an area’s commission until the area is served again: the longest.',
   },
-  'fewest requests per replica': {
-    unit: 'count',
-    description: 'Requests that a live replica has accepted since its start: the minimum.',
-    wholeRun: true,
-  },
-  'mean requests per replica': {
-    unit: 'count',
-    description: 'Requests that a live replica has accepted since its start: the mean.',
-    wholeRun: true,
-  },
-  'most requests per replica': {
-    unit: 'count',
-    description: 'Requests that a live replica has accepted since its start: the maximum.',
-    wholeRun: true,
-  },
+  'fewest requests per replica': perReplica('minimum'),
+  'mean requests per replica': perReplica('mean'),
+  'most requests per replica': perReplica('maximum'),
   'areas checked': {
     unit: 'count',
     description: 'Areas whose history was checked for linearizability at the end of the run.',
@@ -73,50 +60,40 @@ export const METRICS: Readonly<Record<string, MetricDefinition>> = {
   },
 };
 
+function perReplica(statistic: string): MetricDefinition {
+  const description = `Requests that a live replica has accepted since its start: the ${statistic}.`;
+  return { unit: 'count', description, wholeRun: true };
+}
+
 export function gauges(world: NewsWorld, judged: Judged): Readonly<Record<string, number>> {
   const { nowUs } = world;
   const second = Math.floor(nowUs / 1_000_000);
-  let answered = 0;
-  let failed = 0;
-  for (const bucket of judged.recent) {
-    if (bucket.second <= second - WINDOW_SECONDS) continue;
-    answered += bucket.answered;
-    failed += bucket.failed;
-  }
+  const recent = judged.recent.filter((bucket) => bucket.second > second - WINDOW_SECONDS);
+  const answered = sum(recent, (bucket) => bucket.answered);
+  const failed = sum(recent, (bucket) => bucket.failed);
+  const replicas = statesUp(world, 'node');
   const span = Math.min(WINDOW_SECONDS, Math.max(1, nowUs / 1_000_000));
   return {
     'operations per second': answered / span,
     availability: answered + failed === 0 ? 1 : answered / (answered + failed),
     'unserved areas': keysOf(judged.tables.areas).filter((area) => !servedBy(judged, area).live).length,
-    'database queue': databaseQueue(world, judged),
-    ...replicas(world),
+    'database queue': sum(statesUp(world, 'database'), ({ queue, executed }) => queue.length + executed.length),
+    'node queue': replicas.reduce((longest, { queue }) => Math.max(longest, queue.length), 0),
+    'live replicas': replicas.length,
   };
 }
 
-function databaseQueue(world: NewsWorld, judged: Judged): number {
-  let waiting = 0;
-  for (const address of judged.databases) {
-    const { state, status } = world.process(address);
-    if (status === 'up' && state.role === 'database') waiting += state.queue.length + state.executed.length;
-  }
-  return waiting;
-}
-
-function replicas(world: NewsWorld): { readonly 'node queue': number; readonly 'live replicas': number } {
-  let longest = 0;
-  let live = 0;
-  for (const { state, status } of processes(world, 'node')) {
-    if (status !== 'up' || state.role !== 'node') continue;
-    live++;
-    longest = Math.max(longest, state.queue.length);
-  }
-  return { 'node queue': longest, 'live replicas': live };
+/** The states of the processes of that role that are running. */
+function statesUp<Role extends State['role']>(world: NewsWorld, role: Role) {
+  return liveIn(world, role, 0, world.size).flatMap(([address, state]) =>
+    world.process(address).status === 'up' ? [state] : [],
+  );
 }
 
 export function summary(run: RunSummary<NewsTypes, Judged>): Readonly<Record<string, number>> {
   const { world, judged, measuredFromUs } = run;
   const before = run.before.judged;
-  const counted = (what: keyof Totals) => judged.totals[what] - before.totals[what];
+  const counted = (what: keyof Judged['totals']) => judged.totals[what] - before.totals[what];
   const answered = counted('answered');
   const failed = counted('failed');
   const durationsUs = judged.failovers.durationsUs.slice(before.failovers.durationsUs.length);
@@ -133,20 +110,18 @@ export function summary(run: RunSummary<NewsTypes, Judged>): Readonly<Record<str
     ...linearizability(world, judged),
   };
   if (durationsUs.length > 0) {
-    numbers['mean fail-over time'] = durationsUs.reduce((sum, us) => sum + us, 0) / durationsUs.length;
+    numbers['mean fail-over time'] = mean(durationsUs);
     numbers['longest fail-over time'] = durationsUs.reduce((longest, us) => Math.max(longest, us), 0);
   }
   return numbers;
 }
 
 function requests(world: NewsWorld): Record<string, number> {
-  const counts = processes(world, 'node').flatMap(({ state, status }) =>
-    status === 'up' && state.role === 'node' ? [state.requests] : [],
-  );
+  const counts = statesUp(world, 'node').map(({ requests }) => requests);
   if (counts.length === 0) return {};
   return {
     'fewest requests per replica': Math.min(...counts),
-    'mean requests per replica': counts.reduce((sum, count) => sum + count, 0) / counts.length,
+    'mean requests per replica': mean(counts),
     'most requests per replica': Math.max(...counts),
   };
 }

@@ -1,14 +1,12 @@
 /** What the system promises, and which flaw breaks it. */
-import type { Address, Property, Violation, World } from '../../sim/protocol.ts';
-import { violation } from '../common/world.ts';
+import type { Address, Property, Violation } from '../../sim/protocol.ts';
+import { processes, violation } from '../common/world.ts';
 import type { Anomaly, Judged } from './judged.ts';
-import { processes } from './membership.ts';
 import { groups, has, keysOf, SEPARATOR, scan, type Table, type Tables } from './tables.ts';
 import { failoverBoundUs, lateMessage, servedBy } from './truth.ts';
-import type { NewsTypes, State } from './types.ts';
+import type { NewsTypes, NewsWorld, State } from './types.ts';
 
 type NewsProperty = Property<NewsTypes, Judged>;
-type NewsWorld = World<NewsTypes>;
 
 export const PROPERTIES: Readonly<Record<string, NewsProperty>> = {
   'no acknowledged publish is lost': never(
@@ -29,10 +27,7 @@ export const PROPERTIES: Readonly<Record<string, NewsProperty>> = {
   'nothing outlives its area': {
     description: 'There are no news, subscriptions, read marks or assignments of areas that do not exist.',
     source: 'Invariants; flaw 5, the orphaned news',
-    check: (_world, { tables }) => {
-      const message = orphan(tables);
-      return message === null ? null : violation(message);
-    },
+    check: (_world, { tables }) => orphan(tables),
     touchedBy: touchesJudge,
   },
   'clients read their writes': never(
@@ -44,7 +39,10 @@ export const PROPERTIES: Readonly<Record<string, NewsProperty>> = {
     description:
       'For the operations on each area there is an order that respects real time and explains every outcome.',
     source: 'Invariants; Herlihy and Wing, TOPLAS 1990',
-    check: (_world, judged) => notLinearizable(judged),
+    check(_world, { areas }) {
+      const record = scan(areas).find(({ found }) => found === 'violated');
+      return record === undefined ? null : violation(record.message);
+    },
     aboutAnswers: true,
     touchedBy: touchesJudge,
   },
@@ -121,19 +119,15 @@ function touchesJudge(): boolean {
 
 // --- Nothing outlives its area ---
 
-function orphan(tables: Tables): string | null {
+function orphan(tables: Tables): Violation | null {
   const missing = (area: string) => !has(tables.areas, area);
-  const byArea: readonly (readonly [string, Table<unknown>])[] = [
-    ['news', tables.news],
-    ['subscriptions', tables.subscriptions],
-    ['read marks', tables.marks],
-  ];
-  for (const [what, table] of byArea) {
+  const byArea = { news: tables.news, subscriptions: tables.subscriptions, 'read marks': tables.marks };
+  for (const [what, table] of Object.entries<Table<unknown>>(byArea)) {
     const area = groups(table, SEPARATOR).find(missing);
-    if (area !== undefined) return `there are ${what} of ${area}, which does not exist`;
+    if (area !== undefined) return violation(`there are ${what} of ${area}, which does not exist`);
   }
   const assigned = keysOf(tables.assignments).find(missing);
-  return assigned === undefined ? null : `${assigned}, which does not exist, is assigned to a commission`;
+  return assigned === undefined ? null : violation(`${assigned}, which does not exist, is assigned to a commission`);
 }
 
 // --- Assignments ---
@@ -194,11 +188,6 @@ function onePrimary(world: NewsWorld, judged: Judged): Violation | null {
     `${alone.map((address) => world.process(address).name).join(' and ')} both acknowledge transactions alone`,
     alone,
   );
-}
-
-function notLinearizable(judged: Judged): Violation | null {
-  const record = scan(judged.areas).find(({ found }) => found === 'violated');
-  return record === undefined ? null : violation(record.message);
 }
 
 function changesView(before: State, after: State): boolean {

@@ -84,9 +84,7 @@ export function newsOf(tables: Tables, area: string): NewsRow[] {
 }
 
 export function subscriptionsOf(tables: Tables, user: string): string[] {
-  return scan(tables.areas)
-    .map(({ name }) => name)
-    .filter((area) => get(tables.subscriptions, memberKey(area, user)) !== undefined);
+  return keysOf(tables.areas).filter((area) => has(tables.subscriptions, memberKey(area, user)));
 }
 
 /** The id up to which the user has read the news of the area; 0 for none. */

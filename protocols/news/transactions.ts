@@ -12,6 +12,7 @@ import type { Answer, Refusal, RequestKey, RequestsRow, Session, Statement, Tran
 import {
   get,
   has,
+  keysOf,
   leastLoaded,
   memberKey,
   newsKey,
@@ -130,7 +131,7 @@ function perform(tables: Tables, statement: Statement, atUs: number, config: New
       return done({ ...tables, sessions: remove(tables.sessions, statement.session.user) });
 
     case 'listAreas':
-      return { tables, answer: { kind: 'areas', areas: scan(tables.areas).map(({ name }) => name) } };
+      return { tables, answer: { kind: 'areas', areas: keysOf(tables.areas) } };
     case 'listSubscriptions':
       return { tables, answer: { kind: 'areas', areas: subscriptionsOf(tables, statement.session.user) } };
     case 'addArea':
@@ -269,7 +270,7 @@ function marked(tables: Tables, area: string, user: string, upTo: number): Table
 function overview(tables: Tables): Executed {
   const overview = {
     commissions: scan(tables.commissions),
-    areas: scan(tables.areas).map(({ name }) => name),
+    areas: keysOf(tables.areas),
     assignments: scan(tables.assignments),
   };
   return { tables, answer: { kind: 'overview', overview } };

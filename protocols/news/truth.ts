@@ -3,7 +3,7 @@
  * judge reads the log of the primary database. It also compares the tables before and after, to
  * notice changes that are not in the log.
  */
-import type { Address, OperationId, World } from '../../sim/protocol.ts';
+import type { Address, OperationId } from '../../sim/protocol.ts';
 import type { NewsConfig } from './config.ts';
 import {
   areaKey,
@@ -21,9 +21,7 @@ import { UNKNOWN } from './replication.ts';
 import type { NewsRow, Statement } from './statements.ts';
 import { get, has, keysOf, newsKey, put, removedRows, type Tables } from './tables.ts';
 import { execute } from './transactions.ts';
-import type { DatabaseState, NewsTypes } from './types.ts';
-
-type NewsWorld = World<NewsTypes>;
+import type { DatabaseState, NewsWorld } from './types.ts';
 
 // --- Committed data ---
 
@@ -207,35 +205,19 @@ function checkAssignments(judged: Judged, before: Tables, entries: readonly LogE
 /** A process has started or stopped. */
 export function withProcess(judged: Judged, address: Address, isUp: boolean, world: NewsWorld): Judged {
   const { boot, incarnation } = world.process(address);
+  if (boot.role === 'client') return judged;
   const change = isUp ? 1 : -1;
-  let parts: Partial<Judged>;
-  switch (boot.role) {
-    case 'client':
-      return judged;
-    case 'agent':
-      parts = { agentsUp: judged.agentsUp + change };
-      break;
-    case 'arbiter':
-      parts = { arbiterUp: isUp };
-      break;
-    case 'database': {
-      const isNew = isUp && incarnation === 1;
-      const databases = isNew ? [...judged.databases, address] : judged.databases;
-      parts = { databases, databasesUp: judged.databasesUp + change };
-      break;
-    }
-    default: {
-      const { commission } = boot;
-      const service = judged.services[commission] ?? { gateway: null, gatewayUp: false, replicasUp: 0 };
-      const { replicasUp } = service;
-      const now =
-        boot.role === 'gateway'
-          ? { gateway: address, gatewayUp: isUp, replicasUp }
-          : { ...service, replicasUp: replicasUp + change };
-      parts = { services: { ...judged.services, [commission]: now } };
-    }
+  const changed = (parts: Partial<Judged>) => updateFailovers({ ...judged, ...parts }, world, true);
+  if (boot.role === 'agent') return changed({ agentsUp: judged.agentsUp + change });
+  if (boot.role === 'arbiter') return changed({ arbiterUp: isUp });
+  if (boot.role === 'database') {
+    const databases = isUp && incarnation === 1 ? [...judged.databases, address] : judged.databases;
+    return changed({ databases, databasesUp: judged.databasesUp + change });
   }
-  return updateFailovers({ ...judged, ...parts }, world, true);
+  const service = judged.services[boot.commission] ?? { gateway: null, gatewayUp: false, replicasUp: 0 };
+  const now =
+    boot.role === 'gateway' ? { gateway: address, gatewayUp: isUp } : { replicasUp: service.replicasUp + change };
+  return changed({ services: { ...judged.services, [boot.commission]: { ...service, ...now } } });
 }
 
 function isLive(judged: Judged, commission: string): boolean {

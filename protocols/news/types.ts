@@ -2,7 +2,7 @@
  * The types of each role: what it gets at its start (boot), its state, what survives a crash
  * (durable), its timers, and the tags of its requests.
  */
-import type { Address, Context, OfKind, OperationId, ProtocolTypes, RequestId } from '../../sim/protocol.ts';
+import type { Address, Context, OfKind, OperationId, ProtocolTypes, RequestId, World } from '../../sim/protocol.ts';
 import type { NewsConfig } from './config.ts';
 import type { Log, Position } from './log.ts';
 import type { Configuration, Message, UserRequest } from './messages.ts';
@@ -29,6 +29,8 @@ export interface NewsTypes extends Common {
   Timer: Role['Timer'];
   Tag: Role['Tag'];
 }
+
+export type NewsWorld = World<NewsTypes>;
 
 export type Note =
   /** An operation has ended at its client. The judge needs the outcome at this moment. */

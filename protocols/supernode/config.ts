@@ -4,7 +4,7 @@ import { readTraits } from '../common/traits.ts';
 import { catalogueSize, deploy } from './deployment.ts';
 import type { NodePlacement } from './placement.ts';
 import { FILE_NAME, FILE_NAME_EXPECTED, type Resource, resourceNamed } from './resources.ts';
-import { type SupernodeTraits, VARIANTS } from './variants.ts';
+import { VARIANTS } from './variants.ts';
 
 export const supernodeSettings = settings({
   supernodes: z
@@ -78,7 +78,7 @@ export type SupernodeConfig = Readonly<ReturnType<typeof configure>>;
 
 /** @throws SetupError for settings that contradict each other. */
 export function configure(chosen: SupernodeSettings, overridden: Traits, setup: ConfigureSetup) {
-  const traits = readTraits<SupernodeTraits>(VARIANTS.described.traits, overridden);
+  const traits = readTraits(VARIANTS.described.traits, overridden);
   checkTimes(chosen);
   const { supernodes, nodes } = deploy(chosen, setup);
   const draws = chosen.catalogue !== undefined || nodes.some(({ files }) => typeof files === 'number');

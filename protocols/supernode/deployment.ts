@@ -4,9 +4,9 @@
  */
 import { z } from 'zod';
 import { type Address, type ConfigureSetup, type Participant, SetupError, settings } from '../../sim/protocol.ts';
-import { hostOf, indexNamed, ofRole, zAddress, zFiles } from '../common/participants.ts';
+import { checkHosts, hostOf, indexNamed, ofRole, zAddress, zFiles } from '../common/participants.ts';
 import { GUEST, type NodePlacement, type Placement } from './placement.ts';
-import { FILE_NAME, FILE_NAME_EXPECTED } from './resources.ts';
+import { fileNames } from './resources.ts';
 
 /** The keys of a participant, by role. */
 export const PARTICIPANTS = {
@@ -66,17 +66,24 @@ export function deploy(
   }
   const supernodes = named.supernode.length
     ? named.supernode
-    : generate('supernode', chosen.supernodes ?? supernodesFor(count), 1, chosen.supernodesPerHost);
+    : generate(
+        'supernode',
+        chosen.supernodes ?? Math.max(2, Math.ceil(count / NODES_PER_SUPERNODE)),
+        1,
+        chosen.supernodesPerHost,
+      );
   const nextHost = 1 + new Set(supernodes.map(({ host }) => host)).size;
   const nodes = named.node.length ? named.node : generate('node', count, nextHost, chosen.nodesPerHost);
   checkNames([...supernodes, ...nodes]);
   const placements = placed([...supernodes, ...nodes]);
   const names = supernodes.map(({ name }) => name);
+  const homeOf = (participant: Participant | null, turn: number) =>
+    participant?.settings.supernode === undefined ? turn % names.length : indexNamed(participant, 'supernode', names);
   return {
     supernodes: placements.slice(0, names.length),
     nodes: nodes.map(({ participant }, i) => ({
       ...placements[names.length + i],
-      supernodes: listFrom(supernodeOf(participant, names) ?? i % names.length, names.length),
+      supernodes: listFrom(homeOf(participant, i), names.length),
       files: participant === null ? chosen.filesPerNode : filesOf(participant, catalogueSize(chosen)),
     })),
   };
@@ -85,10 +92,6 @@ export function deploy(
 /** How many files are generated, if any. */
 export function catalogueSize({ catalogue = CATALOGUE }: Pick<Generated, 'catalogue'>): number {
   return catalogue;
-}
-
-function supernodesFor(nodes: number): number {
-  return Math.max(2, Math.ceil(nodes / NODES_PER_SUPERNODE));
 }
 
 function sitesOf(participants: readonly Participant[], role: Role): readonly Site[] {
@@ -119,25 +122,16 @@ function checkNames(sites: readonly Site[]): void {
 
 /** Gives each process its address: that of the scenario, or the next free port of its host. */
 function placed(sites: readonly Site[]): readonly Placement[] {
-  const owners = new Map<string, string>();
-  for (const { name, address, participant } of sites) {
-    if (address === null) continue;
-    const owner = owners.get(address);
-    if (owner !== undefined) throw new SetupError(`${address} is the address of ${owner}`, participant, 'address');
-    owners.set(address, name);
-  }
+  checkHosts(sites.flatMap(({ participant }) => participant ?? []));
+  const taken = new Set(sites.map(({ address }) => address));
   return sites.map(({ role, name, host, address, participant }) => {
     let port = FIRST_PORT[role];
-    while (address === null && owners.has(`${host}:${port}`)) port += 1;
+    while (address === null && taken.has(`${host}:${port}`)) port += 1;
     const endpoint = address ?? `${host}:${port}`;
     if (GUEST.test(endpoint)) throw new SetupError(`${host} is for nodes that join later`, participant);
-    owners.set(endpoint, name);
+    taken.add(endpoint);
     return { name, host, endpoint };
   });
-}
-
-function supernodeOf(participant: Participant | null, supernodes: readonly string[]): Address | null {
-  return participant?.settings.supernode === undefined ? null : indexNamed(participant, 'supernode', supernodes);
 }
 
 /** All supernodes, the node's own one first. If it dies, its nodes spread over the others. */
@@ -152,7 +146,5 @@ function filesOf(participant: Participant, most: number): NodePlacement['files']
     if (files > most) throw refused(`expected at most ${most} files, the size of the catalogue`);
     return files;
   }
-  const wrong = files.find((name) => !FILE_NAME.test(name));
-  if (wrong !== undefined) throw refused(`"${wrong}" is no file name; ${FILE_NAME_EXPECTED}`);
-  return [...new Set(files)];
+  return fileNames(files, refused);
 }

@@ -11,10 +11,12 @@
  */
 import type { Address, Judge } from '../../sim/protocol.ts';
 import { itemsOf } from '../common/holder-index.ts';
-import { countAnswer } from '../common/incidents.ts';
+import { registriesOf } from '../common/registrations.ts';
+import { searchAnswered, searchBegan } from '../common/searches.ts';
 import { count } from '../common/tally.ts';
 import { follow, remember, type Timeline } from '../common/timeline.ts';
-import { forEachDifference, get, has, remove, set, type Trie } from '../common/trie.ts';
+import { forEachDifference, get, remove, set, type Trie } from '../common/trie.ts';
+import { addressesOf } from '../common/world.ts';
 import { EMPTY_JUDGED, type Home, type Judged, SEARCHES } from './judged.ts';
 import { homeOf, ownEntries } from './node-registration.ts';
 import { locationOf } from './placement.ts';
@@ -30,11 +32,7 @@ const DATAGRAMS_KEPT = 48;
 export const judge: Judge<SupernodeTypes, Judged> = {
   verdicts: VERDICTS,
 
-  init(world) {
-    let judged = EMPTY_JUDGED;
-    for (let address = 0; address < world.size; address++) judged = started(judged, address, world);
-    return judged;
-  },
+  init: (world) => addressesOf(world).reduce((judged, address) => started(judged, address, world), EMPTY_JUDGED),
 
   watches(before, after) {
     if (before.role === 'supernode') return before.registrations !== (after as SupernodeState).registrations;
@@ -52,10 +50,8 @@ export const judge: Judge<SupernodeTypes, Judged> = {
         return changed(judged, seen.address, seen.before, seen.after, world);
       case 'noted':
         return noted(judged, seen.address, seen.note, world);
-      case 'began': {
-        const { id, operation, startUs } = seen.record;
-        return SEARCHES.includes(operation.kind) ? { ...judged, began: set(judged.began, id, startUs) } : judged;
-      }
+      case 'began':
+        return SEARCHES.includes(seen.record.operation.kind) ? searchBegan(judged, seen.record) : judged;
     }
   },
 
@@ -87,19 +83,15 @@ function homeAfterStart(judged: Judged, node: Address, state: NodeState, world: 
 
 function stopped(judged: Judged, address: Address, world: SupernodeWorld): Judged {
   const { state } = world.process(address);
-  return state.role === 'node'
-    ? nodeStopped(judged, address, state, world)
-    : { ...judged, ghosts: judged.ghosts.filter((ghost) => ghost.supernode !== address) };
-}
-
-function nodeStopped(judged: Judged, node: Address, state: NodeState, world: SupernodeWorld): Judged {
-  const registries = liveSupernodes(world).filter(([, supernode]) => has(supernode.registrations, node));
-  const dead = {
-    ...judged,
-    deadSinceUs: set(judged.deadSinceUs, node, world.nowUs),
-    ghosts: [...judged.ghosts, ...registries.map(([supernode]) => ({ node, supernode, sinceUs: world.nowUs }))],
-  };
-  return followNode(dead, node, state, world);
+  if (state.role === 'supernode')
+    return { ...judged, ghosts: judged.ghosts.filter((ghost) => ghost.supernode !== address) };
+  const ghosts = registriesOf(address, liveSupernodes(world)).map(([supernode]) => ({
+    node: address,
+    supernode,
+    sinceUs: world.nowUs,
+  }));
+  const deadSinceUs = set(judged.deadSinceUs, address, world.nowUs);
+  return followNode({ ...judged, deadSinceUs, ghosts: [...judged.ghosts, ...ghosts] }, address, state, world);
 }
 
 function changed(judged: Judged, address: Address, before: State, after: State, world: SupernodeWorld): Judged {
@@ -160,10 +152,8 @@ function followNode(
   return timeline === judged.timeline ? judged : { ...judged, timeline };
 }
 
-function rememberAll(timeline: Timeline, state: NodeState): Timeline {
-  let now = timeline;
-  for (const { id, name } of state.resources) now = remember(now, locationOf(state.endpoint, name), id);
-  return now;
+function rememberAll(timeline: Timeline, { resources, endpoint }: NodeState): Timeline {
+  return resources.reduce((now, { id, name }) => remember(now, locationOf(endpoint, name), id), timeline);
 }
 
 // --- What was noted ---
@@ -172,23 +162,15 @@ function noted(judged: Judged, from: Address, note: SupernodeNote, world: Supern
   switch (note.kind) {
     case 'answered': {
       const { operation, findings, via } = note;
-      const startUs = get(judged.began, operation) ?? world.nowUs;
       const isByGroup = via === 'group' && findings.some((finding) => finding.location !== null);
-      const answered = {
-        ...judged,
-        began: remove(judged.began, operation),
-        foundByGroup: judged.foundByGroup + (isByGroup ? 1 : 0),
-      };
-      return findings.reduce(
-        (now, finding) => countAnswer(now, verdictOnFinding(judged, finding, startUs, world)),
-        answered,
-      );
+      const counted = isByGroup ? { ...judged, foundByGroup: judged.foundByGroup + 1 } : judged;
+      const rate = (startUs: number) => findings.map((finding) => verdictOnFinding(judged, finding, startUs, world));
+      return searchAnswered(counted, operation, world.nowUs, rate);
     }
-    case 'multicast':
-      return {
-        ...judged,
-        datagrams: [...judged.datagrams.slice(1 - DATAGRAMS_KEPT), { atUs: world.nowUs, from, text: note.text }],
-      };
+    case 'multicast': {
+      const datagram = { atUs: world.nowUs, from, text: note.text };
+      return { ...judged, datagrams: [...judged.datagrams.slice(1 - DATAGRAMS_KEPT), datagram] };
+    }
     case 'missed':
       return { ...judged, lastMiss: { supernode: from, node: note.node, inARow: note.inARow } };
     case 'removed':
@@ -201,10 +183,7 @@ function noted(judged: Judged, from: Address, note: SupernodeNote, world: Supern
 function removed(judged: Judged, supernode: Address, node: Address, world: SupernodeWorld): Judged {
   const { lastMiss } = judged;
   const struckOut =
-    lastMiss !== null &&
-    lastMiss.supernode === supernode &&
-    lastMiss.node === node &&
-    lastMiss.inARow >= world.config.strikes;
+    lastMiss?.supernode === supernode && lastMiss.node === node && lastMiss.inARow >= world.config.strikes;
   return {
     ...judged,
     falseRemovals: judged.falseRemovals + (world.alive(node) ? 1 : 0),

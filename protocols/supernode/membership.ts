@@ -7,15 +7,15 @@ import {
   type Random,
   SetupError,
   settings,
-  type World,
 } from '../../sim/protocol.ts';
 import { drawDistinct } from '../common/draw.ts';
+import { checkFree, checkGroup, freeNames } from '../common/newcomers.ts';
 import { zFiles } from '../common/participants.ts';
 import type { SupernodeConfig } from './config.ts';
 import { listFrom, PARTICIPANTS } from './deployment.ts';
-import { guestHost, NODE_PORT, type NodePlacement, type Placement } from './placement.ts';
-import { FILE_NAME, FILE_NAME_EXPECTED, type File, resourceNamed } from './resources.ts';
-import { liveNodes } from './truth.ts';
+import { guestHost, NODE_PORT, type NodePlacement } from './placement.ts';
+import { contentNamed, fileNames } from './resources.ts';
+import { liveNodes, type SupernodeWorld } from './truth.ts';
 import type { SupernodeTypes } from './types.ts';
 
 type Spec = ProcessSpec<SupernodeTypes>;
@@ -38,14 +38,10 @@ export const membership: Membership<SupernodeTypes> = {
   /** The supernodes start first, before any node registers. */
   populate(config, { random }) {
     return [
-      ...config.supernodes.map(supernodeSpec),
-      ...config.nodes.map((placement) => {
-        const { files } = placement;
-        return nodeSpec(
-          placement,
-          typeof files === 'number' ? drawFiles(config, files, random) : files.map(resourceNamed),
-        );
-      }),
+      ...config.supernodes.map(
+        ({ name, host }): Spec => ({ role: 'supernode', name, host, boot: { role: 'supernode', name } }),
+      ),
+      ...config.nodes.map((placement) => nodeSpec(placement, config, random)),
     ];
   },
 
@@ -55,16 +51,13 @@ export const membership: Membership<SupernodeTypes> = {
   isOutside: ({ state }) => state.role === 'node' && !state.registered,
 
   join(world, args, random) {
-    const { name = null, supernode, files } = joinArguments.parse(args);
-    if (name !== null && world.named(name) !== undefined) throw new SetupError(`join: there is a "${name}" already`);
-    const home = supernode === undefined ? null : addressOf(world, supernode);
-    return guestSpec(world, world.size, { name, home, files }, random);
+    const guest = joinArguments.parse(args);
+    checkFree(guest.name, world);
+    return guestSpec(world, world.size, guest, random);
   },
 
   scale(world, group, size, random) {
-    if (group !== 'nodes' && group !== 'node') {
-      throw new SetupError(`there is no group "${group}" to scale; there is: nodes`);
-    }
+    checkGroup(group, 'nodes', 'node');
     const live = liveNodes(world).map(([node]) => node);
     const missing = Math.max(0, size - live.length);
     return {
@@ -74,60 +67,39 @@ export const membership: Membership<SupernodeTypes> = {
   },
 };
 
-function supernodeSpec({ name, host }: Placement): Spec {
-  return { role: 'supernode', name, host, boot: { role: 'supernode', name } };
-}
-
-function nodeSpec({ name, host, endpoint, supernodes }: Omit<NodePlacement, 'files'>, files: readonly File[]): Spec {
+function nodeSpec(
+  { name, host, endpoint, supernodes, files }: NodePlacement,
+  { generated }: SupernodeConfig,
+  random: Random,
+): Spec {
+  if (typeof files === 'number' && files > generated.length) {
+    throw new SetupError(`files: ${files}, expected at most ${generated.length}, the size of the catalogue`);
+  }
+  const names =
+    typeof files === 'number' ? drawDistinct(generated, files, random).map(({ name }) => name) : fileNames(files);
   // The node hashes its files itself.
-  const disk = files.map(({ name, content }) => ({ name, content }));
+  const disk = names.map((name) => ({ name, content: contentNamed(name) }));
   return { role: 'node', name, host, boot: { role: 'node', name, endpoint, files: disk, supernodes } };
-}
-
-/** What a scenario says about a node that joins later. */
-interface Guest {
-  readonly name?: string | null;
-  /** Its supernode. */
-  readonly home?: Address | null;
-  readonly files?: readonly string[] | number | undefined;
 }
 
 /** A node that joins later, on its own host. */
 function guestSpec(
-  world: World<SupernodeTypes>,
+  world: SupernodeWorld,
   address: Address,
-  { name, home, files = world.config.filesPerNode }: Guest,
+  guest: z.output<typeof joinArguments>,
   random: Random,
 ): Spec {
   const { config } = world;
+  // A participant may have the usual name of a node that joins later.
+  const [usualName] = freeNames(world, (taken) => `node-${address}${'-new'.repeat(taken)}`, 0);
+  const { name = usualName, supernode, files = config.filesPerNode } = guest;
   const count = config.supernodes.length;
-  const supernodes = listFrom(home ?? address % count, count);
+  const home = supernode === undefined ? address % count : config.supernodes.findIndex((one) => one.name === supernode);
+  if (home < 0) throw new SetupError(`there is no supernode "${supernode}"`);
   const host = guestHost(address);
-  const ownName = name ?? freeName(`node-${address}`, world);
-  const placement = { name: ownName, host, endpoint: `${host}:${NODE_PORT}`, supernodes };
-  return nodeSpec(placement, typeof files === 'number' ? drawFiles(config, files, random) : filesNamed(files));
-}
-
-function filesNamed(names: readonly string[]): readonly File[] {
-  const wrong = names.find((name) => !FILE_NAME.test(name));
-  if (wrong !== undefined) throw new SetupError(`"${wrong}" is no file name; ${FILE_NAME_EXPECTED}`);
-  return [...new Set(names)].map(resourceNamed);
-}
-
-/** A participant may have the usual name of a node that joins later. */
-function freeName(name: string, world: World<SupernodeTypes>): string {
-  return world.named(name) === undefined ? name : freeName(`${name}-new`, world);
-}
-
-function drawFiles({ generated }: SupernodeConfig, count: number, random: Random): readonly File[] {
-  if (count > generated.length) {
-    throw new SetupError(`files: ${count}, expected at most ${generated.length}, the size of the catalogue`);
-  }
-  return drawDistinct(generated, count, random);
-}
-
-function addressOf(world: World<SupernodeTypes>, name: string): Address {
-  const address = world.config.supernodes.findIndex((placement) => placement.name === name);
-  if (address < 0) throw new SetupError(`there is no supernode "${name}"`);
-  return address;
+  return nodeSpec(
+    { name, host, endpoint: `${host}:${NODE_PORT}`, supernodes: listFrom(home, count), files },
+    config,
+    random,
+  );
 }

@@ -4,7 +4,7 @@
  * missing handler.
  */
 import { type Address, counted, type MessageTable } from '../../sim/protocol.ts';
-import { type Entry, shortenIds, shortId, shortIds } from './resources.ts';
+import { type Entry, ID, shortenIds, shortId } from './resources.ts';
 
 export type Message = Datagram | Request | Reply;
 
@@ -56,7 +56,7 @@ export interface Answer {
 
 const UDP_HEAD = 28;
 const HTTP_HEAD = 200;
-const ID = 64 + 1;
+const ID_BYTES = 64 + 1;
 /** An id and a location. */
 const ENTRY = 64 + 40;
 
@@ -72,8 +72,8 @@ export const MESSAGES: MessageTable<Message> = {
 
   search: {
     purpose: 'search',
-    bytes: ({ ids }) => HTTP_HEAD + ids.length * ID,
-    text: ({ ids }) => `GET /supernode/search ${shortIds(ids)}`,
+    bytes: ({ ids }) => HTTP_HEAD + ids.length * ID_BYTES,
+    text: ({ ids }) => `GET /supernode/search ${ids.map(shortId).join(',')}`,
   },
   searched: {
     purpose: 'search',
@@ -117,13 +117,8 @@ export type Wire =
 
 /** The text of a datagram. No field may contain `;` or a control character. */
 export function encode(wire: Wire): string {
-  switch (wire.code) {
-    case 20:
-    case 22:
-      return `${wire.name};${wire.code};${wire.id}`;
-    case 21:
-      return wire.id === null ? `${wire.name};21;${wire.location}` : `${wire.name};21;${wire.location};${wire.id}`;
-  }
+  if (wire.code !== 21) return `${wire.name};${wire.code};${wire.id}`;
+  return wire.id === null ? `${wire.name};21;${wire.location}` : `${wire.name};21;${wire.location};${wire.id}`;
 }
 
 /** Decodes a datagram; null if it is malformed. @param echoesId whether a 21 has an id. */
@@ -134,16 +129,11 @@ export function decode(text: string, echoesId: boolean): Wire | null {
   if (code === '21') {
     if (fields.length !== (echoesId ? 4 : 3)) return null;
     if (!echoesId) return { code: 21, name, location: third, id: null };
-    return isId(fourth) ? { code: 21, name, location: third, id: fourth } : null;
+    return ID.test(fourth) ? { code: 21, name, location: third, id: fourth } : null;
   }
-  if (fields.length !== 3 || !isId(third)) return null;
+  if (fields.length !== 3 || !ID.test(third)) return null;
   if (code === '20') return { code: 20, name, id: third };
   return code === '22' ? { code: 22, name, id: third } : null;
-}
-
-/** A SHA-256 as 64 lower-case hexadecimal digits. */
-function isId(text: string): boolean {
-  return /^[0-9a-f]{64}$/.test(text);
 }
 
 /** At least one character, and no control character. */

@@ -1,9 +1,11 @@
 /** What is measured in a run, with definitions. */
 import type { MetricDefinition, RunSummary, World } from '../../sim/protocol.ts';
-import { itemsOf } from '../common/holder-index.ts';
+import { ratio, sent, sum } from '../common/numbers.ts';
 import { meanUs, since } from '../common/tally.ts';
-import { addressesIn } from '../common/trie.ts';
+import { entriesOf } from '../common/trie.ts';
+import { processes } from '../common/world.ts';
 import { type Judged, SEARCHES } from './judged.ts';
+import type { SupernodeState } from './state.ts';
 import { liveSupernodes, servesNow } from './truth.ts';
 import type { SupernodeTypes } from './types.ts';
 
@@ -50,25 +52,13 @@ export const METRICS: Readonly<Record<string, MetricDefinition>> = {
 };
 
 export function gauges(world: World<SupernodeTypes>): Readonly<Record<string, number>> {
-  let registered = 0;
-  let indexed = 0;
-  let stale = 0;
-  let searches = 0;
-  for (const [, supernode] of liveSupernodes(world)) {
-    searches += supernode.searches.length;
-    for (const node of addressesIn(supernode.index.byHolder)) {
-      registered += 1;
-      for (const entry of itemsOf(supernode.index, node) ?? []) {
-        indexed += 1;
-        if (!servesNow(entry.location, entry.key, world)) stale += 1;
-      }
-    }
-  }
+  const supernodes = liveSupernodes(world).map(([, state]) => state);
+  const lists = supernodes.flatMap(({ index }) => entriesOf(index.byHolder).map(([, entries]) => entries));
   return {
-    'registered nodes': registered,
-    'indexed locations': indexed,
-    'stale locations': stale,
-    'searches in flight': searches,
+    'registered nodes': lists.length,
+    'indexed locations': sum(lists, (entries) => entries.length),
+    'stale locations': lists.flat().filter(({ location, key }) => !servesNow(location, key, world)).length,
+    'searches in flight': sum(supernodes, ({ searches }) => searches.length),
   };
 }
 
@@ -76,12 +66,8 @@ export function summary(run: RunSummary<SupernodeTypes, Judged>): Readonly<Recor
   const { judged, world } = run;
   const before = run.before.judged;
   const detection = since(before.detection, judged.detection);
-  let malformed = 0;
-  for (let address = 0; address < world.config.supernodes.length; address++) {
-    const { state } = world.process(address);
-    if (state.role === 'supernode') malformed += state.malformed;
-  }
-  const searches = SEARCHES.reduce((sum, kind) => sum + run.countEnded(kind), 0);
+  const malformed = sum(processes(world, 'supernode'), ({ state }) => (state as SupernodeState).malformed);
+  const searches = sum(SEARCHES, (kind) => run.countEnded(kind));
   return {
     'nodes removed': detection.count,
     'detection time mean': meanUs(detection),
@@ -90,6 +76,6 @@ export function summary(run: RunSummary<SupernodeTypes, Judged>): Readonly<Recor
     'wrong locations': judged.wrong.count - before.wrong.count,
     'found through the group': judged.foundByGroup - before.foundByGroup,
     'malformed datagrams': malformed,
-    'datagrams per search': searches === 0 ? 0 : (run.sentByKind.wire ?? 0) / searches,
+    'datagrams per search': ratio(sent(['wire'], run.sentByKind), searches),
   };
 }

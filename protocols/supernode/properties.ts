@@ -1,19 +1,16 @@
 /** What the system promises, always or after some time, and which flaw breaks it. */
 import { type Address, formatDuration, type Property, type Violation } from '../../sim/protocol.ts';
-import { type HolderIndex, itemsOf } from '../common/holder-index.ts';
+import { itemsOf } from '../common/holder-index.ts';
 import { checkIndexes } from '../common/registrations.ts';
 import { addressesIn, entriesOf, has } from '../common/trie.ts';
-import { firstOf, nameOf, namesOf, violation } from '../common/world.ts';
+import { anyOf, firstOf, nameOf, violation } from '../common/world.ts';
 import { detectionBoundUs } from './config.ts';
 import { whyInaccurate } from './explain.ts';
 import type { Judged } from './judged.ts';
 import { homeOf, ownEntries } from './node-registration.ts';
-import type { Entry } from './resources.ts';
 import type { State } from './state.ts';
 import { liveNodes, liveSupernodes, type SupernodeWorld } from './truth.ts';
 import type { SupernodeTypes } from './types.ts';
-
-type SupernodeProperty = Property<SupernodeTypes, Judged>;
 
 export const PROPERTIES = {
   'indexes accurate': {
@@ -62,10 +59,7 @@ export const PROPERTIES = {
   'removed only after strikes': {
     description: 'A node is removed as dead only when it has missed `strikes` checks in a row.',
     source: 'detection: a live node is removed only if two checks in a row were lost',
-    check: (world, { earlyRemovals }) =>
-      earlyRemovals.length === 0
-        ? null
-        : violation(`removed too early: ${namesOf(earlyRemovals, world)}`, earlyRemovals),
+    check: (world, { earlyRemovals }) => anyOf('removed too early', earlyRemovals, world),
     touchedBy: indexChanged,
   },
   'every live node registered': {
@@ -81,7 +75,7 @@ export const PROPERTIES = {
       foundByGroup > 0 ? null : violation('no search has found a resource through the group yet'),
     touchedBy: answered,
   },
-} satisfies Record<string, SupernodeProperty>;
+} satisfies Record<string, Property<SupernodeTypes, Judged>>;
 
 // --- When to check again ---
 
@@ -111,25 +105,13 @@ function checkAccuracy(world: SupernodeWorld): Violation | null {
 
 function checkLocations(world: SupernodeWorld): Violation | null {
   for (const [supernode, { name, index, registrations }] of liveSupernodes(world)) {
-    const left = unregisteredHolder(index, (holder) => has(registrations, holder));
-    if (left !== null)
-      return violation(`${name} has a location of ${nameOf(left, world)}, which is not registered`, [supernode, left]);
+    const wrong = (node: Address, text: string) => violation(`${name} ${text}`, [supernode, node]);
+    const holders = entriesOf(index.byKey).flatMap(([, held]) => held.map(({ holder }) => holder));
+    const left = [...addressesIn(index.byHolder), ...holders].find((holder) => !has(registrations, holder));
+    if (left !== undefined) return wrong(left, `has a location of ${nameOf(left, world)}, which is not registered`);
     const without = addressesIn(registrations).find((node) => itemsOf(index, node) === undefined);
-    if (without !== undefined) {
-      return violation(`${name} has registered ${nameOf(without, world)}, but has no resources of it in its index`, [
-        supernode,
-        without,
-      ]);
-    }
-  }
-  return null;
-}
-
-/** A node in the index that is not registered, or null. */
-function unregisteredHolder(index: HolderIndex<Entry>, isRegistered: (holder: Address) => boolean): Address | null {
-  for (const holder of addressesIn(index.byHolder)) if (!isRegistered(holder)) return holder;
-  for (const [, held] of entriesOf(index.byKey)) {
-    for (const { holder } of held) if (!isRegistered(holder)) return holder;
+    if (without !== undefined)
+      return wrong(without, `has registered ${nameOf(without, world)}, but has no resources of it in its index`);
   }
   return null;
 }
@@ -147,7 +129,5 @@ function checkRegistered(world: SupernodeWorld): Violation | null {
   const nodes = liveNodes(world)
     .map(([node]) => node)
     .filter((node) => !supernodes.some(([, { registrations }]) => has(registrations, node)));
-  return nodes.length === 0
-    ? null
-    : violation(`live nodes that no live supernode has registered: ${namesOf(nodes, world)}`, nodes);
+  return anyOf('live nodes that no live supernode has registered', nodes, world);
 }

@@ -21,6 +21,8 @@ export interface Entry extends Item {
   readonly location: string;
 }
 
+/** A SHA-256 as 64 lower-case hexadecimal digits. */
+export const ID = /^[0-9a-f]{64}$/;
 export const FILE_NAME = /^[A-Za-z0-9._-]+(?: +[A-Za-z0-9._-]+)*$/;
 export const FILE_NAME_EXPECTED = 'expected letters, digits, spaces and ._- only';
 
@@ -42,6 +44,13 @@ export function resourceNamed(name: string): Resource {
   return resourceOf({ name, content: contentNamed(name) });
 }
 
+/** Each name once. @throws the error of `refused` for one that is no file name. */
+export function fileNames(names: readonly string[], refused = (message: string) => new SetupError(message)): string[] {
+  const wrong = names.find((name) => !FILE_NAME.test(name));
+  if (wrong !== undefined) throw refused(`"${wrong}" is no file name; ${FILE_NAME_EXPECTED}`);
+  return [...new Set(names)];
+}
+
 /** The file of that name. @throws SetupError if there is none. */
 export function fileIn<F extends File>(catalogue: readonly F[], name: string): F {
   const found = catalogue.find((file) => file.name === name);
@@ -58,10 +67,6 @@ export function shortId(id: string): string {
 
 export function idsOf(files: readonly { readonly id: string }[]): readonly string[] {
   return files.map(({ id }) => id);
-}
-
-export function shortIds(ids: readonly string[]): string {
-  return ids.map(shortId).join(',');
 }
 
 /** A text with its ids cut short. */

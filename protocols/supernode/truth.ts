@@ -1,6 +1,7 @@
 /** What is true, whatever the processes believe: for the judge, the properties and the view. */
 import type { Address, World } from '../../sim/protocol.ts';
 import { includes, itemsOf } from '../common/holder-index.ts';
+import { registriesOf } from '../common/registrations.ts';
 import { liveIn } from '../common/world.ts';
 import { ownEntries } from './node-registration.ts';
 import { type Place, resolveLocation } from './placement.ts';
@@ -16,6 +17,10 @@ export function liveSupernodes(world: SupernodeWorld) {
 
 export function liveNodes(world: SupernodeWorld) {
   return liveIn(world, 'node', world.config.supernodes.length, world.size);
+}
+
+export function isRegistered(node: Address, world: SupernodeWorld): boolean {
+  return registriesOf(node, liveSupernodes(world)).length > 0;
 }
 
 /** Whether the node is live and has the resource, and a live supernode has it in its index. */

@@ -1,22 +1,15 @@
 /** Whether an outcome was right. */
 import { type Address, type Judgement, NO_PROCESS, type OperationRecord } from '../../sim/protocol.ts';
 import { listed } from '../common/incidents.ts';
+import { CORRECT, good, verdictOnUnregistered } from '../common/searches.ts';
 import { everServed, presentSince, servedSince } from '../common/timeline.ts';
-import { forEach, get, has } from '../common/trie.ts';
+import { forEach, get } from '../common/trie.ts';
 import { nameOf, namesOf } from '../common/world.ts';
 import type { Judged } from './judged.ts';
 import { idsOf } from './resources.ts';
 import type { Finding } from './state.ts';
-import {
-  indexedFor,
-  isServing,
-  liveSupernodes,
-  placeOf,
-  resourceName,
-  type SupernodeWorld,
-  servesNow,
-} from './truth.ts';
-import type { SupernodeOperation, SupernodeTypes } from './types.ts';
+import { indexedFor, isRegistered, isServing, placeOf, resourceName, type SupernodeWorld, servesNow } from './truth.ts';
+import type { SupernodeTypes } from './types.ts';
 
 export const VERDICTS = {
   correct: { good: true, description: 'The answer was right when it was given.' },
@@ -48,17 +41,21 @@ export function verdictOn(
   const { name, state } = world.process(issuer);
   switch (outcome?.kind) {
     case 'found':
-      return verdictOnFindings(judged, [{ id: searchedId(operation), location: outcome.location }], startUs, world);
-    case 'notFound':
-      return verdictOnFindings(judged, [{ id: searchedId(operation), location: null }], startUs, world);
+    case 'notFound': {
+      const id = 'id' in operation ? operation.id : '';
+      return verdictOnFinding(
+        judged,
+        { id, location: outcome.kind === 'found' ? outcome.location : null },
+        startUs,
+        world,
+      );
+    }
     case 'foundMany':
       return verdictOnFindings(judged, outcome.findings, startUs, world);
-    case 'listed':
-      return good(
-        state.role === 'node' && idsOf(outcome.files).join() === idsOf(state.resources).join(),
-        'wrong',
-        `this is not the list of resources of ${name}`,
-      );
+    case 'listed': {
+      const isOwn = state.role === 'node' && idsOf(outcome.files).join() === idsOf(state.resources).join();
+      return good(isOwn, 'wrong', `this is not the list of resources of ${name}`);
+    }
     case 'added':
       return good(isServing(issuer, outcome.id, world), 'lost', `no live supernode knows that ${name} has it`);
     case 'removed': {
@@ -68,11 +65,7 @@ export function verdictOn(
       return good(!isIndexed, 'stale', `a live supernode still has it in its index for ${name}`);
     }
     case 'registered':
-      return good(
-        liveSupernodes(world).some(([, supernode]) => has(supernode.registrations, issuer)),
-        'lost',
-        `no live supernode has registered ${name}`,
-      );
+      return good(isRegistered(issuer, world), 'lost', `no live supernode has registered ${name}`);
     case 'aliveNodes':
       return verdictOnAlive(judged, get(atStart.homes, issuer)?.supernode ?? issuer, outcome.nodes, startUs, world);
     case 'failed':
@@ -80,10 +73,6 @@ export function verdictOn(
     case undefined:
       return { verdict: 'failed', why: 'there is no outcome' };
   }
-}
-
-function good(isGood: boolean, otherwise: keyof typeof VERDICTS, why: string): Judgement {
-  return isGood ? { verdict: 'correct' } : { verdict: otherwise, why };
 }
 
 /**
@@ -111,11 +100,7 @@ function verdictOnAlive(
     return { verdict: 'false negative', why: `leaves out live, registered nodes: ${listed(missing.sort())}` };
   }
   const why = `leaves out live nodes that no supernode has registered: ${listed(unregistered.sort())}`;
-  return unregistered.length === 0 ? { verdict: 'correct' } : { verdict: 'unserved', formerly: 'correct', why };
-}
-
-function searchedId(operation: SupernodeOperation): string {
-  return operation.kind === 'find' || operation.kind === 'search' ? operation.id : '';
+  return unregistered.length === 0 ? CORRECT : { verdict: 'unserved', formerly: 'correct', why };
 }
 
 const WORST_FIRST: readonly (keyof typeof VERDICTS)[] = ['wrong', 'false negative', 'stale', 'unserved'];
@@ -129,7 +114,7 @@ function verdictOnFindings(
 ): Judgement {
   const judgements = findings.map((finding) => verdictOnFinding(judged, finding, startUs, world));
   const worst = WORST_FIRST.find((bad) => judgements.some(({ verdict }) => verdict === bad));
-  return judgements.find(({ verdict }) => verdict === worst) ?? { verdict: 'correct' };
+  return judgements.find(({ verdict }) => verdict === worst) ?? CORRECT;
 }
 
 export function verdictOnFinding(
@@ -141,19 +126,15 @@ export function verdictOnFinding(
   const what = resourceName(id, world);
   if (location === null) {
     const holder = servedSince(judged.timeline, id, startUs);
-    const unregistered = holder === null ? presentSince(judged.timeline, id, startUs) : null;
-    if (unregistered !== null) {
-      const why = `${what} was not found: ${nameOf(unregistered, world)} had it, but no supernode had ever registered it`;
-      return { verdict: 'unserved', formerly: 'correct', why };
-    }
-    if (holder === null) return { verdict: 'correct' };
+    if (holder === null)
+      return verdictOnUnregistered(presentSince(judged.timeline, id, startUs), what, 'supernode', world);
     return {
       verdict: 'false negative',
       why: `${what} was not found, but ${nameOf(holder, world)} had it all the time`,
     };
   }
   if (!everServed(judged.timeline, location, id)) return { verdict: 'wrong', why: `${location} never had ${what}` };
-  if (servesNow(location, id, world)) return { verdict: 'correct' };
+  if (servesNow(location, id, world)) return CORRECT;
   const stale = { verdict: 'stale', why: `${location} no longer serves ${what}` };
   const deadSinceUs = get(judged.deadSinceUs, placeOf(location, world)?.address ?? NO_PROCESS);
   return deadSinceUs === undefined ? stale : { ...stale, measures: { 'dead for': world.nowUs - deadSinceUs } };

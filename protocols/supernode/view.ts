@@ -1,16 +1,16 @@
 /**
  * The data of the picture: indexes, nodes, the multicast group with its datagrams, and searches.
  */
-import type { Address, ViewFocus } from '../../sim/protocol.ts';
+import type { Address, InFlight, ViewFocus } from '../../sim/protocol.ts';
 import { holdersOf, itemsOf } from '../common/holder-index.ts';
 import { addressesIn, get } from '../common/trie.ts';
-import { type Flight, type Pictured, travellingIn } from '../common/world.ts';
+import type { Pictured } from '../common/world.ts';
 import type { Judged } from './judged.ts';
-import { type Datagram, decode, type Message, type Wire } from './messages.ts';
+import { decode, type Wire } from './messages.ts';
 import { homeOf } from './node-registration.ts';
-import type { SupernodeState } from './state.ts';
+import type { Search, SupernodeState } from './state.ts';
 import { type SupernodeWorld, servesNow } from './truth.ts';
-import type { Sought } from './types.ts';
+import type { Sought, SupernodeTypes } from './types.ts';
 
 export interface SupernodeView {
   readonly supernodes: readonly SupernodePicture[];
@@ -45,7 +45,12 @@ export interface NodePicture extends Pictured {
   readonly supernode: Address;
 }
 
-export interface Travelling extends Flight {
+export interface Travelling {
+  readonly sequence: number;
+  readonly from: Address;
+  readonly to: Address;
+  /** How far it has come, from 0 to 1. */
+  readonly progress: number;
   readonly text: string;
   readonly wire: Wire | null;
 }
@@ -59,12 +64,15 @@ export interface SearchPicture {
 }
 
 export function view(world: SupernodeWorld, judged: Judged, focus: ViewFocus): SupernodeView {
-  const echoesId = world.config.traits.answersEchoId;
   const names = new Map(world.config.catalogue.map((resource) => [resource.id, resource.name]));
   const nameOf = (id: string) => names.get(id) ?? id.slice(0, 8);
   const leftOf = (supernode: Address, id: string) => {
     const query = judged.datagrams.findLast(({ from, text }) => from === supernode && text.endsWith(`;20;${id}`));
     return Math.max(0, 1 - (world.nowUs - (query?.atUs ?? 0)) / world.config.searchTimeoutUs);
+  };
+  const searchOf = (supernode: Address, { parts }: Search): SearchPicture => {
+    const files = parts.filter(({ answer }) => answer === null).map(({ id }) => ({ id, name: nameOf(id) }));
+    return { supernode, left: Math.max(...files.map(({ id }) => leftOf(supernode, id))), files };
   };
   const supernodes: SupernodePicture[] = [];
   const nodes: NodePicture[] = [];
@@ -74,7 +82,7 @@ export function view(world: SupernodeWorld, judged: Judged, focus: ViewFocus): S
     const who = { address, name, status, selected: focus.selected === address };
     if (state.role === 'supernode') {
       supernodes.push({ ...who, ...pictureOf(state, world, nameOf) });
-      if (world.alive(address)) searches.push(...searchesOf(state, address, nameOf, leftOf));
+      if (world.alive(address)) searches.push(...state.searches.map((search) => searchOf(address, search)));
     } else {
       nodes.push({ ...who, endpoint: state.endpoint, supernode: homeOf(state) });
     }
@@ -82,11 +90,7 @@ export function view(world: SupernodeWorld, judged: Judged, focus: ViewFocus): S
   return {
     supernodes,
     nodes,
-    travelling: travellingIn(world, isDatagram).map(({ message: { text }, ...flight }) => ({
-      ...flight,
-      text,
-      wire: decode(text, echoesId),
-    })),
+    travelling: world.inFlight().flatMap((flight) => travelling(flight, world)),
     searches,
   };
 }
@@ -109,18 +113,12 @@ function pictureOf(state: SupernodeState, world: SupernodeWorld, nameOf: (id: st
   return { nodes, index };
 }
 
-function searchesOf(
-  { searches }: SupernodeState,
-  supernode: Address,
-  nameOf: (id: string) => string,
-  leftOf: (supernode: Address, id: string) => number,
-): SearchPicture[] {
-  return searches.map(({ parts }) => {
-    const open = parts.filter(({ answer }) => answer === null).map(({ id }) => ({ id, name: nameOf(id) }));
-    return { supernode, left: Math.max(...open.map(({ id }) => leftOf(supernode, id))), files: open };
-  });
-}
-
-function isDatagram(message: Message): message is Datagram {
-  return message.kind === 'wire';
+function travelling(
+  { sequence, from, to, sentAtUs, arrivesAtUs, message }: InFlight<SupernodeTypes>,
+  { nowUs, config }: SupernodeWorld,
+): Travelling[] {
+  if (message.kind !== 'wire') return [];
+  const { text } = message;
+  const progress = arrivesAtUs <= sentAtUs ? 1 : Math.min(1, (nowUs - sentAtUs) / (arrivesAtUs - sentAtUs));
+  return [{ sequence, from, to, progress, text, wire: decode(text, config.traits.answersEchoId) }];
 }

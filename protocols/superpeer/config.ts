@@ -12,10 +12,10 @@ import {
   zPeriod,
   zSize,
 } from '../../sim/protocol.ts';
-import { ofRole } from '../common/participants.ts';
+import { filesNamedBy, ofRole } from '../common/participants.ts';
 import { readTraits } from '../common/traits.ts';
-import { checkParticipants, filesNamedBy } from './participants.ts';
-import { type SuperpeerTraits, VARIANTS } from './variants.ts';
+import { checkParticipants } from './participants.ts';
+import { VARIANTS } from './variants.ts';
 
 const fileName = z.string().min(1).describe('A resource name.');
 
@@ -138,7 +138,7 @@ export type SuperpeerConfig = Readonly<ReturnType<typeof configure>>;
 /** @throws SetupError for settings that contradict each other. */
 export function configure(chosen: SuperpeerSettings, overridden: Traits, { nodes, participants }: ConfigureSetup) {
   const { topology, forward } = chosen;
-  const traits = readTraits<SuperpeerTraits>(VARIANTS.described.traits, overridden);
+  const traits = readTraits(VARIANTS.described.traits, overridden);
   const drawable =
     typeof chosen.catalogue === 'number'
       ? Array.from({ length: chosen.catalogue }, (_, i) => `file-${i + 1}`)

@@ -2,7 +2,7 @@
 import type { Flaws } from '../../sim/protocol.ts';
 import { formatDuration, type OperationRecord, type Reason } from '../../sim/protocol.ts';
 import { stoppedText } from '../common/texts.ts';
-import { nameOf, namesOf } from '../common/world.ts';
+import { addressesOf, nameOf, namesOf } from '../common/world.ts';
 import type { Judged } from './judged.ts';
 import type { SuperpeerWorld } from './truth.ts';
 import type { SuperpeerTypes } from './types.ts';
@@ -45,9 +45,7 @@ export function explain({ outcome }: OperationRecord<SuperpeerTypes>, world: Sup
 
 /** A superpeer crashed, and its peers shut down. */
 export function explainDark(world: SuperpeerWorld, { orphans }: Judged): Reason | null {
-  const dead = Array.from({ length: world.size }, (_, address) => address).filter(
-    (address) => world.process(address).role === 'superpeer' && !world.alive(address),
-  );
+  const dead = addressesOf(world).filter((one) => world.process(one).role === 'superpeer' && !world.alive(one));
   if (dead.length === 0) return null;
   const stopped = `${dead.map((each) => stoppedText(each, world)).join(', and ')}.`;
   const rule = 'Here a peer shuts down as soon as it notices that its superpeer is gone, and takes its files along.';

@@ -10,43 +10,29 @@
  */
 import type { Address, Judge } from '../../sim/protocol.ts';
 import { type Item, itemsOf } from '../common/holder-index.ts';
-import { countAnswer, NO_INCIDENTS, oneMore } from '../common/incidents.ts';
-import { count, EMPTY_TALLY } from '../common/tally.ts';
-import { EMPTY_TIMELINE, follow, remember, setServing, type Timeline } from '../common/timeline.ts';
-import { addressesIn, forEachDifference, get, remove, set, type Trie } from '../common/trie.ts';
-import { nameOf, namesOf } from '../common/world.ts';
+import { oneMore } from '../common/incidents.ts';
+import { searchAnswered, searchBegan } from '../common/searches.ts';
+import { count } from '../common/tally.ts';
+import { follow, remember, setServing, type Timeline } from '../common/timeline.ts';
+import { addressesIn, forEachDifference, get, set, type Trie } from '../common/trie.ts';
+import { addressesOf, nameOf, namesOf } from '../common/world.ts';
 import { groupCount } from './config.ts';
-import type { Judged, Orphan } from './judged.ts';
-import type { BalancerState, PeerState, State, SuperpeerState } from './state.ts';
-import { isOrphan, isServing, keysOf, type SuperpeerWorld } from './truth.ts';
+import { EMPTY_JUDGED, type Judged, type Orphan, SEARCHES } from './judged.ts';
+import type { PeerState, State, SuperpeerState } from './state.ts';
+import { activityChanged, isOrphan, isServing, keysOf, type SuperpeerWorld } from './truth.ts';
 import type { SuperpeerNote, SuperpeerTypes } from './types.ts';
 import { VERDICTS, verdictOn, verdictOnAnswer } from './verdict.ts';
 
 export const judge: Judge<SuperpeerTypes, Judged> = {
   verdicts: VERDICTS,
 
-  init(world) {
-    let judged: Judged = {
-      timeline: EMPTY_TIMELINE,
-      indexed: EMPTY_TIMELINE,
-      homes: null,
-      orphans: [],
-      rehoming: EMPTY_TALLY,
-      dark: NO_INCIDENTS,
-      began: null,
-      wrong: NO_INCIDENTS,
-      falseNegatives: NO_INCIDENTS,
-      foundElsewhere: 0,
-      handed: noneHanded(world),
-    };
-    for (let address = 0; address < world.size; address++) judged = started(judged, address, world);
-    return judged;
-  },
+  init: (world) =>
+    addressesOf(world).reduce((judged, address) => started(judged, address, world), rebalanced(EMPTY_JUDGED, world)),
 
   watches(before, after) {
     if (before.role === 'superpeer') return before.registrations !== (after as SuperpeerState).registrations;
     if (before.role === 'peer') return peerChanged(before, after as PeerState);
-    return activityChanged(before, after as BalancerState);
+    return activityChanged(before, after);
   },
 
   observe(judged, seen, world) {
@@ -59,11 +45,8 @@ export const judge: Judge<SuperpeerTypes, Judged> = {
         return changed(judged, seen.address, seen.before, seen.after, world);
       case 'noted':
         return noted(judged, seen.address, seen.note, world);
-      case 'began': {
-        const { id, operation, startUs } = seen.record;
-        const isSearch = operation.kind === 'search' || operation.kind === 'download';
-        return isSearch ? { ...judged, began: set(judged.began, id, startUs) } : judged;
-      }
+      case 'began':
+        return SEARCHES.includes(seen.record.operation.kind) ? searchBegan(judged, seen.record) : judged;
     }
   },
 
@@ -84,7 +67,7 @@ function peerChanged(before: PeerState, after: PeerState): boolean {
 
 function started(judged: Judged, address: Address, world: SuperpeerWorld): Judged {
   const { state } = world.process(address);
-  if (state.role === 'balancer') return { ...judged, handed: noneHanded(world) };
+  if (state.role === 'balancer') return rebalanced(judged, world);
   if (state.role === 'superpeer') return judged;
   const timeline = rememberAll(judged.timeline, address, state);
   const remembered = { ...judged, timeline, homes: homesAfter(judged, address, state) };
@@ -93,18 +76,9 @@ function started(judged: Judged, address: Address, world: SuperpeerWorld): Judge
 
 function stopped(judged: Judged, address: Address, world: SuperpeerWorld): Judged {
   const { state } = world.process(address);
-  switch (state.role) {
-    case 'balancer':
-      return judged;
-    case 'peer':
-      return followPeer(withoutOrphan(judged, address), address, state, world);
-    case 'superpeer':
-      return superpeerStopped(judged, state, world);
-  }
-}
-
-/** Its index is gone. Peers that only it had registered are orphans now. */
-function superpeerStopped(judged: Judged, state: SuperpeerState, world: SuperpeerWorld): Judged {
+  if (state.role === 'balancer') return judged;
+  if (state.role === 'peer') return followPeer(withoutOrphan(judged, address), address, state, world);
+  // Its index is gone. Peers that only it had registered are orphans now.
   let now = judged;
   for (const peer of addressesIn(state.index.byHolder)) {
     now = updateIndexed(now, peer, keysOf(state, peer), world);
@@ -130,7 +104,7 @@ function changed(judged: Judged, address: Address, before: State, after: State, 
     });
     return now;
   }
-  return { ...judged, handed: noneHanded(world) };
+  return rebalanced(judged, world);
 }
 
 /** @param registeredNow the items of the peer in the index, undefined if it was removed. */
@@ -186,23 +160,19 @@ function homesAfter({ homes }: Judged, peer: Address, state: PeerState): Trie<re
   const before = get(homes, peer) ?? [];
   const partners = state.phase === 'home' ? state.partners.filter((partner) => !partner.lost) : [];
   const known = partners.filter(({ superpeer, confirmed }) => confirmed !== null || before.includes(superpeer));
-  return set(
-    homes,
-    peer,
-    known.map(({ superpeer }) => superpeer),
-  );
+  const superpeers = known.map(({ superpeer }) => superpeer);
+  return set(homes, peer, superpeers);
 }
 
-function rememberAll(timeline: Timeline, peer: Address, state: PeerState): Timeline {
-  let now = timeline;
-  for (const name of state.resources) now = remember(now, peer, name);
-  return now;
+function rememberAll(timeline: Timeline, peer: Address, { resources }: PeerState): Timeline {
+  return resources.reduce((now, name) => remember(now, peer, name), timeline);
 }
 
 // --- The balancer ---
 
-function noneHanded(world: SuperpeerWorld): readonly number[] {
-  return Array.from({ length: groupCount(world.config) }, () => 0);
+/** The count begins again. */
+function rebalanced(judged: Judged, world: SuperpeerWorld): Judged {
+  return { ...judged, handed: Array.from({ length: groupCount(world.config) }, () => 0) };
 }
 
 /** Longer than before if a superpeer has joined. */
@@ -211,28 +181,19 @@ function oneMoreHanded(handed: readonly number[], group: number): readonly numbe
   return Array.from({ length }, (_, one) => (handed[one] ?? 0) + (one === group ? 1 : 0));
 }
 
-function activityChanged(before: BalancerState, after: BalancerState): boolean {
-  return before.others !== after.others && after.others.some((other, i) => other.active !== before.others[i]?.active);
-}
-
 // --- What was noted ---
 
 function noted(judged: Judged, address: Address, note: SuperpeerNote, world: SuperpeerWorld): Judged {
   switch (note.kind) {
     case 'answered': {
       const { operation, name, peer, incomplete } = note;
-      const startUs = get(judged.began, operation) ?? world.nowUs;
-      const answered = { ...judged, began: remove(judged.began, operation) };
-      return countAnswer(answered, verdictOnAnswer(judged, name, peer, incomplete, startUs, world));
+      const rate = (startUs: number) => [verdictOnAnswer(judged, name, peer, incomplete, startUs, world)];
+      return searchAnswered(judged, operation, world.nowUs, rate);
     }
-    case 'shutDown':
-      return {
-        ...judged,
-        dark: oneMore(
-          judged.dark,
-          `${nameOf(address, world)} shut down: it had lost ${namesOf(note.superpeers, world)}`,
-        ),
-      };
+    case 'shutDown': {
+      const text = `${nameOf(address, world)} shut down: it had lost ${namesOf(note.superpeers, world)}`;
+      return { ...judged, dark: oneMore(judged.dark, text) };
+    }
     case 'foundElsewhere':
       return { ...judged, foundElsewhere: judged.foundElsewhere + 1 };
     case 'handed':

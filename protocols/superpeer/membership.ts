@@ -11,7 +11,9 @@ import {
   type World,
 } from '../../sim/protocol.ts';
 import { drawDistinct } from '../common/draw.ts';
+import { checkFree, checkGroup, freeNames } from '../common/newcomers.ts';
 import { hostOf } from '../common/participants.ts';
+import { processes } from '../common/world.ts';
 import { type Edge, groupCount, groupOf, membersOf, type Shape, type SuperpeerConfig } from './config.ts';
 import { PARTICIPANTS, type PeerSettings, participantsOf, peerSettings, readPeer, unnamed } from './participants.ts';
 import { livePeers } from './truth.ts';
@@ -56,8 +58,12 @@ export const membership: Membership<SuperpeerTypes> = {
   isOutside: ({ state }) => state.role === 'peer' && !state.wasRegistered,
 
   join(world, args, random) {
-    const { role = 'peer', name = freeNames(world, 1, role)[0], ...own } = joinArguments.parse(args);
-    if (world.named(name) !== undefined) throw new SetupError(`join: there is a "${name}" already`);
+    const {
+      role = 'peer',
+      name = freeNames(world, (number) => `${role}-${number}`, world.size)[0],
+      ...own
+    } = joinArguments.parse(args);
+    checkFree(name, world);
     if (role === 'superpeer') return newSuperpeer(world, name, own);
     const peer = unnamed('peer', name, own);
     return newcomer(world, { ...peer, host: hostOf(peer) }, world.size, random);
@@ -67,26 +73,15 @@ export const membership: Membership<SuperpeerTypes> = {
   returns: true,
 
   scale(world, group, size, random) {
-    if (group !== 'peers' && group !== 'peer') {
-      throw new SetupError(`there is no group "${group}" to scale; there is: peers`);
-    }
+    checkGroup(group, 'peers', 'peer');
     const live = livePeers(world).map(([peer]) => peer);
-    const names = freeNames(world, Math.max(0, size - live.length));
+    const names = freeNames(world, (number) => `peer-${number}`, world.size, size - live.length);
     return {
       join: names.map((name, i) => newcomer(world, unnamed('peer', name), world.size + i, random)),
       leave: live.slice(size),
     };
   },
 };
-
-/** Names for newcomers: `peer-` and their addresses, or higher numbers if a process has that name. */
-function freeNames(world: World<SuperpeerTypes>, count: number, role = 'peer'): readonly string[] {
-  const names: string[] = [];
-  for (let number = world.size; names.length < count; number++) {
-    if (world.named(`${role}-${number}`) === undefined) names.push(`${role}-${number}`);
-  }
-  return names;
-}
 
 /** A superpeer that joins later. It knows all others. */
 function newSuperpeer(world: World<SuperpeerTypes>, name: string, own: PeerSettings): Spec {
@@ -96,8 +91,7 @@ function newSuperpeer(world: World<SuperpeerTypes>, name: string, own: PeerSetti
   if (config.shape !== 'mesh')
     throw new SetupError('join: a superpeer can join only in a mesh, where each knows all others');
   if (config.redundancy > 1) throw new SetupError('join: a superpeer cannot join without its partner (redundancy: 2)');
-  const all = Array.from({ length: world.size }, (_, address) => address);
-  const neighbours = all.filter((address) => world.process(address).role === 'superpeer');
+  const neighbours = processes(world, 'superpeer').map(({ address }) => address);
   const host = hostOf(unnamed('superpeer', name, own));
   return { role: 'superpeer', name, host, boot: { role: 'superpeer', name, neighbours } };
 }

@@ -1,10 +1,11 @@
 /** What is measured in a run, with definitions. */
 import { kindsFor, type MetricDefinition, type RunSummary, type World } from '../../sim/protocol.ts';
+import { mean, ratio, sent, sum } from '../common/numbers.ts';
 import { meanUs, since } from '../common/tally.ts';
 import { addressesIn } from '../common/trie.ts';
-import type { Judged } from './judged.ts';
+import { type Judged, SEARCHES } from './judged.ts';
 import { MESSAGES } from './messages.ts';
-import { isOrphan, keysOf, livePeers, liveSuperpeers, servesNow } from './truth.ts';
+import { keysOf, livePeers, liveSuperpeers, orphansIn, servesNow } from './truth.ts';
 import type { SuperpeerTypes } from './types.ts';
 
 export const METRICS: Readonly<Record<string, MetricDefinition>> = {
@@ -62,7 +63,6 @@ export const METRICS: Readonly<Record<string, MetricDefinition>> = {
 };
 
 export function gauges(world: World<SuperpeerTypes>, judged: Judged): Readonly<Record<string, number>> {
-  const peers = livePeers(world);
   let stale = 0;
   const loads = liveSuperpeers(world).map(([, superpeer]) => {
     const registered = addressesIn(superpeer.registrations);
@@ -71,11 +71,11 @@ export function gauges(world: World<SuperpeerTypes>, judged: Judged): Readonly<R
     return registered.length;
   });
   return {
-    'live peers': peers.length,
-    'orphaned peers': peers.filter(([peer]) => isOrphan(peer, world)).length,
+    'live peers': livePeers(world).length,
+    'orphaned peers': orphansIn(world).length,
     'dark peers': judged.dark.count,
     'stale entries': stale,
-    'peers per superpeer mean': meanOf(loads),
+    'peers per superpeer mean': mean(loads),
     'peers per superpeer max': Math.max(0, ...loads),
   };
 }
@@ -83,24 +83,19 @@ export function gauges(world: World<SuperpeerTypes>, judged: Judged): Readonly<R
 export function summary(run: RunSummary<SuperpeerTypes, Judged>): Readonly<Record<string, number>> {
   const { judged, world, sentByKind, before } = run;
   const rehoming = since(before.judged.rehoming, judged.rehoming);
-  const searches = run.countEnded('search') + run.countEnded('download');
-  const correct = run.countEnded('search', 'correct') + run.countEnded('download', 'correct');
-  const perSearch = (kinds: readonly string[]) =>
-    searches === 0 ? 0 : kinds.reduce((sum, kind) => sum + (sentByKind[kind] ?? 0), 0) / searches;
+  const searches = sum(SEARCHES, (kind) => run.countEnded(kind));
+  const correct = sum(SEARCHES, (kind) => run.countEnded(kind, 'correct'));
+  const perSearch = (kinds: readonly string[]) => ratio(sent(kinds, sentByKind), searches);
   const handled = liveSuperpeers(world).map(([, superpeer]) => superpeer.handled);
   return {
     'success ratio': searches === 0 ? 1 : correct / searches,
     'messages per search': perSearch(kindsFor(MESSAGES, 'search')),
     'lookups per search': perSearch(['lookup']),
-    'load mean': meanOf(handled),
+    'load mean': mean(handled),
     'load max': Math.max(0, ...handled),
     're-homing time mean': meanUs(rehoming),
     're-homing time max': rehoming.maxUs,
     're-homings': rehoming.count,
     'dark peers': judged.dark.count,
   };
-}
-
-function meanOf(numbers: readonly number[]): number {
-  return numbers.length === 0 ? 0 : numbers.reduce((sum, one) => sum + one, 0) / numbers.length;
 }

@@ -1,117 +1,100 @@
 /** What clients can ask a peer. */
 import { z } from 'zod';
-import { type OperationDraw, type OperationSpec, type ProcessView, SetupError, settings } from '../../sim/protocol.ts';
+import { type OperationDraw, SetupError, settings } from '../../sim/protocol.ts';
 import { drawFree } from '../common/draw.ts';
+import { askedOfRole } from '../common/operations.ts';
 import type { Judged } from './judged.ts';
 import type { SuperpeerTypes } from './types.ts';
 
 type Draw = OperationDraw<SuperpeerTypes, Judged>;
-type Spec = OperationSpec<SuperpeerTypes, Judged>;
-
-const noArguments = settings({});
 
 const nameArguments = settings({
   resource: z.string().min(1).optional().describe('Name of the resource. Default: drawn from the catalogue.'),
 });
 
-const ownArguments = settings({
-  resource: z.string().min(1).optional().describe('Name of the resource. Default: drawn from those of the peer.'),
-});
-
-const changeArguments = settings({
-  resource: z.string().min(1).optional().describe('Name of the old resource. Default: drawn from those of the peer.'),
-  into: z.string().min(1).optional().describe('Name of the new resource. Default: drawn from the catalogue.'),
-});
-
-const isPeer = ({ role }: ProcessView<SuperpeerTypes>) => role === 'peer';
-
 /** Each peer has clients, also after it has shut down. */
-const asked = { issuable: isPeer, users: isPeer };
+const atPeer = askedOfRole<SuperpeerTypes, Judged>('peer');
 
 export const OPERATIONS = {
-  search: {
+  search: atPeer({
     plural: 'searches',
     description: 'Search for a peer that has the resource.',
     arguments: nameArguments,
-    ...asked,
     make: (args, draw) => ({ kind: 'search', name: nameFrom(args, draw) }),
-  },
-  download: {
+  }),
+  download: atPeer({
     plural: 'downloads',
     description: 'Search for a resource, and download it from the peer that was found.',
     arguments: nameArguments,
-    ...asked,
     make: (args, draw) => ({ kind: 'download', name: nameFrom(args, draw) }),
-  },
-  upload: {
+  }),
+  upload: atPeer({
     plural: 'uploads',
     description: 'Upload a file: the superpeer chooses a peer that stores it.',
     arguments: nameArguments,
-    ...asked,
     make(args, draw) {
-      const isOwn = draw.world.config.uploadsOwnOnly && nameArguments.parse(args).resource === undefined;
+      const isOwn = draw.world.config.uploadsOwnOnly && args.resource === undefined;
       const name = isOwn ? drawOwn(draw) : nameFrom(args, draw);
       return name === null ? null : { kind: 'upload', name };
     },
-  },
-  addResource: {
+  }),
+  addResource: atPeer({
     plural: 'additions',
     description: 'The peer gets a new resource, and registers again.',
     arguments: nameArguments,
-    ...asked,
     make(args, draw) {
-      const name = nameArguments.parse(args).resource ?? drawLacking(draw);
+      const name = args.resource ?? drawLacking(draw);
       return name === null ? null : { kind: 'addResource', name };
     },
-  },
-  removeResource: {
+  }),
+  removeResource: atPeer({
     plural: 'removals',
     description: 'The peer loses a resource, and registers again.',
-    arguments: ownArguments,
-    ...asked,
+    arguments: settings({
+      resource: z.string().min(1).optional().describe('Name of the resource. Default: drawn from those of the peer.'),
+    }),
     make(args, draw) {
-      const name = ownArguments.parse(args).resource ?? drawOwn(draw);
+      const name = args.resource ?? drawOwn(draw);
       return name === null ? null : { kind: 'removeResource', name };
     },
-  },
-  changeResource: {
+  }),
+  changeResource: atPeer({
     plural: 'changes',
     description: 'The peer replaces one resource by another, and registers again.',
-    arguments: changeArguments,
-    ...asked,
-    make(args, draw) {
-      const { resource, into } = changeArguments.parse(args);
+    arguments: settings({
+      resource: z
+        .string()
+        .min(1)
+        .optional()
+        .describe('Name of the old resource. Default: drawn from those of the peer.'),
+      into: z.string().min(1).optional().describe('Name of the new resource. Default: drawn from the catalogue.'),
+    }),
+    make({ resource, into }, draw) {
       const from = resource ?? drawOwn(draw);
       const to = into ?? drawLacking(draw);
       return from === null || to === null ? null : { kind: 'changeResource', from, to };
     },
-  },
-  listResources: {
+  }),
+  listResources: atPeer({
     plural: 'lists of resources',
     description: "Ask the peer's superpeer for its index: all resources, and the peers that have them.",
-    arguments: noArguments,
-    ...asked,
     make: () => ({ kind: 'listResources' }),
-  },
-  listSuperpeers: {
+  }),
+  listSuperpeers: atPeer({
     plural: 'lists of superpeers',
     description: "Ask the peer's superpeer which superpeers are alive.",
-    arguments: noArguments,
-    ...asked,
     make: () => ({ kind: 'listSuperpeers' }),
-  },
-  whichSuperpeer: {
+  }),
+  whichSuperpeer: atPeer({
     plural: 'questions for the superpeer',
     description: 'Ask a peer which superpeer it belongs to.',
-    arguments: noArguments,
-    ...asked,
     make: () => ({ kind: 'whichSuperpeer' }),
-  },
-} satisfies Record<string, Spec>;
+  }),
+};
 
-function nameFrom(args: Readonly<Record<string, unknown>>, { world, index }: Draw): string {
+function nameFrom(args: z.output<typeof nameArguments>, { world, index }: Draw): string {
   const { catalogue } = world.config;
-  return nameArguments.parse(args).resource ?? catalogue[index(catalogue.length)];
+  return args.resource ?? catalogue[index(catalogue.length)];
 }
 
 function ownOf({ world, issuer }: Draw): readonly string[] {

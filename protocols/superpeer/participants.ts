@@ -1,7 +1,7 @@
 /** Who takes part from the start, and what a scenario can say about a peer. */
 import { z } from 'zod';
 import { type Participant, SetupError, settings } from '../../sim/protocol.ts';
-import { hostOf, indexNamed, ofRole, zAddress, zFiles } from '../common/participants.ts';
+import { checkHosts, hostOf, indexNamed, ofRole, zAddress, zFiles } from '../common/participants.ts';
 
 const address = zAddress.describe('Its host and port, such as 192.168.0.3:5001. The host is its machine.');
 
@@ -51,7 +51,7 @@ export function checkParticipants(
   counts: Readonly<Record<Role, number>>,
   drawable: number,
 ): void {
-  checkAddresses(participants);
+  checkHosts(participants);
   const second = ofRole(participants, 'balancer')[1];
   if (second !== undefined) throw new SetupError('there can be only one balancer', second, 'role');
   const superpeers = participantsOf('superpeer', counts.superpeer, participants).map(({ name }) => name);
@@ -70,17 +70,6 @@ export function checkParticipants(
   }
 }
 
-function checkAddresses(participants: readonly Participant[]): void {
-  const owners = new Map<unknown, string>();
-  for (const participant of participants) {
-    const { address } = participant.settings;
-    hostOf(participant);
-    const owner = owners.get(address);
-    if (owner !== undefined) throw new SetupError(`${address} is the address of ${owner}`, participant, 'address');
-    if (address !== undefined) owners.set(address, participant.name);
-  }
-}
-
 /**
  * What a scenario says about a peer: its files, and the address of its superpeer.
  * @param superpeers their names, in the order of their addresses.
@@ -92,9 +81,4 @@ export function readPeer(peer: Participant, superpeers: readonly string[], drawa
     throw new SetupError(`expected at most ${drawable} files, as many as the catalogue has`, peer, 'files');
   }
   return { files, superpeer: via === undefined ? null : indexNamed(peer, 'via', superpeers) };
-}
-
-/** The files that participants have by name. */
-export function filesNamedBy(participants: readonly Participant[]): readonly string[] {
-  return participants.flatMap(({ settings: { files } }) => (Array.isArray(files) ? (files as readonly string[]) : []));
 }

@@ -2,16 +2,14 @@
 import { type Address, formatDuration, type Property, type Violation } from '../../sim/protocol.ts';
 import { checkIndexes } from '../common/registrations.ts';
 import { addressesIn } from '../common/trie.ts';
-import { firstOf, nameOf, namesOf, violation } from '../common/world.ts';
+import { anyOf, firstOf, nameOf, violation } from '../common/world.ts';
 import { liveGroups } from './balancer.ts';
 import { groupOf, rehomingBoundUs } from './config.ts';
 import { explainDark } from './explain.ts';
 import type { Judged } from './judged.ts';
 import type { State } from './state.ts';
-import { isOrphan, livePeers, liveSuperpeers, type SuperpeerWorld } from './truth.ts';
+import { activityChanged, livePeers, liveSuperpeers, orphansIn, type SuperpeerWorld } from './truth.ts';
 import type { SuperpeerTypes } from './types.ts';
-
-type SuperpeerProperty = Property<SuperpeerTypes, Judged>;
 
 export const PROPERTIES = {
   'indexes accurate': {
@@ -85,7 +83,7 @@ export const PROPERTIES = {
     touchedBy: (before, after) =>
       before.role === 'superpeer' && after.role === 'superpeer' && before.searches !== after.searches,
   },
-} satisfies Record<string, SuperpeerProperty>;
+} satisfies Record<string, Property<SuperpeerTypes, Judged>>;
 
 // --- When to check again ---
 
@@ -101,11 +99,6 @@ function registrationsOrHomeChanged(before: State, after: State): boolean {
 
 function answered(before: State, after: State): boolean {
   return before.role === 'peer' && after.role === 'peer' && before.answered !== after.answered;
-}
-
-function activityChanged(before: State, after: State): boolean {
-  if (before.role === 'peer' || after.role === 'peer' || before.others === after.others) return false;
-  return after.others.some((other, i) => other.active !== before.others[i]?.active);
 }
 
 // --- Checks ---
@@ -138,19 +131,11 @@ function checkRehoming(world: SuperpeerWorld, { orphans }: Judged): Violation | 
   const late = orphans.filter((one) => one.because === 'superpeer ended' && world.nowUs - one.sinceUs > boundUs);
   if (late.length === 0 || liveSuperpeers(world).length === 0) return null;
   const peers = late.map((one) => one.peer);
-  return violation(
-    `peers that were not registered again within ${formatDuration(boundUs)}: ${namesOf(peers, world)}`,
-    peers,
-  );
+  return anyOf(`peers that were not registered again within ${formatDuration(boundUs)}`, peers, world);
 }
 
 function checkRegistered(world: SuperpeerWorld): Violation | null {
-  const peers = livePeers(world)
-    .map(([peer]) => peer)
-    .filter((peer) => isOrphan(peer, world));
-  return peers.length === 0
-    ? null
-    : violation(`live peers that no live superpeer has registered: ${namesOf(peers, world)}`, peers);
+  return anyOf('live peers that no live superpeer has registered', orphansIn(world), world);
 }
 
 function checkMesh(world: SuperpeerWorld): Violation | null {

@@ -2,9 +2,9 @@
 import type { Address, World } from '../../sim/protocol.ts';
 import { itemsOf } from '../common/holder-index.ts';
 import { has } from '../common/trie.ts';
-import { liveIn } from '../common/world.ts';
+import { addressesOf, liveIn } from '../common/world.ts';
 import { firstNewcomer } from './config.ts';
-import type { SuperpeerState } from './state.ts';
+import type { State, SuperpeerState } from './state.ts';
 import type { SuperpeerTypes } from './types.ts';
 
 export type SuperpeerWorld = World<SuperpeerTypes>;
@@ -45,6 +45,10 @@ export function isOrphan(peer: Address, world: SuperpeerWorld): boolean {
   return !liveSuperpeers(world).some(([, superpeer]) => has(superpeer.registrations, peer));
 }
 
+export function orphansIn(world: SuperpeerWorld): readonly Address[] {
+  return addressesOf(world).filter((address) => isOrphan(address, world));
+}
+
 /** Whether the peer is live and has the resource, and a live superpeer has it in its index. */
 export function isServing(peer: Address, name: string, world: SuperpeerWorld): boolean {
   if (!servesNow(peer, name, world)) return false;
@@ -60,4 +64,10 @@ export function servesNow(peer: Address, name: string, world: SuperpeerWorld): b
 /** The resources of this peer in the superpeer's index. */
 export function keysOf(state: SuperpeerState, peer: Address): readonly string[] {
   return (itemsOf(state.index, peer) ?? []).map((item) => item.key);
+}
+
+/** Whether a superpeer or the balancer has changed its mind on which superpeers are alive. */
+export function activityChanged(before: State, after: State): boolean {
+  if (before.role === 'peer' || after.role === 'peer' || before.others === after.others) return false;
+  return after.others.some((other, i) => other.active !== before.others[i]?.active);
 }

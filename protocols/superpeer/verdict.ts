@@ -2,8 +2,10 @@
 import type { Address, Judgement, OfKind, OperationRecord } from '../../sim/protocol.ts';
 import { holdersOf } from '../common/holder-index.ts';
 import { listed } from '../common/incidents.ts';
+import { registriesOf } from '../common/registrations.ts';
+import { good, verdictOnUnregistered } from '../common/searches.ts';
 import { everServed, presentSince, servedSince } from '../common/timeline.ts';
-import { forEach, get, has } from '../common/trie.ts';
+import { forEach, get } from '../common/trie.ts';
 import { nameOf, namesOf } from '../common/world.ts';
 import type { Judged } from './judged.ts';
 import { isServing, keysOf, liveSuperpeers, type SuperpeerWorld, servesNow } from './truth.ts';
@@ -56,12 +58,10 @@ export function verdictOn(
       return verdictOnAnswer(judged, name, null, outcome.incomplete, startUs, world);
     case 'downloaded':
       return good(everServed(judged.timeline, outcome.from, name), 'wrong', 'the peer never had it');
-    case 'uploaded':
-      return good(
-        isServing(outcome.peer, name, world),
-        'lost',
-        `no live superpeer knows that ${nameOf(outcome.peer, world)} has it`,
-      );
+    case 'uploaded': {
+      const why = `no live superpeer knows that ${nameOf(outcome.peer, world)} has it`;
+      return good(isServing(outcome.peer, name, world), 'lost', why);
+    }
     case 'indexed':
       return verdictOnIndexed(issuer, operation, world);
     case 'resources':
@@ -72,26 +72,17 @@ export function verdictOn(
       return good(wrong.length === 0, 'stale', `wrong about ${namesOf(wrong, world)}`);
     }
     case 'home': {
-      const knowing = liveSuperpeers(world).flatMap(([one, { registrations }]) =>
-        has(registrations, issuer) ? one : [],
-      );
+      const knowing = registriesOf(issuer, liveSuperpeers(world)).map(([one]) => one);
       const isSame =
         knowing.length === outcome.superpeers.length && knowing.every((one) => outcome.superpeers.includes(one));
-      const registered =
-        knowing.length === 0
-          ? 'no live superpeer has'
-          : `${namesOf(knowing, world)} ${knowing.length === 1 ? 'has' : 'have'}`;
-      return good(isSame, 'stale', `${registered} registered it`);
+      const who = knowing.length === 0 ? 'no live superpeer' : namesOf(knowing, world);
+      return good(isSame, 'stale', `${who} ${knowing.length > 1 ? 'have' : 'has'} registered it`);
     }
     case 'failed':
       return { verdict: 'failed' };
     case undefined:
       return { verdict: 'failed', why: 'there is no outcome' };
   }
-}
-
-function good(isGood: boolean, otherwise: keyof typeof VERDICTS, why: string): Judgement {
-  return isGood ? { verdict: 'correct' } : { verdict: otherwise, why };
 }
 
 export function verdictOnAnswer(
@@ -105,7 +96,8 @@ export function verdictOnAnswer(
   if (peer === null) {
     const indexed = servedSince(judged.indexed, name, startUs);
     const holder = indexed ?? servedSince(judged.timeline, name, startUs);
-    if (holder === null) return verdictOnUnregistered(judged, name, startUs, world);
+    if (holder === null)
+      return verdictOnUnregistered(presentSince(judged.timeline, name, startUs), name, 'superpeer', world);
     const why = `${name} was not found, but ${nameOf(holder, world)} had it all the time`;
     if (incomplete) return { verdict: 'incomplete', why };
     return indexed === null
@@ -118,14 +110,6 @@ export function verdictOnAnswer(
   return good(servesNow(peer, name, world), 'stale', `${nameOf(peer, world)} no longer serves ${name}`);
 }
 
-/** Nothing was found, and no peer that is registered had it. */
-function verdictOnUnregistered(judged: Judged, name: string, startUs: number, world: SuperpeerWorld): Judgement {
-  const holder = presentSince(judged.timeline, name, startUs);
-  if (holder === null) return { verdict: 'correct' };
-  const why = `${name} was not found: ${nameOf(holder, world)} had it, but no superpeer had ever registered it`;
-  return { verdict: 'unserved', formerly: 'correct', why };
-}
-
 /**
  * A live superpeer must have registered the peer, and all that have must know the change. A
  * resource that the peer has changed again meanwhile does not count.
@@ -133,33 +117,26 @@ function verdictOnUnregistered(judged: Judged, name: string, startUs: number, wo
 function verdictOnIndexed(issuer: Address, operation: SuperpeerOperation, world: SuperpeerWorld): Judgement {
   const { name, state } = world.process(issuer);
   const own = state.role === 'peer' ? state.resources : [];
-  const knowing = liveSuperpeers(world).filter(([, superpeer]) => has(superpeer.registrations, issuer));
-  const unknown = changesBy(operation).find(
-    ([resource, isThere]) =>
-      own.includes(resource) === isThere &&
-      knowing.some(([, superpeer]) => keysOf(superpeer, issuer).includes(resource) !== isThere),
-  );
+  const knowing = registriesOf(issuer, liveSuperpeers(world));
   if (knowing.length === 0) return { verdict: 'lost', why: `no live superpeer has registered ${name}` };
-  return good(unknown === undefined, 'lost', `a live superpeer does not know that ${name} changed ${unknown?.[0]}`);
+  const isUnknown = (resource: string | null, isThere: boolean) =>
+    resource !== null &&
+    own.includes(resource) === isThere &&
+    knowing.some(([, superpeer]) => keysOf(superpeer, issuer).includes(resource) !== isThere);
+  const { from, to } = changeBy(operation);
+  const unknown = isUnknown(from, false) ? from : isUnknown(to, true) ? to : null;
+  return good(
+    from === to || unknown === null,
+    'lost',
+    `a live superpeer does not know that ${name} changed ${unknown}`,
+  );
 }
 
-/** The changed resources, and whether the peer has them afterwards. */
-function changesBy(operation: SuperpeerOperation): readonly (readonly [string, boolean])[] {
-  switch (operation.kind) {
-    case 'addResource':
-      return [[operation.name, true]];
-    case 'removeResource':
-      return [[operation.name, false]];
-    case 'changeResource':
-      return operation.from === operation.to
-        ? []
-        : [
-            [operation.from, false],
-            [operation.to, true],
-          ];
-    default:
-      return [];
-  }
+/** The resource that the peer loses, and the one that it gets; null for none. */
+function changeBy(operation: SuperpeerOperation): { readonly from: string | null; readonly to: string | null } {
+  if (operation.kind === 'changeResource') return operation;
+  if (operation.kind === 'addResource') return { from: null, to: operation.name };
+  return { from: operation.kind === 'removeResource' ? operation.name : null, to: null };
 }
 
 /** A list must name all resources of the superpeer's live peers, and no others. */

@@ -4,7 +4,7 @@ import { addressesIn, entriesOf } from '../common/trie.ts';
 import type { Pictured } from '../common/world.ts';
 import { groupOf } from './config.ts';
 import type { Judged } from './judged.ts';
-import type { Phase, SuperpeerState } from './state.ts';
+import type { Phase } from './state.ts';
 import { type SuperpeerWorld, servesNow } from './truth.ts';
 
 export interface SuperpeerView {
@@ -52,9 +52,16 @@ export function view(world: SuperpeerWorld, judged: Judged, focus: ViewFocus): S
     const { name, status, state } = world.process(address);
     const who = { address, name, status, selected: focus.selected === address };
     switch (state.role) {
-      case 'superpeer':
-        superpeers.push({ ...who, group: groupOf(world.config, address), ...pictureOf(state) });
+      case 'superpeer': {
+        const others = state.others.map(({ superpeer, active }) => ({ superpeer, active }));
+        superpeers.push({
+          ...who,
+          group: groupOf(world.config, address),
+          others,
+          peers: addressesIn(state.registrations),
+        });
         break;
+      }
       case 'balancer':
         balancer = who;
         break;
@@ -74,13 +81,6 @@ export function view(world: SuperpeerWorld, judged: Judged, focus: ViewFocus): S
     peers,
     index: indexShown(world, focus),
     dark: judged.dark.count,
-  };
-}
-
-function pictureOf({ others, registrations }: SuperpeerState) {
-  return {
-    others: others.map(({ superpeer, active }) => ({ superpeer, active })),
-    peers: addressesIn(registrations),
   };
 }
 

@@ -1,0 +1,34 @@
+/** How a system declares what clients can ask. */
+import type { ZodObject, z } from 'zod';
+import {
+  type OperationDraw,
+  type OperationSpec,
+  type ProcessView,
+  type ProtocolTypes,
+  settings,
+} from '../../sim/protocol.ts';
+
+type Who<P extends ProtocolTypes, J> = Pick<OperationSpec<P, J>, 'issuable' | 'users'>;
+
+interface Parts<P extends ProtocolTypes, J, Arguments extends ZodObject>
+  extends Omit<OperationSpec<P, J>, 'arguments' | 'make'> {
+  /** Default: none. */
+  readonly arguments?: Arguments;
+  make(args: z.output<Arguments>, draw: OperationDraw<P, J>): P['Operation'] | null;
+}
+
+/** Declares operations that these processes can be asked. `make` gets its arguments with their types. */
+export function askedOf<P extends ProtocolTypes, J>(who: Who<P, J> = {}) {
+  return <Arguments extends ZodObject>(parts: Parts<P, J, Arguments>): OperationSpec<P, J> => ({
+    ...who,
+    ...parts,
+    arguments: parts.arguments ?? settings({}),
+    make: (args, draw) => parts.make(parts.arguments?.parse(args) as z.output<Arguments>, draw),
+  });
+}
+
+/** Clients ask a role, whether or not any of its processes is running. */
+export function askedOfRole<P extends ProtocolTypes, J>(role: string) {
+  const hasRole = (process: ProcessView<P>) => process.role === role;
+  return askedOf<P, J>({ issuable: hasRole, users: hasRole });
+}
