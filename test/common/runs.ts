@@ -133,7 +133,7 @@ export function withMachine<P extends ProtocolTypes, J>(
   return { ...system, roles: { ...system.roles, [role]: { description, machine: wrap(machine) } } };
 }
 
-/** The system whose machines do each step twice and throw if the two differ: a machine that keeps anything aside does. */
+/** The system whose machines do each step twice and throw if the two differ: that finds hidden state. */
 export function doubled<P extends ProtocolTypes, J>(system: AnySystem<P, J>): AnySystem<P, J> {
   return Object.keys(system.roles).reduce((now, role) => withMachine(now, role, twice), system);
 }

@@ -53,7 +53,7 @@ function numbersIn(numbers: Readonly<Record<string, number>>): string[] {
   return Object.entries(numbers).map(([name, value]) => `${name} ${formatNumber(value, 6)}`);
 }
 
-/** Every operation that needs no arguments, each so often in a second. */
+/** Every operation that needs no arguments, each at this rate per second. */
 export function allOperations<P extends ProtocolTypes, J>(
   system: AnySystem<P, J>,
   perSecond: number,

@@ -20,13 +20,13 @@ const event = fc.record({
 
 describe('a timeline', () => {
   property.prop([fc.array(event, { maxLength: 40 }), fc.constantFrom('a', 'b'), fc.integer({ min: 0, max: 40 })])(
-    'knows whether somebody has served a key all the time since an instant',
+    'knows whether a holder has served a key all the time since an instant',
     (events, key, sinceUs) => {
       let timeline: Timeline = EMPTY_TIMELINE;
       events.forEach((one, i) => {
         timeline = setServing(timeline, one.key, one.holder, one.serves, i);
       });
-      // The obvious way: replay everything, and keep those who served at the instant and were never interrupted.
+      // The obvious way: replay everything, and keep the holders that served at the instant and were never interrupted.
       const serves = (holder: number, until: number) =>
         events.slice(0, until).findLast((one) => one.key === key && one.holder === holder)?.serves === true;
       const through = [0, 1, 2, 3].filter((holder) => {

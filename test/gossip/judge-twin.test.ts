@@ -1,4 +1,4 @@
-// The judge counts up and down; its dumb twin looks at all peers after each event and counts them.
+// The judge counts up and down; its simple version looks at all peers after each event and counts them.
 
 import { fc, test } from '@fast-check/vitest';
 import { expect } from 'vitest';

@@ -1,4 +1,4 @@
-// What the judge holds against a peer that is wrong about itself, or from its start.
+// How the judge treats a peer that is wrong about itself, or wrong from its start.
 import { expect, test } from 'vitest';
 import { gossip } from '../../protocols/gossip/index.ts';
 import { peer } from '../../protocols/gossip/peer.ts';

@@ -1,5 +1,4 @@
-// The store against a dumb twin: the list of all receipts so far, from which what should be stored is worked out anew
-// each time.
+// The store against a simple version: a list of all receipts, from which the expected store is computed each time.
 
 import { fc, test } from '@fast-check/vitest';
 import { expect } from 'vitest';
@@ -40,7 +39,7 @@ function twin(past: readonly (Receipt | Sweep)[], origin: number, ageTravels: bo
     } else if (event.metadata.origin === origin) {
       const rank = rankOf(event.metadata);
       const known: number = Math.max(held === null ? -1 : rankOf(held.metadata), buried?.rank ?? -1);
-      // What is past expiry when it arrives is as good as buried.
+      // Metadata that has expired when it arrives is refused, as with a death certificate.
       const isPast = certificates && event.ageUs !== null && event.ageUs >= EXPIRY_US;
       if (rank > known && !isPast) {
         const { atUs, metadata, ageUs } = event;

@@ -87,7 +87,7 @@ describe('membership', () => {
     });
     expect(simulation.world.size).toBe(4);
     expect(simulation.world.process(2).boot.files).toEqual(['mine']);
-    // Known to those who were there before.
+    // The earlier peers know it.
     expect(simulation.world.process(0).state.store.map(({ origin }) => origin)).toEqual([1, 2, 3]);
   });
 
@@ -249,7 +249,7 @@ describe('operations and verdicts', () => {
     });
     expect(verdicts.done).toBeGreaterThan(50);
     expect(verdicts.unchanged).toBeUndefined();
-    // Those who have no folder to look at are not asked.
+    // Peers without a folder are not asked.
     expect(new Set(simulation.history.map(({ issuer }) => issuer))).toEqual(new Set([0, 1]));
   });
 

@@ -1,4 +1,4 @@
-// What the judge holds against an answer that shows nothing, or too little, or refuses without reason.
+// How the judge rates an answer that shows nothing, or too little, or refuses without reason.
 import { expect, test } from 'vitest';
 import { database } from '../../protocols/news/database.ts';
 import type { Answer } from '../../protocols/news/statements.ts';

@@ -9,7 +9,7 @@ import { ask, at, crash, everything, PROPERTY_NAMES, runNews, story, work } from
 
 const QUICK = { latency: { kind: 'constant', us: MILLISECOND } } as const;
 
-/** user1 is the administrator, user2 and user3 are not; nobody is subscribed; there are politics and sport. */
+/** user1 is the administrator, user2 and user3 are not; no user is subscribed; the areas are politics and sport. */
 function conversation(
   variant: string,
   lines: readonly (readonly [string, string, object?])[],
@@ -176,7 +176,7 @@ describe('missing arguments are drawn', () => {
     });
     const refusals = run.simulation.history.filter(({ outcome }) => outcome?.kind === 'refused');
     expect(run.simulation.history.length).toBeGreaterThan(300);
-    // Users log out now and then, and register although they are.
+    // Users log out now and then, and register although they are registered.
     expect(refusals.length / run.simulation.history.length).toBeLessThan(0.35);
     const kinds = new Set(run.simulation.history.map(({ operation }) => operation.kind));
     expect(kinds.size).toBe(Object.keys(news.operations).length);

@@ -30,7 +30,7 @@ const parts = {
   ],
 };
 
-/** Each call is made twice, with chance that comes out the same, and compared. */
+/** Each call is made twice, with the same random numbers, and compared. */
 function twice(machine: Machine<NewsTypes>, count: () => void): Machine<NewsTypes> {
   const compared = (
     ctx: Context<NewsTypes>,
@@ -66,7 +66,7 @@ describe('every machine', () => {
       const roles = Object.fromEntries(
         Object.entries(news.roles).map(([name, { machine }]) => [name, twice(machine, () => calls++)]),
       );
-      // Every state, message and input is frozen through and through on the way.
+      // Every state, message and input is deeply frozen on the way.
       runNews({ ...parts, variant, settings, seed: 3 }, withRoles(roles), true);
       expect(calls).toBeGreaterThan(2_000);
     });

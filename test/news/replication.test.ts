@@ -317,7 +317,7 @@ describe('a pair under faults', () => {
             workload: everything(),
             faultRates: chosen.map(fault),
           });
-          // Links that are cut are no fault of the service: what fails then fails rightly.
+          // The service cannot help a cut link, so operations may fail then.
           expect(
             run.broken.filter((name) => name !== 'no operation fails needlessly' && name !== 'areas fail over in time'),
           ).toEqual([]);

@@ -120,7 +120,7 @@ function newTwin(tables: Tables): DatabaseTwin {
   );
 }
 
-/** Answers that carry the agents' view of the whole are not the twin's business. */
+/** The twin does not check answers with the agents' overview. */
 function plain(answer: Answer): Answer {
   return answer.kind === 'located' || answer.kind === 'overview' ? { kind: 'done' } : answer;
 }

@@ -39,7 +39,7 @@ const weather: fc.Arbitrary<Weather> = fc.record({
   moving: fc.boolean(),
 });
 
-/** `busy` under that weather: processes crash and come back, a partition, nodes and files that come and go. */
+/** `busy` with these faults: processes crash and come back, a partition, nodes and files that come and go. */
 function stormy({ seed, loss, duplicate, crashes, parted, moving }: Weather): Parts {
   return {
     ...busy,

@@ -39,7 +39,7 @@ const weather: fc.Arbitrary<Weather> = fc.record({
   redundancy: fc.constantFrom(1, 2),
 });
 
-/** `busy` under that weather: any processes crash and come back, superpeers are parted, peers and files come and go. */
+/** `busy` with these faults: any processes crash and come back, superpeers are parted, peers and files come and go. */
 function stormy({ seed, loss, crashes, parted, moving, redundancy }: Weather): Parts {
   const changes = ['addResource', 'removeResource', 'changeResource', 'upload', 'download'];
   return {

@@ -61,7 +61,7 @@ property.prop([fc.array(input, { maxLength: 60 }), fc.integer({ min: 1, max: 3 }
           const stored = { kind: 'stored', version: one.version, resources: ['d'] } as const;
           const store = { kind: 'store', request: 1, name: 'd', peer: one.peer } as const;
           s.gets({ kind: 'reply', from: one.peer, message: stored, tag: store });
-          // One who has left meanwhile is not brought back by it.
+          // It does not bring back a peer that has left meanwhile.
           if (known !== undefined) register(one.peer, ['d'], one.version);
         }
       }

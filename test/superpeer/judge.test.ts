@@ -1,11 +1,11 @@
-// What the judge holds against an answer that names nothing, or too little.
+// How the judge rates an answer that names nothing, or too little.
 
 import { expect, test } from 'vitest';
 import { SECOND } from '../../sim/index.ts';
 import { at, crash, named, operation, type Parts, partition } from '../common/runs.ts';
 import { peers, run } from './stage.ts';
 
-/** Peers 1 and 5 belong to the first superpeer. They ask after it every ten seconds only. */
+/** Peers 1 and 5 belong to the first superpeer. They check it only every ten seconds. */
 const base: Parts = {
   variant: 'hardened',
   participants: peers(8, { 'peer-1': ['film'] }),

@@ -1,4 +1,4 @@
-// Settings, formulas, membership and operations: what a scenario may say, what it comes to, and refused settings.
+// Settings, formulas, membership and operations: what a scenario may say, its result, and refused settings.
 
 import { describe, expect, test } from 'vitest';
 import {
