@@ -15,11 +15,13 @@ export interface Held<I extends Item> {
   readonly item: I;
 }
 
+/** For each key its holders, the oldest entry first. No list is empty. */
+type ByKey<I extends Item> = Trie<readonly Held<I>[]>;
+
 /** Invariant: `byKey` and `byHolder` contain the same pairs of holder and item. */
 export interface HolderIndex<I extends Item> {
   readonly byHolder: Trie<readonly I[]>;
-  /** For each key its holders, the oldest entry first. No list is empty. */
-  readonly byKey: Trie<readonly Held<I>[]>;
+  readonly byKey: ByKey<I>;
 }
 
 export const EMPTY_INDEX: HolderIndex<never> = { byHolder: null, byKey: null };
@@ -72,17 +74,13 @@ export function drop<I extends Item>(index: HolderIndex<I>, holder: Address): Ho
   return { byHolder: remove(index.byHolder, holder), byKey };
 }
 
-function addItem<I extends Item>(byKey: Trie<readonly Held<I>[]>, holder: Address, item: I): Trie<readonly Held<I>[]> {
+function addItem<I extends Item>(byKey: ByKey<I>, holder: Address, item: I): ByKey<I> {
   const held = get(byKey, item.key) ?? [];
   const there = held.some((one) => one.holder === holder && sameItem(one.item, item));
   return there ? byKey : set(byKey, item.key, [...held, { holder, item }]);
 }
 
-function removeItem<I extends Item>(
-  byKey: Trie<readonly Held<I>[]>,
-  holder: Address,
-  item: I,
-): Trie<readonly Held<I>[]> {
+function removeItem<I extends Item>(byKey: ByKey<I>, holder: Address, item: I): ByKey<I> {
   const held = get(byKey, item.key) ?? [];
   const left = held.filter((one) => one.holder !== holder || !sameItem(one.item, item));
   return left.length === 0 ? remove(byKey, item.key) : set(byKey, item.key, left);

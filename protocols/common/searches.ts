@@ -1,5 +1,5 @@
 /** How the judges of supernodes and superpeers rate searches. */
-import type { Address, Judgement, OperationId, OperationRecord, ProtocolTypes, World } from '../../sim/protocol.ts';
+import type { Address, Judgement, Observation, OperationId, ProtocolTypes, World } from '../../sim/protocol.ts';
 import { countAnswer, NO_INCIDENTS } from './incidents.ts';
 import { get, remove, set, type Trie } from './trie.ts';
 import { nameOf } from './world.ts';
@@ -14,8 +14,26 @@ export const NO_SEARCHES = {
   falseNegatives: NO_INCIDENTS,
 };
 
-export function searchBegan<J extends Searches>(judged: J, { id, startUs }: OperationRecord): J {
-  return { ...judged, began: set(judged.began, id, startUs) };
+/** What a judge does with each kind of observation. */
+interface Followers<P extends ProtocolTypes, J> {
+  started(judged: J, address: Address, world: World<P>): J;
+  stopped(judged: J, address: Address, world: World<P>): J;
+  changed(judged: J, address: Address, before: P['State'], after: P['State'], world: World<P>): J;
+  noted(judged: J, address: Address, note: P['Note'], world: World<P>): J;
+}
+
+/** A judge's `observe`, which also remembers when each of these operations began. */
+export function observing<P extends ProtocolTypes, J extends Searches>(
+  searches: readonly string[],
+  on: Followers<P, J>,
+) {
+  return (judged: J, seen: Observation<P>, world: World<P>): J => {
+    if (seen.kind === 'changed') return on.changed(judged, seen.address, seen.before, seen.after, world);
+    if (seen.kind === 'noted') return on.noted(judged, seen.address, seen.note, world);
+    if (seen.kind !== 'began') return on[seen.kind](judged, seen.address, world);
+    const { id, operation, startUs } = seen.record;
+    return searches.includes(operation.kind) ? { ...judged, began: set(judged.began, id, startUs) } : judged;
+  };
 }
 
 /** A client got its answer. @param rate rates each thing that it asked for. */
@@ -34,7 +52,7 @@ export function good(isGood: boolean, otherwise: string, why: string): Judgement
   return isGood ? CORRECT : { verdict: otherwise, why };
 }
 
-/** Nothing was found, and no registered holder had it. Did one have it that was never registered? */
+/** Nothing was found, and no registered holder had it. @param holder a live one that had it, or null. */
 export function verdictOnUnregistered<P extends ProtocolTypes>(
   holder: Address | null,
   what: string,

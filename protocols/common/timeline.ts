@@ -87,29 +87,17 @@ export function follow(
   const now = has.filter((item) => includes(before, item) || includes(registeredNow, item));
   // Either the holder has fewer items, or it has registered more: lists of equal length are equal.
   const isSame = now.length === before.length;
-  const seen = withItems(timeline, holder, isLive, has, nowUs);
-  let next = isSame ? seen : { ...seen, registered: set(seen.registered, holder, now) };
+  const registered = isSame ? timeline.registered : set(timeline.registered, holder, now);
+  let { present } = timeline;
+  for (const { key } of [...(get(timeline.items, holder) ?? []), ...has]) {
+    present = withHolder(present, key, holder, isLive && has.some((item) => item.key === key), nowUs);
+  }
+  let next: Timeline = { ...timeline, registered, present, items: set(timeline.items, holder, has) };
   for (const { key } of isSame ? now : [...before, ...now]) {
     const serves = isLive && now.some((item) => item.key === key);
     next = setServing(next, key, holder, serves, nowUs);
   }
   return next;
-}
-
-/** Records what the holder has, whether or not it has registered it. */
-function withItems(
-  timeline: Timeline,
-  holder: Address,
-  isLive: boolean,
-  has: readonly Item[],
-  nowUs: number,
-): Timeline {
-  const before = get(timeline.items, holder) ?? [];
-  let { present } = timeline;
-  for (const { key } of [...before, ...has]) {
-    present = withHolder(present, key, holder, isLive && has.some((item) => item.key === key), nowUs);
-  }
-  return { ...timeline, present, items: set(timeline.items, holder, has) };
 }
 
 /** A holder that has served the key without a break since then, or null. */

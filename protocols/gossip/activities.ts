@@ -23,7 +23,7 @@ import { onAdopted, onExpired, onPublished, startStrategy } from './extensions.t
 import { type Carried, isNewer, isSame, sortedNames, stampOf, UNPUBLISHED } from './metadata.ts';
 import { partnersOf } from './partners.ts';
 import { carry, carryOwn, sendToEach } from './sending.ts';
-import { type Entry, firstState, type PeerState } from './state.ts';
+import { type Entry, firstState, NOTHING, type PeerState } from './state.ts';
 import { EXPIRE, LOOK, startPeriodic, TELL_OTHER, TELL_OWN } from './timers.ts';
 import type { GossipContext, PeerBoot, PeerDurable, Periodic } from './types.ts';
 
@@ -41,7 +41,8 @@ export function start(boot: PeerBoot, durable: PeerDurable | null, ctx: GossipCo
     startPeriodic(TELL_OTHER, config.t3Us, ctx);
   } else startStrategy(ctx);
   if (config.expiryUs !== null) startPeriodic(EXPIRE, config.t4Us, ctx);
-  return firstState({ origin: self, incarnation, version: UNPUBLISHED, files: [] }, folder, boot.neighbours, ctx.nowUs);
+  const own = { origin: self, incarnation, version: UNPUBLISHED, files: NOTHING };
+  return firstState(own, folder, boot.neighbours, ctx.nowUs);
 }
 
 /** The period of an activity is over. */

@@ -124,8 +124,6 @@ export const gossipSettings = settings({
 
 export type GossipSettings = z.output<typeof gossipSettings>;
 
-export type RumorConfig = GossipSettings['rumor'];
-
 /** What machines see: the same for all peers, as their configuration file says. */
 export type GossipConfig = Readonly<ReturnType<typeof configure>>;
 

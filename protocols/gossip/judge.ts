@@ -5,14 +5,14 @@
  * For each version it keeps the number of its holders, not a list of them: 100,000 peers with one
  * update cost one number.
  */
-import { type Address, counted, type Judge, type Observation, type Violation } from '../../sim/protocol.ts';
+import { type Address, counted, type Judge } from '../../sim/protocol.ts';
 import { count } from '../common/tally.ts';
 import { forEach, get, remove, set } from '../common/trie.ts';
 import { liveProcesses, nameOf, violation } from '../common/world.ts';
 import { find } from './by-origin.ts';
 import { versionOf } from './explain.ts';
-import { EMPTY_JUDGED, type Judged } from './judged.ts';
-import { isNewer, type Stamp, UNPUBLISHED } from './metadata.ts';
+import { EMPTY_JUDGED, type Judged, type Violations } from './judged.ts';
+import { isNewer, type Metadata, type Stamp, UNPUBLISHED } from './metadata.ts';
 import type { Entry, PeerState, Suspicion } from './state.ts';
 import { indexOf, make, move, NOTHING_MADE, refreshMilestones } from './truth.ts';
 import type { GossipTypes, GossipWorld } from './types.ts';
@@ -24,25 +24,16 @@ export const judge: Judge<GossipTypes, Judged> = {
     const first = { ...EMPTY_JUDGED, live: peers.length };
     return peers.reduce((judged, { address }) => followPeer(judged, address, world), first);
   },
-  observe,
+  observe(judged, seen, world) {
+    if (seen.kind === 'changed') return changed(judged, seen.address, seen.before, seen.after, world);
+    if (seen.kind === 'started') return started(judged, seen.address, world);
+    return seen.kind === 'stopped' ? stopped(judged, seen.address, world) : judged;
+  },
   watches: (before, after) =>
     before.store !== after.store || before.own !== after.own || before.suspects !== after.suspects,
   verdict,
   verdicts: VERDICTS,
 };
-
-function observe(judged: Judged, seen: Observation<GossipTypes>, world: GossipWorld): Judged {
-  switch (seen.kind) {
-    case 'started':
-      return started(judged, seen.address, world);
-    case 'stopped':
-      return stopped(judged, seen.address, world);
-    case 'changed':
-      return changed(judged, seen.address, seen.before, seen.after, world);
-    default:
-      return judged;
-  }
-}
 
 function started(judged: Judged, address: Address, world: GossipWorld): Judged {
   const next: Judged = {
@@ -157,18 +148,10 @@ function followEntry(
   let next = judged;
   if (is !== undefined) {
     const { metadata } = is;
-    const holds = (verb: string, rest: string) =>
-      violation(`${nameOf(holder, world)} ${verb} ${versionOf(metadata, world)} ${rest}`, [holder, origin]);
-    if (to < 0)
-      next = oneMore(
-        next,
-        'fabrications',
-        holds('holds', `with ${counted(metadata.files.length, 'file')}, which was never made`),
-      );
+    if (to < 0) next = fabricated(next, metadata, holder, world);
     if (was !== undefined && isNewer(was.metadata, metadata))
       next = regressed(next, was.metadata, metadata, holder, world);
-    if (was === undefined && to >= 0 && to <= dropped)
-      next = oneMore(next, 'flickers', holds('learned', 'again after it had expired'));
+    if (was === undefined && to >= 0 && to <= dropped) next = flickered(next, metadata, holder, world);
   }
   const { startedAtUs } = world.process(holder);
   const moved = move(truth, { from, to, nowUs: world.nowUs, live: next.live, startedAtUs, known: dropped });
@@ -199,11 +182,22 @@ function followSuspicions(
   return next;
 }
 
-function oneMore(judged: Judged, kind: 'regressions' | 'fabrications' | 'flickers', last: Violation): Judged {
-  return { ...judged, [kind]: { count: judged[kind].count + 1, last } };
+function oneMore({ count }: Violations, message: string, processes: readonly Address[]): Violations {
+  return { count: count + 1, last: violation(message, processes) };
 }
 
 function regressed(judged: Judged, was: Stamp, is: Stamp, holder: Address, world: GossipWorld): Judged {
   const message = `${nameOf(holder, world)} went back from ${versionOf(was, world)} to version ${is.version}`;
-  return oneMore(judged, 'regressions', violation(message, [holder]));
+  return { ...judged, regressions: oneMore(judged.regressions, message, [holder]) };
+}
+
+function fabricated(judged: Judged, metadata: Metadata, holder: Address, world: GossipWorld): Judged {
+  const what = `${versionOf(metadata, world)} with ${counted(metadata.files.length, 'file')}`;
+  const message = `${nameOf(holder, world)} holds ${what}, which was never made`;
+  return { ...judged, fabrications: oneMore(judged.fabrications, message, [holder, metadata.origin]) };
+}
+
+function flickered(judged: Judged, metadata: Metadata, holder: Address, world: GossipWorld): Judged {
+  const message = `${nameOf(holder, world)} learned ${versionOf(metadata, world)} again after it had expired`;
+  return { ...judged, flickers: oneMore(judged.flickers, message, [holder, metadata.origin]) };
 }

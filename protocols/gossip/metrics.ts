@@ -104,20 +104,9 @@ export const METRICS: Readonly<Record<string, MetricDefinition>> = {
   },
   flickers: { unit: 'entries', description: 'How often a peer learned an expired version again (the flicker).' },
   detections: { unit: 'pairs', description: 'Suspicions of dead peers.' },
-  'mean detection time': {
-    unit: 'us',
-    description: "Time from a peer's end until another peer suspects it: the mean.",
-  },
-  'shortest detection time': {
-    unit: 'us',
-    description: "Time from a peer's end until another peer suspects it: the shortest.",
-    wholeRun: true,
-  },
-  'longest detection time': {
-    unit: 'us',
-    description: "Time from a peer's end until another peer suspects it: the longest.",
-    wholeRun: true,
-  },
+  'mean detection time': detectionTime('mean'),
+  'shortest detection time': { ...detectionTime('shortest'), wholeRun: true },
+  'longest detection time': { ...detectionTime('longest'), wholeRun: true },
   'false suspicions': { unit: 'pairs', description: 'Suspicions of live peers.' },
   'false suspicion rate': { unit: '1/s', description: 'False suspicions of a live peer in a second.' },
   'mean mistake time': {
@@ -125,6 +114,10 @@ export const METRICS: Readonly<Record<string, MetricDefinition>> = {
     description: 'How long a false suspicion lasts: the mean over those that have ended.',
   },
 };
+
+function detectionTime(statistic: string): MetricDefinition {
+  return { unit: 'us', description: `Time from a peer's end until another peer suspects it: the ${statistic}.` };
+}
 
 function timesTo(percent: number): Readonly<Record<string, MetricDefinition>> {
   const what = `from an update until ${percent} % of the live peers held it or a later one; mean over the updates that got that far`;

@@ -28,30 +28,20 @@ export function otherPeer(ctx: Surroundings<GossipTypes>, except: Address = NO_P
 }
 
 /** `count` different peers, or all if there are fewer. */
-export function otherPeers(
-  ctx: Surroundings<GossipTypes>,
-  count: number,
-  except: Address = NO_PROCESS,
-): readonly Address[] {
+export function otherPeers(ctx: Surroundings<GossipTypes>, count: number, except = NO_PROCESS): readonly Address[] {
+  const { peers } = ctx.config;
+  const found: Address[] = [];
+  if (count * 4 > peers) {
+    for (let address = 0; address < peers; address++)
+      if (address !== ctx.self && address !== except) found.push(address);
+    return someOf(found, count, ctx);
+  }
   // Among many peers a repeated draw is rare, and to list them all would be expensive.
-  return count * 4 <= ctx.config.peers ? drawnOneByOne(ctx, count, except) : drawnFromAll(ctx, count, except);
-}
-
-function drawnOneByOne(ctx: Surroundings<GossipTypes>, count: number, except: Address): readonly Address[] {
-  const drawn: Address[] = [];
-  while (drawn.length < count) {
+  while (found.length < count) {
     const one = otherPeer(ctx, except);
-    if (!drawn.includes(one)) drawn.push(one);
+    if (!found.includes(one)) found.push(one);
   }
-  return drawn;
-}
-
-function drawnFromAll(ctx: Surroundings<GossipTypes>, count: number, except: Address): readonly Address[] {
-  const others: Address[] = [];
-  for (let address = 0; address < ctx.config.peers; address++) {
-    if (address !== ctx.self && address !== except) others.push(address);
-  }
-  return someOf(others, count, ctx);
+  return found;
 }
 
 /** The beginning of a Fisher–Yates shuffle, in place. */

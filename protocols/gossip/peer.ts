@@ -29,7 +29,7 @@ const DATAGRAMS: DatagramHandlers<GossipTypes, GossipDatagram> = {
   want: (state, { from, message }, ctx) => answerWant(state, from, message, ctx),
   entries: (state, { message }, ctx) => receiveEntries(state, message.carried, ctx),
   rumors: (state, { from, message }, ctx) => receiveRumors(state, from, message, ctx),
-  pull: (state, { from }, ctx) => answerPull(state, from, ctx),
+  pull: (state, { from }, ctx) => answerPull(state, from, [], ctx),
   feedback: (state, { message }) => receiveFeedback(state, message.replies),
   share: (state, { message }) => receiveShare(state, message),
 };

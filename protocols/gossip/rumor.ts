@@ -22,7 +22,6 @@
 import type { Address } from '../../sim/protocol.ts';
 import { receive } from './activities.ts';
 import { find } from './by-origin.ts';
-import type { RumorConfig } from './config.ts';
 import { endCycle, hearAgain, recordContact } from './hot-rumors.ts';
 import type { Feedback, GossipMessage } from './messages.ts';
 import { type Carried, isNewer, isSame, type Metadata } from './metadata.ts';
@@ -38,13 +37,11 @@ export function spreadRumors(state: PeerState, ctx: GossipContext, to: readonly 
   const { rumor } = ctx.config;
   const next = withHot(state, endCycle(state.hot, ctx));
   if (rumor.direction === 'push' && next.hot.length === 0) return next;
-  const message = firstMessage(next, rumor, ctx);
+  const message: GossipMessage =
+    rumor.direction === 'pull' || next.hot.length === 0
+      ? { kind: 'pull' }
+      : { kind: 'rumors', carried: carryHot(next.hot, next, ctx), pull: rumor.direction === 'push-pull' };
   return sendToEach(next, to ?? partnersOf(next, ctx), message, ctx);
-}
-
-function firstMessage(state: PeerState, { direction }: RumorConfig, ctx: GossipContext): GossipMessage {
-  if (direction === 'pull' || state.hot.length === 0) return { kind: 'pull' };
-  return { kind: 'rumors', carried: carryHot(state.hot, state, ctx), pull: direction === 'push-pull' };
 }
 
 /** Rumors have arrived: learns them, replies which were new, and sends its own if asked. */
@@ -63,7 +60,7 @@ export function receiveRumors(state: PeerState, from: Address, rumors: Rumors, c
     for (const { metadata } of rumors.carried) next = withHot(next, hearAgain(next.hot, metadata, ctx));
   }
   for (const carried of rumors.carried) next = receive(next, carried, ctx);
-  return rumors.pull ? share(next, from, rumors.carried, ctx) : next;
+  return rumors.pull ? answerPull(next, from, rumors.carried, ctx) : next;
 }
 
 /** Whether the peer did not know this metadata when the present cycle began. */
@@ -77,13 +74,8 @@ function wasUnknown(before: PeerState, metadata: Metadata, ctx: GossipContext): 
   return certificate === undefined || isNewer(metadata, certificate);
 }
 
-/** A peer asks for hot rumors. */
-export function answerPull(state: PeerState, from: Address, ctx: GossipContext): PeerState {
-  return share(state, from, [], ctx);
-}
-
-/** Sends the rumors that were hot before this instant, except those just received. */
-function share(state: PeerState, to: Address, received: readonly Carried[], ctx: GossipContext): PeerState {
+/** A peer asks for hot rumors: sends those that were hot before this instant, except those just received. */
+export function answerPull(state: PeerState, to: Address, received: readonly Carried[], ctx: GossipContext): PeerState {
   const spread = state.hot.filter(({ origin }) => knownSinceUs(state, origin, ctx) < ctx.nowUs);
   if (spread.length === 0) return state;
   let { hot } = state;

@@ -92,7 +92,7 @@ export interface PeerState {
   readonly receipts: number;
 }
 
-const NOTHING: readonly never[] = [];
+export const NOTHING: readonly never[] = [];
 
 /** A peer that knows nothing of the others yet. */
 export function firstState(

@@ -22,26 +22,13 @@ export interface GossipTypes extends ProtocolTypes {
 export type GossipContext = Context<GossipTypes>;
 export type GossipWorld = World<GossipTypes>;
 
-export type GossipTimer =
-  /** Activity 1, every t1: publish the next version. */
-  | { readonly kind: 'look' }
-  /** Activity 2, every t2: send own metadata. */
-  | { readonly kind: 'tellOwn' }
-  /** Activity 3, every t3: forward another peer's metadata. */
-  | { readonly kind: 'tellOther' }
-  /** Activity 4, every t4: delete expired metadata. */
-  | { readonly kind: 'expire' }
-  /** A cycle of anti-entropy or rumor mongering, every t2. */
-  | { readonly kind: 'cycle' }
-  /** A round of push-sum. */
-  | { readonly kind: 'share' }
-  /** The failure detector's next deadline. */
-  | { readonly kind: 'suspect' };
+/** `suspect` is the failure detector's next deadline. */
+export type GossipTimer = { readonly kind: Activity | 'suspect' };
 
-/** Activities 1 to 4. */
+/** Activities 1 to 4, every t1 to t4. */
 export type Periodic = 'look' | 'tellOwn' | 'tellOther' | 'expire';
 
-/** An activity that a script can start. */
+/** What a script can start: also a `cycle` of anti-entropy or rumors (every t2), or a round of push-sum. */
 export type Activity = Periodic | 'cycle' | 'share';
 
 export type GossipOperation =

@@ -13,9 +13,9 @@
  * With the trait `comparesAndSets` the database decides: every assignment is a compare-and-set, and
  * the agent asks the database for every answer.
  */
-import { byMessage, defineMachine, type OfKind, type RequestHandlers, type RequestId } from '../../sim/protocol.ts';
+import { byMessage, defineMachine, type OfKind, type RequestHandlers } from '../../sim/protocol.ts';
 import { reply } from '../common/answers.ts';
-import type { AgentRequest } from './messages.ts';
+import { type AgentRequest, type Message, NOT_EXECUTED } from './messages.ts';
 import { type CallResult, call, continueServing, onCallFailure, onCallReply, serve } from './serving.ts';
 import { type Answer, type CommissionRow, isAreaOperation, type Overview, type Statement } from './statements.ts';
 import type { AgentBoot, AgentContext, AgentState, AgentTypes, Purpose, Serving } from './types.ts';
@@ -28,14 +28,12 @@ function start(boot: AgentBoot, _durable: null, ctx: AgentContext): AgentState {
 const REQUESTS: RequestHandlers<AgentTypes, AgentRequest> = {
   ask: (state, { id, message: { area, avoid } }, ctx) => locate(state, { kind: 'locate', id, area, avoid }, ctx),
   perform: (state, { id, message: { request } }, ctx) => {
-    if (isAreaOperation(request.operation)) ctx.reply(id, { kind: 'unavailable', executed: 'no' });
-    else serve(state, { id, request, step: 0, kept: null }, ctx);
+    if (isAreaOperation(request.operation)) return reply(state, id, NOT_EXECUTED, ctx);
+    serve(state, { id, request, step: 0, kept: null }, ctx);
     return state;
   },
-  registerCommission: (state, { id, from, message: { name } }, ctx) => {
-    callFor(state, { kind: 'registerCommission', name, address: from }, { kind: 'register', id }, ctx);
-    return state;
-  },
+  registerCommission: (state, { id, from, message: { name } }, ctx) =>
+    callFor(state, { kind: 'registerCommission', name, address: from }, { kind: 'register', id }, ctx),
 };
 
 export const agent = defineMachine<AgentTypes>({
@@ -56,16 +54,16 @@ export const agent = defineMachine<AgentTypes>({
 
   onTimer(state, _input, ctx) {
     ctx.setTimer({ kind: 'health' }, ctx.config.healthEveryUs);
-    refresh(state, ctx);
-    return state;
+    return refresh(state, ctx);
   },
 });
 
 // --- Calls of the database ---
 
 /** Executes a statement of the agent itself, not of a user. */
-function callFor(state: AgentState, statement: Statement, purpose: Purpose, ctx: AgentContext): void {
+function callFor(state: AgentState, statement: Statement, purpose: Purpose, ctx: AgentContext): AgentState {
   call(state, { statement, key: null, operation: null }, purpose, ctx);
+  return state;
 }
 
 function onCallResult(
@@ -80,7 +78,7 @@ function onCallResult(
   // A client or a commission may wait for the answer. For all else the next round tries again.
   if (purpose.kind === 'serve') ctx.reply(purpose.serving.id, result);
   if (purpose.kind === 'register') ctx.reply(purpose.id, result);
-  if (purpose.kind === 'locate') ctx.reply(purpose.id, { kind: 'unavailable', executed: 'no' });
+  if (purpose.kind === 'locate') ctx.reply(purpose.id, NOT_EXECUTED);
   return state;
 }
 
@@ -93,8 +91,7 @@ function onAnswer(state: AgentState, purpose: Purpose, answer: Answer, ctx: Agen
       return onLocated(state, purpose, answer, ctx);
     case 'register':
       ctx.reply(purpose.id, { kind: 'registered' });
-      refresh(state, ctx);
-      return state;
+      return refresh(state, ctx);
     case 'refresh':
       return answer.kind === 'overview' ? onOverview(state, answer.overview, ctx) : state;
     case 'setAlive':
@@ -115,15 +112,11 @@ type Locate = OfKind<Purpose, 'locate'>;
 function locate(state: AgentState, purpose: Locate, ctx: AgentContext): AgentState {
   const { area, avoid } = purpose;
   const known = ctx.config.traits.comparesAndSets || state.view === null ? null : servedBy(state.view, area);
-  if (known !== null && known.name !== avoid) {
-    offer(purpose, known, ctx);
-    return state;
-  }
+  if (known !== null && known.name !== avoid) return offer(state, purpose, known, ctx);
   // The client could not reach this commission: check it now, not in the next round.
   const suspect = state.view?.commissions.filter(({ name }) => name === avoid) ?? [];
   const next = check(state, suspect, ctx);
-  callFor(next, { kind: 'locate', area }, purpose, ctx);
-  return next;
+  return callFor(next, { kind: 'locate', area }, purpose, ctx);
 }
 
 /** The database has answered which commission serves the area: offer it, or assign one first. */
@@ -133,32 +126,34 @@ function onLocated(state: AgentState, purpose: Locate, answer: Answer, ctx: Agen
   const { commission, candidates } = answer;
   if (commission?.alive === true) {
     const other = commission.name === avoid ? candidates.find(({ name }) => name !== avoid) : undefined;
-    offer(purpose, other ?? commission, ctx);
-    return state;
+    return offer(state, purpose, other ?? commission, ctx);
   }
-  if (candidates.length === 0) return reply(state, id, { kind: 'unavailable', executed: 'no' }, ctx);
+  if (candidates.length === 0) return reply(state, id, NOT_EXECUTED, ctx);
   const to = choose(candidates, state.view, ctx);
   if (ctx.config.traits.comparesAndSets) {
     const expected = commission?.name ?? null;
-    callFor(state, { kind: 'compareAndSet', area, expected, commission: to.name }, purpose, ctx);
-    return state;
+    return callFor(state, { kind: 'compareAndSet', area, expected, commission: to.name }, purpose, ctx);
   }
   callFor(state, { kind: 'assign', area, commission: to.name }, { kind: 'assign', area }, ctx);
-  offer(purpose, to, ctx);
-  return withAssignment(state, area, to);
+  return offer(withAssignment(state, area, to), purpose, to, ctx);
 }
 
 /** Sends the client to this commission, with `healthAtRequest` only after a health check. */
-function offer({ id, area, avoid }: Locate, commission: CommissionRow, ctx: AgentContext): void {
+function offer(
+  state: AgentState,
+  { id, area, avoid }: Locate,
+  commission: CommissionRow,
+  ctx: AgentContext,
+): AgentState {
   const { healthAtRequest, healthTimeoutUs } = ctx.config;
-  if (healthAtRequest) {
-    const locate: Locate = { kind: 'locate', id, area, avoid };
-    ctx.request(commission.address, { kind: 'checkHealth' }, { kind: 'confirm', commission, locate }, healthTimeoutUs);
-  } else sendOffer(id, commission, ctx);
+  if (!healthAtRequest) return reply(state, id, offerOf(commission), ctx);
+  const locate: Locate = { kind: 'locate', id, area, avoid };
+  ctx.request(commission.address, { kind: 'checkHealth' }, { kind: 'confirm', commission, locate }, healthTimeoutUs);
+  return state;
 }
 
-function sendOffer(id: RequestId, { name, address }: CommissionRow, ctx: AgentContext): void {
-  ctx.reply(id, { kind: 'offer', commission: name, node: address });
+function offerOf({ name, address }: CommissionRow): Message {
+  return { kind: 'offer', commission: name, node: address };
 }
 
 /** If the commission does not answer, the agent looks for another one, once. Then the client tries again. */
@@ -168,13 +163,10 @@ function onConfirmation(
   alive: boolean,
   ctx: AgentContext,
 ): AgentState {
-  if (alive) {
-    sendOffer(wanted.id, commission, ctx);
-    return state;
-  }
+  if (alive) return reply(state, wanted.id, offerOf(commission), ctx);
   const next = onHealth(state, commission.name, false, ctx);
   if (wanted.avoid === null) return locate(next, { ...wanted, avoid: commission.name }, ctx);
-  return reply(next, wanted.id, { kind: 'unavailable', executed: 'no' }, ctx);
+  return reply(next, wanted.id, NOT_EXECUTED, ctx);
 }
 
 /** The live commission that a view assigns the area to, or null. */
@@ -210,8 +202,8 @@ function onServed(state: AgentState, serving: Serving, result: Answer, ctx: Agen
 
 // --- Health ---
 
-function refresh(state: AgentState, ctx: AgentContext): void {
-  callFor(state, { kind: 'overview' }, { kind: 'refresh' }, ctx);
+function refresh(state: AgentState, ctx: AgentContext): AgentState {
+  return callFor(state, { kind: 'overview' }, { kind: 'refresh' }, ctx);
 }
 
 /** The overview has arrived: assigns unserved areas and checks all commissions. */

@@ -6,6 +6,7 @@
  * With a standby it is one of a pair: `replication.ts` says when an answer waits for the standby.
  */
 import { byMessage, defineMachine, type RequestHandlers, type RequestId } from '../../sim/protocol.ts';
+import { reply } from '../common/answers.ts';
 import { append, endOf, newLog, replay } from './log.ts';
 import type { DatabaseRequest } from './messages.ts';
 import {
@@ -91,13 +92,11 @@ function onTransact(
 ): DatabaseState {
   const { duty, queue, durable } = state;
   const { primary } = durable.configuration;
-  if (duty !== 'primary') ctx.reply(id, { kind: 'notPrimary', primary: primary === ctx.self ? null : primary });
-  else if (queue.length >= ctx.config.queueLimit) ctx.reply(id, { kind: 'busy' });
-  else {
-    if (queue.length === 0) ctx.setTimer({ kind: 'execute' }, ctx.config.transactionUs);
-    return { ...state, queue: [...queue, { id, transaction }] };
-  }
-  return state;
+  const other = primary === ctx.self ? null : primary;
+  if (duty !== 'primary') return reply(state, id, { kind: 'notPrimary', primary: other }, ctx);
+  if (queue.length >= ctx.config.queueLimit) return reply(state, id, { kind: 'busy' }, ctx);
+  if (queue.length === 0) ctx.setTimer({ kind: 'execute' }, ctx.config.transactionUs);
+  return { ...state, queue: [...queue, { id, transaction }] };
 }
 
 /** Executes and logs the first transaction. With a standby the answer may have to wait. */

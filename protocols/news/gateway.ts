@@ -7,6 +7,7 @@
  * the request has a key, so that the repetition does no harm (otherwise: the double publication).
  */
 import { type Address, byMessage, defineMachine, type RequestHandlers, type Surroundings } from '../../sim/protocol.ts';
+import { reply } from '../common/answers.ts';
 import { type GatewayRequest, mayBeExecuted } from './messages.ts';
 import type {
   ClientState,
@@ -44,10 +45,9 @@ export const gateway = defineMachine<GatewayTypes>({
     if (tag.kind === 'register') {
       return message.kind === 'registered' ? { ...state, registered: true } : tryNextAgent(state, ctx);
     }
+    const next = { ...state, forwarding: state.forwarding - 1 };
     // This replica did not execute the request, but an earlier one may have.
-    if (message.kind === 'unavailable' && tag.unsure) refuse(tag, ctx);
-    else ctx.reply(tag.id, message);
-    return { ...state, forwarding: state.forwarding - 1 };
+    return message.kind === 'unavailable' && tag.unsure ? refuse(next, tag, ctx) : reply(next, tag.id, message, ctx);
   },
 
   onFailure(state, input, ctx) {
@@ -57,9 +57,7 @@ export const gateway = defineMachine<GatewayTypes>({
     const isUnsure = mayBeExecuted(reason);
     const isRepeatable = tag.message.kind === 'checkHealth' || tag.message.request.key !== null;
     const next = { ...tag, unsure: tag.unsure || isUnsure };
-    if (!isUnsure || isRepeatable) return forward(without, next, ctx);
-    refuse(next, ctx);
-    return without;
+    return !isUnsure || isRepeatable ? forward(without, next, ctx) : refuse(without, next, ctx);
   },
 });
 
@@ -85,16 +83,13 @@ function firstTry(state: GatewayState, id: number, message: Forward['message']):
 /** Sends the request to the next replica, if there is one that has not tried it. */
 function forward(state: GatewayState, tag: Forward, ctx: GatewayContext): GatewayState {
   const { replicas, turn, forwarding } = state;
-  if (tag.left === 0 || replicas.length === 0) {
-    refuse(tag, ctx);
-    return state;
-  }
+  if (tag.left === 0 || replicas.length === 0) return refuse(state, tag, ctx);
   ctx.request(replicas[turn], tag.message, { ...tag, left: tag.left - 1 }, ctx.config.gatewayTimeoutUs);
   return { ...state, turn: (turn + 1) % replicas.length, forwarding: forwarding + 1 };
 }
 
-function refuse({ id, unsure }: Forward, ctx: GatewayContext): void {
-  ctx.reply(id, { kind: 'unavailable', executed: unsure ? 'unknown' : 'no' });
+function refuse(state: GatewayState, { id, unsure }: Forward, ctx: GatewayContext): GatewayState {
+  return reply(state, id, { kind: 'unavailable', executed: unsure ? 'unknown' : 'no' }, ctx);
 }
 
 function withoutReplica(state: GatewayState, replica: Address): GatewayState {

@@ -102,6 +102,8 @@ export type Reply =
 
 export type Message = AgentRequest | GatewayRequest | DatabaseRequest | ArbiterRequest | Reply;
 
+export const NOT_EXECUTED: Reply = { kind: 'unavailable', executed: 'no' };
+
 /** Whether a failed request may still have been executed. */
 export function mayBeExecuted(reason: FailureReason): boolean {
   return reason === 'timeout' || reason === 'reset';

@@ -8,7 +8,7 @@
  */
 import { byMessage, defineMachine, type RequestHandlers, type RequestId } from '../../sim/protocol.ts';
 import { reply } from '../common/answers.ts';
-import type { Message, NodeRequest, UserRequest } from './messages.ts';
+import { type Message, NOT_EXECUTED, type NodeRequest, type UserRequest } from './messages.ts';
 import { type CallResult, continueServing, onCallFailure, onCallReply, serve } from './serving.ts';
 import { isAreaOperation } from './statements.ts';
 import type { NodeBoot, NodeContext, NodeState, NodeTypes, Serving } from './types.ts';
@@ -55,9 +55,7 @@ function enrol(state: NodeState, ctx: NodeContext): NodeState {
 
 function takeOn(state: NodeState, id: RequestId, request: UserRequest, ctx: NodeContext): NodeState {
   const isFull = state.queue.length >= ctx.config.queueLimit;
-  if (!isAreaOperation(request.operation) || isFull) {
-    return reply(state, id, { kind: 'unavailable', executed: 'no' }, ctx);
-  }
+  if (!isAreaOperation(request.operation) || isFull) return reply(state, id, NOT_EXECUTED, ctx);
   if (state.queue.length === 0) ctx.setTimer({ kind: 'work' }, ctx.config.workUs);
   return { ...state, queue: [...state.queue, { id, request }], requests: state.requests + 1 };
 }

@@ -40,38 +40,29 @@ export function continueServing(caller: Caller, serving: Serving, answer: Answer
 function statementsOf({ request, kept }: Serving, traits: NewsTraits): readonly Statement[] {
   const { operation, session } = request;
   const { user } = session;
+  const { kind } = operation;
+  if (kind === 'register' || kind === 'login') return [{ kind, user }];
+  if (!('area' in operation)) return [{ kind: operation.kind, session }];
+  const { area } = operation;
+  if (operation.kind === 'deleteNews') return [{ kind: 'deleteNews', session, area, id: operation.id }];
+  if (operation.kind === 'read' && !traits.marksWhileReading) {
+    const select: Statement = { kind: 'selectNews', session, area, unread: operation.unread };
+    const upTo = kept?.kind === 'news' ? kept.markUpTo : null;
+    return upTo === null ? [select] : [select, { kind: 'markRead', user, area, upTo }];
+  }
+  if (traits.foreignKeys) return [{ ...operation, session }];
   switch (operation.kind) {
-    case 'register':
-    case 'login':
-      return [{ kind: operation.kind, user }];
-    case 'publish': {
-      if (traits.foreignKeys) break;
-      const { area, text } = operation;
+    case 'publish':
       return [
         { kind: 'checkArea', session, area },
-        { kind: 'insertNews', author: user, area, text },
+        { kind: 'insertNews', author: user, area, text: operation.text },
       ];
-    }
-    case 'subscribe': {
-      if (traits.foreignKeys) break;
-      const { area } = operation;
+    case 'subscribe':
       return [
         { kind: 'checkSubscription', session, area },
         { kind: 'insertSubscription', user, area },
       ];
-    }
-    case 'deleteNews':
-      return [{ kind: 'deleteNews', session, area: operation.area, id: operation.id }];
-    case 'read': {
-      if (traits.marksWhileReading) break;
-      const { area, unread } = operation;
-      const select: Statement = { kind: 'selectNews', session, area, unread };
-      const upTo = kept?.kind === 'news' ? kept.markUpTo : null;
-      return upTo === null ? [select] : [select, { kind: 'markRead', user, area, upTo }];
-    }
-    case 'deleteArea': {
-      if (traits.foreignKeys) break;
-      const { area } = operation;
+    case 'deleteArea':
       return [
         { kind: 'checkAdministrator', session, area },
         { kind: 'deleteNewsOf', area },
@@ -79,9 +70,9 @@ function statementsOf({ request, kept }: Serving, traits: NewsTraits): readonly 
         { kind: 'deleteAssignmentOf', area },
         { kind: 'deleteAreaRow', area },
       ];
-    }
+    default:
+      return [{ ...operation, session }];
   }
-  return [{ ...operation, session }];
 }
 
 // --- Calls ---

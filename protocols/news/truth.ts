@@ -164,16 +164,9 @@ function takeRemoval(judged: Judged, news: Removed, entries: readonly LogEntry[]
 }
 
 function mayRemove(statement: Statement, { id, area, author }: Removed): boolean {
-  switch (statement.kind) {
-    case 'deleteNews':
-      return statement.area === area && statement.id === id && statement.session.user === author;
-    case 'deleteArea':
-    case 'deleteNewsOf':
-    case 'deleteAreaRow':
-      return statement.area === area;
-    default:
-      return false;
-  }
+  const { kind } = statement;
+  if (kind === 'deleteNews') return statement.area === area && statement.id === id && statement.session.user === author;
+  return (kind === 'deleteArea' || kind === 'deleteNewsOf' || kind === 'deleteAreaRow') && statement.area === area;
 }
 
 /** The lost update: an assignment to a live commission was overwritten. */

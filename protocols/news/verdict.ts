@@ -86,31 +86,18 @@ export function rate(judged: Judged, open: OpenOperation, outcome: Outcome, conf
 
 /** An acknowledged change must be in the database, unless another one has changed it back. */
 function rateChange(judged: Judged, open: OpenOperation): Rating {
-  const { operation, user } = open;
-  const { sessions, areas, subscriptions, news } = judged.tables;
-  const isAsAcknowledged = (): boolean => {
-    switch (operation.kind) {
-      case 'register':
-      case 'login':
-        return has(sessions, user);
-      case 'logout':
-        return !has(sessions, user);
-      case 'addArea':
-        return has(areas, operation.area);
-      case 'deleteArea':
-        return !has(areas, operation.area);
-      case 'subscribe':
-        return has(subscriptions, memberKey(operation.area, user));
-      case 'unsubscribe':
-        return !has(subscriptions, memberKey(operation.area, user));
-      case 'deleteNews':
-        return !has(news, newsKey(operation.area, operation.id));
-      default:
-        return true;
-    }
-  };
-  const isSettled = !hasChanged(judged, open, dependencies(open));
-  return isSettled && !isAsAcknowledged() ? rated('lost', 'acknowledged, but never committed') : CORRECT;
+  const isLost = !hasChanged(judged, open, dependencies(open)) && !isIn(judged.tables, open);
+  return isLost ? rated('lost', 'acknowledged, but never committed') : CORRECT;
+}
+
+/** Whether the tables show the change. */
+function isIn({ sessions, areas, subscriptions, news }: Tables, { operation, user }: OpenOperation): boolean {
+  const { kind } = operation;
+  if (kind === 'register' || kind === 'login' || kind === 'logout') return has(sessions, user) === (kind !== 'logout');
+  if (kind === 'addArea' || kind === 'deleteArea') return has(areas, operation.area) === (kind === 'addArea');
+  if (kind === 'deleteNews') return !has(news, newsKey(operation.area, operation.id));
+  if (kind !== 'subscribe' && kind !== 'unsubscribe') return true;
+  return has(subscriptions, memberKey(operation.area, user)) === (kind === 'subscribe');
 }
 
 function ratePublication(judged: Judged, open: OpenOperation, id: number): Rating {

@@ -12,7 +12,7 @@
 import type { Address, Judge } from '../../sim/protocol.ts';
 import { itemsOf } from '../common/holder-index.ts';
 import { registriesOf } from '../common/registrations.ts';
-import { searchAnswered, searchBegan } from '../common/searches.ts';
+import { observing, searchAnswered } from '../common/searches.ts';
 import { count } from '../common/tally.ts';
 import { follow, remember, type Timeline } from '../common/timeline.ts';
 import { forEachDifference, get, remove, set, type Trie } from '../common/trie.ts';
@@ -22,7 +22,7 @@ import { homeOf, ownEntries } from './node-registration.ts';
 import { locationOf } from './placement.ts';
 import type { Entry } from './resources.ts';
 import type { NodeState, State, SupernodeState } from './state.ts';
-import { liveSupernodes, type SupernodeWorld } from './truth.ts';
+import { liveSupernodes, nodeChanged, type SupernodeWorld } from './truth.ts';
 import type { SupernodeNote, SupernodeTypes } from './types.ts';
 import { VERDICTS, verdictOn, verdictOnFinding } from './verdict.ts';
 
@@ -34,27 +34,12 @@ export const judge: Judge<SupernodeTypes, Judged> = {
 
   init: (world) => addressesOf(world).reduce((judged, address) => started(judged, address, world), EMPTY_JUDGED),
 
-  watches(before, after) {
-    if (before.role === 'supernode') return before.registrations !== (after as SupernodeState).registrations;
-    const { resources, home, registered } = after as NodeState;
-    return before.resources !== resources || before.home !== home || before.registered !== registered;
-  },
+  watches: (before, after) =>
+    before.role === 'supernode'
+      ? before.registrations !== (after as SupernodeState).registrations
+      : nodeChanged(before, after),
 
-  observe(judged, seen, world) {
-    switch (seen.kind) {
-      case 'started':
-        return started(judged, seen.address, world);
-      case 'stopped':
-        return stopped(judged, seen.address, world);
-      case 'changed':
-        return changed(judged, seen.address, seen.before, seen.after, world);
-      case 'noted':
-        return noted(judged, seen.address, seen.note, world);
-      case 'began':
-        return SEARCHES.includes(seen.record.operation.kind) ? searchBegan(judged, seen.record) : judged;
-    }
-  },
-
+  observe: observing<SupernodeTypes, Judged>(SEARCHES, { started, stopped, changed, noted }),
   verdict: verdictOn,
 };
 
@@ -85,11 +70,8 @@ function stopped(judged: Judged, address: Address, world: SupernodeWorld): Judge
   const { state } = world.process(address);
   if (state.role === 'supernode')
     return { ...judged, ghosts: judged.ghosts.filter((ghost) => ghost.supernode !== address) };
-  const ghosts = registriesOf(address, liveSupernodes(world)).map(([supernode]) => ({
-    node: address,
-    supernode,
-    sinceUs: world.nowUs,
-  }));
+  const registries = registriesOf(address, liveSupernodes(world));
+  const ghosts = registries.map(([supernode]) => ({ node: address, supernode, sinceUs: world.nowUs }));
   const deadSinceUs = set(judged.deadSinceUs, address, world.nowUs);
   return followNode({ ...judged, deadSinceUs, ghosts: [...judged.ghosts, ...ghosts] }, address, state, world);
 }
@@ -104,8 +86,10 @@ function changed(judged: Judged, address: Address, before: State, after: State, 
   if (before.role === 'supernode' && after.role === 'supernode') {
     forEachDifference(before.registrations, after.registrations, (key, was, is) => {
       const node = Number(key);
-      const registered = { was: was !== undefined, is: is !== undefined };
-      now = registrationChanged(now, address, node, registered, itemsOf(after.index, node) ?? [], world);
+      const { state } = world.process(node);
+      if (is !== undefined && state.role === 'node')
+        now = followNode(now, node, state, world, itemsOf(after.index, node));
+      if (was === undefined || is === undefined) now = followGhost(now, address, node, is !== undefined, world.nowUs);
     });
   }
   return now;
@@ -118,25 +102,13 @@ function homesAfter(judged: Judged, node: Address, state: NodeState, world: Supe
   return set(judged.homes, node, { supernode, sinceUs: sinceUs ?? (state.registered ? world.nowUs : null) });
 }
 
-function registrationChanged(
-  judged: Judged,
-  supernode: Address,
-  node: Address,
-  { was, is }: { readonly was: boolean; readonly is: boolean },
-  registeredNow: readonly Entry[],
-  world: SupernodeWorld,
-): Judged {
-  const { state } = world.process(node);
-  const now = is && state.role === 'node' ? followNode(judged, node, state, world, registeredNow) : judged;
+/** A supernode has registered a node for the first time, or has removed it. It matters if the node is dead. */
+function followGhost(judged: Judged, supernode: Address, node: Address, isRegistered: boolean, nowUs: number): Judged {
   const deadSinceUs = get(judged.deadSinceUs, node);
-  if (deadSinceUs === undefined) return now;
-  if (!was) return { ...now, ghosts: [...now.ghosts, { node, supernode, sinceUs: world.nowUs }] };
-  if (is) return now;
-  return {
-    ...now,
-    ghosts: now.ghosts.filter((ghost) => ghost.node !== node || ghost.supernode !== supernode),
-    detection: count(now.detection, world.nowUs - deadSinceUs),
-  };
+  if (deadSinceUs === undefined) return judged;
+  if (isRegistered) return { ...judged, ghosts: [...judged.ghosts, { node, supernode, sinceUs: nowUs }] };
+  const ghosts = judged.ghosts.filter((ghost) => ghost.node !== node || ghost.supernode !== supernode);
+  return { ...judged, ghosts, detection: count(judged.detection, nowUs - deadSinceUs) };
 }
 
 /** @param registeredNow the entries that a supernode has just registered for the node. */
@@ -148,8 +120,7 @@ function followNode(
   registeredNow: readonly Entry[] = [],
 ): Judged {
   const status = { isLive: world.alive(node), has: ownEntries(state), registeredNow };
-  const timeline = follow(judged.timeline, node, status, world.nowUs);
-  return timeline === judged.timeline ? judged : { ...judged, timeline };
+  return { ...judged, timeline: follow(judged.timeline, node, status, world.nowUs) };
 }
 
 function rememberAll(timeline: Timeline, { resources, endpoint }: NodeState): Timeline {

@@ -20,7 +20,7 @@ import type { SupernodeTypes } from './types.ts';
 
 type Spec = ProcessSpec<SupernodeTypes>;
 
-export const joinArguments = settings({
+const joinArguments = settings({
   name: z.string().min(1).optional().describe('Its name. Default: node- and its address.'),
   supernode: z
     .string()
@@ -30,6 +30,8 @@ export const joinArguments = settings({
     .optional()
     .describe('Names of its files, which may be new, or how many it draws from the catalogue. Default: filesPerNode.'),
 });
+
+type Guest = z.output<typeof joinArguments>;
 
 export const membership: Membership<SupernodeTypes> = {
   participants: PARTICIPANTS,
@@ -83,12 +85,7 @@ function nodeSpec(
 }
 
 /** A node that joins later, on its own host. */
-function guestSpec(
-  world: SupernodeWorld,
-  address: Address,
-  guest: z.output<typeof joinArguments>,
-  random: Random,
-): Spec {
+function guestSpec(world: SupernodeWorld, address: Address, guest: Guest, random: Random): Spec {
   const { config } = world;
   // A participant may have the usual name of a node that joins later.
   const [usualName] = freeNames(world, (taken) => `node-${address}${'-new'.repeat(taken)}`, 0);
@@ -97,9 +94,6 @@ function guestSpec(
   const home = supernode === undefined ? address % count : config.supernodes.findIndex((one) => one.name === supernode);
   if (home < 0) throw new SetupError(`there is no supernode "${supernode}"`);
   const host = guestHost(address);
-  return nodeSpec(
-    { name, host, endpoint: `${host}:${NODE_PORT}`, supernodes: listFrom(home, count), files },
-    config,
-    random,
-  );
+  const placement = { name, host, endpoint: `${host}:${NODE_PORT}`, supernodes: listFrom(home, count), files };
+  return nodeSpec(placement, config, random);
 }

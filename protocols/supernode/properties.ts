@@ -9,7 +9,7 @@ import { whyInaccurate } from './explain.ts';
 import type { Judged } from './judged.ts';
 import { homeOf, ownEntries } from './node-registration.ts';
 import type { State } from './state.ts';
-import { liveNodes, liveSupernodes, type SupernodeWorld } from './truth.ts';
+import { liveNodes, liveSupernodes, nodeChanged, type SupernodeWorld } from './truth.ts';
 import type { SupernodeTypes } from './types.ts';
 
 export const PROPERTIES = {
@@ -20,7 +20,7 @@ export const PROPERTIES = {
     source: 'index accuracy; broken for good when a supernode restarts, because it has forgotten its nodes',
     check: checkAccuracy,
     explain: (world) => whyInaccurate(world),
-    touchedBy: (before, after) => indexChanged(before, after) || registrationChanged(before, after),
+    touchedBy: (before, after) => indexChanged(before, after) || nodeChanged(before, after),
   },
   'no location of a removed node': {
     description: 'An index has the locations of all registered nodes, and of no others.',
@@ -81,11 +81,6 @@ export const PROPERTIES = {
 
 function indexChanged(before: State, after: State): boolean {
   return before.role === 'supernode' && after.role === 'supernode' && before.index !== after.index;
-}
-
-function registrationChanged(before: State, after: State): boolean {
-  if (before.role !== 'node' || after.role !== 'node') return false;
-  return before.resources !== after.resources || before.home !== after.home || before.registered !== after.registered;
 }
 
 function answered(before: State, after: State): boolean {

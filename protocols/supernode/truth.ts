@@ -6,6 +6,7 @@ import { liveIn } from '../common/world.ts';
 import { ownEntries } from './node-registration.ts';
 import { type Place, resolveLocation } from './placement.ts';
 import { type Entry, shortId } from './resources.ts';
+import type { State } from './state.ts';
 import type { SupernodeTypes } from './types.ts';
 
 export type SupernodeWorld = World<SupernodeTypes>;
@@ -55,4 +56,10 @@ export function placeOf(location: string, world: SupernodeWorld): Place | null {
 /** The first name that the resource has in the catalogue. */
 export function resourceName(id: string, { config }: SupernodeWorld): string {
   return config.catalogue.find((resource) => resource.id === id)?.name ?? shortId(id);
+}
+
+/** Whether a node has changed its files or its registration. */
+export function nodeChanged(before: State, after: State): boolean {
+  if (before.role !== 'node' || after.role !== 'node') return false;
+  return before.resources !== after.resources || before.home !== after.home || before.registered !== after.registered;
 }

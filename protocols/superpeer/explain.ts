@@ -1,6 +1,5 @@
 /** Why an answer was wrong, or a property is broken, in plain sentences. */
-import type { Flaws } from '../../sim/protocol.ts';
-import { formatDuration, type OperationRecord, type Reason } from '../../sim/protocol.ts';
+import { type Flaws, formatDuration, type OperationRecord, type Reason } from '../../sim/protocol.ts';
 import { stoppedText } from '../common/texts.ts';
 import { addressesOf, nameOf, namesOf } from '../common/world.ts';
 import type { Judged } from './judged.ts';

@@ -11,7 +11,7 @@
 import type { Address, Judge } from '../../sim/protocol.ts';
 import { type Item, itemsOf } from '../common/holder-index.ts';
 import { oneMore } from '../common/incidents.ts';
-import { searchAnswered, searchBegan } from '../common/searches.ts';
+import { observing, searchAnswered } from '../common/searches.ts';
 import { count } from '../common/tally.ts';
 import { follow, remember, setServing, type Timeline } from '../common/timeline.ts';
 import { addressesIn, forEachDifference, get, set, type Trie } from '../common/trie.ts';
@@ -35,21 +35,7 @@ export const judge: Judge<SuperpeerTypes, Judged> = {
     return activityChanged(before, after);
   },
 
-  observe(judged, seen, world) {
-    switch (seen.kind) {
-      case 'started':
-        return started(judged, seen.address, world);
-      case 'stopped':
-        return stopped(judged, seen.address, world);
-      case 'changed':
-        return changed(judged, seen.address, seen.before, seen.after, world);
-      case 'noted':
-        return noted(judged, seen.address, seen.note, world);
-      case 'began':
-        return SEARCHES.includes(seen.record.operation.kind) ? searchBegan(judged, seen.record) : judged;
-    }
-  },
-
+  observe: observing<SuperpeerTypes, Judged>(SEARCHES, { started, stopped, changed, noted }),
   verdict: verdictOn,
 };
 

@@ -61,14 +61,3 @@ export function searched(
   ctx.request(answer.peer, { kind: 'fetch', name }, { kind: 'fetch', operation }, ctx.config.transferTimeoutUs);
   return next;
 }
-
-export function fetched(
-  state: PeerState,
-  operation: OperationId,
-  from: Address,
-  answer: Message,
-  ctx: SuperpeerContext,
-): PeerState {
-  if (answer.kind === 'file') return complete(state, operation, { kind: 'downloaded', from }, ctx);
-  return fail(state, operation, 'the peer that was found does not have it', ctx);
-}

@@ -34,7 +34,7 @@ import {
   seek,
   withPartner,
 } from './peer-home.ts';
-import { fetched, search, searched, searchFailed } from './peer-search.ts';
+import { search, searched, searchFailed } from './peer-search.ts';
 import type { PeerState } from './state.ts';
 import type { Incoming, PeerBoot, PeerDisk, PeerRole, SuperpeerContext, SuperpeerOutcome } from './types.ts';
 
@@ -80,7 +80,7 @@ export const peer = defineMachine<PeerRole>({
       case 'assign':
         return assigned(state, message, ctx);
       case 'register':
-        if (state.phase === 'leaving') return onRegistrationEnded(state, from, ctx);
+        if (state.phase === 'leaving') return unregister(state, from, ctx);
         return becomeRegistered(state, from, tag.epoch, ctx);
       case 'keepAlive':
         return keepAliveAnswered(state, from, message, tag.epoch, ctx);
@@ -89,7 +89,8 @@ export const peer = defineMachine<PeerRole>({
       case 'search':
         return searched(state, tag.pending, from, message, ctx);
       case 'fetch':
-        return fetched(state, tag.operation, from, message, ctx);
+        if (message.kind === 'file') return complete(state, tag.operation, { kind: 'downloaded', from }, ctx);
+        return fail(state, tag.operation, 'the peer that was found does not have it', ctx);
       case 'ask':
         ctx.complete(tag.operation, outcomeOf(message, from));
         return partnerAnswered(state, from);
@@ -101,7 +102,7 @@ export const peer = defineMachine<PeerRole>({
       case 'assign':
         return assignmentFailed(state, ctx);
       case 'register':
-        if (state.phase === 'leaving') return onRegistrationEnded(state, to, ctx);
+        if (state.phase === 'leaving') return unregister(state, to, ctx);
         return partnerFailed(state, to, reason, tag, ctx);
       case 'keepAlive':
         return partnerFailed(state, to, reason, tag, ctx);
@@ -256,17 +257,15 @@ function onLeave(state: PeerState, ctx: SuperpeerContext): PeerState {
   if (state.phase === 'leaving') return state;
   const partners = state.phase === 'home' ? state.partners.filter((partner) => !partner.gone) : [];
   if (partners.length === 0) ctx.exit();
-  for (const { superpeer, sending } of partners) if (sending === null) unregister(superpeer, ctx);
-  return { ...state, phase: 'leaving', unregistering: partners.map((partner) => partner.superpeer) };
+  const leaving: PeerState = { ...state, phase: 'leaving', unregistering: partners.map(({ superpeer }) => superpeer) };
+  for (const { superpeer, sending } of partners) if (sending === null) unregister(leaving, superpeer, ctx);
+  return leaving;
 }
 
-function unregister(superpeer: Address, ctx: SuperpeerContext): void {
+/** Unregisters from a partner, if the peer waits for that. */
+function unregister(state: PeerState, superpeer: Address, ctx: SuperpeerContext): PeerState {
+  if (!state.unregistering.includes(superpeer)) return state;
   ctx.request(superpeer, { kind: 'unregister' }, { kind: 'unregister' }, ctx.config.requestTimeoutUs);
-}
-
-/** The registration that was on its way has succeeded or failed. */
-function onRegistrationEnded(state: PeerState, superpeer: Address, ctx: SuperpeerContext): PeerState {
-  if (state.unregistering.includes(superpeer)) unregister(superpeer, ctx);
   return state;
 }
 
