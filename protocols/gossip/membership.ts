@@ -12,9 +12,9 @@ import {
   settings,
 } from '../../sim/protocol.ts';
 import { machineIn, zEndpoint } from '../common/machine.ts';
-import { checkFree, checkGroup, freeNames } from '../common/newcomers.ts';
+import { checkGroup, freeNames } from '../common/newcomers.ts';
 import { zFiles } from '../common/participants.ts';
-import { addressesOf, liveProcesses } from '../common/world.ts';
+import { addressesOf, liveProcesses, processes } from '../common/world.ts';
 import type { GossipConfig } from './config.ts';
 import { sortedNames } from './metadata.ts';
 import { neighboursOf } from './topology.ts';
@@ -52,7 +52,10 @@ export const membership: Membership<GossipTypes> = {
   join(world, args, random) {
     const { name, ...own } = joinArguments.parse(args);
     const { size, config } = world;
-    checkFree(name, world, '; `restart` lets it come back');
+    // Not with `world.named`: before a run, an error about a name that it misses is taken for a later join.
+    if (name !== undefined && processes(world, 'peer').some((peer) => peer.name === name)) {
+      throw new SetupError(`join: there is a "${name}" already; \`restart\` lets it come back`);
+    }
     // Addresses are never used twice, so the configuration file must list one more.
     if (size < config.peers) return specOf(size, name ?? freeName(size, world), config, random, own);
     if (name === undefined) return null;

@@ -88,8 +88,8 @@ function nodeSpec(
 function guestSpec(world: SupernodeWorld, address: Address, guest: Guest, random: Random): Spec {
   const { config } = world;
   // A participant may have the usual name of a node that joins later.
-  const [usualName] = freeNames(world, (taken) => `node-${address}${'-new'.repeat(taken)}`, 0);
-  const { name = usualName, supernode, files = config.filesPerNode } = guest;
+  const usualName = (taken: number) => `node-${address}${'-new'.repeat(taken)}`;
+  const { name = freeNames(world, usualName, 0)[0], supernode, files = config.filesPerNode } = guest;
   const count = config.supernodes.length;
   const home = supernode === undefined ? address % count : config.supernodes.findIndex((one) => one.name === supernode);
   if (home < 0) throw new SetupError(`there is no supernode "${supernode}"`);

@@ -2,7 +2,7 @@
 import { type Address, formatDuration, type Property, type Violation } from '../../sim/protocol.ts';
 import { itemsOf } from '../common/holder-index.ts';
 import { checkIndexes } from '../common/registrations.ts';
-import { addressesIn, entriesOf, has } from '../common/trie.ts';
+import { addressesIn, forEach, has } from '../common/trie.ts';
 import { anyOf, firstOf, nameOf, violation } from '../common/world.ts';
 import { detectionBoundUs } from './config.ts';
 import { whyInaccurate } from './explain.ts';
@@ -101,8 +101,10 @@ function checkAccuracy(world: SupernodeWorld): Violation | null {
 function checkLocations(world: SupernodeWorld): Violation | null {
   for (const [supernode, { name, index, registrations }] of liveSupernodes(world)) {
     const wrong = (node: Address, text: string) => violation(`${name} ${text}`, [supernode, node]);
-    const holders = entriesOf(index.byKey).flatMap(([, held]) => held.map(({ holder }) => holder));
-    const left = [...addressesIn(index.byHolder), ...holders].find((holder) => !has(registrations, holder));
+    let left = addressesIn(index.byHolder).find((holder) => !has(registrations, holder));
+    forEach(index.byKey, (held) => {
+      left ??= held.find(({ holder }) => !has(registrations, holder))?.holder;
+    });
     if (left !== undefined) return wrong(left, `has a location of ${nameOf(left, world)}, which is not registered`);
     const without = addressesIn(registrations).find((node) => itemsOf(index, node) === undefined);
     if (without !== undefined)
