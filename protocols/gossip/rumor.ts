@@ -20,14 +20,13 @@
  * - A peer that is infected in one cycle spreads the rumor from the next cycle on.
  */
 import type { Address } from '../../sim/protocol.ts';
+import { receive } from './activities.ts';
 import { find } from './by-origin.ts';
-import type { RumorConfig } from './config.ts';
 import { endCycle, hearAgain, recordContact } from './hot-rumors.ts';
 import type { Feedback, GossipMessage } from './messages.ts';
-import { type Carried, isSame } from './metadata.ts';
+import { type Carried, isNewer, isSame, type Metadata } from './metadata.ts';
 import { partnersOf } from './partners.ts';
-import { receive, wasUnknown } from './receive.ts';
-import { carry, carryOwn, sendTo, sendToEach } from './sending.ts';
+import { copyOf, sendTo, sendToEach } from './sending.ts';
 import type { HotRumor, PeerState } from './state.ts';
 import type { GossipContext } from './types.ts';
 
@@ -38,13 +37,11 @@ export function spreadRumors(state: PeerState, ctx: GossipContext, to: readonly 
   const { rumor } = ctx.config;
   const next = withHot(state, endCycle(state.hot, ctx));
   if (rumor.direction === 'push' && next.hot.length === 0) return next;
-  const message = firstMessage(next, rumor, ctx);
+  const message: GossipMessage =
+    rumor.direction === 'pull' || next.hot.length === 0
+      ? { kind: 'pull' }
+      : { kind: 'rumors', carried: carryHot(next.hot, next, ctx), pull: rumor.direction === 'push-pull' };
   return sendToEach(next, to ?? partnersOf(next, ctx), message, ctx);
-}
-
-function firstMessage(state: PeerState, { direction }: RumorConfig, ctx: GossipContext): GossipMessage {
-  if (direction === 'pull' || state.hot.length === 0) return { kind: 'pull' };
-  return { kind: 'rumors', carried: carryHot(state.hot, state, ctx), pull: direction === 'push-pull' };
 }
 
 /** Rumors have arrived: learns them, replies which were new, and sends its own if asked. */
@@ -60,36 +57,36 @@ export function receiveRumors(state: PeerState, from: Address, rumors: Rumors, c
     next = sendTo(next, from, { kind: 'feedback', replies }, ctx);
   }
   if (ctx.config.rumor.response === 'heard') {
-    next = withHot(
-      next,
-      rumors.carried.reduce((hot, { metadata }) => hearAgain(hot, metadata, ctx), next.hot),
-    );
+    for (const { metadata } of rumors.carried) next = withHot(next, hearAgain(next.hot, metadata, ctx));
   }
   for (const carried of rumors.carried) next = receive(next, carried, ctx);
-  return rumors.pull ? share(next, from, rumors.carried, ctx) : next;
+  return rumors.pull ? answerPull(next, from, rumors.carried, ctx) : next;
 }
 
-/** A peer asks for hot rumors. */
-export function answerPull(state: PeerState, from: Address, ctx: GossipContext): PeerState {
-  return share(state, from, [], ctx);
+/** Whether the peer did not know this metadata when the present cycle began. */
+function wasUnknown(before: PeerState, metadata: Metadata, ctx: GossipContext): boolean {
+  if (metadata.origin === ctx.self) return false;
+  const entry = find(before.store, metadata.origin);
+  if (entry !== undefined && !isNewer(metadata, entry.metadata)) {
+    return isSame(metadata, entry.metadata) && entry.adoptedAtUs === ctx.nowUs;
+  }
+  const certificate = find(before.certificates, metadata.origin);
+  return certificate === undefined || isNewer(metadata, certificate);
 }
 
-/** Sends the rumors that were hot before this instant, except those just received. */
-function share(state: PeerState, to: Address, received: readonly Carried[], ctx: GossipContext): PeerState {
+/** A peer asks for hot rumors: sends those that were hot before this instant, except those just received. */
+export function answerPull(state: PeerState, to: Address, received: readonly Carried[], ctx: GossipContext): PeerState {
   const spread = state.hot.filter(({ origin }) => knownSinceUs(state, origin, ctx) < ctx.nowUs);
   if (spread.length === 0) return state;
-  const known = spread.filter((rumor) =>
-    received.some(({ metadata }) => metadata.origin === rumor.origin && isSame(metadata, rumor)),
-  );
-  const carried = carryHot(
-    spread.filter((rumor) => !known.includes(rumor)),
-    state,
-    ctx,
-  );
-  const next = withHot(
-    state,
-    known.reduce((hot, { origin }) => recordContact(hot, origin, false), state.hot),
-  );
+  let { hot } = state;
+  const news: HotRumor[] = [];
+  for (const rumor of spread) {
+    const isKnown = received.some(({ metadata }) => metadata.origin === rumor.origin && isSame(metadata, rumor));
+    if (isKnown) hot = recordContact(hot, rumor.origin, false);
+    else news.push(rumor);
+  }
+  const carried = carryHot(news, state, ctx);
+  const next = withHot(state, hot);
   return carried.length === 0 ? next : sendTo(next, to, { kind: 'rumors', carried, pull: false }, ctx);
 }
 
@@ -105,11 +102,8 @@ export function receiveFeedback(state: PeerState, replies: readonly Feedback[]):
 function carryHot(hot: readonly HotRumor[], state: PeerState, ctx: GossipContext): readonly Carried[] {
   const carried: Carried[] = [];
   for (const { origin } of hot) {
-    if (origin === ctx.self) carried.push(carryOwn(state, ctx));
-    else {
-      const entry = find(state.store, origin);
-      if (entry !== undefined) carried.push(carry(entry, ctx));
-    }
+    const copy = copyOf(state, origin, ctx);
+    if (copy !== null) carried.push(copy);
   }
   return carried;
 }

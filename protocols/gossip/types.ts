@@ -1,5 +1,5 @@
 /** The types of a peer, apart from its messages and its state. */
-import type { Address, Context, OperationId, ProtocolTypes } from '../../sim/protocol.ts';
+import type { Address, Context, OperationId, ProtocolTypes, World } from '../../sim/protocol.ts';
 import type { GossipConfig } from './config.ts';
 import type { GossipMessage } from './messages.ts';
 import type { Metadata, Stamp } from './metadata.ts';
@@ -20,25 +20,16 @@ export interface GossipTypes extends ProtocolTypes {
 }
 
 export type GossipContext = Context<GossipTypes>;
+export type GossipWorld = World<GossipTypes>;
 
-export type GossipTimer =
-  /** Activity 1, every t1: publish the next version. */
-  | { readonly kind: 'look' }
-  /** Activity 2, every t2: send own metadata. */
-  | { readonly kind: 'tellOwn' }
-  /** Activity 3, every t3: forward another peer's metadata. */
-  | { readonly kind: 'tellOther' }
-  /** Activity 4, every t4: delete expired metadata. */
-  | { readonly kind: 'expire' }
-  /** A cycle of anti-entropy or rumor mongering, every t2. */
-  | { readonly kind: 'cycle' }
-  /** A round of push-sum. */
-  | { readonly kind: 'share' }
-  /** The failure detector's next deadline. */
-  | { readonly kind: 'suspect' };
+/** `suspect` is the failure detector's next deadline. */
+export type GossipTimer = { readonly kind: Activity | 'suspect' };
 
-/** An activity that a script can start. */
-export type Activity = 'look' | 'tellOwn' | 'tellOther' | 'expire' | 'cycle' | 'share';
+/** Activities 1 to 4, every t1 to t4. */
+export type Periodic = 'look' | 'tellOwn' | 'tellOther' | 'expire';
+
+/** What a script can start: also a `cycle` of anti-entropy or rumors (every t2), or a round of push-sum. */
+export type Activity = Periodic | 'cycle' | 'share';
 
 export type GossipOperation =
   /** A user puts a file into the peer's folder. */
@@ -46,7 +37,7 @@ export type GossipOperation =
   /** A user deletes a file from the peer's folder. */
   | { readonly kind: 'removeFile'; readonly file: string }
   | { readonly kind: 'whoHas'; readonly file: string }
-  /** Which files does that peer have? So many peers must answer, this one included. */
+  /** Which files does that peer have? `quorum` peers must answer, this one included. */
   | { readonly kind: 'filesOf'; readonly origin: Address; readonly quorum: number }
   /** Publishes the next version, and waits until that many peers have it. */
   | { readonly kind: 'publish'; readonly quorum: number }

@@ -6,16 +6,18 @@
  * the next replica gets the request. If the first one may have executed it, this happens only if
  * the request has a key, so that the repetition does no harm (otherwise: the double publication).
  */
-import {
-  type Address,
-  byMessage,
-  defineMachine,
-  type FailureInput,
-  type ReplyInput,
-  type RequestHandlers,
-} from '../../sim/protocol.ts';
+import { type Address, byMessage, defineMachine, type RequestHandlers, type Surroundings } from '../../sim/protocol.ts';
+import { reply } from '../common/answers.ts';
 import { type GatewayRequest, mayBeExecuted } from './messages.ts';
-import type { Forward, GatewayBoot, GatewayContext, GatewayState, GatewayTypes } from './types.ts';
+import type {
+  ClientState,
+  Forward,
+  GatewayBoot,
+  GatewayContext,
+  GatewayState,
+  GatewayTypes,
+  NewsTypes,
+} from './types.ts';
 
 function start(boot: GatewayBoot, _durable: null, ctx: GatewayContext): GatewayState {
   return register({ ...boot, agent: 0, registered: false, replicas: [], turn: 0, forwarding: 0 }, ctx);
@@ -33,33 +35,31 @@ const REQUESTS: RequestHandlers<GatewayTypes, GatewayRequest> = {
   perform: (state, { id, message }, ctx) => forward(state, firstTry(state, id, message), ctx),
   checkHealth: (state, { id, message }, ctx) => forward(state, firstTry(state, id, message), ctx),
 };
-const onRequest = byMessage(REQUESTS);
 
-function onTimer(state: GatewayState, _input: unknown, ctx: GatewayContext): GatewayState {
-  return state.registered ? state : register(state, ctx);
-}
+export const gateway = defineMachine<GatewayTypes>({
+  start,
+  onRequest: byMessage(REQUESTS),
+  onTimer: (state, _input, ctx) => (state.registered ? state : register(state, ctx)),
 
-function onReply(state: GatewayState, { message, tag }: ReplyInput<GatewayTypes>, ctx: GatewayContext): GatewayState {
-  if (tag.kind === 'register') {
-    return message.kind === 'registered' ? { ...state, registered: true } : tryNextAgent(state, ctx);
-  }
-  // This replica did not execute the request, but an earlier one may have.
-  if (message.kind === 'unavailable' && tag.unsure) refuse(tag, ctx);
-  else ctx.reply(tag.id, message);
-  return { ...state, forwarding: state.forwarding - 1 };
-}
+  onReply(state, { message, tag }, ctx) {
+    if (tag.kind === 'register') {
+      return message.kind === 'registered' ? { ...state, registered: true } : tryNextAgent(state, ctx);
+    }
+    const next = { ...state, forwarding: state.forwarding - 1 };
+    // This replica did not execute the request, but an earlier one may have.
+    return message.kind === 'unavailable' && tag.unsure ? refuse(next, tag, ctx) : reply(next, tag.id, message, ctx);
+  },
 
-function onFailure(state: GatewayState, input: FailureInput<GatewayTypes>, ctx: GatewayContext): GatewayState {
-  const { to, reason, tag } = input;
-  if (tag.kind === 'register') return tryNextAgent(state, ctx);
-  const without = withoutReplica({ ...state, forwarding: state.forwarding - 1 }, to);
-  const isUnsure = mayBeExecuted(reason);
-  const isRepeatable = tag.message.kind === 'checkHealth' || tag.message.request.key !== null;
-  const next = { ...tag, unsure: tag.unsure || isUnsure };
-  if (!isUnsure || isRepeatable) return forward(without, next, ctx);
-  refuse(next, ctx);
-  return without;
-}
+  onFailure(state, input, ctx) {
+    const { to, reason, tag } = input;
+    if (tag.kind === 'register') return tryNextAgent(state, ctx);
+    const without = withoutReplica({ ...state, forwarding: state.forwarding - 1 }, to);
+    const isUnsure = mayBeExecuted(reason);
+    const isRepeatable = tag.message.kind === 'checkHealth' || tag.message.request.key !== null;
+    const next = { ...tag, unsure: tag.unsure || isUnsure };
+    return !isUnsure || isRepeatable ? forward(without, next, ctx) : refuse(without, next, ctx);
+  },
+});
 
 function register(state: GatewayState, ctx: GatewayContext): GatewayState {
   const { clientTimeoutUs, enrolEveryUs } = ctx.config;
@@ -69,7 +69,8 @@ function register(state: GatewayState, ctx: GatewayContext): GatewayState {
   return state;
 }
 
-function tryNextAgent(state: GatewayState, ctx: GatewayContext): GatewayState {
+/** A gateway or a client changes to another agent, because its own did not answer. */
+export function tryNextAgent<S extends GatewayState | ClientState>(state: S, ctx: Surroundings<NewsTypes>): S {
   if (!ctx.config.traits.triesOtherAgents) return state;
   const agent = (state.agent + 1) % state.agents.length;
   return agent === state.agent ? state : { ...state, agent };
@@ -82,16 +83,13 @@ function firstTry(state: GatewayState, id: number, message: Forward['message']):
 /** Sends the request to the next replica, if there is one that has not tried it. */
 function forward(state: GatewayState, tag: Forward, ctx: GatewayContext): GatewayState {
   const { replicas, turn, forwarding } = state;
-  if (tag.left === 0 || replicas.length === 0) {
-    refuse(tag, ctx);
-    return state;
-  }
+  if (tag.left === 0 || replicas.length === 0) return refuse(state, tag, ctx);
   ctx.request(replicas[turn], tag.message, { ...tag, left: tag.left - 1 }, ctx.config.gatewayTimeoutUs);
   return { ...state, turn: (turn + 1) % replicas.length, forwarding: forwarding + 1 };
 }
 
-function refuse({ id, unsure }: Forward, ctx: GatewayContext): void {
-  ctx.reply(id, { kind: 'unavailable', executed: unsure ? 'unknown' : 'no' });
+function refuse(state: GatewayState, { id, unsure }: Forward, ctx: GatewayContext): GatewayState {
+  return reply(state, id, { kind: 'unavailable', executed: unsure ? 'unknown' : 'no' }, ctx);
 }
 
 function withoutReplica(state: GatewayState, replica: Address): GatewayState {
@@ -102,5 +100,3 @@ function withoutReplica(state: GatewayState, replica: Address): GatewayState {
   const turn = state.turn > index ? state.turn - 1 : state.turn;
   return { ...state, replicas, turn: turn === replicas.length ? 0 : turn };
 }
-
-export const gateway = defineMachine<GatewayTypes>({ start, onRequest, onReply, onFailure, onTimer });

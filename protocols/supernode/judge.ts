@@ -11,16 +11,18 @@
  */
 import type { Address, Judge } from '../../sim/protocol.ts';
 import { itemsOf } from '../common/holder-index.ts';
-import { countAnswer } from '../common/incidents.ts';
+import { registriesOf } from '../common/registrations.ts';
+import { observing, searchAnswered } from '../common/searches.ts';
 import { count } from '../common/tally.ts';
 import { follow, remember, type Timeline } from '../common/timeline.ts';
-import { forEachDifference, get, has, remove, set, type Trie } from '../common/trie.ts';
+import { forEachDifference, get, remove, set, type Trie } from '../common/trie.ts';
+import { addressesOf } from '../common/world.ts';
 import { EMPTY_JUDGED, type Home, type Judged, SEARCHES } from './judged.ts';
 import { homeOf, ownEntries } from './node-registration.ts';
 import { locationOf } from './placement.ts';
 import type { Entry } from './resources.ts';
 import type { NodeState, State, SupernodeState } from './state.ts';
-import { liveSupernodes, type SupernodeWorld } from './truth.ts';
+import { liveSupernodes, nodeChanged, type SupernodeWorld } from './truth.ts';
 import type { SupernodeNote, SupernodeTypes } from './types.ts';
 import { VERDICTS, verdictOn, verdictOnFinding } from './verdict.ts';
 
@@ -30,35 +32,14 @@ const DATAGRAMS_KEPT = 48;
 export const judge: Judge<SupernodeTypes, Judged> = {
   verdicts: VERDICTS,
 
-  init(world) {
-    let judged = EMPTY_JUDGED;
-    for (let address = 0; address < world.size; address++) judged = started(judged, address, world);
-    return judged;
-  },
+  init: (world) => addressesOf(world).reduce((judged, address) => started(judged, address, world), EMPTY_JUDGED),
 
-  watches(before, after) {
-    if (before.role === 'supernode') return before.registrations !== (after as SupernodeState).registrations;
-    const { resources, home, registered } = after as NodeState;
-    return before.resources !== resources || before.home !== home || before.registered !== registered;
-  },
+  watches: (before, after) =>
+    before.role === 'supernode'
+      ? before.registrations !== (after as SupernodeState).registrations
+      : nodeChanged(before, after),
 
-  observe(judged, seen, world) {
-    switch (seen.kind) {
-      case 'started':
-        return started(judged, seen.address, world);
-      case 'stopped':
-        return stopped(judged, seen.address, world);
-      case 'changed':
-        return changed(judged, seen.address, seen.before, seen.after, world);
-      case 'noted':
-        return noted(judged, seen.address, seen.note, world);
-      case 'began': {
-        const { id, operation, startUs } = seen.record;
-        return SEARCHES.includes(operation.kind) ? { ...judged, began: set(judged.began, id, startUs) } : judged;
-      }
-    }
-  },
-
+  observe: observing<SupernodeTypes, Judged>(SEARCHES, { started, stopped, changed, noted }),
   verdict: verdictOn,
 };
 
@@ -87,19 +68,12 @@ function homeAfterStart(judged: Judged, node: Address, state: NodeState, world: 
 
 function stopped(judged: Judged, address: Address, world: SupernodeWorld): Judged {
   const { state } = world.process(address);
-  return state.role === 'node'
-    ? nodeStopped(judged, address, state, world)
-    : { ...judged, ghosts: judged.ghosts.filter((ghost) => ghost.supernode !== address) };
-}
-
-function nodeStopped(judged: Judged, node: Address, state: NodeState, world: SupernodeWorld): Judged {
-  const registries = liveSupernodes(world).filter(([, supernode]) => has(supernode.registrations, node));
-  const dead = {
-    ...judged,
-    deadSinceUs: set(judged.deadSinceUs, node, world.nowUs),
-    ghosts: [...judged.ghosts, ...registries.map(([supernode]) => ({ node, supernode, sinceUs: world.nowUs }))],
-  };
-  return followNode(dead, node, state, world);
+  if (state.role === 'supernode')
+    return { ...judged, ghosts: judged.ghosts.filter((ghost) => ghost.supernode !== address) };
+  const registries = registriesOf(address, liveSupernodes(world));
+  const ghosts = registries.map(([supernode]) => ({ node: address, supernode, sinceUs: world.nowUs }));
+  const deadSinceUs = set(judged.deadSinceUs, address, world.nowUs);
+  return followNode({ ...judged, deadSinceUs, ghosts: [...judged.ghosts, ...ghosts] }, address, state, world);
 }
 
 function changed(judged: Judged, address: Address, before: State, after: State, world: SupernodeWorld): Judged {
@@ -112,8 +86,10 @@ function changed(judged: Judged, address: Address, before: State, after: State, 
   if (before.role === 'supernode' && after.role === 'supernode') {
     forEachDifference(before.registrations, after.registrations, (key, was, is) => {
       const node = Number(key);
-      const registered = { was: was !== undefined, is: is !== undefined };
-      now = registrationChanged(now, address, node, registered, itemsOf(after.index, node) ?? [], world);
+      const { state } = world.process(node);
+      if (is !== undefined && state.role === 'node')
+        now = followNode(now, node, state, world, itemsOf(after.index, node));
+      if (was === undefined || is === undefined) now = followGhost(now, address, node, is !== undefined, world.nowUs);
     });
   }
   return now;
@@ -126,25 +102,13 @@ function homesAfter(judged: Judged, node: Address, state: NodeState, world: Supe
   return set(judged.homes, node, { supernode, sinceUs: sinceUs ?? (state.registered ? world.nowUs : null) });
 }
 
-function registrationChanged(
-  judged: Judged,
-  supernode: Address,
-  node: Address,
-  { was, is }: { readonly was: boolean; readonly is: boolean },
-  registeredNow: readonly Entry[],
-  world: SupernodeWorld,
-): Judged {
-  const { state } = world.process(node);
-  const now = is && state.role === 'node' ? followNode(judged, node, state, world, registeredNow) : judged;
+/** A supernode has registered a node for the first time, or has removed it. It matters if the node is dead. */
+function followGhost(judged: Judged, supernode: Address, node: Address, isRegistered: boolean, nowUs: number): Judged {
   const deadSinceUs = get(judged.deadSinceUs, node);
-  if (deadSinceUs === undefined) return now;
-  if (!was) return { ...now, ghosts: [...now.ghosts, { node, supernode, sinceUs: world.nowUs }] };
-  if (is) return now;
-  return {
-    ...now,
-    ghosts: now.ghosts.filter((ghost) => ghost.node !== node || ghost.supernode !== supernode),
-    detection: count(now.detection, world.nowUs - deadSinceUs),
-  };
+  if (deadSinceUs === undefined) return judged;
+  if (isRegistered) return { ...judged, ghosts: [...judged.ghosts, { node, supernode, sinceUs: nowUs }] };
+  const ghosts = judged.ghosts.filter((ghost) => ghost.node !== node || ghost.supernode !== supernode);
+  return { ...judged, ghosts, detection: count(judged.detection, nowUs - deadSinceUs) };
 }
 
 /** @param registeredNow the entries that a supernode has just registered for the node. */
@@ -156,14 +120,11 @@ function followNode(
   registeredNow: readonly Entry[] = [],
 ): Judged {
   const status = { isLive: world.alive(node), has: ownEntries(state), registeredNow };
-  const timeline = follow(judged.timeline, node, status, world.nowUs);
-  return timeline === judged.timeline ? judged : { ...judged, timeline };
+  return { ...judged, timeline: follow(judged.timeline, node, status, world.nowUs) };
 }
 
-function rememberAll(timeline: Timeline, state: NodeState): Timeline {
-  let now = timeline;
-  for (const { id, name } of state.resources) now = remember(now, locationOf(state.endpoint, name), id);
-  return now;
+function rememberAll(timeline: Timeline, { resources, endpoint }: NodeState): Timeline {
+  return resources.reduce((now, { id, name }) => remember(now, locationOf(endpoint, name), id), timeline);
 }
 
 // --- What was noted ---
@@ -172,23 +133,15 @@ function noted(judged: Judged, from: Address, note: SupernodeNote, world: Supern
   switch (note.kind) {
     case 'answered': {
       const { operation, findings, via } = note;
-      const startUs = get(judged.began, operation) ?? world.nowUs;
       const isByGroup = via === 'group' && findings.some((finding) => finding.location !== null);
-      const answered = {
-        ...judged,
-        began: remove(judged.began, operation),
-        foundByGroup: judged.foundByGroup + (isByGroup ? 1 : 0),
-      };
-      return findings.reduce(
-        (now, finding) => countAnswer(now, verdictOnFinding(judged, finding, startUs, world)),
-        answered,
-      );
+      const counted = isByGroup ? { ...judged, foundByGroup: judged.foundByGroup + 1 } : judged;
+      const rate = (startUs: number) => findings.map((finding) => verdictOnFinding(judged, finding, startUs, world));
+      return searchAnswered(counted, operation, world.nowUs, rate);
     }
-    case 'multicast':
-      return {
-        ...judged,
-        datagrams: [...judged.datagrams.slice(1 - DATAGRAMS_KEPT), { atUs: world.nowUs, from, text: note.text }],
-      };
+    case 'multicast': {
+      const datagram = { atUs: world.nowUs, from, text: note.text };
+      return { ...judged, datagrams: [...judged.datagrams.slice(1 - DATAGRAMS_KEPT), datagram] };
+    }
     case 'missed':
       return { ...judged, lastMiss: { supernode: from, node: note.node, inARow: note.inARow } };
     case 'removed':
@@ -201,10 +154,7 @@ function noted(judged: Judged, from: Address, note: SupernodeNote, world: Supern
 function removed(judged: Judged, supernode: Address, node: Address, world: SupernodeWorld): Judged {
   const { lastMiss } = judged;
   const struckOut =
-    lastMiss !== null &&
-    lastMiss.supernode === supernode &&
-    lastMiss.node === node &&
-    lastMiss.inARow >= world.config.strikes;
+    lastMiss?.supernode === supernode && lastMiss.node === node && lastMiss.inARow >= world.config.strikes;
   return {
     ...judged,
     falseRemovals: judged.falseRemovals + (world.alive(node) ? 1 : 0),

@@ -1,10 +1,12 @@
 /** What is true, whatever the processes believe: for the judge, the properties and the view. */
 import type { Address, World } from '../../sim/protocol.ts';
 import { includes, itemsOf } from '../common/holder-index.ts';
+import { registriesOf } from '../common/registrations.ts';
 import { liveIn } from '../common/world.ts';
 import { ownEntries } from './node-registration.ts';
 import { type Place, resolveLocation } from './placement.ts';
 import { type Entry, shortId } from './resources.ts';
+import type { State } from './state.ts';
 import type { SupernodeTypes } from './types.ts';
 
 export type SupernodeWorld = World<SupernodeTypes>;
@@ -16,6 +18,10 @@ export function liveSupernodes(world: SupernodeWorld) {
 
 export function liveNodes(world: SupernodeWorld) {
   return liveIn(world, 'node', world.config.supernodes.length, world.size);
+}
+
+export function isRegistered(node: Address, world: SupernodeWorld): boolean {
+  return registriesOf(node, liveSupernodes(world)).length > 0;
 }
 
 /** Whether the node is live and has the resource, and a live supernode has it in its index. */
@@ -50,4 +56,10 @@ export function placeOf(location: string, world: SupernodeWorld): Place | null {
 /** The first name that the resource has in the catalogue. */
 export function resourceName(id: string, { config }: SupernodeWorld): string {
   return config.catalogue.find((resource) => resource.id === id)?.name ?? shortId(id);
+}
+
+/** Whether a node has changed its files or its registration. */
+export function nodeChanged(before: State, after: State): boolean {
+  if (before.role !== 'node' || after.role !== 'node') return false;
+  return before.resources !== after.resources || before.home !== after.home || before.registered !== after.registered;
 }

@@ -1,0 +1,65 @@
+/** How the judges of supernodes and superpeers rate searches. */
+import type { Address, Judgement, Observation, OperationId, ProtocolTypes, World } from '../../sim/protocol.ts';
+import { countAnswer, NO_INCIDENTS } from './incidents.ts';
+import { get, remove, set, type Trie } from './trie.ts';
+import { nameOf } from './world.ts';
+
+export type Searches = Readonly<typeof NO_SEARCHES>;
+
+/** The part of a judge's memory that is about searches. */
+export const NO_SEARCHES = {
+  /** By search that is not answered yet: when it began. */
+  began: null as Trie<number>,
+  wrong: NO_INCIDENTS,
+  falseNegatives: NO_INCIDENTS,
+};
+
+/** What a judge does with each kind of observation. */
+interface Followers<P extends ProtocolTypes, J> {
+  started(judged: J, address: Address, world: World<P>): J;
+  stopped(judged: J, address: Address, world: World<P>): J;
+  changed(judged: J, address: Address, before: P['State'], after: P['State'], world: World<P>): J;
+  noted(judged: J, address: Address, note: P['Note'], world: World<P>): J;
+}
+
+/** A judge's `observe`, which also remembers when each of these operations began. */
+export function observing<P extends ProtocolTypes, J extends Searches>(
+  searches: readonly string[],
+  on: Followers<P, J>,
+) {
+  return (judged: J, seen: Observation<P>, world: World<P>): J => {
+    if (seen.kind === 'changed') return on.changed(judged, seen.address, seen.before, seen.after, world);
+    if (seen.kind === 'noted') return on.noted(judged, seen.address, seen.note, world);
+    if (seen.kind !== 'began') return on[seen.kind](judged, seen.address, world);
+    const { id, operation, startUs } = seen.record;
+    return searches.includes(operation.kind) ? { ...judged, began: set(judged.began, id, startUs) } : judged;
+  };
+}
+
+/** A client got its answer. @param rate rates each thing that it asked for. */
+export function searchAnswered<J extends Searches>(
+  judged: J,
+  id: OperationId,
+  nowUs: number,
+  rate: (startUs: number) => readonly Judgement[],
+): J {
+  return rate(get(judged.began, id) ?? nowUs).reduce(countAnswer, { ...judged, began: remove(judged.began, id) });
+}
+
+export const CORRECT: Judgement = { verdict: 'correct' };
+
+export function good(isGood: boolean, otherwise: string, why: string): Judgement {
+  return isGood ? CORRECT : { verdict: otherwise, why };
+}
+
+/** Nothing was found, and no registered holder had it. @param holder a live one that had it, or null. */
+export function verdictOnUnregistered<P extends ProtocolTypes>(
+  holder: Address | null,
+  what: string,
+  registry: string,
+  world: World<P>,
+): Judgement {
+  if (holder === null) return CORRECT;
+  const why = `${what} was not found: ${nameOf(holder, world)} had it, but no ${registry} had ever registered it`;
+  return { verdict: 'unserved', formerly: 'correct', why };
+}
