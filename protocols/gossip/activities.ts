@@ -23,7 +23,7 @@ import { onAdopted, onExpired, onPublished, startStrategy } from './extensions.t
 import { type Carried, isNewer, isSame, sortedNames, stampOf, UNPUBLISHED } from './metadata.ts';
 import { partnersOf } from './partners.ts';
 import { carry, carryOwn, sendToEach } from './sending.ts';
-import { type Entry, firstState, NOTHING, type PeerState } from './state.ts';
+import { firstState, NOTHING, type PeerState, type StoreEntry } from './state.ts';
 import { EXPIRE, LOOK, startPeriodic, TELL_OTHER, TELL_OWN } from './timers.ts';
 import type { GossipContext, PeerBoot, PeerDurable, Periodic } from './types.ts';
 
@@ -119,7 +119,7 @@ export function expire(state: PeerState, ctx: GossipContext): PeerState {
 }
 
 /** Without the trait `ageTravels` any receipt refreshes an entry (the zombie). */
-function isExpired(entry: Entry, { nowUs, config: { expiryUs, traits } }: GossipContext): boolean {
+function isExpired(entry: StoreEntry, { nowUs, config: { expiryUs, traits } }: GossipContext): boolean {
   if (expiryUs === null) return false;
   return nowUs - (traits.ageTravels ? entry.bornAtUs : entry.heardAtUs) >= expiryUs;
 }
@@ -154,7 +154,7 @@ function hasExpired({ ageUs }: Carried, { config: { expiryUs, traits } }: Gossip
  * The same version has arrived again. As described this refreshes the entry, even if the origin is
  * dead: the flaw of the zombie.
  */
-function receiveAgain(state: PeerState, entry: Entry, ctx: GossipContext): PeerState {
+function receiveAgain(state: PeerState, entry: StoreEntry, ctx: GossipContext): PeerState {
   if (ctx.config.traits.ageTravels || entry.heardAtUs === ctx.nowUs) return state;
   return { ...state, store: put(state.store, { ...entry, heardAtUs: ctx.nowUs }) };
 }

@@ -5,7 +5,7 @@ import type { Address, OperationId } from '../../sim/protocol.ts';
 import { find, put } from './by-origin.ts';
 import type { GossipConfig } from './config.ts';
 import { type Metadata, sortedNames, stampOf, UNPUBLISHED } from './metadata.ts';
-import type { Entry, PeerState } from './state.ts';
+import type { PeerState, StoreEntry } from './state.ts';
 import type { GossipContext, GossipOutcome, Source } from './types.ts';
 
 /** Changes the folder, and saves it at once. Other peers learn of it after the next version. */
@@ -50,7 +50,7 @@ export function whoIsThere({ own, store, suspects }: PeerState, ctx: GossipConte
 }
 
 /** Whether answers may use this entry: not if it is older than `maxAge` (mends the flaw of stale names). */
-export function isUsable(entry: Entry, nowUs: number, { traits, maxAgeUs }: GossipConfig): boolean {
+export function isUsable(entry: StoreEntry, nowUs: number, { traits, maxAgeUs }: GossipConfig): boolean {
   return !traits.answersBoundAge || nowUs - entry.bornAtUs <= maxAgeUs;
 }
 

@@ -11,7 +11,7 @@ import {
 import { byKind } from '../common/texts.ts';
 import { folderText, type Metadata, stampText, versionText } from './metadata.ts';
 import { estimateOf } from './push-sum.ts';
-import type { Entry, PeerState } from './state.ts';
+import type { PeerState, StoreEntry } from './state.ts';
 import type { GossipNote, GossipOperation, GossipOutcome, GossipTimer, GossipTypes, Source } from './types.ts';
 
 export const describe: Describe<GossipTypes> = {
@@ -84,7 +84,7 @@ function membersAnswer(members: readonly Metadata[], nameOf: NameOf): Answer {
 /** What the peer knows of the others: versions first, then file names, then times. */
 function state(state: PeerState, nameOf: NameOf = byAddress): unknown {
   const { own, ownMadeAtUs, folder, neighbours, store, suspects, certificates, hot, pushSum, quorums, ...rest } = state;
-  const column = (of: (entry: Entry) => unknown) =>
+  const column = (of: (entry: StoreEntry) => unknown) =>
     Object.fromEntries(store.map((entry) => [nameOf(entry.origin), of(entry)]));
   return {
     own: { incarnation: own.incarnation, version: own.version },

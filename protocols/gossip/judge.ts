@@ -13,7 +13,7 @@ import { find } from './by-origin.ts';
 import { versionOf } from './explain.ts';
 import { EMPTY_JUDGED, type Judged, type Violations } from './judged.ts';
 import { isNewer, type Metadata, type Stamp, UNPUBLISHED } from './metadata.ts';
-import type { Entry, PeerState, Suspicion } from './state.ts';
+import type { PeerState, StoreEntry, Suspicion } from './state.ts';
 import { indexOf, make, move, NOTHING_MADE, refreshMilestones } from './truth.ts';
 import type { GossipTypes, GossipWorld } from './types.ts';
 import { VERDICTS, verdict } from './verdict.ts';
@@ -102,8 +102,8 @@ function followOwn(judged: Judged, address: Address, { own }: PeerState, world: 
 function followStore(
   judged: Judged,
   holder: Address,
-  before: readonly Entry[],
-  after: readonly Entry[],
+  before: readonly StoreEntry[],
+  after: readonly StoreEntry[],
   world: GossipWorld,
 ): Judged {
   let next = judged;
@@ -136,8 +136,8 @@ function followStore(
 function followEntry(
   judged: Judged,
   holder: Address,
-  was: Entry | undefined,
-  is: Entry | undefined,
+  was: StoreEntry | undefined,
+  is: StoreEntry | undefined,
   world: GossipWorld,
 ): Judged {
   const origin = (is ?? was)?.origin ?? holder;

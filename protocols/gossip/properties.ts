@@ -16,7 +16,7 @@ import type { GossipConfig } from './config.ts';
 import { versionOf, whatItKnows } from './explain.ts';
 import type { Judged } from './judged.ts';
 import { at } from './sequence.ts';
-import type { Entry, PeerState } from './state.ts';
+import type { PeerState, StoreEntry } from './state.ts';
 import { firstMadeSince, holdersOfOlder, indexOf, NOTHING_MADE, type OriginTruth } from './truth.ts';
 import type { GossipTypes, GossipWorld } from './types.ts';
 
@@ -211,7 +211,7 @@ function checkAge(world: GossipWorld, judged: Judged, boundUs: number | null, in
   return firstOrigin(judged, (truth, origin) => {
     const firstRecent = firstMadeSince(truth, world.nowUs - boundUs);
     if (holdersOfOlder(truth, firstRecent) === 0) return null;
-    const isOld = (entry: Entry) =>
+    const isOld = (entry: StoreEntry) =>
       indexOf(truth, entry.metadata) < firstRecent && (!inAnswers || isUsable(entry, world.nowUs, world.config));
     const what = `was made more than ${formatDuration(boundUs)} ago`;
     return holding(world, origin, isOld, inAnswers ? `it uses in answers, and which ${what}` : what);
@@ -224,7 +224,7 @@ function checkRestarts(world: GossipWorld, judged: Judged): Violation | null {
     const first = truth.firstOfLife;
     if (truth.ownIndex < 0 || first === 0 || at(truth.made, first).madeAtUs > sinceUs) return null;
     if (holdersOfOlder(truth, first) === 0) return null;
-    const isOld = ({ metadata }: Entry) => indexOf(truth, metadata) < first;
+    const isOld = ({ metadata }: StoreEntry) => indexOf(truth, metadata) < first;
     return holding(world, origin, isOld, 'is from before its restart', sinceUs);
   });
 }
@@ -243,7 +243,7 @@ function checkSuspicions(world: GossipWorld, judged: Judged): Violation | null {
 function holding(
   world: GossipWorld,
   origin: Address,
-  matches: (entry: Entry) => boolean,
+  matches: (entry: StoreEntry) => boolean,
   what: string,
   sinceUs = Number.POSITIVE_INFINITY,
 ): Violation | null {

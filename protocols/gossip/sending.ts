@@ -3,7 +3,7 @@ import { type Address, bytesOf } from '../../sim/protocol.ts';
 import { find } from './by-origin.ts';
 import { type GossipMessage, MESSAGES } from './messages.ts';
 import { type Carried, UNPUBLISHED } from './metadata.ts';
-import type { Entry, PeerState } from './state.ts';
+import type { PeerState, StoreEntry } from './state.ts';
 import type { GossipContext } from './types.ts';
 
 export function sendTo(state: PeerState, to: Address, message: GossipMessage, ctx: GossipContext): PeerState {
@@ -28,7 +28,7 @@ export function sendToEach(
   return peers.reduce((next, peer) => sendTo(next, peer, message, ctx), state);
 }
 
-export function carry({ metadata, bornAtUs }: Entry, ctx: GossipContext): Carried {
+export function carry({ metadata, bornAtUs }: StoreEntry, ctx: GossipContext): Carried {
   return { metadata, ageUs: ageUs(bornAtUs, ctx) };
 }
 

@@ -2,7 +2,7 @@ import type { Address, OperationId } from '../../sim/protocol.ts';
 import type { Metadata, Stamp } from './metadata.ts';
 
 /** What a peer stores of another one. Times are in microseconds, by the holder's clock. */
-export interface Entry {
+export interface StoreEntry {
   /** The origin of the metadata; never the holder itself. */
   readonly origin: Address;
   readonly metadata: Metadata;
@@ -74,7 +74,7 @@ export interface PeerState {
   readonly neighbours: readonly Address[] | null;
 
   /** What it knows of the other peers. */
-  readonly store: readonly Entry[];
+  readonly store: readonly StoreEntry[];
   /** Empty without the trait `deathCertificates`. */
   readonly certificates: readonly DeathCertificate[];
 

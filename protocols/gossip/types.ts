@@ -3,7 +3,7 @@ import type { Address, Context, OperationId, ProtocolTypes, World } from '../../
 import type { GossipConfig } from './config.ts';
 import type { GossipMessage } from './messages.ts';
 import type { Metadata, Stamp } from './metadata.ts';
-import type { Entry, PeerState } from './state.ts';
+import type { PeerState, StoreEntry } from './state.ts';
 
 export interface GossipTypes extends ProtocolTypes {
   Config: GossipConfig;
@@ -83,7 +83,7 @@ export type GossipNote =
   /** Made a new version of its own metadata. */
   | { readonly kind: 'updated'; readonly own: Metadata }
   /** All that it knows of the others, with each new version of its own. */
-  | { readonly kind: 'knows'; readonly store: readonly Entry[] }
+  | { readonly kind: 'knows'; readonly store: readonly StoreEntry[] }
   /** Activities 2 and 3. `about` is the origin, or null for its own metadata. */
   | { readonly kind: 'sending'; readonly about: Address | null; readonly to: Address }
   /** Learned of a peer that it did not know. */

@@ -20,7 +20,7 @@ import { addressesOf } from '../common/world.ts';
 import { EMPTY_JUDGED, type Home, type Judged, SEARCHES } from './judged.ts';
 import { homeOf, ownEntries } from './node-registration.ts';
 import { locationOf } from './placement.ts';
-import type { Entry } from './resources.ts';
+import type { ResourceEntry } from './resources.ts';
 import type { NodeState, State, SupernodeState } from './state.ts';
 import { liveSupernodes, nodeChanged, type SupernodeWorld } from './truth.ts';
 import type { SupernodeNote, SupernodeTypes } from './types.ts';
@@ -117,7 +117,7 @@ function followNode(
   node: Address,
   state: NodeState,
   world: SupernodeWorld,
-  registeredNow: readonly Entry[] = [],
+  registeredNow: readonly ResourceEntry[] = [],
 ): Judged {
   const status = { isLive: world.alive(node), has: ownEntries(state), registeredNow };
   return { ...judged, timeline: follow(judged.timeline, node, status, world.nowUs) };

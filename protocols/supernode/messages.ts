@@ -4,7 +4,7 @@
  * missing handler.
  */
 import { type Address, counted, type MessageTable } from '../../sim/protocol.ts';
-import { type Entry, ID, shortenIds, shortId } from './resources.ts';
+import { ID, type ResourceEntry, shortenIds, shortId } from './resources.ts';
 
 export type Message = Datagram | Request | Reply;
 
@@ -19,7 +19,7 @@ export type ToSupernode =
       readonly kind: 'register';
       readonly name: string;
       readonly version: number | null;
-      readonly resources: readonly Entry[];
+      readonly resources: readonly ResourceEntry[];
     }
   /** `GET /supernode/search?hash_ids=a,b,c`; `except` are locations that did not serve the file. */
   | { readonly kind: 'search'; readonly ids: readonly string[]; readonly except: readonly string[] }

@@ -5,7 +5,7 @@
  */
 import type { Address } from '../../sim/protocol.ts';
 import { locationOf } from './placement.ts';
-import type { Entry } from './resources.ts';
+import type { ResourceEntry } from './resources.ts';
 import type { Completion, NodeState } from './state.ts';
 import type { SupernodeContext } from './types.ts';
 
@@ -57,7 +57,7 @@ function triesAgain({ config: { traits } }: SupernodeContext): boolean {
 }
 
 /** Its resources, as they are registered. */
-export function ownEntries(state: NodeState): readonly Entry[] {
+export function ownEntries(state: NodeState): readonly ResourceEntry[] {
   return state.resources.map(({ id, name }) => ({ key: id, location: locationOf(state.endpoint, name) }));
 }
 

@@ -17,7 +17,7 @@ export interface Resource extends File {
 }
 
 /** A resource in a supernode's index. The key is its id. */
-export interface Entry extends Item {
+export interface ResourceEntry extends Item {
   readonly location: string;
 }
 

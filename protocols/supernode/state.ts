@@ -2,7 +2,7 @@
 import type { Address, OperationId, RequestId } from '../../sim/protocol.ts';
 import type { Registry } from '../common/registrations.ts';
 import type { Answer } from './messages.ts';
-import type { Entry, Resource } from './resources.ts';
+import type { Resource, ResourceEntry } from './resources.ts';
 
 export type State = NodeState | SupernodeState;
 
@@ -79,7 +79,7 @@ export interface Finding {
 }
 
 /** `strikes`, `missed` and `suspects` contain only registered nodes. */
-export interface SupernodeState extends Registry<Entry> {
+export interface SupernodeState extends Registry<ResourceEntry> {
   readonly role: 'supernode';
   readonly name: string;
 

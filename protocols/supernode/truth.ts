@@ -5,7 +5,7 @@ import { registriesOf } from '../common/registrations.ts';
 import { liveIn } from '../common/world.ts';
 import { ownEntries } from './node-registration.ts';
 import { type Place, resolveLocation } from './placement.ts';
-import { type Entry, shortId } from './resources.ts';
+import { type ResourceEntry, shortId } from './resources.ts';
 import type { State } from './state.ts';
 import type { SupernodeTypes } from './types.ts';
 
@@ -33,7 +33,7 @@ export function isServing(node: Address, id: string, world: SupernodeWorld): boo
 }
 
 /** The entries for this resource of this node in the indexes of live supernodes. */
-export function indexedFor(node: Address, id: string, world: SupernodeWorld): readonly Entry[] {
+export function indexedFor(node: Address, id: string, world: SupernodeWorld): readonly ResourceEntry[] {
   return liveSupernodes(world).flatMap(([, { index }]) =>
     (itemsOf(index, node) ?? []).filter((entry) => entry.key === id),
   );

@@ -3,7 +3,7 @@
 import { fc, test } from '@fast-check/vitest';
 import { expect } from 'vitest';
 import type { Metadata } from '../../protocols/gossip/metadata.ts';
-import type { Entry, PeerState } from '../../protocols/gossip/state.ts';
+import type { PeerState, StoreEntry } from '../../protocols/gossip/state.ts';
 import { SECOND, startOf, stepOf } from '../../sim/index.ts';
 import { runs } from '../long.ts';
 import { configOf, contextOf, pure } from './setting.ts';
@@ -26,7 +26,7 @@ interface Sweep {
 
 /** What is held of an origin, found by going through all that ever happened. */
 function twin(past: readonly (Receipt | Sweep)[], origin: number, ageTravels: boolean, certificates: boolean) {
-  let held = null as Omit<Entry, 'origin'> | null;
+  let held = null as Omit<StoreEntry, 'origin'> | null;
   let buried = null as { readonly rank: number; readonly atUs: number } | null;
   for (const event of past) {
     if (event.kind === 'sweep') {
