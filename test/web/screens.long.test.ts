@@ -213,7 +213,7 @@ describe.skipIf(executablePath === undefined)('the page', () => {
     const file = join(folder, 'slow.yaml');
     writeFileSync(
       file,
-      'system: chord\nnodes: 4\nduration: 10m\nnetwork: { latency: 400ms }\nfaults: [ { at: 1s, isolate: n1 }, { at: 2s, pause: n2 } ]\n',
+      'title: Slow\nsystem: chord\nnodes: 4\nduration: 10m\nnetwork: { latency: 400ms }\nfaults: [ { at: 1s, isolate: n1 }, { at: 2s, pause: n2 } ]\n',
     );
     await show(file, '0:03.0');
     await pin('#picture, .legend', 'paused');
