@@ -10,9 +10,9 @@ import {
   type OfKind,
 } from '../../sim/protocol.ts';
 import { listed } from '../common/incidents.ts';
-import type { ChordConfig } from './config.ts';
 import { clockwise, fullIdentifierOf, shortened } from './identifiers.ts';
 import { listText, MESSAGES, peerText } from './messages.ts';
+import type { ChordConfig } from './setup/config.ts';
 import { isKnown, type Peer, type PeerState, type SharedFile } from './state.ts';
 import type { ChordTypes, Note, Operation, Outcome, Route, Timer } from './types.ts';
 

@@ -1,28 +1,27 @@
 /**
- * System 2: Chord, a ring-shaped distributed hash table for files. Read `peer.ts` first, which tells the protocol and
- * joins the activities of a peer; then `state.ts`, what a peer keeps, and `messages.ts`, what peers send each other.
+ * Chord, a ring-shaped distributed hash table for files. Read `chord.ts` first: it is the paper's
+ * protocol. `state.ts` says what a peer keeps, and `peer.ts` which function handles each input.
  *
- * - Activities: `lookup.ts` (with `routing.ts`, the next hop as a formula), `stabilize.ts`, `join.ts`, `eager.ts` (the
- *   variant described), `storage.ts` and `repair.ts` (with `files.ts`, sorted lists of files). All use `sending.ts` and
- *   `routines.ts`, and arithmetic on the circle from `identifiers.ts`.
- * - What a scenario can say: `config.ts`, `variants.ts`, `membership.ts`, `operations.ts`.
- * - What is said of a run: `judge.ts` (with `timeline.ts`, membership through time), `properties.ts` (with `ring.ts`,
- *   the ring in Zave's terms), `metrics.ts`, `describe.ts`, `view.ts`, `scene.ts`.
+ * - `lookup.ts`, `routing.ts`: the messages of a lookup. `tables.ts`: changes to the tables.
+ * - `routines.ts`, `leave.ts`, `options.ts`, `recovery.ts`: the rest of a peer's life.
+ * - `variants/`: what `described` and `correct` change. `storage/`: files and their copies.
+ * - `setup/`: what a scenario can say. `judge/`: verdicts, properties and metrics.
+ * - `describe.ts`, `view.ts`, `scene.ts`: texts and pictures.
  */
 import type { System } from '../../sim/protocol.ts';
-import { type ChordSettings, chordSettings, configureChord } from './config.ts';
 import { describe } from './describe.ts';
-import { explain, flaws } from './explain.ts';
-import { type Judged, judge } from './judge.ts';
-import { membership } from './membership.ts';
+import { explain, flaws } from './judge/explain.ts';
+import { type Judged, judge } from './judge/judge.ts';
+import { gauges, metrics, summary } from './judge/metrics.ts';
+import { properties } from './judge/properties.ts';
 import { MESSAGES } from './messages.ts';
-import { gauges, metrics, summary } from './metrics.ts';
-import { operations } from './operations.ts';
 import { peer } from './peer.ts';
-import { properties } from './properties.ts';
 import { scene } from './scene.ts';
+import { type ChordSettings, chordSettings, configureChord } from './setup/config.ts';
+import { membership } from './setup/membership.ts';
+import { operations } from './setup/operations.ts';
 import type { ChordTypes } from './types.ts';
-import { variants } from './variants.ts';
+import { variants } from './variants/traits.ts';
 import { type ChordView, view } from './view.ts';
 
 export const chord: System<ChordTypes, Judged, ChordSettings, ChordView> = {

@@ -1,92 +1,133 @@
 /**
- * Where a lookup goes next: find_successor and closest_preceding_node as formulas over one peer's tables (ToN, figures
- * 4 and 5, and section IV-E.3 for the successor list). The next hop is the closest preceding entry among fingers and
- * successor list.
+ * The way of a lookup from peer to peer, and around dead peers (ToN, sections IV-D and V-A).
+ *
+ * Iterative: the initiator asks one peer after the other for the next hop. The lookup travels in
+ * the tag of its requests, and not in the state. It remembers peers that did not answer; without
+ * that, half-dead rings cost a third more time-outs. The peer that named a dead one drops it, and is
+ * asked for its next closest entry. If that peer has died too, the one before it is asked.
+ *
+ * Recursive: each hop forwards the lookup, and the last one answers the initiator. Only the
+ * initiator's time-out notices a dead hop. It then tries another first hop.
  */
 import { type Address, NO_PROCESS } from '../../sim/protocol.ts';
-import type { ChordConfig } from './config.ts';
-import { between, betweenOrLast, highestBit, wayTo } from './identifiers.ts';
-import { isKnown, NONE, type Peer, type PeerState } from './state.ts';
+import { closestPrecedingNode, findSuccessor, knownOwner } from './chord.ts';
+import { between } from './identifiers.ts';
+import { askNext, fail, finish, foundBy, settle } from './lookup.ts';
+import { reply } from './sending.ts';
+import { isMember, isUsable, type Lookup, NONE, type PeerState, type PendingLookup, withPending } from './state.ts';
+import { dropEntry } from './tables.ts';
+import type { Answers, ChordContext, Datagrams, Requests } from './types.ts';
 
-/**
- * successor(key), if it is known here that it is: the key lies between this peer and its successor (or, with
- * resolvesInList, within its list).
- */
-export function ownerIn(
-  state: PeerState,
-  key: number,
-  config: ChordConfig,
-  avoid: readonly Address[] = NONE,
-): Peer | null {
-  const me = state.me.id;
-  const list = state.successors;
-  for (let i = 0; i < list.length; i++) {
-    const peer = list[i];
-    if (!isUsable(peer, avoid)) continue;
-    if (betweenOrLast(me, key, peer.id)) return peer;
-    if (!config.resolvesInList) return null;
+// Iterative
+
+const onNextHop: Requests['nextHop'] = (state, { id, message }, ctx) => {
+  const { config } = ctx;
+  const { key, avoid, dead } = message;
+  const after = dropEntry(state, dead, config);
+  const owner = knownOwner(after, key, config, avoid);
+  const kind = message.kind === 'nextHop' ? 'nextHopIs' : 'nextFingerHopIs';
+  const peer = owner ?? closestPrecedingNode(after, key, config.ringSize, avoid);
+  const final = owner !== null;
+  return reply(after, id, { kind, final, peer, candidates: final ? after.successors : NONE }, ctx);
+};
+
+const onHopAnswer: Answers['search'] = (state, { lookup, asked }, answer, ctx) => {
+  const { goal, key, trail, hops, timeouts, deadAnswers, avoid } = lookup;
+  const isAgain = trail?.peer.address === asked.address;
+  if (answer.kind !== 'nextHopIs' && answer.kind !== 'nextFingerHopIs') {
+    // It is dead, or no member: for this lookup that is the same.
+    const next = { ...lookup, timeouts: timeouts + 1, avoid: [...avoid, asked.address] };
+    return askAgain(state, isAgain ? oneBack(next) : next, asked.address, ctx);
   }
-  if (!config.traits.fallsBackOnFingers || list.some((peer) => isUsable(peer, avoid))) return null;
-  const finger = nearestFinger(state, config.ringSize, avoid);
-  return finger !== null && betweenOrLast(me, key, finger.id) ? finger : null;
-}
-
-/**
- * The first finger clockwise that is not avoided: the successor of a peer whose whole list is dead. The peer itself is
- * the last of all, and only if a finger names it: then it knows that the ring is that small.
- */
-export function nearestFinger({ me, fingers }: PeerState, size: number, avoid: readonly Address[]): Peer | null {
-  let nearest: Peer | null = null;
-  for (const finger of fingers) {
-    if (finger === null || avoid.includes(finger.address)) continue;
-    if (nearest === null || wayTo(me.id, finger.id, size) < wayTo(me.id, nearest.id, size)) nearest = finger;
+  const { peer, final, candidates } = answer;
+  const reached = isAgain
+    ? lookup
+    : { goal, key, trail: { peer: asked, before: trail }, hops: hops + 1, timeouts, deadAnswers, avoid };
+  if (peer !== null && final) return settle(state, foundBy(reached, peer, asked, candidates), ctx);
+  if (peer !== null && between(asked.id, peer.id, key) && !avoid.includes(peer.address)) {
+    return askNext(state, reached, peer, NO_PROCESS, ctx);
   }
-  return nearest;
+  return askAgain(state, oneBack({ ...reached, avoid: [...avoid, asked.address] }), NO_PROCESS, ctx);
+};
+
+/** The lookup without the last peer of its trail. */
+function oneBack(lookup: Lookup): Lookup {
+  return { ...lookup, trail: lookup.trail?.before ?? null, hops: lookup.hops - 1 };
 }
 
-/**
- * The entry of fingers and list that precedes the key most closely, or null. It starts at the highest finger that can
- * precede the key, and looks into the list only where the list could be closer. This runs once for each hop.
- */
-export function closestPreceding(
-  state: PeerState,
-  key: number,
-  size: number,
-  avoid: readonly Address[] = NONE,
-): Peer | null {
-  if (avoid.length > 0) return closestAvoiding(state, key, size, avoid);
-  const me = state.me.id;
-  const finger = closestFinger(state.fingers, me, key, size);
-  const list = state.successors;
-  for (let i = list.length - 1; i >= 0; i--) {
-    const peer = list[i];
-    if (!between(me, peer.id, key) || peer.address === NO_PROCESS) continue;
-    return finger === null || wayTo(me, finger.id, size) < wayTo(me, peer.id, size) ? peer : finger;
+/** Asks the last peer of the trail for its next closest entry. Without a trail, that is this peer. */
+function askAgain(state: PeerState, lookup: Lookup, dead: Address, ctx: ChordContext): PeerState {
+  const told = ctx.config.dropsDeadEntries ? dead : NO_PROCESS;
+  if (lookup.trail !== null) return askNext(state, lookup, lookup.trail.peer, told, ctx);
+  return isMember(state) ? findSuccessor(dropEntry(state, told, ctx.config), lookup, ctx) : fail(state, lookup, ctx);
+}
+
+// Recursive
+
+/** Passes a lookup on, or answers it. Most events of a large run are this. */
+const forward: Datagrams['findSuccessor'] = (state, { message }, ctx) => {
+  const { config } = ctx;
+  const { me, successors } = state;
+  const { kind, key, initiator, lookup, hops, predecessor: namedBy, trail: before } = message;
+  const isNamed = namedBy !== null;
+  const trail = config.keepsPaths && !isNamed ? { peer: me, before } : before;
+  const owner = isNamed ? me : knownOwner(state, key, config);
+  const predecessor = namedBy ?? me;
+  if (owner === null) {
+    const to = closestPrecedingNode(state, key, config.ringSize)?.address ?? NO_PROCESS;
+    if (to !== NO_PROCESS) ctx.send(to, { kind, key, initiator, lookup, hops: hops + 1, predecessor: null, trail });
+  } else if (config.answersFromSuccessor && !isNamed && owner.address !== initiator.address) {
+    ctx.send(owner.address, { kind, key, initiator, lookup, hops, predecessor, trail });
+  } else {
+    const candidates = isNamed ? [me, ...successors] : successors;
+    const found = kind === 'findSuccessor' ? 'successorFound' : 'fingerFound';
+    ctx.send(initiator.address, { kind: found, lookup, owner, predecessor, candidates, hops, trail });
   }
-  return finger;
+  return state;
+};
+
+const onSuccessorFound: Datagrams['successorFound'] = (state, { message }, ctx) => {
+  const { lookup: number, hops, trail, predecessor, owner, candidates } = message;
+  const asked = state.pending.find((one) => one.number === number);
+  if (asked === undefined) return state;
+  ctx.cancelTimer('lookupTimeout', number);
+  const { goal, key, timeouts, deadAnswers, avoid } = asked.lookup;
+  const found = { goal, key, trail, hops, timeouts, deadAnswers, avoid, owner, predecessor, candidates };
+  return settle(without(state, asked), found, ctx);
+};
+
+export function onLookupTimeout(state: PeerState, number: number, ctx: ChordContext): PeerState {
+  const asked = state.pending.find((one) => one.number === number);
+  if (asked === undefined) return state;
+  const rest = without(state, asked);
+  const lookup = { ...asked.lookup, timeouts: asked.lookup.timeouts + 1 };
+  const triesAgain = lookup.timeouts <= ctx.config.lookupRetries && isMember(state);
+  return triesAgain ? findSuccessor(rest, lookup, ctx) : fail(rest, lookup, ctx);
 }
 
-function closestFinger(fingers: PeerState['fingers'], me: number, key: number, size: number): Peer | null {
-  // Finger i lies 2^i or more away, so those from 2^i ≥ the key's distance on cannot precede the key.
-  const highest = Math.min(highestBit(wayTo(me, key, size) - 1), fingers.length - 1);
-  for (let i = highest; i >= 0; i--) {
-    const finger = fingers[i];
-    if (finger !== null && between(me, finger.id, key)) return finger;
-  }
-  return null;
+function without(state: PeerState, asked: PendingLookup): PeerState {
+  const { pending, nextLookup } = state;
+  return withPending(state, pending.length === 1 ? NONE : pending.filter((one) => one !== asked), nextLookup);
 }
 
-/** The same with peers to be avoided: rare, so plain. */
-function closestAvoiding(state: PeerState, key: number, size: number, avoid: readonly Address[]): Peer | null {
-  const me = state.me.id;
-  let best: Peer | null = null;
-  for (const peer of [...state.fingers, ...state.successors]) {
-    if (peer === null || !isUsable(peer, avoid) || !between(me, peer.id, key)) continue;
-    if (best === null || wayTo(me, best.id, size) < wayTo(me, peer.id, size)) best = peer;
-  }
-  return best;
-}
+// Both
 
-function isUsable(peer: Peer, avoid: readonly Address[]): boolean {
-  return isKnown(peer) && (avoid.length === 0 || !avoid.includes(peer.address));
-}
+/** A dead owner is replaced by the next candidate. If none is left, the peer that named it is asked. */
+const onVerified: Answers['verify'] = (state, { found }, answer, ctx) => {
+  if (answer.kind === 'pong') return finish(state, found, ctx);
+  const { candidates, deadAnswers } = found;
+  const dead = found.owner?.address ?? NO_PROCESS;
+  const next = { ...found, deadAnswers: deadAnswers + 1, avoid: [...found.avoid, dead] };
+  const owner = candidates[candidates.findIndex((peer) => peer.address === dead) + 1];
+  if (owner !== undefined && isUsable(owner, next.avoid)) return settle(state, { ...next, owner }, ctx);
+  return ctx.config.recursive ? finish(state, { ...next, owner: null }, ctx) : askAgain(state, next, dead, ctx);
+};
+
+export const datagrams = {
+  findSuccessor: forward,
+  findFinger: forward,
+  successorFound: onSuccessorFound,
+  fingerFound: onSuccessorFound,
+};
+export const requests = { nextHop: onNextHop, nextFingerHop: onNextHop };
+export const answers = { search: onHopAnswer, verify: onVerified };

@@ -9,7 +9,7 @@ import {
   type Words,
   type World,
 } from '../../sim/protocol.ts';
-import type { Judged } from './judge.ts';
+import type { Judged } from './judge/judge.ts';
 import type { ChordTypes } from './types.ts';
 import { type ChordView, type PeerView, type PointerView, type SelectedView, view } from './view.ts';
 

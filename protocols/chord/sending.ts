@@ -1,26 +1,40 @@
-/** How a peer asks another one, and messages that say nothing but their kind. */
+/** Effects as functions that return the state, so that a handler can end with them. */
+
 import type { RequestId } from '../../sim/protocol.ts';
-import type { Request, Tag } from './messages.ts';
+import type { Reply, Request, Tag } from './messages.ts';
 import type { Peer, PeerState } from './state.ts';
-import type { ChordContext } from './types.ts';
+import type { ChordContext, Note } from './types.ts';
 
 export const PING = { kind: 'ping' } as const;
+export const PONG = { kind: 'pong' } as const;
 export const GET_NEIGHBOURS = { kind: 'getNeighbours' } as const;
 const ACKNOWLEDGED = { kind: 'acknowledged' } as const;
 
-/** Sends a request. The state stays as it is: what the peer must know to go on is in the tag. */
+/** Sends a request. The tag comes back with the answer, and has all that the peer needs to go on. */
 export function ask(
   state: PeerState,
   to: Peer,
   message: Request,
   tag: Tag,
   ctx: ChordContext,
-  timeoutUs: number = ctx.config.rpcTimeoutUs,
+  waitUs?: number,
 ): PeerState {
-  ctx.request(to.address, message, tag, timeoutUs);
+  ctx.request(to.address, message, tag, waitUs ?? ctx.config.rpcTimeoutUs);
   return state;
 }
 
-export function acknowledge(id: RequestId, ctx: ChordContext): void {
-  ctx.reply(id, ACKNOWLEDGED);
+export function reply(state: PeerState, id: RequestId, message: Reply, ctx: ChordContext): PeerState {
+  ctx.reply(id, message);
+  return state;
+}
+
+export function noted(state: PeerState, note: Note, ctx: ChordContext): PeerState {
+  ctx.note(note);
+  return state;
+}
+
+/** The handler of a request that is first acknowledged, and then carried out. */
+export function acknowledged<M>(handle: (state: PeerState, message: M, ctx: ChordContext) => PeerState) {
+  return (state: PeerState, { id, message }: { id: RequestId; message: M }, ctx: ChordContext) =>
+    handle(reply(state, id, ACKNOWLEDGED, ctx), message, ctx);
 }

@@ -1,7 +1,6 @@
 /** What a peer keeps, and the values that state and messages are made of. */
 import { type Address, NO_PROCESS, type OperationId, type RequestId } from '../../sim/protocol.ts';
-import type { ChordConfig } from './config.ts';
-import { between, clockwise, fingerStart, highestBit, successorIndex, wayTo } from './identifiers.ts';
+import { between } from './identifiers.ts';
 
 /**
  * A reference to a peer. One frozen object stands for a peer in all tables and messages of a run, so a table entry
@@ -37,7 +36,7 @@ export type Goal =
   | { readonly kind: 'finger'; readonly index: number }
   | LaterGoal;
 
-/** What goes on in another activity. */
+/** Goals that another activity goes on with, after the step. */
 export type LaterGoal =
   | { readonly kind: 'join'; readonly attempt: number }
   | { readonly kind: 'upload'; readonly operation: OperationId; readonly file: SharedFile }
@@ -47,6 +46,9 @@ export type LaterGoal =
   | { readonly kind: 'copies' }
   /** This peer's own place in the ring of a peer that had fallen silent. */
   | { readonly kind: 'reunite'; readonly silent: Peer; readonly attempt: number };
+
+/** Peers that a lookup does not try again. */
+export type Avoided = readonly Address[];
 
 /** The peers that a lookup went through, last first. For judges and pictures; it has no size on the wire. */
 export interface Trail {
@@ -65,8 +67,8 @@ export interface Lookup<G extends Goal = Goal> {
   readonly timeouts: number;
   /** Answers that turned out dead (verify). */
   readonly deadAnswers: number;
-  /** Peers that are not tried again: they did not answer, or were the first hops of attempts that were given up. */
-  readonly avoid: readonly Address[];
+  /** Peers that did not answer, or were the first hops of attempts that were given up. */
+  readonly avoid: Avoided;
 }
 
 /** A lookup that has ended. */
@@ -110,22 +112,22 @@ export interface PeerState {
    */
   readonly successors: readonly Peer[];
   /**
-   * `[i]` is what this peer takes for successor(id + 2^i); null: not known, or dropped. Entries whose start is not
+   * `[i]` is this peer's entry for successor(id + 2^i); null: not known, or dropped. Entries whose start is not
    * beyond the successor are the successor itself, at all times: routing and fix_fingers rely on it.
    */
   readonly fingers: readonly (Peer | null)[];
 
   // Lookups
-  /** Recursive ones under way. */
+  /** Recursive lookups that wait for their answer. */
   readonly pending: readonly PendingLookup[];
   readonly nextLookup: number;
-  /** Lookups that ended in this step. `peer.ts` goes on with what they were for, so between steps there are none. */
+  /** Lookups that ended in this step. `peer.ts` goes on with their goals; empty between steps. */
   readonly ended: readonly Found<LaterGoal>[];
 
   // Files
   /** All that it keeps, own keys and copies, sorted by key and name. */
   readonly store: readonly SharedFile[];
-  /** Saved. */
+  /** Saved on disk. */
   readonly directory: Directory;
 
   // Atomic steps (correct)
@@ -161,6 +163,26 @@ export function blankState(
   };
 }
 
+/** This runs twice for each recursive lookup, and a spread takes ten times as long. */
+export function withPending(state: PeerState, pending: PeerState['pending'], nextLookup: number): PeerState {
+  const { phase, me, bootstraps, predecessor, successors, fingers, ended, store, directory, busy, deferred } = state;
+  return {
+    phase,
+    me,
+    bootstraps,
+    predecessor,
+    successors,
+    fingers,
+    pending,
+    nextLookup,
+    ended,
+    store,
+    directory,
+    busy,
+    deferred,
+  };
+}
+
 /** Whether the peer is on the ring: it answers, and others may point at it. */
 export function isMember(state: PeerState): boolean {
   return state.phase === 'member' || state.phase === 'leaving';
@@ -171,15 +193,16 @@ export function isKnown(peer: Peer): boolean {
   return peer.address !== NO_PROCESS;
 }
 
-/** Whether there is a peer at this entry that can be asked, and it is not this one. */
+export function isUsable(peer: Peer, avoid: Avoided): boolean {
+  return isKnown(peer) && (avoid.length === 0 || !avoid.includes(peer.address));
+}
+
+/** Whether this entry is a peer that can be asked, and not `me`. */
 export function isOther(me: Peer, peer: Peer | null | undefined): peer is Peer {
   return peer !== null && peer !== undefined && isKnown(peer) && peer.address !== me.address;
 }
 
-/**
- * Peers are one object each, but a value that went through JSON is a copy: the address decides. Padding is told apart
- * by identifier.
- */
+/** A peer that went through JSON is a copy, so the fields decide. Padding differs by identifier. */
 export function samePeer(a: Peer | null | undefined, b: Peer | null): boolean {
   if (a === b) return true;
   return a !== null && a !== undefined && b !== null && a.address === b.address && a.id === b.id;
@@ -189,87 +212,8 @@ export function sameList(a: readonly Peer[], b: readonly Peer[]): boolean {
   return a === b || (a.length === b.length && a.every((peer, i) => samePeer(peer, b[i])));
 }
 
-/**
- * Whether the peer is responsible for the key: it lies in (predecessor, me]. Null: not known, because the predecessor
- * is not.
- */
+/** Whether the key lies in (predecessor, me]. Null if the predecessor is not known. */
 export function isResponsible({ me, predecessor, successors }: PeerState, key: number): boolean | null {
   if (predecessor === null) return samePeer(successors[0], me) ? true : null;
   return key === me.id || between(predecessor.id, key, me.id);
-}
-
-// Tables
-
-/**
- * The first `length` successors of the member at this position of a sorted ring; a smaller ring ends with the member
- * itself.
- */
-export function idealSuccessors(members: readonly Peer[], index: number, length: number): Peer[] {
-  const list: Peer[] = [];
-  for (let i = 1; i <= Math.min(length, members.length); i++) list.push(members[(index + i) % members.length]);
-  // A copy has no spare room, so more peers fit into the processor's cache.
-  return list.slice();
-}
-
-/** Every finger as the membership says. */
-export function idealFingers(members: readonly Peer[], id: number, idBits: number, size: number): Peer[] {
-  const fingers: Peer[] = [];
-  for (let i = 0; i < idBits; i++) fingers.push(members[successorIndex(members, fingerStart(id, i, size))]);
-  return fingers.slice();
-}
-
-/**
- * The index of the first finger that is not the successor for certain: those below start between the peer and its
- * successor. Equals idBits if all do.
- */
-export function firstFreeFinger(id: number, successor: Peer, size: number): number {
-  return highestBit(wayTo(id, successor.id, size)) + 1;
-}
-
-/** The state with this successor list; the same object if nothing differs. Keeps the low fingers equal to the successor. */
-export function withSuccessors(state: PeerState, successors: readonly Peer[], config: ChordConfig): PeerState {
-  if (sameList(state.successors, successors)) return state;
-  const head = successors[0];
-  const keepsFingers = head === undefined || head === state.successors[0] || !isKnown(head);
-  return { ...state, successors, fingers: keepsFingers ? state.fingers : withLowFingers(state, head, config) };
-}
-
-function withLowFingers(
-  { me, fingers }: PeerState,
-  head: Peer,
-  { idBits, ringSize }: ChordConfig,
-): PeerState['fingers'] {
-  const free = firstFreeFinger(me.id, head, ringSize);
-  return Array.from({ length: idBits }, (_, i) => (i < free ? head : (fingers[i] ?? null)));
-}
-
-/** The state with this finger; the same object if it is there already. */
-export function withFinger(state: PeerState, index: number, peer: Peer | null): PeerState {
-  return state.fingers[index] === peer ? state : { ...state, fingers: state.fingers.with(index, peer) };
-}
-
-export function withPredecessor(state: PeerState, predecessor: Peer | null): PeerState {
-  return samePeer(state.predecessor, predecessor) ? state : { ...state, predecessor };
-}
-
-/**
- * `head`, then the head's own list without its last: how a list follows its successor's (ToN, section IV-E.3). In a
- * ring smaller than the list it ends with the peer itself: a second round would say nothing new.
- */
-export function listBehind(me: Peer, head: Peer, list: readonly Peer[], length: number): Peer[] {
-  const joined = [head];
-  for (let i = 0; i < list.length && joined.length < length && joined[i].address !== me.address; i++) {
-    joined.push(list[i]);
-  }
-  return joined;
-}
-
-/**
- * The list without its head. With padding the end is filled with last + 1, an identifier behind which no peer is known,
- * so that the list keeps its length (Zave, TSE, section 4).
- */
-export function withoutHead(list: readonly Peer[], padded: boolean, size: number): readonly Peer[] {
-  const rest = list.slice(1);
-  if (!padded || list.length === 0) return rest;
-  return [...rest, { id: clockwise(list[list.length - 1].id, 1, size), address: NO_PROCESS }];
 }

@@ -1,15 +1,14 @@
-/** What a peer is made of beside its messages and its state, and the handlers that its activities export. */
+/** A peer's boot data, timers, operations and notes, and the types of its handlers. */
 import type {
   Address,
   Context,
   DatagramHandlers,
-  OfKind,
   ProtocolTypes,
   RequestHandlers,
   RequestId,
 } from '../../sim/protocol.ts';
-import type { ChordConfig } from './config.ts';
 import type { Datagram, Message, Reply, Request, Store, Tag, Transfer } from './messages.ts';
+import type { ChordConfig } from './setup/config.ts';
 import type { Directory, Found, LaterGoal, Peer, PeerState, SharedFile } from './state.ts';
 
 /** The kinds of value that a Chord peer is made of, under one name. */
@@ -35,14 +34,10 @@ export type Requests = RequestHandlers<ChordTypes, Request>;
 
 /** By the tag of a request of this peer's own: what to do with its answer. */
 export type Answers = {
-  readonly [Kind in Tag['kind']]: (
-    state: PeerState,
-    tag: OfKind<Tag, Kind>,
-    answer: Answer,
-    ctx: ChordContext,
-  ) => PeerState;
+  readonly [T in Tag as T['kind']]: (state: PeerState, tag: T, answer: Answer, ctx: ChordContext) => PeerState;
 };
 
+/** A handler treats an answer that it did not ask for, such as `notMember`, like no answer. */
 export type Answer =
   | Reply
   /** The process is not there any more. */
@@ -50,28 +45,21 @@ export type Answer =
   /** No answer in time, or no way there: the process may be alive. */
   | { readonly kind: 'noAnswer' };
 
-/** What a lookup was for goes on. */
+/** By the goal of a lookup: what to do when the lookup has ended. */
 export type Ended = {
-  readonly [Kind in LaterGoal['kind']]: (
-    state: PeerState,
-    found: Found<OfKind<LaterGoal, Kind>>,
-    ctx: ChordContext,
-  ) => PeerState;
+  readonly [G in LaterGoal as G['kind']]: (state: PeerState, found: Found<G>, ctx: ChordContext) => PeerState;
 };
 
 /** What a peer is told when it is spawned. */
 export interface Boot {
   readonly me: Peer;
-  /**
-   * All members of an ideal ring, sorted by identifier, shared by all their boots: the peer starts as one of them and
-   * computes its tables from it. Null: it joins.
-   */
+  /** The members of the first ring, sorted by identifier, if the peer is one of them. Null: it joins. */
   readonly members: readonly Peer[] | null;
-  /** What a member knows at the start, if the scenario says it. Otherwise it is what the membership says. */
+  /** What a member knows at the start, if the scenario says it. Default: ideal pointers. */
   readonly pointers?: Pick<PeerState, 'successors' | 'predecessor'>;
   /** Its own position in `members`; 0 for a joiner. */
   readonly index: number;
-  /** Peers that are on the ring already: a joiner tries them in turn, and so does a member that knows no other any more. */
+  /** Members that it tries in turn when it joins, or joins again. */
   readonly bootstraps: readonly Peer[];
   /** When a joiner begins, after it was started. Null: only when a script lets it join. */
   readonly joinAfterUs: number | null;
@@ -81,14 +69,17 @@ export interface Boot {
   readonly placed: readonly SharedFile[];
 }
 
-/** A routine's position (which finger is next) travels in its timer, so that a quiet peer's state never changes. */
-export type Timer =
+/** A routine's position travels in its timer, so that a quiet peer's state never changes. */
+export type Routine =
   /** @property cursor which other entry this round refreshes (refresh: one). */
   | { readonly kind: 'stabilize'; readonly cursor: number }
   | { readonly kind: 'fixFingers'; readonly index: number }
   | { readonly kind: 'checkPredecessor' }
   | { readonly kind: 'pingSuccessor' }
-  | { readonly kind: 'repair' }
+  | { readonly kind: 'repair' };
+
+export type Timer =
+  | Routine
   /** @property index which of the shared files to publish again. */
   | { readonly kind: 'publish'; readonly index: number }
   | { readonly kind: 'join'; readonly attempt: number }
@@ -118,10 +109,7 @@ export interface Route {
   readonly hops: number;
   readonly timeouts: number;
   readonly deadAnswers: number;
-  /**
-   * From the first peer asked to the key's predecessor; empty if the initiator is that itself, or if paths are not
-   * kept.
-   */
+  /** From the first peer asked to the key's predecessor. Empty without hops, or with `paths: false`. */
   readonly path: readonly Peer[];
 }
 
@@ -165,7 +153,7 @@ export type Note =
   | { readonly kind: 'newSuccessor'; readonly before: Peer | null; readonly now: Peer | null }
   | { readonly kind: 'newPredecessor'; readonly before: Peer | null; readonly now: Peer | null }
   | { readonly kind: 'successorDead'; readonly peer: Peer }
-  /** Another one than the successor did not answer in time. Whether it is dead, only the judge knows. */
+  /** A peer other than the successor did not answer in time. Only the judge knows whether it is dead. */
   | { readonly kind: 'takenForDead'; readonly at: Address }
   /** No peer is left that this one could take for its successor. */
   | { readonly kind: 'isolated' }

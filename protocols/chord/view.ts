@@ -1,9 +1,9 @@
 /** The ring as a picture: plain data, without colours or coordinates of a screen. */
 import type { Address, OperationId, ProcessStatus, ViewFocus, World } from '../../sim/protocol.ts';
 import { fingerStart, rankOf, successorIndex } from './identifiers.ts';
-import type { Judged } from './judge.ts';
+import type { Judged } from './judge/judge.ts';
+import { type Ring, ringOf, ringsIn } from './judge/ring.ts';
 import { pathOf } from './lookup.ts';
-import { type Ring, ringOf, ringsIn } from './ring.ts';
 import { isResponsible, type Peer, type PeerState } from './state.ts';
 import type { ChordTypes, Route } from './types.ts';
 

@@ -3,11 +3,11 @@ import { fc, test as random } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
 import { between } from '../../protocols/chord/identifiers.ts';
 import { chord } from '../../protocols/chord/index.ts';
-import type { Judged } from '../../protocols/chord/judge.ts';
+import type { Judged } from '../../protocols/chord/judge/judge.ts';
+import { idealFingers } from '../../protocols/chord/setup/ideal.ts';
 import {
   blankState,
   EMPTY_DIRECTORY,
-  idealFingers,
   type Peer,
   type PeerState,
   type SharedFile,

@@ -1,9 +1,10 @@
 // The next hop, which is found from the highest finger down, against a look at the whole tables.
 import { fc, test } from '@fast-check/vitest';
 import { expect } from 'vitest';
+import { closestPrecedingNode } from '../../protocols/chord/chord.ts';
 import { between, ringSize, wayTo } from '../../protocols/chord/identifiers.ts';
-import { closestPreceding } from '../../protocols/chord/routing.ts';
-import { blankState, idealFingers, idealSuccessors, type PeerState } from '../../protocols/chord/state.ts';
+import { idealFingers, idealSuccessors } from '../../protocols/chord/setup/ideal.ts';
+import { blankState, type PeerState } from '../../protocols/chord/state.ts';
 
 const BITS = 6;
 const SIZE = ringSize(BITS);
@@ -29,9 +30,9 @@ test.prop([fc.uniqueArray(id, { minLength: 1, maxLength: 20 }), fc.integer({ min
       [...successors, ...fingers]
         .filter((peer) => peer !== null && peer.address !== dead && between(me.id, peer.id, key))
         .reduce((best, peer) => Math.max(best, wayTo(me.id, peer?.id ?? 0, SIZE)), 0);
-    const next = closestPreceding(state, key, SIZE);
+    const next = closestPrecedingNode(state, key, SIZE);
     expect(next === null ? 0 : wayTo(me.id, next.id, SIZE)).toBe(nearest(undefined));
-    const other = closestPreceding(state, key, SIZE, next === null ? [] : [next.address]);
+    const other = closestPrecedingNode(state, key, SIZE, next === null ? [] : [next.address]);
     expect(other === null ? 0 : wayTo(me.id, other.id, SIZE)).toBe(nearest(next?.address));
   },
 );

@@ -1,5 +1,5 @@
 import { chord } from '../../protocols/chord/index.ts';
-import type { Judged } from '../../protocols/chord/judge.ts';
+import type { Judged } from '../../protocols/chord/judge/judge.ts';
 import type { PeerState } from '../../protocols/chord/state.ts';
 import type { ChordTypes } from '../../protocols/chord/types.ts';
 import { type Action, type OperationRecord, planOf, SECOND, Simulation } from '../../sim/index.ts';

@@ -2,8 +2,14 @@
 import { fc, test } from '@fast-check/vitest';
 import { describe, expect } from 'vitest';
 import { successorIndex } from '../../protocols/chord/identifiers.ts';
+import {
+  isListed,
+  type Timeline,
+  wasSuccessor,
+  withMember,
+  withoutMember,
+} from '../../protocols/chord/judge/timeline.ts';
 import type { Peer } from '../../protocols/chord/state.ts';
-import { isListed, type Timeline, wasSuccessor, withMember, withoutMember } from '../../protocols/chord/timeline.ts';
 
 const peers: readonly Peer[] = Array.from({ length: 16 }, (_, i) => Object.freeze({ id: (i * 7) % 16, address: i }));
 

@@ -1,7 +1,7 @@
 // The picture as plain data.
 import { describe, expect, test } from 'vitest';
 import { chord } from '../../protocols/chord/index.ts';
-import type { Judged } from '../../protocols/chord/judge.ts';
+import type { Judged } from '../../protocols/chord/judge/judge.ts';
 import { MESSAGES } from '../../protocols/chord/messages.ts';
 import type { ChordView } from '../../protocols/chord/view.ts';
 import { type Observer, planOf, SECOND, Simulation } from '../../sim/index.ts';

@@ -73,7 +73,7 @@ describe('the worked changes', () => {
   test('touch as many files as the page says', () => {
     expect(Object.keys(fault)).toEqual(['sim/faults/reboot.ts', 'sim/faults/index.ts']);
     expect(Object.keys(event)).toEqual(['sim/engine/event-kind.ts', 'sim/engine/machines.ts']);
-    expect(Object.keys(message)).toEqual(['protocols/chord/messages.ts', 'protocols/chord/repair.ts']);
+    expect(Object.keys(message)).toEqual(['protocols/chord/messages.ts', 'protocols/chord/storage/repair.ts']);
     expect(Object.keys(panel)).toEqual(['tui/components/traffic.tsx', 'tui/components/panels.ts']);
   });
 
@@ -117,8 +117,8 @@ describe('the worked changes', () => {
       ),
       'tui/components/no-title.tsx': without('tui/components/traffic.tsx', / title="Traffic"/),
       'protocols/chord/messages.ts': without('protocols/chord/messages.ts', /^ {2}countFiles: plain.*\n/m),
-      'protocols/chord/repair.ts': without(
-        'protocols/chord/repair.ts',
+      'protocols/chord/storage/repair.ts': without(
+        'protocols/chord/storage/repair.ts',
         /^ {2}countFiles\(state.*?^ {2}},\n/ms,
         /^ {2}countFiles: .*\n/m,
       ),

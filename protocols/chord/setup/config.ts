@@ -12,10 +12,10 @@ import {
   zDuration,
   zPeriod,
   zSize,
-} from '../../sim/protocol.ts';
-import { MAX_ID_BITS, MIN_ID_BITS, ringSize } from './identifiers.ts';
+} from '../../../sim/protocol.ts';
+import { MAX_ID_BITS, MIN_ID_BITS, ringSize } from '../identifiers.ts';
+import { chordTraits } from '../variants/traits.ts';
 import { checkParticipants, checkPointers, namedPeers } from './participants.ts';
-import { chordTraits } from './variants.ts';
 
 /** A period: `5s`, or a distribution from which each wait is drawn, or `off`. */
 const zRound = z.union([z.literal('off'), zDistribution], {
@@ -242,6 +242,11 @@ function checkIds(ids: readonly number[] | null, size: number, { nodes, particip
   if (nodes !== null && nodes !== ids.length) {
     throw new SetupError(`nodes: ${nodes}, but ids names ${ids.length}; leave nodes out`);
   }
+}
+
+/** Whether the periodic routines run at this time. */
+export function isMaintained({ nowUs, config }: { nowUs: number; config: ChordConfig }): boolean {
+  return nowUs < config.maintenanceUntilUs;
 }
 
 /** How long these bytes take between two peers, in microseconds. */

@@ -7,8 +7,9 @@
  *   proof assumes that; a peer that is paused or cut off for longer than a time-out breaks it, and then the
  *   ring can be lost for good.
  */
-import type { Traits, Variant } from '../../sim/protocol.ts';
-import { readTraits } from '../common/traits.ts';
+
+import type { Traits, Variant } from '../../../sim/protocol.ts';
+import { readTraits } from '../../common/traits.ts';
 
 export type ChordTraits = {
   /**

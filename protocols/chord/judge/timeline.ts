@@ -3,8 +3,9 @@
  * as a linked list. A lookup's answer is judged by walking back over the changes that happened during
  * the lookup, however long the run is.
  */
-import { between, rankOf, successorIndex } from './identifiers.ts';
-import type { Peer } from './state.ts';
+
+import { between, rankOf, successorIndex } from '../identifiers.ts';
+import type { Peer } from '../state.ts';
 
 export interface Change {
   readonly peer: Peer;

@@ -11,16 +11,17 @@ import {
   SetupError,
   settings,
   type World,
-} from '../../sim/protocol.ts';
-import { machineIn, zEndpoint } from '../common/machine.ts';
-import { zFiles } from '../common/participants.ts';
+} from '../../../sim/protocol.ts';
+import { machineIn, zEndpoint } from '../../common/machine.ts';
+import { zFiles } from '../../common/participants.ts';
+import { identifierOf } from '../identifiers.ts';
+import { extendedList, membersOf, principalsOf } from '../judge/ring.ts';
+import { type Directory, EMPTY_DIRECTORY, isMember, NONE, type Peer, type SharedFile } from '../state.ts';
+import { byKey } from '../storage/files.ts';
+import { listBehind } from '../tables.ts';
+import type { Boot, ChordTypes } from '../types.ts';
 import { type ChordConfig, DEFAULT_NODES } from './config.ts';
-import { byKey } from './files.ts';
-import { identifierOf } from './identifiers.ts';
 import { participants } from './participants.ts';
-import { extendedList, membersOf, principalsOf } from './ring.ts';
-import { type Directory, EMPTY_DIRECTORY, isMember, listBehind, NONE, type Peer, type SharedFile } from './state.ts';
-import type { Boot, ChordTypes } from './types.ts';
 
 /** A joiner knows this many peers, in case one is gone. */
 const BOOTSTRAPS = 3;

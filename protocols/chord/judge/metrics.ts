@@ -1,11 +1,13 @@
 /** Numbers on a run, with their definitions. */
-import { kindsFor, type MetricDefinition, type RunSummary, SECOND, type World } from '../../sim/protocol.ts';
-import { fingerStart, successorIndex } from './identifiers.ts';
+
+import { kindsFor, type MetricDefinition, type RunSummary, SECOND, type World } from '../../../sim/protocol.ts';
+import { fingerStart, successorIndex } from '../identifiers.ts';
+import { MESSAGES } from '../messages.ts';
+import { isKnown, type Peer, type PeerState } from '../state.ts';
+import { firstFreeFinger } from '../tables.ts';
+import type { ChordTypes } from '../types.ts';
 import { type Judged, storedCount, storedFiles } from './judge.ts';
-import { MESSAGES } from './messages.ts';
 import { isSuccessor, type Ring, ringOf, ringsIn } from './ring.ts';
-import { firstFreeFinger, isKnown, type Peer, type PeerState } from './state.ts';
-import type { ChordTypes } from './types.ts';
 
 export const metrics: Readonly<Record<string, MetricDefinition>> = {
   // Measures of operations.
@@ -174,10 +176,11 @@ function fingerStaleness(ring: Ring): Gauges {
   return { 'finger staleness': ratio(sum.stale, sum.all), 'dead fingers': ratio(sum.dead, sum.all) };
 }
 
-function countFingers(ring: Ring, { me, successors, fingers }: PeerState): FingerCount {
+function countFingers(ring: Ring, state: PeerState): FingerCount {
+  const { me, fingers } = state;
   const count = { members: ring.members, all: 0, stale: 0, dead: 0 };
   const { ringSize } = ring.world.config;
-  for (let i = firstFreeFinger(me.id, successors[0], ringSize); i < fingers.length; i++) {
+  for (let i = firstFreeFinger(state, ring.world.config); i < fingers.length; i++) {
     const finger = fingers[i];
     count.all++;
     if (finger === null || ring.before[finger.address] === undefined) count.dead++;

@@ -1,10 +1,17 @@
 /** Why a lookup gave a wrong answer, in plain sentences. */
-import type { Flaws } from '../../sim/protocol.ts';
-import { formatDuration, MINUTE, type OperationRecord, type Reason, type World } from '../../sim/protocol.ts';
-import { beforeText } from '../common/texts.ts';
-import { successorIndex } from './identifiers.ts';
+
+import {
+  type Flaws,
+  formatDuration,
+  MINUTE,
+  type OperationRecord,
+  type Reason,
+  type World,
+} from '../../../sim/protocol.ts';
+import { beforeText } from '../../common/texts.ts';
+import { successorIndex } from '../identifiers.ts';
+import type { ChordTypes } from '../types.ts';
 import { membersOf } from './ring.ts';
-import type { ChordTypes } from './types.ts';
 
 export const flaws: Flaws = {
   keepsSuccessorList: {

@@ -8,10 +8,11 @@
  * - An extended successor list is a member, followed by its successor list.
  * - A principal is a member that no adjacent pair of any extended successor list skips.
  */
-import type { World } from '../../sim/protocol.ts';
-import { betweenOrLast, rankOf } from './identifiers.ts';
-import { isMember, type Peer, type PeerState } from './state.ts';
-import type { ChordTypes } from './types.ts';
+
+import type { World } from '../../../sim/protocol.ts';
+import { betweenOrLast, rankOf } from '../identifiers.ts';
+import { isMember, type Peer, type PeerState } from '../state.ts';
+import type { ChordTypes } from '../types.ts';
 
 /** The ring at one moment. */
 export interface Ring {

@@ -1,10 +1,10 @@
 /** What clients and scripts can ask of a peer. */
 import { z } from 'zod';
-import { type OperationDraw, type OperationSpec, SetupError, settings, zSize } from '../../sim/protocol.ts';
-import { identifierOf, shortened } from './identifiers.ts';
-import { type Judged, storedCount, storedFile } from './judge.ts';
-import { isMember, type SharedFile } from './state.ts';
-import type { ChordTypes, Operation } from './types.ts';
+import { type OperationDraw, type OperationSpec, SetupError, settings, zSize } from '../../../sim/protocol.ts';
+import { identifierOf, shortened } from '../identifiers.ts';
+import { type Judged, storedCount, storedFile } from '../judge/judge.ts';
+import { isMember, type SharedFile } from '../state.ts';
+import type { ChordTypes, Operation } from '../types.ts';
 
 type ChordOperation = OperationSpec<ChordTypes, Judged>;
 type Draw = OperationDraw<ChordTypes, Judged>;

@@ -1,22 +1,21 @@
 /**
- * Files: upload, download, and moving keys when peers come and go (the layer above Chord: ToN, section IV-A).
+ * The layer above Chord (ToN, section IV-A): upload, download, and the keys of a newcomer.
  *
- * A file lives at successor(its key) and on the members that follow, `replicas` in all. Storing goes along the chain of
- * successors and is acknowledged when the chain has ended. A newcomer takes over from its successor all that is not the
- * successor's own any more; a leaver hands everything to its successor.
+ * A file lives at successor(its key) and on the members that follow, `replicas` in all. It is
+ * stored along the chain of successors, and acknowledged when the chain has ended.
  *
- * While a ring heals, a key may still be with a neighbour. A peer that is asked for what lies before its predecessor
- * names the predecessor; a reader whose first peer does not have the file tries those that follow it.
+ * While a ring heals, a key may still be with a neighbour. A peer that is asked for a key before its
+ * predecessor names the predecessor. If the owner lacks a file, a reader tries the peers behind it.
  *
- * Transfers are simulated: the receiver of files, and the sender of an answer with files, wait size over bandwidth.
+ * A transfer takes size / bandwidth. The peer that was asked waits that long before it answers.
  */
-import type { Address, OfKind, OperationId, RequestId } from '../../sim/protocol.ts';
-import { transferUs } from './config.ts';
-import { bytesOf, fileIn, hasFile, withFiles, withoutFiles } from './files.ts';
-import { betweenOrLast } from './identifiers.ts';
-import { lookUp, routeOf } from './lookup.ts';
-import type { Fetching, Store, Tag, ToFetch, ToStore, Transfer } from './messages.ts';
-import { ask } from './sending.ts';
+import type { Address, OfKind, OperationId, RequestId } from '../../../sim/protocol.ts';
+import { findSuccessor } from '../chord.ts';
+import { betweenOrLast } from '../identifiers.ts';
+import { newLookup, routeOf } from '../lookup.ts';
+import type { Fetching, Store, Tag, ToFetch, ToStore, Transfer } from '../messages.ts';
+import { ask, reply } from '../sending.ts';
+import { transferUs } from '../setup/config.ts';
 import {
   type Directory,
   isKnown,
@@ -27,8 +26,9 @@ import {
   type PeerState,
   type SharedFile,
   samePeer,
-} from './state.ts';
-import type { Answers, ChordContext, Datagrams, Ended, Requests, Timer } from './types.ts';
+} from '../state.ts';
+import type { Answer, Answers, ChordContext, Datagrams, Ended, Requests, Timer } from '../types.ts';
+import { bytesOf, fileIn, hasFile, withFiles, withoutFiles } from './files.ts';
 
 /** How many neighbours may be named in place of the peer that was asked. */
 const REDIRECTS = 4;
@@ -65,7 +65,7 @@ export function upload(state: PeerState, operation: OperationId, file: SharedFil
   const { unshared } = directory;
   const rest = unshared === undefined ? {} : { unshared: withoutFiles(unshared, [file]) };
   const next = withDirectory(state, { ...directory, shared, ...rest }, ctx);
-  return lookUp(next, { kind: 'upload', operation, file }, file.key, ctx);
+  return findSuccessor(next, newLookup({ kind: 'upload', operation, file }, file.key), ctx);
 }
 
 /** Puts all that this peer shares into the ring: after it joined. */
@@ -75,7 +75,7 @@ export function publishAll(state: PeerState, ctx: ChordContext): PeerState {
 
 export function publish(state: PeerState, index: number, ctx: ChordContext): PeerState {
   const file = state.directory.shared[index];
-  return file === undefined ? state : lookUp(state, { kind: 'publish', file }, file.key, ctx);
+  return file === undefined ? state : findSuccessor(state, newLookup({ kind: 'publish', file }, file.key), ctx);
 }
 
 /** The place of a file has been looked up: sends it there. */
@@ -97,18 +97,14 @@ function sendToOwner(state: PeerState, at: Peer, found: ToStore, redirects: numb
   return keep(state, [file]);
 }
 
-/** An order to take files as they come: copies, and all that is moved. */
-export function copiesOf(files: readonly SharedFile[], copies: number, first: Peer): Omit<Store, 'kind'> {
+type Order = Omit<Store, 'kind'>;
+
+/** An order to keep files, also if the receiver is not their owner. */
+export function copiesOf(files: readonly SharedFile[], copies: number, first: Peer): Order {
   return { files, copies, first: first.address, forOwner: false };
 }
 
-export function sendStore(
-  state: PeerState,
-  to: Peer,
-  order: Omit<Store, 'kind'>,
-  tag: Tag,
-  ctx: ChordContext,
-): PeerState {
+export function sendStore(state: PeerState, to: Peer, order: Order, tag: Tag, ctx: ChordContext): PeerState {
   const { rpcTimeoutUs, bandwidth } = ctx.config;
   // Each copy is a round trip and a transfer more.
   const timeoutUs = order.copies * (rpcTimeoutUs + transferUs(bytesOf(order.files), bandwidth));
@@ -125,7 +121,7 @@ function stored(state: PeerState, found: ToStore, at: Peer, holders: number, ctx
   return state;
 }
 
-/** A client is told; what the peer publishes for itself is tried again. */
+/** A client gets the failure. A file that the peer publishes by itself is tried again. */
 function notStored(state: PeerState, found: ToStore, ctx: ChordContext): PeerState {
   const { goal } = found;
   const { file } = goal;
@@ -154,15 +150,11 @@ function afterTransfer(state: PeerState, id: RequestId, message: Store | Transfe
 
 /** Files have arrived, or an answer with files has been sent. */
 export function onTransferred(state: PeerState, { request: id, message }: Transferred, ctx: ChordContext): PeerState {
-  if (message.kind !== 'store') {
-    ctx.reply(id, message);
-    return state;
-  }
+  if (message.kind !== 'store') return reply(state, id, message, ctx);
   const { files, copies, first } = message;
   const next = nextInChain(state, first, copies);
   if (next === null) ctx.reply(id, { kind: 'stored', holders: 1 });
-  else
-    sendStore(state, next, { files, copies: copies - 1, first, forOwner: false }, { kind: 'chain', request: id }, ctx);
+  else sendStore(state, next, { ...message, copies: copies - 1, forOwner: false }, { kind: 'chain', request: id }, ctx);
   return keep(state, files);
 }
 
@@ -194,14 +186,8 @@ function fetchFrom(state: PeerState, from: Peer | null, fetching: Fetching, ctx:
   }
   const next = { ...fetching, tried: [...tried, from.address] };
   if (from.address !== state.me.address) {
-    return ask(
-      state,
-      from,
-      { kind: 'fetch', key, name },
-      { kind: 'fetch', from, ...next },
-      ctx,
-      transferTimeoutUs(ctx),
-    );
+    const tag: Tag = { kind: 'fetch', from, ...next };
+    return ask(state, from, { kind: 'fetch', key, name }, tag, ctx, transferTimeoutUs(ctx));
   }
   const file = fileIn(state.store, key, name);
   if (file === null) return fetchFrom(state, holderAfter(from, fetching, ctx), next, ctx);
@@ -216,10 +202,7 @@ function fetched(state: PeerState, found: ToFetch, file: SharedFile, from: Peer,
   return withDirectory(state, { ...directory, downloaded: withFiles(directory.downloaded, [file]) }, ctx);
 }
 
-/**
- * A peer that might have the file too: the members behind the owner that keep copies, and one more, from which a
- * newcomer may still be taking its keys over.
- */
+/** The next peer to try: those that keep copies, and one more, which a newcomer gets its keys from. */
 function holderAfter(last: Peer, { found, tried }: Fetching, { config }: ChordContext): Peer | null {
   const first = found.candidates.findIndex((peer) => samePeer(peer, found.owner));
   const all = found.candidates.slice(first, first + config.replicas + 1);
@@ -236,47 +219,40 @@ export function takeKeys(state: PeerState, ctx: ChordContext): PeerState {
   return ask(state, from, { kind: 'takeKeys', peer: me }, { kind: 'takeKeys', from }, ctx, transferTimeoutUs(ctx));
 }
 
-// What it handles
+/** Without replicas it drops them, if it can send readers on to the newcomer. Otherwise repair does. */
+export const onKeysTaken: Datagrams['keysTaken'] = (state, { message: { peer, files } }, ctx) =>
+  ctx.config.replicas === 1 && samePeer(state.predecessor, peer) ? dropFiles(state, files, ctx) : state;
 
-export const datagrams = {
-  /**
-   * Without replicas, what the newcomer has taken goes from here; but only if readers can be sent on to it. Otherwise,
-   * and with replicas, repair sees to what does not belong here.
-   */
-  keysTaken: (state, { message }, ctx) =>
-    ctx.config.replicas > 1 || !samePeer(state.predecessor, message.peer)
-      ? state
-      : dropFiles(state, message.files, ctx),
-} satisfies Partial<Datagrams>;
+// Handlers
 
 export const requests = {
   store(state, { id, message }, ctx) {
     const peer = message.forOwner ? peerBefore(state, message.files[0].key) : null;
-    if (peer === null) return afterTransfer(state, id, message, ctx);
-    ctx.reply(id, { kind: 'elsewhere', peer });
-    return state;
+    return peer === null ? afterTransfer(state, id, message, ctx) : reply(state, id, { kind: 'elsewhere', peer }, ctx);
   },
 
   fetch(state, { id, message }, ctx) {
     const file = fileIn(state.store, message.key, message.name);
     if (file !== null) return afterTransfer(state, id, { kind: 'file', file }, ctx);
     const peer = peerBefore(state, message.key);
-    ctx.reply(id, peer === null ? { kind: 'noFile' } : { kind: 'elsewhere', peer });
-    return state;
+    return reply(state, id, peer === null ? { kind: 'noFile' } : { kind: 'elsewhere', peer }, ctx);
   },
 
-  /** All that does not lie between the newcomer and this peer: its own keys, and those of which it keeps copies now. */
+  /** The newcomer gets all keys outside (newcomer, me]: its own, and those that it keeps copies of. */
   takeKeys(state, { id, message }, ctx) {
     const files = state.store.filter((file) => !betweenOrLast(message.peer.id, file.key, state.me.id));
     return afterTransfer(state, id, { kind: 'keys', files }, ctx);
   },
 } satisfies Partial<Requests>;
 
+/** This peer, and the rest of the chain if that has answered. */
+const holdersWith = (answer: Answer) => 1 + (answer.kind === 'stored' ? answer.holders : 0);
+
 export const answers = {
   store(state, { found, at, redirects }, answer, ctx) {
     if (answer.kind === 'stored') return stored(state, found, at, answer.holders, ctx);
     if (answer.kind === 'elsewhere' && redirects > 0) return sendToOwner(state, answer.peer, found, redirects - 1, ctx);
-    // The owner is dead: the peer that follows it is the owner now, known to its neighbours as such or not.
+    // The owner is dead: the next peer is the owner now, even if it does not know that yet.
     const place = found.candidates.findIndex((peer) => samePeer(peer, at));
     const heir = place < 0 ? null : found.candidates[place + 1];
     if (redirects === 0 || !isOther(state.me, heir)) return notStored(state, found, ctx);
@@ -284,14 +260,10 @@ export const answers = {
     return sendStore(state, heir, copiesOf([found.goal.file], ctx.config.replicas, heir), again, ctx);
   },
 
-  storeCopies: (state, { found }, answer, ctx) =>
-    stored(state, found, state.me, 1 + (answer.kind === 'stored' ? answer.holders : 0), ctx),
+  storeCopies: (state, { found }, answer, ctx) => stored(state, found, state.me, holdersWith(answer), ctx),
 
-  /** The rest of the chain has the files, or did not answer: then the chain ends here. */
-  chain(state, { request }, answer, ctx) {
-    ctx.reply(request, { kind: 'stored', holders: 1 + (answer.kind === 'stored' ? answer.holders : 0) });
-    return state;
-  },
+  chain: (state, { request }, answer, ctx) =>
+    reply(state, request, { kind: 'stored', holders: holdersWith(answer) }, ctx),
 
   fetch(state, { kind: _, from, ...fetching }, answer, ctx) {
     const { found, tried, redirects } = fetching;

@@ -5,13 +5,15 @@
  * informative are violated by the correct protocol too, and repaired: a scenario may look at them, but should not
  * require them always.
  */
-import type { Property, Violation, World } from '../../sim/protocol.ts';
-import { fileIn } from './files.ts';
-import { between, fingerStart, successorIndex, wayTo } from './identifiers.ts';
+
+import type { Property, Violation, World } from '../../../sim/protocol.ts';
+import { between, fingerStart, successorIndex, wayTo } from '../identifiers.ts';
+import { idealSuccessors } from '../setup/ideal.ts';
+import { NONE, type Peer, type PeerState, sameList, samePeer } from '../state.ts';
+import { fileIn } from '../storage/files.ts';
+import type { ChordTypes } from '../types.ts';
 import { type Judged, storedFiles } from './judge.ts';
 import { extendedList, isSuccessor, nameOf, principalsOf, type Ring, ringOf, ringsIn } from './ring.ts';
-import { idealSuccessors, NONE, type Peer, type PeerState, sameList, samePeer } from './state.ts';
-import type { ChordTypes } from './types.ts';
 
 type ChordProperty = Property<ChordTypes, Judged>;
 type ChordWorld = World<ChordTypes>;

@@ -1,14 +1,13 @@
 /** A peer's files as a sorted list: by key, then by name. Formulas, without messages. */
-import { type Directory, NONE, type Peer, type SharedFile } from './state.ts';
+import { type Directory, NONE, type SharedFile } from '../state.ts';
 
-/** For sorting. */
 export function byKey(a: SharedFile, b: SharedFile): number {
   if (a.key !== b.key) return a.key - b.key;
   return a.name === b.name ? 0 : a.name < b.name ? -1 : 1;
 }
 
 /** How many files of a sorted list come before this place. */
-function countBefore(files: readonly SharedFile[], key: number, name: string): number {
+export function countBefore(files: readonly SharedFile[], key: number, name: string): number {
   let low = 0;
   let high = files.length;
   while (low < high) {
@@ -44,25 +43,4 @@ export function hasFile({ shared, downloaded, unshared = NONE }: Directory, name
 
 export function bytesOf(files: readonly SharedFile[]): number {
   return files.reduce((sum, { bytes }) => sum + bytes, 0);
-}
-
-/**
- * What the member at this position of an ideal ring keeps: the keys of its own arc, and of the `replicas` − 1 arcs
- * before it.
- * @param placed sorted by key and name.
- */
-export function storeOfIdealMember(
-  members: readonly Peer[],
-  index: number,
-  placed: readonly SharedFile[],
-  replicas: number,
-): readonly SharedFile[] {
-  if (placed.length === 0) return NONE;
-  const count = members.length;
-  if (replicas >= count) return placed;
-  const after = members[(index + count - replicas) % count].id;
-  const upTo = members[index].id;
-  const from = countBefore(placed, after + 1, '');
-  const to = countBefore(placed, upTo + 1, '');
-  return after < upTo ? placed.slice(from, to) : [...placed.slice(0, to), ...placed.slice(from)];
 }

@@ -5,14 +5,15 @@
  * peer is a member from the instant at which its own join is complete until it stops: that others have not noticed it
  * yet makes their answers wrong, as in the papers.
  */
-import { type Address, counted, type Judge, type Judgement, type OfKind, type World } from '../../sim/protocol.ts';
-import { entriesOf, get, set, type Trie } from '../common/trie.ts';
-import { fileIn, hasFile } from './files.ts';
-import { successorIndex } from './identifiers.ts';
+
+import { type Address, counted, type Judge, type Judgement, type OfKind, type World } from '../../../sim/protocol.ts';
+import { entriesOf, get, set, type Trie } from '../../common/trie.ts';
+import { successorIndex } from '../identifiers.ts';
+import { isKnown, isMember, NONE, type Peer, type SharedFile } from '../state.ts';
+import { fileIn, hasFile } from '../storage/files.ts';
+import type { ChordTypes, Note, Operation, Outcome, Route } from '../types.ts';
 import { membersOf, nameOf } from './ring.ts';
-import { isKnown, isMember, NONE, type Peer, type SharedFile } from './state.ts';
 import { type Timeline, wasSuccessor, withMember, withoutMember } from './timeline.ts';
-import type { ChordTypes, Note, Operation, Outcome, Route } from './types.ts';
 
 export interface Judged {
   readonly timeline: Timeline;

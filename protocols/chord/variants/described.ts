@@ -1,0 +1,134 @@
+/**
+ * What the variant `described` does in place of stabilization: it changes all tables at once.
+ *
+ * A newcomer asks its successor for the place before it, tells its predecessor, and looks up all
+ * its fingers. A leaver connects its neighbours. A peer pings its successor, and takes the nearest
+ * live finger if there is no answer. After each of these changes, an update travels round the ring,
+ * and every peer corrects its fingers.
+ *
+ * That is right only if one change happens at a time, and no two neighbours fail together. The
+ * peers between a dead successor and the nearest live finger are lost to the ring.
+ */
+
+import { becomeMember, findFinger, joinLater } from '../chord.ts';
+import { between, fingerStart, wayTo } from '../identifiers.ts';
+import type { Farewell, Request, RingUpdate } from '../messages.ts';
+import { acknowledged, ask, noted, PING, reply } from '../sending.ts';
+import { isOther, NONE, type Peer, type PeerState, samePeer } from '../state.ts';
+import { firstFreeFinger, isHead, setSuccessors, takePredecessor, withPredecessor } from '../tables.ts';
+import type { Answers, ChordContext, Requests } from '../types.ts';
+
+// Join and leave
+
+export function joinBefore(state: PeerState, successor: Peer, attempt: number, ctx: ChordContext): PeerState {
+  return ask(state, successor, { kind: 'insert', peer: state.me }, { kind: 'insert', successor, attempt }, ctx);
+}
+
+const onInsert: Requests['insert'] = (state, { id, message: { peer } }, ctx) => {
+  const before = state.predecessor ?? state.me;
+  const fits = before.address === peer.address || between(before.id, peer.id, state.me.id);
+  if (!fits) return reply(state, id, { kind: 'elsewhere', peer: before }, ctx);
+  ctx.reply(id, { kind: 'inserted', predecessor: before });
+  return takePredecessor(state, peer, ctx);
+};
+
+const onInserted: Answers['insert'] = (state, { attempt, successor }, answer, ctx) => {
+  if (state.phase !== 'joining') return state;
+  if (answer.kind === 'elsewhere') return joinBefore(state, answer.peer, attempt, ctx);
+  if (answer.kind !== 'inserted') return joinLater(state, attempt, ctx);
+  const placed = becomeMember(withPredecessor(state, answer.predecessor), [successor], ctx);
+  tell(placed, answer.predecessor, { kind: 'setSuccessor', peer: state.me }, ctx);
+  return passOn(placed, { kind: 'ringUpdate', origin: state.me, joined: state.me, gone: null, heir: null }, ctx);
+};
+
+export function findAllFingers(state: PeerState, ctx: ChordContext): PeerState {
+  let next = state;
+  for (let i = firstFreeFinger(state, ctx.config); i < ctx.config.idBits; i++) next = findFinger(next, i, ctx);
+  return next;
+}
+
+export function eagerFarewells({ me, predecessor, successors: [heir] }: PeerState): readonly Farewell[] {
+  if (predecessor === null || heir === undefined || heir.address === me.address) return NONE;
+  return [
+    { to: predecessor, message: { kind: 'setSuccessor', peer: heir } },
+    { to: heir, message: { kind: 'setPredecessor', peer: predecessor } },
+    { to: heir, message: { kind: 'ringUpdate', origin: heir, joined: null, gone: me, heir } },
+  ];
+}
+
+// The update that travels round the ring
+
+function tell(state: PeerState, to: Peer, message: Request, ctx: ChordContext): PeerState {
+  return ask(state, to, message, { kind: 'tell', to }, ctx);
+}
+
+/** An update that does not arrive is lost: no peer behind the gap hears of it. */
+const onTold: Answers['tell'] = (state, { to }, { kind }, ctx) =>
+  kind === 'gone' || kind === 'noAnswer' ? noted(state, { kind: 'updateLost', at: to.address }, ctx) : state;
+
+/** Sends the update to the successor, unless it has been round the ring. */
+function passOn(state: PeerState, message: RingUpdate, ctx: ChordContext): PeerState {
+  const { me, successors } = state;
+  const next = successors[0];
+  if (next === undefined || next.address === me.address) return state;
+  const goesOn = me.address === message.origin.address || between(me.id, next.id, message.origin.id);
+  return goesOn ? tell(state, next, message, ctx) : state;
+}
+
+function applyUpdate(state: PeerState, { gone, heir, joined }: RingUpdate, size: number): PeerState {
+  const { me } = state;
+  const fingers = state.fingers.map((finger, i) => {
+    const kept = gone !== null && samePeer(finger, gone) ? heir : finger;
+    if (!isOther(me, joined)) return kept;
+    const before = fingerStart(me.id, i, size) - 1;
+    return kept === null || wayTo(before, joined.id, size) < wayTo(before, kept.id, size) ? joined : kept;
+  });
+  return fingers.some((finger, i) => finger !== state.fingers[i]) ? { ...state, fingers } : state;
+}
+
+// Failure of the successor
+
+export function pingSuccessor(state: PeerState, ctx: ChordContext): PeerState {
+  const successor = state.successors[0];
+  return isOther(state.me, successor) ? ask(state, successor, PING, { kind: 'pingSuccessor', successor }, ctx) : state;
+}
+
+const onPinged: Answers['pingSuccessor'] = (state, { successor: gone }, answer, ctx) => {
+  if (answer.kind === 'pong' || !isHead(state, gone)) return state;
+  ctx.note({ kind: 'successorDead', peer: gone });
+  const others: Peer[] = [];
+  for (const finger of state.fingers) {
+    if (finger !== null && !samePeer(finger, gone) && !others.some((one) => samePeer(one, finger))) others.push(finger);
+  }
+  return seek(state, gone, others, ctx);
+};
+
+/** Pings the other fingers, nearest first, until one answers. */
+function seek(state: PeerState, gone: Peer, [tried, ...next]: readonly Peer[], ctx: ChordContext): PeerState {
+  if (tried === undefined) return noted(state, { kind: 'isolated' }, ctx);
+  if (tried.address !== state.me.address)
+    return ask(state, tried, PING, { kind: 'seekSuccessor', gone, tried, next }, ctx);
+  // The nearest live finger is the peer itself: as far as it knows, it is alone.
+  const alone = setSuccessors(state, [state.me], ctx);
+  return samePeer(alone.predecessor, gone) ? withPredecessor(alone, null) : alone;
+}
+
+const onSought: Answers['seekSuccessor'] = (state, { gone, tried, next }, answer, ctx) => {
+  if (!isHead(state, gone)) return state;
+  if (answer.kind !== 'pong') return seek(state, gone, next, ctx);
+  const update: RingUpdate = { kind: 'ringUpdate', origin: state.me, joined: null, gone, heir: tried };
+  const taken = applyUpdate(setSuccessors(state, [tried], ctx), update, ctx.config.ringSize);
+  tell(taken, tried, { kind: 'setPredecessor', peer: state.me }, ctx);
+  return passOn(taken, update, ctx);
+};
+
+export const requests = {
+  insert: onInsert,
+  setSuccessor: acknowledged((state, { peer }, ctx) => setSuccessors(state, [peer], ctx)),
+  setPredecessor: acknowledged((state, { peer }, ctx) => takePredecessor(state, peer, ctx)),
+  ringUpdate: acknowledged((state, update, ctx) =>
+    passOn(applyUpdate(state, update, ctx.config.ringSize), update, ctx),
+  ),
+} satisfies Partial<Requests>;
+
+export const answers = { insert: onInserted, tell: onTold, pingSuccessor: onPinged, seekSuccessor: onSought };
