@@ -1,6 +1,6 @@
 /**
- * The yardstick: the least that any event-driven simulator must do for an event. A binary heap over typed arrays with a fixed number of pending
- * events; each step takes the first and puts one back at a random time. No process, no message, no link.
+ * The least that any event-driven simulator must do for an event: a binary heap over typed arrays.
+ * Each step takes the first event and inserts one at a random time. Other rates are compared with it.
  */
 export function bareHeapLoop(pending: number, steps: number): number {
   const times = new Float64Array(pending + 1);

@@ -1,46 +1,35 @@
 /** The Chord workload: its speed by the number of nodes, its memory, and runs of a million nodes and more. */
 import { SECOND } from '../sim/index.ts';
 import { CHORD_DURATION_US, chordRun } from './chord.ts';
-import { paired, peakBytes, reachableBytes, spentUs } from './measure.ts';
-import { asCount, asGiB, asKiB, asMillions, asRatio, asSeconds, type Bars, held, type Row } from './row.ts';
+import { againstBare, peakBytes, reachableBytes, threadUs } from './measure.ts';
+import { asCount, asGiB, asKiB, asSeconds, held, type Row } from './row.ts';
 
-interface Speed {
-  readonly nodes: number;
-  /** How much virtual time is timed in one piece. */
-  readonly sliceUs: number;
-  readonly bars?: Pick<Bars, 'mark' | 'goal'>;
-  readonly heavy?: Pick<Row, 'onRequest' | 'flags'>;
-}
-
-/** V8 takes a quarter or half of the machine's memory otherwise, and at most 4 GiB. */
+/** By default V8 takes a quarter or half of the machine's memory, and at most 4 GiB. */
 const heapOf = (gib: number): string => `--max-old-space-size=${Math.round(gib * 1024)}`;
 
-/** Messages per second over heap operations per second. */
-function speedRow({ nodes, sliceUs, bars, heavy }: Speed): Row {
+/** Messages per second over heap operations per second. @param sliceUs virtual time of one round. */
+function speedRow(nodes: number, sliceUs: number, mark?: number): Row {
   return {
     name: `Chord, ${asCount(nodes)} nodes`,
-    ...heavy,
     run() {
       const simulation = chordRun(nodes);
-      // The compiler has settled, and every routine has come round once, after so long.
+      // Warms up the compiler, and lets the routines come round.
       simulation.runUntil((nodes > 10_000 ? 30 : 200) * SECOND);
-      const { rate, ratio, least, greatest } = paired(5, () => {
+      const slice = () => {
         const before = simulation.counters.sent;
         simulation.runUntil(simulation.nowUs + sliceUs);
         return simulation.counters.sent - before;
-      });
-      const more = `${asMillions(rate)} messages; ${asRatio(least)} to ${asRatio(greatest)}`;
-      return { ...held(ratio, { better: 'more', write: asRatio, ...bars }, more), nsEach: 1e9 / rate };
+      };
+      return againstBare(5, 'messages', slice, mark);
     },
   };
 }
 
-/** Speeds by the number of nodes, from few to many. */
 export const speedRows: readonly Row[] = [
-  speedRow({ nodes: 1_000, sliceUs: 150 * SECOND }),
-  speedRow({ nodes: 10_000, sliceUs: 80 * SECOND, bars: { mark: 0.045 } }),
-  speedRow({ nodes: 100_000, sliceUs: 8 * SECOND }),
-  speedRow({ nodes: 1_000_000, sliceUs: 2 * SECOND, heavy: { onRequest: true, flags: [heapOf(8)] } }),
+  speedRow(1_000, 150 * SECOND),
+  speedRow(10_000, 80 * SECOND, 0.045),
+  speedRow(100_000, 8 * SECOND),
+  { ...speedRow(1_000_000, 2 * SECOND), onRequest: true, flags: [heapOf(8)] },
 ];
 
 const messagesRow: Row = {
@@ -59,18 +48,18 @@ const memoryRow: Row = {
   run() {
     const before = reachableBytes();
     const simulation = chordRun(100_000);
-    // Twenty seconds: every node has looked something up, stabilized, and has its timers and messages under way.
+    // By then every node has looked up a key and stabilized, and has timers and messages under way.
     simulation.runUntil(20 * SECOND);
     const bytes = (reachableBytes() - before) / 100_000;
-    // The run is still wanted here; otherwise it might be collected before it is measured.
+    // This use of the run keeps it from being collected before it is measured.
     if (simulation.events === 0) throw new Error('nothing happened');
     return held(bytes, { better: 'less', mark: 6 * 1024, goal: 3 * 1024, write: asKiB }, 'all in, history included');
   },
 };
 
 /**
- * How much memory a large run takes at most, and how long it is.
- * @param heapGiB as much as the goal leaves beside buffers and the program itself: with more room the collector would take it.
+ * The peak memory and the time of a large run.
+ * @param heapGiB the goal minus buffers and program. The collector would use any more room.
  */
 function largeRow(name: string, nodes: number, seconds: number, goalGiB: number, heapGiB: number): Row {
   return {
@@ -78,11 +67,11 @@ function largeRow(name: string, nodes: number, seconds: number, goalGiB: number,
     onRequest: true,
     flags: [heapOf(heapGiB)],
     run() {
-      const started = spentUs();
+      const started = threadUs();
       const simulation = chordRun(nodes);
-      const startUs = spentUs() - started;
+      const startUs = threadUs() - started;
       simulation.runUntil(seconds * SECOND);
-      const runUs = spentUs() - started - startUs;
+      const runUs = threadUs() - started - startUs;
       const { sent } = simulation.counters;
       const more = `start ${asSeconds(startUs / 1e6)}, run ${asSeconds(runUs / 1e6)}, ${asCount(sent)} messages, ${Math.round((runUs * 1000) / sent)} ns each`;
       return held(peakBytes(), { better: 'less', goal: goalGiB * 1024 ** 3, write: asGiB }, more);

@@ -1,7 +1,6 @@
 /**
- * The Chord workload by which simulators are compared: an ideal ring of 24-bit identifiers at the start, random phases, stabilize every 20 s, a finger every 120 s, the
- * predecessor checked every 120 s, and from each node a lookup of a uniform key every 10 s, routed recursively, the last node answering the initiator. Links take a
- * constant 50 ms and lose nothing.
+ * The Chord workload by which simulators are compared. The ring is ideal at the start. Each node
+ * looks up a uniform key every 10 s, recursively. Links take 50 ms and lose nothing.
  */
 import { chord } from '../protocols/chord/index.ts';
 import { type Plan, planOf, SECOND, Simulation } from '../sim/index.ts';
@@ -9,9 +8,9 @@ import { type Plan, planOf, SECOND, Simulation } from '../sim/index.ts';
 /** The workload's own length. */
 export const CHORD_DURATION_US = 1_000 * SECOND;
 
-/** @param sampleUs how often the gauges are read, which costs as much as there are nodes. */
-export function chordPlan(nodes: number, sampleUs: number): Plan {
-  return planOf(chord, {
+/** Like other simulators, it reads no gauges. Like the command, it keeps few records of operations. */
+export function chordRun(nodes: number): Simulation {
+  const plan = planOf(chord, {
     variant: 'paper',
     nodes,
     durationUs: CHORD_DURATION_US,
@@ -32,11 +31,7 @@ export function chordPlan(nodes: number, sampleUs: number): Plan {
       requests: { transport: 'udp', rtoUs: SECOND, retries: 0 },
     },
     workload: [{ operation: 'lookup', arrivals: { kind: 'every', us: 10 * SECOND }, perNode: true }],
-    sampleUs,
-  }) as unknown as Plan;
-}
-
-/** The workload without gauges: what the other simulators do. Like the command, it keeps whole records of wrong answers and a sample only. */
-export function chordRun(nodes: number): Simulation {
-  return new Simulation(chordPlan(nodes, CHORD_DURATION_US), { keepFirst: 0 });
+    sampleUs: CHORD_DURATION_US,
+  });
+  return new Simulation(plan as unknown as Plan, { keepFirst: 0 });
 }

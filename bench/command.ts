@@ -1,5 +1,4 @@
 /** What users wait for: the Chord work as one whole command, against the same work in a plain loop, in turn. */
-
 import { spawnSync } from 'node:child_process';
 import { buildSync } from 'esbuild';
 import { asRatio, asSeconds, held, type Outcome, type Row } from './row.ts';
@@ -9,15 +8,10 @@ const MEMORY_GOAL_MB = 250;
 const SIMULATOR = ['scripts/sim.mjs', 'bench/scenarios/chord-large.yaml'];
 const PLAIN_LOOP = ['out/plain-chord.mjs'];
 
-/** Makes a process say at its end what it has cost. */
+/** Makes a process print its resource usage when it exits. */
 const COUNTING = `data:text/javascript,process.on('exit',()=>console.error(JSON.stringify(process.resourceUsage())))`;
 
-interface Cost {
-  readonly seconds: number;
-  readonly megabytes: number;
-}
-
-function costOf(command: readonly string[]): Cost {
+function costOf(command: readonly string[]): { seconds: number; megabytes: number } {
   const { stderr, status } = spawnSync(process.execPath, ['--import', COUNTING, ...command], { encoding: 'utf8' });
   if (status !== 0) throw new Error(`node ${command.join(' ')} ended with ${status}: ${stderr}`);
   const usage = JSON.parse(stderr.trim().split('\n').at(-1) ?? '') as NodeJS.ResourceUsage;
@@ -27,7 +21,7 @@ function costOf(command: readonly string[]): Cost {
 export const commandRow: Row = {
   name: 'Chord, 10,000 nodes, the whole command',
   run(): Outcome {
-    // Both start from a bundle. The first command after a change makes its own.
+    // Both start from a bundle. The first command after a change builds it.
     buildSync({ entryPoints: ['bench/plain-chord.ts'], outfile: PLAIN_LOOP[0], format: 'esm' });
     costOf(['scripts/sim.mjs', 'list']);
     const rounds = Array.from({ length: ROUNDS }, () => ({ plain: costOf(PLAIN_LOOP), simulator: costOf(SIMULATOR) }));

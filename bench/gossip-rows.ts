@@ -1,7 +1,7 @@
 /** One rumor among a hundred thousand peers: how long until all of them have it. */
 import { gossip } from '../protocols/gossip/index.ts';
 import { planOf, SECOND, Simulation } from '../sim/index.ts';
-import { peakBytes, spentUs } from './measure.ts';
+import { peakBytes, threadUs } from './measure.ts';
 import { asCount, asGiB, asSeconds, held, type Row } from './row.ts';
 
 const PEERS = 100_000;
@@ -20,7 +20,7 @@ const ONE_UPDATE = {
 export const rumorRow: Row = {
   name: 'gossip, 100,000 peers, one rumor to all',
   run() {
-    const started = spentUs();
+    const started = threadUs();
     const durationUs = MOST_ROUNDS * SECOND;
     // Every peer compares notes with a random other once a second; n0 has news at time 0.
     const plan = planOf(gossip, {
@@ -33,7 +33,7 @@ export const rumorRow: Row = {
     const { gauges } = plan.system;
     const coverage = () => gauges?.(simulation.world, simulation.judged).coverage ?? 0;
     while (coverage() < 1 && !simulation.finished) simulation.runUntil(simulation.nowUs + SECOND);
-    const seconds = (spentUs() - started) / 1e6;
+    const seconds = (threadUs() - started) / 1e6;
     const reached = coverage();
     if (reached < 1) throw new Error(`after ${MOST_ROUNDS} rounds only ${reached} of the peers had it`);
     const rounds = Math.round(simulation.nowUs / SECOND);

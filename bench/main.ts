@@ -1,20 +1,21 @@
 /**
- * `npm run bench`: how fast the simulator is, as ratios to a bare binary heap over typed arrays that runs in the same process and minute. Each row has a process
- * of its own: what the compiler learned from one load is no help, and no hindrance, to the next. `npm run bench -- --help` says what else there is.
+ * `npm run bench`: the simulator's speed, as ratios to a bare binary heap in the same process. Each
+ * row has its own process, so that what the compiler learned from one load does not affect the next.
  */
 import { fork } from 'node:child_process';
 import { chordRows, speedRows } from './chord-rows.ts';
 import { commandRow } from './command.ts';
 import { dashboardRows } from './dashboard.ts';
-import { pholdRow, timerRow } from './engine-rows.ts';
 import { rumorRow } from './gossip-rows.ts';
 import { hourRows } from './hour.ts';
 import { invariantRows } from './invariants.ts';
 import { BARE_PENDING, bareRate } from './measure.ts';
 import { pageRows } from './page.ts';
-import { asCount, asMillions, type Outcome, type Row } from './row.ts';
+import { pholdRow } from './phold.ts';
+import { asCount, asMillions, type Measured, type Outcome, type Row } from './row.ts';
 import { scalingLines } from './scaling.ts';
 import { closingLines, failureLine, headLine, machineLines, outcomeLine } from './table.ts';
+import { timerRow } from './timers.ts';
 
 const HELP = `npm run bench                 every row but the large ones
 npm run bench -- --all        the large ones too: minutes each, and up to 16 GiB
@@ -34,10 +35,6 @@ const rows: readonly Row[] = [
   ...dashboardRows,
   ...pageRows,
 ];
-interface Measured {
-  readonly name: string;
-  readonly outcome: Outcome;
-}
 
 /** Set in the process that runs one row. */
 const only = process.env.PEERSCOPE_BENCH_ROW;
@@ -71,7 +68,6 @@ async function command(words: readonly string[]): Promise<number> {
     console.error(`No row's name contains "${wanted}". npm run bench -- --list shows them.`);
     return 2;
   }
-  console.log([...machineLines(), bareLine(), '', headLine()].join('\n'));
   const measured = await measureAll(chosen);
   const closing = closingLines(measured);
   const left = rows.filter((row) => row.onRequest === true && !chosen.includes(row));
@@ -92,8 +88,9 @@ function bareLine(): string {
   return `Bare loop, ${asCount(BARE_PENDING)} pending: ${operations}. Rates are per second of processor time, ratios to that loop.`;
 }
 
-/** Prints a line for each; those that failed are not in the result. */
+/** Prints the table. Rows that failed are not in the result. */
 async function measureAll(chosen: readonly Row[]): Promise<readonly Measured[]> {
+  console.log([...machineLines(), bareLine(), '', headLine()].join('\n'));
   const measured: Measured[] = [];
   for (const row of chosen) {
     const outcome = await measure(row);
@@ -107,7 +104,7 @@ async function measureAll(chosen: readonly Row[]): Promise<readonly Measured[]> 
   return measured;
 }
 
-/** What came out, or why nothing did. */
+/** The outcome, or the reason why there is none. */
 function measure(row: Row): Promise<Outcome | string> {
   const execArgv = [...process.execArgv, ...(row.flags ?? [])];
   const env = { ...process.env, PEERSCOPE_BENCH_ROW: String(rows.indexOf(row)) };
@@ -125,9 +122,7 @@ function measure(row: Row): Promise<Outcome | string> {
 }
 
 async function measureScaling(): Promise<number> {
-  console.log([...machineLines(), bareLine(), '', headLine()].join('\n'));
   const measured = await measureAll(speedRows);
-  const points = measured.map(({ name, outcome }) => ({ nodes: Number(name.replace(/\D/g, '')), outcome }));
-  console.log(['', 'The Chord workload', ...scalingLines(points)].join('\n'));
+  console.log(['', 'The Chord workload', ...scalingLines(measured)].join('\n'));
   return measured.length === speedRows.length ? 0 : 1;
 }

@@ -7,15 +7,18 @@ import { pathToFileURL } from 'node:url';
 import type { Page } from 'playwright-core';
 import { launch } from '../scripts/browser.ts';
 import { median } from './measure.ts';
-import { held, type Row } from './row.ts';
+import { asCount, held, type Outcome, type Row } from './row.ts';
 
 const LESSON = 'scenarios/lessons/a-key-finds-its-peer.recording';
+const WORK = 'duration: 1h\nworkload: [{ lookup: { rate: 20/s } }]\n';
 
-/** Writes a page, does something with it, and removes it. */
-async function withFile<T>(source: string, use: (file: string) => T | Promise<T>): Promise<T> {
+/** Writes the page of the lesson, or of a ring of this many nodes. Removes it after its use. */
+async function withFile(nodes: number | null, use: (file: string) => Outcome | Promise<Outcome>): Promise<Outcome> {
   const folder = mkdtempSync(join(tmpdir(), 'peerscope-'));
   try {
-    const file = join(folder, 'page.html');
+    const [scenario, file] = [join(folder, 'nodes.yaml'), join(folder, 'page.html')];
+    if (nodes !== null) writeFileSync(scenario, `system: chord\nnodes: ${nodes}\n${WORK}`);
+    const source = nodes === null ? LESSON : scenario;
     execFileSync('node', ['scripts/sim.mjs', 'page', source, '--out', file], { stdio: 'ignore' });
     return await use(file);
   } finally {
@@ -23,29 +26,20 @@ async function withFile<T>(source: string, use: (file: string) => T | Promise<T>
   }
 }
 
-async function withPage<T>(source: string, use: (page: Page) => Promise<T>): Promise<T> {
-  const browser = await launch();
-  try {
-    return await withFile(source, async (file) => {
+/** A row that opens the page in Chromium. */
+function pageRow(name: string, nodes: number | null, measure: (page: Page) => Promise<Outcome>): Row {
+  const open = async (file: string) => {
+    const browser = await launch();
+    try {
       const page = await browser.newPage({ viewport: { width: 1280, height: 800 } });
       await page.goto(pathToFileURL(file).href);
       await page.locator('[aria-busy=false] #picture').waitFor();
-      return use(page);
-    });
-  } finally {
-    await browser.close();
-  }
-}
-
-async function withNodes<T>(nodes: number, use: (page: Page) => Promise<T>): Promise<T> {
-  const folder = mkdtempSync(join(tmpdir(), 'peerscope-'));
-  const scenario = join(folder, 'nodes.yaml');
-  writeFileSync(scenario, `system: chord\nnodes: ${nodes}\nduration: 1h\nworkload: [{ lookup: { rate: 20/s } }]\n`);
-  try {
-    return await withPage(scenario, use);
-  } finally {
-    rmSync(folder, { recursive: true });
-  }
+      return await measure(page);
+    } finally {
+      await browser.close();
+    }
+  };
+  return { name: `page: ${name}`, onRequest: true, run: () => withFile(nodes, open) };
 }
 
 /** Frames in five seconds of play. */
@@ -71,60 +65,45 @@ const STEP_BACK = `new Promise((resolve) => {
   document.querySelector('[aria-label="One event back"]').click();
 })`;
 
-const framesRow = (nodes: number): Row => ({
-  name: `page: frames a second with ${nodes.toLocaleString('en')} nodes`,
-  onRequest: true,
-  run: () =>
-    withNodes(nodes, async (page) => {
-      await page.getByRole('button', { name: 'Play' }).click();
-      const rate = (await page.evaluate(FRAMES)) as number;
-      return held(rate, { better: 'more', goal: 50, write: (value) => value.toFixed(0) }, 'in five seconds of play');
-    }),
-});
+function fileSize(file: string): Outcome {
+  return held(statSync(file).size / 1e6, { better: 'less', mark: 1.5, write: (size) => `${size.toFixed(2)} MB` }, '');
+}
+
+async function firstPicture(page: Page): Promise<Outcome> {
+  const waits: number[] = [];
+  for (let round = 0; round < 7; round++) {
+    const startMs = performance.now();
+    await page.reload();
+    await page.locator('#picture .peer').first().waitFor();
+    waits.push((performance.now() - startMs) / 1000);
+  }
+  const write = (seconds: number) => `${seconds.toFixed(2)} s`;
+  return held(median(waits), { better: 'less', goal: 1, write }, `median of ${waits.length}`);
+}
+
+async function frameRate(page: Page): Promise<Outcome> {
+  await page.getByRole('button', { name: 'Play' }).click();
+  const rate = (await page.evaluate(FRAMES)) as number;
+  return held(rate, { better: 'more', goal: 50, write: (value) => value.toFixed(0) }, 'in five seconds of play');
+}
+
+async function stepBack(page: Page): Promise<Outcome> {
+  await page.getByLabel('Speed').selectOption('full speed');
+  await page.getByRole('button', { name: 'Play' }).click();
+  // The page's security policy forbids `waitForFunction`, so this polls.
+  const event = page.locator('[data-event]');
+  while (Number(await event.getAttribute('data-event')) < 1e6) await page.waitForTimeout(200);
+  await page.getByRole('button', { name: 'Pause' }).click();
+  await page.getByRole('button', { name: 'Play' }).waitFor();
+  const waits: number[] = [];
+  for (let round = 0; round < 9; round++) waits.push((await page.evaluate(STEP_BACK)) as number);
+  const write = (ms: number) => `${ms.toFixed(0)} ms`;
+  return held(Math.max(...waits), { better: 'less', goal: 100, write }, `worst of ${waits.length}`);
+}
 
 export const pageRows: readonly Row[] = [
-  {
-    name: 'page: size of a lesson',
-    onRequest: true,
-    run: () =>
-      withFile(LESSON, (file) =>
-        held(statSync(file).size / 1e6, { better: 'less', mark: 1.5, write: (size) => `${size.toFixed(2)} MB` }, ''),
-      ),
-  },
-  {
-    name: 'page: from opening to the first picture',
-    onRequest: true,
-    run: () =>
-      withPage(LESSON, async (page) => {
-        const waits: number[] = [];
-        for (let round = 0; round < 7; round++) {
-          const startMs = performance.now();
-          await page.reload();
-          await page.locator('#picture .peer').first().waitFor();
-          waits.push((performance.now() - startMs) / 1000);
-        }
-        const write = (seconds: number) => `${seconds.toFixed(2)} s`;
-        return held(median(waits), { better: 'less', goal: 1, write }, `median of ${waits.length}`);
-      }),
-  },
-  framesRow(64),
-  framesRow(1000),
-  {
-    name: 'page: a step back after a million events',
-    onRequest: true,
-    run: () =>
-      withNodes(64, async (page) => {
-        await page.getByLabel('Speed').selectOption('full speed');
-        await page.getByRole('button', { name: 'Play' }).click();
-        // The page's policy forbids the browser to wait for a condition in a text.
-        const event = page.locator('[data-event]');
-        while (Number(await event.getAttribute('data-event')) < 1e6) await page.waitForTimeout(200);
-        await page.getByRole('button', { name: 'Pause' }).click();
-        await page.getByRole('button', { name: 'Play' }).waitFor();
-        const waits: number[] = [];
-        for (let round = 0; round < 9; round++) waits.push((await page.evaluate(STEP_BACK)) as number);
-        const write = (ms: number) => `${ms.toFixed(0)} ms`;
-        return held(Math.max(...waits), { better: 'less', goal: 100, write }, `worst of ${waits.length}`);
-      }),
-  },
+  { name: 'page: size of a lesson', onRequest: true, run: () => withFile(null, fileSize) },
+  pageRow('from opening to the first picture', null, firstPicture),
+  ...[64, 1000].map((nodes) => pageRow(`frames a second with ${asCount(nodes)} nodes`, nodes, frameRate)),
+  pageRow('a step back after a million events', 64, stepBack),
 ];

@@ -1,22 +1,21 @@
 /**
- * PHOLD (Fujimoto 1990, "Performance of Time Warp under synthetic workloads"): a fixed number of pending events, each of which schedules
- * one more at a random process after a random delay. Here the whole engine takes part: a pure machine, an effect, a link that draws a latency.
+ * PHOLD (Fujimoto 1990, "Performance of Time Warp under synthetic workloads"): each pending event
+ * schedules one more, at a random process after a random delay. The whole engine takes part: a pure
+ * machine, an effect, and a link that draws a latency.
  */
 import { type Context, defineMachine, defineSystem, type ProtocolTypes, planOf, Simulation } from '../sim/index.ts';
+import { againstBare } from './measure.ts';
+import type { Row } from './row.ts';
 
-interface Job {
-  readonly kind: 'job';
-}
+const JOB = { kind: 'job' } as const;
 
 interface PholdTypes extends ProtocolTypes {
   Config: { readonly nodes: number };
   Boot: null;
   State: number;
-  Message: Job;
+  Message: typeof JOB;
   Operation: { readonly kind: 'none' };
 }
-
-const JOB: Job = { kind: 'job' };
 
 const machine = defineMachine<PholdTypes>({
   start(_boot, _durable, ctx) {
@@ -50,3 +49,12 @@ export function pholdRun(processes: number): Simulation<PholdTypes> {
     }),
   );
 }
+
+export const pholdRow: Row = {
+  name: 'PHOLD, 10,000 pending',
+  run() {
+    const simulation = pholdRun(10_000);
+    simulation.runUntil(Infinity, 500_000);
+    return againstBare(7, 'events', () => simulation.runUntil(Infinity, 1_000_000), 0.14);
+  },
+};

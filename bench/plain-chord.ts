@@ -1,7 +1,7 @@
 /**
- * What the Chord work of `scenarios/chord-large.yaml` costs in a plain loop, written for this one purpose: pure machines, one heap
- * for timers, one queue for messages, which all take 50 ms. There are no time-outs, faults, history or report. It is the yardstick for
- * the simulator, which does the same work as one whole command: `npm run bench -- whole command`.
+ * The work of `scenarios/chord-large.yaml` in a plain loop: pure machines, one heap for timers, and
+ * one queue for messages, which all take 50 ms. There are no time-outs, faults, history or report.
+ * `npm run bench -- whole command` compares the simulator with it.
  */
 const NODES = 10_000;
 const END_US = 1000e6;
@@ -78,7 +78,7 @@ function idealNode(index: number): Node {
   return { index, id, predecessor: (index + NODES - 1) % NODES, fingers, nextFinger: 0 };
 }
 
-// --- The machine: state and event give the next state; what it wants goes to `send`, `again` and `found` ---
+// --- The machine: state and event give the next state; effects go to `send`, `again` and `found` ---
 
 function handle(state: Node, event: Event): Node {
   const { kind, from, body } = event;
@@ -194,7 +194,7 @@ console.log(`${sent} messages, ${correct} lookups correct, ${wrong} wrong`);
 function takeFirst(): Event {
   const message = messages[firstMessage];
   if (message === undefined || isBefore(timers[0], message)) return takeTimer();
-  // The places of those that have arrived are given back from time to time.
+  // From time to time, it frees the places of messages that have arrived.
   if (++firstMessage === 100_000) {
     messages = messages.slice(firstMessage);
     firstMessage = 0;
@@ -230,7 +230,7 @@ function takeTimer(): Event {
   return first;
 }
 
-// --- Chance ---
+// --- Random numbers ---
 
 function distinct(count: number): ReadonlySet<number> {
   const drawn = new Set<number>();

@@ -1,4 +1,4 @@
-/** A row of `npm run bench`: what is measured, and what it is held against. */
+/** A row of `npm run bench`: what is measured, and what it should reach. */
 export interface Row {
   readonly name: string;
   /** Takes minutes or gigabytes: measured only when asked for. */
@@ -8,34 +8,36 @@ export interface Row {
   run(): Outcome | Promise<Outcome>;
 }
 
-/** What came out, as text and as verdicts. */
+/** The result of a row. */
 export interface Outcome {
   readonly figure: string;
-  /** What the first version was to reach, '' for nothing. Who falls behind it has broken something: the benchmark fails. */
+  /** The target of the first version, or ''. If a figure misses it, the benchmark fails. */
   readonly mark: string;
   /** Whether the figure is as good as the mark. */
   readonly reached: boolean;
-  /** What is aimed at, '' or none for nothing. */
+  /** A target that may be missed; '' if there is none. */
   readonly goal?: string;
   readonly goalReached?: boolean;
-  /** How the figure came about. */
+  /** Details of the measurement. */
   readonly more: string;
-  /** Nanoseconds of processor time for each message: for rows of which a plot is made. */
+  /** Nanoseconds of processor time for each message, for the plot of `scaling`. */
   readonly nsEach?: number;
 }
 
-/** What a figure is held against. */
+export type Measured = { readonly name: string; readonly outcome: Outcome };
+
+/** The targets for a figure. */
 export interface Bars {
   /** Which figures are better. */
   readonly better: 'more' | 'less';
-  readonly mark?: number;
+  readonly mark?: number | undefined;
   readonly goal?: number;
   /** How a figure is written. */
   write(value: number): string;
 }
 
 export function held(value: number, { better, mark, goal, write }: Bars, more: string): Outcome {
-  // What is no number reaches nothing.
+  // NaN reaches no target.
   const reaches = (bar: number | undefined) => bar === undefined || (better === 'more' ? value >= bar : value <= bar);
   const written = (bar: number | undefined) =>
     bar === undefined ? '' : `${better === 'more' ? '≥' : '≤'} ${write(bar)}`;

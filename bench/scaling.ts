@@ -1,33 +1,30 @@
 /** `npm run bench -- scaling`: what a message of the Chord workload costs with more and more nodes. */
-import type { Outcome } from './row.ts';
+import { asCount, type Measured } from './row.ts';
 
+const WIDTHS = [9, 8, 13, 11];
 const BAR_COLUMNS = 40;
 /** Parts of a block of the bar, from an eighth to the whole. */
 const EIGHTHS = ['', '▏', '▎', '▍', '▌', '▋', '▊', '▉', '█'];
 
-/**
- * @param measured by number of nodes, from few to many.
- * @returns a line each: the cost, what it would be if it grew like log N from the first, and a bar.
- */
-export function scalingLines(measured: readonly { readonly nodes: number; readonly outcome: Outcome }[]): string[] {
-  const known = measured.flatMap(({ nodes, outcome }) =>
-    outcome.nsEach === undefined ? [] : [{ nodes, ns: outcome.nsEach, figure: outcome.figure }],
-  );
+/** A line for each size: the cost, the cost if it grew like log N from the first size, and a bar. */
+export function scalingLines(measured: readonly Measured[]): string[] {
+  const known = measured.map(({ name, outcome: { nsEach = 0, figure } }) => ({
+    nodes: Number(name.replace(/\D/g, '')),
+    ns: nsEach,
+    figure,
+  }));
   if (known.length === 0) return [];
   const [first] = known;
   const longest = Math.max(...known.map(({ ns }) => ns));
-  const head = `${'nodes'.padStart(9)} ${'of bare'.padStart(8)} ${'ns a message'.padStart(13)} ${'like log N'.padStart(11)}`;
   const lines = known.map(({ nodes, ns, figure }) => {
     const likeLog = (first.ns * Math.log(nodes)) / Math.log(first.nodes);
-    const numbers = [
-      nodes.toLocaleString('en').padStart(9),
-      figure.padStart(8),
-      ns.toFixed(0).padStart(13),
-      likeLog.toFixed(0).padStart(11),
-    ];
-    return `${numbers.join(' ')}  ${bar(ns / longest)}`;
+    return `${columns(asCount(nodes), figure, ns.toFixed(0), likeLog.toFixed(0))}  ${bar(ns / longest)}`;
   });
-  return [head, ...lines];
+  return [columns('nodes', 'of bare', 'ns a message', 'like log N'), ...lines];
+}
+
+function columns(...cells: readonly string[]): string {
+  return cells.map((cell, i) => cell.padStart(WIDTHS[i])).join(' ');
 }
 
 function bar(part: number): string {

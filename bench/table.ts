@@ -1,19 +1,19 @@
 /** How the benchmark is printed. */
 import { arch, cpus, freemem, loadavg, platform, totalmem } from 'node:os';
-import { asGiB, type Outcome } from './row.ts';
+import { asGiB, type Measured, type Outcome } from './row.ts';
 
 const NAME = 42;
 const FIGURE = 10;
 const BAR = 13;
 
-/** What figures depend on beside the program. */
+/** The machine, on which the figures depend. */
 export function machineLines(): string[] {
   const cores = cpus();
   const lines = [
     `${cores[0]?.model.trim() ?? 'unknown processor'}, ${cores.length} cores, ${asGiB(totalmem())}, ${platform()} ${arch()}; Node ${process.version}, V8 ${process.versions.v8}`,
   ];
   const [load] = loadavg();
-  // Rates count the processor time of one thread, but others' work takes caches and memory from it.
+  // Rates count the processor time of one thread, but other processes still take caches and memory.
   if (load > 1)
     lines.push(
       `The machine is busy (load ${load.toFixed(1)}, ${asGiB(freemem())} free): figures will be worse than they are on a quiet one.`,
@@ -22,13 +22,13 @@ export function machineLines(): string[] {
 }
 
 export function headLine(): string {
-  return line('', 'measured', 'first mark', 'goal', '');
+  return line('', 'measured', 'first mark', 'goal');
 }
 
 /** One line, or two where the second part has no room on the first. */
 export function outcomeLine(name: string, outcome: Outcome, columns: number): string {
   const { figure, mark, reached, goal = '', goalReached = true, more } = outcome;
-  const start = line(name, figure, barOf(mark, reached), barOf(goal, goalReached), '');
+  const start = line(name, figure, barOf(mark, reached), barOf(goal, goalReached));
   const long = `${start}  ${more}`;
   return long.length <= columns || more === '' ? long.trimEnd() : `${start.trimEnd()}\n    ${more}`;
 }
@@ -41,12 +41,12 @@ function barOf(bar: string, reached: boolean): string {
   return bar === '' ? '' : `${bar} ${reached ? '✓' : '✗'}`;
 }
 
-function line(name: string, figure: string, mark: string, goal: string, more: string): string {
-  return `${name.padEnd(NAME)} ${figure.padStart(FIGURE)} ${mark.padStart(BAR)} ${goal.padStart(BAR)}${more}`;
+function line(name: string, figure: string, mark: string, goal: string): string {
+  return `${name.padEnd(NAME)} ${figure.padStart(FIGURE)} ${mark.padStart(BAR)} ${goal.padStart(BAR)}`;
 }
 
-/** What is to be said at the end: plainly what was missed. */
-export function closingLines(outcomes: readonly { readonly name: string; readonly outcome: Outcome }[]): string[] {
+/** The marks and goals that were missed. */
+export function closingLines(outcomes: readonly Measured[]): string[] {
   const missed = outcomes.filter(({ outcome }) => !outcome.reached);
   const short = outcomes.filter(({ outcome }) => outcome.goalReached === false);
   const list = (some: typeof outcomes, bar: (outcome: Outcome) => string | undefined) =>

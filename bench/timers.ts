@@ -1,6 +1,6 @@
 /**
- * What a timer costs that is cancelled, and one that fires. In a ring each process asks the next and waits for its answer,
- * again and again. Beside each question it may set a timer, which the answer cancels, or which fires before.
+ * The cost of a timer that is cancelled, and of one that fires. In a ring, each process asks the
+ * next one and waits for its answer, again and again. With each question it may set a timer.
  */
 import {
   type Context,
@@ -11,8 +11,9 @@ import {
   planOf,
   SECOND,
   Simulation,
-  type System,
 } from '../sim/index.ts';
+import { inTurn, median } from './measure.ts';
+import { asRatio, held, type Row } from './row.ts';
 
 /** With each question: no timer; one that its answer cancels; or one that fires. */
 export type TimerUse = 'none' | 'cancelled' | 'fired';
@@ -31,7 +32,7 @@ const QUESTION = { kind: 'question' } as const;
 const ANSWER = { kind: 'answer' } as const;
 const OVERDUE = { kind: 'overdue' } as const;
 const LATENCY_US = 50 * MILLISECOND;
-/** Long enough never to be needed, as time-outs are; and half-way between the question's arrival and the answer's. */
+/** The first never fires, like most time-outs. The second fires while the answer is on its way. */
 const WAITS_US = { cancelled: SECOND, fired: 1.5 * LATENCY_US } as const;
 
 /** Asks the next process, and sets or cancels the timer. */
@@ -57,17 +58,14 @@ const machine = defineMachine<RingTypes>({
   },
 });
 
-function ring(use: TimerUse): System<RingTypes, null> {
-  return defineSystem<RingTypes>({
+export function ringRun(processes: number, use: TimerUse): Simulation {
+  const ring = defineSystem<RingTypes>({
     name: 'ring',
     title: 'questions and answers in a ring, to time timers',
     roles: { process: machine },
     configure: (_settings, _traits, { nodes }) => ({ nodes: nodes ?? 8, use }),
   });
-}
-
-export function ringRun(processes: number, use: TimerUse): Simulation {
-  const plan = planOf(ring(use), {
+  const plan = planOf(ring, {
     nodes: processes,
     durationUs: Number.MAX_SAFE_INTEGER / 4,
     sampleUs: Number.MAX_SAFE_INTEGER / 4,
@@ -76,5 +74,22 @@ export function ringRun(processes: number, use: TimerUse): Simulation {
   return new Simulation(plan) as unknown as Simulation;
 }
 
-/** Questions that were answered: one every two latencies. */
-export const ANSWERS_PER_SECOND = SECOND / (2 * LATENCY_US);
+const PROCESSES = 10_000;
+/** Slices are long, because processor time has steps of milliseconds. */
+const SLICE_US = 8 * SECOND;
+/** Rounds are many, because the timer is only a tenth of what is timed. */
+const ROUNDS = 21;
+/** In a slice, each process asks once in two latencies. */
+const QUESTIONS = (PROCESSES * SLICE_US) / (2 * LATENCY_US);
+
+export const timerRow: Row = {
+  name: 'a timer that a machine cancels, over one that fires',
+  run() {
+    const rings = (['none', 'cancelled', 'fired'] as const).map((use) => ringRun(PROCESSES, use));
+    const slices = rings.map((ring) => () => ring.runUntil(ring.nowUs + SLICE_US));
+    const rounds = inTurn(ROUNDS, slices);
+    const [cancelled, fired] = [1, 2].map((use) => median(rounds.map((us) => ((us[use] - us[0]) * 1000) / QUESTIONS)));
+    const more = `${Math.round(cancelled)} ns to set and cancel, ${Math.round(fired)} ns to set and fire`;
+    return held(cancelled / fired, { better: 'less', write: asRatio }, more);
+  },
+};
