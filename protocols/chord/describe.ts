@@ -10,15 +10,14 @@ import {
   type OfKind,
 } from '../../sim/protocol.ts';
 import { listed } from '../common/incidents.ts';
+import { byKind } from '../common/texts.ts';
 import { clockwise, fullIdentifierOf, shortened } from './identifiers.ts';
 import { listText, MESSAGES, peerText } from './messages.ts';
 import type { ChordConfig } from './setup/config.ts';
 import { isKnown, type Peer, type PeerState, type SharedFile } from './state.ts';
 import type { ChordTypes, Note, Operation, Outcome, Route, Timer } from './types.ts';
 
-export const describe: Describe<ChordTypes> = { timer, operation, outcome, answer, note, state };
-
-/** The ring first. Lookups that ended are there within a step only. */
+/** The ring comes first. `ended` is left out: it is empty between steps. */
 function state(state: PeerState, nameOf: NameOf = byAddress): unknown {
   const { ended: _, me, successors, predecessor, phase, fingers, store, directory, bootstraps, ...rest } = state;
   const named = (peer: Peer) => (isKnown(peer) ? nameOf(peer.address) : 'padding');
@@ -53,63 +52,46 @@ function timer(set: Timer, nameOf: NameOf = byAddress): string {
   }
 }
 
-function operation(asked: Operation, nameOf: NameOf = byAddress): string {
-  switch (asked.kind) {
-    case 'lookup':
-      return asked.name === undefined ? `lookup ${asked.key}` : `lookup ${asked.name} (key ${asked.key})`;
-    case 'upload':
-      return `upload ${asked.file.name} (key ${asked.file.key})`;
-    case 'download':
-      return `download ${asked.name} (key ${asked.key})`;
-    case 'fingerTable':
-      return 'show my finger table';
-    case 'info':
-      return 'show my info';
-    case 'files':
-      return 'show my files';
-    case 'rectify':
-      return `rectify ${peerText(asked.peer, nameOf)}`;
-    case 'fixFinger':
-      return `fixFinger ${asked.index}`;
-    default:
-      return asked.kind;
-  }
-}
+const operation = byKind<Operation>({
+  lookup: ({ key, name }) => (name === undefined ? `lookup ${key}` : `lookup ${name} (key ${key})`),
+  upload: ({ file }) => `upload ${file.name} (key ${file.key})`,
+  download: ({ name, key }) => `download ${name} (key ${key})`,
+  fingerTable: 'show my finger table',
+  info: 'show my info',
+  files: 'show my files',
+  stabilize: 'stabilize',
+  notify: 'notify',
+  reconcile: 'reconcile',
+  update: 'update',
+  flush: 'flush',
+  repair: 'repair',
+  rectify: ({ peer }, nameOf) => `rectify ${peerText(peer, nameOf)}`,
+  fixFinger: ({ index }) => `fixFinger ${index}`,
+});
 
 function way({ path, hops, timeouts }: Route, nameOf: NameOf): string {
   const through = path.length === 0 ? counted(hops, 'hop') : `through ${listText(path, nameOf, ', ')}`;
   return timeouts === 0 ? through : `${through}, ${counted(timeouts, 'time-out')}`;
 }
 
-function outcome(ended: Outcome, nameOf: NameOf = byAddress): string {
-  const named = (peer: Peer | null) => peerText(peer, nameOf);
-  switch (ended.kind) {
-    case 'found':
-      return `successor(${ended.route.key}) = ${named(ended.owner)}, ${way(ended.route, nameOf)}`;
-    case 'notFound':
-      return `successor(${ended.route.key}) not found, ${way(ended.route, nameOf)}`;
-    case 'stored':
-      return `stored ${ended.file.name} at ${named(ended.at)}, ${counted(ended.holders, 'holder')}, ${way(ended.route, nameOf)}`;
-    case 'notInDirectory':
-      return `this peer has no ${ended.name}`;
-    case 'notStored':
-      return `${ended.file.name} not stored, ${way(ended.route, nameOf)}`;
-    case 'fetched':
-      return `fetched ${ended.file.name} from ${named(ended.from)}, ${way(ended.route, nameOf)}`;
-    case 'noSuchFile':
-      return `no such file ${ended.name}, ${way(ended.route, nameOf)}`;
-    case 'notFetched':
-      return `${ended.name} not fetched, ${way(ended.route, nameOf)}`;
-    case 'fingerTable':
-      return `fingers ${ended.fingers.map(({ start, peer }) => `${start}→${named(peer)}`).join(' ')}`;
-    case 'info': {
-      const { me, predecessor, successors, files } = ended;
-      return `${named(me)}: predecessor ${named(predecessor)}, successors [${listText(successors, nameOf)}], keeps ${fileNames(files)}`;
-    }
-    case 'files':
-      return `keeps ${fileNames(ended.files)}; shares ${fileNames(ended.shared)}; downloaded ${fileNames(ended.downloaded)}`;
-  }
-}
+const outcome = byKind<Outcome>({
+  found: ({ route, owner }, nameOf) => `successor(${route.key}) = ${peerText(owner, nameOf)}, ${way(route, nameOf)}`,
+  notFound: ({ route }, nameOf) => `successor(${route.key}) not found, ${way(route, nameOf)}`,
+  stored: ({ file, at, holders, route }, nameOf) =>
+    `stored ${file.name} at ${peerText(at, nameOf)}, ${counted(holders, 'holder')}, ${way(route, nameOf)}`,
+  notInDirectory: ({ name }) => `this peer has no ${name}`,
+  notStored: ({ file, route }, nameOf) => `${file.name} not stored, ${way(route, nameOf)}`,
+  fetched: ({ file, from, route }, nameOf) =>
+    `fetched ${file.name} from ${peerText(from, nameOf)}, ${way(route, nameOf)}`,
+  noSuchFile: ({ name, route }, nameOf) => `no such file ${name}, ${way(route, nameOf)}`,
+  notFetched: ({ name, route }, nameOf) => `${name} not fetched, ${way(route, nameOf)}`,
+  fingerTable: ({ fingers }, nameOf) =>
+    `fingers ${fingers.map(({ start, peer }) => `${start}→${peerText(peer, nameOf)}`).join(' ')}`,
+  info: ({ me, predecessor, successors, files }, nameOf) =>
+    `${peerText(me, nameOf)}: predecessor ${peerText(predecessor, nameOf)}, successors [${listText(successors, nameOf)}], keeps ${fileNames(files)}`,
+  files: ({ files, shared, downloaded }) =>
+    `keeps ${fileNames(files)}; shares ${fileNames(shared)}; downloaded ${fileNames(downloaded)}`,
+});
 
 function fileNames(files: readonly SharedFile[]): string {
   return files.length === 0 ? 'no file' : listed(files.map(({ name }) => name));
@@ -151,11 +133,8 @@ function fingerTable({ fingers }: OfKind<Outcome, 'fingerTable'>, ringSize: numb
   return { text: '', table: { columns: ['start', 'interval', 'successor'], rows } };
 }
 
-function neighbours(
-  { me, predecessor, successors, files }: OfKind<Outcome, 'info'>,
-  { participants }: ChordConfig,
-  nameOf: NameOf,
-): Answer {
+function neighbours(info: OfKind<Outcome, 'info'>, { participants }: ChordConfig, nameOf: NameOf): Answer {
+  const { me, predecessor, successors, files } = info;
   const address = participants[nameOf(me.address)]?.address ?? null;
   const row = (what: string, peer: Peer | null) => [what, peer === null ? 'not known' : peerText(peer, nameOf)];
   const rows = [
@@ -178,34 +157,21 @@ function directory({ files, shared, downloaded, unshared = [] }: OfKind<Outcome,
   return rows.length === 0 ? 'no files' : { text: '', table: { columns: ['file', 'key', 'why it is here'], rows } };
 }
 
-function note(said: Note, nameOf: NameOf = byAddress): string {
-  const named = (peer: Peer | null) => peerText(peer, nameOf);
-  switch (said.kind) {
-    case 'joined':
-      return `joined before ${named(said.successor)}`;
-    case 'joinFailed':
-      return `join came to nothing (attempt ${said.attempt})`;
-    case 'left':
-      return 'left';
-    case 'newSuccessor':
-      return `successor ${named(said.before)} → ${named(said.now)}`;
-    case 'newPredecessor':
-      return `predecessor ${named(said.before)} → ${named(said.now)}`;
-    case 'successorDead':
-      return `successor ${named(said.peer)} is dead`;
-    case 'takenForDead':
-      return `takes ${nameOf(said.at)} for dead: no answer in time`;
-    case 'rejoining':
-      return 'knows no live peer, and joins again';
-    case 'isolated':
-      return 'isolated: knows no peer on the ring';
-    case 'updateLost':
-      return `an update was lost at ${nameOf(said.at)}`;
-    case 'stored':
-      return `${said.file.name} (key ${said.file.key}) stored at ${named(said.at)}, ${counted(said.holders, 'holder')}`;
-    case 'tookKeys':
-      return `took ${counted(said.files, 'key')} over from ${named(said.from)}`;
-    case 'droppedKeys':
-      return `dropped ${counted(said.files, 'key')}`;
-  }
-}
+const note = byKind<Note>({
+  joined: ({ successor }, nameOf) => `joined before ${peerText(successor, nameOf)}`,
+  joinFailed: ({ attempt }) => `join came to nothing (attempt ${attempt})`,
+  left: 'left',
+  newSuccessor: ({ before, now }, nameOf) => `successor ${peerText(before, nameOf)} → ${peerText(now, nameOf)}`,
+  newPredecessor: ({ before, now }, nameOf) => `predecessor ${peerText(before, nameOf)} → ${peerText(now, nameOf)}`,
+  successorDead: ({ peer }, nameOf) => `successor ${peerText(peer, nameOf)} is dead`,
+  takenForDead: ({ at }, nameOf) => `takes ${nameOf(at)} for dead: no answer in time`,
+  rejoining: 'knows no live peer, and joins again',
+  isolated: 'isolated: knows no peer on the ring',
+  updateLost: ({ at }, nameOf) => `an update was lost at ${nameOf(at)}`,
+  stored: ({ file, at, holders }, nameOf) =>
+    `${file.name} (key ${file.key}) stored at ${peerText(at, nameOf)}, ${counted(holders, 'holder')}`,
+  tookKeys: ({ files, from }, nameOf) => `took ${counted(files, 'key')} over from ${peerText(from, nameOf)}`,
+  droppedKeys: ({ files }) => `dropped ${counted(files, 'key')}`,
+});
+
+export const describe: Describe<ChordTypes> = { timer, operation, outcome, answer, note, state };

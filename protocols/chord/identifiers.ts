@@ -11,13 +11,8 @@ export const MIN_ID_BITS = 3;
 export const MAX_ID_BITS = 52;
 
 /** 2^0 … 2^52. */
-const POWERS: readonly number[] = powersOfTwo();
-
-function powersOfTwo(): number[] {
-  const powers = [1];
-  for (let bit = 0; bit < MAX_ID_BITS; bit++) powers.push(2 * powers[bit]);
-  return powers;
-}
+const POWERS = [1];
+for (let bit = 0; bit < MAX_ID_BITS; bit++) POWERS.push(2 * POWERS[bit]);
 
 /** How many identifiers there are: 2^idBits. */
 export function ringSize(idBits: number): number {
@@ -42,12 +37,12 @@ export function distance(from: number, to: number, size: number): number {
   return to < from ? to - from + size : to - from;
 }
 
-/** Clockwise distance in which a way back to the start is the whole circle: 1 … size. */
+/** The same, but from an identifier to itself is the whole circle: 1 … size. */
 export function wayTo(from: number, to: number, size: number): number {
   return to <= from ? to - from + size : to - from;
 }
 
-/** The identifier so far clockwise of another one; `by` is from 0 to size. */
+/** The identifier `by` steps clockwise of another one; `by` is from 0 to size. */
 export function clockwise(from: number, by: number, size: number): number {
   const to = from + by;
   return to < size ? to : to - size;

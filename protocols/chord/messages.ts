@@ -1,11 +1,10 @@
 /**
- * What Chord peers send each other. Names are those of the papers: find_successor, closest_preceding_node, notify.
+ * What Chord peers send each other. Lookups for maintenance have their own kinds (`findFinger`,
+ * `nextFingerHop`) with the same fields, so that reports can count them separately.
  *
- * Lookups that mend fingers have kinds of their own (`findFinger`, `nextFingerHop`) beside the same fields, so that
- * maintenance can be told from use by counting messages.
- *
- * To add a message, add it to `Datagram`, `Request` or `Reply` here and to `MESSAGES`, and its handler to the activity
- * that it belongs to. The compiler names what is missing. A request also needs a `Tag`, by which its answer is handled.
+ * To add a message, add it to `Datagram`, `Request` or `Reply` and to `MESSAGES`, and write its
+ * handler. A request also needs a `Tag`, which selects the handler of its answer. The compiler names
+ * what is missing.
  */
 import {
   type Address,
@@ -45,10 +44,7 @@ export interface SuccessorFound {
   readonly trail: Trail | null;
 }
 
-/**
- * "I am going." To both neighbours: a request, answered when the neighbour has closed the gap; or (not believed) a
- * datagram.
- */
+/** "I am leaving", to both neighbours. A request with the trait leaverIsBelieved, else a datagram. */
 export interface Leaving {
   readonly kind: 'leaving';
   readonly peer: Peer;
@@ -79,14 +75,14 @@ export interface NextHop {
   readonly trail: Trail | null;
 }
 
-/** Travels round the ring, so that every peer mends its fingers. Answered before it is passed on. */
+/** Travels round the ring, so that every peer corrects its fingers. Answered before it is passed on. */
 export interface RingUpdate {
   readonly kind: 'ringUpdate';
   /** Where it began and ends. */
   readonly origin: Peer;
   readonly joined: Peer | null;
   readonly gone: Peer | null;
-  /** The peer that stands in for the one that is gone. */
+  /** The peer that replaces the one that is gone. */
   readonly heir: Peer | null;
 }
 
@@ -116,12 +112,12 @@ export type Request =
   /** Eager: "this is your successor (predecessor) now." */
   | { readonly kind: 'setSuccessor' | 'setPredecessor'; readonly peer: Peer }
   | RingUpdate
-  /** A newcomer to its successor: hand over what is not yours any more. */
+  /** A newcomer to its successor: hand over the keys that are no longer yours. */
   | { readonly kind: 'takeKeys'; readonly peer: Peer }
   | Store
   /** Give me that file. */
   | { readonly kind: 'fetch'; readonly key: number; readonly name: string }
-  /** Which of these do you lack? From a peer in charge to those that keep its copies, and the other way. */
+  /** Which of these do you lack? Between an owner and the peers that keep its copies. */
   | { readonly kind: 'compare'; readonly files: readonly SharedFile[] };
 
 export interface Neighbours {
@@ -130,7 +126,7 @@ export interface Neighbours {
   readonly successors: readonly Peer[];
 }
 
-/** Answers that take time to send: their files do. */
+/** Answers with files: they take time to send. */
 export type Transfer =
   | { readonly kind: 'keys'; readonly files: readonly SharedFile[] }
   | { readonly kind: 'file'; readonly file: SharedFile };
@@ -149,7 +145,7 @@ export type Reply =
   | { readonly kind: 'fingers'; readonly fingers: readonly (Peer | null)[] }
   | { readonly kind: 'pong' }
   | { readonly kind: 'acknowledged' }
-  /** The answer of a process that is no member (any more, or yet): for the asker it is as good as dead. */
+  /** The answer of a process that is no member (any more, or yet): the asker treats it as dead. */
   | { readonly kind: 'notMember' }
   /** @property predecessor the newcomer's. */
   | { readonly kind: 'inserted'; readonly predecessor: Peer }
@@ -296,9 +292,9 @@ export const MESSAGES: MessageTable<Message> = {
 
 // Tags
 
-/** What a request carries, to be known again when its answer comes; each has a handler in the activity that asks. */
+/** What a peer attaches to its request, and gets back with the answer. Each kind has a handler. */
 export type Tag =
-  /** An iterative lookup on its way. All that is known of it is here, so the state holds nothing of it. */
+  /** An iterative lookup on its way. It is kept here, and not in the state. */
   | { readonly kind: 'search'; readonly lookup: Lookup; readonly asked: Peer }
   /** Is the answer of this lookup alive? */
   | { readonly kind: 'verify'; readonly found: Found }
@@ -330,7 +326,7 @@ export type Tag =
   /** The next copy in the chain; then the request behind it is answered. */
   | { readonly kind: 'chain'; readonly request: RequestId }
   | ({ readonly kind: 'fetch'; readonly from: Peer } & Fetching)
-  /** @property drop these files are foreign: once the peer in charge has them, they can go from here. */
+  /** @property drop copies that this peer can drop once their owner has them. */
   | { readonly kind: 'compare'; readonly to: Peer; readonly drop: readonly SharedFile[] }
   | { readonly kind: 'restore'; readonly drop: readonly SharedFile[] }
   /** @property next the peers to ask if this one does not take the files. */
@@ -338,10 +334,7 @@ export type Tag =
   /** A leaver goes once its neighbours have been told, one after the other. */
   | { readonly kind: 'farewell'; readonly next: readonly Farewell[] };
 
-/**
- * Requests after which a peer that did not answer in time counts as dead, and this is noted. That a successor counts as
- * dead is noted where it is dropped.
- */
+/** A time-out of these requests is noted as a death. A dead successor is noted where it is dropped. */
 export const DECIDES_DEATH: ReadonlySet<Tag['kind']> = new Set([
   'search',
   'verify',

@@ -6,6 +6,7 @@ import type {
   ProtocolTypes,
   RequestHandlers,
   RequestId,
+  World,
 } from '../../sim/protocol.ts';
 import type { Datagram, Message, Reply, Request, Store, Tag, Transfer } from './messages.ts';
 import type { ChordConfig } from './setup/config.ts';
@@ -26,6 +27,7 @@ export interface ChordTypes extends ProtocolTypes {
 }
 
 export type ChordContext = Context<ChordTypes>;
+export type ChordWorld = World<ChordTypes>;
 
 // Each activity exports handlers for some of these; `peer.ts` joins them, and the compiler names what none handles.
 

@@ -1,11 +1,11 @@
 /** The ring as a picture: plain data, without colours or coordinates of a screen. */
-import type { Address, OperationId, ProcessStatus, ViewFocus, World } from '../../sim/protocol.ts';
+import type { Address, OperationId, ProcessStatus, ViewFocus } from '../../sim/protocol.ts';
 import { fingerStart, rankOf, successorIndex } from './identifiers.ts';
 import type { Judged } from './judge/judge.ts';
 import { type Ring, ringOf, ringsIn } from './judge/ring.ts';
 import { pathOf } from './lookup.ts';
-import { isResponsible, type Peer, type PeerState } from './state.ts';
-import type { ChordTypes, Route } from './types.ts';
+import { isResponsible, type Peer, type PeerState, type SharedFile } from './state.ts';
+import type { ChordWorld, Route } from './types.ts';
 
 export type { Outcome } from './types.ts';
 
@@ -59,7 +59,7 @@ export interface LookupView {
   readonly key: number;
   /** Identifiers: the initiator, the peers that have had it, and the receiver of the message in flight. */
   readonly path: readonly number[];
-  /** It mends a finger, or looks after copies. */
+  /** It refreshes a finger, or checks copies. */
   readonly isMaintenance: boolean;
 }
 
@@ -92,10 +92,10 @@ export interface FileView {
   readonly own: boolean;
 }
 
-/** More dots than that on one arc say nothing more. */
+/** More dots on one arc would add no information. */
 const MAX_KEYS = 32;
 
-export function view(world: World<ChordTypes>, judged: Judged, focus: ViewFocus): ChordView {
+export function view(world: ChordWorld, judged: Judged, focus: ViewFocus): ChordView {
   const ring = ringOf(world, judged.timeline.members);
   const { rings } = ringsIn(ring);
   const onRing = new Set(rings.flat().map(({ address }) => address));
@@ -158,7 +158,7 @@ function keysOn(state: PeerState): readonly number[] {
 
 // Lookups
 
-function lookupsIn(world: World<ChordTypes>): readonly LookupView[] {
+function lookupsIn(world: ChordWorld): readonly LookupView[] {
   return world.inFlight().flatMap(({ message, to }) => {
     const isMaintenance = message.kind === 'findFinger' || message.kind === 'nextFingerHop';
     if (!isMaintenance && message.kind !== 'findSuccessor' && message.kind !== 'nextHop') return [];
@@ -169,7 +169,7 @@ function lookupsIn(world: World<ChordTypes>): readonly LookupView[] {
   });
 }
 
-function operationFor(world: World<ChordTypes>, issuer: Address, key: number): OperationId | null {
+function operationFor(world: ChordWorld, issuer: Address, key: number): OperationId | null {
   for (const { id, issuer: asked, operation } of world.pending()) {
     if (asked !== issuer) continue;
     if ((operation.kind === 'lookup' || operation.kind === 'download') && operation.key === key) return id;
@@ -212,24 +212,14 @@ export interface FollowedLookup {
   readonly verdict: string | null;
 }
 
-interface Question {
-  readonly key?: number;
-  readonly file?: { readonly key: number };
-}
-
-interface Result {
-  readonly owner?: Peer;
-  readonly route?: Route;
-}
-
 /** Null for an operation without a key. */
-function followedLookup(world: World<ChordTypes>, { followed = null, legs = [] }: ViewFocus): FollowedLookup | null {
+function followedLookup(world: ChordWorld, { followed = null, legs = [] }: ViewFocus): FollowedLookup | null {
   if (followed === null) return null;
-  const { key, file } = followed.operation as Question;
+  const { key, file } = followed.operation as { key?: number; file?: SharedFile };
   const sought = key ?? file?.key;
   if (sought === undefined) return null;
   const idOf = (address: Address) => world.process(address).boot.me.id;
-  const result = followed.outcome as Result | null;
+  const result = followed.outcome as { owner?: Peer; route?: Route } | null;
   const asked =
     result?.route?.path.map(({ id }) => id) ??
     legs.filter(({ message }) => message === 'nextHop' || message === 'findSuccessor').map(({ to }) => idOf(to));

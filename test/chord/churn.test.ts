@@ -78,10 +78,11 @@ describe.each(['paper', 'correct'])('%s', (variant) => {
     fc.assert(
       fc.property(fc.nat(1_000_000), ways, (seed, settings) => {
         const simulation = run(variant, seed, settings, ['ideal ring', 'no stored key lost'], variant === 'correct');
-        // All that a peer of the original knew may crash before it has learned of others: a ring that is lost stays lost (Zave, CCR 2012, section 3).
+        // In the original, all peers that one knows may crash before it learns of others.
+        // A lost ring stays lost (Zave, CCR 2012, section 3).
         if (variant === 'paper') fc.pre(violation(simulation, 'valid ring') === null);
         expect(violation(simulation, 'ideal ring')).toBe(null);
-        // More neighbours may crash within one repair time than there are copies: then keys are lost, and rightly so.
+        // More neighbours may crash within one repair time than there are copies: then keys may be lost.
         const isLost = violation(simulation, 'no stored key lost') !== null;
         if (!isLost) expect(violation(simulation, 'keys in place')).toBe(null);
         const late = simulation.history.filter(
@@ -146,7 +147,7 @@ test('the corrected protocol keeps its ring all the while', () => {
   );
 });
 
-// Without retransmission one RPC in seventeen is a false death, and the original believes each of them.
+// Without retransmission one RPC in seventeen times out, and the original takes that peer for dead.
 test.each([
   ['paper', 'tcp', 0.95],
   ['paper', 'udp', 0.7],

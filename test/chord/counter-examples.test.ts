@@ -126,7 +126,7 @@ describe('at most one ring', () => {
     expect(() => Script.still('correct', 6, [25, 60], { successors: 2 })).toThrow(/successors \+ 1 = 3/);
   });
 
-  test('with r = 1 the environment may not let both fail: each is somebody’s last live entry', () => {
+  test('with r = 1 the environment may not let both fail: each is another peer’s last live entry', () => {
     const script = corrected([25, 60], 1);
     incorporate(script, 19, 60, 60);
     incorporate(script, 31, 25, 25);
@@ -145,7 +145,7 @@ describe('at most one ring', () => {
 });
 
 describe('the guard', () => {
-  test('lets nobody fail who is a last live entry, or one principal too few', () => {
+  test('lets no peer fail that is a last live entry, or one principal too few', () => {
     const script = corrected([10, 20, 30, 40], 2);
     expect(script.fail(20, true)).toBe(true);
     expect(script.fail(30, true), 'three principals are needed').toBe(false);

@@ -56,7 +56,7 @@ function members(script: Script): readonly number[] {
   return ids.sort((a, b) => a - b);
 }
 
-/** A number stands for one of those who are there, so that most steps do something. */
+/** A number selects one of the live members, so that most steps do something. */
 function one(ids: readonly number[], n: number): number {
   return ids[n % ids.length];
 }
@@ -101,7 +101,7 @@ describe('the corrected protocol', () => {
     fc.assert(
       fc.property(story, (given) => {
         const script = play(given, 'correct');
-        // Each round brings the truth at least one place further along the lists, and every newcomer one place nearer.
+        // Each round corrects at least one more place of the lists, and moves each newcomer one place nearer.
         const rounds = 2 * (members(script).length + given.successors);
         for (let round = 0; round < rounds; round++) script.each(members(script), 'stabilize');
         expect(script.violation('ideal pointers')).toBe(null);

@@ -1,11 +1,11 @@
-// What the judge holds against a peer's tables that name the dead, or nothing.
+// The judge's verdicts on tables with dead or missing entries.
 
 import { expect, test } from 'vitest';
 import { chord } from '../../protocols/chord/index.ts';
 import { SECOND } from '../../sim/index.ts';
 import { at, crash, operation, type Parts, run } from '../common/runs.ts';
 
-/** A ring of four that does not look after its successors and fingers for an hour, and after predecessors every ten seconds. */
+/** A ring of four. It checks predecessors every ten seconds, but successors and fingers only once an hour. */
 const base: Parts = {
   variant: 'paper',
   durationUs: 60 * SECOND,

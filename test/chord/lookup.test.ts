@@ -38,7 +38,7 @@ describe('iterative', () => {
     expect(script.fingers(8)[5]).toBe(42);
   });
 
-  test('the initiator remembers who did not answer: nobody is tried twice in one lookup', () => {
+  test('the initiator remembers which peers did not answer: none is tried twice in one lookup', () => {
     const script = ring({ deadEntries: 'keep', successors: 3 });
     script.fail(42);
     script.fail(48);
@@ -50,7 +50,7 @@ describe('iterative', () => {
   test('a peer on the trail that dies is stepped back from', () => {
     const script = ring({ successors: 4 });
     script.fail(51);
-    // 42 answers once, naming 51; by the time that 51 has not answered it is dead itself. 8 goes on from its own
+    // 42 answers once, naming 51; when 51 times out, 42 is dead too. 8 goes on from its own
     // tables, in which 38 is the closest that it may still try.
     const { simulation } = script;
     const begun = simulation.events;
@@ -110,7 +110,7 @@ describe('recursive', () => {
     expect(script.state(8).pending).toEqual([]);
   });
 
-  test('after so many attempts it fails', () => {
+  test('after the last attempt it fails', () => {
     const script = ring({ routing: 'recursive', lookupTimeout: '100ms', lookupRetries: 1 });
     for (const id of [42, 32]) script.fail(id);
     expect(script.at(8, 'lookup', { key: 54 }).outcome).toBe('successor(54) not found, 0 hops, 2 time-outs');

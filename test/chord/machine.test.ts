@@ -65,7 +65,7 @@ function step(state: PeerState, input: Input<ChordTypes>, ctx = contextOf('paper
 /** Addresses and identifiers are the same here. */
 const byId: NameOf = String;
 
-/** Effects in a line each. */
+/** One line for each effect. */
 function wants({ effects }: Step<ChordTypes>): readonly string[] {
   return effects.map((effect: Effect<ChordTypes>) => {
     const { kind, target, value } = effect;
@@ -102,14 +102,14 @@ describe('a peer whose list ends', () => {
     expect(step(last, leaving(P[32], P[32])).state.successors).toEqual([P[38]]);
   });
 
-  test('and who has no finger either joins again', () => {
+  test('and that has no finger either, joins again', () => {
     const last = node21({ successors: [P[32]], fingers: [P[32], null, null, null, null, null], bootstraps: [P[1]] });
     const after = step(last, leaving(P[32], P[32]));
     expect(after.state.successors).toEqual([]);
     expect(wants(after)).toContainEqual(expect.stringMatching(/^timer join /));
   });
 
-  test('with nothing but padding left, is isolated and asks nobody', () => {
+  test('with nothing but padding left, is isolated and asks no peer', () => {
     const padding = [22, 23].map((id) => ({ id, address: NO_PROCESS }));
     const lost = node21({ successors: padding, fingers: [null, null, null, null, null, null] });
     const rounds = { kind: 'timer', timer: { kind: 'stabilize', cursor: 0 } } as const;
@@ -238,7 +238,7 @@ describe('notify', () => {
   });
 
   test.each([
-    ['nobody is known', null, 1, 1],
+    ['no predecessor is known', null, 1, 1],
     ['the newcomer lies between', P[8], 14, 14],
     ['it lies further back', P[14], 8, 14],
     ['it is known', P[14], 14, 14],
@@ -323,7 +323,7 @@ describe('a lookup that peers pass on', () => {
 });
 
 describe('a process that is not on the ring', () => {
-  test.each(['waiting', 'joining'] as const)('answers nobody while it is %s', (phase) => {
+  test.each(['waiting', 'joining'] as const)('serves no request while it is %s', (phase) => {
     const state = node21({ phase });
     const asked = step(state, { kind: 'request', from: 1, id: 3, message: { kind: 'ping' } });
     expect([asked.state === state, wants(asked)]).toEqual([true, ['reply 3 notMember']]);

@@ -24,7 +24,7 @@ network:
 script:
   - { at: 100ms, lookup: { node: '10', key: 150 } }
   - { at: 200ms, lookup: { node: '10', key: 50 } }`);
-  // 10 asks 100, in 40 ms, and finds 200, which is 10 ms away. The second answer it knows itself.
+  // 10 asks 100, in 40 ms, and finds 200, which is 10 ms away. It knows the second answer itself.
   expect(value('lookup stretch', 'max')).toBe(4);
   expect(value('lookup stretch', 'min')).toBe(0);
 });

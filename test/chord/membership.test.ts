@@ -123,11 +123,11 @@ describe('joins and returns', () => {
     expect(IDS).not.toContain(state.me.id);
   });
 
-  test('nobody joins at a place that is taken', () => {
+  test('no peer joins at a place that is taken', () => {
     expect(moving('paper').join(20).simulation.world.size).toBe(4);
   });
 
-  test('a full ring takes nobody in', () => {
+  test('a full ring takes no newcomer', () => {
     const script = new Script({
       variant: 'paper',
       settings: { idBits: 3, ids: [0, 4], successors: 1 },
@@ -150,7 +150,7 @@ describe('joins and returns', () => {
     expect(script.list(5)).toEqual([20, 35, 50]);
   });
 
-  test.each(['described', 'paper', 'correct'])('%s: a leaver is missed by nobody', (variant) => {
+  test.each(['described', 'paper', 'correct'])('%s: a leaver leaves no gap', (variant) => {
     const script = moving(variant);
     script.leave(20);
     expect(script.process(20).status).toBe('gone');
@@ -160,7 +160,7 @@ describe('joins and returns', () => {
     expect(script.violation('ideal ring')).toBe(null);
   });
 
-  test('the paper’s joiner whose only successor is dead knows nobody, and looks its place up again', () => {
+  test('the paper’s joiner whose only successor is dead knows no peer, and looks its place up again', () => {
     const script = Script.still('paper', 6, IDS, { successors: 3 });
     script.fail(35);
     script.join(30, 5);

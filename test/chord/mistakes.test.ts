@@ -1,4 +1,4 @@
-/** What chord says about settings that it cannot take, next to those that it just takes. `-u` writes the new text. */
+/** Chord's errors for bad settings, next to settings at the limit that it accepts. `-u` writes the new text. */
 import { expect, test } from 'vitest';
 import { chord } from '../../protocols/chord/index.ts';
 import { problemsIn } from '../common/problems.ts';

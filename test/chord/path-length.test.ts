@@ -1,11 +1,11 @@
-// Path length where it can be reckoned: on an equally spaced ring hops follow a recurrence, whatever any paper says.
+// Path length where it can be calculated: on an equally spaced ring, hops follow a recurrence.
 import { describe, expect, test } from 'vitest';
 import { ringSize } from '../../protocols/chord/identifiers.ts';
 import { Script } from './script.ts';
 
 /**
  * Hops to a key at this distance in nodes: one if the successor list spans it, else one to the farthest finger before
- * it, and on.
+ * it, plus the hops from there.
  */
 function hops(distance: number, listed: number): number {
   if (distance <= listed) return 1;

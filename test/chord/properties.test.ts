@@ -15,7 +15,7 @@ import {
 import type { ChordTypes } from '../../protocols/chord/types.ts';
 import { planOf, type World } from '../../sim/index.ts';
 
-/** Identifier and list of each live member; identifiers that nobody has are dead peers. */
+/** Identifier and list of each live member; all other identifiers are dead peers. */
 type Lists = Readonly<Record<number, readonly number[]>>;
 
 interface Extras {
@@ -99,7 +99,7 @@ describe.each([
     expect(look(property, IDEAL)).toBe(null);
   });
 
-  test('is violated, and says by whom', () => {
+  test('is violated, and names the peers', () => {
     expect(look(property, broken)).toBe(message);
   });
 
@@ -213,7 +213,7 @@ describe('predecessors', () => {
 });
 
 describe('files', () => {
-  test('are lost when nobody has them', () => {
+  test('are lost when no peer has them', () => {
     expect(look('no stored key lost', IDEAL, { stores: { 40: [15] } }, [15])).toBe(null);
     expect(look('no stored key lost', IDEAL, { stores: { 40: [15] } }, [15, 16])).toBe(
       'no live member has K16 (key 16)',

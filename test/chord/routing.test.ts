@@ -1,4 +1,4 @@
-// The next hop, which is found from the highest finger down, against a look at the whole tables.
+// Compares the fast search for the next hop with a search through all entries.
 import { fc, test } from '@fast-check/vitest';
 import { expect } from 'vitest';
 import { closestPrecedingNode } from '../../protocols/chord/chord.ts';

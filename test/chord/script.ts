@@ -11,7 +11,7 @@ export const INSTANTLY: NonNullable<PlanParts['network']> = { latency: { kind: '
 
 /**
  * A ring driven step by step through the real engine, with every value deep-frozen. Peers are called by their
- * identifiers. Each command strikes one second after the one before; by then nothing is on its way any more.
+ * identifiers. Each command runs one second after the one before, when all messages have arrived.
  */
 export class Script {
   readonly simulation: Simulation<ChordTypes>;
@@ -61,7 +61,7 @@ export class Script {
     return this;
   }
 
-  /** Whether it was done: with the guard, the environment refuses what the invariant could not survive. */
+  /** Whether it was done: the guard refuses a failure that would break the invariant. */
   fail(id: number, guard = false): boolean {
     this.do({ kind: 'crash', who: this.who(id), restartAfterUs: null, guard });
     return !this.simulation.world.alive(this.process(id).address);

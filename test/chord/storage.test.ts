@@ -10,7 +10,7 @@ function ring(settings: Readonly<Record<string, unknown>> = {}, variant = 'paper
   return Script.still(variant, 6, IDS, { successors: 3, replicas: 3, ...settings });
 }
 
-/** Who holds the key. */
+/** The peers that hold the key. */
 function holders(script: Script, key: number): readonly number[] {
   const { world } = script.simulation;
   const ids: number[] = [];

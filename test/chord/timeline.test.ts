@@ -1,4 +1,4 @@
-// The judge's memory of the membership against a twin that keeps every membership there ever was.
+// Compares the judge's timeline with a simple version that keeps every past membership.
 import { fc, test } from '@fast-check/vitest';
 import { describe, expect } from 'vitest';
 import { successorIndex } from '../../protocols/chord/identifiers.ts';

@@ -1,16 +1,9 @@
 /** Why a lookup gave a wrong answer, in plain sentences. */
 
-import {
-  type Flaws,
-  formatDuration,
-  MINUTE,
-  type OperationRecord,
-  type Reason,
-  type World,
-} from '../../../sim/protocol.ts';
+import { type Flaws, formatDuration, MINUTE, type OperationRecord, type Reason } from '../../../sim/protocol.ts';
 import { beforeText } from '../../common/texts.ts';
 import { successorIndex } from '../identifiers.ts';
-import type { ChordTypes } from '../types.ts';
+import type { ChordTypes, ChordWorld } from '../types.ts';
 import { membersOf } from './ring.ts';
 
 export const flaws: Flaws = {
@@ -29,7 +22,7 @@ export const flaws: Flaws = {
   },
 };
 
-export function explain({ outcome, issuer }: OperationRecord<ChordTypes>, world: World<ChordTypes>): Reason | null {
+export function explain({ outcome, issuer }: OperationRecord<ChordTypes>, world: ChordWorld): Reason | null {
   if (outcome?.kind !== 'found') return null;
   const { owner, route } = outcome;
   const members = membersOf(world);
@@ -37,25 +30,25 @@ export function explain({ outcome, issuer }: OperationRecord<ChordTypes>, world:
   // The last peer of the way named the answer; without a way, the asker itself did.
   const namedBy = world.process(route.path.at(-1)?.address ?? issuer);
   const answer = world.process(owner.address);
-  const processes = [namedBy.address, answer.address];
   if (right === undefined || right.address === owner.address) return null;
   const missing = world.process(right.address);
+  const processes = [namedBy.address, answer.address, missing.address];
   const check = `Peers ${checksText(world)}.`;
   if (answer.stoppedAtUs !== null && !world.alive(answer.address)) {
     const died = `${answer.name} stopped ${beforeText(answer.stoppedAtUs, world.nowUs)}, and ${namedBy.name} had not noticed.`;
-    return { sentences: [died, check], processes: [...processes, missing.address] };
+    return { sentences: [died, check], processes };
   }
   if (missing.state.phase === 'leaving') {
     const early = `${missing.name} was leaving, but not gone yet, and ${namedBy.name} already named the peer behind it.`;
-    return { sentences: [early], processes: [...processes, missing.address] };
+    return { sentences: [early], processes };
   }
   const isNew = missing.startedAtUs > Math.max(0, world.nowUs - MINUTE);
   const unknown = `${namedBy.name} did not know ${missing.name}${isNew ? ' yet' : ''}, and named the peer behind it.`;
   const joined = `${missing.name} started to join only ${beforeText(missing.startedAtUs, world.nowUs)}.`;
-  return { sentences: [unknown, ...(isNew ? [joined] : []), check], processes: [...processes, missing.address] };
+  return { sentences: [unknown, ...(isNew ? [joined] : []), check], processes };
 }
 
-function checksText({ config, nowUs }: World<ChordTypes>): string {
+function checksText({ config, nowUs }: ChordWorld): string {
   const period = nowUs < config.maintenanceUntilUs ? (config.stabilize ?? config.ping) : null;
   if (period === null) return 'do not check their successor here';
   if (period.kind === 'constant') return `check their successor every ${formatDuration(period.us)}`;

@@ -1,18 +1,18 @@
 /**
- * The judge of Chord. It knows which peers were members when, and which files were acknowledged as stored.
+ * The judge of Chord. It knows which peers were members when, and which files were stored.
  *
- * A lookup is right if its answer was successor(key) among the members at some instant between its start and its end. A
- * peer is a member from the instant at which its own join is complete until it stops: that others have not noticed it
- * yet makes their answers wrong, as in the papers.
+ * A lookup is right if its answer was successor(key) at some instant between its start and its end.
+ * A peer is a member from the end of its own join until it stops. So, as in the papers, the answers
+ * of peers that have not noticed it yet are wrong.
  */
 
-import { type Address, counted, type Judge, type Judgement, type OfKind, type World } from '../../../sim/protocol.ts';
+import { type Address, counted, type Judge, type Judgement, type OfKind } from '../../../sim/protocol.ts';
 import { entriesOf, get, set, type Trie } from '../../common/trie.ts';
 import { successorIndex } from '../identifiers.ts';
 import { isKnown, isMember, NONE, type Peer, type SharedFile } from '../state.ts';
 import { fileIn, hasFile } from '../storage/files.ts';
-import type { ChordTypes, Note, Operation, Outcome, Route } from '../types.ts';
-import { membersOf, nameOf } from './ring.ts';
+import type { ChordTypes, ChordWorld, Note, Operation, Outcome, Route } from '../types.ts';
+import { isLiveMember, membersOf, nameOf } from './ring.ts';
 import { type Timeline, wasSuccessor, withMember, withoutMember } from './timeline.ts';
 
 export interface Judged {
@@ -26,24 +26,14 @@ export interface Judged {
   readonly byName: Trie<SharedFile>;
   /** Uploads that have begun: numbers the files of a workload. */
   readonly uploads: number;
-  /**
-   * How often a peer took another one for dead that was a live member, because it did not answer in time. The proof of
-   * the correct variant assumes that this never happens.
-   */
+  /** How often a live member was taken for dead. The proof of `correct` assumes that this stays 0. */
   readonly falseDeaths: number;
 }
 
 export const judge: Judge<ChordTypes, Judged> = {
   init(world) {
-    return {
-      timeline: { members: membersOf(world), changes: null },
-      placed: placedIn(world),
-      added: null,
-      addedCount: 0,
-      byName: null,
-      uploads: 0,
-      falseDeaths: 0,
-    };
+    const timeline = { members: membersOf(world), changes: null };
+    return { timeline, placed: placedIn(world), added: null, addedCount: 0, byName: null, uploads: 0, falseDeaths: 0 };
   },
 
   watches: (before, after) => before.phase !== after.phase,
@@ -53,9 +43,12 @@ export const judge: Judge<ChordTypes, Judged> = {
     switch (seen.kind) {
       case 'started':
       case 'changed':
-        return follow(judged, world, seen.address);
-      case 'stopped':
-        return withTimeline(judged, withoutMember(judged.timeline, world.process(seen.address).boot.me));
+      case 'stopped': {
+        const { state, boot } = world.process(seen.address);
+        const isIn = seen.kind !== 'stopped' && isMember(state);
+        const timeline = (isIn ? withMember : withoutMember)(judged.timeline, boot.me);
+        return timeline === judged.timeline ? judged : { ...judged, timeline };
+      }
       case 'noted':
         return withNote(judged, seen.note, world);
       case 'began':
@@ -98,37 +91,16 @@ export const judge: Judge<ChordTypes, Judged> = {
   },
 };
 
-function withTimeline(judged: Judged, timeline: Timeline): Judged {
-  return timeline === judged.timeline ? judged : { ...judged, timeline };
-}
-
-function follow(judged: Judged, world: World<ChordTypes>, address: Address): Judged {
-  const { state } = world.process(address);
-  const { timeline } = judged;
-  return withTimeline(judged, isMember(state) ? withMember(timeline, state.me) : withoutMember(timeline, state.me));
-}
-
-function withNote(judged: Judged, note: Note, world: World<ChordTypes>): Judged {
-  switch (note.kind) {
-    case 'stored':
-      return withFile(judged, note.file);
-    case 'successorDead':
-      return withDeath(judged, note.peer.address, world);
-    case 'takenForDead':
-      return withDeath(judged, note.at, world);
-    default:
-      return judged;
-  }
-}
-
-function withDeath(judged: Judged, dead: Address, world: World<ChordTypes>): Judged {
-  const isAlive = world.alive(dead) && isMember(world.process(dead).state);
-  return isAlive ? { ...judged, falseDeaths: judged.falseDeaths + 1 } : judged;
+function withNote(judged: Judged, note: Note, world: ChordWorld): Judged {
+  if (note.kind === 'stored') return withFile(judged, note.file);
+  if (note.kind !== 'successorDead' && note.kind !== 'takenForDead') return judged;
+  const dead = note.kind === 'successorDead' ? note.peer.address : note.at;
+  return isLiveMember(world, dead) ? { ...judged, falseDeaths: judged.falseDeaths + 1 } : judged;
 }
 
 // Files
 
-function placedIn(world: World<ChordTypes>): readonly SharedFile[] {
+function placedIn(world: ChordWorld): readonly SharedFile[] {
   for (let address = 0; address < world.size; address++) {
     const { boot } = world.process(address);
     if (boot.members !== null) return boot.placed;
@@ -138,13 +110,8 @@ function placedIn(world: World<ChordTypes>): readonly SharedFile[] {
 
 function withFile(judged: Judged, file: SharedFile): Judged {
   if (isStored(judged, file.key, file.name)) return judged;
-  const { added, addedCount, byName } = judged;
-  return {
-    ...judged,
-    added: set(added, addedCount, file),
-    addedCount: addedCount + 1,
-    byName: set(byName, file.name, file),
-  };
+  const added = set(judged.added, judged.addedCount, file);
+  return { ...judged, added, addedCount: judged.addedCount + 1, byName: set(judged.byName, file.name, file) };
 }
 
 /** Whether the file was ever acknowledged as stored. */
@@ -179,7 +146,7 @@ interface Evidence {
   readonly atStart: Judged;
   /** The peer that answers. */
   readonly issuer: Address;
-  readonly world: World<ChordTypes>;
+  readonly world: ChordWorld;
 }
 
 const CORRECT: Judgement = { verdict: 'correct' };
@@ -208,9 +175,8 @@ function verdictOn(outcome: Outcome, evidence: Evidence): Judgement {
     case 'notStored':
       return { verdict: 'failed', why: `no answer for key ${outcome.route.key} after ${triesOf(outcome.route)}` };
     case 'noSuchFile':
-      return judgeMissing(outcome, 'false negative', evidence);
     case 'notFetched':
-      return judgeMissing(outcome, 'failed', evidence);
+      return judgeMissing(outcome, evidence);
     case 'fingerTable':
       return judgeTable(outcome.fingers, evidence);
     case 'info':
@@ -232,7 +198,7 @@ function judgeOwner(owner: Peer, key: number, { judged, atStart, world }: Eviden
   if (wasSuccessor(judged.timeline, atStart.timeline, key, owner)) return CORRECT;
   const { members } = judged.timeline;
   const expected = members.length === 0 ? 'no member' : nameOf(world, members[successorIndex(members, key)]);
-  const isThere = world.alive(owner.address) && isMember(world.process(owner.address).state);
+  const isThere = isLiveMember(world, owner.address);
   const why = `key ${key} belongs to ${expected}, the answer was ${nameOf(world, owner)}${isThere ? '' : ', which is gone'}`;
   return { verdict: isThere ? 'wrong' : 'stale', why };
 }
@@ -243,11 +209,8 @@ interface Place {
   readonly peer: Peer | null;
 }
 
-/**
- * The successors follow each other, and the peer itself follows its predecessor. A peer that is not on the ring has no
- * neighbours.
- */
-function neighbourPlaces(info: OfKind<Outcome, 'info'>, world: World<ChordTypes>): readonly Place[] {
+/** Each successor follows the one before it, and the peer itself follows its predecessor. */
+function neighbourPlaces(info: OfKind<Outcome, 'info'>, world: ChordWorld): readonly Place[] {
   const { me, predecessor, successors } = info;
   if (!isMember(world.process(me.address).state)) return [];
   const after = ({ id }: Peer) => (id + 1) % world.config.ringSize;
@@ -282,20 +245,18 @@ function judgeAbsence(file: string, { issuer, world }: Evidence): Judgement {
   return hasFile(state.directory, file) ? wrong(`${name} has ${file}`) : CORRECT;
 }
 
-/** The file was not fetched. @param otherwise the verdict if a live member has it. */
-function judgeMissing(
-  { name, route }: OfKind<Outcome, 'noSuchFile' | 'notFetched'>,
-  otherwise: 'false negative' | 'failed',
-  { judged, atStart, world }: Evidence,
-): Judgement {
+type Missing = OfKind<Outcome, 'noSuchFile' | 'notFetched'>;
+
+function judgeMissing({ kind, name, route }: Missing, { judged, atStart, world }: Evidence): Judgement {
   const wasStored = isStored(atStart, route.key, name);
-  if (!wasStored && otherwise === 'false negative') return CORRECT;
+  if (!wasStored && kind === 'noSuchFile') return CORRECT;
   const holder = judged.timeline.members.find(
     ({ address }) => fileIn(world.process(address).state.store, route.key, name) !== null,
   );
   if (wasStored && holder === undefined) return { verdict: 'lost', why: `no peer has ${name} any more` };
   const where = holder === undefined ? 'no peer has it' : `${nameOf(world, holder)} has it`;
-  return { verdict: otherwise, why: `${name} was not found after ${triesOf(route)}; ${where}` };
+  const verdict = kind === 'noSuchFile' ? 'false negative' : 'failed';
+  return { verdict, why: `${name} was not found after ${triesOf(route)}; ${where}` };
 }
 
 function measuresOf(outcome: Outcome, verifies: boolean): Readonly<Record<string, number>> | null {

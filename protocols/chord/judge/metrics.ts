@@ -1,11 +1,11 @@
 /** Numbers on a run, with their definitions. */
 
-import { kindsFor, type MetricDefinition, type RunSummary, SECOND, type World } from '../../../sim/protocol.ts';
+import { kindsFor, type MetricDefinition, type RunSummary, SECOND } from '../../../sim/protocol.ts';
 import { fingerStart, successorIndex } from '../identifiers.ts';
 import { MESSAGES } from '../messages.ts';
 import { isKnown, type Peer, type PeerState } from '../state.ts';
 import { firstFreeFinger } from '../tables.ts';
-import type { ChordTypes } from '../types.ts';
+import type { ChordTypes, ChordWorld } from '../types.ts';
 import { type Judged, storedCount, storedFiles } from './judge.ts';
 import { isSuccessor, type Ring, ringOf, ringsIn } from './ring.ts';
 
@@ -116,10 +116,11 @@ export function summary(run: RunSummary<ChordTypes, Judged>): Readonly<Record<st
 
 type Gauges = Readonly<Record<string, number>>;
 
-export function gauges(world: World<ChordTypes>, judged: Judged): Gauges {
+export function gauges(world: ChordWorld, judged: Judged): Gauges {
   const ring = ringOf(world, judged.timeline.members);
   const { members, states } = ring;
-  const stale = staleSuccessors(ring);
+  const after = (i: number) => members[(i + 1) % members.length];
+  const stale = states.filter(({ successors }, i) => successors[0]?.address !== after(i).address).length;
   return {
     members: members.length,
     // Where each member is followed by the next one, all are on one ring.
@@ -127,20 +128,8 @@ export function gauges(world: World<ChordTypes>, judged: Judged): Gauges {
     'successor staleness': ratio(stale, members.length),
     ...fingerStaleness(ring),
     ...keysOf(ring, judged),
-    'files held per peer': ratio(
-      states.reduce((sum, { store }) => sum + store.length, 0),
-      members.length,
-    ),
+    'files held per peer': mean(states.map(({ store }) => store.length)),
   };
-}
-
-function staleSuccessors({ members, states }: Ring): number {
-  let stale = 0;
-  for (let i = 0; i < members.length; i++) {
-    const next = members[i + 1 === members.length ? 0 : i + 1];
-    if (states[i].successors[0]?.address !== next.address) stale++;
-  }
-  return stale;
 }
 
 // Fingers
@@ -191,9 +180,9 @@ function countFingers(ring: Ring, state: PeerState): FingerCount {
 
 // Files
 
-/** Keys by the membership, so that load balance is that of the ring and not of a moment's transfers. */
+/** Counts keys by the membership, so that transfers under way do not change the load balance. */
 function keysOf({ world, members: all }: Ring, judged: Judged): Gauges {
-  // Without files all these numbers are 0, and a large ring is spared the counting.
+  // Without files all these numbers are 0, and a large ring need not be counted.
   const members = storedCount(judged) === 0 ? [] : all;
   const perPeer = members.map(() => 0);
   if (members.length > 0) for (const { key } of storedFiles(judged)) perPeer[successorIndex(members, key)]++;
@@ -214,14 +203,16 @@ function keysOf({ world, members: all }: Ring, judged: Judged): Gauges {
 function spread(metric: string, values: readonly number[]): Gauges {
   const sorted = values.toSorted((a, b) => a - b);
   return {
-    [metric]: ratio(
-      sorted.reduce((sum, value) => sum + value, 0),
-      sorted.length,
-    ),
+    [metric]: mean(sorted),
     [`${metric} p1`]: percentile(sorted, 0.01),
     [`${metric} p99`]: percentile(sorted, 0.99),
     [`${metric} max`]: sorted.at(-1) ?? 0,
   };
+}
+
+function mean(values: readonly number[]): number {
+  const sum = values.reduce((total, value) => total + value, 0);
+  return ratio(sum, values.length);
 }
 
 function shareOfNone(loads: readonly number[]): number {

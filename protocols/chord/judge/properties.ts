@@ -1,38 +1,31 @@
 /**
- * Named statements on the ring and on the files (Zave, CCR 2012, section 3; TSE, sections 3 and 5).
+ * Named statements on the ring and the files (Zave, CCR 2012, section 3; TSE, sections 3 and 5).
+ * The table at the end says what each one means.
  *
- * The first four are necessary: a ring that loses one never gets it back by itself. The statements marked as
- * informative are violated by the correct protocol too, and repaired: a scenario may look at them, but should not
- * require them always.
+ * The first four are necessary: a ring that loses one never gets it back by itself. The informative
+ * ones are violated by the correct protocol too, and then repaired.
  */
 
-import type { Property, Violation, World } from '../../../sim/protocol.ts';
+import type { Property, Violation } from '../../../sim/protocol.ts';
 import { between, fingerStart, successorIndex, wayTo } from '../identifiers.ts';
 import { idealSuccessors } from '../setup/ideal.ts';
 import { NONE, type Peer, type PeerState, sameList, samePeer } from '../state.ts';
 import { fileIn } from '../storage/files.ts';
-import type { ChordTypes } from '../types.ts';
+import type { ChordTypes, ChordWorld } from '../types.ts';
 import { type Judged, storedFiles } from './judge.ts';
 import { extendedList, isSuccessor, nameOf, principalsOf, type Ring, ringOf, ringsIn } from './ring.ts';
 
 type ChordProperty = Property<ChordTypes, Judged>;
-type ChordWorld = World<ChordTypes>;
 type Statement = (ring: Ring) => Violation | null;
 
 const CCR = 'Zave, CCR 2012, section 3';
 const TSE = 'Zave, TSE 2017, section 5';
 
-function listsTouched(before: PeerState, after: PeerState): boolean {
-  return before.successors !== after.successors || before.phase !== after.phase;
-}
-
-function tablesTouched(before: PeerState, after: PeerState): boolean {
-  return listsTouched(before, after) || before.predecessor !== after.predecessor || before.fingers !== after.fingers;
-}
-
-function storesTouched(before: PeerState, after: PeerState): boolean {
-  return before.store !== after.store;
-}
+const listsTouched = (before: PeerState, after: PeerState) =>
+  before.successors !== after.successors || before.phase !== after.phase;
+const tablesTouched = (before: PeerState, after: PeerState) =>
+  listsTouched(before, after) || before.predecessor !== after.predecessor || before.fingers !== after.fingers;
+const storesTouched = (before: PeerState, after: PeerState) => before.store !== after.store;
 
 /** A statement on the ring as a property. */
 function ofRing(statement: Statement, touchedBy = listsTouched): Pick<ChordProperty, 'check' | 'touchedBy'> {
@@ -41,13 +34,11 @@ function ofRing(statement: Statement, touchedBy = listsTouched): Pick<ChordPrope
 
 // The ring
 
-/** There are ring members. */
 const atLeastOneRing: Statement = (ring) => {
   if (ring.members.length === 0 || ringsIn(ring).rings.length > 0) return null;
   return violation('no member reaches itself through best successors', ring.members);
 };
 
-/** From each ring member, best successors lead to every other. */
 const atMostOneRing: Statement = (ring) => {
   const { rings } = ringsIn(ring);
   if (rings.length <= 1) return null;
@@ -55,10 +46,7 @@ const atMostOneRing: Statement = (ring) => {
   return violation(`${rings.length} separate rings, through ${names(ring.world, first)}`, first);
 };
 
-/**
- * No ring member lies between a ring member and its best successor. If any does, then so does the
- * one that follows by identifier.
- */
+/** If a ring member skips any other, it skips the next one by identifier. */
 const orderedRing: Statement = (ring) => {
   const { bestSuccessor, rings } = ringsIn(ring);
   for (const members of rings) {
@@ -74,7 +62,6 @@ const orderedRing: Statement = (ring) => {
   return null;
 };
 
-/** From each appendage, best successors lead to a ring member. */
 const connectedAppendages: Statement = (ring) => {
   const { cutOff } = ringsIn(ring);
   return cutOff.length === 0 ? null : violation(`${names(ring.world, cutOff)}: no way to a ring`, cutOff);
@@ -102,10 +89,7 @@ const noDuplicates = forEachMember((state) => {
   return new Set(ids).size === ids.length ? null : 'an identifier stands twice in its extended list';
 });
 
-/**
- * Of any three entries of an extended list, the second lies between the others. That is so if the
- * distance from the member grows along the list.
- */
+/** A list is in order if the distance from the member grows along it. */
 const orderedSuccessorLists = forEachMember(({ me, successors }, { world }) => {
   const distances = successors.map(({ id }) => wayTo(me.id, id, world.config.ringSize));
   const astray = successors.find((_, i) => i > 0 && distances[i] <= distances[i - 1]);
@@ -116,7 +100,6 @@ const oneLiveSuccessor = forEachMember(({ successors }, { before }) =>
   successors.some(({ address }) => before[address] !== undefined) ? null : 'no entry of its list is a live member',
 );
 
-/** There are more principals than a successor list is long. */
 const sufficientPrincipals: Statement = ({ world, members, states }) => {
   const principals = principalsOf(members, states.map(extendedList));
   const needed = world.config.successors + 1;
@@ -162,11 +145,8 @@ const orderedMerges: Statement = (ring) => {
     const b = bestSuccessor[x.address];
     const a = ringBefore.get(b?.address);
     if (b === undefined || a === undefined || onRing.has(x.address) || between(a.id, x.id, b.id)) continue;
-    return violation(`${nameOf(world, x)} merges at ${nameOf(world, b)}, but lies before ${nameOf(world, a)}`, [
-      a,
-      x,
-      b,
-    ]);
+    const message = `${nameOf(world, x)} merges at ${nameOf(world, b)}, but lies before ${nameOf(world, a)}`;
+    return violation(message, [a, x, b]);
   }
   return null;
 };

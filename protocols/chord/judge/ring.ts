@@ -1,6 +1,5 @@
 /**
- * The ring as an observer with a view of everything sees it, in the terms of Zave (CCR 2012,
- * section 3; TSE 2017, section 5):
+ * The whole ring in the terms of Zave (CCR 2012, section 3; TSE 2017, section 5):
  *
  * - A member is a live peer that has joined.
  * - The best successor of a member is the first live member in its successor list.
@@ -8,15 +7,14 @@
  * - An extended successor list is a member, followed by its successor list.
  * - A principal is a member that no adjacent pair of any extended successor list skips.
  */
-
-import type { World } from '../../../sim/protocol.ts';
+import type { Address } from '../../../sim/protocol.ts';
 import { betweenOrLast, rankOf } from '../identifiers.ts';
 import { isMember, type Peer, type PeerState } from '../state.ts';
-import type { ChordTypes } from '../types.ts';
+import type { ChordWorld } from '../types.ts';
 
 /** The ring at one moment. */
 export interface Ring {
-  readonly world: World<ChordTypes>;
+  readonly world: ChordWorld;
   /** Sorted by identifier. */
   readonly members: readonly Peer[];
   /** The members' states, in the same order. */
@@ -32,8 +30,8 @@ export interface Ring {
 const predecessors = new WeakMap<readonly Peer[], Ring['before']>();
 const lastRings = new WeakMap<readonly Peer[], Rings>();
 
-/** @param members as `membersOf` gives them; a judge has them at hand. */
-export function ringOf(world: World<ChordTypes>, members: readonly Peer[]): Ring {
+/** @param members as `membersOf` gives them; the judge keeps them. */
+export function ringOf(world: ChordWorld, members: readonly Peer[]): Ring {
   const states = members.map(({ address }) => world.process(address).state);
   return { world, members, states, before: predecessors.get(members) ?? predecessorsIn(members, world.size) };
 }
@@ -45,18 +43,21 @@ function predecessorsIn(members: readonly Peer[], size: number): Ring['before'] 
   return before;
 }
 
+export function isLiveMember(world: ChordWorld, address: Address): boolean {
+  return world.alive(address) && isMember(world.process(address).state);
+}
+
 /** The members now, sorted by identifier. */
-export function membersOf(world: World<ChordTypes>): readonly Peer[] {
+export function membersOf(world: ChordWorld): readonly Peer[] {
   const members: Peer[] = [];
   for (let address = 0; address < world.size; address++) {
-    const { state } = world.process(address);
-    if (world.alive(address) && isMember(state)) members.push(state.me);
+    if (isLiveMember(world, address)) members.push(world.process(address).state.me);
   }
   return members.sort((a, b) => a.id - b.id);
 }
 
 /** The process's name, with its identifier where that is another one. */
-export function nameOf(world: World<ChordTypes>, { address, id }: Peer): string {
+export function nameOf(world: ChordWorld, { address, id }: Peer): string {
   const { name } = world.process(address);
   return name === String(id) ? name : `${name} (${id})`;
 }

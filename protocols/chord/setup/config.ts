@@ -13,8 +13,9 @@ import {
   zPeriod,
   zSize,
 } from '../../../sim/protocol.ts';
+import { readTraits } from '../../common/traits.ts';
 import { MAX_ID_BITS, MIN_ID_BITS, ringSize } from '../identifiers.ts';
-import { chordTraits } from '../variants/traits.ts';
+import { variants } from '../variants/traits.ts';
 import { checkParticipants, checkPointers, namedPeers } from './participants.ts';
 
 /** A period: `5s`, or a distribution from which each wait is drawn, or `off`. */
@@ -22,7 +23,7 @@ const zRound = z.union([z.literal('off'), zDistribution], {
   error: 'expected a duration, a distribution such as { uniform: [15s, 45s] }, or off',
 });
 
-const shape = {
+export const chordSettings = settings({
   idBits: z
     .int()
     .min(MIN_ID_BITS)
@@ -139,20 +140,19 @@ const shape = {
   })
     .prefault({})
     .describe('The files in the directory of each peer.'),
-};
+});
 
-export const chordSettings = settings(shape);
 export type ChordSettings = z.output<typeof chordSettings>;
 
 /** What a machine sees. Durations are in microseconds; a period that is off is null. */
 export type ChordConfig = Readonly<ReturnType<typeof configureChord>>;
 
-/** Hosts, where a scenario does not say how many. */
+/** The number of hosts if the scenario gives none. */
 export const DEFAULT_NODES = 16;
 
 /** Joins settings and traits. @throws SetupError for combinations that make no sense. */
 export function configureChord(given: ChordSettings, overridden: Traits, setup: ConfigureSetup) {
-  const traits = chordTraits(overridden);
+  const traits = readTraits(variants.paper.traits, overridden);
   const size = ringSize(given.idBits);
   const { participants } = setup;
   const [first = null] = participants;

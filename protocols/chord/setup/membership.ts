@@ -1,4 +1,4 @@
-/** The peers on the ring at the start, those that come and come back, and those that may fail. */
+/** Which peers are on the ring at the start, how others join or come back, and which may fail. */
 import { z } from 'zod';
 import {
   type Address,
@@ -10,25 +10,47 @@ import {
   type Random,
   SetupError,
   settings,
-  type World,
 } from '../../../sim/protocol.ts';
 import { machineIn, zEndpoint } from '../../common/machine.ts';
 import { zFiles } from '../../common/participants.ts';
 import { identifierOf } from '../identifiers.ts';
-import { extendedList, membersOf, principalsOf } from '../judge/ring.ts';
+import { extendedList, isLiveMember, membersOf, principalsOf } from '../judge/ring.ts';
 import { type Directory, EMPTY_DIRECTORY, isMember, NONE, type Peer, type SharedFile } from '../state.ts';
 import { byKey } from '../storage/files.ts';
 import { listBehind } from '../tables.ts';
-import type { Boot, ChordTypes } from '../types.ts';
+import type { Boot, ChordTypes, ChordWorld } from '../types.ts';
 import { type ChordConfig, DEFAULT_NODES } from './config.ts';
 import { participants } from './participants.ts';
 
 /** A joiner knows this many peers, in case one is gone. */
 const BOOTSTRAPS = 3;
-/** And those of the start know this many of each other, all the same ones, in case they ever know no other. */
+/** All first members know the same few of them, to join through if they ever lose the ring. */
 const WELL_KNOWN = 8;
 
+type Process = ProcessView<ChordTypes>;
+
 const zPeerName = z.union([z.string(), z.int()]);
+
+const joinArguments = settings({
+  id: z.int().min(0).optional().describe('Explicit identifier; the process is named by it.'),
+  name: zPeerName
+    .optional()
+    .describe('Its name. A peer that exists and is not on the ring comes back as itself: even after it left.'),
+  via: z
+    .union([zPeerName, z.array(zPeerName).min(1)])
+    .optional()
+    .describe(
+      'Name of the bootstrap peer, or of several that are tried in turn; otherwise the one that `participants` names, or random live members.',
+    ),
+  files: zFiles
+    .optional()
+    .describe('The own files of a new peer: their names, or their number. Default: `config.files`.'),
+  address: zEndpoint
+    .optional()
+    .describe('The address and port of a new peer. Its identifier is the SHA-1 of this text.'),
+});
+type JoinArguments = z.output<typeof joinArguments>;
+type Via = JoinArguments['via'];
 
 export const membership: Membership<ChordTypes> = {
   participants,
@@ -42,24 +64,7 @@ export const membership: Membership<ChordTypes> = {
   hasJoined: (process) => isMember(process.state),
   isOutside: ({ state }) => state.phase === 'joining',
 
-  joinArguments: settings({
-    id: z.int().min(0).optional().describe('Explicit identifier; the process is named by it.'),
-    name: zPeerName
-      .optional()
-      .describe('Its name. A peer that exists and is not on the ring comes back as itself: even after it left.'),
-    via: z
-      .union([zPeerName, z.array(zPeerName).min(1)])
-      .optional()
-      .describe(
-        'Name of the bootstrap peer, or of several that are tried in turn; otherwise the one that `participants` names, or random live members.',
-      ),
-    files: zFiles
-      .optional()
-      .describe('The own files of a new peer: their names, or their number. Default: `config.files`.'),
-    address: zEndpoint
-      .optional()
-      .describe('The address and port of a new peer. Its identifier is the SHA-1 of this text.'),
-  }),
+  joinArguments,
 
   join(world, args, random) {
     const { name, via, files, address }: JoinArguments = args;
@@ -67,7 +72,9 @@ export const membership: Membership<ChordTypes> = {
     if (known === undefined) return newcomer(world, args, random);
     if (files !== undefined || address !== undefined)
       throw new SetupError(`join: ${name} is no new peer, and comes back with its own files and address`);
-    return comeback(world, known, via, random);
+    if (isLiveMember(world, known.address)) return null;
+    const { role, host } = known;
+    return { role, name: known.name, host, boot: rebootOf(world, known, via, random), again: known.address };
   },
 
   reboot: (world, process, random) => rebootOf(world, process, undefined, random),
@@ -121,64 +128,38 @@ function nameOf({ virtualNodes, ids }: ChordConfig, address: Address): Omit<Plac
   return { name: `${host}.${address % virtualNodes}`, host };
 }
 
-/**
- * What a peer's identifier is the hash of: the address that the scenario gives it. Otherwise its name with the seed, so
- * that each seed has a ring of its own.
- */
+/** The text to hash. Without a given address it has the seed, so that each seed has its own ring. */
 function addressOf(name: string, { participants }: ChordConfig, seed: string): string {
   return participants[name]?.address ?? `${name}.seed-${seed}`;
 }
 
-/** The address's identifier; where another peer has it, that of the address with a suffix. */
+/** The hash of the address. If another peer has it, the address gets a suffix. */
 function freeIdentifier(address: string, config: ChordConfig, taken: ReadonlySet<number>): number {
   let id = identifierOf(address, config.idBits);
   for (let suffix = 1; taken.has(id); suffix++) id = identifierOf(`${address}#${suffix}`, config.idBits);
   return id;
 }
 
-/** All, or those that a staggered start begins from: one peer alone, or as many as the invariant needs. */
+/** All peers. A staggered start begins with one, or with as many as the invariant needs. */
 function usualFounders(independent: readonly Place[], { start, successors, traits }: ChordConfig): readonly Place[] {
   if (start === 'ideal') return independent;
   return independent.slice(0, traits.startsFromPrincipals ? successors + 1 : 1);
 }
 
-/** The pointers that the scenario gives, by the peer that has them. */
-function pointersIn({ participants }: ChordConfig, places: readonly Place[]): ReadonlyMap<Peer, Boot['pointers']> {
-  const given = places.flatMap(({ name, peer }) => {
-    const pointers = participants[name]?.pointers ?? null;
-    return pointers === null ? [] : [{ peer, pointers }];
-  });
-  if (given.length === 0) return new Map();
-  const named = new Map(places.map(({ name, peer }) => [name, peer]));
-  const peerNamed = (name: string) => named.get(name) as Peer;
-  return new Map(
-    given.map(({ peer, pointers: { successors, predecessor } }) => [
-      peer,
-      {
-        successors: successors.map(peerNamed),
-        predecessor: predecessor === null ? null : peerNamed(predecessor),
-      },
-    ]),
-  );
-}
-
-function bootsOf(
-  config: ChordConfig,
-  places: readonly Place[],
-  { random, absent }: Pick<PopulateSetup, 'random' | 'absent'>,
-): readonly Boot[] {
+function bootsOf(config: ChordConfig, places: readonly Place[], { random, absent }: PopulateSetup): readonly Boot[] {
   const bootstrapOf = ({ name }: Place) => config.participants[name]?.via ?? null;
+  const pointersOf = ({ name }: Place) => config.participants[name]?.pointers ?? null;
   const independent = places.filter((place) => bootstrapOf(place) === null && !absent.has(place.peer.address));
-  const pointersOf = pointersIn(config, places);
-  const founders =
-    pointersOf.size > 0 ? places.filter(({ peer }) => pointersOf.has(peer)) : usualFounders(independent, config);
+  const withPointers = places.filter((place) => pointersOf(place) !== null);
+  const founders = withPointers.length > 0 ? withPointers : usualFounders(independent, config);
   const members = founders.map(({ peer }) => peer).sort((a, b) => a.id - b.id);
   const index: number[] = [];
   for (const [i, { address }] of members.entries()) index[address] = i;
   const directories = places.map(({ name }) => directoryOf(config, name));
   const wellKnown = random.shuffle(members).slice(0, WELL_KNOWN);
   const placed = distinct(founders.flatMap(({ peer }) => directories[peer.address].shared).sort(byKey));
-  const named = new Map(independent.length === places.length ? [] : places.map(({ name, peer }) => [name, peer]));
+  const named = new Map(places.filter(({ name }) => name in config.participants).map(({ name, peer }) => [name, peer]));
+  const peerNamed = (name: string) => named.get(name) as Peer;
   let joins = 0;
   return places.map((place, i) => {
     const { peer: me } = place;
@@ -186,11 +167,13 @@ function bootsOf(
     if (absent.has(me.address)) return { ...JOINER, me, joinAfterUs: null, directory };
     const via = named.get(bootstrapOf(place) ?? '');
     if (index[i] !== undefined) {
-      const pointers = pointersOf.get(me);
+      const given = pointersOf(place);
       const boot = { ...JOINER, me, members, index: index[i], bootstraps: wellKnown, directory, placed };
-      return pointers === undefined ? boot : { ...boot, pointers };
+      if (given === null) return boot;
+      const predecessor = given.predecessor === null ? null : peerNamed(given.predecessor);
+      return { ...boot, pointers: { successors: given.successors.map(peerNamed), predecessor } };
     }
-    if (via === undefined && (config.start === 'manual' || pointersOf.size > 0))
+    if (via === undefined && (config.start === 'manual' || withPointers.length > 0))
       return { ...JOINER, me, joinAfterUs: null, directory };
     const bootstraps = via === undefined ? Array.from({ length: BOOTSTRAPS }, () => places[random.int(i)].peer) : [via];
     joins++;
@@ -203,11 +186,8 @@ function distinct(sorted: readonly SharedFile[]): readonly SharedFile[] {
   return sorted.filter(({ name }, i) => i === 0 || name !== sorted[i - 1].name);
 }
 
-function directoryOf(
-  config: ChordConfig,
-  name: string,
-  files = config.participants[name]?.files ?? config.filesPerPeer,
-): Directory {
+function directoryOf(config: ChordConfig, name: string, given?: number | readonly string[]): Directory {
+  const files = given ?? config.participants[name]?.files ?? config.filesPerPeer;
   if (files === 0) return EMPTY_DIRECTORY;
   const names = typeof files === 'number' ? Array.from({ length: files }, (_, i) => `${name}/${i}`) : files;
   const all = names.map((name) => ({ key: identifierOf(name, config.idBits), name, bytes: config.fileBytes }));
@@ -217,24 +197,14 @@ function directoryOf(
 
 // Newcomers
 
-interface JoinArguments {
-  readonly id?: number;
-  readonly name?: string | number;
-  readonly via?: Via;
-  readonly files?: number | readonly string[];
-  readonly address?: string;
-}
-
-function newcomer(
-  world: World<ChordTypes>,
-  { id: given, name: wanted, via, files, address }: JoinArguments,
-  random: Random,
-): ProcessSpec<ChordTypes> | null {
+function newcomer(world: ChordWorld, args: JoinArguments, random: Random): ProcessSpec<ChordTypes> | null {
+  const { id: given, name: wanted, via, files, address } = args;
   const { config } = world;
   const usual = freeName(world);
   const name = String(wanted ?? usual.name);
-  const taken = identifiersIn(world);
-  // A full ring takes no newcomer; there would be no end to the search for a place.
+  const taken = new Set<number>();
+  for (let at = 0; at < world.size; at++) taken.add(world.process(at).boot.me.id);
+  // A full ring takes no newcomer: the search for a free identifier would never end.
   if (given === undefined && taken.size >= config.ringSize) return null;
   const id = given ?? freeIdentifier(address ?? addressOf(name, config, world.seed), config, taken);
   if (id >= config.ringSize)
@@ -248,47 +218,20 @@ function newcomer(
 }
 
 /** The usual name of the next process, or the first one behind it that no participant has. */
-function freeName(world: World<ChordTypes>): Omit<Place, 'peer'> {
+function freeName(world: ChordWorld): Omit<Place, 'peer'> {
   let number = world.size;
   while (world.named(nameOf(world.config, number).name) !== undefined) number++;
   return nameOf(world.config, number);
 }
 
-/** A peer that is not on the ring joins again as itself. */
-function comeback(
-  world: World<ChordTypes>,
-  process: ProcessView<ChordTypes>,
-  via: Via | undefined,
-  random: Random,
-): ProcessSpec<ChordTypes> | null {
-  const { address, role, name, host, state } = process;
-  if (world.alive(address) && isMember(state)) return null;
-  const boot = rebootOf(world, process, via, random);
-  return { role, name, host, boot, again: address };
+/** A peer that starts again joins through its own bootstrap peer, if it has one. */
+function rebootOf(world: ChordWorld, { name, boot: { me, directory } }: Process, via: Via, random: Random): Boot {
+  const through = via ?? world.config.participants[name]?.via ?? undefined;
+  return { ...JOINER, me, directory, bootstraps: bootstrapsFor(world, through, random) };
 }
-
-/** For a peer that starts again: it joins through its own bootstrap peer, if it has one. */
-function rebootOf(
-  world: World<ChordTypes>,
-  { name, boot }: ProcessView<ChordTypes>,
-  via: Via | undefined,
-  random: Random,
-): Boot {
-  const own = world.config.participants[name]?.via;
-  const { me, directory } = boot;
-  return { ...JOINER, me, directory, bootstraps: bootstrapsFor(world, via ?? own ?? undefined, random) };
-}
-
-function identifiersIn(world: World<ChordTypes>): ReadonlySet<number> {
-  const taken = new Set<number>();
-  for (let address = 0; address < world.size; address++) taken.add(world.process(address).boot.me.id);
-  return taken;
-}
-
-type Via = string | number | readonly (string | number)[];
 
 /** Live members for a joiner to begin with: the one that is named, or random ones. */
-function bootstrapsFor(world: World<ChordTypes>, via: Via | undefined, random: Random): readonly Peer[] {
+function bootstrapsFor(world: ChordWorld, via: Via, random: Random): readonly Peer[] {
   if (via !== undefined) {
     return (typeof via === 'object' ? via : [via]).map((name) => {
       // With virtual nodes the name of a host means its first place.
@@ -306,27 +249,25 @@ function bootstrapsFor(world: World<ChordTypes>, via: Via | undefined, random: R
   return bootstraps;
 }
 
-/** Without a live member, the first peer that started is about to found a ring. */
-function startedBefore(world: World<ChordTypes>): readonly Peer[] {
-  const up = Array.from({ length: world.size }, (_, address) => world.process(address)).filter(
-    ({ status }) => status === 'up',
-  );
-  const first = up.sort((a, b) => a.startedAtUs - b.startedAtUs || a.address - b.address)[0];
+/** Without a live member, the first peer that started is about to create a ring. */
+function startedBefore(world: ChordWorld): readonly Peer[] {
+  const [first] = running(world).sort((a, b) => a.startedAtUs - b.startedAtUs || a.address - b.address);
   return first === undefined ? [] : [first.boot.me];
 }
 
-/** Draws until it meets a live member; only where those are rare does it look through all. */
-function randomMember(world: World<ChordTypes>, random: Random): ProcessView<ChordTypes> | null {
+/** Draws until it meets a live member. It lists all members only if they are rare. */
+function randomMember(world: ChordWorld, random: Random): Process | null {
   for (let draw = 0; draw < 32; draw++) {
     const process = world.process(random.int(world.size));
     if (process.status === 'up' && isMember(process.state)) return process;
   }
-  const members: ProcessView<ChordTypes>[] = [];
-  for (let address = 0; address < world.size; address++) {
-    const process = world.process(address);
-    if (process.status === 'up' && isMember(process.state)) members.push(process);
-  }
+  const members = running(world).filter(({ state }) => isMember(state));
   return members.length === 0 ? null : random.pick(members);
+}
+
+function running(world: ChordWorld): Process[] {
+  const all = Array.from({ length: world.size }, (_, address) => world.process(address));
+  return all.filter(({ status }) => status === 'up');
 }
 
 // Failures
@@ -339,7 +280,7 @@ function randomMember(world: World<ChordTypes>, random: Random): ProcessView<Cho
  * In the proof a query and the update that follows it are one step. Here an answer takes time, so a
  * list that is on its way counts like one that a peer has: the peer will adopt it as it is.
  */
-function mayFail(world: World<ChordTypes>, address: Address): boolean {
+function mayFail(world: ChordWorld, address: Address): boolean {
   const members = membersOf(world);
   const others = members.filter((peer) => peer.address !== address);
   if (others.length === members.length) return true;
@@ -351,7 +292,7 @@ function mayFail(world: World<ChordTypes>, address: Address): boolean {
 }
 
 /** The extended lists that other peers will have when the answers on their way arrive. */
-function listsUnderWay(world: World<ChordTypes>, failing: Address): readonly (readonly Peer[])[] {
+function listsUnderWay(world: ChordWorld, failing: Address): readonly (readonly Peer[])[] {
   return world.inFlight().flatMap(({ transport, from, to, message }) => {
     if (transport !== 'reply' || message.kind !== 'neighbours' || to === failing || !world.alive(to)) return [];
     const { me } = world.process(to).state;

@@ -3,21 +3,22 @@ import { z } from 'zod';
 import { type OperationDraw, type OperationSpec, SetupError, settings, zSize } from '../../../sim/protocol.ts';
 import { identifierOf, shortened } from '../identifiers.ts';
 import { type Judged, storedCount, storedFile } from '../judge/judge.ts';
-import { isMember, type SharedFile } from '../state.ts';
-import type { ChordTypes, Operation } from '../types.ts';
+import { isMember } from '../state.ts';
+import type { ChordTypes, Operation, ProtocolStep } from '../types.ts';
 
 type ChordOperation = OperationSpec<ChordTypes, Judged>;
+type Arguments = Readonly<Record<string, unknown>>;
 type Draw = OperationDraw<ChordTypes, Judged>;
 
 /** Only a peer on the ring can be asked. */
-const issuable: NonNullable<ChordOperation['issuable']> = (process) => isMember(process.state);
+const issuable: NonNullable<ChordOperation['issuable']> = ({ state }) => isMember(state);
 
-/** Its clients ask as soon as it tries to join. */
-const users: NonNullable<ChordOperation['users']> = ({ state }) => state.phase !== 'waiting';
+/** Clients of a peer begin to ask as soon as it tries to join. */
+const OF_CLIENTS: Partial<ChordOperation> = { issuable, users: ({ state }) => state.phase !== 'waiting' };
 
 const NOTHING = settings({});
 
-function lookupOf(args: Readonly<Record<string, unknown>>, draw: Draw): Operation {
+function lookupOf(args: Arguments, draw: Draw): Operation {
   const { idBits, ringSize } = draw.world.config;
   const { name, items } = args as { name?: string; items?: number };
   const key = givenKey(args, draw);
@@ -30,7 +31,7 @@ function lookupOf(args: Readonly<Record<string, unknown>>, draw: Draw): Operatio
   return { kind: 'lookup', key: draw.index(ringSize) };
 }
 
-function uploadOf(args: Readonly<Record<string, unknown>>, draw: Draw): Operation | null {
+function uploadOf(args: Arguments, draw: Draw): Operation | null {
   const { world, judged } = draw;
   if (!world.config.sharesAtJoin && args.file === undefined) {
     const { unshared = [] } = world.process(draw.issuer).state.directory;
@@ -38,20 +39,19 @@ function uploadOf(args: Readonly<Record<string, unknown>>, draw: Draw): Operatio
   }
   const name = (args.file as string | undefined) ?? `file-${judged.uploads}`;
   const bytes = (args.size as number | undefined) ?? world.config.fileBytes;
-  const file: SharedFile = { key: keyOf(args, name, draw), name, bytes };
-  return { kind: 'upload', file };
+  return { kind: 'upload', file: { key: keyOf(args, name, draw), name, bytes } };
 }
 
-function keyOf(args: Readonly<Record<string, unknown>>, name: string, draw: Draw): number {
+function keyOf(args: Arguments, name: string, draw: Draw): number {
   return givenKey(args, draw) ?? identifierOf(name, draw.world.config.idBits);
 }
 
 /** The argument `key`: a number, or a full identifier. */
-function givenKey({ key }: Readonly<Record<string, unknown>>, { world }: Draw): number | undefined {
+function givenKey({ key }: Arguments, { world }: Draw): number | undefined {
   return typeof key === 'string' ? shortened(key, world.config.idBits) : (key as number | undefined);
 }
 
-function downloadOf(args: Readonly<Record<string, unknown>>, draw: Draw): Operation | null {
+function downloadOf(args: Arguments, draw: Draw): Operation | null {
   const { judged } = draw;
   const given = args.file as string | undefined;
   if (given !== undefined) return { kind: 'download', key: keyOf(args, given, draw), name: given };
@@ -61,12 +61,10 @@ function downloadOf(args: Readonly<Record<string, unknown>>, draw: Draw): Operat
   return { kind: 'download', key, name };
 }
 
-/** A single step of the protocol without arguments. */
-function step(
-  kind: 'stabilize' | 'notify' | 'reconcile' | 'update' | 'flush' | 'repair',
-  description: string,
-): ChordOperation {
-  return { plural: kind, description, arguments: NOTHING, step: true, issuable, make: () => ({ kind }) };
+/** A single step of the protocol, for scripts. By default it has no arguments. */
+function step(kind: ProtocolStep['kind'], description: string, own?: Partial<ChordOperation>): ChordOperation {
+  const make = () => ({ kind }) as Operation;
+  return { plural: kind, description, arguments: NOTHING, step: true, issuable, make, ...own };
 }
 
 const zKey = z.union([z.int().min(0), z.string().regex(/^[0-9a-f]{40}$/i)], {
@@ -93,8 +91,7 @@ export const operations: Readonly<Record<string, ChordOperation>> = {
           'Draws one of this many names by the workload’s `keys` (a Zipf choice wants this: ranks next to each other on the circle would be one peer).',
         ),
     }),
-    issuable,
-    users,
+    ...OF_CLIENTS,
     make: lookupOf,
   },
   upload: {
@@ -105,8 +102,7 @@ export const operations: Readonly<Record<string, ChordOperation>> = {
       size: zSize.optional().describe('Size; default: that of config.files.'),
       key: zFileKey,
     }),
-    issuable,
-    users,
+    ...OF_CLIENTS,
     make: uploadOf,
   },
   download: {
@@ -119,16 +115,14 @@ export const operations: Readonly<Record<string, ChordOperation>> = {
         .describe('Name; otherwise one of all files that were stored, by the workload’s `keys`.'),
       key: zFileKey,
     }),
-    issuable,
-    users,
+    ...OF_CLIENTS,
     make: downloadOf,
   },
   fingerTable: {
     plural: 'finger tables',
     description: "The peer's finger table.",
     arguments: NOTHING,
-    issuable,
-    users,
+    ...OF_CLIENTS,
     make: () => ({ kind: 'fingerTable' }),
   },
   info: {
@@ -153,26 +147,18 @@ export const operations: Readonly<Record<string, ChordOperation>> = {
   update: step('update', 'Replaces the successor by the next in the list if it is dead. Corrected: stabilize.'),
   flush: step('flush', 'Forgets the predecessor if it is dead. Corrected: nothing, rectify does it.'),
   repair: step('repair', 'Looks after the copies of keys.'),
-  rectify: {
-    plural: 'rectify',
-    description: 'Reacts as to a notify from this peer.',
+  rectify: step('rectify', 'Reacts as to a notify from this peer.', {
     arguments: settings({
       peer: z.union([z.string(), z.int()]).describe('Name of the peer that might be the predecessor.'),
     }),
-    step: true,
-    issuable,
     make(args, { world }) {
       const named = world.named(String(args.peer));
       if (named === undefined) throw new SetupError(`rectify: there is no process "${args.peer}"`);
       return { kind: 'rectify', peer: named.boot.me };
     },
-  },
-  fixFinger: {
-    plural: 'fixFinger',
-    description: 'Looks one finger up.',
+  }),
+  fixFinger: step('fixFinger', 'Looks one finger up.', {
     arguments: settings({ index: z.int().min(0).describe('Which one: that of id + 2^index.') }),
-    step: true,
-    issuable,
     make: (args) => ({ kind: 'fixFinger', index: args.index as number }),
-  },
+  }),
 };

@@ -7,7 +7,7 @@ import { zFiles } from '../../common/participants.ts';
 
 const zPeerName = z.union([z.string(), z.int()]).transform(String);
 
-const shape = {
+const zPeer = settings({
   address: zEndpoint
     .optional()
     .describe(
@@ -31,9 +31,8 @@ const shape = {
     .describe(
       'Its bootstrap peer: it joins through this one, also after a crash. The name of a peer above it, or its own name to begin the ring. Default: as `config.start` says.',
     ),
-};
+});
 
-const zPeer = settings(shape);
 export const participants = { peer: zPeer };
 
 function settingsOf({ settings: given }: Participant): z.output<typeof zPeer> {

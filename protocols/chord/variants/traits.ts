@@ -1,84 +1,48 @@
-/**
- * The variants of Chord as sets of named traits. Code asks for a trait, never for a variant.
- *
- * - described: a classroom Chord behind a REST API, with eager joins and a ping;
- * - paper: Stoica et al., ToN 2003, whose ring maintenance Zave calls the original protocol;
- * - correct: Zave's corrected protocol, whose inductive invariant holds as long as no live peer is taken for dead. The
- *   proof assumes that; a peer that is paused or cut off for longer than a time-out breaks it, and then the
- *   ring can be lost for good.
- */
-
-import type { Traits, Variant } from '../../../sim/protocol.ts';
-import { readTraits } from '../../common/traits.ts';
+import type { Variant } from '../../../sim/protocol.ts';
 
 export type ChordTraits = {
   /**
-   * A join fixes the neighbours and fingers at once, a leave too, and an update travels round the ring so that all
-   * others mend their fingers. Flaw (described): right only if one change happens at a time; a break in the ring stops
-   * the update.
+   * A join or leave changes neighbours and fingers at once, by an update that travels round the ring.
+   * Flaw (described): right only for one change at a time; a gap in the ring stops the update.
    */
   readonly eagerMembership: boolean;
   /**
-   * Failure of the successor is found by a periodic ping, and mended by taking the nearest live finger. Flaw
-   * (described): live peers between the dead successor and that finger are cut off, and no peer ever finds them again.
+   * A periodic ping finds a dead successor, and the nearest live finger replaces it.
+   * Flaw (described): live peers between the two are cut off for ever.
    */
   readonly pingsSuccessor: boolean;
   /** Runs the periodic stabilize and fix_fingers (ToN, section IV-E.2). */
   readonly stabilizes: boolean;
-  /**
-   * Keeps a list of `successors` entries; without it one successor only (described), so that adjacent failures can cut
-   * the ring.
-   */
+  /** Keeps `successors` entries. With only one (described), adjacent failures can cut the ring. */
   readonly keepsSuccessorList: boolean;
-  /** Keeps each key on `replicas` peers and repairs that; without it (described) a crash loses the keys of the peer. */
+  /** Keeps each key on `replicas` peers. Without it (described), a crash loses the peer's keys. */
   readonly replicates: boolean;
   /**
-   * Stabilize takes the successor's predecessor with no liveness check and does not ask it for its list. Flaw (paper;
-   * Zave, CCR 2012, section 4): a dead candidate displaces the last live entry, and the list skips members. Without the
-   * trait: only a candidate that answers, with its list.
+   * Stabilize takes the successor's predecessor without first asking it for its list. Flaw (paper;
+   * Zave, CCR 2012, section 4): a dead peer displaces the last live entry, and the list skips members.
    */
   readonly adoptsUnchecked: boolean;
-  /**
-   * A joiner takes over the predecessor's whole list and the predecessor itself (Zave, TSE, section 4); without it, a
-   * single successor and no predecessor (paper).
-   */
+  /** A joiner starts with a predecessor and its whole list (Zave, TSE, section 4), not one successor. */
   readonly joinsWithList: boolean;
   /**
-   * A peer that is notified asks its predecessor whether it is alive, and takes the newcomer if it is not (rectify).
-   * Without the trait check_predecessor flushes a dead predecessor to nil (paper), and then any peer that notifies
-   * is believed.
+   * A notified peer pings its predecessor, and takes the newcomer if there is no answer. Without it
+   * (paper), check_predecessor sets a dead predecessor to nil, and then any notify is believed.
    */
   readonly rectifies: boolean;
-  /**
-   * A list that lost its head is padded with last + 1, so that it always has `successors` entries (Zave, TSE, section
-   * 4).
-   */
+  /** A list that lost its head is padded with last + 1, to keep its length (Zave, TSE, section 4). */
   readonly padsList: boolean;
-  /**
-   * A peer that waits for an answer delays state queries, so that a query and its update are one atomic step; it still
-   * answers pings.
-   */
+  /** A peer that waits for an answer delays state queries, but not pings. Query and update are atomic. */
   readonly delaysQueries: boolean;
-  /**
-   * Refuses to start from fewer than `successors` + 1 members: with one node alone the invariant does not
-   * hold.
-   */
+  /** Refuses to start with fewer than `successors` + 1 members: the invariant would not hold. */
   readonly startsFromPrincipals: boolean;
-  /**
-   * With no successor left, takes the nearest finger (ToN, section IV-E.3: node 8 returns node 42, the first that it
-   * knows of from its finger table).
-   */
+  /** With no successor left, takes the nearest finger (ToN, section IV-E.3: node 8 returns node 42). */
   readonly fallsBackOnFingers: boolean;
   /**
-   * A peer whose list and fingers are all dead joins again. Not in the papers, where it is cut off for good (a newcomer
-   * whose only successor dies at once, most often); without it (described) the peer and its keys are lost for
-   * good.
+   * A peer whose list and fingers are all dead joins again. In the papers it is lost, with its keys.
+   * Most often it is a newcomer whose only successor dies at once.
    */
   readonly rejoinsWhenIsolated: boolean;
-  /**
-   * A leaver's neighbours edit their lists as it tells them (ToN, section IV-E.4); without it they only look at once
-   * whether it is gone, as after a failure.
-   */
+  /** Neighbours take a leaver's pointers (ToN, section IV-E.4). Without it, they only stabilize at once. */
   readonly leaverIsBelieved: boolean;
 };
 
@@ -138,10 +102,3 @@ export const variants = {
     traits: correct,
   },
 } satisfies Record<string, Variant>;
-
-/**
- * The traits of a run: the variant's, with those that the scenario overrides. @throws SetupError for an unknown one.
- */
-export function chordTraits(traits: Traits): ChordTraits {
-  return readTraits(paper, traits);
-}
