@@ -3,11 +3,11 @@ import { fc, test as random } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
 import { between } from '../../protocols/chord/identifiers.ts';
 import { chord } from '../../protocols/chord/index.ts';
-import type { Judged } from '../../protocols/chord/judge.ts';
+import type { Judged } from '../../protocols/chord/judge/judge.ts';
+import { idealFingers } from '../../protocols/chord/setup/ideal.ts';
 import {
   blankState,
   EMPTY_DIRECTORY,
-  idealFingers,
   type Peer,
   type PeerState,
   type SharedFile,
@@ -15,7 +15,7 @@ import {
 import type { ChordTypes } from '../../protocols/chord/types.ts';
 import { planOf, type World } from '../../sim/index.ts';
 
-/** Identifier and list of each live member; identifiers that nobody has are dead peers. */
+/** Identifier and list of each live member; all other identifiers are dead peers. */
 type Lists = Readonly<Record<number, readonly number[]>>;
 
 interface Extras {
@@ -99,7 +99,7 @@ describe.each([
     expect(look(property, IDEAL)).toBe(null);
   });
 
-  test('is violated, and says by whom', () => {
+  test('is violated, and names the peers', () => {
     expect(look(property, broken)).toBe(message);
   });
 
@@ -213,7 +213,7 @@ describe('predecessors', () => {
 });
 
 describe('files', () => {
-  test('are lost when nobody has them', () => {
+  test('are lost when no peer has them', () => {
     expect(look('no stored key lost', IDEAL, { stores: { 40: [15] } }, [15])).toBe(null);
     expect(look('no stored key lost', IDEAL, { stores: { 40: [15] } }, [15, 16])).toBe(
       'no live member has K16 (key 16)',

@@ -1,9 +1,15 @@
-// The judge's memory of the membership against a twin that keeps every membership there ever was.
+// Compares the judge's timeline with a simple version that keeps every past membership.
 import { fc, test } from '@fast-check/vitest';
 import { describe, expect } from 'vitest';
 import { successorIndex } from '../../protocols/chord/identifiers.ts';
+import {
+  isListed,
+  type Timeline,
+  wasSuccessor,
+  withMember,
+  withoutMember,
+} from '../../protocols/chord/judge/timeline.ts';
 import type { Peer } from '../../protocols/chord/state.ts';
-import { isListed, type Timeline, wasSuccessor, withMember, withoutMember } from '../../protocols/chord/timeline.ts';
 
 const peers: readonly Peer[] = Array.from({ length: 16 }, (_, i) => Object.freeze({ id: (i * 7) % 16, address: i }));
 
