@@ -2,13 +2,13 @@
 import { SECOND } from '../sim/index.ts';
 import { CHORD_DURATION_US, chordRun } from './chord.ts';
 import { againstBare, peakBytes, reachableBytes, threadUs } from './measure.ts';
-import { asCount, asGiB, asKiB, asSeconds, held, type Row } from './row.ts';
+import { asCount, asGiB, asKiB, asSeconds, type Benchmark, held } from './row.ts';
 
 /** By default V8 takes a quarter or half of the machine's memory, and at most 4 GiB. */
 const heapOf = (gib: number): string => `--max-old-space-size=${Math.round(gib * 1024)}`;
 
 /** Messages per second over heap operations per second. @param sliceUs virtual time of one round. */
-function speedRow(nodes: number, sliceUs: number, mark?: number): Row {
+function speedRow(nodes: number, sliceUs: number, mark?: number): Benchmark {
   return {
     name: `Chord, ${asCount(nodes)} nodes`,
     run() {
@@ -25,14 +25,14 @@ function speedRow(nodes: number, sliceUs: number, mark?: number): Row {
   };
 }
 
-export const speedRows: readonly Row[] = [
+export const speedRows: readonly Benchmark[] = [
   speedRow(1_000, 150 * SECOND),
   speedRow(10_000, 80 * SECOND, 0.045),
   speedRow(100_000, 8 * SECOND),
   { ...speedRow(1_000_000, 2 * SECOND), onRequest: true, flags: [heapOf(8)] },
 ];
 
-const messagesRow: Row = {
+const messagesRow: Benchmark = {
   name: 'Chord, 1,000 nodes, messages in 1,000 s',
   run() {
     const simulation = chordRun(1_000);
@@ -43,7 +43,7 @@ const messagesRow: Row = {
   },
 };
 
-const memoryRow: Row = {
+const memoryRow: Benchmark = {
   name: 'Chord, 100,000 nodes, memory a node',
   run() {
     const before = reachableBytes();
@@ -61,7 +61,7 @@ const memoryRow: Row = {
  * The peak memory and the time of a large run.
  * @param heapGiB the goal minus buffers and program. The collector would use any more room.
  */
-function largeRow(name: string, nodes: number, seconds: number, goalGiB: number, heapGiB: number): Row {
+function largeRow(name: string, nodes: number, seconds: number, goalGiB: number, heapGiB: number): Benchmark {
   return {
     name: `Chord, ${name} nodes, ${seconds} s`,
     onRequest: true,
@@ -79,7 +79,7 @@ function largeRow(name: string, nodes: number, seconds: number, goalGiB: number,
   };
 }
 
-export const chordRows: readonly Row[] = [
+export const chordRows: readonly Benchmark[] = [
   ...speedRows,
   messagesRow,
   memoryRow,

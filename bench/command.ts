@@ -1,7 +1,7 @@
 /** What users wait for: the Chord work as one whole command, against the same work in a plain loop, in turn. */
 import { spawnSync } from 'node:child_process';
 import { buildSync } from 'esbuild';
-import { asRatio, asSeconds, held, type Outcome, type Row } from './row.ts';
+import { asRatio, asSeconds, type Benchmark, held, type Outcome } from './row.ts';
 
 const ROUNDS = 3;
 const MEMORY_GOAL_MB = 250;
@@ -18,7 +18,7 @@ function costOf(command: readonly string[]): { seconds: number; megabytes: numbe
   return { seconds: (usage.userCPUTime + usage.systemCPUTime) / 1e6, megabytes: usage.maxRSS / 1000 };
 }
 
-export const commandRow: Row = {
+export const commandRow: Benchmark = {
   name: 'Chord, 10,000 nodes, the whole command',
   run(): Outcome {
     // Both start from a bundle. The first command after a change builds it.

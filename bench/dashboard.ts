@@ -11,7 +11,7 @@ import { FrameTerminal } from '../tui/screen/changed-rows.ts';
 import { INK } from '../tui/terminal.tsx';
 import { wallClock } from '../tui/wall-clock.ts';
 import { costUs, median, processUs, threadUs } from './measure.ts';
-import type { Outcome, Row } from './row.ts';
+import type { Benchmark, Outcome } from './row.ts';
 
 const SCENARIO = { head: '', title: 'A benchmark', shows: 'A benchmark', text: '', file: 'bench.yaml' };
 const SIZE = { columns: 120, rows: 40 };
@@ -211,7 +211,7 @@ function keyAtFullSpeed(): Promise<Outcome> {
   });
 }
 
-export const dashboardRows: readonly Row[] = [
+export const dashboardRows: readonly Benchmark[] = [
   { name: 'a frame at 120×40 with 200 nodes', run: frame },
   { name: 'from a key to the screen, 200 nodes', run: key },
   { name: 'from a key to the screen at full speed', run: keyAtFullSpeed },

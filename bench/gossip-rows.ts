@@ -2,7 +2,7 @@
 import { gossip } from '../protocols/gossip/index.ts';
 import { planOf, SECOND, Simulation } from '../sim/index.ts';
 import { peakBytes, threadUs } from './measure.ts';
-import { asCount, asGiB, asSeconds, held, type Row } from './row.ts';
+import { asCount, asGiB, asSeconds, type Benchmark, held } from './row.ts';
 
 const PEERS = 100_000;
 const MOST_ROUNDS = 60;
@@ -17,7 +17,7 @@ const ONE_UPDATE = {
   files: 1,
 };
 
-export const rumorRow: Row = {
+export const rumorRow: Benchmark = {
   name: 'gossip, 100,000 peers, one rumor to all',
   run() {
     const started = threadUs();

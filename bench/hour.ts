@@ -2,7 +2,7 @@
 import { Simulation } from '../sim/index.ts';
 import { planIn } from './load.ts';
 import { threadUs } from './measure.ts';
-import { asCount, asMillions, asSeconds, type Row } from './row.ts';
+import { asCount, asMillions, asSeconds, type Benchmark } from './row.ts';
 
 const COMMON = `
 seed: 1
@@ -27,7 +27,7 @@ workload: [ { addFile: { rate: 6/min, until: 50m } }, { whoHas: { rate: 1/s } } 
 
 const MOST_SECONDS = 30;
 
-export const hourRows: readonly Row[] = Object.entries(SCENARIOS).map(([system, own]) => ({
+export const hourRows: readonly Benchmark[] = Object.entries(SCENARIOS).map(([system, own]) => ({
   name: `an hour of ${system}, 200 processes`,
   run() {
     const plan = planIn(`system: ${system}\n${COMMON}\n${own}\n`, `${system}.yaml`);

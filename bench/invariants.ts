@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { type Plan, SECOND, Simulation } from '../sim/index.ts';
 import { planIn } from './load.ts';
 import { inTurn, median } from './measure.ts';
-import { asCount, asPercent, held, type Outcome, type Row } from './row.ts';
+import { asCount, asPercent, type Benchmark, held, type Outcome } from './row.ts';
 
 const SMALL = 'scenarios/chord-churn.yaml';
 
@@ -44,7 +44,7 @@ function compare(plan: Plan, sliceUs: number | null): Outcome {
   return held(extraCost, { better: 'less', goal: 0.2, write: asPercent }, more);
 }
 
-export const invariantRows: readonly Row[] = [
+export const invariantRows: readonly Benchmark[] = [
   {
     name: 'invariants at each event, 64 nodes: cost',
     run: () => compare({ ...planIn(readFileSync(SMALL, 'utf8'), SMALL), check: 'event' }, null),

@@ -12,7 +12,7 @@ import { invariantRows } from './invariants.ts';
 import { BARE_PENDING, bareRate } from './measure.ts';
 import { pageRows } from './page.ts';
 import { pholdRow } from './phold.ts';
-import { asCount, asMillions, type Measured, type Outcome, type Row } from './row.ts';
+import { asCount, asMillions, type Benchmark, type Measured, type Outcome } from './row.ts';
 import { scalingLines } from './scaling.ts';
 import { closingLines, failureLine, headLine, machineLines, outcomeLine } from './table.ts';
 import { timerRow } from './timers.ts';
@@ -24,7 +24,7 @@ npm run bench -- scaling      what a message costs with 1,000 to 1,000,000 nodes
 npm run bench -- --list       the names of all rows
 Exit code 1 if a first mark is missed or a row fails, 2 for words that fit no row. A goal that is not reached is said, and no failure.`;
 
-const rows: readonly Row[] = [
+const rows: readonly Benchmark[] = [
   commandRow,
   pholdRow,
   ...chordRows,
@@ -77,7 +77,7 @@ async function command(words: readonly string[]): Promise<number> {
   return measured.length === chosen.length && measured.every(({ outcome }) => outcome.reached) ? 0 : 1;
 }
 
-function chosenRows(wanted: string, all: boolean): readonly Row[] {
+function chosenRows(wanted: string, all: boolean): readonly Benchmark[] {
   const named = rows.filter((row) => row.name.toLowerCase().includes(wanted));
   const light = named.filter((row) => row.onRequest !== true);
   return all || light.length === 0 ? named : light;
@@ -89,7 +89,7 @@ function bareLine(): string {
 }
 
 /** Prints the table. Rows that failed are not in the result. */
-async function measureAll(chosen: readonly Row[]): Promise<readonly Measured[]> {
+async function measureAll(chosen: readonly Benchmark[]): Promise<readonly Measured[]> {
   console.log([...machineLines(), bareLine(), '', headLine()].join('\n'));
   const measured: Measured[] = [];
   for (const row of chosen) {
@@ -105,7 +105,7 @@ async function measureAll(chosen: readonly Row[]): Promise<readonly Measured[]> 
 }
 
 /** The outcome, or the reason why there is none. */
-function measure(row: Row): Promise<Outcome | string> {
+function measure(row: Benchmark): Promise<Outcome | string> {
   const execArgv = [...process.execArgv, ...(row.flags ?? [])];
   const env = { ...process.env, PEERSCOPE_BENCH_ROW: String(rows.indexOf(row)) };
   const child = fork(process.argv[1], [], { execArgv, env, serialization: 'advanced' });

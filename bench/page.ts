@@ -7,7 +7,7 @@ import { pathToFileURL } from 'node:url';
 import type { Page } from 'playwright-core';
 import { launch } from '../scripts/browser.ts';
 import { median } from './measure.ts';
-import { asCount, held, type Outcome, type Row } from './row.ts';
+import { asCount, type Benchmark, held, type Outcome } from './row.ts';
 
 const LESSON = 'scenarios/lessons/a-key-finds-its-peer.recording';
 const WORK = 'duration: 1h\nworkload: [{ lookup: { rate: 20/s } }]\n';
@@ -27,7 +27,7 @@ async function withFile(nodes: number | null, use: (file: string) => Outcome | P
 }
 
 /** A row that opens the page in Chromium. */
-function pageRow(name: string, nodes: number | null, measure: (page: Page) => Promise<Outcome>): Row {
+function pageRow(name: string, nodes: number | null, measure: (page: Page) => Promise<Outcome>): Benchmark {
   const open = async (file: string) => {
     const browser = await launch();
     try {
@@ -101,7 +101,7 @@ async function stepBack(page: Page): Promise<Outcome> {
   return held(Math.max(...waits), { better: 'less', goal: 100, write }, `worst of ${waits.length}`);
 }
 
-export const pageRows: readonly Row[] = [
+export const pageRows: readonly Benchmark[] = [
   { name: 'page: size of a lesson', onRequest: true, run: () => withFile(null, fileSize) },
   pageRow('from opening to the first picture', null, firstPicture),
   ...[64, 1000].map((nodes) => pageRow(`frames a second with ${asCount(nodes)} nodes`, nodes, frameRate)),

@@ -5,7 +5,7 @@
  */
 import { type Context, defineMachine, defineSystem, type ProtocolTypes, planOf, Simulation } from '../sim/index.ts';
 import { againstBare } from './measure.ts';
-import type { Row } from './row.ts';
+import type { Benchmark } from './row.ts';
 
 const JOB = { kind: 'job' } as const;
 
@@ -50,7 +50,7 @@ export function pholdRun(processes: number): Simulation<PholdTypes> {
   );
 }
 
-export const pholdRow: Row = {
+export const pholdRow: Benchmark = {
   name: 'PHOLD, 10,000 pending',
   run() {
     const simulation = pholdRun(10_000);

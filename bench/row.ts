@@ -1,5 +1,5 @@
 /** A row of `npm run bench`: what is measured, and what it should reach. */
-export interface Row {
+export interface Benchmark {
   readonly name: string;
   /** Takes minutes or gigabytes: measured only when asked for. */
   readonly onRequest?: true;

@@ -13,7 +13,7 @@ import {
   Simulation,
 } from '../sim/index.ts';
 import { inTurn, median } from './measure.ts';
-import { asRatio, held, type Row } from './row.ts';
+import { asRatio, type Benchmark, held } from './row.ts';
 
 /** With each question: no timer; one that its answer cancels; or one that fires. */
 export type TimerUse = 'none' | 'cancelled' | 'fired';
@@ -82,7 +82,7 @@ const ROUNDS = 21;
 /** In a slice, each process asks once in two latencies. */
 const QUESTIONS = (PROCESSES * SLICE_US) / (2 * LATENCY_US);
 
-export const timerRow: Row = {
+export const timerRow: Benchmark = {
   name: 'a timer that a machine cancels, over one that fires',
   run() {
     const rings = (['none', 'cancelled', 'fired'] as const).map((use) => ringRun(PROCESSES, use));
