@@ -25,13 +25,6 @@ export function Selected({ page, act }: SelectedProps) {
           ×
         </button>
       </h2>
-      {page.scene.card === undefined ? <State value={inspected.state} /> : <Card scene={page.scene} />}
-      {waitsFor.length > 0 && <p className="hint">Waits for {waitsFor.join('; ')}</p>}
-      {timers.length > 0 && (
-        <p className="hint">
-          Next: {timers[0].text} in {(timers[0].leftUs / 1e6).toFixed(1)} s
-        </p>
-      )}
       <div className="whatif">
         <span>What if</span>
         {possible.map(({ text, does }) => (
@@ -44,6 +37,13 @@ export function Selected({ page, act }: SelectedProps) {
           </button>
         ))}
       </div>
+      {page.scene.card === undefined ? <State value={inspected.state} /> : <Card scene={page.scene} />}
+      {waitsFor.length > 0 && <p className="hint">Waits for {waitsFor.join('; ')}</p>}
+      {timers.length > 0 && (
+        <p className="hint">
+          Next: {timers[0].text} in {(timers[0].leftUs / 1e6).toFixed(1)} s
+        </p>
+      )}
       <Ask page={page} act={act} />
     </section>
   );
