@@ -84,19 +84,19 @@ export const PARTICIPANTS = {
 };
 
 /** A service and its machine, which is null for one of its own. */
-interface Place {
+export interface Place {
   readonly name: string;
   readonly host: string | null;
 }
 
-interface User extends Place {
+export interface User extends Place {
   readonly admin: boolean;
   readonly registered: boolean;
   readonly subscriptions: readonly string[];
 }
 
 /** Replicas behind one address. */
-interface Commission extends Place {
+export interface Commission extends Place {
   readonly replicas: readonly Place[];
 }
 
