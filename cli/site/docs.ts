@@ -1,5 +1,5 @@
 /** The pages of `docs/` as HTML: introductions of the systems, and how to write scenarios. */
-import { readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { Marked, type Tokens } from 'marked';
 
@@ -18,7 +18,8 @@ export function docPages(root: string): readonly DocPage[] {
     .sort()
     .map((file) => pageOf(file, readFileSync(join(root, file), 'utf8')));
   // Each line has a former page, and the one that has its content now.
-  const moved = [...readFileSync(join(root, 'docs/moved.txt'), 'utf8').matchAll(/^(\S+) (\S+)/gm)];
+  const list = join(root, 'docs/moved.txt');
+  const moved = existsSync(list) ? [...readFileSync(list, 'utf8').matchAll(/^(\S+) (\S+)/gm)] : [];
   const hints = moved
     .filter(([, from]) => !pages.some(({ name }) => name === from))
     .map(([, from, to]) =>

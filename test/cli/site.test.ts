@@ -18,6 +18,12 @@ function write(files: Readonly<Record<string, string>>): void {
   }
 }
 
+test('the address of a former page leads to its content', () => {
+  const pages = docPages('.');
+  expect(pages.find(({ name }) => name === 'docs/decisions/0004-biome')?.html).toContain('<a href="README.html">');
+  expect(pages.find(({ name }) => name === 'docs/api/test')?.html).toContain('<a href="../package.html">');
+});
+
 test('links in the documentation lead to pages of the site', () => {
   write({
     'docs/b.md': 'No heading.',

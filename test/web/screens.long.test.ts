@@ -31,9 +31,10 @@ const painted = async () =>
   page.evaluate(`(() => {
     const canvas = document.querySelector('canvas');
     const { data } = canvas.getContext('2d').getImageData(0, 0, canvas.width, canvas.height);
-    return ['11,92,213,255', '109,127,140,255', '179,38,30,255'].map((colour) => {
+    const pixels = new Uint32Array(data.buffer);
+    return [0xffd55c0b, 0xff8c7f6d, 0xff1e26b3].map((colour) => {
       const places = [];
-      for (let at = 0; at < data.length; at += 4) if (data.subarray(at, at + 4).join() === colour) places.push(at / 4);
+      for (let at = 0; at < pixels.length; at++) if (pixels[at] === colour) places.push(at);
       const middle = places[places.length >> 1];
       return { count: places.length, x: middle % canvas.width, y: Math.floor(middle / canvas.width) };
     });
@@ -213,7 +214,7 @@ describe.skipIf(executablePath === undefined)('the page', () => {
     const file = join(folder, 'slow.yaml');
     writeFileSync(
       file,
-      'title: Slow\nsystem: chord\nnodes: 4\nduration: 10m\nnetwork: { latency: 400ms }\nfaults: [ { at: 1s, isolate: n1 }, { at: 2s, pause: n2 } ]\n',
+      'title: Slow\nsystem: chord\nnodes: 4\nduration: 10m\nconfig: { stabilize: 300ms }\nnetwork: { latency: 80ms }\nfaults: [ { at: 1s, isolate: n1 }, { at: 2s, pause: n2 } ]\n',
     );
     await show(file, '0:03.0');
     await pin('#picture, .legend', 'paused');
