@@ -25,6 +25,8 @@ const { values, positionals } = parseArgs({
     seed: { type: 'string', default: '1' },
     limit: { type: 'string', default: '60' },
     in: { type: 'string', default: 'sim,protocols,session,cli' },
+    // Tests in a browser wait most of the time, so more workers than cores can help.
+    workers: { type: 'string', default: '2' },
     tests: { type: 'string', default: 'test/' },
   },
 });
@@ -44,7 +46,7 @@ const earlier: readonly TriedDefect[] = existsSync(log)
       .map((line) => JSON.parse(line))
   : [];
 
-const copies = [copyProject(root), copyProject(root)];
+const copies = Array.from({ length: Number(values.workers) }, () => copyProject(root));
 process.on('exit', () => {
   for (const copy of copies) rmSync(copy, { recursive: true, force: true });
 });

@@ -99,8 +99,7 @@ export function testsOf(
   const index = file === undefined ? 0 : blockAt(place, blocksOf(file));
   const distances = distancesTo(path, sources);
   const distanceOf = ({ blocks, path: test }: TestFile): number => {
-    // A browser reports no blocks.
-    if (path.startsWith('web/') && test.startsWith('test/web/')) return 1;
+    if (path.startsWith('web/')) return distanceInBrowser(path, test, blocks.includes(`${path} ${index}`));
     // A test without any block compares what modules make while they load, such as descriptions.
     if (blocks.includes(`${path} ${index}`) || (index === 0 && blocks.length === 0)) return 0;
     if (blocks.includes(`${path} ${ANY}`)) return 1;
@@ -112,6 +111,14 @@ export function testsOf(
     .filter(({ distance }) => distance < Infinity)
     .sort((a, b) => a.distance - b.distance || a.cost - b.cost)
     .map(({ test }) => test);
+}
+
+/** A browser reports no blocks. So the names of the files must tell which test is likely to notice. */
+function distanceInBrowser(path: string, test: string, isReached: boolean): number {
+  if (isReached) return 0;
+  if (!test.startsWith('test/web/')) return Infinity;
+  const likely = /editor|site/.exec(path)?.[0] ?? (/files|download|open/.test(path) ? 'saving' : 'screens');
+  return test.includes(likely) ? 1 : 2;
 }
 
 /** How many imports lead from each source file to this one. */
