@@ -37,7 +37,7 @@ export interface Setting {
   readonly systems?: ReadonlyMap<string, System>;
   /** The module of the same systems, for threads and processes. */
   readonly ownSystems?: string | undefined;
-  /** By how much the clock advances whenever somebody looks. */
+  /** By how much the clock advances each time it is read. */
   readonly tickMs?: number;
 }
 
