@@ -38,10 +38,19 @@ export function blockAt(place: number, blocks: readonly Block[]): number {
   return blocks.findLastIndex(({ start, end }) => start <= place && place < end);
 }
 
+/** In a browser, a probe writes its number to the console, once. `test/web/browser.ts` passes it on. */
+const IN_BROWSER = `
+function $inPage(block) {
+  if (globalThis.$reached !== undefined) return globalThis.$reached(block);
+  globalThis.$told ??= new Set();
+  if (!globalThis.$told.has(block)) console.debug(String(block));
+  globalThis.$told.add(block);
+}`;
+
 /** The same text, in which each block reports its number, counted from `first`. Lines keep their numbers. */
-export function withProbes(text: string, blocks: readonly Block[], first: number): string {
+export function withProbes(text: string, blocks: readonly Block[], first: number, isPage: boolean): string {
   const inserts = blocks.flatMap(({ start, end, isExpression }, index) => {
-    const probe = `globalThis.$reached?.(${first + index})`;
+    const probe = `${isPage ? '$inPage' : 'globalThis.$reached?.'}(${first + index})`;
     // The file's own probe is at its end, behind the imports.
     if (index === 0) return [{ at: end, text: `\n${probe};` }];
     if (!isExpression) return [{ at: start, text: ` ${probe};` }];
@@ -53,5 +62,5 @@ export function withProbes(text: string, blocks: readonly Block[], first: number
   let result = text;
   for (const insert of inserts.sort((a, b) => b.at - a.at))
     result = result.slice(0, insert.at) + insert.text + result.slice(insert.at);
-  return result;
+  return isPage ? result + IN_BROWSER : result;
 }

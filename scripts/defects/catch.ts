@@ -9,29 +9,38 @@ export interface Verdict {
   readonly caught: boolean;
   /** The test file that failed, or why none did. */
   readonly by: string;
+  /** The test files that a survivor has passed. */
+  readonly passed: readonly string[];
 }
 
-/** @param limitMs a defect survives if the tests miss it for this long, as measured without a defect */
+/**
+ * @param limitMs a defect survives if the tests miss it for this long, as measured without a defect
+ * @param passed test files that need not run again
+ */
 export async function tryDefect(
   copy: string,
   defect: Defect,
   tests: readonly TestFile[],
   limitMs: number,
+  passed: readonly string[],
 ): Promise<Verdict> {
-  const files = within(limitMs, tests);
-  if (files.length === 0) return { caught: false, by: 'no test executes it' };
+  const files = within(limitMs, tests).filter((path) => !passed.includes(path));
+  const all = [...passed, ...files];
+  const survived = { caught: false, by: `${all.length} of ${tests.length} test files pass`, passed: all };
+  const caught = (by: string): Verdict => ({ caught: true, by, passed: [] });
+  if (files.length === 0) return survived;
   const file = join(copy, defect.path);
   writeFileSync(file, defect.text);
   const { status, output } = await runInOrder(copy, files);
   writeFileSync(file, defect.original);
-  if (status === 'passed') return { caught: false, by: `${files.length} of ${tests.length} test files pass` };
-  if (status === 'time-out') return { caught: true, by: 'time-out' };
+  if (status === 'passed') return survived;
+  if (status === 'time-out') return caught('time-out');
   const failed = /FAIL .*?(test\/\S+)/.exec(output)?.[1];
-  if (failed === undefined) return { caught: true, by: 'an error outside the tests' };
+  if (failed === undefined) return caught('an error outside the tests');
   if (await passes(failed, copy))
-    return { caught: true, by: /(Test|Hook) timed out/.test(output) ? `time-out in ${failed}` : failed };
+    return caught(/(Test|Hook) timed out/.test(output) ? `time-out in ${failed}` : failed);
   const others = tests.filter(({ path }) => path !== failed);
-  return tryDefect(copy, defect, others, limitMs);
+  return tryDefect(copy, defect, others, limitMs, passed);
 }
 
 const QUICK_MS = 1_000;

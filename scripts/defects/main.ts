@@ -1,6 +1,7 @@
 /**
  * `npm run defects -- 90 --seed 1`: plants 90 defects at random, one at a time, and counts how many the
  * tests catch. It works on copies of the last commit. If you stop it, the same command continues.
+ * With a higher `--limit`, it tries the survivors with more tests.
  * `--in tui,web` plants them in other folders, and `--tests test/tui,test/web` runs only those tests.
  */
 import { execFileSync } from 'node:child_process';
@@ -66,15 +67,16 @@ async function tryDefects(copy: string): Promise<void> {
     const { value: defect } = defects.next();
     if (defect === undefined) return;
     const place = `${defect.path}:${defect.line}`;
-    const entry = earlier.find((each) => each.place === place) ?? (await measure(copy, place, defect));
+    const known = earlier.findLast((each) => each.place === place);
+    const entry = known?.caught ? known : await measure(copy, place, defect, known?.passed ?? []);
     entries.push(entry);
     console.log(`${entries.length}/${count} ${lineOf(entry)}`);
   }
 }
 
-async function measure(copy: string, place: string, defect: Defect): Promise<TriedDefect> {
+async function measure(copy: string, place: string, defect: Defect, passed: readonly string[]): Promise<TriedDefect> {
   const started = performance.now();
-  const verdict = await tryDefect(copy, defect, testsOf(defect.path, defect.start, sources, tests), limitMs);
+  const verdict = await tryDefect(copy, defect, testsOf(defect.path, defect.start, sources, tests), limitMs, passed);
   const seconds = Math.round((performance.now() - started) / 1000);
   const entry = { place, change: `${inLine(defect.before)} → ${inLine(defect.after)}`, ...verdict, seconds };
   appendFileSync(log, `${JSON.stringify(entry)}\n`);

@@ -20,10 +20,10 @@ export interface TestFile {
 const ANY = '*';
 
 interface Report {
-  readonly testResults: readonly { name: string; status: string; startTime: number; endTime: number }[];
+  readonly testResults: readonly { name: string; startTime: number; endTime: number }[];
 }
 
-/** The test files that pass at the last commit, with what they execute. `folder` has a folder for each commit. */
+/** The test files of the last commit, with what they execute. `folder` has a folder for each commit. */
 export async function testFiles(
   copy: string,
   sources: Sources,
@@ -59,7 +59,7 @@ async function measure(copy: string, sources: Sources, tests: readonly string[])
   const names: string[] = [];
   for (const [path, file] of sources.files) {
     const blocks = blocksOf(file);
-    writeFileSync(join(copy, path), withProbes(file.text, blocks, names.length));
+    writeFileSync(join(copy, path), withProbes(file.text, blocks, names.length, path.startsWith('web/')));
     names.push(...blocks.map((_, index) => `${path} ${index}`));
   }
   const folder = mkdtempSync(join(copy, 'reached-'));
@@ -73,15 +73,13 @@ async function measure(copy: string, sources: Sources, tests: readonly string[])
   execFileSync('git', ['checkout', '--quiet', '.'], { cwd: copy });
   const report: Report = JSON.parse(readFileSync(reportFile, 'utf8'));
   const notes = new Set(readdirSync(folder));
-  return report.testResults
-    .filter(({ status }) => status === 'passed')
-    .map(({ name, startTime, endTime }) => {
-      const path = relative(copy, name);
-      const note = encodeURIComponent(path);
-      const numbers = notes.has(note) ? readFileSync(join(folder, note), 'utf8').trim().split('\n') : [];
-      const blocks = [...new Set(numbers)].map((number) => names[Number(number)]);
-      return { path, ms: Math.round(endTime - startTime), blocks };
-    });
+  return report.testResults.map(({ name, startTime, endTime }) => {
+    const path = relative(copy, name);
+    const note = encodeURIComponent(path);
+    const numbers = notes.has(note) ? readFileSync(join(folder, note), 'utf8').trim().split('\n') : [];
+    const blocks = [...new Set(numbers)].map((number) => names[Number(number)]);
+    return { path, ms: Math.round(endTime - startTime), blocks };
+  });
 }
 
 /**
@@ -98,8 +96,7 @@ export function testsOf(
   const file = sources.files.get(path);
   const index = file === undefined ? 0 : blockAt(place, blocksOf(file));
   const distances = distancesTo(path, sources);
-  const distanceOf = ({ blocks, path: test }: TestFile): number => {
-    if (path.startsWith('web/')) return distanceInBrowser(path, test, blocks.includes(`${path} ${index}`));
+  const distanceOf = ({ blocks }: TestFile): number => {
     // A test without any block compares what modules make while they load, such as descriptions.
     if (blocks.includes(`${path} ${index}`) || (index === 0 && blocks.length === 0)) return 0;
     if (blocks.includes(`${path} ${ANY}`)) return 1;
@@ -111,25 +108,6 @@ export function testsOf(
     .filter(({ distance }) => distance < Infinity)
     .sort((a, b) => a.distance - b.distance || a.cost - b.cost)
     .map(({ test }) => test);
-}
-
-const LIKELY: readonly (readonly [sources: RegExp, test: string])[] = [
-  [/editor/, 'editor'],
-  [/site/, 'site'],
-  [/author/, 'author'],
-  [/hand-in/, 'hand-in'],
-  [/play|hands/, 'play'],
-  [/language/, 'languages'],
-  [/share|copy|reach|one-page/, 'copy'],
-  [/files|download|open/, 'saving'],
-];
-
-/** A browser reports no blocks. So the names of the files must tell which test is likely to notice. */
-function distanceInBrowser(path: string, test: string, isReached: boolean): number {
-  if (isReached) return 0;
-  if (!test.startsWith('test/web/')) return Infinity;
-  const likely = LIKELY.find(([sources]) => sources.test(path))?.[1] ?? 'screens';
-  return test.includes(likely) ? 1 : 2;
 }
 
 /** How many imports lead from each source file to this one. */
