@@ -20,7 +20,12 @@ export function copyProject(root: string): string {
   return copy;
 }
 
-export function runTests(copy: string, args: readonly string[], env: NodeJS.ProcessEnv): Promise<Outcome> {
+export function runTests(
+  copy: string,
+  args: readonly string[],
+  env: NodeJS.ProcessEnv,
+  silenceMs = SILENCE_MS,
+): Promise<Outcome> {
   const vitest = join(copy, 'node_modules/vitest/vitest.mjs');
   const child = spawn(
     process.execPath,
@@ -40,11 +45,11 @@ export function runTests(copy: string, args: readonly string[], env: NodeJS.Proc
       if (child.pid !== undefined) process.kill(-child.pid, 'SIGKILL');
     };
     process.prependListener('exit', stop);
-    let timer = setTimeout(stop, SILENCE_MS);
+    let timer = setTimeout(stop, silenceMs);
     const listen = (text: string): void => {
       output += text;
       clearTimeout(timer);
-      timer = setTimeout(stop, SILENCE_MS);
+      timer = setTimeout(stop, silenceMs);
     };
     child.stdout.setEncoding('utf8').on('data', listen);
     child.stderr.setEncoding('utf8').on('data', listen);

@@ -65,10 +65,12 @@ async function measure(copy: string, sources: Sources, tests: readonly string[])
   const folder = mkdtempSync(join(copy, 'reached-'));
   const reportFile = join(folder, 'report.json');
   const args = [...tests, '--reporter=default', '--reporter=json', `--outputFile=${reportFile}`];
-  const { status } = await runTests(copy, args, {
+  const env = {
     NODE_OPTIONS: `--import=${join(copy, 'scripts/defects/reached.mjs')}`,
     PEERSCOPE_REACHED_FOLDER: folder,
-  });
+  };
+  // Without a defect no test runs for ever, so a busy machine may take its time.
+  const { status } = await runTests(copy, args, env, 900_000);
   if (status === 'time-out') throw new Error('The tests run for ever, also without a defect');
   execFileSync('git', ['checkout', '--quiet', '.'], { cwd: copy });
   const report: Report = JSON.parse(readFileSync(reportFile, 'utf8'));
