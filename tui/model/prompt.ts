@@ -127,7 +127,7 @@ export function answered({ purpose, text, confirms }: Prompt, ui: Ui, moment: Mo
       if (peer === null) return refused('no node is selected');
       const [operation = ''] = said.split(/\s+/);
       const given = argumentsIn(said.slice(operation.length));
-      if (given === null) return refused('write arguments as key=value, separated by spaces');
+      if (typeof given === 'string') return refused(given);
       return done(ui, { kind: 'operate', peer: peer.name, operation, arguments: given });
     }
     case 'cut': {
@@ -152,13 +152,18 @@ export function refusedPrompt(prompt: Prompt, { why, fileExists = false }: Refus
   return { ...prompt, error, confirms: prompt.text.trim() };
 }
 
-/** `key=54 size=1MB` as a scenario would say it; null if it is not of that form. */
-function argumentsIn(text: string): Record<string, unknown> | null {
+/** `key=54 size=1MB` as a scenario would say it, or what is wrong with it. */
+function argumentsIn(text: string): Record<string, unknown> | string {
   const given: Record<string, unknown> = {};
-  for (const part of text.match(/\S+=("[^"]*"|\S+)|\S+/g) ?? []) {
+  for (const part of text.match(/\S+=("[^"]*"|\[[^\]]*\]|\S+)|\S+/g) ?? []) {
     const equals = part.indexOf('=');
-    if (equals < 1) return null;
-    given[part.slice(0, equals)] = parse(part.slice(equals + 1));
+    if (equals < 1) return 'write arguments as key=value, separated by spaces';
+    const [key, value] = [part.slice(0, equals), part.slice(equals + 1)];
+    try {
+      given[key] = parse(value, { logLevel: 'error' });
+    } catch {
+      return `${key}: found ${value}, expected a number, a word, "a text" or [a, list]`;
+    }
   }
   return given;
 }

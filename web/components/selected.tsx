@@ -114,6 +114,7 @@ function typed(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {
-    return text;
+    const [, list] = /^\[(.*)\]$/.exec(text) ?? [];
+    return list?.split(',').map((item) => typed(item.trim())) ?? text;
   }
 }
