@@ -1,6 +1,7 @@
 /** Times as people read them: `1:43.6`. */
 export function clock(us: number, decimals = 1): string {
-  const seconds = us / 1e6;
+  // Rounded first, or 59.96 s would be 0:60.0.
+  const seconds = Number((us / 1e6).toFixed(decimals));
   const minutes = Math.floor(seconds / 60);
   const rest = (seconds - minutes * 60).toFixed(decimals).padStart(decimals === 0 ? 2 : 3 + decimals, '0');
   return minutes < 60
