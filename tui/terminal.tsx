@@ -74,7 +74,7 @@ export async function onTerminal(
     fail: breakOff,
   });
   const { session } = controls;
-  const diary = new Diary(session, options.clock.now);
+  const diary = new Diary(session, () => options.clock.now());
   const onKey = (key: string) => {
     diary.note(key);
     controls.press(key);

@@ -3,7 +3,7 @@ import { renderToString, Text } from 'ink';
 import { createElement } from 'react';
 import { describe, expect, it } from 'vitest';
 import { sparkline, thinned } from '../../session/sparkline.ts';
-import { Canvas, plot } from '../../tui/screen/canvas.ts';
+import { Canvas } from '../../tui/screen/canvas.ts';
 import { bold, inverted, MUTED, PLAIN, style } from '../../tui/screen/style.ts';
 import { Surface } from '../../tui/screen/surface.ts';
 import { themeOf } from '../../tui/screen/theme.ts';
@@ -160,10 +160,5 @@ describe('numbers as bars', () => {
 
   it('are thinned to means', () => {
     expect(thinned([1, 3, 5, 7], 2)).toEqual([2, 6]);
-  });
-
-  it('are plotted as a line', () => {
-    expect(plot([0, 1, 2, 3], 4, 2, PLAIN, 0, 3).plain()).toBe(' ⢀⠔⠉\n⡔⠁');
-    expect(plot([0, Number.NaN, 3], 4, 2, PLAIN, 0, 3).plain()).toBe('   ⠈\n⡀');
   });
 });

@@ -15,7 +15,8 @@ export function SpaceTime(props: PanelProps) {
   const chosen = [...(ui.selected === null ? [] : [ui.selected]), ...ui.marked];
   const lanes = lanesFor(lanesOf(rows, chosen, mostLanes(size)), size);
   const hidden = [...all].filter((address) => !lanes.some((lane) => lane.address === address)).length;
-  if (size.rows < 4 || size.columns < 20 || lanes.length === 0) surface.text(1, 0, 'No events yet.', MUTED);
+  if (size.rows < 4 || size.columns < 20) surface.text(1, 0, 'Too little room.', MUTED);
+  else if (lanes.length === 0) surface.text(1, 0, 'No events yet.', MUTED);
   else new Diagram(surface, rows, lanes, props, moment.flights).draw();
   return (
     <Panel

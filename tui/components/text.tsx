@@ -38,12 +38,6 @@ function reversed(spans: readonly Span[], columns: number): readonly Span[] {
   return [[padded(text, columns), inverted(spans[0]?.[1] ?? PLAIN)]];
 }
 
-/** A paragraph that wraps. */
-export function Paragraph({ spans }: { readonly spans: readonly Span[] }) {
-  const theme = useTheme();
-  return <Text wrap="wrap">{theme.paint(spans)}</Text>;
-}
-
 /** Texts at the two ends of a row. The right one is always complete. */
 export function Ends({ left, right }: { readonly left: readonly Span[]; readonly right: readonly Span[] }) {
   return (

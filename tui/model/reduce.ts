@@ -228,8 +228,7 @@ function nextColours(now: Colours, own: Colours): Colours {
 
 function playOrPause(ui: Ui, { finished }: Moment): Reduced {
   if (ui.pace.playing) return and(ui, { kind: 'pause' });
-  if (finished && ui.pace.direction === 1)
-    return noticed(ui, 'The run is over. Go back (←), to the start (home) or quit (q).');
+  if (finished) return noticed(ui, 'The run is over. Go back (←), to the start (home) or quit (q).');
   return and(ui, { kind: 'play' });
 }
 
@@ -275,10 +274,9 @@ function moved(ui: Ui, by: number, { order, moment }: Surroundings): Reduced {
 }
 
 function entered(ui: Ui, { moment, pathAtCursor }: Surroundings): Reduced {
-  if (ui.overlay !== null) return only({ ...ui, overlay: null });
   if (ui.focus === 'branches') {
-    const line = moment.lines[Math.min(ui.branch, moment.lines.length - 1)]?.line;
-    return line === undefined ? only(ui) : switched(ui, line.id, moment);
+    const { line } = moment.lines[Math.min(ui.branch, moment.lines.length - 1)];
+    return switched(ui, line.id, moment);
   }
   if (ui.focus === 'inspector' && pathAtCursor !== null) {
     const isToggled = ui.toggled.includes(pathAtCursor);
@@ -307,12 +305,10 @@ function closed(ui: Ui, { held }: Moment): Reduced {
 
 function withMessage(ui: Ui, step: 1 | -1, { flights, peers }: Moment): Reduced {
   if (flights.length === 0) return noticed(ui, 'No message is in flight.');
-  const sequences = flights.map(({ sequence }) => sequence);
-  const message = neighbour(sequences, ui.message, step);
-  const flight = flights.find(({ sequence }) => sequence === message);
-  if (flight === undefined) return only(ui);
+  const selected = flights.find(({ sequence }) => sequence === ui.message) ?? null;
+  const { sequence, from, to, text } = neighbour(flights, selected, step);
   const name = (address: number) => peers[address]?.name ?? '?';
-  return noticed({ ...ui, message }, `${name(flight.from)} → ${name(flight.to)}: ${flight.text}`);
+  return noticed({ ...ui, message: sequence }, `${name(from)} → ${name(to)}: ${text}`);
 }
 
 const SELECT_FIRST = 'Select a node first: n for the next one, s by name.';

@@ -3,7 +3,7 @@
  * the dot that was set last with the highest rank gives it.
  */
 import type { Style } from './style.ts';
-import { Surface } from './surface.ts';
+import type { Surface } from './surface.ts';
 
 const DOTS_X = 2;
 const DOTS_Y = 4;
@@ -68,28 +68,4 @@ export class Canvas {
       }
     }
   }
-}
-
-/** A line chart from `min` to `max`. NaN leaves a gap. */
-export function plot(
-  values: readonly number[],
-  columns: number,
-  rows: number,
-  style: Style,
-  min: number,
-  max: number,
-): Surface {
-  const surface = new Surface({ columns, rows });
-  const canvas = new Canvas(columns, rows);
-  const span = max > min ? max - min : 1;
-  const yOf = (value: number) => (canvas.height - 1) * (1 - (value - min) / span);
-  const xOf = (index: number) => (values.length <= 1 ? 0 : ((canvas.width - 1) * index) / (values.length - 1));
-  values.forEach((value, i) => {
-    if (Number.isNaN(value)) return;
-    const before = values[i - 1];
-    if (i === 0 || Number.isNaN(before)) canvas.dot(xOf(i), yOf(value), style);
-    else canvas.line(xOf(i - 1), yOf(before), xOf(i), yOf(value), style);
-  });
-  canvas.drawOn(surface);
-  return surface;
 }

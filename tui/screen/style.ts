@@ -52,5 +52,3 @@ export const WARN = style('warn');
 export const BAD = style('bad');
 export const INFO = style('info');
 export const MESSAGE = style('message');
-/** The line that the cursor is on. */
-export const CURSOR = inverted(ACCENT);

@@ -41,7 +41,7 @@ const EXTRAS: Readonly<Record<string, string>> = { '1': 'bold', '7': 'inverse' }
 const ENDS: Readonly<Record<string, string>> = { '22': 'bold', '27': 'inverse' };
 
 /** Writes the style before each text that has another one than the text before. */
-function withWords(row: string): string {
+export function withWords(row: string): string {
   let [result, written, colour] = ['', '', ''];
   const extras = new Set<string>();
   // biome-ignore lint/suspicious/noControlCharactersInRegex: escape sequences begin with one
