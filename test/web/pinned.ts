@@ -5,8 +5,8 @@ import type { Page } from 'playwright-core';
 import { expect } from 'vitest';
 
 /** Runs in the page: a line for each element, with its attributes. Numbers in drawings are rounded. */
-const OUTLINE = `(selector) => {
-  const rounded = (text) => text.replace(/-?\\d+\\.\\d+(e-\\d+)?/g, (number) => String(Math.round(Number(number)) + 0));
+export const OUTLINE = `(selector, decimals = 0) => {
+  const rounded = (text) => text.replace(/-?\\d+\\.\\d+(e-\\d+)?/g, (number) => String(Math.round(Number(number) * 10 ** decimals) / 10 ** decimals + 0));
   const cut = (text) => (text.length > 200 ? text.slice(0, 200) + '… ' + text.length : text);
   const lines = [];
   const visit = (node, depth) => {
