@@ -66,8 +66,8 @@ export function onLeaving(state: PeerState, message: Leaving, ctx: ChordContext)
 
 function closeGap(state: PeerState, { peer, successors }: Leaving, ctx: ChordContext): PeerState {
   const stays = (one: Peer) => !samePeer(one, peer);
-  // A leaver that knows no other peer names itself.
-  const next = replaceFinger(state, peer.address, successors.find(stays) ?? null);
+  // A leaver that knows no other peer names itself, or padding.
+  const next = replaceFinger(state, peer.address, successors.find((one) => isOther(peer, one)) ?? null);
   if (state.successors.every(stays)) return next;
   // The leaver's list may have a newcomer that this peer does not know yet.
   const others = state.successors.filter(stays);

@@ -14,7 +14,7 @@ import { becomeMember, findFinger, joinLater } from '../chord.ts';
 import { between, fingerStart, wayTo } from '../identifiers.ts';
 import type { Farewell, Request, RingUpdate } from '../messages.ts';
 import { acknowledged, ask, noted, PING, reply } from '../sending.ts';
-import { isOther, NONE, type Peer, type PeerState, samePeer } from '../state.ts';
+import { isKnown, isOther, NONE, type Peer, type PeerState, samePeer } from '../state.ts';
 import { firstFreeFinger, isHead, setSuccessors, takePredecessor, withPredecessor } from '../tables.ts';
 import type { Answers, ChordContext, Requests } from '../types.ts';
 
@@ -47,8 +47,9 @@ export function findAllFingers(state: PeerState, ctx: ChordContext): PeerState {
   return next;
 }
 
-export function eagerFarewells({ me, predecessor, successors: [heir] }: PeerState): readonly Farewell[] {
-  if (predecessor === null || heir === undefined || heir.address === me.address) return NONE;
+export function eagerFarewells({ me, predecessor, successors }: PeerState): readonly Farewell[] {
+  const heir = successors.find(isKnown);
+  if (predecessor === null || !isOther(me, heir)) return NONE;
   return [
     { to: predecessor, message: { kind: 'setSuccessor', peer: heir } },
     { to: heir, message: { kind: 'setPredecessor', peer: predecessor } },
@@ -69,8 +70,8 @@ const onTold: Answers['tell'] = (state, { to }, { kind }, ctx) =>
 /** Sends the update to the successor, unless it has been round the ring. */
 function passOn(state: PeerState, message: RingUpdate, ctx: ChordContext): PeerState {
   const { me, successors } = state;
-  const next = successors[0];
-  if (next === undefined || next.address === me.address) return state;
+  const next = successors.find(isKnown);
+  if (!isOther(me, next)) return state;
   const goesOn = me.address === message.origin.address || between(me.id, next.id, message.origin.id);
   return goesOn ? tell(state, next, message, ctx) : state;
 }
