@@ -54,7 +54,7 @@ export const onStabilizeAnswer: Answers['stabilize'] = (state, tag, answer, ctx)
     if (delaysQueries && answer.kind === 'noAnswer') return ask(free, head, PING, { kind: 'probe', head }, ctx);
     return stabilize(dropHead(free, ctx), ctx, round);
   }
-  if (adoptsUnchecked) return paper.onStabilizeAnswer(state, tag, answer, ctx);
+  if (adoptsUnchecked) return endStep(paper.onStabilizeAnswer(state, tag, answer, ctx), ctx);
   const candidate = answer.predecessor;
   const updated = endStep(followHead(state, head, answer.successors, ctx), ctx);
   if (candidate !== null && between(state.me.id, candidate.id, head.id)) {
@@ -84,7 +84,7 @@ export function delayQuery(state: PeerState, id: RequestId): PeerState {
 
 /** The delayed queries see the state after the update. */
 function endStep(state: PeerState, ctx: ChordContext): PeerState {
-  if (!state.busy && state.deferred.length === 0) return state;
+  if (!state.busy) return state;
   for (const id of state.deferred) paper.tellNeighbours(state, id, ctx);
   return { ...state, busy: false, deferred: NONE };
 }
