@@ -3,7 +3,7 @@
 import { findFinger, notifySuccessor } from './chord.ts';
 import { between, distance, fingerStart } from './identifiers.ts';
 import { ask, GET_NEIGHBOURS } from './sending.ts';
-import { isKnown, isOther, type Peer, type PeerState, samePeer } from './state.ts';
+import { isKnown, isOther, NONE, type Peer, type PeerState, samePeer } from './state.ts';
 import { dropEntry, firstFreeFinger, followHead, setSuccessors } from './tables.ts';
 import type { Answers, ChordContext } from './types.ts';
 import { stabilize } from './variants/choice.ts';
@@ -62,8 +62,9 @@ const onEntry: Answers['entry'] = (state, { of }, answer, ctx) => {
   const next = answer.successors[0];
   if (at < 0 || next === undefined || at + 1 >= length) return state;
   // The list ends where it would go past this peer.
-  if (next.address !== me.address && !between(of.id, next.id, me.id)) return state;
-  const behind = successors.slice(at + 1).filter((peer) => between(next.id, peer.id, me.id));
+  const isEnd = next.address === me.address;
+  if (!isEnd && !between(of.id, next.id, me.id)) return state;
+  const behind = isEnd ? NONE : successors.slice(at + 1).filter((peer) => between(next.id, peer.id, me.id));
   return setSuccessors(state, [...successors.slice(0, at + 1), next, ...behind].slice(0, length), ctx);
 };
 
