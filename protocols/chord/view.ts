@@ -138,8 +138,8 @@ function peerView(ring: Ring, address: Address, onRing: boolean): PeerView {
 
 /** @param right the peer that the membership says. */
 function pointer({ before }: Ring, to: Peer, right: Peer): PointerView {
-  if (to.address === right.address) return { id: to.id, state: 'right' };
-  return { id: to.id, state: before[to.address] === undefined ? 'broken' : 'stale' };
+  if (before[to.address] === undefined) return { id: to.id, state: 'broken' };
+  return { id: to.id, state: to.address === right.address ? 'right' : 'stale' };
 }
 
 /** The next member behind a peer; with a place above 0, the one that many places further on. */

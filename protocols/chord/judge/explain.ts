@@ -4,7 +4,7 @@ import { type Flaws, formatDuration, MINUTE, type OperationRecord, type Reason }
 import { beforeText } from '../../common/texts.ts';
 import { successorIndex } from '../identifiers.ts';
 import type { ChordTypes, ChordWorld } from '../types.ts';
-import { membersOf } from './ring.ts';
+import { isLiveMember, membersOf } from './ring.ts';
 
 export const flaws: Flaws = {
   keepsSuccessorList: {
@@ -34,7 +34,7 @@ export function explain({ outcome, issuer }: OperationRecord<ChordTypes>, world:
   const missing = world.process(right.address);
   const processes = [namedBy.address, answer.address, missing.address];
   const check = `Peers ${checksText(world)}.`;
-  if (answer.stoppedAtUs !== null && !world.alive(answer.address)) {
+  if (answer.stoppedAtUs !== null && !isLiveMember(world, answer.address)) {
     const died = `${answer.name} stopped ${beforeText(answer.stoppedAtUs, world.nowUs)}, and ${namedBy.name} had not noticed.`;
     return { sentences: [died, check], processes };
   }

@@ -1,6 +1,7 @@
 /** Numbers on a run, with their definitions. */
 
 import { kindsFor, type MetricDefinition, type RunSummary, SECOND } from '../../../sim/protocol.ts';
+import { mean, ratio, sent } from '../../common/numbers.ts';
 import { fingerStart, successorIndex } from '../identifiers.ts';
 import { MESSAGES } from '../messages.ts';
 import { isKnown, type Peer, type PeerState } from '../state.ts';
@@ -71,6 +72,7 @@ export const metrics: Readonly<Record<string, MetricDefinition>> = {
     unit: 'times',
     description:
       'How often a peer went on as if a live member were dead, because it did not answer in time. What is proved of the correct variant holds only while this is 0.',
+    wholeRun: true,
   },
   'maintenance rate': {
     unit: '1/s',
@@ -95,7 +97,7 @@ const MAINTENANCE = kindsFor(MESSAGES, 'maintenance');
 
 export function summary(run: RunSummary<ChordTypes, Judged>): Readonly<Record<string, number>> {
   const { judged, sentByKind, processUpUs, holdsSinceUs, lastDisturbanceUs } = run;
-  const maintenance = MAINTENANCE.reduce((sum, kind) => sum + (sentByKind[kind] ?? 0), 0);
+  const maintenance = sent(MAINTENANCE, sentByKind);
   const lookups = run.countEnded('lookup') + run.countEnded('lookup', 'aborted');
   const failed = run.countEnded('lookup', 'failed');
   const incorrect = run.countEnded('lookup', 'wrong') + run.countEnded('lookup', 'stale');
@@ -210,20 +212,11 @@ function spread(metric: string, values: readonly number[]): Gauges {
   };
 }
 
-function mean(values: readonly number[]): number {
-  const sum = values.reduce((total, value) => total + value, 0);
-  return ratio(sum, values.length);
-}
-
 function shareOfNone(loads: readonly number[]): number {
   return ratio(loads.filter((load) => load === 0).length, loads.length);
 }
 
 /** The least value with at least this share of all values at or below it. */
 function percentile(sorted: readonly number[], share: number): number {
-  return sorted.length === 0 ? 0 : sorted[Math.max(0, Math.ceil(sorted.length * share) - 1)];
-}
-
-function ratio(part: number, whole: number): number {
-  return whole === 0 ? 0 : part / whole;
+  return sorted.length === 0 ? 0 : sorted[Math.ceil(sorted.length * share) - 1];
 }

@@ -105,7 +105,8 @@ const sufficientPrincipals: Statement = ({ world, members, states }) => {
   const needed = world.config.successors + 1;
   if (principals.length >= needed) return null;
   const found = principals.length === 0 ? 'none' : names(world, principals);
-  return violation(`${needed} principals are needed, there are ${principals.length}: ${found}`, principals);
+  const are = principals.length === 1 ? 'is' : 'are';
+  return violation(`${needed} principals are needed, there ${are} ${principals.length}: ${found}`, principals);
 };
 
 const inductiveInvariant: Statement = (ring) => oneLiveSuccessor(ring) ?? sufficientPrincipals(ring);

@@ -67,9 +67,8 @@ function step(kind: ProtocolStep['kind'], description: string, own?: Partial<Cho
   return { plural: kind, description, arguments: NOTHING, step: true, issuable, make, ...own };
 }
 
-const zKey = z.union([z.int().min(0), z.string().regex(/^[0-9a-f]{40}$/i)], {
-  error: 'expected a key: a whole number, or the 40 digits of a SHA-1',
-});
+const NO_KEY = { error: 'expected a key: a whole number, or the 40 digits of a SHA-1' };
+const zKey = z.union([z.int().min(0), z.string().regex(/^[0-9a-f]{40}$/i, NO_KEY)], NO_KEY);
 const zFileKey = zKey.optional().describe("The key itself, in place of the name's SHA-1 (for small rings).");
 
 export const operations: Readonly<Record<string, ChordOperation>> = {
