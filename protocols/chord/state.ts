@@ -209,7 +209,7 @@ export function samePeer(a: Peer | null | undefined, b: Peer | null): boolean {
 }
 
 export function sameList(a: readonly Peer[], b: readonly Peer[]): boolean {
-  return a === b || (a.length === b.length && a.every((peer, i) => samePeer(peer, b[i])));
+  return a.length === b.length && a.every((peer, i) => samePeer(peer, b[i]));
 }
 
 /** Whether the key lies in (predecessor, me]. Null if the predecessor is not known. */

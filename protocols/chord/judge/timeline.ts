@@ -67,5 +67,5 @@ function countFrom(members: readonly Peer[], key: number, id: number): number {
 
 /** Whether x lies in [key, id). */
 function isFrom(key: number, x: number, id: number): boolean {
-  return key !== id && x !== id && (x === key || between(key, x, id));
+  return key !== id && (x === key || between(key, x, id));
 }

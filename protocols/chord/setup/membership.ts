@@ -293,8 +293,8 @@ function mayFail(world: ChordWorld, address: Address): boolean {
 
 /** The extended lists that other peers will have when the answers on their way arrive. */
 function listsUnderWay(world: ChordWorld, failing: Address): readonly (readonly Peer[])[] {
-  return world.inFlight().flatMap(({ transport, from, to, message }) => {
-    if (transport !== 'reply' || message.kind !== 'neighbours' || to === failing || !world.alive(to)) return [];
+  return world.inFlight().flatMap(({ from, to, message }) => {
+    if (message.kind !== 'neighbours' || to === failing || !world.alive(to)) return [];
     const { me } = world.process(to).state;
     const head = world.process(from).state.me;
     return [[me, ...listBehind(me, head, message.successors, world.config.successors)]];

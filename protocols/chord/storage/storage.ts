@@ -75,7 +75,7 @@ export function publishAll(state: PeerState, ctx: ChordContext): PeerState {
 
 export function publish(state: PeerState, index: number, ctx: ChordContext): PeerState {
   const file = state.directory.shared[index];
-  return file === undefined ? state : findSuccessor(state, newLookup({ kind: 'publish', file }, file.key), ctx);
+  return findSuccessor(state, newLookup({ kind: 'publish', file }, file.key), ctx);
 }
 
 /** The place of a file has been looked up: sends it there. */
@@ -130,7 +130,7 @@ function notStored(state: PeerState, found: ToStore, ctx: ChordContext): PeerSta
     return state;
   }
   const index = state.directory.shared.findIndex((one) => one.name === file.name);
-  if (index >= 0) ctx.setTimer({ kind: 'publish', index }, ctx.config.joinRetryUs, index);
+  ctx.setTimer({ kind: 'publish', index }, ctx.config.joinRetryUs, index);
   return state;
 }
 
