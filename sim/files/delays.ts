@@ -176,11 +176,13 @@ function ofGraph({ nodes, links }: Graph): Delays | Flaw {
   const size = nodes.length;
   const matrix = new Matrix(size);
   const isMeasured = size > 3 && links.length === (size * (size - 1)) / 2;
-  for (const { ends, delay } of links) if (delay !== null && delay >= 0) matrix.set(ends[0], ends[1], delay);
-  if (isMeasured) return matrix.complete();
+  const known = links.flatMap(({ ends, delay }) => (delay === null || delay < 0 ? [] : [{ ends, delay }]));
+  if (isMeasured) {
+    for (const { ends, delay } of known) matrix.set(ends[0], ends[1], delay);
+    return matrix.complete();
+  }
   const neighbours: (readonly [node: number, delay: number])[][] = nodes.map(() => []);
-  for (const { ends, delay } of links) {
-    if (delay === null || delay < 0) continue;
+  for (const { ends, delay } of known) {
     neighbours[ends[0]].push([ends[1], delay]);
     neighbours[ends[1]].push([ends[0], delay]);
   }

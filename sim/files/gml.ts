@@ -1,24 +1,23 @@
 /** GML: keys with values, and lists of them in brackets (Himsolt, 1997). */
 import type { Edges } from './edges.ts';
-import { numberIn } from './table.ts';
+import { numberOrNull } from './table.ts';
 
 type Value = string | List;
 type List = readonly (readonly [key: string, value: Value])[];
 
-const TOKEN = /#.*|"([^"]*)"|[[\]]|[^\s[\]"]+/g;
+const TOKEN = /#.*|"[^"]*"|[[\]]|[^\s[\]"]+/g;
 
 export function edgesInGml(text: string): Edges {
-  const tokens = Array.from(text.matchAll(TOKEN), ([token, quoted]) => quoted ?? token).filter(
-    (token) => token[0] !== '#',
-  );
+  // Texts keep their quotes here: the colour "#FF0000" is no comment, and "[" is no bracket.
+  const tokens = Array.from(text.matchAll(TOKEN), ([token]) => token).filter((token) => token[0] !== '#');
   const graph = listIn(tokens.values()).find(([key, value]) => key === 'graph' && typeof value !== 'string')?.[1];
   const all = (wanted: string) =>
     ((graph ?? []) as List).flatMap(([key, value]) => (key === wanted && typeof value !== 'string' ? [value] : []));
   return {
     nodes: all('node').map((node) => textOf(node, 'id')),
     edges: all('edge').map((edge) => {
-      const delay = numberIn(textOf(edge, 'delay', 'latency', 'weight', 'value', 'length', 'distance', 'dist'));
-      return { from: textOf(edge, 'source'), to: textOf(edge, 'target'), delay: Number.isNaN(delay) ? null : delay };
+      const delay = numberOrNull(textOf(edge, 'delay', 'latency', 'weight', 'value', 'length', 'distance', 'dist'));
+      return { from: textOf(edge, 'source'), to: textOf(edge, 'target'), delay };
     }),
   };
 }
@@ -30,7 +29,7 @@ function listIn(tokens: Iterator<string>): List {
     if (key.done === true || key.value === ']') return list;
     const value = tokens.next();
     if (value.done === true) return list;
-    list.push([key.value, value.value === '[' ? listIn(tokens) : value.value]);
+    list.push([key.value, value.value === '[' ? listIn(tokens) : value.value.replaceAll('"', '')]);
   }
 }
 

@@ -6,7 +6,7 @@ import { counted } from '../report/format.ts';
 import type { Edge, Edges } from './edges.ts';
 import { edgesInGml } from './gml.ts';
 import { edgesInGraphml } from './graphml.ts';
-import { isEmpty, numberIn, plainName, type Table, type TableRow, tableOf } from './table.ts';
+import { isEmpty, numberIn, numberOrNull, plainName, type Table, type TableRow, tableOf } from './table.ts';
 
 export interface Graph {
   readonly nodes: readonly string[];
@@ -32,7 +32,11 @@ function edgesIn(file: string, text: string): Edges | null {
   if (/<graphml[\s>]/.test(text)) return edgesInGraphml(text);
   if (/^\s*graph\s*\[/m.test(text)) return edgesInGml(text);
   if (/^Topology:/m.test(text)) return edgesInBrite(text);
-  const pairs = Array.from(text.matchAll(PAIR), ([, from, to, delay]) => ({ from, to, delay: numberIn(delay) }));
+  const pairs = Array.from(text.matchAll(PAIR), ([, from, to, delay]) => ({
+    from,
+    to,
+    delay: numberOrNull(delay),
+  }));
   return pairs.length > 0 ? { nodes: numbered(pairs), edges: pairs } : edgesInList(tableOf(file, text));
 }
 

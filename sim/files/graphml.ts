@@ -1,12 +1,13 @@
 /** GraphML: `<key>` names the attributes of nodes and edges, and `<data>` has their values. */
 import { parseXml, type XmlElement } from '@rgrove/parse-xml';
 import type { Edges } from './edges.ts';
-import { numberIn } from './table.ts';
+import { numberOrNull } from './table.ts';
 
-/** @throws an error of the parser, with the line, if the text is not XML. */
-export function edgesInGraphml(text: string): Edges {
-  const { root } = parseXml(text, { ignoreUndefinedEntities: true });
-  const all = (wanted: string) => (root === null ? [] : elementsIn(root, wanted));
+/** @returns null if the text is not XML. */
+export function edgesInGraphml(text: string): Edges | null {
+  const root = rootOf(text);
+  if (root === null) return null;
+  const all = (wanted: string) => elementsIn(root, wanted);
   const delays = all('key')
     .filter(({ attributes }) => DELAY.test(attributes['attr.name'] ?? ''))
     .map(({ attributes }) => attributes.id);
@@ -14,11 +15,19 @@ export function edgesInGraphml(text: string): Edges {
     nodes: all('node').map(({ attributes }) => attributes.id),
     edges: all('edge').map((edge) => {
       const data = elementsIn(edge, 'data').find(({ attributes }) => delays.includes(attributes.key));
-      const delay = numberIn(data?.text.trim() ?? '');
+      const delay = numberOrNull(data?.text.trim() ?? '');
       const { source: from, target: to } = edge.attributes;
-      return { from, to, delay: Number.isNaN(delay) ? null : delay };
+      return { from, to, delay };
     }),
   };
+}
+
+function rootOf(text: string): XmlElement | null {
+  try {
+    return parseXml(text, { ignoreUndefinedEntities: true }).root;
+  } catch {
+    return null;
+  }
 }
 
 const DELAY = /^(delay|latency|weight|value|length|distance|dist)$/i;

@@ -96,6 +96,12 @@ export function numberIn(cell: string): number {
   return Number.isNaN(number) && /^[+-]?\d+,\d+$/.test(cell) ? Number(cell.replace(',', '.')) : number;
 }
 
+/** Null if the cell is no number. */
+export function numberOrNull(cell: string): number | null {
+  const number = numberIn(cell);
+  return Number.isNaN(number) ? null : number;
+}
+
 /** A name of a column without capital letters, signs and units: `Start Time (s)` is `starttime`. */
 export function plainName(cell: string): string {
   return cell

@@ -16,7 +16,7 @@ export function withLinks(root: MapTree, problems: Problems, files: ReadFile[]):
   if (typeof file !== 'string') return root;
   const text = contentOf(plainOf(treeAt(root, ['data']) ?? root), file, [...PATH, 'file'], problems);
   if (text === null) return root;
-  const graph = graphOrNull(file, text);
+  const graph = graphIn(file, text);
   if (graph === null) {
     problems.value([...PATH, 'file'], `no graph in ${file}`, 'two nodes in each line, GML, GraphML or BRITE');
     return root;
@@ -24,12 +24,4 @@ export function withLinks(root: MapTree, problems: Problems, files: ReadFile[]):
   files.push({ file, form: graph.form });
   const pairs = graph.links.map(({ ends: [a, b] }) => [a + 1, b + 1]);
   return withTree(root, PATH, plainTree(pairs, spotOf(root, PATH))) as MapTree;
-}
-
-function graphOrNull(file: string, text: string) {
-  try {
-    return graphIn(file, text);
-  } catch {
-    return null; // not XML
-  }
 }
