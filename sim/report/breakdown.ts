@@ -1,4 +1,4 @@
-import { RULES, type Rule } from '../engine/breakdown.ts';
+import { type Breakdown, RULES, type Rule } from '../engine/breakdown.ts';
 import type { Simulation } from '../engine/simulation.ts';
 import { factText } from '../steps/words.ts';
 import { commandTo, type RunArguments } from './violations.ts';
@@ -30,7 +30,7 @@ export function breakdownReport(simulation: Simulation, origin: RunArguments): B
     message,
     // A process that broke the rule at its start was not added.
     process: process === null || process >= world.size ? null : world.process(process).name,
-    input: inputOf(simulation),
+    input: inputOf(breakdown, simulation),
     stack,
     timeUs,
     event,
@@ -38,9 +38,8 @@ export function breakdownReport(simulation: Simulation, origin: RunArguments): B
   };
 }
 
-function inputOf({ breakdown, plan, world }: Simulation): string | null {
-  if (breakdown === null || breakdown.process === null || breakdown.input === null) return null;
-  const { process, input } = breakdown;
+function inputOf({ process, input }: Breakdown, { plan, world }: Simulation): string | null {
+  if (process === null || input === null) return null;
   try {
     return factText({ what: 'input', process, input }, { system: plan.system, world });
   } catch {

@@ -63,5 +63,5 @@ export function distributionOf(list: readonly number[] | Float64Array, name = ''
 
 /** By nearest rank. */
 export function percentile(sorted: Float64Array, name: Percentile): number {
-  return sorted[Math.max(0, Math.ceil((sorted.length * PERCENTILES[name]) / 1000) - 1)];
+  return sorted[Math.ceil((sorted.length * PERCENTILES[name]) / 1000) - 1];
 }

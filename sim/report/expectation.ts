@@ -92,7 +92,7 @@ function propertyFinding(
   switch (requirement.kind) {
     case 'always':
       if (atUs !== null) return broke(`false at ${when}`, because(watch, atUs), atUs);
-      if (standing === 'met') return { standing, brief: '', finding: `held ${checked(watch)}` };
+      if (standing === 'met') return { standing, brief: '', finding: held(requirement, watch) };
       if (standing === 'open') return soFar(standing, `not checked before ${at(requirement.fromUs)}`, evidence);
       return soFar(standing, '', evidence, 'held so far');
     case 'never':
@@ -114,6 +114,11 @@ function propertyFinding(
       if (watch.lastBreak === null) return { standing, brief: 'it never broke', finding: neverBroke(watch) };
       return { standing, brief: `true again since ${at(watch.sinceUs)}`, finding: healed(watch, watch.lastBreak) };
   }
+}
+
+/** Outside of the window, the property may have been false at some checks. */
+function held({ fromUs, untilUs }: Requirement & { kind: 'always' }, watch: Watch): string {
+  return watch.firstViolation === null ? `held ${checked(watch)}` : `held from ${at(fromUs)} to ${at(untilUs)}`;
 }
 
 function broke(brief: string, why: string, atUs: number): Finding {

@@ -1,6 +1,6 @@
 import type { FaultTally } from '../engine/actions.ts';
 import type { Simulation } from '../engine/simulation.ts';
-import type { Plan } from '../scenario/plan.ts';
+import type { FaultRate, Plan } from '../scenario/plan.ts';
 import { formatDuration } from '../time.ts';
 import { formatNumber } from './format.ts';
 
@@ -22,7 +22,7 @@ export interface FaultReport {
 export function faultsReport(simulation: Simulation): readonly FaultReport[] {
   return simulation.faults.map((tally, index) => {
     const { label, line, isFault, struck, changed } = tally;
-    const isRandom = index >= simulation.plan.actions.length;
+    const isRandom = rateAt(simulation.plan, index) !== undefined;
     const nothingBecause = changed > 0 ? null : why(tally, index, simulation);
     return { label, line, isFault, isRandom, struck, changed, nothingBecause };
   });
@@ -30,18 +30,17 @@ export function faultsReport(simulation: Simulation): readonly FaultReport[] {
 
 function why(tally: FaultTally, index: number, { plan, nowUs, finished }: Simulation): string {
   if (tally.struck > 0) return tally.why ?? 'it changed nothing';
+  const rate = rateAt(plan, index);
+  if (rate !== undefined) return `with a rate of ${formatNumber(rate.perSecond)}/s, it never happened in this run`;
+  // A change by hand strikes at once, so this is an action of the plan.
   const timed = plan.actions[index];
-  if (timed === undefined) return rateOf(plan, index);
   if (timed.afterEvent !== null) return `the run ended before event ${timed.afterEvent}`;
   return finished || timed.atUs > nowUs
     ? `it was due at ${formatDuration(timed.atUs)}, after the end`
     : 'it did not happen';
 }
 
-/** Faults from rates come after the timed ones. */
-function rateOf({ actions, faultRates }: Plan, index: number): string {
-  const rate = faultRates[index - actions.length];
-  return rate === undefined
-    ? 'it did not happen'
-    : `with a rate of ${formatNumber(rate.perSecond)}/s, it never happened in this run`;
+/** Faults from rates come after the timed ones, and before the changes by hand. */
+function rateAt({ actions, faultRates }: Plan, index: number): FaultRate | undefined {
+  return faultRates[index - actions.length];
 }

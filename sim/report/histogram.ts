@@ -18,7 +18,8 @@ export function histogramOf(sorted: Float64Array): Histogram {
   if (narrowest <= 1e-10 * Math.max(-least, greatest)) return { from: least, width: 0, counts: [sorted.length] };
   // Whole numbers, such as hops, never share a bin with a gap.
   const width = roundWidth(sorted.every(Number.isInteger) ? Math.max(1, narrowest) : narrowest);
-  const binOf = (value: number) => Math.floor(value / width);
+  // A value on an edge must not slip below it: 0.3 / 0.1 is 2.9999999999999996.
+  const binOf = (value: number) => Math.floor(value / width + 1e-12);
   const first = binOf(least);
   const counts = new Array<number>(binOf(greatest) - first + 1).fill(0);
   for (let i = 0; i < sorted.length; i++) counts[binOf(sorted[i]) - first]++;

@@ -126,7 +126,8 @@ function ofOperations(
     return ofLatency(operations.correctLatency, statistic, `no ${plural} had a good verdict`);
   const ended = completed + aborted;
   if (rest === JUDGED && statistic === null) return { value: ended + unserved, unit: '' };
-  if (rest === FIRST_BAD && ended > 0) {
+  if (rest === FIRST_BAD) {
+    if (ended === 0) return { value: null, unit: 'us', why: `no ${plural} have ended` };
     const { firstBadUs } = operations;
     const value = Math.max(0, (firstBadUs ?? measured.untilUs) - measured.fromUs);
     return { value, unit: 'us', ...(firstBadUs === null ? { isUnended: true } : {}) };
@@ -137,7 +138,7 @@ function ofOperations(
     return { value, unit: 'us', why: `fewer than half of the ${plural} had a good verdict`, isUnended: true };
   }
   // One name may begin with another ("finds", "finds of many"), so the rest must be a verdict.
-  if (statistic !== null || !(known.has(rest) || rest === FIRST_BAD)) return null;
+  if (statistic !== null || !known.has(rest)) return null;
   const tally = verdicts.find(({ verdict }) => verdict === rest);
   if (ended + unserved === 0) return { value: null, unit: 'ratio', why: `no ${plural} have ended` };
   return { value: tally?.share ?? 0, unit: 'ratio' };

@@ -167,8 +167,8 @@ function runReport(simulation: Simulation, about: About): RunReport {
 }
 
 /** Whether the scenario has a workload of this operation: then the report shows it even with 0. */
-function isAskedFor({ operation, skipped }: OperationsReport, { plan }: Simulation): boolean {
-  return skipped > 0 || plan.workload.some((workload) => workload.operation === operation);
+function isAskedFor({ operation }: OperationsReport, { plan }: Simulation): boolean {
+  return plan.workload.some((workload) => workload.operation === operation);
 }
 
 function seriesReport({ series }: Simulation): SeriesReport {

@@ -19,7 +19,7 @@ const EXPECTATIONS: Readonly<Record<Requirement['kind'], Readonly<Record<string,
     'is on: always': [steady, 'held at all 6 checks', lamp(60), 'false at 1m: the lamp is off'],
     'is on: always from 1m until 5m': [
       lamp(0, 60, 301),
-      'held at all 9 checks',
+      'held from 1m to 5m',
       lamp(0, 60, 300),
       'false at 5m: the lamp is off',
     ],

@@ -55,10 +55,10 @@ describe('what becomes of an expectation on a property', () => {
     [always(), '0+ 20- 30+', {}, 'failed', 'false at 20us: broken at 20'],
     [always(), '0+ 20- 20+', {}, 'failed', 'false at 20us: broken at 20'],
     // Before the window, and after it, it may be what it likes.
-    [always(30), '0- 20+', {}, 'passed', 'held at all 2 checks'],
-    [always(20), '0- 20+', {}, 'passed', 'held at all 2 checks'],
+    [always(30), '0- 20+', {}, 'passed', 'held from 30us to 100us'],
+    [always(20), '0- 20+', {}, 'passed', 'held from 20us to 100us'],
     [always(19), '0- 20+', {}, 'failed', 'false at 19us'],
-    [always(0, 50), '0+ 51-', {}, 'passed', 'held at all 2 checks'],
+    [always(0, 50), '0+ 51-', {}, 'passed', 'held from 0us to 50us'],
     [always(0, 50), '0+ 50-', {}, 'failed', 'false at 50us: broken at 50'],
     // A later gap has a message only while it is the present one.
     [always(10), '0- 5+ 40-', {}, 'failed', 'false at 40us: broken at 40'],

@@ -1,0 +1,268 @@
+/** The numbers of runs in which each question and each answer is given. */
+import { describe, expect, test } from 'vitest';
+import { Simulation } from '../../sim/index.ts';
+import { distributionsIn } from '../../sim/report/histogram-table.ts';
+import { metric, numbersOf } from '../../sim/report/metrics.ts';
+import { definition } from '../../sim/report/operations.ts';
+import { reportOf } from '../../sim/report/report.ts';
+import { measuredIn } from '../../sim/report/results.ts';
+import { gaugeRows, requestRows } from '../../sim/report/tables.ts';
+import type { Statistic } from '../../sim/scenario/plan.ts';
+import { ask, clerks, clerksPlan, clerksRun, does, script } from './clerks.ts';
+
+const ABOUT = { title: 'A test', file: 'a.yaml', overrides: [] };
+const report = (lines: string, until?: string) => reportOf(clerksRun(lines, until), ABOUT);
+
+/** Two seconds of warm-up. The second clerk crashes at 1.5s and at 6s, and is away in between for a while. */
+const BUSY = `measure: { from: 2s }
+faults:
+  - { at: 1500ms, crash: { nodes: 1, restart: after 1s } }
+  - { at: 6s, crash: 1 }
+${script(
+  ask('1s'),
+  ask('1s', '1ms', 'wrong'),
+  ask('1s', '1s', 'correct', 1),
+  ask('1s', '1m'),
+  ask('2s', '1m'),
+  ask('3s', '30ms'),
+  ask('3s', '10ms', 'fair'),
+  ask('3s', '20ms', 'fair'),
+  ask('3s', '50ms', 'fair'),
+  ask('3s', '60ms', 'fair'),
+  ask('3s', '70ms', 'fair'),
+  ask('4s', '5ms', 'stale'),
+  ask('5s', '5ms', 'stale'),
+  ask('5s', '2s', 'correct', 1),
+  ask('7s', '1ms', 'correct', 1),
+)}`;
+
+describe('operations', () => {
+  test('are counted from the end of the warm-up, with the good verdicts first', () => {
+    const [{ verdicts, latency, correctLatency, ...counts }] = report(BUSY).operations;
+    expect(counts).toEqual({
+      operation: 'ask',
+      plural: 'asks',
+      begun: 10,
+      completed: 8,
+      aborted: 1,
+      pending: 1,
+      skipped: 0,
+      unserved: 1,
+      // The sixth of eleven questions.
+      timeToCorrectUs: 70_000,
+      firstBadUs: 4_005_000,
+      warmUp: { begun: 4, bad: 1 },
+    });
+    expect(verdicts.map(({ verdict, good, count, share }) => [verdict, good, count, share])).toEqual([
+      ['fair', true, 5, 0.5],
+      ['correct', true, 1, 0.1],
+      ['stale', false, 2, 0.2],
+      ['aborted', false, 1, 0.1],
+      ['unserved', false, 1, 0.1],
+    ]);
+    expect([latency?.count, latency?.min, correctLatency?.count, correctLatency?.min]).toEqual([8, 5_000, 6, 10_000]);
+  });
+
+  test('that the judge calls unserved are added to those that no process took', () => {
+    const lines = `faults: { at: 1s, crash: 1 }\n${script(ask('2s', '1ms', 'unserved'), ask('2s', '1ms', 'fair', 1))}`;
+    expect(report(lines).operations[0].verdicts).toMatchObject([{ verdict: 'unserved', count: 2, share: 1 }]);
+  });
+
+  test.each([
+    ['none was asked for', '', []],
+    ['one began', script(ask('1s')), ['ask']],
+    ['one began in the warm-up', `measure: { from: 2s }\n${script(ask('1s'))}`, ['ask']],
+    ['the workload had no time for one', 'workload: { ask: { rate: 1/1000h } }', ['ask']],
+  ])('are in the report, or not, if %s', (_, lines, names) => {
+    expect(report(lines).operations.map(({ operation }) => operation)).toEqual(names);
+  });
+
+  test('without a possible question are skipped', () => {
+    const { operations } = report('workload: { ask: { every: 1s, verdict: skipped } }');
+    expect(operations).toMatchObject([{ begun: 0, skipped: 10, latency: null, timeToCorrectUs: null }]);
+  });
+
+  test('of a kind that the system does not list have that kind as their name', () => {
+    const plan = clerksPlan(script(ask('1s', '1m')));
+    const operations = { ...clerks.operations, ask: { ...clerks.operations.ask, make: () => ({ kind: 'shout' }) } };
+    const { shout: _, ...listed } = operations as typeof clerks.operations;
+    const simulation = new Simulation({ ...plan, system: { ...clerks, operations: listed } });
+    simulation.run();
+    expect(numbersOf(simulation).operations.map(({ plural, begun }) => `${begun} ${plural}`)).toEqual([
+      '0 asks',
+      '0 calls',
+      '1 shout',
+    ]);
+  });
+});
+
+describe('a metric', () => {
+  type Row = readonly [name: string, statistic: Statistic | null, value: object];
+  const NOTHING = { value: null, unit: '', why: 'nothing was measured' };
+
+  function has(lines: string, rows: readonly Row[]): void {
+    const simulation = clerksRun(lines);
+    const numbers = numbersOf(simulation);
+    const found = rows.map(([name, statistic]) => [name, statistic, measuredIn(simulation, numbers, name, statistic)]);
+    expect(found).toEqual(rows);
+  }
+
+  test('of a busy run', () => {
+    has(BUSY, [
+      ['asks', null, { value: 10, unit: '' }],
+      ['asks judged', null, { value: 10, unit: '' }],
+      ['asks judged', 'max', NOTHING],
+      ['asks fair', null, { value: 0.5, unit: 'ratio' }],
+      ['asks fair', 'max', NOTHING],
+      ['asks wrong', null, { value: 0, unit: 'ratio' }],
+      ['asks unserved', null, { value: 0.1, unit: 'ratio' }],
+      ['asks unheard of', null, NOTHING],
+      ['asks latency', 'min', { value: 5_000, unit: 'us' }],
+      ['asks latency', 'count', { value: 8, unit: '' }],
+      ['asks latency', null, NOTHING],
+      ['asks correct latency', 'min', { value: 10_000, unit: 'us' }],
+      ['asks correct latency', null, NOTHING],
+      ['asks first bad answer', null, { value: 2_005_000, unit: 'us' }],
+      ['asks time to correct answer', null, { value: 70_000, unit: 'us' }],
+      ['asks time to correct answer', 'max', NOTHING],
+      ['wait', 'max', { value: 70_000, unit: 'us' }],
+      ['wait', null, NOTHING],
+      ['doors', null, { value: 1, unit: 'doors' }],
+      ['doors', 'mean', { value: 1, unit: 'doors' }],
+      ['time to open', null, { value: 0, unit: 'us' }],
+      ['time to open', 'max', NOTHING],
+      ['time to open', 'count', { value: 0, unit: '' }],
+      ['time to close', null, { value: null, unit: 'us', why: 'it did not happen', isUnended: true }],
+    ]);
+  });
+
+  test('of a run without questions', () => {
+    has('', [
+      ['asks correct', null, { value: null, unit: 'ratio', why: 'no asks have ended' }],
+      ['asks first bad answer', null, { value: null, unit: 'us', why: 'no asks have ended' }],
+      ['asks latency', 'max', { value: null, unit: 'us', why: 'no asks were completed' }],
+      ['asks latency', 'count', { value: 0, unit: '' }],
+      ['asks correct latency', 'max', { value: null, unit: 'us', why: 'no asks had a good verdict' }],
+      ['asks time to correct answer', null, NOTHING],
+    ]);
+  });
+
+  test('of a run whose only question no process took', () => {
+    const why = 'fewer than half of the asks had a good verdict';
+    has(`faults: { at: 1s, crash: 0 }\n${script(ask('2s'))}`, [
+      ['asks unserved', null, { value: 1, unit: 'ratio' }],
+      ['asks first bad answer', null, { value: null, unit: 'us', why: 'no asks have ended' }],
+      ['asks time to correct answer', null, { value: null, unit: 'us', why, isUnended: true }],
+    ]);
+  });
+
+  test('of a run with one right answer and one question that no process took', () => {
+    has(`measure: { from: 1s }\nfaults: { at: 1s, crash: 1 }\n${script(ask('2s'), ask('2s', '1ms', 'fair', 1))}`, [
+      ['asks correct', null, { value: 0.5, unit: 'ratio' }],
+      ['asks first bad answer', null, { value: 9_000_000, unit: 'us', isUnended: true }],
+      ['asks time to correct answer', null, { value: 1_000, unit: 'us' }],
+    ]);
+  });
+
+  test('of a run that ends with a false property', () => {
+    const why = 'there is no value: "open" is false since 3s';
+    has(`expect: { open: always }\n${script(does('3s', 'close'))}`, [
+      ['time to open', null, { value: null, unit: 'us', why, isUnended: true }],
+      ['time to open', 'count', { value: 0, unit: '' }],
+      ['doors', null, { value: null, unit: 'doors', why: 'there were no values to compute it from' }],
+    ]);
+  });
+
+  test('is never negative if the run ends in its warm-up', () => {
+    const numbers = numbersOf(clerksRun(script(ask('1s'))));
+    const early = { ...numbers, measured: { fromUs: 5, untilUs: 3 } };
+    expect(metric(early, 'asks first bad answer', null).value).toBe(0);
+  });
+
+  test('that the system does not define has no unit and no description', () => {
+    expect(definition(clerks, 'other')).toEqual({ unit: '', description: '' });
+  });
+});
+
+describe('values', () => {
+  const LINES = `measure: { from: 2s }\nsample: 1s\n${script(does('6s', 'close'))}`;
+
+  test('say from when they count, and what they wait for', () => {
+    const values = report(LINES).values.map(({ description, unit, readings, ...rest }) => ({
+      ...rest,
+      readings: readings?.count,
+    }));
+    expect(values).toEqual([
+      { name: 'age', kind: 'summary', value: 10_000_000, fromUs: 0, readings: 8 },
+      { name: 'time to open', kind: 'summary', value: null, fromUs: 2_000_000, property: 'open' },
+      { name: 'time to close', kind: 'summary', value: null, fromUs: 2_000_000, unended: true },
+      { name: 'doors', kind: 'gauge', value: null, fromUs: 2_000_000, readings: 4 },
+    ]);
+  });
+
+  test('have a reading that is exactly at the end of the warm-up', () => {
+    const simulation = clerksRun('sample: 1s');
+    const { timesUs } = simulation.series;
+    const later = clerksRun(`sample: 1s\nmeasure: { from: ${timesUs.at(-3)}us }`);
+    expect(later.series.timesUs).toEqual(timesUs);
+    expect(metric(numbersOf(later), 'doors', 'count').value).toBe(3);
+  });
+
+  test('that are no numbers are null in the series', () => {
+    expect(report(LINES).series.values.doors).toEqual([1, 1, 1, 1, 1, 1, null, null, null, null]);
+  });
+});
+
+describe('distributions', () => {
+  const names = (...entries: readonly string[]) => distributionsIn(report(script(...entries))).map(({ name }) => name);
+
+  test('have the latency of the good answers only if there are others too', () => {
+    expect(names(ask('1s'))).toEqual(['asks latency', 'visits', 'wait']);
+    expect(names(ask('1s'), ask('1s', '1ms', 'wrong'))).toEqual([
+      'asks latency',
+      'asks correct latency',
+      'visits',
+      'wait',
+    ]);
+    expect(names(ask('1s', '1ms', 'wrong'))).toEqual(['asks latency', 'visits', 'wait']);
+  });
+
+  test('have no latency that is always 0, or was never measured', () => {
+    expect(names(ask('1s', '0'))).toEqual(['visits', 'wait']);
+    expect(names(ask('1s', '1m'))).toEqual([]);
+  });
+});
+
+describe('tables', () => {
+  test('of requests have a row for each question, also without an answer', () => {
+    const run = clerksRun(script(ask('1s', '2ms', 'wrong'), does('2s', 'shout'), ask('3s', '1m', 'fair', 1)));
+    expect(requestRows(run).map((row) => row.slice(1))).toEqual([
+      ['operation', 'node', 'start_us', 'end_us', 'latency_us', 'verdict', 'right', 'question', 'answer'],
+      ['ask', 'clerk-0', 1_000_000, 1_002_000, 2_000, 'wrong', 'false', 'ask', 'done'],
+      ['ask', 'clerk-1', 3_000_000, null, null, null, null, 'ask', null],
+    ]);
+  });
+
+  test('of gauges have names that R accepts', () => {
+    const values = { '(Keys / host)': [1, 2], '2 hops': [null, 3] };
+    expect(gaugeRows({ periodUs: 5, timesUs: [4, 9], values })).toEqual([
+      ['time_us', 'keys_host', 'n_2_hops'],
+      [4, 1, null],
+      [9, 2, 3],
+    ]);
+  });
+});
+
+test('the report names the files of the scenario, if it has any', () => {
+  expect(report('churn: { trace: a }\ndata: { a: "x,0,5" }').scenario.files).toEqual([
+    { file: 'a', form: '1 participant with 1 session' },
+  ]);
+  expect(report('').scenario).toStrictEqual({
+    ...ABOUT,
+    sha256: null,
+    system: 'clerks',
+    variant: 'plain',
+    nodes: null,
+    seed: '1',
+  });
+});
