@@ -76,8 +76,7 @@ export class Replay {
         if (stops && this.recording.moments[before]?.kind === 'bookmark') return played;
         continue;
       }
-      const { events } = this.simulation;
-      if (events >= until || events >= this.goal.event || !this.step()) break;
+      if (this.simulation.events >= until || !this.step()) break;
       played++;
     }
     return played;
@@ -192,13 +191,10 @@ export function divergenceLines(
   context: TextContext,
 ): readonly string[] {
   const { agreed, differs, expected, found, events, instead } = divergence;
-  const exact = differs - agreed === 1 || events.length === 1;
-  const [first] = events;
-  const named = first === undefined ? [] : [`  found: ${datedEventText(first, context)}`];
-  const rest =
-    exact || events.length < 2
-      ? []
-      : events.slice(1, SHOWN).map((event) => `    then ${datedEventText(event, context)}`);
+  const exact = differs - agreed === 1;
+  const named = events
+    .slice(0, SHOWN)
+    .map((event, index) => `${index === 0 ? '  found:' : '    then'} ${datedEventText(event, context)}`);
   const versions =
     recording.engine === engine
       ? `  recorded by the same version, ${engine}, so the run depends on more than the scenario and the seed`
@@ -206,11 +202,10 @@ export function divergenceLines(
   return [
     agreed === 0 ? '  they differ from the beginning' : `  up to event ${agreed} both agree`,
     exact
-      ? `  event ${first?.number ?? differs} is the first that differs: expected ${expected}, found ${found}`
+      ? `  event ${differs} is the first that differs: expected ${expected}, found ${found}`
       : `  the first event that differs is one of ${agreed + 1} to ${differs}: expected ${expected} after the last of them, found ${found}`,
     ...(instead === null ? [] : [`  ${instead}`]),
     ...named,
-    ...rest,
     versions,
     ...(context.system.corrections ?? [])
       .filter(({ since }) => isEarlier(recording.engine, since))

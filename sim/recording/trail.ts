@@ -15,7 +15,7 @@ export interface Trail {
   readonly checks: readonly string[];
 }
 
-/** Takes 12 KiB of text. */
+/** Takes 16 KiB of text. */
 export const MOST_CHECKS = 4096;
 
 export function checkOf(fingerprint: string): string {

@@ -1,0 +1,295 @@
+/** The way of a reader through small lessons of each shape. */
+import { describe, expect, test } from 'vitest';
+import { courseOf } from '../../sim/recording/course.ts';
+import {
+  actionOfLetter,
+  exerciseOf,
+  hiddenAt,
+  type Lesson,
+  type LessonAction,
+  lessonPanel,
+  lessonReducer,
+  onwardOf,
+  paragraphsOf,
+  startOf,
+  whyNot,
+} from '../../sim/recording/lesson.ts';
+import {
+  feedbackLines,
+  questionLines,
+  resultLines,
+  settingLines,
+  taskLines,
+} from '../../sim/recording/lesson-lines.ts';
+import { questionOf } from '../../sim/recording/question.ts';
+import { NO_WORK, type Work, workIn } from '../../sim/recording/work.ts';
+import { EXERCISE, LIST, lessonWith, NOTE, PEERS, THINK, TWO, tryWith } from './small-lessons.ts';
+
+const NEXT = { kind: 'next' } as const;
+const BACK = { kind: 'back' } as const;
+const goTo = (stop: number) => ({ kind: 'goTo', stop }) as const;
+const choose = (text: string) => ({ kind: 'choose', text }) as const;
+const set = (key: string, value: number | boolean) => ({ kind: 'set', key, value }) as const;
+const GIVEN = { size: 2, on: false };
+const tried = (...passed: readonly boolean[]) => ({ kind: 'tried', result: tryWith(GIVEN, ...passed) }) as const;
+const LINK = 'next: { name: other, title: Other }';
+
+const stateAfter = (lesson: Lesson, ...actions: readonly LessonAction[]) =>
+  actions.reduce((state, action) => lessonReducer(lesson, state, action), startOf(lesson));
+
+describe('`next`', () => {
+  /** What it does five times in a row, with how often the reader has left. */
+  function way(details: string): readonly string[] {
+    const lesson = lessonWith([NOTE, THINK], `{ ${details} }`);
+    return [0, 1, 2, 3].map((count) => {
+      const state = stateAfter(lesson, ...new Array(count).fill(NEXT));
+      const place = state.isOver ? `after ${state.stop}` : state.stop;
+      return `${place}${state.work.isDone ? ' done' : ''}, left ${state.leaves}: ${onwardOf(lesson, state)}`;
+    });
+  }
+
+  test.each([
+    ['', ['1, left 0: the end', 'after 1 done, left 0: null', 'after 1 done, left 0: null']],
+    ['part: 1', ['1, left 0: the end', 'after 1 done, left 0: null', 'after 1 done, left 0: null']],
+    [LINK, ['1, left 0: the end', 'after 1 done, left 0: next lesson', 'after 1 done, left 1: next lesson']],
+    [
+      `part: 1, ${LINK}`,
+      ['1, left 0: next part', 'after 1 done, left 1: next part', 'after 1 done, left 2: next part'],
+    ],
+    [`${LINK}, ${EXERCISE}`, ['1, left 0: the exercise', 'after 1, left 0: a try', 'after 1, left 0: a try']],
+  ])('leads through lesson %#', (details, expected) => {
+    expect(way(details)).toEqual(['0, left 0: next stop', ...expected]);
+  });
+
+  test('leads from the solved exercise of a part to the next lesson, until a value changes', () => {
+    const lesson = lessonWith([NOTE], `{ part: 2, ${LINK}, ${EXERCISE} }`);
+    expect(onwardOf(lesson, stateAfter(lesson, NEXT, tried(true, true)))).toBe('next lesson');
+    expect(onwardOf(lesson, stateAfter(lesson, NEXT, tried(true, true), set('on', true)))).toBe('a try');
+  });
+
+  test('changes nothing at an exercise that needs a try', () => {
+    const lesson = lessonWith([NOTE], `{ ${EXERCISE} }`);
+    const state = stateAfter(lesson, NEXT);
+    expect(lessonReducer(lesson, state, NEXT)).toBe(state);
+  });
+});
+
+describe('an action is refused', () => {
+  const plain = lessonWith([NOTE]);
+  const full = lessonWith([PEERS, LIST], `{ ${EXERCISE} }`);
+
+  test.each<[Lesson, readonly LessonAction[], LessonAction, string | null]>([
+    [plain, [], BACK, 'This is the first stop.'],
+    [plain, [NEXT], BACK, null],
+    [plain, [NEXT], NEXT, 'The lesson is over. Go back to a stop, or quit.'],
+    [plain, [], goTo(-1), 'The lesson has 1 stop.'],
+    [plain, [], goTo(0), null],
+    [plain, [], goTo(1), 'The lesson has 1 stop.'],
+    [full, [], goTo(2), null],
+    [full, [], goTo(3), 'The lesson has 2 stops.'],
+    [full, [], NEXT, null],
+    [full, [NEXT], BACK, null],
+    [full, [NEXT], NEXT, 'Guess first. Then the run goes on.'],
+    [full, [goTo(2), set('size', 1)], NEXT, null],
+    [full, [goTo(2), set('size', 1), set('on', true)], NEXT, 'Change at most 1 setting.'],
+  ])('with a reason, or not: %#', (lesson, before, action, why) => {
+    expect(whyNot(lesson, stateAfter(lesson, ...before), action)).toBe(why);
+  });
+
+  test('silently, if it is an answer or a value that is not offered', () => {
+    const over = stateAfter(full, goTo(2));
+    for (const action of [choose('red'), set('size', 4), set('other', 1)])
+      expect(lessonReducer(full, over, action)).toBe(over);
+    expect(stateAfter(plain, choose('red'), set('size', 1))).toEqual(startOf(plain));
+  });
+});
+
+describe('a lesson', () => {
+  const lesson = lessonWith([LIST, PEERS, TWO], `{ ${EXERCISE} }`);
+  const start = (work: Partial<Work>, of = lesson) => {
+    const { stop, isOver } = startOf(of, { ...NO_WORK, ...work });
+    return [stop, isOver];
+  };
+  const ALL = { 0: ['red'], 1: ['b'], 2: ['n'] };
+
+  test('opens at the first open question, or at the exercise, or at its start if it is done', () => {
+    expect(start({ answers: { 2: ['y'] } })).toEqual([0, false]);
+    expect(start({ answers: { 0: ['red'] } })).toEqual([1, false]);
+    expect(start({ answers: ALL })).toEqual([2, true]);
+    expect(start({ answers: ALL }, lessonWith([LIST, PEERS, TWO]))).toEqual([2, false]);
+    expect(start({ answers: ALL, isDone: true })).toEqual([0, false]);
+    expect(start({}, lessonWith([NOTE, LIST]))).toEqual([0, false]);
+  });
+
+  test('opens with the values of the last try', () => {
+    const tries = [tryWith({ size: 1 }, false), tryWith({ size: 3 }, false)];
+    expect(startOf(lesson, { ...NO_WORK, tries }).values).toEqual({ size: 3, on: false });
+  });
+
+  test('goes back from the exercise to the last stop, and then stop by stop', () => {
+    expect(stateAfter(lesson, goTo(3), BACK)).toMatchObject({ stop: 2, isOver: false });
+    expect(stateAfter(lesson, goTo(3), BACK, BACK)).toMatchObject({ stop: 1, isOver: false });
+  });
+
+  test('is done at its end, with all guesses and any try that passed; and it stays done', () => {
+    const guesses = [choose('red'), goTo(2), choose('n')];
+    const isDone = (...actions: readonly LessonAction[]) => stateAfter(lesson, ...actions).work.isDone;
+    expect(isDone(...guesses, NEXT, tried(true, false))).toBe(false);
+    expect(isDone(...guesses, tried(true, true))).toBe(false);
+    expect(isDone(choose('red'), goTo(3), tried(true, true))).toBe(false);
+    expect(isDone(...guesses, tried(true, true), tried(false, false), NEXT, BACK)).toBe(true);
+  });
+
+  test('begins again without the work, and without opening the next one', () => {
+    const linked = lessonWith([TWO], `{ ${LINK} }`);
+    expect(stateAfter(linked, choose('y'), NEXT, NEXT, { kind: 'again' })).toEqual({ ...startOf(linked), leaves: 1 });
+  });
+
+  test('has letters for choices, and at the exercise for the next value of a setting', () => {
+    const letters = (of: Lesson, ...actions: readonly LessonAction[]) =>
+      ['a', 'B', 'e'].map((key) => actionOfLetter(of, stateAfter(of, ...actions), key));
+    expect(letters(lesson, goTo(1))).toEqual([choose('a'), choose('b'), null]);
+    expect(letters(lesson, goTo(3))).toEqual([set('size', 3), set('on', true), null]);
+    expect(letters(lesson, goTo(3), set('size', 3))[0]).toEqual(set('size', 1));
+    expect(letters(lessonWith([PEERS]), NEXT)).toEqual([null, null, null]);
+  });
+
+  test('has its own title and scenario, or those of the recording', () => {
+    expect([lesson.title, lesson.exercise?.scenario]).toEqual(['Of the scenario', 'text']);
+    const own = lessonWith([NOTE], `{ title: Own, ${EXERCISE.replace('task:', 'scenario: own, task:')} }`);
+    expect([own.title, own.exercise?.scenario]).toEqual(['Own', 'own']);
+  });
+
+  test('has another id if a question or the exercise changes, but not if a reason does', () => {
+    const id = (from: string, to: string) =>
+      lessonWith([LIST.replace(from, to)], `{ ${EXERCISE.replace(from, to)} }`).id;
+    const same = id('', '');
+    expect(same).toMatch(/^[0-9a-f]{16}$/);
+    expect([id('Too cold.', 'No.'), id('Look.', 'See.')]).toEqual([same, same]);
+    const others = [id('List', 'Row'), id('What?', 'How?'), id('green', 'blue'), id('7, 8', '7'), id('size', 'n')];
+    expect(new Set([same, ...others]).size).toBe(6);
+  });
+
+  test('shows a stop with its place and its paragraphs', () => {
+    const noted = lessonWith(['{ bookmark: Here, event: 3, us: 1500000, note: "a\\nb\\n \\nc" }']);
+    expect(lessonPanel(noted, startOf(noted))).toEqual({
+      title: 'Here',
+      place: '00:00:01.500000, after event 3',
+      paragraphs: ['a b', 'c'],
+      question: null,
+    });
+    expect(paragraphsOf('')).toEqual([]);
+  });
+});
+
+test('the picture hides parts until the answer, and longer what the next stop hides too', () => {
+  const hiding = (stop: string, parts: string) => stop.replace('{', `{ hide: [ ${parts} ],`);
+  const ALL = 'owner, way, unknown';
+  const lesson = lessonWith([hiding(TWO, ALL), hiding(THINK, 'way'), hiding(NOTE, 'links'), NOTE, hiding(TWO, ALL)]);
+  const hidden = (...actions: readonly LessonAction[]) => hiddenAt(lesson, stateAfter(lesson, ...actions)).join(', ');
+  expect([hidden(), hidden(choose('n'))]).toEqual([ALL, 'way, unknown']);
+  expect([1, 2, 3].map((stop) => hidden(goTo(stop)))).toEqual(['way', 'links', '']);
+  expect([hidden(goTo(4), choose('y')), hidden(goTo(4), choose('y'), NEXT)]).toEqual(['unknown', '']);
+});
+
+describe('a question as lines', () => {
+  const [list, peers, two, think] = lessonWith([LIST, PEERS, TWO, THINK]).stops;
+  function lines(stop: typeof list, ...chosen: readonly string[]): readonly string[] {
+    const question = questionOf(stop, chosen)!;
+    return [...questionLines(question), ...feedbackLines(question)].map(
+      ({ mark = '', text, tone }) => `${mark}${text} (${tone})`,
+    );
+  }
+
+  test('has peers in their order, and two tries', () => {
+    expect(lines(peers, 'a')).toEqual([
+      ...['Who? (warning)', 'A✗ a (dim)', 'B  b (plain)', 'C  c (plain)', 'D  d (plain)'],
+      '✗ No. Try again. (bad)',
+    ]);
+    expect(lines(peers, 'a', 'c')).toEqual([
+      ...['Who? (warning)', 'A✗ a (dim)', 'B✓ b (good)', 'C✗ c (dim)', 'D  d (plain)'],
+      '✗ No. The answer is: b (bad)',
+    ]);
+    expect(lines(peers, 'b').at(-1)).toBe('✓ Right. (good)');
+  });
+
+  test('has the reason for the last choice', () => {
+    expect(lines(list, 'n1').at(-1)).toBe('✗ No. No colour. Try again. (bad)');
+    expect(lines(list, 'n1', 'red').at(-1)).toBe('✓ Right. It is. (good)');
+  });
+
+  test('has one try if there are two choices', () => {
+    expect(lines(two, 'n').at(-1)).toBe('✗ No. It is. The answer is: y (bad)');
+  });
+
+  test('names the process of a choice that is one', () => {
+    const named = questionOf(list, [])?.choices.map(({ text, peer }) => [text, peer]);
+    expect(Object.fromEntries(named ?? [])).toEqual({ red: null, green: null, n1: 'n1' });
+  });
+
+  test('without choices is never open', () => {
+    expect(questionOf(think, [])).toEqual({ text: 'Why?', choices: [], isOpen: false, waits: false, feedback: null });
+  });
+});
+
+describe('an exercise as lines', () => {
+  const lesson = lessonWith([NOTE], `{ ${EXERCISE} }`);
+  const panel = (...actions: readonly LessonAction[]) => exerciseOf(lesson, stateAfter(lesson, NEXT, ...actions))!;
+  const failed = tried(true, false);
+
+  test('has its task, its goal and its settings', () => {
+    expect([...taskLines(panel(), ['a', 'b']), ...settingLines(panel().settings), ...resultLines(panel())]).toEqual([
+      { text: 'Repair it.', tone: 'plain' },
+      { mark: 'Goal: ', text: 'a; b (with 2 seeds)', tone: 'warning' },
+      { mark: 'A  size    ', text: '1 [2] 3', tone: 'plain' },
+      { mark: 'B  switch  ', text: '[off] on', tone: 'plain' },
+    ]);
+  });
+
+  test('has the first seed that failed, and the hint after three failures', () => {
+    expect(resultLines(panel(failed, tried(true, true), failed))).toHaveLength(2);
+    expect(resultLines(panel(failed, failed, failed))).toEqual([
+      { text: 'Try 3: the goal holds in 1 of 2 runs; 1,000 messages with seed 7.', tone: 'bad' },
+      { text: 'With seed 8, run 1', tone: 'dim' },
+      { text: 'Hint: Look.', tone: 'warning' },
+    ]);
+  });
+
+  test('has the words for a solution in place of the hint', () => {
+    const result = { values: { size: 3, on: false }, runs: [{ seed: 7, passed: true, finding: '', messages: 1 }] };
+    const solved = panel(failed, failed, failed, { kind: 'tried', result });
+    expect(resultLines(solved)).toEqual([
+      { text: 'Try 4: the goal holds in 1 of 1 run; 1 message with seed 7.', tone: 'good' },
+      { text: '✓ Solved. Well done.', tone: 'good' },
+    ]);
+    expect(solved.tries.map(({ changes }) => changes)).toEqual([[], [], [], ['size=3']]);
+  });
+});
+
+test('a course has its lessons and their parts in order, and the others that none replaces', () => {
+  const all = {
+    late: { number: 10, replaces: 'old' },
+    third: { number: 2, part: 3 },
+    second: { number: 2, part: 2 },
+    first: { number: 2 },
+    old: {},
+    extra: {},
+    'part one': { number: 3, part: 1 },
+    'no part': { number: 3 },
+    'part one too': { number: 3, part: 1 },
+  };
+  const { course, extras } = courseOf(Object.entries(all).map(([name, details]) => ({ name, details })));
+  expect([...course, extras].map((lessons) => lessons.map(({ name }) => name))).toEqual([
+    ['first', 'second', 'third'],
+    ['part one', 'no part', 'part one too'],
+    ['late'],
+    ['extra'],
+  ]);
+});
+
+test('work that a device has kept counts only if it is complete', () => {
+  const work = { answers: { 0: ['a'] }, tries: [tryWith(GIVEN, true)], isDone: true };
+  expect(workIn({ id: work, other: 5 }, 'id')).toEqual(work);
+  for (const kept of [null, { other: work }, { id: { ...work, tries: [tryWith(GIVEN)] } }])
+    expect(workIn(kept, 'id')).toBe(NO_WORK);
+});
