@@ -26,7 +26,9 @@ function addIssue(issue: Issue, schema: z.core.$ZodType, root: Tree, problems: P
     const known = knownKeys(schema, path, plainOf(root));
     for (const key of issue.keys) {
       const here = [...path, key];
-      problems.name(here, 'key', key, known, successorOf(here, root));
+      // The key belongs to another option of a union.
+      if (known.includes(key)) problems.key(here, null, `"${key}" does not go together with the other keys here`);
+      else problems.name(here, 'key', key, known, successorOf(here, root));
     }
     return;
   }
@@ -48,7 +50,9 @@ function unfolded(issue: Issue, prefix: Path, root: Tree): readonly Issue[] {
   if (issue.code === 'invalid_union') {
     if (expectationIn(issue.message) !== null && treeAt(root, path)?.kind === 'scalar') return [whole];
     const options = issue.errors.map((option) => option.flatMap((each) => unfolded(each, path, root)));
-    return meantOption(options, path) ?? [whole];
+    // Without a message for the whole value, the first option says at least what could be changed.
+    const isMute = expectedIn(issue) === '' && options.length > 0;
+    return meantOption(options, path) ?? (isMute ? options[0] : [whole]);
   }
   if (issue.code === 'invalid_key' || issue.code === 'invalid_element') {
     return issue.issues.flatMap((each) => unfolded(each, path, root));

@@ -112,7 +112,7 @@ const LISTS = new Set(['faults', 'script', 'workload', 'expect', 'supervise', 'c
 function inFlow(path: readonly unknown[]): boolean {
   const nodes = path.filter((each) => isPair(each) || isMap(each as Node) || isSeq(each as Node));
   const top = nodes.find((each) => isPair(each));
-  if (top === undefined || !isPair(top) || !isScalar(top.key)) return false;
+  if (!isPair(top) || !isScalar(top.key)) return false;
   const hasLines = top.key.value === 'participants' || (LISTS.has(String(top.key.value)) && isSeq(top.value as Node));
   // True for the entries, false for the list or map itself.
   return !hasLines || nodes.some((each) => each === top.value);

@@ -62,7 +62,6 @@ const PARTS = new RegExp(`(${NUMBER}) ?(${UNIT})`, 'g');
 /** Microseconds of `250us`, `1.5s`, `1h30m`, `0`; null unless it is a whole number below 2^53. */
 export function parseDuration(text: string): number | null {
   if (!DURATION.test(text)) return null;
-  if (text === '0') return 0;
   let sum = 0;
   for (const [, digits, unit] of text.matchAll(PARTS)) {
     const part = exactProduct(digits, MICROSECONDS[unit]);

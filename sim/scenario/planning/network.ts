@@ -1,3 +1,4 @@
+import { counted } from '../../report/format.ts';
 import { networkOf } from '../defaults.ts';
 import type { NetworkSettings } from '../language/network.ts';
 import type { NetworkPlan, RegionsPlan } from '../plan.ts';
@@ -32,9 +33,11 @@ function regionsPlan(regions: NonNullable<NetworkSettings['regions']>, draft: Dr
       draft.contradiction([...path, 'names', index], 'a name that no earlier region has');
   });
   const oneEach = `${names.length}, one for each region`;
-  if (latency.length !== names.length) draft.problems.value([...path, 'latency'], `${latency.length} rows`, oneEach);
+  if (latency.length !== names.length)
+    draft.problems.value([...path, 'latency'], counted(latency.length, 'row'), oneEach);
   latency.forEach(({ length }, index) => {
-    if (length !== names.length) draft.problems.value([...path, 'latency', index], `${length} latencies`, oneEach);
+    if (length !== names.length)
+      draft.problems.value([...path, 'latency', index], counted(length, 'latency', 'latencies'), oneEach);
   });
   const placed = Object.entries(placement).map(([name, who]) => {
     const here = [...path, 'placement', name];

@@ -21,6 +21,8 @@ export function planFromSettings(system: System, settings: ScenarioSettings, dra
   const faultRates = timed.flatMap((each) => each.faultRates);
   const churn = draft.entries('churn', settings.churn).map(({ entry, path }) => churnPlan(entry, path, draft));
   const ends = [...disturbanceEnds({ actions, faultRates }), ...churn.map((each) => each.untilUs)];
+  // A hunt draws the times of its faults, and leaves room for the deadlines.
+  if (settings.hunt?.faults?.length) ends.push(0);
   const lastFaultUs = ends.length === 0 ? null : Math.max(...ends);
   checkLooks('sample', settings.sample, draft);
   checkLooks('check', settings.check, draft);

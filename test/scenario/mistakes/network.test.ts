@@ -109,12 +109,12 @@ mistakesIn('the network', [
   [
     'latencies that are no square',
     'network:\n  regions:\n    names: [ eu, us ]\n    latency:\n      - [ 1ms, 9ms ]\n      - [ 9ms ]',
-    '9:9 network.regions.latency.1: found 1 latencies, expected 2, one for each region',
+    '9:9 network.regions.latency.1: found 1 latency, expected 2, one for each region',
   ],
   [
     'a row of latencies missing',
     'network:\n  regions:\n    names: [ eu, us ]\n    latency: [ [ 1ms, 9ms ] ]',
-    '7:14 network.regions.latency: found 1 rows, expected 2, one for each region',
+    '7:14 network.regions.latency: found 1 row, expected 2, one for each region',
   ],
   [
     'a region twice',
