@@ -38,7 +38,7 @@ export function becomeRegistered(state: NodeState, at: Address, ctx: SupernodeCo
 
 /** A registration has failed: tries the next supernode, or waits after the last one. */
 export function registrationFailed(state: NodeState, to: Address, reason: string, ctx: SupernodeContext): NodeState {
-  const { completions, attempt } = state.registering ?? { completions: [], attempt: 1 };
+  const { completions, attempt } = state.registering!;
   ctx.note({ kind: 'registrationFailed', supernode: to, reason });
   if (ctx.config.traits.failsOver && attempt < state.supernodes.length) {
     return sendRegistration(homeOf(state) === to ? nextHome(state) : state, completions, attempt + 1, ctx);

@@ -109,7 +109,7 @@ function pictureOf(state: SupernodeState, world: SupernodeWorld, nameOf: (id: st
       serves: servesNow(item.location, id, world),
     })),
   }));
-  index.sort((a, b) => (a.name < b.name ? -1 : a.name > b.name ? 1 : 0));
+  index.sort((a, b) => (a.name < b.name ? -1 : 1));
   return { nodes, index };
 }
 
@@ -119,6 +119,6 @@ function travelling(
 ): Travelling[] {
   if (message.kind !== 'wire') return [];
   const { text } = message;
-  const progress = arrivesAtUs <= sentAtUs ? 1 : Math.min(1, (nowUs - sentAtUs) / (arrivesAtUs - sentAtUs));
+  const progress = arrivesAtUs <= sentAtUs ? 1 : (nowUs - sentAtUs) / (arrivesAtUs - sentAtUs);
   return [{ sequence, from, to, progress, text, wire: decode(text, config.traits.answersEchoId) }];
 }

@@ -111,7 +111,7 @@ function registrationChanged(
 }
 
 function orphaned(judged: Judged, peer: Address, because: Orphan['because'], world: SuperpeerWorld): Judged {
-  return { ...withoutOrphan(judged, peer), orphans: [...judged.orphans, { peer, sinceUs: world.nowUs, because }] };
+  return { ...judged, orphans: [...judged.orphans, { peer, sinceUs: world.nowUs, because }] };
 }
 
 function withoutOrphan(judged: Judged, peer: Address): Judged {

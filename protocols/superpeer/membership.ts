@@ -143,7 +143,7 @@ export function neighboursIn(edges: readonly Edge[], size: number): readonly (re
  * @param degree the mean number of neighbours in a random graph, which is always connected.
  */
 export function edgesOf(shape: Shape, size: number, degree: number, random: Random): readonly Edge[] {
-  const line = Array.from({ length: Math.max(0, size - 1) }, (_, i): Edge => [i, i + 1]);
+  const line = Array.from({ length: size - 1 }, (_, i): Edge => [i, i + 1]);
   switch (shape) {
     case 'mesh':
       return pairs(size);

@@ -109,12 +109,11 @@ export function becomeRegistered(
   return registerAll(completeChanges({ ...withPartner(state, confirmed), wasRegistered: true }, ctx), ctx);
 }
 
-/** Completes the operations whose changes all live partners have registered. */
+/** Completes the operations whose changes all live partners have registered. There is at least one. */
 function completeChanges(state: PeerState, ctx: SuperpeerContext): PeerState {
   const versions = state.partners.filter((partner) => !partner.lost).map((partner) => partner.confirmed ?? 0);
-  const known = versions.length === 0 ? 0 : Math.min(...versions);
+  const known = Math.min(...versions);
   const pendingChanges = state.pendingChanges.filter((change) => change.version > known);
-  if (pendingChanges.length === state.pendingChanges.length) return state;
   for (const { operation, version } of state.pendingChanges) {
     if (version <= known) ctx.complete(operation, { kind: 'indexed' });
   }
@@ -207,7 +206,7 @@ function becomeOrphan(state: PeerState, ctx: SuperpeerContext): PeerState {
 function waitingTimeUs(state: PeerState, ctx: SuperpeerContext): number {
   if (!ctx.config.traits.waitsOutRegistration) return 0;
   const lastContactUs = state.partners.filter((partner) => !partner.gone).map((partner) => partner.lastContactUs);
-  return lastContactUs.length === 0 ? 0 : Math.max(0, Math.max(...lastContactUs) + strikeOutUs(ctx.config) - ctx.nowUs);
+  return Math.max(0, Math.max(...lastContactUs) + strikeOutUs(ctx.config) - ctx.nowUs);
 }
 
 // --- Partners ---
@@ -227,8 +226,8 @@ export function withPartner(state: PeerState, partner: Partner): PeerState {
   return { ...state, partners };
 }
 
-/** The partners that have registered the peer. */
+/** The partners that have registered the peer. A lost one has no confirmed version. */
 export function livePartners(state: PeerState): readonly Partner[] {
   if (state.phase !== 'home') return [];
-  return state.partners.filter((partner) => partner.confirmed !== null && !partner.lost);
+  return state.partners.filter((partner) => partner.confirmed !== null);
 }

@@ -129,7 +129,7 @@ function checkOnce(world: SuperpeerWorld): Violation | null {
 function checkRehoming(world: SuperpeerWorld, { orphans }: Judged): Violation | null {
   const boundUs = rehomingBoundUs(world.config);
   const late = orphans.filter((one) => one.because === 'superpeer ended' && world.nowUs - one.sinceUs > boundUs);
-  if (late.length === 0 || liveSuperpeers(world).length === 0) return null;
+  if (liveSuperpeers(world).length === 0) return null;
   const peers = late.map((one) => one.peer);
   return anyOf(`peers that were not registered again within ${formatDuration(boundUs)}`, peers, world);
 }

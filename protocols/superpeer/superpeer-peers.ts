@@ -85,7 +85,7 @@ export function upload(
 function storeFor(state: SuperpeerState, uploader: Address, holders: readonly Address[]): Address | undefined {
   const lacking = addressesIn(state.registrations).filter((peer) => !holders.includes(peer));
   const others = lacking.filter((peer) => peer !== uploader);
-  const count = (peer: Address) => itemsOf(state.index, peer)?.length ?? 0;
+  const count = (peer: Address) => itemsOf(state.index, peer)!.length;
   return (others.length > 0 ? others : lacking).toSorted((a, b) => count(a) - count(b))[0];
 }
 

@@ -123,7 +123,7 @@ function askNext(state: SuperpeerState, search: Search, ctx: SuperpeerContext): 
   const { asked, left } = search;
   const incomplete = ctx.config.traits.marksIncomplete && search.incomplete;
   if (asked.length === 0 && left.length === 0) return end(state, search, { kind: 'miss', incomplete }, ctx);
-  const turn = ctx.config.parallel ? left : left.slice(0, asked.length === 0 ? 1 : 0);
+  const turn = ctx.config.parallel ? left : left.slice(0, 1);
   for (const { members } of turn) ask(search, members[0], ctx);
   return withSearch(state, { ...search, asked: [...asked, ...turn], left: left.slice(turn.length) });
 }
