@@ -68,7 +68,9 @@ export const supernodeSettings = settings({
     .int()
     .min(1)
     .default(5)
-    .describe('How many locations of one resource a node tries at most (trait verifiesLocations).'),
+    .describe(
+      'The most locations of one resource that a supernode tells the group. A search may also ask this many more times after dead locations (trait verifiesLocations).',
+    ),
 });
 
 export type SupernodeSettings = z.output<typeof supernodeSettings>;

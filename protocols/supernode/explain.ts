@@ -5,7 +5,7 @@ import { stoppedText } from '../common/texts.ts';
 import { addressesIn } from '../common/trie.ts';
 import { nameOf } from '../common/world.ts';
 import { homeOf } from './node-registration.ts';
-import { liveSupernodes, placeOf, resourceName, type SupernodeWorld } from './truth.ts';
+import { liveSupernodes, placeOf, type SupernodeWorld } from './truth.ts';
 import type { SupernodeTypes } from './types.ts';
 
 export const flaws: Flaws = {
@@ -41,7 +41,7 @@ export function explain(
   const asked = state.role === 'node' ? homeOf(state) : issuer;
   const place = outcome?.kind === 'found' ? placeOf(outcome.location, world) : null;
   if (place === null) return null;
-  const [name, wanted] = [nameOf(asked, world), resourceName(operation.id, world)];
+  const [name, wanted] = [nameOf(asked, world), operation.name];
   if (judgement?.verdict !== 'wrong' || place.fileName === wanted) return whyInaccurate(world, place.address);
   return {
     sentences: [

@@ -92,7 +92,7 @@ export const MESSAGES: MessageTable<Message> = {
   aliveNodes: {
     purpose: 'liveness',
     bytes: HTTP_HEAD,
-    text: ({ nodes }, nameOf) => `alive: ${nodes.map(nameOf).join(', ')}`,
+    text: ({ nodes }, nameOf) => `alive: ${nodes.map(nameOf).join(', ') || 'none'}`,
   },
 
   fetch: { purpose: 'files', bytes: HTTP_HEAD, text: ({ fileName }) => `GET /files/${fileName}` },

@@ -11,6 +11,7 @@ import {
 import { nameOf } from '../common/world.ts';
 import type { Judged } from './judged.ts';
 import { decode, type Message } from './messages.ts';
+import { parseLocation } from './placement.ts';
 import { resourceName, type SupernodeWorld } from './truth.ts';
 import type { SupernodeTypes } from './types.ts';
 import { type SupernodePicture, type SupernodeView, view } from './view.ts';
@@ -70,7 +71,7 @@ function holders({ locations }: IndexEntry, world: SupernodeWorld): Words {
   ]);
 }
 
-const fileIn = (location: string) => location.slice(location.lastIndexOf('/') + 1);
+const fileIn = (location: string) => parseLocation(location)?.fileName ?? location;
 
 /** The whole group hears an answer, but it is drawn only to the supernode that asked. */
 function inWords(arrow: Arrow, { arrows }: Focus, world: SupernodeWorld): readonly Arrow[] {
