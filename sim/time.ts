@@ -19,6 +19,7 @@ export function formatDuration(us: number): string {
   const hours = Math.floor(seconds / 3600);
   const minutes = Math.floor((seconds % 3600) / 60);
   const rest = trimmed(seconds % 60);
+  if (rest === '60') return formatDuration(Math.round(seconds) * SECOND);
   const tail = rest === '0' && hours === 0 ? '' : `${rest}s`;
   return hours > 0 ? `${hours}h${minutes}m${tail}` : `${minutes}m${tail}`;
 }
