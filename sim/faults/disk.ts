@@ -5,7 +5,7 @@ import { selectorText } from '../scenario/selector.ts';
 import { settings, zPeriod } from '../scenario/units.ts';
 import { formatDuration } from '../time.ts';
 import { defineFault } from './fault.ts';
-import { duration, forText, nodeFaultEntry, nodes } from './parts.ts';
+import { forText, nodeFaultEntry, nodes, processDuration } from './parts.ts';
 
 const entry = settings({
   nodes,
@@ -14,7 +14,7 @@ const entry = settings({
     .optional()
     .describe('lost: confirmed, but not written. torn: only half is written. refused: the disk is full.'),
   latency: zPeriod.optional().describe('Each write takes this long, and the process waits.'),
-  for: duration,
+  for: processDuration,
 });
 
 const WRITES = { lost: 'loses writes', torn: 'tears writes', refused: 'is full' };

@@ -13,6 +13,9 @@ export const duration = zPeriod
   .transform((us) => us ?? null)
   .describe('How long it lasts. Default: until a heal or the end of the run.');
 
+/** The same for a fault of processes, which a heal does not end. */
+export const processDuration = duration.describe('How long it lasts. Default: until the end of the run.');
+
 const RESTART_EXPECTED = 'a duration, such as after 10s';
 
 /** `restart: after 10s`; null without it. */

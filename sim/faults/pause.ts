@@ -4,7 +4,7 @@ import { defineFault } from './fault.ts';
 import { duration, forText, nodeFaultEntry, zNodeFault } from './parts.ts';
 
 export const pause = defineFault({
-  schema: zNodeFault({ for: duration })
+  schema: zNodeFault({ for: duration.describe('How long it lasts. Default: until a resume or the end of the run.') })
     .transform(({ who, for: forUs }) => ({ who, forUs }))
     .meta({ id: 'pause', description: 'Processes stop, as after SIGSTOP; messages to them wait.' }),
   label: ({ who, forUs }) => `pause ${selectorText(who)}${forText(forUs)}`,

@@ -5,7 +5,7 @@ import { selectorEntry, selectorText } from '../scenario/selector.ts';
 import { settings, zSignedDuration } from '../scenario/units.ts';
 import { formatDuration } from '../time.ts';
 import { defineFault } from './fault.ts';
-import { duration, forText, nodes, withoutDefaults } from './parts.ts';
+import { forText, nodes, processDuration, withoutDefaults } from './parts.ts';
 
 const clock = settings({
   nodes,
@@ -16,7 +16,7 @@ const clock = settings({
     .max(500_000)
     .optional()
     .describe('The clock runs fast (positive) or slow, in microseconds per second (parts per million).'),
-  for: duration,
+  for: processDuration,
 });
 
 export const skew = defineFault({
