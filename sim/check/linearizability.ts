@@ -105,7 +105,7 @@ function shortestPrefix<Operation, Outcome>(
 ): History<Operation, Outcome> {
   const ends = history.flatMap(({ end }) => (end === null ? [] : [end])).sort((a, b) => a - b);
   const first = firstIndex(ends.length - 1, (index) => violated(prefixUntil(history, ends[index])));
-  const shortest = prefixUntil(history, ends[first] ?? 0);
+  const shortest = prefixUntil(history, ends[first]);
   return violated(shortest) ? shortest : history;
 }
 

@@ -97,16 +97,15 @@ function candidatesOf<Operation, Outcome>(
   early: readonly number[],
   added: readonly number[],
 ): number[] {
-  const open: number[] = [];
+  const candidates: number[] = [];
   let firstEnd = Number.POSITIVE_INFINITY;
   for (let i = taken; i < completed.length; i++) {
     const { start, end } = history[completed[i]];
     if (start > firstEnd) break;
     if (early.includes(i)) continue;
-    open.push(i);
+    candidates.push(i);
     firstEnd = Math.min(firstEnd, end!);
   }
-  const candidates = open.filter((i) => history[completed[i]].start <= firstEnd);
   for (let i = 0; i < optional.length; i++) {
     if (history[optional[i]].start > firstEnd) break;
     if (!added.includes(i)) candidates.push(-1 - i);

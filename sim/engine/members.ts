@@ -55,7 +55,6 @@ export class Members<P extends ProtocolTypes = ProtocolTypes> {
   /** Removes the newest process: it could not start, so it has no state. */
   forget({ name, host, address }: ProcessRecord<P>): void {
     this.processes.pop();
-    this.table.states.pop();
     this.names.delete(name);
     const shared = this.hosts.get(host);
     if (shared === undefined) return;
@@ -132,8 +131,6 @@ export class Members<P extends ProtocolTypes = ProtocolTypes> {
 
   restore(saved: Saved<Members<P>>): void {
     this.processes.length = 0;
-    // `World.states` shows this array, and another branch may have had more processes.
-    this.table.states.length = saved.processes.length;
     this.names.clear();
     for (const { record, state } of saved.processes) {
       record.restore(state);

@@ -76,8 +76,8 @@ export class ProcessTable<P extends ProtocolTypes> {
   /** How many times each process was started. */
   incarnations = new Int32Array(64);
   /** The first sent and accepted request of each process, as slots of the request table; or −1. */
-  firstRequest = new Int32Array(64).fill(-1);
-  firstAccepted = new Int32Array(64).fill(-1);
+  firstRequest = new Int32Array(64);
+  firstAccepted = new Int32Array(64);
 
   add(record: ProcessRecord<P>): void {
     const { address, machine } = record;
@@ -95,14 +95,14 @@ export class ProcessTable<P extends ProtocolTypes> {
     const gates = new Uint8Array(2 * this.gates.length);
     gates.set(this.gates);
     this.gates = gates;
-    this.incarnations = grown(this.incarnations, 0);
-    this.firstRequest = grown(this.firstRequest, -1);
-    this.firstAccepted = grown(this.firstAccepted, -1);
+    this.incarnations = grown(this.incarnations);
+    this.firstRequest = grown(this.firstRequest);
+    this.firstAccepted = grown(this.firstAccepted);
   }
 }
 
-function grown(column: Int32Array<ArrayBuffer>, blank: number): Int32Array<ArrayBuffer> {
-  const wider = new Int32Array(2 * column.length).fill(blank);
+function grown(column: Int32Array<ArrayBuffer>): Int32Array<ArrayBuffer> {
+  const wider = new Int32Array(2 * column.length);
   wider.set(column);
   return wider;
 }

@@ -183,7 +183,7 @@ export class Transport<P extends ProtocolTypes> extends EnginePart<P> {
     if (request !== null) this.fail(request, payload as FailureReason);
   }
 
-  /** Only a pending request has this event. */
+  /** Only a pending request has this event. One to an unknown address has failed before. */
   onTimeout(event: ScheduledEvent): void {
     const request = this.requests.get(event.extra) as PendingRequest;
     this.compareWithPath(request, event);
@@ -197,7 +197,7 @@ export class Transport<P extends ProtocolTypes> extends EnginePart<P> {
   }
 
   private compareWithPath({ from, to, message }: PendingRequest, { timeUs, bornUs }: ScheduledEvent): void {
-    if (to < 0 || to >= this.engine.processes.length || this.isLocal(from, to)) return;
+    if (this.isLocal(from, to)) return;
     const { network } = this.engine;
     const roundTripUs = network.meanDelayUs(from, to) + network.meanDelayUs(to, from);
     // Over TCP, the connection needs one before the request.
