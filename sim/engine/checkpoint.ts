@@ -45,12 +45,7 @@ export function checkpointOf<P extends ProtocolTypes>(engine: Engine<P>): Checkp
 }
 
 export function restore<P extends ProtocolTypes>(engine: Engine<P>, saved: Checkpoint): void {
-  const { processes, lifecycle, network, members, timers } = engine;
   for (const name of VALUES) engine[name] = saved[name] as never;
-  for (const name of PARTS) {
-    engine[name].restore(saved[name] as never);
-    // On another branch, the address of a newcomer may have belonged to another process.
-    if (name === 'members') for (const process of processes.slice(lifecycle.founders)) network.place(process, members);
-  }
-  timers.restore(saved.queue);
+  for (const name of PARTS) engine[name].restore(saved[name] as never);
+  engine.timers.restore(saved.queue);
 }

@@ -16,9 +16,7 @@ import type { ProcessRecord } from './process-record.ts';
 
 /** What happens to processes and hosts: they start, pause, crash, leave, and start again. */
 export class Lifecycle<P extends ProtocolTypes> extends EnginePart<P> implements ProcessControl {
-  /** How many processes exist at time 0. */
-  founders = 0;
-  /** Those of them that arrive later. */
+  /** The processes of time 0 that arrive later. */
   private absent: ReadonlySet<Address> = new Set();
 
   populate(): void {
@@ -31,7 +29,6 @@ export class Lifecycle<P extends ProtocolTypes> extends EnginePart<P> implements
     };
     const known = engine.freeze ? null : takeFounders(engine.plan as unknown as Plan, engine.streams.setup);
     for (const spec of known ?? specs(new Set())) this.create(spec as ProcessSpec<P>);
-    this.founders = engine.processes.length;
     this.absent = engine.environment.churn.settle();
     if (this.absent.size === 0) return;
     // The same processes, but the others do not know those that arrive later.

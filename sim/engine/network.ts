@@ -49,7 +49,7 @@ export class Network {
   private readonly defaultLink: Link;
   /** `byRegion[from][to]`, or null without regions. */
   private readonly byRegion: readonly (readonly Link[])[] | null;
-  private readonly regionOf: number[] = [];
+  private regionOf: number[] = [];
   private rules: readonly Rule[] = [];
   /** The selectors of the regions, with `any` already drawn. */
   private placement: readonly { readonly region: number; readonly who: Selector }[] = [];
@@ -250,6 +250,8 @@ export class Network {
     return {
       cuts: this.cuts,
       degradations: this.degradations,
+      regionOf: this.regionOf.slice(),
+      rules: this.rules.map(copyOf),
       busyUntilUs: [...this.busyUntilUs],
       path: this.path.snapshot(),
     };
@@ -258,10 +260,16 @@ export class Network {
   restore(state: Saved<Network>): void {
     this.cuts = state.cuts;
     this.degradations = state.degradations;
+    this.regionOf = state.regionOf.slice();
+    this.rules = state.rules.map(copyOf);
     this.busyUntilUs = new Map(state.busyUntilUs);
     this.path.restore(state.path);
     this.updateUniformDelay();
   }
+}
+
+function copyOf({ rule, from, to }: Rule): Rule {
+  return { rule, from: from.slice(), to: to.slice() };
 }
 
 /** Whether the rule is about packets from one to the other. */

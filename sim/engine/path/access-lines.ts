@@ -43,20 +43,20 @@ export class AccessLines implements PathModel {
   }
 
   snapshot() {
-    return { up: this.up.freeAtUs.slice(), down: this.down.freeAtUs.slice() };
+    return { up: this.up.snapshot(), down: this.down.snapshot() };
   }
 
   restore({ up, down }: Saved<AccessLines>): void {
-    this.up.freeAtUs = up.slice();
-    this.down.freeAtUs = down.slice();
+    this.up.restore(up);
+    this.down.restore(down);
   }
 }
 
 /** The queues of all hosts in one direction. */
 class Direction {
   /** Bits per second by host; null for no limit. */
-  readonly bandwidth: (number | null)[] = [];
-  freeAtUs: number[] = [];
+  bandwidth: (number | null)[] = [];
+  private freeAtUs: number[] = [];
 
   /** When the packet has passed the line. */
   passUs(host: number, bytes: number, nowUs: number): number {
@@ -65,6 +65,15 @@ class Direction {
     const startsUs = Math.max(nowUs, this.freeAtUs[host] ?? 0);
     this.freeAtUs[host] = startsUs + transmissionUs(bytes, bandwidth);
     return this.freeAtUs[host];
+  }
+
+  snapshot() {
+    return { bandwidth: this.bandwidth.slice(), freeAtUs: this.freeAtUs.slice() };
+  }
+
+  restore({ bandwidth, freeAtUs }: Saved<Direction>): void {
+    this.bandwidth = bandwidth.slice();
+    this.freeAtUs = freeAtUs.slice();
   }
 }
 

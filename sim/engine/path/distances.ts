@@ -1,5 +1,6 @@
 import type { StreamFamily } from '../../random/streams.ts';
 import type { MatrixPlan, PlanePlan, Selector } from '../../scenario/plan.ts';
+import type { Saved } from '../part.ts';
 import type { PathModel } from './model.ts';
 
 /**
@@ -9,7 +10,7 @@ import type { PathModel } from './model.ts';
 export class Plane implements PathModel {
   private readonly plan: PlanePlan;
   private readonly random: StreamFamily;
-  private readonly points: (readonly [number, number])[] = [];
+  private points: (readonly [number, number])[] = [];
 
   constructor(plan: PlanePlan, random: StreamFamily) {
     this.plan = plan;
@@ -29,6 +30,14 @@ export class Plane implements PathModel {
     const [x, y] = this.points[from];
     const [otherX, otherY] = this.points[to];
     return Math.round(Math.sqrt((x - otherX) * (x - otherX) + (y - otherY) * (y - otherY)));
+  }
+
+  snapshot() {
+    return this.points.slice();
+  }
+
+  restore(points: Saved<Plane>): void {
+    this.points = points.slice();
   }
 }
 

@@ -1,13 +1,14 @@
 import type { Address } from '../../contract/protocol-types.ts';
+import type { Saved } from '../part.ts';
 import type { ProcessRecord } from '../process-record.ts';
 
 /** Numbers the hosts from 0, in the order of their first processes. */
 export class HostNumbers {
-  private readonly numbers: number[] = [];
+  private numbers: number[] = [];
   /** `counts[n]`: how many hosts the first n processes have. */
-  private readonly counts = [0];
+  private counts = [0];
 
-  /** Adds the next process, or replaces one of another branch of the run. */
+  /** Adds the next process. */
   add({ address, hostRecord }: ProcessRecord): number {
     const [first] = hostRecord.processes;
     const known = this.counts[address];
@@ -18,5 +19,14 @@ export class HostNumbers {
 
   of(address: Address): number {
     return this.numbers[address];
+  }
+
+  snapshot() {
+    return { numbers: this.numbers.slice(), counts: this.counts.slice() };
+  }
+
+  restore({ numbers, counts }: Saved<HostNumbers>): void {
+    this.numbers = numbers.slice();
+    this.counts = counts.slice();
   }
 }

@@ -7,8 +7,7 @@ import type { DropReason } from '../counters.ts';
  */
 export interface PathModel {
   /**
-   * The host has a new process. Called again after a return to a checkpoint, so the result may depend
-   * only on the seed and the scenario.
+   * The host has a new process. What the model notes about the host belongs to its snapshot.
    * @param isIn whether a selector includes a process of this host.
    */
   place?(host: number, isIn: (who: Selector) => boolean): void;

@@ -13,7 +13,7 @@ import { linkKey, type PathModel } from './model.ts';
 export class Nat implements PathModel {
   private readonly plan: NatPlan;
   private readonly random: StreamFamily;
-  private readonly isInside: boolean[] = [];
+  private isInside: boolean[] = [];
   /** Until when the NAT lets packets in, by the link from the host inside to the one outside. */
   private openUntilUs = new Map<number, number>();
 
@@ -34,10 +34,11 @@ export class Nat implements PathModel {
   }
 
   snapshot() {
-    return [...this.openUntilUs];
+    return { isInside: this.isInside.slice(), openUntilUs: [...this.openUntilUs] };
   }
 
-  restore(state: Saved<Nat>): void {
-    this.openUntilUs = new Map(state);
+  restore({ isInside, openUntilUs }: Saved<Nat>): void {
+    this.isInside = isInside.slice();
+    this.openUntilUs = new Map(openUntilUs);
   }
 }

@@ -4,6 +4,7 @@ import type { Streams } from '../../random/streams.ts';
 import type { MatrixPlan, NetworkPlan, PlanePlan, Selector } from '../../scenario/plan.ts';
 import type { DropReason } from '../counters.ts';
 import type { Members } from '../members.ts';
+import type { Saved } from '../part.ts';
 import type { ProcessRecord } from '../process-record.ts';
 import { matches } from '../selection.ts';
 import { AccessLines } from './access-lines.ts';
@@ -84,11 +85,12 @@ export class Path {
     return this.lines?.between(this.hosts.of(from), this.hosts.of(to)) ?? [];
   }
 
-  snapshot(): readonly unknown[] {
-    return this.models.map((model) => model.snapshot?.() ?? null);
+  snapshot() {
+    return { hosts: this.hosts.snapshot(), models: this.models.map((model) => model.snapshot?.()) };
   }
 
-  restore(states: readonly unknown[]): void {
-    for (const [index, model] of this.models.entries()) model.restore?.(states[index]);
+  restore({ hosts, models }: Saved<Path>): void {
+    this.hosts.restore(hosts);
+    for (const [index, model] of this.models.entries()) model.restore?.(models[index]);
   }
 }
