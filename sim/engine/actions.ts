@@ -133,7 +133,7 @@ export class Actions<P extends ProtocolTypes> extends EnginePart<P> implements F
   }
 
   private select(who: Selector): readonly ProcessRecord[] {
-    const addresses = this.engine.choice('who', resolve(who, this.engine.members, this.engine.streams.faults));
+    const addresses = this.engine.chosenProcesses(resolve(who, this.engine.members, this.engine.streams.faults));
     if (addresses.length === 0) this.noChange('no process matches');
     return addresses.map((address) => this.engine.processes[address]);
   }
@@ -274,7 +274,7 @@ export class Actions<P extends ProtocolTypes> extends EnginePart<P> implements F
     const { engine } = this;
     const spec = this.plan.system.operations[name];
     let issued = 0;
-    for (const address of engine.choice('who', resolve(node, engine.members, engine.streams.faults))) {
+    for (const address of engine.chosenProcesses(resolve(node, engine.members, engine.streams.faults))) {
       const issuer = engine.processes[address];
       if (!issuer.live || spec.issuable?.(issuer) === false) {
         this.noChange(issuer.live ? `${issuer.name} cannot do that now` : `${issuer.name} was not running`);

@@ -103,11 +103,9 @@ export class Churn<P extends ProtocolTypes> extends EnginePart<P> {
       return;
     }
     const { live, processes } = engine.members;
-    const address = engine.choice(
-      'who',
-      pickAmong(live, engine.streams.churn, (each) => this.isMember(processes[each], index)),
-    );
-    if (address !== null) this.remove(index, processes[address], what === CRASH);
+    const drawn = pickAmong(live, engine.streams.churn, (each) => this.isMember(processes[each], index));
+    for (const address of engine.chosenProcesses(drawn === null ? [] : [drawn]))
+      this.remove(index, processes[address], what === CRASH);
   }
 
   /** @param replaced the process whose session has ended. */

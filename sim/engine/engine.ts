@@ -1,4 +1,4 @@
-import type { Kinded, OperationId, ProtocolTypes } from '../contract/protocol-types.ts';
+import type { Address, Kinded, OperationId, ProtocolTypes } from '../contract/protocol-types.ts';
 import type { Observation } from '../contract/world.ts';
 import { Streams } from '../random/streams.ts';
 import type { Plan } from '../scenario/plan.ts';
@@ -215,6 +215,11 @@ export class Engine<P extends ProtocolTypes = ProtocolTypes> {
   /** A choice of the scenario, or what a tape has in its place. */
   choice<T>(name: string, chosen: T): T {
     return this.tape === null ? chosen : this.tape.choice(name, chosen);
+  }
+
+  /** The same for the processes that the scenario acts on. A re-run may lack some that the tape has. */
+  chosenProcesses(chosen: readonly Address[]): readonly Address[] {
+    return this.choice('who', chosen).filter((address) => address < this.processes.length);
   }
 
   /** Tells the judge. */
