@@ -1,0 +1,4 @@
+import { indices } from '../../sim/collections.ts';
+import { testOddRuns } from './support/odd-runs.ts';
+
+testOddRuns(indices(10), './odd-runs.txt');
