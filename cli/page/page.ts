@@ -13,7 +13,7 @@ import { writeTo } from '../files/write.ts';
 import { loadSource, type Source } from '../load/load.ts';
 import { ownModule } from '../load/own-systems.ts';
 import { loadRecorded } from '../load/recorded.ts';
-import { InputError, trying } from '../shell/errors.ts';
+import { InputError, reasonNotWritten, trying } from '../shell/errors.ts';
 import { EXIT, type ExitCode } from '../shell/exit-code.ts';
 import type { Shell } from '../shell/shell.ts';
 import { bundle } from './bundle.ts';
@@ -36,7 +36,7 @@ export async function writePage(source: Source, place: OutputPlace, shell: Shell
 
 async function write({ title, run }: Opened, place: OutputPlace, shell: Shell): Promise<void> {
   const html = htmlOf(title, run, await bundle(ownModule(shell)));
-  trying(`${place.path}: the page cannot be written`, () => writeTo(place, html));
+  trying(`${place.path}: the page cannot be written`, () => writeTo(place, html), reasonNotWritten);
   shell.err.write(`${visible(place.path)}: ${(html.length / 1e6).toFixed(1)} MB; open it in a browser\n`);
 }
 

@@ -61,7 +61,9 @@ export async function marked(file: string, handed: HandedIn, sheet: Sheet, marke
     sheet,
     run: differs !== null ? 'differs' : isOwn ? 'own' : changes.length > 0 ? 'changed' : 'unchanged',
     changes,
-    noted: moments.flatMap((each) => (each.kind === 'bookmark' ? [each.title, each.note].join(' ').trim() : [])),
+    noted: moments.flatMap((each) =>
+      each.kind === 'bookmark' ? [each.title, each.note.trim()].filter(Boolean).join(': ') : [],
+    ),
     // A try at another exercise may well have had another result.
     check: isEdited || (untrue.length > 0 && origin !== 'other task') ? 'edited' : origin,
     remarks: [

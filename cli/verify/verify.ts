@@ -183,6 +183,6 @@ function differenceElsewhere(
     agreed === 0 ? '  from the beginning' : `  up to event ${agreed} both agree`,
     exact
       ? `    event ${differs} is the first that differs; here it is ${here}`
-      : `    the first event that differs is one of ${agreed + 1} to ${differs}; the first of these is here ${here}`,
+      : `    the first event that differs is one of ${agreed + 1} to ${differs}; here the first of these is ${here}`,
   ];
 }
