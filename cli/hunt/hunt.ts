@@ -146,7 +146,7 @@ function fatal(seed: number, message: string): SeedResult {
 
 function minutes(text: string): number {
   const value = Number(text);
-  if (text.trim() !== '' && value > 0 && Number.isFinite(value)) return value;
+  if (value > 0 && Number.isFinite(value)) return value;
   throw unexpected('--minutes', text, 'a number greater than 0');
 }
 
