@@ -1,0 +1,148 @@
+/** The results of a hunt, and the words for them, without threads. */
+import fs, { mkdtempSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test, vi } from 'vitest';
+import { beginJournal, resumeJournal } from '../../cli/hunt/journal.ts';
+import { print, progressText } from '../../cli/hunt/report.ts';
+import { Results } from '../../cli/hunt/results.ts';
+import type { SeedResult } from '../../sim/hunt/findings.ts';
+import { huntBaseOf } from '../../sim/hunt/swarm.ts';
+import { planFromPlain } from '../../sim/hunt/trial.ts';
+import type { System } from '../../sim/index.ts';
+import type { Plain } from '../../sim/scenario/plain.ts';
+import { systems } from '../report/greeters.ts';
+import { withColourNames } from './colours.ts';
+import { temporaryFolder } from './fake-shell.ts';
+import { failing, messageOf, replace, withShell } from './outside.ts';
+
+const root = temporaryFolder();
+const newEnv = () => ({ PEERSCOPE_COMMAND: 'ps', INIT_CWD: mkdtempSync(join(root, 'hunt-')) });
+const system = systems.get('greeters') as System;
+const SCENARIO = { system: 'greeters', duration: '10s', nodes: 3 };
+const baseOf = (scenario: Plain) => huntBaseOf(scenario, planFromPlain(scenario, systems));
+
+function result(seed: number, ...properties: readonly string[]): SeedResult {
+  const failures = properties.map((property) => ({
+    ...{ property, key: property, message: 'the first line\nthe second line', text: property },
+    ...{ us: 2e6, event: 5, sinceUs: 0, kind: property === 'heals' ? ('liveness' as const) : ('safety' as const) },
+  }));
+  return { seed, failures, events: 10, cutShort: false, fingerprint: 'f', couldFail: false };
+}
+
+/** For the seeds 2 to 5. */
+function resultsOf(earlier: readonly SeedResult[] = []) {
+  const env = newEnv();
+  const { journal } = beginJournal('out', {}, env);
+  const onFound = vi.fn();
+  const options = { base: baseOf(SCENARIO), system, file: 'a.yaml', out: 'out', env, from: 2, count: 4 };
+  return { results: new Results({ ...options, journal, earlier, onFound }), onFound, env };
+}
+
+async function printed(results: Results, scenario: Plain = SCENARIO, hunted = system) {
+  const options = { color: true } as Parameters<typeof print>[2];
+  const { out } = await withShell(
+    (shell) => print({ file: 'a.yaml', count: 4, base: baseOf(scenario), system: hunted }, results, options, shell),
+    { isTerminal: true, ownSystems: 'mine.ts' },
+  );
+  return withColourNames(out);
+}
+
+test('only the seeds that are asked for come from the journal', () => {
+  const { results } = resultsOf([1, 2, 5, 6].map((seed) => result(seed)));
+  expect([results.seeds, [...results.missing()]]).toEqual([2, [3, 4]]);
+  results.count();
+  expect([results.seeds, results.tally.seeds]).toEqual([2, 1]);
+  results.end();
+  expect([results.seeds, results.tally.seeds]).toEqual([2, 2]);
+});
+
+test('findings are saved once, until the folder takes no more', async () => {
+  const { results, onFound, env } = resultsOf();
+  results.add(result(2, 'ring'));
+  results.add(result(3, 'ring'));
+  replace(fs, 'linkSync', () => failing('EPERM'));
+  replace(fs, 'renameSync', () => failing('EDQUOT'));
+  results.add(result(4, 'heals'));
+  results.add(result(5));
+  expect(onFound.mock.calls).toEqual([[result(2, 'ring').failures[0], 2, 'out/greeters-ring.yaml']]);
+  expect(results.problem?.message).toBe('out: no more findings can be saved there: your disk quota is full');
+  expect(resumeJournal('out', {}, env).earlier.map(({ seed }) => seed)).toEqual([2, 3, 4]);
+  expect(progressText(results, 8, 0.002, 1)).toBe(
+    '[############            ] 4 of 8 seeds, 2/s, 2 findings (3 times), 1 thread died and replaced',
+  );
+  expect(await printed(results)).toMatchInlineSnapshot(`
+    "<heading>a.yaml: 4 seeds, 40 events</>
+    <bad>  ring: 2 times, first with seed 2, at 2s</>
+        the first line
+    <dim>    npm run sim -- shrink out/greeters-ring.yaml --systems mine.ts</>
+    <bad>  heals: once, first with seed 4, in the end</>
+        the first line
+    <dim>    not saved; --from 4 --seeds 1 finds it again</>
+      The seeds differed in: random draws, latency (5ms to 50ms).
+    "
+  `);
+});
+
+test('a hunt without findings says what could help, unless it has made no run', async () => {
+  const { results } = resultsOf();
+  const varied = {
+    ...SCENARIO,
+    network: { latency: '0s' },
+    hunt: { vary: { 'config.breaksAtBeat': [0, 99], strict: [true] } },
+  };
+  const none = await printed(results, varied);
+  results.add({ ...result(2), cutShort: true });
+  const texts = [
+    none,
+    await printed(results, { ...SCENARIO, churn: { joins: '1/s' } }, { ...system, properties: {} }),
+    await printed(results, { ...SCENARIO, hunt: { faults: [{ crash: 'any' }] } }),
+  ];
+  expect(texts.join('\n')).toMatchInlineSnapshot(`
+    "<heading>a.yaml: 0 of 4 seeds, 0 events</>
+    <good>  No run failed.</>
+      The seeds differed in: random draws, config.breaksAtBeat (0, 99), strict
+      (true).
+    <dim>  The same command with --resume continues from here.</>
+
+    <heading>a.yaml: 1 of 4 seeds, 10 events</>
+    <warning>  1 run reached the limit on events (--events) and ended early</>
+    <good>  No run failed.</>
+      The seeds differed in: random draws, latency (5ms to 50ms), churn.
+    <warning>  Only a broken rule could make a run fail: no expected property could become</>
+    <warning>  false. greeters has no properties.</>
+    <dim>  The same command with --resume continues from here.</>
+
+    <heading>a.yaml: 1 of 4 seeds, 10 events</>
+    <warning>  1 run reached the limit on events (--events) and ended early</>
+    <good>  No run failed.</>
+      The seeds differed in: random draws, latency (5ms to 50ms), faults (crash).
+    <warning>  Only a broken rule could make a run fail: no expected property could become</>
+    <warning>  false. Expect one, such as \`all are up: always\`.</>
+    <dim>  The same command with --resume continues from here.</>
+    "
+  `);
+});
+
+test('a journal of other runs names what differs, if that is short', () => {
+  const env = newEnv();
+  beginJournal('out', { a: 'x'.repeat(48), b: 'x'.repeat(48) }, env);
+  const head = { a: 'y'.repeat(48), b: 'y'.repeat(49), c: 1 };
+  expect(
+    messageOf(() => resumeJournal('out', head, env))
+      ?.split('\n')
+      .slice(1, -1),
+  ).toEqual([
+    `  a: found "${'x'.repeat(48)}", expected "${head.a}"`,
+    '  b: it has changed',
+    '  c: found nothing, expected 1',
+  ]);
+});
+
+test('a folder in which no journal can be written or seen is told', () => {
+  const env = newEnv();
+  beginJournal('out', { a: 1 }, env);
+  beginJournal('out', { a: 2 }, env);
+  replace(fs, 'statSync', () => failing('EACCES'));
+  expect(messageOf(() => resumeJournal('out', {}, env))).toMatch(/^out: there is no journal to resume\n/);
+  expect(messageOf(() => beginJournal('out', {}, env))).toBe('out: nothing can be written there: permission denied');
+});
