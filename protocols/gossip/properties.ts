@@ -157,8 +157,9 @@ function firstOrigin(
 function checkConvergence(world: GossipWorld, judged: Judged): Violation | null {
   const sinceUs = world.nowUs - world.config.spreadBoundUs;
   return firstOrigin(judged, (truth, origin) => {
-    if (world.process(origin).startedAtUs > sinceUs) return null;
-    return lacksVersion(truth, origin, firstMadeSince(truth, sinceUs) - 1, world, judged, sinceUs);
+    // The newest version that had enough time. Those of an earlier incarnation need not spread.
+    const index = firstMadeSince(truth, sinceUs) - 1;
+    return index < truth.firstOfLife ? null : lacksVersion(truth, origin, index, world, judged, sinceUs);
   });
 }
 
@@ -172,7 +173,7 @@ function lacksVersion(
   sinceUs = Number.POSITIVE_INFINITY,
 ): Violation | null {
   // The origin is dead, or has published nothing in this incarnation.
-  if (truth.ownIndex < 0 || index < truth.firstOfLife) return null;
+  if (truth.ownIndex < 0) return null;
   const required = at(truth.made, index);
   if (required.reached === judged.live) return null;
   return firstPeer(world, (peer) => {
