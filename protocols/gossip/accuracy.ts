@@ -29,10 +29,11 @@ export const ACCURACY_METRICS: Readonly<Record<string, MetricDefinition>> = {
   },
 };
 
-/** The true mean. */
+/** The true mean; 0 if no peer is alive. */
 export function meanOf(world: GossipWorld): number {
   const live = liveProcesses(world);
-  return live.reduce((sum, { boot }) => sum + boot.value, 0) / live.length;
+  const total = live.reduce((sum, { boot }) => sum + boot.value, 0);
+  return ratio(total, live.length);
 }
 
 /** Relative, or absolute if the mean is 0. */
