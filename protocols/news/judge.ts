@@ -128,8 +128,9 @@ function recordAnomaly(
   if (outcome.kind === 'published' && verdict === 'lost') return record('lost publish');
   if (operation.kind !== 'read' || outcome.kind !== 'news') return judged;
   if (verdict === 'lost') return record('unread lost');
-  const isTwice = operation.unread && deliveredBefore(judged, open, operation.area, outcome.news) !== null;
-  return isTwice ? record('unread twice') : judged;
+  // The verdict may have another reason: it names only the first mistake.
+  const again = operation.unread ? deliveredBefore(judged, open, operation.area, outcome.news) : null;
+  return again === null ? judged : record('unread twice', again);
 }
 
 /** Remembers the outcome, for the rating of later ones. */

@@ -166,22 +166,23 @@ function seenTwice({ judged, shown }: Reading): Rating | null {
 }
 
 function unreadTwice({ judged, open, area, news }: Reading): Rating | null {
-  const id = deliveredBefore(judged, open, area, news);
-  if (id === null) return null;
-  return rated('duplicate', `delivers ${titleOf(judged, id)} as unread, but ${open.user} has received it before`);
+  const why = deliveredBefore(judged, open, area, news);
+  return why === null ? null : rated('duplicate', why);
 }
 
-/** The first of these news that an earlier reading has delivered to the user, or null. */
+/** Says which of these news an earlier reading has delivered to the user; null if none. */
 export function deliveredBefore(
   judged: Judged,
   open: OpenOperation,
   area: string,
   news: readonly NewsRow[],
-): number | null {
+): string | null {
   const given = get(judged.deliveries, memberKey(area, open.user));
   if (given === undefined) return null;
   const ended = given.all.filter(({ at }) => at < open.startedAt);
-  return news.find(({ id }) => id > given.floor && isWithin(id, given.unread, ended))?.id ?? null;
+  const again = news.find(({ id }) => id > given.floor && isWithin(id, given.unread, ended));
+  if (again === undefined) return null;
+  return `delivers ${titleOf(judged, again.id)} as unread, but ${open.user} has received it before`;
 }
 
 function isWithin(id: number, unread: Deliveries['unread'], all: Deliveries['all']): boolean {
