@@ -54,7 +54,7 @@ export function followLog(judged: Judged, world: NewsWorld): Judged {
   next = checkRemovals(next, judged.tables, committed, entries, world);
   next = checkAssignments(next, judged.tables, entries, world);
   const last = entries.at(-1);
-  return { ...next, tables: committed, upTo: last === undefined ? judged.upTo : positionOf(last) };
+  return { ...next, tables: committed, upTo: last === undefined ? checked.upTo : positionOf(last) };
 }
 
 /** Committed entries must survive every crash and every change of the primary. */
