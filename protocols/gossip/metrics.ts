@@ -141,7 +141,6 @@ export function gauges(world: GossipWorld, judged: Judged): Readonly<Record<stri
   // Holders, by how many versions they are behind.
   const pairs = STALENESS.map(() => 0);
   forEach(judged.origins, (truth, origin) => {
-    if (truth.made.length === 0) return;
     if (!world.alive(Number(origin))) {
       deadEntries += at(truth.made, 0).reached;
       return;

@@ -167,10 +167,11 @@ function unserved(judged: Judged): Violation | null {
 function late(world: NewsWorld, judged: Judged): Violation | null {
   const seen = judged.anomalies['late fail-over'];
   if (seen !== undefined) return violation(seen.message);
-  if (judged.canServeSinceUs === null) return null;
+  const { canServeSinceUs } = judged;
+  if (canServeSinceUs === null) return null;
   const { broken } = judged.failovers;
   const area = Object.keys(broken).find((name) => {
-    const from = Math.max(broken[name].dueFromUs, judged.canServeSinceUs ?? 0);
+    const from = Math.max(broken[name].dueFromUs, canServeSinceUs);
     return world.nowUs > from + failoverBoundUs(world.config);
   });
   return area === undefined ? null : violation(lateMessage(area));

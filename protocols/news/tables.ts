@@ -92,14 +92,14 @@ export function readUpTo(tables: Tables, area: string, user: string): number {
   return get(tables.marks, memberKey(area, user))?.upTo ?? 0;
 }
 
-/** The live commissions: those with the fewest areas first, then by name. */
+/** The live commissions: those with the fewest areas first, then by name, as the table has them. */
 export function leastLoaded(tables: Tables): CommissionRow[] {
   const loads = new Map<string, number>();
   for (const { commission } of scan(tables.assignments)) loads.set(commission, (loads.get(commission) ?? 0) + 1);
   const load = (row: CommissionRow) => loads.get(row.name) ?? 0;
   return scan(tables.commissions)
     .filter(({ alive }) => alive)
-    .sort((a, b) => load(a) - load(b) || (a.name < b.name ? -1 : 1));
+    .sort((a, b) => load(a) - load(b));
 }
 
 /** Deletes an area with its news, subscriptions, marks and assignment. */
