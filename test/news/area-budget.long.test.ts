@@ -1,0 +1,32 @@
+/** A check of a history gives up after some steps: soon during the run, and ten times later at its end. */
+import { expect, test } from 'vitest';
+import { news } from '../../protocols/news/index.ts';
+import type { Judged } from '../../protocols/news/judged.ts';
+import { get } from '../../protocols/news/tables.ts';
+import type { NewsTypes } from '../../protocols/news/types.ts';
+import type { RunSummary } from '../../sim/index.ts';
+import { ALL, Court, refused } from './court.ts';
+
+/** A wrong refusal, while other users subscribe. The search must try each subset of them to be sure. */
+function withOpen(count: number): Court {
+  const court = new Court({ users: count + 1, subscriptions: 0 });
+  for (let user = 2; user <= count + 1; user++) court.begin(`user${user}`, { kind: 'subscribe', area: 'sport' });
+  court.rate('user1', ALL, refused('no such area'));
+  return court;
+}
+
+test.each([
+  [11, 'violated'],
+  [12, 'undecided'],
+])('during the run, a check with %i open operations ends as %s', (count, found) => {
+  expect(get(withOpen(count).judged.areas, 'sport')?.found).toBe(found);
+});
+
+test.each([
+  [14, 1, 0],
+  [15, 0, 1],
+])('at the end, %i open operations leave %i areas violated and %i undecided', (count, violated, undecided) => {
+  const { world, judged } = withOpen(count);
+  const run = { world, judged, measuredFromUs: 0, before: { judged } } as unknown as RunSummary<NewsTypes, Judged>;
+  expect(news.summary?.(run)).toMatchObject({ 'areas not linearizable': violated, 'areas undecided': undecided });
+});
