@@ -77,11 +77,7 @@ function eventsAfter(player: Player, line: RunLine, event: number): readonly Obs
   player.goTo({ line, event, timeUs: null });
   player.arrive();
   const events: ObservedEvent[] = [];
-  player.log.listen((each) => {
-    // Events are sometimes executed twice, when several processes joined at once.
-    while (events.length > 0 && events[events.length - 1].number >= each.number) events.pop();
-    if (each.number > event) events.push(each);
-  });
+  player.log.listen((each) => events.push(each));
   player.forward(Infinity, MOST_EVENTS);
   player.log.listen(null);
   return events;

@@ -118,24 +118,33 @@ export class Player {
   /** Handles events up to a time, at most `atMost`. @returns how many. */
   forward(untilUs: number, atMost = Infinity): number {
     let handled = 0;
-    if (this.holdAfter !== null) this.releaseHeld();
+    this.releaseHeld();
     const endUs = Math.min(untilUs, this.limitUs, this.boundUs);
     while (handled < atMost) {
-      const count = Math.min(atMost - handled, this.untilNextStop());
       const started = performance.now();
-      const done = this.simulation.runUntil(endUs, count);
+      handled += this.runBatch(endUs, Math.min(atMost - handled, BATCH));
       const workedMs = performance.now() - started;
-      this.isAtEvent = done === count;
-      handled += done;
-      const next = this.nextInjection();
-      if (next !== undefined && count > 1 && this.simulation.events > next.afterEvent)
-        this.stepExactlyTo(next.afterEvent);
       if (this.isAtEvent) this.replayInjections();
       this.keepCheckpoint(workedMs);
       this.noteProgress();
-      if (done < count) break;
+      if (!this.isAtEvent) break;
     }
     return handled;
+  }
+
+  /** Handles at most `count` events, and none after the next injection. @returns how many. */
+  private runBatch(endUs: number, count: number): number {
+    const { simulation } = this;
+    const next = this.nextInjection();
+    // One by one before an injection: any event may start a crowd, whose starts count as events too.
+    const step = next === undefined ? count : 1;
+    let done = 0;
+    do {
+      const handled = simulation.runUntil(endUs, step);
+      done += handled;
+      this.isAtEvent = handled === step;
+    } while (this.isAtEvent && done < count && next !== undefined && simulation.events < next.afterEvent);
+    return done;
   }
 
   private get boundUs(): number {
@@ -147,12 +156,6 @@ export class Player {
     if (this.holdAfter === null || this.simulation.events < this.holdAfter.event) return;
     this.holdAfter = null;
     this.replayInjections();
-  }
-
-  /** How many events to handle before the next injection or the next checkpoint. */
-  private untilNextStop(): number {
-    const next = this.nextInjection();
-    return next === undefined ? BATCH : Math.min(BATCH, batchTowards(this.simulation.events, next.afterEvent));
   }
 
   private keepCheckpoint(workedMs: number): void {
@@ -258,7 +261,7 @@ export class Player {
     if (!isOnTheWay || from.events > now.event + BACKFILL) {
       this.restore(from, shared);
       this.replayInjections();
-      if (target.line.id === this.line.id) this.keepSomeRecent(now.event - from.events, target);
+      this.keepSomeRecent(now.event - from.events, target);
     }
     this.travelStart = this.simulation.events;
     if (this.isAtEvent) this.replayInjections();
@@ -447,9 +450,7 @@ export class Player {
     const { event } = this.position;
     this.restore(this.startFor(here, this.position));
     this.replayInjections();
-    while (this.simulation.events < event && !this.travelToEvent(event, Infinity)) {
-      // Continue.
-    }
+    this.travelToEvent(event, Infinity);
     this.target = here;
     this.arrive();
   }
