@@ -117,12 +117,13 @@ export class Driver {
 
   setPace(pace: Pace): void {
     if (pace.playing && !this.pace.playing) this.lastMs = this.clock.now();
+    const wasAtFullSpeed = this.isAtFullSpeed;
     // At full speed the exact event does not matter, so the run plays on until the log has entries.
-    if (this.isAtFullSpeed && !pace.playing) this.player.playUntilLogged();
+    if (wasAtFullSpeed && !pace.playing) this.player.playUntilLogged();
     this.pace = pace;
     this.due = 0;
     this.lag = 0;
-    if (!pace.playing) this.player.refillLog();
+    if (!pace.playing || (wasAtFullSpeed && !this.isAtFullSpeed)) this.player.refillLog();
     this.wake();
   }
 
@@ -130,7 +131,7 @@ export class Driver {
   step(count: number): void {
     const from = this.destinationEvent;
     this.halt();
-    this.player.goToEvent(Math.max(this.player.firstEvent, from + count));
+    this.player.goToEvent(from + count);
     this.wake();
   }
 
@@ -178,7 +179,6 @@ export class Driver {
   halt(): void {
     this.search = null;
     this.player.stop();
-    this.player.log.mute(false);
   }
 
   /** Asks for a frame soon: the user waits for the answer to a key. */
@@ -216,7 +216,6 @@ export class Driver {
 
   private readonly tick = (): void => {
     this.pending = null;
-    if (this.stopped) return;
     const now = this.clock.now();
     const elapsedMs = Math.min(now - this.lastMs, LONGEST_STEP_MS);
     this.lastMs = now;
@@ -237,7 +236,7 @@ export class Driver {
   /** Plays what is due after a time on the user's clock, or until `isTimeUp`. */
   elapse(elapsedMs: number, isTimeUp: () => boolean): void {
     if (this.player.isTravelling) this.travel(isTimeUp);
-    else if (this.search !== null) this.continueSearch(isTimeUp);
+    else if (this.search !== null) this.continueSearch(this.search, isTimeUp);
     else if (this.pace.playing) this.play(elapsedMs, isTimeUp);
   }
 
@@ -334,9 +333,8 @@ export class Driver {
     this.travel(isTimeUp);
   }
 
-  private continueSearch(isTimeUp: () => boolean): void {
-    const { search, player } = this;
-    if (search === null) return;
+  private continueSearch(search: Search, isTimeUp: () => boolean): void {
+    const { player } = this;
     do {
       const marker = this.nextKnown(search);
       if (marker !== null) {
