@@ -55,8 +55,9 @@ export function answeredOnTheWay({ from, state }: LessonProgress): number | null
   return from === state.stop - 1 && !state.isOver ? from : null;
 }
 
-/** An explanation takes the place of the note, so it opens when the reader goes on. */
-export const explainsNext = ({ from, opened }: LessonProgress): boolean => from === null && opened?.panel === 'why';
+/** An explanation takes the place of the note, so it opens when the reader goes on from that stop. */
+export const explainsNext = ({ from, opened, state }: LessonProgress): boolean =>
+  from === null && opened?.panel === 'why' && !state.isOver;
 
 /** What the picture leaves out now. On the way to a stop the run shows what happens, but keeps the point of view. */
 export function hiddenIn(progress: LessonProgress): readonly Hidden[] {
