@@ -292,7 +292,7 @@ function flightsOf(world: World, texts: Texts, followed: ReadonlySet<number>): F
         sentAtUs,
         isFollowed: followed.has(sequence),
         arrivesAtUs,
-        progress: way <= 0 ? 1 : Math.min(1, Math.max(0, (world.nowUs - sentAtUs) / way)),
+        progress: way === 0 ? 1 : (world.nowUs - sentAtUs) / way,
         get text() {
           return texts.message(message);
         },
@@ -367,12 +367,9 @@ export function clockText(us: number, durationUs: number): string {
 /** A short duration: at most three digits and a unit. */
 export function shortDuration(us: number): string {
   if (us < 0) return `-${shortDuration(-us)}`;
-  if (us < 1e3) return `${Math.round(us)}us`;
-  if (us < 1e6) return `${trimmed(us / 1e3)}ms`;
-  if (us < 60e6) return `${trimmed(us / 1e6)}s`;
+  // Each limit is where rounding reaches the next unit.
+  if (us < 999.5) return `${Math.round(us)}us`;
+  if (us < 999_500) return `${(us / 1e3).toPrecision(3)}ms`;
+  if (us < 59_950_000) return `${(us / 1e6).toPrecision(3)}s`;
   return formatDuration(Math.round(us / 1e6) * 1e6);
-}
-
-function trimmed(value: number): string {
-  return value >= 100 ? value.toFixed(0) : value >= 10 ? value.toFixed(1) : value.toFixed(2);
 }

@@ -33,6 +33,7 @@ export function choices(selection: Selection, moment: Moment): readonly Choice[]
   const side = marked.length > 0 ? marked.map((address) => moment.peers[address]) : peer === null ? [] : [peer];
   const who = named(peer === null ? [] : [peer]);
   const name = peer?.name ?? 'the node';
+  const apart = side[0]?.name ?? name;
   const noNode = peer === null ? SELECT_NODE : null;
   const unless = (isFine: boolean, why: string) => noNode ?? (isFine ? null : why);
   const isUp = peer?.status === 'up';
@@ -55,7 +56,7 @@ export function choices(selection: Selection, moment: Moment): readonly Choice[]
     choice('k', `cut the link from ${name} to …`, noNode, 'cut'),
     choice(
       'g',
-      side.length > 1 ? `partition ${side.length} marked nodes from the rest` : `partition ${name} from the rest`,
+      side.length > 1 ? `partition ${side.length} marked nodes from the rest` : `partition ${apart} from the rest`,
       side.length === 0 ? noNode : null,
       partition(named(side), [{ kind: 'rest' }]),
     ),
