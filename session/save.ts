@@ -38,16 +38,10 @@ export function branchScenario(
   const added = line.injections.map((injection) => {
     const { afterEvent, entry, label } = injection;
     if (between.has(injection)) throw new Error(`"${label}" struck between two events, which a script cannot say`);
-    return { 'after-event': afterEvent, ...entry };
+    return document.createNode({ 'after-event': afterEvent, ...entry }, { flow: true });
   });
-  if (added.length === 0) return document.toString({ lineWidth: 0 });
-  if (isSeq(script)) for (const entry of added) script.add(document.createNode(entry, { flow: true }));
-  else if (isMap(script)) document.set('script', document.createNode([script, ...added]));
-  else {
-    const list = document.createNode(added);
-    if (isSeq(list)) for (const item of list.items) if (isMap(item)) item.flow = true;
-    document.set('script', list);
-  }
+  if (isSeq(script)) script.items.push(...added);
+  else if (added.length > 0) document.set('script', document.createNode(isMap(script) ? [script, ...added] : added));
   return document.toString({ lineWidth: 0 });
 }
 
