@@ -6,8 +6,8 @@ const BARS = '▁▂▃▄▅▆▇█';
 export function sparkline(values: readonly number[], columns: number): string {
   const shown = thinned(values, columns);
   const known = shown.filter((value) => !Number.isNaN(value));
-  const min = known.length === 0 ? 0 : Math.min(...known);
-  const max = known.length === 0 ? 0 : Math.max(...known);
+  const min = Math.min(...known);
+  const max = Math.max(...known);
   return shown
     .map((value) => {
       if (Number.isNaN(value)) return ' ';
@@ -20,7 +20,7 @@ export function sparkline(values: readonly number[], columns: number): string {
 /** Fewer values that stand for all: the mean of each stretch. */
 export function thinned(values: readonly number[], count: number): readonly number[] {
   if (values.length <= count) return values;
-  return Array.from({ length: Math.max(0, count) }, (_, i) => {
+  return Array.from({ length: count }, (_, i) => {
     const stretch = values.slice(
       Math.floor((i * values.length) / count),
       Math.floor(((i + 1) * values.length) / count),

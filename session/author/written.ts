@@ -20,14 +20,13 @@ export interface Mistake {
 }
 
 /** A screen has its own words for each rule: the file's words name keys that the author never sees. */
-export type Rule = keyof typeof CHOICE_RULES | 'title' | 'question' | 'process';
+export type Rule = keyof typeof CHOICE_RULES | 'count' | 'title' | 'question' | 'process';
 
 /** A part of each message of `zChoices`. */
 const CHOICE_RULES = {
   text: 'either `text`',
   reason: '`because`',
   'one right': '`right',
-  count: ' at ',
   different: 'different',
 };
 
@@ -95,7 +94,7 @@ export function mistakesIn(stop: DraftStop): readonly Mistake[] {
 
 function ruleOf(message: string): Rule {
   const found = Object.entries(CHOICE_RULES).find(([, words]) => message.includes(words));
-  // The short form has only zod's own words for the number of its peers.
+  // All other messages are about the number of choices.
   return (found?.[0] ?? 'count') as Rule;
 }
 

@@ -1,0 +1,351 @@
+/** The request that the picture follows, holds or explains. `support/open.ts` lists the events of the run. */
+import { describe, expect, it } from 'vitest';
+import type { SessionAction } from '../../session/action.ts';
+import { Follow } from '../../session/follow.ts';
+import type { Marker } from '../../session/markers.ts';
+import { Texts } from '../../session/texts.ts';
+import { forScreens, questionAt } from '../../session/why.ts';
+import { TestClock } from './support/clock.ts';
+import { crashOf, GREETINGS, glance, open, playerOf, QUIET } from './support/open.ts';
+
+const greetings = (...all: readonly (readonly [at: string, from: number, to: number])[]) =>
+  `${QUIET}script:\n${all.map(([at, from, to]) => `  - { at: ${at}, greet: { node: greeter-${from}, target: ${to} } }\n`).join('')}`;
+
+/** Three greetings that are under way together. They end at 1.08, 1.09 and 1.1 s. */
+const TOGETHER = greetings(['1s', 0, 1], ['1.01s', 1, 2], ['1.02s', 2, 0]);
+const EXPECTING = `${GREETINGS}expect: [ all are up: always ]\n`;
+const step = (direction: 1 | -1) => ({ kind: 'stepRequest', direction }) as const;
+const hold = (answer: number | null) => ({ kind: 'hold', answer }) as const;
+
+function following(text: string, seconds: number) {
+  const player = playerOf(text);
+  const clock = new TestClock();
+  const follow = new Follow(player, clock);
+  const goTo = (to: number) => {
+    player.goToTime(Math.round(to * 1e6));
+    player.arrive();
+  };
+  goTo(seconds);
+  const answer = (id: number) => player.log.markers.answers(Infinity, 999).filter((each) => each.id === id)[0];
+  const id = (isPlaying = false, isOnTheWay = false) => follow.current(isPlaying, isOnTheWay)?.id ?? null;
+  return { player, clock, follow, goTo, answer, id };
+}
+
+describe('the followed request', () => {
+  it.each([
+    [0.5, null],
+    [1.03, 2],
+    [1.08, 0],
+    [1.085, 2],
+    [2, 2],
+  ])('at %d s is #%s: just answered, or else the newest', (seconds, id) => {
+    expect(following(TOGETHER, seconds).id()).toBe(id);
+  });
+
+  it('stays while the run goes on, but not on the way to another moment', () => {
+    const { goTo, id } = following(TOGETHER, 1.005);
+    expect(id()).toBe(0);
+    goTo(1.015);
+    expect([id(), id(false, true)]).toEqual([0, 1]);
+    goTo(1.03);
+    expect(id()).toBe(2);
+  });
+
+  it('is the next one under way if the user asks, and then the first again', () => {
+    const { follow, goTo } = following(TOGETHER, 1.03);
+    expect([1, 2, 3, 4].map(() => follow.next()?.id)).toEqual([0, 1, 2, 0]);
+    goTo(2);
+    expect(follow.next()?.id).toBe(2);
+    expect(glance(open(TOGETHER).act({ kind: 'follow' }))).toBe('trunk 3 at 0 | info: No operation has begun yet.');
+  });
+
+  it('shows its answer for 1.5 s from the last time that it came', () => {
+    const { clock, goTo, id } = following(TOGETHER, 1.08);
+    expect([id(true), id(true)]).toEqual([0, 0]);
+    clock.pass(1_000);
+    goTo(1.05);
+    id(true);
+    goTo(1.085);
+    id(true);
+    clock.pass(1_499);
+    expect(id(true)).toBe(0);
+    clock.pass(1);
+    expect([id(false), id(true)]).toEqual([0, 2]);
+  });
+
+  it('that was shown after a chosen one gives way like any other', () => {
+    const { follow, clock, answer, id } = following(GREETINGS, 7);
+    follow.next();
+    id(true);
+    clock.pass(1_000);
+    follow.show(answer(0));
+    id(true);
+    clock.pass(1_499);
+    expect(id(true)).toBe(0);
+    clock.pass(1);
+    expect(id(true)).toBe(3);
+  });
+
+  it('stays held after its answer if there is no other', () => {
+    const { follow, clock, answer, id } = following(GREETINGS, 1.5);
+    follow.hold(answer(0), 8);
+    id(true);
+    clock.pass(2_000);
+    expect([id(true), follow.heldAt]).toEqual([0, 8]);
+  });
+
+  it('is none where a property has just broken, unless the run plays', () => {
+    expect([following(EXPECTING, 3).id(false), following(EXPECTING, 3).id(true)]).toEqual([null, 1]);
+  });
+
+  it.each([
+    ['before any', TOGETHER, 0.5, null],
+    ['all under way', TOGETHER, 1.03, 2],
+    ['the very first', TOGETHER, 1.005, 0],
+    ['answered before an older one', greetings(['1s', 0, 1], ['1.01s', 1, 1]), 1.05, 1],
+    ['under way after an answer', GREETINGS, 2.01, 1],
+  ])('can be the newest: %s', (_, text, seconds, expected) => {
+    const { follow, goTo, id } = following(text, 1.005);
+    id();
+    goTo(seconds);
+    follow.showNewest();
+    expect(id()).toBe(expected);
+  });
+
+  it('is forgotten after 500 later answers', () => {
+    const text = `${QUIET}workload: [ { greet: { rate: 100/s } } ]\n`;
+    const { player, follow, id } = following(text, 6.5);
+    const answers = player.log.markers.answers(Infinity, 501);
+    const found = [499, 500].map((age) => {
+      follow.show(answers[age]);
+      return id() === answers[age].id;
+    });
+    expect(found).toEqual([true, false]);
+  });
+});
+
+describe('a held request', () => {
+  const HELLO = 'held: 1 of 2: greeter-0 → greeter-1: hello';
+  const WELCOME = 'held: 2 of 2: greeter-1 → greeter-0: welcome';
+
+  function held() {
+    const opened = open(GREETINGS);
+    opened.goTo(7);
+    opened.act(hold(0));
+    return opened;
+  }
+
+  it('goes from message to message, and from the answer to the first message', () => {
+    const { state, act } = held();
+    expect(glance(state())).toBe(`trunk 8 at 1.08 | #0 | ${WELCOME}`);
+    expect(([-1, -1, -1, 1, 1, 1] as const).map((direction) => glance(act(step(direction))))).toEqual([
+      `trunk 7 at 1.06 | #0 | ${HELLO}`,
+      'trunk 4 at 1 | #0 | held: The question. Messages: 2',
+      'trunk 4 at 1 | #0 | held: The question. Messages: 2',
+      `trunk 7 at 1.06 | #0 | ${HELLO}`,
+      `trunk 8 at 1.08 | #0 | ${WELCOME}`,
+      `trunk 7 at 1.06 | #0 | ${HELLO}`,
+    ]);
+  });
+
+  it('counts quick steps from where the run will be', () => {
+    const { session, act } = held();
+    act(step(-1), step(-1));
+    session.act(step(1));
+    expect(glance(act(step(1)))).toBe(`trunk 8 at 1.08 | #0 | ${WELCOME}`);
+  });
+
+  it('shows the messages that have left so far', () => {
+    const { act } = held();
+    const arrows = [step(-1), step(-1)].map((action) => act(action).moment.scene.arrows);
+    expect(arrows).toMatchObject([[{ fate: 'arrived', reply: null }], [{ fate: 'sent' }]]);
+    expect(glance(act({ kind: 'step', events: -1 }))).toBe('trunk 3 at 0 | held: The question. Messages: 2');
+  });
+
+  it('keeps the list of answers as it was, also for another one', () => {
+    const { act } = held();
+    const listed = (action: SessionAction) => act(action).moment.answers.map(({ id }) => id);
+    expect([listed(hold(1)), listed(step(-1)), listed(hold(null))]).toEqual([[3, 2, 1, 0], [3, 2, 1, 0], [0]]);
+  });
+
+  it.each<SessionAction>([
+    hold(null),
+    hold(99),
+    { kind: 'goTo', timeUs: 1_500_000 },
+    { kind: 'goToEvent', event: 7 },
+    { kind: 'goToMarker', direction: 1, which: 'faults' },
+    { kind: 'follow' },
+    { kind: 'whatIf', action: crashOf('greeter-1') },
+    { kind: 'switchTo', line: 0 },
+  ])('is let go after %j', (action) => {
+    const { act, goTo } = open(GREETINGS);
+    goTo(7);
+    act({ kind: 'whatIf', action: crashOf('greeter-0') }, hold(0));
+    expect(act(action).moment.held).toBeNull();
+  });
+
+  it('can be one that is under way, with the messages that lie ahead', () => {
+    const { act, goTo } = open(GREETINGS);
+    expect(glance(act(step(1)))).toBe('trunk 3 at 0 | info: No operation has begun yet.');
+    goTo(1.03);
+    expect(glance(act(step(1)))).toBe(`trunk 7 at 1.06 | #0 | ${HELLO}`);
+  });
+
+  it('says that a message was lost, and has no arrow for it before that', () => {
+    const { act, goTo } = open(GREETINGS);
+    goTo(7);
+    expect(glance(act(hold(2)))).toBe('trunk 17 at 4.04 | #2 | held: 1 of 1: greeter-0 → greeter-2, lost: hello');
+    expect(act(step(-1)).moment).toMatchObject({ events: 15, scene: { arrows: [] } });
+  });
+
+  it('may need no message, and may begin at time 0', () => {
+    const { act, goTo } = open(greetings(['0s', 1, 1]));
+    goTo(1);
+    expect(act(hold(0)).moment.held).toBe('This request needs no message.');
+    expect(act(step(-1)).moment).toMatchObject({ events: 4, nowUs: 0 });
+  });
+
+  it('begins with its own question, if two come at once', () => {
+    const { act, goTo } = open(greetings(['1s', 0, 1], ['1s', 1, 2]));
+    goTo(2);
+    expect(act(hold(1), step(-1), step(-1)).moment.events).toBe(5);
+  });
+
+  it('stays on the way to another moment, but not if the run plays before its question', () => {
+    const { follow, goTo, answer, id } = following(GREETINGS, 7);
+    follow.hold(answer(1), 24);
+    expect([id(false, true), follow.heldAt]).toEqual([1, 24]);
+    goTo(1.5);
+    expect([id(false), follow.heldAt, id(true), follow.heldAt]).toEqual([null, 24, 0, null]);
+  });
+
+  it('is traced again on another line', () => {
+    const { player, follow, goTo, answer } = following(GREETINGS, 1.5);
+    follow.hold(answer(0), 8);
+    goTo(1.01);
+    player.inject(crashOf('greeter-1'), 'crash greeter-1', {});
+    goTo(1.5);
+    follow.hold(answer(0), 8);
+    const texts = new Texts(player.simulation.plan.system, player.simulation.world);
+    expect(follow.heldText(texts)).toBe('1 of 1: greeter-0 → greeter-1, lost: hello');
+    expect([player.simulation.nowUs, player.isTravelling]).toEqual([1_500_000, false]);
+  });
+});
+
+it('an answer whose messages have left the log is traced, unless the run is busy', () => {
+  const { player, follow, answer } = following(GREETINGS, 1.5);
+  player.log.mute(true);
+  player.log.mute(false);
+  expect([false, true].map((mayTravel) => follow.trail(answer(0), mayTravel).length)).toEqual([0, 2]);
+});
+
+it('an answer is traced if the log begins in the instant of its question', () => {
+  const { player, follow, answer } = following(greetings(['1s', 0, 1], ['1s', 1, 2]), 0);
+  player.forward(Infinity, 1);
+  player.log.mute(true);
+  player.log.mute(false);
+  player.forward(2e6);
+  expect(follow.trail(answer(0), true)[0].sentIn).toBe(4);
+});
+
+describe('why', () => {
+  function asked(text: string, seconds: number, ...actions: readonly SessionAction[]) {
+    const opened = open(text);
+    opened.goTo(seconds);
+    const state = opened.act(...actions);
+    return { ...opened, told: [glance(state), state.explanation?.question] };
+  }
+  const LOST = 'held: 1 of 1: greeter-0 → greeter-2, lost: hello';
+  const IN_VAIN = '#2, greeter-0: greet 2. Why in vain?';
+  const VIOLATED = 'Why was "all are up" violated at 3s?';
+
+  it('explains the last wrong answer, and holds one that the user chose', () => {
+    expect(asked(GREETINGS, 7, { kind: 'why' }).told).toEqual(['trunk 17 at 4.04 | #2', IN_VAIN]);
+    expect(asked(GREETINGS, 4.04, { kind: 'why' }).told).toEqual(['trunk 17 at 4.04 | #2', IN_VAIN]);
+    expect(asked(GREETINGS, 4.03, { kind: 'why' }).told).toEqual([
+      'trunk 16 at 4.03 | #2 | info: Nothing has gone wrong yet.',
+      undefined,
+    ]);
+    expect(asked(GREETINGS, 7, { kind: 'why', answer: 2 }).told).toEqual([`trunk 17 at 4.04 | #2 | ${LOST}`, IN_VAIN]);
+  });
+
+  it('explains the held request', () => {
+    expect(asked(GREETINGS, 7, hold(1), step(-1), { kind: 'why' }).told).toEqual([
+      'trunk 13 at 2.08 | #1 | held: 2 of 2: greeter-2 → greeter-1: welcome',
+      '#1, greeter-1: greet 2. Why correct?',
+    ]);
+  });
+
+  it('explains a property without a request that has nothing to do with it', () => {
+    const { told, act } = asked(EXPECTING, 7, hold(0), { kind: 'why', property: 'all are up' });
+    expect(told).toEqual(['trunk 14 at 3', VIOLATED]);
+    expect(act({ kind: 'follow' }).moment.followed).toBeNull();
+    expect(act({ kind: 'dismiss' })).toMatchObject({ explanation: null, moment: { followed: { id: 1 } } });
+  });
+
+  it('keeps the request that was answered when the property broke', () => {
+    const text = `${greetings(['1s', 0, 1], ['1.07s', 1, 0])}faults: [ { at: 1.08s, crash: greeter-0 } ]\nexpect: [ all are up: always ]\n`;
+    expect(asked(text, 2, { kind: 'why', property: 'all are up' }).told[0]).toMatch(/ at 1.08 \| #0$/);
+  });
+
+  it('passes over a property that was allowed to be false', () => {
+    const text = `${GREETINGS}expect: [ all are up: eventually by 6s ]\n`;
+    expect(asked(text, 7, { kind: 'why', property: 'all are up' }).told[1]).toBe(IN_VAIN);
+  });
+
+  it('explains a message in flight where the run is, with the arrows that led to it', () => {
+    const { state, act } = asked(GREETINGS, 2.07);
+    const [{ sequence }] = state().moment.flights;
+    const explained = act({ kind: 'why', message: sequence });
+    expect([glance(explained), explained.explanation?.question]).toMatchInlineSnapshot(`
+      [
+        "trunk 12 at 2.07",
+        "Why did greeter-2 send this to greeter-1: welcome?",
+      ]
+    `);
+    expect(explained.moment.scene).toMatchObject({ stepsBack: true, arrows: [{ from: 1, to: 2 }] });
+    expect(act({ kind: 'step', events: 1 }).moment.followed?.id).toBe(1);
+    expect(act({ kind: 'why', message: sequence }).notice?.text).toBe('Nothing has gone wrong yet.');
+  });
+
+  it('shows the question at once, and does no more work after it is dismissed', () => {
+    const { session, state, wait } = asked(GREETINGS, 7);
+    session.act({ kind: 'why' });
+    expect(state().explanation).toMatchObject({ question: IN_VAIN, steps: [], isFinal: false });
+    expect(state().moment.events).toBe(17);
+    session.act({ kind: 'dismiss' });
+    expect(wait(100).explanation).toBeNull();
+  });
+
+  it('stops its work when it is final, and when another question is asked', () => {
+    const { session, clock, wait } = asked(GREETINGS, 7);
+    session.act({ kind: 'why', answer: 0 });
+    session.act({ kind: 'why', answer: 2 });
+    expect([wait(100).explanation, clock.isIdle]).toMatchObject([{ question: IN_VAIN, isFinal: true }, true]);
+  });
+
+  it('tries a cause on the line that was explained', () => {
+    const { act, goTo } = asked(GREETINGS, 2.5, { kind: 'whatIf', action: crashOf('greeter-1') });
+    goTo(4.5);
+    act({ kind: 'why' }, { kind: 'switchTo', line: 0 });
+    const { line, events } = act({ kind: 'without' }).moment;
+    const labels = line.injections.map(({ label }) => label);
+    expect([line.parent, events, labels]).toEqual([1, 13, ['crash greeter-1', 'without "crash greeter-2" at 3s']]);
+  });
+
+  it.each([
+    [{ kind: 'violated', meaning: 'wrong' }, 'violated'],
+    [{ kind: 'violated', meaning: 'shown' }, 'violated'],
+    [{ kind: 'violated', meaning: 'allowed' }, 'not true'],
+    [{ kind: 'restored', meaning: 'wrong' }, 'true'],
+    [{ kind: 'fault' }, null],
+  ])('asks about the marker %j why it is %s', (parts, state) => {
+    const marker = { event: 5, injections: 0, timeUs: 7, label: 'p', ...parts } as Marker;
+    expect(questionAt(marker)).toEqual(state && { kind: 'property', name: 'p', state, event: 5, us: 7 });
+  });
+
+  it('names each process once', () => {
+    const sentences = [{ text: 'a', processes: [2, -1, 0, 2] }];
+    expect(forScreens({ question: 'Why?', sentences, steps: [], isFinal: true }).processes).toEqual([2, 0]);
+  });
+});

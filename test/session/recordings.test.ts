@@ -1,0 +1,343 @@
+/** The recordings of a session: what they keep of a line, when they are written, and how a replay is checked. */
+import { describe, expect, it } from 'vitest';
+import { type Injection, TRUNK } from '../../session/line.ts';
+import { Checker } from '../../session/recording/checker.ts';
+import { type Bookmark, bookmarksOn, cuesOf } from '../../session/recording/cues.ts';
+import {
+  type RecordingFiles,
+  type RecordingNews,
+  RecordingSession,
+} from '../../session/recording/recording-session.ts';
+import { RecordingWriter } from '../../session/recording/writer.ts';
+import type { Cue } from '../../sim/recording/recorder.ts';
+import type { Recording } from '../../sim/recording/recording.ts';
+import { diskWith } from '../tui/support/disk.ts';
+import { TestClock } from './support/clock.ts';
+import { BEATS, crashOf, GREETINGS, loaded, playerOf } from './support/open.ts';
+import { crashAt, recordingOf, stopAt } from './support/recorded.ts';
+
+const never = () => false;
+/** The time is up after this many looks at the clock. */
+const afterLooks = (count: number) => {
+  let left = count;
+  return () => left-- <= 0;
+};
+
+function recording(text: string, files: Partial<RecordingFiles> = {}, isBusy = false) {
+  const { plan, scenario } = loaded(text);
+  const player = playerOf(text);
+  const clock = new TestClock();
+  const disk = diskWith({ scenario, ...files });
+  const news: (RecordingNews | string)[] = [];
+  const recordings = new RecordingSession(disk, {
+    plan,
+    player,
+    clock,
+    bookmarks: () => [],
+    isBusy: () => isBusy,
+    news: (each) => news.push(each),
+    fail: (error) => news.push(String(error)),
+  });
+  const play = (seconds: number) => {
+    player.forward(seconds * 1e6);
+    recordings.update();
+  };
+  return { player, clock, disk, news, recordings, play };
+}
+
+const replayOf = (recorded: Recording) => ({ replay: { file: 'a.recording', recording: recorded, lesson: null } });
+const RECORD = { record: 'a.recording' };
+
+describe('cues', () => {
+  const crash = (afterEvent: number, atUs?: number): Injection => {
+    return { afterEvent, action: crashOf('x'), label: `crash after ${afterEvent}`, entry: {}, ...(atUs && { atUs }) };
+  };
+  const bookmark = (event: number, injections: number, timeUs: number): Bookmark => {
+    const label = `${event}+${injections}`;
+    return { kind: 'bookmark', event, injections, timeUs, label, text: { title: label } };
+  };
+  const told = (cues: readonly Cue[]) =>
+    cues.map((cue) => `${'inject' in cue ? cue.label : cue.remark.title} at ${cue.us}`);
+
+  it('are in the order of the run, up to what was seen', () => {
+    const line = { ...TRUNK, injections: [crash(5), crash(8, 85), crash(9)] };
+    const bookmarks = [
+      bookmark(4, 0, 41),
+      bookmark(5, 0, 51),
+      bookmark(5, 1, 52),
+      bookmark(8, 1, 81),
+      bookmark(9, 2, 91),
+    ];
+    expect(told(cuesOf(line, bookmarks, { event: 9, injections: 2 }))).toEqual([
+      '4+0 at 41',
+      '5+0 at 0',
+      'crash after 5 at 0',
+      '5+1 at 52',
+      '8+1 at 81',
+      'crash after 8 at 85',
+      '9+2 at 0',
+    ]);
+    expect(told(cuesOf(line, [], { event: 5, injections: 1 }))).toEqual(['crash after 5 at 0']);
+  });
+
+  it('have the bookmarks from before the line branched off', () => {
+    const branch = { ...TRUNK, id: 1, injections: [crash(5)] };
+    const placed = [bookmark(6, 0, 60), bookmark(5, 0, 52), bookmark(5, 0, 51)].map((marker) => ({
+      line: TRUNK,
+      marker,
+    }));
+    expect(bookmarksOn(branch, placed).map(({ timeUs }) => timeUs)).toEqual([51, 52]);
+  });
+});
+
+describe('a session that records', () => {
+  it('offers a free name for the file, or the one that it writes', () => {
+    const { recordings, player, disk } = recording(GREETINGS);
+    const name = () => recordings.freeName('C:\\runs/ring.yml');
+    expect([name(), recordings.path, recordings.isRecording, recordings.line]).toEqual([
+      'ring.recording',
+      null,
+      null,
+      null,
+    ]);
+    for (const taken of ['ring.recording', 'ring-2.recording']) disk.files.set(taken, '');
+    expect(name()).toBe('ring-3.recording');
+    player.inject(crashOf('greeter-0'), 'crash', {});
+    expect(name()).toBe('ring-branch-1.recording');
+    recordings.record('mine', false);
+    expect(name()).toBe('mine');
+  });
+
+  it('can give the recording so far without a file', () => {
+    const { recordings, player, play } = recording(GREETINGS);
+    play(1.5);
+    player.inject(crashOf('greeter-0'), 'crash greeter-0', {});
+    play(2.5);
+    expect(recordings.recordingSoFar()).toMatchObject({
+      moments: [{ kind: 'injection', event: 8, label: 'crash greeter-0' }],
+      ended: { event: 13, us: 2.5e6, how: 'stopped', fingerprint: player.simulation.fingerprint },
+    });
+    play(10);
+    expect(recordings.recordingSoFar().ended).toMatchObject({ us: 10e6, how: 'complete' });
+  });
+
+  it('completes the old file when it begins a new one, and keeps a file if no new one can be opened', () => {
+    const { recordings, disk, play } = recording(GREETINGS, RECORD);
+    play(1.5);
+    expect(recordings.record('b.recording', false)).toBeNull();
+    expect(disk.read('a.recording').ended).toMatchObject({ event: 8, how: 'stopped' });
+    expect(recordings.record('a.recording', false)).toEqual({ why: 'a.recording exists already', fileExists: true });
+    disk.refuse('no room');
+    expect([recordings.record('c.recording', false), recordings.path]).toEqual([
+      { why: 'c.recording: no room' },
+      'b.recording',
+    ]);
+  });
+
+  it('goes on in the new file, even if the old one cannot be completed', () => {
+    const full = new Set<string>();
+    const open = (path: string) => ({
+      write() {
+        if (full.has(path)) throw new Error(`no room for ${path}`);
+      },
+    });
+    const { recordings } = recording(GREETINGS, { ...RECORD, open });
+    full.add('a.recording');
+    expect([recordings.record('b', false), recordings.path]).toEqual([{ why: 'no room for a.recording' }, 'b']);
+  });
+
+  it('writes every two seconds, and says once that it cannot', () => {
+    const { recordings, disk, clock, news, play } = recording(GREETINGS, RECORD);
+    play(1.5);
+    clock.pass(1_990);
+    expect(disk.read('a.recording').ended.event).toBe(3);
+    clock.pass(20);
+    expect([disk.read('a.recording').ended.event, clock.isIdle]).toEqual([8, true]);
+    disk.refuse('no room');
+    play(2.5);
+    clock.pass(9_000);
+    expect([news, recordings.isRecording]).toEqual([[{ kind: 'not written', why: 'a.recording: no room' }], 'failing']);
+  });
+
+  it('writes a change at once, although a later write was planned', () => {
+    const { recordings, player, disk, clock, play } = recording(GREETINGS, RECORD);
+    play(1.5);
+    clock.pass(10);
+    player.inject(crashOf('greeter-0'), 'crash', {});
+    recordings.update();
+    clock.pass(2);
+    expect([disk.read('a.recording').moments.length, clock.isIdle]).toEqual([1, true]);
+  });
+
+  it('is finished once, and then does nothing', () => {
+    const { recordings, clock, play } = recording(GREETINGS, RECORD);
+    play(10);
+    expect(recordings.finish('unfinished')?.ended).toMatchObject({ event: 24, how: 'unfinished' });
+    recordings.update();
+    recordings.checkToTheEnd();
+    expect([recordings.finish('stopped'), clock.isIdle]).toEqual([null, true]);
+  });
+
+  it('refuses a recording that is not the run that was shown', () => {
+    const { plan, scenario } = loaded(GREETINGS);
+    const finish = (isAtItsEnd: boolean) => {
+      const player = playerOf(GREETINGS.replace('at: 1s', 'at: 1.1s'), 1.5e6);
+      if (!isAtItsEnd) player.goToEvent(3);
+      const ignore = () => {};
+      const options = {
+        plan,
+        player,
+        clock: new TestClock(),
+        bookmarks: () => [],
+        isBusy: never,
+        news: ignore,
+        fail: ignore,
+      };
+      return new RecordingSession(diskWith({ scenario, ...RECORD }), options).finish('stopped');
+    };
+    expect(() => finish(true)).toThrow(
+      /^the recording differs from the run that was shown: fingerprint \w{16} after event 8, expected \w{16}$/,
+    );
+    expect(finish(false)?.ended.event).toBe(8);
+  });
+
+  it('can end just before a change of its line', () => {
+    const { recordings, player, play } = recording(GREETINGS, RECORD);
+    play(1.5);
+    player.inject(crashOf('greeter-0'), 'crash', {});
+    player.goToMoment(player.line, { event: 8, injections: 0 }, 0);
+    player.arrive();
+    expect(recordings.finish('stopped')?.moments).toHaveLength(1);
+  });
+
+  it('says if its own run fails, and then stops', () => {
+    const { plan, scenario } = loaded(BEATS.replace('1000s', '1s'));
+    const clock = new TestClock();
+    const failures: unknown[] = [];
+    const options = { plan, player: playerOf(BEATS, 5e6), clock, bookmarks: () => [], isBusy: never, news: () => {} };
+    const recordings = new RecordingSession(diskWith({ scenario, ...RECORD }), {
+      ...options,
+      fail: (error) => failures.push(error),
+    });
+    recordings.update();
+    clock.pass(10);
+    recordings.update();
+    expect([failures.length, clock.isIdle, recordings.finish('stopped')]).toEqual([1, true, null]);
+  });
+});
+
+describe('a replay', () => {
+  const LONG = recordingOf([], { event: 603, us: 0 }, BEATS);
+
+  it.each([
+    [false, 1],
+    [true, 12],
+  ])('is checked in slices of 4 ms (the run is busy: %s), after %i ms', (isBusy, gapMs) => {
+    const { recordings, clock, play } = recording(BEATS, replayOf(LONG), isBusy);
+    play(60);
+    clock.pass(gapMs - 0.1);
+    recordings.update();
+    expect(recordings.replay?.simulation.events).toBe(3);
+    clock.costMs = 1;
+    clock.pass(0.2);
+    expect(recordings.replay?.simulation.events).toBe(3 + 3 * 64);
+  });
+
+  it('is checked only as far as it was shown, and to that point when the session ends', () => {
+    const { recordings, clock, news, play } = recording(BEATS, replayOf(LONG));
+    play(10.5);
+    recordings.finish('stopped');
+    recordings.checkToTheEnd();
+    clock.pass(100);
+    expect([recordings.replay?.simulation.events, news]).toEqual([123, []]);
+  });
+
+  it('says once that it agrees', () => {
+    const recorded = recordingOf(
+      [stopAt(8, 1.5, { title: 'A' }), crashAt(8, 1.5, 'greeter-0'), stopAt(8, 1.6, { title: 'B' })],
+      { event: 13, us: 0 },
+    );
+    const { recordings, clock, news, play } = recording(GREETINGS, { ...replayOf(recorded), ...RECORD });
+    expect(recordings.line?.injections).toMatchObject([{ afterEvent: 8, atUs: 1.5e6, entry: { crash: 'greeter-0' } }]);
+    expect(recordings.stops).toMatchObject([
+      { label: 'A', event: 8, injections: 0, timeUs: 1.5e6 },
+      { label: 'B', event: 8, injections: 1, timeUs: 1.6e6 },
+    ]);
+    recordings.checkToTheEnd();
+    clock.pass(10);
+    expect(news).toEqual([{ kind: 'agreed', checks: recorded.trail.checks.length + 4 }]);
+    play(5);
+    clock.pass(3_000);
+    expect(news).toHaveLength(1);
+  });
+
+  it('has no work and no complaint until more was shown', () => {
+    const checker = new Checker(LONG, loaded(BEATS).plan);
+    checker.aim(20);
+    checker.work(never);
+    const isBehindAt = (event: number) => {
+      checker.aim(event);
+      return checker.isBehind;
+    };
+    expect([19, 20, 21].map(isBehindAt)).toEqual([false, false, true]);
+    expect(checker.lines('1.0.0')).toEqual([]);
+    checker.aim(200);
+    checker.work(never);
+    expect(checker.replay.simulation.events).toBe(200);
+  });
+});
+
+describe('the writer', () => {
+  function writing() {
+    const { plan, scenario } = loaded(BEATS);
+    const written: string[] = [];
+    const write = ({ ended, moments }: Recording) => written.push(`${ended.event} with ${moments.length}`);
+    const options = { plan, origin: diskWith({ scenario }).origin, path: 'a', target: { write } };
+    return { writer: new RecordingWriter(options, 100), written };
+  }
+
+  it('writes what it has while it is behind, and the rest of a change as soon as it can', () => {
+    const { writer, written } = writing();
+    writer.aim([crashAt(300, 0, 'greeter-0')], 300);
+    writer.work(afterLooks(2));
+    writer.writeIfDue(2_099);
+    writer.writeIfDue(2_100);
+    expect([written, writer.dueInMs(2_100)]).toEqual([['3 with 0', '131 with 0'], 2_000]);
+    writer.work(never);
+    writer.writeIfDue(2_101);
+    writer.writeIfDue(9_000);
+    expect(written.slice(2)).toEqual(['300 with 1']);
+  });
+
+  it('keeps the file while it plays another line from the start', () => {
+    const { writer, written } = writing();
+    writer.aim([], 300);
+    writer.work(never);
+    writer.aim([crashAt(5, 0, 'greeter-0')], 300);
+    writer.work(afterLooks(1));
+    writer.writeIfDue(9_000);
+    expect([written, writer.dueInMs(9_000)]).toEqual([['3 with 0'], null]);
+    writer.work(never);
+    expect(writer.dueInMs(0)).toBe(1);
+  });
+
+  const [crash, stop] = [crashAt(6, 0, 'greeter-0'), stopAt(6, 0, { title: 'A' })];
+
+  it.each<[string, Cue, Cue, number | null]>([
+    ['the same change', crash, { ...crash }, null],
+    ['another change', crash, crashAt(6, 0, 'greeter-1'), 1],
+    ['a change at another event', crash, { ...crash, event: 7 }, 1],
+    ['a bookmark for a change', crash, stop, 1],
+    ['a change for a bookmark', stop, crash, 1],
+    ['a bookmark at another time', stop, { ...stop, us: 1_000_001 }, 1],
+  ])('compares cues: %s', (_, before, after, dueInMs) => {
+    const { writer } = writing();
+    const due = [before, after].map((cue) => {
+      writer.writeIfDue(200);
+      writer.aim([cue], 20);
+      writer.work(never);
+      return writer.dueInMs(200);
+    });
+    expect(due).toEqual([1, dueInMs]);
+  });
+});
