@@ -73,7 +73,11 @@ function failureOf(expectation: Expectation, simulation: Simulation): Failure | 
   if (requirement.kind === 'stable' && !simulation.finished) return null;
   const isLiveness = isDecidedAtTheEnd(requirement.kind);
   const seen = isLiveness || atUs === null ? null : violationAt(watch, atUs);
-  const message = seen?.violation.message ?? watch.lastViolation?.message ?? 'it holds';
+  // `never` fails when the property is true, so what was wrong before does not belong to it.
+  const violation = requirement.kind === 'never' ? null : (seen?.violation ?? watch.lastViolation);
+  const message = violation?.message ?? 'it holds';
+  // It may have become true after its deadline.
+  const sinceUs = isLiveness && watch.holds ? (watch.lastBreak?.timeUs ?? 0) : watch.sinceUs;
   return {
     key: `${subject.name}: ${kindOf(message, simulation)}`,
     property: subject.name,
@@ -81,7 +85,7 @@ function failureOf(expectation: Expectation, simulation: Simulation): Failure | 
     text,
     us: seen?.timeUs ?? simulation.nowUs,
     event: seen?.event ?? simulation.events,
-    sinceUs: seen?.timeUs ?? watch.sinceUs,
+    sinceUs: seen?.timeUs ?? sinceUs,
     kind: isLiveness ? 'liveness' : 'safety',
   };
 }

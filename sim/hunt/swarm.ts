@@ -134,6 +134,7 @@ function network(scenario: Plain, settings: HuntSettings, random: Random): Plain
   for (const key of ['loss', 'duplicate'] as const) {
     const most = highest(key, scenario, settings);
     if (most > 0) drawn = withKey(drawn, key, random.chance(0.4) ? 0 : rounded(random.uniform(0, most)));
+    else drawn = withKey(drawn, key, undefined);
   }
   return drawn;
 }
@@ -217,11 +218,12 @@ function faultsFrom(template: Plain, { untilUs }: HuntBase, random: Random): rea
   const value = template[name];
   if (template.rate !== undefined) {
     const scaled = scaledRates(template, ['rate'], random.pick([0.3, 0.6, 1]));
-    return [{ ...withKey(scaled, UP_TO, undefined), until: earlier(template.until, untilUs - lengthOf(value)) }];
+    const latestUs = untilUs - lengthOf(value);
+    return latestUs > 0 ? [{ ...withKey(scaled, UP_TO, undefined), until: earlier(template.until, latestUs) }] : [];
   }
   const upTo = typeof template[UP_TO] === 'number' ? template[UP_TO] : 2;
   const faults = Array.from({ length: 1 + random.int(upTo) }, () => {
-    const weaker = weakened(value, random);
+    const weaker = weakened(name, value, random);
     const latestUs = Math.max(0, untilUs - lengthOf(weaker));
     return { atUs: milliseconds(random.uniform(latestUs / 20, latestUs)), fault: weaker };
   });
@@ -241,8 +243,9 @@ function withoutAfter(value: unknown): unknown {
 }
 
 /** The fault as written, or weaker: fewer nodes, a shorter time, less loss. */
-function weakened(fault: unknown, random: Random): unknown {
-  if (typeof fault === 'number' && Number.isInteger(fault) && fault > 1) return 1 + random.int(fault);
+function weakened(name: string, fault: unknown, random: Random): unknown {
+  // In other faults, a number is a name or an address.
+  if (name === 'join' && typeof fault === 'number' && fault > 1) return 1 + random.int(fault);
   if (!isPlainMap(fault)) return fewer(fault, random);
   return mapValues(fault, (value, key) => weakenedPart(key, value, random));
 }

@@ -1,0 +1,35 @@
+/**
+ * What the seeds of a hunt make of one part of a scenario. A question is the path of that part, the number of seeds,
+ * and what differs from the scenario above it. The answer has each value with the number of its seeds.
+ *
+ *     > network.latency 20: { hunt: { latency: [ 1ms, 9ms ] } }
+ *     > base: {}         when faults end, and what is expected
+ *     > varied: {}       what the report says
+ */
+import { parse } from 'yaml';
+import { countEach, indices } from '../../sim/collections.ts';
+import { huntBaseOf, scenarioForSeed } from '../../sim/hunt/swarm.ts';
+import { planFromPlain } from '../../sim/hunt/trial.ts';
+import { proposedFaults, variedBy } from '../../sim/hunt/varied.ts';
+import type { Plain } from '../../sim/scenario/plain.ts';
+import { inLine } from '../lines-of.ts';
+import { SYSTEMS } from '../load-text.ts';
+import { systems as index } from '../scenario/index-system.ts';
+import { testTranscripts } from '../transcripts.ts';
+
+const systems = new Map([...SYSTEMS, ...index]);
+
+testTranscripts('test/hunt/ranges', (text) => (question) => {
+  const [[asked, keys]] = Object.entries(parse(question) as Record<string, Plain>);
+  const scenario = { ...parse(text), ...keys };
+  const plan = planFromPlain(scenario, systems);
+  const base = huntBaseOf(scenario, plan);
+  const { durationUs, untilUs, quietClients } = base;
+  if (asked === 'base') return [inLine({ durationUs, untilUs, quietClients }), inLine(base.scenario)];
+  if (asked === 'varied') return [inLine(variedBy(base))];
+  if (asked === 'proposed') return proposedFaults(base, plan.system);
+  const [path, seeds] = asked.split(' ');
+  const partOf = (drawn: Plain) => path.split('.').reduce((part, key) => part?.[key] as Plain, drawn);
+  const parts = indices(Number(seeds)).map((seed) => inLine(partOf(scenarioForSeed(base, String(seed), systems))));
+  return [...countEach(parts)].map(([part, count]) => `${count} × ${part}`);
+});
