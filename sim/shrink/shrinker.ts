@@ -202,8 +202,9 @@ export function costOf(scenario: Plain, events: number): number {
     DRAWN * drawnIn(scenario) +
     NAMELESS * namelessIn(scenario) +
     SPREAD * (spreadIn(scenario.network) + spreadIn(scenario.config));
-  // Each value counts, and round ones are easier to read.
-  return events + drawn + sumOf(leavesOf(scenario), (leaf) => 25 + String(leaf).replace(/\D/g, '').length);
+  // Each value counts, and round ones are easier to read. Each candidate has a seed, so the default counts too.
+  const values = leavesOf({ seed: 1, ...scenario });
+  return events + drawn + sumOf(values, (leaf) => 25 + String(leaf).replace(/\D/g, '').length);
 }
 
 /** Distributions. One changed draw changes all later ones, so too many messages seem to matter. */

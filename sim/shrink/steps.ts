@@ -210,7 +210,6 @@ function named(scenario: Plain, systems: ReadonlyMap<string, System>): Iterable<
 
 function withName(entry: Plain, name: string): Plain | null {
   for (const [key, value] of Object.entries(entry)) {
-    if (key === 'at') continue;
     if (isMany(value)) return { ...entry, [key]: name };
     if (isPlainMap(value) && isMany(value.nodes)) return { ...entry, [key]: { ...value, nodes: name } };
   }
@@ -259,7 +258,6 @@ function emptied(map: Plain): Plain | undefined {
 
 function* weakenings(entry: Plain): Generator<Plain> {
   for (const [key, value] of Object.entries(entry)) {
-    if (key === 'at') continue;
     // Under other keys, a number is a name or an address.
     if (key === 'join' && typeof value === 'number')
       for (const fewer of smallerThan(value, 1)) yield { ...entry, [key]: fewer };
@@ -329,7 +327,7 @@ function timesMapped(scenario: Plain, map: (us: number) => number): Plain {
   return withEntries(scenario, TIMED, (entry) => {
     const us = durationOf(entry.at);
     if (us === null) return entry;
-    const goal = Math.max(0, map(us));
+    const goal = map(us);
     return { ...entry, at: durationText(goal < SECOND ? goal : roundedTo(goal, MILLISECOND)) };
   });
 }

@@ -46,11 +46,10 @@ export function withOperationsWritten(
   if (kept.length === workload.length) return null;
   const simulation = new Simulation(plan, { keepFirst: Infinity });
   runWithin(simulation, untilUs, Infinity, hasTime);
-  const scripted = new Set(entriesOf(scenario, 'script').map(({ at }) => String(at)));
   const script: Plain[] = [];
-  for (const { operation, issuer, startUs } of simulation.history) {
+  for (const { operation, issuer, startUs, scripted } of simulation.history) {
+    if (!isMeant(operation.kind) || scripted) continue;
     const at = durationText(startUs);
-    if (!isMeant(operation.kind) || scripted.has(at)) continue;
     const args = argumentsOf(operation, issuer, simulation);
     if (args === null) return null;
     script.push({ at, [operation.kind]: { node: simulation.world.process(issuer).name, ...args } });

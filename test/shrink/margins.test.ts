@@ -1,0 +1,123 @@
+/** What a smaller scenario may not make worse, and what it costs to read. */
+import { describe, expect, test } from 'vitest';
+import { z } from 'zod';
+import { planFromPlain } from '../../sim/hunt/trial.ts';
+import { SECOND, type System } from '../../sim/index.ts';
+import { countsOf, Limits } from '../../sim/shrink/limits.ts';
+import { costOf } from '../../sim/shrink/shrinker.ts';
+import { fewer, roundedTo, smallerThan } from '../../sim/shrink/smaller.ts';
+import { plainOf } from '../hunt/support.ts';
+import { SYSTEMS } from '../load-text.ts';
+
+const scenarioOf = (keys: string, system = 'chord') => plainOf(`{ system: ${system}, duration: 9s, ${keys} }`);
+
+function limitsOf(keys: string, system = 'chord'): Limits {
+  const original = scenarioOf(keys, system);
+  return new Limits(original, planFromPlain(original, SYSTEMS));
+}
+
+describe('a smaller scenario', () => {
+  const NODES = 'hunt: { nodes: [ 3, 5 ] }';
+  const LATENCY = 'hunt: { latency: [ 20ms, 50ms ] }';
+
+  test.each([
+    ['config: { successors: 3 }', 'config: { successors: 3 }', true],
+    ['config: { successors: 3 }', 'config: { successors: 2 }', false],
+    ['config: { successors: 3, replicas: 2 }', 'config: { successors: 4, replicas: 1 }', false],
+    ['config: { idBits: 9 }', 'config: { idBits: 3 }', true],
+    [`nodes: 4, ${NODES}`, 'nodes: 2', false],
+    [`nodes: 4, ${NODES}`, 'nodes: 3', true],
+    [`nodes: 4, ${NODES}`, 'nodes: 5', true],
+    [`nodes: 4, ${NODES}`, 'nodes: 6', false],
+    [`nodes: 4, ${NODES}`, 'config: { ids: [ 1, 2 ] }', false],
+    [`nodes: 4, ${NODES}`, 'config: { ids: [ 1, 2, 3 ] }', true],
+    [`nodes: 4, ${NODES}`, 'config: {}', true],
+    [`nodes: 6, ${NODES}`, 'nodes: 2', true],
+    [LATENCY, 'network: { latency: 19ms }', false],
+    [LATENCY, 'network: { latency: { exponential: 20ms } }', true],
+    [LATENCY, 'network: { latency: 51ms }', false],
+    [LATENCY, 'network: { latency: 1ms, rounds: 1s }', true],
+    [LATENCY, 'network: { latency: 1ms, regions: {} }', true],
+    ['hunt: { latency: [ 20ms, 49ms ] }', 'network: { latency: 1ms }', true],
+  ])('of { %s } may have { %s }: %s', (original, smaller, isAllowed) => {
+    expect(limitsOf(original).allows(scenarioOf(smaller))).toBe(isAllowed);
+  });
+
+  test('has the default of a margin that it leaves out', () => {
+    const margins = ['copies', 'spares'];
+    const settings = z.object({ copies: z.int().min(1).default(3), spares: z.int().min(0).optional() });
+    const plan = planFromPlain(scenarioOf('nodes: 2', 'greeters'), SYSTEMS);
+    const allows = (before: object, config: object) =>
+      new Limits({ config: before }, { ...plan, system: { ...plan.system, margins, settings } }).allows({ config });
+    expect([allows({}, { copies: 2 }), allows({}, { copies: 3 })]).toEqual([false, true]);
+    expect([allows({ copies: 4 }, {}), allows({ copies: 3 }, {})]).toEqual([false, true]);
+    expect([allows({ spares: 2 }, {}), allows({}, { spares: 0 })]).toEqual([true, true]);
+  });
+
+  test('of a system that cannot name its members has no size without `nodes`', () => {
+    expect(limitsOf(`nodes: 4, ${NODES}`, 'greeters').allows({ config: { ids: [1] } })).toBe(true);
+  });
+
+  const KEEP = 'churn: [ { crashes: 1/s, keep: 3 }, { leaves: 1/s, keep: 2 } ]';
+
+  test.each([
+    [KEEP, 'nodes: 3, faults: { at: 1s, crash: any }', true],
+    [KEEP, 'nodes: 2, faults: { at: 1s, crash: any }', false],
+    [KEEP, 'nodes: 3, faults: [ { at: 1s, crash: any }, { at: 2s, leave: any } ]', false],
+    [KEEP, 'nodes: 3, faults: [ { at: 1s, crash: any }, { at: 2001ms, leave: any } ]', true],
+    [KEEP, 'nodes: 1, faults: { at: 1s, join: 1 }', true],
+    ['churn: { crashes: 1/s, keep: 1 }', 'nodes: 1, faults: { at: 1s, crash: any }', false],
+    ['nodes: 3', 'nodes: 1, faults: { at: 1s, crash: any }', true],
+  ])('of { %s } may run as { %s } for 2s: %s', (original, smaller, isAllowed) => {
+    const plan = planFromPlain(scenarioOf(smaller, 'greeters'), SYSTEMS);
+    expect(limitsOf(original, 'greeters').allowsRun(plan, 2 * SECOND, () => true)).toBe(isAllowed);
+  });
+});
+
+test('the counts of a system are its whole numbers that cannot be negative', () => {
+  const settings = z.object({
+    copies: z.int().min(1).default(3),
+    spares: z.int().min(0).optional(),
+    offset: z.int().min(-1).default(0),
+    any: z.int().default(2),
+    share: z.number().min(0).default(1),
+  });
+  expect([...countsOf({ settings } as unknown as System)]).toEqual([
+    ['copies', { least: 1, usual: 3 }],
+    ['spares', { least: 0, usual: null }],
+  ]);
+  expect(countsOf({ settings: z.unknown() } as unknown as System).size).toBe(0);
+});
+
+test.each([
+  ['events', {}, 7],
+  ['each value, and its digits', { seed: 'x', duration: '1.25s' }, 7 + 25 + 28],
+  ['churn and workload', { churn: [{}, {}], workload: [{}] }, 7 + 60_000],
+  ['a fault by rate', { faults: [{ rate: 'x' }, { at: 'x' }] }, 7 + 20_000 + 50],
+  ['a join without a name', { faults: [{ join: 1 }, { join: { id: 1 } }, { join: 2 }] }, 7 + 200 + 78],
+  ['a distribution in the network', { network: { latency: { exponential: '1s' }, loss: 0 } }, 7 + 100 + 52],
+  ['each one in the settings', { config: { a: { exponential: '1s' }, b: { c: { exponential: '1s' } } } }, 7 + 200 + 52],
+])('the cost counts %s', (_, scenario, cost) => {
+  expect(costOf({ seed: [], ...scenario }, 7)).toBe(cost);
+});
+
+test('a scenario without a seed costs as much as with the seed 1', () => {
+  expect([costOf({}, 0), costOf({ seed: '1' }, 0), costOf({ seed: '12' }, 0)]).toEqual([26, 26, 27]);
+});
+
+test.each([
+  ['', []],
+  ['a', ['']],
+  ['ab', ['b', 'a']],
+  ['abc', ['bc', 'ac', 'ab']],
+  ['abcdef', ['def', 'abc', 'cdef', 'abef', 'abcd', 'bcdef', 'acdef', 'abdef', 'abcef', 'abcdf', 'abcde']],
+])('"%s" loses large parts first', (letters, shorter) => {
+  expect([...fewer([...letters])].map((kept) => kept.join(''))).toEqual(shorter);
+});
+
+test('smaller numbers are never below the least one', () => {
+  expect(smallerThan(100, 3)).toEqual([3, 4, 5, 50, 75, 99]);
+  expect(smallerThan(5, 4)).toEqual([4]);
+  expect(smallerThan(4, 4)).toEqual([]);
+  expect([roundedTo(149, 100), roundedTo(150, 100)]).toEqual([100, 200]);
+});
