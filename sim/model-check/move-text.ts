@@ -41,8 +41,11 @@ function actText({ act, on }: Move & { kind: 'act' }, { before, after }: PathSte
   const names = on.map((address) => nameOf(address, context));
   switch (action.kind) {
     case 'join': {
-      const newcomers = after.processes.slice(before.processes.length).map(({ name }) => name);
-      return `${newcomers.join(', ') || 'no process'} joins`;
+      // It may be a process that comes back.
+      const newcomer = after.processes.find(
+        ({ address, incarnation }) => incarnation !== before.processes[address]?.incarnation,
+      );
+      return `${newcomer?.name ?? 'no process'} joins`;
     }
     case 'operation': {
       const issued = after.operations.find(({ record }) => record.id === act)?.record.operation;
@@ -50,8 +53,9 @@ function actText({ act, on }: Move & { kind: 'act' }, { before, after }: PathSte
     }
     default: {
       const { explored } = FAULTS[action.kind];
-      if (explored === 'crash') return `${names.join(', ')} crashes`;
-      return explored === 'leave' ? `${names.join(', ')} is asked to leave` : label;
+      const [crashes, is] = on.length === 1 ? ['crashes', 'is'] : ['crash', 'are'];
+      if (explored === 'crash') return `${names.join(', ')} ${crashes}`;
+      return explored === 'leave' ? `${names.join(', ')} ${is} asked to leave` : label;
     }
   }
 }

@@ -101,7 +101,8 @@ export function stateHash(at: ModelState): number {
   mix(lanes, sumOf(at.requests));
   mix(lanes, lanesOf(at.groups));
   for (const operation of at.operations) mix(lanes, lanesOf(operation));
-  if (at.judged !== null && typeof at.judged === 'object') mix(lanes, lanesOf(at.judged));
+  // The judge's state may be a mere number.
+  mix(lanes, lanesOf(typeof at.judged === 'object' && at.judged !== null ? at.judged : [at.judged]));
   mix(lanes, lanesOf(at.left));
   return (lanes[0] >>> 0) * 0x20_0000 + (lanes[1] >>> 11);
 }
