@@ -124,9 +124,9 @@ export class CauseSearch {
 
   /** With how many of the other delays it fails without any thing; null if it does not with its own. */
   *failsByItself(): Work<number | null> {
-    const { fromUs, plan } = this.lab;
+    const { fromUs, plan, idleFaults } = this.lab;
     if (fromUs > 0 || plan.network.bursts !== null) return null;
-    const nothing = { without: new Set(this.things.map(({ mark }) => mark)), isLossless: true };
+    const nothing = { without: new Set([...this.things.map(({ mark }) => mark), ...idleFaults]), isLossless: true };
     if (!stillFails(yield* this.lab.rerun(nothing, 0))) return null;
     let count = 0;
     for (const seed of SEEDS)

@@ -7,6 +7,9 @@ import type { Work } from './question.ts';
 
 export type Trait = readonly [name: string, value: Traits[string]];
 
+/** These variants say which value of a trait mends its flaw. The other value may prevent a failure too, but is no cure. */
+const WITHOUT_FLAWS = ['cured', 'hardened', 'correct'];
+
 /** One trait, or the fewest that prevent it together. Empty if none is known. */
 export function* cureOf(lab: Lab): Work<readonly Trait[]> {
   const { plan, question, fromUs } = lab;
@@ -14,7 +17,9 @@ export function* cureOf(lab: Lab): Work<readonly Trait[]> {
   if (fromUs > 0 || question.kind === 'message') return [];
   const failed = question.kind === 'answer' ? question.record.judgement?.verdict : question.name;
   const { variants, flaws } = plan.system;
-  const others = Object.values(variants).flatMap(({ traits }) => Object.entries(traits));
+  const mended = Object.keys(variants).filter((name) => WITHOUT_FLAWS.includes(name));
+  const tried = flaws === undefined || mended.length === 0 ? Object.keys(variants) : mended;
+  const others = tried.flatMap((name) => Object.entries(variants[name].traits));
   const traits = [
     ...new Map(others.filter(([name, value]) => plan.made !== undefined && value !== plan.made.traits[name])),
   ];

@@ -31,6 +31,8 @@ export class Lab {
   readonly steps: RunStep[] = [];
   /** What the scenario did, where that changed something. */
   readonly acts = new Map<Act, ToldStep>();
+  /** Faults that changed nothing. In a re-run without another fault they might. */
+  readonly idleFaults: Act[] = [];
   /** When the tape begins. */
   readonly fromUs: number;
   /** For a property that had time to become true: when it was still false. Otherwise null. */
@@ -178,8 +180,10 @@ export class Lab {
     if (step.facts.length === 1) this.steps.push(step);
     const isAct =
       fact.what === 'fault' ? fact.changed > 0 || fact.lasts : fact.what === 'input' && fact.input.kind === 'operation';
-    if (isAct && this.tape.act !== undefined && !this.acts.has(this.tape.act))
-      this.acts.set(this.tape.act, { step, fact });
+    const { act } = this.tape;
+    if (act === undefined || this.acts.has(act)) return;
+    if (isAct) this.acts.set(act, { step, fact });
+    else if (fact.what === 'fault') this.idleFaults.push(act);
   }
 
   private outcomeOf(fact: Fact, run: Simulation): Outcome | null {

@@ -80,11 +80,19 @@ export function near(us: number): string {
   return formatDuration(Math.round(us / unit) * unit);
 }
 
+/** The processes that start or stop in a step. Its own event does not count: a change by hand follows any event. */
+function struckIn({ facts }: ToldStep['step']): readonly number[] {
+  return facts
+    .slice(1)
+    .filter(({ what }) => what === 'event' || what === 'stopped')
+    .flatMap(processesOf);
+}
+
 /** With the processes that the label of a fault does not name: `crash any 2 (n3, n7)`. */
 export function stepText({ step, fact }: ToldStep, context: TextContext): string {
   const text = factText(fact, context);
   if (fact.what !== 'fault') return step.event.kind === 'restart' ? `${text} again` : text;
-  const struck = step.facts.filter(({ what }) => what === 'event' || what === 'stopped').flatMap(processesOf);
+  const struck = struckIn(step);
   const lacking = struck
     .map((address) => nameOf(address, context))
     .filter((name) => !text.split(/[ ,()]+/).includes(name));
@@ -111,7 +119,7 @@ export function causeSentence(cause: Cause, lab: Lab): Sentence {
     const [each, all] = cause.length === 2 ? ['Either of these two', 'both'] : ['Each of these', 'all of them'];
     text = `${each} would have been enough: ${cause.map(named).join(', ')}. Without ${all}, ${otherwise(lab)}`;
   }
-  const facts = cause.flatMap((thing) => (thing.kind === 'fault' ? thing.step.facts : thing.fact));
+  const facts = cause.flatMap((thing) => (thing.kind === 'fault' ? thing.step.facts.slice(1) : thing.fact));
   const struck = [...new Set(facts.flatMap(processesOf))];
   const labels = cause.map((thing) => (thing.kind === 'loss' ? 'the lost packet arrives' : `without ${named(thing)}`));
   const without = changeFor(cause);
