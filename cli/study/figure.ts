@@ -57,7 +57,8 @@ export function figureOf(panel: Panel, look: Look, links: readonly string[] = []
   const { name, scale, factors, rows } = panel;
   const factor = factors[panel.x] as Factor | undefined;
   const isSampled = factor?.levels.length === 0;
-  const all = rows.flatMap((row) => pointOf(row, panel, links[row.cell]));
+  const across = horizontalAxis(rows, panel.x, isSampled);
+  const all = rows.flatMap((row) => pointOf(row, panel, across.type === 'point', links[row.cell]));
   const axis = verticalAxis(all, panel.isLogarithmic);
   const series = seriesOf(
     all.map((point) => onAxis(point, axis)),
@@ -70,7 +71,7 @@ export function figureOf(panel: Panel, look: Look, links: readonly string[] = []
     x: {
       label: factor === undefined ? null : withUnit(factor.name, factor),
       labelAnchor: 'center',
-      ...horizontalAxis(rows, panel.x, isSampled),
+      ...across,
       ...look.x,
     },
     y: { label: heading(name, scale), grid: true, ...axis, ...look.y },
@@ -130,7 +131,8 @@ export function seriesName({ levels }: PanelRow, { factors, x, lines }: Panel): 
   ].join(', ');
 }
 
-function pointOf(row: PanelRow, panel: Panel, href: string | undefined): readonly Point[] {
+/** @param hasWords whether the horizontal axis has. Then a level that is a number stands at its label too. */
+function pointOf(row: PanelRow, panel: Panel, hasWords: boolean, href: string | undefined): readonly Point[] {
   const { result, levels, estimate, published } = row;
   const { scale } = panel;
   if (estimate === null) return [];
@@ -139,7 +141,7 @@ function pointOf(row: PanelRow, panel: Panel, href: string | undefined): readonl
   const level = levels[panel.x] as Level | undefined;
   return [
     {
-      x: level?.number ?? level?.label ?? '',
+      x: (hasWords ? level?.label : level?.number) ?? '',
       value: value * scale.factor,
       isEndless: value === Number.POSITIVE_INFINITY,
       low: low * scale.factor,

@@ -33,7 +33,8 @@ export function methodText(results: Results): string {
       : `${counted(study.cells.length, 'cell')} with ${runs} each, and the same seeds in each cell`;
   const means = atMost === 1 ? '' : ' Means over the runs, with 95 % intervals.';
   const missing = results.missing().length;
-  const soFar = missing === 0 ? '' : ` Not all runs are there yet: ${formatNumber(missing)} are missing.`;
+  const verb = missing === 1 ? 'is' : 'are';
+  const soFar = missing === 0 ? '' : ` Not all runs are there yet: ${formatNumber(missing)} ${verb} missing.`;
   return `${what}.${means}${warmUp}${soFar}`;
 }
 
@@ -45,7 +46,7 @@ function brokenLines(cells: readonly CellResult[], palette: Palette, width: numb
   const more = broken.length > 5 ? [`and ${counted(broken.length - 5, 'more run')}`] : [];
   return [
     '',
-    `  ${palette.bad(`${counted(broken.length, 'run')} broke and do not count:`)}`,
+    `  ${palette.bad(`${counted(broken.length, 'run')} broke and ${broken.length === 1 ? 'does' : 'do'} not count:`)}`,
     ...[...broken.slice(0, 5), ...more].flatMap((line) => paragraph(line, 4, width)),
   ];
 }

@@ -21,10 +21,9 @@ export function medianInterval(sorted: Float64Array): Interval | null {
 function lowerRank(count: number): number {
   let logOfChance = -count * Math.LN2;
   let chance = 0;
-  for (let below = 0; below < count; below++) {
+  for (let below = 0; ; below++) {
     chance += exp(logOfChance);
     if (chance > 0.025) return below;
     logOfChance += ln((count - below) / (below + 1));
   }
-  return 0;
 }

@@ -94,7 +94,8 @@ export function publishedIn(
       const below = table[y + 1]?.[0].value === WITHIN ? table[y + 1][x] : null;
       return publishedOf(row[x], head[x + 1] === WITHIN ? row[x + 1] : below, unit, problems);
     });
-    if (found.has(levels.join('\n'))) problems.value(row[0].at, null, `${levels.join(', ')} is there twice`);
+    if (found.has(levels.join('\n')))
+      problems.value(row[0].at, null, `${levels.join(', ') || 'the only cell'} is there twice`);
     found.set(levels.join('\n'), values);
   }
   const none = measures.map(() => null);

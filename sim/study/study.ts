@@ -145,8 +145,8 @@ function addProblem(problem: Problem, edits: readonly Edit[], problems: Problems
   const at = cause?.at ?? ['scenario'];
   // The scenario is right with its own values.
   const cell = edits.flatMap(({ path, value, at }) => (at[0] === 'vary' ? `${path}=${String(value)}` : []));
-  const found =
-    problem.found === null || cause !== undefined ? problem.found : `${problem.found} with ${cell.join(' and ')}`;
+  const isClear = problem.found === null || cause !== undefined || cell.length === 0;
+  const found = isClear ? problem.found : `${problem.found} with ${cell.join(' and ')}`;
   const spot = problems.root === null ? null : keySpotOf(problems.root, at);
   if (spot === null) problems.value(at, found, expected, hint);
   else problems.at(spot, path.split('.'), found, expected, hint);
