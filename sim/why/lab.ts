@@ -141,6 +141,8 @@ export class Lab {
   private before(event: number, plan: Plan, tape: Tape | null): Simulation {
     const checkpoint = this.checkpoints.findLast(({ events }) => events < event);
     if (checkpoint === undefined || plan !== this.plan) return this.start(plan, tape);
+    // The recorder may have served another run since.
+    this.recorder.created(this.run);
     this.run.restore(checkpoint);
     this.run.setTape(tape);
     return this.run;
