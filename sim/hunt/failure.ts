@@ -12,8 +12,8 @@ import type { OperationRecord, World } from '../contract/world.ts';
 import { type Breakdown, breakdownText, errorText } from '../engine/breakdown.ts';
 import { violationAt } from '../engine/monitors.ts';
 import type { Simulation } from '../engine/simulation.ts';
-import { decide, isDecidedAtTheEnd, isMeantToBreak } from '../report/requirement.ts';
-import type { Expectation, Requirement } from '../scenario/plan.ts';
+import { type Deadline, decide, isDecidedAtTheEnd, isMeantToBreak } from '../report/requirement.ts';
+import type { Expectation } from '../scenario/plan.ts';
 
 export interface Failure {
   readonly key: string;
@@ -58,7 +58,7 @@ function testIn({ subject, requirement }: Expectation, simulation: Simulation) {
     return null;
   // If it may become true as late as the end, a property that was never true does not apply to this run.
   const mustHaveHeld =
-    isMeantToBreak(requirement.kind) || (isDecidedAtTheEnd(requirement.kind) && !hasDeadline(requirement, simulation));
+    isMeantToBreak(requirement.kind) || ('withinUs' in requirement && !hasDeadline(requirement, simulation));
   return mustHaveHeld && !watch.everHeld ? null : { watch, requirement };
 }
 
@@ -91,9 +91,7 @@ function failureOf(expectation: Expectation, simulation: Simulation): Failure | 
 }
 
 /** Whether the property must be true before the end of the run. */
-function hasDeadline(requirement: Requirement, { plan }: Simulation): boolean {
-  if (!('withinUs' in requirement)) return false;
-  const { since, withinUs } = requirement;
+function hasDeadline({ since, withinUs }: Deadline, { plan }: Simulation): boolean {
   return since.kind === 'last fault' || since.us + withinUs < plan.durationUs;
 }
 

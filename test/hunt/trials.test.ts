@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { defectOf, type Failure, kindOf, type Names } from '../../sim/hunt/failure.ts';
 import { findingName, findingYaml, HuntTally, onlyFailing } from '../../sim/hunt/findings.ts';
 import { checkTime, eventBudget, OutOfTime, runWithin, unlessOutOfTime } from '../../sim/hunt/has-time.ts';
-import { huntBaseOf } from '../../sim/hunt/swarm.ts';
+import { huntBaseOf, latencyRange } from '../../sim/hunt/swarm.ts';
 import { mistakesInFaults } from '../../sim/hunt/templates.ts';
 import { planFromPlain, runPlan, runScenario, ScenarioError, type TrialOptions } from '../../sim/hunt/trial.ts';
 import { type Plan, SECOND, SetupError, Simulation } from '../../sim/index.ts';
@@ -231,4 +231,9 @@ test.each([
   const base = huntBaseOf(scenario, planFromPlain(scenario, SYSTEMS));
   const found = mistakesInFaults(base, text, { file: 'a.yaml', systems: SYSTEMS, overrides });
   expect(found.map(({ path, file }) => `${path} ${file}`)).toEqual(mistakes);
+});
+
+test('regions decide all latencies, whatever `hunt:` says', () => {
+  const settings = { latency: [1, 2] as [number, number] };
+  expect([latencyRange({ regions: {} }, settings), latencyRange({}, settings)]).toEqual([null, [1, 2]]);
 });

@@ -1,0 +1,70 @@
+/** An operation is written into the script only with arguments that ask for exactly this one. */
+import { expect, test } from 'vitest';
+import { z } from 'zod';
+import { planFromPlain } from '../../sim/hunt/trial.ts';
+import {
+  defineMachine,
+  defineSystem,
+  type OperationSpec,
+  type ProtocolTypes,
+  SECOND,
+  type System,
+  settings,
+} from '../../sim/index.ts';
+import { entriesOf } from '../../sim/scenario/plain.ts';
+import { churnOf, withBeginningWritten, withOperationsWritten } from '../../sim/shrink/write-out.ts';
+import { plainOf, planOf } from '../hunt/support.ts';
+
+type Make = OperationSpec<ProtocolTypes>['make'];
+
+const text = z.string().optional().describe('A text.');
+
+/** The arguments of the one operation of a run; null if there are none. */
+function argumentsFor(make: Make): unknown {
+  const system = defineSystem({
+    name: 'files',
+    roles: { peer: defineMachine({ start: () => null }) },
+    operations: {
+      get: { description: 'Gets.', arguments: settings({ name: text, owner: text }), make },
+      tidy: { description: 'A step.', arguments: settings({}), make: () => ({ kind: 'tidy' }), step: true },
+    },
+  }) as unknown as System;
+  const scenario = { system: 'files', duration: '1s', nodes: 1, workload: { get: { every: '1s' } } };
+  const plan = planFromPlain(scenario, new Map([['files', system]]));
+  const written = withOperationsWritten(scenario, plan, SECOND, null, () => true);
+  return written && entriesOf(written, 'script')[0].get;
+}
+
+test.each<[string, Make, object | null]>([
+  ['fields with the same name', ({ name = 'a' }) => ({ kind: 'get', name, size: 1 }), { name: 'a' }],
+  ['no field that is null', ({ name = 'a', owner = null }) => ({ kind: 'get', name, owner }), { name: 'a' }],
+  [
+    'a text from elsewhere in it',
+    ({ owner }, { random }) => ({ kind: 'get', by: [7, owner ?? random.pick(['ana'])] }),
+    { owner: 'ana' },
+  ],
+  ['nothing if an index is drawn', (_, { index }) => ({ kind: 'get', part: index(1) }), null],
+  ['nothing if chance decides', (_, { random }) => ({ kind: 'get', part: random.int(1) }), null],
+  ['nothing if they give another operation', (_, { world }) => ({ kind: 'get', since: world.nowUs }), null],
+  ['nothing for an operation that the system does not list', () => ({ kind: 'other' }), null],
+  ['nothing for a step', () => ({ kind: 'tidy' }), null],
+])('a script gets %s', (_, make, args) => {
+  expect(argumentsFor(make)).toEqual(args && { node: 'peer-0', ...args });
+});
+
+test('a run cannot begin later if a group changes its size', () => {
+  const scenario = plainOf('{ system: chord, duration: 2s, nodes: 3, faults: [ { at: 1s, crash: n1 } ] }');
+  const churn = churnOf(planOf(scenario), 2 * SECOND, () => true);
+  const faultsWith = (entry: object) =>
+    [...withBeginningWritten({ ...scenario, faults: [entry] }, churn, 0)].map(
+      (each) => entriesOf(each, 'faults').length,
+    );
+  expect(faultsWith({ at: '0s', scale: { peers: 2 } })).toEqual([]);
+  expect(faultsWith({ at: '1s', heal: 'all' })).toEqual([2]);
+  expect(faultsWith({ at: '1s', rate: '1/s', heal: 'all' })).toEqual([1]);
+});
+
+test('writing out churn stops if there is no time', () => {
+  const plan = planOf(plainOf('{ system: chord, duration: 5m, nodes: 8 }'));
+  expect(() => churnOf(plan, plan.durationUs, () => false)).toThrow(expect.objectContaining({ name: 'OutOfTime' }));
+});
