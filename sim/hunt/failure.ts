@@ -12,8 +12,8 @@ import type { OperationRecord, World } from '../contract/world.ts';
 import { type Breakdown, breakdownText, errorText } from '../engine/breakdown.ts';
 import { violationAt } from '../engine/monitors.ts';
 import type { Simulation } from '../engine/simulation.ts';
-import { decide, isDecidedAtTheEnd, isMeantToBreak } from '../report/requirement.ts';
-import type { Expectation, Requirement } from '../scenario/plan.ts';
+import { type Deadline, decide, isDecidedAtTheEnd, isMeantToBreak } from '../report/requirement.ts';
+import type { Expectation } from '../scenario/plan.ts';
 
 export interface Failure {
   readonly key: string;
@@ -58,7 +58,7 @@ function testIn({ subject, requirement }: Expectation, simulation: Simulation) {
     return null;
   // If it may become true as late as the end, a property that was never true does not apply to this run.
   const mustHaveHeld =
-    isMeantToBreak(requirement.kind) || (isDecidedAtTheEnd(requirement.kind) && !hasDeadline(requirement, simulation));
+    isMeantToBreak(requirement.kind) || ('withinUs' in requirement && !hasDeadline(requirement, simulation));
   return mustHaveHeld && !watch.everHeld ? null : { watch, requirement };
 }
 
@@ -73,7 +73,11 @@ function failureOf(expectation: Expectation, simulation: Simulation): Failure | 
   if (requirement.kind === 'stable' && !simulation.finished) return null;
   const isLiveness = isDecidedAtTheEnd(requirement.kind);
   const seen = isLiveness || atUs === null ? null : violationAt(watch, atUs);
-  const message = seen?.violation.message ?? watch.lastViolation?.message ?? 'it holds';
+  // `never` fails when the property is true, so what was wrong before does not belong to it.
+  const violation = requirement.kind === 'never' ? null : (seen?.violation ?? watch.lastViolation);
+  const message = violation?.message ?? 'it holds';
+  // It may have become true after its deadline.
+  const sinceUs = isLiveness && watch.holds ? (watch.lastBreak?.timeUs ?? 0) : watch.sinceUs;
   return {
     key: `${subject.name}: ${kindOf(message, simulation)}`,
     property: subject.name,
@@ -81,15 +85,13 @@ function failureOf(expectation: Expectation, simulation: Simulation): Failure | 
     text,
     us: seen?.timeUs ?? simulation.nowUs,
     event: seen?.event ?? simulation.events,
-    sinceUs: seen?.timeUs ?? watch.sinceUs,
+    sinceUs: seen?.timeUs ?? sinceUs,
     kind: isLiveness ? 'liveness' : 'safety',
   };
 }
 
 /** Whether the property must be true before the end of the run. */
-function hasDeadline(requirement: Requirement, { plan }: Simulation): boolean {
-  if (!('withinUs' in requirement)) return false;
-  const { since, withinUs } = requirement;
+function hasDeadline({ since, withinUs }: Deadline, { plan }: Simulation): boolean {
   return since.kind === 'last fault' || since.us + withinUs < plan.durationUs;
 }
 
