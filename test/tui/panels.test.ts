@@ -258,7 +258,7 @@ test('a picture has its list, card or chart beside it, if there is room', async 
     ['a name that is too long', ['one']],
     ['b', ['two']],
   ] as const;
-  const bare = { form: 'circle', marks: [], arrows: [], now: [], detail: [] } as const;
+  const bare = { form: 'circle', marks: [], arrows: [], now: [], detail: [], stepsBack: false } as const;
   const picture = (columns: number, rows: number, scene: object, own: Partial<Ui> = {}) =>
     unstyled(
       panel('picture', columns, rows, own, {
