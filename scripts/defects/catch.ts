@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Outcome, runTests } from './copy.ts';
 import type { Defect } from './draw.ts';
-import type { TestFile } from './reach.ts';
+import { QUICK_MS, type TestFile } from './reach.ts';
 
 export interface Verdict {
   readonly caught: boolean;
@@ -32,18 +32,18 @@ export async function tryDefect(
   const file = join(copy, defect.path);
   writeFileSync(file, defect.text);
   const { status, output } = await runInOrder(copy, files);
+  const failed = /FAIL .*?(test\/\S+)/.exec(output)?.[1];
+  // A test with a browser, a terminal or a server may fail by chance, so it must fail twice.
+  const isChance = failed?.includes('.long.') && (await runInOrder(copy, [failed])).status === 'passed';
   writeFileSync(file, defect.original);
   if (status === 'passed') return survived;
   if (status === 'time-out') return caught('time-out');
-  const failed = /FAIL .*?(test\/\S+)/.exec(output)?.[1];
   if (failed === undefined) return caught('an error outside the tests');
-  if (await passes(failed, copy))
+  if (!isChance && (await passes(failed, copy)))
     return caught(/(Test|Hook) timed out/.test(output) ? `time-out in ${failed}` : failed);
   const others = tests.filter(({ path }) => path !== failed);
   return tryDefect(copy, defect, others, limitMs, passed);
 }
-
-const QUICK_MS = 1_000;
 
 function within(limitMs: number, tests: readonly TestFile[]): readonly string[] {
   let leftMs = limitMs;

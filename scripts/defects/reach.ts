@@ -16,6 +16,12 @@ export interface TestFile {
   readonly blocks: readonly string[];
 }
 
+/** A test file that takes no longer is always run. */
+export const QUICK_MS = 1_000;
+
+/** These patch or quote the text of sources, so they may fail for a change that has no effect. */
+const READS_SOURCES = /^test\/(repository|package)\//;
+
 /** Stands for any block of a file. */
 const ANY = '*';
 
@@ -98,14 +104,18 @@ export function testsOf(
   const file = sources.files.get(path);
   const index = file === undefined ? 0 : blockAt(place, blocksOf(file));
   const distances = distancesTo(path, sources);
-  const distanceOf = ({ blocks }: TestFile): number => {
-    // A test without any block compares what modules make while they load, such as descriptions.
-    if (blocks.includes(`${path} ${index}`) || (index === 0 && blocks.length === 0)) return 0;
+  const likely = [...path.split('/'), 'docs'];
+  const distanceOf = ({ blocks, ms, path: test }: TestFile): number => {
+    if (blocks.includes(`${path} ${index}`)) return 0;
     if (blocks.includes(`${path} ${ANY}`)) return 1;
+    // What a module makes while it loads, such as a description, is compared by its own tests and by those of the docs.
+    if (index === 0 && ms <= QUICK_MS && (blocks.length === 0 || likely.includes(test.split('/')[1]))) return 1;
     const near = blocks.map((name) => distances.get(name.slice(0, name.lastIndexOf(' '))) ?? Infinity);
     return 2 + near.reduce((a, b) => Math.min(a, b), Infinity);
   };
-  const ranked = tests.map((test) => ({ test, distance: distanceOf(test), cost: test.ms * test.blocks.length }));
+  const ranked = tests
+    .filter((test) => !READS_SOURCES.test(test.path))
+    .map((test) => ({ test, distance: distanceOf(test), cost: test.ms * test.blocks.length }));
   return ranked
     .filter(({ distance }) => distance < Infinity)
     .sort((a, b) => a.distance - b.distance || a.cost - b.cost)
