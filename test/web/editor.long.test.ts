@@ -23,6 +23,14 @@ const textOfLine = (line: number) =>
     .locator('.cm-line')
     .nth(line - 1)
     .textContent();
+const looksOf = (selector: string, ...names: string[]) =>
+  page
+    .locator(selector)
+    .first()
+    .evaluate(
+      new Function('part', 'names', 'return names.map((name) => getComputedStyle(part)[name])') as never,
+      names,
+    );
 async function goToEndOfLine(line: number): Promise<void> {
   await page
     .locator('.cm-line')
@@ -55,26 +63,32 @@ describe.skipIf(executablePath === undefined)('the editor', () => {
   });
 
   it('has room around its lines', async () => {
-    const styleOf = (selector: string, name: string) =>
-      page
-        .locator(selector)
-        .first()
-        .evaluate(new Function('part', `return getComputedStyle(part).${name}`) as never);
-    expect(await styleOf('.cm-content', 'padding')).toBe('12px 0px');
-    expect(await styleOf('.cm-line', 'padding')).toBe('0px 16px 0px 8px');
-    expect(await styleOf('.cm-line', 'lineHeight')).toBe('23.2px');
-    expect(await styleOf('.cm-gutters', 'paddingLeft')).toBe('12px');
+    expect(await looksOf('.cm-content', 'padding')).toEqual(['12px 0px']);
+    expect(await looksOf('.cm-line', 'padding', 'lineHeight')).toEqual(['0px 16px 0px 8px', '23.2px']);
+    expect(await looksOf('.cm-gutters', 'paddingLeft')).toEqual(['12px']);
   });
 
   it('explains a key under the pointer', async () => {
     await page.locator('.cm-line span', { hasText: 'idBits' }).hover();
     expect(await page.locator('.meaning').textContent()).toMatch(/bits/i);
+    expect(await looksOf('.cm-tooltip', 'borderTopWidth', 'boxShadow')).toEqual([
+      '1px',
+      'rgba(0, 0, 0, 0.18) 0px 6px 24px 0px',
+    ]);
+    expect(await looksOf('.meaning', 'padding', 'fontSize', 'fontFamily')).toEqual([
+      '8px 12px',
+      '15px',
+      '"IBM Plex Sans Variable", system-ui, sans-serif',
+    ]);
   });
 
   it('completes a key, and then its value', async () => {
     await goToEndOfLine(7);
     await page.keyboard.press('Enter');
     await page.keyboard.type('stabi');
+    expect(await looksOf('[role=option]', 'padding')).toEqual(['4px 12px']);
+    expect(await looksOf('.cm-completionInfo', 'margin', 'borderTopWidth')).toEqual(['0px 4px', '1px']);
+    expect(await looksOf('.cm-cursor', 'borderLeftWidth')).toEqual(['2px']);
     await choose('stabilize');
     expect(await textOfLine(8)).toBe('  stabilize: ');
     await choose('5s');
@@ -96,6 +110,7 @@ describe.skipIf(executablePath === undefined)('the editor', () => {
     await page.keyboard.type('x');
     await soon(async () => expect(await mistakes.textContent()).toMatch(/^3:8nodes: found "8x", expected a number/));
     expect(await page.locator('.cm-lintRange-error').textContent()).toBe('8x');
+    expect(await looksOf('.cm-lintRange-error', 'textDecorationStyle')).toEqual(['wavy']);
     expect(await page.getByRole('button', { name: '1 mistake to correct' }).isDisabled()).toBe(true);
     await expectPinned(page, '.editor', 'editor-mistake');
     await goToEndOfLine(5);

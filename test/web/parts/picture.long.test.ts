@@ -32,6 +32,7 @@ describe.skipIf(executablePath === undefined)('the picture', () => {
       isSame,
     );
     await stand.page.locator('#picture').waitFor();
+    await stand.settle();
   }
   const FRAMED = "web['picture/frame'].framed(props.page, { width: 600, height: 500, scale: 1, left: 0, top: 0 })";
   /** The pixel of a process, of a share of the way between two, or of a share of the ring. */
@@ -218,6 +219,8 @@ describe.skipIf(executablePath === undefined)('the picture', () => {
     expect(await near(middle, `${target}?.ends.map(({ name }) => name)`, [0, 30])).toEqual([['n0', 'n1'], undefined]);
 
     const { x, y } = await pixelOf('along(sheet.route(0, 1), 0.5)');
+    await stand.page.mouse.move(x, y);
+    await stand.settle();
     await stand.page.mouse.click(x, y);
     stand.note('on a message', `${await stand.outline('.tip')}${JSON.stringify(await stand.calls())}`);
     await stand.page.mouse.move(900, 700);
@@ -233,7 +236,6 @@ describe.skipIf(executablePath === undefined)('the picture', () => {
       await mouse.move(x, y);
       await mouse.down();
       await mouse.move(x, y + (y > 250 ? -far : far));
-      await stand.run('new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)))');
       const during = await stand.outline('.hands, .tip');
       await mouse.up();
       stand.note(`${far} pixels`, `${during}${JSON.stringify(await stand.calls())}`);
@@ -278,8 +280,8 @@ describe.skipIf(executablePath === undefined)('the picture', () => {
       await offer.waitFor({ state: 'detached' });
       for (const close of [() => keyboard.press('Escape'), () => mouse.click(5, 5), () => keyboard.press('+')]) {
         await mouse.click(x, y);
-        await keyboard.press('a');
         await offer.waitFor();
+        await stand.settle();
         await close();
         await offer.waitFor({ state: 'detached' });
       }

@@ -19,6 +19,7 @@ const STAND = `
 import { createElement } from 'react';
 import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
+import { unstable_IdlePriority, unstable_scheduleCallback } from 'scheduler';
 const root = createRoot(document.getElementById('root'));
 const calls = [];
 const alive = (value) => {
@@ -31,6 +32,7 @@ let key = 0;
 Object.assign(window, {
   web,
   calls,
+  drawn: () => new Promise((resolve) => unstable_scheduleCallback(unstable_IdlePriority, () => void resolve())),
   show(path, props, isSame) {
     const [module, name] = path.split(' ');
     window.props = alive(props);
@@ -100,7 +102,7 @@ export class Stand {
     afterEach(async () => {
       this.transcript = '';
       await this.calls();
-      expect(this.tab.problems.splice(0)).toEqual([]);
+      expect(this.problems()).toEqual([]);
     });
     afterAll(() => browser?.close());
   }
@@ -115,12 +117,23 @@ export class Stand {
     return this.page.evaluate(new Function('given', `return (async () => ${code})()`) as never, given);
   }
 
+  /** Errors that the browser has reported. A test fails for those that it does not take. */
+  problems(): string[] {
+    return this.tab.problems.splice(0);
+  }
+
   /** What the part has asked for since the last look. */
   calls(): Promise<unknown[][]> {
     return this.run('calls.splice(0)');
   }
 
+  /** React draws the result of a pointer's move, and runs effects, in later turns. This waits behind them. */
+  async settle(): Promise<void> {
+    await this.run('drawn()');
+  }
+
   async outline(selector = '#root > *'): Promise<string> {
+    await this.settle();
     const text = await this.page.evaluate<string>(`(${OUTLINE})(${JSON.stringify(selector)}, 2)`);
     // React counts its ids from the first part on.
     return text.replace(/_r_[a-z\d]+_/g, 'id');
