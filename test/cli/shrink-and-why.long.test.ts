@@ -1,0 +1,214 @@
+/** `shrink` and `why` with unusual names, messages and clocks. */
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test, vi } from 'vitest';
+import { runProgram } from '../../cli/program.ts';
+import { greeters } from '../report/greeters.ts';
+import { inShell, sim, temporaryFolder } from './fake-shell.ts';
+import { oddGreeters } from './odd-greeters.ts';
+import { writeFiles } from './outside.ts';
+import { answerTo } from './sessions.ts';
+
+const env = { INIT_CWD: temporaryFolder() };
+const QUIET = 'system: greeters\nduration: 3s\n';
+const CRASH = `${QUIET}faults: [{ at: 1s, crash: greeter-1 }]\nexpect: [{ all are up: always }]\n`;
+writeFiles(env.INIT_CWD, {
+  'quiet.yaml': QUIET,
+  'crash.yaml': CRASH,
+  'names/short.yml': CRASH,
+  'names/bare': CRASH,
+  'broken.yaml': `${QUIET}config: { breaksAtBeat: 1 }\n`,
+});
+/** A signal at the first turn ends the search. */
+const AT_ONCE = { env, signal: { name: 'SIGINT', afterTurns: 1 } } as const;
+const withMessage = (message: string) => {
+  const usual = greeters.properties['all are up'];
+  const check = (world: { alive(address: number): boolean }) => (world.alive(1) ? null : { message, processes: [] });
+  return oddGreeters(() => undefined, { properties: { 'all are up': { ...usual, check } } });
+};
+
+describe('shrink', () => {
+  test('keeps the ending of a name, adds a missing one, and leaves no other file', async () => {
+    for (const name of ['short.yml', 'bare']) await sim(['shrink', `names/${name}`, '--quiet'], AT_ONCE);
+    expect(readdirSync(join(env.INIT_CWD, 'names')).sort()).toEqual([
+      'bare',
+      'bare-small.yaml',
+      'short-small.yml',
+      'short.yml',
+    ]);
+  });
+
+  test('does not search if its result cannot be written', async () => {
+    const turn = vi.fn(async () => {});
+    const args = ['shrink', 'crash.yaml', '--out', 'nowhere/small.yaml'];
+    const { code } = await inShell((shell) => runProgram(args, { ...shell, turn }), { env });
+    expect([code, turn.mock.calls.length]).toEqual([2, 0]);
+  });
+
+  test('shows the first line of a message, and keeps long lines of its story behind their time', async () => {
+    const systems = withMessage(`${'word '.repeat(14)}end\nthe second line`);
+    const setting = { ...AT_ONCE, systems, isTerminal: true, columns: 60 };
+    expect(await answerTo('shrink crash.yaml --quiet --out wordy.yaml', setting)).toMatchInlineSnapshot(`
+      "<heading>all are up</>
+      <bad>  word word word word word word word word word word word</>
+      <bad>  word word word end</>
+        It fails after 7 events; the original after 7. Found in 1
+        run.
+
+      <heading>What leads to it</>
+        1s  nothing relevant happened before
+        1s  crash greeter-1
+      <bad>  1s  all are up: word word word word word word word word</>
+      <bad>      word word word word word word end</>
+
+      <heading>Why</>
+        word word word word word word word word word word word
+        word word word end
+        What must hold: Nobody is missing.
+        Without "crash greeter-1" at 1s, it would not have
+        happened.
+
+      The small scenario is in wordy.yaml
+      [exit 130]"
+    `);
+  });
+
+  test('shows the failure until it has found a smaller one, then its seconds and its last step', async () => {
+    let nowMs = 5_000;
+    const turn = async () => {
+      nowMs += 100;
+    };
+    const args = ['shrink', 'crash.yaml', '--seconds', '1000', '--out', 'progress.yaml'];
+    const { err } = await inShell((shell) => runProgram(args, { ...shell, turn, nowMs: () => nowMs }), {
+      env,
+      isTerminal: true,
+      columns: 100,
+    });
+    expect([...new Set(err.replaceAll('\u001b[K', '').split(/[\r\n]+/))].filter(Boolean)).toMatchInlineSnapshot(`
+      [
+        "7 events: all are up: greeter is missing",
+        "0.5 s, 34 runs, 4 events to 500ms; last step: earlier",
+        "0.7 s, 39 runs, 4 events to 0us; last step: rounder times",
+      ]
+    `);
+    expect((await sim(['shrink', 'crash.yaml', '--out', 'first.yaml'], AT_ONCE)).err).toMatchInlineSnapshot(`
+      "7 events: all are up: greeter is missing
+      "
+    `);
+  });
+
+  test('proposes a hunt if nothing fails', async () => {
+    expect(await answerTo('shrink quiet.yaml', { env })).toBe(`! quiet.yaml does not fail, so there is nothing to shrink
+!   hint: npm run sim -- hunt quiet.yaml looks for a seed that fails
+[exit 1]`);
+  });
+});
+
+describe('why', () => {
+  test('takes the name of a rule, and says if it was kept', async () => {
+    expect(await answerTo("why broken.yaml 'valid effects' --seconds 0", { env })).toMatchInlineSnapshot(`
+      "Why was "valid effects" violated at 1s?
+      greeter-0 sent a request with a time-out of -1 us.
+      There was no time to try everything.
+
+        1s  timer of greeter-0: beat
+      [exit 0]"
+    `);
+    expect(await answerTo("why quiet.yaml 'valid effects'", { env })).toBe(
+      '! "valid effects" does not break in this run\n[exit 2]',
+    );
+  });
+
+  test('says what a metric means that missed its bound, and passes over what holds', async () => {
+    const expectations = "--set 'expect=[{ all are up: always }, { farewells: { at least: 1 } }]'";
+    expect(await answerTo(`why quiet.yaml ${expectations}`, { env })).toMatchInlineSnapshot(`
+      "Why did "farewells: at least 1" fail?
+      0, too little.
+      Who left in good order.
+      [exit 0]"
+    `);
+  });
+
+  test('keeps the lines of a message', async () => {
+    const text = await answerTo('why crash.yaml --seconds 0', { env, systems: withMessage('one\ntwo') });
+    expect(text).toMatchInlineSnapshot(`
+      "Why was "all are up" violated at 1s?
+      one
+      two.
+      What must hold: Nobody is missing.
+      There was no time to try everything.
+      It stayed false until the end.
+      "all are up: always" failed: false at 1s.
+
+        1s  crash greeter-1
+      [exit 0]"
+    `);
+  });
+
+  test('explains what failed, although an expected flaw comes earlier', async () => {
+    const expectations = "--set 'expect=[{ all are up: violated }, { greeter-0 has heard a beat: never }]'";
+    const faults = "--set 'faults=[{ at: 500ms, crash: greeter-1 }]'";
+    expect(await answerTo(`why quiet.yaml ${expectations} ${faults} --seconds 0`, { env })).toMatchInlineSnapshot(`
+      "Why was "greeter-0 has heard a beat" true at 1s?
+      Beats get through.
+      "greeter-0 has heard a beat: never" failed: true at 1s.
+
+        1s  timer of greeter-0: beat
+        1s  greeter-0 tells greeter-0: beat
+      [exit 0]"
+    `);
+  });
+
+  test('says when this property was true again, not another one', async () => {
+    const faults = "--set 'faults=[{ at: 500ms, crash: { nodes: greeter-1, restart: after 2s } }]'";
+    const expectations = "--set 'expect=[{ greeter-0 has heard a beat: sometimes }, { all are up: always }]'";
+    expect(await answerTo(`why quiet.yaml ${faults} ${expectations} --seconds 0`, { env })).toContain(
+      '\nIt was true again 2s later, at 2.5s.\n"all are up: always" failed: false at 500ms.\n',
+    );
+  });
+
+  test('explains an answer that has not come in a long run', async () => {
+    writeFiles(env.INIT_CWD, {
+      'silent.yaml': `system: greeters
+nodes: 2
+duration: 5m
+config: { patience: 1h, beat: 1h }
+network: { latency: 1h }
+script: [{ at: 1s, greet: { node: greeter-0, target: 1 } }]
+`,
+    });
+    expect(await answerTo('why silent.yaml 0', { env, tickMs: 0 })).toMatchInlineSnapshot(`
+      "#0, greeter-0: greet 1. Why no answer?
+      greeter-0 was asked at 1s, and never answered.
+      It needs no fault, no lost message and no other question. The protocol did it
+      with all 4 sets of delays that were tried.
+
+        1s  a client asks greeter-0: greet 1
+      [exit 0]"
+    `);
+  });
+
+  test('looks for causes for its seconds from the first sentence on', async () => {
+    const causesAfter = async (ms: number) => {
+      let readings = 0;
+      const nowMs = () => 7_000 + (readings++ === 0 ? 0 : ms);
+      const args = ['why', 'crash.yaml', '--seconds', '2', '--json'];
+      const { out } = await inShell((shell) => runProgram(args, { ...shell, nowMs }), { env });
+      return JSON.parse(out).causes;
+    };
+    expect(await causesAfter(2_000)).toEqual([]);
+    expect(await causesAfter(1_999)).toMatchInlineSnapshot(`
+      [
+        {
+          "faults": [
+            {
+              "after-event": 6,
+              "skip": 3,
+            },
+          ],
+          "text": "Without "crash greeter-1" at 1s, it would not have happened.",
+        },
+      ]
+    `);
+  });
+});

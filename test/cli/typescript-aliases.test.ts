@@ -1,0 +1,54 @@
+/** Aliases of a user's project that almost match, and the forms of a module as a script. */
+import { rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { expect, test } from 'vitest';
+import { load, resolve } from '../../cli/typescript/hooks.ts';
+import { fileMeant } from '../../cli/typescript/meaning.ts';
+import { scriptOf } from '../../cli/typescript/script.ts';
+import { temporaryFolder } from './fake-shell.ts';
+import { writeFiles } from './outside.ts';
+
+const folder = temporaryFolder();
+const urlOf = (name: string) => pathToFileURL(join(folder, name)).href;
+const paths = { fs: ['./ring.ts'], 'a/*.x': ['./*.ts'], 'any/*': ['./ring.ts'], exact: ['./ring*.ts'] };
+writeFiles(folder, {
+  'tsconfig.json': JSON.stringify({ compilerOptions: { paths } }),
+  'ring.ts': '',
+  'ring.js': '',
+  'read-once/tsconfig.json': JSON.stringify({ compilerOptions: { paths: { mine: ['../ring.ts'] } } }),
+  'node_modules/other/index.ts': '',
+});
+
+test.each([
+  ['a/ring.x', 'ring.ts'],
+  ['b/ring.x', null],
+  ['a/ring.y', null],
+  ['any/thing', 'ring.ts'],
+  ['any', null],
+  ['exact', 'ring.ts'],
+  ['./ring.js', 'ring.js'],
+  ['./ring', 'ring.ts'],
+])('%s means %s', (specifier, name) => {
+  expect(fileMeant(specifier, urlOf('main.ts'))).toBe(name && urlOf(name));
+});
+
+test('the aliases of a folder are read once', () => {
+  const meant = () => fileMeant('mine', urlOf('read-once/main.ts'));
+  const first = meant();
+  rmSync(join(folder, 'read-once/tsconfig.json'));
+  expect([first, meant()]).toEqual([urlOf('ring.ts'), urlOf('ring.ts')]);
+});
+
+test('no alias hides a module of Node, and packages are left to Node', () => {
+  const context = { conditions: [], importAttributes: {}, parentURL: urlOf('main.ts') };
+  expect(resolve('fs', context, (url) => ({ url }))).toEqual({ url: 'fs' });
+  const next = () => ({ format: 'module', source: 'next' }) as const;
+  expect(load(urlOf('node_modules/other/index.ts'), { ...context, format: undefined }, next)).toEqual(next());
+});
+
+test('a script keeps its imports unless it becomes a function, and only TypeScript loses unused ones', () => {
+  const text = "import { a } from 'a';\nexport const b = null ?? 1;";
+  expect([scriptOf(text, 'a.js'), scriptOf(text, 'a.mts')]).toEqual([text, '\nexport const b = null ?? 1;']);
+  expect(scriptOf(text, 'a.js', true)).toMatch(/require\('a'\).*exports\.b = b/s);
+});
