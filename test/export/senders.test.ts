@@ -1,0 +1,91 @@
+/** Which step a timeline takes for the sender of a message, and which facts for incidents. */
+import { expect, test } from 'vitest';
+import { shivizLines } from '../../sim/export/shiviz.ts';
+import { type Step, TimelineWriter } from '../../sim/export/timeline.ts';
+import { Simulation } from '../../sim/index.ts';
+import type { Fact, RunStep } from '../../sim/steps/recorder.ts';
+import { textContextOf } from '../../sim/steps/words.ts';
+import { loadText } from '../load-text.ts';
+
+const run = new Simulation(loadText('{ system: greeters, duration: 1s, nodes: 3 }').plan);
+
+const timer = (process: number) => ({ what: 'input', process, input: { kind: 'timer', timer: { kind: 'beat' } } });
+const message = (from: number, process: number) => ({
+  what: 'input',
+  process,
+  input: { kind: 'datagram', from, message: { kind: 'beat' }, group: null },
+});
+const NETWORK = { what: 'event', event: { kind: 'connect' } };
+
+type Read = readonly [sequence: number, cause: number, fact: object];
+
+function timelineOf(reads: readonly Read[]): TimelineWriter {
+  const writer = new TimelineWriter(0);
+  for (const [sequence, cause, fact] of reads)
+    writer.read(fact as Fact, { event: { sequence, cause } } as RunStep, run);
+  return writer;
+}
+
+test.each<[string, readonly Read[], number]>([
+  [
+    'the last step of that process in its event',
+    [
+      [1, -1, timer(0)],
+      [1, -1, timer(0)],
+      [1, -1, timer(2)],
+      [2, 1, message(0, 1)],
+    ],
+    1,
+  ],
+  [
+    'found behind the first event of a run',
+    [
+      [5, -1, timer(0)],
+      [0, 5, NETWORK],
+      [6, 0, message(0, 1)],
+    ],
+    0,
+  ],
+  [
+    'found behind a step of another process',
+    [
+      [1, -1, timer(0)],
+      [2, 1, timer(2)],
+      [3, 2, message(0, 1)],
+    ],
+    0,
+  ],
+  [
+    'not found behind a change by hand',
+    [
+      [1, -1, timer(0)],
+      [-1, 1, NETWORK],
+      [3, -1, message(0, 1)],
+    ],
+    -1,
+  ],
+])('the sender is %s', (_, reads, index) => {
+  const { steps } = timelineOf(reads);
+  expect(steps.indexOf(steps.at(-1)?.sender as Step)).toBe(index);
+});
+
+test.each([
+  [{ what: 'fault', label: 'a', changed: 0, lasts: false }, []],
+  [{ what: 'fault', label: 'a', changed: 1, lasts: false }, ['a']],
+  [{ what: 'fault', label: 'a', changed: 0, lasts: true }, ['a']],
+  [{ what: 'script', label: 'a', changed: 1, lasts: true }, []],
+  [{ what: 'property', name: 'a', holds: true, message: null }, []],
+  [{ what: 'property', name: 'a', holds: false, message: null }, ['a is violated']],
+])('%j gives the incidents %j', (fact, labels) => {
+  expect(timelineOf([[1, -1, fact]]).incidents.map(({ label }) => label)).toEqual(labels);
+});
+
+test('a message that was overtaken does not set a vector clock back', () => {
+  const timeline = timelineOf([
+    [1, -1, timer(0)],
+    [2, -1, timer(0)],
+    [3, 2, message(0, 1)],
+    [4, 1, message(0, 1)],
+  ]);
+  expect([...shivizLines(timeline, textContextOf(run))].at(-2)).toBe('greeter-1 {"greeter-0":2,"greeter-1":2}');
+});

@@ -1,0 +1,137 @@
+/** One step in the model: what it shares with the state before, and who is blamed if it throws. */
+import { describe, expect, test } from 'vitest';
+import type { Plan, System } from '../../sim/index.ts';
+import { Choices } from '../../sim/model-check/choices.ts';
+import { byKind, Draft } from '../../sim/model-check/machine.ts';
+import { after, movesFrom } from '../../sim/model-check/moves.ts';
+import { Search } from '../../sim/model-check/search.ts';
+import { modelOf } from '../../sim/model-check/start.ts';
+import { loadText } from '../load-text.ts';
+import { puppets } from './puppets.ts';
+
+const { puppet } = puppets.roles;
+
+function modelWith(keys = '', changes: Partial<System> = {}) {
+  const { plan } = loadText(`{ system: puppets, duration: 9s, nodes: 2, ${keys} }`, {
+    systems: new Map([['puppets', puppets]]),
+  });
+  const changed: Plan = { ...plan, system: { ...puppets, ...changes } };
+  return modelOf(changed, { rounds: 1, losses: 0, duplicates: 0, timeouts: 0, afterUs: 0 });
+}
+
+function draftWith(changes: Partial<System> = {}): Draft {
+  const { model, start } = modelWith('', changes);
+  return new Draft(start, model, new Choices([]));
+}
+
+const tell = (draft: Draft, what: string, address = 1) =>
+  draft.hand(address, { kind: 'operation', id: -1, operation: { kind: 'do', what } as never });
+
+const withMachine = (parts: object) => ({ roles: { puppet: { ...puppet, machine: { ...puppet.machine, ...parts } } } });
+
+function fail(): never {
+  throw new Error('no way');
+}
+
+function errorOf(work: () => unknown): string {
+  try {
+    work();
+    return 'nothing';
+  } catch (error) {
+    return `${(error as Error).name}: ${(error as Error).message.split('\n')[0]}`;
+  }
+}
+
+test('an error names the process or the judge', () => {
+  expect([
+    errorOf(() => tell(draftWith(withMachine({ handle: fail })), 'nothing')),
+    errorOf(() => tell(draftWith(withMachine({ handle: async () => null })), 'nothing')),
+    errorOf(() => draftWith(withMachine({ start: fail }))),
+    errorOf(() => tell(draftWith({ judge: { ...puppets.judge, observe: fail } }), 'note x')),
+  ]).toMatchInlineSnapshot(`
+    [
+      "Error: puppet-1 threw: no way",
+      "CheckError: puppet-1 returned a promise on operation: a handler cannot be async; to wait, set a timer or send a request",
+      "Error: puppet-0 threw: no way",
+      "Error: the judge threw: no way",
+    ]
+  `);
+});
+
+describe('a step', () => {
+  test.each(['nothing', 'cancel b', 'cancel a 2'])('that does "%s" keeps the list of processes', (what) => {
+    const draft = draftWith();
+    tell(draft, 'timer a 1');
+    const { processes } = draft.state;
+    tell(draft, what);
+    expect(draft.state.processes).toBe(processes);
+  });
+
+  test('of a process that has ended does nothing, and it does not end twice', () => {
+    const draft = draftWith();
+    draft.end(1, 'down');
+    const before = { ...draft.state };
+    tell(draft, 'send 0');
+    draft.end(1, 'gone');
+    expect(draft.state).toEqual(before);
+  });
+
+  test('of the protocol has a negative number, so that it cannot end an operation', () => {
+    const { model, start } = modelWith(
+      'script: [ { at: 1s, step: { do: poke, node: 0, what: remember } }, { at: 1s, step: { do: poke, node: 0, what: remember } } ]',
+    );
+    const states = movesFrom(start, model).map((move) => after(start, move, model).results[0].processes[0].state);
+    expect(states).toEqual([{ last: 'operation -1' }, { last: 'operation -2' }]);
+  });
+});
+
+test('a new process is down and has nothing until it starts', () => {
+  const draft = draftWith();
+  const address = draft.spawn({ role: 'puppet', name: null, host: null, boot: 'new' });
+  expect(draft.state.processes[address]).toEqual({
+    ...{ address: 2, name: 'puppet-2', role: 'puppet', host: 'puppet-2', boot: 'new', status: 'down' },
+    ...{ incarnation: 0, state: null, durable: null, timers: [], fired: {}, requestCount: 0 },
+  });
+});
+
+test('a process that comes back while it is up ends first', () => {
+  const draft = draftWith();
+  tell(draft, 'timer a');
+  expect(draft.spawn({ role: 'puppet', name: null, host: null, boot: 'again', again: 1 })).toBe(1);
+  expect(draft.state.processes[1]).toMatchObject({ status: 'gone', boot: 'again', timers: [] });
+});
+
+test('the judge sees nothing before it begins, and everything after', () => {
+  const { model, start } = modelWith();
+  const draft = new Draft(start, model, new Choices([]), false);
+  tell(draft, 'note early');
+  expect(draft.state.judged).toBe(start.judged);
+  draft.begin();
+  tell(draft, 'note late');
+  expect(draft.state.judged).toEqual(['init 2', expect.stringContaining('late')]);
+});
+
+test('timers are in order of kind, then of number, whichever of two comes first', () => {
+  const timers = ['a2', 'a3', 'b1'].map(([kind, id]) => ({ timer: { kind }, id: Number(id) }));
+  expect(timers.map((one) => timers.map((other) => Math.sign(byKind(one, other))))).toEqual([
+    [0, -1, -1],
+    [1, 0, -1],
+    [1, 1, 0],
+  ]);
+});
+
+test.each([
+  [0, 99, 'depth', 3],
+  [1, 99, 'depth', 4],
+  [2, 99, 'covered', 4],
+  [9, 1, 'states', 1],
+  [9, 4, 'states', 4],
+  [9, 5, 'covered', 4],
+])('a search of two actions to depth %i and %i states ends with "%s" and %i states', (depth, states, ending, seen) => {
+  const { model, start } = modelWith(
+    'script: [ { at: 1s, step: { do: poke, node: 0 } }, { at: 1s, step: { do: poke, node: 1 } } ]',
+  );
+  const search = new Search(model, start, { depth, states });
+  search.run(Infinity);
+  expect(search.result()).toMatchObject({ ending, states: seen });
+});

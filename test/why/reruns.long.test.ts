@@ -1,0 +1,238 @@
+/** Which re-runs "why?" makes, in which order, and what it concludes. Things are named by their time in milliseconds. */
+import { describe, expect, test } from 'vitest';
+import { type Plan, SECOND, Simulation } from '../../sim/index.ts';
+import { CauseSearch, changeFor } from '../../sim/why/causes.ts';
+import { cureOf } from '../../sim/why/cures.ts';
+import { neededMessages } from '../../sim/why/messages.ts';
+import { finished, type Question, type ToldStep } from '../../sim/why/question.ts';
+import { inLine } from '../lines-of.ts';
+import { failureIn, labFor, type NotingLab, planWith } from './timed-relays.ts';
+
+const call = (at: string, node = 1, hops = 1) => `{ at: ${at}, call: { node: ${node}, hops: ${hops} } }`;
+const crash = (at: string, node: number) => `{ at: ${at}, crash: ${node} }`;
+const skew = (at: string) => `{ at: ${at}, skew: { nodes: 3, by: 1s } }`;
+
+function causesIn(lab: NotingLab, concerned: readonly number[] = []): readonly (readonly number[])[] {
+  const search = new CauseSearch(lab, concerned);
+  finished(search.search(function* () {}));
+  return search.causes.map((cause) => cause.map(({ mark }) => mark.us / 1000));
+}
+
+function answerIn(plan: Plan): Question {
+  const run = new Simulation(plan);
+  while ((run.history.find(({ operation }) => operation.kind === 'ask')?.endUs ?? null) === null && run.step());
+  const [record] = run.history.filter(({ operation }) => operation.kind === 'ask');
+  return { kind: 'answer', record, event: run.events, us: run.nowUs };
+}
+
+const FEW_DOWN = 'expect: { few are down: always }';
+const FEW_CALLS = 'expect: { few calls: always }';
+
+const SEARCHES: readonly (readonly [title: string, keys: string, concerned?: readonly number[]])[] = [
+  ['one fault', `faults: ${crash('2s', 1)}, ${FEW_DOWN}`],
+  [
+    'the search ends with the ring that has the second cause',
+    `script: [ ${['999ms', '1s', '6999ms', '7s', '8999ms', '9s'].map((at) => call(at))} ], config: { limit: 7, beat: 9950ms },
+    expect: { explained: always from 10s }`,
+  ],
+  [
+    'each ring is three times as long as the last',
+    `script: [ ${['999ms', '1s', '6999ms', '7s', '8999ms', '9s'].map((at) => call(at))} ], config: { beat: 9950ms },
+    faults: ${crash('100ms', 3)}, expect: { few are down: always from 10s }`,
+  ],
+  [
+    'three older faults are tried after a cause',
+    `faults: [ ${['1s', '2s', '3s'].map(skew)}, ${crash('9s', 1)} ], script: ${call('4s')}, ${FEW_DOWN}`,
+  ],
+  ['four are not', `faults: [ ${['1s', '2s', '3s', '4s'].map(skew)}, ${crash('9s', 1)} ], ${FEW_DOWN}`],
+  [
+    'questions of the processes that it concerns come first',
+    `script: [ ${call('1s', 2, 3)}, ${call('1010ms', 1)}, ${call('1020ms', 3, 3)} ], ${FEW_CALLS}`,
+    [0, 1],
+  ],
+  [
+    'if they are not enough, all are tried',
+    `script: [ ${call('1s', 2)}, ${call('1010ms', 1, 3)} ], config: { limit: 2 }, ${FEW_CALLS}`,
+    [1],
+  ],
+  [
+    'a fault that hides another failure explains nothing',
+    `faults: [ ${crash('2s', 1)}, ${crash('2500ms', 2)} ], expect: { each in its way: always }`,
+  ],
+  [
+    'two faults stand in for each other, and a later one is not among them',
+    `faults: [ ${crash('2s', 1)}, ${skew('2100ms')}, ${crash('3s', 2)}, ${crash('9s', 3)} ],
+    expect: { second or third: stable by 3s }`,
+  ],
+  [
+    'a fault after the failure is always left out',
+    `faults: [ ${crash('2s', 1)}, ${skew('2001ms')} ], script: ${call('2s')}, ${FEW_DOWN}`,
+  ],
+];
+
+test('the re-runs of a search for causes', async () => {
+  const parts = SEARCHES.map(([title, keys, concerned]) => {
+    const lab = labFor(planWith(keys));
+    const causes = causesIn(lab, concerned);
+    return [`# ${title}`, ...lab.notes, `causes: ${inLine(causes)}`, ''].join('\n');
+  });
+  await expect(parts.join('\n')).toMatchFileSnapshot('reruns/causes.txt');
+});
+
+test('the first ring of an answer is twice as long as the answer took', () => {
+  const plan = planWith(`config: { patience: 2s }, faults: { at: 5500ms, isolate: 1 },
+    script: [ ${call('3999ms', 2)}, ${call('4s', 2)}, { at: 6s, ask: { node: 1 } } ]`);
+  const lab = labFor(plan, answerIn(plan));
+  expect(causesIn(lab)).toEqual([[5_500]]);
+  expect(lab.notes[0]).toContain('{ without: [4000, 5500] }');
+});
+
+describe('luck', () => {
+  test('is no cause: without the fault, it fails with other delays', () => {
+    const lab = labFor(
+      planWith(`faults: ${crash('900ms', 3)}, script: ${call('1s')}, expect: { on time and all up: always }`),
+    );
+    expect(causesIn(lab)).toEqual([[1_000]]);
+    expect(lab.notes.filter((note) => note.includes('without: [900]'))).toMatchInlineSnapshot(`
+      [
+        "from event 5 { without: [900] }: holds",
+        "from event 5 { without: [900] }: holds",
+        "from event 5 { without: [900], delays: { fromUs: 900000, seed: 1 } }: fails",
+      ]
+    `);
+  });
+
+  test('is no cure: with the trait, it fails with other delays', () => {
+    const lab = labFor(planWith(`script: ${call('1s')}, expect: { on time and careful: always }`));
+    expect(finished(cureOf(lab))).toEqual([]);
+    expect(lab.notes).toMatchInlineSnapshot(`
+      [
+        "from event 0 {} with { careful: true, quick: false }: holds",
+        "from event 0 { delays: { fromUs: 0, seed: 1 } } with { careful: true, quick: false }: fails",
+        "from event 0 {} with { careful: false, quick: true }: fails",
+        "from event 0 {} with { careful: true, quick: true }: holds",
+        "from event 0 { delays: { fromUs: 0, seed: 1 } } with { careful: true, quick: true }: fails",
+      ]
+    `);
+  });
+});
+
+test('a cure is tried as it is, with three sets of other delays, and by hand', () => {
+  const lab = labFor(planWith(`faults: ${crash('1s', 0)}, expect: { careful or quick: always }`));
+  expect(finished(cureOf(lab))).toEqual([['careful', true]]);
+  expect(lab.notes).toMatchInlineSnapshot(`
+    [
+      "from event 0 {} with { careful: true, quick: false }: holds",
+      "from event 0 { delays: { fromUs: 0, seed: 1 } } with { careful: true, quick: false }: holds",
+      "from event 0 { delays: { fromUs: 0, seed: 2 } } with { careful: true, quick: false }: holds",
+      "from event 0 { delays: { fromUs: 0, seed: 3 } } with { careful: true, quick: false }: holds",
+      "by hand { afterEvent: 0, actions: [] } with { careful: true, quick: false }: holds",
+    ]
+  `);
+});
+
+describe('a failure by itself', () => {
+  const byItself = (lab: NotingLab) => finished(new CauseSearch(lab, []).failsByItself());
+
+  test('is tried without all things and idle faults, with three sets of other delays', () => {
+    const lab = labFor(
+      planWith(`config: { beat: 1s }, faults: [ { at: 100ms, restart: 2 }, ${skew('200ms')} ], ${FEW_CALLS}`),
+    );
+    expect(byItself(lab)).toBe(3);
+    expect(lab.notes).toMatchInlineSnapshot(`
+      [
+        "from event 0 { without: [200, 100], isLossless: true }: fails",
+        "from event 0 { without: [200, 100], isLossless: true, delays: { fromUs: 0, seed: 1 } }: fails",
+        "from event 0 { without: [200, 100], isLossless: true, delays: { fromUs: 0, seed: 2 } }: fails",
+        "from event 0 { without: [200, 100], isLossless: true, delays: { fromUs: 0, seed: 3 } }: fails",
+      ]
+    `);
+  });
+
+  test('may need exactly its own delays', () => {
+    expect(byItself(labFor(planWith('config: { beat: 1s }, expect: { never on time: always }')))).toBe(0);
+  });
+
+  test('is not one that needs a fault', () => {
+    const lab = labFor(planWith(`faults: ${crash('1s', 0)}, ${FEW_DOWN}`));
+    expect([byItself(lab), lab.notes.length]).toEqual([null, 1]);
+  });
+
+  test('and a cure are not tried if the start of the run was not recorded', () => {
+    const plan = planWith(`faults: ${crash('1s', 0)}, expect: { careful or quick: always }`);
+    const lab = labFor(plan, { ...failureIn(plan), event: 100_000, us: 150_000 });
+    expect([lab.fromUs, byItself(lab), finished(cureOf(lab)), lab.notes]).toEqual([1, null, [], []]);
+  });
+});
+
+test('the harmless length of a fault is halved six times, to two digits', () => {
+  const lab = labFor(
+    planWith(`faults: { at: 1s, isolate: { nodes: 1, for: 7777ms } }, script: ${call('3333ms')},
+    expect: { enough calls: eventually by 10s }`),
+  );
+  const search = new CauseSearch(lab, []);
+  const [fault, question] = search.things;
+  expect([finished(search.harmlessUs(question)), lab.notes.length]).toEqual([0, 0]);
+  expect([finished(search.harmlessUs(fault)), ...lab.notes]).toMatchInlineSnapshot(`
+    [
+      2300000,
+      "from event 5 { forUs: 3900000 }: fails",
+      "from event 5 { forUs: 2000000 }: holds",
+      "from event 5 { forUs: 3000000 }: fails",
+      "from event 5 { forUs: 2500000 }: fails",
+      "from event 5 { forUs: 2300000 }: holds",
+      "from event 5 { forUs: 2400000 }: fails",
+    ]
+  `);
+});
+
+test('a cause can be left out by hand only if each of its things can', () => {
+  const lab = labFor(
+    planWith(
+      `faults: [ { after-event: 4, skew: { nodes: 3, by: 1s } }, ${skew('1s')}, ${crash('2s', 1)} ], ${FEW_DOWN}`,
+    ),
+  );
+  const [byHand, first, second] = new CauseSearch(lab, []).things;
+  expect([changeFor([byHand]), changeFor([byHand, first])]).toEqual([undefined, undefined]);
+  expect(changeFor([first, second])).toEqual({
+    afterEvent: first.step.event.number - 1,
+    actions: [first, second].map(({ step }) => ({ kind: 'skip', sequence: step.event.sequence })),
+  });
+});
+
+describe('the messages that are tried', () => {
+  const BEATS = `config: { beat: 1s, limit: 3 }, ${FEW_CALLS}`;
+
+  function tried(keys: string, concerned: readonly number[], fromUs = 0, most = 99) {
+    const lab = labFor(planWith(keys));
+    const found: ToldStep[] = [];
+    finished(neededMessages(lab, concerned, fromUs, most, found));
+    const removed = lab.notes.map((note) => /removed: \[(.*)\]/.exec(note)?.[1]).join('; ');
+    return [removed, found.map(({ step }) => step.event.timeUs / 1000)];
+  }
+
+  test('are the latest ones, from a time on', () => {
+    expect(tried(BEATS, [])).toEqual(['3000; 2000; 1000', [3_050, 2_050, 1_050]]);
+    expect(tried(BEATS, [], 0, 2)).toEqual(['3000; 2000', [3_050, 2_050]]);
+    expect(tried(BEATS, [], 2 * SECOND)).toEqual(['3000; 2000', [3_050, 2_050]]);
+    expect(tried(BEATS, [], 2 * SECOND + 1)).toEqual(['3000', [3_050]]);
+  });
+
+  test('are only those that can have influenced the failure or its processes', () => {
+    const keys = `script: ${call('1s', 1, 2)}, faults: ${crash('1070ms', 3)}, ${FEW_DOWN}`;
+    expect([[], [1], [2]].map((concerned) => tried(keys, concerned))).toEqual([
+      ['', []],
+      ['', []],
+      ['1000', []],
+    ]);
+  });
+
+  test('are tried together if each can replace the others of its kind and link', () => {
+    const keys = (
+      other: number,
+    ) => `script: [ ${call('1s')}, ${call('1s', other)} ], ${FEW_CALLS.replace('always', 'always from 2s')},
+      faults: ${skew('2s')}`;
+    expect(tried(keys(1), [0])).toEqual(['1000; 1000; 1000, 1000', [1_050]]);
+    expect(tried(keys(2), [0])).toEqual(['1000; 1000', []]);
+  });
+});
