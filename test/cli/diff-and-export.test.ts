@@ -1,0 +1,163 @@
+/** `diff` and `export`: their batches, their signals, and the states and files that they name. */
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { stateOf } from '../../cli/diff/version-difference.ts';
+import { type MakeRun, StateComparison } from '../../sim/compare/states.ts';
+import { planFromPlain } from '../../sim/hunt/trial.ts';
+import { Simulation } from '../../sim/index.ts';
+import { greeter, greeters } from '../report/greeters.ts';
+import { sim, temporaryFolder } from './fake-shell.ts';
+import { oddGreeters } from './odd-greeters.ts';
+import { writeFiles } from './outside.ts';
+import { answerTo } from './sessions.ts';
+
+const env = { INIT_CWD: temporaryFolder() };
+const FEW = 'system: greeters\nnodes: 2\nduration: 3s\nnetwork: { latency: 10ms }\n';
+writeFiles(env.INIT_CWD, { 'few.yaml': FEW, 'long.yaml': 'system: greeters\nnodes: 1\nduration: 10h\n' });
+const signal = { name: 'SIGTERM', afterTurns: 1 } as const;
+
+/** Greeters whose first state has more in it, and that count their inputs. */
+function greetersWith(more: (patienceUs: number, self: number) => object = () => ({}), others: object = {}) {
+  const seen = { inputs: 0 };
+  const machine: typeof greeter = {
+    start: (boot, durable, ctx) => ({ ...greeter.start(boot, durable, ctx), ...more(ctx.config.patienceUs, ctx.self) }),
+    handle(state, input, ctx) {
+      seen.inputs++;
+      return greeter.handle(state, input, ctx);
+    },
+  };
+  const roles = { greeter: { ...greeters.roles.greeter, machine } };
+  return { seen, systems: oddGreeters(() => undefined, { roles, ...others }) };
+}
+
+describe('diff', () => {
+  test('ends at a signal after a batch of 2,000 events, and says how far both runs are the same', async () => {
+    expect(await answerTo('diff long.yaml', { env, signal })).toMatch(
+      /^No different event: 2,001 events to [\w.]+, fingerprint \w+\.\n\[exit 143\]$/,
+    );
+  });
+
+  test('prints no JSON after a signal', async () => {
+    expect(await answerTo('diff long.yaml --json', { env, signal })).toBe('[exit 143]');
+  });
+
+  test.each([0, 1])('finds that greeter-%i has another state from its start', async (address) => {
+    const { systems } = greetersWith((patienceUs, self) => (self === address ? { patienceUs } : {}));
+    const { code, out } = await sim(['diff', 'few.yaml', '--set', 'config.patience=1ms', '--json'], { env, systems });
+    const differences = [{ path: 'patienceUs', left: 500_000, right: 1_000 }];
+    expect([code, JSON.parse(out).state]).toEqual([1, { event: 2, us: 0, process: `greeter-${address}`, differences }]);
+  });
+
+  test.each([0, 1])('names the very event after which greeter-%i has another state', async (address) => {
+    const systems = oddGreeters((state, { self, config }) =>
+      self === address ? { ...state, patienceUs: config.patienceUs } : state,
+    );
+    const { out } = await sim(['diff', 'few.yaml', '--set', 'config.patience=1ms', '--json'], { env, systems });
+    expect(JSON.parse(out).state).toMatchObject({ event: 3 + address, process: `greeter-${address}` });
+  });
+
+  test('of runs with different durations compares up to the shorter one', async () => {
+    const shorter = await answerTo('diff few.yaml --until 2s', { env });
+    expect([shorter, await answerTo('diff few.yaml --set duration=2s', { env })]).toEqual([
+      expect.stringMatching(/^No different event: 10 events to 2s/),
+      shorter,
+    ]);
+  });
+
+  test('has its headings in colour on a terminal, whose width it takes', async () => {
+    const setting = { env, isTerminal: true, columns: 70 };
+    expect(await answerTo('diff few.yaml --set config.breaksAtBeat=1', setting)).toMatchInlineSnapshot(`
+      "<heading>  few.yaml                         | few.yaml --set</>
+      <heading>                                   | config.breaksAtBeat=1</>
+
+      <heading>The first state that differs: greeter-0, after event 3, at 1s</>
+        beats: 1                         | beats: 0
+
+      <heading>The events are the same up to event 3.</>
+        event 4, at 1s (1000000 us):     | the run ends here: greeter-0
+        timer of greeter-1: beat         | sent a request with a time-out
+                                         | of -1 us
+
+      <heading>Effects</>
+        greeter-1: tells the group all   | (nothing)
+        beat                             |
+        greeter-1: sets the timer beat   | (nothing)
+        to 1s                            |
+
+      <heading>States that differ</>
+        greeter-0, up                      greeter-0, up
+        beats: 1                         | beats: 0
+        greeter-1, up                      greeter-1, up
+        beats: 1                         | beats: 0
+      [exit 1]"
+    `);
+  });
+});
+
+describe('two versions of the code', () => {
+  const readable = {
+    describe: { ...greeters.describe, state: ({ size }: { size: number }) => ({ shown: size * 10 }) },
+  };
+  function compared(earlier: object, now: object) {
+    const [left, right] = [earlier, now].map((more): MakeRun => {
+      const { systems } = greetersWith(() => more, readable);
+      const plan = planFromPlain({ system: 'greeters', nodes: 2, duration: '2s' }, systems);
+      return (observer) => new Simulation(plan, observer && { observer });
+    });
+    const comparison = new StateComparison(left, right, 2e6);
+    comparison.play(100);
+    return stateOf(comparison);
+  }
+
+  test('differ in the words of the readable state, if that shows the difference', () => {
+    expect(compared({ size: 1, old: true }, { size: 2 })).toMatchObject({
+      state: { us: 0, process: 'greeter-0', differences: [{ path: 'shown', left: 10, right: 20 }] },
+      notCompared: ['old'],
+    });
+  });
+
+  test('name the parts that only one has, also if all others are the same', () => {
+    expect(compared({ size: 1 }, { size: 1, added: 1 })).toEqual({ state: null, notCompared: ['added'] });
+  });
+});
+
+describe('export', () => {
+  test('ends at a signal after a batch of 5,000 events, and writes nothing', async () => {
+    const { seen, systems } = greetersWith();
+    const answer = await answerTo('export long.yaml --from 9h --shiviz never.log', { env, systems, signal });
+    expect([answer, seen.inputs, existsSync(join(env.INIT_CWD, 'never.log'))]).toEqual(['[exit 143]', 5_000, false]);
+  });
+
+  test('refuses an unknown process before it runs', async () => {
+    const { seen, systems } = greetersWith();
+    const { code } = await sim(['export', 'few.yaml', '--who', 'nobody', '--shiviz', 'never.log'], { env, systems });
+    expect([code, seen.inputs]).toEqual([2, 0]);
+  });
+
+  test('writes no two formats into one file', async () => {
+    expect(await answerTo('export few.yaml --perfetto both --mermaid both', { env })).toBe(
+      '! --mermaid: both is the perfetto file of this run\n[exit 2]',
+    );
+  });
+
+  test('names the option whose file cannot be written', async () => {
+    expect(await answerTo('export few.yaml --shiviz none/a.log', { env })).toBe(
+      '! --shiviz: none/a.log cannot be written: there is no such directory\n[exit 2]',
+    );
+  });
+
+  test.skipIf(!existsSync('/dev/full'))('fails if a file is incomplete', async () => {
+    expect(await answerTo('export few.yaml --shiviz /dev/full', { env })).toBe(
+      '! --shiviz: /dev/full is incomplete: no space left on the device\n[exit 2]',
+    );
+  });
+
+  test('has the steps of all processes that are named, and by default those of all', async () => {
+    const steps = async (who: string) =>
+      Number(/(\d+) steps/.exec(await answerTo(`export few.yaml --shiviz /dev/null ${who}`, { env }))?.[1]);
+    expect([await steps(''), await steps('--who greeter-1'), await steps('--who greeter-0,greeter-1')]).toEqual([
+      16, 8, 16,
+    ]);
+  });
+});
