@@ -12,6 +12,7 @@ export function dateIn(text: string): number | null {
   const time = date === undefined ? null : TIME.exec(text.slice(date.length));
   if (time === null) return null;
   const [year, month, day] = (isDayFirst ? parts.reverse() : parts).map(Number);
+  if (month < 1 || month > 12 || day < 1 || daysTo(year, month, day) >= daysTo(year, month + 1, 1)) return null;
   const [, hour = 0, minute = 0, second = '0', sign, zoneHours = 0, zoneMinutes = 0] = time;
   const zone = (sign === '-' ? -60 : 60) * (Number(zoneHours) * 60 + Number(zoneMinutes));
   const seconds = Number(hour) * 3_600 + Number(minute) * 60 + Number(second.replace(',', '.')) - zone;
