@@ -247,6 +247,7 @@ function* simplerNetwork(scenario: Plain): Generator<Plain> {
 function* steadierPeriods(scenario: Plain): Generator<Plain> {
   const config = mapIn(scenario.config);
   const drawn = Object.entries(config).filter(([, value]) => isDistribution(value));
+  if (drawn.length === 0) return;
   const steady = ([name, value]: readonly [string, unknown]) => [name, durationText(meanOf(value))] as const;
   yield withKey(scenario, 'config', { ...config, ...Object.fromEntries(drawn.map(steady)) });
   for (const entry of drawn) yield withKey(scenario, 'config', { ...config, ...Object.fromEntries([steady(entry)]) });
