@@ -1,4 +1,4 @@
-/** Requests that come again, or whose outcome nobody learns: for the database, an agent, and the judge. */
+/** Requests that come again, or whose outcome stays unknown: for the database, an agent, and the judge. */
 import { describe, expect, test } from 'vitest';
 import { agent } from '../../protocols/news/agent.ts';
 import { checkArea } from '../../protocols/news/area-history.ts';
