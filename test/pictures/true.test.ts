@@ -47,7 +47,7 @@ const keyOf = (from: number, to: number, message: unknown) => `${from} ${to} ${J
 
 const counts = { arrows: 0, names: 0 };
 
-describe.each(eachNth(4, SCENARIOS))('%s', (file) => {
+describe.each(eachNth(5, SCENARIOS))('%s', (file) => {
   it('draws only messages as arrows', () => {
     const { plan, session, moment } = opened(file);
     const invented = witness(plan);

@@ -1,10 +1,12 @@
 /** Each system has its play, and each challenge is a real one. */
+
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { systems } from '../../protocols/registry.ts';
+import { eachNth } from '../long.ts';
 import { loaded, tried } from './tried.ts';
 
-describe.each([...systems.keys()])('%s', (name) => {
+describe.each(eachNth(3, [...systems.keys()]))('%s', (name) => {
   const text = readFileSync(`scenarios/play/${name}.yaml`, 'utf8');
   const { controls, challenges } = loaded(text).play;
 

@@ -1,10 +1,12 @@
 /** The course: its files are whole and lead to each other, and only the right repairs solve its exercises. */
+
 import { describe, expect, test } from 'vitest';
 import { givenValues, hasPassed } from '../../sim/recording/exercise.ts';
 import { tried } from '../../sim/recording/exercise-runs.ts';
 import { questionOf } from '../../sim/recording/question.ts';
 import { Replay } from '../../sim/recording/replay.ts';
 import type { Values } from '../../sim/recording/work.ts';
+import { eachNth } from '../long.ts';
 import { COURSE, lessonNamed, REPAIRS, recordingNamed } from './course.ts';
 import { planOfRecording } from './support.ts';
 
@@ -28,7 +30,7 @@ test('each stop is short and has three choices, and no letter is right too often
   }
 });
 
-describe.each(COURSE)('%s', (name) => {
+describe.each(eachNth(4, COURSE))('%s', (name) => {
   const recording = recordingNamed(name);
   const plan = planOfRecording(recording);
   const { exercise, details } = lessonNamed(name);

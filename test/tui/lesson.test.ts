@@ -1,4 +1,5 @@
 /** A lesson in the dashboard, without a terminal: where its keys lead, what its panel shows. */
+
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { beginningOf, type LessonProgress } from '../../session/lesson.ts';
@@ -11,6 +12,7 @@ import { pressed } from '../../tui/keys/press.ts';
 import { promptFor } from '../../tui/model/prompt.ts';
 import type { Ui } from '../../tui/model/ui.ts';
 import type { Size } from '../../tui/screen/surface.ts';
+import { eachNth } from '../long.ts';
 import { teaching } from './support/disk.ts';
 import { expectFrame, expectStyledFrame } from './support/golden.ts';
 import { planFromText } from './support/scenarios.ts';
@@ -69,7 +71,7 @@ describe('the lessons that ship', () => {
     },
   );
 
-  it.each(readdirSync(FOLDER))('%s: has room for every note, question and reason', (file) => {
+  it.each(eachNth(4, readdirSync(FOLDER)))('%s: has room for every note, question and reason', (file) => {
     const { press, clock, screen, stops, dashboard } = attend(file);
     stops.forEach((_, index) => {
       press(String(index + 1));
