@@ -172,6 +172,8 @@ export class RecordingSession {
    */
   finish(how: HowEnded): Recording | null {
     if (this.isOver) return null;
+    // A script may quit before the frame of its last jump.
+    this.update();
     this.isOver = true;
     this.pending?.cancel();
     this.checker?.work(() => false);
