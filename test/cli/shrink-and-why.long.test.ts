@@ -87,8 +87,8 @@ describe('shrink', () => {
     expect([...new Set(err.replaceAll('\u001b[K', '').split(/[\r\n]+/))].filter(Boolean)).toMatchInlineSnapshot(`
       [
         "7 events: all are up: greeter is missing",
-        "0.5 s, 34 runs, 4 events to 500ms; last step: earlier",
-        "0.7 s, 39 runs, 4 events to 0us; last step: rounder times",
+        "0.4 s, 18 runs, 4 events to 500ms; last step: earlier",
+        "0.6 s, 23 runs, 4 events to 0us; last step: rounder times",
       ]
     `);
     expect((await sim(['shrink', 'crash.yaml', '--out', 'first.yaml'], AT_ONCE)).err).toMatchInlineSnapshot(`
