@@ -131,7 +131,7 @@ describe('export', () => {
 
   test('refuses an unknown process before it runs', async () => {
     const { seen, systems } = greetersWith();
-    const { code } = await sim(['export', 'few.yaml', '--who', 'nobody', '--shiviz', 'never.log'], { env, systems });
+    const { code } = await sim(['export', 'few.yaml', '--who', 'absent', '--shiviz', 'never.log'], { env, systems });
     expect([code, seen.inputs]).toEqual([2, 0]);
   });
 

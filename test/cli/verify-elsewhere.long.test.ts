@@ -28,8 +28,8 @@ test('a fresh process keeps to the limits of each request, and says what it cann
   await expect(fresh.track({ ...request, overrides: ['duration=soon'] })).rejects.toThrow(
     'in a fresh process: the scenario is valid in one process and invalid in another',
   );
-  const crowded = 'system: chord\nduration: 1s\nfaults: [{ after-event: 30, join: { via: nobody } }]\n';
-  await expect(fresh.track({ ...request, text: crowded })).rejects.toThrow(/^in a fresh process: \w*Error: .*nobody/);
+  const crowded = 'system: chord\nduration: 1s\nfaults: [{ after-event: 30, join: { via: absent } }]\n';
+  await expect(fresh.track({ ...request, text: crowded })).rejects.toThrow(/^in a fresh process: \w*Error: .*absent/);
 });
 
 test('of several studies the first that differs gives the exit code; older code is only counted', async () => {

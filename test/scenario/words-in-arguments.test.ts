@@ -31,7 +31,7 @@ const school = defineSystem({
       arguments: settings({ call: text, ban: text, kind: text, name: text, from: text }),
       make({ call, ban }, { world }) {
         if (call !== undefined && world.named(String(call)) === undefined) throw new SetupError(`no ${call}`);
-        if (ban !== undefined) throw new SetupError(`nobody may ban ${ban}`);
+        if (ban !== undefined) throw new SetupError(`no peer may ban ${ban}`);
         return null;
       },
     },
@@ -57,7 +57,7 @@ describe('the arguments of an operation', () => {
   );
 
   test('are refused for a process, also if another operation may name it', () => {
-    expect(told(notes('call: p1', 'ban: p1'))).toEqual(['script.1.note.ban: nobody may ban p1']);
+    expect(told(notes('call: p1', 'ban: p1'))).toEqual(['script.1.note.ban: no peer may ban p1']);
   });
 
   test('are not refused for a word that another operation may bring', () => {
@@ -67,12 +67,12 @@ describe('the arguments of an operation', () => {
   test('get a process as a hint only if this operation has looked for one', () => {
     expect(told(notes('call: p3', 'ban: p3'))).toEqual([
       'script.0.note.call: no p3 (did you mean "p2"?)',
-      'script.1.note.ban: nobody may ban p3',
+      'script.1.note.ban: no peer may ban p3',
     ]);
   });
 
   test('are refused if the system has not looked for the process that joins', () => {
-    expect(told(`${notes('ban: p0')}\nfaults: { at: 0, join: 1 }`)).toEqual(['script.0.note.ban: nobody may ban p0']);
+    expect(told(`${notes('ban: p0')}\nfaults: { at: 0, join: 1 }`)).toEqual(['script.0.note.ban: no peer may ban p0']);
   });
 
   test('of a workload are checked entry by entry', () => {

@@ -1,4 +1,4 @@
-/** Work that a session leaves undone because nobody would see it. All of it is counted. */
+/** Work that a session leaves undone because no user would see it. All of it is counted. */
 import { describe, expect, it, vi } from 'vitest';
 import { Checkpoints } from '../../session/checkpoints.ts';
 import { compare } from '../../session/compare.ts';

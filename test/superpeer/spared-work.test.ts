@@ -19,7 +19,7 @@ describe('the list of live superpeers', () => {
     return { live, others: [...others] };
   }
 
-  test('needs no look at a peer as long as nobody has joined', () => {
+  test('needs no look at a peer as long as none has joined', () => {
     expect(looking(worldOf())).toEqual({ live: [0, 1], others: [] });
   });
 

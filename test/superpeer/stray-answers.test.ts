@@ -11,7 +11,7 @@ test('any answer to a ping is a sign of life, but only a pong has a number of pe
   expect(hub.state.others[0]).toEqual({ superpeer: 1, active: true, lastAnsweredUs: 9, peers: 0 });
 });
 
-test('an answer without an index ends the wait for the partner, and registers nobody', () => {
+test('an answer without an index ends the wait for the partner, and registers no peer', () => {
   const hub = superpeerAt('hardened', { redundancy: 2 });
   const before = hub.state;
   expect(hub.gets({ kind: 'reply', from: 1, message: STRAY, tag: { kind: 'copyIndex' } })).toEqual([]);
