@@ -9,20 +9,20 @@
  * - `describe.ts`, `view.ts`, `scene.ts`: texts and pictures.
  */
 import type { System } from '../../sim/protocol.ts';
-import { describe } from './describe.ts';
 import { explain, flaws } from './judge/explain.ts';
 import { type Judged, judge } from './judge/judge.ts';
 import { gauges, metrics, summary } from './judge/metrics.ts';
 import { properties } from './judge/properties.ts';
 import { MESSAGES } from './messages.ts';
 import { peer } from './peer.ts';
-import { scene } from './scene.ts';
 import { type ChordSettings, chordSettings, configureChord } from './setup/config.ts';
 import { membership } from './setup/membership.ts';
 import { operations } from './setup/operations.ts';
+import { variants } from './setup/variants.ts';
+import { describe } from './show/describe.ts';
+import { scene } from './show/scene.ts';
+import { type ChordView, view } from './show/view.ts';
 import type { ChordTypes } from './types.ts';
-import { variants } from './variants/traits.ts';
-import { type ChordView, view } from './view.ts';
 
 export const chord: System<ChordTypes, Judged, ChordSettings, ChordView> = {
   name: 'chord',

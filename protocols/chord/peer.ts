@@ -3,12 +3,12 @@
 import { byMessage, type DatagramInput, defineMachine, type Machine, type RequestInput } from '../../sim/protocol.ts';
 import { findSuccessor } from './chord.ts';
 import { fingerStart } from './identifiers.ts';
-import * as leave from './leave.ts';
 import { newLookup } from './lookup.ts';
+import * as leave from './maintenance/leave.ts';
+import * as options from './maintenance/options.ts';
+import { askSilent, onReuniteAnswer, rejoin, rememberSilent } from './maintenance/recovery.ts';
+import { onUpdateAnswer, runRoutine, runStep, scheduleRepair, startRoutines } from './maintenance/routines.ts';
 import { DECIDES_DEATH, type Tag } from './messages.ts';
-import * as options from './options.ts';
-import { askSilent, onReuniteAnswer, rejoin, rememberSilent } from './recovery.ts';
-import { onUpdateAnswer, runRoutine, runStep, scheduleRepair, startRoutines } from './routines.ts';
 import * as routing from './routing.ts';
 import { acknowledged, PONG, reply } from './sending.ts';
 import { firstMember } from './setup/ideal.ts';
@@ -16,8 +16,8 @@ import { blankState, isMember, NONE, type PeerState } from './state.ts';
 import * as repair from './storage/repair.ts';
 import * as storage from './storage/storage.ts';
 import type { Answer, Answers, ChordContext, ChordTypes, Datagrams, Ended, Outcome, Requests } from './types.ts';
-import * as variant from './variants/choice.ts';
 import { findAllFingers } from './variants/described.ts';
+import * as variant from './variants/dispatch.ts';
 
 const datagrams: Datagrams = {
   ...routing.datagrams,

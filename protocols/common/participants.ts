@@ -1,7 +1,7 @@
 /** What the systems have in common when a scenario names who takes part. */
 import { z } from 'zod';
 import { type Participant, SetupError } from '../../sim/protocol.ts';
-import { checkAddresses } from './machine.ts';
+import { checkAddresses } from './endpoints.ts';
 
 /** The files of a participant: their names, or a number of files to draw. */
 export const zFiles = z.union([z.int().min(0).max(10_000), z.array(z.string().min(1))], {

@@ -8,22 +8,22 @@
  * `truth.ts`.
  */
 import type { System } from '../../sim/protocol.ts';
-import { configure, type GossipSettings, gossipSettings } from './config.ts';
-import { describe } from './describe.ts';
-import { explain, flaws } from './explain.ts';
-import { judge } from './judge.ts';
-import type { Judged } from './judged.ts';
-import { membership } from './membership.ts';
+import { explain, flaws } from './judge/explain.ts';
+import { judge } from './judge/judge.ts';
+import { gauges, METRICS, summary } from './judge/metrics.ts';
+import { PROPERTIES } from './judge/properties.ts';
+import type { Judged } from './judge/state.ts';
 import { MESSAGES } from './messages.ts';
-import { gauges, METRICS, summary } from './metrics.ts';
-import { OPERATIONS } from './operations.ts';
 import { peer } from './peer.ts';
-import { PROPERTIES } from './properties.ts';
-import { scene } from './scene.ts';
-import { seenBy } from './seen-by.ts';
+import { configure, type GossipSettings, gossipSettings } from './setup/config.ts';
+import { membership } from './setup/membership.ts';
+import { OPERATIONS } from './setup/operations.ts';
+import { VARIANTS } from './setup/variants.ts';
+import { describe } from './show/describe.ts';
+import { scene } from './show/scene.ts';
+import { seenBy } from './show/seen-by.ts';
+import { type GossipView, view } from './show/view.ts';
 import type { GossipTypes } from './types.ts';
-import { VARIANTS } from './variants.ts';
-import { type GossipView, view } from './view.ts';
 
 export const gossip: System<GossipTypes, Judged, GossipSettings, GossipView> = {
   name: 'gossip',

@@ -8,16 +8,16 @@
  * - `partners.ts` draws partners, among all peers or among the neighbours of a `topology.ts`.
  */
 import { type Address, byMessage, type DatagramHandlers, defineMachine, type OfKind } from '../../sim/protocol.ts';
-import { complete } from '../common/answers.ts';
-import { expire, look, onPeriod, receive, start, tellOther, tellOwn } from './activities.ts';
-import { changeFolder, whoHas, whoIsThere } from './answer.ts';
-import { answerDigest, answerWant, exchange, receiveEntries } from './anti-entropy.ts';
-import { suspectOverdue } from './detector.ts';
-import { pushesRumors } from './hot-rumors.ts';
+import { complete } from '../common/replies.ts';
+import { answerDigest, answerWant, exchange, receiveEntries } from './extensions/anti-entropy.ts';
+import { suspectOverdue } from './extensions/failure-detector.ts';
+import { pushesRumors } from './extensions/hot-rumors.ts';
+import { estimateOf, onRound, receiveShare, share, startPushSum } from './extensions/push-sum.ts';
+import { QUORUMS, read, write } from './extensions/quorum.ts';
+import { answerPull, receiveFeedback, receiveRumors, spreadRumors } from './extensions/rumor.ts';
+import { expire, look, onPeriod, receive, start, tellOther, tellOwn } from './gossip.ts';
 import { type GossipDatagram, MESSAGES } from './messages.ts';
-import { estimateOf, onRound, receiveShare, share, startPushSum } from './push-sum.ts';
-import { QUORUMS, read, write } from './quorum.ts';
-import { answerPull, receiveFeedback, receiveRumors, spreadRumors } from './rumor.ts';
+import { changeFolder, whoHas, whoIsThere } from './queries.ts';
 import { countReceipt } from './sending.ts';
 import type { PeerState } from './state.ts';
 import { CYCLE } from './timers.ts';

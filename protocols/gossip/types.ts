@@ -1,8 +1,8 @@
 /** The types of a peer, apart from its messages and its state. */
 import type { Address, Context, OperationId, ProtocolTypes, World } from '../../sim/protocol.ts';
-import type { GossipConfig } from './config.ts';
 import type { GossipMessage } from './messages.ts';
 import type { Metadata, Stamp } from './metadata.ts';
+import type { GossipConfig } from './setup/config.ts';
 import type { PeerState, StoreEntry } from './state.ts';
 
 export interface GossipTypes extends ProtocolTypes {

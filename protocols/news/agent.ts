@@ -14,10 +14,16 @@
  * the agent asks the database for every answer.
  */
 import { byMessage, defineMachine, type OfKind, type RequestHandlers } from '../../sim/protocol.ts';
-import { reply } from '../common/answers.ts';
+import { reply } from '../common/replies.ts';
+import {
+  type Answer,
+  type CommissionRow,
+  isAreaOperation,
+  type Overview,
+  type Statement,
+} from './database/statements.ts';
+import { type CallResult, call, continueServing, onCallFailure, onCallReply, serve } from './database-client.ts';
 import { type AgentRequest, type Message, NOT_EXECUTED } from './messages.ts';
-import { type CallResult, call, continueServing, onCallFailure, onCallReply, serve } from './serving.ts';
-import { type Answer, type CommissionRow, isAreaOperation, type Overview, type Statement } from './statements.ts';
 import type { AgentBoot, AgentContext, AgentState, AgentTypes, Purpose, Serving } from './types.ts';
 
 function start(boot: AgentBoot, _durable: null, ctx: AgentContext): AgentState {

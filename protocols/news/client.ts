@@ -11,9 +11,9 @@
  * requests have ended. The database can forget the answers to those (RIFL: Lee et al., SOSP 2015).
  */
 import { type Address, defineMachine, type OperationId } from '../../sim/protocol.ts';
+import { type Answer, isAreaOperation, type Operation, type Outcome } from './database/statements.ts';
 import { tryNextAgent } from './gateway.ts';
 import { mayBeExecuted } from './messages.ts';
-import { type Answer, isAreaOperation, type Operation, type Outcome } from './statements.ts';
 import type {
   Attempt,
   ClientBoot,

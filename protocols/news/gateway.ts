@@ -7,7 +7,7 @@
  * the request has a key, so that the repetition does no harm (otherwise: the double publication).
  */
 import { type Address, byMessage, defineMachine, type RequestHandlers, type Surroundings } from '../../sim/protocol.ts';
-import { reply } from '../common/answers.ts';
+import { reply } from '../common/replies.ts';
 import { type GatewayRequest, mayBeExecuted } from './messages.ts';
 import type {
   ClientState,

@@ -22,24 +22,24 @@
  */
 import type { System } from '../../sim/protocol.ts';
 import { agent } from './agent.ts';
-import { arbiter } from './arbiter.ts';
 import { client } from './client.ts';
-import { configure, type NewsSettings, newsSettings } from './config.ts';
-import { database } from './database.ts';
-import { describe } from './describe.ts';
+import { arbiter } from './database/arbiter.ts';
+import { database } from './database/database.ts';
 import { gateway } from './gateway.ts';
-import { judge } from './judge.ts';
-import type { Judged } from './judged.ts';
-import { membership } from './membership.ts';
+import { judge } from './judge/judge.ts';
+import { gauges, METRICS, summary } from './judge/metrics.ts';
+import { PROPERTIES } from './judge/properties.ts';
+import type { Judged } from './judge/state.ts';
 import { MESSAGES } from './messages.ts';
-import { gauges, METRICS, summary } from './metrics.ts';
 import { node } from './node.ts';
-import { OPERATIONS } from './operations.ts';
-import { PROPERTIES } from './properties.ts';
-import { scene } from './scene.ts';
+import { configure, type NewsSettings, newsSettings } from './setup/config.ts';
+import { membership } from './setup/membership.ts';
+import { OPERATIONS } from './setup/operations.ts';
+import { flaws, VARIANTS } from './setup/variants.ts';
+import { describe } from './show/describe.ts';
+import { scene } from './show/scene.ts';
+import { type NewsView, view } from './show/view.ts';
 import type { NewsTypes } from './types.ts';
-import { flaws, VARIANTS } from './variants.ts';
-import { type NewsView, view } from './view.ts';
 
 export const news: System<NewsTypes, Judged, NewsSettings, NewsView> = {
   name: 'news',

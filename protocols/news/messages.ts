@@ -9,9 +9,18 @@ import {
   type OperationId,
 } from '../../sim/protocol.ts';
 import { byKind } from '../common/texts.ts';
-import type { LogEntry, Position } from './log.ts';
-import type { Answer, NewsRow, Operation, Outcome, RequestKey, Session, Statement, Transaction } from './statements.ts';
-import { rowsIn, type Tables } from './tables.ts';
+import type { LogEntry, Position } from './database/log.ts';
+import type {
+  Answer,
+  NewsRow,
+  Operation,
+  Outcome,
+  RequestKey,
+  Session,
+  Statement,
+  Transaction,
+} from './database/statements.ts';
+import { rowsIn, type Tables } from './database/tables.ts';
 
 // --- Requests, by the role that answers them ---
 

@@ -7,10 +7,10 @@
  * restarted.
  */
 import { byMessage, defineMachine, type RequestHandlers, type RequestId } from '../../sim/protocol.ts';
-import { reply } from '../common/answers.ts';
+import { reply } from '../common/replies.ts';
+import { isAreaOperation } from './database/statements.ts';
+import { type CallResult, continueServing, onCallFailure, onCallReply, serve } from './database-client.ts';
 import { type Message, NOT_EXECUTED, type NodeRequest, type UserRequest } from './messages.ts';
-import { type CallResult, continueServing, onCallFailure, onCallReply, serve } from './serving.ts';
-import { isAreaOperation } from './statements.ts';
 import type { NodeBoot, NodeContext, NodeState, NodeTypes, Serving } from './types.ts';
 
 function start(boot: NodeBoot, _durable: null, ctx: NodeContext): NodeState {

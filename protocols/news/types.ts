@@ -3,11 +3,11 @@
  * (durable), its timers, and the tags of its requests.
  */
 import type { Address, Context, OfKind, OperationId, ProtocolTypes, RequestId, World } from '../../sim/protocol.ts';
-import type { NewsConfig } from './config.ts';
-import type { Log, Position } from './log.ts';
+import type { Log, Position } from './database/log.ts';
+import type { Answer, CommissionRow, Operation, Outcome, Overview, Transaction } from './database/statements.ts';
+import type { Tables } from './database/tables.ts';
 import type { Configuration, Message, UserRequest } from './messages.ts';
-import type { Answer, CommissionRow, Operation, Outcome, Overview, Transaction } from './statements.ts';
-import type { Tables } from './tables.ts';
+import type { NewsConfig } from './setup/config.ts';
 
 interface Common extends ProtocolTypes {
   Config: NewsConfig;

@@ -8,22 +8,22 @@
  * (`judge.ts`, `verdict.ts`) compares their answers with `truth.ts`.
  */
 import type { System } from '../../sim/protocol.ts';
-import { configure, type SupernodeSettings, supernodeSettings } from './config.ts';
-import { describe } from './describe.ts';
-import { explain, flaws } from './explain.ts';
-import { judge } from './judge.ts';
-import type { Judged } from './judged.ts';
-import { membership } from './membership.ts';
+import { explain, flaws } from './judge/explain.ts';
+import { judge } from './judge/judge.ts';
+import { gauges, METRICS, summary } from './judge/metrics.ts';
+import { PROPERTIES } from './judge/properties.ts';
+import type { Judged } from './judge/state.ts';
 import { MESSAGES } from './messages.ts';
-import { gauges, METRICS, summary } from './metrics.ts';
 import { node } from './node.ts';
-import { OPERATIONS } from './operations.ts';
-import { PROPERTIES } from './properties.ts';
-import { scene } from './scene.ts';
+import { configure, type SupernodeSettings, supernodeSettings } from './setup/config.ts';
+import { membership } from './setup/membership.ts';
+import { OPERATIONS } from './setup/operations.ts';
+import { VARIANTS } from './setup/variants.ts';
+import { describe } from './show/describe.ts';
+import { scene } from './show/scene.ts';
+import { type SupernodeView, view } from './show/view.ts';
 import { supernode as supernodeMachine } from './supernode.ts';
 import type { SupernodeTypes } from './types.ts';
-import { VARIANTS } from './variants.ts';
-import { type SupernodeView, view } from './view.ts';
 
 export const supernode: System<SupernodeTypes, Judged, SupernodeSettings, SupernodeView> = {
   name: 'supernode',

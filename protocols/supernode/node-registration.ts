@@ -4,7 +4,7 @@
  * registration follows.
  */
 import type { Address } from '../../sim/protocol.ts';
-import { locationOf } from './placement.ts';
+import { locationOf } from './locations.ts';
 import type { ResourceEntry } from './resources.ts';
 import type { Completion, NodeState } from './state.ts';
 import type { SupernodeContext } from './types.ts';

@@ -7,12 +7,12 @@
  * the node is registered again.
  */
 import type { Address, OperationId } from '../../sim/protocol.ts';
-import { answerClient, viaOf } from './client-answer.ts';
-import { type SupernodeConfig, searchAnswerTimeoutUs } from './config.ts';
+import { locationOf, resolveLocation } from './locations.ts';
 import type { Message } from './messages.ts';
 import { homeOf, nextHome, register } from './node-registration.ts';
-import { locationOf, resolveLocation } from './placement.ts';
 import { idOf } from './resources.ts';
+import { answerClient, viaOf } from './search-result.ts';
+import { type SupernodeConfig, searchAnswerTimeoutUs } from './setup/config.ts';
 import type { Finding, NodeState, PendingSearch } from './state.ts';
 import type { SupernodeContext } from './types.ts';
 

@@ -8,7 +8,7 @@
  * a message, as in the original: its supernode notices by the health checks.
  */
 import { byMessage, defineMachine, type OperationId, type RequestHandlers } from '../../sim/protocol.ts';
-import { complete, fail, reply } from '../common/answers.ts';
+import { complete, fail, reply } from '../common/replies.ts';
 import type { ToNode } from './messages.ts';
 import { becomeRegistered, homeOf, register, registrationFailed } from './node-registration.ts';
 import { failPaused, resume, search, searched, searchFailed, tried } from './node-search.ts';

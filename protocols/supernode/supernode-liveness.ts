@@ -9,8 +9,8 @@
 import type { Address, OperationId } from '../../sim/protocol.ts';
 import { unregister } from '../common/registrations.ts';
 import { addressesIn, get, has, remove, set } from '../common/trie.ts';
+import { resolveLocation } from './locations.ts';
 import type { Message } from './messages.ts';
-import { resolveLocation } from './placement.ts';
 import type { Evaluation, SupernodeState } from './state.ts';
 import type { CheckTag, Incoming, SupernodeContext } from './types.ts';
 

@@ -6,12 +6,13 @@
  * In the original a 21 has a location but no id, so the supernode uses it for the oldest id that
  * waits, and answers may cross. Nothing is sent again, so a lost query leads to "not found".
  */
-import { reply } from '../common/answers.ts';
+
 import { holdersOf } from '../common/holder-index.ts';
+import { reply } from '../common/replies.ts';
 import { has } from '../common/trie.ts';
-import { answerClient, viaOf } from './client-answer.ts';
-import { othersInGroup } from './config.ts';
 import { decode, encode, type Wire } from './messages.ts';
+import { answerClient, viaOf } from './search-result.ts';
+import { othersInGroup } from './setup/config.ts';
 import type { Asker, Part, Search, SupernodeState } from './state.ts';
 import type { Incoming, SupernodeContext } from './types.ts';
 

@@ -6,9 +6,9 @@
  * Its index is only in memory: after a restart it has forgotten its nodes.
  */
 import { byMessage, type DatagramHandlers, defineMachine, type RequestHandlers } from '../../sim/protocol.ts';
-import { complete, fail, reply } from '../common/answers.ts';
 import { enter, enterAlone } from '../common/holder-index.ts';
 import { EMPTY_REGISTRY, register } from '../common/registrations.ts';
+import { complete, fail, reply } from '../common/replies.ts';
 import { addressesIn } from '../common/trie.ts';
 import type { Datagram, ToSupernode } from './messages.ts';
 import { idsOf } from './resources.ts';

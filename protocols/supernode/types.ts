@@ -1,8 +1,8 @@
 /** The types of the two roles, apart from their messages and states. */
 import type { Address, Context, OfKind, OperationId, ProtocolTypes, RequestInput } from '../../sim/protocol.ts';
-import type { SupernodeConfig } from './config.ts';
 import type { Message, Request } from './messages.ts';
 import type { File } from './resources.ts';
+import type { SupernodeConfig } from './setup/config.ts';
 import type { Finding, NodeState, PendingSearch, Registered, State, SupernodeState } from './state.ts';
 
 /** The whole system, as the engine and the judge see it. */

@@ -4,9 +4,9 @@
  * robin), or the one with the fewest peers is chosen.
  */
 import { byMessage, type DatagramHandlers, defineMachine, type RequestHandlers } from '../../sim/protocol.ts';
-import { reply } from '../common/answers.ts';
-import { groupOf, membersOf, type SuperpeerConfig } from './config.ts';
+import { reply } from '../common/replies.ts';
 import type { Datagram, ToBalancer } from './messages.ts';
+import { groupOf, membersOf, type SuperpeerConfig } from './setup/config.ts';
 import type { BalancerState } from './state.ts';
 import {
   activeSuperpeers,

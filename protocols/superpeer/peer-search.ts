@@ -3,10 +3,10 @@
  * turns, and the peer asks the other one if the first fails.
  */
 import type { Address, FailureReason, OfKind, OperationId } from '../../sim/protocol.ts';
-import { complete, fail } from '../common/answers.ts';
-import { searchAnswerTimeoutUs } from './config.ts';
+import { complete, fail } from '../common/replies.ts';
 import type { Message } from './messages.ts';
-import { livePartners, partnerAnswered, partnerFailed } from './peer-home.ts';
+import { livePartners, partnerAnswered, partnerFailed } from './peer-registration.ts';
+import { searchAnswerTimeoutUs } from './setup/config.ts';
 import type { PeerState } from './state.ts';
 import type { PeerTag, PendingSearch, SuperpeerContext, SuperpeerOperation } from './types.ts';
 

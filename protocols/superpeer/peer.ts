@@ -14,8 +14,7 @@ import {
   type OperationId,
   type RequestHandlers,
 } from '../../sim/protocol.ts';
-import { complete, fail, reply } from '../common/answers.ts';
-import { membersOf } from './config.ts';
+import { complete, fail, reply } from '../common/replies.ts';
 import type { Datagram, Message, ToPeer, ToSuperpeer } from './messages.ts';
 import {
   assigned,
@@ -33,8 +32,9 @@ import {
   save,
   seek,
   withPartner,
-} from './peer-home.ts';
+} from './peer-registration.ts';
 import { search, searched, searchFailed } from './peer-search.ts';
+import { membersOf } from './setup/config.ts';
 import type { PeerState } from './state.ts';
 import type { Incoming, PeerBoot, PeerDisk, PeerRole, SuperpeerContext, SuperpeerOutcome } from './types.ts';
 

@@ -1,7 +1,7 @@
 /** The failure detector for superpeers, by pings. Superpeers and the balancer use it. */
 import type { Address } from '../../sim/protocol.ts';
-import { joinedLater } from './config.ts';
 import type { Message } from './messages.ts';
+import { joinedLater } from './setup/config.ts';
 import type { KnownSuperpeer, Watcher } from './state.ts';
 import type { SuperpeerContext } from './types.ts';
 

@@ -13,10 +13,10 @@
  * superpeers too, also the one that asks it. If no peer has the file, this never ends.
  */
 import type { Address, OfKind } from '../../sim/protocol.ts';
-import { reply } from '../common/answers.ts';
 import { holdersOf } from '../common/holder-index.ts';
-import { deadlineUs, groupOf, LONGEST_US, lookupTimeoutUs, type SuperpeerConfig } from './config.ts';
+import { reply } from '../common/replies.ts';
 import type { Message, Query, Reply } from './messages.ts';
+import { deadlineUs, groupOf, LONGEST_US, lookupTimeoutUs, type SuperpeerConfig } from './setup/config.ts';
 import type { Search, SuperpeerState, Target } from './state.ts';
 import { activeSuperpeers } from './superpeer-liveness.ts';
 import type { Incoming, SuperpeerContext } from './types.ts';

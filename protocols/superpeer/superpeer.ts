@@ -8,11 +8,11 @@
  * goodbye to its peers and to the other superpeers.
  */
 import { byMessage, type DatagramHandlers, defineMachine, type RequestHandlers } from '../../sim/protocol.ts';
-import { reply } from '../common/answers.ts';
 import { EMPTY_REGISTRY, unregister } from '../common/registrations.ts';
+import { reply } from '../common/replies.ts';
 import { addressesIn, has, sizeOf } from '../common/trie.ts';
-import { groupOf, joinedLater, membersOf } from './config.ts';
 import type { Datagram, ToSuperpeer } from './messages.ts';
+import { groupOf, joinedLater, membersOf } from './setup/config.ts';
 import type { SuperpeerState } from './state.ts';
 import {
   activeSuperpeers,

@@ -8,8 +8,8 @@ import type {
   RequestId,
   RequestInput,
 } from '../../sim/protocol.ts';
-import type { SuperpeerConfig } from './config.ts';
 import type { IndexEntry, Message, Request } from './messages.ts';
+import type { SuperpeerConfig } from './setup/config.ts';
 import type { BalancerState, PeerState, State, SuperpeerState } from './state.ts';
 
 /** The whole system, as the engine and the judge see it. */

@@ -1,6 +1,5 @@
 // Small functions on peers, files and names, at their boundaries.
 import { expect, test } from 'vitest';
-import { describe as texts } from '../../protocols/chord/describe.ts';
 import {
   clockwise,
   distance,
@@ -12,7 +11,8 @@ import {
   wayTo,
 } from '../../protocols/chord/identifiers.ts';
 import { chord } from '../../protocols/chord/index.ts';
-import { principalsOf } from '../../protocols/chord/judge/ring.ts';
+import { principalsOf } from '../../protocols/chord/judge/ground-truth.ts';
+import { describe as texts } from '../../protocols/chord/show/describe.ts';
 import { blankState, isOther, isUsable, sameList, samePeer } from '../../protocols/chord/state.ts';
 import { byKey, countBefore, fileIn, withFiles, withoutFiles } from '../../protocols/chord/storage/files.ts';
 import { withPredecessor } from '../../protocols/chord/tables.ts';

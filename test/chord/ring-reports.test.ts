@@ -1,8 +1,8 @@
 // What properties, gauges and the summary say of given rings. `-u` writes the new text.
 import { describe, expect, test } from 'vitest';
 import { chord } from '../../protocols/chord/index.ts';
+import { ringOf, ringsIn } from '../../protocols/chord/judge/ground-truth.ts';
 import type { Judged } from '../../protocols/chord/judge/judge.ts';
-import { ringOf, ringsIn } from '../../protocols/chord/judge/ring.ts';
 import { blankState, type PeerState } from '../../protocols/chord/state.ts';
 import type { ChordTypes } from '../../protocols/chord/types.ts';
 import { formatNumber, type RunSummary, SECOND } from '../../sim/index.ts';

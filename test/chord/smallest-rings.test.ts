@@ -1,10 +1,10 @@
 // Rings of one to four peers, and peers that know next to nothing.
 import { describe, expect, test } from 'vitest';
 import { closestPrecedingNode } from '../../protocols/chord/chord.ts';
-import { describe as texts } from '../../protocols/chord/describe.ts';
 import { chord } from '../../protocols/chord/index.ts';
 import { type Timeline, wasSuccessor, withMember, withoutMember } from '../../protocols/chord/judge/timeline.ts';
 import { peer as machine } from '../../protocols/chord/peer.ts';
+import { describe as texts } from '../../protocols/chord/show/describe.ts';
 import { blankState } from '../../protocols/chord/state.ts';
 import type { ChordTypes } from '../../protocols/chord/types.ts';
 import { SECOND, stepOf } from '../../sim/index.ts';

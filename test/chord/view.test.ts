@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { chord } from '../../protocols/chord/index.ts';
 import type { Judged } from '../../protocols/chord/judge/judge.ts';
 import { MESSAGES } from '../../protocols/chord/messages.ts';
-import type { ChordView } from '../../protocols/chord/view.ts';
+import type { ChordView } from '../../protocols/chord/show/view.ts';
 import { type Observer, planOf, SECOND, Simulation } from '../../sim/index.ts';
 import { byAddress, messageText } from '../../sim/protocol.ts';
 import { checkRest } from '../rest.ts';

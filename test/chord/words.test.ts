@@ -1,7 +1,7 @@
 /** Each message, note, timer, operation and answer of Chord, as people read it. `-u` writes the new text. */
 import { expect, test } from 'vitest';
-import { describe } from '../../protocols/chord/describe.ts';
 import { MESSAGES, type Message } from '../../protocols/chord/messages.ts';
+import { describe } from '../../protocols/chord/show/describe.ts';
 import { blankState, type Peer, type PeerState } from '../../protocols/chord/state.ts';
 import type { ChordTypes, Note, Operation, Outcome, Route, Timer } from '../../protocols/chord/types.ts';
 import { NO_PROCESS } from '../../sim/index.ts';

@@ -2,11 +2,11 @@
 import { describe, expect, test } from 'vitest';
 import { z } from 'zod';
 import { chord } from '../../protocols/chord/index.ts';
-import { complete, fail, reply } from '../../protocols/common/answers.ts';
 import { drawDistinct, drawFree } from '../../protocols/common/draw.ts';
+import { count, EMPTY_TALLY, since } from '../../protocols/common/durations.ts';
+import { checkAddresses, machineIn, zEndpoint } from '../../protocols/common/endpoints.ts';
 import { listed } from '../../protocols/common/incidents.ts';
-import { checkAddresses, machineIn, zEndpoint } from '../../protocols/common/machine.ts';
-import { checkFree, checkGroup, freeNames } from '../../protocols/common/newcomers.ts';
+import { checkFree, checkGroup, freeNames } from '../../protocols/common/membership.ts';
 import { mean, ratio, sent, sum } from '../../protocols/common/numbers.ts';
 import { askedOf, askedOfRole } from '../../protocols/common/operations.ts';
 import {
@@ -18,7 +18,7 @@ import {
   zAddress,
   zFiles,
 } from '../../protocols/common/participants.ts';
-import { count, EMPTY_TALLY, since } from '../../protocols/common/tally.ts';
+import { complete, fail, reply } from '../../protocols/common/replies.ts';
 import { beforeText, byKind } from '../../protocols/common/texts.ts';
 import { readTraits } from '../../protocols/common/traits.ts';
 import { systems, systemsIn } from '../../protocols/registry.ts';

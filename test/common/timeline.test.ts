@@ -2,7 +2,7 @@
 
 import { fc, test as property } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
-import { count, EMPTY_TALLY, meanUs } from '../../protocols/common/tally.ts';
+import { count, EMPTY_TALLY, meanUs } from '../../protocols/common/durations.ts';
 import {
   EMPTY_TIMELINE,
   everServed,

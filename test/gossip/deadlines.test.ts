@@ -1,15 +1,15 @@
 /** Each property of gossip at its deadline, and one microsecond later. And what the judge counts. */
 import { describe, expect, test, vi } from 'vitest';
 import { gossip } from '../../protocols/gossip/index.ts';
-import { toArray } from '../../protocols/gossip/sequence.ts';
-import type { PeerState } from '../../protocols/gossip/state.ts';
 import {
   holdersByIndex,
   holdersOfOlder,
   indexOf,
   NOTHING_MADE,
   refreshMilestones,
-} from '../../protocols/gossip/truth.ts';
+} from '../../protocols/gossip/judge/ground-truth.ts';
+import { toArray } from '../../protocols/gossip/judge/sequence.ts';
+import type { PeerState } from '../../protocols/gossip/state.ts';
 import { formatDuration, SECOND } from '../../sim/index.ts';
 import type { PropertyName } from './runs.ts';
 import { Village } from './village.ts';

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { gossip } from '../../protocols/gossip/index.ts';
-import type { Judged } from '../../protocols/gossip/judged.ts';
+import type { Judged } from '../../protocols/gossip/judge/state.ts';
 import { type GossipMessage, MESSAGES } from '../../protocols/gossip/messages.ts';
 import type { GossipTypes } from '../../protocols/gossip/types.ts';
 import { planOf, type RunSummary, SECOND, Simulation } from '../../sim/index.ts';

@@ -2,12 +2,19 @@
 
 import { fc, test as property } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
-import { ceilLog2, lnAtMost, spreadByCyclesUs, spreadByForwardingUs } from '../../protocols/gossip/bounds.ts';
 import { find, keep, put, without } from '../../protocols/gossip/by-origin.ts';
+import {
+  append,
+  EMPTY_SEQUENCE,
+  last,
+  replace,
+  type Sequence,
+  toArray,
+} from '../../protocols/gossip/judge/sequence.ts';
 import { MESSAGES } from '../../protocols/gossip/messages.ts';
 import { isNewer, isSame, sameNames } from '../../protocols/gossip/metadata.ts';
 import { otherPeer, otherPeers } from '../../protocols/gossip/partners.ts';
-import { append, EMPTY_SEQUENCE, last, replace, type Sequence, toArray } from '../../protocols/gossip/sequence.ts';
+import { ceilLog2, lnAtMost, spreadByCyclesUs, spreadByForwardingUs } from '../../protocols/gossip/setup/bounds.ts';
 import { deepFreeze } from '../../sim/engine/freeze.ts';
 import { bytesOf, NO_PROCESS, SECOND } from '../../sim/protocol.ts';
 import { Stream } from '../../sim/random/stream.ts';

@@ -2,7 +2,7 @@
 
 import { fc, test as property } from '@fast-check/vitest';
 import { expect, test } from 'vitest';
-import { TOPOLOGIES } from '../../protocols/gossip/topology.ts';
+import { TOPOLOGIES } from '../../protocols/gossip/setup/topology.ts';
 import type { GossipTypes } from '../../protocols/gossip/types.ts';
 import { SECOND } from '../../sim/index.ts';
 import { runs } from '../long.ts';

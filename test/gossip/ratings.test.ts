@@ -1,9 +1,9 @@
 /** The verdict on each kind of answer, the reasons for wrong ones, and the numbers of a run. */
 import { describe, expect, test } from 'vitest';
-import { accuracy, errorOf, pushSumRounds } from '../../protocols/gossip/accuracy.ts';
-import { whatItKnows } from '../../protocols/gossip/explain.ts';
 import { gossip } from '../../protocols/gossip/index.ts';
-import type { Judged } from '../../protocols/gossip/judged.ts';
+import { accuracy, errorOf, pushSumRounds } from '../../protocols/gossip/judge/accuracy.ts';
+import { whatItKnows } from '../../protocols/gossip/judge/explain.ts';
+import type { Judged } from '../../protocols/gossip/judge/state.ts';
 import { carriedIn, type GossipMessage } from '../../protocols/gossip/messages.ts';
 import type { GossipOperation, GossipOutcome, GossipTypes } from '../../protocols/gossip/types.ts';
 import { type RunSummary, SECOND } from '../../sim/index.ts';

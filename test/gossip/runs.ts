@@ -1,8 +1,8 @@
 // Whole runs of gossip in the engine, for tests: every state frozen, every property watched.
 
 import { gossip } from '../../protocols/gossip/index.ts';
-import type { Judged } from '../../protocols/gossip/judged.ts';
-import { PROPERTIES } from '../../protocols/gossip/properties.ts';
+import { PROPERTIES } from '../../protocols/gossip/judge/properties.ts';
+import type { Judged } from '../../protocols/gossip/judge/state.ts';
 import type { GossipTypes } from '../../protocols/gossip/types.ts';
 import { type Expectation, planOf, type RunSummary, Simulation, type System, type Watch } from '../../sim/index.ts';
 

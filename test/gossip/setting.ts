@@ -1,9 +1,9 @@
 // What the tests of gossip share: configurations, contexts, and a machine that is checked for purity at each step.
 
 import { expect } from 'vitest';
-import type { GossipConfig } from '../../protocols/gossip/config.ts';
 import { gossip } from '../../protocols/gossip/index.ts';
 import { peer } from '../../protocols/gossip/peer.ts';
+import type { GossipConfig } from '../../protocols/gossip/setup/config.ts';
 import type { PeerState } from '../../protocols/gossip/state.ts';
 import type { GossipTypes } from '../../protocols/gossip/types.ts';
 import { deepFreeze } from '../../sim/engine/freeze.ts';

@@ -1,12 +1,20 @@
 /** What follows from the settings of gossip: time limits, neighbours, partners, newcomers and drawn arguments. */
 import { describe, expect, test } from 'vitest';
-import { ceilLog2, spreadByCyclesUs, spreadByHopsUs } from '../../protocols/gossip/bounds.ts';
 import { keep, without } from '../../protocols/gossip/by-origin.ts';
 import { gossip } from '../../protocols/gossip/index.ts';
+import {
+  append,
+  at,
+  EMPTY_SEQUENCE,
+  last,
+  replace,
+  type Sequence,
+  toArray,
+} from '../../protocols/gossip/judge/sequence.ts';
 import { isNewer, sameNames } from '../../protocols/gossip/metadata.ts';
 import { otherPeer, otherPeers } from '../../protocols/gossip/partners.ts';
-import { append, at, EMPTY_SEQUENCE, last, replace, type Sequence, toArray } from '../../protocols/gossip/sequence.ts';
-import { extentOf, neighboursOf, topologyOf } from '../../protocols/gossip/topology.ts';
+import { ceilLog2, spreadByCyclesUs, spreadByHopsUs } from '../../protocols/gossip/setup/bounds.ts';
+import { extentOf, neighboursOf, topologyOf } from '../../protocols/gossip/setup/topology.ts';
 import { NO_PROCESS, type Random, SECOND } from '../../sim/index.ts';
 import { problemsIn } from '../common/problems.ts';
 import { FIRST } from '../news/stage.ts';

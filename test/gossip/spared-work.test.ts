@@ -1,6 +1,6 @@
 /** The judge follows every message of a large run. So it reads only what has changed, and copies nothing else. */
 import { expect, test } from 'vitest';
-import { holdersByIndex, move } from '../../protocols/gossip/truth.ts';
+import { holdersByIndex, move } from '../../protocols/gossip/judge/ground-truth.ts';
 import { watched } from '../news/watched.ts';
 import { Village } from './village.ts';
 

@@ -1,8 +1,8 @@
 // Runs a script with a few peers, without the engine. A message arrives and a timer fires only when the script says so.
 // So a transcript shows everything that happens.
 
-import { describe as texts } from '../../protocols/gossip/describe.ts';
 import { type GossipMessage, MESSAGES } from '../../protocols/gossip/messages.ts';
+import { describe as texts } from '../../protocols/gossip/show/describe.ts';
 import type { PeerState } from '../../protocols/gossip/state.ts';
 import type {
   Activity,

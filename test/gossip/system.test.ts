@@ -2,10 +2,10 @@
 
 import { describe, expect, test } from 'vitest';
 import { gossip } from '../../protocols/gossip/index.ts';
-import type { Judged } from '../../protocols/gossip/judged.ts';
+import type { Judged } from '../../protocols/gossip/judge/state.ts';
 import { type GossipMessage, MESSAGES } from '../../protocols/gossip/messages.ts';
+import { MATRIX_SIDE } from '../../protocols/gossip/show/view.ts';
 import type { GossipTypes } from '../../protocols/gossip/types.ts';
-import { MATRIX_SIDE } from '../../protocols/gossip/view.ts';
 import {
   type Action,
   bytesOf,

@@ -2,7 +2,7 @@
 
 import { fc, test as property } from '@fast-check/vitest';
 import { expect, test } from 'vitest';
-import { extentOf, neighboursOf, TOPOLOGIES } from '../../protocols/gossip/topology.ts';
+import { extentOf, neighboursOf, TOPOLOGIES } from '../../protocols/gossip/setup/topology.ts';
 import { Stream } from '../../sim/random/stream.ts';
 
 const shape = fc.constantFrom(...TOPOLOGIES.filter((topology) => topology !== 'full'));

@@ -3,10 +3,10 @@
 import { get } from '../../protocols/common/trie.ts';
 import { find, put, without } from '../../protocols/gossip/by-origin.ts';
 import { gossip } from '../../protocols/gossip/index.ts';
-import type { Judged } from '../../protocols/gossip/judged.ts';
+import type { OriginTruth } from '../../protocols/gossip/judge/ground-truth.ts';
+import type { Judged } from '../../protocols/gossip/judge/state.ts';
 import type { Metadata } from '../../protocols/gossip/metadata.ts';
 import type { PeerState } from '../../protocols/gossip/state.ts';
-import type { OriginTruth } from '../../protocols/gossip/truth.ts';
 import type { GossipOperation, GossipOutcome, GossipTypes } from '../../protocols/gossip/types.ts';
 import { type Address, type Judgement, type Observation, SECOND, type Violation } from '../../sim/index.ts';
 import { recordOf, StillWorld } from '../news/still-world.ts';

@@ -1,8 +1,8 @@
 /** Each message, note, timer, operation and answer of gossip, as people read it. `-u` writes the new text. */
 import { expect, test } from 'vitest';
-import { describe } from '../../protocols/gossip/describe.ts';
 import { type GossipMessage, MESSAGES } from '../../protocols/gossip/messages.ts';
 import type { Carried, Metadata, Stamp } from '../../protocols/gossip/metadata.ts';
+import { describe } from '../../protocols/gossip/show/describe.ts';
 import type { PeerState } from '../../protocols/gossip/state.ts';
 import type { GossipNote, GossipOperation, GossipOutcome, GossipTimer } from '../../protocols/gossip/types.ts';
 import { SECOND } from '../../sim/index.ts';

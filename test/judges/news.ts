@@ -2,14 +2,14 @@
 
 import { agent } from '../../protocols/news/agent.ts';
 import { client } from '../../protocols/news/client.ts';
-import { database } from '../../protocols/news/database.ts';
+import { database } from '../../protocols/news/database/database.ts';
+import type { Answer, Statement } from '../../protocols/news/database/statements.ts';
+import { memberKey, newsKey, put, remove, scan, type Tables } from '../../protocols/news/database/tables.ts';
 import { news as system } from '../../protocols/news/index.ts';
 import type { Message } from '../../protocols/news/messages.ts';
 import { node } from '../../protocols/news/node.ts';
-import type { Answer, Statement } from '../../protocols/news/statements.ts';
-import { memberKey, newsKey, put, remove, scan, type Tables } from '../../protocols/news/tables.ts';
+import type { NewsTraits } from '../../protocols/news/setup/variants.ts';
 import type { AgentTypes, DatabaseTypes, NodeState } from '../../protocols/news/types.ts';
-import type { NewsTraits } from '../../protocols/news/variants.ts';
 import { type Machine, MILLISECOND, SECOND, stepOf } from '../../sim/index.ts';
 import { at, crash, named, operation } from '../common/runs.ts';
 import { believing, ignoring, spoil, withEffects, withState } from './spoil.ts';

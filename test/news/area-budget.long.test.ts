@@ -1,8 +1,8 @@
 /** A check of a history gives up after some steps: soon during the run, and ten times later at its end. */
 import { expect, test } from 'vitest';
+import { get } from '../../protocols/news/database/tables.ts';
 import { news } from '../../protocols/news/index.ts';
-import type { Judged } from '../../protocols/news/judged.ts';
-import { get } from '../../protocols/news/tables.ts';
+import type { Judged } from '../../protocols/news/judge/state.ts';
 import type { NewsTypes } from '../../protocols/news/types.ts';
 import type { RunSummary } from '../../sim/index.ts';
 import { ALL, Court, refused } from './court.ts';

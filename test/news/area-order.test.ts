@@ -1,15 +1,15 @@
 /** The specification of an area, and the history that the judge records and checks with it. */
 import { describe, expect, test } from 'vitest';
-import { checkArea, initialRecord } from '../../protocols/news/area-history.ts';
+import type { Operation } from '../../protocols/news/database/statements.ts';
+import { get, keysOf, newsKey, put, scan } from '../../protocols/news/database/tables.ts';
+import { checkArea, initialRecord } from '../../protocols/news/judge/area-history.ts';
 import {
   type AreaEvent,
   type AreaOutcome,
   type AreaState,
   areaModel,
   NO_AREA,
-} from '../../protocols/news/area-model.ts';
-import type { Operation } from '../../protocols/news/statements.ts';
-import { get, keysOf, newsKey, put, scan } from '../../protocols/news/tables.ts';
+} from '../../protocols/news/judge/area-model.ts';
 import { ALL, Court, DONE, failed, listed, PUBLISH, refused, shown, UNREAD } from './court.ts';
 
 const AREA: AreaState = { exists: true, news: [2, 4, 6], subscribers: ['ben'], last: 7, read: {} };

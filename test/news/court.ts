@@ -1,11 +1,18 @@
 // The judge of news without a run. A test says what the database commits, and what clients get.
 
+import { endOf } from '../../protocols/news/database/log.ts';
+import type {
+  Answer,
+  NewsRow,
+  Operation,
+  Outcome,
+  Refusal,
+  Statement,
+} from '../../protocols/news/database/statements.ts';
+import { get, type Tables } from '../../protocols/news/database/tables.ts';
+import { execute } from '../../protocols/news/database/transactions.ts';
 import { news } from '../../protocols/news/index.ts';
-import type { Judged } from '../../protocols/news/judged.ts';
-import { endOf } from '../../protocols/news/log.ts';
-import type { Answer, NewsRow, Operation, Outcome, Refusal, Statement } from '../../protocols/news/statements.ts';
-import { get, type Tables } from '../../protocols/news/tables.ts';
-import { execute } from '../../protocols/news/transactions.ts';
+import type { Judged } from '../../protocols/news/judge/state.ts';
 import type { DatabaseState, NewsTypes } from '../../protocols/news/types.ts';
 import { type Judgement, type Observation, type OperationRecord, SECOND, type Violation } from '../../sim/index.ts';
 import { configOf } from './stage.ts';

@@ -1,7 +1,7 @@
 /**
  * The obvious database: plain arrays, searched from one end to the other, changed in place. It knows nothing of keys, chunks or logs.
  */
-import type { Answer, Statement } from '../../protocols/news/statements.ts';
+import type { Answer, Statement } from '../../protocols/news/database/statements.ts';
 
 interface Item {
   readonly id: number;

@@ -1,7 +1,7 @@
 // How the judge rates an answer that shows nothing, or too little, or refuses without reason.
 import { expect, test } from 'vitest';
-import { database } from '../../protocols/news/database.ts';
-import type { Answer } from '../../protocols/news/statements.ts';
+import { database } from '../../protocols/news/database/database.ts';
+import type { Answer } from '../../protocols/news/database/statements.ts';
 import type { DatabaseTypes } from '../../protocols/news/types.ts';
 import { type Machine, MILLISECOND, type PlanParts, SECOND } from '../../sim/index.ts';
 import { ask, firstViolation, runNews, withRoles } from './support.ts';

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { agent } from '../../protocols/news/agent.ts';
 import { client } from '../../protocols/news/client.ts';
-import { database } from '../../protocols/news/database.ts';
+import { database } from '../../protocols/news/database/database.ts';
+import type { Operation, RequestKey, Statement, Transaction } from '../../protocols/news/database/statements.ts';
+import { scan, seededTables } from '../../protocols/news/database/tables.ts';
 import { gateway } from '../../protocols/news/gateway.ts';
 import type { Message, UserRequest } from '../../protocols/news/messages.ts';
 import { node } from '../../protocols/news/node.ts';
-import type { Operation, RequestKey, Statement, Transaction } from '../../protocols/news/statements.ts';
-import { scan, seededTables } from '../../protocols/news/tables.ts';
 import type {
   AgentTypes,
   Attempt,

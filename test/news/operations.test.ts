@@ -1,8 +1,8 @@
 /** All that a client can ask for, and every refusal, as a conversation with the whole system. */
 import { describe, expect, test } from 'vitest';
+import { keysOf } from '../../protocols/news/database/tables.ts';
 import { news } from '../../protocols/news/index.ts';
-import type { Judged } from '../../protocols/news/judged.ts';
-import { keysOf } from '../../protocols/news/tables.ts';
+import type { Judged } from '../../protocols/news/judge/state.ts';
 import type { GatewayState } from '../../protocols/news/types.ts';
 import { MILLISECOND, type PlanParts, planOf, SECOND, Simulation } from '../../sim/index.ts';
 import { ask, at, crash, everything, PROPERTY_NAMES, runNews, story, work } from './support.ts';

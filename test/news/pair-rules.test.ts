@@ -1,11 +1,10 @@
 /** The rules of `replication.ts` for messages that are late, refused or repeated, and the limits of log and tables. */
 import { describe, expect, test } from 'vitest';
-import { arbiter } from '../../protocols/news/arbiter.ts';
-import { database } from '../../protocols/news/database.ts';
-import { append, entriesAfter, type LogEntry, newLog } from '../../protocols/news/log.ts';
-import type { Configuration, Message, Ship } from '../../protocols/news/messages.ts';
-import { ALONE } from '../../protocols/news/replication.ts';
-import type { Statement } from '../../protocols/news/statements.ts';
+import { arbiter } from '../../protocols/news/database/arbiter.ts';
+import { database } from '../../protocols/news/database/database.ts';
+import { append, entriesAfter, type LogEntry, newLog } from '../../protocols/news/database/log.ts';
+import { ALONE } from '../../protocols/news/database/replication.ts';
+import type { Statement } from '../../protocols/news/database/statements.ts';
 import {
   EMPTY_TABLE,
   EMPTY_TABLES,
@@ -17,8 +16,9 @@ import {
   requestsKey,
   seededTables,
   type Table,
-} from '../../protocols/news/tables.ts';
-import { execute } from '../../protocols/news/transactions.ts';
+} from '../../protocols/news/database/tables.ts';
+import { execute } from '../../protocols/news/database/transactions.ts';
+import type { Configuration, Message, Ship } from '../../protocols/news/messages.ts';
 import type { ArbiterTypes, DatabaseState, DatabaseTypes, Replication, ShipTag } from '../../protocols/news/types.ts';
 import { configOf, Stage } from './stage.ts';
 

@@ -2,10 +2,10 @@
 import { describe, expect, test } from 'vitest';
 import { agent } from '../../protocols/news/agent.ts';
 import { client, OWN } from '../../protocols/news/client.ts';
+import type { Answer, Operation, Overview, RequestKey, Statement } from '../../protocols/news/database/statements.ts';
 import { gateway } from '../../protocols/news/gateway.ts';
 import { type Message, mayBeExecuted, NOT_EXECUTED, type UserRequest } from '../../protocols/news/messages.ts';
 import { node } from '../../protocols/news/node.ts';
-import type { Answer, Operation, Overview, RequestKey, Statement } from '../../protocols/news/statements.ts';
 import type {
   AgentTypes,
   Attempt,

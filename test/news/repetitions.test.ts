@@ -1,11 +1,11 @@
 /** Requests that come again, or whose outcome stays unknown: for the database, an agent, and the judge. */
 import { describe, expect, test } from 'vitest';
 import { agent } from '../../protocols/news/agent.ts';
-import { checkArea } from '../../protocols/news/area-history.ts';
+import type { Operation, Overview } from '../../protocols/news/database/statements.ts';
+import { get, memberKey, put, scan, seededTables, type Tables } from '../../protocols/news/database/tables.ts';
+import { execute } from '../../protocols/news/database/transactions.ts';
 import { news } from '../../protocols/news/index.ts';
-import type { Operation, Overview } from '../../protocols/news/statements.ts';
-import { get, memberKey, put, scan, seededTables, type Tables } from '../../protocols/news/tables.ts';
-import { execute } from '../../protocols/news/transactions.ts';
+import { checkArea } from '../../protocols/news/judge/area-history.ts';
 import type { AgentTypes } from '../../protocols/news/types.ts';
 import { ALL, Court, failed, PUBLISH, shown, UNREAD } from './court.ts';
 import { configOf, Stage } from './stage.ts';

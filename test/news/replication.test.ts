@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { arbiter } from '../../protocols/news/arbiter.ts';
-import { database } from '../../protocols/news/database.ts';
+import { arbiter } from '../../protocols/news/database/arbiter.ts';
+import { database } from '../../protocols/news/database/database.ts';
+import type { Statement } from '../../protocols/news/database/statements.ts';
+import { seededTables } from '../../protocols/news/database/tables.ts';
 import type { Configuration, Message } from '../../protocols/news/messages.ts';
-import type { Statement } from '../../protocols/news/statements.ts';
-import { seededTables } from '../../protocols/news/tables.ts';
 import type { ArbiterTypes, DatabaseState, DatabaseTypes } from '../../protocols/news/types.ts';
 import { SECOND } from '../../sim/index.ts';
 import { runs } from '../long.ts';

@@ -1,9 +1,9 @@
 /** The picture of news, its inspector and its numbers, for states that a test has set. */
 import { describe, expect, test } from 'vitest';
+import type { Outcome } from '../../protocols/news/database/statements.ts';
+import { get, put } from '../../protocols/news/database/tables.ts';
 import { news } from '../../protocols/news/index.ts';
-import type { Judged } from '../../protocols/news/judged.ts';
-import type { Outcome } from '../../protocols/news/statements.ts';
-import { get, put } from '../../protocols/news/tables.ts';
+import type { Judged } from '../../protocols/news/judge/state.ts';
 import type { NewsTypes } from '../../protocols/news/types.ts';
 import { type Arrow, type RunSummary, type SceneFocus, SECOND } from '../../sim/index.ts';
 import { ALL, Court, failed, PUBLISH, refused, shown, UNREAD } from './court.ts';

@@ -1,10 +1,18 @@
 /** What the database, the judge and the picture need not do: copy equal tables, or look for what never happened. */
 import { describe, expect, test } from 'vitest';
-import { checkArea } from '../../protocols/news/area-history.ts';
+import type { Statement } from '../../protocols/news/database/statements.ts';
+import {
+  EMPTY_TABLE,
+  get,
+  put,
+  remove,
+  removedRows,
+  seededTables,
+  type Table,
+} from '../../protocols/news/database/tables.ts';
+import { execute } from '../../protocols/news/database/transactions.ts';
 import { news } from '../../protocols/news/index.ts';
-import type { Statement } from '../../protocols/news/statements.ts';
-import { EMPTY_TABLE, get, put, remove, removedRows, seededTables, type Table } from '../../protocols/news/tables.ts';
-import { execute } from '../../protocols/news/transactions.ts';
+import { checkArea } from '../../protocols/news/judge/area-history.ts';
 import type { NewsTypes } from '../../protocols/news/types.ts';
 import { ALL, Court, PUBLISH, shown, UNREAD } from './court.ts';
 import { configOf } from './stage.ts';

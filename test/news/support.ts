@@ -1,6 +1,6 @@
+import type { Operation, Outcome } from '../../protocols/news/database/statements.ts';
 import { news } from '../../protocols/news/index.ts';
-import type { Judged } from '../../protocols/news/judged.ts';
-import type { Operation, Outcome } from '../../protocols/news/statements.ts';
+import type { Judged } from '../../protocols/news/judge/state.ts';
 import type { NewsTypes } from '../../protocols/news/types.ts';
 import {
   type Action,

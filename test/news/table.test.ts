@@ -11,7 +11,7 @@ import {
   removePrefix,
   scan,
   type Table,
-} from '../../protocols/news/tables.ts';
+} from '../../protocols/news/database/tables.ts';
 import { runs } from '../long.ts';
 
 const key = fc

@@ -1,11 +1,19 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { type AreaEvent, type AreaOutcome, areaModel, NO_AREA } from '../../protocols/news/area-model.ts';
+import {
+  append,
+  endOf,
+  entriesAfter,
+  type Log,
+  type LogEntry,
+  newLog,
+  replay,
+} from '../../protocols/news/database/log.ts';
+import type { Answer, RequestKey, Statement } from '../../protocols/news/database/statements.ts';
+import { scan, seededTables, type Tables } from '../../protocols/news/database/tables.ts';
+import { execute } from '../../protocols/news/database/transactions.ts';
 import { news } from '../../protocols/news/index.ts';
-import { append, endOf, entriesAfter, type Log, type LogEntry, newLog, replay } from '../../protocols/news/log.ts';
-import type { Answer, RequestKey, Statement } from '../../protocols/news/statements.ts';
-import { scan, seededTables, type Tables } from '../../protocols/news/tables.ts';
-import { execute } from '../../protocols/news/transactions.ts';
+import { type AreaEvent, type AreaOutcome, areaModel, NO_AREA } from '../../protocols/news/judge/area-model.ts';
 import { deepFreeze } from '../../sim/engine/freeze.ts';
 import { runs } from '../long.ts';
 import { DatabaseTwin } from './database-twin.ts';

@@ -1,11 +1,20 @@
 /** What the judge learns from the log and from the processes that are up, and the properties that follow from it. */
 import { describe, expect, test } from 'vitest';
+import { ALONE, UNKNOWN } from '../../protocols/news/database/replication.ts';
+import type { Overview, Statement } from '../../protocols/news/database/statements.ts';
+import {
+  EMPTY_TABLE,
+  EMPTY_TABLES,
+  get,
+  keysOf,
+  newsKey,
+  put,
+  remove,
+  scan,
+} from '../../protocols/news/database/tables.ts';
 import { news } from '../../protocols/news/index.ts';
-import { clockUs, EMPTY_JUDGED, numberKey, tick } from '../../protocols/news/judged.ts';
-import { ALONE, UNKNOWN } from '../../protocols/news/replication.ts';
-import type { Overview, Statement } from '../../protocols/news/statements.ts';
-import { EMPTY_TABLE, EMPTY_TABLES, get, keysOf, newsKey, put, remove, scan } from '../../protocols/news/tables.ts';
-import { primaryOf } from '../../protocols/news/truth.ts';
+import { primaryOf } from '../../protocols/news/judge/ground-truth.ts';
+import { clockUs, EMPTY_JUDGED, numberKey, tick } from '../../protocols/news/judge/state.ts';
 import type { DatabaseState, State } from '../../protocols/news/types.ts';
 import { SECOND } from '../../sim/index.ts';
 import { ALL, Court, PUBLISH } from './court.ts';

@@ -1,8 +1,8 @@
 /** The verdict on each kind of outcome, for answers that are true, and for those that a broken service gives. */
 import { describe, expect, test } from 'vitest';
+import type { Operation } from '../../protocols/news/database/statements.ts';
+import { put, scan } from '../../protocols/news/database/tables.ts';
 import { news } from '../../protocols/news/index.ts';
-import type { Operation } from '../../protocols/news/statements.ts';
-import { put, scan } from '../../protocols/news/tables.ts';
 import type { NewsTypes } from '../../protocols/news/types.ts';
 import { ALL, Court, DONE, failed, listed, PUBLISH, refused, shown, UNREAD } from './court.ts';
 import { recordOf } from './still-world.ts';

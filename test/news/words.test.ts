@@ -1,10 +1,10 @@
 /** Each message, note, timer, operation and answer of news, as people read it. `-u` writes the new text. */
 import { expect, test } from 'vitest';
-import { describe } from '../../protocols/news/describe.ts';
-import { newLog } from '../../protocols/news/log.ts';
+import { newLog } from '../../protocols/news/database/log.ts';
+import type { Answer, NewsRow, Operation, Outcome, Statement } from '../../protocols/news/database/statements.ts';
+import { EMPTY_TABLES, put } from '../../protocols/news/database/tables.ts';
 import { MESSAGES, type Message } from '../../protocols/news/messages.ts';
-import type { Answer, NewsRow, Operation, Outcome, Statement } from '../../protocols/news/statements.ts';
-import { EMPTY_TABLES, put } from '../../protocols/news/tables.ts';
+import { describe } from '../../protocols/news/show/describe.ts';
 import type { NewsTypes, Note, State } from '../../protocols/news/types.ts';
 import { letterOf, messageLines, type Samples, sections, textLines } from '../common/words.ts';
 import { configOf } from './stage.ts';

@@ -16,7 +16,7 @@ const targets: Readonly<Record<string, string>> = {
   'protocols/common/ring.ts': plain,
   'protocols/chord/state.ts': plain,
   'protocols/gossip/state.ts': plain,
-  'protocols/gossip/view.ts': plain,
+  'protocols/gossip/show/view.ts': plain,
   'session/session.ts': plain,
   'tui/app.tsx': plain,
   'lib/protocol.ts': plain,

@@ -2,8 +2,8 @@
 // T = 5 s, k = 2, τ = 1 s, d = 50 ms; one packet each way, so that a dead node is a time-out.
 
 import { describe, expect, test } from 'vitest';
-import { detectionBoundUs } from '../../protocols/supernode/config.ts';
 import { supernode } from '../../protocols/supernode/index.ts';
+import { detectionBoundUs } from '../../protocols/supernode/setup/config.ts';
 import type { SupernodeNote, SupernodeTypes } from '../../protocols/supernode/types.ts';
 import { HOUR, MILLISECOND, MINUTE, type NetworkPlan, planOf, SECOND, Simulation } from '../../sim/index.ts';
 import { at, crash } from '../common/runs.ts';

@@ -1,8 +1,8 @@
 // The least and the largest values of settings and arguments.
 import { expect, test } from 'vitest';
 import type { ZodType } from 'zod';
-import { supernodeSettings } from '../../protocols/supernode/config.ts';
 import { supernode } from '../../protocols/supernode/index.ts';
+import { supernodeSettings } from '../../protocols/supernode/setup/config.ts';
 
 const settings = supernodeSettings.shape;
 const findMany = supernode.operations.findMany.arguments.shape;

@@ -1,8 +1,8 @@
 /** A node, step by step, with all its effects. Its supernodes are 0 and 1, and it is process 2. `-u` writes the new text. */
 import { expect, test } from 'vitest';
-import { describe } from '../../protocols/supernode/describe.ts';
 import { node as machine } from '../../protocols/supernode/node.ts';
 import { contentNamed } from '../../protocols/supernode/resources.ts';
+import { describe } from '../../protocols/supernode/show/describe.ts';
 import type { NodeDisk, NodeRole } from '../../protocols/supernode/types.ts';
 import type { Traits } from '../../sim/index.ts';
 import { Dialogue, dialogues } from '../common/dialogue.ts';

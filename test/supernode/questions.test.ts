@@ -1,10 +1,10 @@
 // From the arguments of a scenario to the question that a client asks.
 
 import { expect, test } from 'vitest';
-import { describe as texts } from '../../protocols/supernode/describe.ts';
 import { supernode } from '../../protocols/supernode/index.ts';
 import { decode, MESSAGES } from '../../protocols/supernode/messages.ts';
 import { idOf } from '../../protocols/supernode/resources.ts';
+import { describe as texts } from '../../protocols/supernode/show/describe.ts';
 import { byAddress, messageText, type Random, SECOND } from '../../sim/index.ts';
 import { momentOf } from '../common/rough-runs.ts';
 import { sought } from './names.ts';

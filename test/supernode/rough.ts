@@ -2,8 +2,8 @@
 
 import { entriesOf } from '../../protocols/common/trie.ts';
 import { supernode } from '../../protocols/supernode/index.ts';
-import type { Judged } from '../../protocols/supernode/judged.ts';
-import { locationOf } from '../../protocols/supernode/placement.ts';
+import type { Judged } from '../../protocols/supernode/judge/state.ts';
+import { locationOf } from '../../protocols/supernode/locations.ts';
 import type { SupernodeTypes } from '../../protocols/supernode/types.ts';
 import { recordOf, type Subject, troubleFor } from '../common/rough-runs.ts';
 

@@ -3,9 +3,9 @@
 import { describe, expect, test } from 'vitest';
 import { supernode } from '../../protocols/supernode/index.ts';
 import type { Message } from '../../protocols/supernode/messages.ts';
-import { scene } from '../../protocols/supernode/scene.ts';
+import { scene } from '../../protocols/supernode/show/scene.ts';
+import { view } from '../../protocols/supernode/show/view.ts';
 import type { SupernodeOperation, SupernodeOutcome, SupernodeTypes } from '../../protocols/supernode/types.ts';
-import { view } from '../../protocols/supernode/view.ts';
 import { MILLISECOND as MS, type SceneFocus, SECOND } from '../../sim/index.ts';
 import { arrowOf, focusOn, momentOf, recordOf } from '../common/rough-runs.ts';
 import { sought } from './names.ts';

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { supernode } from '../../protocols/supernode/index.ts';
-import { guestHost, parseLocation, resolve } from '../../protocols/supernode/placement.ts';
+import { guestHost, parseLocation, resolve } from '../../protocols/supernode/locations.ts';
 import { type Action, MINUTE, planOf, SECOND, SetupError } from '../../sim/index.ts';
 import { at, operation, type Parts } from '../common/runs.ts';
 import { configOf, DEMONSTRATION, nodesWith, run } from './stage.ts';

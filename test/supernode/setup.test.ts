@@ -1,7 +1,6 @@
 // From settings and participants to the configuration, the first processes, and those that join later.
 
 import { describe, expect, test } from 'vitest';
-import { detectionBoundUs, othersInGroup, searchAnswerTimeoutUs } from '../../protocols/supernode/config.ts';
 import { supernode } from '../../protocols/supernode/index.ts';
 import {
   endpointAt,
@@ -9,8 +8,9 @@ import {
   parseLocation,
   resolve,
   resolveLocation,
-} from '../../protocols/supernode/placement.ts';
+} from '../../protocols/supernode/locations.ts';
 import { fileIn, fileNames, resourceNamed } from '../../protocols/supernode/resources.ts';
+import { detectionBoundUs, othersInGroup, searchAnswerTimeoutUs } from '../../protocols/supernode/setup/config.ts';
 import type { NodeBoot } from '../../protocols/supernode/types.ts';
 import { MILLISECOND, planOf, type Random, SECOND } from '../../sim/index.ts';
 import { problemsIn } from '../common/problems.ts';

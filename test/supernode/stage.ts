@@ -1,7 +1,7 @@
 // What the tests of supernodes share: configurations, single machines, and runs.
 
 import { supernode } from '../../protocols/supernode/index.ts';
-import type { Judged } from '../../protocols/supernode/judged.ts';
+import type { Judged } from '../../protocols/supernode/judge/state.ts';
 import { node as nodeMachine } from '../../protocols/supernode/node.ts';
 import { contentNamed, idOf } from '../../protocols/supernode/resources.ts';
 import type { NodeState, SupernodeState } from '../../protocols/supernode/state.ts';

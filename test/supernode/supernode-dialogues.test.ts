@@ -1,7 +1,7 @@
 /** The first of three supernodes, step by step, with all its effects. Its nodes are 3 and 4. `-u` writes the new text. */
 import { expect, test } from 'vitest';
-import { describe } from '../../protocols/supernode/describe.ts';
 import { supernode } from '../../protocols/supernode/index.ts';
+import { describe } from '../../protocols/supernode/show/describe.ts';
 import { supernode as machine } from '../../protocols/supernode/supernode.ts';
 import type { SupernodeRole } from '../../protocols/supernode/types.ts';
 import { planOf, type Traits } from '../../sim/index.ts';

@@ -3,13 +3,13 @@
 
 import { describe, expect, test } from 'vitest';
 import { drop } from '../../protocols/common/holder-index.ts';
-import { explain, flaws, whyInaccurate } from '../../protocols/supernode/explain.ts';
 import { supernode } from '../../protocols/supernode/index.ts';
-import type { Judged } from '../../protocols/supernode/judged.ts';
-import { gauges, summary } from '../../protocols/supernode/metrics.ts';
-import { PROPERTIES } from '../../protocols/supernode/properties.ts';
+import { explain, flaws, whyInaccurate } from '../../protocols/supernode/judge/explain.ts';
+import { isServing, placeOf, type SupernodeWorld, servesNow } from '../../protocols/supernode/judge/ground-truth.ts';
+import { gauges, summary } from '../../protocols/supernode/judge/metrics.ts';
+import { PROPERTIES } from '../../protocols/supernode/judge/properties.ts';
+import type { Judged } from '../../protocols/supernode/judge/state.ts';
 import type { SupernodeState } from '../../protocols/supernode/state.ts';
-import { isServing, placeOf, type SupernodeWorld, servesNow } from '../../protocols/supernode/truth.ts';
 import type {
   SupernodeNote,
   SupernodeOperation,

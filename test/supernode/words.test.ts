@@ -1,7 +1,7 @@
 /** Each message, note, timer, operation and answer of supernodes, as people read it. `-u` writes the new text. */
 import { expect, test } from 'vitest';
-import { describe } from '../../protocols/supernode/describe.ts';
 import { MESSAGES, type Message } from '../../protocols/supernode/messages.ts';
+import { describe } from '../../protocols/supernode/show/describe.ts';
 import type {
   SupernodeNote,
   SupernodeOperation,

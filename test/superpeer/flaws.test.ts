@@ -2,7 +2,7 @@
 
 import { fc, test as property } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
-import { rehomingBoundUs } from '../../protocols/superpeer/config.ts';
+import { rehomingBoundUs } from '../../protocols/superpeer/setup/config.ts';
 import { MILLISECOND, MINUTE, type NetworkPlan, SECOND } from '../../sim/index.ts';
 import { at, crash, crashAny, crashHost, named, operation, type Parts, partition } from '../common/runs.ts';
 import { lastWordOn } from '../common/why.ts';

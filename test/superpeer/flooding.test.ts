@@ -2,9 +2,9 @@
 
 import { fc, test as property } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
-import type { Edge, Shape } from '../../protocols/superpeer/config.ts';
 import { superpeer } from '../../protocols/superpeer/index.ts';
-import { edgesOf, neighboursIn } from '../../protocols/superpeer/membership.ts';
+import type { Edge, Shape } from '../../protocols/superpeer/setup/config.ts';
+import { edgesOf, neighboursIn } from '../../protocols/superpeer/setup/membership.ts';
 import { MILLISECOND, MINUTE, type NetworkPlan, planOf, type Random, SECOND } from '../../sim/index.ts';
 import { at, operation, run as runSystem } from '../common/runs.ts';
 import { runs } from '../long.ts';

@@ -1,7 +1,7 @@
 /** A peer, step by step, with all its effects. The superpeers are 0 to 3, and the balancer is 4. `-u` writes the new text. */
 import { expect, test } from 'vitest';
-import { describe } from '../../protocols/superpeer/describe.ts';
 import { peer as machine } from '../../protocols/superpeer/peer.ts';
+import { describe } from '../../protocols/superpeer/show/describe.ts';
 import type { PeerState } from '../../protocols/superpeer/state.ts';
 import type { PeerBoot, PeerDisk, PeerRole } from '../../protocols/superpeer/types.ts';
 import { MILLISECOND, SECOND, type Traits } from '../../sim/index.ts';

@@ -2,7 +2,7 @@
 
 import { entriesOf } from '../../protocols/common/trie.ts';
 import { superpeer } from '../../protocols/superpeer/index.ts';
-import type { Judged } from '../../protocols/superpeer/judged.ts';
+import type { Judged } from '../../protocols/superpeer/judge/state.ts';
 import type { SuperpeerTypes } from '../../protocols/superpeer/types.ts';
 import { recordOf, type Subject, troubleFor } from '../common/rough-runs.ts';
 

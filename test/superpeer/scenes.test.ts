@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { superpeer } from '../../protocols/superpeer/index.ts';
-import { scene } from '../../protocols/superpeer/scene.ts';
+import { scene } from '../../protocols/superpeer/show/scene.ts';
 import type { SuperpeerTypes } from '../../protocols/superpeer/types.ts';
 import { type SceneFocus, SECOND } from '../../sim/index.ts';
 import { arrowOf, focusOn, momentOf, recordOf } from '../common/rough-runs.ts';

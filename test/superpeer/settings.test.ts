@@ -1,6 +1,7 @@
 // Settings, formulas, membership and operations: what a scenario may say, its result, and refused settings.
 
 import { describe, expect, test } from 'vitest';
+import { superpeer } from '../../protocols/superpeer/index.ts';
 import {
   deadlineUs,
   groupCount,
@@ -10,8 +11,7 @@ import {
   rehomingBoundUs,
   searchAnswerTimeoutUs,
   strikeOutUs,
-} from '../../protocols/superpeer/config.ts';
-import { superpeer } from '../../protocols/superpeer/index.ts';
+} from '../../protocols/superpeer/setup/config.ts';
 import { type Action, MINUTE, planOf, SECOND, SetupError } from '../../sim/index.ts';
 import { at, operation, type Parts } from '../common/runs.ts';
 import { configOf, run } from './stage.ts';

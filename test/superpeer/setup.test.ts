@@ -1,6 +1,7 @@
 // From settings and participants to the configuration, the first processes, those that join later, and their questions.
 
 import { describe, expect, test } from 'vitest';
+import { superpeer } from '../../protocols/superpeer/index.ts';
 import {
   deadlineUs,
   firstNewcomer,
@@ -8,10 +9,9 @@ import {
   lookupTimeoutUs,
   rehomingBoundUs,
   searchAnswerTimeoutUs,
-} from '../../protocols/superpeer/config.ts';
-import { describe as texts } from '../../protocols/superpeer/describe.ts';
-import { superpeer } from '../../protocols/superpeer/index.ts';
-import { edgesOf, neighboursIn } from '../../protocols/superpeer/membership.ts';
+} from '../../protocols/superpeer/setup/config.ts';
+import { edgesOf, neighboursIn } from '../../protocols/superpeer/setup/membership.ts';
+import { describe as texts } from '../../protocols/superpeer/show/describe.ts';
 import type { PeerBoot, SuperpeerBoot } from '../../protocols/superpeer/types.ts';
 import { MILLISECOND, MINUTE, type Random, SECOND } from '../../sim/index.ts';
 import { problemsIn } from '../common/problems.ts';

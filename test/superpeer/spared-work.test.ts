@@ -1,8 +1,8 @@
 /** With many peers, the judge and the properties look only at what may have changed. */
 import { describe, expect, test, vi } from 'vitest';
 import { superpeer } from '../../protocols/superpeer/index.ts';
+import { liveSuperpeers } from '../../protocols/superpeer/judge/ground-truth.ts';
 import type { BalancerState, PeerState, SuperpeerState } from '../../protocols/superpeer/state.ts';
-import { liveSuperpeers } from '../../protocols/superpeer/truth.ts';
 import { StillWorld } from '../news/still-world.ts';
 import { watched } from '../news/watched.ts';
 import { configOf, peerAt, superpeerAt } from './stage.ts';

@@ -2,7 +2,7 @@
 
 import { balancer as balancerMachine } from '../../protocols/superpeer/balancer.ts';
 import { superpeer } from '../../protocols/superpeer/index.ts';
-import type { Judged } from '../../protocols/superpeer/judged.ts';
+import type { Judged } from '../../protocols/superpeer/judge/state.ts';
 import { peer as peerMachine } from '../../protocols/superpeer/peer.ts';
 import type { BalancerState, PeerState, SuperpeerState } from '../../protocols/superpeer/state.ts';
 import { superpeer as superpeerMachine } from '../../protocols/superpeer/superpeer.ts';

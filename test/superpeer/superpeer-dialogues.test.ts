@@ -4,9 +4,9 @@
  */
 import { expect, test } from 'vitest';
 import { balancer } from '../../protocols/superpeer/balancer.ts';
-import { describe } from '../../protocols/superpeer/describe.ts';
 import { superpeer as system } from '../../protocols/superpeer/index.ts';
 import type { Query } from '../../protocols/superpeer/messages.ts';
+import { describe } from '../../protocols/superpeer/show/describe.ts';
 import type { BalancerState, SuperpeerState } from '../../protocols/superpeer/state.ts';
 import { superpeer as machine } from '../../protocols/superpeer/superpeer.ts';
 import type { BalancerRole, SuperpeerRole } from '../../protocols/superpeer/types.ts';

@@ -2,13 +2,13 @@
 // A message takes 50 ms: a registration that is sent at 0 arrives at 150 ms, and is confirmed at 200 ms.
 
 import { describe, expect, test } from 'vitest';
-import { explain, explainDark, flaws } from '../../protocols/superpeer/explain.ts';
 import { superpeer } from '../../protocols/superpeer/index.ts';
-import type { Judged } from '../../protocols/superpeer/judged.ts';
-import { gauges, summary } from '../../protocols/superpeer/metrics.ts';
-import { PROPERTIES } from '../../protocols/superpeer/properties.ts';
+import { explain, explainDark, flaws } from '../../protocols/superpeer/judge/explain.ts';
+import { liveSuperpeers } from '../../protocols/superpeer/judge/ground-truth.ts';
+import { gauges, summary } from '../../protocols/superpeer/judge/metrics.ts';
+import { PROPERTIES } from '../../protocols/superpeer/judge/properties.ts';
+import type { Judged } from '../../protocols/superpeer/judge/state.ts';
 import type { PeerState, State } from '../../protocols/superpeer/state.ts';
-import { liveSuperpeers } from '../../protocols/superpeer/truth.ts';
 import type { SuperpeerOperation, SuperpeerOutcome, SuperpeerTypes } from '../../protocols/superpeer/types.ts';
 import { MILLISECOND as MS, type RunSummary, SECOND } from '../../sim/index.ts';
 import { momentOf, recordOf } from '../common/rough-runs.ts';

@@ -1,7 +1,7 @@
 /** Each message, note, timer, operation and answer of superpeers, as people read it. `-u` writes the new text. */
 import { expect, test } from 'vitest';
-import { describe } from '../../protocols/superpeer/describe.ts';
 import { MESSAGES, type Message } from '../../protocols/superpeer/messages.ts';
+import { describe } from '../../protocols/superpeer/show/describe.ts';
 import type {
   SuperpeerNote,
   SuperpeerOperation,

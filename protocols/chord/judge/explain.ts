@@ -4,7 +4,7 @@ import { type Flaws, formatDuration, MINUTE, type OperationRecord, type Reason }
 import { beforeText } from '../../common/texts.ts';
 import { successorIndex } from '../identifiers.ts';
 import type { ChordTypes, ChordWorld } from '../types.ts';
-import { isLiveMember, membersOf } from './ring.ts';
+import { isLiveMember, membersOf } from './ground-truth.ts';
 
 export const flaws: Flaws = {
   keepsSuccessorList: {

@@ -12,7 +12,7 @@ import { successorIndex } from '../identifiers.ts';
 import { isKnown, isMember, NONE, type Peer, type SharedFile } from '../state.ts';
 import { fileIn, hasFile } from '../storage/files.ts';
 import type { ChordTypes, ChordWorld, Note, Operation, Outcome, Route } from '../types.ts';
-import { isLiveMember, membersOf, nameOf } from './ring.ts';
+import { isLiveMember, membersOf, nameOf } from './ground-truth.ts';
 import { type Timeline, wasSuccessor, withMember, withoutMember } from './timeline.ts';
 
 export interface Judged {

@@ -7,8 +7,8 @@ import { MESSAGES } from '../messages.ts';
 import { isKnown, type Peer, type PeerState } from '../state.ts';
 import { firstFreeFinger } from '../tables.ts';
 import type { ChordTypes, ChordWorld } from '../types.ts';
+import { isSuccessor, type Ring, ringOf, ringsIn } from './ground-truth.ts';
 import { type Judged, storedCount, storedFiles } from './judge.ts';
-import { isSuccessor, type Ring, ringOf, ringsIn } from './ring.ts';
 
 export const metrics: Readonly<Record<string, MetricDefinition>> = {
   // Measures of operations.

@@ -12,8 +12,8 @@ import { idealSuccessors } from '../setup/ideal.ts';
 import { NONE, type Peer, type PeerState, sameList, samePeer } from '../state.ts';
 import { fileIn } from '../storage/files.ts';
 import type { ChordTypes, ChordWorld } from '../types.ts';
+import { extendedList, isSuccessor, nameOf, principalsOf, type Ring, ringOf, ringsIn } from './ground-truth.ts';
 import { type Judged, storedFiles } from './judge.ts';
-import { extendedList, isSuccessor, nameOf, principalsOf, type Ring, ringOf, ringsIn } from './ring.ts';
 
 type ChordProperty = Property<ChordTypes, Judged>;
 type Statement = (ring: Ring) => Violation | null;

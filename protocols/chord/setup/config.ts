@@ -15,8 +15,8 @@ import {
 } from '../../../sim/protocol.ts';
 import { readTraits } from '../../common/traits.ts';
 import { MAX_ID_BITS, MIN_ID_BITS, ringSize } from '../identifiers.ts';
-import { variants } from '../variants/traits.ts';
 import { checkParticipants, checkPointers, namedPeers } from './participants.ts';
+import { variants } from './variants.ts';
 
 /** A period: `5s`, or a distribution from which each wait is drawn, or `off`. */
 const zRound = z.union([z.literal('off'), zDistribution], {

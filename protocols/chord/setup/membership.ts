@@ -11,10 +11,10 @@ import {
   SetupError,
   settings,
 } from '../../../sim/protocol.ts';
-import { machineIn, zEndpoint } from '../../common/machine.ts';
+import { machineIn, zEndpoint } from '../../common/endpoints.ts';
 import { zFiles } from '../../common/participants.ts';
 import { identifierOf } from '../identifiers.ts';
-import { extendedList, isLiveMember, membersOf, principalsOf } from '../judge/ring.ts';
+import { extendedList, isLiveMember, membersOf, principalsOf } from '../judge/ground-truth.ts';
 import { type Directory, EMPTY_DIRECTORY, isMember, NONE, type Peer, type SharedFile } from '../state.ts';
 import { byKey } from '../storage/files.ts';
 import { listBehind } from '../tables.ts';

@@ -1,8 +1,8 @@
 /** The peers that a scenario names: what it can say about each, and mistakes that no schema can find. */
 import { z } from 'zod';
 import { type Participant, SetupError, settings } from '../../../sim/protocol.ts';
+import { zEndpoint } from '../../common/endpoints.ts';
 import { listed } from '../../common/incidents.ts';
-import { zEndpoint } from '../../common/machine.ts';
 import { zFiles } from '../../common/participants.ts';
 
 const zPeerName = z.union([z.string(), z.int()]).transform(String);

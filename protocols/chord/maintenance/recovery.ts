@@ -1,0 +1,93 @@
+/**
+ * Beyond the papers (trait rejoinsWhenIsolated): how a peer gets back to a ring that it has lost.
+ *
+ * Rejoin. A member whose successors and fingers are all dead looks up its place again. It stays a
+ * member meanwhile, so that the peers that point at it do not take it for dead.
+ *
+ * Reunite. In a partition, each side closes its own ring, and stabilization never notices the other
+ * one. So a peer remembers a successor that fell silent, and later asks it for its own place. If the
+ * answer is not its successor, it notifies that peer, and stabilization merges the rings.
+ */
+
+import type { OfKind } from '../../../sim/protocol.ts';
+import { joinLater } from '../chord.ts';
+import { between } from '../identifiers.ts';
+import { findOwnPlace } from '../lookup.ts';
+import { isMaintained } from '../setup/config.ts';
+import { type Found, isMember, isOther, type Peer, type PeerState } from '../state.ts';
+import { isHead, setSuccessors } from '../tables.ts';
+import type { ChordContext, Ended, Timer } from '../types.ts';
+
+// Rejoin
+
+/** Whether a member knows no other: it has lost all successors, or it is a ring of its own. */
+export function isAlone({ me, predecessor, successors }: PeerState): boolean {
+  return successors.length === 0 || (predecessor === null && !successors.some((peer) => isOther(me, peer)));
+}
+
+export function rejoin(state: PeerState, ctx: ChordContext): PeerState {
+  const { bootstraps, phase } = state;
+  if (!ctx.config.traits.rejoinsWhenIsolated || bootstraps.length === 0 || phase !== 'member') return state;
+  ctx.note({ kind: 'rejoining' });
+  // It begins with any bootstrap peer, and with either of the two ways of `peersBehind`.
+  ctx.setTimer({ kind: 'join', attempt: ctx.random.int(2 * bootstraps.length) }, ctx.config.joinRetryUs);
+  return state;
+}
+
+export const onRejoinAnswer: Ended['join'] = (state, found, ctx) => {
+  const { attempt } = found.goal;
+  const behind = peersBehind(state, found, attempt);
+  if (behind.length > 0) return setSuccessors(state, behind, ctx);
+  joinLater(state, attempt, ctx);
+  // After it has asked all peers in both ways, it becomes a ring of its own. It keeps asking,
+  // because a partition may end.
+  const isLast = state.successors.length === 0 && attempt + 1 >= 4 * state.bootstraps.length;
+  return isLast ? setSuccessors(state, [state.me], ctx) : state;
+};
+
+/**
+ * Others still have this peer in their tables, so its lookup may find the peer itself. Then the list
+ * of the peer before it says which peers follow. If that list ends too, it takes the peer before it
+ * as successor, and `stabilize` walks back from there. Every second round of attempts does that in
+ * any case: the two peers might tell each other about the same dead peer for ever.
+ */
+function peersBehind({ me, bootstraps }: PeerState, found: Found, attempt: number): readonly Peer[] {
+  if (isOther(me, found.owner)) return [found.owner];
+  const behind = found.candidates.filter((peer) => isOther(me, peer));
+  const before = found.predecessor ?? bootstraps[attempt % bootstraps.length];
+  const goesBack = behind.length === 0 || Math.floor(attempt / bootstraps.length) % 2 === 1;
+  return goesBack && isOther(me, before) ? [before] : behind;
+}
+
+// Reunite
+
+/** The pauses double: with 10s, the last attempt is 42 minutes after the silence began. */
+const ATTEMPTS = 8;
+
+export function rememberSilent(silent: Peer, attempt: number, ctx: ChordContext): void {
+  const { reuniteUs } = ctx.config;
+  if (reuniteUs === null || !isMaintained(ctx) || attempt >= ATTEMPTS) return;
+  ctx.setTimer({ kind: 'reunite', silent, attempt }, reuniteUs * (1 << attempt), silent.address);
+}
+
+export function askSilent(
+  state: PeerState,
+  { silent, attempt }: OfKind<Timer, 'reunite'>,
+  ctx: ChordContext,
+): PeerState {
+  return isMember(state) ? findOwnPlace(state, { kind: 'reunite', silent, attempt }, silent, ctx) : state;
+}
+
+export const onReuniteAnswer: Ended['reunite'] = (state, { owner, goal, avoid }, ctx) => {
+  // If the silent peer did not answer, the lookup has gone on from this peer's own tables.
+  if (owner === null || avoid.includes(goal.silent.address)) {
+    rememberSilent(goal.silent, goal.attempt + 1, ctx);
+    return state;
+  }
+  const { me, successors } = state;
+  if (!isOther(me, owner) || isHead(state, owner)) return state;
+  // The other ring learns of this peer, also if its own successor is nearer.
+  ctx.send(owner.address, { kind: 'notify', peer: me });
+  const isNearer = successors.length === 0 || between(me.id, owner.id, successors[0].id);
+  return isNearer ? setSuccessors(state, [owner, ...successors].slice(0, ctx.config.successors), ctx) : state;
+};

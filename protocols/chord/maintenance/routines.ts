@@ -1,0 +1,113 @@
+/** When the routines of a member run: periodically, or step by step as a script says. */
+
+import { type Distribution, MILLISECOND } from '../../../sim/protocol.ts';
+import { checkPredecessor, fixFingers, notifySuccessor, reconcile } from '../chord.ts';
+import { ask, PING } from '../sending.ts';
+import { isMaintained } from '../setup/config.ts';
+import { isKnown, isMember, type PeerState } from '../state.ts';
+import { repair } from '../storage/repair.ts';
+import { dropHead, firstFreeFinger, isHead } from '../tables.ts';
+import type { Answers, ChordContext, ProtocolStep, Routine } from '../types.ts';
+import { pingSuccessor } from '../variants/described.ts';
+import { notify, stabilize } from '../variants/dispatch.ts';
+import { refreshOne } from './options.ts';
+
+/**
+ * @param isNew a newcomer stabilizes at once, and begins with its first finger. A member of the
+ * first ring is in the middle of a round: at a random time, and at a random finger.
+ */
+export function startRoutines(state: PeerState, isNew: boolean, ctx: ChordContext): void {
+  if (!isMaintained(ctx)) return;
+  const { config } = ctx;
+  const free = firstFreeFinger(state, config);
+  const index = isNew || free >= config.idBits ? 0 : free + ctx.random.int(config.idBits - free);
+  if (isNew && config.stabilize !== null) ctx.setTimer({ kind: 'stabilize', cursor: 0 }, 0);
+  else begin({ kind: 'stabilize', cursor: index }, config.stabilize, ctx);
+  begin({ kind: 'fixFingers', index }, config.fixFingers, ctx);
+  begin({ kind: 'checkPredecessor' }, config.checkPredecessor, ctx);
+  begin({ kind: 'pingSuccessor' }, config.ping, ctx);
+}
+
+function begin(timer: Routine, period: Distribution | null, ctx: ChordContext): void {
+  if (period !== null) ctx.setTimer(timer, Math.floor(ctx.random.double() * ctx.random.sampleUs(period)));
+}
+
+function again(timer: Routine, period: Distribution | null, ctx: ChordContext): void {
+  // Nothing is drawn for a constant, so the process needs no random stream.
+  if (period !== null) ctx.setTimer(timer, period.kind === 'constant' ? period.us : ctx.random.sampleUs(period));
+}
+
+/** One round of a routine. It sets the timer for the next round, whatever comes of this one. */
+export function runRoutine(state: PeerState, timer: Routine, ctx: ChordContext): PeerState {
+  const { config } = ctx;
+  if (!isMaintained(ctx) || !isMember(state)) return state;
+  switch (timer.kind) {
+    case 'stabilize': {
+      const other = config.refreshesWholeList ? { state, next: timer.cursor } : refreshOne(state, timer.cursor, ctx);
+      again({ kind: 'stabilize', cursor: other.next }, config.stabilize, ctx);
+      return stabilize(other.state, ctx);
+    }
+    case 'fixFingers': {
+      const fixed = fixFingers(state, timer.index, ctx);
+      again({ kind: 'fixFingers', index: fixed.next }, config.fixFingers, ctx);
+      return fixed.state;
+    }
+    case 'checkPredecessor':
+      again(timer, config.checkPredecessor, ctx);
+      return checkPredecessor(state, ctx);
+    case 'pingSuccessor':
+      again(timer, config.ping, ctx);
+      return pingSuccessor(state, ctx);
+    case 'repair':
+      if (state.store.length === 0) return state;
+      again(timer, config.repair, ctx);
+      return repair(state, ctx);
+  }
+}
+
+/** Several neighbours often change together. Repair waits this long for the last change. */
+const SETTLING_US = 500 * MILLISECOND;
+
+/** Repair runs while the peer keeps files, and soon after a neighbour has changed. */
+export function scheduleRepair(before: PeerState, after: PeerState, ctx: ChordContext): void {
+  const { successors, predecessor, store, phase } = after;
+  if (store.length === 0 || ctx.config.repair === null || phase !== 'member' || !isMaintained(ctx)) return;
+  if (before.store.length === 0) again({ kind: 'repair' }, ctx.config.repair, ctx);
+  else if (before.successors !== successors || before.predecessor !== predecessor)
+    ctx.setTimer({ kind: 'repair' }, SETTLING_US);
+}
+
+// Single steps (Zave, CCR 2012, section 2)
+
+/** Where the corrected protocol has no such step, it runs what replaced it. So a script runs on both. */
+export function runStep(state: PeerState, step: ProtocolStep, ctx: ChordContext): PeerState {
+  const { adoptsUnchecked, rectifies } = ctx.config.traits;
+  switch (step.kind) {
+    case 'stabilize':
+      return stabilize(state, ctx, false);
+    case 'notify':
+      return notifySuccessor(state, ctx);
+    case 'reconcile':
+      return adoptsUnchecked ? reconcile(state, ctx) : stabilize(state, ctx, false);
+    case 'update':
+      return adoptsUnchecked ? update(state, ctx) : stabilize(state, ctx, false);
+    case 'flush':
+      return rectifies ? state : checkPredecessor(state, ctx);
+    case 'rectify':
+      return notify(state, step.peer, ctx);
+    case 'fixFinger':
+      return fixFingers(state, step.index, ctx).state;
+    case 'repair':
+      return repair(state, ctx);
+  }
+}
+
+/** Replaces a dead successor by the second one. */
+function update(state: PeerState, ctx: ChordContext): PeerState {
+  const head = state.successors[0];
+  if (head === undefined || head.address === state.me.address) return state;
+  return isKnown(head) ? ask(state, head, PING, { kind: 'update', head }, ctx) : dropHead(state, ctx);
+}
+
+export const onUpdateAnswer: Answers['update'] = (state, { head }, answer, ctx) =>
+  answer.kind === 'pong' || !isHead(state, head) ? state : dropHead(state, ctx);

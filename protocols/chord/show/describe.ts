@@ -1,0 +1,177 @@
+/** Texts for timers, operations, outcomes, notes and states; those of messages are in messages.ts. */
+import {
+  type Answer,
+  type Asked,
+  byAddress,
+  counted,
+  type Describe,
+  messageText,
+  type NameOf,
+  type OfKind,
+} from '../../../sim/protocol.ts';
+import { listed } from '../../common/incidents.ts';
+import { byKind } from '../../common/texts.ts';
+import { clockwise, fullIdentifierOf, shortened } from '../identifiers.ts';
+import { listText, MESSAGES, peerText } from '../messages.ts';
+import type { ChordConfig } from '../setup/config.ts';
+import { isKnown, type Peer, type PeerState, type SharedFile } from '../state.ts';
+import type { ChordTypes, Note, Operation, Outcome, Route, Timer } from '../types.ts';
+
+/** The ring comes first. `ended` is left out: it is empty between steps. */
+function state(state: PeerState, nameOf: NameOf = byAddress): unknown {
+  const { ended: _, me, successors, predecessor, phase, fingers, store, directory, bootstraps, ...rest } = state;
+  const named = (peer: Peer) => (isKnown(peer) ? nameOf(peer.address) : 'padding');
+  const maybe = (peer: Peer | null) => (peer === null ? null : named(peer));
+  return {
+    successors: successors.map(named),
+    predecessor: maybe(predecessor),
+    phase,
+    id: me.id,
+    fingers: fingers.map(maybe),
+    store: store.map(({ name }) => name),
+    shared: directory.shared.map(({ name }) => name),
+    downloaded: directory.downloaded.map(({ name }) => name),
+    ...(directory.unshared === undefined ? {} : { unshared: directory.unshared.map(({ name }) => name) }),
+    ...rest,
+    bootstraps: bootstraps.map(named),
+  };
+}
+
+function timer(set: Timer, nameOf: NameOf = byAddress): string {
+  switch (set.kind) {
+    case 'fixFingers':
+      return `fixFingers ${set.index}`;
+    case 'join':
+      return `join, attempt ${set.attempt + 1}`;
+    case 'lookupTimeout':
+      return `lookupTimeout ${set.lookup}`;
+    case 'transferred':
+      return `transferred (${messageText(MESSAGES, set.message, nameOf)})`;
+    default:
+      return set.kind;
+  }
+}
+
+const operation = byKind<Operation>({
+  lookup: ({ key, name }) => (name === undefined ? `lookup ${key}` : `lookup ${name} (key ${key})`),
+  upload: ({ file }) => `upload ${file.name} (key ${file.key})`,
+  download: ({ name, key }) => `download ${name} (key ${key})`,
+  fingerTable: 'show my finger table',
+  info: 'show my info',
+  files: 'show my files',
+  stabilize: 'stabilize',
+  notify: 'notify',
+  reconcile: 'reconcile',
+  update: 'update',
+  flush: 'flush',
+  repair: 'repair',
+  rectify: ({ peer }, nameOf) => `rectify ${peerText(peer, nameOf)}`,
+  fixFinger: ({ index }) => `fixFinger ${index}`,
+});
+
+function way({ path, hops, timeouts }: Route, nameOf: NameOf): string {
+  const through = path.length === 0 ? counted(hops, 'hop') : `through ${listText(path, nameOf, ', ')}`;
+  return timeouts === 0 ? through : `${through}, ${counted(timeouts, 'time-out')}`;
+}
+
+const outcome = byKind<Outcome>({
+  found: ({ route, owner }, nameOf) => `successor(${route.key}) = ${peerText(owner, nameOf)}, ${way(route, nameOf)}`,
+  notFound: ({ route }, nameOf) => `successor(${route.key}) not found, ${way(route, nameOf)}`,
+  stored: ({ file, at, holders, route }, nameOf) =>
+    `stored ${file.name} at ${peerText(at, nameOf)}, ${counted(holders, 'holder')}, ${way(route, nameOf)}`,
+  notInDirectory: ({ name }) => `this peer has no ${name}`,
+  notStored: ({ file, route }, nameOf) => `${file.name} not stored, ${way(route, nameOf)}`,
+  fetched: ({ file, from, route }, nameOf) =>
+    `fetched ${file.name} from ${peerText(from, nameOf)}, ${way(route, nameOf)}`,
+  noSuchFile: ({ name, route }, nameOf) => `no such file ${name}, ${way(route, nameOf)}`,
+  notFetched: ({ name, route }, nameOf) => `${name} not fetched, ${way(route, nameOf)}`,
+  fingerTable: ({ fingers }, nameOf) =>
+    `fingers ${fingers.map(({ start, peer }) => `${start}→${peerText(peer, nameOf)}`).join(' ')}`,
+  info: ({ me, predecessor, successors, files }, nameOf) =>
+    `${peerText(me, nameOf)}: predecessor ${peerText(predecessor, nameOf)}, successors [${listText(successors, nameOf)}], keeps ${fileNames(files)}`,
+  files: ({ files, shared, downloaded }) =>
+    `keeps ${fileNames(files)}; shares ${fileNames(shared)}; downloaded ${fileNames(downloaded)}`,
+});
+
+function fileNames(files: readonly SharedFile[]): string {
+  return files.length === 0 ? 'no file' : listed(files.map(({ name }) => name));
+}
+
+/** The tables of a peer in full, and the full key of a file. The other answers say everything in one line. */
+function answer(ended: Outcome, { operation, config, nameOf }: Asked<ChordTypes>): Answer | string {
+  switch (ended.kind) {
+    case 'stored':
+      return outcome(ended, nameOf) + fullKeyText(ended.file.name, ended.route.key, config);
+    case 'found': {
+      const name = operation.kind === 'lookup' ? operation.name : undefined;
+      return outcome(ended, nameOf) + (name === undefined ? '' : fullKeyText(name, ended.route.key, config));
+    }
+    case 'fingerTable':
+      return fingerTable(ended, config.ringSize, nameOf);
+    case 'info':
+      return neighbours(ended, config, nameOf);
+    case 'files':
+      return directory(ended);
+    default:
+      return outcome(ended, nameOf);
+  }
+}
+
+/** Nothing if the client gave the file another key than its own. */
+function fullKeyText(name: string, key: number, { idBits }: ChordConfig): string {
+  const full = fullIdentifierOf(name);
+  return shortened(full, idBits) === key ? `; full key ${full}` : '';
+}
+
+/** As in the paper's table I: finger i is the first peer at or after its start, and serves its interval. */
+function fingerTable({ fingers }: OfKind<Outcome, 'fingerTable'>, ringSize: number, nameOf: NameOf): Answer {
+  const rows = fingers.map(({ start, peer }, i) => {
+    // The last interval ends before the peer itself.
+    const end = fingers[i + 1]?.start ?? clockwise(fingers[0].start, ringSize - 1, ringSize);
+    return [String(start), `[${start}, ${end})`, peer === null ? 'not known' : peerText(peer, nameOf)];
+  });
+  return { text: '', table: { columns: ['start', 'interval', 'successor'], rows } };
+}
+
+function neighbours(info: OfKind<Outcome, 'info'>, { participants }: ChordConfig, nameOf: NameOf): Answer {
+  const { me, predecessor, successors, files } = info;
+  const address = participants[nameOf(me.address)]?.address ?? null;
+  const row = (what: string, peer: Peer | null) => [what, peer === null ? 'not known' : peerText(peer, nameOf)];
+  const rows = [
+    ...(address === null ? [] : [['address', address]]),
+    row('predecessor', predecessor),
+    ...successors.map((peer, i) => row(i === 0 ? 'successor' : `successor ${i + 1}`, peer)),
+    ['files', files.length === 0 ? 'none' : files.map(({ name }) => name).join(', ')],
+  ];
+  return { text: '', table: { columns: ['me', peerText(me, nameOf)], rows } };
+}
+
+function directory({ files, shared, downloaded, unshared = [] }: OfKind<Outcome, 'files'>): Answer | string {
+  const row = (why: string) => (file: SharedFile) => [file.name, String(file.key), why];
+  const rows = [
+    ...unshared.map(row('my own, not shared')),
+    ...shared.map(row('my own')),
+    ...downloaded.map(row('downloaded')),
+    ...files.map(row('kept for the ring')),
+  ];
+  return rows.length === 0 ? 'no files' : { text: '', table: { columns: ['file', 'key', 'why it is here'], rows } };
+}
+
+const note = byKind<Note>({
+  joined: ({ successor }, nameOf) => `joined before ${peerText(successor, nameOf)}`,
+  joinFailed: ({ attempt }) => `join came to nothing (attempt ${attempt})`,
+  left: 'left',
+  newSuccessor: ({ before, now }, nameOf) => `successor ${peerText(before, nameOf)} → ${peerText(now, nameOf)}`,
+  newPredecessor: ({ before, now }, nameOf) => `predecessor ${peerText(before, nameOf)} → ${peerText(now, nameOf)}`,
+  successorDead: ({ peer }, nameOf) => `successor ${peerText(peer, nameOf)} is dead`,
+  takenForDead: ({ at }, nameOf) => `takes ${nameOf(at)} for dead: no answer in time`,
+  rejoining: 'knows no live peer, and joins again',
+  isolated: 'isolated: knows no peer on the ring',
+  updateLost: ({ at }, nameOf) => `an update was lost at ${nameOf(at)}`,
+  stored: ({ file, at, holders }, nameOf) =>
+    `${file.name} (key ${file.key}) stored at ${peerText(at, nameOf)}, ${counted(holders, 'holder')}`,
+  tookKeys: ({ files, from }, nameOf) => `took ${counted(files, 'key')} over from ${peerText(from, nameOf)}`,
+  droppedKeys: ({ files }) => `dropped ${counted(files, 'key')}`,
+});
+
+export const describe: Describe<ChordTypes> = { timer, operation, outcome, answer, note, state };

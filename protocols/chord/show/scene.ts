@@ -1,0 +1,149 @@
+/** The ring: peers and keys at their identifiers. The ring itself stands for right successors; a wrong one has a line. */
+import {
+  counted,
+  formatNumber,
+  type Scene,
+  type SceneFocus,
+  type SceneLink,
+  type SceneMark,
+  type Words,
+  type World,
+} from '../../../sim/protocol.ts';
+import type { Judged } from '../judge/judge.ts';
+import type { ChordTypes } from '../types.ts';
+import { type ChordView, type PeerView, type PointerView, type SelectedView, view } from './view.ts';
+
+type Focus = SceneFocus<ChordTypes>;
+
+/** With more keys or members, only the keys of the selected peer are drawn. */
+const FEW = 32;
+
+export function scene(world: World<ChordTypes>, judged: Judged, focus: Focus): Scene {
+  const ring = view(world, judged, focus);
+  const { ringSize, peers, members, selected } = ring;
+  const byAddress = new Map(peers.map((peer) => [peer.address, peer]));
+  const { outcome = null } = focus.followed ?? {};
+  const marks = focus.shown.map(({ address, name, boot: { me } }): SceneMark => {
+    const [state, word] = signOf(byAddress.get(address));
+    const isNamed = outcome?.kind === 'found' && outcome.owner.address === address;
+    return {
+      process: address,
+      at: me.id / ringSize,
+      note: name === String(me.id) ? '' : String(me.id),
+      isNamed,
+      state,
+      word,
+    };
+  });
+  const stored = peers.flatMap(({ keys }) => keys);
+  const keys = Math.max(stored.length, members) <= FEW ? stored : (byAddress.get(focus.selected ?? -1)?.keys ?? []);
+  const keyMark = (key: number): SceneMark => ({ at: key / ringSize, shape: 'diamond', word: 'key' });
+  const sought = ring.followed?.key;
+  if (sought !== undefined) marks.push({ ...keyMark(sought), label: `key ${sought}`, isNamed: true });
+  const wrong = peers
+    .filter(({ successor }) => successor !== null && successor.state !== 'right')
+    .map(
+      ({ address: from }): SceneLink => ({
+        from,
+        to: world.process(from).state.successors[0].address,
+        kind: 'wrong',
+        word: 'wrong successor',
+      }),
+    );
+  return {
+    form: 'ring',
+    places: { count: ringSize, join: 'id', ask: ['lookup', 'key'] },
+    marks: [...marks.sort((a, b) => a.at - b.at), ...keys.map(keyMark)],
+    links: [...fingersOf(world, focus), ...wrong],
+    facts: factsOf(ring, wrong.length),
+    card: selected === null ? undefined : cardOf(selected, ring),
+    table: tableOf(world, focus),
+    ...(sought !== undefined && lookupOf(sought, world, focus)),
+  };
+}
+
+function signOf(peer: PeerView | undefined) {
+  if (peer?.phase === 'leaving') return ['leaving', 'leaving'] as const;
+  if (peer?.phase !== 'member') return ['new', 'joining'] as const;
+  return peer.onRing ? (['up', 'member'] as const) : (['apart', 'not on the ring'] as const);
+}
+
+function fingersOf(world: World<ChordTypes>, { selected: from }: Focus): readonly SceneLink[] {
+  if (from === null) return [];
+  const known = new Set(world.process(from).state.fingers.flatMap((peer) => peer?.address ?? []));
+  return [...known].map((to) => ({ from, to, kind: 'known', word: 'finger' }));
+}
+
+function factsOf({ members, rings, peers }: ChordView, wrong: number): readonly Words[] {
+  const crashed = peers.filter(({ status }) => status === 'down').length;
+  return [
+    [counted(members, 'member')],
+    [rings === 1 ? ['one ring', 'quiet'] : [rings === 0 ? 'no ring' : `${rings} rings`, 'wrong']],
+    wrong === 0 ? [] : [[counted(wrong, 'wrong successor'), 'wrong']],
+    crashed === 0 ? [] : [[`${crashed} crashed`, 'quiet']],
+  ];
+}
+
+function lookupOf(key: number, world: World<ChordTypes>, { followed, arrows }: Focus): Partial<Scene> {
+  if (followed === null) return {};
+  const { issuer, operation, outcome, judgement } = followed;
+  const { ringSize } = world.config;
+  const hops = arrows.filter(
+    ({ message: { kind }, fate }) => fate === 'arrived' && (kind === 'nextHop' || kind === 'findSuccessor'),
+  );
+  // How far from the key each peer is that was asked: the whole point of fingers.
+  const bars = [...new Set([issuer, ...hops.map(({ to }) => to)])].map((address, index) => {
+    const { name, boot } = world.process(address);
+    const value = (key - boot.me.id + ringSize) % ringSize;
+    return { label: name, value, text: `${formatNumber(value)}${index === 0 ? ' to go' : ''}` };
+  });
+  const hint =
+    'A key belongs to its successor, the next peer on the ring. Each step takes the longest finger that stops before the key.';
+  const asker = [world.process(issuer).name, 'followed'] as const;
+  const sought = [`key ${key}`, 'sought'] as const;
+  if (operation.kind === 'lookup' && judgement === null)
+    return { bars, hint, now: [asker, ' asks who keeps ', sought, '.'] };
+  if (outcome?.kind !== 'found') return { bars, hint };
+  const { name } = world.process(outcome.owner.address);
+  if (judgement?.verdict === 'correct')
+    return { bars, hint, now: [asker, ` has its answer: ${name} keeps `, sought, '.'] };
+  return {
+    bars,
+    hint,
+    now: [asker, ' gets a ', ['wrong', 'wrong'], ` answer: ${name} for `, sought, '.'],
+    // The peer that was asked last named the owner.
+    arrows: arrows.map((arrow) => ({ ...arrow, isWrong: arrow === hops.at(-1) })),
+  };
+}
+
+function tableOf(world: World<ChordTypes>, { answers }: Focus) {
+  const rows = answers.flatMap(({ id, issuer, outcome }) => {
+    if (outcome?.kind !== 'found') return [];
+    return [[id, [String(outcome.route.key), world.process(outcome.owner.address).name, world.process(issuer).name]]];
+  });
+  return { columns: ['Key', 'Kept by', 'Asked by'], rows: Object.fromEntries(rows) };
+}
+
+function cardOf(
+  { id, predecessor, successors, fingers, files, downloaded }: SelectedView,
+  { peers }: ChordView,
+): Scene['card'] {
+  const nameOf = (to: PointerView) => peers.find((peer) => peer.id === to.id)?.name ?? String(to.id);
+  const named = (to: PointerView | null = null): Words => {
+    if (to === null) return ['–'];
+    return to.state === 'right'
+      ? [nameOf(to)]
+      : [[`${nameOf(to)} (${to.state === 'stale' ? 'outdated' : 'dead'})`, 'wrong']];
+  };
+  // Neighbouring fingers often name the same peer: the first stands for all.
+  const different = fingers.filter(({ to }, index) => index === 0 || to?.id !== fingers[index - 1].to?.id);
+  return [
+    ['Identifier', [String(id)]],
+    ['Predecessor', named(predecessor)],
+    ['Successor', named(successors[0])],
+    ['Then', successors.slice(1).map((to) => `${nameOf(to)} `)],
+    ...different.map(({ index, to }) => [`Finger +${1n << BigInt(index)}`, named(to)] as const),
+    ...files.map(({ name, key, own }) => [`${own ? 'Key' : 'Copy of'} ${key}`, [name]] as const),
+    ...downloaded.map((name) => ['Downloaded', [name]] as const),
+  ];
+}

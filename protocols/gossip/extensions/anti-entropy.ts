@@ -1,0 +1,81 @@
+/**
+ * Anti-entropy with digests (Demers et al. 1987, section 1.3; the digest is from van Renesse et al.
+ * 2008). In each cycle a peer sends a random partner a digest: the stamps of all entries that it
+ * holds. Then they exchange what differs:
+ *
+ * - push: the partner asks for the entries that it lacks, and the caller sends them.
+ * - pull: the partner sends the entries that the caller lacks.
+ * - push-pull: both.
+ *
+ * An entry that arrived at the present instant is not sent on yet. So an update travels one hop in
+ * each cycle, even when all peers act at the same time.
+ */
+import type { Address, OfKind } from '../../../sim/protocol.ts';
+import { find } from '../by-origin.ts';
+import { receive } from '../gossip.ts';
+import type { GossipMessage } from '../messages.ts';
+import { type Carried, isNewer, type Stamp, stampOf, UNPUBLISHED } from '../metadata.ts';
+import { partnersOf } from '../partners.ts';
+import { carry, carryOwn, sendTo, sendToEach } from '../sending.ts';
+import type { PeerState } from '../state.ts';
+import type { GossipContext } from '../types.ts';
+
+type Digest = OfKind<GossipMessage, 'digest'>;
+type Want = OfKind<GossipMessage, 'want'>;
+
+/** Begins a cycle: sends the digest. With push, a peer that holds nothing sends nothing. */
+export function exchange(state: PeerState, mode: Digest['exchange'], ctx: GossipContext, to = partnersOf(state, ctx)) {
+  const stamps: Stamp[] = state.store.map(({ metadata }) => stampOf(metadata));
+  if (state.own.version !== UNPUBLISHED) stamps.push(stampOf(state.own));
+  if (stamps.length === 0 && mode === 'push') return state;
+  return sendToEach(state, to, { kind: 'digest', exchange: mode, stamps }, ctx);
+}
+
+/** What the partner does with a digest. */
+export function answerDigest(state: PeerState, from: Address, digest: Digest, ctx: GossipContext): PeerState {
+  let next = state;
+  if (digest.exchange !== 'push') {
+    next = sendEntries(next, from, lackedBy(digest.stamps, state, ctx), ctx);
+  }
+  if (digest.exchange !== 'pull') {
+    const origins = digest.stamps.filter((stamp) => isLacked(state, stamp, ctx.self)).map(({ origin }) => origin);
+    if (origins.length > 0) next = sendTo(next, from, { kind: 'want', origins }, ctx);
+  }
+  return next;
+}
+
+/** The partner asks the caller for entries of its digest. */
+export function answerWant(state: PeerState, from: Address, { origins }: Want, ctx: GossipContext): PeerState {
+  const entries = held(state, ctx).filter(({ metadata }) => origins.includes(metadata.origin));
+  return sendEntries(state, from, entries, ctx);
+}
+
+function sendEntries(state: PeerState, to: Address, carried: readonly Carried[], ctx: GossipContext): PeerState {
+  return carried.length === 0 ? state : sendTo(state, to, { kind: 'entries', carried }, ctx);
+}
+
+export function receiveEntries(state: PeerState, carried: readonly Carried[], ctx: GossipContext): PeerState {
+  return carried.reduce((next, one) => receive(next, one, ctx), state);
+}
+
+/** What this peer held before the present instant, its own metadata included. */
+function held(state: PeerState, ctx: GossipContext): readonly Carried[] {
+  const carried: Carried[] = [];
+  if (state.own.version !== UNPUBLISHED) carried.push(carryOwn(state, ctx));
+  for (const entry of state.store) if (entry.adoptedAtUs < ctx.nowUs) carried.push(carry(entry, ctx));
+  return carried;
+}
+
+function lackedBy(stamps: readonly Stamp[], state: PeerState, ctx: GossipContext): readonly Carried[] {
+  const known = new Map(stamps.map((stamp) => [stamp.origin, stamp]));
+  return held(state, ctx).filter(({ metadata }) => {
+    const stamp = known.get(metadata.origin);
+    return stamp === undefined || isNewer(metadata, stamp);
+  });
+}
+
+function isLacked(state: PeerState, stamp: Stamp, self: Address): boolean {
+  if (stamp.origin === self) return false;
+  const known = find(state.store, stamp.origin)?.metadata ?? find(state.certificates, stamp.origin);
+  return known === undefined || isNewer(stamp, known);
+}

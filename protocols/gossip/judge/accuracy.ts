@@ -1,0 +1,79 @@
+/** How good the estimates of push-sum are, by the values of the live peers. */
+import type { Address, MetricDefinition, RunSummary } from '../../../sim/protocol.ts';
+import { ratio } from '../../common/numbers.ts';
+import { liveProcesses } from '../../common/world.ts';
+import { estimateOf, hasStopped } from '../extensions/push-sum.ts';
+import type { GossipTypes, GossipWorld } from '../types.ts';
+import type { Judged } from './state.ts';
+
+/** An estimate with a smaller relative error counts as accurate. */
+export const TOLERANCE = 0.01;
+
+export const ACCURACY_METRICS: Readonly<Record<string, MetricDefinition>> = {
+  'estimate error': { unit: 'ratio', description: 'Relative error of an estimate of the mean (push-sum).' },
+  'largest estimate error': {
+    unit: 'ratio',
+    description: 'Relative error of the worst estimate of the mean at a live peer (push-sum).',
+  },
+  'stopped peers': { unit: 'ratio', description: 'Share of the live peers that have stopped push-sum.' },
+  'rounds until accurate': {
+    unit: 'rounds',
+    description: 'Rounds of push-sum until all estimates were less than 1 % from the mean for good.',
+    wholeRun: true,
+    watches: 'means accurate',
+  },
+  'rounds until the last stop': {
+    unit: 'rounds',
+    description: 'Rounds of push-sum until the last peer stopped. Peers that never stopped do not count.',
+    wholeRun: true,
+  },
+};
+
+/** The true mean; 0 if no peer is alive. */
+export function meanOf(world: GossipWorld): number {
+  const live = liveProcesses(world);
+  const total = live.reduce((sum, { boot }) => sum + boot.value, 0);
+  return ratio(total, live.length);
+}
+
+/** Relative, or absolute if the mean is 0. */
+export function errorOf(estimate: number, mean: number): number {
+  return Math.abs(estimate - mean) / (Math.abs(mean) || 1);
+}
+
+/** The live peer whose estimate is worst; null without push-sum. */
+export function worstEstimate(world: GossipWorld) {
+  const mean = meanOf(world);
+  let worst: { address: Address; estimate: number; error: number } | null = null;
+  for (const { address, state } of liveProcesses(world)) {
+    if (state.pushSum === null) continue;
+    const estimate = estimateOf(state.pushSum);
+    const error = errorOf(estimate, mean);
+    if (worst === null || error > worst.error) worst = { address, estimate, error };
+  }
+  return worst;
+}
+
+/** Gauges; none without push-sum. */
+export function accuracy(world: GossipWorld): Readonly<Record<string, number>> {
+  if (world.config.pushSum.everyUs === null) return {};
+  const live = liveProcesses(world);
+  const stopped = live.filter(({ state: { pushSum } }) => pushSum !== null && hasStopped(pushSum));
+  return {
+    'largest estimate error': worstEstimate(world)?.error ?? 0,
+    'stopped peers': ratio(stopped.length, live.length),
+  };
+}
+
+/** For the summary; nothing without push-sum. */
+export function pushSumRounds({ world, holdsSinceUs }: RunSummary<GossipTypes, Judged>): Record<string, number> {
+  const { everyUs } = world.config.pushSum;
+  if (everyUs === null) return {};
+  const accurateSinceUs = holdsSinceUs['means accurate'];
+  const parts = liveProcesses(world).flatMap(({ state }) => state.pushSum ?? []);
+  const stopped = parts.filter(hasStopped).map(({ rounds }) => rounds);
+  return {
+    ...(accurateSinceUs === undefined ? {} : { 'rounds until accurate': (accurateSinceUs ?? Infinity) / everyUs }),
+    ...(stopped.length === 0 ? {} : { 'rounds until the last stop': Math.max(...stopped) }),
+  };
+}

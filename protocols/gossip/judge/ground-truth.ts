@@ -1,0 +1,183 @@
+/**
+ * The versions that an origin has really made, and how far each has spread: an immutable value that
+ * the judge keeps.
+ *
+ * A version is identified by its index in `made`, the order in which the origin made it over all
+ * its incarnations. "Newer" means a higher index here: in the described variant the version numbers
+ * start again after a restart.
+ */
+import { isSame, type Metadata, sameNames } from '../metadata.ts';
+import { append, at, EMPTY_SEQUENCE, last, replace, type Sequence, toArray } from './sequence.ts';
+
+/**
+ * Percentages of the live peers. The judge keeps when a version reached each of them: the S-curve.
+ */
+export const MILESTONES: readonly number[] = [
+  1, 2, 5, 10, 15, 20, 25, 30, 35, 40, 45, 50, 55, 60, 65, 70, 75, 80, 85, 90, 95, 99, 100,
+];
+
+export interface Made {
+  readonly metadata: Metadata;
+  /** The incarnation of the process that made it, from 1. */
+  readonly life: number;
+  readonly madeAtUs: number;
+  /** Peers that were live when it was made, the origin included. */
+  readonly liveThen: number;
+  /** Live peers that hold this version or a newer one now, the origin included. */
+  readonly reached: number;
+  /** How many of the other peers it has reached, the sum of their delays, and the last one. */
+  readonly arrivals: number;
+  readonly delaySumUs: number;
+  readonly lastDelayUs: number;
+  /** For each of `MILESTONES` that it has reached: the time that this took. */
+  readonly milestonesUs: readonly number[];
+}
+
+export interface OriginTruth {
+  /** In the order in which it made them. */
+  readonly made: Sequence<Made>;
+  /** Index of the origin's own metadata; −1 if it is dead or has not published since its start. */
+  readonly ownIndex: number;
+  /** Index of the first version of its latest incarnation. */
+  readonly firstOfLife: number;
+  /** Index of the first version with the present file names. */
+  readonly firstWithNames: number;
+}
+
+export const NOTHING_MADE: OriginTruth = { made: EMPTY_SEQUENCE, ownIndex: -1, firstOfLife: 0, firstWithNames: 0 };
+
+/**
+ * Index of the version that a peer holds, or −1 if its origin never made it. The same object is
+ * looked for first: in the described variant two incarnations may make equal versions.
+ */
+export function indexOf({ made }: OriginTruth, metadata: Metadata): number {
+  for (let i = made.length - 1; i >= 0; i--) if (at(made, i).metadata === metadata) return i;
+  for (let i = made.length - 1; i >= 0; i--) {
+    const one = at(made, i).metadata;
+    if (isSame(one, metadata) && sameNames(one.files, metadata.files)) return i;
+  }
+  return -1;
+}
+
+/** A peer that held one version now holds another. */
+export interface Move {
+  /** Index before and after; −1 for none. */
+  readonly from: number;
+  readonly to: number;
+  readonly nowUs: number;
+  /** Live peers now. */
+  readonly live: number;
+  /** When the holder started: earlier versions do not count as arrivals. Infinity if none does. */
+  readonly startedAtUs: number;
+  /** The newest version that the holder had dropped: only newer ones count as arrivals. */
+  readonly known: number;
+}
+
+/** A holder changes to a newer version or an older one. */
+export function move(truth: OriginTruth, { from, to, nowUs, live, startedAtUs, known }: Move): OriginTruth {
+  if (from === to) return truth;
+  let { made } = truth;
+  for (let i = from + 1; i <= to; i++) {
+    const one = at(made, i);
+    const arrives = i > known && one.madeAtUs >= startedAtUs;
+    made = replace(made, i, withMilestones(withHolder(one, arrives, nowUs), nowUs, live));
+  }
+  for (let i = to + 1; i <= from; i++) {
+    const one = at(made, i);
+    made = replace(made, i, { ...one, reached: one.reached - 1 });
+  }
+  return { ...truth, made };
+}
+
+/** The origin has made a new version. */
+export function make(
+  truth: OriginTruth,
+  metadata: Metadata,
+  life: number,
+  { nowUs, live }: { readonly nowUs: number; readonly live: number },
+): OriginTruth {
+  const one: Made = {
+    metadata,
+    life,
+    madeAtUs: nowUs,
+    liveThen: live,
+    reached: 0,
+    arrivals: 0,
+    delaySumUs: 0,
+    lastDelayUs: 0,
+    milestonesUs: [],
+  };
+  const before = last(truth.made);
+  const to = truth.made.length;
+  const appended: OriginTruth = {
+    made: append(truth.made, one),
+    ownIndex: to,
+    firstOfLife: before?.life === life ? truth.firstOfLife : to,
+    firstWithNames:
+      before !== undefined && sameNames(before.metadata.files, metadata.files) ? truth.firstWithNames : to,
+  };
+  return move(appended, { from: truth.ownIndex, to, nowUs, live, startedAtUs: Number.POSITIVE_INFINITY, known: -1 });
+}
+
+/** A peer has died: the others are a larger share of the live peers. */
+export function refreshMilestones(truth: OriginTruth, nowUs: number, live: number): OriginTruth {
+  let { made } = truth;
+  for (let i = 0; i < made.length; i++) {
+    const one = at(made, i);
+    const refreshed = withMilestones(one, nowUs, live);
+    if (refreshed !== one) made = replace(made, i, refreshed);
+  }
+  return made === truth.made ? truth : { ...truth, made };
+}
+
+/** For each version, how many live peers other than the origin hold exactly this one. */
+export function holdersByIndex({ made, ownIndex }: OriginTruth): readonly number[] {
+  return toArray(made).map(
+    ({ reached }, i, all) => reached - (i + 1 < all.length ? all[i + 1].reached : 0) - (i === ownIndex ? 1 : 0),
+  );
+}
+
+/** How many live peers other than the origin hold an older version than this one. */
+export function holdersOfOlder({ made, ownIndex }: OriginTruth, index: number): number {
+  if (index <= 0 || made.length === 0) return 0;
+  const newer = index < made.length ? at(made, index).reached : 0;
+  return at(made, 0).reached - newer - (ownIndex >= 0 && ownIndex < index ? 1 : 0);
+}
+
+/**
+ * Index of the first version made at this time or later; the number of versions if there is none.
+ */
+export function firstMadeSince({ made }: OriginTruth, sinceUs: number): number {
+  let index = made.length;
+  while (index > 0 && at(made, index - 1).madeAtUs >= sinceUs) index--;
+  return index;
+}
+
+/** One more live peer holds it. Without a spread for speed: this runs for every receipt. */
+function withHolder(made: Made, arrives: boolean, nowUs: number): Made {
+  const delayUs = nowUs - made.madeAtUs;
+  return {
+    metadata: made.metadata,
+    life: made.life,
+    madeAtUs: made.madeAtUs,
+    liveThen: made.liveThen,
+    reached: made.reached + 1,
+    arrivals: arrives ? made.arrivals + 1 : made.arrivals,
+    delaySumUs: arrives ? made.delaySumUs + delayUs : made.delaySumUs,
+    lastDelayUs: arrives ? delayUs : made.lastDelayUs,
+    milestonesUs: made.milestonesUs,
+  };
+}
+
+function withMilestones(made: Made, nowUs: number, live: number): Made {
+  let count = made.milestonesUs.length;
+  while (count < MILESTONES.length && made.reached * 100 >= MILESTONES[count] * live) count++;
+  if (count === made.milestonesUs.length) return made;
+  const newly = Array.from({ length: count - made.milestonesUs.length }, () => nowUs - made.madeAtUs);
+  return { ...made, milestonesUs: [...made.milestonesUs, ...newly] };
+}
+
+/** Time until this version reached `percent`, one of `MILESTONES`; undefined if it has not. */
+export function reachedAfterUs(made: Made, percent: number): number | undefined {
+  return made.milestonesUs[MILESTONES.indexOf(percent)];
+}

@@ -1,0 +1,203 @@
+/**
+ * The judge: it sees every store and remembers every version ever made. So it can tell whether an
+ * answer, an entry or a suspicion was right.
+ *
+ * For each version it keeps the number of its holders, not a list of them: 100,000 peers with one
+ * update cost one number.
+ */
+import { type Address, counted, type Judge } from '../../../sim/protocol.ts';
+import { count } from '../../common/durations.ts';
+import { forEach, get, remove, set } from '../../common/trie.ts';
+import { liveProcesses, nameOf, violation } from '../../common/world.ts';
+import { find } from '../by-origin.ts';
+import { isNewer, type Metadata, type Stamp, UNPUBLISHED } from '../metadata.ts';
+import type { PeerState, StoreEntry, Suspicion } from '../state.ts';
+import type { GossipTypes, GossipWorld } from '../types.ts';
+import { versionOf } from './explain.ts';
+import { indexOf, make, move, NOTHING_MADE, refreshMilestones } from './ground-truth.ts';
+import { EMPTY_JUDGED, type Judged, type Violations } from './state.ts';
+import { VERDICTS, verdict } from './verdicts.ts';
+
+export const judge: Judge<GossipTypes, Judged> = {
+  init(world) {
+    const peers = liveProcesses(world);
+    const first = { ...EMPTY_JUDGED, live: peers.length };
+    return peers.reduce((judged, { address }) => followPeer(judged, address, world), first);
+  },
+  observe(judged, seen, world) {
+    if (seen.kind === 'changed') return changed(judged, seen.address, seen.before, seen.after, world);
+    if (seen.kind === 'started') return started(judged, seen.address, world);
+    return seen.kind === 'stopped' ? stopped(judged, seen.address, world) : judged;
+  },
+  watches: (before, after) =>
+    before.store !== after.store || before.own !== after.own || before.suspects !== after.suspects,
+  verdict,
+  verdicts: VERDICTS,
+};
+
+function started(judged: Judged, address: Address, world: GossipWorld): Judged {
+  const next: Judged = {
+    ...judged,
+    live: judged.live + 1,
+    endedAtUs: remove(judged.endedAtUs, address),
+    dropped: remove(judged.dropped, address),
+  };
+  return followPeer(next, address, world);
+}
+
+/** What a peer holds when it starts: nothing, unless its machine is broken. */
+function followPeer(judged: Judged, address: Address, world: GossipWorld): Judged {
+  const { state } = world.process(address);
+  const next = state.own.version === UNPUBLISHED ? judged : followOwn(judged, address, state, world);
+  return followStore(next, address, [], state.store, world);
+}
+
+/** A peer has ended: its entries are gone, and the shares of the others have grown. */
+function stopped(judged: Judged, address: Address, world: GossipWorld): Judged {
+  const { state } = world.process(address);
+  const live = judged.live - 1;
+  const { nowUs } = world;
+  const gone = { to: -1, nowUs, live, startedAtUs: Number.POSITIVE_INFINITY, known: -1 };
+  let origins = judged.origins;
+  const own = get(origins, address);
+  if (own !== undefined)
+    origins = set(origins, address, { ...move(own, { ...gone, from: own.ownIndex }), ownIndex: -1 });
+  for (const { metadata, origin } of state.store) {
+    const truth = get(origins, origin);
+    if (truth !== undefined) origins = set(origins, origin, move(truth, { ...gone, from: indexOf(truth, metadata) }));
+  }
+  forEach(origins, (truth, origin) => {
+    origins = set(origins, origin, refreshMilestones(truth, nowUs, live));
+  });
+  return {
+    ...judged,
+    live,
+    origins,
+    endedAtUs: set(judged.endedAtUs, address, nowUs),
+    bytesOfThePast: judged.bytesOfThePast + state.bytesSent,
+    receiptsOfThePast: judged.receiptsOfThePast + state.receipts,
+  };
+}
+
+function changed(judged: Judged, address: Address, before: PeerState, after: PeerState, world: GossipWorld): Judged {
+  let next = judged;
+  if (before.own !== after.own) {
+    if (!isNewer(after.own, before.own)) next = regressed(next, before.own, after.own, address, world);
+    next = followOwn(next, address, after, world);
+  }
+  if (before.store !== after.store) next = followStore(next, address, before.store, after.store, world);
+  if (before.suspects !== after.suspects) next = followSuspicions(next, before.suspects, after.suspects, world);
+  return next;
+}
+
+function followOwn(judged: Judged, address: Address, { own }: PeerState, world: GossipWorld): Judged {
+  const truth = get(judged.origins, address) ?? NOTHING_MADE;
+  const life = world.process(address).incarnation;
+  return {
+    ...judged,
+    origins: set(judged.origins, address, make(truth, own, life, { nowUs: world.nowUs, live: judged.live })),
+  };
+}
+
+function followStore(
+  judged: Judged,
+  holder: Address,
+  before: readonly StoreEntry[],
+  after: readonly StoreEntry[],
+  world: GossipWorld,
+): Judged {
+  let next = judged;
+  let isUseful = false;
+  let i = 0;
+  let j = 0;
+  // Both are sorted by origin.
+  while (i < before.length || j < after.length) {
+    const was = before[i];
+    const is = after[j];
+    if (was === is) {
+      // Most entries have not changed, and are the same objects.
+      i++;
+      j++;
+      continue;
+    }
+    const isDeleted = is === undefined || (was !== undefined && was.origin < is.origin);
+    const isLearned = !isDeleted && (was === undefined || is.origin < was.origin);
+    if (isDeleted || isLearned || was.metadata !== is.metadata) {
+      next = followEntry(next, holder, isLearned ? undefined : was, isDeleted ? undefined : is, world);
+      isUseful ||= !isDeleted;
+    }
+    if (!isLearned) i++;
+    if (!isDeleted) j++;
+  }
+  return isUseful ? { ...next, usefulMessages: next.usefulMessages + 1 } : next;
+}
+
+/** A holder has learned, replaced or deleted its entry of one origin. */
+function followEntry(
+  judged: Judged,
+  holder: Address,
+  was: StoreEntry | undefined,
+  is: StoreEntry | undefined,
+  world: GossipWorld,
+): Judged {
+  const origin = (is ?? was)?.origin ?? holder;
+  const truth = get(judged.origins, origin) ?? NOTHING_MADE;
+  const from = was === undefined ? -1 : indexOf(truth, was.metadata);
+  const to = is === undefined ? -1 : indexOf(truth, is.metadata);
+  const dropped = get(get(judged.dropped, holder) ?? null, origin) ?? -1;
+  let next = judged;
+  if (is !== undefined) {
+    const { metadata } = is;
+    if (to < 0) next = fabricated(next, metadata, holder, world);
+    if (was !== undefined && isNewer(was.metadata, metadata))
+      next = regressed(next, was.metadata, metadata, holder, world);
+    if (was === undefined && to >= 0 && to <= dropped) next = flickered(next, metadata, holder, world);
+  }
+  const { startedAtUs } = world.process(holder);
+  const moved = move(truth, { from, to, nowUs: world.nowUs, live: next.live, startedAtUs, known: dropped });
+  next = moved === truth ? next : { ...next, origins: set(next.origins, origin, moved) };
+  if (to >= from || from <= dropped) return next;
+  return { ...next, dropped: set(next.dropped, holder, set(get(next.dropped, holder) ?? null, origin, from)) };
+}
+
+function followSuspicions(
+  judged: Judged,
+  before: readonly Suspicion[],
+  after: readonly Suspicion[],
+  world: GossipWorld,
+): Judged {
+  let next = judged;
+  for (const one of after) {
+    if (find(before, one.origin) !== undefined) continue;
+    const endedAtUs = get(judged.endedAtUs, one.origin);
+    next =
+      endedAtUs === undefined
+        ? { ...next, falseSuspicions: next.falseSuspicions + 1 }
+        : { ...next, detections: count(next.detections, world.nowUs - endedAtUs) };
+  }
+  for (const one of before) {
+    if (find(after, one.origin) !== undefined || get(judged.endedAtUs, one.origin) !== undefined) continue;
+    next = { ...next, mistakes: count(next.mistakes, Math.max(0, world.nowUs - one.sinceUs)) };
+  }
+  return next;
+}
+
+function oneMore({ count }: Violations, message: string, processes: readonly Address[]): Violations {
+  return { count: count + 1, last: violation(message, processes) };
+}
+
+function regressed(judged: Judged, was: Stamp, is: Stamp, holder: Address, world: GossipWorld): Judged {
+  const message = `${nameOf(holder, world)} went back from ${versionOf(was, world)} to version ${is.version}`;
+  return { ...judged, regressions: oneMore(judged.regressions, message, [holder]) };
+}
+
+function fabricated(judged: Judged, metadata: Metadata, holder: Address, world: GossipWorld): Judged {
+  const what = `${versionOf(metadata, world)} with ${counted(metadata.files.length, 'file')}`;
+  const message = `${nameOf(holder, world)} holds ${what}, which was never made`;
+  return { ...judged, fabrications: oneMore(judged.fabrications, message, [holder, metadata.origin]) };
+}
+
+function flickered(judged: Judged, metadata: Metadata, holder: Address, world: GossipWorld): Judged {
+  const message = `${nameOf(holder, world)} learned ${versionOf(metadata, world)} again after it had expired`;
+  return { ...judged, flickers: oneMore(judged.flickers, message, [holder, metadata.origin]) };
+}

@@ -1,0 +1,289 @@
+/** What the system promises, always or after some time, and which flaw breaks it. */
+import {
+  type Address,
+  formatDuration,
+  formatNumber,
+  type ProcessView,
+  type Property,
+  type Violation,
+} from '../../../sim/protocol.ts';
+import { entriesOf, forEach, get } from '../../common/trie.ts';
+import { nameOf, violation } from '../../common/world.ts';
+import { find } from '../by-origin.ts';
+import { isUsable } from '../queries.ts';
+import type { GossipConfig } from '../setup/config.ts';
+import type { PeerState, StoreEntry } from '../state.ts';
+import type { GossipTypes, GossipWorld } from '../types.ts';
+import { meanOf, TOLERANCE, worstEstimate } from './accuracy.ts';
+import { versionOf, whatItKnows } from './explain.ts';
+import { firstMadeSince, holdersOfOlder, indexOf, NOTHING_MADE, type OriginTruth } from './ground-truth.ts';
+import { at } from './sequence.ts';
+import type { Judged } from './state.ts';
+
+type GossipProperty = Property<GossipTypes, Judged>;
+
+/**
+ * Some of these properties also depend on the time. They are checked again at the next change of
+ * this kind: at the latest when some peer publishes its next version. `before` is null when a peer
+ * starts.
+ */
+const storeTouched = (before: PeerState | null, after: PeerState) =>
+  before?.store !== after.store || before.own !== after.own;
+
+const suspicionsTouched = (before: PeerState | null, after: PeerState) =>
+  before?.suspects !== after.suspects || before.store !== after.store;
+
+/** Metadata of this age has expired and was deleted everywhere. Null if nothing expires. */
+export function ageBoundUs({ expiryUs, t4Us, slackUs }: GossipConfig): number | null {
+  return expiryUs === null ? null : expiryUs + t4Us + slackUs;
+}
+
+/** A check that finds a holder and an origin, and why the one knows the other wrongly. */
+function explained(check: GossipProperty['check']): Pick<GossipProperty, 'check' | 'explain'> {
+  const explain: GossipProperty['explain'] = (world, judged) => {
+    const [holder, origin] = check(world, judged)?.processes ?? [];
+    return origin === undefined ? null : whatItKnows(holder, origin, world);
+  };
+  return { check, explain };
+}
+
+export const PROPERTIES = {
+  'version monotonic': {
+    description: "A peer never replaces an origin's metadata by an older version of the same incarnation.",
+    source: 'invariant of the protocol: keep what is newer by version',
+    check: (_world, { regressions }) => regressions.last,
+    touchedBy: storeTouched,
+  },
+  'no fabrication': {
+    description: 'Every stored version was made by its origin, with the same file names.',
+    source: 'invariant of the protocol: only the origin makes its metadata',
+    check: (_world, { fabrications }) => fabrications.last,
+    touchedBy: storeTouched,
+  },
+  'all up to date': {
+    description: 'Every live peer knows the latest published file names of every other live peer.',
+    source: 'invariant of the protocol: convergence, when folders stop changing and faults stop',
+    ...explained((world, judged) =>
+      firstOrigin(judged, (truth, origin) => lacksVersion(truth, origin, truth.firstWithNames, world, judged)),
+    ),
+    touchedBy: storeTouched,
+  },
+  convergence: {
+    description:
+      'Every version reaches all live peers within a time limit, unless a later one does. The limit follows from the number ' +
+      'of peers, the periods and the setting `allowedLoss`. (Metadata that expires before new versions arrive breaks this.)',
+    source: 'invariant of the protocol: convergence within a bound that follows from n, t2, t3 and the loss',
+    ...explained(checkConvergence),
+    touchedBy: storeTouched,
+  },
+  'dead metadata gone': {
+    description: "No peer holds a dead peer's metadata longer after its death than it takes to spread and to expire.",
+    source: 'invariant of the protocol: expiry; broken as described by the flaw of the zombie',
+    ...explained(checkDead),
+    touchedBy: storeTouched,
+  },
+  'no zombie': {
+    description: 'No peer holds metadata that is older than `expiry` and one period of activity 4.',
+    source: 'the zombie: any receipt of the same version refreshes an entry',
+    ...explained((world, judged) => checkAge(world, judged, ageBoundUs(world.config))),
+    touchedBy: storeTouched,
+  },
+  'restarts heard': {
+    description:
+      'After a restart, a peer\'s new metadata replaces that of its earlier incarnation at all peers within the time limit of "convergence".',
+    source:
+      'the mute restart: a peer that restarts counts its versions from the beginning, and the others ignore them as outdated',
+    ...explained(checkRestarts),
+    touchedBy: storeTouched,
+  },
+  'no flicker': {
+    description: 'No peer learns an expired version again.',
+    source: 'the flicker: a peer deletes an expired version, then learns it again from a peer that still has it',
+    ...explained((_world, { flickers }) => flickers.last),
+    touchedBy: storeTouched,
+  },
+  'no stale names': {
+    description: 'No live peer uses metadata older than `maxAge` in its answers (if clocks are right).',
+    source: 'stale names: a peer behind a partition goes on answering from old metadata',
+    ...explained((world, judged) => checkAge(world, judged, world.config.maxAgeUs + world.config.slackUs, true)),
+    touchedBy: storeTouched,
+  },
+  'means accurate': {
+    description: 'The estimate of every live peer is less than 1 % from the mean of the live peers (push-sum).',
+    source: 'Kempe, Dobra and Gehrke 2003, theorem 3.1',
+    check(world) {
+      const worst = worstEstimate(world);
+      if (worst === null || worst.error < TOLERANCE) return null;
+      const [is, mean] = [worst.estimate, meanOf(world)].map((value) => formatNumber(value, 6));
+      return violation(`${nameOf(worst.address, world)} estimates ${is}, but the mean is ${mean}`, [worst.address]);
+    },
+    touchedBy: (before, after) => before?.pushSum !== after.pushSum,
+  },
+  'no false suspicion': {
+    description: 'No live peer suspects a live peer.',
+    source: 'accuracy of a failure detector (Chandra and Toueg 1996, section 3)',
+    ...explained((world) =>
+      world.config.suspicionUs === null
+        ? null
+        : suspicion(world, (holder, origin) => world.alive(origin) && isSuspected(holder, origin)),
+    ),
+    touchedBy: suspicionsTouched,
+  },
+  'dead suspected': {
+    description:
+      'A live peer that knows a dead peer suspects it, at the latest after the time `suspicion` and the time limit of "convergence".',
+    source: 'completeness of a failure detector (Chandra and Toueg 1996, section 3)',
+    check: checkSuspicions,
+    touchedBy: suspicionsTouched,
+  },
+} satisfies Readonly<Record<string, GossipProperty>>;
+
+/** Five properties go through the origins after the same event, and a list is much faster than a trie. */
+let last = { origins: null as Judged['origins'], list: entriesOf<OriginTruth>(null) };
+
+/** The first violation that concerns an origin, live or not. */
+function firstOrigin(
+  { origins }: Judged,
+  broken: (truth: OriginTruth, origin: Address) => Violation | null,
+): Violation | null {
+  if (origins !== last.origins) last = { origins, list: entriesOf(origins) };
+  for (const [origin, truth] of last.list) {
+    const found = broken(truth, Number(origin));
+    if (found !== null) return found;
+  }
+  return null;
+}
+
+function checkConvergence(world: GossipWorld, judged: Judged): Violation | null {
+  const sinceUs = world.nowUs - world.config.spreadBoundUs;
+  return firstOrigin(judged, (truth, origin) => {
+    // The newest version that had enough time. Those of an earlier incarnation need not spread.
+    const index = firstMadeSince(truth, sinceUs) - 1;
+    return index < truth.firstOfLife ? null : lacksVersion(truth, origin, index, world, judged, sinceUs);
+  });
+}
+
+/** A live peer, started by `sinceUs`, that has neither this version nor a newer one. */
+function lacksVersion(
+  truth: OriginTruth,
+  origin: Address,
+  index: number,
+  world: GossipWorld,
+  judged: Judged,
+  sinceUs = Number.POSITIVE_INFINITY,
+): Violation | null {
+  // The origin is dead, or has published nothing in this incarnation.
+  if (truth.ownIndex < 0) return null;
+  const required = at(truth.made, index);
+  if (required.reached === judged.live) return null;
+  return firstPeer(world, (peer) => {
+    if (peer.address === origin || peer.startedAtUs > sinceUs) return null;
+    const entry = find(peer.state.store, origin);
+    const held = entry === undefined ? -1 : indexOf(truth, entry.metadata);
+    if (held >= index) return null;
+    const has = held < 0 ? 'no version' : `version ${at(truth.made, held).metadata.version}`;
+    const made = `version ${required.metadata.version} ${ago(world, required.madeAtUs)}`;
+    return violation(`${peer.name} has ${has} of ${nameOf(origin, world)}, which made ${made}`, [peer.address, origin]);
+  });
+}
+
+function checkDead(world: GossipWorld, judged: Judged): Violation | null {
+  const { expiryUs, t4Us, spreadBoundUs } = world.config;
+  if (expiryUs === null) return null;
+  return firstDead(judged, (dead, endedAtUs) => {
+    const { made } = get(judged.origins, dead) ?? NOTHING_MADE;
+    const isOverdue = world.nowUs - endedAtUs > expiryUs + t4Us + spreadBoundUs;
+    if (!isOverdue || made.length === 0 || at(made, 0).reached === 0) return null;
+    return holding(world, dead, () => true, `died ${ago(world, endedAtUs)}`);
+  });
+}
+
+function firstDead({ endedAtUs }: Judged, broken: (dead: Address, endedAtUs: number) => Violation | null) {
+  let found: Violation | null = null;
+  forEach(endedAtUs, (us, dead) => {
+    found ??= broken(Number(dead), us);
+  });
+  return found;
+}
+
+/** A peer holds metadata that is older than `boundUs`. @param inAnswers whether only usable entries count. */
+function checkAge(world: GossipWorld, judged: Judged, boundUs: number | null, inAnswers = false): Violation | null {
+  if (boundUs === null) return null;
+  return firstOrigin(judged, (truth, origin) => {
+    const firstRecent = firstMadeSince(truth, world.nowUs - boundUs);
+    if (holdersOfOlder(truth, firstRecent) === 0) return null;
+    const isOld = (entry: StoreEntry) =>
+      indexOf(truth, entry.metadata) < firstRecent && (!inAnswers || isUsable(entry, world.nowUs, world.config));
+    const what = `was made more than ${formatDuration(boundUs)} ago`;
+    return holding(world, origin, isOld, inAnswers ? `it uses in answers, and which ${what}` : what);
+  });
+}
+
+function checkRestarts(world: GossipWorld, judged: Judged): Violation | null {
+  const sinceUs = world.nowUs - world.config.spreadBoundUs;
+  return firstOrigin(judged, (truth, origin) => {
+    const first = truth.firstOfLife;
+    if (truth.ownIndex < 0 || first === 0 || at(truth.made, first).madeAtUs > sinceUs) return null;
+    if (holdersOfOlder(truth, first) === 0) return null;
+    const isOld = ({ metadata }: StoreEntry) => indexOf(truth, metadata) < first;
+    return holding(world, origin, isOld, 'is from before its restart', sinceUs);
+  });
+}
+
+function checkSuspicions(world: GossipWorld, judged: Judged): Violation | null {
+  const { suspicionUs, spreadBoundUs } = world.config;
+  if (suspicionUs === null) return null;
+  const endedBeforeUs = world.nowUs - suspicionUs - spreadBoundUs;
+  return firstDead(judged, (dead, endedAtUs) => {
+    const trusts = (holder: PeerState, origin: Address) => origin === dead && !isSuspected(holder, origin);
+    return endedAtUs > endedBeforeUs ? null : suspicion(world, trusts, endedBeforeUs);
+  });
+}
+
+/** The first peer that holds such metadata. Paused peers cannot delete it, and do not count. */
+function holding(
+  world: GossipWorld,
+  origin: Address,
+  matches: (entry: StoreEntry) => boolean,
+  what: string,
+  sinceUs = Number.POSITIVE_INFINITY,
+): Violation | null {
+  return firstPeer(world, (peer) => {
+    if (peer.status !== 'up' || peer.startedAtUs > sinceUs) return null;
+    const entry = find(peer.state.store, origin);
+    if (entry === undefined || !matches(entry)) return null;
+    return violation(`${peer.name} holds ${versionOf(entry.metadata, world)}, which ${what}`, [peer.address, origin]);
+  });
+}
+
+function suspicion(
+  world: GossipWorld,
+  wrong: (holder: PeerState, origin: Address) => boolean,
+  sinceUs = Number.POSITIVE_INFINITY,
+): Violation | null {
+  return firstPeer(world, (peer) => {
+    if (peer.startedAtUs > sinceUs) return null;
+    const origin = peer.state.store.find((entry) => wrong(peer.state, entry.origin))?.origin;
+    if (origin === undefined) return null;
+    const verb = isSuspected(peer.state, origin) ? 'suspects' : 'trusts';
+    const status = world.alive(origin) ? 'alive' : 'dead';
+    return violation(`${peer.name} ${verb} ${nameOf(origin, world)}, which is ${status}`, [peer.address, origin]);
+  });
+}
+
+function isSuspected(holder: PeerState, origin: Address): boolean {
+  return find(holder.suspects, origin) !== undefined;
+}
+
+function firstPeer(world: GossipWorld, broken: (peer: ProcessView<GossipTypes>) => Violation | null): Violation | null {
+  for (let address = 0; address < world.size; address++) {
+    if (!world.alive(address)) continue;
+    const found = broken(world.process(address));
+    if (found !== null) return found;
+  }
+  return null;
+}
+
+function ago({ nowUs }: GossipWorld, us: number): string {
+  return `${formatDuration(nowUs - us)} ago`;
+}

@@ -1,0 +1,45 @@
+/** What the judge remembers: an immutable value. */
+import type { Violation } from '../../../sim/protocol.ts';
+import { EMPTY_TALLY } from '../../common/durations.ts';
+import type { Trie } from '../../common/trie.ts';
+import type { OriginTruth } from './ground-truth.ts';
+
+/** Events that must never happen: how many there were, and the last one. */
+export interface Violations {
+  readonly count: number;
+  readonly last: Violation | null;
+}
+
+const NO_VIOLATIONS: Violations = { count: 0, last: null };
+
+export type Judged = Readonly<typeof EMPTY_JUDGED>;
+
+export const EMPTY_JUDGED = {
+  /** Number of live peers, paused ones included. */
+  live: 0,
+  /** By origin: its versions, and how far they have spread. */
+  origins: null as Trie<OriginTruth>,
+  /** By dead peer: when it ended. */
+  endedAtUs: null as Trie<number>,
+  /** By peer and origin: index of the newest version that the peer has dropped in this life. */
+  dropped: null as Trie<Trie<number>>,
+
+  /** A stored version was replaced by an older one of the same incarnation. */
+  regressions: NO_VIOLATIONS,
+  /** A peer stored a version that its origin never made. */
+  fabrications: NO_VIOLATIONS,
+  /** A peer learned an expired version again (the flicker). */
+  flickers: NO_VIOLATIONS,
+
+  /** Messages from which the receiver learned a version. */
+  usefulMessages: 0,
+  /** What peers counted in lives that have ended. */
+  bytesOfThePast: 0,
+  receiptsOfThePast: 0,
+  /** Suspicions of dead peers: the times from a peer's end to each suspicion. */
+  detections: EMPTY_TALLY,
+  /** Suspicions of live peers. */
+  falseSuspicions: 0,
+  /** How long the false suspicions lasted that have ended. */
+  mistakes: EMPTY_TALLY,
+};

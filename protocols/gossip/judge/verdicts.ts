@@ -1,0 +1,188 @@
+/** Whether an answer was right, by the folders of the live peers at this moment. */
+import {
+  type Address,
+  formatDuration,
+  formatNumber,
+  type Judge,
+  type Judgement,
+  type OperationRecord,
+  type ProcessView,
+} from '../../../sim/protocol.ts';
+import { listed } from '../../common/incidents.ts';
+import { get } from '../../common/trie.ts';
+import { addressesOf, liveProcesses, nameOf } from '../../common/world.ts';
+import { isSame, type Metadata, type Stamp } from '../metadata.ts';
+import type { GossipOperation, GossipOutcome, GossipTypes, GossipWorld, Source } from '../types.ts';
+import { errorOf, meanOf, TOLERANCE } from './accuracy.ts';
+import { NOTHING_MADE } from './ground-truth.ts';
+import { at } from './sequence.ts';
+import type { Judged } from './state.ts';
+
+export const VERDICTS: Judge<GossipTypes, Judged>['verdicts'] = {
+  fresh: {
+    good: true,
+    description: 'The answer was right and complete, and used the newest versions.',
+  },
+  stale: {
+    good: true,
+    description: 'The answer was right and complete, but used older versions; "versions behind" says how old.',
+  },
+  outdated: {
+    good: false,
+    description:
+      'The answer was right, but it used metadata older than `maxAge`, and did not say so: it was right by luck.',
+  },
+  missing: {
+    good: false,
+    description: 'The answer left out a live peer that has the file, or a file that a live peer has.',
+  },
+  ghost: { good: false, description: 'The answer named a dead peer, or a file that the peer no longer has.' },
+  accurate: { good: true, description: 'The estimate was less than 1 % from the mean of the live peers.' },
+  inaccurate: { good: false, description: 'The estimate was further from the mean.' },
+  unanswered: { good: false, description: 'A peer of the quorum did not answer.' },
+  done: { good: true, description: 'The folder was changed.' },
+  unchanged: {
+    good: true,
+    description: 'There was nothing to do: the folder had the file already, or did not have it.',
+  },
+  lost: { good: false, description: 'The change was confirmed, but the folder is not as the user wanted it.' },
+};
+
+export function verdict(
+  judged: Judged,
+  _atStart: Judged,
+  record: OperationRecord<GossipTypes>,
+  world: GossipWorld,
+): Judgement {
+  const { operation, outcome, issuer } = record;
+  if (outcome?.kind === 'holders' && operation.kind === 'whoHas') {
+    return verdictOnHolders(judged, operation.file, outcome.holders, issuer, world);
+  }
+  if (outcome?.kind === 'files' && operation.kind === 'filesOf') {
+    return verdictOnFiles(judged, operation.origin, outcome, issuer, world);
+  }
+  if (outcome?.kind === 'members') return verdictOnMembers(judged, outcome.members, issuer, world);
+  if (outcome?.kind === 'noQuorum') return { verdict: 'unanswered' };
+  if (outcome?.kind === 'estimate') return verdictOnEstimate(outcome.mean, world);
+  if (outcome?.kind === 'folder') return verdictOnChange(operation, outcome.changed, world.process(issuer));
+  return { verdict: 'done' };
+}
+
+/** Afterwards the folder must have the new file, or must not have the old one. */
+function verdictOnChange(
+  operation: GossipOperation,
+  changed: boolean,
+  { name, state: { folder } }: ProcessView<GossipTypes>,
+): Judgement {
+  if (operation.kind === 'addFile' && !folder.includes(operation.file))
+    return { verdict: 'lost', why: `${name} does not have ${operation.file}` };
+  if (operation.kind === 'removeFile' && folder.includes(operation.file))
+    return { verdict: 'lost', why: `${name} still has ${operation.file}` };
+  return { verdict: changed ? 'done' : 'unchanged' };
+}
+
+function verdictOnHolders(
+  judged: Judged,
+  file: string,
+  holders: readonly Source[],
+  issuer: Address,
+  world: GossipWorld,
+): Judgement {
+  const has = (address: Address) => world.alive(address) && world.process(address).state.folder.includes(file);
+  const ghosts = holders.map(({ origin }) => origin).filter((origin) => !has(origin));
+  const named = new Set(holders.map(({ origin }) => origin));
+  const missing = addressesOf(world).filter((address) => !named.has(address) && has(address));
+  const staleness = stalenessOf(judged, holders, issuer, world);
+  const measures = { 'ghost holders': ghosts.length, 'missing holders': missing.length, ...staleness };
+  const rated = rate(
+    measures,
+    peers(`peers that do not have ${file}`, ghosts, world),
+    peers(`peers that have ${file}`, missing, world),
+  );
+  return unlessOutdated(rated, staleness['answer age'], world);
+}
+
+function verdictOnFiles(
+  judged: Judged,
+  origin: Address,
+  answer: Extract<GossipOutcome, { kind: 'files' }>,
+  issuer: Address,
+  world: GossipWorld,
+): Judgement {
+  const folder = world.alive(origin) ? world.process(origin).state.folder : [];
+  const ghosts = answer.files.filter((file) => !folder.includes(file));
+  const missing = folder.filter((file) => !answer.files.includes(file));
+  const measures = stalenessOf(judged, answer.source === null ? [] : [answer.source], issuer, world);
+  const name = nameOf(origin, world);
+  const rated = rate(measures, [`files that ${name} does not have`, ghosts], [`files that ${name} has`, missing]);
+  return unlessOutdated(rated, measures['answer age'], world);
+}
+
+/** Peers without a folder publish nothing, so no peer can know them: they may be missing. */
+function verdictOnMembers(
+  judged: Judged,
+  sources: readonly Metadata[],
+  issuer: Address,
+  world: GossipWorld,
+): Judgement {
+  const members = sources.map(({ origin }) => origin);
+  const ghosts = members.filter((address) => !world.alive(address));
+  const publishers = liveProcesses(world).filter(({ boot }) => boot.publishes);
+  const missing = publishers.map(({ address }) => address).filter((address) => !members.includes(address));
+  const measures = { 'ghost members': ghosts.length, 'missing members': missing.length };
+  const rated = rate(measures, peers('dead peers', ghosts, world), peers('live peers', missing, world));
+  return unlessOutdated(rated, stalenessOf(judged, sources, issuer, world)['answer age'], world);
+}
+
+/** An answer is not good if it is older than the system promises, even if nothing has changed since. */
+function unlessOutdated(rated: Judgement, ageUs: number | undefined, { config }: GossipWorld): Judgement {
+  const { verdict: formerly } = rated;
+  if (ageUs === undefined || ageUs <= config.maxAgeUs + config.slackUs || !VERDICTS[formerly].good) return rated;
+  const why = `it used metadata that was ${formatDuration(ageUs)} old, and answers promise at most ${formatDuration(config.maxAgeUs)}`;
+  return { ...rated, verdict: 'outdated', formerly, why };
+}
+
+function verdictOnEstimate(estimate: number, world: GossipWorld): Judgement {
+  const mean = meanOf(world);
+  const error = errorOf(estimate, mean);
+  const measures = { 'estimate error': error };
+  if (error < TOLERANCE) return { verdict: 'accurate', measures };
+  return { verdict: 'inaccurate', measures, why: `the mean is ${formatNumber(mean, 6)}` };
+}
+
+/** How old the metadata is that the answer used. The peer's own does not count. */
+function stalenessOf(
+  judged: Judged,
+  sources: readonly Stamp[],
+  issuer: Address,
+  world: GossipWorld,
+): Readonly<Record<string, number>> {
+  let behind = 0;
+  let ageUs = 0;
+  let fromOthers = false;
+  for (const source of sources) {
+    if (source.origin === issuer) continue;
+    fromOthers = true;
+    const { made } = get(judged.origins, source.origin) ?? NOTHING_MADE;
+    let index = made.length - 1;
+    while (index >= 0 && !isSame(at(made, index).metadata, source)) index--;
+    if (index < 0) continue;
+    behind = Math.max(behind, made.length - 1 - index);
+    ageUs = Math.max(ageUs, world.nowUs - at(made, index).madeAtUs);
+  }
+  return fromOthers ? { 'versions behind': behind, 'answer age': ageUs } : { 'versions behind': behind };
+}
+
+/** What is wrong in an answer: a description, and the names of the peers or files. */
+type Mistake = readonly [what: string, names: readonly string[]];
+
+function peers(what: string, addresses: readonly Address[], world: GossipWorld): Mistake {
+  return [what, addresses.map((address) => nameOf(address, world))];
+}
+
+function rate(measures: Readonly<Record<string, number>>, ghosts: Mistake, missing: Mistake): Judgement {
+  const text = ([what, names]: Mistake) => `${what}: ${listed(names)}`;
+  if (ghosts[1].length > 0) return { verdict: 'ghost', measures, why: `names ${text(ghosts)}` };
+  if (missing[1].length > 0) return { verdict: 'missing', measures, why: `leaves out ${text(missing)}` };
+  return { verdict: measures['versions behind'] > 0 ? 'stale' : 'fresh', measures };
+}

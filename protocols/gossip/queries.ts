@@ -1,0 +1,59 @@
+/**
+ * Clients' operations: changes of the folder, and queries, which a peer answers from its own store.
+ */
+import type { Address, OperationId } from '../../sim/protocol.ts';
+import { find, put } from './by-origin.ts';
+import { type Metadata, sortedNames, stampOf, UNPUBLISHED } from './metadata.ts';
+import type { GossipConfig } from './setup/config.ts';
+import type { PeerState, StoreEntry } from './state.ts';
+import type { GossipContext, GossipOutcome, Source } from './types.ts';
+
+/** Changes the folder, and saves it at once. Other peers learn of it after the next version. */
+export function changeFolder(
+  state: PeerState,
+  id: OperationId,
+  file: string,
+  present: boolean,
+  ctx: GossipContext,
+): PeerState {
+  const changed = state.folder.includes(file) !== present;
+  ctx.complete(id, { kind: 'folder', changed });
+  if (!changed) return state;
+  const others = state.folder.filter((name) => name !== file);
+  const folder = present ? sortedNames([...others, file]) : others;
+  ctx.save({ folder, incarnation: state.own.incarnation });
+  return { ...state, folder };
+}
+
+export function whoHas({ own, ownMadeAtUs, store }: PeerState, file: string, ctx: GossipContext): GossipOutcome {
+  const others = store
+    .filter((entry) => entry.metadata.files.includes(file) && isUsable(entry, ctx.nowUs, ctx.config))
+    .map(({ metadata, bornAtUs }) => sourceOf(metadata, bornAtUs, ctx));
+  return { kind: 'holders', holders: own.files.includes(file) ? put(others, sourceOf(own, ownMadeAtUs, ctx)) : others };
+}
+
+export function filesOf(state: PeerState, origin: Address, ctx: GossipContext): GossipOutcome {
+  if (origin === ctx.self) {
+    const source = state.own.version === UNPUBLISHED ? null : sourceOf(state.own, state.ownMadeAtUs, ctx);
+    return { kind: 'files', source, files: state.own.files };
+  }
+  const entry = find(state.store, origin);
+  if (entry === undefined || !isUsable(entry, ctx.nowUs, ctx.config)) return { kind: 'files', source: null, files: [] };
+  return { kind: 'files', source: sourceOf(entry.metadata, entry.bornAtUs, ctx), files: entry.metadata.files };
+}
+
+export function whoIsThere({ own, store, suspects }: PeerState, ctx: GossipContext): GossipOutcome {
+  const others = store
+    .filter((entry) => find(suspects, entry.origin) === undefined && isUsable(entry, ctx.nowUs, ctx.config))
+    .map(({ metadata }) => metadata);
+  return { kind: 'members', members: put(others, own) };
+}
+
+/** Whether answers may use this entry: not if it is older than `maxAge` (mends the flaw of stale names). */
+export function isUsable(entry: StoreEntry, nowUs: number, { traits, maxAgeUs }: GossipConfig): boolean {
+  return !traits.answersBoundAge || nowUs - entry.bornAtUs <= maxAgeUs;
+}
+
+function sourceOf(metadata: Metadata, bornAtUs: number, { nowUs, config }: GossipContext): Source {
+  return { ...stampOf(metadata), ageUs: config.traits.answersBoundAge ? Math.max(0, nowUs - bornAtUs) : null };
+}

@@ -1,0 +1,215 @@
+import { z } from 'zod';
+import {
+  type ConfigureSetup,
+  type Participant,
+  SetupError,
+  settings,
+  type Traits,
+  zDuration,
+  zLinks,
+  zPeriod,
+  zProbability,
+} from '../../../sim/protocol.ts';
+import { checkAddresses } from '../../common/endpoints.ts';
+import { filesNamedBy } from '../../common/participants.ts';
+import { readTraits } from '../../common/traits.ts';
+import { sortedNames } from '../metadata.ts';
+import { spreadByCyclesUs, spreadByForwardingUs, spreadByHopsUs } from './bounds.ts';
+import { extentOf, TOPOLOGIES, type Topology, topologyOf } from './topology.ts';
+import { VARIANTS } from './variants.ts';
+
+/** How many peers a scenario without `nodes:` has. */
+export const DEFAULT_NODES = 16;
+
+const zPeriodOrNever = z
+  .union([z.literal('never'), zPeriod], { error: 'expected a duration of more than 0, such as 5m, or never' })
+  .transform((value) => (value === 'never' ? null : value));
+
+const rumorSettings = settings({
+  direction: z
+    .enum(['push', 'pull', 'push-pull'])
+    .default('push')
+    .describe('Which side of a contact sends its hot rumors: the caller, the partner, or both.'),
+  response: z
+    .enum(['feedback', 'blind', 'heard'])
+    .default('feedback')
+    .describe(
+      'When a peer may lose interest in a rumor: after contacts that knew it already (feedback), after each cycle (blind), or each time that it hears it again (heard).',
+    ),
+  stop: z
+    .enum(['counter', 'coin'])
+    .default('counter')
+    .describe(
+      'A peer loses interest after k such occasions in a row (counter), or with probability 1/k at each (coin).',
+    ),
+  k: z.int().min(1).default(1).describe('The k of counter and coin.'),
+});
+
+const pushSumSettings = settings({
+  every: zPeriodOrNever.prefault('never').describe('The length of a round; never switches push-sum off.'),
+  stop: z
+    .enum(['never', 'rounds', 'arrivals'])
+    .default('never')
+    .describe(
+      'When a peer stops sending: never, or when its estimate changed by less than 1e-10 in three rounds in a row. With arrivals, only rounds count in which something arrived.',
+    ),
+});
+
+/** What a scenario's `config:` may say. */
+export const gossipSettings = settings({
+  t1: zPeriod.prefault('30s').describe('Activity 1: how often a peer reads its folder and publishes its next version.'),
+  t2: zPeriod
+    .prefault('2s')
+    .describe('Activity 2: how often a peer sends its own metadata. With another strategy: the length of a cycle.'),
+  t3: zPeriod.prefault('2s').describe("Activity 3: how often a peer forwards another peer's metadata."),
+  t4: zPeriod.prefault('10s').describe('Activity 4: how often a peer deletes expired metadata.'),
+  expiry: zPeriodOrNever
+    .prefault('5m')
+    .describe('Metadata expires when it was not refreshed for this long; never switches activity 4 off.'),
+  phase: z
+    .enum(['random', 'together'])
+    .default('random')
+    .describe('Whether each activity starts at a random point of its period, or all start together.'),
+  strategy: z
+    .enum(['described', 'push', 'pull', 'push-pull', 'rumor'])
+    .default('described')
+    .describe(
+      'How metadata spreads: by activities 2 and 3 (described); by anti-entropy with digests (push, pull, push-pull); or by rumor mongering.',
+    ),
+  rumor: rumorSettings.prefault({}).describe('The kind of rumor mongering; only with strategy rumor.'),
+  pushSum: pushSumSettings.prefault({}).describe('Push-sum: peers estimate the mean of their values.'),
+  fanout: z.int().min(1).default(1).describe('How many peers each message is sent to.'),
+  topology: z
+    .union([z.enum(TOPOLOGIES), zLinks])
+    .default('full')
+    .describe(
+      'Which peers a peer may contact: all, or its neighbours in a network of this shape, in a list of pairs such as [1, 2], or in a file with a graph. In an imperfect grid it knows one more random peer.',
+    ),
+  listed: z
+    .int()
+    .min(2)
+    .max(10_000_000)
+    .optional()
+    .describe(
+      'How many peers the configuration file lists. Those that do not run at the start may join later. Default: `nodes`.',
+    ),
+  publishers: z
+    .union([z.literal('all'), z.int().min(1)])
+    .default('all')
+    .describe('How many peers have a folder, counted from the first. The others only receive and forward.'),
+  files: z.int().min(0).max(10_000).default(3).describe('Files in each folder at the start.'),
+  catalogue: z
+    .int()
+    .min(1)
+    .max(1_000_000)
+    .default(50)
+    .describe('How many different file names there are: file-0, file-1, …'),
+  certificateFor: zPeriod.prefault('5m').describe('How long a death certificate is kept (trait deathCertificates).'),
+  maxAge: zPeriod
+    .prefault('2m')
+    .describe('Peers do not use metadata older than this in their answers (trait answersBoundAge).'),
+  suspicion: zPeriodOrNever
+    .prefault('2m')
+    .describe(
+      'Failure detector: a peer is suspected when no new version of it arrived for this long; never switches it off.',
+    ),
+  allowedLoss: zProbability
+    .prefault(0)
+    .refine((loss) => loss < 1, { error: 'expected a loss below 1' })
+    .describe('The loss of datagrams that the time limit of the property "convergence" assumes.'),
+  slack: zDuration
+    .prefault('5s')
+    .describe('Extra time that properties allow for the delays of messages, which ages do not include.'),
+});
+
+export type GossipSettings = z.output<typeof gossipSettings>;
+
+/** What machines see: the same for all peers, as their configuration file says. */
+export type GossipConfig = Readonly<ReturnType<typeof configure>>;
+
+/** @throws SetupError for settings that contradict each other. */
+export function configure(chosen: GossipSettings, traits: Traits, { nodes, participants }: ConfigureSetup) {
+  const unnamed = nodes ?? Math.min(DEFAULT_NODES, chosen.listed ?? DEFAULT_NODES);
+  const started = participants.length || unnamed;
+  const peers = chosen.listed ?? started;
+  if (started < 1 || peers < 2) {
+    const message = 'gossip needs at least 2 peers in the configuration file';
+    throw participants.length > 0 ? new SetupError(message, participants[0]) : new SetupError(`nodes: ${message}`);
+  }
+  if (started > peers) {
+    throw new SetupError(
+      participants.length > 0
+        ? `listed: ${peers} is less than the ${participants.length} participants`
+        : `nodes: ${started} is more than listed: ${peers}`,
+    );
+  }
+  if (chosen.files > chosen.catalogue) {
+    throw new SetupError(`files: ${chosen.files} is more than catalogue: ${chosen.catalogue}`);
+  }
+  checkFolders(participants, chosen);
+  checkAddresses(participants);
+  const topology = topologyOf(chosen.topology, peers);
+  return {
+    /** Peers that the configuration file lists, at addresses 0 … peers − 1; at least 2. */
+    peers,
+    /** Those that run at time 0, from address 0; at most `peers`. */
+    started,
+    /** Peers at addresses below this have a folder. */
+    publishers: chosen.publishers === 'all' ? peers : Math.min(chosen.publishers, peers),
+    filesAtStart: chosen.files,
+    catalogue: chosen.catalogue,
+    /** The files that participants name, each once. Workloads ask for these if there are any. */
+    namedFiles: sortedNames(filesNamedBy(participants)),
+    t1Us: chosen.t1,
+    t2Us: chosen.t2,
+    t3Us: chosen.t3,
+    t4Us: chosen.t4,
+    /** Null: nothing ever expires. */
+    expiryUs: chosen.expiry,
+    randomPhase: chosen.phase === 'random',
+    strategy: chosen.strategy,
+    rumor: chosen.rumor,
+    /** `everyUs` is null if there is no push-sum. */
+    pushSum: { everyUs: chosen.pushSum.every, stop: chosen.pushSum.stop },
+    fanout: chosen.fanout,
+    topology,
+    certificateForUs: chosen.certificateFor,
+    maxAgeUs: chosen.maxAge,
+    /** Null: no failure detector. */
+    suspicionUs: chosen.suspicion,
+    /** After this time all connected peers know a version. Only properties use it. */
+    spreadBoundUs: spreadBoundUs(chosen, peers, topology),
+    slackUs: chosen.slack,
+    traits: readTraits(VARIANTS.described.traits, traits),
+  };
+}
+
+function checkFolders(participants: readonly Participant[], { catalogue, publishers }: GossipSettings): void {
+  for (const [index, participant] of participants.entries()) {
+    const { files } = participant.settings;
+    if (files === undefined) continue;
+    if (publishers !== 'all' && index >= publishers)
+      throw new SetupError(
+        `this peer has no folder, because of config.publishers: ${publishers}`,
+        participant,
+        'files',
+      );
+    if (typeof files === 'number' && files > catalogue)
+      throw new SetupError(`${files} is more than config.catalogue: ${catalogue}`, participant, 'files');
+  }
+}
+
+/** Datagrams that must arrive for an exchange to succeed. */
+const DATAGRAMS = { described: 1, push: 3, pull: 2, 'push-pull': 3, rumor: 1 } as const;
+
+function spreadBoundUs(chosen: GossipSettings, peers: number, topology: Topology): number {
+  const setting = { peers, t2Us: chosen.t2, t3Us: chosen.t3, fanout: chosen.fanout, loss: chosen.allowedLoss };
+  const isDescribed = chosen.strategy === 'described';
+  const datagrams = DATAGRAMS[chosen.strategy];
+  if (topology !== 'full') {
+    // As described, a peer forwards only one of its entries at a time.
+    const cycleUs = isDescribed ? Math.max(chosen.t2, chosen.t3 * (peers - 1)) : chosen.t2;
+    return spreadByHopsUs(setting, extentOf(topology, peers), cycleUs, datagrams) + chosen.slack;
+  }
+  return (isDescribed ? spreadByForwardingUs(setting) : spreadByCyclesUs(setting, datagrams)) + chosen.slack;
+}

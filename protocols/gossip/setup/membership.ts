@@ -1,0 +1,103 @@
+/**
+ * The peers at the addresses that the configuration file lists: first those that the scenario
+ * names, or n0, n1, …
+ */
+import { z } from 'zod';
+import {
+  type Address,
+  type Membership,
+  type ProcessSpec,
+  type Random,
+  SetupError,
+  settings,
+} from '../../../sim/protocol.ts';
+import { machineIn, zEndpoint } from '../../common/endpoints.ts';
+import { checkGroup, freeNames } from '../../common/membership.ts';
+import { zFiles } from '../../common/participants.ts';
+import { addressesOf, liveProcesses, processes } from '../../common/world.ts';
+import { sortedNames } from '../metadata.ts';
+import type { GossipTypes, GossipWorld } from '../types.ts';
+import type { GossipConfig } from './config.ts';
+import { neighboursOf } from './topology.ts';
+
+/** What a scenario can say about a peer, at the start and when it joins. */
+const peerSettings = settings({
+  files: zFiles
+    .optional()
+    .describe('The files in its folder: names, or a number of files to draw. Default: as `config.files` says.'),
+  value: z.number().optional().describe('Its number for push-sum. Default: the number of peers before it.'),
+  address: zEndpoint
+    .optional()
+    .describe('Its address and port, such as 10.0.0.1:5000. Peers with the same address share a machine.'),
+});
+
+type PeerSettings = z.output<typeof peerSettings>;
+
+const joinArguments = peerSettings.extend({
+  name: z.string().min(1).optional().describe('Its name. Default: n and the number of peers before it.'),
+});
+
+export const membership: Membership<GossipTypes> = {
+  participants: { peer: peerSettings },
+  populate(config, { participants, random }) {
+    if (participants.length === 0)
+      return addressesOf({ size: config.started }).map((address) => specOf(address, `n${address}`, config, random));
+    return participants.map(({ name, host, settings: own }, address) => {
+      const spec = specOf(address, name, config, random, peerSettings.parse(own));
+      return { ...spec, host: host ?? spec.host };
+    });
+  },
+  returns: true,
+  joinArguments,
+  join(world, args, random) {
+    const { name, ...own } = joinArguments.parse(args);
+    const { size, config } = world;
+    // Not with `world.named`: before a run, an error about a name that it misses is taken for a later join.
+    if (name !== undefined && processes(world, 'peer').some((peer) => peer.name === name)) {
+      throw new SetupError(`join: there is a "${name}" already; \`restart\` lets it come back`);
+    }
+    // Addresses are never used twice, so the configuration file must list one more.
+    if (size < config.peers) return specOf(size, name ?? freeName(size, world), config, random, own);
+    if (name === undefined) return null;
+    throw new SetupError(
+      `join: the configuration file has only ${config.peers} peers, without ${name}; expected config.listed: ${size + 1}`,
+    );
+  },
+  scale(world, group, size, random) {
+    checkGroup(group, 'peers');
+    const live = liveProcesses(world).map(({ address }) => address);
+    const room = Math.min(size - live.length, world.config.peers - world.size);
+    const addresses = Array.from({ length: Math.max(0, room) }, (_, i) => world.size + i);
+    const join = addresses.map((address) => specOf(address, freeName(address, world), world.config, random));
+    return { join, leave: live.slice(size) };
+  },
+};
+
+/** `n3`, or `n3-2` if a participant is called n3. */
+function freeName(address: Address, world: GossipWorld): string {
+  return freeNames(world, (number) => (number === 1 ? `n${address}` : `n${address}-${number}`), 1)[0];
+}
+
+function drawFiles(count: number, { catalogue }: GossipConfig, random: Random): readonly string[] {
+  const drawn = new Set<number>();
+  while (drawn.size < count) drawn.add(random.int(catalogue));
+  return sortedNames([...drawn].map(fileName));
+}
+
+function specOf(
+  address: Address,
+  name: string,
+  config: GossipConfig,
+  random: Random,
+  { files = config.filesAtStart, value = address, address: endpoint }: PeerSettings = {},
+): ProcessSpec<GossipTypes> {
+  const publishes = address < config.publishers;
+  const names = typeof files !== 'number' ? files : publishes ? drawFiles(files, config, random) : [];
+  const neighbours = neighboursOf(address, config.peers, config.topology, random);
+  return { role: 'peer', name, host: machineIn(endpoint), boot: { publishes, files: names, neighbours, value } };
+}
+
+/** The i-th name of the catalogue. */
+export function fileName(i: number): string {
+  return `file-${i}`;
+}

@@ -1,0 +1,127 @@
+/** What clients can ask a peer. */
+import { z } from 'zod';
+import { type Address, type OperationDraw, SetupError, settings } from '../../../sim/protocol.ts';
+import { askedOf } from '../../common/operations.ts';
+import type { Judged } from '../judge/state.ts';
+import type { GossipTypes } from '../types.ts';
+import { fileName } from './membership.ts';
+
+type Draw = OperationDraw<GossipTypes, Judged>;
+
+const fileArguments = settings({ file: z.string().optional().describe('Name of the file. Default: drawn at random.') });
+const quorum = z.int().min(1).optional();
+
+const PUSH_SUM_IS_OFF = 'push-sum is off; set config.pushSum.every, such as 1s';
+
+const atAnyPeer = askedOf<GossipTypes, Judged>();
+const atPublisher = askedOf<GossipTypes, Judged>({ issuable: ({ boot }) => boot.publishes });
+
+export const OPERATIONS = {
+  addFile: atPublisher({
+    plural: 'files added',
+    description: "A user adds a file to the peer's folder.",
+    arguments: fileArguments,
+    make({ file }, draw) {
+      if (file !== undefined) return { kind: 'addFile', file };
+      const folder = folderOf(draw);
+      const { catalogue } = draw.world.config;
+      const absent = Array.from({ length: catalogue }, (_, i) => fileName(i)).filter((name) => !folder.includes(name));
+      return absent.length === 0 ? null : { kind: 'addFile', file: absent[draw.index(absent.length)] };
+    },
+  }),
+  removeFile: atPublisher({
+    plural: 'files removed',
+    description: "A user deletes a file from the peer's folder.",
+    arguments: fileArguments,
+    make({ file }, draw) {
+      if (file !== undefined) return { kind: 'removeFile', file };
+      const folder = folderOf(draw);
+      return folder.length === 0 ? null : { kind: 'removeFile', file: folder[draw.index(folder.length)] };
+    },
+  }),
+  whoHas: atAnyPeer({
+    plural: 'queries',
+    description:
+      'Ask a peer which peers have a file. It answers from its own store; the judge compares the answer with the real folders.',
+    arguments: fileArguments,
+    make({ file }, draw) {
+      const { catalogue, namedFiles } = draw.world.config;
+      const drawn = () =>
+        namedFiles.length > 0 ? namedFiles[draw.index(namedFiles.length)] : fileName(draw.index(catalogue));
+      return { kind: 'whoHas', file: file ?? drawn() };
+    },
+  }),
+  filesOf: atAnyPeer({
+    plural: 'listings',
+    description: 'Ask a peer which files another peer has. It answers from its own store, or asks a quorum of peers.',
+    arguments: settings({
+      peer: z.string().optional().describe('Name of the peer whose files are listed. Default: drawn at random.'),
+      quorum: quorum.describe(
+        'How many peers must answer, this one included; the newest version counts. Default: 1, its own store.',
+      ),
+    }),
+    make({ peer, quorum }, draw) {
+      const origin = peer === undefined ? draw.index(draw.world.size) : addressOf(peer, draw);
+      return { kind: 'filesOf', origin, quorum: checkedQuorum(quorum, draw) };
+    },
+  }),
+  publish: atPublisher({
+    plural: 'publications',
+    description: 'A peer publishes its next version at once, and waits until a quorum of peers has it.',
+    arguments: settings({
+      quorum: quorum.describe('How many peers must have the new version, this one included. Default: 1.'),
+    }),
+    make: ({ quorum }, draw) => ({ kind: 'publish', quorum: checkedQuorum(quorum, draw) }),
+  }),
+  whoIsThere: atAnyPeer({
+    plural: 'member lists',
+    description: 'Ask a peer which peers are alive: those that it knows and does not suspect.',
+    make: () => ({ kind: 'whoIsThere' }),
+  }),
+  estimate: atAnyPeer({
+    plural: 'estimates',
+    description: 'Ask a peer for its estimate of the mean of all values (push-sum).',
+    make(_args, { world }) {
+      if (world.config.pushSum.everyUs === null) throw new SetupError(PUSH_SUM_IS_OFF);
+      return { kind: 'estimate' };
+    },
+  }),
+  step: atAnyPeer({
+    plural: 'steps',
+    description: 'One activity, done once and at this moment.',
+    arguments: settings({
+      do: z
+        .enum(['look', 'tellOwn', 'tellOther', 'expire', 'cycle', 'share'])
+        .describe(
+          'The activity: look (1), tellOwn (2), tellOther (3), expire (4), a cycle of the strategy, or share (push-sum).',
+        ),
+      to: z.string().optional().describe('Name of the peer that it is sent to. Default: drawn at random.'),
+      about: z
+        .string()
+        .optional()
+        .describe('Name of the peer whose metadata is forwarded (tellOther). Default: drawn at random.'),
+    }),
+    step: true,
+    make({ do: activity, to, about }, draw) {
+      if (activity === 'share' && draw.world.config.pushSum.everyUs === null) throw new SetupError(PUSH_SUM_IS_OFF);
+      const named = (name: string | undefined) => (name === undefined ? null : addressOf(name, draw));
+      return { kind: 'step', activity, to: named(to), about: named(about) };
+    },
+  }),
+};
+
+function checkedQuorum(quorum = 1, { world }: Draw): number {
+  const { peers } = world.config;
+  if (quorum > peers) throw new SetupError(`quorum: ${quorum} is more than the ${peers} peers`);
+  return quorum;
+}
+
+function folderOf({ world, issuer }: Draw): readonly string[] {
+  return world.process(issuer).state.folder;
+}
+
+function addressOf(name: string, { world }: Draw): Address {
+  const process = world.named(name);
+  if (process === undefined) throw new SetupError(`there is no peer ${name}`);
+  return process.address;
+}

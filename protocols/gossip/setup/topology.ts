@@ -1,0 +1,104 @@
+/**
+ * Networks of a given shape, in which a peer knows only its neighbours. The line and the grids are
+ * one construction with 1, 2 or 3 dimensions: peers fill them in order of address, so the last row
+ * may be incomplete. An imperfect grid has the same neighbours, and each peer knows one more random
+ * peer, which need not know it.
+ */
+import { type Address, largestIn, type Random, SetupError } from '../../../sim/protocol.ts';
+
+export const TOPOLOGIES = ['full', 'line', 'ring', 'grid', '3D grid', 'imperfect grid', 'imperfect 3D grid'] as const;
+
+type Shape = (typeof TOPOLOGIES)[number];
+
+/** A shape, or the neighbours of each peer. */
+export type Topology = Shape | readonly (readonly Address[])[];
+
+/** @param chosen a shape, or pairs of numbers from 1. @throws SetupError for a number without a peer. */
+export function topologyOf(chosen: Shape | readonly (readonly [number, number])[], peers: number): Topology {
+  if (typeof chosen === 'string') return chosen;
+  const most = largestIn(chosen);
+  if (most > peers) throw new SetupError(`topology: it has a node ${most}, but there are only ${peers} peers`);
+  const neighbours = Array.from({ length: peers }, (): Address[] => []);
+  for (const [a, b] of chosen) {
+    neighbours[a - 1].push(b - 1);
+    neighbours[b - 1].push(a - 1);
+  }
+  return neighbours;
+}
+
+const DIMENSIONS = {
+  line: 1,
+  ring: 1,
+  grid: 2,
+  '3D grid': 3,
+  'imperfect grid': 2,
+  'imperfect 3D grid': 3,
+} as const satisfies Readonly<Record<Exclude<Shape, 'full'>, number>>;
+
+/** The peers that this one may contact; null for all. Only imperfect grids draw a random number. */
+export function neighboursOf(
+  address: Address,
+  peers: number,
+  topology: Topology,
+  random: Random,
+): readonly Address[] | null {
+  if (topology === 'full') return null;
+  if (typeof topology !== 'string') return topology[address] ?? [];
+  if (topology === 'ring') return [...new Set([(address + peers - 1) % peers, (address + 1) % peers])];
+  const near = inGrid(address, peers, DIMENSIONS[topology]);
+  return topology.startsWith('imperfect') ? withOneMore(near, address, peers, random) : near;
+}
+
+function inGrid(address: Address, peers: number, dimensions: number): readonly Address[] {
+  const side = sideOf(peers, dimensions);
+  const near: Address[] = [];
+  // One step in a row, in a column, and in the third dimension.
+  for (let step = 1, left = dimensions; left > 0; step *= side, left--) {
+    const place = Math.floor(address / step) % side;
+    if (place > 0) near.push(address - step);
+    if (place < side - 1 && address + step < peers) near.push(address + step);
+  }
+  return near;
+}
+
+/** The side of the smallest grid that has room for all. */
+function sideOf(peers: number, dimensions: number): number {
+  if (dimensions === 1) return peers;
+  const room = (side: number) => (dimensions === 2 ? side * side : side * side * side);
+  let side = 1;
+  while (room(side) < peers) side++;
+  return side;
+}
+
+function withOneMore(near: readonly Address[], address: Address, peers: number, random: Random): readonly Address[] {
+  if (near.length + 1 >= peers) return near;
+  for (;;) {
+    const drawn = random.int(peers);
+    if (drawn !== address && !near.includes(drawn)) return [...near, drawn];
+  }
+}
+
+/** The longest way through the network, and the largest number of neighbours. */
+export function extentOf(
+  topology: Exclude<Topology, 'full'>,
+  peers: number,
+): { readonly hops: number; readonly neighbours: number } {
+  if (typeof topology !== 'string') {
+    // No way is longer than twice the longest one from any peer.
+    return { hops: 2 * farthest(topology), neighbours: Math.max(...topology.map((near) => near.length)) };
+  }
+  const dimensions = DIMENSIONS[topology];
+  return {
+    hops: dimensions * (sideOf(peers, dimensions) - 1),
+    neighbours: 2 * dimensions + (topology.startsWith('imperfect') ? 1 : 0),
+  };
+}
+
+/** Hops from the first peer to the last one that it reaches. */
+function farthest(neighbours: readonly (readonly Address[])[]): number {
+  const hops = new Map<Address, number>([[0, 0]]);
+  for (const [peer, distance] of hops) {
+    for (const next of neighbours[peer]) if (!hops.has(next)) hops.set(next, distance + 1);
+  }
+  return Math.max(...hops.values());
+}

@@ -1,0 +1,48 @@
+import type { Variant } from '../../../sim/protocol.ts';
+
+/** How the variants differ. Machines ask for traits, never for the variant's name. */
+const DESCRIBED = {
+  /**
+   * Metadata carries its age, the time since its origin made it, and expires by this age. Without
+   * it (the zombie) any receipt of the same version refreshes an entry. So two peers that
+   * forward a dead peer's metadata to each other keep it for ever.
+   */
+  ageTravels: false,
+  /**
+   * A peer counts its starts in an incarnation number, which ranks above the version. Without it
+   * (the mute restart) a peer that restarts counts its versions from 0 again, and the
+   * others ignore it until it catches up.
+   */
+  incarnations: false,
+  /**
+   * A peer keeps a death certificate of what has expired (Demers et al. 1987, section 2), and for
+   * some time refuses that version and older ones. Without it (the flicker) it learns
+   * expired metadata again from a peer that has not deleted it yet.
+   */
+  deathCertificates: false,
+  /**
+   * An answer shows the age of the metadata that it uses, and never uses metadata older than
+   * `maxAge`. Without it (stale names) a peer behind a partition goes on answering from old
+   * metadata, and its clients cannot tell.
+   */
+  answersBoundAge: false,
+};
+
+export type GossipTraits = Readonly<typeof DESCRIBED>;
+
+export const VARIANTS = {
+  described: {
+    description: 'As described, with four flaws: zombies, mute restarts, flickering, stale names.',
+    traits: DESCRIBED,
+  },
+  hardened: {
+    description:
+      'Metadata carries its age, incarnations rank above versions, expired metadata stays away, answers have a maximal age.',
+    traits: {
+      ageTravels: true,
+      incarnations: true,
+      deathCertificates: true,
+      answersBoundAge: true,
+    } satisfies GossipTraits,
+  },
+} satisfies Readonly<Record<string, Variant>>;

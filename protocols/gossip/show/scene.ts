@@ -1,0 +1,164 @@
+/** Who knows which version of whose folder, and how one folder spreads. Push-sum shows the estimates and their mean. */
+import {
+  type Address,
+  counted,
+  formatNumber,
+  type OperationRecord,
+  type Scene,
+  type SceneCell,
+  type SceneFocus,
+  SECOND,
+  type Words,
+  type World,
+} from '../../../sim/protocol.ts';
+import { estimateOf } from '../extensions/push-sum.ts';
+import { errorOf, meanOf } from '../judge/accuracy.ts';
+import type { Judged } from '../judge/state.ts';
+import type { GossipTypes } from '../types.ts';
+import { type Cell, type GossipView, type UpdateView, viewWith } from './view.ts';
+
+type Gossip = World<GossipTypes>;
+type Focus = SceneFocus<GossipTypes>;
+
+export function scene(world: Gossip, judged: Judged, focus: Focus): Scene {
+  if (focus.shown.some(({ state }) => state.pushSum !== null)) return estimates(world, focus);
+  const { followed, selected, named } = focus;
+  // The questions of a workload are many. They change the column only if they go wrong, so that the curve has time to grow.
+  const isTelling =
+    followed !== null &&
+    (focus.isHeld || followed.scripted || ['missing', 'ghost'].includes(followed.judgement?.verdict ?? ''));
+  const asked = isTelling ? folderOf(followed, world) : undefined;
+  const known = viewWith(world, judged, selected ?? 0, asked === undefined ? [...named] : [...named, asked]);
+  const { rows, cells } = known.matrix;
+  const update = followedIn(known, [selected, asked]);
+  // A dead peer keeps its column as long as another one remembers it.
+  const columns = known.updates
+    .map((each, index) => ({ ...each, index }))
+    .filter(
+      ({ origin, index }) =>
+        world.alive(origin) || origin === update?.origin || cells.some((row) => row[index].kind === 'held'),
+    );
+  const peer = known.peers.find(({ address }) => address === selected);
+  return {
+    form: 'matrix',
+    axis: columns.map(({ origin, name }, at) => ({
+      label: world.alive(origin) ? name : `✕${name}`,
+      at,
+      isFollowed: origin === update?.origin,
+    })),
+    marks: rows.map((process, at) => {
+      const coming = known.talk.flatMap(({ to, versions }) => (to === process ? versions : []));
+      const isComing = ({ origin, version }: UpdateView) =>
+        coming.some((each) => each.origin === origin && each.version === version);
+      return {
+        process,
+        at,
+        cells: columns.map((each) => cellOf(cells[at][each.index], world.alive(each.origin), isComing(each))),
+      };
+    }),
+    arrows: focus.arrows.map((arrow) => ({ ...arrow, words: [] })),
+    facts: [
+      [['↓ who knows', 'quiet']],
+      [['→ whose folder', 'quiet']],
+      rows.length < world.size ? [`${rows.length} of ${world.size} peers`] : [],
+    ],
+    card: peer?.folder.map((file) => [file, [peer.published.includes(file) ? 'published' : 'not published yet']]),
+    ...(update === undefined ? { now: ['No peer has published its folder yet.'] } : spreadOf(update, world)),
+    ...(isTelling && { now: undefined }),
+    ...(isTelling && asked !== undefined && { detail: [knowledge(followed.issuer, asked, known, world)] }),
+  };
+}
+
+function cellOf(cell: Cell, isAlive: boolean, isComing: boolean): SceneCell {
+  if (cell.kind === 'own') return { kind: 'newest', text: cell.version };
+  if (cell.kind !== 'held') return { kind: isComing && cell.kind === 'nothing' ? 'coming' : 'unknown' };
+  const age = cell.behind === 0 ? 'newest' : isComing ? 'coming' : cell.behind === 1 ? 'behind' : 'older';
+  return { kind: cell.suspected && isAlive ? 'suspected' : cell.overdue ? 'overdue' : age, text: cell.version };
+}
+
+/** The folder that matters most for the answer. */
+function folderOf(
+  { issuer, operation, outcome, judgement }: OperationRecord<GossipTypes>,
+  world: Gossip,
+): Address | undefined {
+  if (operation.kind === 'addFile' || operation.kind === 'removeFile') return issuer;
+  if (operation.kind === 'filesOf') return operation.origin;
+  const used = outcome?.kind === 'holders' ? outcome.holders.map(({ origin }) => origin) : [];
+  const has = (peer: Address) =>
+    world.alive(peer) && 'file' in operation && world.process(peer).state.folder.includes(operation.file);
+  if (judgement?.verdict === 'ghost') return used.find((peer) => !has(peer));
+  const holders = Array.from({ length: world.size }, (_, peer) => peer).filter(has);
+  return holders.find((peer) => !used.includes(peer)) ?? holders[0];
+}
+
+/** A wanted one, or one of which most peers know something old: a zombie, or a restarted peer that they ignore. */
+function followedIn({ updates, matrix }: GossipView, wanted: readonly unknown[]): UpdateView | undefined {
+  const live = matrix.cells.filter(([first]) => first?.kind !== 'down');
+  const isOld = (cell: Cell) => cell.kind === 'held' && (cell.overdue || cell.behind > 1);
+  const troubled = updates.find((_, column) => 2 * live.filter((row) => isOld(row[column])).length > live.length);
+  return wanted.flatMap((peer) => updates.filter(({ origin }) => origin === peer))[0] ?? troubled ?? updates[0];
+}
+
+function spreadOf({ origin, name, reached, live, madeAtUs, curve }: UpdateView, world: Gossip): Partial<Scene> {
+  const nowUs = world.nowUs - madeAtUs;
+  const [halfUs, allUs] = [0.5, 1].map((least) => curve.find(({ share }) => share >= least)?.afterUs);
+  const time = (us: number | undefined) => (us === undefined ? 'not yet' : `${(us / SECOND).toFixed(1)}s`);
+  const steps = curve.map(({ afterUs: us, share }) => ({ us, count: Math.ceil(share * live - 1e-9) }));
+  const who = `${reached} of ${counted(live, 'peer')} know${reached === 1 ? 's' : ''} the newest folder of `;
+  return {
+    now: [who, [name, 'followed'], world.alive(origin) ? '.' : ', which has stopped.'],
+    curve: { steps, most: live, nowUs, endUs: roundUp(Math.min(nowUs, 1.2 * (allUs ?? nowUs))) },
+    list: [
+      ['Who knows ', [name, 'followed']],
+      [`age: ${time(nowUs)}`],
+      [`half: ${time(halfUs)}`],
+      [`all: ${time(allUs)}`],
+    ],
+  };
+}
+
+/** To 1, 2, 5, 10, 20 … seconds, so that the axis seldom changes. */
+function roundUp(us: number): number {
+  for (let unit = SECOND; ; unit *= 10) for (const factor of [1, 2, 5]) if (us <= unit * factor) return unit * factor;
+}
+
+function knowledge(asker: Address, origin: Address, { matrix, updates }: GossipView, world: Gossip): string {
+  const [{ name: who }, { name, state }] = [world.process(asker), world.process(origin)];
+  const column = matrix.columns.indexOf(origin);
+  const cell = matrix.cells[matrix.rows.indexOf(asker)][column];
+  const isPublished = state.folder.join('/') === state.own.files.join('/');
+  if (!isPublished && world.alive(origin)) return `${name} has not published its latest files yet.`;
+  if (cell?.kind === 'own') return `${name} has published its latest files.`;
+  if (cell?.kind !== 'held') return `${who} knows nothing of ${name}.`;
+  if (!world.alive(origin)) return `${name} has stopped, but ${who} still has its version ${cell.version}.`;
+  if (cell.behind === 0) return `${who} has the newest version of ${name}.`;
+  return `${who} has version ${cell.version} of ${name}, but the newest is ${updates[column].version}.`;
+}
+
+function estimates(world: Gossip, { shown }: Focus): Scene {
+  const mean = meanOf(world);
+  const peers = shown.flatMap(({ address, state }) =>
+    state.pushSum === null ? [] : { address, value: estimateOf(state.pushSum) },
+  );
+  const reach = peers.reduce((most, { value }) => Math.max(most, Math.abs(value - mean)), Math.abs(mean) || 1);
+  const live = peers.filter(({ address }) => world.alive(address));
+  const close = live.filter(({ value }) => errorOf(value, mean) < 0.01).length;
+  const now: Words = [`${close} of ${counted(live.length, 'peer')} know the `, ['mean', 'followed'], ' to within 1 %.'];
+  return {
+    form: 'plot',
+    now,
+    facts: [[['↑ estimate', 'quiet']], [['→ peer', 'quiet']]],
+    axis: [
+      { label: `mean ${formatNumber(mean)}`, at: 0.5, isFollowed: true },
+      ...[0, 1].map((at) => ({ label: formatNumber(mean + (2 * at - 1) * reach), at })),
+    ],
+    marks: peers.map(({ address, value }, index) => {
+      return {
+        process: address,
+        at: (index + 0.5) / peers.length,
+        out: 0.5 + (value - mean) / (2 * reach),
+        note: formatNumber(value),
+      };
+    }),
+  };
+}

@@ -1,0 +1,156 @@
+/** The data of the picture: known versions, how an update spreads, and messages. */
+import type { Address, ProcessView, ViewFocus } from '../../../sim/protocol.ts';
+import { addressesIn, get } from '../../common/trie.ts';
+import { find } from '../by-origin.ts';
+import { indexOf, MILESTONES, NOTHING_MADE, type OriginTruth } from '../judge/ground-truth.ts';
+import { ageBoundUs } from '../judge/properties.ts';
+import { at } from '../judge/sequence.ts';
+import type { Judged } from '../judge/state.ts';
+import { carriedIn, type GossipMessage } from '../messages.ts';
+import { UNPUBLISHED, versionText } from '../metadata.ts';
+import type { GossipTypes, GossipWorld } from '../types.ts';
+
+export interface GossipView {
+  readonly strategy: string;
+  readonly peers: readonly PeerView[];
+  readonly matrix: Matrix;
+  /** For each column of the matrix: how far the newest version has spread. */
+  readonly updates: readonly UpdateView[];
+  /** Messages on their way. */
+  readonly talk: readonly Talk[];
+}
+
+export interface PeerView {
+  readonly address: Address;
+  readonly name: string;
+  readonly status: 'up' | 'paused' | 'down' | 'gone';
+  /** The files in its folder. */
+  readonly folder: readonly string[];
+  /** The files that its newest version names. */
+  readonly published: readonly string[];
+}
+
+/**
+ * A row for each peer, dead ones included, and a column for each peer that has published. It shows
+ * at most `MATRIX_SIDE` of each, around the selected peer.
+ */
+export interface Matrix {
+  readonly rows: readonly Address[];
+  readonly columns: readonly Address[];
+  readonly cells: readonly (readonly Cell[])[];
+}
+
+/**
+ * What a peer knows of an origin.
+ * - `own`: the peer is the origin; `down`: the peer is dead; `nothing`: it has no version, which is
+ *   right if the origin is dead or has not published;
+ * - `held`: it has a version.
+ */
+export type Cell =
+  | { readonly kind: 'down' | 'nothing' }
+  | { readonly kind: 'own'; readonly version: string }
+  | {
+      readonly kind: 'held';
+      readonly version: string;
+      /** How many versions it is behind the newest. */
+      readonly behind: number;
+      /** It should have expired, and been deleted. */
+      readonly overdue: boolean;
+      readonly suspected: boolean;
+    };
+
+export interface UpdateView {
+  readonly origin: Address;
+  readonly name: string;
+  readonly version: string;
+  readonly madeAtUs: number;
+  /** How many of the `live` peers hold it, its origin included. */
+  readonly reached: number;
+  readonly live: number;
+  /** The S-curve up to now: when it first reached each share. */
+  readonly curve: readonly { readonly afterUs: number; readonly share: number }[];
+}
+
+export interface Talk {
+  readonly from: Address;
+  readonly to: Address;
+  /** What it carries. */
+  readonly versions: readonly { readonly origin: Address; readonly version: string }[];
+}
+
+/** The greatest number of rows, and of columns. */
+export const MATRIX_SIDE = 64;
+
+export function view(world: GossipWorld, judged: Judged, focus: ViewFocus): GossipView {
+  return viewWith(world, judged, focus.selected ?? 0, []);
+}
+
+/** The peers around one, and some more wherever they are. */
+export function viewWith(world: GossipWorld, judged: Judged, around: Address, more: readonly Address[]): GossipView {
+  const sorted = (...peers: readonly Address[]) => [...new Set(peers)].sort((a, b) => a - b);
+  const shown = sorted(...windowOf(world.size, around), ...more);
+  const origins = sorted(...publishedAround(judged, around), ...more.filter((peer) => get(judged.origins, peer)));
+  const truths = origins.map((origin) => get(judged.origins, origin) ?? NOTHING_MADE);
+  const cells = shown.map((row) => origins.map((origin, i) => cellOf(world, row, origin, truths[i])));
+  return {
+    strategy: world.config.strategy,
+    peers: shown.map((address) => peerView(world.process(address))),
+    matrix: { rows: shown, columns: origins, cells },
+    updates: origins.map((origin) => updateView(world, judged, origin)),
+    talk: world.inFlight().map(({ from, to, message }) => ({ from, to, versions: versionsIn(message) })),
+  };
+}
+
+/** At most `MATRIX_SIDE` indexes below `size`, with the focus in the middle if possible. */
+function windowOf(size: number, focus: number): readonly number[] {
+  const length = Math.min(size, MATRIX_SIDE);
+  const first = Math.max(0, Math.min(size - length, focus - (length >> 1)));
+  return Array.from({ length }, (_, i) => first + i);
+}
+
+function publishedAround(judged: Judged, focus: Address): readonly Address[] {
+  const published = addressesIn(judged.origins);
+  const place = published.findIndex((address) => address >= focus);
+  return windowOf(published.length, place < 0 ? published.length : place).map((i) => published[i]);
+}
+
+function cellOf(world: GossipWorld, row: Address, origin: Address, truth: OriginTruth): Cell {
+  if (!world.alive(row)) return { kind: 'down' };
+  const { state } = world.process(row);
+  if (row === origin) {
+    return state.own.version === UNPUBLISHED ? { kind: 'nothing' } : { kind: 'own', version: versionText(state.own) };
+  }
+  const entry = find(state.store, origin);
+  const index = entry === undefined ? -1 : indexOf(truth, entry.metadata);
+  if (entry === undefined || index < 0) return { kind: 'nothing' };
+  const boundUs = ageBoundUs(world.config);
+  return {
+    kind: 'held',
+    version: versionText(entry.metadata),
+    behind: truth.made.length - 1 - index,
+    overdue: boundUs !== null && world.nowUs - at(truth.made, index).madeAtUs > boundUs,
+    suspected: find(state.suspects, origin) !== undefined,
+  };
+}
+
+function updateView(world: GossipWorld, judged: Judged, origin: Address): UpdateView {
+  const { made } = get(judged.origins, origin) ?? NOTHING_MADE;
+  const { metadata, madeAtUs, reached, milestonesUs } = at(made, made.length - 1);
+  return {
+    origin,
+    name: world.process(origin).name,
+    version: versionText(metadata),
+    madeAtUs,
+    reached,
+    live: judged.live,
+    curve: milestonesUs.map((afterUs, i) => ({ afterUs, share: MILESTONES[i] / 100 })),
+  };
+}
+
+function peerView({ address, name, status, state }: ProcessView<GossipTypes>): PeerView {
+  return { address, name, status, folder: state.folder, published: state.own.files };
+}
+
+function versionsIn(message: GossipMessage): Talk['versions'] {
+  return carriedIn(message).map(({ metadata }) => ({ origin: metadata.origin, version: versionText(metadata) }));
+}

@@ -1,0 +1,118 @@
+/**
+ * The database executes transactions one after the other, in the order of their arrival. A
+ * transaction is committed when it is in the log; then the database answers. A crash loses the
+ * queue, but nothing that was committed.
+ *
+ * With a standby it is one of a pair: `replication.ts` says when an answer waits for the standby.
+ */
+import { byMessage, defineMachine, type RequestHandlers, type RequestId } from '../../../sim/protocol.ts';
+import { reply } from '../../common/replies.ts';
+import type { DatabaseRequest } from '../messages.ts';
+import type { DatabaseBoot, DatabaseContext, DatabaseDurable, DatabaseState, DatabaseTypes } from '../types.ts';
+import { append, endOf, newLog, replay } from './log.ts';
+import {
+  ALONE,
+  answerExecuted,
+  becomePrimaryAlone,
+  onConfiguration,
+  onFollow,
+  onHeartbeat,
+  onShip,
+  onShipFailure,
+  onShipped,
+  onTakeover,
+  startInPair,
+  withReplication,
+} from './replication.ts';
+import type { Transaction } from './statements.ts';
+import { execute } from './transactions.ts';
+
+function start({ seed, ...boot }: DatabaseBoot, saved: DatabaseDurable | null, ctx: DatabaseContext): DatabaseState {
+  const durable = saved ?? {
+    log: newLog(seed),
+    configuration: { epoch: 0, primary: boot.databases[0], inSync: boot.databases },
+    joined: 0,
+  };
+  if (saved === null) ctx.save(durable);
+  const tables = replay(durable.log, ctx.config);
+  const state: DatabaseState = {
+    ...boot,
+    durable,
+    duty: 'asking',
+    tables,
+    committed: tables,
+    committedUpTo: endOf(durable.log).number,
+    queue: [],
+    executed: [],
+    answered: 0,
+    replication: ALONE,
+  };
+  return boot.arbiter === null ? becomePrimaryAlone(state) : startInPair(state, ctx);
+}
+
+const REQUESTS: RequestHandlers<DatabaseTypes, DatabaseRequest> = {
+  transact: (state, { id, message }, ctx) => onTransact(state, id, message.transaction, ctx),
+  follow: (state, { id, from }, ctx) => onFollow(state, id, from, ctx),
+  ship: (state, { id, message }, ctx) => onShip(state, id, message, ctx),
+};
+
+export const database = defineMachine<DatabaseTypes>({
+  start,
+  onRequest: byMessage(REQUESTS),
+
+  onReply(state, { message, tag }, ctx) {
+    if (message.kind === 'configuration') return onConfiguration(state, message, ctx);
+    if (message.kind === 'shipped' && tag.kind === 'ship') return onShipped(state, message, tag, ctx);
+    return state;
+  },
+
+  onFailure(state, { tag }, ctx) {
+    if (tag.kind === 'ship') return onShipFailure(state, tag, ctx);
+    // The arbiter did not answer: the heartbeat tries again.
+    return tag.kind === 'follow' ? state : withReplication(state, { changing: false });
+  },
+
+  onTimer(state, { timer }, ctx) {
+    switch (timer.kind) {
+      case 'execute':
+        return executeNext(state, ctx);
+      case 'heartbeat':
+        return onHeartbeat(state, ctx);
+      case 'takeover':
+        return onTakeover(state, ctx);
+    }
+  },
+});
+
+function onTransact(
+  state: DatabaseState,
+  id: RequestId,
+  transaction: Transaction,
+  ctx: DatabaseContext,
+): DatabaseState {
+  const { duty, queue, durable } = state;
+  const { primary } = durable.configuration;
+  const other = primary === ctx.self ? null : primary;
+  if (duty !== 'primary') return reply(state, id, { kind: 'notPrimary', primary: other }, ctx);
+  if (queue.length >= ctx.config.queueLimit) return reply(state, id, { kind: 'busy' }, ctx);
+  if (queue.length === 0) ctx.setTimer({ kind: 'execute' }, ctx.config.transactionUs);
+  return { ...state, queue: [...queue, { id, transaction }] };
+}
+
+/** Executes and logs the first transaction. With a standby the answer may have to wait. */
+function executeNext(state: DatabaseState, ctx: DatabaseContext): DatabaseState {
+  const [first, ...queue] = state.queue;
+  if (first === undefined) return state;
+  const { id, transaction } = first;
+  const { tables, answer } = execute(state.tables, transaction, ctx.nowUs, ctx.config);
+  let { durable } = state;
+  if (tables !== state.tables) {
+    const { log, configuration } = durable;
+    const position = { number: endOf(log).number + 1, epoch: configuration.epoch };
+    const entry = { ...position, atUs: ctx.nowUs, transaction, answer };
+    durable = { ...durable, log: append(log, [entry], state.committedUpTo, ctx.config) };
+    ctx.save(durable);
+  }
+  if (queue.length > 0) ctx.setTimer({ kind: 'execute' }, ctx.config.transactionUs);
+  return answerExecuted({ ...state, durable, tables, queue, executed: [...state.executed, { id, answer }] }, ctx);
+}

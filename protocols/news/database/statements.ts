@@ -1,0 +1,199 @@
+/** The operations of clients, the statements of the database, and the answers of both. */
+import type { Address, OfKind, OperationId } from '../../../sim/protocol.ts';
+
+// --- The rows of the database's tables ---
+
+export interface UserRow {
+  readonly name: string;
+  readonly admin: boolean;
+}
+
+/** A user who is logged in. Sessions are in the database, so every agent and node knows them. */
+export interface SessionRow {
+  readonly user: string;
+  readonly token: number;
+}
+
+export interface AreaRow {
+  readonly name: string;
+}
+
+export interface NewsRow {
+  /** Ids ascend in the order of commits, and are never used twice. */
+  readonly id: number;
+  readonly area: string;
+  readonly author: string;
+  readonly text: string;
+  /** When the database stored it, by its own clock, in microseconds. */
+  readonly at: number;
+}
+
+export interface CommissionRow {
+  readonly name: string;
+  readonly address: Address;
+  /** Whether it answered its last health check. */
+  readonly alive: boolean;
+}
+
+export interface SubscriptionRow {
+  readonly area: string;
+  readonly user: string;
+}
+
+export interface AssignmentRow {
+  readonly area: string;
+  readonly commission: string;
+}
+
+/** The user has read the news of the area up to this id. */
+export interface MarkRow {
+  readonly area: string;
+  readonly user: string;
+  readonly upTo: number;
+}
+
+/** The answers to a client's requests, as long as the client may repeat them. */
+export interface RequestsRow {
+  readonly client: Address;
+  /** Its latest incarnation; requests of an earlier one are obsolete. */
+  readonly incarnation: number;
+  /** The client has finished all requests below this number; their answers are forgotten. */
+  readonly below: number;
+  readonly done: readonly { readonly number: number; readonly answer: Answer }[];
+}
+
+// --- Operations ---
+
+/** An operation of a user. */
+export type Operation =
+  | { readonly kind: 'register' }
+  | { readonly kind: 'login' }
+  | { readonly kind: 'logout' }
+  | { readonly kind: 'listAreas' }
+  | { readonly kind: 'listSubscriptions' }
+  | { readonly kind: 'addArea'; readonly area: string }
+  | { readonly kind: 'deleteArea'; readonly area: string }
+  | { readonly kind: 'subscribe'; readonly area: string }
+  | { readonly kind: 'unsubscribe'; readonly area: string }
+  | { readonly kind: 'read'; readonly area: string; readonly unread: boolean }
+  | { readonly kind: 'publish'; readonly area: string; readonly text: string }
+  /** The text is for people; null if the client does not know it. */
+  | { readonly kind: 'deleteNews'; readonly area: string; readonly id: number; readonly text: string | null };
+
+const AREA_OPERATIONS = ['subscribe', 'unsubscribe', 'read', 'publish', 'deleteNews'] as const;
+
+/** An operation in one area. The area's commission handles it; agents handle the others. */
+type AreaOperation = OfKind<Operation, (typeof AREA_OPERATIONS)[number]>;
+
+export function isAreaOperation(operation: Operation): operation is AreaOperation {
+  return (AREA_OPERATIONS as readonly string[]).includes(operation.kind);
+}
+
+/** Why the service refused an operation. */
+export type Refusal =
+  | 'not logged in'
+  | 'not an administrator'
+  | 'not the author'
+  | 'no such area'
+  | 'no such news'
+  | 'not subscribed'
+  | 'already subscribed'
+  | 'area exists'
+  | 'no such user'
+  | 'user exists';
+
+/** The outcome of an operation, how often the client tried again, and which process answered. */
+export type Outcome = { readonly retries: number; readonly by: Address | null } & (
+  | { readonly kind: 'done' | 'loggedIn' }
+  | { readonly kind: 'areas'; readonly areas: readonly string[] }
+  | { readonly kind: 'news'; readonly news: readonly NewsRow[] }
+  | { readonly kind: 'published'; readonly id: number }
+  | { readonly kind: 'refused'; readonly reason: Refusal }
+  /** The client gave up. With `unknown` the service may have executed the operation. */
+  | { readonly kind: 'failed'; readonly at: 'agent' | 'node'; readonly executed: 'no' | 'unknown' }
+);
+
+// --- Statements ---
+
+/** The user, with the token from the login. */
+export interface Session {
+  readonly user: string;
+  readonly token: number | null;
+}
+
+/** A statement, which is executed as one serializable transaction. */
+export type Statement =
+  // Complete operations of users, with all checks in the same transaction.
+  | { readonly kind: 'register' | 'login'; readonly user: string }
+  | { readonly kind: 'logout' | 'listAreas' | 'listSubscriptions'; readonly session: Session }
+  | { readonly kind: 'addArea' | 'deleteArea'; readonly session: Session; readonly area: string }
+  | { readonly kind: 'subscribe' | 'unsubscribe'; readonly session: Session; readonly area: string }
+  | { readonly kind: 'read'; readonly session: Session; readonly area: string; readonly unread: boolean }
+  | { readonly kind: 'publish'; readonly session: Session; readonly area: string; readonly text: string }
+  | { readonly kind: 'deleteNews'; readonly session: Session; readonly area: string; readonly id: number }
+  // Parts of operations, for the described variant (the reading in two steps, and the orphaned news).
+  | { readonly kind: 'checkAdministrator'; readonly session: Session; readonly area: string }
+  | { readonly kind: 'checkArea' | 'checkSubscription'; readonly session: Session; readonly area: string }
+  | { readonly kind: 'selectNews'; readonly session: Session; readonly area: string; readonly unread: boolean }
+  | { readonly kind: 'markRead'; readonly user: string; readonly area: string; readonly upTo: number }
+  | { readonly kind: 'insertNews'; readonly author: string; readonly area: string; readonly text: string }
+  | { readonly kind: 'insertSubscription'; readonly user: string; readonly area: string }
+  | {
+      readonly kind: 'deleteNewsOf' | 'deleteSubscriptionsOf' | 'deleteAssignmentOf' | 'deleteAreaRow';
+      readonly area: string;
+    }
+  // Statements of agents.
+  | { readonly kind: 'overview' }
+  | { readonly kind: 'locate'; readonly area: string }
+  | { readonly kind: 'registerCommission'; readonly name: string; readonly address: Address }
+  | { readonly kind: 'setAlive'; readonly name: string; readonly alive: boolean }
+  | { readonly kind: 'assign'; readonly area: string; readonly commission: string }
+  | {
+      readonly kind: 'compareAndSet';
+      readonly area: string;
+      /** The commission that the agent thinks the area is assigned to, null for none. */
+      readonly expected: string | null;
+      readonly commission: string;
+    };
+
+/** What the database answers to a statement. */
+export type Answer =
+  | { readonly kind: 'done' }
+  | { readonly kind: 'loggedIn'; readonly token: number }
+  | { readonly kind: 'areas'; readonly areas: readonly string[] }
+  | { readonly kind: 'news'; readonly news: readonly NewsRow[]; readonly markUpTo: number | null }
+  | { readonly kind: 'published'; readonly id: number }
+  | { readonly kind: 'refused'; readonly reason: Refusal }
+  /** The request is outdated: its client no longer waits for the answer. It is not executed. */
+  | { readonly kind: 'obsolete' }
+  /** The commission that serves an area now, and all live commissions. */
+  | {
+      readonly kind: 'located';
+      readonly commission: CommissionRow | null;
+      readonly candidates: readonly CommissionRow[];
+    }
+  | { readonly kind: 'overview'; readonly overview: Overview };
+
+/** What an agent needs to know: all commissions, areas and assignments. */
+export interface Overview {
+  readonly commissions: readonly CommissionRow[];
+  readonly areas: readonly string[];
+  readonly assignments: readonly AssignmentRow[];
+}
+
+/** Identifies a request of a client, so that the database recognizes a repetition. */
+export interface RequestKey {
+  readonly client: Address;
+  readonly incarnation: number;
+  readonly number: number;
+  /** The client has finished all its requests below this number. */
+  readonly below: number;
+}
+
+export interface Transaction {
+  readonly statement: Statement;
+  /** Null without the trait `idempotencyKeys`, and if a repetition does no harm. */
+  readonly key: RequestKey | null;
+  /** The client's operation. Only the judge uses it. */
+  readonly operation: OperationId | null;
+}

@@ -1,0 +1,263 @@
+/**
+ * The database's tables, their keys, and how they are stored.
+ *
+ * The keys of all rows of an area begin with its name, so that these rows are neighbours. Names
+ * cannot contain the separator.
+ */
+import type { Address } from '../../../sim/protocol.ts';
+import type { NewsConfig } from '../setup/config.ts';
+import type {
+  AreaRow,
+  AssignmentRow,
+  CommissionRow,
+  MarkRow,
+  NewsRow,
+  RequestsRow,
+  SessionRow,
+  SubscriptionRow,
+  UserRow,
+} from './statements.ts';
+
+/**
+ * An immutable table with rows in the order of their keys. A change copies one chunk of rows and
+ * the list of chunks; the new table shares all other chunks with the old one. So old tables cost
+ * little memory, and two tables can be compared quickly.
+ */
+export interface Table<Row> {
+  readonly size: number;
+  /** No chunk is empty. Keys ascend within a chunk, and from one chunk to the next. */
+  readonly chunks: readonly Chunk<Row>[];
+}
+
+interface Chunk<Row> {
+  readonly keys: readonly string[];
+  readonly rows: readonly Row[];
+}
+
+/** A chunk with more rows is split. Neighbours with at most half as many are joined. */
+const FULL = 32;
+
+export const EMPTY_TABLE: Table<never> = { size: 0, chunks: [] };
+
+export interface Tables {
+  readonly users: Table<UserRow>;
+  readonly sessions: Table<SessionRow>;
+  readonly areas: Table<AreaRow>;
+  readonly news: Table<NewsRow>;
+  readonly commissions: Table<CommissionRow>;
+  readonly subscriptions: Table<SubscriptionRow>;
+  readonly assignments: Table<AssignmentRow>;
+  readonly marks: Table<MarkRow>;
+  readonly requests: Table<RequestsRow>;
+  readonly nextNewsId: number;
+  readonly nextToken: number;
+}
+
+export const EMPTY_TABLES: Tables = {
+  users: EMPTY_TABLE,
+  sessions: EMPTY_TABLE,
+  areas: EMPTY_TABLE,
+  news: EMPTY_TABLE,
+  commissions: EMPTY_TABLE,
+  subscriptions: EMPTY_TABLE,
+  assignments: EMPTY_TABLE,
+  marks: EMPTY_TABLE,
+  requests: EMPTY_TABLE,
+  nextNewsId: 1,
+  nextToken: 1,
+};
+
+export function rowsIn(tables: Tables): number {
+  return Object.values(tables).reduce((rows, table) => rows + (typeof table === 'number' ? 0 : table.size), 0);
+}
+
+export const SEPARATOR = '|';
+
+export const prefixOf = (area: string): string => area + SEPARATOR;
+/** Ids are padded, so that keys have the order of ids. */
+export const newsKey = (area: string, id: number): string => prefixOf(area) + String(id).padStart(12, '0');
+export const memberKey = (area: string, user: string): string => prefixOf(area) + user;
+export const requestsKey = (client: Address): string => String(client).padStart(9, '0');
+
+export function newsOf(tables: Tables, area: string): NewsRow[] {
+  return scan(tables.news, prefixOf(area));
+}
+
+export function subscriptionsOf(tables: Tables, user: string): string[] {
+  return keysOf(tables.areas).filter((area) => has(tables.subscriptions, memberKey(area, user)));
+}
+
+/** The id up to which the user has read the news of the area; 0 for none. */
+export function readUpTo(tables: Tables, area: string, user: string): number {
+  return get(tables.marks, memberKey(area, user))?.upTo ?? 0;
+}
+
+/** The live commissions: those with the fewest areas first, then by name, as the table has them. */
+export function leastLoaded(tables: Tables): CommissionRow[] {
+  const loads = new Map<string, number>();
+  for (const { commission } of scan(tables.assignments)) loads.set(commission, (loads.get(commission) ?? 0) + 1);
+  const load = (row: CommissionRow) => loads.get(row.name) ?? 0;
+  return scan(tables.commissions)
+    .filter(({ alive }) => alive)
+    .sort((a, b) => load(a) - load(b));
+}
+
+/** Deletes an area with its news, subscriptions, marks and assignment. */
+export function withoutArea(tables: Tables, area: string): Tables {
+  const prefix = prefixOf(area);
+  return {
+    ...tables,
+    news: removePrefix(tables.news, prefix),
+    subscriptions: removePrefix(tables.subscriptions, prefix),
+    marks: removePrefix(tables.marks, prefix),
+    assignments: remove(tables.assignments, area),
+    areas: remove(tables.areas, area),
+  };
+}
+
+/** The tables at the start, without commissions: areas, users and their subscriptions. */
+export function seededTables({ areas, users }: NewsConfig): Tables {
+  let tables = EMPTY_TABLES;
+  for (const name of areas) tables = { ...tables, areas: put(tables.areas, name, { name }) };
+  for (const { name, admin, registered, subscriptions } of users) {
+    if (registered) tables = { ...tables, users: put(tables.users, name, { name, admin }) };
+    for (const area of subscriptions) {
+      const row = { area, user: name };
+      tables = { ...tables, subscriptions: put(tables.subscriptions, memberKey(area, name), row) };
+    }
+  }
+  return tables;
+}
+
+// --- Rows by key ---
+
+export function get<Row>(table: Table<Row>, key: string): Row | undefined {
+  const chunk = table.chunks[chunkFor(table, key)];
+  if (chunk === undefined) return undefined;
+  const index = lowerBound(chunk.keys, key);
+  return chunk.keys[index] === key ? chunk.rows[index] : undefined;
+}
+
+export function has<Row>(table: Table<Row>, key: string): boolean {
+  return get(table, key) !== undefined;
+}
+
+/** The table with this row under the key; the same table if nothing changes. */
+export function put<Row>(table: Table<Row>, key: string, row: Row): Table<Row> {
+  const at = chunkFor(table, key);
+  const { keys, rows } = table.chunks[at] ?? { keys: [], rows: [] };
+  const index = lowerBound(keys, key);
+  if (keys[index] === key) {
+    if (rows[index] === row) return table;
+    return { ...table, chunks: table.chunks.with(at, { keys, rows: rows.with(index, row) }) };
+  }
+  const chunk = { keys: keys.toSpliced(index, 0, key), rows: rows.toSpliced(index, 0, row) };
+  return { size: table.size + 1, chunks: table.chunks.toSpliced(at, 1, ...split(chunk)) };
+}
+
+/** The table without this key; the same table if it is not there. */
+export function remove<Row>(table: Table<Row>, key: string): Table<Row> {
+  const at = chunkFor(table, key);
+  const chunk = table.chunks[at];
+  if (chunk === undefined) return table;
+  const index = lowerBound(chunk.keys, key);
+  if (chunk.keys[index] !== key) return table;
+  const rest = { keys: chunk.keys.toSpliced(index, 1), rows: chunk.rows.toSpliced(index, 1) };
+  const next = table.chunks[at + 1];
+  const size = table.size - 1;
+  if (rest.keys.length === 0) return { size, chunks: table.chunks.toSpliced(at, 1) };
+  if (next === undefined || rest.keys.length + next.keys.length > FULL / 2) {
+    return { size, chunks: table.chunks.with(at, rest) };
+  }
+  const joined = { keys: [...rest.keys, ...next.keys], rows: [...rest.rows, ...next.rows] };
+  return { size, chunks: table.chunks.toSpliced(at, 2, joined) };
+}
+
+/** The table without the keys that begin with the prefix. */
+export function removePrefix<Row>(table: Table<Row>, prefix: string): Table<Row> {
+  return keysOf(table, prefix).reduce(remove, table) as Table<Row>;
+}
+
+export function keysOf<Row>(table: Table<Row>, prefix = ''): string[] {
+  const found: string[] = [];
+  for (const [key] of from(table, prefix)) {
+    if (!key.startsWith(prefix)) break;
+    found.push(key);
+  }
+  return found;
+}
+
+/** Rows whose keys begin with the prefix, in order; with `after`, only those after this key. */
+export function scan<Row>(table: Table<Row>, prefix = '', after?: string): Row[] {
+  const found: Row[] = [];
+  for (const [key, row] of from(table, after ?? prefix)) {
+    if (!key.startsWith(prefix)) break;
+    if (key !== after) found.push(row);
+  }
+  return found;
+}
+
+/** The different beginnings of the keys, up to the separator. It reads only one key for each. */
+export function groups<Row>(table: Table<Row>, separator: string): string[] {
+  const found: string[] = [];
+  let after = '';
+  for (;;) {
+    const [first] = from(table, after);
+    if (first === undefined) return found;
+    const group = first[0].slice(0, first[0].indexOf(separator));
+    found.push(group);
+    after = `${group}${separator}\uffff`;
+  }
+}
+
+/**
+ * Rows of the first table whose keys are not in the second. It skips the chunks that both share.
+ */
+export function removedRows<Row>(before: Table<Row>, after: Table<Row>): Row[] {
+  if (before === after) return [];
+  const shared = new Set(after.chunks);
+  return before.chunks
+    .filter((chunk) => !shared.has(chunk))
+    .flatMap(({ keys, rows }) => rows.filter((_, i) => !has(after, keys[i])));
+}
+
+/** Keys and rows from the first key that is at least `key`. */
+function* from<Row>(table: Table<Row>, key: string): Iterable<readonly [string, Row]> {
+  for (let at = chunkFor(table, key); at < table.chunks.length; at++) {
+    const { keys, rows } = table.chunks[at];
+    for (let i = lowerBound(keys, key); i < keys.length; i++) yield [keys[i], rows[i]];
+  }
+}
+
+/** Index of the chunk that may contain the key. */
+function chunkFor<Row>({ chunks }: Table<Row>, key: string): number {
+  let low = 0;
+  let high = chunks.length - 1;
+  while (low < high) {
+    const middle = (low + high + 1) >> 1;
+    if (chunks[middle].keys[0] <= key) low = middle;
+    else high = middle - 1;
+  }
+  return low;
+}
+
+/** The index of the first key that is not less. */
+function lowerBound(keys: readonly string[], key: string): number {
+  let low = 0;
+  let high = keys.length;
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (keys[middle] < key) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
+function split<Row>({ keys, rows }: Chunk<Row>): Chunk<Row>[] {
+  if (keys.length <= FULL) return [{ keys, rows }];
+  const half = keys.length >> 1;
+  return [
+    { keys: keys.slice(0, half), rows: rows.slice(0, half) },
+    { keys: keys.slice(half), rows: rows.slice(half) },
+  ];
+}

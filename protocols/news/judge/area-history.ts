@@ -1,0 +1,218 @@
+/**
+ * Whether the operations on an area are linearizable: whether one order of them respects real time
+ * and explains every outcome.
+ *
+ * The judge records the history of each area. It checks a history each time that it has grown by
+ * half, so that all checks together cost little more than the last one, and at once when an outcome
+ * looks wrong. The summary checks every history at the end of the run.
+ *
+ * A list of areas or subscriptions counts as one operation on each area. Readings and publications
+ * are recorded with the ids of the news. If a client never got the id of its publication, the log
+ * has it.
+ */
+import {
+  checkLinearizability,
+  formatInstant,
+  formatViolation,
+  type Linearizability,
+  type OfKind,
+  type Recorded,
+} from '../../../sim/protocol.ts';
+import { byKind } from '../../common/texts.ts';
+import type { Outcome } from '../database/statements.ts';
+import { EMPTY_TABLE, get, keysOf, newsKey, newsOf, prefixOf, put, scan, type Tables } from '../database/tables.ts';
+import { type AreaEvent, type AreaOutcome, type AreaState, areaModel, NO_AREA } from './area-model.ts';
+import { type AreaRecord, clockUs, type Judged, numberKey, type OpenOperation, titleOf } from './state.ts';
+
+type AreaRecorded = Recorded<AreaEvent, AreaOutcome>;
+
+/** A history must grow by at least this many operations before the next check. */
+const LEAST_GROWTH = 8;
+
+/** Steps of the model that a check may take. The check at the end may take more. */
+const budgetFor = (length: number): number => Math.max(20_000, 8 * length);
+export const FINAL_BUDGET = 200_000;
+
+/** The record of an area that exists at the start. */
+export function initialRecord(tables: Tables, area: string): AreaRecord {
+  return newRecord({
+    exists: true,
+    news: newsOf(tables, area).map(({ id }) => id),
+    last: tables.nextNewsId - 1,
+    subscribers: scan(tables.subscriptions, prefixOf(area)).map(({ user }) => user),
+    read: {},
+  });
+}
+
+function newRecord(initial: AreaState): AreaRecord {
+  return { initial, history: EMPTY_TABLE, due: LEAST_GROWTH, found: 'linearizable', message: '' };
+}
+
+/** Records the end of an operation. @param outcome null if it is unknown. */
+export function recordEnd(
+  judged: Judged,
+  open: OpenOperation,
+  outcome: Outcome | null,
+  isSuspicious: boolean,
+  readLimit: number | null,
+): Judged {
+  const { operation, user, id, startedAt: start } = open;
+  const end = judged.clock;
+  if (operation.kind === 'listAreas' || operation.kind === 'listSubscriptions') {
+    if (outcome?.kind !== 'areas') return judged;
+    const event = { kind: operation.kind === 'listAreas' ? 'seesArea' : 'seesSubscription', user, id } as const;
+    const areas = new Set([...keysOf(judged.tables.areas), ...outcome.areas]);
+    return [...areas].reduce((next, area) => {
+      const seen = { kind: 'seen', yes: outcome.areas.includes(area) } as const;
+      return recordIn(next, area, { operation: event, outcome: seen, start, end }, false, readLimit);
+    }, judged);
+  }
+  const event = eventOf(open, judged);
+  if (!('area' in operation) || event === null || isIndependentOfArea(outcome)) return judged;
+  const seen = outcome === null ? null : outcomeOf(outcome);
+  const recorded = { operation: event, outcome: seen, start, end: seen === null ? null : end };
+  return recordIn(judged, operation.area, recorded, isSuspicious, readLimit);
+}
+
+/** Whether the user was refused, or nothing was executed: both do not depend on the area. */
+function isIndependentOfArea(outcome: Outcome | null): boolean {
+  if (outcome?.kind === 'refused')
+    return outcome.reason === 'not logged in' || outcome.reason === 'not an administrator';
+  return outcome?.kind === 'failed' && outcome.executed === 'no';
+}
+
+function eventOf({ operation, user, id, tables }: OpenOperation, judged: Judged): AreaEvent | null {
+  switch (operation.kind) {
+    case 'addArea':
+    case 'deleteArea':
+    case 'subscribe':
+    case 'unsubscribe':
+      return { kind: operation.kind, user, id };
+    case 'read':
+      return { kind: 'read', unread: operation.unread, user, id };
+    case 'publish':
+      return { kind: 'publish', news: get(judged.published, numberKey(id))?.[0] ?? null, user, id };
+    case 'deleteNews': {
+      const known = get(judged.publications, numberKey(operation.id));
+      const author = known?.author ?? get(tables.news, newsKey(operation.area, operation.id))?.author;
+      return { kind: 'deleteNews', news: operation.id, byAuthor: author === user, user, id };
+    }
+    default:
+      return null;
+  }
+}
+
+function outcomeOf(outcome: Outcome): AreaOutcome | null {
+  switch (outcome.kind) {
+    case 'news':
+      return { kind: 'news', news: outcome.news.map(({ id }) => id) };
+    case 'published':
+      return { kind: 'published', news: outcome.id };
+    case 'refused':
+      return { kind: 'refused', reason: outcome.reason };
+    case 'failed':
+      return null;
+    default:
+      return { kind: 'done' };
+  }
+}
+
+function recordIn(
+  judged: Judged,
+  area: string,
+  recorded: AreaRecorded,
+  isSuspicious: boolean,
+  readLimit: number | null,
+): Judged {
+  const before = get(judged.areas, area) ?? newRecord(NO_AREA);
+  const history = put(before.history, numberKey(judged.clock), recorded);
+  const record = { ...before, history };
+  const next = { ...judged, areas: put(judged.areas, area, record) };
+  const isDue = history.size >= record.due || (isSuspicious && record.found === 'linearizable');
+  if (record.found === 'violated' || !isDue) return next;
+  const result = checkArea(next, area, record, readLimit, budgetFor(history.size));
+  const checked: AreaRecord = {
+    ...record,
+    due: history.size + Math.max(LEAST_GROWTH, history.size >> 1),
+    found: result.kind,
+    message: result.kind === 'violated' ? explain(area, result, next) : '',
+  };
+  return { ...next, areas: put(next.areas, area, checked) };
+}
+
+/** Checks the history of an area up to now, including operations that have not ended. */
+export function checkArea(
+  judged: Judged,
+  area: string,
+  record: AreaRecord,
+  readLimit: number | null,
+  budget: number,
+): Linearizability<AreaEvent, AreaOutcome> {
+  const running: AreaRecorded[] = [];
+  for (const open of scan(judged.open)) {
+    if (!('area' in open.operation) || open.operation.area !== area) continue;
+    const operation = eventOf(open, judged);
+    if (operation !== null) running.push({ operation, outcome: null, start: open.startedAt, end: null });
+  }
+  const history = [...scan(record.history), ...running].map((recorded) => withLog(recorded, judged));
+  return checkLinearizability(areaModel(record.initial, readLimit), history, { budget });
+}
+
+/**
+ * Adds what the log knows: when the operation was committed, which the search tries first, and the
+ * id of a publication whose client never got it. If news was published twice, its second id is
+ * replaced by the first.
+ */
+function withLog(recorded: AreaRecorded, judged: Judged): AreaRecorded {
+  const { operation, outcome } = recorded;
+  if (operation.kind === 'seesArea' || operation.kind === 'seesSubscription') return recorded;
+  const guess = get(judged.committedAt, numberKey(operation.id)) ?? null;
+  const seen = judged.anomalies['publish twice'] === undefined ? outcome : withFirstIds(outcome, judged);
+  if (operation.kind !== 'publish' || outcome !== null) return { ...recorded, outcome: seen, guess };
+  const news = get(judged.published, numberKey(operation.id))?.[0] ?? null;
+  return { ...recorded, guess, operation: { ...operation, news } };
+}
+
+function withFirstIds(outcome: AreaOutcome | null, judged: Judged): AreaOutcome | null {
+  if (outcome?.kind === 'published') return { ...outcome, news: firstId(judged, outcome.news) };
+  if (outcome?.kind === 'news') return { ...outcome, news: outcome.news.map((id) => firstId(judged, id)) };
+  return outcome;
+}
+
+function firstId(judged: Judged, id: number): number {
+  const operation = get(judged.publications, numberKey(id))?.operation ?? null;
+  return operation === null ? id : (get(judged.published, numberKey(operation))?.[0] ?? id);
+}
+
+type Violation = OfKind<Linearizability<AreaEvent, AreaOutcome>, 'violated'>;
+
+/** The part of the history that no order explains, with one operation on each line. */
+function explain(area: string, violation: Violation, judged: Judged): string {
+  const text = ({ operation, outcome }: AreaRecorded) =>
+    `${operation.user} ${eventText(operation, judged)}${outcome === null ? '' : `: ${outcomeText(outcome, judged)}`}`;
+  return formatViolation({ ...violation, part: area }, text, (instant) => formatInstant(clockUs(instant)));
+}
+
+function eventText(event: AreaEvent, judged: Judged): string {
+  return byKind<AreaEvent>({
+    addArea: 'adds the area',
+    deleteArea: 'deletes the area',
+    subscribe: 'subscribes',
+    unsubscribe: 'unsubscribes',
+    read: ({ unread }) => (unread ? 'reads the unread news' : 'reads all news'),
+    publish: ({ id }) => `publishes (operation ${id})`,
+    deleteNews: ({ news }) => `deletes ${titleOf(judged, news)}`,
+    seesArea: 'lists areas',
+    seesSubscription: 'lists subscriptions',
+  })(event);
+}
+
+function outcomeText(outcome: AreaOutcome, judged: Judged): string {
+  return byKind<AreaOutcome>({
+    done: 'done',
+    seen: ({ yes }) => (yes ? 'it is there' : 'it is not there'),
+    news: ({ news }) => news.map((id) => titleOf(judged, id)).join(', ') || 'none',
+    published: ({ news }) => titleOf(judged, news),
+    refused: ({ reason }) => `refused, ${reason}`,
+  })(outcome);
+}

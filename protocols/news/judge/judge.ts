@@ -1,0 +1,198 @@
+/**
+ * The judge: it follows the log, the clients, and which processes are up. It rates each outcome.
+ */
+import type { Address, Judge, Judgement, Observation, OperationId, OperationRecord } from '../../../sim/protocol.ts';
+import type { NewsRow, Outcome } from '../database/statements.ts';
+import { get, keysOf, memberKey, put, remove, scan } from '../database/tables.ts';
+import { operationText } from '../messages.ts';
+import type { ClientState, DatabaseState, NewsTypes, NewsWorld, State } from '../types.ts';
+import { initialRecord, recordEnd } from './area-history.ts';
+import { followLog, primaryOf, updateFailovers, withProcess } from './ground-truth.ts';
+import {
+  type Anomaly,
+  type Bucket,
+  type Deliveries,
+  EMPTY_JUDGED,
+  type Judged,
+  numberKey,
+  type OpenOperation,
+  tick,
+  withAnomaly,
+} from './state.ts';
+import { deliveredBefore, type Rating, rate, VERDICTS } from './verdicts.ts';
+
+export const judge: Judge<NewsTypes, Judged> = { init, observe, watches, verdict, verdicts: VERDICTS };
+
+function init(world: NewsWorld): Judged {
+  let judged = EMPTY_JUDGED;
+  for (let address = 0; address < world.size; address++) judged = withProcess(judged, address, true, world);
+  const primary = primaryOf(world, judged) ?? judged.databases[0];
+  const { tables, durable } = world.process(primary).state as DatabaseState;
+  let { areas } = judged;
+  for (const area of keysOf(tables.areas)) areas = put(areas, area, initialRecord(tables, area));
+  return updateFailovers({ ...judged, primary, tables, areas, upTo: durable.log.snapshotAt }, world, true);
+}
+
+function observe(judged: Judged, seen: Observation<NewsTypes>, world: NewsWorld): Judged {
+  switch (seen.kind) {
+    case 'changed':
+      return follow(judged, world);
+    case 'started':
+      return follow(withProcess(judged, seen.address, true, world), world);
+    case 'stopped':
+      return onStopped(withProcess(judged, seen.address, false, world), seen.address, world);
+    case 'began':
+      return onBegan(judged, seen.record, world);
+    case 'noted':
+      return seen.note.kind === 'ended' ? onEnded(judged, seen.note.id, seen.note.outcome, world) : judged;
+  }
+}
+
+/** Of all states the judge needs only the committed tables, and which database commits them. */
+function watches(before: State, after: State): boolean {
+  if (after.role !== 'database' || before.role !== 'database') return false;
+  return (
+    before.committed !== after.committed || before.duty !== after.duty || before.committedUpTo !== after.committedUpTo
+  );
+}
+
+function follow(judged: Judged, world: NewsWorld): Judged {
+  const followed = followLog(judged, world);
+  const { areas, assignments, commissions } = judged.tables;
+  const { tables } = followed;
+  const isSame = tables.areas === areas && tables.assignments === assignments && tables.commissions === commissions;
+  return isSame ? followed : updateFailovers(followed, world, false);
+}
+
+// --- Operations ---
+
+function onBegan(before: Judged, record: OperationRecord<NewsTypes>, world: NewsWorld): Judged {
+  const judged = tick(before, world.nowUs);
+  const { id, issuer, operation, startUs: startedUs } = record;
+  const { user, token } = world.process(issuer).state as ClientState;
+  const { clock: startedAt, tables } = judged;
+  const open = { id, issuer, user, operation, startedAt, startedUs, tables, token };
+  return { ...judged, begun: judged.begun + 1, open: put(judged.open, numberKey(id), open) };
+}
+
+function onEnded(before: Judged, id: OperationId, outcome: Outcome, world: NewsWorld): Judged {
+  const open = get(before.open, numberKey(id));
+  if (open === undefined) return before;
+  const rating = rate(before, open, outcome, world.config);
+  let judged = counted(withoutOpen(before, open, world), outcome, world.nowUs);
+  judged = recordAnomaly(judged, open, outcome, rating);
+  judged = remember(judged, open, outcome, world);
+  const isSuspicious = !VERDICTS[rating.verdict].good && rating.verdict !== 'failed';
+  return recordEnd(judged, open, outcome, isSuspicious, world.config.readLimit);
+}
+
+/** A client has stopped: the outcomes of its open operations are unknown. */
+function onStopped(before: Judged, address: Address, world: NewsWorld): Judged {
+  return scan(before.open)
+    .filter(({ issuer }) => issuer === address)
+    .reduce((judged, open) => {
+      const next = withUncertain(withoutOpen(judged, open, world), open);
+      return recordEnd(next, open, null, false, world.config.readLimit);
+    }, before);
+}
+
+function withoutOpen(judged: Judged, { id }: OpenOperation, world: NewsWorld): Judged {
+  return { ...tick(judged, world.nowUs), open: remove(judged.open, numberKey(id)) };
+}
+
+/** A reading without an answer may have marked news as read. */
+function withUncertain(judged: Judged, { operation, user }: OpenOperation): Judged {
+  if (operation.kind !== 'read') return judged;
+  return { ...judged, uncertain: put(judged.uncertain, memberKey(operation.area, user), true) };
+}
+
+/** Records what is wrong with the outcome. */
+function recordAnomaly(
+  judged: Judged,
+  open: OpenOperation,
+  outcome: Outcome,
+  { verdict, why, missesOwn }: Rating,
+): Judged {
+  const { operation, user, issuer, startedUs } = open;
+  const record = (wrong: Anomaly, what = why) =>
+    withAnomaly(judged, wrong, `${user} asked to ${operationText(operation)}: ${what}`, [issuer]);
+  if (missesOwn) return record('own write unseen');
+  if (outcome.kind === 'failed') {
+    const couldSucceed = judged.canServeSinceUs !== null && judged.canServeSinceUs <= startedUs;
+    if (!couldSucceed) return judged;
+    return record(
+      'needless failure',
+      `no ${outcome.at} could answer, although there were an agent, a commission and a database`,
+    );
+  }
+  if (outcome.kind === 'published' && verdict === 'lost') return record('lost publish');
+  if (operation.kind !== 'read' || outcome.kind !== 'news') return judged;
+  if (verdict === 'lost') return record('unread lost');
+  // The verdict may have another reason: it names only the first mistake.
+  const again = operation.unread ? deliveredBefore(judged, open, operation.area, outcome.news) : null;
+  return again === null ? judged : record('unread twice', again);
+}
+
+/** Remembers the outcome, for the rating of later ones. */
+function remember(judged: Judged, open: OpenOperation, outcome: Outcome, world: NewsWorld): Judged {
+  const { id, operation, user } = open;
+  if (outcome.kind === 'published') {
+    return { ...judged, acknowledged: put(judged.acknowledged, numberKey(outcome.id), id) };
+  }
+  if (outcome.kind === 'failed') return outcome.executed === 'no' ? judged : withUncertain(judged, open);
+  if (operation.kind !== 'read' || outcome.kind !== 'news') return judged;
+  if (outcome.news.length === 0 || world.config.readLimit !== null) return judged;
+  const key = memberKey(operation.area, user);
+  const given = get(judged.deliveries, key) ?? { floor: 0, unread: [], all: [] };
+  const deliveries = put(judged.deliveries, key, withReading(given, operation.unread, outcome.news, judged.clock));
+  return { ...judged, deliveries };
+}
+
+/** The number of readings that the judge remembers one by one. */
+const KEPT = 32;
+
+function withReading(given: Deliveries, isUnread: boolean, news: readonly NewsRow[], at: number): Deliveries {
+  const last = news[news.length - 1].id;
+  if (!isUnread) return { ...given, all: [...given.all, { last, at }].slice(-KEPT) };
+  const unread = [...given.unread, { first: news[0].id, last }];
+  if (unread.length <= KEPT) return { ...given, unread };
+  return { ...given, floor: Math.max(given.floor, unread[0].last), unread: unread.slice(1) };
+}
+
+// --- Totals ---
+
+/** The gauges of rates use the last seconds of the run: this many. */
+export const WINDOW_SECONDS = 10;
+
+function counted(judged: Judged, outcome: Outcome, nowUs: number): Judged {
+  const { totals, recent } = judged;
+  const failed = outcome.kind === 'failed' ? 1 : 0;
+  return {
+    ...judged,
+    totals: {
+      answered: totals.answered + 1 - failed,
+      refused: totals.refused + (outcome.kind === 'refused' ? 1 : 0),
+      failed: totals.failed + failed,
+      retried: totals.retried + (outcome.retries > 0 ? 1 : 0),
+      retries: totals.retries + outcome.retries,
+    },
+    recent: withEnded(recent, Math.floor(nowUs / 1_000_000), failed),
+  };
+}
+
+function withEnded(recent: readonly Bucket[], second: number, failed: number): readonly Bucket[] {
+  const last = recent.at(-1);
+  const others =
+    last?.second === second ? recent.slice(0, -1) : recent.filter((one) => one.second > second - WINDOW_SECONDS);
+  const before = last?.second === second ? last : { answered: 0, failed: 0 };
+  return [...others, { second, answered: before.answered + 1 - failed, failed: before.failed + failed }];
+}
+
+function verdict(judged: Judged, _atStart: Judged, record: OperationRecord<NewsTypes>, world: NewsWorld): Judgement {
+  const open = get(judged.open, numberKey(record.id));
+  const { outcome } = record;
+  if (open === undefined || outcome === null) return { verdict: 'failed' };
+  const { verdict: found, why } = rate(judged, open, outcome, world.config);
+  const measures = { retries: outcome.retries };
+  return why === null ? { verdict: found, measures } : { verdict: found, measures, why };
+}

@@ -1,0 +1,201 @@
+/** What the system promises, and which flaw breaks it. */
+import type { Address, Property, Violation } from '../../../sim/protocol.ts';
+import { processes, violation } from '../../common/world.ts';
+import { groups, has, keysOf, SEPARATOR, scan, type Table, type Tables } from '../database/tables.ts';
+import type { NewsTypes, NewsWorld, State } from '../types.ts';
+import { failoverBoundUs, lateMessage, servedBy } from './ground-truth.ts';
+import type { Anomaly, Judged } from './state.ts';
+
+type NewsProperty = Property<NewsTypes, Judged>;
+
+export const PROPERTIES: Readonly<Record<string, NewsProperty>> = {
+  'no acknowledged publish is lost': never(
+    'lost publish',
+    'Acknowledged news stays in the database until its author deletes it, or an administrator deletes its area.',
+    'Invariants; durability of the database',
+  ),
+  'no publish appears twice': never(
+    'publish twice',
+    'An operation never publishes its news more than once.',
+    'Invariants; flaw 2, the double publication',
+  ),
+  'only its author removes news': never(
+    'removed by another',
+    'Only its author can remove a piece of news, or an administrator with the whole area.',
+    'Invariants',
+  ),
+  'nothing outlives its area': {
+    description: 'There are no news, subscriptions, read marks or assignments of areas that do not exist.',
+    source: 'Invariants; flaw 5, the orphaned news',
+    check: (_world, { tables }) => orphan(tables),
+    touchedBy: touchesJudge,
+  },
+  'clients read their writes': never(
+    'own write unseen',
+    'After a change was acknowledged, its client sees it in all later answers, from any replica.',
+    'Invariants',
+  ),
+  'area histories are linearizable': {
+    description:
+      'For the operations on each area there is an order that respects real time and explains every outcome.',
+    source: 'Invariants; Herlihy and Wing, TOPLAS 1990',
+    check(_world, { areas }) {
+      const record = scan(areas).find(({ found }) => found === 'violated');
+      return record === undefined ? null : violation(record.message);
+    },
+    aboutAnswers: true,
+    touchedBy: touchesJudge,
+  },
+  'no unread news is delivered twice': never(
+    'unread twice',
+    'A reading of unread news never delivers news that the user has already received.',
+    'Flaw 4, the reading in two steps',
+  ),
+  'no unread news is lost': never(
+    'unread lost',
+    'News never count as read if the user has not received them.',
+    'Flaw 4, the reading in two steps',
+  ),
+  'no area is served by two nodes': {
+    description: 'All agents send the clients of an area to the same commission.',
+    source: 'Invariants; flaw 3, the lost update',
+    check: servedByTwo,
+    touchedBy: changesView,
+  },
+  'no assignment is overwritten': never(
+    'overwritten assignment',
+    'An area keeps its commission while that is marked as alive (otherwise it is a lost update).',
+    'Flaw 3, the lost update',
+  ),
+  'every area is served': {
+    description: 'Every area is assigned to a live commission: its gateway and at least one replica are up.',
+    source: 'Invariants',
+    check: (_world, judged) => unserved(judged),
+    touchedBy: touchesJudge,
+  },
+  'areas fail over in time': {
+    description:
+      'An area without a live commission gets one within `healthEvery` + `healthTimeout` + `databaseTimeout`, if there is one. ' +
+      'The time counts from the last start or stop of a process.',
+    source: 'Invariants',
+    check: late,
+    touchedBy: touchesJudge,
+  },
+  'no operation fails needlessly': never(
+    'needless failure',
+    'A client gives up an operation only if all agents, all commissions or all databases were down at some moment. Broken links do not count.',
+    'Flaw 1, the dead node, and flaw 6, no fail-over',
+  ),
+  'one database acknowledges': {
+    description:
+      'Two databases never acknowledge transactions at the same time, and a new primary has everything that was committed.',
+    source: 'Flaw 6, no fail-over, and the rules in replication.ts; PacificA, MSR-TR-2008-25, section 2',
+    check: onePrimary,
+    touchedBy: changesDuty,
+  },
+};
+
+/** A property that is false for good after this anomaly. */
+function never(anomaly: Anomaly, description: string, source: string): NewsProperty {
+  return {
+    description,
+    source,
+    check: (_world, { anomalies }) => {
+      const seen = anomalies[anomaly];
+      if (seen === undefined) return null;
+      const times = seen.count === 1 ? '' : ` (${seen.count} such cases, this is the last)`;
+      return { message: seen.message + times, processes: seen.processes };
+    },
+    // Agents assign areas without being asked.
+    ...(anomaly === 'overwritten assignment' ? {} : { aboutAnswers: true as const }),
+    touchedBy: touchesJudge,
+  };
+}
+
+/** These properties depend only on the judge's state, and the engine knows when that changes. */
+function touchesJudge(): boolean {
+  return false;
+}
+
+// --- Nothing outlives its area ---
+
+function orphan(tables: Tables): Violation | null {
+  const missing = (area: string) => !has(tables.areas, area);
+  const byArea = { news: tables.news, subscriptions: tables.subscriptions, 'read marks': tables.marks };
+  for (const [what, table] of Object.entries<Table<unknown>>(byArea)) {
+    const area = groups(table, SEPARATOR).find(missing);
+    if (area !== undefined) return violation(`there are ${what} of ${area}, which does not exist`);
+  }
+  const assigned = keysOf(tables.assignments).find(missing);
+  return assigned === undefined ? null : violation(`${assigned}, which does not exist, is assigned to a commission`);
+}
+
+// --- Assignments ---
+
+function servedByTwo(world: NewsWorld, judged: Judged): Violation | null {
+  // With this trait agents do not answer from their views.
+  if (world.config.traits.comparesAndSets) return null;
+  const first = new Map<string, { readonly address: Address; readonly name: string; readonly commission: string }>();
+  for (const { address, name, status, state } of processes(world, 'agent')) {
+    if (status !== 'up' || state.role !== 'agent' || state.view === null) continue;
+    const { assignments, commissions } = state.view;
+    for (const { area, commission } of assignments) {
+      const isOffered = commissions.some((row) => row.name === commission && row.alive);
+      if (!isOffered || !has(judged.tables.areas, area)) continue;
+      const other = first.get(area);
+      if (other === undefined) first.set(area, { address, name, commission });
+      else if (other.commission !== commission) {
+        const message = `${other.name} sends clients of ${area} to ${other.commission}, ${name} to ${commission}`;
+        return violation(message, [other.address, address]);
+      }
+    }
+  }
+  return null;
+}
+
+function unserved(judged: Judged): Violation | null {
+  for (const { name } of scan(judged.tables.areas)) {
+    const { commission, live } = servedBy(judged, name);
+    if (live) continue;
+    if (commission === null) return violation(`${name} is not assigned to a commission`);
+    const gateway = judged.services[commission]?.gateway ?? null;
+    return violation(`${name} is assigned to ${commission}, which is down`, gateway === null ? [] : [gateway]);
+  }
+  return null;
+}
+
+function late(world: NewsWorld, judged: Judged): Violation | null {
+  const seen = judged.anomalies['late fail-over'];
+  if (seen !== undefined) return violation(seen.message);
+  const { canServeSinceUs } = judged;
+  if (canServeSinceUs === null) return null;
+  const { broken } = judged.failovers;
+  const area = Object.keys(broken).find((name) => {
+    const from = Math.max(broken[name].dueFromUs, canServeSinceUs);
+    return world.nowUs > from + failoverBoundUs(world.config);
+  });
+  return area === undefined ? null : violation(lateMessage(area));
+}
+
+function onePrimary(world: NewsWorld, judged: Judged): Violation | null {
+  const seen = judged.anomalies.undone;
+  if (seen !== undefined) return violation(seen.message, seen.processes);
+  const alone = judged.databases.filter((address) => {
+    const { state, status } = world.process(address);
+    return status === 'up' && state.role === 'database' && state.duty === 'primary' && !state.replication.required;
+  });
+  if (alone.length < 2) return null;
+  return violation(
+    `${alone.map((address) => world.process(address).name).join(' and ')} both acknowledge transactions alone`,
+    alone,
+  );
+}
+
+function changesView(before: State, after: State): boolean {
+  return after.role === 'agent' && before.role === 'agent' && before.view !== after.view;
+}
+
+function changesDuty(before: State, after: State): boolean {
+  if (after.role !== 'database' || before.role !== 'database') return false;
+  return before.duty !== after.duty || before.replication.required !== after.replication.required;
+}

@@ -1,0 +1,177 @@
+/** What the judge remembers: an immutable value. */
+import type { Address, OperationId, Recorded } from '../../../sim/protocol.ts';
+import type { Position } from '../database/log.ts';
+import type { Operation } from '../database/statements.ts';
+import { EMPTY_TABLE, EMPTY_TABLES, get, type Table, type Tables } from '../database/tables.ts';
+import type { AreaEvent, AreaOutcome, AreaState } from './area-model.ts';
+
+/** What may go wrong. The judge counts each kind, and keeps the last occurrence. */
+export type Anomaly =
+  | 'lost publish'
+  | 'publish twice'
+  | 'removed by another'
+  | 'undone'
+  | 'unread twice'
+  | 'unread lost'
+  | 'own write unseen'
+  | 'overwritten assignment'
+  | 'needless failure'
+  | 'late fail-over';
+
+interface Occurrences {
+  readonly count: number;
+  readonly message: string;
+  readonly processes: readonly Address[];
+}
+
+/** A piece of news that was committed. */
+export interface Publication {
+  readonly id: number;
+  readonly area: string;
+  readonly author: string;
+  readonly text: string;
+  /** The operation that published it. */
+  readonly operation: OperationId | null;
+  /** When it was removed, by the judge's clock; null while it exists. */
+  readonly removedAt: number | null;
+}
+
+/** An operation that has begun and not ended. */
+export interface OpenOperation {
+  readonly id: OperationId;
+  readonly issuer: Address;
+  readonly user: string;
+  readonly operation: Operation;
+  /** The judge's clock. */
+  readonly startedAt: number;
+  readonly startedUs: number;
+  /** The committed tables when it began. */
+  readonly tables: Tables;
+  /** The session token of its client then. */
+  readonly token: number | null;
+}
+
+/** News of one area that one user has received. Those up to `floor` are forgotten. */
+export interface Deliveries {
+  readonly floor: number;
+  /**
+   * The first and last id of each reading of unread news, which delivered all news between them.
+   */
+  readonly unread: readonly { readonly first: number; readonly last: number }[];
+  /** The last id of each reading of all news, and when it ended by the judge's clock. */
+  readonly all: readonly { readonly last: number; readonly at: number }[];
+}
+
+/** The history of one area, and the result of its last check. */
+export interface AreaRecord {
+  readonly initial: AreaState;
+  readonly history: Table<Recorded<AreaEvent, AreaOutcome>>;
+  /** The length at which the next check is due. */
+  readonly due: number;
+  readonly found: 'linearizable' | 'violated' | 'undecided';
+  /** The violation as a text. */
+  readonly message: string;
+}
+
+/** Which processes of a commission are up. */
+export interface Service {
+  readonly gateway: Address | null;
+  readonly gatewayUp: boolean;
+  readonly replicasUp: number;
+}
+
+export interface Broken {
+  readonly sinceUs: number;
+  /** The deadline counts from here: the last start or stop of a process. */
+  readonly dueFromUs: number;
+  /** Whether the area had a commission before. A new one has none. */
+  readonly hadNode: boolean;
+}
+
+/** Operations ended in one second of virtual time. */
+export interface Bucket {
+  readonly second: number;
+  readonly answered: number;
+  readonly failed: number;
+}
+
+export type Judged = Readonly<typeof EMPTY_JUDGED>;
+
+export const EMPTY_JUDGED = {
+  /** The judge's clock, see `tick`. */
+  clock: 0,
+  begun: 0,
+  // The committed data.
+  databases: [] as readonly Address[],
+  /** The primary database, whose log the judge follows, and the epoch of its configuration. */
+  primary: 0 as Address,
+  epoch: 0,
+  tables: EMPTY_TABLES,
+  /** The last log entry that the judge has followed. */
+  upTo: { number: 0, epoch: 0 } as Position,
+  /** When each area, subscription and session was last changed, by the judge's clock. */
+  changedAt: EMPTY_TABLE as Table<number>,
+  publications: EMPTY_TABLE as Table<Publication>,
+  /** By operation: ids of the news that it published. */
+  published: EMPTY_TABLE as Table<readonly number[]>,
+  /** By operation: when it was last committed, by the judge's clock. */
+  committedAt: EMPTY_TABLE as Table<number>,
+  /** The latest of these times. */
+  lastCommit: 0,
+  /** By news id: the operation whose client learned that it was published. */
+  acknowledged: EMPTY_TABLE as Table<OperationId>,
+  // Operations of clients.
+  open: EMPTY_TABLE as Table<OpenOperation>,
+  /** By area and user. */
+  deliveries: EMPTY_TABLE as Table<Deliveries>,
+  /**
+   * By area and user: whether some reading may have delivered news without the judge's knowledge.
+   */
+  uncertain: EMPTY_TABLE as Table<true>,
+  areas: EMPTY_TABLE as Table<AreaRecord>,
+  // Which processes are up.
+  services: {} as Readonly<Record<string, Service>>,
+  agentsUp: 0,
+  databasesUp: 0,
+  arbiterUp: false,
+  /** Since when an agent, a commission and the database have all been up, or null. */
+  canServeSinceUs: null as number | null,
+  failovers: {
+    /** Areas without a live commission. */
+    broken: {} as Readonly<Record<string, Broken>>,
+    /** Durations of the completed fail-overs in microseconds, in order. */
+    durationsUs: [] as readonly number[],
+  },
+  // Totals.
+  anomalies: {} as Readonly<Partial<Record<Anomaly, Occurrences>>>,
+  totals: { answered: 0, refused: 0, failed: 0, retried: 0, retries: 0 },
+  /** The last seconds in which operations ended, ascending. */
+  recent: [] as readonly Bucket[],
+};
+
+export function withAnomaly(judged: Judged, wrong: Anomaly, message: string, processes: readonly Address[]): Judged {
+  const count = (judged.anomalies[wrong]?.count ?? 0) + 1;
+  return { ...judged, anomalies: { ...judged.anomalies, [wrong]: { count, message, processes } } };
+}
+
+/**
+ * Moves the judge's clock, which counts thousandths of microseconds. So all operations begin and
+ * end at different times, and histories keep their order.
+ */
+export function tick(judged: Judged, nowUs: number): Judged {
+  return { ...judged, clock: Math.max(judged.clock + 1, nowUs * 1000) };
+}
+
+/** The text of a piece of news in quotes; its number if it was never committed. */
+export function titleOf(judged: Judged, id: number): string {
+  const publication = get(judged.publications, numberKey(id));
+  return publication === undefined ? `#${id}` : `"${publication.text}"`;
+}
+
+export const clockUs = (clock: number): number => Math.floor(clock / 1000);
+
+/** A key for tables that are sorted by a number. */
+export const numberKey = (number: number): string => String(number).padStart(16, '0');
+export const sessionKey = (user: string): string => `session|${user}`;
+export const areaKey = (area: string): string => `area|${area}`;
+export const subscriptionKey = (area: string, user: string): string => `subscription|${area}|${user}`;

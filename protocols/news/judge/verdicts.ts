@@ -1,0 +1,269 @@
+/**
+ * Whether an outcome was right: the judge compares it with the committed tables when the operation
+ * began and when it ended. If another operation has changed something in between, both are right.
+ * `area-history.ts` checks whether all outcomes together are possible.
+ */
+
+import type { NewsRow, Outcome } from '../database/statements.ts';
+import {
+  get,
+  has,
+  keysOf,
+  memberKey,
+  newsKey,
+  newsOf,
+  prefixOf,
+  readUpTo,
+  scan,
+  subscriptionsOf,
+  type Tables,
+} from '../database/tables.ts';
+import { refusalOf } from '../database/transactions.ts';
+import type { NewsConfig } from '../setup/config.ts';
+import {
+  areaKey,
+  type Deliveries,
+  type Judged,
+  numberKey,
+  type OpenOperation,
+  sessionKey,
+  subscriptionKey,
+  titleOf,
+} from './state.ts';
+
+export const VERDICTS = {
+  correct: { good: true, description: 'The answer was right at some moment during the operation.' },
+  refused: { good: true, description: 'The operation was refused for a good reason.' },
+  stale: {
+    good: false,
+    description:
+      'The answer left out something that existed all the time, or showed something that was deleted before.',
+  },
+  lost: {
+    good: false,
+    description: 'An acknowledged change is missing in the database, or unread news were never delivered.',
+  },
+  duplicate: {
+    good: false,
+    description: 'The news was published twice, or the same unread news were delivered twice.',
+  },
+  wrong: {
+    good: false,
+    description: 'The operation was refused for a wrong reason, or the answer showed something that never existed.',
+  },
+  failed: { good: false, description: 'The client gave up without an answer.' },
+} as const;
+
+export interface Rating {
+  readonly verdict: keyof typeof VERDICTS;
+  readonly why: string | null;
+  /** Whether the client did not see its own earlier change. */
+  readonly missesOwn: boolean;
+}
+
+const CORRECT: Rating = { verdict: 'correct', why: null, missesOwn: false };
+
+function rated(verdict: Rating['verdict'], why: string, missesOwn = false): Rating {
+  return { verdict, why, missesOwn };
+}
+
+export function rate(judged: Judged, open: OpenOperation, outcome: Outcome, config: NewsConfig): Rating {
+  switch (outcome.kind) {
+    case 'failed':
+      return { ...CORRECT, verdict: 'failed' };
+    case 'refused':
+      return rateRefusal(judged, open, outcome.reason, config);
+    case 'published':
+      return ratePublication(judged, open, outcome.id);
+    case 'news':
+      return rateReading(judged, open, outcome.news, config);
+    case 'areas':
+      return rateList(judged, open, outcome.areas);
+    case 'done':
+    case 'loggedIn':
+      return rateChange(judged, open);
+  }
+}
+
+/** An acknowledged change must be in the database, unless another one has changed it back. */
+function rateChange(judged: Judged, open: OpenOperation): Rating {
+  const isLost = !hasChanged(judged, open, dependencies(open)) && !isIn(judged.tables, open);
+  return isLost ? rated('lost', 'acknowledged, but never committed') : CORRECT;
+}
+
+/** Whether the tables show the change. */
+function isIn({ sessions, areas, subscriptions, news }: Tables, { operation, user }: OpenOperation): boolean {
+  const { kind } = operation;
+  if (kind === 'register' || kind === 'login' || kind === 'logout') return has(sessions, user) === (kind !== 'logout');
+  if (kind === 'addArea' || kind === 'deleteArea') return has(areas, operation.area) === (kind === 'addArea');
+  if (kind === 'deleteNews') return !has(news, newsKey(operation.area, operation.id));
+  if (kind !== 'subscribe' && kind !== 'unsubscribe') return true;
+  return has(subscriptions, memberKey(operation.area, user)) === (kind === 'subscribe');
+}
+
+function ratePublication(judged: Judged, open: OpenOperation, id: number): Rating {
+  const ids = get(judged.published, numberKey(open.id)) ?? [];
+  if (ids.length > 1) {
+    return rated('duplicate', `published ${ids.length} times`);
+  }
+  return ids[0] === id ? CORRECT : rated('lost', 'acknowledged, but never committed');
+}
+
+// --- Readings ---
+
+interface Reading {
+  readonly judged: Judged;
+  readonly open: OpenOperation;
+  readonly area: string;
+  readonly unread: boolean;
+  readonly news: readonly NewsRow[];
+  /** Ids of the news in the answer, and of those in the database now. */
+  readonly shown: ReadonlySet<number>;
+  readonly there: ReadonlySet<number>;
+  readonly limit: number | null;
+}
+
+function rateReading(judged: Judged, open: OpenOperation, news: readonly NewsRow[], config: NewsConfig): Rating {
+  const { operation } = open;
+  if (operation.kind !== 'read') return CORRECT;
+  const { area, unread } = operation;
+  const idsOf = (rows: readonly NewsRow[]) => new Set(rows.map(({ id }) => id));
+  const there = idsOf(newsOf(judged.tables, area));
+  const reading = { judged, open, area, unread, news, shown: idsOf(news), there, limit: config.readLimit };
+  return (
+    unknownNews(reading) ??
+    seenTwice(reading) ??
+    (unread ? (unreadTwice(reading) ?? unreadLost(reading)) : null) ??
+    missing(reading) ??
+    CORRECT
+  );
+}
+
+/** News that never existed, or were deleted before the reading began. */
+function unknownNews({ judged, open, shown, there }: Reading): Rating | null {
+  for (const id of shown) {
+    if (there.has(id)) continue;
+    const known = get(judged.publications, numberKey(id));
+    if (known === undefined) return rated('wrong', `shows ${titleOf(judged, id)}, which was never committed`);
+    if (known.removedAt !== null && known.removedAt < open.startedAt) {
+      return rated('stale', `shows ${titleOf(judged, id)}, which was deleted before`);
+    }
+  }
+  return null;
+}
+
+/** Two pieces of news from one publication. */
+function seenTwice({ judged, shown }: Reading): Rating | null {
+  if (judged.anomalies['publish twice'] === undefined) return null;
+  const seen = new Set<number>();
+  for (const id of shown) {
+    const operation = get(judged.publications, numberKey(id))?.operation ?? null;
+    if (operation === null) continue;
+    if (seen.has(operation))
+      return rated('duplicate', `shows ${titleOf(judged, id)} twice, although it was published once`);
+    seen.add(operation);
+  }
+  return null;
+}
+
+function unreadTwice({ judged, open, area, news }: Reading): Rating | null {
+  const why = deliveredBefore(judged, open, area, news);
+  return why === null ? null : rated('duplicate', why);
+}
+
+/** Says which of these news an earlier reading has delivered to the user; null if none. */
+export function deliveredBefore(
+  judged: Judged,
+  open: OpenOperation,
+  area: string,
+  news: readonly NewsRow[],
+): string | null {
+  const given = get(judged.deliveries, memberKey(area, open.user));
+  if (given === undefined) return null;
+  const ended = given.all.filter(({ at }) => at < open.startedAt);
+  const again = news.find(({ id }) => id > given.floor && isWithin(id, given.unread, ended));
+  if (again === undefined) return null;
+  return `delivers ${titleOf(judged, again.id)} as unread, but ${open.user} has received it before`;
+}
+
+function isWithin(id: number, unread: Deliveries['unread'], all: Deliveries['all']): boolean {
+  return all.some(({ last }) => id <= last) || unread.some(({ first, last }) => first <= id && id <= last);
+}
+
+/** News that count as read now, although no reading has delivered them. */
+function unreadLost({ judged, open, area, shown, there, limit }: Reading): Rating | null {
+  const { id: own, user, tables } = open;
+  const member = memberKey(area, user);
+  const isReadingTwice = scan(judged.open).some(
+    ({ id, user: other, operation }) =>
+      id !== own && other === user && operation.kind === 'read' && operation.area === area,
+  );
+  if (limit !== null || has(judged.uncertain, member) || isReadingTwice) return null;
+  const given = get(judged.deliveries, member) ?? { floor: 0, unread: [], all: [] };
+  const markNow = readUpTo(judged.tables, area, user);
+  const lost = scan(tables.news, prefixOf(area), newsKey(area, readUpTo(tables, area, user))).find(
+    ({ id }) =>
+      id <= markNow && !shown.has(id) && there.has(id) && id > given.floor && !isWithin(id, given.unread, given.all),
+  );
+  return lost === undefined ? null : rated('lost', `"${lost.text}" counts as read, but ${user} has never received it`);
+}
+
+/**
+ * News that should be in the answer, since they existed all the time. If the answer has reached the
+ * limit, it may leave out the newest unread news, or the oldest of all news.
+ */
+function missing({ judged, open, area, unread, news, shown, there, limit }: Reading): Rating | null {
+  const isFull = limit !== null && news.length >= limit;
+  const first = isFull && !unread ? news[0].id : 0;
+  const last = isFull && unread ? news[news.length - 1].id : Number.POSITIVE_INFINITY;
+  const mark = unread ? readUpTo(judged.tables, area, open.user) : 0;
+  const left = newsOf(open.tables, area).find(
+    ({ id }) => id > mark && id >= first && id <= last && !shown.has(id) && there.has(id),
+  );
+  if (left === undefined) return null;
+  return rated('stale', `leaves out "${left.text}", which existed all the time`, left.author === open.user);
+}
+
+// --- Lists and refusals ---
+
+function rateList(judged: Judged, open: OpenOperation, shown: readonly string[]): Rating {
+  const { operation, user } = open;
+  const isOwn = operation.kind === 'listSubscriptions';
+  const list = (tables: Tables) => (isOwn ? subscriptionsOf(tables, user) : keysOf(tables.areas));
+  const before = list(open.tables);
+  const now = list(judged.tables);
+  const isSame = (area: string) => !hasChanged(judged, open, [areaKey(area), subscriptionKey(area, user)]);
+  const hidden = before.find((area) => now.includes(area) && !shown.includes(area) && isSame(area));
+  if (hidden !== undefined) return rated('stale', `leaves out ${hidden}, which existed all the time`, isOwn);
+  const gone = shown.find((area) => !before.includes(area) && !now.includes(area) && isSame(area));
+  return gone === undefined ? CORRECT : rated('stale', `shows ${gone}, which did not exist`);
+}
+
+/** What the outcome of an operation depends on, apart from news. */
+function dependencies({ operation, user }: OpenOperation): readonly string[] {
+  if (!('area' in operation)) return [sessionKey(user)];
+  return [sessionKey(user), areaKey(operation.area), subscriptionKey(operation.area, user)];
+}
+
+/** Whether a change of any of these was committed since the operation began. */
+function hasChanged(judged: Judged, open: OpenOperation, keys: readonly string[]): boolean {
+  return keys.some((key) => (get(judged.changedAt, key) ?? -1) >= open.startedAt);
+}
+
+/** A refusal is right if its reason was true at some moment during the operation. */
+function rateRefusal(judged: Judged, open: OpenOperation, reason: string, config: NewsConfig): Rating {
+  const isRight =
+    hasChanged(judged, open, dependencies(open)) ||
+    wouldRefuse(open.tables, open, config) === reason ||
+    wouldRefuse(judged.tables, open, config) === reason;
+  if (isRight) return { ...CORRECT, verdict: 'refused' };
+  const missesOwn = reason === 'not logged in' || reason === 'not subscribed';
+  return rated('wrong', `refused with "${reason}", which was not true`, missesOwn);
+}
+
+/** Why these tables would refuse the operation, or null. */
+function wouldRefuse(tables: Tables, { operation, user, token }: OpenOperation, config: NewsConfig): string | null {
+  const { kind } = operation;
+  if (kind === 'register' || kind === 'login') return refusalOf(tables, { kind, user }, config);
+  return refusalOf(tables, { ...operation, session: { user, token } }, config);
+}

@@ -1,0 +1,196 @@
+/** The processes at the start, those that join and leave, and how many may fail. */
+import { z } from 'zod';
+import {
+  type Address,
+  type Membership,
+  type ProcessSpec,
+  type ProcessView,
+  SetupError,
+  settings,
+} from '../../../sim/protocol.ts';
+import { checkFree, freeNames } from '../../common/membership.ts';
+import { processes } from '../../common/world.ts';
+import { put, seededTables, type Tables } from '../database/tables.ts';
+import type { Boot, NewsTypes, NewsWorld } from '../types.ts';
+import type { NewsConfig } from './config.ts';
+import { ARBITER, PARTICIPANTS, replicaName, userName } from './participants.ts';
+
+type Spec = ProcessSpec<NewsTypes>;
+
+/** The names of commissions that `scale` can add. */
+const COMMISSION = /^commission[1-9][0-9]*$/;
+
+const joinArguments = settings({
+  commission: z
+    .string()
+    .min(1)
+    .optional()
+    .describe(
+      'The commission that gets another replica. Default: one that has lost a replica for good; if there is none, a new user joins.',
+    ),
+  name: z
+    .string()
+    .min(1)
+    .optional()
+    .describe('The name of a new user, or of the new replica if there is a `commission`. Default: the next number.'),
+});
+
+export const membership: Membership<NewsTypes> = {
+  participants: PARTICIPANTS,
+  populate,
+  churns: ({ role }) => role === 'client' || role === 'node',
+  joinArguments,
+  join,
+  replace,
+  scale,
+  mayFail,
+};
+
+/**
+ * The addresses that processes know from the start. Their order is: databases, arbiter, agents,
+ * gateways, replicas, users.
+ */
+function directoryOf(config: NewsConfig) {
+  const databases = config.databases.map((_, i) => i);
+  const arbiter = databases.length > 1 ? databases.length : null;
+  const firstAgent = databases.length + (arbiter === null ? 0 : 1);
+  const agents = config.agents.map((_, i) => firstAgent + i);
+  const gateways = config.commissions.map((_, i) => firstAgent + agents.length + i);
+  return { databases, arbiter, agents, gateways };
+}
+
+function populate(config: NewsConfig): Spec[] {
+  const { databases, arbiter, agents, gateways } = directoryOf(config);
+  const seed = withCommissions(seededTables(config), config, gateways);
+  return [
+    ...config.databases.map((place) => spec(place, { role: 'database', arbiter, databases, seed })),
+    ...(arbiter === null ? [] : [spec({ name: ARBITER }, { role: 'arbiter', databases })]),
+    ...config.agents.map((place) => spec(place, { role: 'agent', databases })),
+    ...config.commissions.map((place) => spec(place, { role: 'gateway', commission: place.name, agents })),
+    ...config.commissions.flatMap(({ name, replicas }, i) =>
+      replicas.map((place) => spec(place, { role: 'node', commission: name, gateway: gateways[i], databases })),
+    ),
+    // Users who are not registered at the start must ask for it themselves.
+    ...config.users.map((user) =>
+      spec(user, {
+        role: 'client',
+        user: user.name,
+        opening: user.registered && config.autoLogin ? 'login' : null,
+        agents,
+      }),
+    ),
+  ];
+}
+
+/** The database knows the first commissions from the start. Agents assign the areas. */
+function withCommissions(tables: Tables, config: NewsConfig, gateways: readonly Address[]): Tables {
+  const commissions = config.commissions.reduce(
+    (rows, { name }, i) => put(rows, name, { name, address: gateways[i], alive: true }),
+    tables.commissions,
+  );
+  return { ...tables, commissions };
+}
+
+function spec({ name, host = null }: { readonly name: string; readonly host?: string | null }, boot: Boot): Spec {
+  return { role: boot.role, name, host, boot };
+}
+
+// --- Newcomers ---
+
+function join(world: NewsWorld, args: Readonly<Record<string, unknown>>): Spec {
+  const { commission, name } = args as { commission?: string; name?: string };
+  checkFree(name, world);
+  const group = commission ?? (name === undefined ? shorthanded(world) : undefined);
+  if (group !== undefined && world.named(group)?.role !== 'gateway') {
+    const known = processes(world, 'gateway').map((gateway) => gateway.name);
+    throw new SetupError(`join: there is no commission "${group}"; expected one of ${known.join(', ')}`);
+  }
+  const spec = group === undefined ? newUsers(world, 1, name)[0] : newReplicas(world, group, 1)[0];
+  return name === undefined ? spec : { ...spec, name };
+}
+
+/** A new replica of the same commission replaces a replica, a new user replaces a user. */
+function replace(world: NewsWorld, { boot }: ProcessView<NewsTypes>): Spec {
+  return boot.role === 'node' ? newReplicas(world, boot.commission, 1)[0] : newUsers(world, 1)[0];
+}
+
+/** The commission with the fewest replicas, if it has lost some for good. */
+function shorthanded(world: NewsWorld): string | undefined {
+  const atStart = new Map(world.config.commissions.map(({ name, replicas }) => [name, replicas.length]));
+  return processes(world, 'gateway')
+    .map(({ name }) => ({ name, replicas: replicasOf(world, name).length }))
+    .filter(({ name, replicas }) => replicas < (atStart.get(name) ?? 0))
+    .sort((a, b) => a.replicas - b.replicas)[0]?.name;
+}
+
+/** Replicas that have not left for good. */
+function replicasOf(world: NewsWorld, commission: string): ProcessView<NewsTypes>[] {
+  return processes(world, 'node').filter(
+    ({ boot, status }) => boot.role === 'node' && boot.commission === commission && status !== 'gone',
+  );
+}
+
+function newReplicas(world: NewsWorld, commission: string, count: number): Spec[] {
+  const gateway = world.named(commission);
+  if (gateway?.role !== 'gateway') throw unknownGroup(world, commission);
+  return replicaSpecs(world, commission, gateway.address, count);
+}
+
+function replicaSpecs(world: NewsWorld, commission: string, gateway: Address, count: number): Spec[] {
+  const { databases } = directoryOf(world.config);
+  const names = freeNames(world, (number) => replicaName(commission, number), 1, count);
+  return names.map((name) => spec({ name }, { role: 'node', commission, gateway, databases }));
+}
+
+/** New users get the next numbers, or this name, and register. */
+function newUsers(world: NewsWorld, count: number, name?: string): Spec[] {
+  const { config } = world;
+  const { agents } = directoryOf(config);
+  const opening = config.autoLogin ? 'register' : null;
+  const names = name === undefined ? freeNames(world, userName, config.users.length + 1, count) : [name];
+  return names.map((name) => spec({ name }, { role: 'client', user: name, opening, agents }));
+}
+
+function unknownGroup(world: NewsWorld, group: string): SetupError {
+  const known = processes(world, 'gateway').map(({ name }) => name);
+  return new SetupError(
+    `scale: there is no group "${group}"; expected one of ${known.join(', ')}, a new commission such as commission${known.length + 1}, or users`,
+  );
+}
+
+/**
+ * Changes the number of users, or of a commission's replicas. A new commission also gets a gateway.
+ */
+function scale(world: NewsWorld, group: string, size: number): { readonly join: Spec[]; readonly leave: Address[] } {
+  const isUsers = group === 'users';
+  if (!isUsers && world.named(group) === undefined) {
+    if (!COMMISSION.test(group)) throw unknownGroup(world, group);
+    const { agents } = directoryOf(world.config);
+    const gateway = spec({ name: group }, { role: 'gateway', commission: group, agents });
+    return { join: [gateway, ...replicaSpecs(world, group, world.size, size)], leave: [] };
+  }
+  const there = isUsers
+    ? processes(world, 'client').filter(({ status }) => status !== 'gone')
+    : replicasOf(world, group);
+  const missing = Math.max(0, size - there.length);
+  return {
+    join: isUsers ? newUsers(world, missing) : newReplicas(world, group, missing),
+    leave: there.slice(size).map(({ address }) => address),
+  };
+}
+
+// --- Which processes may fail ---
+
+/**
+ * Clients and replicas may always fail. One agent and one gateway must stay up. With a standby, one
+ * of the two databases and the arbiter may fail; without it the database may not.
+ */
+function mayFail(world: NewsWorld, address: Address): boolean {
+  const { role } = world.process(address);
+  if (role === 'client' || role === 'node') return true;
+  const isAlive = (process: ProcessView<NewsTypes>) => world.alive(process.address);
+  const othersOf = (one: Boot['role']) => processes(world, one).filter((process) => process.address !== address);
+  if (role === 'agent' || role === 'gateway') return othersOf(role).some(isAlive);
+  const others = [...othersOf('database'), ...othersOf('arbiter')];
+  return others.length > 0 && others.every(isAlive);
+}

@@ -1,0 +1,237 @@
+/**
+ * What exists at the start: areas, users and services. A scenario names them (`participants`, and
+ * `config.areas` as a list); of all others `config` says how many there are.
+ */
+import { z } from 'zod';
+import { type ConfigureSetup, type Participant, SetupError, settings } from '../../../sim/protocol.ts';
+import { checkAddresses, machineIn, zEndpoint } from '../../common/endpoints.ts';
+import { ofRole } from '../../common/participants.ts';
+
+/** The name of an area. Keys of the database's tables begin with it and a `|`. */
+export const zArea = z
+  .string()
+  .regex(/^(?=.{1,40}$)[^\s|]+( [^\s|]+)*$/, { error: 'expected a name of at most 40 characters, without |' });
+
+/** The keys of `config:` for all that a scenario does not name. */
+export const NUMBERS = settings({
+  users: z
+    .int()
+    .min(1)
+    .max(1_000_000)
+    .optional()
+    .describe('Number of registered users at the start, each with a client. Default: the scenario’s `nodes`, or 20.'),
+  administrators: z
+    .int()
+    .min(0)
+    .optional()
+    .describe('How many of these users are administrators, counted from the first. Default: 1.'),
+  areas: z
+    .union([z.int().min(0).max(10_000), z.array(zArea)], {
+      error: 'expected a number of areas, or their names, such as [sport, politics]',
+    })
+    .default(4)
+    .describe('The areas at the start: their names, or their number.'),
+  subscriptions: z
+    .int()
+    .min(0)
+    .optional()
+    .describe('Subscriptions of each user at the start. Default: 2, but none for users in `participants`.'),
+  agents: z.int().min(1).max(10_000).optional().describe('Number of agents. Default: 1.'),
+  commissions: z
+    .int()
+    .min(1)
+    .max(10_000)
+    .optional()
+    .describe('Number of commissions (commission1, commission2, …), each of which is a group of replicas. Default: 2.'),
+  replicas: z.int().min(1).max(1_000).default(3).describe('Number of replicas in each commission.'),
+  standby: z
+    .boolean()
+    .optional()
+    .describe('Whether a second database, the standby, keeps a copy of all data. Default: false.'),
+});
+
+type Numbers = z.output<typeof NUMBERS>;
+
+const address = zEndpoint
+  .optional()
+  .describe('Its address and port, such as 10.0.0.1:8000. Participants with the same address share a machine.');
+
+/** What a scenario can say about each participant, by role. */
+export const PARTICIPANTS = {
+  client: settings({
+    address,
+    admin: z.boolean().default(false).describe('Whether the user is an administrator, who can add and delete areas.'),
+    subscriptions: z
+      .array(zArea)
+      .optional()
+      .describe('The areas that the user has subscribed to at the start. Default: see `config.subscriptions`.'),
+    registered: z
+      .boolean()
+      .default(true)
+      .describe('Whether the user is registered at the start. If not, the scenario must ask for it: `register`.'),
+  }),
+  agent: settings({ address }),
+  node: settings({
+    address,
+    replicas: z
+      .union([z.int().min(1).max(1_000), z.array(z.string().min(1)).min(1)], {
+        error: 'expected a number of replicas, or the host of each one, such as [server1, server2]',
+      })
+      .optional()
+      .describe('Its replicas: their number, or the host of each one. Default: see `config.replicas`.'),
+  }),
+  database: settings({ address }),
+};
+
+/** A service and its machine, which is null for one of its own. */
+export interface Place {
+  readonly name: string;
+  readonly host: string | null;
+}
+
+export interface User extends Place {
+  readonly admin: boolean;
+  readonly registered: boolean;
+  readonly subscriptions: readonly string[];
+}
+
+/** Replicas behind one address. */
+export interface Commission extends Place {
+  readonly replicas: readonly Place[];
+}
+
+export interface Deployment {
+  readonly areas: readonly string[];
+  readonly users: readonly User[];
+  readonly agents: readonly Place[];
+  readonly commissions: readonly Commission[];
+  /** The primary, and the standby if there is one. */
+  readonly databases: readonly Place[];
+}
+
+export const userName = (number: number): string => `user${number}`;
+export const replicaName = (commission: string, number: number): string => `${commission}-${number}`;
+export const ARBITER = 'arbiter';
+
+/** @throws SetupError if a participant contradicts the settings or another participant. */
+export function deploymentOf(set: Numbers, setup: ConfigureSetup): Deployment {
+  const { participants } = setup;
+  const areas = areasOf(set);
+  const deployment: Deployment = {
+    areas,
+    users: usersOf(set, areas, setup),
+    agents: placesOf('agents', ofRole(participants, 'agent'), set.agents, 1),
+    commissions: commissionsOf(set, ofRole(participants, 'node')),
+    databases: databasesOf(set, ofRole(participants, 'database')),
+  };
+  checkNames(deployment, participants);
+  checkAddresses(participants);
+  return deployment;
+}
+
+const AREA_NAMES = ['sport', 'politics', 'culture', 'science', 'weather', 'music', 'travel', 'film', 'chess', 'food'];
+
+function areasOf({ areas }: Numbers): readonly string[] {
+  if (typeof areas === 'number') return times(areas, (i) => AREA_NAMES[i] ?? `area${i + 1}`);
+  const twice = areas.find((area, i) => areas.indexOf(area) < i);
+  if (twice !== undefined) throw new SetupError(`areas: found ${twice} twice, expected different names`);
+  return areas;
+}
+
+function usersOf(set: Numbers, areas: readonly string[], { nodes, participants }: ConfigureSetup): User[] {
+  const named = ofRole(participants, 'client');
+  if (named.length > 0) return namedUsers(set, areas, named);
+  const count = set.users ?? nodes ?? 20;
+  const administrators = set.administrators ?? 1;
+  if (administrators > count) throw new SetupError(`administrators: ${administrators} is more than users: ${count}`);
+  return times(count, (i) => ({
+    name: userName(i + 1),
+    host: null,
+    admin: i < administrators,
+    registered: true,
+    subscriptions: someOf(areas, i, set.subscriptions ?? 2),
+  }));
+}
+
+function namedUsers(set: Numbers, areas: readonly string[], named: readonly Participant[]): User[] {
+  checkNumber('users', set.users, named);
+  const users = named.map((participant, i): User => {
+    const { admin, registered, subscriptions } = participant.settings as z.output<typeof PARTICIPANTS.client>;
+    const unknown = subscriptions?.find((area) => !areas.includes(area));
+    if (unknown !== undefined) {
+      const message = `there is no area "${unknown}"; expected some of: ${areas.join(', ')}`;
+      throw new SetupError(message, participant, 'subscriptions');
+    }
+    if (!registered && (admin || subscriptions !== undefined)) {
+      const message = 'only a registered user can be an administrator or have subscriptions';
+      throw new SetupError(message, participant, 'registered');
+    }
+    const drawn = registered ? someOf(areas, i, set.subscriptions ?? 0) : [];
+    return { ...placeOf(participant), admin, registered, subscriptions: subscriptions ?? drawn };
+  });
+  const administrators = named.filter(({ settings: own }) => own.admin === true);
+  checkNumber('administrators', set.administrators, administrators);
+  return users;
+}
+
+/** Spreads the subscriptions of the users over the areas. */
+function someOf(areas: readonly string[], first: number, count: number): readonly string[] {
+  return times(Math.min(count, areas.length), (i) => areas[(first + i) % areas.length]);
+}
+
+function commissionsOf(set: Numbers, named: readonly Participant[]): Commission[] {
+  return placesOf('commissions', named, set.commissions, 2).map(({ name, host }, i) => {
+    const { replicas = set.replicas } = (named[i]?.settings ?? {}) as z.output<typeof PARTICIPANTS.node>;
+    const hosts = typeof replicas === 'number' ? times(replicas, () => host) : replicas;
+    return { name, host, replicas: hosts.map((own, n) => ({ name: replicaName(name, n + 1), host: own })) };
+  });
+}
+
+function databasesOf({ standby }: Numbers, named: readonly Participant[]): Place[] {
+  if (named.length > 2) {
+    throw new SetupError('there are at most two databases: a primary and its standby', named[2]);
+  }
+  if (named.length > 0) {
+    if (standby !== undefined && standby !== named.length > 1) {
+      throw new SetupError(`standby: ${standby} contradicts \`participants\`, with ${named.length} of role database`);
+    }
+    return named.map(placeOf);
+  }
+  return (standby === true ? ['database', 'standby'] : ['database']).map((name) => ({ name, host: null }));
+}
+
+/** Those that the scenario names, or else as many as `config` says: agent1, agent2, … */
+function placesOf(
+  key: 'agents' | 'commissions',
+  named: readonly Participant[],
+  number: number | undefined,
+  usual: number,
+): Place[] {
+  if (named.length === 0) return times(number ?? usual, (i) => ({ name: `${key.slice(0, -1)}${i + 1}`, host: null }));
+  checkNumber(key, number, named);
+  return named.map(placeOf);
+}
+
+function placeOf({ name, host, settings }: Participant): Place {
+  return { name, host: host ?? machineIn(settings.address as string | undefined) };
+}
+
+function checkNumber(key: string, number: number | undefined, named: readonly Participant[]): void {
+  if (number === undefined || number === named.length) return;
+  throw new SetupError(`${key}: found ${number}, but \`participants\` names ${named.length}`);
+}
+
+/** A participant must not have the name of a process that the system creates. */
+function checkNames(deployment: Deployment, participants: readonly Participant[]): void {
+  if (participants.length === 0) return;
+  const { users, agents, commissions, databases } = deployment;
+  const all = [...users, ...agents, ...commissions, ...commissions.flatMap(({ replicas }) => replicas), ...databases];
+  const counts = new Map<string, number>(databases.length > 1 ? [[ARBITER, 1]] : []);
+  for (const { name } of all) counts.set(name, (counts.get(name) ?? 0) + 1);
+  const taken = participants.find(({ name }) => (counts.get(name) ?? 0) > 1);
+  if (taken !== undefined) throw new SetupError(`another process has the name "${taken.name}"`, taken);
+}
+
+function times<T>(count: number, make: (index: number) => T): T[] {
+  return Array.from({ length: count }, (_, i) => make(i));
+}

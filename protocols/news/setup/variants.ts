@@ -1,0 +1,98 @@
+import type { Flaws, Variant } from '../../../sim/protocol.ts';
+
+/** How the variants differ. Machines ask for traits, never for the variant's name. */
+const DESCRIBED = {
+  /**
+   * A client that gets no answer from a commission asks the agent for another one, and the agent
+   * checks the first one at once. Without this (flaw 1, the dead node) clients use a dead
+   * commission until the next health check, and longer.
+   */
+  goesBackToAgent: false,
+  /**
+   * A request has a key. If the database gets a key again, it repeats its earlier answer. Without
+   * this (flaw 2, the double publication) a request that timed out may be executed twice.
+   */
+  idempotencyKeys: false,
+  /**
+   * An assignment is a compare-and-set in the database, and agents ask the database for every
+   * answer. Without this (flaw 3, the lost update) two agents may assign one area to different
+   * commissions, and the last one wins.
+   */
+  comparesAndSets: false,
+  /**
+   * Unread news are read and marked in one transaction. Without this (flaw 4, the reading in two
+   * steps) there are two: two readings at the same time may deliver the same news, and a crash
+   * after the second transaction loses them.
+   */
+  marksWhileReading: false,
+  /**
+   * The database enforces foreign keys, and deletes an area with all its news in one transaction.
+   * Without this (flaw 5, the orphaned news) news may be inserted into an area that was deleted
+   * after the check.
+   */
+  foreignKeys: false,
+  /**
+   * Clients and gateways change to another agent if theirs does not answer (flaw 6, no fail-over).
+   */
+  triesOtherAgents: false,
+  /**
+   * The standby (setting `standby`) takes over when the database fails. Without this (flaw 6, no
+   * fail-over) it only keeps a copy.
+   */
+  promotesStandby: false,
+};
+
+export type NewsTraits = Readonly<typeof DESCRIBED>;
+
+export const VARIANTS = {
+  described: {
+    description:
+      'As described, with six flaws: dead nodes, double publications, lost updates, readings in two steps, orphaned news, no fail-over.',
+    traits: DESCRIBED,
+  },
+  hardened: {
+    description:
+      'Clients change agents and commissions, requests have keys, the database decides assignments, and a standby can take over.',
+    traits: {
+      goesBackToAgent: true,
+      idempotencyKeys: true,
+      comparesAndSets: true,
+      marksWhileReading: true,
+      foreignKeys: true,
+      triesOtherAgents: true,
+      promotesStandby: true,
+    } satisfies NewsTraits,
+  },
+} satisfies Record<string, Variant>;
+
+/** The flaws of the original, for "why?". */
+export const flaws: Flaws = {
+  goesBackToAgent: {
+    sentence: 'A client tries only the commission that its agent named, and does not ask for another.',
+    breaks: ['failed', 'no operation fails needlessly'],
+  },
+  marksWhileReading: {
+    sentence: 'A replica first reads the unread news, and then marks them as read in a second step.',
+    breaks: ['duplicate', 'lost', 'no unread news is delivered twice', 'no unread news is lost'],
+  },
+  idempotencyKeys: {
+    sentence: 'A client without an answer sends its request again, and nothing says that the two are the same.',
+    breaks: ['duplicate', 'lost', 'no publish appears twice', 'no unread news is lost'],
+  },
+  comparesAndSets: {
+    sentence: 'Each agent chooses a commission without knowing what the others do, and the later choice stays.',
+    breaks: ['no area is served by two nodes', 'no assignment is overwritten'],
+  },
+  foreignKeys: {
+    sentence: 'Publishing and deleting an area both take several transactions, and nothing keeps them apart.',
+    breaks: ['nothing outlives its area'],
+  },
+  triesOtherAgents: {
+    sentence: 'A client does not try another agent.',
+    breaks: ['failed', 'no operation fails needlessly'],
+  },
+  promotesStandby: {
+    sentence: 'The second database has a copy, but does not take over.',
+    breaks: ['failed', 'no operation fails needlessly'],
+  },
+};

@@ -1,0 +1,109 @@
+/** Texts for log, trace and stories. */
+import { type Answer, type Asked, byAddress, counted, type Describe, type NameOf } from '../../../sim/protocol.ts';
+import { byKind } from '../../common/texts.ts';
+import type { Outcome } from '../database/statements.ts';
+import { scan } from '../database/tables.ts';
+import { answerText, newsText, operationText } from '../messages.ts';
+import type { NewsTypes, Note, State } from '../types.ts';
+
+export const describe: Describe<NewsTypes> = {
+  state,
+  timer: byKind<NewsTypes['Timer']>({
+    retry: ({ attempt }) => `try again: ${operationText(attempt.operation)}`,
+    register: 'register the commission',
+    enrol: 'enrol again',
+    work: 'process a request',
+    health: 'check the health of all commissions',
+    execute: 'execute the next transaction',
+    heartbeat: 'send a heartbeat',
+    takeover: 'the primary is silent',
+  }),
+  operation: operationText,
+  outcome,
+  answer,
+  note: byKind<Note>({
+    ended: (note) => outcome(note.outcome),
+    loggedIn: ({ user }) => `${user} is logged in`,
+    dropped: ({ commission }) => `${commission} does not answer`,
+    readmitted: ({ commission }) => `${commission} answers again`,
+    assigned: ({ area, commission }) => `${commission} serves ${area}`,
+    tookOver: ({ epoch }) => `is the primary now, epoch ${epoch}`,
+    expelledStandby: ({ epoch }) => `continues without the standby, epoch ${epoch}`,
+    admittedStandby: ({ epoch }) => `the standby is in sync, epoch ${epoch}`,
+    deposed: ({ epoch }) => `is no longer the primary, epoch ${epoch}`,
+  }),
+};
+
+const LATEST_NEWS = 12;
+
+/** The assignments and the latest news come first: a report shows only the beginning. */
+function state(state: State, nameOf: NameOf = byAddress): unknown {
+  switch (state.role) {
+    case 'client': {
+      const { role: _, agents, agent, ...rest } = state;
+      return { ...rest, agent: nameOf(agents[agent]), agents: agents.map(nameOf) };
+    }
+    case 'gateway': {
+      const { role: _, agents, agent, replicas, ...rest } = state;
+      return { replicas: replicas.map(nameOf), ...rest, agent: nameOf(agents[agent]), agents: agents.map(nameOf) };
+    }
+    case 'node': {
+      const { role: _, gateway, databases, primary, ...rest } = state;
+      return { ...rest, gateway: nameOf(gateway), primary: nameOf(primary), databases: databases.map(nameOf) };
+    }
+    case 'agent': {
+      const { role: _, view, databases, primary, ...rest } = state;
+      const served = view?.assignments.map(({ area, commission }) => [area, commission]) ?? [];
+      const alive = view?.commissions.map((row) => [row.name, row.alive ? 'alive' : 'does not answer']) ?? [];
+      return {
+        served: Object.fromEntries(served),
+        commissions: Object.fromEntries(alive),
+        areas: view?.areas ?? null,
+        ...rest,
+        primary: nameOf(primary),
+        databases: databases.map(nameOf),
+      };
+    }
+    case 'database': {
+      const { role: _, duty, databases, arbiter, ...rest } = state;
+      const news = scan(state.tables.news).sort((a, b) => b.id - a.id);
+      return {
+        duty,
+        latestNews: news.slice(0, LATEST_NEWS).map((row) => `${row.area}: ${newsText(row)}`),
+        ...rest,
+        databases: databases.map(nameOf),
+        arbiter: arbiter === null ? null : nameOf(arbiter),
+      };
+    }
+    case 'arbiter': {
+      const { epoch, primary, inSync } = state.configuration;
+      return { epoch, primary: nameOf(primary), inSync: inSync.map(nameOf) };
+    }
+  }
+}
+
+/** An outcome on one line. */
+function outcome(outcome: Outcome): string {
+  const retried = retriedText(outcome);
+  if (outcome.kind === 'published') return `published${retried}`;
+  if (outcome.kind !== 'failed') return `${answerText(outcome)}${retried}`;
+  return `gave up${retried}: no ${outcome.at} could answer${outcome.executed === 'no' ? '' : ', but it may have been executed'}`;
+}
+
+/** An outcome in full, after the name of the service that answered. */
+function answer(given: Outcome, { operation, nameOf }: Asked<NewsTypes>): Answer | string {
+  const by = given.by === null ? '' : `${nameOf(given.by)}: `;
+  if (given.kind !== 'news' || operation.kind !== 'read') return by + outcome(given);
+  const { news } = given;
+  const retried = retriedText(given);
+  if (news.length === 0) return `${by}no ${operation.unread ? 'unread ' : ''}news${retried}`;
+  const rows = news.map(({ area, author, text }) => [area, author, text]);
+  return {
+    text: `${by}${counted(news.length, 'item')}${retried}`,
+    table: { columns: ['area', 'author', 'text'], rows },
+  };
+}
+
+function retriedText({ retries }: Outcome): string {
+  return retries === 0 ? '' : ` after ${counted(retries, 'retry', 'retries')}`;
+}

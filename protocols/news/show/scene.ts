@@ -1,0 +1,90 @@
+/** The service from left to right, as a request goes through it, and the latest news. */
+import type { Scene, SceneFocus, SceneLink, SceneMark, Words, World } from '../../../sim/protocol.ts';
+import type { Judged } from '../judge/state.ts';
+import type { NewsTypes } from '../types.ts';
+import { type CommissionView, type NewsView, view } from './view.ts';
+
+const COLUMNS = ['clients', 'agents', 'commissions', 'replicas', 'database'];
+const SERVER = { shape: 'square', word: 'server' } as const;
+const UNUSED = { state: 'apart', word: 'not in use' } as const;
+const DUTIES = { primary: 'primary', standby: 'standby', asking: 'asks who leads' };
+
+export function scene(world: World<NewsTypes>, judged: Judged, focus: SceneFocus<NewsTypes>): Scene {
+  const service = view(world, judged);
+  const { clients, agents, commissions, databases, arbiter, unserved } = service;
+  const replicas = commissions.flatMap((each) => each.replicas);
+  return {
+    form: 'columns',
+    axis: COLUMNS.map((label, at) => ({ label, at })),
+    marks: [
+      ...clients.map(({ address }) => ({ process: address, at: 0 })),
+      ...agents.map(({ address }) => ({ process: address, at: 1, ...SERVER })),
+      ...commissions.map((each) => commissionMark(each, service)),
+      ...replicas.map(({ address, queue, atDatabase, isInRotation }) => {
+        return { process: address, at: 3, ...SERVER, queue: queue + atDatabase, ...(!isInRotation && UNUSED) };
+      }),
+      ...databases.map(({ address, queue, duty }) => {
+        return {
+          process: address,
+          at: 4,
+          ...SERVER,
+          queue,
+          note: databases.length > 1 && world.alive(address) ? DUTIES[duty] : '',
+        };
+      }),
+      ...(arbiter === null ? [] : [{ process: arbiter.address, at: 4, ...SERVER }]),
+    ],
+    links: linksOf(service),
+    arrows: focus.arrows.map((arrow) => ({ ...arrow, words: [] })),
+    facts: [unserved.length === 0 ? [] : [[`✗ no commission serves ${unserved.join(', ')}`, 'wrong']]],
+    list: headlinesOf(service, focus),
+  };
+}
+
+function commissionMark({ address, name, status, areas, isOffered }: CommissionView, { agents }: NewsView): SceneMark {
+  const isDead = status === 'down' && areas.length > 0;
+  const believed = new Set(
+    agents.flatMap(({ differs }) => Object.keys(differs).filter((area) => differs[area] === name)),
+  );
+  const lines = [
+    ...[...believed].map((area): Words => [[`${area}?`, 'wrong']]),
+    ...areas.map((area): Words => [[area, isDead ? 'wrong' : 'quiet']]),
+  ];
+  const sign = isDead ? ({ state: 'stale', word: 'dead, but has areas' } as const) : isOffered ? {} : UNUSED;
+  return { process: address, at: 2, ...SERVER, lines, ...sign };
+}
+
+/** An agent has a line only if it sends clients to another commission than the database says. */
+function linksOf({ agents, commissions, databases }: NewsView): readonly SceneLink[] {
+  const primaries = databases.filter(({ duty, status }) => duty === 'primary' && status === 'up');
+  return commissions.flatMap(({ address, name, replicas }): SceneLink[] => [
+    ...replicas.flatMap(({ address: from }) =>
+      [address, ...primaries.map((each) => each.address)].map((to) => ({ from, to, kind: 'normal' }) as const),
+    ),
+    ...agents
+      .filter(({ differs }) => Object.values(differs).includes(name))
+      .map((agent) => ({ from: agent.address, to: address, kind: 'wrong', word: 'outdated' }) as const),
+  ]);
+}
+
+/** What was published twice stands here twice. */
+function headlinesOf(
+  { news, publishedTwice, headlines }: NewsView,
+  { followed }: SceneFocus<NewsTypes>,
+): readonly Words[] {
+  const outcome = followed?.outcome as { readonly id?: number; readonly news?: readonly { id: number }[] } | null;
+  const ids = new Set([outcome?.id, ...(outcome?.news ?? []).map(({ id }) => id)]);
+  return [
+    [
+      news === 0 ? 'No news yet.' : `News: ${news}`,
+      [publishedTwice === 0 ? '' : `, ${publishedTwice} published twice`, 'wrong'],
+    ],
+    ...headlines.map(({ id, area, text, author, flaw }): Words => {
+      if (flaw !== null) return [[`✗ ${flaw}: ${text}`, 'wrong']];
+      return [
+        [text, ids.has(id) ? 'followed' : 'plain'],
+        [` in ${area}, by ${author}`, 'quiet'],
+      ];
+    }),
+  ];
+}

@@ -1,0 +1,138 @@
+/** The data of the picture: the processes, who serves which area, and the latest news. */
+import type { Address, ProcessStatus, World } from '../../../sim/protocol.ts';
+import type { NewsRow } from '../database/statements.ts';
+import { get, has, keysOf, prefixOf, scan } from '../database/tables.ts';
+import { type Judged, numberKey } from '../judge/state.ts';
+import type { DatabaseState, NewsTypes } from '../types.ts';
+
+export interface NewsView {
+  readonly clients: readonly ClientView[];
+  readonly agents: readonly AgentView[];
+  readonly commissions: readonly CommissionView[];
+  readonly databases: readonly DatabaseView[];
+  readonly arbiter: PartView | null;
+  /** Areas that no commission serves. */
+  readonly unserved: readonly string[];
+  /** How many news there are, and how many operations published theirs more than once. */
+  readonly news: number;
+  readonly publishedTwice: number;
+  /** The latest news first. */
+  readonly headlines: readonly Headline[];
+}
+
+export interface PartView {
+  readonly address: Address;
+  readonly name: string;
+  readonly status: ProcessStatus;
+}
+
+export interface ClientView extends PartView {
+  /** The agent that it asks. */
+  readonly agent: Address;
+}
+
+export interface AgentView extends PartView {
+  /** By area: the commission to which it sends clients, if the database names another one. */
+  readonly differs: Readonly<Record<string, string>>;
+}
+
+export interface CommissionView extends PartView {
+  /** Whether agents send clients there: the database says that it is alive. */
+  readonly isOffered: boolean;
+  readonly areas: readonly string[];
+  readonly replicas: readonly ReplicaView[];
+}
+
+export interface ReplicaView extends PartView {
+  /** Whether its gateway sends requests to it. */
+  readonly isInRotation: boolean;
+  /** Requests that wait for the replica, and for the database. */
+  readonly queue: number;
+  readonly atDatabase: number;
+}
+
+export interface DatabaseView extends PartView {
+  readonly duty: DatabaseState['duty'];
+  /** Transactions that wait. */
+  readonly queue: number;
+}
+
+export interface Headline extends Pick<NewsRow, 'id' | 'area' | 'author' | 'text'> {
+  /** What is wrong with it, in some words. */
+  readonly flaw: string | null;
+}
+
+const MOST_HEADLINES = 60;
+
+export function view(world: World<NewsTypes>, judged: Judged): NewsView {
+  const { tables } = judged;
+  const clients: ClientView[] = [];
+  const agents: AgentView[] = [];
+  const databases: DatabaseView[] = [];
+  const commissions: (CommissionView & { readonly replicas: ReplicaView[] })[] = [];
+  let arbiter: PartView | null = null;
+  for (let address = 0; address < world.size; address++) {
+    const { name, status, state } = world.process(address);
+    const part = { address, name, status };
+    if (status === 'gone') continue;
+    switch (state.role) {
+      case 'client':
+        clients.push({ ...part, agent: state.agents[state.agent] });
+        break;
+      case 'agent': {
+        const wrong = (status === 'up' ? (state.view?.assignments ?? []) : []).filter(
+          ({ area, commission }) => has(tables.areas, area) && get(tables.assignments, area)?.commission !== commission,
+        );
+        agents.push({ ...part, differs: Object.fromEntries(wrong.map(({ area, commission }) => [area, commission])) });
+        break;
+      }
+      case 'gateway': {
+        const { commission } = state;
+        const areas = scan(tables.assignments).filter((row) => row.commission === commission);
+        const isOffered = get(tables.commissions, commission)?.alive ?? false;
+        commissions.push({ ...part, isOffered, areas: areas.map(({ area }) => area), replicas: [] });
+        break;
+      }
+      case 'node': {
+        const gateway = world.process(state.gateway).state;
+        const isInRotation = gateway.role === 'gateway' && gateway.replicas.includes(address);
+        const replica = { ...part, isInRotation, queue: state.queue.length, atDatabase: state.atDatabase };
+        commissions.find((one) => one.address === state.gateway)?.replicas.push(replica);
+        break;
+      }
+      case 'database':
+        databases.push({ ...part, duty: state.duty, queue: state.queue.length });
+        break;
+      case 'arbiter':
+        arbiter = part;
+    }
+  }
+  return {
+    clients,
+    agents,
+    commissions,
+    databases,
+    arbiter,
+    unserved: keysOf(tables.areas).filter((area) => !has(tables.assignments, area)),
+    news: tables.news.size,
+    publishedTwice: judged.anomalies['publish twice']?.count ?? 0,
+    headlines: scan(tables.news)
+      .sort((a, b) => b.id - a.id)
+      .slice(0, MOST_HEADLINES)
+      .map(({ id, area, author, text }) => ({ id, area, author, text, flaw: flawOf(id, area, judged) })),
+  };
+}
+
+function flawOf(id: number, area: string, judged: Judged): string | null {
+  if (!has(judged.tables.areas, area)) return `${area} is deleted`;
+  const operation = get(judged.publications, numberKey(id))?.operation ?? null;
+  const copies = operation === null ? 0 : (get(judged.published, numberKey(operation))?.length ?? 0);
+  if (copies > 1) return 'published twice';
+  if (judged.anomalies['unread twice'] === undefined) return null;
+  // The keys are areas with users.
+  const reader = keysOf(judged.deliveries, prefixOf(area)).find((key) => {
+    const readings = get(judged.deliveries, key)?.unread ?? [];
+    return readings.filter(({ first, last }) => first <= id && id <= last).length > 1;
+  });
+  return reader === undefined ? null : `${reader.slice(prefixOf(area).length)} got it twice`;
+}

@@ -1,0 +1,65 @@
+/** What is true, whatever the processes believe: for the judge, the properties and the view. */
+import type { Address, World } from '../../../sim/protocol.ts';
+import { includes, itemsOf } from '../../common/holder-index.ts';
+import { registriesOf } from '../../common/registrations.ts';
+import { liveIn } from '../../common/world.ts';
+import { type Place, resolveLocation } from '../locations.ts';
+import { ownEntries } from '../node-registration.ts';
+import { type ResourceEntry, shortId } from '../resources.ts';
+import type { State } from '../state.ts';
+import type { SupernodeTypes } from '../types.ts';
+
+export type SupernodeWorld = World<SupernodeTypes>;
+
+/** The supernodes are the first processes of a run, and no others join. */
+export function liveSupernodes(world: SupernodeWorld) {
+  return liveIn(world, 'supernode', 0, world.config.supernodes.length);
+}
+
+export function liveNodes(world: SupernodeWorld) {
+  return liveIn(world, 'node', world.config.supernodes.length, world.size);
+}
+
+export function isRegistered(node: Address, world: SupernodeWorld): boolean {
+  return registriesOf(node, liveSupernodes(world)).length > 0;
+}
+
+/** Whether the node is live and has the resource, and a live supernode has it in its index. */
+export function isServing(node: Address, id: string, world: SupernodeWorld): boolean {
+  const { state } = world.process(node);
+  if (!world.alive(node) || state.role !== 'node') return false;
+  const own = ownEntries(state).filter((entry) => entry.key === id);
+  return indexedFor(node, id, world).some((entry) => includes(own, entry));
+}
+
+/** The entries for this resource of this node in the indexes of live supernodes. */
+export function indexedFor(node: Address, id: string, world: SupernodeWorld): readonly ResourceEntry[] {
+  return liveSupernodes(world).flatMap(([, { index }]) =>
+    (itemsOf(index, node) ?? []).filter((entry) => entry.key === id),
+  );
+}
+
+/** Whether a client that fetches this location now gets this resource. */
+export function servesNow(location: string, id: string, world: SupernodeWorld): boolean {
+  const place = placeOf(location, world);
+  if (place === null || !world.alive(place.address)) return false;
+  const { state } = world.process(place.address);
+  return state.role === 'node' && state.resources.some((one) => one.id === id && one.name === place.fileName);
+}
+
+/** The process and the file behind a location, or null if no such process ever existed. */
+export function placeOf(location: string, world: SupernodeWorld): Place | null {
+  const place = resolveLocation(location, world.config.directory);
+  return place === null || place.address >= world.size ? null : place;
+}
+
+/** The first name that the resource has in the catalogue. */
+export function resourceName(id: string, { config }: SupernodeWorld): string {
+  return config.catalogue.find((resource) => resource.id === id)?.name ?? shortId(id);
+}
+
+/** Whether a node has changed its files or its registration. */
+export function nodeChanged(before: State, after: State): boolean {
+  if (before.role !== 'node' || after.role !== 'node') return false;
+  return before.resources !== after.resources || before.home !== after.home || before.registered !== after.registered;
+}

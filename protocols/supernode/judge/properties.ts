@@ -1,0 +1,130 @@
+/** What the system promises, always or after some time, and which flaw breaks it. */
+import { type Address, formatDuration, type Property, type Violation } from '../../../sim/protocol.ts';
+import { itemsOf } from '../../common/holder-index.ts';
+import { checkIndexes } from '../../common/registrations.ts';
+import { addressesIn, forEach, has } from '../../common/trie.ts';
+import { anyOf, firstOf, nameOf, violation } from '../../common/world.ts';
+import { homeOf, ownEntries } from '../node-registration.ts';
+import { detectionBoundUs } from '../setup/config.ts';
+import type { State } from '../state.ts';
+import type { SupernodeTypes } from '../types.ts';
+import { whyInaccurate } from './explain.ts';
+import { liveNodes, liveSupernodes, nodeChanged, type SupernodeWorld } from './ground-truth.ts';
+import type { Judged } from './state.ts';
+
+export const PROPERTIES = {
+  'indexes accurate': {
+    description:
+      'The index of each live supernode has exactly the live nodes that are registered there, with all their resources. ' +
+      'After a fault this takes a few evaluations.',
+    source: 'index accuracy; broken for good when a supernode restarts, because it has forgotten its nodes',
+    check: checkAccuracy,
+    explain: (world) => whyInaccurate(world),
+    touchedBy: (before, after) => indexChanged(before, after) || nodeChanged(before, after),
+  },
+  'no location of a removed node': {
+    description: 'An index has the locations of all registered nodes, and of no others.',
+    source: 'index accuracy: a dead node is removed with every location of its resources',
+    check: checkLocations,
+    touchedBy: indexChanged,
+  },
+  'no wrong location': {
+    description: 'No client ever gets a location that never had the resource.',
+    source: 'hardened: always; broken by crossed answers, which have no id',
+    check: (_, { wrong }) => firstOf(wrong),
+    aboutAnswers: true,
+    touchedBy: answered,
+  },
+  'no false negative': {
+    description: 'No client ever gets "not found" if a live, registered node had the resource during the whole search.',
+    source: 'hardened, without loss and faults: always; broken by a lost query',
+    check: (_, { falseNegatives }) => firstOf(falseNegatives),
+    aboutAnswers: true,
+    touchedBy: answered,
+  },
+  'crashed nodes removed in time': {
+    description:
+      'A live supernode removes a dead node after `strikes` periods and one time-out at the latest. ' +
+      'It may be late if it was paused, or if its clock is slow.',
+    source: 'failure detection: two evaluations plus a time-out',
+    check: checkDetection,
+  },
+  'live nodes kept': {
+    description: 'No live node is ever removed as dead. Without loss and faults this is always true.',
+    source: 'detection',
+    check: (_, { falseRemovals }) =>
+      falseRemovals === 0 ? null : violation(`live nodes that were removed as dead: ${falseRemovals}`),
+    touchedBy: indexChanged,
+  },
+  'removed only after strikes': {
+    description: 'A node is removed as dead only when it has missed `strikes` checks in a row.',
+    source: 'detection: a live node is removed only if two checks in a row were lost',
+    check: (world, { earlyRemovals }) => anyOf('removed too early', earlyRemovals, world),
+    touchedBy: indexChanged,
+  },
+  'every live node registered': {
+    description: 'Each live node is registered with a live supernode.',
+    source: 'broken for good when a supernode restarts, or stays down',
+    check: checkRegistered,
+    touchedBy: indexChanged,
+  },
+  'found through the group': {
+    description: 'Some search has found a resource through the multicast group.',
+    source: 'a run without this does not test the multicast search',
+    check: (_, { foundByGroup }) =>
+      foundByGroup > 0 ? null : violation('no search has found a resource through the group yet'),
+    touchedBy: answered,
+  },
+} satisfies Record<string, Property<SupernodeTypes, Judged>>;
+
+// --- When to check again ---
+
+function indexChanged(before: State, after: State): boolean {
+  return before.role === 'supernode' && after.role === 'supernode' && before.index !== after.index;
+}
+
+function answered(before: State, after: State): boolean {
+  return before.answered !== after.answered;
+}
+
+// --- Checks ---
+
+function checkAccuracy(world: SupernodeWorld): Violation | null {
+  const nodes = liveNodes(world).map(([holder, state]) => ({
+    holder,
+    homes: state.registered ? [homeOf(state)] : [],
+    items: ownEntries(state),
+  }));
+  return checkIndexes(liveSupernodes(world), nodes, world);
+}
+
+function checkLocations(world: SupernodeWorld): Violation | null {
+  for (const [supernode, { name, index, registrations }] of liveSupernodes(world)) {
+    const wrong = (node: Address, text: string) => violation(`${name} ${text}`, [supernode, node]);
+    let left = addressesIn(index.byHolder).find((holder) => !has(registrations, holder));
+    forEach(index.byKey, (held) => {
+      left ??= held.find(({ holder }) => !has(registrations, holder))?.holder;
+    });
+    if (left !== undefined) return wrong(left, `has a location of ${nameOf(left, world)}, which is not registered`);
+    const without = addressesIn(registrations).find((node) => itemsOf(index, node) === undefined);
+    if (without !== undefined)
+      return wrong(without, `has registered ${nameOf(without, world)}, but has no resources of it in its index`);
+  }
+  return null;
+}
+
+function checkDetection(world: SupernodeWorld, judged: Judged): Violation | null {
+  const boundUs = detectionBoundUs(world.config);
+  const late = judged.ghosts.find((ghost) => world.nowUs - ghost.sinceUs > boundUs);
+  if (late === undefined) return null;
+  const names = `${nameOf(late.supernode, world)} still has ${nameOf(late.node, world)}`;
+  return violation(`${names}, which died more than ${formatDuration(boundUs)} ago`, [late.supernode, late.node]);
+}
+
+function checkRegistered(world: SupernodeWorld): Violation | null {
+  const supernodes = liveSupernodes(world);
+  const nodes = liveNodes(world)
+    .map(([node]) => node)
+    .filter((node) => !supernodes.some(([, { registrations }]) => has(registrations, node)));
+  return anyOf('live nodes that no live supernode has registered', nodes, world);
+}

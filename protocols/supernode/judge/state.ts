@@ -1,0 +1,53 @@
+/** What the judge remembers: an immutable value. */
+import type { Address } from '../../../sim/protocol.ts';
+import { EMPTY_TALLY } from '../../common/durations.ts';
+import { NO_SEARCHES } from '../../common/searches.ts';
+import { EMPTY_TIMELINE } from '../../common/timeline.ts';
+import type { Trie } from '../../common/trie.ts';
+
+export type Judged = Readonly<typeof EMPTY_JUDGED>;
+
+export const EMPTY_JUDGED = {
+  ...NO_SEARCHES,
+  /** Places are locations, keys are resource ids, holders are nodes. */
+  timeline: EMPTY_TIMELINE,
+  /** By node: its supernode. */
+  homes: null as Trie<Home>,
+  /** By dead node: when it died. */
+  deadSinceUs: null as Trie<number>,
+  /** Dead nodes that a live supernode still has registered, the first one first. */
+  ghosts: [] as readonly Ghost[],
+  /** Times from a node's death to its removal from an index. */
+  detection: EMPTY_TALLY,
+  /** Live nodes that were removed as dead. */
+  falseRemovals: 0,
+  /** Nodes that were removed before they had missed `strikes` checks in a row. */
+  earlyRemovals: [] as readonly Address[],
+  /** The last missed check. A removal must follow it. */
+  lastMiss: null as { readonly supernode: Address; readonly node: Address; readonly inARow: number } | null,
+  /** Searches that found a resource through the multicast group. */
+  foundByGroup: 0,
+  /** The last datagrams that supernodes sent to the group, the newest last. */
+  datagrams: [] as readonly SentDatagram[],
+};
+
+export interface Home {
+  readonly supernode: Address;
+  /** Since when it is live and registered, even if forgotten there; null for never. */
+  readonly sinceUs: number | null;
+}
+
+export interface Ghost {
+  readonly node: Address;
+  readonly supernode: Address;
+  readonly sinceUs: number;
+}
+
+export interface SentDatagram {
+  readonly atUs: number;
+  readonly from: Address;
+  readonly text: string;
+}
+
+/** The operations that search for resources. */
+export const SEARCHES: readonly string[] = ['find', 'findMany', 'search', 'searchMany'];

@@ -1,0 +1,149 @@
+/** Whether an outcome was right. */
+import { type Address, type Judgement, NO_PROCESS, type OperationRecord } from '../../../sim/protocol.ts';
+import { listed } from '../../common/incidents.ts';
+import { CORRECT, good, verdictOnUnregistered } from '../../common/searches.ts';
+import { everServed, presentSince, servedSince } from '../../common/timeline.ts';
+import { forEach, get } from '../../common/trie.ts';
+import { nameOf, namesOf } from '../../common/world.ts';
+import { idsOf } from '../resources.ts';
+import type { Finding } from '../state.ts';
+import type { SupernodeTypes } from '../types.ts';
+import {
+  indexedFor,
+  isRegistered,
+  isServing,
+  placeOf,
+  resourceName,
+  type SupernodeWorld,
+  servesNow,
+} from './ground-truth.ts';
+import type { Judged } from './state.ts';
+
+export const VERDICTS = {
+  correct: { good: true, description: 'The answer was right when it was given.' },
+  stale: { good: false, description: 'The location no longer serves the resource, or a list names a dead node.' },
+  wrong: { good: false, description: 'The location never had the resource.' },
+  'false negative': {
+    good: false,
+    description:
+      '"Not found", though a live, registered node had the resource during the whole search; or such a node is missing in a ' +
+      'list of live nodes. It also counts if its supernode has forgotten the node.',
+  },
+  unserved: {
+    good: false,
+    description:
+      '"Not found", though a live node had the resource during the whole search; or a live node is missing in a list. No ' +
+      'supernode had ever registered it.',
+  },
+  lost: { good: false, description: 'The registration was confirmed, but no live supernode has it in its index.' },
+  failed: { good: false, description: 'There was no answer, or the operation was refused.' },
+} as const;
+
+export function verdictOn(
+  judged: Judged,
+  atStart: Judged,
+  record: OperationRecord<SupernodeTypes>,
+  world: SupernodeWorld,
+): Judgement {
+  const { issuer, operation, outcome, startUs } = record;
+  const { name, state } = world.process(issuer);
+  switch (outcome?.kind) {
+    case 'found':
+    case 'notFound': {
+      const id = 'id' in operation ? operation.id : '';
+      return verdictOnFinding(
+        judged,
+        { id, location: outcome.kind === 'found' ? outcome.location : null },
+        startUs,
+        world,
+      );
+    }
+    case 'foundMany':
+      return verdictOnFindings(judged, outcome.findings, startUs, world);
+    case 'listed': {
+      const isOwn = state.role === 'node' && idsOf(outcome.files).join() === idsOf(state.resources).join();
+      return good(isOwn, 'wrong', `this is not the list of resources of ${name}`);
+    }
+    case 'added':
+      return good(isServing(issuer, outcome.id, world), 'lost', `no live supernode knows that ${name} has it`);
+    case 'removed': {
+      // Another file of the node may have the same content.
+      const isGone = state.role !== 'node' || state.resources.every(({ id }) => id !== outcome.id);
+      const isIndexed = isGone && indexedFor(issuer, outcome.id, world).length > 0;
+      return good(!isIndexed, 'stale', `a live supernode still has it in its index for ${name}`);
+    }
+    case 'registered':
+      return good(isRegistered(issuer, world), 'lost', `no live supernode has registered ${name}`);
+    case 'aliveNodes':
+      return verdictOnAlive(judged, get(atStart.homes, issuer)?.supernode ?? issuer, outcome.nodes, startUs, world);
+    case 'failed':
+      return { verdict: 'failed', why: outcome.reason };
+    case undefined:
+      return { verdict: 'failed', why: 'there is no outcome' };
+  }
+}
+
+/**
+ * A list must name only live nodes, and all nodes of this supernode that were live all the time.
+ */
+function verdictOnAlive(
+  judged: Judged,
+  asked: Address,
+  nodes: readonly Address[],
+  startUs: number,
+  world: SupernodeWorld,
+): Judgement {
+  const dead = nodes.filter((node) => !world.alive(node));
+  if (dead.length > 0) return { verdict: 'stale', why: `names dead nodes: ${namesOf(dead, world)}` };
+  const named = new Set(nodes);
+  const missing: string[] = [];
+  const unregistered: string[] = [];
+  forEach(judged.homes, ({ supernode, sinceUs }, key) => {
+    const { address, name, startedAtUs } = world.process(Number(key));
+    if (supernode !== asked || !world.alive(address) || named.has(address)) return;
+    if (sinceUs !== null && sinceUs <= startUs) missing.push(name);
+    else if (sinceUs === null && startedAtUs <= startUs) unregistered.push(name);
+  });
+  if (missing.length > 0) {
+    return { verdict: 'false negative', why: `leaves out live, registered nodes: ${listed(missing.sort())}` };
+  }
+  const why = `leaves out live nodes that no supernode has registered: ${listed(unregistered.sort())}`;
+  return unregistered.length === 0 ? CORRECT : { verdict: 'unserved', formerly: 'correct', why };
+}
+
+const WORST_FIRST: readonly (keyof typeof VERDICTS)[] = ['wrong', 'false negative', 'stale', 'unserved'];
+
+/** For several ids the worst finding counts. */
+function verdictOnFindings(
+  judged: Judged,
+  findings: readonly Finding[],
+  startUs: number,
+  world: SupernodeWorld,
+): Judgement {
+  const judgements = findings.map((finding) => verdictOnFinding(judged, finding, startUs, world));
+  const worst = WORST_FIRST.find((bad) => judgements.some(({ verdict }) => verdict === bad));
+  return judgements.find(({ verdict }) => verdict === worst) ?? CORRECT;
+}
+
+export function verdictOnFinding(
+  judged: Judged,
+  { id, location }: Finding,
+  startUs: number,
+  world: SupernodeWorld,
+): Judgement {
+  const what = resourceName(id, world);
+  if (location === null) {
+    const holder = servedSince(judged.timeline, id, startUs);
+    if (holder === null)
+      return verdictOnUnregistered(presentSince(judged.timeline, id, startUs), what, 'supernode', world);
+    return {
+      verdict: 'false negative',
+      why: `${what} was not found, but ${nameOf(holder, world)} had it all the time`,
+    };
+  }
+  if (!everServed(judged.timeline, location, id)) return { verdict: 'wrong', why: `${location} never had ${what}` };
+  if (servesNow(location, id, world)) return CORRECT;
+  const stale = { verdict: 'stale', why: `${location} no longer serves ${what}` };
+  const deadSinceUs = get(judged.deadSinceUs, placeOf(location, world)?.address ?? NO_PROCESS);
+  return deadSinceUs === undefined ? stale : { ...stale, measures: { 'dead for': world.nowUs - deadSinceUs } };
+}

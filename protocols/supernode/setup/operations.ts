@@ -1,0 +1,163 @@
+/** What clients can ask a node, or directly a supernode. */
+import { z } from 'zod';
+import { type OperationDraw, SetupError, settings } from '../../../sim/protocol.ts';
+import { drawFree } from '../../common/draw.ts';
+import { askedOf, askedOfRole } from '../../common/operations.ts';
+import { liveNodes, resourceName } from '../judge/ground-truth.ts';
+import type { Judged } from '../judge/state.ts';
+import { contentNamed, FILE_NAME, fileIn, ID, type Resource, resourceNamed } from '../resources.ts';
+import type { NodeState } from '../state.ts';
+import type { Sought, SupernodeTypes } from '../types.ts';
+
+type Draw = OperationDraw<SupernodeTypes, Judged>;
+
+const fileName = z.string().describe('Name or id of a file. Default: a file of the catalogue, drawn at random.');
+
+const findArguments = settings({
+  resource: fileName.optional(),
+  id: z
+    .string()
+    .regex(ID)
+    .optional()
+    .describe('The resource id, in place of the name: 64 lower-case hexadecimal digits, as `list` prints it.'),
+});
+
+const findManyArguments = settings({
+  resources: z
+    .array(z.string())
+    .min(1)
+    .optional()
+    .describe('Names or ids of files. Default: files of the catalogue, drawn at random.'),
+  howMany: z.int().min(1).max(100).default(3).describe('How many files are drawn.'),
+});
+
+const atNode = askedOfRole<SupernodeTypes, Judged>('node');
+const atSupernode = askedOfRole<SupernodeTypes, Judged>('supernode');
+const atAny = askedOf<SupernodeTypes, Judged>();
+
+export const OPERATIONS = {
+  find: atNode({
+    plural: 'finds',
+    description: 'Ask a node for one resource: GET /node/resources/<id>.',
+    arguments: findArguments,
+    make: (args, draw) => searchForOne('find', args, draw),
+  }),
+  findMany: atNode({
+    plural: 'finds of many',
+    description: 'Ask a node for several resources at once: GET /node/resources/find?hash_ids=a,b,c.',
+    arguments: findManyArguments,
+    make: (args, draw) => searchForMany('findMany', args, draw),
+  }),
+  search: atSupernode({
+    plural: 'searches',
+    description: 'Ask a supernode directly for one resource: GET /supernode/search/<id>.',
+    arguments: findArguments,
+    make: (args, draw) => searchForOne('search', args, draw),
+  }),
+  searchMany: atSupernode({
+    plural: 'searches of many',
+    description: 'Ask a supernode directly for several resources: GET /supernode/search?hash_ids=a,b,c.',
+    arguments: findManyArguments,
+    make: (args, draw) => searchForMany('searchMany', args, draw),
+  }),
+  list: atNode({
+    plural: 'lists',
+    description: "List the node's own resources: GET /node/resources.",
+    make: () => ({ kind: 'list' }),
+  }),
+  register: atNode({
+    plural: 'registrations',
+    description: 'Register again: POST /supernode/register.',
+    make: () => ({ kind: 'register' }),
+  }),
+  addResource: atNode({
+    plural: 'additions',
+    description: 'The node gets a new file, and registers again.',
+    arguments: settings({
+      resource: z
+        .string()
+        .regex(FILE_NAME)
+        .optional()
+        .describe('Name of the file, which may be new. Default: a file of the catalogue that the node does not have.'),
+      content: z.string().optional().describe("Its content. Default: made from the file's name."),
+    }),
+    make({ resource, content }, draw) {
+      const name = resource ?? drawLacking(draw)?.name;
+      if (name === undefined) return null;
+      const own = resource === undefined ? undefined : content;
+      return { kind: 'addResource', file: { name, content: own ?? contentNamed(name) } };
+    },
+  }),
+  removeResource: atNode({
+    plural: 'removals',
+    description: 'The node loses a file, and registers again.',
+    arguments: settings({
+      resource: z.string().optional().describe('Name of a file that the node has. Default: drawn at random.'),
+    }),
+    make({ resource }, draw) {
+      if (resource !== undefined) return { kind: 'removeResource', name: resource };
+      const { resources } = stateOf(draw);
+      return resources.length === 0 ? null : { kind: 'removeResource', name: draw.random.pick(resources).name };
+    },
+  }),
+  alive: atAny({
+    plural: 'alive queries',
+    description: 'Ask which nodes are alive: GET /supernode/alive. A node asks its supernode.',
+    make: () => ({ kind: 'alive' }),
+  }),
+  evaluate: atSupernode({
+    plural: 'evaluations',
+    description: 'Ask a supernode to check all its nodes now: GET /supernode/xxx.',
+    make: () => ({ kind: 'evaluate' }),
+  }),
+};
+
+/** Null if there is no file to draw. */
+function searchForOne(kind: 'find' | 'search', { resource, id }: z.output<typeof findArguments>, draw: Draw) {
+  const name = id ?? resource;
+  const sought = name === undefined ? drawResource(draw) : named(name, draw);
+  return sought === null ? null : { kind, ...sought };
+}
+
+/** Each id once, or null if there is no file to draw. */
+function searchForMany(kind: 'findMany' | 'searchMany', args: z.output<typeof findManyArguments>, draw: Draw) {
+  const { resources, howMany } = args;
+  const wanted =
+    resources?.map((name) => named(name, draw)) ?? Array.from({ length: howMany }, () => drawResource(draw));
+  const files = wanted.filter((one) => one !== null);
+  const first = files.filter(({ id }, i) => files.findIndex((other) => other.id === id) === i);
+  return first.length === 0 ? null : { kind, files: first };
+}
+
+function stateOf(draw: Draw): NodeState {
+  const { state } = draw.world.process(draw.issuer);
+  if (state.role !== 'node') throw new SetupError('only a node has resources');
+  return state;
+}
+
+/**
+ * The file of that name, or with that id. It may be new: a node has added it, or brought it along.
+ * Before the run, when processes have no states, only files of the catalogue are known.
+ */
+function named(name: string, { world, issuer }: Draw): Sought {
+  if (ID.test(name)) return { id: name, name: resourceName(name, world) };
+  const { catalogue } = world.config;
+  const isRunning = world.process(issuer).state !== undefined;
+  if (!isRunning || catalogue.some((file) => file.name === name)) return soughtOf(fileIn(catalogue, name));
+  const added = liveNodes(world).flatMap(([, { resources }]) => resources.filter((file) => file.name === name));
+  return soughtOf(added[0] ?? resourceNamed(name));
+}
+
+function drawResource({ world: { config }, index }: Draw): Sought | null {
+  return config.catalogue.length === 0 ? null : soughtOf(config.catalogue[index(config.catalogue.length)]);
+}
+
+function drawLacking(draw: Draw): Resource | null {
+  const { resources } = stateOf(draw);
+  if (draw.world.config.catalogue.length === 0) return null;
+  return drawFree(draw.world.config.catalogue, ({ name }) => resources.some((own) => own.name === name), draw.index);
+}
+
+function soughtOf({ id, name }: Resource): Sought {
+  return { id, name };
+}

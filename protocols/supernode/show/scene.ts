@@ -1,0 +1,122 @@
+/** Supernodes side by side, each with its nodes and its index. Between them are the datagrams of the followed search. */
+import {
+  type Arrow,
+  counted,
+  type Scene,
+  type SceneFocus,
+  type SceneLink,
+  type SceneMark,
+  type Words,
+} from '../../../sim/protocol.ts';
+import { nameOf } from '../../common/world.ts';
+import { resourceName, type SupernodeWorld } from '../judge/ground-truth.ts';
+import type { Judged } from '../judge/state.ts';
+import { parseLocation } from '../locations.ts';
+import { decode, type Message } from '../messages.ts';
+import type { SupernodeTypes } from '../types.ts';
+import { type SupernodePicture, type SupernodeView, view } from './view.ts';
+
+type Focus = SceneFocus<SupernodeTypes>;
+
+export function scene(world: SupernodeWorld, judged: Judged, focus: Focus): Scene {
+  const group = view(world, judged, focus);
+  const { operation = {} } = focus.followed ?? {};
+  const sought = 'name' in operation ? String(operation.name) : null;
+  const marks: SceneMark[] = [];
+  const links: SceneLink[] = [];
+  group.supernodes.forEach((head, at) => {
+    const { address: home } = head;
+    // A crashed supernode knows nothing any more.
+    const known = new Map(world.alive(home) ? head.nodes.map((node) => [node.address, node]) : []);
+    const search = group.searches.find(({ supernode }) => supernode === home);
+    const lines = world.alive(home) ? indexOf(head, sought, world) : [];
+    marks.push({ process: home, at, shape: 'square', isNamed: true, lines, ...(search && { waits: search.left }) });
+    for (const { address: to, alive } of known.values())
+      links.push({ from: home, to, kind: alive ? 'normal' : 'wrong' });
+    for (const { address } of group.nodes.filter(({ supernode }) => supernode === home))
+      marks.push({ process: address, at, ...signOf(known.get(address)) });
+  });
+  return {
+    form: 'lanes',
+    marks,
+    links,
+    arrows: focus.arrows.flatMap((arrow) => inWords(arrow, focus, world)),
+    now: sought === null ? undefined : searchOf(sought, focus, group, world),
+    card: cardOf(group, world),
+  };
+}
+
+function signOf(entry: SupernodePicture['nodes'][number] | undefined): Partial<SceneMark> {
+  if (entry === undefined) return { state: 'apart', word: 'not registered' };
+  const note = entry.strikes === 0 ? '' : `missed ${entry.strikes}`;
+  return entry.alive ? { note } : { note, state: 'stale', word: 'dead, but in the index' };
+}
+
+type IndexEntry = SupernodePicture['index'][number];
+
+/** The sought file first, then those with a dead location. */
+function indexOf({ index }: SupernodePicture, sought: string | null, world: SupernodeWorld): readonly Words[] {
+  const rank = ({ name, locations }: IndexEntry) =>
+    name === sought ? 2 : locations.every(({ serves }) => serves) ? 0 : 1;
+  const lines = index
+    .toSorted((a, b) => rank(b) - rank(a))
+    .map((entry): Words => [[entry.name, entry.name === sought ? 'sought' : 'plain'], ...holders(entry, world)]);
+  return [[[counted(index.length, 'file'), 'quiet']], ...lines];
+}
+
+function holders({ locations }: IndexEntry, world: SupernodeWorld): Words {
+  return locations.map(({ node, serves }) => [
+    ` ${serves ? '' : '✕'}${nameOf(node, world)}`,
+    serves ? 'quiet' : 'wrong',
+  ]);
+}
+
+const fileIn = (location: string) => parseLocation(location)?.fileName ?? location;
+
+/** The whole group hears an answer, but it is drawn only to the supernode that asked. */
+function inWords(arrow: Arrow, { arrows }: Focus, world: SupernodeWorld): readonly Arrow[] {
+  const wireOf = (message: Message) =>
+    message.kind === 'wire' ? decode(message.text, world.config.traits.answersEchoId) : null;
+  const wire = wireOf(arrow.message as Message);
+  if (wire === null) return [{ ...arrow, words: [] }];
+  const file = wire.code === 21 ? fileIn(wire.location) : resourceName(wire.id, world);
+  const words = {
+    20: [`20 who has ${file}?`, `20 ${file}?`],
+    21: [`21 has ${file}`, `21 ${file}`],
+    22: ['22 not here'],
+  };
+  const hasAsked = arrows.some(({ from, message }) => from === arrow.to && wireOf(message as Message)?.code === 20);
+  return wire.code === 20 || hasAsked || arrow.isWrong
+    ? [{ ...arrow, words: [...words[wire.code], String(wire.code)] }]
+    : [];
+}
+
+function searchOf(
+  name: string,
+  { followed }: Focus,
+  { nodes }: SupernodeView,
+  world: SupernodeWorld,
+): Words | undefined {
+  if (followed?.operation.kind !== 'find') return undefined;
+  const { issuer, outcome, judgement } = followed;
+  const [asker, sought] = [
+    [nameOf(issuer, world), 'followed'],
+    [name, 'sought'],
+  ] as const;
+  if (judgement === null) return [asker, ' asks who has ', sought, '.'];
+  if (outcome?.kind !== 'found') return undefined;
+  const [, , endpoint] = outcome.location.split('/');
+  const holder = nodes.find((node) => node.endpoint === endpoint)?.name ?? endpoint;
+  if (judgement.verdict === 'correct') return [asker, ` has its answer: ${holder} has `, sought, '.'];
+  return [asker, ' gets a ', ['wrong', 'wrong'], ' answer for ', sought, `: ${fileIn(outcome.location)} at ${holder}.`];
+}
+
+function cardOf({ supernodes, nodes }: SupernodeView, world: SupernodeWorld): Scene['card'] {
+  const node = nodes.find(({ selected }) => selected);
+  if (node !== undefined)
+    return [
+      ['Its supernode', [nameOf(node.supernode, world)]],
+      ['Address', [node.endpoint]],
+    ];
+  return supernodes.find(({ selected }) => selected)?.index.map((entry) => [entry.name, holders(entry, world)]);
+}

@@ -1,0 +1,124 @@
+/**
+ * The data of the picture: indexes, nodes, the multicast group with its datagrams, and searches.
+ */
+import type { Address, InFlight, ViewFocus } from '../../../sim/protocol.ts';
+import { holdersOf, itemsOf } from '../../common/holder-index.ts';
+import { addressesIn, get } from '../../common/trie.ts';
+import type { Pictured } from '../../common/world.ts';
+import { type SupernodeWorld, servesNow } from '../judge/ground-truth.ts';
+import type { Judged } from '../judge/state.ts';
+import { decode, type Wire } from '../messages.ts';
+import { homeOf } from '../node-registration.ts';
+import type { Search, SupernodeState } from '../state.ts';
+import type { Sought, SupernodeTypes } from '../types.ts';
+
+export interface SupernodeView {
+  readonly supernodes: readonly SupernodePicture[];
+  readonly nodes: readonly NodePicture[];
+  /** Datagrams on their way, in order of arrival. */
+  readonly travelling: readonly Travelling[];
+  /** The searches that wait for the multicast group; those of one supernode with the oldest first. */
+  readonly searches: readonly SearchPicture[];
+}
+
+export interface SupernodePicture extends Pictured {
+  /** Those that are registered with it. */
+  readonly nodes: readonly {
+    readonly address: Address;
+    readonly name: string;
+    readonly alive: boolean;
+    /** Checks missed in a row. */
+    readonly strikes: number;
+  }[];
+  /** The locations of each resource, sorted by name. */
+  readonly index: readonly {
+    readonly id: string;
+    readonly name: string;
+    readonly locations: readonly { readonly node: Address; readonly serves: boolean }[];
+  }[];
+}
+
+export interface NodePicture extends Pictured {
+  /** `host:port`, as in the locations of its files. */
+  readonly endpoint: string;
+  /** The supernode that it uses. */
+  readonly supernode: Address;
+}
+
+export interface Travelling {
+  readonly sequence: number;
+  readonly from: Address;
+  readonly to: Address;
+  /** How far it has come, from 0 to 1. */
+  readonly progress: number;
+  readonly text: string;
+  readonly wire: Wire | null;
+}
+
+export interface SearchPicture {
+  readonly supernode: Address;
+  /** The share of its time that is left, from 1 to 0. */
+  readonly left: number;
+  /** The files that it has not found yet. */
+  readonly files: readonly Sought[];
+}
+
+export function view(world: SupernodeWorld, judged: Judged, focus: ViewFocus): SupernodeView {
+  const names = new Map(world.config.catalogue.map((resource) => [resource.id, resource.name]));
+  const nameOf = (id: string) => names.get(id) ?? id.slice(0, 8);
+  const leftOf = (supernode: Address, id: string) => {
+    const query = judged.datagrams.findLast(({ from, text }) => from === supernode && text.endsWith(`;20;${id}`));
+    return Math.max(0, 1 - (world.nowUs - (query?.atUs ?? 0)) / world.config.searchTimeoutUs);
+  };
+  const searchOf = (supernode: Address, { parts }: Search): SearchPicture => {
+    const files = parts.filter(({ answer }) => answer === null).map(({ id }) => ({ id, name: nameOf(id) }));
+    return { supernode, left: Math.max(...files.map(({ id }) => leftOf(supernode, id))), files };
+  };
+  const supernodes: SupernodePicture[] = [];
+  const nodes: NodePicture[] = [];
+  const searches: SearchPicture[] = [];
+  for (let address = 0; address < world.size; address++) {
+    const { name, status, state } = world.process(address);
+    const who = { address, name, status, selected: focus.selected === address };
+    if (state.role === 'supernode') {
+      supernodes.push({ ...who, ...pictureOf(state, world, nameOf) });
+      if (world.alive(address)) searches.push(...state.searches.map((search) => searchOf(address, search)));
+    } else {
+      nodes.push({ ...who, endpoint: state.endpoint, supernode: homeOf(state) });
+    }
+  }
+  return {
+    supernodes,
+    nodes,
+    travelling: world.inFlight().flatMap((flight) => travelling(flight, world)),
+    searches,
+  };
+}
+
+function pictureOf(state: SupernodeState, world: SupernodeWorld, nameOf: (id: string) => string) {
+  const nodes = addressesIn(state.registrations).map((address) => {
+    const { name } = get(state.registrations, address)!;
+    return { address, name, alive: world.alive(address), strikes: get(state.strikes, address) ?? 0 };
+  });
+  const ids = new Set(nodes.flatMap(({ address }) => (itemsOf(state.index, address) ?? []).map((entry) => entry.key)));
+  const index = [...ids].map((id) => ({
+    id,
+    name: nameOf(id),
+    locations: holdersOf(state.index, id).map(({ holder, item }) => ({
+      node: holder,
+      serves: servesNow(item.location, id, world),
+    })),
+  }));
+  index.sort((a, b) => (a.name < b.name ? -1 : 1));
+  return { nodes, index };
+}
+
+function travelling(
+  { sequence, from, to, sentAtUs, arrivesAtUs, message }: InFlight<SupernodeTypes>,
+  { nowUs, config }: SupernodeWorld,
+): Travelling[] {
+  if (message.kind !== 'wire') return [];
+  const { text } = message;
+  const progress = arrivesAtUs <= sentAtUs ? 1 : (nowUs - sentAtUs) / (arrivesAtUs - sentAtUs);
+  return [{ sequence, from, to, progress, text, wire: decode(text, config.traits.answersEchoId) }];
+}

@@ -1,0 +1,55 @@
+/** Why an answer was wrong, or a property is broken, in plain sentences. */
+import { type Flaws, formatDuration, type OperationRecord, type Reason } from '../../../sim/protocol.ts';
+import { stoppedText } from '../../common/texts.ts';
+import { addressesOf, nameOf, namesOf } from '../../common/world.ts';
+import type { SuperpeerTypes } from '../types.ts';
+import type { SuperpeerWorld } from './ground-truth.ts';
+import type { Judged } from './state.ts';
+
+export const flaws: Flaws = {
+  rehomes: {
+    sentence: 'A peer does not look for another superpeer.',
+    breaks: [
+      'no peer goes dark',
+      're-homed in time',
+      'every live peer registered',
+      'failed',
+      'lost',
+      'unserved',
+      'aborted',
+    ],
+  },
+  pingsPeers: {
+    sentence: 'Superpeers do not ping their peers, so a crashed peer stays in the index for ever.',
+    breaks: ['stale', 'failed', 'indexes accurate'],
+  },
+  asksAtOnce: {
+    sentence: 'A superpeer asks the others one by one, and waits for each that is dead.',
+    breaks: ['failed'],
+  },
+  marksSearches: {
+    sentence: 'A search that is passed on has no mark, so the superpeers ask each other for ever.',
+    breaks: ['failed', 'false negative', 'no false negative'],
+  },
+};
+
+export function explain({ outcome }: OperationRecord<SuperpeerTypes>, world: SuperpeerWorld): Reason | null {
+  if (outcome?.kind !== 'found' || world.alive(outcome.peer)) return null;
+  const { peer, superpeer } = outcome;
+  return {
+    sentences: [`${stoppedText(peer, world)}, but ${nameOf(superpeer, world)} still had it in its index.`],
+    processes: [peer, superpeer],
+  };
+}
+
+/** A superpeer crashed, and its peers shut down. */
+export function explainDark(world: SuperpeerWorld, { orphans }: Judged): Reason | null {
+  const dead = addressesOf(world).filter((one) => world.process(one).role === 'superpeer' && !world.alive(one));
+  if (dead.length === 0) return null;
+  const stopped = `${dead.map((each) => stoppedText(each, world)).join(', and ')}.`;
+  const rule = 'Here a peer shuts down as soon as it notices that its superpeer is gone, and takes its files along.';
+  const left = orphans.map(({ peer }) => peer);
+  const period = formatDuration(world.config.keepAliveEveryUs);
+  const next = left.length === 0 ? '' : `, so ${namesOf(left, world)} will follow`;
+  return { sentences: [stopped, rule, `Peers check this every ${period}${next}.`], processes: [...dead, ...left] };
+}

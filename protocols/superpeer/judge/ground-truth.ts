@@ -1,0 +1,73 @@
+/** What is true, whatever the processes believe: for the judge, the properties and the view. */
+import type { Address, World } from '../../../sim/protocol.ts';
+import { itemsOf } from '../../common/holder-index.ts';
+import { has } from '../../common/trie.ts';
+import { addressesOf, liveIn } from '../../common/world.ts';
+import { firstNewcomer } from '../setup/config.ts';
+import type { State, SuperpeerState } from '../state.ts';
+import type { SuperpeerTypes } from '../types.ts';
+
+export type SuperpeerWorld = World<SuperpeerTypes>;
+
+/** The superpeers are the first processes of a run; a few may join later. */
+export function liveSuperpeers(world: SuperpeerWorld) {
+  const first = liveIn(world, 'superpeer', 0, world.config.superpeers);
+  const newcomers = newSuperpeers(world);
+  return newcomers.length === 0
+    ? first
+    : [...first, ...newcomers.flatMap((one) => liveIn(world, 'superpeer', one, one + 1))];
+}
+
+/** By the last process of a run: the superpeers that joined up to then. Often asked, and many peers may join. */
+const joined = new WeakMap<object, readonly Address[]>();
+
+function newSuperpeers(world: SuperpeerWorld): readonly Address[] {
+  const first = firstNewcomer(world.config);
+  if (world.size <= first) return [];
+  const last = world.process(world.size - 1);
+  let known = joined.get(last);
+  if (known === undefined) {
+    const newcomers = Array.from({ length: world.size - first }, (_, i) => first + i);
+    known = newcomers.filter((address) => world.process(address).role === 'superpeer');
+    joined.set(last, known);
+  }
+  return known;
+}
+
+export function livePeers(world: SuperpeerWorld) {
+  return liveIn(world, 'peer', world.config.superpeers, world.size);
+}
+
+/** Whether no live superpeer has registered this live peer, which is not leaving. */
+export function isOrphan(peer: Address, world: SuperpeerWorld): boolean {
+  const { state } = world.process(peer);
+  if (!world.alive(peer) || state.role !== 'peer' || state.phase === 'leaving') return false;
+  return !liveSuperpeers(world).some(([, superpeer]) => has(superpeer.registrations, peer));
+}
+
+export function orphansIn(world: SuperpeerWorld): readonly Address[] {
+  return addressesOf(world).filter((address) => isOrphan(address, world));
+}
+
+/** Whether the peer is live and has the resource, and a live superpeer has it in its index. */
+export function isServing(peer: Address, name: string, world: SuperpeerWorld): boolean {
+  if (!servesNow(peer, name, world)) return false;
+  return liveSuperpeers(world).some(([, superpeer]) => keysOf(superpeer, peer).includes(name));
+}
+
+/** Whether a client that downloads the resource there now gets it. */
+export function servesNow(peer: Address, name: string, world: SuperpeerWorld): boolean {
+  const { state } = world.process(peer);
+  return world.alive(peer) && state.role === 'peer' && state.resources.includes(name);
+}
+
+/** The resources of this peer in the superpeer's index. */
+export function keysOf(state: SuperpeerState, peer: Address): readonly string[] {
+  return (itemsOf(state.index, peer) ?? []).map((item) => item.key);
+}
+
+/** Whether a superpeer or the balancer has changed its mind on which superpeers are alive. */
+export function activityChanged(before: State, after: State): boolean {
+  if (before.role === 'peer' || after.role === 'peer' || before.others === after.others) return false;
+  return after.others.some((other, i) => other.active !== before.others[i]?.active);
+}

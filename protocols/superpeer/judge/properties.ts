@@ -1,0 +1,162 @@
+/** What the system promises, always or after some time, and which flaw breaks it. */
+import { type Address, formatDuration, type Property, type Violation } from '../../../sim/protocol.ts';
+import { checkIndexes } from '../../common/registrations.ts';
+import { addressesIn } from '../../common/trie.ts';
+import { anyOf, firstOf, nameOf, violation } from '../../common/world.ts';
+import { liveGroups } from '../balancer.ts';
+import { groupOf, rehomingBoundUs } from '../setup/config.ts';
+import type { State } from '../state.ts';
+import type { SuperpeerTypes } from '../types.ts';
+import { explainDark } from './explain.ts';
+import { activityChanged, livePeers, liveSuperpeers, orphansIn, type SuperpeerWorld } from './ground-truth.ts';
+import type { Judged } from './state.ts';
+
+export const PROPERTIES = {
+  'indexes accurate': {
+    description:
+      'The index of each live superpeer has exactly the live peers that are registered there, with all their resources. ' +
+      'After a fault this takes some time.',
+    source: 'broken for good as described: a crashed peer stays in the index',
+    check: checkAccuracy,
+    touchedBy: registrationsOrHomeChanged,
+  },
+  'registered once': {
+    description: 'No peer is registered with two live superpeers that are not partners.',
+    source:
+      'hardened: always, without pauses and with good clocks; described: broken when a crashed peer restarts, because the index keeps it',
+    check: checkOnce,
+    touchedBy: registrationsChanged,
+  },
+  'no false negative': {
+    description: 'No client ever gets a complete "not found" if a live, registered peer had the resource all the time.',
+    source: 'hardened: always; described: without loss and faults; broken by a partition, which looks like "not found"',
+    check: (_, { falseNegatives }) => firstOf(falseNegatives),
+    aboutAnswers: true,
+    touchedBy: answered,
+  },
+  'no wrong peer': {
+    description: 'No client ever gets the name of a peer that never had the resource.',
+    source: 'always',
+    check: (_, { wrong }) => firstOf(wrong),
+    aboutAnswers: true,
+    touchedBy: answered,
+  },
+  'no peer goes dark': {
+    description: 'No peer ever shuts down because its superpeer is gone.',
+    source: 'broken as described: a crash of a superpeer takes its peers along',
+    check: (_, { dark }) => firstOf(dark),
+    explain: explainDark,
+    touchedBy: (before, after) => before.role === 'peer' && before !== after,
+  },
+  're-homed in time': {
+    description:
+      'A live peer whose superpeer has died is registered with another one within a time that follows from the periods and ' +
+      'time-outs, if a live superpeer exists. It may be late because of a partition or loss.',
+    source: 'hardened: after the crash of a superpeer its live peers are registered again within a limited time',
+    check: checkRehoming,
+  },
+  'every live peer registered': {
+    description: 'Each live peer is registered with a live superpeer, unless it is leaving.',
+    source: 'true some time after the last fault',
+    check: checkRegistered,
+    touchedBy: registrationsOrHomeChanged,
+  },
+  'superpeers know each other': {
+    description: 'Each live superpeer, and the balancer, knows correctly which other superpeers are alive.',
+    source: 'superpeers ping each other: one that does not answer is inactive until it answers again',
+    check: checkMesh,
+    touchedBy: activityChanged,
+  },
+  'hands out evenly': {
+    description:
+      'With round robin the balancer assigns equally many peers to all live groups: the numbers differ by at most one. ' +
+      'It counts from the last change of its list of live groups.',
+    source: 'round robin',
+    check: checkBalance,
+    touchedBy: (before, after) => before.role === 'balancer' && before !== after,
+  },
+  'found elsewhere': {
+    description: 'Some search has found a resource through another superpeer.',
+    source: 'a run without this does not test searches between superpeers',
+    check: (_, { foundElsewhere }) =>
+      foundElsewhere > 0 ? null : violation('no search has found a resource through another superpeer yet'),
+    touchedBy: (before, after) =>
+      before.role === 'superpeer' && after.role === 'superpeer' && before.searches !== after.searches,
+  },
+} satisfies Record<string, Property<SuperpeerTypes, Judged>>;
+
+// --- When to check again ---
+
+function registrationsChanged(before: State, after: State): boolean {
+  if (before.role !== 'superpeer' || after.role !== 'superpeer') return false;
+  return before.registrations !== after.registrations || before.index !== after.index;
+}
+
+function registrationsOrHomeChanged(before: State, after: State): boolean {
+  if (before.role !== 'peer' || after.role !== 'peer') return registrationsChanged(before, after);
+  return before.phase !== after.phase || before.partners !== after.partners || before.resources !== after.resources;
+}
+
+function answered(before: State, after: State): boolean {
+  return before.role === 'peer' && after.role === 'peer' && before.answered !== after.answered;
+}
+
+// --- Checks ---
+
+function checkAccuracy(world: SuperpeerWorld): Violation | null {
+  const peers = livePeers(world).map(([holder, { phase, partners, resources }]) => {
+    const confirmed = phase === 'home' ? partners.filter((partner) => partner.confirmed !== null) : [];
+    return { holder, homes: confirmed.map(({ superpeer }) => superpeer), items: resources.map((key) => ({ key })) };
+  });
+  return checkIndexes(liveSuperpeers(world), peers, world);
+}
+
+function checkOnce(world: SuperpeerWorld): Violation | null {
+  const homes = new Map<Address, Address>();
+  for (const [superpeer, { name, registrations }] of liveSuperpeers(world)) {
+    for (const peer of addressesIn(registrations)) {
+      const other = homes.get(peer);
+      if (other !== undefined && groupOf(world.config, other) !== groupOf(world.config, superpeer)) {
+        const message = `${nameOf(peer, world)} is registered with ${nameOf(other, world)} and with ${name}`;
+        return violation(message, [peer, other, superpeer]);
+      }
+      homes.set(peer, superpeer);
+    }
+  }
+  return null;
+}
+
+function checkRehoming(world: SuperpeerWorld, { orphans }: Judged): Violation | null {
+  const boundUs = rehomingBoundUs(world.config);
+  const late = orphans.filter((one) => one.because === 'superpeer ended' && world.nowUs - one.sinceUs > boundUs);
+  if (liveSuperpeers(world).length === 0) return null;
+  const peers = late.map((one) => one.peer);
+  return anyOf(`peers that were not registered again within ${formatDuration(boundUs)}`, peers, world);
+}
+
+function checkRegistered(world: SuperpeerWorld): Violation | null {
+  return anyOf('live peers that no live superpeer has registered', orphansIn(world), world);
+}
+
+function checkMesh(world: SuperpeerWorld): Violation | null {
+  const { balancer } = world.config;
+  const superpeers = liveSuperpeers(world).map(([address]) => address);
+  for (const watcher of balancer === null ? superpeers : [...superpeers, balancer]) {
+    const { name, state } = world.process(watcher);
+    if (!world.alive(watcher) || state.role === 'peer') continue;
+    const wrong = state.others.find((other) => other.active !== world.alive(other.superpeer));
+    if (wrong === undefined) continue;
+    const believes = `${name} believes that ${nameOf(wrong.superpeer, world)} is ${wrong.active ? 'alive' : 'dead'}`;
+    return violation(`${believes}, but it is not`, [watcher, wrong.superpeer]);
+  }
+  return null;
+}
+
+function checkBalance(world: SuperpeerWorld, { handed }: Judged): Violation | null {
+  const { balancer, leastLoaded } = world.config;
+  const state = balancer === null ? null : world.process(balancer).state;
+  if (leastLoaded || state?.role !== 'balancer') return null;
+  const counts = liveGroups(state, world.config).map((group) => handed[group] ?? 0);
+  if (counts.length === 0 || Math.max(...counts) - Math.min(...counts) <= 1) return null;
+  return violation(`peers that the balancer assigned to each live group: ${counts.join(', ')}`);
+}

@@ -1,0 +1,38 @@
+/** What the judge remembers: an immutable value. */
+import type { Address } from '../../../sim/protocol.ts';
+import { EMPTY_TALLY } from '../../common/durations.ts';
+import { NO_INCIDENTS } from '../../common/incidents.ts';
+import { NO_SEARCHES } from '../../common/searches.ts';
+import { EMPTY_TIMELINE } from '../../common/timeline.ts';
+import type { Trie } from '../../common/trie.ts';
+
+export type Judged = Readonly<typeof EMPTY_JUDGED>;
+
+export const EMPTY_JUDGED = {
+  ...NO_SEARCHES,
+  /** Places and holders are peers, keys are resource names. */
+  timeline: EMPTY_TIMELINE,
+  /** The same, but only for what a live superpeer has in its index. */
+  indexed: EMPTY_TIMELINE,
+  /** By peer: the superpeers that it has registered with, even if they have forgotten it. */
+  homes: null as Trie<readonly Address[]>,
+  /** Live peers that no live superpeer has registered any more, the first one first. */
+  orphans: [] as readonly Orphan[],
+  /** Times from the end of a peer's superpeer to its registration with another. */
+  rehoming: EMPTY_TALLY,
+  /** Peers that shut down because their superpeer was gone. */
+  dark: NO_INCIDENTS,
+  foundElsewhere: 0,
+  /** By group: peers that the balancer has assigned to it since its list of live groups changed. */
+  handed: [] as readonly number[],
+};
+
+export interface Orphan {
+  readonly peer: Address;
+  readonly sinceUs: number;
+  /** Whether its superpeer ended, or removed the live peer as dead. */
+  readonly because: 'superpeer ended' | 'struck out';
+}
+
+/** The operations that search for a resource. */
+export const SEARCHES: readonly string[] = ['search', 'download'];

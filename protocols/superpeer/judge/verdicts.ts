@@ -1,0 +1,172 @@
+/** Whether an outcome was right. */
+import type { Address, Judgement, OfKind, OperationRecord } from '../../../sim/protocol.ts';
+import { holdersOf } from '../../common/holder-index.ts';
+import { listed } from '../../common/incidents.ts';
+import { registriesOf } from '../../common/registrations.ts';
+import { good, verdictOnUnregistered } from '../../common/searches.ts';
+import { everServed, presentSince, servedSince } from '../../common/timeline.ts';
+import { forEach, get } from '../../common/trie.ts';
+import { nameOf, namesOf } from '../../common/world.ts';
+import type { SuperpeerOperation, SuperpeerOutcome, SuperpeerTypes } from '../types.ts';
+import { isServing, keysOf, liveSuperpeers, type SuperpeerWorld, servesNow } from './ground-truth.ts';
+import type { Judged } from './state.ts';
+
+export const VERDICTS = {
+  correct: { good: true, description: 'The answer was right when it was given.' },
+  stale: {
+    good: false,
+    description: 'The peer no longer serves the resource, or a list names something that no longer exists.',
+  },
+  wrong: { good: false, description: 'The peer never had the resource.' },
+  'false negative': {
+    good: false,
+    description:
+      '"Not found", though a live peer, registered with a live superpeer, had the resource during the whole search.',
+  },
+  forgotten: {
+    good: false,
+    description:
+      '"Not found", or missing in a list, though a live, registered peer had the resource all the time: the superpeers had ' +
+      'forgotten the peer.',
+  },
+  unserved: {
+    good: false,
+    description:
+      '"Not found", though a live peer had the resource all the time, but no superpeer had ever registered it.',
+  },
+  incomplete: {
+    good: false,
+    description:
+      '"Not found", though a live peer had the resource, but the answer said that not all superpeers had answered.',
+  },
+  lost: { good: false, description: 'The change was confirmed, but no live superpeer has it in its index.' },
+  failed: { good: false, description: 'There was no answer, the operation was refused, or a download failed.' },
+} as const;
+
+export function verdictOn(
+  judged: Judged,
+  atStart: Judged,
+  record: OperationRecord<SuperpeerTypes>,
+  world: SuperpeerWorld,
+): Judgement {
+  const { issuer, operation, outcome, startUs } = record;
+  const name = 'name' in operation ? operation.name : '';
+  switch (outcome?.kind) {
+    case 'found':
+      return verdictOnAnswer(judged, name, outcome.peer, false, startUs, world);
+    case 'notFound':
+      return verdictOnAnswer(judged, name, null, outcome.incomplete, startUs, world);
+    case 'downloaded':
+      return good(everServed(judged.timeline, outcome.from, name), 'wrong', 'the peer never had it');
+    case 'uploaded': {
+      const why = `no live superpeer knows that ${nameOf(outcome.peer, world)} has it`;
+      return good(isServing(outcome.peer, name, world), 'lost', why);
+    }
+    case 'indexed':
+      return verdictOnIndexed(issuer, operation, world);
+    case 'resources':
+      return verdictOnResources(judged, atStart, outcome, startUs, world);
+    case 'superpeers': {
+      const { active, silent } = outcome;
+      const wrong = [...active.filter((one) => !world.alive(one)), ...silent.filter((one) => world.alive(one))];
+      return good(wrong.length === 0, 'stale', `wrong about ${namesOf(wrong, world)}`);
+    }
+    case 'home': {
+      const knowing = registriesOf(issuer, liveSuperpeers(world)).map(([one]) => one);
+      const isSame =
+        knowing.length === outcome.superpeers.length && knowing.every((one) => outcome.superpeers.includes(one));
+      const who = knowing.length === 0 ? 'no live superpeer' : namesOf(knowing, world);
+      return good(isSame, 'stale', `${who} ${knowing.length > 1 ? 'have' : 'has'} registered it`);
+    }
+    case 'failed':
+      return { verdict: 'failed' };
+    case undefined:
+      return { verdict: 'failed', why: 'there is no outcome' };
+  }
+}
+
+export function verdictOnAnswer(
+  judged: Judged,
+  name: string,
+  peer: Address | null,
+  incomplete: boolean,
+  startUs: number,
+  world: SuperpeerWorld,
+): Judgement {
+  if (peer === null) {
+    const indexed = servedSince(judged.indexed, name, startUs);
+    const holder = indexed ?? servedSince(judged.timeline, name, startUs);
+    if (holder === null)
+      return verdictOnUnregistered(presentSince(judged.timeline, name, startUs), name, 'superpeer', world);
+    const why = `${name} was not found, but ${nameOf(holder, world)} had it all the time`;
+    if (incomplete) return { verdict: 'incomplete', why };
+    return indexed === null
+      ? { verdict: 'forgotten', why: `${why}, and had registered it` }
+      : { verdict: 'false negative', why };
+  }
+  if (!everServed(judged.timeline, peer, name)) {
+    return { verdict: 'wrong', why: `${nameOf(peer, world)} never had ${name}` };
+  }
+  return good(servesNow(peer, name, world), 'stale', `${nameOf(peer, world)} no longer serves ${name}`);
+}
+
+/**
+ * A live superpeer must have registered the peer, and all that have must know the change. A
+ * resource that the peer has changed again meanwhile does not count.
+ */
+function verdictOnIndexed(issuer: Address, operation: SuperpeerOperation, world: SuperpeerWorld): Judgement {
+  const { name, state } = world.process(issuer);
+  const own = state.role === 'peer' ? state.resources : [];
+  const knowing = registriesOf(issuer, liveSuperpeers(world));
+  if (knowing.length === 0) return { verdict: 'lost', why: `no live superpeer has registered ${name}` };
+  const isUnknown = (resource: string | null, isThere: boolean) =>
+    resource !== null &&
+    own.includes(resource) === isThere &&
+    knowing.some(([, superpeer]) => keysOf(superpeer, issuer).includes(resource) !== isThere);
+  const { from, to } = changeBy(operation);
+  const unknown = isUnknown(from, false) ? from : isUnknown(to, true) ? to : null;
+  return good(
+    from === to || unknown === null,
+    'lost',
+    `a live superpeer does not know that ${name} changed ${unknown}`,
+  );
+}
+
+/** The resource that the peer loses, and the one that it gets; null for none. */
+function changeBy(operation: SuperpeerOperation): { readonly from: string | null; readonly to: string | null } {
+  if (operation.kind === 'changeResource') return operation;
+  if (operation.kind === 'addResource') return { from: null, to: operation.name };
+  return { from: operation.kind === 'removeResource' ? operation.name : null, to: null };
+}
+
+/** A list must name all resources of the superpeer's live peers, and no others. */
+function verdictOnResources(
+  judged: Judged,
+  atStart: Judged,
+  { superpeer, entries }: OfKind<SuperpeerOutcome, 'resources'>,
+  startUs: number,
+  world: SuperpeerWorld,
+): Judgement {
+  const { state } = world.process(superpeer);
+  if (state.role !== 'superpeer') return { verdict: 'wrong', why: 'no superpeer answered' };
+  const names = entries.map(({ name }) => name);
+  const gone = names.filter(
+    (name) => !holdersOf(state.index, name).some(({ holder }) => servesNow(holder, name, world)),
+  );
+  if (gone.length > 0) return { verdict: 'stale', why: `none of its live peers has ${listed(gone)}` };
+  const named = new Set(names);
+  const missing = new Set<string>();
+  forEach(judged.homes, (homes, peer) => {
+    if (!homes.includes(superpeer) || !get(atStart.homes, peer)?.includes(superpeer)) return;
+    for (const { key } of get(judged.timeline.registered, peer) ?? []) {
+      if (!named.has(key) && hasServed(judged, key, Number(peer), startUs)) missing.add(key);
+    }
+  });
+  const isIndexed = [...missing].some((name) => holdersOf(state.index, name).length > 0);
+  const why = `its peers had ${listed([...missing].sort())} all the time`;
+  return good(missing.size === 0, isIndexed ? 'false negative' : 'forgotten', why);
+}
+
+function hasServed(judged: Judged, name: string, holder: Address, startUs: number): boolean {
+  return (get(judged.timeline.serving, name) ?? []).some((one) => one.holder === holder && one.sinceUs <= startUs);
+}

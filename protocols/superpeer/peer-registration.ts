@@ -1,0 +1,233 @@
+/**
+ * How a peer finds a superpeer (or two partners), registers there, notices its end, and finds
+ * another one.
+ *
+ * Every `keepAliveEvery` a peer sends its superpeer a keep-alive. Each request that fails counts as
+ * a miss. After a refused or broken connection the superpeer is certainly dead, and its index is
+ * gone. Time-outs prove that only after `strikes` in a row. The answer "unknown peer" means that
+ * the superpeer has restarted, or has removed the peer as dead.
+ *
+ * A superpeer that does not answer may be alive, behind a partition, and still have the peer
+ * registered. But a peer must never be registered with two superpeers. So it waits until the old
+ * one must have removed it, since the peer misses pings too.
+ */
+import type { Address, DatagramInput, FailureReason } from '../../sim/protocol.ts';
+import type { Message } from './messages.ts';
+import { groupCount, membersOf, strikeOutUs } from './setup/config.ts';
+import type { Partner, PeerState } from './state.ts';
+import type { PeerTag, SuperpeerContext, SuperpeerTypes } from './types.ts';
+
+// --- Finding a superpeer ---
+
+/** Asks the balancer for a superpeer, or takes the next group of its list. */
+export function seek(state: PeerState, ctx: SuperpeerContext): PeerState {
+  const homeless: PeerState = { ...state, phase: 'seeking', partners: [], wasRegistered: false };
+  const { balancer, requestTimeoutUs } = ctx.config;
+  if (balancer === null) return takeFromList(homeless, ctx);
+  ctx.request(balancer, { kind: 'assign' }, { kind: 'assign' }, requestTimeoutUs);
+  return homeless;
+}
+
+export function assigned(state: PeerState, answer: Message, ctx: SuperpeerContext): PeerState {
+  if (answer.kind !== 'assigned') return assignmentFailed(state, ctx);
+  return state.phase === 'seeking' ? moveTo(state, answer.superpeers, ctx) : state;
+}
+
+/**
+ * The balancer gave no superpeer: the peer uses its list (trait `rehomes`), or tries again later.
+ */
+export function assignmentFailed(state: PeerState, ctx: SuperpeerContext): PeerState {
+  if (state.phase !== 'seeking') return state;
+  return ctx.config.traits.rehomes ? takeFromList(state, ctx) : waitToSeek(state, ctx.config.retryEveryUs, ctx);
+}
+
+function takeFromList(state: PeerState, ctx: SuperpeerContext): PeerState {
+  const nextGroup = (state.nextGroup + 1) % groupCount(ctx.config);
+  return moveTo({ ...state, nextGroup }, membersOf(ctx.config, state.nextGroup), ctx);
+}
+
+/** The peer belongs to these superpeers now. Saved first: it may crash before they answer. */
+export function moveTo(state: PeerState, superpeers: readonly Address[], ctx: SuperpeerContext): PeerState {
+  const partners = superpeers.map(
+    (superpeer): Partner => ({
+      superpeer,
+      sending: null,
+      confirmed: null,
+      epoch: 0,
+      misses: 0,
+      lost: false,
+      gone: false,
+      lastContactUs: ctx.nowUs,
+    }),
+  );
+  const home: PeerState = { ...state, phase: 'home', partners, wasRegistered: false };
+  save(home, ctx);
+  return registerAll(home, ctx);
+}
+
+function waitToSeek(state: PeerState, delayUs: number, ctx: SuperpeerContext): PeerState {
+  ctx.setTimer({ kind: 'seek' }, delayUs);
+  return { ...state, phase: 'waiting' };
+}
+
+/** Writes to disk what must survive a crash. */
+export function save({ resources, starts, partners }: PeerState, ctx: SuperpeerContext): void {
+  ctx.save({ resources, starts, home: partners.map((partner) => partner.superpeer) });
+}
+
+// --- Registering ---
+
+/** Registers with each partner that does not have its present version. */
+export function registerAll(state: PeerState, ctx: SuperpeerContext): PeerState {
+  return state.partners
+    .filter((partner) => partner.sending === null && partner.confirmed !== state.version)
+    .reduce((now, partner) => register(now, partner, ctx), state);
+}
+
+function register(state: PeerState, partner: Partner, ctx: SuperpeerContext): PeerState {
+  const { requestTimeoutUs, traits } = ctx.config;
+  const { name, resources } = state;
+  const epoch = partner.epoch + 1;
+  const version = traits.ordersRegistrations ? state.version : null;
+  const message = { kind: 'register', name, version, resources } as const;
+  ctx.request(partner.superpeer, message, { kind: 'register', epoch }, requestTimeoutUs);
+  // The superpeer may receive this message at the end of the time-out, and register the peer then.
+  const lastContactUs = ctx.nowUs + requestTimeoutUs;
+  return withPartner(state, { ...partner, sending: state.version, epoch, gone: false, lastContactUs });
+}
+
+/** A partner has confirmed the registration. */
+export function becomeRegistered(
+  state: PeerState,
+  superpeer: Address,
+  epoch: number,
+  ctx: SuperpeerContext,
+): PeerState {
+  const partner = currentPartner(state, superpeer, epoch);
+  if (partner === undefined) return state;
+  const confirmed = { ...partner, sending: null, confirmed: partner.sending, misses: 0, lost: false };
+  return registerAll(completeChanges({ ...withPartner(state, confirmed), wasRegistered: true }, ctx), ctx);
+}
+
+/** Completes the operations whose changes all live partners have registered. There is at least one. */
+function completeChanges(state: PeerState, ctx: SuperpeerContext): PeerState {
+  const versions = state.partners.filter((partner) => !partner.lost).map((partner) => partner.confirmed ?? 0);
+  const known = Math.min(...versions);
+  const pendingChanges = state.pendingChanges.filter((change) => change.version > known);
+  for (const { operation, version } of state.pendingChanges) {
+    if (version <= known) ctx.complete(operation, { kind: 'indexed' });
+  }
+  return { ...state, pendingChanges };
+}
+
+// --- Noticing the end of a superpeer ---
+
+/** Sends each partner a keep-alive, or a registration if it does not have the present version. */
+export function keepAlive(state: PeerState, ctx: SuperpeerContext): PeerState {
+  const { keepAliveEveryUs, pingTimeoutUs } = ctx.config;
+  ctx.setTimer({ kind: 'keepAlive' }, keepAliveEveryUs);
+  if (state.phase !== 'home') return state;
+  for (const { superpeer, epoch, sending, confirmed } of state.partners) {
+    if (sending !== null || confirmed !== state.version) continue;
+    ctx.request(superpeer, { kind: 'keepAlive' }, { kind: 'keepAlive', epoch }, pingTimeoutUs);
+  }
+  return registerAll(state, ctx);
+}
+
+export function keepAliveAnswered(
+  state: PeerState,
+  superpeer: Address,
+  answer: Message,
+  epoch: number,
+  ctx: SuperpeerContext,
+): PeerState {
+  if (answer.kind !== 'unknownPeer') return partnerAnswered(state, superpeer);
+  const partner = currentPartner(state, superpeer, epoch);
+  if (partner === undefined) return state;
+  if (!ctx.config.traits.rehomes) return losePartner(state, partner, true, ctx);
+  return registerAll(withPartner(state, { ...partner, confirmed: null }), ctx);
+}
+
+/** A partner has answered, so it has no more misses in a row. */
+export function partnerAnswered(state: PeerState, superpeer: Address): PeerState {
+  const partner = partnerOf(state, superpeer);
+  return partner === undefined || partner.misses === 0 ? state : withPartner(state, { ...partner, misses: 0 });
+}
+
+/** A request to a partner has failed. */
+export function partnerFailed(
+  state: PeerState,
+  superpeer: Address,
+  reason: FailureReason,
+  { kind, epoch }: Extract<PeerTag, { readonly epoch: number }>,
+  ctx: SuperpeerContext,
+): PeerState {
+  const partner = currentPartner(state, superpeer, epoch);
+  if (partner === undefined) return state;
+  const sending = kind === 'register' ? null : partner.sending;
+  const isCertain = (reason === 'refused' || reason === 'reset') && sending === null;
+  const misses = partner.misses + 1;
+  if (!isCertain && misses < ctx.config.strikes) return withPartner(state, { ...partner, sending, misses });
+  return losePartner(state, { ...partner, sending }, isCertain, ctx);
+}
+
+/** A partner is leaving. */
+export function hearGoodbye(
+  state: PeerState,
+  { from }: DatagramInput<SuperpeerTypes>,
+  ctx: SuperpeerContext,
+): PeerState {
+  const partner = partnerOf(state, from);
+  if (partner === undefined || state.phase !== 'home') return state;
+  return losePartner(state, partner, partner.sending === null, ctx);
+}
+
+function losePartner(state: PeerState, partner: Partner, gone: boolean, ctx: SuperpeerContext): PeerState {
+  const after = withPartner(state, { ...partner, confirmed: null, misses: 0, lost: true, gone });
+  return after.partners.every((one) => one.lost) ? becomeOrphan(after, ctx) : completeChanges(after, ctx);
+}
+
+/** No partner is left: the peer shuts down (trait `rehomes`), or looks for another superpeer. */
+function becomeOrphan(state: PeerState, ctx: SuperpeerContext): PeerState {
+  const superpeers = state.partners.map((partner) => partner.superpeer);
+  if (state.wasRegistered && !ctx.config.traits.rehomes) {
+    ctx.note({ kind: 'shutDown', superpeers });
+    ctx.exit();
+    return { ...state, phase: 'leaving' };
+  }
+  if (state.wasRegistered) ctx.note({ kind: 'orphaned', superpeers });
+  // The assigned superpeer was dead already: the balancer needs some time to notice that too.
+  const pauseUs = state.wasRegistered ? 0 : ctx.config.retryEveryUs;
+  const delayUs = Math.max(pauseUs, waitingTimeUs(state, ctx));
+  return delayUs > 0 ? waitToSeek(state, delayUs, ctx) : seek(state, ctx);
+}
+
+/** How long a partner may still have the peer registered. */
+function waitingTimeUs(state: PeerState, ctx: SuperpeerContext): number {
+  if (!ctx.config.traits.waitsOutRegistration) return 0;
+  const lastContactUs = state.partners.filter((partner) => !partner.gone).map((partner) => partner.lastContactUs);
+  return Math.max(0, Math.max(...lastContactUs) + strikeOutUs(ctx.config) - ctx.nowUs);
+}
+
+// --- Partners ---
+
+export function partnerOf(state: PeerState, superpeer: Address): Partner | undefined {
+  return state.partners.find((partner) => partner.superpeer === superpeer);
+}
+
+/** The partner, unless the peer has registered there again since the request was sent. */
+function currentPartner(state: PeerState, superpeer: Address, epoch: number): Partner | undefined {
+  const partner = partnerOf(state, superpeer);
+  return partner?.epoch === epoch && state.phase === 'home' ? partner : undefined;
+}
+
+export function withPartner(state: PeerState, partner: Partner): PeerState {
+  const partners = state.partners.map((one) => (one.superpeer === partner.superpeer ? partner : one));
+  return { ...state, partners };
+}
+
+/** The partners that have registered the peer. A lost one has no confirmed version. */
+export function livePartners(state: PeerState): readonly Partner[] {
+  if (state.phase !== 'home') return [];
+  return state.partners.filter((partner) => partner.confirmed !== null);
+}

@@ -1,0 +1,293 @@
+import { z } from 'zod';
+import {
+  type Address,
+  type ConfigureSetup,
+  largestIn,
+  MINUTE,
+  SetupError,
+  settings,
+  type Traits,
+  zDuration,
+  zLinks,
+  zPeriod,
+  zSize,
+} from '../../../sim/protocol.ts';
+import { filesNamedBy, ofRole } from '../../common/participants.ts';
+import { readTraits } from '../../common/traits.ts';
+import { checkParticipants } from './participants.ts';
+import { VARIANTS } from './variants.ts';
+
+const fileName = z.string().min(1).describe('A resource name.');
+
+export const superpeerSettings = settings({
+  superpeers: z
+    .int()
+    .min(1)
+    .max(100_000)
+    .optional()
+    .describe(
+      'Number of superpeers, named superpeer-1, superpeer-2, … Default: 4. If `participants` names superpeers, exactly ' +
+        'those exist: with `superpeer-2` alone there is one.',
+    ),
+  balancer: z
+    .boolean()
+    .default(true)
+    .describe(
+      'Whether there is a balancer, which assigns peers to superpeers. Without it peers use a list of superpeers.',
+    ),
+  balance: z
+    .enum(['roundRobin', 'leastLoaded'])
+    .default('roundRobin')
+    .describe(
+      'How the balancer chooses: the live superpeers take turns, or the one with the fewest peers gets the next peer.',
+    ),
+  redundancy: z
+    .int()
+    .min(1)
+    .max(2)
+    .default(1)
+    .describe(
+      'Superpeers in a group. With 2, two partners have the same index, and the number of superpeers must be even.',
+    ),
+  catalogue: z
+    .union([z.int().min(1).max(1_000_000), z.array(fileName).min(1)])
+    .default(100)
+    .describe('All resources: their names, or their number (file-1, file-2, …).'),
+  numFiles: z
+    .int()
+    .min(0)
+    .max(10_000)
+    .optional()
+    .describe('Resources of a peer without `files`, drawn from the catalogue. Default: 5, or the whole catalogue.'),
+  wanted: z
+    .array(fileName)
+    .default([])
+    .describe('Names that clients may search for although no peer has them at the start.'),
+  uploads: z
+    .enum(['any', 'own'])
+    .default('any')
+    .describe('What a peer can upload: any file, which its client brings along, or only files that it has (own).'),
+  topology: z
+    .union([z.enum(['mesh', 'ring', 'line', 'star', 'random']), zLinks])
+    .default('mesh')
+    .describe(
+      'Which superpeers are neighbours: all (mesh), another shape, a list of pairs such as [1, 2], or a file with a graph.',
+    ),
+  degree: z.number().min(1).default(4).describe('Mean number of neighbours in a random topology.'),
+  ttl: z
+    .int()
+    .min(1)
+    .max(64)
+    .default(1)
+    .describe(
+      'How many times a search is forwarded. With 1 it reaches the neighbours, which look only in their own index.',
+    ),
+  forward: z
+    .enum(['sequential', 'parallel'])
+    .optional()
+    .describe('Whether a superpeer asks the others one after the other, or all at once. Default: by the variant.'),
+  pingEvery: zPeriod
+    .prefault('1s')
+    .describe('Period of the pings that superpeers and the balancer send to superpeers.'),
+  pingTimeout: zPeriod
+    .prefault('1s')
+    .describe('How long a process waits for the answer to a ping or a keep-alive (τ).'),
+  keepAliveEvery: zPeriod
+    .prefault('2s')
+    .describe('Period of the keep-alives, by which a peer notices that its superpeer has died.'),
+  peerPingEvery: zPeriod
+    .prefault('2s')
+    .describe('Period (T) of the pings that superpeers send to their peers (trait pingsPeers).'),
+  strikes: z
+    .int()
+    .min(1)
+    .default(2)
+    .describe(
+      'After this many missed answers in a row (k) a process is considered dead. One refused connection is enough.',
+    ),
+  searchTimeout: zPeriod
+    .prefault('1s')
+    .describe('How long a superpeer waits for the answer of another one that looks only in its own index.'),
+  searchDeadline: zPeriod
+    .prefault('2s')
+    .describe('The latest time at which a superpeer answers a search (trait keepsDeadline).'),
+  requestTimeout: zPeriod.prefault('1s').describe('How long a process waits for answers to other requests.'),
+  retryEvery: zPeriod.prefault('500ms').describe('Pause before a peer that found no superpeer tries again.'),
+  transferTime: zDuration
+    .prefault('200ms')
+    .describe('How long a peer takes to send a file. Use 0 if links have a bandwidth.'),
+  transferTimeout: zPeriod.prefault('10s').describe('How long a download or an upload may take.'),
+  fileSize: zSize.prefault('1MB').describe('Size of each file. It matters if links have a bandwidth.'),
+});
+
+export type SuperpeerSettings = z.output<typeof superpeerSettings>;
+
+/** Two neighbours. */
+export type Edge = readonly [Address, Address];
+
+export type Shape = 'mesh' | 'ring' | 'line' | 'star' | 'random';
+
+const DEFAULT_SUPERPEERS = 4;
+const MOST_IN_MESH = 1_000;
+const DEFAULT_PEERS = 24;
+const DEFAULT_FILES = 5;
+
+/** Shared by all machines. Addresses: first superpeers, then the balancer, then peers. */
+export type SuperpeerConfig = Readonly<ReturnType<typeof configure>>;
+
+/** @throws SetupError for settings that contradict each other. */
+export function configure(chosen: SuperpeerSettings, overridden: Traits, { nodes, participants }: ConfigureSetup) {
+  const { topology, forward } = chosen;
+  const traits = readTraits(VARIANTS.described.traits, overridden);
+  const drawable =
+    typeof chosen.catalogue === 'number'
+      ? Array.from({ length: chosen.catalogue }, (_, i) => `file-${i + 1}`)
+      : [...new Set(chosen.catalogue)];
+  const countOf = (role: string, otherwise: number) => ofRole(participants, role).length || otherwise;
+  const linked = Array.isArray(topology) ? largestIn(topology) : 0;
+  const superpeers = countOf('superpeer', chosen.superpeers ?? Math.max(DEFAULT_SUPERPEERS, linked));
+  const balancers = countOf('balancer', chosen.balancer ? 1 : 0);
+  const peers = countOf('peer', nodes ?? DEFAULT_PEERS);
+  check(chosen, superpeers, balancers, drawable.length);
+  checkParticipants(participants, { superpeer: superpeers, balancer: balancers, peer: peers }, drawable.length);
+  return {
+    traits,
+    superpeers,
+    /** Address of the balancer, or null if there is none. */
+    balancer: balancers === 0 ? null : superpeers,
+    leastLoaded: chosen.balance === 'leastLoaded',
+    /** Superpeers in a group: with r of them, group g has the addresses g·r … g·r + r − 1. */
+    redundancy: chosen.redundancy,
+    peers,
+    /** Every name that clients may search for. */
+    catalogue: [...new Set([...drawable, ...filesNamedBy(participants), ...chosen.wanted])],
+    /** The names from which the resources of peers are drawn. */
+    drawable,
+    numFiles: chosen.numFiles ?? Math.min(DEFAULT_FILES, drawable.length),
+    shape: Array.isArray(topology) ? topology.map(([a, b]): Edge => [a - 1, b - 1]) : topology,
+    degree: chosen.degree,
+    ttl: chosen.ttl,
+    uploadsOwnOnly: chosen.uploads === 'own',
+    parallel: forward === undefined ? traits.asksAtOnce : forward === 'parallel',
+    pingEveryUs: chosen.pingEvery,
+    pingTimeoutUs: chosen.pingTimeout,
+    keepAliveEveryUs: chosen.keepAliveEvery,
+    peerPingEveryUs: chosen.peerPingEvery,
+    strikes: chosen.strikes,
+    searchTimeoutUs: chosen.searchTimeout,
+    searchDeadlineUs: chosen.searchDeadline,
+    requestTimeoutUs: chosen.requestTimeout,
+    retryEveryUs: chosen.retryEvery,
+    transferTimeUs: chosen.transferTime,
+    transferTimeoutUs: chosen.transferTimeout,
+    fileBytes: chosen.fileSize,
+  };
+}
+
+function check(chosen: SuperpeerSettings, superpeers: number, balancers: number, drawable: number): void {
+  const { redundancy, numFiles, pingTimeout, topology } = chosen;
+  if (chosen.superpeers !== undefined && chosen.superpeers !== superpeers) {
+    throw new SetupError(`superpeers: ${chosen.superpeers}, but \`participants\` names ${superpeers}`);
+  }
+  if (!chosen.balancer && balancers > 0) {
+    throw new SetupError('balancer: false, but `participants` names a balancer');
+  }
+  if (topology === 'mesh' && superpeers > MOST_IN_MESH) {
+    throw new SetupError(`superpeers: at most ${MOST_IN_MESH} in a mesh, where each knows all others`);
+  }
+  if (superpeers % redundancy !== 0) {
+    throw new SetupError(`redundancy: ${redundancy} does not divide the number of superpeers, which is ${superpeers}`);
+  }
+  if (numFiles !== undefined && numFiles > drawable)
+    throw new SetupError(`numFiles: ${numFiles} is more than the catalogue has: ${drawable}`);
+  if (pingTimeout >= chosen.peerPingEvery || pingTimeout >= chosen.keepAliveEvery) {
+    throw new SetupError(
+      'pingTimeout must be less than peerPingEvery and keepAliveEvery: a ping must end before the next one is sent',
+    );
+  }
+  if (!Array.isArray(topology)) return;
+  const wrong = topology.find(([a, b]) => a > superpeers || b > superpeers || a === b);
+  if (wrong === undefined) return;
+  throw new SetupError(`topology: there is no link between superpeers ${wrong[0]} and ${wrong[1]}`);
+}
+
+/** Whether this superpeer joined later, so that the others do not have it in their configuration. */
+export function joinedLater(config: SuperpeerConfig, superpeer: Address): boolean {
+  return superpeer >= firstNewcomer(config);
+}
+
+/** The address of the first process that joins later. */
+export function firstNewcomer({ superpeers, balancer, peers }: SuperpeerConfig): Address {
+  return superpeers + (balancer === null ? 0 : 1) + peers;
+}
+
+/** The group that a superpeer belongs to. */
+export function groupOf(config: SuperpeerConfig, superpeer: Address): number {
+  return Math.floor(superpeer / config.redundancy);
+}
+
+/** The superpeers of a group: one, or two partners. */
+export function membersOf(config: SuperpeerConfig, group: number): readonly Address[] {
+  return Array.from({ length: config.redundancy }, (_, i) => group * config.redundancy + i);
+}
+
+export function groupCount(config: SuperpeerConfig): number {
+  return config.superpeers / config.redundancy;
+}
+
+/** An upper limit for the sum of all time-outs in a search. */
+export const LONGEST_US = 10 * MINUTE;
+
+/**
+ * How long a superpeer waits for another one, which may forward the search `ttl` − 1 times: a
+ * time-out for its own index, and the time that it may wait for the superpeers that it asks.
+ */
+export function lookupTimeoutUs(config: SuperpeerConfig, ttl: number): number {
+  let timeoutUs = config.searchTimeoutUs;
+  for (let hop = 1; hop < ttl; hop++)
+    timeoutUs = Math.min(LONGEST_US, config.searchTimeoutUs + answersInTurn(config) * timeoutUs);
+  return config.traits.keepsDeadline ? Math.min(timeoutUs, deadlineUs(config, ttl)) : timeoutUs;
+}
+
+/** The time for a search that may still be forwarded `ttl` times: shorter at each hop. */
+export function deadlineUs(config: SuperpeerConfig, ttl: number): number {
+  return Math.max(1, Math.floor((config.searchDeadlineUs * ttl) / config.ttl));
+}
+
+/** How long a peer waits for the answer to its search. */
+export function searchAnswerTimeoutUs(config: SuperpeerConfig): number {
+  const searchUs = config.traits.keepsDeadline
+    ? config.searchDeadlineUs
+    : Math.min(LONGEST_US, answersInTurn(config) * lookupTimeoutUs(config, config.ttl));
+  return searchUs + config.requestTimeoutUs;
+}
+
+/** For how many answers a superpeer may wait one after the other. */
+function answersInTurn(config: SuperpeerConfig): number {
+  return config.parallel ? config.redundancy : Math.max(1, config.superpeers - 1);
+}
+
+/**
+ * How long a superpeer may have a peer registered after its last contact. The peer must miss k
+ * pings in a row: the first is sent within one period, and the last fails after its time-out. One
+ * request time-out is added for messages on their way, and for clocks that run at different speeds.
+ */
+export function strikeOutUs(config: SuperpeerConfig): number {
+  return config.strikes * config.peerPingEveryUs + config.pingTimeoutUs + config.requestTimeoutUs;
+}
+
+/**
+ * At most this long after the crash of its superpeer a live peer is registered with another one. It
+ * notices the crash after k keep-alives and waits until its old registration must have ended. Then
+ * it finds a live superpeer, by the balancer or its list. If several superpeers have died, it may
+ * try each of them first. One that does not answer may still have registered the peer, so the peer
+ * waits again.
+ */
+export function rehomingBoundUs(config: SuperpeerConfig): number {
+  const noticedUs = config.strikes * config.keepAliveEveryUs + config.requestTimeoutUs;
+  const waitedUs = config.traits.waitsOutRegistration ? strikeOutUs(config) : 0;
+  const deadAtMost = Math.max(1, groupCount(config) - 1);
+  const balancerNoticedUs = config.pingEveryUs + config.pingTimeoutUs;
+  const triesUs = (groupCount(config) + 2) * (config.requestTimeoutUs + config.retryEveryUs);
+  return noticedUs + deadAtMost * waitedUs + balancerNoticedUs + triesUs;
+}

@@ -1,0 +1,114 @@
+/** What clients can ask a peer. */
+import { z } from 'zod';
+import { type OperationDraw, SetupError, settings } from '../../../sim/protocol.ts';
+import { drawFree } from '../../common/draw.ts';
+import { askedOfRole } from '../../common/operations.ts';
+import type { Judged } from '../judge/state.ts';
+import type { SuperpeerTypes } from '../types.ts';
+
+type Draw = OperationDraw<SuperpeerTypes, Judged>;
+
+const nameArguments = settings({
+  resource: z.string().min(1).optional().describe('Name of the resource. Default: drawn from the catalogue.'),
+});
+
+/** Each peer has clients, also after it has shut down. */
+const atPeer = askedOfRole<SuperpeerTypes, Judged>('peer');
+
+export const OPERATIONS = {
+  search: atPeer({
+    plural: 'searches',
+    description: 'Search for a peer that has the resource.',
+    arguments: nameArguments,
+    make: (args, draw) => ({ kind: 'search', name: nameFrom(args, draw) }),
+  }),
+  download: atPeer({
+    plural: 'downloads',
+    description: 'Search for a resource, and download it from the peer that was found.',
+    arguments: nameArguments,
+    make: (args, draw) => ({ kind: 'download', name: nameFrom(args, draw) }),
+  }),
+  upload: atPeer({
+    plural: 'uploads',
+    description: 'Upload a file: the superpeer chooses a peer that stores it.',
+    arguments: nameArguments,
+    make(args, draw) {
+      const isOwn = draw.world.config.uploadsOwnOnly && args.resource === undefined;
+      const name = isOwn ? drawOwn(draw) : nameFrom(args, draw);
+      return name === null ? null : { kind: 'upload', name };
+    },
+  }),
+  addResource: atPeer({
+    plural: 'additions',
+    description: 'The peer gets a new resource, and registers again.',
+    arguments: nameArguments,
+    make(args, draw) {
+      const name = args.resource ?? drawLacking(draw);
+      return name === null ? null : { kind: 'addResource', name };
+    },
+  }),
+  removeResource: atPeer({
+    plural: 'removals',
+    description: 'The peer loses a resource, and registers again.',
+    arguments: settings({
+      resource: z.string().min(1).optional().describe('Name of the resource. Default: drawn from those of the peer.'),
+    }),
+    make(args, draw) {
+      const name = args.resource ?? drawOwn(draw);
+      return name === null ? null : { kind: 'removeResource', name };
+    },
+  }),
+  changeResource: atPeer({
+    plural: 'changes',
+    description: 'The peer replaces one resource by another, and registers again.',
+    arguments: settings({
+      resource: z
+        .string()
+        .min(1)
+        .optional()
+        .describe('Name of the old resource. Default: drawn from those of the peer.'),
+      into: z.string().min(1).optional().describe('Name of the new resource. Default: drawn from the catalogue.'),
+    }),
+    make({ resource, into }, draw) {
+      const from = resource ?? drawOwn(draw);
+      const to = into ?? drawLacking(draw);
+      return from === null || to === null ? null : { kind: 'changeResource', from, to };
+    },
+  }),
+  listResources: atPeer({
+    plural: 'lists of resources',
+    description: "Ask the peer's superpeer for its index: all resources, and the peers that have them.",
+    make: () => ({ kind: 'listResources' }),
+  }),
+  listSuperpeers: atPeer({
+    plural: 'lists of superpeers',
+    description: "Ask the peer's superpeer which superpeers are alive.",
+    make: () => ({ kind: 'listSuperpeers' }),
+  }),
+  whichSuperpeer: atPeer({
+    plural: 'questions for the superpeer',
+    description: 'Ask a peer which superpeer it belongs to.',
+    make: () => ({ kind: 'whichSuperpeer' }),
+  }),
+};
+
+function nameFrom(args: z.output<typeof nameArguments>, { world, index }: Draw): string {
+  const { catalogue } = world.config;
+  return args.resource ?? catalogue[index(catalogue.length)];
+}
+
+function ownOf({ world, issuer }: Draw): readonly string[] {
+  const { state } = world.process(issuer);
+  if (state.role !== 'peer') throw new SetupError('only a peer has resources');
+  return state.resources;
+}
+
+function drawOwn(draw: Draw): string | null {
+  const own = ownOf(draw);
+  return own.length === 0 ? null : draw.random.pick(own);
+}
+
+function drawLacking(draw: Draw): string | null {
+  const own = ownOf(draw);
+  return drawFree(draw.world.config.catalogue, (name) => own.includes(name), draw.index);
+}

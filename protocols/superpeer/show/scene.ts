@@ -1,0 +1,81 @@
+/** Superpeers in a mesh, each with its peers in a fan. The peers that have the sought file are diamonds. */
+import { counted, type Scene, type SceneFocus, type SceneLink, type SceneMark } from '../../../sim/protocol.ts';
+import { namesOf } from '../../common/world.ts';
+import type { SuperpeerWorld } from '../judge/ground-truth.ts';
+import type { Judged } from '../judge/state.ts';
+import type { SuperpeerTypes } from '../types.ts';
+import { type PeerPicture, type SuperpeerView, view } from './view.ts';
+
+/** One of the two does not know yet that the other is dead, or alive again. */
+const OUTDATED = { kind: 'wrong', word: 'outdated' } as const;
+const NORMAL = { kind: 'normal' } as const;
+const REPLIES: Readonly<Record<string, readonly string[]>> = { hit: ['yes'], miss: ['no'] };
+
+export function scene(world: SuperpeerWorld, judged: Judged, focus: SceneFocus<SuperpeerTypes>): Scene {
+  const mesh = view(world, judged, focus);
+  const { superpeers, balancer, dark } = mesh;
+  const { operation = {} } = focus.followed ?? {};
+  const sought = 'name' in operation ? String(operation.name) : '';
+  const registered = new Set(superpeers.flatMap(({ address, peers }) => (world.alive(address) ? peers : [])));
+  const shown = new Set([...registered, ...focus.shown.map(({ address }) => address)]);
+  const peers = mesh.peers.filter(({ address }) => shown.has(address));
+  const marks: SceneMark[] = balancer === null ? [] : [{ process: balancer.address, at: 0, out: 0, shape: 'square' }];
+  const links: SceneLink[] = [];
+  superpeers.forEach(({ address: from, others, peers: own }, index) => {
+    const at = (index + 0.5) / superpeers.length;
+    const note = world.alive(from) ? counted(own.length, 'peer') : '';
+    marks.push({ process: from, at, out: 0.5, shape: 'hub', note, isNamed: superpeers.length <= 4 });
+    for (const { superpeer: to, active } of world.alive(from) ? others : []) {
+      if (active !== world.alive(to)) links.push({ from, to, ...OUTDATED });
+      else if (active) links.push({ from, to, ...NORMAL });
+    }
+    // A peer without a superpeer stands in some fan, without a line.
+    const fan = peers.filter(
+      (peer) => (peer.superpeers[0] ?? superpeers[peer.address % superpeers.length].address) === from,
+    );
+    fan.forEach((peer, place) => {
+      const { address: to, resources } = peer;
+      const sign = signOf(peer, registered.has(to), world.alive(to), sought);
+      const turn = at + (((place + 0.5) / fan.length - 0.5) * 0.8) / superpeers.length;
+      const out = peers.length > 96 ? 1 - (place % 3) * 0.08 : 1;
+      const lines =
+        peers.length > 8 ? [] : resources.map((name) => [[name, name === sought ? 'sought' : 'quiet']] as const);
+      marks.push({ process: to, at: turn, out, lines, ...sign });
+      const kind = sign.state === 'apart' || sign.state === 'stale' ? OUTDATED : NORMAL;
+      if (sign.state !== 'stopped') for (const home of peer.superpeers) links.push({ from: home, to, ...kind });
+    });
+  });
+  const orphans = marks.filter(({ state }) => state === 'apart').length;
+  return {
+    form: 'circle',
+    marks,
+    links,
+    arrows: focus.arrows.map((arrow) => ({ ...arrow, words: REPLIES[arrow.reply?.kind ?? ''] ?? [] })),
+    facts: [
+      [counted(peers.filter(({ address }) => world.alive(address)).length, 'peer')],
+      orphans === 0 ? [] : [[counted(orphans, 'orphan'), 'wrong']],
+      dark === 0 ? [] : [[`${dark} shut down`, 'wrong']],
+    ],
+    card: cardOf(mesh, world),
+  };
+}
+
+function signOf(peer: PeerPicture, isRegistered: boolean, isAlive: boolean, sought: string): Partial<SceneMark> {
+  if (!isAlive) return isRegistered ? { state: 'stale', word: 'dead, but in the index' } : { state: 'stopped' };
+  if (peer.phase === 'leaving') return { state: 'leaving', word: 'leaving' };
+  if (!isRegistered) return peer.orphaned ? { state: 'apart', word: 'orphan' } : { state: 'new', word: 'registering' };
+  return peer.resources.includes(sought) ? { shape: 'diamond', word: 'has the file' } : {};
+}
+
+function cardOf({ peers, index }: SuperpeerView, world: SuperpeerWorld): Scene['card'] {
+  const peer = peers.find(({ selected }) => selected);
+  if (peer !== undefined)
+    return [
+      ['Its superpeer', [namesOf(peer.superpeers, world) || 'none']],
+      ...peer.resources.map((name) => ['File', [name]] as const),
+    ];
+  return index?.entries.map(({ resource, peers }) => [
+    resource,
+    peers.map(({ name, serves }) => (serves ? `${name} ` : [`✕${name} `, 'wrong'])),
+  ]);
+}

@@ -1,0 +1,101 @@
+/** The data of the picture: superpeers with their peers, an index, and searches. */
+import type { Address, ViewFocus } from '../../../sim/protocol.ts';
+import { addressesIn, entriesOf } from '../../common/trie.ts';
+import type { Pictured } from '../../common/world.ts';
+import { type SuperpeerWorld, servesNow } from '../judge/ground-truth.ts';
+import type { Judged } from '../judge/state.ts';
+import { groupOf } from '../setup/config.ts';
+import type { Phase } from '../state.ts';
+
+export interface SuperpeerView {
+  readonly superpeers: readonly SuperpeerPicture[];
+  readonly balancer: Pictured | null;
+  readonly peers: readonly PeerPicture[];
+  /** The index of the selected superpeer; null if none is selected. */
+  readonly index: IndexPicture | null;
+  /** Peers that have shut down because their superpeer was gone. */
+  readonly dark: number;
+}
+
+export interface SuperpeerPicture extends Pictured {
+  readonly group: number;
+  /** The other superpeers of its configuration. */
+  readonly others: readonly { readonly superpeer: Address; readonly active: boolean }[];
+  /** The peers in its index. */
+  readonly peers: readonly Address[];
+}
+
+export interface PeerPicture extends Pictured {
+  readonly phase: Phase;
+  /** Its superpeers. */
+  readonly superpeers: readonly Address[];
+  /** Whether it has lost its superpeer, and is not registered with another one yet. */
+  readonly orphaned: boolean;
+  readonly resources: readonly string[];
+}
+
+export interface IndexPicture {
+  readonly superpeer: Address;
+  readonly name: string;
+  readonly entries: readonly {
+    readonly resource: string;
+    readonly peers: readonly { readonly address: Address; readonly name: string; readonly serves: boolean }[];
+  }[];
+}
+
+export function view(world: SuperpeerWorld, judged: Judged, focus: ViewFocus): SuperpeerView {
+  const superpeers: SuperpeerPicture[] = [];
+  const peers: PeerPicture[] = [];
+  let balancer: Pictured | null = null;
+  const orphans = new Set(judged.orphans.map(({ peer }) => peer));
+  for (let address = 0; address < world.size; address++) {
+    const { name, status, state } = world.process(address);
+    const who = { address, name, status, selected: focus.selected === address };
+    switch (state.role) {
+      case 'superpeer': {
+        const others = state.others.map(({ superpeer, active }) => ({ superpeer, active }));
+        superpeers.push({
+          ...who,
+          group: groupOf(world.config, address),
+          others,
+          peers: addressesIn(state.registrations),
+        });
+        break;
+      }
+      case 'balancer':
+        balancer = who;
+        break;
+      case 'peer':
+        peers.push({
+          ...who,
+          phase: state.phase,
+          superpeers: state.partners.map((partner) => partner.superpeer),
+          orphaned: orphans.has(address),
+          resources: state.resources,
+        });
+    }
+  }
+  return {
+    superpeers,
+    balancer,
+    peers,
+    index: indexShown(world, focus),
+    dark: judged.dark.count,
+  };
+}
+
+function indexShown(world: SuperpeerWorld, focus: ViewFocus): IndexPicture | null {
+  if (focus.selected === null) return null;
+  const { address, name, state } = world.process(focus.selected);
+  if (state.role !== 'superpeer') return null;
+  const entries = entriesOf(state.index.byKey).map(([key, held]) => ({
+    resource: String(key),
+    peers: held.map(({ holder }) => ({
+      address: holder,
+      name: world.process(holder).name,
+      serves: servesNow(holder, String(key), world),
+    })),
+  }));
+  entries.sort((a, b) => (a.resource < b.resource ? -1 : 1));
+  return { superpeer: address, name, entries };
+}
