@@ -22,12 +22,12 @@
  */
 
 import type { RequestId } from '../../sim/protocol.ts';
-import { between, betweenOrLast, fingerStart, highestBit, wayTo } from './identifiers.ts';
-import { fail, findOwnPlace, foundBy, goOnAt, newLookup, settle } from './lookup.ts';
-import { ask, GET_NEIGHBOURS, noted, PING, reply } from './sending.ts';
+import { arcLength, between, betweenOrLast, fingerStart, highestBit } from './identifiers.ts';
+import { continueLookupAt, fail, lookUpOwnId, makeResult, newLookup, verifyAndFinish } from './lookup.ts';
+import { ask, emitNote, GET_NEIGHBOURS, PING, reply } from './sending.ts';
 import type { ChordConfig } from './setup/config.ts';
 import {
-  type Avoided,
+  type AvoidList,
   isKnown,
   isOther,
   isUsable,
@@ -48,7 +48,7 @@ import {
   takePredecessor,
   withPredecessor,
 } from './tables.ts';
-import type { Answers, ChordContext } from './types.ts';
+import type { ChordContext, ResponseHandlers } from './types.ts';
 
 // Key location (section IV-D, figure 5)
 
@@ -56,9 +56,9 @@ import type { Answers, ChordContext } from './types.ts';
 export function findSuccessor(state: PeerState, lookup: Lookup, ctx: ChordContext): PeerState {
   const { key, avoid } = lookup;
   const owner = knownOwner(state, key, ctx.config, avoid);
-  if (owner !== null) return settle(state, foundBy(lookup, owner, state.me, state.successors), ctx);
+  if (owner !== null) return verifyAndFinish(state, makeResult(lookup, owner, state.me, state.successors), ctx);
   const next = closestPrecedingNode(state, key, ctx.config.ringSize, avoid);
-  return next === null ? fail(state, lookup, ctx) : goOnAt(state, lookup, next, ctx);
+  return next === null ? fail(state, lookup, ctx) : continueLookupAt(state, lookup, next, ctx);
 }
 
 /**
@@ -66,7 +66,7 @@ export function findSuccessor(state: PeerState, lookup: Lookup, ctx: ChordContex
  * the list can be the answer.
  * @param avoid peers that did not answer in this lookup.
  */
-export function knownOwner(state: PeerState, key: number, config: ChordConfig, avoid: Avoided = NONE): Peer | null {
+export function knownOwner(state: PeerState, key: number, config: ChordConfig, avoid: AvoidList = NONE): Peer | null {
   const me = state.me.id;
   const list = state.successors;
   for (let i = 0; i < list.length; i++) {
@@ -84,7 +84,12 @@ export function knownOwner(state: PeerState, key: number, config: ChordConfig, a
  * closest_preceding_node: the entry that lies closest before the key, or null. It searches the
  * fingers from the highest one down, and then the successor list (section IV-E.3).
  */
-export function closestPrecedingNode(state: PeerState, key: number, size: number, avoid: Avoided = NONE): Peer | null {
+export function closestPrecedingNode(
+  state: PeerState,
+  key: number,
+  size: number,
+  avoid: AvoidList = NONE,
+): Peer | null {
   if (avoid.length > 0) return closestAvoiding(state, key, size, avoid);
   const me = state.me.id;
   const finger = closestFinger(state.fingers, me, key, size);
@@ -92,14 +97,14 @@ export function closestPrecedingNode(state: PeerState, key: number, size: number
   for (let i = list.length - 1; i >= 0; i--) {
     const peer = list[i];
     if (!between(me, peer.id, key) || !isKnown(peer)) continue;
-    return finger === null || wayTo(me, finger.id, size) < wayTo(me, peer.id, size) ? peer : finger;
+    return finger === null || arcLength(me, finger.id, size) < arcLength(me, peer.id, size) ? peer : finger;
   }
   return finger;
 }
 
 function closestFinger(fingers: PeerState['fingers'], me: number, key: number, size: number): Peer | null {
   // Finger i is at least 2^i away, so higher fingers than this one cannot precede the key.
-  const highest = Math.min(highestBit(wayTo(me, key, size) - 1), fingers.length - 1);
+  const highest = Math.min(highestBit(arcLength(me, key, size) - 1), fingers.length - 1);
   for (let i = highest; i >= 0; i--) {
     const finger = fingers[i];
     if (finger !== null && between(me, finger.id, key)) return finger;
@@ -108,12 +113,12 @@ function closestFinger(fingers: PeerState['fingers'], me: number, key: number, s
 }
 
 /** The same after a time-out. That is rare, so it looks at every entry. */
-function closestAvoiding(state: PeerState, key: number, size: number, avoid: Avoided): Peer | null {
+function closestAvoiding(state: PeerState, key: number, size: number, avoid: AvoidList): Peer | null {
   const me = state.me.id;
   let best: Peer | null = null;
   for (const peer of [...state.fingers, ...state.successors]) {
     if (peer === null || !isUsable(peer, avoid) || !between(me, peer.id, key)) continue;
-    if (best === null || wayTo(me, best.id, size) < wayTo(me, peer.id, size)) best = peer;
+    if (best === null || arcLength(me, best.id, size) < arcLength(me, peer.id, size)) best = peer;
   }
   return best;
 }
@@ -129,7 +134,7 @@ export function create(state: PeerState, ctx: ChordContext): PeerState {
 export function join(state: PeerState, attempt: number, ctx: ChordContext): PeerState {
   const { bootstraps, phase } = state;
   const joining: PeerState = phase === 'waiting' ? { ...state, phase: 'joining' } : state;
-  return findOwnPlace(joining, { kind: 'join', attempt }, bootstraps[attempt % bootstraps.length], ctx);
+  return lookUpOwnId(joining, { kind: 'join', attempt }, bootstraps[attempt % bootstraps.length], ctx);
 }
 
 /** The answer to `join`: the peer has a successor, and no predecessor yet. */
@@ -153,19 +158,19 @@ export function joinLater(state: PeerState, failed: number, ctx: ChordContext): 
 export function stabilize(state: PeerState, ctx: ChordContext, round = true): PeerState {
   const { me, predecessor } = state;
   const head = state.successors[0];
-  if (head === undefined) return noted(state, { kind: 'isolated' }, ctx);
+  if (head === undefined) return emitNote(state, { kind: 'isolated' }, ctx);
   if (head.address !== me.address) return ask(state, head, GET_NEIGHBOURS, { kind: 'stabilize', head, round }, ctx);
   // The peer is its own successor, so it has the answer itself.
   return isOther(me, predecessor) ? notifySuccessor(replaceHead(state, predecessor, ctx), ctx) : state;
 }
 
 /** The successor's side of `stabilize`. */
-export function tellNeighbours(state: PeerState, id: RequestId, ctx: ChordContext): PeerState {
+export function replyWithNeighbours(state: PeerState, id: RequestId, ctx: ChordContext): PeerState {
   return reply(state, id, { kind: 'neighbours', predecessor: state.predecessor, successors: state.successors }, ctx);
 }
 
 /** "x = successor.predecessor; if x ∈ (n, successor) successor = x; successor.notify(n)" */
-export const onStabilizeAnswer: Answers['stabilize'] = (state, { head, round }, answer, ctx) => {
+export const onStabilizeResponse: ResponseHandlers['stabilize'] = (state, { head, round }, answer, ctx) => {
   if (!isHead(state, head)) return state;
   // A dead successor is replaced by the next one in the list (section IV-E.3).
   if (answer.kind !== 'neighbours') return stabilize(dropHead(state, ctx), ctx, round);
@@ -221,7 +226,7 @@ export function checkPredecessor(state: PeerState, ctx: ChordContext): PeerState
 }
 
 /** "if (predecessor has failed) predecessor = nil" */
-const onPredecessorChecked: Answers['checkPredecessor'] = (state, { predecessor }, answer, ctx) => {
+const onPredecessorChecked: ResponseHandlers['checkPredecessor'] = (state, { predecessor }, answer, ctx) => {
   if (answer.kind === 'pong' || !samePeer(state.predecessor, predecessor)) return state;
   ctx.note({ kind: 'newPredecessor', before: predecessor, now: null });
   return withPredecessor(state, null);
@@ -235,7 +240,7 @@ export function reconcile(state: PeerState, ctx: ChordContext, round = false): P
   return isOther(state.me, head) ? ask(state, head, GET_NEIGHBOURS, { kind: 'reconcile', head, round }, ctx) : state;
 }
 
-const onSuccessorList: Answers['reconcile'] = (state, { head, round }, answer, ctx) => {
+const onSuccessorList: ResponseHandlers['reconcile'] = (state, { head, round }, answer, ctx) => {
   if (!isHead(state, head)) return state;
   if (answer.kind === 'neighbours') return followHead(state, head, answer.successors, ctx);
   // It does not stabilize again now: the next successor would still name the dead peer.

@@ -38,7 +38,7 @@ export function distance(from: number, to: number, size: number): number {
 }
 
 /** The same, but from an identifier to itself is the whole circle: 1 … size. */
-export function wayTo(from: number, to: number, size: number): number {
+export function arcLength(from: number, to: number, size: number): number {
   return to <= from ? to - from + size : to - from;
 }
 
@@ -59,18 +59,18 @@ export function highestBit(n: number): number {
 }
 
 /** The SHA-1 of a name, as 40 digits: its identifier on the largest possible ring. */
-export function fullIdentifierOf(name: string): string {
+export function hashToFullIdentifier(name: string): string {
   return bytesToHex(sha1(utf8ToBytes(name)));
 }
 
 /** The identifier on this ring that begins a full one. */
-export function shortened(fullIdentifier: string, idBits: number): number {
+export function truncateIdentifier(fullIdentifier: string, idBits: number): number {
   const first52 = Number.parseInt(fullIdentifier.slice(0, 13), 16);
   return Math.floor(first52 / POWERS[MAX_ID_BITS - idBits]);
 }
 
 /** The top idBits of a name's SHA-1: the identifier of a peer (by its address) or of a file (by its name). */
-export function identifierOf(name: string, idBits: number): number {
+export function hashToIdentifier(name: string, idBits: number): number {
   const digest = sha1(utf8ToBytes(name));
   const view = new DataView(digest.buffer, digest.byteOffset, digest.byteLength);
   const first52 = view.getUint32(0) * 1048576 + Math.floor(view.getUint32(4) / 4096);
@@ -82,12 +82,12 @@ export function identifierOf(name: string, idBits: number): number {
  * @param sorted not empty.
  */
 export function successorIndex(sorted: readonly { readonly id: number }[], key: number): number {
-  const rank = rankOf(sorted, key);
+  const rank = countBelow(sorted, key);
   return rank === sorted.length ? 0 : rank;
 }
 
 /** How many identifiers of a sorted list are below the key. */
-export function rankOf(sorted: readonly { readonly id: number }[], key: number): number {
+export function countBelow(sorted: readonly { readonly id: number }[], key: number): number {
   let low = 0;
   let high = sorted.length;
   while (low < high) {

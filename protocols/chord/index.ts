@@ -10,37 +10,37 @@
  */
 import type { System } from '../../sim/protocol.ts';
 import { explain, flaws } from './judge/explain.ts';
-import { type Judged, judge } from './judge/judge.ts';
-import { gauges, metrics, summary } from './judge/metrics.ts';
-import { properties } from './judge/properties.ts';
+import { type JudgeState, judge } from './judge/judge.ts';
+import { gauges, METRICS, summary } from './judge/metrics.ts';
+import { PROPERTIES } from './judge/properties.ts';
 import { MESSAGES } from './messages.ts';
 import { peer } from './peer.ts';
-import { type ChordSettings, chordSettings, configureChord } from './setup/config.ts';
+import { type ChordSettings, chordSettings, configure } from './setup/config.ts';
 import { membership } from './setup/membership.ts';
-import { operations } from './setup/operations.ts';
-import { variants } from './setup/variants.ts';
+import { OPERATIONS } from './setup/operations.ts';
+import { VARIANTS } from './setup/variants.ts';
 import { describe } from './show/describe.ts';
 import { scene } from './show/scene.ts';
 import { type ChordView, view } from './show/view.ts';
 import type { ChordTypes } from './types.ts';
 
-export const chord: System<ChordTypes, Judged, ChordSettings, ChordView> = {
+export const chord: System<ChordTypes, JudgeState, ChordSettings, ChordView> = {
   name: 'chord',
   title: 'Chord: a ring-shaped distributed hash table for files',
   settings: chordSettings,
   margins: ['successors', 'replicas'],
-  variants,
+  variants: VARIANTS,
   defaultVariant: 'paper',
   corrections: [
     { since: '0.4.0', what: 'After a partition, the rings become one again.', formerly: { reunite: 'off' } },
   ],
-  configure: configureChord,
+  configure: configure,
   roles: { peer: { description: 'A place on the ring: server and client alike.', machine: peer } },
   membership,
-  operations,
+  operations: OPERATIONS,
   judge,
-  properties,
-  metrics,
+  properties: PROPERTIES,
+  metrics: METRICS,
   gauges,
   summary,
   messages: MESSAGES,

@@ -10,38 +10,38 @@ import type { NextHop } from './messages.ts';
 import { ask, PING } from './sending.ts';
 import type { ChordConfig } from './setup/config.ts';
 import {
-  type Avoided,
-  type Found,
+  type AvoidList,
+  type DeferredGoal,
   type Goal,
   isOther,
-  type LaterGoal,
   type Lookup,
+  type LookupResult,
+  type LookupTrace,
   NONE,
   type Peer,
   type PeerState,
   samePeer,
-  type Trail,
   withPending,
 } from './state.ts';
 import type { ChordContext, Route } from './types.ts';
 
-export function newLookup(goal: Goal, key: number, avoid: Avoided = NONE, timeouts = 0): Lookup {
+export function newLookup(goal: Goal, key: number, avoid: AvoidList = NONE, timeouts = 0): Lookup {
   return { goal, key, trail: null, hops: 0, timeouts, deadAnswers: 0, avoid };
 }
 
 // The question
 
 /** The paper's remote call `next.find_successor(key)`. */
-export function goOnAt(state: PeerState, lookup: Lookup, next: Peer, ctx: ChordContext): PeerState {
+export function continueLookupAt(state: PeerState, lookup: Lookup, next: Peer, ctx: ChordContext): PeerState {
   if (!ctx.config.recursive) return askNext(state, lookup, next, NO_PROCESS, ctx);
   const { goal, key, avoid, timeouts } = lookup;
-  return sendOut(state, newLookup(goal, key, appended(avoid, next.address), timeouts), next, ctx);
+  return sendRecursive(state, newLookup(goal, key, append(avoid, next.address), timeouts), next, ctx);
 }
 
 /** Looks up this peer's own identifier, starting at another peer. */
-export function findOwnPlace(state: PeerState, goal: Goal, through: Peer, ctx: ChordContext): PeerState {
+export function lookUpOwnId(state: PeerState, goal: Goal, through: Peer, ctx: ChordContext): PeerState {
   const { id, address } = state.me;
-  if (ctx.config.recursive) return sendOut(state, newLookup(goal, id), through, ctx);
+  if (ctx.config.recursive) return sendRecursive(state, newLookup(goal, id), through, ctx);
   // A peer that rejoins may still be in the tables of others. It must not find itself.
   return askNext(state, newLookup(goal, id, [address]), through, NO_PROCESS, ctx);
 }
@@ -55,13 +55,13 @@ export function askNext(state: PeerState, lookup: Lookup, asked: Peer, dead: Add
 }
 
 /** Recursive. */
-function sendOut(state: PeerState, lookup: Lookup, to: Peer, ctx: ChordContext): PeerState {
+function sendRecursive(state: PeerState, lookup: Lookup, to: Peer, ctx: ChordContext): PeerState {
   const { goal, key } = lookup;
   const { me, nextLookup: number, pending } = state;
   const kind = isMaintenance(goal) ? 'findFinger' : 'findSuccessor';
   ctx.send(to.address, { kind, key, initiator: me, lookup: number, hops: 1, predecessor: null, trail: null });
   ctx.setTimer({ kind: 'lookupTimeout', lookup: number }, ctx.config.lookupTimeoutUs, number);
-  return withPending(state, appended(pending, { number, lookup }), number + 1);
+  return withPending(state, append(pending, { number, lookup }), number + 1);
 }
 
 /** Lookups for maintenance have their own kinds of message. */
@@ -70,19 +70,24 @@ function isMaintenance({ kind }: Goal): boolean {
 }
 
 /** The list is nearly always empty, and `concat` is slow. */
-function appended<T>(list: readonly T[], item: T): readonly T[] {
+function append<T>(list: readonly T[], item: T): readonly T[] {
   return list.length === 0 ? [item] : [...list, item];
 }
 
 // The answer
 
-export function foundBy(lookup: Lookup, owner: Peer | null, by: Peer | null, candidates: readonly Peer[]): Found {
+export function makeResult(
+  lookup: Lookup,
+  owner: Peer | null,
+  by: Peer | null,
+  candidates: readonly Peer[],
+): LookupResult {
   const { goal, key, trail, hops, timeouts, deadAnswers, avoid } = lookup;
   return { goal, key, trail, hops, timeouts, deadAnswers, avoid, owner, predecessor: by, candidates };
 }
 
 /** The lookup has its answer. With `verify`, it first checks that the owner is alive. */
-export function settle(state: PeerState, found: Found, ctx: ChordContext): PeerState {
+export function verifyAndFinish(state: PeerState, found: LookupResult, ctx: ChordContext): PeerState {
   const { owner, goal } = found;
   const matters = goal.kind === 'lookup' || goal.kind === 'join';
   if (!ctx.config.verifies || !matters || !isOther(state.me, owner)) return finish(state, found, ctx);
@@ -90,29 +95,29 @@ export function settle(state: PeerState, found: Found, ctx: ChordContext): PeerS
 }
 
 export function fail(state: PeerState, lookup: Lookup, ctx: ChordContext): PeerState {
-  return finish(state, foundBy(lookup, null, null, NONE), ctx);
+  return finish(state, makeResult(lookup, null, null, NONE), ctx);
 }
 
-export function finish(state: PeerState, found: Found, ctx: ChordContext): PeerState {
+export function finish(state: PeerState, found: LookupResult, ctx: ChordContext): PeerState {
   const { goal, owner } = found;
   if (goal.kind === 'lookup') {
-    const route = routeOf(found, ctx.config);
+    const route = toRoute(found, ctx.config);
     ctx.complete(goal.operation, owner === null ? { kind: 'notFound', route } : { kind: 'found', owner, route });
     return state;
   }
-  if (goal.kind !== 'finger') return { ...state, ended: [...state.ended, found as Found<LaterGoal>] };
+  if (goal.kind !== 'finger') return { ...state, ended: [...state.ended, found as LookupResult<DeferredGoal>] };
   if (owner === null || samePeer(state.fingers[goal.index], owner)) return state;
   return { ...state, fingers: state.fingers.with(goal.index, owner) };
 }
 
-export function routeOf({ key, hops, timeouts, deadAnswers, trail }: Found, { keepsPaths }: ChordConfig): Route {
-  return { key, hops, timeouts, deadAnswers, path: keepsPaths ? pathOf(trail) : NONE };
+export function toRoute({ key, hops, timeouts, deadAnswers, trail }: LookupResult, { keepsPaths }: ChordConfig): Route {
+  return { key, hops, timeouts, deadAnswers, path: keepsPaths ? toPath(trail) : NONE };
 }
 
 /** The trail as a path: from the first peer asked to the key's predecessor. */
-export function pathOf(trail: Trail | null): readonly Peer[] {
+export function toPath(trail: LookupTrace | null): readonly Peer[] {
   if (trail === null) return NONE;
   const path: Peer[] = [];
-  for (let at: Trail | null = trail; at !== null; at = at.before) path.push(at.peer);
+  for (let at: LookupTrace | null = trail; at !== null; at = at.before) path.push(at.peer);
   return path.reverse();
 }

@@ -16,7 +16,15 @@ import {
   type OfKind,
   type RequestId,
 } from '../../sim/protocol.ts';
-import { type Found, isKnown, type LaterGoal, type Lookup, type Peer, type SharedFile, type Trail } from './state.ts';
+import {
+  type DeferredGoal,
+  isKnown,
+  type Lookup,
+  type LookupResult,
+  type LookupTrace,
+  type Peer,
+  type SharedFile,
+} from './state.ts';
 
 /** Recursive lookup: pass it on towards the key. */
 export interface FindSuccessor {
@@ -30,7 +38,7 @@ export interface FindSuccessor {
   readonly hops: number;
   /** The key's predecessor, which found that the receiver is the answer (answerFrom: successor); else null. */
   readonly predecessor: Peer | null;
-  readonly trail: Trail | null;
+  readonly trail: LookupTrace | null;
 }
 
 /** The answer to a recursive lookup, straight to the initiator; see `Found`. */
@@ -41,11 +49,11 @@ export interface SuccessorFound {
   readonly predecessor: Peer;
   readonly candidates: readonly Peer[];
   readonly hops: number;
-  readonly trail: Trail | null;
+  readonly trail: LookupTrace | null;
 }
 
 /** "I am leaving", to both neighbours. A request with the trait leaverIsBelieved, else a datagram. */
-export interface Leaving {
+export interface LeaveMessage {
   readonly kind: 'leaving';
   readonly peer: Peer;
   readonly predecessor: Peer | null;
@@ -59,7 +67,7 @@ export type Datagram =
   | { readonly kind: 'notify'; readonly peer: Peer }
   /** "My predecessor is another one now; it might be your successor" (ToN, section V-A). */
   | { readonly kind: 'newPredecessor'; readonly peer: Peer }
-  | Leaving
+  | LeaveMessage
   /** A newcomer has taken these over. */
   | { readonly kind: 'keysTaken'; readonly peer: Peer; readonly files: readonly SharedFile[] };
 
@@ -72,7 +80,7 @@ export interface NextHop {
   /** One of them that the receiver named and should drop from its tables, or NO_PROCESS. */
   readonly dead: Address;
   readonly initiator: Peer;
-  readonly trail: Trail | null;
+  readonly trail: LookupTrace | null;
 }
 
 /** Travels round the ring, so that every peer corrects its fingers. Answered before it is passed on. */
@@ -106,7 +114,7 @@ export type Request =
   | { readonly kind: 'getFingers' }
   /** Are you alive? */
   | { readonly kind: 'ping' }
-  | Leaving
+  | LeaveMessage
   /** Eager: a newcomer asks its successor to be put before it. */
   | { readonly kind: 'insert'; readonly peer: Peer }
   /** Eager: "this is your successor (predecessor) now." */
@@ -195,26 +203,26 @@ type Purpose = 'lookups' | 'maintenance' | 'files';
 /** Nothing but the kind, which is also the text. */
 const plain = (purpose: Purpose): MessageKind<Kinded> => ({ purpose, bytes: HEADER + NUMBER });
 
-const ofPeer = (purpose: Purpose): MessageKind<Kinded & { readonly peer: Peer }> => ({
+const peerMessage = (purpose: Purpose): MessageKind<Kinded & { readonly peer: Peer }> => ({
   purpose,
   bytes: HEADER + PEER,
   text: ({ kind, peer }, nameOf) => `${kind} ${peerText(peer, nameOf)}`,
 });
 
-const ofFiles = (purpose: Purpose): MessageKind<Kinded & { readonly files: readonly SharedFile[] }> => ({
+const filesMessage = (purpose: Purpose): MessageKind<Kinded & { readonly files: readonly SharedFile[] }> => ({
   purpose,
   bytes: ({ files }) => HEADER + FILE * files.length + 8,
   text: ({ kind, files }) => `${kind} ${filesText(files)}`,
 });
 
-const find = (purpose: Purpose): MessageKind<FindSuccessor> => ({
+const findMessage = (purpose: Purpose): MessageKind<FindSuccessor> => ({
   purpose,
   bytes: HEADER + KEY + PEER + 8,
   text: ({ kind, key, initiator, hops, predecessor }, nameOf) =>
     `${kind} ${key} for ${peerText(initiator, nameOf)}${predecessor === null ? `, hop ${hops}` : ': you are the successor'}`,
 });
 
-const found = (purpose: Purpose): MessageKind<SuccessorFound> => ({
+const foundMessage = (purpose: Purpose): MessageKind<SuccessorFound> => ({
   purpose,
   bytes: ({ candidates }) => HEADER + 8 + PEER * (2 + candidates.length),
   text: ({ kind, owner, hops }, nameOf) => `${kind} ${peerText(owner, nameOf)}, ${counted(hops, 'hop')}`,
@@ -234,14 +242,14 @@ const nextHopIs = (purpose: Purpose): MessageKind<OfKind<Reply, 'nextHopIs'>> =>
 
 /** `maintenance` keeps ring, fingers and copies right; the others serve clients. */
 export const MESSAGES: MessageTable<Message> = {
-  findSuccessor: find('lookups'),
-  successorFound: found('lookups'),
+  findSuccessor: findMessage('lookups'),
+  successorFound: foundMessage('lookups'),
   nextHop: nextHop('lookups'),
   nextHopIs: nextHopIs('lookups'),
   notMember: plain('lookups'),
 
-  findFinger: find('maintenance'),
-  fingerFound: found('maintenance'),
+  findFinger: findMessage('maintenance'),
+  fingerFound: foundMessage('maintenance'),
   nextFingerHop: nextHop('maintenance'),
   nextFingerHopIs: nextHopIs('maintenance'),
   getNeighbours: plain('maintenance'),
@@ -253,19 +261,19 @@ export const MESSAGES: MessageTable<Message> = {
   },
   getFingers: plain('maintenance'),
   fingers: { purpose: 'maintenance', bytes: ({ fingers }) => HEADER + PEER * fingers.length, text: () => 'fingers' },
-  notify: ofPeer('maintenance'),
-  newPredecessor: ofPeer('maintenance'),
+  notify: peerMessage('maintenance'),
+  newPredecessor: peerMessage('maintenance'),
   ping: plain('maintenance'),
   pong: plain('maintenance'),
-  leaving: { ...ofPeer('maintenance'), bytes: ({ successors }) => HEADER + PEER * (2 + successors.length) },
-  insert: ofPeer('maintenance'),
+  leaving: { ...peerMessage('maintenance'), bytes: ({ successors }) => HEADER + PEER * (2 + successors.length) },
+  insert: peerMessage('maintenance'),
   inserted: {
     purpose: 'maintenance',
     bytes: HEADER + PEER,
     text: ({ predecessor }, nameOf) => `inserted after ${peerText(predecessor, nameOf)}`,
   },
-  setSuccessor: ofPeer('maintenance'),
-  setPredecessor: ofPeer('maintenance'),
+  setSuccessor: peerMessage('maintenance'),
+  setPredecessor: peerMessage('maintenance'),
   ringUpdate: {
     purpose: 'maintenance',
     bytes: HEADER + 4 * PEER,
@@ -273,21 +281,21 @@ export const MESSAGES: MessageTable<Message> = {
       `ringUpdate ${joined === null ? `${peerText(gone, nameOf)} → ${peerText(heir, nameOf)}` : `+ ${peerText(joined, nameOf)}`}`,
   },
   acknowledged: plain('maintenance'),
-  takeKeys: ofPeer('maintenance'),
-  keys: ofFiles('maintenance'),
-  keysTaken: ofFiles('maintenance'),
-  compare: ofFiles('maintenance'),
-  missing: ofFiles('maintenance'),
+  takeKeys: peerMessage('maintenance'),
+  keys: filesMessage('maintenance'),
+  keysTaken: filesMessage('maintenance'),
+  compare: filesMessage('maintenance'),
+  missing: filesMessage('maintenance'),
 
   store: {
-    ...ofFiles('files'),
+    ...filesMessage('files'),
     text: ({ files, copies }) => `store ${filesText(files)}, ${counted(copies, 'copy', 'copies')}`,
   },
   stored: { purpose: 'files', bytes: HEADER + NUMBER, text: ({ holders }) => `stored by ${holders}` },
   fetch: { purpose: 'files', bytes: HEADER + FILE, text: ({ name }) => `fetch ${name}` },
   file: { purpose: 'files', bytes: HEADER + FILE, text: ({ file }) => `file ${file.name}` },
   noFile: plain('files'),
-  elsewhere: ofPeer('files'),
+  elsewhere: peerMessage('files'),
 };
 
 // Tags
@@ -297,7 +305,7 @@ export type Tag =
   /** An iterative lookup on its way. It is kept here, and not in the state. */
   | { readonly kind: 'search'; readonly lookup: Lookup; readonly asked: Peer }
   /** Is the answer of this lookup alive? */
-  | { readonly kind: 'verify'; readonly found: Found }
+  | { readonly kind: 'verify'; readonly found: LookupResult }
   /** @property round part of a periodic round, which goes on to the list; false: a single step. */
   | { readonly kind: 'stabilize'; readonly head: Peer; readonly round: boolean }
   /** Stabilize, second query (correct): is the candidate alive, and what is its list? */
@@ -320,19 +328,19 @@ export type Tag =
   | { readonly kind: 'seekSuccessor'; readonly gone: Peer; readonly tried: Peer; readonly next: readonly Peer[] }
   | { readonly kind: 'takeKeys'; readonly from: Peer }
   /** @property redirects how many more neighbours may be named in place of the one that was asked. */
-  | { readonly kind: 'store'; readonly found: ToStore; readonly at: Peer; readonly redirects: number }
+  | { readonly kind: 'store'; readonly found: StoreLookup; readonly at: Peer; readonly redirects: number }
   /** The copies of a file whose owner is this peer itself. */
-  | { readonly kind: 'storeCopies'; readonly found: ToStore }
+  | { readonly kind: 'storeCopies'; readonly found: StoreLookup }
   /** The next copy in the chain; then the request behind it is answered. */
   | { readonly kind: 'chain'; readonly request: RequestId }
-  | ({ readonly kind: 'fetch'; readonly from: Peer } & Fetching)
+  | ({ readonly kind: 'fetch'; readonly from: Peer } & FetchProgress)
   /** @property drop copies that this peer can drop once their owner has them. */
   | { readonly kind: 'compare'; readonly to: Peer; readonly drop: readonly SharedFile[] }
   | { readonly kind: 'restore'; readonly drop: readonly SharedFile[] }
   /** @property next the peers to ask if this one does not take the files. */
   | { readonly kind: 'handOver'; readonly next: readonly Peer[] }
   /** A leaver goes once its neighbours have been told, one after the other. */
-  | { readonly kind: 'farewell'; readonly next: readonly Farewell[] };
+  | { readonly kind: 'farewell'; readonly next: readonly LeaveNotice[] };
 
 /** A time-out of these requests is noted as a death. A dead successor is noted where it is dropped. */
 export const DECIDES_DEATH: ReadonlySet<Tag['kind']> = new Set([
@@ -348,20 +356,20 @@ export const DECIDES_DEATH: ReadonlySet<Tag['kind']> = new Set([
 ]);
 
 /** The place of a file that is to be stored, or fetched. */
-export type ToStore = Found<OfKind<LaterGoal, 'upload' | 'publish'>>;
+export type StoreLookup = LookupResult<OfKind<DeferredGoal, 'upload' | 'publish'>>;
 
-export type ToFetch = Found<OfKind<LaterGoal, 'download'>>;
+export type FetchLookup = LookupResult<OfKind<DeferredGoal, 'download'>>;
 
 /** A download on its way. */
-export interface Fetching {
-  readonly found: ToFetch;
+export interface FetchProgress {
+  readonly found: FetchLookup;
   readonly tried: readonly Address[];
   readonly redirects: number;
   /** Whether a peer that was asked did not answer. */
   readonly silent: boolean;
 }
 
-export interface Farewell {
+export interface LeaveNotice {
   readonly to: Peer;
   readonly message: Request;
 }

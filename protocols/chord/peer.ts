@@ -6,16 +6,25 @@ import { fingerStart } from './identifiers.ts';
 import { newLookup } from './lookup.ts';
 import * as leave from './maintenance/leave.ts';
 import * as options from './maintenance/options.ts';
-import { askSilent, onReuniteAnswer, rejoin, rememberSilent } from './maintenance/recovery.ts';
-import { onUpdateAnswer, runRoutine, runStep, scheduleRepair, startRoutines } from './maintenance/routines.ts';
+import { onReuniteResult, rejoin, scheduleReunion, tryReunion } from './maintenance/recovery.ts';
+import { onUpdateResponse, runRoutine, runStep, scheduleRepair, startRoutines } from './maintenance/routines.ts';
 import { DECIDES_DEATH, type Tag } from './messages.ts';
 import * as routing from './routing.ts';
-import { acknowledged, PONG, reply } from './sending.ts';
+import { PONG, reply, withAcknowledgement } from './sending.ts';
 import { firstMember } from './setup/ideal.ts';
 import { blankState, isMember, NONE, type PeerState } from './state.ts';
 import * as repair from './storage/repair.ts';
 import * as storage from './storage/storage.ts';
-import type { Answer, Answers, ChordContext, ChordTypes, Datagrams, Ended, Outcome, Requests } from './types.ts';
+import type {
+  ChordContext,
+  ChordTypes,
+  Datagrams,
+  GoalHandlers,
+  Outcome,
+  Requests,
+  Response,
+  ResponseHandlers,
+} from './types.ts';
 import { findAllFingers } from './variants/described.ts';
 import * as variant from './variants/dispatch.ts';
 
@@ -34,23 +43,23 @@ const requests: Requests = {
   ...repair.requests,
   ping: (state, { id }, ctx) => reply(state, id, PONG, ctx),
   getFingers: (state, { id }, ctx) => reply(state, id, { kind: 'fingers', fingers: state.fingers }, ctx),
-  leaving: acknowledged(leave.onLeaving),
+  leaving: withAcknowledgement(leave.onLeaving),
 };
 
-const answers: Answers = {
+const answers: ResponseHandlers = {
   ...routing.answers,
   ...variant.answers,
   ...options.answers,
   ...leave.answers,
   ...storage.answers,
   ...repair.answers,
-  update: onUpdateAnswer,
+  update: onUpdateResponse,
 };
 
-const ended: Ended = {
-  ...storage.ended,
-  join: variant.onPlaceFound,
-  reunite: onReuniteAnswer,
+const goalHandlers: GoalHandlers = {
+  ...storage.goalHandlers,
+  join: variant.onJoinLookupEnded,
+  reunite: onReuniteResult,
   copies: repair.onOwnerFound,
 };
 
@@ -80,14 +89,14 @@ const steps = defineMachine<ChordTypes>({
   onRequest: (state, input, ctx) =>
     isMember(state) ? onMemberRequest(state, input, ctx) : reply(state, input.id, { kind: 'notMember' }, ctx),
 
-  onReply: (state, { tag, message }, ctx) => onAnswer(state, tag, message as Answer, ctx),
+  onReply: (state, { tag, message }, ctx) => onResponse(state, tag, message as Response, ctx),
 
   onFailure(state, { tag, to, reason }, ctx) {
-    if (reason === 'refused' || reason === 'reset') return onAnswer(state, tag, { kind: 'gone' }, ctx);
+    if (reason === 'refused' || reason === 'reset') return onResponse(state, tag, { kind: 'gone' }, ctx);
     if (DECIDES_DEATH.has(tag.kind)) ctx.note({ kind: 'takenForDead', at: to });
     const silent = state.successors.find(({ address }) => address === to);
-    if (silent !== undefined) rememberSilent(silent, 0, ctx);
-    return onAnswer(state, tag, { kind: 'noAnswer' }, ctx);
+    if (silent !== undefined) scheduleReunion(silent, 0, ctx);
+    return onResponse(state, tag, { kind: 'noAnswer' }, ctx);
   },
 
   onTimer(state, { timer }, ctx) {
@@ -95,7 +104,7 @@ const steps = defineMachine<ChordTypes>({
       case 'join':
         return variant.joinOrCreate(state, timer.attempt, ctx);
       case 'reunite':
-        return askSilent(state, timer, ctx);
+        return tryReunion(state, timer, ctx);
       case 'lookupTimeout':
         return routing.onLookupTimeout(state, timer.lookup, ctx);
       case 'transferred':
@@ -122,7 +131,7 @@ const steps = defineMachine<ChordTypes>({
       case 'fingerTable':
       case 'info':
       case 'files':
-        ctx.complete(id, tableOf(state, operation.kind, ctx.config.ringSize));
+        ctx.complete(id, reportTable(state, operation.kind, ctx.config.ringSize));
         return state;
       default:
         return runStep(state, operation, ctx);
@@ -132,12 +141,12 @@ const steps = defineMachine<ChordTypes>({
   onLeave: leave.onLeave,
 });
 
-function onAnswer(state: PeerState, tag: Tag, answer: Answer, ctx: ChordContext): PeerState {
+function onResponse(state: PeerState, tag: Tag, answer: Response, ctx: ChordContext): PeerState {
   // The compiler cannot see that the handler of a kind takes the tag of that kind.
   return answers[tag.kind](state, tag as never, answer, ctx);
 }
 
-function tableOf(state: PeerState, kind: 'fingerTable' | 'info' | 'files', size: number): Outcome {
+function reportTable(state: PeerState, kind: 'fingerTable' | 'info' | 'files', size: number): Outcome {
   const { me, predecessor, successors, store, directory } = state;
   if (kind === 'info') return { kind, me, predecessor, successors, files: store };
   if (kind === 'files') return { kind, files: store, ...directory };
@@ -150,8 +159,8 @@ export const peer: Machine<ChordTypes> = {
   handle(state, input, ctx) {
     let next = steps.handle(state, input, ctx);
     if (next === state) return state;
-    next = pursueGoals(next, ctx);
-    if (next.phase === 'member' && state.phase !== 'member') next = pursueGoals(onJoined(next, ctx), ctx);
+    next = runGoalHandlers(next, ctx);
+    if (next.phase === 'member' && state.phase !== 'member') next = runGoalHandlers(onJoined(next, ctx), ctx);
     if (next.successors.length === 0 && state.successors.length > 0) return rejoin(next, ctx);
     scheduleRepair(state, next, ctx);
     return next;
@@ -169,16 +178,17 @@ function onJoined(state: PeerState, ctx: ChordContext): PeerState {
 }
 
 /** More lookups than this in a row without a message are an endless loop. */
-const MOST_IN_A_ROW = 10_000;
+const MAX_CHAINED_LOOKUPS = 10_000;
 
 /** Goes on with the goals of the lookups that have ended. That may start and end more lookups. */
-function pursueGoals(state: PeerState, ctx: ChordContext): PeerState {
+function runGoalHandlers(state: PeerState, ctx: ChordContext): PeerState {
   let next = state;
   for (let inARow = 0; next.ended.length > 0; inARow++) {
-    if (inARow === MOST_IN_A_ROW) throw new RangeError(`lookups of ${next.ended[0].goal.kind} never come to rest`);
+    if (inARow === MAX_CHAINED_LOOKUPS)
+      throw new RangeError(`lookups of ${next.ended[0].goal.kind} never come to rest`);
     const done = next.ended;
     next = { ...next, ended: NONE };
-    for (const found of done) next = ended[found.goal.kind](next, found as never, ctx);
+    for (const found of done) next = goalHandlers[found.goal.kind](next, found as never, ctx);
   }
   return next;
 }

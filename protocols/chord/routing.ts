@@ -12,11 +12,11 @@
 import { type Address, NO_PROCESS } from '../../sim/protocol.ts';
 import { closestPrecedingNode, findSuccessor, knownOwner } from './chord.ts';
 import { between } from './identifiers.ts';
-import { askNext, fail, finish, foundBy, settle } from './lookup.ts';
+import { askNext, fail, finish, makeResult, verifyAndFinish } from './lookup.ts';
 import { reply } from './sending.ts';
 import { isMember, isUsable, type Lookup, NONE, type PeerState, type PendingLookup, withPending } from './state.ts';
 import { dropEntry } from './tables.ts';
-import type { Answers, ChordContext, Datagrams, Requests } from './types.ts';
+import type { ChordContext, Datagrams, Requests, ResponseHandlers } from './types.ts';
 
 // Iterative
 
@@ -31,27 +31,27 @@ const onNextHop: Requests['nextHop'] = (state, { id, message }, ctx) => {
   return reply(after, id, { kind, final, peer, candidates: final ? after.successors : NONE }, ctx);
 };
 
-const onHopAnswer: Answers['search'] = (state, { lookup, asked }, answer, ctx) => {
+const onHopResponse: ResponseHandlers['search'] = (state, { lookup, asked }, answer, ctx) => {
   const { goal, key, trail, hops, timeouts, deadAnswers, avoid } = lookup;
   const isAgain = trail?.peer.address === asked.address;
   if (answer.kind !== 'nextHopIs' && answer.kind !== 'nextFingerHopIs') {
     // It is dead, or no member: for this lookup that is the same.
     const next = { ...lookup, timeouts: timeouts + 1, avoid: [...avoid, asked.address] };
-    return askAgain(state, isAgain ? oneBack(next) : next, asked.address, ctx);
+    return askAgain(state, isAgain ? backtrack(next) : next, asked.address, ctx);
   }
   const { peer, final, candidates } = answer;
   const reached = isAgain
     ? lookup
     : { goal, key, trail: { peer: asked, before: trail }, hops: hops + 1, timeouts, deadAnswers, avoid };
-  if (peer !== null && final) return settle(state, foundBy(reached, peer, asked, candidates), ctx);
+  if (peer !== null && final) return verifyAndFinish(state, makeResult(reached, peer, asked, candidates), ctx);
   if (peer !== null && between(asked.id, peer.id, key) && !avoid.includes(peer.address)) {
     return askNext(state, reached, peer, NO_PROCESS, ctx);
   }
-  return askAgain(state, oneBack({ ...reached, avoid: [...avoid, asked.address] }), NO_PROCESS, ctx);
+  return askAgain(state, backtrack({ ...reached, avoid: [...avoid, asked.address] }), NO_PROCESS, ctx);
 };
 
 /** The lookup without the last peer of its trail. */
-function oneBack(lookup: Lookup): Lookup {
+function backtrack(lookup: Lookup): Lookup {
   return { ...lookup, trail: lookup.trail?.before ?? null, hops: lookup.hops - 1 };
 }
 
@@ -93,7 +93,7 @@ const onSuccessorFound: Datagrams['successorFound'] = (state, { message }, ctx) 
   ctx.cancelTimer('lookupTimeout', number);
   const { goal, key, timeouts, deadAnswers, avoid } = asked.lookup;
   const found = { goal, key, trail, hops, timeouts, deadAnswers, avoid, owner, predecessor, candidates };
-  return settle(without(state, asked), found, ctx);
+  return verifyAndFinish(without(state, asked), found, ctx);
 };
 
 export function onLookupTimeout(state: PeerState, number: number, ctx: ChordContext): PeerState {
@@ -113,13 +113,13 @@ function without(state: PeerState, asked: PendingLookup): PeerState {
 // Both
 
 /** A dead owner is replaced by the next candidate. If none is left, the peer that named it is asked. */
-const onVerified: Answers['verify'] = (state, { found }, answer, ctx) => {
+const onVerified: ResponseHandlers['verify'] = (state, { found }, answer, ctx) => {
   if (answer.kind === 'pong') return finish(state, found, ctx);
   const { candidates, deadAnswers } = found;
   const dead = found.owner?.address ?? NO_PROCESS;
   const next = { ...found, deadAnswers: deadAnswers + 1, avoid: [...found.avoid, dead] };
   const owner = candidates[candidates.findIndex((peer) => peer.address === dead) + 1];
-  if (owner !== undefined && isUsable(owner, next.avoid)) return settle(state, { ...next, owner }, ctx);
+  if (owner !== undefined && isUsable(owner, next.avoid)) return verifyAndFinish(state, { ...next, owner }, ctx);
   return ctx.config.recursive ? finish(state, { ...next, owner: null }, ctx) : askAgain(state, next, dead, ctx);
 };
 
@@ -130,4 +130,4 @@ export const datagrams = {
   fingerFound: onSuccessorFound,
 };
 export const requests = { nextHop: onNextHop, nextFingerHop: onNextHop };
-export const answers = { search: onHopAnswer, verify: onVerified };
+export const answers = { search: onHopResponse, verify: onVerified };

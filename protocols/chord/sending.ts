@@ -28,13 +28,13 @@ export function reply(state: PeerState, id: RequestId, message: Reply, ctx: Chor
   return state;
 }
 
-export function noted(state: PeerState, note: Note, ctx: ChordContext): PeerState {
+export function emitNote(state: PeerState, note: Note, ctx: ChordContext): PeerState {
   ctx.note(note);
   return state;
 }
 
 /** The handler of a request that is first acknowledged, and then carried out. */
-export function acknowledged<M>(handle: (state: PeerState, message: M, ctx: ChordContext) => PeerState) {
+export function withAcknowledgement<M>(handle: (state: PeerState, message: M, ctx: ChordContext) => PeerState) {
   return (state: PeerState, { id, message }: { id: RequestId; message: M }, ctx: ChordContext) =>
     handle(reply(state, id, ACKNOWLEDGED, ctx), message, ctx);
 }

@@ -34,10 +34,10 @@ export interface Directory {
 export type Goal =
   | { readonly kind: 'lookup'; readonly operation: OperationId }
   | { readonly kind: 'finger'; readonly index: number }
-  | LaterGoal;
+  | DeferredGoal;
 
 /** Goals that another activity goes on with, after the step. */
-export type LaterGoal =
+export type DeferredGoal =
   | { readonly kind: 'join'; readonly attempt: number }
   | { readonly kind: 'upload'; readonly operation: OperationId; readonly file: SharedFile }
   | { readonly kind: 'publish'; readonly file: SharedFile }
@@ -48,19 +48,19 @@ export type LaterGoal =
   | { readonly kind: 'reunite'; readonly silent: Peer; readonly attempt: number };
 
 /** Peers that a lookup does not try again. */
-export type Avoided = readonly Address[];
+export type AvoidList = readonly Address[];
 
 /** The peers that a lookup went through, last first. For judges and pictures; it has no size on the wire. */
-export interface Trail {
+export interface LookupTrace {
   readonly peer: Peer;
-  readonly before: Trail | null;
+  readonly before: LookupTrace | null;
 }
 
 /** A lookup, and how it has gone so far. */
 export interface Lookup<G extends Goal = Goal> {
   readonly goal: G;
   readonly key: number;
-  readonly trail: Trail | null;
+  readonly trail: LookupTrace | null;
   /** Forwardings: neither the initiator nor the owner is counted, nor peers that did not answer. */
   readonly hops: number;
   /** Contacts that did not answer on the way (iterative), or attempts that were given up (recursive). */
@@ -68,11 +68,11 @@ export interface Lookup<G extends Goal = Goal> {
   /** Answers that turned out dead (verify). */
   readonly deadAnswers: number;
   /** Peers that did not answer, or were the first hops of attempts that were given up. */
-  readonly avoid: Avoided;
+  readonly avoid: AvoidList;
 }
 
 /** A lookup that has ended. */
-export interface Found<G extends Goal = Goal> extends Lookup<G> {
+export interface LookupResult<G extends Goal = Goal> extends Lookup<G> {
   /** successor(key), or null if the lookup failed. */
   readonly owner: Peer | null;
   /** The peer that named it. */
@@ -122,7 +122,7 @@ export interface PeerState {
   readonly pending: readonly PendingLookup[];
   readonly nextLookup: number;
   /** Lookups that ended in this step. `peer.ts` goes on with their goals; empty between steps. */
-  readonly ended: readonly Found<LaterGoal>[];
+  readonly ended: readonly LookupResult<DeferredGoal>[];
 
   // Files
   /** All that it keeps, own keys and copies, sorted by key and name. */
@@ -193,7 +193,7 @@ export function isKnown(peer: Peer): boolean {
   return peer.address !== NO_PROCESS;
 }
 
-export function isUsable(peer: Peer, avoid: Avoided): boolean {
+export function isUsable(peer: Peer, avoid: AvoidList): boolean {
   return isKnown(peer) && (avoid.length === 0 || !avoid.includes(peer.address));
 }
 

@@ -3,9 +3,9 @@
  * the list is the successor. Each function returns the same state object if nothing changes.
  */
 import { type Address, NO_PROCESS } from '../../sim/protocol.ts';
-import { clockwise, highestBit, wayTo } from './identifiers.ts';
+import { arcLength, clockwise, highestBit } from './identifiers.ts';
 import type { ChordConfig } from './setup/config.ts';
-import { type Avoided, isKnown, NONE, type Peer, type PeerState, sameList, samePeer } from './state.ts';
+import { type AvoidList, isKnown, NONE, type Peer, type PeerState, sameList, samePeer } from './state.ts';
 import type { ChordContext } from './types.ts';
 
 // Predecessor
@@ -70,7 +70,7 @@ export function listBehind(me: Peer, head: Peer, list: readonly Peer[], length: 
 /** The first finger that starts behind the successor; idBits if there is none, or no successor. */
 export function firstFreeFinger({ me, successors }: PeerState, { idBits, ringSize }: ChordConfig): number {
   const head = successors[0];
-  return head === undefined || !isKnown(head) ? idBits : highestBit(wayTo(me.id, head.id, ringSize)) + 1;
+  return head === undefined || !isKnown(head) ? idBits : highestBit(arcLength(me.id, head.id, ringSize)) + 1;
 }
 
 export function replaceFinger(state: PeerState, gone: Address, heir: Peer | null): PeerState {
@@ -79,9 +79,9 @@ export function replaceFinger(state: PeerState, gone: Address, heir: Peer | null
 }
 
 /** The nearest finger: it is the successor of a peer whose whole list is dead. */
-export function fallbackFinger({ me, fingers }: PeerState, config: ChordConfig, avoid: Avoided = NONE): Peer | null {
+export function fallbackFinger({ me, fingers }: PeerState, config: ChordConfig, avoid: AvoidList = NONE): Peer | null {
   if (!config.traits.fallsBackOnFingers) return null;
-  const way = ({ id }: Peer) => wayTo(me.id, id, config.ringSize);
+  const way = ({ id }: Peer) => arcLength(me.id, id, config.ringSize);
   let nearest: Peer | null = null;
   for (const finger of fingers) {
     if (finger !== null && !avoid.includes(finger.address) && (nearest === null || way(finger) < way(nearest)))

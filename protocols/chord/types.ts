@@ -10,7 +10,7 @@ import type {
 } from '../../sim/protocol.ts';
 import type { Datagram, Message, Reply, Request, Store, Tag, Transfer } from './messages.ts';
 import type { ChordConfig } from './setup/config.ts';
-import type { Directory, Found, LaterGoal, Peer, PeerState, SharedFile } from './state.ts';
+import type { DeferredGoal, Directory, LookupResult, Peer, PeerState, SharedFile } from './state.ts';
 
 /** The kinds of value that a Chord peer is made of, under one name. */
 export interface ChordTypes extends ProtocolTypes {
@@ -35,12 +35,12 @@ export type Datagrams = DatagramHandlers<ChordTypes, Datagram>;
 export type Requests = RequestHandlers<ChordTypes, Request>;
 
 /** By the tag of a request of this peer's own: what to do with its answer. */
-export type Answers = {
-  readonly [T in Tag as T['kind']]: (state: PeerState, tag: T, answer: Answer, ctx: ChordContext) => PeerState;
+export type ResponseHandlers = {
+  readonly [T in Tag as T['kind']]: (state: PeerState, tag: T, answer: Response, ctx: ChordContext) => PeerState;
 };
 
 /** A handler treats an answer that it did not ask for, such as `notMember`, like no answer. */
-export type Answer =
+export type Response =
   | Reply
   /** The process is not there any more. */
   | { readonly kind: 'gone' }
@@ -48,8 +48,8 @@ export type Answer =
   | { readonly kind: 'noAnswer' };
 
 /** By the goal of a lookup: what to do when the lookup has ended. */
-export type Ended = {
-  readonly [G in LaterGoal as G['kind']]: (state: PeerState, found: Found<G>, ctx: ChordContext) => PeerState;
+export type GoalHandlers = {
+  readonly [G in DeferredGoal as G['kind']]: (state: PeerState, found: LookupResult<G>, ctx: ChordContext) => PeerState;
 };
 
 /** What a peer is told when it is spawned. */

@@ -1,14 +1,14 @@
 /** Statistics of durations. They take the same memory however long the run is. */
-export interface Tally {
+export interface DurationStats {
   readonly count: number;
   readonly sumUs: number;
   readonly minUs: number;
   readonly maxUs: number;
 }
 
-export const EMPTY_TALLY: Tally = { count: 0, sumUs: 0, minUs: 0, maxUs: 0 };
+export const NO_DURATIONS: DurationStats = { count: 0, sumUs: 0, minUs: 0, maxUs: 0 };
 
-export function count(tally: Tally, us: number): Tally {
+export function addDuration(tally: DurationStats, us: number): DurationStats {
   if (tally.count === 0) return { count: 1, sumUs: us, minUs: us, maxUs: us };
   return {
     count: tally.count + 1,
@@ -19,11 +19,11 @@ export function count(tally: Tally, us: number): Tally {
 }
 
 /** Only what was counted after `earlier`. Minimum and maximum are still those of the whole run. */
-export function since(earlier: Tally, tally: Tally): Tally {
+export function durationsSince(earlier: DurationStats, tally: DurationStats): DurationStats {
   return { ...tally, count: tally.count - earlier.count, sumUs: tally.sumUs - earlier.sumUs };
 }
 
 /** The mean, or 0 if nothing was counted. */
-export function meanUs(tally: Tally): number {
+export function meanUs(tally: DurationStats): number {
   return tally.count === 0 ? 0 : tally.sumUs / tally.count;
 }

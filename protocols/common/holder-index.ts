@@ -10,13 +10,13 @@ export interface Item {
   readonly key: string;
 }
 
-export interface Held<I extends Item> {
+export interface Holding<I extends Item> {
   readonly holder: Address;
   readonly item: I;
 }
 
 /** For each key its holders, the oldest entry first. No list is empty. */
-type ByKey<I extends Item> = Trie<readonly Held<I>[]>;
+type ByKey<I extends Item> = Trie<readonly Holding<I>[]>;
 
 /** Invariant: `byKey` and `byHolder` contain the same pairs of holder and item. */
 export interface HolderIndex<I extends Item> {
@@ -27,7 +27,7 @@ export interface HolderIndex<I extends Item> {
 export const EMPTY_INDEX: HolderIndex<never> = { byHolder: null, byKey: null };
 
 /** The holders of the key, the oldest entry first. */
-export function holdersOf<I extends Item>(index: HolderIndex<I>, key: string): readonly Held<I>[] {
+export function holdersOf<I extends Item>(index: HolderIndex<I>, key: string): readonly Holding<I>[] {
   return get(index.byKey, key) ?? [];
 }
 
@@ -39,7 +39,7 @@ export function itemsOf<I extends Item>(index: HolderIndex<I>, holder: Address):
 /**
  * Replaces the list of a holder. Items that it had before keep their place in the order of holders.
  */
-export function enter<I extends Item>(index: HolderIndex<I>, holder: Address, items: readonly I[]): HolderIndex<I> {
+export function setItems<I extends Item>(index: HolderIndex<I>, holder: Address, items: readonly I[]): HolderIndex<I> {
   const before = get(index.byHolder, holder);
   if (before !== undefined && sameList(before, items)) return index;
   let byKey = index.byKey;
@@ -49,7 +49,7 @@ export function enter<I extends Item>(index: HolderIndex<I>, holder: Address, it
 }
 
 /** As `enter`, in an index that has only one holder for each key: the last one that entered it. */
-export function enterAlone<I extends Item>(
+export function setItemsExclusively<I extends Item>(
   index: HolderIndex<I>,
   holder: Address,
   items: readonly I[],
@@ -59,14 +59,14 @@ export function enterAlone<I extends Item>(
     for (const other of holdersOf(index, key)) {
       if (other.holder === holder) continue;
       const left = (itemsOf(alone, other.holder) ?? []).filter((item) => item.key !== key);
-      alone = enter(alone, other.holder, left);
+      alone = setItems(alone, other.holder, left);
     }
   }
-  return enter(alone, holder, items);
+  return setItems(alone, holder, items);
 }
 
 /** Removes a holder with all its items. */
-export function drop<I extends Item>(index: HolderIndex<I>, holder: Address): HolderIndex<I> {
+export function removeHolder<I extends Item>(index: HolderIndex<I>, holder: Address): HolderIndex<I> {
   const items = get(index.byHolder, holder);
   if (items === undefined) return index;
   let byKey = index.byKey;

@@ -8,25 +8,25 @@ export interface Incidents {
 
 export const NO_INCIDENTS: Incidents = { count: 0, first: null };
 
-export function oneMore(incidents: Incidents, text: string): Incidents {
+export function addIncident(incidents: Incidents, text: string): Incidents {
   return { count: incidents.count + 1, first: incidents.first ?? text };
 }
 
-interface CountsAnswers {
+interface SearchIncidents {
   readonly wrong: Incidents;
   readonly falseNegatives: Incidents;
 }
 
 /** Counts an answer to a search if it was wrong or a false negative. */
-export function countAnswer<J extends CountsAnswers>(judged: J, { verdict, why = '' }: Judgement): J {
-  if (verdict === 'wrong') return { ...judged, wrong: oneMore(judged.wrong, why) };
-  return verdict === 'false negative' ? { ...judged, falseNegatives: oneMore(judged.falseNegatives, why) } : judged;
+export function countSearchResult<J extends SearchIncidents>(judged: J, { verdict, why = '' }: Judgement): J {
+  if (verdict === 'wrong') return { ...judged, wrong: addIncident(judged.wrong, why) };
+  return verdict === 'false negative' ? { ...judged, falseNegatives: addIncident(judged.falseNegatives, why) } : judged;
 }
 
 const NAMES_SHOWN = 5;
 
 /** A list of names for a sentence. A long list is cut. */
-export function listed(names: readonly string[]): string {
+export function formatNames(names: readonly string[]): string {
   const shown = names.slice(0, NAMES_SHOWN).join(', ');
   return names.length <= NAMES_SHOWN ? shown : `${shown} and ${names.length - NAMES_SHOWN} more`;
 }

@@ -4,7 +4,7 @@ import { SetupError } from '../../sim/protocol.ts';
 type Names = { named(name: string): unknown };
 
 /** @throws SetupError if a process has this name. */
-export function checkFree(name: string | undefined, world: Names): void {
+export function checkNameIsFree(name: string | undefined, world: Names): void {
   if (name !== undefined && world.named(name) !== undefined) throw new SetupError(`join: there is a "${name}" already`);
 }
 

@@ -17,6 +17,6 @@ export function mean(values: readonly number[]): number {
 }
 
 /** How many messages of these kinds were sent. */
-export function sent(kinds: readonly string[], sentByKind: Readonly<Record<string, number>>): number {
+export function countSent(kinds: readonly string[], sentByKind: Readonly<Record<string, number>>): number {
   return sum(kinds, (kind) => sentByKind[kind] ?? 0);
 }

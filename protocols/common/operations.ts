@@ -8,9 +8,9 @@ import {
   settings,
 } from '../../sim/protocol.ts';
 
-type Who<P extends ProtocolTypes, J> = Pick<OperationSpec<P, J>, 'issuable' | 'users'>;
+type Issuers<P extends ProtocolTypes, J> = Pick<OperationSpec<P, J>, 'issuable' | 'users'>;
 
-interface Parts<P extends ProtocolTypes, J, Arguments extends ZodObject>
+interface OperationParts<P extends ProtocolTypes, J, Arguments extends ZodObject>
   extends Omit<OperationSpec<P, J>, 'arguments' | 'make'> {
   /** Default: none. */
   readonly arguments?: Arguments;
@@ -18,8 +18,8 @@ interface Parts<P extends ProtocolTypes, J, Arguments extends ZodObject>
 }
 
 /** Declares operations that these processes can be asked. `make` gets its arguments with their types. */
-export function askedOf<P extends ProtocolTypes, J>(who: Who<P, J> = {}) {
-  return <Arguments extends ZodObject>(parts: Parts<P, J, Arguments>): OperationSpec<P, J> => ({
+export function operationsAt<P extends ProtocolTypes, J>(who: Issuers<P, J> = {}) {
+  return <Arguments extends ZodObject>(parts: OperationParts<P, J, Arguments>): OperationSpec<P, J> => ({
     ...who,
     ...parts,
     arguments: parts.arguments ?? settings({}),
@@ -28,7 +28,7 @@ export function askedOf<P extends ProtocolTypes, J>(who: Who<P, J> = {}) {
 }
 
 /** Clients ask a role, whether or not any of its processes is running. */
-export function askedOfRole<P extends ProtocolTypes, J>(role: string) {
+export function operationsAtRole<P extends ProtocolTypes, J>(role: string) {
   const hasRole = (process: ProcessView<P>) => process.role === role;
-  return askedOf<P, J>({ issuable: hasRole, users: hasRole });
+  return operationsAt<P, J>({ issuable: hasRole, users: hasRole });
 }

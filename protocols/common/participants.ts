@@ -19,7 +19,7 @@ export const zAddress = z
  * if it says neither.
  * @throws SetupError if they contradict each other.
  */
-export function hostOf(participant: Participant): string | null {
+export function resolveHost(participant: Participant): string | null {
   const address = participant.settings.address as string | undefined;
   const host = address?.split(':')[0] ?? participant.host;
   if (participant.host === null || participant.host === host) return host;
@@ -28,7 +28,7 @@ export function hostOf(participant: Participant): string | null {
 
 /** @throws SetupError for an address that is not on its host, or that two participants have. */
 export function checkHosts(participants: readonly Participant[]): void {
-  for (const participant of participants) hostOf(participant);
+  for (const participant of participants) resolveHost(participant);
   checkAddresses(participants, (address, owner) => `${address} is the address of ${owner}`);
 }
 
@@ -37,7 +37,7 @@ export function filesNamedBy(participants: readonly Participant[]): readonly str
   return participants.flatMap(({ settings: { files } }) => (Array.isArray(files) ? (files as readonly string[]) : []));
 }
 
-export function ofRole(participants: readonly Participant[], role: string): readonly Participant[] {
+export function filterByRole(participants: readonly Participant[], role: string): readonly Participant[] {
   return participants.filter((participant) => participant.role === role);
 }
 
@@ -45,7 +45,7 @@ export function ofRole(participants: readonly Participant[], role: string): read
  * The index of the process that a participant names under a key (`via: superpeer-2`).
  * @throws SetupError at that key if there is none.
  */
-export function indexNamed(participant: Participant, key: string, names: readonly string[]): number {
+export function findReferencedIndex(participant: Participant, key: string, names: readonly string[]): number {
   const wanted = String(participant.settings[key]);
   const index = names.indexOf(wanted);
   if (index >= 0) return index;

@@ -3,7 +3,7 @@
  * `registrations` and `index`, so they always have the same holders.
  */
 import type { Address, ProtocolTypes, Violation, World } from '../../sim/protocol.ts';
-import { drop, EMPTY_INDEX, enter, type HolderIndex, type Item, includes, itemsOf } from './holder-index.ts';
+import { EMPTY_INDEX, type HolderIndex, type Item, includes, itemsOf, removeHolder, setItems } from './holder-index.ts';
 import { addressesIn, get, has, remove, set, type Trie } from './trie.ts';
 import { nameOf, violation } from './world.ts';
 
@@ -45,7 +45,7 @@ export function register<I extends Item, S extends Registry<I>>(
   { name, version }: Pick<Registration, 'name' | 'version'>,
   items: readonly I[],
   nowUs: number,
-  enterInto: typeof enter = enter,
+  enterInto: typeof setItems = setItems,
 ): S {
   const known = get(state.registrations, holder);
   if (known !== undefined && known.version !== null && version !== null && known.version > version) return state;
@@ -65,18 +65,18 @@ export function unregister<S extends Registry<Item>>(state: S, holder: Address):
   return {
     ...state,
     registrations: remove(state.registrations, holder),
-    index: drop(state.index, holder),
+    index: removeHolder(state.index, holder),
     strikes: remove(state.strikes, holder),
   };
 }
 
 /** Those of the registries that have registered the holder. */
-export function registriesOf<S extends Registry<Item>>(holder: Address, all: readonly (readonly [Address, S])[]) {
+export function findRegistries<S extends Registry<Item>>(holder: Address, all: readonly (readonly [Address, S])[]) {
   return all.filter(([, { registrations }]) => has(registrations, holder));
 }
 
 /** A live holder, and what the indexes should have of it. */
-export interface Registered<I extends Item> {
+export interface ExpectedRegistration<I extends Item> {
   readonly holder: Address;
   /** The supernodes or superpeers that it is registered with. */
   readonly homes: readonly Address[];
@@ -88,7 +88,7 @@ export interface Registered<I extends Item> {
  */
 export function checkIndexes<P extends ProtocolTypes, I extends Item>(
   registries: readonly (readonly [Address, Registry<I>])[],
-  holders: readonly Registered<I>[],
+  holders: readonly ExpectedRegistration<I>[],
   world: World<P>,
 ): Violation | null {
   const wrong = (registry: Address, holder: Address, text: (holder: string) => string) =>

@@ -1,10 +1,10 @@
 /** How the judges of supernodes and superpeers rate searches. */
 import type { Address, Judgement, Observation, OperationId, ProtocolTypes, World } from '../../sim/protocol.ts';
-import { countAnswer, NO_INCIDENTS } from './incidents.ts';
+import { countSearchResult, NO_INCIDENTS } from './incidents.ts';
 import { get, remove, set, type Trie } from './trie.ts';
 import { nameOf } from './world.ts';
 
-export type Searches = Readonly<typeof NO_SEARCHES>;
+export type SearchJudgeState = Readonly<typeof NO_SEARCHES>;
 
 /** The part of a judge's memory that is about searches. */
 export const NO_SEARCHES = {
@@ -15,7 +15,7 @@ export const NO_SEARCHES = {
 };
 
 /** What a judge does with each kind of observation. */
-interface Followers<P extends ProtocolTypes, J> {
+interface ObservationHandlers<P extends ProtocolTypes, J> {
   started(judged: J, address: Address, world: World<P>): J;
   stopped(judged: J, address: Address, world: World<P>): J;
   changed(judged: J, address: Address, before: P['State'], after: P['State'], world: World<P>): J;
@@ -23,9 +23,9 @@ interface Followers<P extends ProtocolTypes, J> {
 }
 
 /** A judge's `observe`, which also remembers when each of these operations began. */
-export function observing<P extends ProtocolTypes, J extends Searches>(
+export function createObserver<P extends ProtocolTypes, J extends SearchJudgeState>(
   searches: readonly string[],
-  on: Followers<P, J>,
+  on: ObservationHandlers<P, J>,
 ) {
   return (judged: J, seen: Observation<P>, world: World<P>): J => {
     if (seen.kind === 'changed') return on.changed(judged, seen.address, seen.before, seen.after, world);
@@ -37,18 +37,18 @@ export function observing<P extends ProtocolTypes, J extends Searches>(
 }
 
 /** A client got its answer. @param rate rates each thing that it asked for. */
-export function searchAnswered<J extends Searches>(
+export function recordSearchResult<J extends SearchJudgeState>(
   judged: J,
   id: OperationId,
   nowUs: number,
   rate: (startUs: number) => readonly Judgement[],
 ): J {
-  return rate(get(judged.began, id) ?? nowUs).reduce(countAnswer, { ...judged, began: remove(judged.began, id) });
+  return rate(get(judged.began, id) ?? nowUs).reduce(countSearchResult, { ...judged, began: remove(judged.began, id) });
 }
 
 export const CORRECT: Judgement = { verdict: 'correct' };
 
-export function good(isGood: boolean, otherwise: string, why: string): Judgement {
+export function correctIf(isGood: boolean, otherwise: string, why: string): Judgement {
   return isGood ? CORRECT : { verdict: otherwise, why };
 }
 

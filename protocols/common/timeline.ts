@@ -16,7 +16,7 @@ import { type Item, includes } from './holder-index.ts';
 import { get, remove, set, type Trie } from './trie.ts';
 
 /** A holder that serves a key now and has done so without a break. */
-export interface Serving {
+export interface ServingPeriod {
   readonly holder: Address;
   /** Since when, in virtual time. */
   readonly sinceUs: number;
@@ -26,11 +26,11 @@ export interface Timeline {
   /** For each place (a location or a holder) all keys that it has ever served. */
   readonly ever: Trie<readonly string[]>;
   /** For each key the holders that serve it now, the first one first. */
-  readonly serving: Trie<readonly Serving[]>;
+  readonly serving: Trie<readonly ServingPeriod[]>;
   /** For each holder, live or dead, the items that it has now and has registered. */
   readonly registered: Trie<readonly Item[]>;
   /** For each key the live holders that have it now, registered or not. */
-  readonly present: Trie<readonly Serving[]>;
+  readonly present: Trie<readonly ServingPeriod[]>;
   /** For each holder all its items. */
   readonly items: Trie<readonly Item[]>;
 }
@@ -38,7 +38,7 @@ export interface Timeline {
 export const EMPTY_TIMELINE: Timeline = { ever: null, serving: null, registered: null, present: null, items: null };
 
 /** Records that this place has served the key. */
-export function remember(timeline: Timeline, place: string | Address, key: string): Timeline {
+export function recordServed(timeline: Timeline, place: string | Address, key: string): Timeline {
   const keys = get(timeline.ever, place) ?? [];
   return keys.includes(key) ? timeline : { ...timeline, ever: set(timeline.ever, place, [...keys, key]) };
 }
@@ -55,12 +55,12 @@ export function setServing(timeline: Timeline, key: string, holder: Address, ser
 }
 
 function withHolder(
-  holders: Trie<readonly Serving[]>,
+  holders: Trie<readonly ServingPeriod[]>,
   key: string,
   holder: Address,
   isOne: boolean,
   nowUs: number,
-): Trie<readonly Serving[]> {
+): Trie<readonly ServingPeriod[]> {
   const now = get(holders, key) ?? [];
   if (now.some((one) => one.holder === holder) === isOne) return holders;
   const next = isOne ? [...now, { holder, sinceUs: nowUs }] : now.filter((one) => one.holder !== holder);
@@ -77,7 +77,7 @@ export interface HolderStatus {
 }
 
 /** A holder started, stopped, changed its items, or was registered. */
-export function follow(
+export function updateHolder(
   timeline: Timeline,
   holder: Address,
   { isLive, has, registeredNow = [] }: HolderStatus,
@@ -101,16 +101,16 @@ export function follow(
 }
 
 /** A holder that has served the key without a break since then, or null. */
-export function servedSince({ serving }: Timeline, key: string, sinceUs: number): Address | null {
-  return holderSince(serving, key, sinceUs);
+export function findServingSince({ serving }: Timeline, key: string, sinceUs: number): Address | null {
+  return findHolderSince(serving, key, sinceUs);
 }
 
 /** A live holder that has had the key since then, registered or not; or null. */
-export function presentSince({ present }: Timeline, key: string, sinceUs: number): Address | null {
-  return holderSince(present, key, sinceUs);
+export function findPresentSince({ present }: Timeline, key: string, sinceUs: number): Address | null {
+  return findHolderSince(present, key, sinceUs);
 }
 
-function holderSince(holders: Trie<readonly Serving[]>, key: string, sinceUs: number): Address | null {
+function findHolderSince(holders: Trie<readonly ServingPeriod[]>, key: string, sinceUs: number): Address | null {
   for (const one of get(holders, key) ?? []) if (one.sinceUs <= sinceUs) return one.holder;
   return null;
 }

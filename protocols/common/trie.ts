@@ -54,7 +54,7 @@ export function set<V>(trie: Trie<V>, key: Key, value: V): Trie<V> {
 
 /** The trie without the key; the same object if it was not there. */
 export function remove<V>(trie: Trie<V>, key: Key): Trie<V> {
-  return take(trie, hashOf(key), 0, key);
+  return removeFrom(trie, hashOf(key), 0, key);
 }
 
 /** Calls `visit` for each entry, in the order of the hashes. */
@@ -142,7 +142,7 @@ function putIntoLeaf<V>(leaf: Leaf<V>, key: Key, value: V): Leaf<V> {
   return { hash: leaf.hash, entries: others.toSpliced(place < 0 ? others.length : place, 0, [key, value]) };
 }
 
-function take<V>(node: Trie<V>, hash: number, shift: number, key: Key): Trie<V> {
+function removeFrom<V>(node: Trie<V>, hash: number, shift: number, key: Key): Trie<V> {
   if (node === null) return null;
   if (!('children' in node)) {
     const left = node.entries.filter((entry) => entry[0] !== key);
@@ -150,7 +150,7 @@ function take<V>(node: Trie<V>, hash: number, shift: number, key: Key): Trie<V> 
     return left.length === 0 ? null : { hash: node.hash, entries: left };
   }
   const at = slot(hash, shift);
-  const child = take(node.children[at], hash, shift + BITS, key);
+  const child = removeFrom(node.children[at], hash, shift + BITS, key);
   return child === node.children[at] ? node : branchOrLeaf(node.children.with(at, child));
 }
 

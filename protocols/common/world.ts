@@ -8,7 +8,7 @@ import {
   type Violation,
   type World,
 } from '../../sim/protocol.ts';
-import { type Incidents, listed } from './incidents.ts';
+import { formatNames, type Incidents } from './incidents.ts';
 
 interface WithRoles extends ProtocolTypes {
   State: { readonly role: string };
@@ -32,7 +32,7 @@ export function liveIn<P extends WithRoles, Role extends P['State']['role']>(
 }
 
 /** The addresses of all processes that ever existed. */
-export function addressesOf({ size }: { readonly size: number }): Address[] {
+export function allAddresses({ size }: { readonly size: number }): Address[] {
   return Array.from({ length: size }, (_, address) => address);
 }
 
@@ -43,8 +43,8 @@ export function liveProcesses<P extends ProtocolTypes>(world: World<P>): readonl
 }
 
 /** The processes of that role, live or not. */
-export function processes<P extends ProtocolTypes>(world: World<P>, role: string): ProcessView<P>[] {
-  return addressesOf(world)
+export function processesWithRole<P extends ProtocolTypes>(world: World<P>, role: string): ProcessView<P>[] {
+  return allAddresses(world)
     .map((address) => world.process(address))
     .filter((process) => process.role === role);
 }
@@ -56,7 +56,7 @@ export function nameOf<P extends ProtocolTypes>(address: Address, world: World<P
 
 /** The names of processes for a sentence. A long list is cut. */
 export function namesOf<P extends ProtocolTypes>(addresses: readonly Address[], world: World<P>): string {
-  return listed(addresses.map((address) => nameOf(address, world)));
+  return formatNames(addresses.map((address) => nameOf(address, world)));
 }
 
 export function violation(message: string, processes: readonly Address[] = []): Violation {
@@ -64,18 +64,18 @@ export function violation(message: string, processes: readonly Address[] = []): 
 }
 
 /** A violation that lists these processes, or null if there are none. */
-export function anyOf<P extends ProtocolTypes>(what: string, found: readonly Address[], world: World<P>) {
+export function violationListing<P extends ProtocolTypes>(what: string, found: readonly Address[], world: World<P>) {
   return found.length === 0 ? null : violation(`${what}: ${namesOf(found, world)}`, found);
 }
 
 /** The first of these incidents as a violation, or null if there was none. */
-export function firstOf({ count, first }: Incidents): Violation | null {
+export function firstViolation({ count, first }: Incidents): Violation | null {
   if (first === null) return null;
   return violation(count === 1 ? first : `${first} (${count} such cases, this is the first)`);
 }
 
 /** What every view shows of a process. */
-export interface Pictured {
+export interface ProcessPicture {
   readonly address: Address;
   readonly name: string;
   readonly status: ProcessStatus;

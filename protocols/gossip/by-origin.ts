@@ -41,7 +41,7 @@ export function without<T extends Keyed>(table: readonly T[], origin: Address): 
 }
 
 /** The elements that pass; the same object if all do. */
-export function keep<T>(table: readonly T[], passes: (element: T) => boolean): readonly T[] {
+export function retain<T>(table: readonly T[], passes: (element: T) => boolean): readonly T[] {
   const kept = table.filter(passes);
   if (kept.length === table.length) return table;
   return kept.length === 0 ? NONE : kept;

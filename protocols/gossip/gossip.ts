@@ -18,10 +18,10 @@
  * parts that the report does not have; they change nothing in what a peer stores.
  */
 import type { Address } from '../../sim/protocol.ts';
-import { find, keep, put, without } from './by-origin.ts';
+import { find, put, retain, without } from './by-origin.ts';
 import { onAdopted, onExpired, onPublished, startStrategy } from './extensions/hooks.ts';
-import { type Carried, isNewer, isSame, sortedNames, stampOf, UNPUBLISHED } from './metadata.ts';
-import { partnersOf } from './partners.ts';
+import { type AgedMetadata, isNewer, isSame, sortedNames, stampOf, UNPUBLISHED } from './metadata.ts';
+import { drawPartners } from './partners.ts';
 import { carry, carryOwn, sendToEach } from './sending.ts';
 import { firstState, NOTHING, type PeerState, type StoreEntry } from './state.ts';
 import { EXPIRE, LOOK, startPeriodic, TELL_OTHER, TELL_OWN } from './timers.ts';
@@ -74,7 +74,7 @@ export function look(state: PeerState, ctx: GossipContext): PeerState {
 }
 
 /** Activity 2: sends its own metadata to a random peer, once there is a version. */
-export function tellOwn(state: PeerState, ctx: GossipContext, to = partnersOf(state, ctx)): PeerState {
+export function tellOwn(state: PeerState, ctx: GossipContext, to = drawPartners(state, ctx)): PeerState {
   if (state.own.version === UNPUBLISHED) return state;
   return tell(state, to, null, carryOwn(state, ctx), ctx);
 }
@@ -89,7 +89,7 @@ export function tellOther(
   if (state.store.length === 0) return state;
   const entry = about === null ? ctx.random.pick(state.store) : find(state.store, about);
   if (entry === undefined) return state;
-  const peers = to ?? partnersOf(state, ctx, { except: entry.origin });
+  const peers = to ?? drawPartners(state, ctx, { except: entry.origin });
   return tell(state, peers, entry.origin, carry(entry, ctx), ctx);
 }
 
@@ -97,7 +97,7 @@ function tell(
   state: PeerState,
   peers: readonly Address[],
   about: Address | null,
-  carried: Carried,
+  carried: AgedMetadata,
   ctx: GossipContext,
 ): PeerState {
   for (const to of peers) ctx.note({ kind: 'sending', about, to });
@@ -107,8 +107,8 @@ function tell(
 /** Activity 4: deletes the entries that were not refreshed for `expiry`. */
 export function expire(state: PeerState, ctx: GossipContext): PeerState {
   const { nowUs, config } = ctx;
-  let certificates = keep(state.certificates, ({ writtenAtUs }) => nowUs - writtenAtUs < config.certificateForUs);
-  const store = keep(state.store, (entry) => !isExpired(entry, ctx));
+  let certificates = retain(state.certificates, ({ writtenAtUs }) => nowUs - writtenAtUs < config.certificateForUs);
+  const store = retain(state.store, (entry) => !isExpired(entry, ctx));
   if (store === state.store) return certificates === state.certificates ? state : { ...state, certificates };
 
   for (const { metadata } of state.store.filter((entry) => isExpired(entry, ctx))) {
@@ -125,7 +125,7 @@ function isExpired(entry: StoreEntry, { nowUs, config: { expiryUs, traits } }: G
 }
 
 /** Activity 5: receives one version of one origin. It keeps a newer one, and ignores an older one. */
-export function receive(state: PeerState, carried: Carried, ctx: GossipContext): PeerState {
+export function receive(state: PeerState, carried: AgedMetadata, ctx: GossipContext): PeerState {
   const { metadata } = carried;
   if (metadata.origin === ctx.self) return state;
   const entry = find(state.store, metadata.origin);
@@ -146,7 +146,7 @@ export function receive(state: PeerState, carried: Carried, ctx: GossipContext):
  * it too, but a peer that crashed has lost its certificates. It would learn the metadata and could
  * forward it to other such peers.
  */
-function hasExpired({ ageUs }: Carried, { config: { expiryUs, traits } }: GossipContext): boolean {
+function hasExpired({ ageUs }: AgedMetadata, { config: { expiryUs, traits } }: GossipContext): boolean {
   return traits.deathCertificates && ageUs !== null && expiryUs !== null && ageUs >= expiryUs;
 }
 
@@ -159,7 +159,7 @@ function receiveAgain(state: PeerState, entry: StoreEntry, ctx: GossipContext): 
   return { ...state, store: put(state.store, { ...entry, heardAtUs: ctx.nowUs }) };
 }
 
-function adopt(state: PeerState, { metadata, ageUs }: Carried, ctx: GossipContext): PeerState {
+function adopt(state: PeerState, { metadata, ageUs }: AgedMetadata, ctx: GossipContext): PeerState {
   const { origin } = metadata;
   const { nowUs } = ctx;
   const entry = { origin, metadata, bornAtUs: nowUs - (ageUs ?? 0), adoptedAtUs: nowUs, heardAtUs: nowUs };

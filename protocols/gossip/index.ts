@@ -12,7 +12,7 @@ import { explain, flaws } from './judge/explain.ts';
 import { judge } from './judge/judge.ts';
 import { gauges, METRICS, summary } from './judge/metrics.ts';
 import { PROPERTIES } from './judge/properties.ts';
-import type { Judged } from './judge/state.ts';
+import type { JudgeState } from './judge/state.ts';
 import { MESSAGES } from './messages.ts';
 import { peer } from './peer.ts';
 import { configure, type GossipSettings, gossipSettings } from './setup/config.ts';
@@ -25,7 +25,7 @@ import { seenBy } from './show/seen-by.ts';
 import { type GossipView, view } from './show/view.ts';
 import type { GossipTypes } from './types.ts';
 
-export const gossip: System<GossipTypes, Judged, GossipSettings, GossipView> = {
+export const gossip: System<GossipTypes, JudgeState, GossipSettings, GossipView> = {
   name: 'gossip',
   title: 'Gossip of file metadata over datagrams',
   settings: gossipSettings,

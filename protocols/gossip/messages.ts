@@ -1,13 +1,13 @@
 /** What peers send each other: datagrams, and the requests of quorums. */
 import { type Address, counted, formatNumber, type MessageTable, type NameOf } from '../../sim/protocol.ts';
 import { sum } from '../common/numbers.ts';
-import { type Carried, carriedText, type Stamp, stampText } from './metadata.ts';
+import { type AgedMetadata, carriedText, type Stamp, stampText } from './metadata.ts';
 
 export type GossipMessage = GossipDatagram | QuorumRequest | QuorumReply;
 
 export type GossipDatagram =
   /** Activities 2 and 3: one peer's metadata, the sender's own or another's. */
-  | { readonly kind: 'metadata'; readonly carried: Carried }
+  | { readonly kind: 'metadata'; readonly carried: AgedMetadata }
   /** Anti-entropy: the stamps of all entries that the sender holds. */
   | { readonly kind: 'digest'; readonly exchange: 'push' | 'pull' | 'push-pull'; readonly stamps: readonly Stamp[] }
   /**
@@ -15,9 +15,9 @@ export type GossipDatagram =
    */
   | { readonly kind: 'want'; readonly origins: readonly Address[] }
   /** Anti-entropy: entries that the receiver lacks. */
-  | { readonly kind: 'entries'; readonly carried: readonly Carried[] }
+  | { readonly kind: 'entries'; readonly carried: readonly AgedMetadata[] }
   /** Rumor mongering: the sender's hot rumors. With `pull` it asks for the receiver's too. */
-  | { readonly kind: 'rumors'; readonly carried: readonly Carried[]; readonly pull: boolean }
+  | { readonly kind: 'rumors'; readonly carried: readonly AgedMetadata[]; readonly pull: boolean }
   /** Rumor mongering: asks for the receiver's hot rumors. */
   | { readonly kind: 'pull' }
   /** Rumor mongering: which of the received rumors were new to the sender. */
@@ -27,11 +27,11 @@ export type GossipDatagram =
 
 export type QuorumRequest =
   | { readonly kind: 'read'; readonly origin: Address }
-  | { readonly kind: 'write'; readonly carried: Carried };
+  | { readonly kind: 'write'; readonly carried: AgedMetadata };
 
 export type QuorumReply =
   /** Null: the peer has no metadata of that origin. */
-  { readonly kind: 'copy'; readonly carried: Carried | null } | { readonly kind: 'written' };
+  { readonly kind: 'copy'; readonly carried: AgedMetadata | null } | { readonly kind: 'written' };
 
 export interface Feedback extends Stamp {
   /** Whether the peer did not know the rumor when the cycle began. */
@@ -105,17 +105,17 @@ export const MESSAGES: MessageTable<GossipMessage> = {
 };
 
 /** The metadata in a message. */
-export function carriedIn(message: GossipMessage): readonly Carried[] {
+export function carriedIn(message: GossipMessage): readonly AgedMetadata[] {
   if (message.kind === 'metadata') return [message.carried];
   return message.kind === 'entries' || message.kind === 'rumors' ? message.carried : [];
 }
 
-function allCarriedText(carried: readonly Carried[], nameOf: NameOf): string {
+function allCarriedText(carried: readonly AgedMetadata[], nameOf: NameOf): string {
   return carried.map((each) => carriedText(each, nameOf)).join('; ');
 }
 
 /** A file name takes a byte for each character, and one for its end. */
-function carriedBytes({ metadata, ageUs }: Carried): number {
+function carriedBytes({ metadata, ageUs }: AgedMetadata): number {
   const names = sum(metadata.files, (file) => file.length + 1);
   return stampBytes(metadata) + (ageUs === null ? 0 : NUMBER) + COUNT + names;
 }

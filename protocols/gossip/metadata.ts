@@ -23,7 +23,7 @@ export interface Metadata extends Stamp {
 }
 
 /** Metadata in a message. */
-export interface Carried {
+export interface AgedMetadata {
   readonly metadata: Metadata;
   /** Its age in microseconds, by the sender's knowledge; null without the trait `ageTravels`. */
   readonly ageUs: number | null;
@@ -69,7 +69,7 @@ export function folderText(metadata: Metadata): string {
   return `version ${versionText(metadata)}, ${files.length === 0 ? 'no files' : `files ${files.join(', ')}`}`;
 }
 
-export function carriedText({ metadata, ageUs }: Carried, nameOf: NameOf): string {
+export function carriedText({ metadata, ageUs }: AgedMetadata, nameOf: NameOf): string {
   const age = ageUs === null ? '' : `, ${formatDuration(ageUs)} old`;
   return `${stampText(metadata, nameOf)}, ${counted(metadata.files.length, 'file')}${age}`;
 }

@@ -4,18 +4,18 @@ import type { PeerState } from './state.ts';
 import type { GossipTypes } from './types.ts';
 
 /** Different partners for a message: neighbours, or any peers if the topology is full. */
-export function partnersOf(
+export function drawPartners(
   { neighbours }: PeerState,
   ctx: Surroundings<GossipTypes>,
   { count = ctx.config.fanout, except = NO_PROCESS } = {},
 ): readonly Address[] {
-  if (neighbours === null) return otherPeers(ctx, count, except);
+  if (neighbours === null) return drawOtherPeers(ctx, count, except);
   const others = neighbours.filter((address) => address !== except);
-  return someOf(others, count, ctx);
+  return drawSample(others, count, ctx);
 }
 
 /** A random peer of the file other than this one and `except`, or `NO_PROCESS` if there is none. */
-export function otherPeer(ctx: Surroundings<GossipTypes>, except: Address = NO_PROCESS): Address {
+export function drawOtherPeer(ctx: Surroundings<GossipTypes>, except: Address = NO_PROCESS): Address {
   const { peers } = ctx.config;
   const low = Math.min(ctx.self, except);
   const high = Math.max(ctx.self, except);
@@ -28,24 +28,24 @@ export function otherPeer(ctx: Surroundings<GossipTypes>, except: Address = NO_P
 }
 
 /** `count` different peers, or all if there are fewer. */
-export function otherPeers(ctx: Surroundings<GossipTypes>, count: number, except = NO_PROCESS): readonly Address[] {
+export function drawOtherPeers(ctx: Surroundings<GossipTypes>, count: number, except = NO_PROCESS): readonly Address[] {
   const { peers } = ctx.config;
   const found: Address[] = [];
   if (count * 4 > peers) {
     for (let address = 0; address < peers; address++)
       if (address !== ctx.self && address !== except) found.push(address);
-    return someOf(found, count, ctx);
+    return drawSample(found, count, ctx);
   }
   // Among many peers a repeated draw is rare, and to list them all would be expensive.
   while (found.length < count) {
-    const one = otherPeer(ctx, except);
+    const one = drawOtherPeer(ctx, except);
     if (!found.includes(one)) found.push(one);
   }
   return found;
 }
 
 /** The beginning of a Fisher–Yates shuffle, in place. */
-function someOf(others: Address[], count: number, { random }: Surroundings<GossipTypes>): readonly Address[] {
+function drawSample(others: Address[], count: number, { random }: Surroundings<GossipTypes>): readonly Address[] {
   const length = Math.min(count, others.length);
   for (let i = 0; i < length; i++) {
     const j = i + random.int(others.length - i);

@@ -28,18 +28,18 @@ export function changeFolder(
 export function whoHas({ own, ownMadeAtUs, store }: PeerState, file: string, ctx: GossipContext): GossipOutcome {
   const others = store
     .filter((entry) => entry.metadata.files.includes(file) && isUsable(entry, ctx.nowUs, ctx.config))
-    .map(({ metadata, bornAtUs }) => sourceOf(metadata, bornAtUs, ctx));
-  return { kind: 'holders', holders: own.files.includes(file) ? put(others, sourceOf(own, ownMadeAtUs, ctx)) : others };
+    .map(({ metadata, bornAtUs }) => toSource(metadata, bornAtUs, ctx));
+  return { kind: 'holders', holders: own.files.includes(file) ? put(others, toSource(own, ownMadeAtUs, ctx)) : others };
 }
 
 export function filesOf(state: PeerState, origin: Address, ctx: GossipContext): GossipOutcome {
   if (origin === ctx.self) {
-    const source = state.own.version === UNPUBLISHED ? null : sourceOf(state.own, state.ownMadeAtUs, ctx);
+    const source = state.own.version === UNPUBLISHED ? null : toSource(state.own, state.ownMadeAtUs, ctx);
     return { kind: 'files', source, files: state.own.files };
   }
   const entry = find(state.store, origin);
   if (entry === undefined || !isUsable(entry, ctx.nowUs, ctx.config)) return { kind: 'files', source: null, files: [] };
-  return { kind: 'files', source: sourceOf(entry.metadata, entry.bornAtUs, ctx), files: entry.metadata.files };
+  return { kind: 'files', source: toSource(entry.metadata, entry.bornAtUs, ctx), files: entry.metadata.files };
 }
 
 export function whoIsThere({ own, store, suspects }: PeerState, ctx: GossipContext): GossipOutcome {
@@ -54,6 +54,6 @@ export function isUsable(entry: StoreEntry, nowUs: number, { traits, maxAgeUs }:
   return !traits.answersBoundAge || nowUs - entry.bornAtUs <= maxAgeUs;
 }
 
-function sourceOf(metadata: Metadata, bornAtUs: number, { nowUs, config }: GossipContext): Source {
+function toSource(metadata: Metadata, bornAtUs: number, { nowUs, config }: GossipContext): Source {
   return { ...stampOf(metadata), ageUs: config.traits.answersBoundAge ? Math.max(0, nowUs - bornAtUs) : null };
 }

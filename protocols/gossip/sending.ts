@@ -2,7 +2,7 @@
 import { type Address, bytesOf } from '../../sim/protocol.ts';
 import { find } from './by-origin.ts';
 import { type GossipMessage, MESSAGES } from './messages.ts';
-import { type Carried, UNPUBLISHED } from './metadata.ts';
+import { type AgedMetadata, UNPUBLISHED } from './metadata.ts';
 import type { PeerState, StoreEntry } from './state.ts';
 import type { GossipContext } from './types.ts';
 
@@ -28,16 +28,16 @@ export function sendToEach(
   return peers.reduce((next, peer) => sendTo(next, peer, message, ctx), state);
 }
 
-export function carry({ metadata, bornAtUs }: StoreEntry, ctx: GossipContext): Carried {
+export function carry({ metadata, bornAtUs }: StoreEntry, ctx: GossipContext): AgedMetadata {
   return { metadata, ageUs: ageUs(bornAtUs, ctx) };
 }
 
-export function carryOwn({ own, ownMadeAtUs }: PeerState, ctx: GossipContext): Carried {
+export function carryOwn({ own, ownMadeAtUs }: PeerState, ctx: GossipContext): AgedMetadata {
   return { metadata: own, ageUs: ageUs(ownMadeAtUs, ctx) };
 }
 
 /** What the peer holds of this origin, which may be itself; null for nothing. */
-export function copyOf(state: PeerState, origin: Address, ctx: GossipContext): Carried | null {
+export function carryOrigin(state: PeerState, origin: Address, ctx: GossipContext): AgedMetadata | null {
   if (origin === ctx.self) return state.own.version === UNPUBLISHED ? null : carryOwn(state, ctx);
   const entry = find(state.store, origin);
   return entry === undefined ? null : carry(entry, ctx);

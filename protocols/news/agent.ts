@@ -16,15 +16,15 @@
 import { byMessage, defineMachine, type OfKind, type RequestHandlers } from '../../sim/protocol.ts';
 import { reply } from '../common/replies.ts';
 import {
-  type Answer,
-  type CommissionRow,
   isAreaOperation,
   type Overview,
+  type ServiceRow,
   type Statement,
+  type StatementResult,
 } from './database/statements.ts';
 import { type CallResult, call, continueServing, onCallFailure, onCallReply, serve } from './database-client.ts';
 import { type AgentRequest, type Message, NOT_EXECUTED } from './messages.ts';
-import type { AgentBoot, AgentContext, AgentState, AgentTypes, Purpose, Serving } from './types.ts';
+import type { ActiveRequest, AgentBoot, AgentContext, AgentState, AgentTypes, Purpose } from './types.ts';
 
 function start(boot: AgentBoot, _durable: null, ctx: AgentContext): AgentState {
   ctx.setTimer({ kind: 'health' }, 0);
@@ -80,7 +80,7 @@ function onCallResult(
 ): AgentState {
   const state = before.primary === primary ? before : { ...before, primary };
   if (result === null) return state;
-  if (result.kind !== 'unavailable') return onAnswer(state, purpose, result, ctx);
+  if (result.kind !== 'unavailable') return onStatementResult(state, purpose, result, ctx);
   // A client or a commission may wait for the answer. For all else the next round tries again.
   if (purpose.kind === 'serve') ctx.reply(purpose.serving.id, result);
   if (purpose.kind === 'register') ctx.reply(purpose.id, result);
@@ -88,7 +88,12 @@ function onCallResult(
   return state;
 }
 
-function onAnswer(state: AgentState, purpose: Purpose, answer: Answer, ctx: AgentContext): AgentState {
+function onStatementResult(
+  state: AgentState,
+  purpose: Purpose,
+  answer: StatementResult,
+  ctx: AgentContext,
+): AgentState {
   const { comparesAndSets } = ctx.config.traits;
   switch (purpose.kind) {
     case 'serve':
@@ -126,7 +131,7 @@ function locate(state: AgentState, purpose: Locate, ctx: AgentContext): AgentSta
 }
 
 /** The database has answered which commission serves the area: offer it, or assign one first. */
-function onLocated(state: AgentState, purpose: Locate, answer: Answer, ctx: AgentContext): AgentState {
+function onLocated(state: AgentState, purpose: Locate, answer: StatementResult, ctx: AgentContext): AgentState {
   const { id, area, avoid } = purpose;
   if (answer.kind !== 'located') return reply(state, id, { kind: 'answer', answer }, ctx);
   const { commission, candidates } = answer;
@@ -135,7 +140,7 @@ function onLocated(state: AgentState, purpose: Locate, answer: Answer, ctx: Agen
     return offer(state, purpose, other ?? commission, ctx);
   }
   if (candidates.length === 0) return reply(state, id, NOT_EXECUTED, ctx);
-  const to = choose(candidates, state.view, ctx);
+  const to = chooseService(candidates, state.view, ctx);
   if (ctx.config.traits.comparesAndSets) {
     const expected = commission?.name ?? null;
     return callFor(state, { kind: 'compareAndSet', area, expected, commission: to.name }, purpose, ctx);
@@ -145,20 +150,15 @@ function onLocated(state: AgentState, purpose: Locate, answer: Answer, ctx: Agen
 }
 
 /** Sends the client to this commission, with `healthAtRequest` only after a health check. */
-function offer(
-  state: AgentState,
-  { id, area, avoid }: Locate,
-  commission: CommissionRow,
-  ctx: AgentContext,
-): AgentState {
+function offer(state: AgentState, { id, area, avoid }: Locate, commission: ServiceRow, ctx: AgentContext): AgentState {
   const { healthAtRequest, healthTimeoutUs } = ctx.config;
-  if (!healthAtRequest) return reply(state, id, offerOf(commission), ctx);
+  if (!healthAtRequest) return reply(state, id, makeOffer(commission), ctx);
   const locate: Locate = { kind: 'locate', id, area, avoid };
   ctx.request(commission.address, { kind: 'checkHealth' }, { kind: 'confirm', commission, locate }, healthTimeoutUs);
   return state;
 }
 
-function offerOf({ name, address }: CommissionRow): Message {
+function makeOffer({ name, address }: ServiceRow): Message {
   return { kind: 'offer', commission: name, node: address };
 }
 
@@ -169,27 +169,26 @@ function onConfirmation(
   alive: boolean,
   ctx: AgentContext,
 ): AgentState {
-  if (alive) return reply(state, wanted.id, offerOf(commission), ctx);
+  if (alive) return reply(state, wanted.id, makeOffer(commission), ctx);
   const next = onHealth(state, commission.name, false, ctx);
   if (wanted.avoid === null) return locate(next, { ...wanted, avoid: commission.name }, ctx);
   return reply(next, wanted.id, NOT_EXECUTED, ctx);
 }
 
 /** The live commission that a view assigns the area to, or null. */
-function servedBy(view: Overview, area: string): CommissionRow | null {
+function servedBy(view: Overview, area: string): ServiceRow | null {
   const name = view.assignments.find((assignment) => assignment.area === area)?.commission;
   return view.commissions.find((commission) => commission.name === name && commission.alive) ?? null;
 }
 
 /** A random commission among those with the fewest areas. */
-function choose(candidates: readonly CommissionRow[], view: Overview | null, ctx: AgentContext): CommissionRow {
-  const load = ({ name }: CommissionRow) =>
-    view?.assignments.filter(({ commission }) => commission === name).length ?? 0;
+function chooseService(candidates: readonly ServiceRow[], view: Overview | null, ctx: AgentContext): ServiceRow {
+  const load = ({ name }: ServiceRow) => view?.assignments.filter(({ commission }) => commission === name).length ?? 0;
   const least = Math.min(...candidates.map(load));
   return ctx.random.pick(candidates.filter((candidate) => load(candidate) === least));
 }
 
-function withAssignment(state: AgentState, area: string, { name }: CommissionRow): AgentState {
+function withAssignment(state: AgentState, area: string, { name }: ServiceRow): AgentState {
   if (state.view === null) return state;
   const others = state.view.assignments.filter((assignment) => assignment.area !== area);
   return { ...state, view: { ...state.view, assignments: [...others, { area, commission: name }] } };
@@ -197,7 +196,7 @@ function withAssignment(state: AgentState, area: string, { name }: CommissionRow
 
 // --- Operations of users ---
 
-function onServed(state: AgentState, serving: Serving, result: Answer, ctx: AgentContext): AgentState {
+function onServed(state: AgentState, serving: ActiveRequest, result: StatementResult, ctx: AgentContext): AgentState {
   const answer = continueServing(state, serving, result, ctx);
   if (answer === null) return state;
   ctx.reply(serving.id, { kind: 'answer', answer });
@@ -218,7 +217,7 @@ function onOverview(state: AgentState, view: Overview, ctx: AgentContext): Agent
 }
 
 /** Checks the health of these commissions, unless a check is on its way. */
-function check(state: AgentState, commissions: readonly CommissionRow[], ctx: AgentContext): AgentState {
+function check(state: AgentState, commissions: readonly ServiceRow[], ctx: AgentContext): AgentState {
   const due = commissions.filter(({ name }) => !state.checking.includes(name));
   for (const { name, address } of due) {
     ctx.request(address, { kind: 'checkHealth' }, { kind: 'check', commission: name }, ctx.config.healthTimeoutUs);
@@ -247,7 +246,7 @@ function assignUnserved(state: AgentState, ctx: AgentContext): AgentState {
   let next = state;
   for (const area of view.areas) {
     if (servedBy(view, area) !== null) continue;
-    const to = choose(candidates, next.view, ctx);
+    const to = chooseService(candidates, next.view, ctx);
     const expected = view.assignments.find((row) => row.area === area)?.commission ?? null;
     const statement: Statement = ctx.config.traits.comparesAndSets
       ? { kind: 'compareAndSet', area, expected, commission: to.name }

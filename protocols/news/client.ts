@@ -11,7 +11,7 @@
  * requests have ended. The database can forget the answers to those (RIFL: Lee et al., SOSP 2015).
  */
 import { type Address, defineMachine, type OperationId } from '../../sim/protocol.ts';
-import { type Answer, isAreaOperation, type Operation, type Outcome } from './database/statements.ts';
+import { isAreaOperation, type Operation, type Outcome, type StatementResult } from './database/statements.ts';
 import { tryNextAgent } from './gateway.ts';
 import { mayBeExecuted } from './messages.ts';
 import type {
@@ -55,7 +55,7 @@ export const client = defineMachine<ClientTypes>({
         if (tag.kind === 'ask' && attempt.unsure && attempt.avoid !== null) {
           return ask(state, { ...attempt, offer: attempt.avoid }, ctx);
         }
-        return onAnswer(state, attempt, message.answer, from, ctx);
+        return onResult(state, attempt, message.answer, from, ctx);
       case 'unavailable':
         return tryAgain(state, tag, message.executed === 'unknown', ctx);
       default:
@@ -118,7 +118,13 @@ function tryAgain(before: ClientState, tag: ClientTag, isUnsure: boolean, ctx: C
   return state;
 }
 
-function onAnswer(state: ClientState, attempt: Attempt, answer: Answer, by: Address, ctx: ClientContext): ClientState {
+function onResult(
+  state: ClientState,
+  attempt: Attempt,
+  answer: StatementResult,
+  by: Address,
+  ctx: ClientContext,
+): ClientState {
   const { id, operation } = attempt;
   const answered = { retries: attempt.retries, by };
   switch (answer.kind) {

@@ -8,10 +8,10 @@
  * harm.
  */
 import type { Address, FailureReason } from '../../sim/protocol.ts';
-import type { Answer, Statement, Transaction } from './database/statements.ts';
+import type { Statement, StatementResult, Transaction } from './database/statements.ts';
 import { type Message, mayBeExecuted } from './messages.ts';
 import type { NewsTraits } from './setup/variants.ts';
-import type { AgentContext, Call, CallTag, NodeContext, Purpose, Serving } from './types.ts';
+import type { ActiveRequest, AgentContext, Call, CallTag, NodeContext, Purpose } from './types.ts';
 
 type Caller = { readonly databases: readonly Address[]; readonly primary: Address };
 type CallerContext = AgentContext | NodeContext;
@@ -19,25 +19,30 @@ type CallerContext = AgentContext | NodeContext;
 // --- A user's request ---
 
 /** Sends the next statement of the request to the database. */
-export function serve(caller: Caller, serving: Serving, ctx: CallerContext): void {
+export function serve(caller: Caller, serving: ActiveRequest, ctx: CallerContext): void {
   const { request, step } = serving;
-  const statement = statementsOf(serving, ctx.config.traits)[step];
+  const statement = planStatements(serving, ctx.config.traits)[step];
   const key = READ_ONLY.has(statement.kind) ? null : request.key;
   call(caller, { statement, key, operation: request.id }, { kind: 'serve', serving }, ctx);
 }
 
 /** A statement was answered. @returns the user's answer, or null if it was not the last. */
-export function continueServing(caller: Caller, serving: Serving, answer: Answer, ctx: CallerContext): Answer | null {
+export function continueServing(
+  caller: Caller,
+  serving: ActiveRequest,
+  answer: StatementResult,
+  ctx: CallerContext,
+): StatementResult | null {
   if (answer.kind === 'refused' || answer.kind === 'obsolete') return answer;
   const kept = answer.kind === 'news' ? answer : serving.kept;
   const next = { ...serving, step: serving.step + 1, kept };
-  if (next.step === statementsOf(next, ctx.config.traits).length) return kept ?? answer;
+  if (next.step === planStatements(next, ctx.config.traits).length) return kept ?? answer;
   serve(caller, next, ctx);
   return null;
 }
 
 /** The statements of a user's operation, in their order. */
-function statementsOf({ request, kept }: Serving, traits: NewsTraits): readonly Statement[] {
+function planStatements({ request, kept }: ActiveRequest, traits: NewsTraits): readonly Statement[] {
   const { operation, session } = request;
   const { user } = session;
   const { kind } = operation;
@@ -82,7 +87,7 @@ export interface CallResult {
   /** The database to call from now on. */
   readonly primary: Address;
   /** Null while the caller tries another database. */
-  readonly result: Answer | Unavailable | null;
+  readonly result: StatementResult | Unavailable | null;
 }
 
 type Unavailable = Extract<Message, { readonly kind: 'unavailable' }>;
@@ -112,7 +117,7 @@ export function onCallReply(
     case 'result':
       return { primary: from, result: message.answer };
     case 'notPrimary':
-      return callNext(from, message.primary ?? after(caller, from), tag, false, ctx);
+      return callNext(from, message.primary ?? nextDatabase(caller, from), tag, false, ctx);
     default:
       return { primary: from, result: unavailable(tag.call) };
   }
@@ -129,7 +134,7 @@ export function onCallFailure(
   if (isUnsure && !isRepeatable(tag.call.transaction)) {
     return { primary: caller.primary, result: { kind: 'unavailable', executed: 'unknown' } };
   }
-  return callNext(caller.primary, after(caller, to), tag, isUnsure, ctx);
+  return callNext(caller.primary, nextDatabase(caller, to), tag, isUnsure, ctx);
 }
 
 function callNext(primary: Address, next: Address, tag: CallTag, isUnsure: boolean, ctx: CallerContext): CallResult {
@@ -143,7 +148,7 @@ function unavailable({ unsure }: Call): Unavailable {
   return { kind: 'unavailable', executed: unsure ? 'unknown' : 'no' };
 }
 
-function after({ databases }: Caller, address: Address): Address {
+function nextDatabase({ databases }: Caller, address: Address): Address {
   return databases[(databases.indexOf(address) + 1) % databases.length];
 }
 

@@ -29,7 +29,7 @@ import { gateway } from './gateway.ts';
 import { judge } from './judge/judge.ts';
 import { gauges, METRICS, summary } from './judge/metrics.ts';
 import { PROPERTIES } from './judge/properties.ts';
-import type { Judged } from './judge/state.ts';
+import type { JudgeState } from './judge/state.ts';
 import { MESSAGES } from './messages.ts';
 import { node } from './node.ts';
 import { configure, type NewsSettings, newsSettings } from './setup/config.ts';
@@ -41,7 +41,7 @@ import { scene } from './show/scene.ts';
 import { type NewsView, view } from './show/view.ts';
 import type { NewsTypes } from './types.ts';
 
-export const news: System<NewsTypes, Judged, NewsSettings, NewsView> = {
+export const news: System<NewsTypes, JudgeState, NewsSettings, NewsView> = {
   name: 'news',
   title: 'A replicated news cluster with one database',
   settings: newsSettings,

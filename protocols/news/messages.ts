@@ -11,13 +11,13 @@ import {
 import { byKind } from '../common/texts.ts';
 import type { LogEntry, Position } from './database/log.ts';
 import type {
-  Answer,
   NewsRow,
   Operation,
   Outcome,
   RequestKey,
   Session,
   Statement,
+  StatementResult,
   Transaction,
 } from './database/statements.ts';
 import { rowsIn, type Tables } from './database/tables.ts';
@@ -95,14 +95,14 @@ export interface Configuration {
 
 export type Reply =
   | { readonly kind: 'offer'; readonly commission: string; readonly node: Address }
-  | { readonly kind: 'answer'; readonly answer: Answer }
+  | { readonly kind: 'answer'; readonly answer: StatementResult }
   /** Another process did not answer. */
   | { readonly kind: 'unavailable'; readonly executed: 'no' | 'unknown' }
   | { readonly kind: 'enrolled' }
   | { readonly kind: 'withdrawn' }
   | { readonly kind: 'registered' }
   | { readonly kind: 'healthy' }
-  | { readonly kind: 'result'; readonly answer: Answer }
+  | { readonly kind: 'result'; readonly answer: StatementResult }
   | { readonly kind: 'busy' }
   | { readonly kind: 'notPrimary'; readonly primary: Address | null }
   | { readonly kind: 'followed' }
@@ -126,7 +126,7 @@ const REQUEST = ENVELOPE + 60;
 const ROW = 60;
 const LOG_ENTRY = 120;
 
-const WITH_ANSWER: Omit<MessageKind<{ readonly answer: Answer }>, 'purpose'> = {
+const WITH_ANSWER: Omit<MessageKind<{ readonly answer: StatementResult }>, 'purpose'> = {
   bytes: ({ answer }) => ENVELOPE + answerBytes(answer),
   text: ({ answer }) => answerText(answer),
 };
@@ -207,7 +207,7 @@ function textBytes(holder: Operation | Statement): number {
   return holder.kind === 'publish' || holder.kind === 'insertNews' ? holder.text.length : 0;
 }
 
-function answerBytes(answer: Answer): number {
+function answerBytes(answer: StatementResult): number {
   switch (answer.kind) {
     case 'news':
       return answer.news.reduce((size, { text }) => size + ROW + text.length, 0);
@@ -242,7 +242,7 @@ export const operationText = byKind<Operation>({
 });
 
 /** An answer of the database, or an outcome that contains one. */
-export const answerText = byKind<Answer | Exclude<Outcome, OfKind<Outcome, 'failed'>>>({
+export const answerText = byKind<StatementResult | Exclude<Outcome, OfKind<Outcome, 'failed'>>>({
   done: 'done',
   obsolete: 'obsolete',
   loggedIn: 'logged in',

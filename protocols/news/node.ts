@@ -11,7 +11,7 @@ import { reply } from '../common/replies.ts';
 import { isAreaOperation } from './database/statements.ts';
 import { type CallResult, continueServing, onCallFailure, onCallReply, serve } from './database-client.ts';
 import { type Message, NOT_EXECUTED, type NodeRequest, type UserRequest } from './messages.ts';
-import type { NodeBoot, NodeContext, NodeState, NodeTypes, Serving } from './types.ts';
+import type { ActiveRequest, NodeBoot, NodeContext, NodeState, NodeTypes } from './types.ts';
 
 function start(boot: NodeBoot, _durable: null, ctx: NodeContext): NodeState {
   const primary = boot.databases[0];
@@ -19,7 +19,7 @@ function start(boot: NodeBoot, _durable: null, ctx: NodeContext): NodeState {
 }
 
 const REQUESTS: RequestHandlers<NodeTypes, NodeRequest> = {
-  perform: (state, { id, message }, ctx) => takeOn(state, id, message.request, ctx),
+  perform: (state, { id, message }, ctx) => enqueue(state, id, message.request, ctx),
   checkHealth: (state, { id }, ctx) => reply(state, id, { kind: 'healthy' }, ctx),
 };
 
@@ -53,7 +53,7 @@ function enrol(state: NodeState, ctx: NodeContext): NodeState {
   return state;
 }
 
-function takeOn(state: NodeState, id: RequestId, request: UserRequest, ctx: NodeContext): NodeState {
+function enqueue(state: NodeState, id: RequestId, request: UserRequest, ctx: NodeContext): NodeState {
   const isFull = state.queue.length >= ctx.config.queueLimit;
   if (!isAreaOperation(request.operation) || isFull) return reply(state, id, NOT_EXECUTED, ctx);
   if (state.queue.length === 0) ctx.setTimer({ kind: 'work' }, ctx.config.workUs);
@@ -71,7 +71,7 @@ function work(state: NodeState, ctx: NodeContext): NodeState {
 
 function onCallResult(
   state: NodeState,
-  serving: Serving,
+  serving: ActiveRequest,
   { primary, result }: CallResult,
   ctx: NodeContext,
 ): NodeState {

@@ -4,7 +4,7 @@
  */
 import type { Address, Context, OfKind, OperationId, ProtocolTypes, RequestId, World } from '../../sim/protocol.ts';
 import type { Log, Position } from './database/log.ts';
-import type { Answer, CommissionRow, Operation, Outcome, Overview, Transaction } from './database/statements.ts';
+import type { Operation, Outcome, Overview, ServiceRow, StatementResult, Transaction } from './database/statements.ts';
 import type { Tables } from './database/tables.ts';
 import type { Configuration, Message, UserRequest } from './messages.ts';
 import type { NewsConfig } from './setup/config.ts';
@@ -188,7 +188,7 @@ export interface Call {
 
 /** What a call is for. Nodes use only the first. */
 export type Purpose =
-  | { readonly kind: 'serve'; readonly serving: Serving }
+  | { readonly kind: 'serve'; readonly serving: ActiveRequest }
   | { readonly kind: 'refresh' | 'setAlive' }
   | { readonly kind: 'assign'; readonly area: string }
   | { readonly kind: 'register'; readonly id: RequestId }
@@ -197,13 +197,13 @@ export type Purpose =
 export type CallTag = Purpose & { readonly call: Call };
 
 /** A user's request at the node or agent that handles it. */
-export interface Serving {
+export interface ActiveRequest {
   readonly id: RequestId;
   readonly request: UserRequest;
   /** Index of the present statement. */
   readonly step: number;
   /** The answer for the user, if a further statement must be executed first. */
-  readonly kept: Answer | null;
+  readonly kept: StatementResult | null;
 }
 
 // --- Agent ---
@@ -218,7 +218,7 @@ export interface AgentTypes extends Common {
 /** A health check before the agent offers this commission to a client (setting `healthAtRequest`). */
 interface ConfirmTag {
   readonly kind: 'confirm';
-  readonly commission: CommissionRow;
+  readonly commission: ServiceRow;
   readonly locate: OfKind<Purpose, 'locate'>;
 }
 export type AgentContext = Context<AgentTypes>;
@@ -280,7 +280,7 @@ export interface DatabaseState extends Omit<DatabaseBoot, 'seed'> {
   /** Waiting transactions; the first one is executed next. */
   readonly queue: readonly { readonly id: RequestId; readonly transaction: Transaction }[];
   /** Executed transactions whose answers wait until the standby has logged them too. */
-  readonly executed: readonly { readonly id: RequestId; readonly answer: Answer }[];
+  readonly executed: readonly { readonly id: RequestId; readonly answer: StatementResult }[];
   /** Number of transactions answered since the start. */
   readonly answered: number;
   readonly replication: Replication;

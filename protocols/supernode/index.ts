@@ -12,7 +12,7 @@ import { explain, flaws } from './judge/explain.ts';
 import { judge } from './judge/judge.ts';
 import { gauges, METRICS, summary } from './judge/metrics.ts';
 import { PROPERTIES } from './judge/properties.ts';
-import type { Judged } from './judge/state.ts';
+import type { JudgeState } from './judge/state.ts';
 import { MESSAGES } from './messages.ts';
 import { node } from './node.ts';
 import { configure, type SupernodeSettings, supernodeSettings } from './setup/config.ts';
@@ -25,7 +25,7 @@ import { type SupernodeView, view } from './show/view.ts';
 import { supernode as supernodeMachine } from './supernode.ts';
 import type { SupernodeTypes } from './types.ts';
 
-export const supernode: System<SupernodeTypes, Judged, SupernodeSettings, SupernodeView> = {
+export const supernode: System<SupernodeTypes, JudgeState, SupernodeSettings, SupernodeView> = {
   name: 'supernode',
   title: 'Supernodes with multicast search',
   settings: supernodeSettings,

@@ -39,7 +39,7 @@ export function endpointAt(
 }
 
 /** The URL of a file. It never contains `;`. Spaces are encoded, and no name contains a `%`. */
-export function locationOf(endpoint: string, fileName: string): string {
+export function formatLocation(endpoint: string, fileName: string): string {
   return `http://${endpoint}/files/${fileName}`.replaceAll(' ', '%20');
 }
 
@@ -56,13 +56,16 @@ export function resolve(directory: Readonly<Record<string, Address>>, endpoint: 
   return guest === null ? null : Number(guest[1]);
 }
 
-export interface Place {
+export interface ResolvedLocation {
   readonly address: Address;
   readonly fileName: string;
 }
 
 /** The process and the file behind a location, or null if there is none. */
-export function resolveLocation(location: string, directory: Readonly<Record<string, Address>>): Place | null {
+export function resolveLocation(
+  location: string,
+  directory: Readonly<Record<string, Address>>,
+): ResolvedLocation | null {
   const parts = parseLocation(location);
   const address = parts === null ? null : resolve(directory, parts.endpoint);
   return parts === null || address === null ? null : { address, fileName: parts.fileName };

@@ -34,7 +34,7 @@ export type ToNode =
 
 export type Reply =
   | { readonly kind: 'registered' }
-  | { readonly kind: 'searched'; readonly answers: readonly Answer[] }
+  | { readonly kind: 'searched'; readonly answers: readonly IndexResult[] }
   /** Answers a search of a node that is not registered (trait `reregisters`). */
   | { readonly kind: 'unknownNode' }
   | { readonly kind: 'reportTaken' }
@@ -46,7 +46,7 @@ export type Reply =
   | { readonly kind: 'noSuchFile' };
 
 /** A supernode's answer for one id. */
-export interface Answer {
+export interface IndexResult {
   readonly id: string;
   /** Empty for "not found". */
   readonly locations: readonly string[];

@@ -4,7 +4,7 @@
  * registration follows.
  */
 import type { Address } from '../../sim/protocol.ts';
-import { locationOf } from './locations.ts';
+import { formatLocation } from './locations.ts';
 import type { ResourceEntry } from './resources.ts';
 import type { Completion, NodeState } from './state.ts';
 import type { SupernodeContext } from './types.ts';
@@ -37,7 +37,7 @@ export function becomeRegistered(state: NodeState, at: Address, ctx: SupernodeCo
 }
 
 /** A registration has failed: tries the next supernode, or waits after the last one. */
-export function registrationFailed(state: NodeState, to: Address, reason: string, ctx: SupernodeContext): NodeState {
+export function onRegistrationFailed(state: NodeState, to: Address, reason: string, ctx: SupernodeContext): NodeState {
   const { completions, attempt } = state.registering!;
   ctx.note({ kind: 'registrationFailed', supernode: to, reason });
   if (ctx.config.traits.failsOver && attempt < state.supernodes.length) {
@@ -58,7 +58,7 @@ function triesAgain({ config: { traits } }: SupernodeContext): boolean {
 
 /** Its resources, as they are registered. */
 export function ownEntries(state: NodeState): readonly ResourceEntry[] {
-  return state.resources.map(({ id, name }) => ({ key: id, location: locationOf(state.endpoint, name) }));
+  return state.resources.map(({ id, name }) => ({ key: id, location: formatLocation(state.endpoint, name) }));
 }
 
 function sendRegistration(

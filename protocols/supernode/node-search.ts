@@ -7,13 +7,13 @@
  * the node is registered again.
  */
 import type { Address, OperationId } from '../../sim/protocol.ts';
-import { locationOf, resolveLocation } from './locations.ts';
+import { formatLocation, resolveLocation } from './locations.ts';
 import type { Message } from './messages.ts';
 import { homeOf, nextHome, register } from './node-registration.ts';
-import { idOf } from './resources.ts';
-import { answerClient, viaOf } from './search-result.ts';
+import { hashContent } from './resources.ts';
+import { completeSearch, resultSource } from './search-result.ts';
 import { type SupernodeConfig, searchAnswerTimeoutUs } from './setup/config.ts';
-import type { Finding, NodeState, PendingSearch } from './state.ts';
+import type { NodeState, PendingSearch, SearchResult } from './state.ts';
 import type { SupernodeContext } from './types.ts';
 
 export function search(
@@ -23,9 +23,9 @@ export function search(
   many: boolean,
   ctx: SupernodeContext,
 ): NodeState {
-  const found = ids.flatMap((id): Finding[] => {
+  const found = ids.flatMap((id): SearchResult[] => {
     const own = state.resources.find((resource) => resource.id === id);
-    return own === undefined ? [] : [{ id, location: locationOf(state.endpoint, own.name) }];
+    return own === undefined ? [] : [{ id, location: formatLocation(state.endpoint, own.name) }];
   });
   const pending = {
     operation,
@@ -38,40 +38,45 @@ export function search(
     asked: 0,
     via: 'own',
   } as const;
-  return missing(pending).length === 0 ? answer(state, pending, ctx) : ask(state, pending, ctx);
+  return missingIds(pending).length === 0 ? finishSearch(state, pending, ctx) : ask(state, pending, ctx);
 }
 
 /** The supernode has answered. */
-export function searched(state: NodeState, pending: PendingSearch, message: Message, ctx: SupernodeContext): NodeState {
+export function onSearchReply(
+  state: NodeState,
+  pending: PendingSearch,
+  message: Message,
+  ctx: SupernodeContext,
+): NodeState {
   if (message.kind === 'unknownNode') return becomeUnknown(state, pending, ctx);
   if (message.kind !== 'searched') return state;
   const { answers } = message;
-  const via = viaOf(answers);
+  const via = resultSource(answers);
   if (ctx.config.traits.verifiesLocations) {
     const candidates = answers.flatMap(({ id, locations }) => locations.map((location) => ({ id, location })));
     return tryNext(state, { ...pending, via, candidates }, ctx);
   }
   const found = answers.flatMap(({ id, locations }) => locations.slice(0, 1).map((location) => ({ id, location })));
-  return answer(state, { ...pending, via, found: [...pending.found, ...found] }, ctx);
+  return finishSearch(state, { ...pending, via, found: [...pending.found, ...found] }, ctx);
 }
 
 /** The supernode has forgotten the node: the search goes on when it is registered again. */
 function becomeUnknown(state: NodeState, pending: PendingSearch, ctx: SupernodeContext): NodeState {
-  if (pending.asked >= maxAsked(state, ctx.config))
+  if (pending.asked >= maxRequests(state, ctx.config))
     return failSearch(state, pending, 'its supernode does not know it', ctx);
   const paused = { ...pause(state, pending), registered: false };
   return state.registering === null ? register(paused, [], ctx) : paused;
 }
 
 /** The supernode did not answer. */
-export function searchFailed(
+export function onSearchFailed(
   state: NodeState,
   pending: PendingSearch,
   supernode: Address,
   reason: string,
   ctx: SupernodeContext,
 ): NodeState {
-  if (!ctx.config.traits.failsOver || pending.asked >= maxAsked(state, ctx.config)) {
+  if (!ctx.config.traits.failsOver || pending.asked >= maxRequests(state, ctx.config)) {
     return failSearch(state, pending, `its supernode did not answer: ${reason}`, ctx);
   }
   const paused = pause(state, pending);
@@ -100,14 +105,14 @@ function unpause(state: NodeState, next: (state: NodeState, pending: PendingSear
 // --- Trying locations ---
 
 /** A location was tried. @param content what it served, or null. */
-export function tried(
+export function onFetchEnded(
   state: NodeState,
   pending: PendingSearch,
   content: string | null,
   ctx: SupernodeContext,
 ): NodeState {
   const [{ id, location }, ...others] = pending.candidates;
-  if (content !== null && idOf(content) === id) {
+  if (content !== null && hashContent(content) === id) {
     const candidates = others.filter((other) => other.id !== id);
     return tryNext(state, { ...pending, candidates, found: [...pending.found, { id, location }] }, ctx);
   }
@@ -119,8 +124,9 @@ export function tried(
 function tryNext(state: NodeState, pending: PendingSearch, ctx: SupernodeContext): NodeState {
   const { directory, requestTimeoutUs } = ctx.config;
   if (pending.candidates.length === 0) {
-    const again = missing(pending).length > 0 && pending.failedTries > 0 && pending.asked < maxAsked(state, ctx.config);
-    return again ? ask(state, pending, ctx) : answer(state, pending, ctx);
+    const again =
+      missingIds(pending).length > 0 && pending.failedTries > 0 && pending.asked < maxRequests(state, ctx.config);
+    return again ? ask(state, pending, ctx) : finishSearch(state, pending, ctx);
   }
   const place = resolveLocation(pending.candidates[0].location, directory);
   // The node has no such file any more, or it would have found it at once.
@@ -139,26 +145,26 @@ function skip(state: NodeState, pending: PendingSearch, ctx: SupernodeContext): 
 // --- Asking and answering ---
 
 function ask(state: NodeState, pending: PendingSearch, ctx: SupernodeContext): NodeState {
-  const message = { kind: 'search', ids: missing(pending), except: pending.except } as const;
+  const message = { kind: 'search', ids: missingIds(pending), except: pending.except } as const;
   const tag = { kind: 'search', pending: { ...pending, failedTries: 0, asked: pending.asked + 1 } } as const;
   ctx.request(homeOf(state), message, tag, searchAnswerTimeoutUs(ctx.config));
   return state;
 }
 
 /** Enough to ask every supernode once, and to ask again after a few dead locations. */
-function maxAsked(state: NodeState, config: SupernodeConfig): number {
+function maxRequests(state: NodeState, config: SupernodeConfig): number {
   return state.supernodes.length + config.locationTries;
 }
 
-function missing({ ids, found }: PendingSearch): readonly string[] {
+function missingIds({ ids, found }: PendingSearch): readonly string[] {
   return ids.filter((id) => !found.some((finding) => finding.id === id));
 }
 
-function answer(state: NodeState, pending: PendingSearch, ctx: SupernodeContext): NodeState {
+function finishSearch(state: NodeState, pending: PendingSearch, ctx: SupernodeContext): NodeState {
   const findings = pending.ids.map(
-    (id): Finding => pending.found.find((one) => one.id === id) ?? { id, location: null },
+    (id): SearchResult => pending.found.find((one) => one.id === id) ?? { id, location: null },
   );
-  answerClient(pending, findings, ctx);
+  completeSearch(pending, findings, ctx);
   return { ...state, answered: state.answered + 1 };
 }
 

@@ -10,10 +10,10 @@
 import { byMessage, defineMachine, type OperationId, type RequestHandlers } from '../../sim/protocol.ts';
 import { complete, fail, reply } from '../common/replies.ts';
 import type { ToNode } from './messages.ts';
-import { becomeRegistered, homeOf, register, registrationFailed } from './node-registration.ts';
-import { failPaused, resume, search, searched, searchFailed, tried } from './node-search.ts';
-import { idsOf, type Resource, resourceOf } from './resources.ts';
-import type { NodeState, Registered } from './state.ts';
+import { becomeRegistered, homeOf, onRegistrationFailed, register } from './node-registration.ts';
+import { failPaused, onFetchEnded, onSearchFailed, onSearchReply, resume, search } from './node-search.ts';
+import { hashFile, idsOf, type Resource } from './resources.ts';
+import type { NodeState, RegistrationOutcome } from './state.ts';
 import type { Incoming, NodeBoot, NodeDisk, NodeRole, SupernodeContext } from './types.ts';
 
 /** More than the registrations between two starts, so that versions grow across restarts. */
@@ -29,7 +29,7 @@ function start(boot: NodeBoot, durable: NodeDisk | null, ctx: SupernodeContext):
     endpoint: boot.endpoint,
     supernodes: ctx.config.traits.failsOver ? boot.supernodes : boot.supernodes.slice(0, 1),
     starts,
-    resources: files.map(resourceOf),
+    resources: files.map(hashFile),
     home: 0,
     registered: false,
     version: starts * VERSIONS_PER_START,
@@ -58,9 +58,9 @@ export const node = defineMachine<NodeRole>({
       case 'registration':
         return resume(becomeRegistered(state, from, ctx), ctx);
       case 'search':
-        return searched(state, tag.pending, message, ctx);
+        return onSearchReply(state, tag.pending, message, ctx);
       case 'trial':
-        return tried(state, tag.pending, message.kind === 'file' ? message.content : null, ctx);
+        return onFetchEnded(state, tag.pending, message.kind === 'file' ? message.content : null, ctx);
       case 'alive':
         return complete(
           state,
@@ -76,13 +76,13 @@ export const node = defineMachine<NodeRole>({
   onFailure(state, { to, reason, tag }, ctx) {
     switch (tag.kind) {
       case 'registration': {
-        const next = registrationFailed(state, to, reason, ctx);
+        const next = onRegistrationFailed(state, to, reason, ctx);
         return next.registering === null ? failPaused(next, ctx) : next;
       }
       case 'search':
-        return searchFailed(state, tag.pending, to, reason, ctx);
+        return onSearchFailed(state, tag.pending, to, reason, ctx);
       case 'trial':
-        return tried(state, tag.pending, null, ctx);
+        return onFetchEnded(state, tag.pending, null, ctx);
       case 'alive':
         return fail(state, tag.operation, reason, ctx);
       case 'report':
@@ -111,7 +111,7 @@ export const node = defineMachine<NodeRole>({
       case 'register':
         return register(state, [{ operation: id, outcome: { kind: 'registered' } }], ctx);
       case 'addResource': {
-        const added = resourceOf(operation.file);
+        const added = hashFile(operation.file);
         if (resources.some(({ name }) => name === added.name))
           return fail(state, id, `it has a file ${added.name} already`, ctx);
         return change(state, [...resources, added], id, { kind: 'added', id: added.id, name: added.name }, ctx);
@@ -151,7 +151,7 @@ function change(
   state: NodeState,
   resources: readonly Resource[],
   operation: OperationId,
-  outcome: Registered,
+  outcome: RegistrationOutcome,
   ctx: SupernodeContext,
 ): NodeState {
   ctx.save({ files: resources.map(({ name, content }) => ({ name, content })), starts: state.starts });

@@ -27,21 +27,21 @@ export const FILE_NAME = /^[A-Za-z0-9._-]+(?: +[A-Za-z0-9._-]+)*$/;
 export const FILE_NAME_EXPECTED = 'expected letters, digits, spaces and ._- only';
 
 /** A resource's id: the SHA-256 of its content. */
-export function idOf(content: string): string {
+export function hashContent(content: string): string {
   return bytesToHex(sha256(utf8ToBytes(content)));
 }
 
-export function resourceOf(file: File): Resource {
-  return { name: file.name, content: file.content, id: idOf(file.content) };
+export function hashFile(file: File): Resource {
+  return { name: file.name, content: file.content, id: hashContent(file.content) };
 }
 
 /** The content of a file if the scenario gives only its name. */
-export function contentNamed(name: string): string {
+export function defaultContent(name: string): string {
   return `content of ${name}`;
 }
 
-export function resourceNamed(name: string): Resource {
-  return resourceOf({ name, content: contentNamed(name) });
+export function defaultResource(name: string): Resource {
+  return hashFile({ name, content: defaultContent(name) });
 }
 
 /** Each name once. @throws the error of `refused` for one that is no file name. */

@@ -1,12 +1,12 @@
 /** The answer to a client's search, from a node or directly from a supernode. */
-import type { Answer } from './messages.ts';
-import type { Finding, PendingSearch } from './state.ts';
+import type { IndexResult } from './messages.ts';
+import type { PendingSearch, SearchResult } from './state.ts';
 import type { SupernodeContext } from './types.ts';
 
 /** Completes the client's operation, and tells the judge. */
-export function answerClient(
+export function completeSearch(
   { operation, many, via }: Pick<PendingSearch, 'operation' | 'many' | 'via'>,
-  findings: readonly Finding[],
+  findings: readonly SearchResult[],
   ctx: SupernodeContext,
 ): void {
   const [{ location }] = findings;
@@ -15,6 +15,6 @@ export function answerClient(
   else ctx.complete(operation, location === null ? { kind: 'notFound' } : { kind: 'found', location, via });
 }
 
-export function viaOf(answers: readonly Answer[]): Answer['via'] {
+export function resultSource(answers: readonly IndexResult[]): IndexResult['via'] {
   return answers.some((one) => one.via === 'group') ? 'group' : 'index';
 }

@@ -1,7 +1,7 @@
 /** The states of the two roles. */
 import type { Address, OperationId, RequestId } from '../../sim/protocol.ts';
 import type { Registry } from '../common/registrations.ts';
-import type { Answer } from './messages.ts';
+import type { IndexResult } from './messages.ts';
 import type { Resource, ResourceEntry } from './resources.ts';
 
 export type State = NodeState | SupernodeState;
@@ -24,7 +24,7 @@ export interface NodeState {
   /** Version of the last registration that it sent. It also grows across restarts. */
   readonly version: number;
   /** The registration on its way, or null. Never two at once: they could change places. */
-  readonly registering: Registering | null;
+  readonly registering: PendingRegistration | null;
   /** Operations that the next registration will complete; null if none is needed. */
   readonly queued: readonly Completion[] | null;
 
@@ -37,16 +37,16 @@ export interface NodeState {
 /** An operation that a registration completes. */
 export interface Completion {
   readonly operation: OperationId;
-  readonly outcome: Registered;
+  readonly outcome: RegistrationOutcome;
 }
 
 /** The outcome of an operation that ends with a registration. */
-export type Registered =
+export type RegistrationOutcome =
   | { readonly kind: 'registered' }
   | { readonly kind: 'added'; readonly id: string; readonly name: string }
   | { readonly kind: 'removed'; readonly id: string; readonly name: string };
 
-export interface Registering {
+export interface PendingRegistration {
   readonly completions: readonly Completion[];
   /** How many supernodes the node has tried, this one included. */
   readonly attempt: number;
@@ -59,7 +59,7 @@ export interface PendingSearch {
   /** In the order in which the client named them. */
   readonly ids: readonly string[];
   /** The ids that were found so far. */
-  readonly found: readonly Finding[];
+  readonly found: readonly SearchResult[];
   /** Locations that the node will try, in this order (trait `verifiesLocations`). */
   readonly candidates: readonly { readonly id: string; readonly location: string }[];
   /** Locations that did not serve the file. */
@@ -69,11 +69,11 @@ export interface PendingSearch {
   /** Number of requests to supernodes. */
   readonly asked: number;
   /** Where the answers came from: `group` if any did, else `index` if any did. */
-  readonly via: 'own' | Answer['via'];
+  readonly via: 'own' | IndexResult['via'];
 }
 
 /** The answer for one id; the location is null for "not found". */
-export interface Finding {
+export interface SearchResult {
   readonly id: string;
   readonly location: string | null;
 }
@@ -111,8 +111,8 @@ export interface Evaluation {
 /** A search that waits for the group. */
 export interface Search {
   readonly number: number;
-  readonly asker: Asker;
-  readonly parts: readonly Part[];
+  readonly asker: Requester;
+  readonly parts: readonly SearchPart[];
   /** Locations that did not serve the file. */
   readonly except: readonly string[];
   /** How often its queries were sent. */
@@ -120,15 +120,15 @@ export interface Search {
 }
 
 /** Who waits for the answer of a supernode: a node, or a client that asked it directly. */
-export type Asker =
+export type Requester =
   | { readonly kind: 'node'; readonly request: RequestId }
   | { readonly kind: 'client'; readonly operation: OperationId; readonly many: boolean };
 
 /** One id of a search. */
-export interface Part {
+export interface SearchPart {
   readonly id: string;
   /** Null while the group may still answer. */
-  readonly answer: Answer | null;
+  readonly answer: IndexResult | null;
   /** Names of the supernodes that answered "not found". */
   readonly denials: readonly string[];
 }

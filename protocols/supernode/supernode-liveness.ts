@@ -17,7 +17,7 @@ import type { CheckTag, Incoming, SupernodeContext } from './types.ts';
 /** Checks all nodes. @param operation the client's operation that asks for it, or null. */
 export function evaluate(state: SupernodeState, operation: OperationId | null, ctx: SupernodeContext): SupernodeState {
   let next = state;
-  for (const node of state.missed) next = strike(next, node, ctx);
+  for (const node of state.missed) next = recordMiss(next, node, ctx);
   if (state.missed.length > 0) next = { ...next, missed: [] };
   const nodes = addressesIn(next.registrations);
   for (const node of nodes) check(next, node, operation, false, ctx);
@@ -39,7 +39,7 @@ function check(
 }
 
 /** A check has ended. @param answer null if the node did not answer. */
-export function checked(
+export function onCheckEnded(
   state: SupernodeState,
   { node, registration, operation, reported }: CheckTag,
   answer: Message | null,
@@ -47,7 +47,7 @@ export function checked(
 ): SupernodeState {
   let next = reported ? { ...state, suspects: without(state.suspects, node) } : state;
   // The node may have registered again since the check was sent.
-  if (get(state.registrations, node)?.number === registration) next = count(next, node, answer, ctx);
+  if (get(state.registrations, node)?.number === registration) next = recordCheck(next, node, answer, ctx);
   if (operation === null) return next;
   const evaluations = next.evaluations.map((one) =>
     one.operation === operation ? { ...one, open: one.open - 1 } : one,
@@ -55,9 +55,14 @@ export function checked(
   return withEvaluations(next, evaluations, ctx);
 }
 
-function count(state: SupernodeState, node: Address, answer: Message | null, ctx: SupernodeContext): SupernodeState {
+function recordCheck(
+  state: SupernodeState,
+  node: Address,
+  answer: Message | null,
+  ctx: SupernodeContext,
+): SupernodeState {
   if (answer === null) {
-    if (!ctx.config.missCountedAtNextEvaluation) return strike(state, node, ctx);
+    if (!ctx.config.missCountedAtNextEvaluation) return recordMiss(state, node, ctx);
     return state.missed.includes(node) ? state : { ...state, missed: [...state.missed, node] };
   }
   // The node has changed to another supernode.
@@ -67,7 +72,7 @@ function count(state: SupernodeState, node: Address, answer: Message | null, ctx
   return strikes === state.strikes && missed === state.missed ? state : { ...state, strikes, missed };
 }
 
-function strike(state: SupernodeState, node: Address, ctx: SupernodeContext): SupernodeState {
+function recordMiss(state: SupernodeState, node: Address, ctx: SupernodeContext): SupernodeState {
   const inARow = (get(state.strikes, node) ?? 0) + 1;
   ctx.note({ kind: 'missed', node, inARow });
   if (inARow >= ctx.config.strikes) return dropNode(state, node, 'removed', ctx);

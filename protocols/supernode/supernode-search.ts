@@ -11,9 +11,9 @@ import { holdersOf } from '../common/holder-index.ts';
 import { reply } from '../common/replies.ts';
 import { has } from '../common/trie.ts';
 import { decode, encode, type Wire } from './messages.ts';
-import { answerClient, viaOf } from './search-result.ts';
+import { completeSearch, resultSource } from './search-result.ts';
 import { othersInGroup } from './setup/config.ts';
-import type { Asker, Part, Search, SupernodeState } from './state.ts';
+import type { Requester, Search, SearchPart, SupernodeState } from './state.ts';
 import type { Incoming, SupernodeContext } from './types.ts';
 
 type WireOf<Code> = Extract<Wire, { readonly code: Code }>;
@@ -36,19 +36,19 @@ export function searchForNode(
 /** @param except locations that did not serve the file. */
 export function search(
   state: SupernodeState,
-  asker: Asker,
+  asker: Requester,
   ids: readonly string[],
   except: readonly string[],
   ctx: SupernodeContext,
 ): SupernodeState {
   const alone = othersInGroup(ctx.config) === 0;
-  const parts = ids.map((id): Part => {
+  const parts = ids.map((id): SearchPart => {
     const locations = locationsOf(state, id).filter((location) => !except.includes(location));
     const settled = locations.length > 0 || alone;
     return { id, answer: settled ? { id, locations, via: 'index' } : null, denials: [] };
   });
   const search: Search = { number: state.lastSearch + 1, asker, parts, except, tries: 0 };
-  if (parts.every((part) => part.answer !== null)) return answer(state, search, ctx);
+  if (parts.every((part) => part.answer !== null)) return sendResults(state, search, ctx);
   return sendQueries({ ...state, searches: [...state.searches, search], lastSearch: search.number }, search, ctx);
 }
 
@@ -59,7 +59,11 @@ export function searchDeadline(state: SupernodeState, number: number, ctx: Super
   const search = state.searches.find((one) => one.number === number);
   if (search === undefined) return state;
   if (search.tries < ctx.config.queryTries) return sendQueries(state, search, ctx);
-  return end(state, { ...search, parts: search.parts.map((part) => (part.answer ? part : settled(part, []))) }, ctx);
+  return end(
+    state,
+    { ...search, parts: search.parts.map((part) => (part.answer ? part : resolvePart(part, []))) },
+    ctx,
+  );
 }
 
 function sendQueries(state: SupernodeState, search: Search, ctx: SupernodeContext): SupernodeState {
@@ -110,21 +114,21 @@ function onFound(state: SupernodeState, { id, location }: WireOf<21>, ctx: Super
     if (state.searches.length === 0) return state;
     const [oldest] = state.searches;
     const first = oldest.parts.find((part) => part.answer === null);
-    return update(state, oldest, (part) => (part === first ? settled(part, [location]) : part), ctx);
+    return update(state, oldest, (part) => (part === first ? resolvePart(part, [location]) : part), ctx);
   }
   return state.searches.reduce((now, search) => {
     const isNew = !search.except.includes(location);
-    return update(now, search, (part) => (part.id === id && isNew ? settled(part, [location]) : part), ctx);
+    return update(now, search, (part) => (part.id === id && isNew ? resolvePart(part, [location]) : part), ctx);
   }, state);
 }
 
 /** 22: a supernode does not have the id. See the trait `trustsDenials`. */
 function onNotFound(state: SupernodeState, { id, name }: WireOf<22>, ctx: SupernodeContext): SupernodeState {
-  const deny = (part: Part): Part => {
+  const deny = (part: SearchPart): SearchPart => {
     if (part.id !== id || part.denials.includes(name)) return part;
     const denials = [...part.denials, name];
     const isLast = ctx.config.traits.trustsDenials && denials.length >= othersInGroup(ctx.config);
-    return isLast ? settled({ ...part, denials }, []) : { ...part, denials };
+    return isLast ? resolvePart({ ...part, denials }, []) : { ...part, denials };
   };
   return state.searches.reduce((now, search) => update(now, search, deny, ctx), state);
 }
@@ -133,7 +137,7 @@ function onNotFound(state: SupernodeState, { id, name }: WireOf<22>, ctx: Supern
 function update(
   state: SupernodeState,
   search: Search,
-  change: (part: Part) => Part,
+  change: (part: SearchPart) => SearchPart,
   ctx: SupernodeContext,
 ): SupernodeState {
   const parts = search.parts.map((part) => (part.answer === null ? change(part) : part));
@@ -143,20 +147,20 @@ function update(
   return end(state, { ...search, parts }, ctx);
 }
 
-function settled(part: Part, locations: readonly string[]): Part {
+function resolvePart(part: SearchPart, locations: readonly string[]): SearchPart {
   return { ...part, answer: { id: part.id, locations, via: 'group' } };
 }
 
 function end(state: SupernodeState, search: Search, ctx: SupernodeContext): SupernodeState {
   const searches = state.searches.filter((one) => one.number !== search.number);
-  return answer({ ...state, searches }, search, ctx);
+  return sendResults({ ...state, searches }, search, ctx);
 }
 
-function answer(state: SupernodeState, { asker, parts }: Search, ctx: SupernodeContext): SupernodeState {
+function sendResults(state: SupernodeState, { asker, parts }: Search, ctx: SupernodeContext): SupernodeState {
   const answers = parts.flatMap((part) => part.answer ?? []);
   if (asker.kind === 'node') return reply(state, asker.request, { kind: 'searched', answers }, ctx);
   const findings = answers.map(({ id, locations }) => ({ id, location: locations[0] ?? null }));
-  answerClient({ ...asker, via: viaOf(answers) }, findings, ctx);
+  completeSearch({ ...asker, via: resultSource(answers) }, findings, ctx);
   return { ...state, answered: state.answered + 1 };
 }
 

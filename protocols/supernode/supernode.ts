@@ -6,14 +6,14 @@
  * Its index is only in memory: after a restart it has forgotten its nodes.
  */
 import { byMessage, type DatagramHandlers, defineMachine, type RequestHandlers } from '../../sim/protocol.ts';
-import { enter, enterAlone } from '../common/holder-index.ts';
+import { setItems, setItemsExclusively } from '../common/holder-index.ts';
 import { EMPTY_REGISTRY, register } from '../common/registrations.ts';
 import { complete, fail, reply } from '../common/replies.ts';
 import { addressesIn } from '../common/trie.ts';
 import type { Datagram, ToSupernode } from './messages.ts';
 import { idsOf } from './resources.ts';
 import type { SupernodeState } from './state.ts';
-import { checked, evaluate, report, without } from './supernode-liveness.ts';
+import { evaluate, onCheckEnded, report, without } from './supernode-liveness.ts';
 import { GROUP, receiveWire, search, searchDeadline, searchForNode } from './supernode-search.ts';
 import type { SupernodeBoot, SupernodeContext, SupernodeRole } from './types.ts';
 
@@ -42,7 +42,7 @@ const DATAGRAMS: DatagramHandlers<SupernodeRole, Datagram> = {
 const REQUESTS: RequestHandlers<SupernodeRole, ToSupernode> = {
   register(state, { id, from, message }, ctx) {
     ctx.reply(id, { kind: 'registered' });
-    const enterInto = ctx.config.traits.keepsAllLocations ? enter : enterAlone;
+    const enterInto = ctx.config.traits.keepsAllLocations ? setItems : setItemsExclusively;
     const next = register(state, from, message, message.resources, ctx.nowUs, enterInto);
     return next === state ? state : { ...next, missed: without(state.missed, from) };
   },
@@ -55,8 +55,8 @@ export const supernode = defineMachine<SupernodeRole>({
   start,
   onDatagram: byMessage(DATAGRAMS),
   onRequest: byMessage(REQUESTS),
-  onReply: (state, { message, tag }, ctx) => checked(state, tag, message, ctx),
-  onFailure: (state, { tag }, ctx) => checked(state, tag, null, ctx),
+  onReply: (state, { message, tag }, ctx) => onCheckEnded(state, tag, message, ctx),
+  onFailure: (state, { tag }, ctx) => onCheckEnded(state, tag, null, ctx),
 
   onTimer(state, { timer }, ctx) {
     switch (timer.kind) {

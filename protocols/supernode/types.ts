@@ -3,7 +3,7 @@ import type { Address, Context, OfKind, OperationId, ProtocolTypes, RequestInput
 import type { Message, Request } from './messages.ts';
 import type { File } from './resources.ts';
 import type { SupernodeConfig } from './setup/config.ts';
-import type { Finding, NodeState, PendingSearch, Registered, State, SupernodeState } from './state.ts';
+import type { NodeState, PendingSearch, RegistrationOutcome, SearchResult, State, SupernodeState } from './state.ts';
 
 /** The whole system, as the engine and the judge see it. */
 export interface SupernodeTypes extends ProtocolTypes {
@@ -76,21 +76,21 @@ export type NodeTimer =
 
 export type SupernodeOperation =
   | { readonly kind: 'list' }
-  | ({ readonly kind: 'find' } & Sought)
-  | { readonly kind: 'findMany'; readonly files: readonly Sought[] }
+  | ({ readonly kind: 'find' } & FileRef)
+  | { readonly kind: 'findMany'; readonly files: readonly FileRef[] }
   | { readonly kind: 'register' }
   | { readonly kind: 'addResource'; readonly file: File }
   | { readonly kind: 'removeResource'; readonly name: string }
   /** At a node, or directly at a supernode. */
   | { readonly kind: 'alive' }
   // Only at a supernode.
-  | ({ readonly kind: 'search' } & Sought)
-  | { readonly kind: 'searchMany'; readonly files: readonly Sought[] }
+  | ({ readonly kind: 'search' } & FileRef)
+  | { readonly kind: 'searchMany'; readonly files: readonly FileRef[] }
   /** Checks all nodes now. */
   | { readonly kind: 'evaluate' };
 
 /** A file that a client asks for. Only the id is sent; the name is for people. */
-export interface Sought {
+export interface FileRef {
   readonly id: string;
   readonly name: string;
 }
@@ -98,10 +98,10 @@ export interface Sought {
 export type SupernodeOutcome =
   | { readonly kind: 'found'; readonly location: string; readonly via: PendingSearch['via'] }
   | { readonly kind: 'notFound' }
-  | { readonly kind: 'foundMany'; readonly findings: readonly Finding[] }
+  | { readonly kind: 'foundMany'; readonly findings: readonly SearchResult[] }
   | { readonly kind: 'failed'; readonly reason: string }
-  | { readonly kind: 'listed'; readonly files: readonly Sought[] }
-  | Registered
+  | { readonly kind: 'listed'; readonly files: readonly FileRef[] }
+  | RegistrationOutcome
   | { readonly kind: 'aliveNodes'; readonly nodes: readonly Address[] };
 
 export type SupernodeNote =
@@ -109,7 +109,7 @@ export type SupernodeNote =
   | {
       readonly kind: 'answered';
       readonly operation: OperationId;
-      readonly findings: readonly Finding[];
+      readonly findings: readonly SearchResult[];
       readonly via: PendingSearch['via'];
     }
   /** A supernode sent this text to the group. */

@@ -13,8 +13,8 @@ import {
   dropSuperpeer,
   knownSuperpeer,
   meetSuperpeer,
+  onPong,
   pingSuperpeers,
-  superpeerAnswered,
 } from './superpeer-liveness.ts';
 import type { BalancerBoot, BalancerRole, Incoming, SuperpeerContext } from './types.ts';
 
@@ -40,7 +40,7 @@ export const balancer = defineMachine<BalancerRole>({
   start,
   onDatagram: byMessage(DATAGRAMS),
   onRequest: byMessage(REQUESTS),
-  onReply: (state, { from, message }, ctx) => superpeerAnswered(state, from, message, ctx),
+  onReply: (state, { from, message }, ctx) => onPong(state, from, message, ctx),
   onFailure: (state, { to }, ctx) => dropSuperpeer(state, to, ctx),
   onTimer: (state, _input, ctx) => pingSuperpeers(state, ctx),
 });

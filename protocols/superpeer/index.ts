@@ -14,7 +14,7 @@ import { explain, flaws } from './judge/explain.ts';
 import { judge } from './judge/judge.ts';
 import { gauges, METRICS, summary } from './judge/metrics.ts';
 import { PROPERTIES } from './judge/properties.ts';
-import type { Judged } from './judge/state.ts';
+import type { JudgeState } from './judge/state.ts';
 import { MESSAGES } from './messages.ts';
 import { peer } from './peer.ts';
 import { configure, type SuperpeerSettings, superpeerSettings } from './setup/config.ts';
@@ -27,7 +27,7 @@ import { type SuperpeerView, view } from './show/view.ts';
 import { superpeer as superpeerMachine } from './superpeer.ts';
 import type { SuperpeerTypes } from './types.ts';
 
-export const superpeer: System<SuperpeerTypes, Judged, SuperpeerSettings, SuperpeerView> = {
+export const superpeer: System<SuperpeerTypes, JudgeState, SuperpeerSettings, SuperpeerView> = {
   name: 'superpeer',
   title: 'A superpeer network with a balancer',
   settings: superpeerSettings,

@@ -3,7 +3,7 @@
  * by the role that answers them, so that the compiler finds a missing handler.
  */
 import type { Address, MessageTable, NameOf } from '../../sim/protocol.ts';
-import { listed } from '../common/incidents.ts';
+import { formatNames } from '../common/incidents.ts';
 
 export type Message = Datagram | Request | Reply;
 
@@ -21,7 +21,7 @@ export type ToBalancer =
 export type ToSuperpeer =
   // From its peers.
   /** All resources that the peer has now. They replace its earlier registration. */
-  | ({ readonly kind: 'register' } & Registering)
+  | ({ readonly kind: 'register' } & PeerRegistration)
   | { readonly kind: 'unregister' }
   | { readonly kind: 'keepAlive' }
   | { readonly kind: 'search'; readonly name: string }
@@ -73,7 +73,7 @@ export type Reply =
   | { readonly kind: 'file'; readonly name: string; readonly bytes: number }
   | { readonly kind: 'noSuchFile' };
 
-export interface Registering {
+export interface PeerRegistration {
   readonly name: string;
   /** Null without the trait `ordersRegistrations`. */
   readonly version: number | null;
@@ -87,7 +87,7 @@ export interface IndexEntry {
 }
 
 /** A registration that one partner copies from the other. */
-export interface CopiedRegistration extends Registering {
+export interface CopiedRegistration extends PeerRegistration {
   readonly peer: Address;
 }
 
@@ -116,7 +116,8 @@ export const MESSAGES: MessageTable<Message> = {
   register: {
     purpose: 'registration',
     bytes: ({ resources }) => HEAD + resources.length * NAME,
-    text: ({ name, resources }) => `register ${name} with ${resources.length === 0 ? 'no files' : listed(resources)}`,
+    text: ({ name, resources }) =>
+      `register ${name} with ${resources.length === 0 ? 'no files' : formatNames(resources)}`,
   },
   registered: { purpose: 'registration', bytes: HEAD },
   unregister: { purpose: 'registration', bytes: HEAD },
@@ -127,7 +128,7 @@ export const MESSAGES: MessageTable<Message> = {
     bytes: ({ registrations }) =>
       registrations.reduce((sum, { resources }) => sum + (1 + resources.length) * NAME, HEAD),
     text: ({ registrations }) =>
-      `my index has ${registrations.length === 0 ? 'no peers' : listed(registrations.map(({ name }) => name))}`,
+      `my index has ${registrations.length === 0 ? 'no peers' : formatNames(registrations.map(({ name }) => name))}`,
   },
 
   keepAlive: { purpose: 'liveness', bytes: HEAD, text: () => 'are you there?' },
@@ -174,7 +175,7 @@ export function notFoundText(incomplete: boolean): string {
 }
 
 export function resourcesText(entries: readonly IndexEntry[]): string {
-  return entries.length === 0 ? 'no resources' : listed(entries.map(({ name }) => name));
+  return entries.length === 0 ? 'no resources' : formatNames(entries.map(({ name }) => name));
 }
 
 export function superpeersText(active: readonly Address[], silent: readonly Address[], nameOf: NameOf): string {

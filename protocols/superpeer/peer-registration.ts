@@ -13,7 +13,7 @@
  */
 import type { Address, DatagramInput, FailureReason } from '../../sim/protocol.ts';
 import type { Message } from './messages.ts';
-import { groupCount, membersOf, strikeOutUs } from './setup/config.ts';
+import { evictionBoundUs, groupCount, membersOf } from './setup/config.ts';
 import type { Partner, PeerState } from './state.ts';
 import type { PeerTag, SuperpeerContext, SuperpeerTypes } from './types.ts';
 
@@ -28,15 +28,15 @@ export function seek(state: PeerState, ctx: SuperpeerContext): PeerState {
   return homeless;
 }
 
-export function assigned(state: PeerState, answer: Message, ctx: SuperpeerContext): PeerState {
-  if (answer.kind !== 'assigned') return assignmentFailed(state, ctx);
+export function onAssigned(state: PeerState, answer: Message, ctx: SuperpeerContext): PeerState {
+  if (answer.kind !== 'assigned') return onAssignmentFailed(state, ctx);
   return state.phase === 'seeking' ? moveTo(state, answer.superpeers, ctx) : state;
 }
 
 /**
  * The balancer gave no superpeer: the peer uses its list (trait `rehomes`), or tries again later.
  */
-export function assignmentFailed(state: PeerState, ctx: SuperpeerContext): PeerState {
+export function onAssignmentFailed(state: PeerState, ctx: SuperpeerContext): PeerState {
   if (state.phase !== 'seeking') return state;
   return ctx.config.traits.rehomes ? takeFromList(state, ctx) : waitToSeek(state, ctx.config.retryEveryUs, ctx);
 }
@@ -134,14 +134,14 @@ export function keepAlive(state: PeerState, ctx: SuperpeerContext): PeerState {
   return registerAll(state, ctx);
 }
 
-export function keepAliveAnswered(
+export function onKeepAliveReply(
   state: PeerState,
   superpeer: Address,
   answer: Message,
   epoch: number,
   ctx: SuperpeerContext,
 ): PeerState {
-  if (answer.kind !== 'unknownPeer') return partnerAnswered(state, superpeer);
+  if (answer.kind !== 'unknownPeer') return onPartnerReply(state, superpeer);
   const partner = currentPartner(state, superpeer, epoch);
   if (partner === undefined) return state;
   if (!ctx.config.traits.rehomes) return losePartner(state, partner, true, ctx);
@@ -149,13 +149,13 @@ export function keepAliveAnswered(
 }
 
 /** A partner has answered, so it has no more misses in a row. */
-export function partnerAnswered(state: PeerState, superpeer: Address): PeerState {
+export function onPartnerReply(state: PeerState, superpeer: Address): PeerState {
   const partner = partnerOf(state, superpeer);
   return partner === undefined || partner.misses === 0 ? state : withPartner(state, { ...partner, misses: 0 });
 }
 
 /** A request to a partner has failed. */
-export function partnerFailed(
+export function onPartnerFailure(
   state: PeerState,
   superpeer: Address,
   reason: FailureReason,
@@ -172,11 +172,7 @@ export function partnerFailed(
 }
 
 /** A partner is leaving. */
-export function hearGoodbye(
-  state: PeerState,
-  { from }: DatagramInput<SuperpeerTypes>,
-  ctx: SuperpeerContext,
-): PeerState {
+export function onGoodbye(state: PeerState, { from }: DatagramInput<SuperpeerTypes>, ctx: SuperpeerContext): PeerState {
   const partner = partnerOf(state, from);
   if (partner === undefined || state.phase !== 'home') return state;
   return losePartner(state, partner, partner.sending === null, ctx);
@@ -206,7 +202,7 @@ function becomeOrphan(state: PeerState, ctx: SuperpeerContext): PeerState {
 function waitingTimeUs(state: PeerState, ctx: SuperpeerContext): number {
   if (!ctx.config.traits.waitsOutRegistration) return 0;
   const lastContactUs = state.partners.filter((partner) => !partner.gone).map((partner) => partner.lastContactUs);
-  return Math.max(0, Math.max(...lastContactUs) + strikeOutUs(ctx.config) - ctx.nowUs);
+  return Math.max(0, Math.max(...lastContactUs) + evictionBoundUs(ctx.config) - ctx.nowUs);
 }
 
 // --- Partners ---

@@ -5,7 +5,7 @@
 import type { Address, FailureReason, OfKind, OperationId } from '../../sim/protocol.ts';
 import { complete, fail } from '../common/replies.ts';
 import type { Message } from './messages.ts';
-import { livePartners, partnerAnswered, partnerFailed } from './peer-registration.ts';
+import { livePartners, onPartnerFailure, onPartnerReply } from './peer-registration.ts';
 import { searchAnswerTimeoutUs } from './setup/config.ts';
 import type { PeerState } from './state.ts';
 import type { PeerTag, PendingSearch, SuperpeerContext, SuperpeerOperation } from './types.ts';
@@ -34,18 +34,18 @@ function ask(state: PeerState, pending: PendingSearch, otherwise: string, ctx: S
   return state;
 }
 
-export function searchFailed(
+export function onSearchFailed(
   state: PeerState,
   tag: OfKind<PeerTag, 'search'>,
   to: Address,
   reason: FailureReason,
   ctx: SuperpeerContext,
 ): PeerState {
-  const next = partnerFailed(state, to, reason, tag, ctx);
+  const next = onPartnerFailure(state, to, reason, tag, ctx);
   return ask(next, tag.pending, `its superpeer did not answer: ${reason}`, ctx);
 }
 
-export function searched(
+export function onSearchReply(
   state: PeerState,
   { operation, name, download }: PendingSearch,
   from: Address,
@@ -55,7 +55,7 @@ export function searched(
   const incomplete = answer.kind === 'miss' && answer.incomplete;
   const peer = answer.kind === 'hit' ? answer.peer : null;
   ctx.note({ kind: 'answered', operation, name, peer, incomplete });
-  const next = { ...partnerAnswered(state, from), answered: state.answered + 1 };
+  const next = { ...onPartnerReply(state, from), answered: state.answered + 1 };
   if (answer.kind !== 'hit') return complete(next, operation, { kind: 'notFound', incomplete }, ctx);
   if (!download) return complete(next, operation, { ...answer, kind: 'found' }, ctx);
   ctx.request(answer.peer, { kind: 'fetch', name }, { kind: 'fetch', operation }, ctx.config.transferTimeoutUs);

@@ -17,23 +17,23 @@ import {
 import { complete, fail, reply } from '../common/replies.ts';
 import type { Datagram, Message, ToPeer, ToSuperpeer } from './messages.ts';
 import {
-  assigned,
-  assignmentFailed,
   becomeRegistered,
-  hearGoodbye,
   keepAlive,
-  keepAliveAnswered,
   livePartners,
   moveTo,
-  partnerAnswered,
-  partnerFailed,
+  onAssigned,
+  onAssignmentFailed,
+  onGoodbye,
+  onKeepAliveReply,
+  onPartnerFailure,
+  onPartnerReply,
   partnerOf,
   registerAll,
   save,
   seek,
   withPartner,
 } from './peer-registration.ts';
-import { search, searched, searchFailed } from './peer-search.ts';
+import { onSearchFailed, onSearchReply, search } from './peer-search.ts';
 import { membersOf } from './setup/config.ts';
 import type { PeerState } from './state.ts';
 import type { Incoming, PeerBoot, PeerDisk, PeerRole, SuperpeerContext, SuperpeerOutcome } from './types.ts';
@@ -65,7 +65,7 @@ function start(boot: PeerBoot, durable: PeerDisk | null, ctx: SuperpeerContext):
   return home.length > 0 ? moveTo(state, home, ctx) : seek(state, ctx);
 }
 
-const DATAGRAMS: DatagramHandlers<PeerRole, Datagram> = { goodbye: hearGoodbye };
+const DATAGRAMS: DatagramHandlers<PeerRole, Datagram> = { goodbye: onGoodbye };
 
 const REQUESTS: RequestHandlers<PeerRole, ToPeer> = { ping, fetch, store };
 
@@ -78,42 +78,42 @@ export const peer = defineMachine<PeerRole>({
   onReply(state, { from, message, tag }, ctx) {
     switch (tag.kind) {
       case 'assign':
-        return assigned(state, message, ctx);
+        return onAssigned(state, message, ctx);
       case 'register':
         if (state.phase === 'leaving') return unregister(state, from, ctx);
         return becomeRegistered(state, from, tag.epoch, ctx);
       case 'keepAlive':
-        return keepAliveAnswered(state, from, message, tag.epoch, ctx);
+        return onKeepAliveReply(state, from, message, tag.epoch, ctx);
       case 'unregister':
         return onUnregistered(state, from, ctx);
       case 'search':
-        return searched(state, tag.pending, from, message, ctx);
+        return onSearchReply(state, tag.pending, from, message, ctx);
       case 'fetch':
         if (message.kind === 'file') return complete(state, tag.operation, { kind: 'downloaded', from }, ctx);
         return fail(state, tag.operation, 'the peer that was found does not have it', ctx);
       case 'ask':
-        ctx.complete(tag.operation, outcomeOf(message, from));
-        return partnerAnswered(state, from);
+        ctx.complete(tag.operation, toOutcome(message, from));
+        return onPartnerReply(state, from);
     }
   },
 
   onFailure(state, { to, reason, tag }, ctx) {
     switch (tag.kind) {
       case 'assign':
-        return assignmentFailed(state, ctx);
+        return onAssignmentFailed(state, ctx);
       case 'register':
         if (state.phase === 'leaving') return unregister(state, to, ctx);
-        return partnerFailed(state, to, reason, tag, ctx);
+        return onPartnerFailure(state, to, reason, tag, ctx);
       case 'keepAlive':
-        return partnerFailed(state, to, reason, tag, ctx);
+        return onPartnerFailure(state, to, reason, tag, ctx);
       case 'unregister':
         return onUnregistered(state, to, ctx);
       case 'search':
-        return searchFailed(state, tag, to, reason, ctx);
+        return onSearchFailed(state, tag, to, reason, ctx);
       case 'fetch':
         return fail(state, tag.operation, `the peer that was found did not send it: ${reason}`, ctx);
       case 'ask': {
-        const next = partnerFailed(state, to, reason, tag, ctx);
+        const next = onPartnerFailure(state, to, reason, tag, ctx);
         return fail(next, tag.operation, `its superpeer did not answer: ${reason}`, ctx);
       }
     }
@@ -236,7 +236,7 @@ function ask(
   return state;
 }
 
-function outcomeOf(answer: Message, from: Address): SuperpeerOutcome {
+function toOutcome(answer: Message, from: Address): SuperpeerOutcome {
   switch (answer.kind) {
     case 'uploaded':
     case 'superpeers':

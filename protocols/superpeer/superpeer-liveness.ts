@@ -25,12 +25,7 @@ export function pingSuperpeers<S extends Watcher>(state: S, ctx: SuperpeerContex
   return state;
 }
 
-export function superpeerAnswered<S extends Watcher>(
-  state: S,
-  superpeer: Address,
-  answer: Message,
-  ctx: SuperpeerContext,
-): S {
+export function onPong<S extends Watcher>(state: S, superpeer: Address, answer: Message, ctx: SuperpeerContext): S {
   const before = state.others.find((other) => other.superpeer === superpeer);
   if (before === undefined) return state;
   if (!before.active) ctx.note({ kind: 'back', superpeer });

@@ -3,7 +3,7 @@ import type { Address, OfKind } from '../../sim/protocol.ts';
 import { holdersOf, itemsOf } from '../common/holder-index.ts';
 import { register, unregister } from '../common/registrations.ts';
 import { addressesIn, entriesOf, get, has, remove, set } from '../common/trie.ts';
-import type { CopiedRegistration, IndexEntry, Message, Registering } from './messages.ts';
+import type { CopiedRegistration, IndexEntry, Message, PeerRegistration } from './messages.ts';
 import type { SuperpeerState } from './state.ts';
 import type { Incoming, SuperpeerContext, SuperpeerTag } from './types.ts';
 
@@ -11,7 +11,7 @@ import type { Incoming, SuperpeerContext, SuperpeerTag } from './types.ts';
 export function registerPeer(
   state: SuperpeerState,
   peer: Address,
-  registering: Registering,
+  registering: PeerRegistration,
   ctx: SuperpeerContext,
 ): SuperpeerState {
   const items = registering.resources.map((key) => ({ key }));
@@ -37,7 +37,7 @@ export function pingPeers(state: SuperpeerState, ctx: SuperpeerContext): Superpe
 }
 
 /** A ping has ended. @param answer null if the peer did not answer. */
-export function pinged(
+export function onPingEnded(
   state: SuperpeerState,
   { peer, registration }: OfKind<SuperpeerTag, 'pingPeer'>,
   answer: Message | null,
@@ -73,7 +73,7 @@ export function upload(
 ): SuperpeerState {
   const { fileBytes, transferTimeoutUs } = ctx.config;
   const holders = holdersOf(state.index, name).map((held) => held.holder);
-  const peer = storeFor(state, from, holders);
+  const peer = chooseStoringPeer(state, from, holders);
   if (peer !== undefined) {
     const tag = { kind: 'store', request: id, name, peer } as const;
     ctx.request(peer, { kind: 'store', name, bytes: fileBytes }, tag, transferTimeoutUs);
@@ -82,7 +82,7 @@ export function upload(
   return state;
 }
 
-function storeFor(state: SuperpeerState, uploader: Address, holders: readonly Address[]): Address | undefined {
+function chooseStoringPeer(state: SuperpeerState, uploader: Address, holders: readonly Address[]): Address | undefined {
   const lacking = addressesIn(state.registrations).filter((peer) => !holders.includes(peer));
   const others = lacking.filter((peer) => peer !== uploader);
   const count = (peer: Address) => itemsOf(state.index, peer)!.length;
@@ -90,7 +90,7 @@ function storeFor(state: SuperpeerState, uploader: Address, holders: readonly Ad
 }
 
 /** A peer has stored a file: updates the index at once, if the peer is still registered here. */
-export function stored(
+export function onStored(
   state: SuperpeerState,
   { request, peer }: OfKind<SuperpeerTag, 'store'>,
   answer: Message,
@@ -104,7 +104,7 @@ export function stored(
 
 // --- Partners ---
 
-export function copyOf(state: SuperpeerState): readonly CopiedRegistration[] {
+export function copyRegistrations(state: SuperpeerState): readonly CopiedRegistration[] {
   return addressesIn(state.registrations).map((peer) => {
     const { name, version } = get(state.registrations, peer)!;
     return { peer, name, version, resources: (itemsOf(state.index, peer) ?? []).map((item) => item.key) };

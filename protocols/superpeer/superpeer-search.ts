@@ -16,7 +16,7 @@ import type { Address, OfKind } from '../../sim/protocol.ts';
 import { holdersOf } from '../common/holder-index.ts';
 import { reply } from '../common/replies.ts';
 import type { Message, Query, Reply } from './messages.ts';
-import { deadlineUs, groupOf, LONGEST_US, lookupTimeoutUs, type SuperpeerConfig } from './setup/config.ts';
+import { deadlineUs, groupOf, lookupTimeoutUs, MAX_SEARCH_US, type SuperpeerConfig } from './setup/config.ts';
 import type { Search, SuperpeerState, Target } from './state.ts';
 import { activeSuperpeers } from './superpeer-liveness.ts';
 import type { Incoming, SuperpeerContext } from './types.ts';
@@ -25,7 +25,7 @@ import type { Incoming, SuperpeerContext } from './types.ts';
  * Without the trait `marksSearches`: how many searches of a superpeer can wait for others at the
  * same time. Then it has no free connection, and answers "not found".
  */
-const MOST_WAITING = 32;
+const MAX_WAITING = 32;
 
 /** A search of a peer, or of a superpeer that does not mark it. */
 export function search(
@@ -76,10 +76,10 @@ function askOthers(
   ctx: SuperpeerContext,
 ): SuperpeerState {
   const { marksSearches, marksIncomplete } = ctx.config.traits;
-  if (!marksSearches && state.searches.length >= MOST_WAITING) {
+  if (!marksSearches && state.searches.length >= MAX_WAITING) {
     return reply(state, started.request, { kind: 'miss', incomplete: marksIncomplete }, ctx);
   }
-  const targets = targetsOf(state, from, ctx);
+  const targets = chooseTargets(state, from, ctx);
   const active = activeSuperpeers(state);
   const live = targets
     .map(({ group, members }): Target => ({ group, members: members.filter((one) => active.includes(one)) }))
@@ -101,7 +101,7 @@ function askOthers(
  * trait `marksIncomplete` it also asks its own partner, which may know a peer that this superpeer
  * has just removed.
  */
-function targetsOf(state: SuperpeerState, from: Address | null, ctx: SuperpeerContext): readonly Target[] {
+function chooseTargets(state: SuperpeerState, from: Address | null, ctx: SuperpeerContext): readonly Target[] {
   const { config } = ctx;
   const notAsked = from === null ? [] : [groupOf(config, from)];
   if (from !== null || !config.traits.marksIncomplete) notAsked.push(groupOf(config, ctx.self));
@@ -134,7 +134,7 @@ function ask({ number, name, ttl, query }: Search, to: Address, ctx: SuperpeerCo
     ctx.request(to, { kind: 'lookup', name, ttl, query }, tag, lookupTimeoutUs(ctx.config, ttl));
   } else {
     // It cannot know how many others will be asked, so it waits for any time.
-    ctx.request(to, { kind: 'lookup', name, ttl: 1, query: null }, tag, LONGEST_US);
+    ctx.request(to, { kind: 'lookup', name, ttl: 1, query: null }, tag, MAX_SEARCH_US);
   }
 }
 
@@ -149,7 +149,7 @@ export function onLookupEnded(
   answer: Message | null,
   ctx: SuperpeerContext,
 ): SuperpeerState {
-  const search = searchOf(state, number);
+  const search = findSearch(state, number);
   if (search === undefined) return state;
   if (answer?.kind === 'hit') {
     ctx.note({ kind: 'foundElsewhere', name: search.name, peer: answer.peer });
@@ -169,7 +169,7 @@ export function onLookupEnded(
 
 /** The deadline of a search: answers "not found", although some superpeers have not answered. */
 export function searchDeadline(state: SuperpeerState, number: number, ctx: SuperpeerContext): SuperpeerState {
-  const search = searchOf(state, number);
+  const search = findSearch(state, number);
   if (search === undefined) return state;
   return end(state, search, { kind: 'miss', incomplete: ctx.config.traits.marksIncomplete }, ctx);
 }
@@ -185,7 +185,7 @@ function end(
   return { ...state, searches: state.searches.filter((one) => one.number !== number) };
 }
 
-function searchOf(state: SuperpeerState, number: number): Search | undefined {
+function findSearch(state: SuperpeerState, number: number): Search | undefined {
   return state.searches.find((one) => one.number === number);
 }
 

@@ -19,10 +19,19 @@ import {
   dropSuperpeer,
   knownSuperpeer,
   meetSuperpeer,
+  onPong,
   pingSuperpeers,
-  superpeerAnswered,
 } from './superpeer-liveness.ts';
-import { copyOf, entriesIn, pinged, pingPeers, registerPeer, stored, takeCopy, upload } from './superpeer-peers.ts';
+import {
+  copyRegistrations,
+  entriesIn,
+  onPingEnded,
+  onStored,
+  pingPeers,
+  registerPeer,
+  takeCopy,
+  upload,
+} from './superpeer-peers.ts';
 import { lookup, onLookupEnded, search, searchDeadline } from './superpeer-search.ts';
 import type { SuperpeerBoot, SuperpeerContext, SuperpeerRole } from './types.ts';
 
@@ -77,7 +86,8 @@ const REQUESTS: RequestHandlers<SuperpeerRole, ToSuperpeer> = {
     ctx.reply(id, { kind: 'pong', peers: sizeOf(state.registrations) });
     return meetSuperpeer(state, from, ctx);
   },
-  copyIndex: (state, { id }, ctx) => reply(state, id, { kind: 'indexCopy', registrations: copyOf(state) }, ctx),
+  copyIndex: (state, { id }, ctx) =>
+    reply(state, id, { kind: 'indexCopy', registrations: copyRegistrations(state) }, ctx),
 };
 
 export const superpeer = defineMachine<SuperpeerRole>({
@@ -88,15 +98,15 @@ export const superpeer = defineMachine<SuperpeerRole>({
   onReply(state, { from, message, tag }, ctx) {
     switch (tag.kind) {
       case 'ping':
-        return superpeerAnswered(state, from, message, ctx);
+        return onPong(state, from, message, ctx);
       case 'pingPeer':
-        return pinged(state, tag, message, ctx);
+        return onPingEnded(state, tag, message, ctx);
       case 'lookup':
         return onLookupEnded(state, tag.search, from, message, ctx);
       case 'copyIndex':
         return takeCopy(state, message, ctx);
       case 'store':
-        return stored(state, tag, message, ctx);
+        return onStored(state, tag, message, ctx);
     }
   },
 
@@ -105,7 +115,7 @@ export const superpeer = defineMachine<SuperpeerRole>({
       case 'ping':
         return dropSuperpeer(state, to, ctx);
       case 'pingPeer':
-        return pinged(state, tag, null, ctx);
+        return onPingEnded(state, tag, null, ctx);
       case 'lookup':
         return onLookupEnded(state, tag.search, to, null, ctx);
       case 'copyIndex':

@@ -1,17 +1,17 @@
 // Small functions on peers, files and names, at their boundaries.
 import { expect, test } from 'vitest';
 import {
+  arcLength,
   clockwise,
   distance,
-  fullIdentifierOf,
+  hashToFullIdentifier,
+  hashToIdentifier,
   highestBit,
-  identifierOf,
   ringSize,
-  shortened,
-  wayTo,
+  truncateIdentifier,
 } from '../../protocols/chord/identifiers.ts';
 import { chord } from '../../protocols/chord/index.ts';
-import { principalsOf } from '../../protocols/chord/judge/ground-truth.ts';
+import { findPrincipals } from '../../protocols/chord/judge/ground-truth.ts';
 import { describe as texts } from '../../protocols/chord/show/describe.ts';
 import { blankState, isOther, isUsable, sameList, samePeer } from '../../protocols/chord/state.ts';
 import { byKey, countBefore, fileIn, withFiles, withoutFiles } from '../../protocols/chord/storage/files.ts';
@@ -23,7 +23,7 @@ import { found, routeTo } from './given-world.ts';
 
 test('ways on the circle', () => {
   expect([distance(5, 5, 8), distance(5, 4, 8), distance(4, 5, 8)]).toEqual([0, 7, 1]);
-  expect([wayTo(5, 5, 8), wayTo(5, 4, 8), wayTo(4, 5, 8)]).toEqual([8, 7, 1]);
+  expect([arcLength(5, 5, 8), arcLength(5, 4, 8), arcLength(4, 5, 8)]).toEqual([8, 7, 1]);
   expect([clockwise(5, 2, 8), clockwise(5, 3, 8), clockwise(5, 4, 8)]).toEqual([7, 0, 1]);
 });
 
@@ -35,10 +35,13 @@ test('the highest bit of each power of two, and of the number before it', () => 
 test('an identifier is the beginning of the SHA-1', () => {
   // The first example of the standard, FIPS 180.
   const full = 'a9993e364706816aba3e25717850c26c9cd0d89d';
-  expect(fullIdentifierOf('abc')).toBe(full);
-  expect([identifierOf('abc', 52), shortened(full, 52), identifierOf('abc', 8), shortened(full, 8)]).toEqual([
-    0xa9993e3647068, 0xa9993e3647068, 0xa9, 0xa9,
-  ]);
+  expect(hashToFullIdentifier('abc')).toBe(full);
+  expect([
+    hashToIdentifier('abc', 52),
+    truncateIdentifier(full, 52),
+    hashToIdentifier('abc', 8),
+    truncateIdentifier(full, 8),
+  ]).toEqual([0xa9993e3647068, 0xa9993e3647068, 0xa9, 0xa9]);
 });
 
 test('peers are the same if their fields are; padding differs by identifier', () => {
@@ -101,14 +104,14 @@ test.each([
     [0, 1, 3],
   ],
 ])('the list %j skips all members but %j', (list, principals) => {
-  expect(principalsOf([0, 1, 2, 3].map(p), [list.map(p)])).toEqual(principals.map(p));
+  expect(findPrincipals([0, 1, 2, 3].map(p), [list.map(p)])).toEqual(principals.map(p));
 });
 
 test('an answer has the full key only of a name with that key', () => {
   const { config } = planOf(chord, { settings: { idBits: 4 } });
   const answer = (operation: Operation, outcome: Outcome) =>
     texts.answer?.(outcome, { operation, config, nameOf: String });
-  const full = `; full key ${fullIdentifierOf('abc')}`;
+  const full = `; full key ${hashToFullIdentifier('abc')}`;
   expect(answer({ kind: 'lookup', key: 10, name: 'abc' }, found(10, 12))).toBe(`successor(10) = 12, 0 hops${full}`);
   expect(answer({ kind: 'lookup', key: 10 }, found(10, 12))).toBe('successor(10) = 12, 0 hops');
   const stored = (key: number) => {

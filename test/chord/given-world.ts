@@ -1,6 +1,6 @@
 /** A moment of a ring, written down peer by peer: for judges, gauges and pictures. */
 import { chord } from '../../protocols/chord/index.ts';
-import type { Judged } from '../../protocols/chord/judge/judge.ts';
+import type { JudgeState } from '../../protocols/chord/judge/judge.ts';
 import type { Message } from '../../protocols/chord/messages.ts';
 import { firstMember } from '../../protocols/chord/setup/ideal.ts';
 import { blankState, EMPTY_DIRECTORY, type PeerState } from '../../protocols/chord/state.ts';
@@ -25,7 +25,7 @@ export const NOW_US = 100 * SECOND;
 export const DOWN: GivenPeer = { status: 'down', stoppedAtUs: NOW_US - 2 * SECOND };
 
 /** Addresses are identifiers of 6 bits. At all other addresses is a process that left without joining. */
-export function worldOf(ids: readonly number[], moment: Moment = {}): { world: ChordWorld; judged: Judged } {
+export function worldOf(ids: readonly number[], moment: Moment = {}): { world: ChordWorld; judged: JudgeState } {
   const { variant = 'paper', settings, peers = {}, placed = [], flying = [], pending = [] } = moment;
   const { config } = planOf(chord, { variant, settings: { idBits: 6, successors: 2, replicas: 2, ...settings } });
   const members = ids.map(p);

@@ -1,20 +1,20 @@
 import { fc, test } from '@fast-check/vitest';
 import { describe, expect } from 'vitest';
 import {
+  arcLength,
   between,
   betweenOrLast,
   clockwise,
+  countBelow,
   distance,
   fingerStart,
-  fullIdentifierOf,
+  hashToFullIdentifier,
+  hashToIdentifier,
   highestBit,
-  identifierOf,
   MAX_ID_BITS,
-  rankOf,
   ringSize,
-  shortened,
   successorIndex,
-  wayTo,
+  truncateIdentifier,
 } from '../../protocols/chord/identifiers.ts';
 
 describe('between', () => {
@@ -52,8 +52,8 @@ describe('between', () => {
 test.prop([fc.string({ unit: 'grapheme' }), fc.integer({ min: 3, max: MAX_ID_BITS })])(
   'a full identifier begins with the identifier on each ring',
   (name, idBits) => {
-    expect(fullIdentifierOf(name)).toMatch(/^[0-9a-f]{40}$/);
-    expect(shortened(fullIdentifierOf(name), idBits)).toBe(identifierOf(name, idBits));
+    expect(hashToFullIdentifier(name)).toMatch(/^[0-9a-f]{40}$/);
+    expect(truncateIdentifier(hashToFullIdentifier(name), idBits)).toBe(hashToIdentifier(name, idBits));
   },
 );
 
@@ -66,7 +66,7 @@ describe('distances', () => {
     [63, 0, 1, 1],
   ])('from %i to %i it is %i, and the way is %i', (from, to, expected, way) => {
     expect(distance(from, to, 64)).toBe(expected);
-    expect(wayTo(from, to, 64)).toBe(way);
+    expect(arcLength(from, to, 64)).toBe(way);
   });
 
   test.each([
@@ -112,13 +112,13 @@ describe('identifiers of names', () => {
     [36, 0xa9993e364],
     [52, 0xa9993e3647068],
   ])('of abc in %d bits are the top of its SHA-1', (bits, expected) => {
-    expect(identifierOf('abc', bits)).toBe(expected);
+    expect(hashToIdentifier('abc', bits)).toBe(expected);
   });
 
   test.prop([fc.string(), fc.integer({ min: 3, max: 51 })])(
     'of fewer bits are the top of those of more',
     (name, bits) => {
-      expect(identifierOf(name, bits)).toBe(Math.floor(identifierOf(name, bits + 1) / 2));
+      expect(hashToIdentifier(name, bits)).toBe(Math.floor(hashToIdentifier(name, bits + 1) / 2));
     },
   );
 });
@@ -131,6 +131,6 @@ describe('sorted members', () => {
     let at = key;
     while (!sorted.includes(at)) at = (at + 1) % 64;
     expect(members[successorIndex(members, key)].id).toBe(at);
-    expect(rankOf(members, key)).toBe(sorted.filter((id) => id < key).length);
+    expect(countBelow(members, key)).toBe(sorted.filter((id) => id < key).length);
   });
 });

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { identifierOf } from '../../protocols/chord/identifiers.ts';
+import { hashToIdentifier } from '../../protocols/chord/identifiers.ts';
 import { chord } from '../../protocols/chord/index.ts';
 import { planOf, SECOND, Simulation } from '../../sim/index.ts';
 import { INSTANTLY, Script } from './script.ts';
@@ -18,7 +18,9 @@ describe('the start', () => {
   test('peers are n0, n1, …, with the SHA-1 of their addresses for identifiers', () => {
     const peers = processes(started(4, { idBits: 32 }));
     expect(peers.map(({ name }) => name)).toEqual(['n0', 'n1', 'n2', 'n3']);
-    expect(peers.map(({ state }) => state.me.id)).toEqual(peers.map(({ name }) => identifierOf(`${name}.seed-1`, 32)));
+    expect(peers.map(({ state }) => state.me.id)).toEqual(
+      peers.map(({ name }) => hashToIdentifier(`${name}.seed-1`, 32)),
+    );
   });
 
   test('every seed has a ring of its own, newcomers included', () => {

@@ -1,6 +1,6 @@
 // Peers that a scenario names: who they are, how they join, leave and come back, and what they answer.
 import { describe, expect, test } from 'vitest';
-import { fullIdentifierOf, identifierOf } from '../../protocols/chord/identifiers.ts';
+import { hashToFullIdentifier, hashToIdentifier } from '../../protocols/chord/identifiers.ts';
 import { chord } from '../../protocols/chord/index.ts';
 import type { ChordTypes } from '../../protocols/chord/types.ts';
 import { type Plan, Simulation, type System } from '../../sim/index.ts';
@@ -57,7 +57,7 @@ describe('the start', () => {
   test('a peer has its name, its identifier, its host and its files', () => {
     const simulation = run(FOUR);
     expect(peerNamed(simulation, 'ana').state.me.id).toBe(10);
-    expect(peerNamed(simulation, 'ben').state.me.id).toBe(identifierOf('10.0.0.2:5000', 8));
+    expect(peerNamed(simulation, 'ben').state.me.id).toBe(hashToIdentifier('10.0.0.2:5000', 8));
     expect(peerNamed(simulation, 'dan').host).toBe('laptop');
     const shared = (name: string) => peerNamed(simulation, name).state.directory.shared.map((file) => file.name);
     expect([shared('ana').toSorted(), shared('ben').toSorted(), shared('cleo')]).toEqual([
@@ -137,7 +137,7 @@ script:
 });
 
 test('an upload tells the full key of the file, and a lookup takes it', () => {
-  const full = fullIdentifierOf('thesis.pdf');
+  const full = hashToFullIdentifier('thesis.pdf');
   const simulation = run(`
 config: { idBits: 8, successors: 2 }
 participants: { ana: { id: 10 }, ben: { id: 200 } }

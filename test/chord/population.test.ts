@@ -1,6 +1,6 @@
 // Which peers a scenario begins with, which ones join, and what clients ask. `-u` writes the new text.
 import { describe, expect, test } from 'vitest';
-import { fullIdentifierOf, identifierOf } from '../../protocols/chord/identifiers.ts';
+import { hashToFullIdentifier, hashToIdentifier } from '../../protocols/chord/identifiers.ts';
 import { chord } from '../../protocols/chord/index.ts';
 import { NONE } from '../../protocols/chord/state.ts';
 import type { ChordTypes } from '../../protocols/chord/types.ts';
@@ -60,7 +60,7 @@ test('the processes of the start', async () => {
     ],
     'two members that share a file': [{ participants: people({ ana: { files: ['a', 'b'] }, ben: { files: ['b'] } }) }],
     'a hash that is the identifier of a later participant': [
-      { participants: people({ ana: { address: 'one:80' }, ben: { id: identifierOf('one:80', 6) } }) },
+      { participants: people({ ana: { address: 'one:80' }, ben: { id: hashToIdentifier('one:80', 6) } }) },
     ],
     'participants with virtual nodes': [
       {
@@ -108,14 +108,14 @@ describe('a newcomer', () => {
     const spec = (args: Record<string, unknown>, moment: Moment = {}) => specText(join({ via: 1, ...args }, moment));
     const boot = (id: number, directory = '') =>
       `{index 0, bootstraps [1], joinAfterUs 0, directory {${directory}}, me ${id}}`;
-    const hash = (name: string) => identifierOf(`${name}.seed-1`, 6);
+    const hash = (name: string) => hashToIdentifier(`${name}.seed-1`, 6);
     expect(spec({})).toBe(`n5: ${boot(hash('n5'))}`);
     expect(spec({}, { peers: { 1: { name: '1' }, 2: { name: 'n5' } } })).toBe(`n6: ${boot(hash('n6'))}`);
     expect(spec({}, { settings: { virtualNodes: 2 } })).toBe(`n2.1 on n2: ${boot(hash('n2.1'))}`);
     expect(spec({}, { settings: { ids: IDS } })).toBe(`${hash('n5')}: ${boot(hash('n5'))}`);
     expect(spec({ id: 63 })).toBe(`63: ${boot(63)}`);
     expect(spec({ id: 63, name: 'ana', files: ['a'] })).toBe(`ana: ${boot(63, 'shared [a]')}`);
-    expect(spec({ address: 'one:80' })).toBe(`n5 on one: ${boot(identifierOf('one:80', 6))}`);
+    expect(spec({ address: 'one:80' })).toBe(`n5 on one: ${boot(hashToIdentifier('one:80', 6))}`);
     expect([spec({ id: 4 }), spec({ name: 2 })]).toEqual(['no process', 'no process']);
   });
 
@@ -196,7 +196,7 @@ test.each([
 describe('an operation is made', () => {
   const make = (name: string, args: Record<string, unknown>, moment: Moment = {}) =>
     operations[name].make(args, { ...worldOf([1, 2], moment), issuer: 1, random: new Stream(1), index: (n) => n - 1 });
-  const key = (name: string) => identifierOf(name, 6);
+  const key = (name: string) => hashToIdentifier(name, 6);
   const bytes = 1_000_000;
   const byUpload = (...keys: number[]): Moment => ({
     settings: { files: { shared: 'by upload' } },
@@ -206,7 +206,7 @@ describe('an operation is made', () => {
   test.each<[string, Record<string, unknown>, Moment, object | null]>([
     ['lookup', {}, {}, { key: 63 }],
     ['lookup', { key: 0, name: 'a' }, {}, { key: 0 }],
-    ['lookup', { key: fullIdentifierOf('a') }, {}, { key: key('a') }],
+    ['lookup', { key: hashToFullIdentifier('a') }, {}, { key: key('a') }],
     ['lookup', { name: 'a', items: 5 }, {}, { key: key('a'), name: 'a' }],
     ['lookup', { items: 5 }, {}, { key: key('item-4') }],
     ['upload', {}, {}, { file: { key: key('file-0'), name: 'file-0', bytes } }],

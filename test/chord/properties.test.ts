@@ -3,7 +3,7 @@ import { fc, test as random } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
 import { between } from '../../protocols/chord/identifiers.ts';
 import { chord } from '../../protocols/chord/index.ts';
-import type { Judged } from '../../protocols/chord/judge/judge.ts';
+import type { JudgeState } from '../../protocols/chord/judge/judge.ts';
 import { idealFingers } from '../../protocols/chord/setup/ideal.ts';
 import {
   blankState,
@@ -60,7 +60,7 @@ function scene(
     }),
   } as unknown as World<ChordTypes>;
   const placed = stored.map(fileOf);
-  const judged: Judged = {
+  const judged: JudgeState = {
     timeline: { members, changes: null },
     placed,
     added: null,

@@ -1,8 +1,8 @@
 // What properties, gauges and the summary say of given rings. `-u` writes the new text.
 import { describe, expect, test } from 'vitest';
 import { chord } from '../../protocols/chord/index.ts';
-import { ringOf, ringsIn } from '../../protocols/chord/judge/ground-truth.ts';
-import type { Judged } from '../../protocols/chord/judge/judge.ts';
+import { captureRing, findRings } from '../../protocols/chord/judge/ground-truth.ts';
+import type { JudgeState } from '../../protocols/chord/judge/judge.ts';
 import { blankState, type PeerState } from '../../protocols/chord/state.ts';
 import type { ChordTypes } from '../../protocols/chord/types.ts';
 import { formatNumber, type RunSummary, SECOND } from '../../sim/index.ts';
@@ -94,9 +94,9 @@ test('a property is checked again after a change of what it reads, and only then
 
 test('rings and predecessors are worked out once while members and best successors stay the same', () => {
   const { world, judged } = worldOf(IDS);
-  const [first, second] = [0, 1].map(() => ringOf(world, judged.timeline.members));
+  const [first, second] = [0, 1].map(() => captureRing(world, judged.timeline.members));
   expect(second.before).toBe(first.before);
-  expect(ringsIn(second)).toBe(ringsIn(first));
+  expect(findRings(second)).toBe(findRings(first));
 });
 
 test('gauges count the fingers again when the members are others', () => {
@@ -108,7 +108,7 @@ test('gauges count the fingers again when the members are others', () => {
 describe('the summary', () => {
   const { world, judged } = worldOf(IDS);
   const ended: Record<string, number> = { any: 35, aborted: 5, failed: 4, wrong: 2, stale: 1 };
-  const run: RunSummary<ChordTypes, Judged> = {
+  const run: RunSummary<ChordTypes, JudgeState> = {
     world,
     judged: { ...judged, falseDeaths: 3 },
     measuredFromUs: SECOND,

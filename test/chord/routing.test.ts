@@ -2,7 +2,7 @@
 import { fc, test } from '@fast-check/vitest';
 import { expect } from 'vitest';
 import { closestPrecedingNode } from '../../protocols/chord/chord.ts';
-import { between, ringSize, wayTo } from '../../protocols/chord/identifiers.ts';
+import { arcLength, between, ringSize } from '../../protocols/chord/identifiers.ts';
 import { idealFingers, idealSuccessors } from '../../protocols/chord/setup/ideal.ts';
 import { blankState, type PeerState } from '../../protocols/chord/state.ts';
 
@@ -29,10 +29,10 @@ test.prop([fc.uniqueArray(id, { minLength: 1, maxLength: 20 }), fc.integer({ min
     const nearest = (dead: number | undefined) =>
       [...successors, ...fingers]
         .filter((peer) => peer !== null && peer.address !== dead && between(me.id, peer.id, key))
-        .reduce((best, peer) => Math.max(best, wayTo(me.id, peer?.id ?? 0, SIZE)), 0);
+        .reduce((best, peer) => Math.max(best, arcLength(me.id, peer?.id ?? 0, SIZE)), 0);
     const next = closestPrecedingNode(state, key, SIZE);
-    expect(next === null ? 0 : wayTo(me.id, next.id, SIZE)).toBe(nearest(undefined));
+    expect(next === null ? 0 : arcLength(me.id, next.id, SIZE)).toBe(nearest(undefined));
     const other = closestPrecedingNode(state, key, SIZE, next === null ? [] : [next.address]);
-    expect(other === null ? 0 : wayTo(me.id, other.id, SIZE)).toBe(nearest(next?.address));
+    expect(other === null ? 0 : arcLength(me.id, other.id, SIZE)).toBe(nearest(next?.address));
   },
 );

@@ -2,10 +2,10 @@
 import { describe, expect, test } from 'vitest';
 import { chord } from '../../protocols/chord/index.ts';
 import { wasSuccessor, withoutMember } from '../../protocols/chord/judge/timeline.ts';
-import { pathOf } from '../../protocols/chord/lookup.ts';
+import { toPath } from '../../protocols/chord/lookup.ts';
 import { EMPTY_DIRECTORY, NONE, type PeerState } from '../../protocols/chord/state.ts';
 import type { ChordWorld } from '../../protocols/chord/types.ts';
-import { eagerFarewells } from '../../protocols/chord/variants/described.ts';
+import { eagerLeaveNotices } from '../../protocols/chord/variants/described.ts';
 import { files, p } from './conversation.ts';
 import { worldOf } from './given-world.ts';
 import { Script } from './script.ts';
@@ -92,7 +92,7 @@ test('the past is not looked at for a peer that is still the successor', () => {
 
 describe('empty lists are shared, so that a large ring needs no memory for them', () => {
   test('the path of a lookup without hops', () => {
-    expect(pathOf(null)).toBe(NONE);
+    expect(toPath(null)).toBe(NONE);
   });
 
   test('the lookups that a peer waits for, after the last answer', () => {
@@ -107,7 +107,7 @@ describe('empty lists are shared, so that a large ring needs no memory for them'
   });
 
   test('the farewells of the last member', () => {
-    expect(eagerFarewells(worldOf([10]).world.process(10).state)).toBe(NONE);
+    expect(eagerLeaveNotices(worldOf([10]).world.process(10).state)).toBe(NONE);
   });
 
   test('the files of a start without members', () => {

@@ -1,5 +1,5 @@
 import { chord } from '../../protocols/chord/index.ts';
-import type { Judged } from '../../protocols/chord/judge/judge.ts';
+import type { JudgeState } from '../../protocols/chord/judge/judge.ts';
 import type { PeerState } from '../../protocols/chord/state.ts';
 import type { ChordTypes } from '../../protocols/chord/types.ts';
 import { type Action, type OperationRecord, planOf, SECOND, Simulation } from '../../sim/index.ts';
@@ -105,7 +105,7 @@ export class Script {
   violation(property: string): string | null {
     const spec = chord.properties[property];
     if (spec === undefined) throw new Error(`there is no property "${property}"`);
-    return spec.check(this.simulation.world, this.simulation.judged as Judged)?.message ?? null;
+    return spec.check(this.simulation.world, this.simulation.judged as JudgeState)?.message ?? null;
   }
 
   /** The last operation that ended. */

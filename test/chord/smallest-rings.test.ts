@@ -2,7 +2,12 @@
 import { describe, expect, test } from 'vitest';
 import { closestPrecedingNode } from '../../protocols/chord/chord.ts';
 import { chord } from '../../protocols/chord/index.ts';
-import { type Timeline, wasSuccessor, withMember, withoutMember } from '../../protocols/chord/judge/timeline.ts';
+import {
+  type MembershipTimeline,
+  wasSuccessor,
+  withMember,
+  withoutMember,
+} from '../../protocols/chord/judge/timeline.ts';
 import { peer as machine } from '../../protocols/chord/peer.ts';
 import { describe as texts } from '../../protocols/chord/show/describe.ts';
 import { blankState } from '../../protocols/chord/state.ts';
@@ -15,9 +20,10 @@ import { DOWN, worldOf } from './given-world.ts';
 
 test('in every history of three changes among four peers, the judge knows who was the successor of each key', () => {
   const ids = [0, 1, 3, 4];
-  const successorIn = ({ members }: Timeline, key: number) => members.find(({ id }) => id >= key) ?? members[0];
+  const successorIn = ({ members }: MembershipTimeline, key: number) =>
+    members.find(({ id }) => id >= key) ?? members[0];
   const mistakes: string[] = [];
-  const explore = (history: readonly Timeline[]): void => {
+  const explore = (history: readonly MembershipTimeline[]): void => {
     const now = history[history.length - 1];
     for (let key = 0; key < 6; key++) {
       const successors = history.map((timeline) => successorIn(timeline, key));

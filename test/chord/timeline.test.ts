@@ -4,7 +4,7 @@ import { describe, expect } from 'vitest';
 import { successorIndex } from '../../protocols/chord/identifiers.ts';
 import {
   isListed,
-  type Timeline,
+  type MembershipTimeline,
   wasSuccessor,
   withMember,
   withoutMember,
@@ -16,9 +16,12 @@ const peers: readonly Peer[] = Array.from({ length: 16 }, (_, i) => Object.freez
 const change = fc.record({ at: fc.nat(15), joins: fc.boolean() });
 const start = fc.uniqueArray(fc.nat(15), { minLength: 1, maxLength: 10 });
 
-function play(first: readonly number[], changes: readonly { at: number; joins: boolean }[]): readonly Timeline[] {
+function play(
+  first: readonly number[],
+  changes: readonly { at: number; joins: boolean }[],
+): readonly MembershipTimeline[] {
   const sorted = first.map((i) => peers[i]).sort((a, b) => a.id - b.id);
-  const history: Timeline[] = [{ members: sorted, changes: null }];
+  const history: MembershipTimeline[] = [{ members: sorted, changes: null }];
   for (const { at, joins } of changes) {
     const now = history[history.length - 1];
     history.push(joins ? withMember(now, peers[at]) : withoutMember(now, peers[at]));
@@ -47,7 +50,7 @@ describe('a timeline', () => {
   );
 
   test('is the same object when nothing changes', () => {
-    const timeline: Timeline = { members: [peers[0]], changes: null };
+    const timeline: MembershipTimeline = { members: [peers[0]], changes: null };
     expect(withMember(timeline, peers[0])).toBe(timeline);
     expect(withoutMember(timeline, peers[1])).toBe(timeline);
     expect([isListed(timeline, peers[0]), isListed(timeline, peers[1])]).toEqual([true, false]);

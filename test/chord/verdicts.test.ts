@@ -1,7 +1,7 @@
 // What the judge says of each kind of answer, and how it explains a wrong one.
 import { describe, expect, test } from 'vitest';
 import { chord } from '../../protocols/chord/index.ts';
-import { isStored, type Judged, storedCount, storedFile, storedFiles } from '../../protocols/chord/judge/judge.ts';
+import { isStored, type JudgeState, storedCount, storedFile, storedFiles } from '../../protocols/chord/judge/judge.ts';
 import type { Note, Operation, Outcome } from '../../protocols/chord/types.ts';
 import { SECOND } from '../../sim/index.ts';
 import { file, files, p } from './conversation.ts';
@@ -188,7 +188,7 @@ describe('the tables of a peer', () => {
 describe('the judge remembers', () => {
   const { world, judged: first } = worldOf(IDS, { placed: [5, 30], peers: { 40: DOWN } });
   const noted = (...notes: readonly Note[]) =>
-    notes.reduce<Judged>(
+    notes.reduce<JudgeState>(
       (judged, note) => chord.judge.observe(judged, { kind: 'noted', address: 8, note }, world),
       first,
     );

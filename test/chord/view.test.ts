@@ -1,7 +1,7 @@
 // The picture as plain data.
 import { describe, expect, test } from 'vitest';
 import { chord } from '../../protocols/chord/index.ts';
-import type { Judged } from '../../protocols/chord/judge/judge.ts';
+import type { JudgeState } from '../../protocols/chord/judge/judge.ts';
 import { MESSAGES } from '../../protocols/chord/messages.ts';
 import type { ChordView } from '../../protocols/chord/show/view.ts';
 import { type Observer, planOf, SECOND, Simulation } from '../../sim/index.ts';
@@ -14,7 +14,7 @@ const ring = (settings: Readonly<Record<string, unknown>> = {}) =>
   Script.still('paper', 6, IDS, { successors: 2, replicas: 2, ...settings });
 
 function pictureOf({ simulation }: Script, selected: number | null = null): ChordView {
-  return chord.view(simulation.world, simulation.judged as Judged, { selected });
+  return chord.view(simulation.world, simulation.judged as JudgeState, { selected });
 }
 
 const peerAt = (view: ChordView, id: number) => view.peers.find((peer) => peer.id === id);

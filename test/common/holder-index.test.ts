@@ -3,13 +3,13 @@
 import { fc, test as property } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
 import {
-  drop,
   EMPTY_INDEX,
-  enter,
-  enterAlone,
   type HolderIndex,
   holdersOf,
   itemsOf,
+  removeHolder,
+  setItems,
+  setItemsExclusively,
 } from '../../protocols/common/holder-index.ts';
 import { entriesOf } from '../../protocols/common/trie.ts';
 import { frozen } from './runs.ts';
@@ -34,10 +34,10 @@ describe('an index', () => {
     const model = new Map<number, readonly Thing[]>();
     for (const one of commands) {
       if (one.kind === 'enter') {
-        index = enter(frozen(index), one.holder, one.things);
+        index = setItems(frozen(index), one.holder, one.things);
         model.set(one.holder, one.things);
       } else {
-        index = drop(frozen(index), one.holder);
+        index = removeHolder(frozen(index), one.holder);
         model.delete(one.holder);
       }
       for (const key of KEYS) {
@@ -64,7 +64,9 @@ describe('an index', () => {
         for (const [key, who] of model) if (who === one.holder && !keys.includes(key)) model.delete(key);
         for (const key of keys) model.set(key, one.holder);
         index =
-          one.kind === 'enter' ? enterAlone(frozen(index), one.holder, one.things) : drop(frozen(index), one.holder);
+          one.kind === 'enter'
+            ? setItemsExclusively(frozen(index), one.holder, one.things)
+            : removeHolder(frozen(index), one.holder);
         const held = entriesOf(index.byKey).flatMap(([key, all]) => all.map(({ holder }) => [String(key), holder]));
         expect(Object.fromEntries(held)).toEqual(Object.fromEntries(model));
       }
@@ -73,16 +75,16 @@ describe('an index', () => {
 
   test('names the one that has been there longest first, and a new list does not cost it its place', () => {
     const one = { key: 'a', place: 'x' };
-    let index: HolderIndex<Thing> = enter(enter<Thing>(EMPTY_INDEX, 7, [one]), 3, [one]);
-    index = enter(index, 7, [{ key: 'b', place: 'x' }, one]);
+    let index: HolderIndex<Thing> = setItems(setItems<Thing>(EMPTY_INDEX, 7, [one]), 3, [one]);
+    index = setItems(index, 7, [{ key: 'b', place: 'x' }, one]);
     expect(holdersOf(index, 'a').map((held) => held.holder)).toEqual([7, 3]);
-    index = enter(enter(index, 7, []), 7, [one]);
+    index = setItems(setItems(index, 7, []), 7, [one]);
     expect(holdersOf(index, 'a').map((held) => held.holder)).toEqual([3, 7]);
   });
 
   test('is the same object when a holder says the same again', () => {
-    const index = enter<Thing>(EMPTY_INDEX, 1, [{ key: 'a', place: 'x' }]);
-    expect(enter(index, 1, [{ key: 'a', place: 'x' }])).toBe(index);
-    expect(drop(index, 2)).toBe(index);
+    const index = setItems<Thing>(EMPTY_INDEX, 1, [{ key: 'a', place: 'x' }]);
+    expect(setItems(index, 1, [{ key: 'a', place: 'x' }])).toBe(index);
+    expect(removeHolder(index, 2)).toBe(index);
   });
 });

@@ -1,40 +1,40 @@
 // What the judges of supernodes and superpeers share: registrations, who served what, and views of the world.
 import { describe, expect, test } from 'vitest';
 import {
-  drop,
   EMPTY_INDEX,
-  enter,
-  enterAlone,
   holdersOf,
   type Item,
   includes,
   itemsOf,
+  removeHolder,
+  setItems,
+  setItemsExclusively,
 } from '../../protocols/common/holder-index.ts';
-import { NO_INCIDENTS, oneMore } from '../../protocols/common/incidents.ts';
+import { addIncident, NO_INCIDENTS } from '../../protocols/common/incidents.ts';
 import {
   checkIndexes,
   EMPTY_REGISTRY,
+  findRegistries,
   type Registry,
   register,
-  registriesOf,
   unregister,
 } from '../../protocols/common/registrations.ts';
 import {
-  good,
+  correctIf,
+  createObserver,
   NO_SEARCHES,
-  observing,
-  type Searches,
-  searchAnswered,
+  recordSearchResult,
+  type SearchJudgeState,
   verdictOnUnregistered,
 } from '../../protocols/common/searches.ts';
 import { stoppedText } from '../../protocols/common/texts.ts';
 import {
   EMPTY_TIMELINE,
-  follow,
+  findPresentSince,
+  findServingSince,
   type HolderStatus,
-  presentSince,
-  servedSince,
   setServing,
+  updateHolder,
 } from '../../protocols/common/timeline.ts';
 import {
   byName,
@@ -47,7 +47,15 @@ import {
   set,
   type Trie,
 } from '../../protocols/common/trie.ts';
-import { addressesOf, anyOf, firstOf, liveIn, liveProcesses, nameOf, processes } from '../../protocols/common/world.ts';
+import {
+  allAddresses,
+  firstViolation,
+  liveIn,
+  liveProcesses,
+  nameOf,
+  processesWithRole,
+  violationListing,
+} from '../../protocols/common/world.ts';
 import { byAddress, type Observation, type ProtocolTypes, type World } from '../../sim/protocol.ts';
 
 interface Types extends ProtocolTypes {
@@ -69,9 +77,9 @@ const items = (keys: string): readonly Item[] => [...keys].map((key) => ({ key }
 
 describe('the world', () => {
   test('has processes by role, live or not', () => {
-    expect(addressesOf(world)).toEqual([0, 1, 2, 3, 4]);
+    expect(allAddresses(world)).toEqual([0, 1, 2, 3, 4]);
     expect(liveProcesses(world).map(({ name }) => name)).toEqual(['hub', 'ana', 'ben', 'tom']);
-    expect(processes(world, 'peer').map(({ name }) => name)).toEqual(['ana', 'ben', 'eva', 'tom']);
+    expect(processesWithRole(world, 'peer').map(({ name }) => name)).toEqual(['ana', 'ben', 'eva', 'tom']);
     expect(liveIn(world, 'peer', 0, 4)).toEqual([
       [1, { role: 'peer' }],
       [2, { role: 'peer' }],
@@ -87,12 +95,12 @@ describe('the world', () => {
   });
 
   test('has violations that list processes, or count incidents', () => {
-    expect([anyOf('late', [], world), anyOf('late', [1, 2], world)]).toEqual([
+    expect([violationListing('late', [], world), violationListing('late', [1, 2], world)]).toEqual([
       null,
       { message: 'late: ana, ben', processes: [1, 2] },
     ]);
-    const once = oneMore(NO_INCIDENTS, 'first');
-    expect([NO_INCIDENTS, once, oneMore(once, 'second')].map(firstOf)).toEqual([
+    const once = addIncident(NO_INCIDENTS, 'first');
+    expect([NO_INCIDENTS, once, addIncident(once, 'second')].map(firstViolation)).toEqual([
       null,
       { message: 'first', processes: [] },
       { message: 'first (2 such cases, this is the first)', processes: [] },
@@ -108,7 +116,7 @@ describe('a registry', () => {
     const first = registered(EMPTY_REGISTRY, 1, 'a', 5);
     expect(registered({ ...first, strikes: set<number>(null, 1, 2) }, 1, 'b', 6)).toEqual({
       registrations: set(null, 1, { name: 'ana', version: 6, number: 2, atUs: 7 }),
-      index: enter(EMPTY_INDEX, 1, items('b')),
+      index: setItems(EMPTY_INDEX, 1, items('b')),
       lastRegistration: 2,
       strikes: null,
     });
@@ -130,7 +138,7 @@ describe('a registry', () => {
     expect(unregister(state, 1)).toEqual({ ...EMPTY_REGISTRY, lastRegistration: 1 });
     expect(unregister(state, 2)).toBe(state);
     expect(
-      registriesOf<Registry<Item>>(1, [
+      findRegistries<Registry<Item>>(1, [
         [0, EMPTY_REGISTRY],
         [4, state],
       ]),
@@ -163,14 +171,14 @@ describe('an index', () => {
   });
 
   test('has an item once, even if a list has it twice', () => {
-    const index = enter(EMPTY_INDEX, 1, items('aa'));
+    const index = setItems(EMPTY_INDEX, 1, items('aa'));
     expect(holdersOf(index, 'a')).toEqual([{ holder: 1, item: { key: 'a' } }]);
-    expect(drop(index, 1)).toEqual(EMPTY_INDEX);
+    expect(removeHolder(index, 1)).toEqual(EMPTY_INDEX);
   });
 
   test('with one holder for each key stays the same object if that holder says the same again', () => {
-    const index = enterAlone(EMPTY_INDEX, 1, items('ab'));
-    expect(enterAlone(index, 1, items('ab'))).toBe(index);
+    const index = setItemsExclusively(EMPTY_INDEX, 1, items('ab'));
+    expect(setItemsExclusively(index, 1, items('ab'))).toBe(index);
   });
 });
 
@@ -192,10 +200,10 @@ describe('a holder', () => {
     ['serves again when it is back', [live('a', 'a'), dead('a'), live('a')], 2, 'a', 'a'],
     ['but with a break', [live('a', 'a'), dead('a'), live('a')], 1, '', ''],
   ])('%s', (_what, history, sinceUs, served, present) => {
-    const timeline = history.reduce((before, status, us) => follow(before, 1, status, us), EMPTY_TIMELINE);
-    const keys = (holderSince: typeof servedSince) =>
+    const timeline = history.reduce((before, status, us) => updateHolder(before, 1, status, us), EMPTY_TIMELINE);
+    const keys = (holderSince: typeof findServingSince) =>
       [...'abc'].filter((key) => holderSince(timeline, key, sinceUs) === 1).join('');
-    expect([keys(servedSince), keys(presentSince)]).toEqual([served, present]);
+    expect([keys(findServingSince), keys(findPresentSince)]).toEqual([served, present]);
   });
 
   test('that goes on serving changes nothing, and one that stops leaves nothing behind', () => {
@@ -206,8 +214,8 @@ describe('a holder', () => {
 });
 
 describe('a judge of searches', () => {
-  type Judged = Searches & { readonly last?: string };
-  const observe = observing<Types, Judged>(['search'], {
+  type Judged = SearchJudgeState & { readonly last?: string };
+  const observe = createObserver<Types, Judged>(['search'], {
     started: (judged, address) => ({ ...judged, last: `${address} started` }),
     stopped: (judged, address) => ({ ...judged, last: `${address} stopped` }),
     changed: (judged, address, before, after) => ({
@@ -236,7 +244,10 @@ describe('a judge of searches', () => {
 
   test('rates an answer by the start of its search, and then forgets the search', () => {
     const answered = (judged: Judged) =>
-      searchAnswered(judged, 4, 9, (startUs) => [good(false, 'wrong', `since ${startUs}`), good(true, 'wrong', '')]);
+      recordSearchResult(judged, 4, 9, (startUs) => [
+        correctIf(false, 'wrong', `since ${startUs}`),
+        correctIf(true, 'wrong', ''),
+      ]);
     expect(answered(began('search'))).toEqual({ ...NO_SEARCHES, wrong: { count: 1, first: 'since 6' } });
     expect(began('other')).toBe(NO_SEARCHES);
     expect(answered(NO_SEARCHES).wrong.first).toBe('since 9');

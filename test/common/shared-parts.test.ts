@@ -3,18 +3,18 @@ import { describe, expect, test } from 'vitest';
 import { z } from 'zod';
 import { chord } from '../../protocols/chord/index.ts';
 import { drawDistinct, drawFree } from '../../protocols/common/draw.ts';
-import { count, EMPTY_TALLY, since } from '../../protocols/common/durations.ts';
-import { checkAddresses, machineIn, zEndpoint } from '../../protocols/common/endpoints.ts';
-import { listed } from '../../protocols/common/incidents.ts';
-import { checkFree, checkGroup, freeNames } from '../../protocols/common/membership.ts';
-import { mean, ratio, sent, sum } from '../../protocols/common/numbers.ts';
-import { askedOf, askedOfRole } from '../../protocols/common/operations.ts';
+import { addDuration, durationsSince, NO_DURATIONS } from '../../protocols/common/durations.ts';
+import { checkAddresses, parseHost, zEndpoint } from '../../protocols/common/endpoints.ts';
+import { formatNames } from '../../protocols/common/incidents.ts';
+import { checkGroup, checkNameIsFree, freeNames } from '../../protocols/common/membership.ts';
+import { countSent, mean, ratio, sum } from '../../protocols/common/numbers.ts';
+import { operationsAt, operationsAtRole } from '../../protocols/common/operations.ts';
 import {
   checkHosts,
   filesNamedBy,
-  hostOf,
-  indexNamed,
-  ofRole,
+  filterByRole,
+  findReferencedIndex,
+  resolveHost,
   zAddress,
   zFiles,
 } from '../../protocols/common/participants.ts';
@@ -65,14 +65,19 @@ describe('draws', () => {
 test('sums and shares', () => {
   expect([sum([], Number), sum(['a', 'bcd'], ({ length }) => length)]).toEqual([0, 4]);
   expect([ratio(3, 0), ratio(3, 1), ratio(3, 4), mean([]), mean([1, 2, 6])]).toEqual([0, 3, 0.75, 0, 3]);
-  expect(sent(['a', 'b', 'c'], { a: 2, c: 3, d: 100 })).toBe(5);
+  expect(countSent(['a', 'b', 'c'], { a: 2, c: 3, d: 100 })).toBe(5);
 });
 
 test('a tally since an earlier one keeps the extremes of the whole run', () => {
-  const earlier = [1, 20].reduce(count, EMPTY_TALLY);
-  expect(since(earlier, [3, 4, 5].reduce(count, earlier))).toEqual({ count: 3, sumUs: 12, minUs: 1, maxUs: 20 });
-  expect(since(EMPTY_TALLY, EMPTY_TALLY)).toEqual({ count: 0, sumUs: 0, minUs: 0, maxUs: 0 });
-  expect(since(EMPTY_TALLY, earlier)).toEqual(earlier);
+  const earlier = [1, 20].reduce(addDuration, NO_DURATIONS);
+  expect(durationsSince(earlier, [3, 4, 5].reduce(addDuration, earlier))).toEqual({
+    count: 3,
+    sumUs: 12,
+    minUs: 1,
+    maxUs: 20,
+  });
+  expect(durationsSince(NO_DURATIONS, NO_DURATIONS)).toEqual({ count: 0, sumUs: 0, minUs: 0, maxUs: 0 });
+  expect(durationsSince(NO_DURATIONS, earlier)).toEqual(earlier);
 });
 
 describe('texts', () => {
@@ -94,7 +99,7 @@ describe('texts', () => {
   });
 
   test('a list of six names is cut', () => {
-    expect(listed([...'abcdef'])).toBe('a, b, c, d, e and 1 more');
+    expect(formatNames([...'abcdef'])).toBe('a, b, c, d, e and 1 more');
   });
 });
 
@@ -113,7 +118,7 @@ describe('newcomers', () => {
   test('get names that are free', () => {
     const nameOf = (number: number) => `n${number}`;
     expect([freeNames(world, nameOf, 2), freeNames(world, nameOf, 1, 3)]).toEqual([['n3'], ['n1', 'n3', 'n5']]);
-    expect([undefined, 'n1', 'n2'].map((name) => mistakeOf(() => checkFree(name, world)))).toEqual([
+    expect([undefined, 'n1', 'n2'].map((name) => mistakeOf(() => checkNameIsFree(name, world)))).toEqual([
       null,
       null,
       ['join: there is a "n2" already'],
@@ -138,7 +143,7 @@ describe('participants', () => {
   const ana = one('ana', { address: 'pc:80', files: ['a', 'b'] });
 
   test('run on the host of their address, or on the one that is named', () => {
-    expect([ana, one('ben'), one('ben', {}, 'box'), { ...ana, host: 'pc' }].map(hostOf)).toEqual([
+    expect([ana, one('ben'), one('ben', {}, 'box'), { ...ana, host: 'pc' }].map(resolveHost)).toEqual([
       'pc',
       null,
       'box',
@@ -149,7 +154,7 @@ describe('participants', () => {
       'ana',
       'address',
     ]);
-    expect(['10.0.0.1:5000', null, undefined].map(machineIn)).toEqual(['10.0.0.1', null, null]);
+    expect(['10.0.0.1:5000', null, undefined].map(parseHost)).toEqual(['10.0.0.1', null, null]);
   });
 
   test('have different addresses, or none', () => {
@@ -170,11 +175,11 @@ describe('participants', () => {
   test('have roles and files', () => {
     const all = [ana, one('ben', { files: 3 }, null, 'server'), one('eva', { files: ['c'] })];
     expect(filesNamedBy(all)).toEqual(['a', 'b', 'c']);
-    expect(ofRole(all, 'server')).toEqual([all[1]]);
+    expect(filterByRole(all, 'server')).toEqual([all[1]]);
   });
 
   test('name other processes', () => {
-    const index = (via: string) => indexNamed(one('ben', { via }), 'via', ['a', 'b']);
+    const index = (via: string) => findReferencedIndex(one('ben', { via }), 'via', ['a', 'b']);
     expect([index('a'), index('b')]).toEqual([0, 1]);
     expect(mistakeOf(() => index('c'))).toEqual(['there is no "c"; expected one of: a, b', 'ben', 'via']);
   });
@@ -203,13 +208,13 @@ test('an answer is one effect, and leaves the state as it is', () => {
 
 test('an operation gets its arguments with their defaults, and is asked of its role', () => {
   const parts = { plural: 'gets', description: 'Gets.' };
-  const sized = askedOf()({
+  const sized = operationsAt()({
     ...parts,
     arguments: z.object({ size: z.int().default(3) }),
     make: (args) => ({ kind: 'get', ...args }),
   });
   expect(sized.make({}, null as never)).toEqual({ kind: 'get', size: 3 });
-  const plain = askedOfRole('peer')({ ...parts, make: () => null });
+  const plain = operationsAtRole('peer')({ ...parts, make: () => null });
   expect(plain.arguments.shape).toEqual({});
   expect(
     ['peer', 'server'].map((role) => [plain.issuable?.({ role } as never), plain.users?.({ role } as never)]),

@@ -1,7 +1,7 @@
 // Immutable maps of the judges: equal contents have one form, and what does not change is not copied or read.
 import { expect, test } from 'vitest';
 import { type Item, includes } from '../../protocols/common/holder-index.ts';
-import { EMPTY_TIMELINE, follow } from '../../protocols/common/timeline.ts';
+import { EMPTY_TIMELINE, updateHolder } from '../../protocols/common/timeline.ts';
 import { hashOf, remove, set, type Trie } from '../../protocols/common/trie.ts';
 
 const trieOf = (keys: readonly number[]) => keys.reduce<Trie<number>>((trie, key) => set(trie, key, key), null);
@@ -38,8 +38,8 @@ test('items are compared field by field only if they are two objects with one ke
 test('a holder that registers the same items again leaves the registered ones as they are', () => {
   const has = [{ key: 'a' }, { key: 'b' }];
   const status = { isLive: true, has, registeredNow: has };
-  const first = follow(EMPTY_TIMELINE, 1, status, 0);
-  const second = follow(first, 1, status, 5);
+  const first = updateHolder(EMPTY_TIMELINE, 1, status, 0);
+  const second = updateHolder(first, 1, status, 5);
   expect(second.registered).toBe(first.registered);
   expect(second.serving).toBe(first.serving);
 });

@@ -2,12 +2,12 @@
 
 import { fc, test as property } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
-import { count, EMPTY_TALLY, meanUs } from '../../protocols/common/durations.ts';
+import { addDuration, meanUs, NO_DURATIONS } from '../../protocols/common/durations.ts';
 import {
   EMPTY_TIMELINE,
   everServed,
-  remember,
-  servedSince,
+  findServingSince,
+  recordServed,
   setServing,
   type Timeline,
 } from '../../protocols/common/timeline.ts';
@@ -34,22 +34,22 @@ describe('a timeline', () => {
           if (!serves(holder, i)) return false;
         return true;
       });
-      const found = servedSince(timeline, key, sinceUs);
+      const found = findServingSince(timeline, key, sinceUs);
       expect(found !== null).toBe(through.length > 0);
       if (found !== null) expect(through).toContain(found);
     },
   );
 
   test('never forgets what a place has served', () => {
-    const timeline = remember(remember(EMPTY_TIMELINE, 'here', 'a'), 'here', 'b');
+    const timeline = recordServed(recordServed(EMPTY_TIMELINE, 'here', 'a'), 'here', 'b');
     expect([everServed(timeline, 'here', 'a'), everServed(timeline, 'here', 'c')]).toEqual([true, false]);
     expect(everServed(timeline, 'there', 'a')).toBe(false);
-    expect(remember(timeline, 'here', 'a')).toBe(timeline);
+    expect(recordServed(timeline, 'here', 'a')).toBe(timeline);
   });
 });
 
 property.prop([fc.array(fc.integer({ min: 0, max: 1_000_000 }), { minLength: 1 })])('a tally sums up', (values) => {
-  const tally = values.reduce(count, EMPTY_TALLY);
+  const tally = values.reduce(addDuration, NO_DURATIONS);
   expect(tally).toEqual({
     count: values.length,
     sumUs: values.reduce((sum, one) => sum + one, 0),
@@ -57,5 +57,5 @@ property.prop([fc.array(fc.integer({ min: 0, max: 1_000_000 }), { minLength: 1 }
     maxUs: Math.max(...values),
   });
   expect(meanUs(tally)).toBe(tally.sumUs / values.length);
-  expect(meanUs(EMPTY_TALLY)).toBe(0);
+  expect(meanUs(NO_DURATIONS)).toBe(0);
 });

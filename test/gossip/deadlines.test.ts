@@ -2,10 +2,10 @@
 import { describe, expect, test, vi } from 'vitest';
 import { gossip } from '../../protocols/gossip/index.ts';
 import {
+  countOlderHolders,
+  EMPTY_HISTORY,
+  findVersionIndex,
   holdersByIndex,
-  holdersOfOlder,
-  indexOf,
-  NOTHING_MADE,
   refreshMilestones,
 } from '../../protocols/gossip/judge/ground-truth.ts';
 import { toArray } from '../../protocols/gossip/judge/sequence.ts';
@@ -259,7 +259,7 @@ describe('the spread of a version', () => {
 
   test('has the holders of each version, without the origin', () => {
     const village = new Village({}, { nodes: 5 }).publish(0).tell(0, 1, 2).publish(0).publish(0).tell(0, 3);
-    const older = () => [-1, 0, 1, 2, 3].map((index) => holdersOfOlder(village.truthOf(0), index));
+    const older = () => [-1, 0, 1, 2, 3].map((index) => countOlderHolders(village.truthOf(0), index));
     expect([holdersByIndex(village.truthOf(0)), older()]).toEqual([
       [2, 0, 1],
       [0, 0, 2, 2, 3],
@@ -269,8 +269,8 @@ describe('the spread of a version', () => {
       [1, 0, 1],
       [0, 0, 1, 1, 2],
     ]);
-    expect(holdersOfOlder(NOTHING_MADE, 1)).toBe(0);
-    expect(holdersOfOlder(new Village().publish(0).tell(0, 1).truthOf(0), 1)).toBe(1);
+    expect(countOlderHolders(EMPTY_HISTORY, 1)).toBe(0);
+    expect(countOlderHolders(new Village().publish(0).tell(0, 1).truthOf(0), 1)).toBe(1);
   });
 
   test('tells equal versions of two incarnations apart, and takes a copy for the later one', () => {
@@ -278,7 +278,7 @@ describe('the spread of a version', () => {
     const { own } = village.stateOf(0);
     const truth = village.publish(0).restart(0).publish(0).truthOf(0);
     const versions = [own, { ...own }, { ...own, version: 1 }, { ...own, version: 2 }];
-    expect(versions.map((metadata) => indexOf(truth, metadata))).toEqual([0, 2, 1, -1]);
+    expect(versions.map((metadata) => findVersionIndex(truth, metadata))).toEqual([0, 2, 1, -1]);
     expect(truth).toMatchObject({ ownIndex: 2, firstOfLife: 2, firstWithNames: 0 });
   });
 

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { gossip } from '../../protocols/gossip/index.ts';
-import type { Judged } from '../../protocols/gossip/judge/state.ts';
+import type { JudgeState } from '../../protocols/gossip/judge/state.ts';
 import { type GossipMessage, MESSAGES } from '../../protocols/gossip/messages.ts';
 import type { GossipTypes } from '../../protocols/gossip/types.ts';
 import { planOf, type RunSummary, SECOND, Simulation } from '../../sim/index.ts';
@@ -25,7 +25,7 @@ function epidemic(settings: Settings, { nodes = 1000, seconds = 120, seed = 1 } 
     }),
   );
   simulation.run();
-  return { simulation, summary: gossip.summary?.(simulation.summary() as RunSummary<GossipTypes, Judged>) ?? {} };
+  return { simulation, summary: gossip.summary?.(simulation.summary() as RunSummary<GossipTypes, JudgeState>) ?? {} };
 }
 
 /** Means over some runs. */
@@ -134,7 +134,7 @@ describe('a peer that learns an update in one round spreads it from the next rou
 
 test('the curve of coverage is an S: slow, steep, slow', () => {
   const { simulation } = epidemic({ strategy: 'push' }, { seconds: 40 });
-  const [update] = gossip.view(simulation.world, simulation.judged as Judged, { selected: null }).updates;
+  const [update] = gossip.view(simulation.world, simulation.judged as JudgeState, { selected: null }).updates;
   const afterUs = (share: number) => update.curve.find((point) => point.share === share)?.afterUs ?? Number.NaN;
   const [first, middle, end] = [afterUs(0.05), afterUs(0.95) - afterUs(0.05), afterUs(1) - afterUs(0.95)];
   expect(first).toBeGreaterThan(5 * SECOND);

@@ -2,7 +2,7 @@
 
 import { fc, test as property } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
-import { find, keep, put, without } from '../../protocols/gossip/by-origin.ts';
+import { find, put, retain, without } from '../../protocols/gossip/by-origin.ts';
 import {
   append,
   EMPTY_SEQUENCE,
@@ -13,7 +13,7 @@ import {
 } from '../../protocols/gossip/judge/sequence.ts';
 import { MESSAGES } from '../../protocols/gossip/messages.ts';
 import { isNewer, isSame, sameNames } from '../../protocols/gossip/metadata.ts';
-import { otherPeer, otherPeers } from '../../protocols/gossip/partners.ts';
+import { drawOtherPeer, drawOtherPeers } from '../../protocols/gossip/partners.ts';
 import { ceilLog2, lnAtMost, spreadByCyclesUs, spreadByForwardingUs } from '../../protocols/gossip/setup/bounds.ts';
 import { deepFreeze } from '../../sim/engine/freeze.ts';
 import { bytesOf, NO_PROCESS, SECOND } from '../../sim/protocol.ts';
@@ -107,7 +107,7 @@ property.prop([fc.array(operation, { maxLength: 40 })])('a table by origin is a 
       table = without(table, one.origin);
       if (!model.delete(one.origin)) expect(table).toBe(before);
     } else {
-      table = keep(table, ({ origin }) => origin < one.origin);
+      table = retain(table, ({ origin }) => origin < one.origin);
       for (const origin of [...model.keys()]) if (origin >= one.origin) model.delete(origin);
       if (table.length === before.length) expect(table).toBe(before);
     }
@@ -165,7 +165,7 @@ describe('partners', () => {
       const ctx = contextOf(config, 2, 0, random);
       const counts = [0, 0, 0, 0, 0];
       const draws = 4000;
-      for (let i = 0; i < draws; i++) counts[otherPeer(ctx, except)]++;
+      for (let i = 0; i < draws; i++) counts[drawOtherPeer(ctx, except)]++;
       const eligible = [0, 1, 3, 4].filter((address) => address !== except);
       for (const address of [0, 1, 2, 3, 4]) {
         const share = counts[address] / draws;
@@ -177,22 +177,22 @@ describe('partners', () => {
 
   test('a peer that is not in the file draws from all peers in it', () => {
     const ctx = contextOf(config, 9, 0, new Stream(7));
-    for (let i = 0; i < 50; i++) expect(otherPeer(ctx)).toBeLessThan(5);
+    for (let i = 0; i < 50; i++) expect(drawOtherPeer(ctx)).toBeLessThan(5);
   });
 
   test('with two peers there is one partner, and none if it is excluded', () => {
     const ctx = contextOf(configOf({ nodes: 2 }), 1, 0, new Stream(7));
-    expect(otherPeer(ctx)).toBe(0);
-    expect(otherPeer(ctx, 0)).toBe(NO_PROCESS);
-    expect(otherPeers(ctx, 3)).toEqual([0]);
-    expect(otherPeers(ctx, 1, 0)).toEqual([]);
+    expect(drawOtherPeer(ctx)).toBe(0);
+    expect(drawOtherPeer(ctx, 0)).toBe(NO_PROCESS);
+    expect(drawOtherPeers(ctx, 3)).toEqual([0]);
+    expect(drawOtherPeers(ctx, 1, 0)).toEqual([]);
   });
 
   property.prop([fc.nat(9), fc.integer({ min: -1, max: 9 }), fc.integer({ min: 1, max: 12 }), fc.nat()])(
     'several are different ones',
     (self, except, count, seed) => {
       const ctx = contextOf(configOf({ nodes: 10 }), self, 0, new Stream(seed));
-      const drawn = otherPeers(ctx, count, except);
+      const drawn = drawOtherPeers(ctx, count, except);
       const eligible = 10 - 1 - (except >= 0 && except !== self ? 1 : 0);
       expect(drawn).toHaveLength(Math.min(count, eligible));
       expect(new Set(drawn).size).toBe(drawn.length);

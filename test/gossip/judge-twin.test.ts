@@ -4,9 +4,9 @@ import { fc, test } from '@fast-check/vitest';
 import { expect } from 'vitest';
 import { entriesOf, get } from '../../protocols/common/trie.ts';
 import { gossip } from '../../protocols/gossip/index.ts';
-import { MILESTONES, NOTHING_MADE } from '../../protocols/gossip/judge/ground-truth.ts';
+import { EMPTY_HISTORY, MILESTONES } from '../../protocols/gossip/judge/ground-truth.ts';
 import { toArray } from '../../protocols/gossip/judge/sequence.ts';
-import type { Judged } from '../../protocols/gossip/judge/state.ts';
+import type { JudgeState } from '../../protocols/gossip/judge/state.ts';
 import type { Metadata } from '../../protocols/gossip/metadata.ts';
 import type { GossipTypes } from '../../protocols/gossip/types.ts';
 import { type Address, MINUTE, planOf, SECOND, Simulation } from '../../sim/index.ts';
@@ -112,7 +112,7 @@ test.prop(
   do twin.look();
   while (simulation.step());
 
-  const judged = simulation.judged as Judged;
+  const judged = simulation.judged as JudgeState;
   const { world } = simulation;
   expect(judged.live).toBe(twin.live().length);
   const dead = Array.from({ length: world.size }, (_, address) => address).filter((address) => !world.alive(address));
@@ -123,7 +123,7 @@ test.prop(
   ).toEqual(dead);
   expect(entriesOf(judged.origins)).toHaveLength(twin.updates.size);
   for (const [origin, updates] of twin.updates) {
-    const made = toArray((get(judged.origins, origin) ?? NOTHING_MADE).made);
+    const made = toArray((get(judged.origins, origin) ?? EMPTY_HISTORY).made);
     const delaysOf = (update: TwinUpdate) => [...update.delays.values()];
     expect(made.map(({ metadata }) => metadata)).toEqual(updates.map(({ metadata }) => metadata));
     expect(made.map(({ reached }) => reached)).toEqual(

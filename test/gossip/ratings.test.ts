@@ -1,9 +1,9 @@
 /** The verdict on each kind of answer, the reasons for wrong ones, and the numbers of a run. */
 import { describe, expect, test } from 'vitest';
 import { gossip } from '../../protocols/gossip/index.ts';
-import { accuracy, errorOf, pushSumRounds } from '../../protocols/gossip/judge/accuracy.ts';
-import { whatItKnows } from '../../protocols/gossip/judge/explain.ts';
-import type { Judged } from '../../protocols/gossip/judge/state.ts';
+import { accuracy, pushSumRounds, relativeError } from '../../protocols/gossip/judge/accuracy.ts';
+import { explainKnowledge } from '../../protocols/gossip/judge/explain.ts';
+import type { JudgeState } from '../../protocols/gossip/judge/state.ts';
 import { carriedIn, type GossipMessage } from '../../protocols/gossip/messages.ts';
 import type { GossipOperation, GossipOutcome, GossipTypes } from '../../protocols/gossip/types.ts';
 import { type RunSummary, SECOND } from '../../sim/index.ts';
@@ -126,13 +126,13 @@ describe('an answer', () => {
     ]);
     village.world.set('n0', { boot: { ...village.world.process(0).boot, value: 1 / 3 } });
     expect(rate(1).why).toBe('the mean is 0.333333');
-    expect([errorOf(-3, -4), errorOf(5, 4), errorOf(-2, 0)]).toEqual([0.25, 0.25, 2]);
+    expect([relativeError(-3, -4), relativeError(5, 4), relativeError(-2, 0)]).toEqual([0.25, 0.25, 2]);
   });
 });
 
 describe('the reason', () => {
   const EVERY = 'Peers read their folders every 30s.';
-  const said = (village: Village, holder = 1) => whatItKnows(holder, 0, village.world)?.sentences;
+  const said = (village: Village, holder = 1) => explainKnowledge(holder, 0, village.world)?.sentences;
 
   test('for what a peer knows of a dead one says when it last heard of it', () => {
     const village = new Village().publish(0).at(2).tell(0, 1).at(5).stop(0).at(9);
@@ -190,7 +190,8 @@ describe('the reason', () => {
   test('includes each message that would have brought the metadata to the holder', () => {
     const village = new Village().publish(0).publish(2);
     const [wanted, other] = [0, 2].map((peer) => ({ metadata: village.stateOf(peer).own, ageUs: null }));
-    const matters = (message: GossipMessage, to = 1) => whatItKnows(1, 0, village.world)?.matters?.(message, 2, to);
+    const matters = (message: GossipMessage, to = 1) =>
+      explainKnowledge(1, 0, village.world)?.matters?.(message, 2, to);
     const bringing: GossipMessage[] = [
       { kind: 'metadata', carried: wanted },
       { kind: 'entries', carried: [other, wanted] },
@@ -214,7 +215,7 @@ describe('the reason', () => {
 });
 
 describe('the numbers', () => {
-  type Run = RunSummary<GossipTypes, Judged>;
+  type Run = RunSummary<GossipTypes, JudgeState>;
 
   function runOf({ world, judged }: Village, some: Partial<Run> = {}): Run {
     const before = { judged: new Village().judged, gauges: {}, sentByKind: {}, processUpUs: 0 };

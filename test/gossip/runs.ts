@@ -2,7 +2,7 @@
 
 import { gossip } from '../../protocols/gossip/index.ts';
 import { PROPERTIES } from '../../protocols/gossip/judge/properties.ts';
-import type { Judged } from '../../protocols/gossip/judge/state.ts';
+import type { JudgeState } from '../../protocols/gossip/judge/state.ts';
 import type { GossipTypes } from '../../protocols/gossip/types.ts';
 import { type Expectation, planOf, type RunSummary, Simulation, type System, type Watch } from '../../sim/index.ts';
 
@@ -14,7 +14,7 @@ type Parts = NonNullable<Parameters<typeof planOf>[1]>;
 
 export interface Run {
   readonly simulation: Simulation<GossipTypes>;
-  readonly judged: Judged;
+  readonly judged: JudgeState;
   readonly summary: Readonly<Record<string, number>>;
   watch(name: PropertyName): Watch;
   /** How often each verdict was given. */
@@ -23,7 +23,7 @@ export interface Run {
 
 export interface RunOptions {
   /** With another machine for the peers. */
-  readonly system?: System<GossipTypes, Judged>;
+  readonly system?: System<GossipTypes, JudgeState>;
   readonly watch?: readonly PropertyName[];
   /** Whether a machine that changes a state fails. It is slow, so only the tests of purity ask for it. */
   readonly freeze?: boolean;
@@ -39,8 +39,8 @@ export function run(parts: Parts, { system = gossip, watch = ALL_PROPERTIES, fre
   }
   return {
     simulation,
-    judged: simulation.judged as Judged,
-    summary: system.summary?.(simulation.summary() as RunSummary<GossipTypes, Judged>) ?? {},
+    judged: simulation.judged as JudgeState,
+    summary: system.summary?.(simulation.summary() as RunSummary<GossipTypes, JudgeState>) ?? {},
     watch(name) {
       const found = simulation.watches.find((one) => one.name === name);
       if (found === undefined) throw new Error(`${name} was not watched`);

@@ -1,6 +1,6 @@
 /** What follows from the settings of gossip: time limits, neighbours, partners, newcomers and drawn arguments. */
 import { describe, expect, test } from 'vitest';
-import { keep, without } from '../../protocols/gossip/by-origin.ts';
+import { retain, without } from '../../protocols/gossip/by-origin.ts';
 import { gossip } from '../../protocols/gossip/index.ts';
 import {
   append,
@@ -12,9 +12,9 @@ import {
   toArray,
 } from '../../protocols/gossip/judge/sequence.ts';
 import { isNewer, sameNames } from '../../protocols/gossip/metadata.ts';
-import { otherPeer, otherPeers } from '../../protocols/gossip/partners.ts';
+import { drawOtherPeer, drawOtherPeers } from '../../protocols/gossip/partners.ts';
 import { ceilLog2, spreadByCyclesUs, spreadByHopsUs } from '../../protocols/gossip/setup/bounds.ts';
-import { extentOf, neighboursOf, topologyOf } from '../../protocols/gossip/setup/topology.ts';
+import { buildTopology, chooseNeighbours, measureTopology } from '../../protocols/gossip/setup/topology.ts';
 import { NO_PROCESS, type Random, SECOND } from '../../sim/index.ts';
 import { problemsIn } from '../common/problems.ts';
 import { FIRST } from '../news/stage.ts';
@@ -99,29 +99,29 @@ describe('a network', () => {
     ['3D grid', 9, 6, 6],
     ['imperfect 3D grid', 27, 6, 7],
   ] as const)('%s of %i has at most %i hops and %i neighbours', (topology, peers, hops, neighbours) => {
-    expect(extentOf(topology, peers)).toEqual({ hops, neighbours });
+    expect(measureTopology(topology, peers)).toEqual({ hops, neighbours });
   });
 
   test('of pairs has links in both directions, and twice the longest way from the first peer', () => {
     const pairs = [1, 3, 4, 5].map((other) => [other === 5 ? 4 : 2, other] as const);
-    const topology = topologyOf(pairs, 6) as number[][];
+    const topology = buildTopology(pairs, 6) as number[][];
     expect(topology).toEqual([[1], [0, 2, 3], [1], [1, 4], [3], []]);
-    expect(extentOf(topology, 6)).toEqual({ hops: 6, neighbours: 3 });
-    expect([1, 9].map((address) => neighboursOf(address, 6, topology, FIRST))).toEqual([[0, 2, 3], []]);
+    expect(measureTopology(topology, 6)).toEqual({ hops: 6, neighbours: 3 });
+    expect([1, 9].map((address) => chooseNeighbours(address, 6, topology, FIRST))).toEqual([[0, 2, 3], []]);
   });
 
   test('has the neighbours of its shape', () => {
-    expect([0, 4].map((address) => neighboursOf(address, 5, 'ring', FIRST))).toEqual([
+    expect([0, 4].map((address) => chooseNeighbours(address, 5, 'ring', FIRST))).toEqual([
       [4, 1],
       [3, 0],
     ]);
-    expect(neighboursOf(0, 2, 'ring', FIRST)).toEqual([1]);
-    expect(neighboursOf(4, 7, 'grid', FIRST)).toEqual([3, 5, 1]);
-    expect(neighboursOf(13, 27, 'imperfect 3D grid', drawing(13, 12, 26))).toEqual([12, 14, 10, 16, 4, 22, 26]);
+    expect(chooseNeighbours(0, 2, 'ring', FIRST)).toEqual([1]);
+    expect(chooseNeighbours(4, 7, 'grid', FIRST)).toEqual([3, 5, 1]);
+    expect(chooseNeighbours(13, 27, 'imperfect 3D grid', drawing(13, 12, 26))).toEqual([12, 14, 10, 16, 4, 22, 26]);
   });
 
   test('that is imperfect has one more neighbour only if there is one', () => {
-    expect([3, 4].map((peers) => neighboursOf(0, peers, 'imperfect grid', drawing(3)))).toEqual([
+    expect([3, 4].map((peers) => chooseNeighbours(0, peers, 'imperfect grid', drawing(3)))).toEqual([
       [1, 2],
       [1, 2, 3],
     ]);
@@ -140,19 +140,19 @@ describe('partners', () => {
     [5, NO_PROCESS, [0, 1, 2, 3, 4]],
   ])('of peer %i among five, without %i, are %j', (self, except, partners) => {
     const random = drawing(...partners.keys());
-    expect(partners.map(() => otherPeer(contextAt(self, 5, random), except))).toEqual(partners);
+    expect(partners.map(() => drawOtherPeer(contextAt(self, 5, random), except))).toEqual(partners);
     expect(new Set(random.ranges)).toEqual(new Set([partners.length]));
   });
 
   test('need no draw if only one is left', () => {
     const random = drawing();
-    expect([otherPeer(contextAt(0, 3, random), 1), random.ranges]).toEqual([2, []]);
+    expect([drawOtherPeer(contextAt(0, 3, random), 1), random.ranges]).toEqual([2, []]);
   });
 
   test('are drawn one by one up to a quarter of the peers, and otherwise shuffled', () => {
     const drawn = (nodes: number) => {
       const random = drawing(1, 1, 4);
-      return [otherPeers(contextAt(0, nodes, random), 2), random.ranges];
+      return [drawOtherPeers(contextAt(0, nodes, random), 2), random.ranges];
     };
     expect(drawn(8)).toEqual([
       [2, 5],
@@ -221,8 +221,8 @@ test('an estimate needs push-sum', () => {
 
 test('tables that have become empty share one array, and unchanged ones stay the same', () => {
   const one = [{ origin: 1 }];
-  expect(without(one, 1)).toBe(keep(one, () => false));
-  expect([without(one, 0), without(one, 2), keep(one, () => true)].map((table) => table === one)).toEqual([
+  expect(without(one, 1)).toBe(retain(one, () => false));
+  expect([without(one, 0), without(one, 2), retain(one, () => true)].map((table) => table === one)).toEqual([
     true,
     true,
     true,

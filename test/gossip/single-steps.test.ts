@@ -1,7 +1,7 @@
 /** Single steps of a peer, at the limits of its rules. */
 import { describe, expect, test } from 'vitest';
 import type { GossipMessage } from '../../protocols/gossip/messages.ts';
-import type { Carried, Metadata } from '../../protocols/gossip/metadata.ts';
+import type { AgedMetadata, Metadata } from '../../protocols/gossip/metadata.ts';
 import { peer } from '../../protocols/gossip/peer.ts';
 import type { HotRumor, PeerState, PushSum, StoreEntry } from '../../protocols/gossip/state.ts';
 import type { Activity, GossipOperation, GossipTypes } from '../../protocols/gossip/types.ts';
@@ -12,7 +12,7 @@ import { configOf, contextOf } from './setting.ts';
 const NOW = 100 * SECOND;
 const BOOT = { publishes: true, files: ['a'], neighbours: null, value: 0 };
 const metadataOf = (origin: number, version = 5): Metadata => ({ origin, incarnation: 1, version, files: ['a'] });
-const carriedOf = (origin: number, version = 5, ageUs: number | null = 0): Carried => {
+const carriedOf = (origin: number, version = 5, ageUs: number | null = 0): AgedMetadata => {
   return { metadata: metadataOf(origin, version), ageUs };
 };
 const entryOf = (origin: number, agoUs = SECOND): StoreEntry => {
@@ -144,9 +144,9 @@ describe('anti-entropy', () => {
 
 describe('a rumor', () => {
   const rumor = (some: object) => ({ strategy: 'rumor', rumor: some });
-  const rumors = (carried: Carried[], pull = false) => got({ kind: 'rumors', carried, pull });
+  const rumors = (carried: AgedMetadata[], pull = false) => got({ kind: 'rumors', carried, pull });
 
-  test.each<readonly [string, Partial<PeerState>, Carried, boolean]>([
+  test.each<readonly [string, Partial<PeerState>, AgedMetadata, boolean]>([
     ['is unknown', {}, carriedOf(1), true],
     ['is the own one', {}, carriedOf(0), false],
     ['is known', { store: [entryOf(1)] }, carriedOf(1), false],
@@ -193,7 +193,7 @@ describe('a rumor', () => {
   test('goes back to a caller unless that one has sent the same version', () => {
     const settings = rumor({ direction: 'push-pull', response: 'blind' });
     const known = { store: [entryOf(1, 1), entryOf(2, 0)], hot: [hotOf(1), hotOf(2)] };
-    const answer = (carried: Carried) => take(settings, known, rumors([carried], true));
+    const answer = (carried: AgedMetadata) => take(settings, known, rumors([carried], true));
     const back = [{ kind: 'rumors', carried: [carriedOf(1, 5, 1)], pull: false }];
     expect([answer(carriedOf(1, 4)).sent, answer(carriedOf(3)).sent, answer(carriedOf(1)).sent]).toEqual([
       back,

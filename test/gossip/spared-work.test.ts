@@ -1,6 +1,6 @@
 /** The judge follows every message of a large run. So it reads only what has changed, and copies nothing else. */
 import { expect, test } from 'vitest';
-import { holdersByIndex, move } from '../../protocols/gossip/judge/ground-truth.ts';
+import { holdersByIndex, moveHolder } from '../../protocols/gossip/judge/ground-truth.ts';
 import { watched } from '../news/watched.ts';
 import { Village } from './village.ts';
 
@@ -28,7 +28,7 @@ test('a copy of the version that a peer has changes nothing in the spread', () =
   const { origins } = village.judged;
   expect(village.store(2, { ...village.held(2, 0) }).judged.origins).toBe(origins);
   const truth = village.truthOf(0);
-  expect(move(truth, { from: 0, to: 0, nowUs: 5, live: 3, startedAtUs: 0, known: -1 })).toBe(truth);
+  expect(moveHolder(truth, { from: 0, to: 0, nowUs: 5, live: 3, startedAtUs: 0, known: -1 })).toBe(truth);
 });
 
 test('the properties list the origins once for all of them', () => {

@@ -2,9 +2,9 @@
 
 import { describe, expect, test } from 'vitest';
 import { gossip } from '../../protocols/gossip/index.ts';
-import type { Judged } from '../../protocols/gossip/judge/state.ts';
+import type { JudgeState } from '../../protocols/gossip/judge/state.ts';
 import { type GossipMessage, MESSAGES } from '../../protocols/gossip/messages.ts';
-import { MATRIX_SIDE } from '../../protocols/gossip/show/view.ts';
+import { MAX_MATRIX_SIDE } from '../../protocols/gossip/show/view.ts';
 import type { GossipTypes } from '../../protocols/gossip/types.ts';
 import {
   type Action,
@@ -308,7 +308,7 @@ describe('metrics', () => {
       [100, crash('n4')],
     ]),
   });
-  const gaugesOf = ({ simulation }: Run) => gossip.gauges?.(simulation.world, simulation.judged as Judged) ?? {};
+  const gaugesOf = ({ simulation }: Run) => gossip.gauges?.(simulation.world, simulation.judged as JudgeState) ?? {};
   const gauges = gaugesOf(usual);
   const { summary, simulation } = usual;
 
@@ -346,7 +346,7 @@ describe('metrics', () => {
     const { sentByKind } = simulation.summary();
     expect(summary['entry messages']).toBe(sentByKind.metadata);
     const { delivered } = simulation.counters;
-    expect(summary['redundant messages']).toBe(delivered - (simulation.judged as Judged).usefulMessages);
+    expect(summary['redundant messages']).toBe(delivered - (simulation.judged as JudgeState).usefulMessages);
     expect(summary.redundancy).toBeCloseTo(summary['redundant messages'] / delivered, 9);
   });
 
@@ -433,7 +433,7 @@ describe('the view', () => {
   });
   const simulation = new Simulation<GossipTypes>(plan);
   simulation.runUntil(90 * SECOND);
-  const seen = () => gossip.view(simulation.world, simulation.judged as Judged, { selected: null });
+  const seen = () => gossip.view(simulation.world, simulation.judged as JudgeState, { selected: null });
 
   test('shows which peer knows which version', () => {
     const { matrix, peers } = seen();
@@ -463,17 +463,17 @@ describe('the view', () => {
     const view = seen();
     expect(JSON.parse(JSON.stringify(view))).toEqual(view);
     const fresh = new Simulation<GossipTypes>(plan);
-    expect(gossip.view(fresh.world, fresh.judged as Judged, { selected: null }).updates).toEqual([]);
+    expect(gossip.view(fresh.world, fresh.judged as JudgeState, { selected: null }).updates).toEqual([]);
   });
 
   test('shows a window around the selected peer', () => {
     const large = new Simulation<GossipTypes>(planOf(gossip, { nodes: 300, durationUs: MINUTE }));
     large.runUntil(40 * SECOND);
     for (const selected of [null, 0, 150, 299]) {
-      const { matrix } = gossip.view(large.world, large.judged as Judged, { selected });
-      expect(matrix.rows).toHaveLength(MATRIX_SIDE);
+      const { matrix } = gossip.view(large.world, large.judged as JudgeState, { selected });
+      expect(matrix.rows).toHaveLength(MAX_MATRIX_SIDE);
       expect(matrix.rows).toContain(selected ?? 0);
-      expect(matrix.columns).toHaveLength(MATRIX_SIDE);
+      expect(matrix.columns).toHaveLength(MAX_MATRIX_SIDE);
       expect(matrix.columns).toContain(selected ?? 0);
     }
   });
@@ -485,7 +485,7 @@ describe('the view', () => {
     few.runUntil(40 * SECOND);
     const columns = new Set<string>();
     for (const selected of [null, 100, 299]) {
-      const { matrix } = gossip.view(few.world, few.judged as Judged, { selected });
+      const { matrix } = gossip.view(few.world, few.judged as JudgeState, { selected });
       expect(matrix.columns).toHaveLength(2);
       expect(matrix.cells.every((row) => row.length === 2)).toBe(true);
       columns.add(String(matrix.columns));

@@ -2,7 +2,7 @@
 
 import { fc, test as property } from '@fast-check/vitest';
 import { expect, test } from 'vitest';
-import { extentOf, neighboursOf, TOPOLOGIES } from '../../protocols/gossip/setup/topology.ts';
+import { chooseNeighbours, measureTopology, TOPOLOGIES } from '../../protocols/gossip/setup/topology.ts';
 import { Stream } from '../../sim/random/stream.ts';
 
 const shape = fc.constantFrom(...TOPOLOGIES.filter((topology) => topology !== 'full'));
@@ -10,7 +10,7 @@ const shape = fc.constantFrom(...TOPOLOGIES.filter((topology) => topology !== 'f
 /** What each peer knows. */
 function networkOf(topology: (typeof TOPOLOGIES)[number], peers: number, seed = 1): readonly (readonly number[])[] {
   const random = new Stream(seed);
-  return Array.from({ length: peers }, (_, address) => neighboursOf(address, peers, topology, random) ?? []);
+  return Array.from({ length: peers }, (_, address) => chooseNeighbours(address, peers, topology, random) ?? []);
 }
 
 /** How many hops it takes from this peer to all others; infinite if one is out of reach. */
@@ -30,7 +30,7 @@ property.prop([shape, fc.integer({ min: 2, max: 70 }), fc.nat()])(
   'any peer reaches all others, within the hops and with the neighbours that the bound assumes',
   (topology, peers, seed) => {
     const network = networkOf(topology, peers, seed);
-    const { hops, neighbours } = extentOf(topology, peers);
+    const { hops, neighbours } = measureTopology(topology, peers);
     expect(hopsFrom(seed % peers, network)).toBeLessThanOrEqual(hops);
     for (const [address, near] of network.entries()) {
       expect(near.length).toBeLessThanOrEqual(neighbours);

@@ -3,8 +3,8 @@
 import { get } from '../../protocols/common/trie.ts';
 import { find, put, without } from '../../protocols/gossip/by-origin.ts';
 import { gossip } from '../../protocols/gossip/index.ts';
-import type { OriginTruth } from '../../protocols/gossip/judge/ground-truth.ts';
-import type { Judged } from '../../protocols/gossip/judge/state.ts';
+import type { OriginHistory } from '../../protocols/gossip/judge/ground-truth.ts';
+import type { JudgeState } from '../../protocols/gossip/judge/state.ts';
 import type { Metadata } from '../../protocols/gossip/metadata.ts';
 import type { PeerState } from '../../protocols/gossip/state.ts';
 import type { GossipOperation, GossipOutcome, GossipTypes } from '../../protocols/gossip/types.ts';
@@ -15,8 +15,8 @@ import { configOf, type Options } from './setting.ts';
 
 /** Three peers with empty folders, in the variant `described`. */
 export class Village {
-  readonly world: StillWorld<GossipTypes, Judged>;
-  judged: Judged;
+  readonly world: StillWorld<GossipTypes, JudgeState>;
+  judged: JudgeState;
 
   constructor(settings: Options['settings'] = {}, options: Options = {}) {
     const config = configOf({ nodes: 3, variant: 'described', ...options, settings: { files: 0, ...settings } });
@@ -33,7 +33,7 @@ export class Village {
     return this.world.process(peer).state;
   }
 
-  truthOf(origin: Address): OriginTruth {
+  truthOf(origin: Address): OriginHistory {
     return get(this.judged.origins, origin)!;
   }
 

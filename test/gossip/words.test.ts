@@ -1,7 +1,7 @@
 /** Each message, note, timer, operation and answer of gossip, as people read it. `-u` writes the new text. */
 import { expect, test } from 'vitest';
 import { type GossipMessage, MESSAGES } from '../../protocols/gossip/messages.ts';
-import type { Carried, Metadata, Stamp } from '../../protocols/gossip/metadata.ts';
+import type { AgedMetadata, Metadata, Stamp } from '../../protocols/gossip/metadata.ts';
 import { describe } from '../../protocols/gossip/show/describe.ts';
 import type { PeerState } from '../../protocols/gossip/state.ts';
 import type { GossipNote, GossipOperation, GossipOutcome, GossipTimer } from '../../protocols/gossip/types.ts';
@@ -18,11 +18,11 @@ const [full, empty]: Metadata[] = [
   { ...second, files: ['film', 'song'] },
   { ...first, files: [] },
 ];
-const carried: Carried[] = [
+const carried: AgedMetadata[] = [
   { metadata: full, ageUs: 3 * SECOND },
   { metadata: empty, ageUs: null },
 ];
-const one: Carried = { metadata: { ...first, files: ['song'] }, ageUs: null };
+const one: AgedMetadata = { metadata: { ...first, files: ['song'] }, ageUs: null };
 
 const messages: Samples<GossipMessage> = {
   metadata: [{ carried: carried[0] }, { carried: carried[1] }, { carried: one }],

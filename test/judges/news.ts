@@ -3,7 +3,7 @@
 import { agent } from '../../protocols/news/agent.ts';
 import { client } from '../../protocols/news/client.ts';
 import { database } from '../../protocols/news/database/database.ts';
-import type { Answer, Statement } from '../../protocols/news/database/statements.ts';
+import type { Statement, StatementResult } from '../../protocols/news/database/statements.ts';
 import { memberKey, newsKey, put, remove, scan, type Tables } from '../../protocols/news/database/tables.ts';
 import { news as system } from '../../protocols/news/index.ts';
 import type { Message } from '../../protocols/news/messages.ts';
@@ -44,7 +44,7 @@ function tampering(change: (tables: Tables) => Tables) {
 }
 
 /** A database that does nothing for one kind of statement, and answers this. */
-function pretending(statement: Statement['kind'], answer: Answer) {
+function pretending(statement: Statement['kind'], answer: StatementResult) {
   const machine: Machine<DatabaseTypes> = {
     ...database,
     handle(state, input, ctx) {
@@ -66,7 +66,7 @@ const caching = spoil(node, ({ state, effects }, { input }) => {
     return { state, effects };
   const { answer } = input.message;
   if (answer.kind !== 'news') return { state, effects };
-  const { cache = answer } = state as NodeState & { cache?: Answer };
+  const { cache = answer } = state as NodeState & { cache?: StatementResult };
   const cached = effects.map((effect) =>
     effect.kind === 'reply' ? { ...effect, value: { kind: 'answer', answer: cache } as const } : effect,
   );

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { get } from '../../protocols/news/database/tables.ts';
 import { news } from '../../protocols/news/index.ts';
-import type { Judged } from '../../protocols/news/judge/state.ts';
+import type { JudgeState } from '../../protocols/news/judge/state.ts';
 import type { NewsTypes } from '../../protocols/news/types.ts';
 import type { RunSummary } from '../../sim/index.ts';
 import { ALL, Court, refused } from './court.ts';
@@ -27,6 +27,6 @@ test.each([
   [15, 0, 1],
 ])('at the end, %i open operations leave %i areas violated and %i undecided', (count, violated, undecided) => {
   const { world, judged } = withOpen(count);
-  const run = { world, judged, measuredFromUs: 0, before: { judged } } as unknown as RunSummary<NewsTypes, Judged>;
+  const run = { world, judged, measuredFromUs: 0, before: { judged } } as unknown as RunSummary<NewsTypes, JudgeState>;
   expect(news.summary?.(run)).toMatchObject({ 'areas not linearizable': violated, 'areas undecided': undecided });
 });

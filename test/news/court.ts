@@ -2,17 +2,17 @@
 
 import { endOf } from '../../protocols/news/database/log.ts';
 import type {
-  Answer,
   NewsRow,
   Operation,
   Outcome,
   Refusal,
   Statement,
+  StatementResult,
 } from '../../protocols/news/database/statements.ts';
 import { get, type Tables } from '../../protocols/news/database/tables.ts';
 import { execute } from '../../protocols/news/database/transactions.ts';
 import { news } from '../../protocols/news/index.ts';
-import type { Judged } from '../../protocols/news/judge/state.ts';
+import type { JudgeState } from '../../protocols/news/judge/state.ts';
 import type { DatabaseState, NewsTypes } from '../../protocols/news/types.ts';
 import { type Judgement, type Observation, type OperationRecord, SECOND, type Violation } from '../../sim/index.ts';
 import { configOf } from './stage.ts';
@@ -36,8 +36,8 @@ function rowOf(id: number): NewsRow {
 
 /** user1 is an administrator. Both users are logged in, and have subscribed to sport and politics. */
 export class Court {
-  readonly world: StillWorld<NewsTypes, Judged>;
-  judged: Judged;
+  readonly world: StillWorld<NewsTypes, JudgeState>;
+  judged: JudgeState;
   private readonly records: OperationRecord<NewsTypes>[] = [];
 
   constructor(settings: object = {}, variant: 'described' | 'hardened' = 'described') {
@@ -69,7 +69,7 @@ export class Court {
   }
 
   /** Executes and logs a statement. It is not committed yet. */
-  log(statement: Statement, operation: number | null = null): Answer {
+  log(statement: Statement, operation: number | null = null): StatementResult {
     const { durable } = this.database;
     const transaction = { statement, key: null, operation };
     const atUs = this.world.nowUs;
@@ -87,14 +87,14 @@ export class Court {
     this.observe(this.world.patch('database', { tables, committed: tables, committedUpTo }));
   }
 
-  commit(statement: Statement, operation: number | null = null): Answer {
+  commit(statement: Statement, operation: number | null = null): StatementResult {
     const answer = this.log(statement, operation);
     this.confirm();
     return answer;
   }
 
   /** Commits an operation of a user as one statement. */
-  commitFor(user: string, operation: Operation, id: number | null = null): Answer {
+  commitFor(user: string, operation: Operation, id: number | null = null): StatementResult {
     const who =
       operation.kind === 'login' || operation.kind === 'register' ? { user } : { session: this.session(user) };
     return this.commit({ ...operation, ...who } as Statement, id);

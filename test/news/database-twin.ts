@@ -1,7 +1,7 @@
 /**
  * The obvious database: plain arrays, searched from one end to the other, changed in place. It knows nothing of keys, chunks or logs.
  */
-import type { Answer, Statement } from '../../protocols/news/database/statements.ts';
+import type { Statement, StatementResult } from '../../protocols/news/database/statements.ts';
 
 interface Item {
   readonly id: number;
@@ -34,7 +34,7 @@ export class DatabaseTwin {
     this.subscriptions = [...subscriptions];
   }
 
-  answer(statement: Statement, at: number): Answer {
+  answer(statement: Statement, at: number): StatementResult {
     switch (statement.kind) {
       case 'register':
         if (this.users.some(({ name }) => name === statement.user)) return refused('user exists');
@@ -58,14 +58,14 @@ export class DatabaseTwin {
     }
   }
 
-  private logIn(user: string): Answer {
+  private logIn(user: string): StatementResult {
     const known = this.sessions.find((session) => session.user === user);
     if (known !== undefined) return { kind: 'loggedIn', token: known.token };
     this.sessions.push({ user, token: this.nextToken });
     return { kind: 'loggedIn', token: this.nextToken++ };
   }
 
-  private compareAndSet(area: string, expected: string | null, commission: string): Answer {
+  private compareAndSet(area: string, expected: string | null, commission: string): StatementResult {
     if (!this.areas.includes(area)) return refused('no such area');
     const current = this.assignments.find((row) => row.area === area)?.commission ?? null;
     const isAlive = (name: string | null) => this.commissions.some((row) => row.name === name && row.alive);
@@ -75,7 +75,7 @@ export class DatabaseTwin {
     return { kind: 'done' };
   }
 
-  private forUser(statement: Extract<Statement, { readonly session: unknown }>, at: number): Answer {
+  private forUser(statement: Extract<Statement, { readonly session: unknown }>, at: number): StatementResult {
     const { user, token } = statement.session;
     if (!this.sessions.some((session) => session.user === user && session.token === token))
       return refused('not logged in');
@@ -116,7 +116,7 @@ export class DatabaseTwin {
     statement: Extract<Statement, { readonly session: unknown; readonly area: string }>,
     user: string,
     at: number,
-  ): Answer {
+  ): StatementResult {
     const { area } = statement;
     switch (statement.kind) {
       case 'subscribe':
@@ -161,6 +161,6 @@ export class DatabaseTwin {
   }
 }
 
-function refused(reason: Extract<Answer, { readonly kind: 'refused' }>['reason']): Answer {
+function refused(reason: Extract<StatementResult, { readonly kind: 'refused' }>['reason']): StatementResult {
   return { kind: 'refused', reason };
 }

@@ -1,7 +1,7 @@
 // How the judge rates an answer that shows nothing, or too little, or refuses without reason.
 import { expect, test } from 'vitest';
 import { database } from '../../protocols/news/database/database.ts';
-import type { Answer } from '../../protocols/news/database/statements.ts';
+import type { StatementResult } from '../../protocols/news/database/statements.ts';
 import type { DatabaseTypes } from '../../protocols/news/types.ts';
 import { type Machine, MILLISECOND, type PlanParts, SECOND } from '../../sim/index.ts';
 import { ask, firstViolation, runNews, withRoles } from './support.ts';
@@ -14,7 +14,7 @@ const base: PlanParts = {
 };
 
 /** A database that does nothing for one kind of statement, and answers this. */
-function answering(statement: string, answer: Answer): ReturnType<typeof withRoles> {
+function answering(statement: string, answer: StatementResult): ReturnType<typeof withRoles> {
   const lying: Machine<DatabaseTypes> = {
     ...database,
     handle(state, input, ctx) {
@@ -30,7 +30,7 @@ function answering(statement: string, answer: Answer): ReturnType<typeof withRol
   return withRoles({ database: lying });
 }
 
-const NOTHING: Answer = { kind: 'news', news: [], markUpTo: null };
+const NOTHING: StatementResult = { kind: 'news', news: [], markUpTo: null };
 const publications = [2, 3, 4].map((second) => ask(second, 'user1', 'publish', { area: 'sport' }));
 
 function verdictOf(
@@ -59,7 +59,7 @@ test('with a limit on readings, an answer below the limit must be complete', () 
 });
 
 test('a refusal without a reason is wrong, even if the area changes meanwhile', () => {
-  const refused: Answer = { kind: 'refused', reason: 'not subscribed' };
+  const refused: StatementResult = { kind: 'refused', reason: 'not subscribed' };
   const actions = [ask(8, 'user1', 'read', { area: 'sport' }), ask(8, 'user2', 'publish', { area: 'sport' })];
   const judgement = verdictOf('read', actions, answering('read', refused));
   expect(judgement).toMatchObject({ verdict: 'wrong', why: 'refused with "not subscribed", which was not true' });
@@ -80,11 +80,14 @@ test('news that were deleted before are stale', () => {
   expect(judgement).toMatchObject({ verdict: 'stale', why: 'shows "news 1", which was deleted before' });
 });
 
-const refusal = (reason: Extract<Answer, { kind: 'refused' }>['reason']): Answer => ({ kind: 'refused', reason });
+const refusal = (reason: Extract<StatementResult, { kind: 'refused' }>['reason']): StatementResult => ({
+  kind: 'refused',
+  reason,
+});
 
 test('a history that no order explains is told operation by operation', async () => {
   const sport = { area: 'sport' };
-  const lies: readonly (readonly [string, Answer, Readonly<Record<string, unknown>>])[] = [
+  const lies: readonly (readonly [string, StatementResult, Readonly<Record<string, unknown>>])[] = [
     ['listAreas', { kind: 'areas', areas: [] }, {}],
     ['listAreas', { kind: 'areas', areas: ['sport', 'politics', 'chess'] }, {}],
     ['listSubscriptions', { kind: 'areas', areas: [] }, {}],

@@ -3,18 +3,18 @@ import { agent } from '../../protocols/news/agent.ts';
 import { client } from '../../protocols/news/client.ts';
 import { database } from '../../protocols/news/database/database.ts';
 import type { Operation, RequestKey, Statement, Transaction } from '../../protocols/news/database/statements.ts';
-import { scan, seededTables } from '../../protocols/news/database/tables.ts';
+import { initialTables, scan } from '../../protocols/news/database/tables.ts';
 import { gateway } from '../../protocols/news/gateway.ts';
 import type { Message, UserRequest } from '../../protocols/news/messages.ts';
 import { node } from '../../protocols/news/node.ts';
 import type {
+  ActiveRequest,
   AgentTypes,
   Attempt,
   ClientTypes,
   DatabaseTypes,
   GatewayTypes,
   NodeTypes,
-  Serving,
 } from '../../protocols/news/types.ts';
 import { configOf, Stage } from './stage.ts';
 
@@ -31,7 +31,7 @@ const transact = (statement: Statement): Message => ({
 
 describe('the database', () => {
   const config = configOf('hardened', { users: 2, areas: 2, queueLimit: 2 });
-  const boot = { role: 'database', arbiter: null, databases: [0], seed: seededTables(config) } as const;
+  const boot = { role: 'database', arbiter: null, databases: [0], seed: initialTables(config) } as const;
   const start = () => new Stage<DatabaseTypes>(database, boot, config, 0);
 
   test('executes one transaction after the other, and answers when it is logged', () => {
@@ -63,7 +63,7 @@ describe('the database', () => {
 
 describe('a node', () => {
   const boot = { role: 'node', commission: 'commission1', gateway: 3, databases: [0] } as const;
-  const served = (step: number, kept: Serving['kept'] = null) => {
+  const served = (step: number, kept: ActiveRequest['kept'] = null) => {
     const request: UserRequest = perform(PUBLISH).request;
     const transaction: Transaction = {
       statement: { kind: 'checkArea', session: request.session, area: 'sport' },

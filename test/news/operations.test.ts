@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { keysOf } from '../../protocols/news/database/tables.ts';
 import { news } from '../../protocols/news/index.ts';
-import type { Judged } from '../../protocols/news/judge/state.ts';
+import type { JudgeState } from '../../protocols/news/judge/state.ts';
 import type { GatewayState } from '../../protocols/news/types.ts';
 import { MILLISECOND, type PlanParts, planOf, SECOND, Simulation } from '../../sim/index.ts';
 import { ask, at, crash, everything, PROPERTY_NAMES, runNews, story, work } from './support.ts';
@@ -354,7 +354,7 @@ describe('the picture', () => {
       }),
     );
     simulation.runUntil(20 * SECOND);
-    const judged = simulation.judged as Judged;
+    const judged = simulation.judged as JudgeState;
     const picture = news.view(simulation.world, judged, { selected: 0 });
     expect(picture.databases).toMatchObject([{ name: 'database', duty: 'primary', queue: 0 }]);
     expect(picture.agents.map(({ name }) => name)).toEqual(['agent1', 'agent2']);

@@ -8,13 +8,13 @@ import type { Statement } from '../../protocols/news/database/statements.ts';
 import {
   EMPTY_TABLE,
   EMPTY_TABLES,
+  initialTables,
   keysOf,
   leastLoaded,
   newsKey,
   put,
   remove,
   requestsKey,
-  seededTables,
   type Table,
 } from '../../protocols/news/database/tables.ts';
 import { execute } from '../../protocols/news/database/transactions.ts';
@@ -24,7 +24,7 @@ import { configOf, Stage } from './stage.ts';
 
 const [SELF, OTHER, ARBITER] = [0, 1, 2];
 const config = configOf('hardened', { users: 1, areas: 1, standby: true, queueLimit: 2, compactAfter: 2 });
-const seed = seededTables(config);
+const seed = initialTables(config);
 const transactionOf = (statement: Statement) => ({ statement, key: null, operation: null });
 const INSERT = transactionOf({ kind: 'insertNews', author: 'user1', area: 'sport', text: 'goal' });
 const START = { number: 0, epoch: 0 };

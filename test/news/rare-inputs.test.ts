@@ -2,7 +2,13 @@
 import { describe, expect, test } from 'vitest';
 import { agent } from '../../protocols/news/agent.ts';
 import { client, OWN } from '../../protocols/news/client.ts';
-import type { Answer, Operation, Overview, RequestKey, Statement } from '../../protocols/news/database/statements.ts';
+import type {
+  Operation,
+  Overview,
+  RequestKey,
+  Statement,
+  StatementResult,
+} from '../../protocols/news/database/statements.ts';
 import { gateway } from '../../protocols/news/gateway.ts';
 import { type Message, mayBeExecuted, NOT_EXECUTED, type UserRequest } from '../../protocols/news/messages.ts';
 import { node } from '../../protocols/news/node.ts';
@@ -33,7 +39,7 @@ const requestOf = (operation: Operation, key: RequestKey | null = null): UserReq
 });
 const perform = (operation: Operation, key: RequestKey | null = null) =>
   ({ kind: 'perform', request: requestOf(operation, key) }) as const;
-const result = (answer: Answer): Message => ({ kind: 'result', answer });
+const result = (answer: StatementResult): Message => ({ kind: 'result', answer });
 
 function tagOf(purpose: Purpose, statement: Statement = { kind: 'overview' }, left = 0, unsure = false): CallTag {
   return { ...purpose, call: { transaction: { statement, key: null, operation: null }, left, unsure } };
@@ -69,7 +75,7 @@ describe('an agent', () => {
     expect(agentOf('described').request(9, 7, perform(PUBLISH))).toEqual(['reply 7: unavailable, not executed']);
   });
 
-  test.each<readonly [Purpose, Answer]>([
+  test.each<readonly [Purpose, StatementResult]>([
     [{ kind: 'refresh' }, { kind: 'done' }],
     [{ kind: 'setAlive' }, { kind: 'done' }],
     [
@@ -270,7 +276,7 @@ describe('a client', () => {
   }
   const FIRST = { id: 4, number: 1, sinceUs: 0, retries: 0, offer: null, avoid: null, unsure: false, token: null };
   const attemptOf = (operation: Operation, some: Partial<Attempt> = {}): Attempt => ({ ...FIRST, operation, ...some });
-  const answer = (given: Answer): Message => ({ kind: 'answer', answer: given });
+  const answer = (given: StatementResult): Message => ({ kind: 'answer', answer: given });
 
   test.each([
     ['register', 'user exists', ['request 1: ana: log in']],

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { agent } from '../../protocols/news/agent.ts';
 import type { Operation, Overview } from '../../protocols/news/database/statements.ts';
-import { get, memberKey, put, scan, seededTables, type Tables } from '../../protocols/news/database/tables.ts';
+import { get, initialTables, memberKey, put, scan, type Tables } from '../../protocols/news/database/tables.ts';
 import { execute } from '../../protocols/news/database/transactions.ts';
 import { news } from '../../protocols/news/index.ts';
 import { checkArea } from '../../protocols/news/judge/area-history.ts';
@@ -15,7 +15,7 @@ test('a client that restarts numbers its requests from the beginning, and gets n
   const statement = { kind: 'insertNews', author: 'user1', area: 'sport', text: 'goal' } as const;
   const send = (tables: Tables, incarnation: number, number: number, below: number) =>
     execute(tables, { statement, key: { client: 9, incarnation, number, below }, operation: null }, 0, config);
-  const old = send(seededTables(config), 1, 3, 3).tables;
+  const old = send(initialTables(config), 1, 3, 3).tables;
   const { tables, answer } = send(old, 2, 3, 1);
   expect(answer).toEqual({ kind: 'published', id: 2 });
   expect(scan(tables.requests)).toEqual([{ client: 9, incarnation: 2, below: 1, done: [{ number: 3, answer }] }]);

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { arbiter } from '../../protocols/news/database/arbiter.ts';
 import { database } from '../../protocols/news/database/database.ts';
 import type { Statement } from '../../protocols/news/database/statements.ts';
-import { seededTables } from '../../protocols/news/database/tables.ts';
+import { initialTables } from '../../protocols/news/database/tables.ts';
 import type { Configuration, Message } from '../../protocols/news/messages.ts';
 import type { ArbiterTypes, DatabaseState, DatabaseTypes } from '../../protocols/news/types.ts';
 import { SECOND } from '../../sim/index.ts';
@@ -15,7 +15,12 @@ const PRIMARY = 0;
 const STANDBY = 1;
 const ARBITER = 2;
 const config = configOf('hardened', { users: 2, areas: 2, standby: true });
-const boot = { role: 'database', arbiter: ARBITER, databases: [PRIMARY, STANDBY], seed: seededTables(config) } as const;
+const boot = {
+  role: 'database',
+  arbiter: ARBITER,
+  databases: [PRIMARY, STANDBY],
+  seed: initialTables(config),
+} as const;
 const publish: Statement = { kind: 'insertNews', author: 'user1', area: 'sport', text: 'x' };
 const transact: Message = { kind: 'transact', transaction: { statement: publish, key: null, operation: null } };
 const configuration = (epoch: number, primary: number, inSync: readonly number[], granted = true): Message => {

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { Outcome } from '../../protocols/news/database/statements.ts';
 import { get, put } from '../../protocols/news/database/tables.ts';
 import { news } from '../../protocols/news/index.ts';
-import type { Judged } from '../../protocols/news/judge/state.ts';
+import type { JudgeState } from '../../protocols/news/judge/state.ts';
 import type { NewsTypes } from '../../protocols/news/types.ts';
 import { type Arrow, type RunSummary, type SceneFocus, SECOND } from '../../sim/index.ts';
 import { ALL, Court, failed, PUBLISH, refused, shown, UNREAD } from './court.ts';
@@ -132,10 +132,10 @@ describe('the picture', () => {
 
 describe('the numbers', () => {
   const gaugesOf = ({ world, judged }: Court) => news.gauges!(world, judged);
-  const summaryOf = ({ world, judged }: Court, before: Judged, measuredFromUs = 0) =>
+  const summaryOf = ({ world, judged }: Court, before: JudgeState, measuredFromUs = 0) =>
     news.summary!({ world, judged, measuredFromUs, before: { judged: before } } as unknown as RunSummary<
       NewsTypes,
-      Judged
+      JudgeState
     >);
 
   test('of queues count the processes that are up', () => {

@@ -4,10 +4,10 @@ import type { Statement } from '../../protocols/news/database/statements.ts';
 import {
   EMPTY_TABLE,
   get,
+  initialTables,
   put,
   remove,
   removedRows,
-  seededTables,
   type Table,
 } from '../../protocols/news/database/tables.ts';
 import { execute } from '../../protocols/news/database/transactions.ts';
@@ -21,14 +21,14 @@ import { watched } from './watched.ts';
 
 describe('a statement that comes a second time leaves the same tables, so it is not logged', () => {
   const config = configOf('described', { users: 1, areas: 2, subscriptions: 1 });
-  const executed = (tables: ReturnType<typeof seededTables>, statement: Statement) =>
+  const executed = (tables: ReturnType<typeof initialTables>, statement: Statement) =>
     execute(tables, { statement, key: null, operation: null }, 0, config).tables;
   const given: readonly Statement[] = [
     { kind: 'registerCommission', name: 'one', address: 3 },
     { kind: 'insertNews', author: 'user1', area: 'sport', text: 'goal' },
     { kind: 'assign', area: 'sport', commission: 'one' },
   ];
-  const start = given.reduce(executed, seededTables(config));
+  const start = given.reduce(executed, initialTables(config));
 
   test.each<Statement>([
     { kind: 'login', user: 'user1' },

@@ -1,6 +1,6 @@
 import type { Operation, Outcome } from '../../protocols/news/database/statements.ts';
 import { news } from '../../protocols/news/index.ts';
-import type { Judged } from '../../protocols/news/judge/state.ts';
+import type { JudgeState } from '../../protocols/news/judge/state.ts';
 import type { NewsTypes } from '../../protocols/news/types.ts';
 import {
   type Action,
@@ -24,7 +24,7 @@ export const PROPERTY_NAMES = Object.keys(news.properties);
 /** A whole run with all properties watched. */
 export interface Run {
   readonly simulation: Simulation<NewsTypes>;
-  readonly judged: Judged;
+  readonly judged: JudgeState;
   readonly summary: Readonly<Record<string, number>>;
   watch(name: string): Watch;
   /** Names of the properties that were ever false, those that are false for a moment at the start left out. */
@@ -33,7 +33,7 @@ export interface Run {
 
 export function runNews(
   parts: PlanParts,
-  system: System<NewsTypes, Judged, never, never> | NewsSystem = news,
+  system: System<NewsTypes, JudgeState, never, never> | NewsSystem = news,
   freeze = false,
 ): Run {
   const durationUs = parts.durationUs ?? 60 * SECOND;
@@ -52,7 +52,7 @@ export function runNews(
   };
   return {
     simulation,
-    judged: simulation.judged as Judged,
+    judged: simulation.judged as JudgeState,
     summary: news.summary!(simulation.summary() as Parameters<NonNullable<NewsSystem['summary']>>[0]),
     watch,
     broken: PROPERTY_NAMES.filter((name) => name !== 'every area is served' && watch(name).firstViolation !== null),

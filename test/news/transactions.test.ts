@@ -9,8 +9,8 @@ import {
   newLog,
   replay,
 } from '../../protocols/news/database/log.ts';
-import type { Answer, RequestKey, Statement } from '../../protocols/news/database/statements.ts';
-import { scan, seededTables, type Tables } from '../../protocols/news/database/tables.ts';
+import type { RequestKey, Statement, StatementResult } from '../../protocols/news/database/statements.ts';
+import { initialTables, scan, type Tables } from '../../protocols/news/database/tables.ts';
 import { execute } from '../../protocols/news/database/transactions.ts';
 import { news } from '../../protocols/news/index.ts';
 import { type AreaEvent, type AreaOutcome, areaModel, NO_AREA } from '../../protocols/news/judge/area-model.ts';
@@ -129,7 +129,7 @@ function newTwin(tables: Tables): DatabaseTwin {
 }
 
 /** The twin does not check answers with the agents' overview. */
-function plain(answer: Answer): Answer {
+function plain(answer: StatementResult): StatementResult {
   return answer.kind === 'located' || answer.kind === 'overview' ? { kind: 'done' } : answer;
 }
 
@@ -139,7 +139,7 @@ describe('the database and plain arrays', () => {
   test('give the same answers to every sequence of statements, and end with the same rows', () => {
     fc.assert(
       fc.property(fc.array(draft, { maxLength: 120 }), (script) => {
-        let tables = deepFreeze(seededTables(CONFIG));
+        let tables = deepFreeze(initialTables(CONFIG));
         const twin = newTwin(tables);
         script.forEach((one, atUs) => {
           const statement = statementOf(one, twin);
@@ -160,7 +160,7 @@ describe('the database and plain arrays', () => {
     const loggedIn = (settings: object) => {
       const config = configOf(settings);
       const statement = { kind: 'login', user: 'newcomer' } as const;
-      const { tables, answer } = execute(seededTables(config), { statement, key: null, operation: null }, 0, config);
+      const { tables, answer } = execute(initialTables(config), { statement, key: null, operation: null }, 0, config);
       return [answer.kind, scan(tables.users).find(({ name }) => name === 'newcomer')];
     };
     expect(loggedIn({})).toEqual(['refused', undefined]);
@@ -168,7 +168,7 @@ describe('the database and plain arrays', () => {
   });
 
   test('a statement that changes nothing returns the same tables', () => {
-    const tables = seededTables(CONFIG);
+    const tables = initialTables(CONFIG);
     const session = { user: 'user1', token: null };
     for (const statement of [
       { kind: 'listAreas', session },
@@ -188,7 +188,7 @@ describe('the model of one area', () => {
         fc.option(fc.integer({ min: 1, max: 3 })),
         (script, readLimit) => {
           const config = configOf({ readLimit });
-          let tables = seededTables(config);
+          let tables = initialTables(config);
           const twin = newTwin(tables);
           const { step, initial } = areaModel(NO_AREA, readLimit);
           const chess = { tables, state: initial };
@@ -213,7 +213,7 @@ describe('the model of one area', () => {
 /** What a statement shows of the area chess, which does not exist at the start. */
 function eventOf(
   statement: Statement,
-  answer: Answer,
+  answer: StatementResult,
   tables: Tables,
 ): { event: AreaEvent; outcome: AreaOutcome } | null {
   if (!('area' in statement) || statement.area !== 'chess' || !('session' in statement)) return null;
@@ -261,7 +261,7 @@ describe('a reading with a limit', () => {
       tables,
     );
   const loggedIn = execute(
-    seededTables(configOf({ subscriptions: 2 })),
+    initialTables(configOf({ subscriptions: 2 })),
     { statement: { kind: 'login', user: 'user1' }, key: null, operation: null },
     0,
     config,
@@ -270,7 +270,8 @@ describe('a reading with a limit', () => {
     const statement: Statement = { kind: 'read', session: { user: 'user1', token: 1 }, area: 'sport', unread };
     return execute(tables, { statement, key: null, operation: null }, 9, config);
   };
-  const ids = ({ answer }: { answer: Answer }) => (answer.kind === 'news' ? answer.news.map(({ id }) => id) : answer);
+  const ids = ({ answer }: { answer: StatementResult }) =>
+    answer.kind === 'news' ? answer.news.map(({ id }) => id) : answer;
 
   test('delivers the oldest unread news, so that the next reading can continue', () => {
     const first = read(publishing(loggedIn, 5), true);
@@ -302,19 +303,19 @@ describe('request keys', () => {
     );
 
   test('a repetition is answered as before and changes nothing', () => {
-    const first = publish(seededTables(CONFIG), key(1, 1));
+    const first = publish(initialTables(CONFIG), key(1, 1));
     const again = publish(first.tables, key(1, 1));
     expect(again.answer).toEqual(first.answer);
     expect(again.tables).toBe(first.tables);
   });
 
   test('without a key it is executed again: the double publication', () => {
-    const first = publish(seededTables(CONFIG), null);
+    const first = publish(initialTables(CONFIG), null);
     expect(publish(first.tables, null).answer).toEqual({ kind: 'published', id: 2 });
   });
 
   test('old answers are forgotten, and late repetitions are not executed', () => {
-    const first = publish(seededTables(CONFIG), key(1, 1));
+    const first = publish(initialTables(CONFIG), key(1, 1));
     const second = publish(first.tables, key(2, 2));
     expect(scan(second.tables.requests)).toMatchObject([{ below: 2, done: [{ number: 2 }] }]);
     const late = publish(second.tables, key(1, 1));
@@ -323,7 +324,7 @@ describe('request keys', () => {
   });
 
   test('requests of an earlier incarnation are obsolete', () => {
-    const second = publish(seededTables(CONFIG), key(1, 1, 2));
+    const second = publish(initialTables(CONFIG), key(1, 1, 2));
     expect(publish(second.tables, key(5, 1, 1)).answer).toEqual({ kind: 'obsolete' });
     expect(publish(second.tables, key(2, 1, 2)).answer).toEqual({ kind: 'published', id: 2 });
   });
@@ -331,7 +332,7 @@ describe('request keys', () => {
   test('refusals are stored too: a late repetition is refused again', () => {
     const session = { user: 'user1', token: 1 };
     const loggedIn = execute(
-      seededTables(CONFIG),
+      initialTables(CONFIG),
       { statement: { kind: 'login', user: 'user1' }, key: null, operation: null },
       0,
       CONFIG,
@@ -361,7 +362,7 @@ describe('the write-ahead log', () => {
         fc.integer({ min: 1, max: 9 }),
         (script, compactAfter) => {
           const config = configOf({ compactAfter });
-          let tables = seededTables(config);
+          let tables = initialTables(config);
           let log: Log = newLog(tables);
           const twin = newTwin(tables);
           script.forEach((one, atUs) => {
@@ -385,7 +386,7 @@ describe('the write-ahead log', () => {
     const config = configOf({ compactAfter: 2 });
     const transaction = { statement: { kind: 'overview' } as Statement, key: null, operation: null };
     const entry = (number: number): LogEntry => ({ number, epoch: 0, atUs: 0, transaction, answer: { kind: 'done' } });
-    let log = newLog(seededTables(config));
+    let log = newLog(initialTables(config));
     for (let number = 1; number <= 9; number++) log = append(log, [entry(number)], 3, config);
     expect(log.snapshotAt.number).toBe(3);
     expect(log.entries.map(({ number }) => number)).toEqual([4, 5, 6, 7, 8, 9]);
@@ -407,7 +408,7 @@ describe('the write-ahead log', () => {
     });
     const log = [entry(1, 0), entry(2, 0), entry(3, 1), entry(4, 1), entry(5, 1)].reduce(
       (before, one) => append(before, [one], one.number, config),
-      newLog(seededTables(config)),
+      newLog(initialTables(config)),
     );
     expect(log.snapshotAt).toEqual({ number: 2, epoch: 0 });
     expect(entriesAfter(log, { number: 3, epoch: 1 })?.map(({ number }) => number)).toEqual([4, 5]);

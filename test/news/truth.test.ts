@@ -13,8 +13,8 @@ import {
   scan,
 } from '../../protocols/news/database/tables.ts';
 import { news } from '../../protocols/news/index.ts';
-import { primaryOf } from '../../protocols/news/judge/ground-truth.ts';
-import { clockUs, EMPTY_JUDGED, numberKey, tick } from '../../protocols/news/judge/state.ts';
+import { findPrimary } from '../../protocols/news/judge/ground-truth.ts';
+import { clockUs, EMPTY_JUDGE_STATE, numberKey, tick } from '../../protocols/news/judge/state.ts';
 import type { DatabaseState, State } from '../../protocols/news/types.ts';
 import { SECOND } from '../../sim/index.ts';
 import { ALL, Court, PUBLISH } from './court.ts';
@@ -27,7 +27,7 @@ function inEpoch({ durable }: DatabaseState, epoch: number): Partial<DatabaseSta
 }
 
 test('the clock of the judge counts thousandths of microseconds, and never stands still', () => {
-  const first = tick(EMPTY_JUDGED, 0);
+  const first = tick(EMPTY_JUDGE_STATE, 0);
   const second = tick(first, 7);
   expect([first, second, tick(second, 7)].map(({ clock }) => clock)).toEqual([1, 7000, 7001]);
   expect([6999, 7000].map(clockUs)).toEqual([6, 7]);
@@ -62,14 +62,14 @@ describe('the primary', () => {
     const { world, database } = new Court({ standby: true });
     world.patch('database', inEpoch(database, epochs[0]));
     world.patch('standby', { duty: 'primary', ...inEpoch(database, epochs[1]) });
-    expect(primaryOf(world, { databases: [0, 1], epoch })).toBe(primary);
+    expect(findPrimary(world, { databases: [0, 1], epoch })).toBe(primary);
   });
 
   test('must know what is committed', () => {
     const court = new Court({ standby: true });
     const { judged } = court;
     court.observe(court.world.patch('database', { committedUpTo: UNKNOWN }));
-    expect(primaryOf(court.world, judged)).toBeNull();
+    expect(findPrimary(court.world, judged)).toBeNull();
     expect(court.judged).toBe(judged);
   });
 

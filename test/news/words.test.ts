@@ -1,7 +1,13 @@
 /** Each message, note, timer, operation and answer of news, as people read it. `-u` writes the new text. */
 import { expect, test } from 'vitest';
 import { newLog } from '../../protocols/news/database/log.ts';
-import type { Answer, NewsRow, Operation, Outcome, Statement } from '../../protocols/news/database/statements.ts';
+import type {
+  NewsRow,
+  Operation,
+  Outcome,
+  Statement,
+  StatementResult,
+} from '../../protocols/news/database/statements.ts';
 import { EMPTY_TABLES, put } from '../../protocols/news/database/tables.ts';
 import { MESSAGES, type Message } from '../../protocols/news/messages.ts';
 import { describe } from '../../protocols/news/show/describe.ts';
@@ -42,7 +48,7 @@ const operations: Samples<Operation> = {
   ],
 };
 
-const answers: readonly Answer[] = [
+const answers: readonly StatementResult[] = [
   { kind: 'done' },
   { kind: 'loggedIn', token: 1 },
   { kind: 'areas', areas: [] },

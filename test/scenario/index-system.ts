@@ -3,7 +3,7 @@
  * two peers may have the same file.
  */
 import { z } from 'zod';
-import { indexNamed, ofRole, zFiles } from '../../protocols/common/participants.ts';
+import { filterByRole, findReferencedIndex, zFiles } from '../../protocols/common/participants.ts';
 import {
   type Address,
   defineMachine,
@@ -51,8 +51,9 @@ export const indexSystem = defineSystem<IndexTypes>({
   },
   margins: ['slots'],
   configure(_settings, _traits, { participants }) {
-    const hubs = ofRole(participants, 'hub').map(({ name }) => name);
-    for (const one of ofRole(participants, 'peer')) if ('via' in one.settings) indexNamed(one, 'via', hubs);
+    const hubs = filterByRole(participants, 'hub').map(({ name }) => name);
+    for (const one of filterByRole(participants, 'peer'))
+      if ('via' in one.settings) findReferencedIndex(one, 'via', hubs);
     if (participants.length > 0 && hubs.length === 0) throw new SetupError('participants: a peer needs a hub');
     return { participants };
   },

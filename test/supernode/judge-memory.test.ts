@@ -5,7 +5,7 @@ import { EMPTY_INDEX } from '../../protocols/common/holder-index.ts';
 import { entriesOf, get } from '../../protocols/common/trie.ts';
 import { supernode } from '../../protocols/supernode/index.ts';
 import { summary } from '../../protocols/supernode/judge/metrics.ts';
-import { EMPTY_JUDGED, type Judged } from '../../protocols/supernode/judge/state.ts';
+import { EMPTY_JUDGE_STATE, type JudgeState } from '../../protocols/supernode/judge/state.ts';
 import { failPaused, resume } from '../../protocols/supernode/node-search.ts';
 import type { NodeState, State } from '../../protocols/supernode/state.ts';
 import type { SupernodeContext, SupernodeNote, SupernodeTypes } from '../../protocols/supernode/types.ts';
@@ -175,9 +175,9 @@ test('a confirmation is lost if no live supernode has the node', () => {
 });
 
 test('the summary leaves out what happened before the measurement, apart from the longest detection', () => {
-  const run = moment(SECOND).simulation.summary() as RunSummary<SupernodeTypes, Judged>;
-  const judgedWith = (count: number, sumUs: number, others: number): Judged => ({
-    ...EMPTY_JUDGED,
+  const run = moment(SECOND).simulation.summary() as RunSummary<SupernodeTypes, JudgeState>;
+  const judgedWith = (count: number, sumUs: number, others: number): JudgeState => ({
+    ...EMPTY_JUDGE_STATE,
     detection: { count, sumUs, minUs: 10, maxUs: 90 },
     falseRemovals: others,
     wrong: { count: 2 * others, first: 'wrong' },

@@ -1,7 +1,7 @@
 /** A node, step by step, with all its effects. Its supernodes are 0 and 1, and it is process 2. `-u` writes the new text. */
 import { expect, test } from 'vitest';
 import { node as machine } from '../../protocols/supernode/node.ts';
-import { contentNamed } from '../../protocols/supernode/resources.ts';
+import { defaultContent } from '../../protocols/supernode/resources.ts';
 import { describe } from '../../protocols/supernode/show/describe.ts';
 import type { NodeDisk, NodeRole } from '../../protocols/supernode/types.ts';
 import type { Traits } from '../../sim/index.ts';
@@ -10,7 +10,7 @@ import { at3, at4, sought, withNames } from './names.ts';
 import { configOf, idFor, type Variant } from './stage.ts';
 
 const TIMES = { requestTimeout: '700ms', searchTimeout: '300ms', forgottenAfter: '9s', retryEvery: '4s' };
-const fileOf = (name: string) => ({ name, content: contentNamed(name) });
+const fileOf = (name: string) => ({ name, content: defaultContent(name) });
 const REGISTERED = { kind: 'registered' } as const;
 const UNKNOWN = { kind: 'unknownNode' } as const;
 
@@ -30,7 +30,7 @@ const registered = (variant: Variant, traits: Traits = {}) =>
 
 const find = (name: string) => ({ kind: 'find', ...sought(name) }) as const;
 const findMany = (...names: string[]) => ({ kind: 'findMany', files: names.map(sought) }) as const;
-const served = (name: string) => ({ kind: 'file', content: contentNamed(name) }) as const;
+const served = (name: string) => ({ kind: 'file', content: defaultContent(name) }) as const;
 
 function searched(locations: Readonly<Record<string, readonly string[]>>, viaGroup = '') {
   const answers = Object.entries(locations).map(([name, locations]) => {

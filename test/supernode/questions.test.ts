@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { supernode } from '../../protocols/supernode/index.ts';
 import { decode, MESSAGES } from '../../protocols/supernode/messages.ts';
-import { idOf } from '../../protocols/supernode/resources.ts';
+import { hashContent } from '../../protocols/supernode/resources.ts';
 import { describe as texts } from '../../protocols/supernode/show/describe.ts';
 import { byAddress, messageText, type Random, SECOND } from '../../sim/index.ts';
 import { momentOf } from '../common/rough-runs.ts';
@@ -29,7 +29,7 @@ function made(scenario: string, name: string, args: Record<string, unknown>, dra
 
 test.each([
   ['a name of the catalogue, even if a node has another content under it', { resource: 'c' }, sought('c')],
-  ['a name that a node has added', { resource: 'new' }, { id: idOf('mine'), name: 'new' }],
+  ['a name that a node has added', { resource: 'new' }, { id: hashContent('mine'), name: 'new' }],
   ['a name that no node has', { resource: 'never' }, sought('never')],
   ['an id in the place of the name', { resource: idFor('b') }, sought('b')],
   ['an id, which comes before the name', { resource: 'a', id: idFor('b') }, sought('b')],

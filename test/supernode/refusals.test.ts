@@ -1,6 +1,6 @@
 // What a node and a supernode answer to clients that ask for too much, or in vain.
 import { expect, test } from 'vitest';
-import { contentNamed } from '../../protocols/supernode/resources.ts';
+import { defaultContent } from '../../protocols/supernode/resources.ts';
 import type { SupernodeOperation, SupernodeTypes } from '../../protocols/supernode/types.ts';
 import type { Effect } from '../../sim/index.ts';
 import { idFor, nodeAt, supernodeAt } from './stage.ts';
@@ -15,7 +15,7 @@ test.each<[SupernodeOperation, string]>([
   [{ kind: 'evaluate' }, 'only a supernode can do that'],
   [{ kind: 'removeResource', name: 'a' }, 'it has no file a'],
   [
-    { kind: 'addResource', file: { name: 'own.txt', content: contentNamed('own.txt') } },
+    { kind: 'addResource', file: { name: 'own.txt', content: defaultContent('own.txt') } },
     'it has a file own.txt already',
   ],
 ])('a node refuses %j', (operation, reason) => {

@@ -2,12 +2,12 @@
 
 import { entriesOf } from '../../protocols/common/trie.ts';
 import { supernode } from '../../protocols/supernode/index.ts';
-import type { Judged } from '../../protocols/supernode/judge/state.ts';
-import { locationOf } from '../../protocols/supernode/locations.ts';
+import type { JudgeState } from '../../protocols/supernode/judge/state.ts';
+import { formatLocation } from '../../protocols/supernode/locations.ts';
 import type { SupernodeTypes } from '../../protocols/supernode/types.ts';
 import { recordOf, type Subject, troubleFor } from '../common/rough-runs.ts';
 
-export const SUBJECT: Subject<SupernodeTypes, Judged> = {
+export const SUBJECT: Subject<SupernodeTypes, JudgeState> = {
   system: supernode,
   memoryOf: (judged) => [
     entriesOf(judged.homes),
@@ -31,7 +31,7 @@ export const SUBJECT: Subject<SupernodeTypes, Judged> = {
         record(issuer, find, { kind: 'notFound' }, startUs),
       ];
       if (state.role !== 'node') return any;
-      const location = locationOf(state.endpoint, file.name);
+      const location = formatLocation(state.endpoint, file.name);
       return [
         ...any,
         record(issuer, find, { kind: 'found', location, via: 'index' }, startUs),

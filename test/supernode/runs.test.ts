@@ -3,7 +3,7 @@
 import { fc, test as property } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
 import { supernode } from '../../protocols/supernode/index.ts';
-import { idOf } from '../../protocols/supernode/resources.ts';
+import { hashContent } from '../../protocols/supernode/resources.ts';
 import { MILLISECOND, MINUTE, SECOND } from '../../sim/index.ts';
 import { at, crash, crashAny, crashHost, doubled, operation, type Parts, run as runSystem } from '../common/runs.ts';
 import { runs } from '../long.ts';
@@ -131,7 +131,7 @@ describe("the original's demonstration", () => {
     const actions = [at(5 * SECOND, add('node-1', 'lala.mp3')), at(6 * SECOND, add('node-2', 'copy.mp3'))];
     const { simulation, judged } = run({ ...quiet, actions });
     const [picture] = supernode.view(simulation.world, judged, { selected: null }).supernodes;
-    const both = picture.index.find(({ id }) => id === idOf('la la la'));
+    const both = picture.index.find(({ id }) => id === hashContent('la la la'));
     expect(both?.locations.map(({ node }) => simulation.world.process(node).name)).toEqual(['node-1', 'node-2']);
   });
 });

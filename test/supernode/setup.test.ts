@@ -4,12 +4,12 @@ import { describe, expect, test } from 'vitest';
 import { supernode } from '../../protocols/supernode/index.ts';
 import {
   endpointAt,
-  locationOf,
+  formatLocation,
   parseLocation,
   resolve,
   resolveLocation,
 } from '../../protocols/supernode/locations.ts';
-import { fileIn, fileNames, resourceNamed } from '../../protocols/supernode/resources.ts';
+import { defaultResource, fileIn, fileNames } from '../../protocols/supernode/resources.ts';
 import { detectionBoundUs, othersInGroup, searchAnswerTimeoutUs } from '../../protocols/supernode/setup/config.ts';
 import type { NodeBoot } from '../../protocols/supernode/types.ts';
 import { MILLISECOND, planOf, type Random, SECOND } from '../../sim/index.ts';
@@ -182,7 +182,7 @@ describe('addresses and locations', () => {
   });
 
   test('spaces in a name are encoded', () => {
-    const location = locationOf('host-2:8000', 'my old map.png');
+    const location = formatLocation('host-2:8000', 'my old map.png');
     expect(location).toBe('http://host-2:8000/files/my%20old%20map.png');
     expect(parseLocation(location)).toEqual({ endpoint: 'host-2:8000', fileName: 'my old map.png' });
     expect(resolveLocation(location, config.directory)).toEqual({ address: 2, fileName: 'my old map.png' });
@@ -196,7 +196,7 @@ describe('addresses and locations', () => {
 
 test('a wrong file name is refused, with the names that would be right', () => {
   expect(() => fileNames(['a', ' b'])).toThrow('" b" is no file name; expected letters, digits, spaces and ._- only');
-  expect(() => fileIn(['a', 'b'].map(resourceNamed), 'c')).toThrow(
+  expect(() => fileIn(['a', 'b'].map(defaultResource), 'c')).toThrow(
     expect.objectContaining({ message: 'there is no file "c" in the catalogue', known: ['a', 'b'] }),
   );
 });

@@ -1,9 +1,9 @@
 // What the tests of supernodes share: configurations, single machines, and runs.
 
 import { supernode } from '../../protocols/supernode/index.ts';
-import type { Judged } from '../../protocols/supernode/judge/state.ts';
+import type { JudgeState } from '../../protocols/supernode/judge/state.ts';
 import { node as nodeMachine } from '../../protocols/supernode/node.ts';
-import { contentNamed, idOf } from '../../protocols/supernode/resources.ts';
+import { defaultContent, hashContent } from '../../protocols/supernode/resources.ts';
 import type { NodeState, SupernodeState } from '../../protocols/supernode/state.ts';
 import { supernode as supernodeMachine } from '../../protocols/supernode/supernode.ts';
 import type { NodeRole, SupernodeRole, SupernodeTypes } from '../../protocols/supernode/types.ts';
@@ -41,10 +41,10 @@ export function configOf(variant: Variant, traits: Traits = {}, settings: Readon
 
 /** The id of the file of that name, unless it was given another content. */
 export function idFor(name: string): string {
-  return idOf(contentNamed(name));
+  return hashContent(defaultContent(name));
 }
 
-export function run(parts: Parts, freeze = false): Run<SupernodeTypes, Judged> {
+export function run(parts: Parts, freeze = false): Run<SupernodeTypes, JudgeState> {
   return runSystem(supernode, parts, { freeze });
 }
 
@@ -86,7 +86,7 @@ export function nodeAt(variant: Variant, traits: Traits = {}, settings = {}) {
     role: 'node' as const,
     name: 'node-1',
     endpoint: 'host-2:8000',
-    files: [{ name: 'own.txt', content: contentNamed('own.txt') }],
+    files: [{ name: 'own.txt', content: defaultContent('own.txt') }],
     supernodes: [0, 1],
   };
   const started = startOf(nodeMachine, boot, null, ctx);

@@ -2,13 +2,18 @@
 // A message takes 50 ms: a registration that is sent at 0 arrives at 150 ms, and is confirmed at 200 ms.
 
 import { describe, expect, test } from 'vitest';
-import { drop } from '../../protocols/common/holder-index.ts';
+import { removeHolder } from '../../protocols/common/holder-index.ts';
 import { supernode } from '../../protocols/supernode/index.ts';
-import { explain, flaws, whyInaccurate } from '../../protocols/supernode/judge/explain.ts';
-import { isServing, placeOf, type SupernodeWorld, servesNow } from '../../protocols/supernode/judge/ground-truth.ts';
+import { explain, explainInaccuracy, flaws } from '../../protocols/supernode/judge/explain.ts';
+import {
+  findLocation,
+  isServing,
+  type SupernodeWorld,
+  servesNow,
+} from '../../protocols/supernode/judge/ground-truth.ts';
 import { gauges, summary } from '../../protocols/supernode/judge/metrics.ts';
 import { PROPERTIES } from '../../protocols/supernode/judge/properties.ts';
-import type { Judged } from '../../protocols/supernode/judge/state.ts';
+import type { JudgeState } from '../../protocols/supernode/judge/state.ts';
 import type { SupernodeState } from '../../protocols/supernode/state.ts';
 import type {
   SupernodeNote,
@@ -95,7 +100,7 @@ describe('a location', () => {
       'a',
     ];
     expect(locations.map((one) => servesNow(one, idFor('a'), world))).toEqual([true, false, true, false, false, false]);
-    expect(locations.map((one) => placeOf(one, world)?.address)).toEqual([ZOE, ZOE, 5, undefined, 0, undefined]);
+    expect(locations.map((one) => findLocation(one, world)?.address)).toEqual([ZOE, ZOE, 5, undefined, 0, undefined]);
   });
 });
 
@@ -158,7 +163,7 @@ test('a supernode has no list of its own files', () => {
 });
 
 describe('what the judge makes of notes', () => {
-  function judgedAfter(notes: readonly (readonly [address: number, SupernodeNote])[]): Judged {
+  function judgedAfter(notes: readonly (readonly [address: number, SupernodeNote])[]): JudgeState {
     const { world, judged } = moment(SECOND);
     return notes.reduce(
       (now, [address, note]) => supernode.judge.observe(now, { kind: 'noted', address, note }, world),
@@ -219,7 +224,10 @@ describe('properties', () => {
       'has a location of zoe, which is not registered',
       ({ index }) => ({ registrations: null, index: { ...index, byKey: null } }),
     ],
-    ['has registered zoe, but has no resources of it in its index', ({ index }) => ({ index: drop(index, ZOE) })],
+    [
+      'has registered zoe, but has no resources of it in its index',
+      ({ index }) => ({ index: removeHolder(index, ZOE) }),
+    ],
   ])('a broken supernode %s', (text, change) => {
     expect(PROPERTIES['no location of a removed node'].check(spoiled(moment(SECOND).world, change))).toEqual({
       message: `supernode-1 ${text}`,
@@ -241,7 +249,7 @@ describe('numbers', () => {
   });
 
   test('the summary counts malformed datagrams', () => {
-    const run = moment(SECOND).simulation.summary() as RunSummary<SupernodeTypes, Judged>;
+    const run = moment(SECOND).simulation.summary() as RunSummary<SupernodeTypes, JudgeState>;
     expect(summary({ ...run, world: spoiled(run.world, () => ({ malformed: 3 })) })['malformed datagrams']).toBe(3);
   });
 });
@@ -262,7 +270,7 @@ describe('reasons', () => {
     };
     expect(why(ANA, find('b'), found('eva', 'b'), 'stale')).toEqual(ofEva);
     expect(why(ANA, find('b'), found('eva', 'b'), 'wrong')).toEqual(ofEva);
-    expect(whyInaccurate(moment(3 * SECOND, CRASHES).world)).toEqual({
+    expect(explainInaccuracy(moment(3 * SECOND, CRASHES).world)).toEqual({
       sentences: ['zoe stopped 2s before, and supernode-1 had not noticed.', checks],
       processes: [ZOE, 0],
     });

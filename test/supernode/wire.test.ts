@@ -3,9 +3,9 @@
 import { fc, test as property } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
 import { decode, encode, type Wire } from '../../protocols/supernode/messages.ts';
-import { idOf } from '../../protocols/supernode/resources.ts';
+import { hashContent } from '../../protocols/supernode/resources.ts';
 
-const ID = idOf('abc');
+const ID = hashContent('abc');
 
 test('a resource id is the SHA-256 of the content', () => {
   expect(ID).toBe('ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad');

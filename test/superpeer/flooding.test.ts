@@ -4,7 +4,7 @@ import { fc, test as property } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
 import { superpeer } from '../../protocols/superpeer/index.ts';
 import type { Edge, Shape } from '../../protocols/superpeer/setup/config.ts';
-import { edgesOf, neighboursIn } from '../../protocols/superpeer/setup/membership.ts';
+import { buildEdges, neighboursIn } from '../../protocols/superpeer/setup/membership.ts';
 import { MILLISECOND, MINUTE, type NetworkPlan, planOf, type Random, SECOND } from '../../sim/index.ts';
 import { at, operation, run as runSystem } from '../common/runs.ts';
 import { runs } from '../long.ts';
@@ -101,7 +101,7 @@ describe('a flood', () => {
   );
 
   test('one hop in a full mesh is N − 1 lookups, and complete', () => {
-    const mesh = edgesOf('mesh', 6, 0, null as unknown as Random);
+    const mesh = buildEdges('mesh', 6, 0, null as unknown as Random);
     expect(flood(6, mesh, 1, { topology: 'mesh' }, steady)).toEqual({
       lookups: 5,
       outcome: { kind: 'notFound', incomplete: false },
@@ -109,7 +109,7 @@ describe('a flood', () => {
   });
 
   test('says "incomplete" if it does not reach all superpeers', () => {
-    const line = edgesOf('line', 5, 0, null as unknown as Random);
+    const line = buildEdges('line', 5, 0, null as unknown as Random);
     expect(flood(5, line, 2, {}, steady)).toEqual({ lookups: 2, outcome: { kind: 'notFound', incomplete: true } });
   });
 
@@ -144,13 +144,13 @@ describe('topologies', () => {
     ['mesh', 1, 0],
     ['star', 1, 0],
   ])('a %s of %i has %i links', (shape, size, links) => {
-    expect(edgesOf(shape, size, 0, random(1))).toHaveLength(links);
+    expect(buildEdges(shape, size, 0, random(1))).toHaveLength(links);
   });
 
   property.prop([fc.integer({ min: 1, max: 30 }), fc.integer({ min: 1, max: 6 }), fc.nat()])(
     'a random one is connected, has no link twice, and the wanted mean degree if that is possible',
     (size, degree, seed) => {
-      const edges = edgesOf('random', size, degree, random(seed));
+      const edges = buildEdges('random', size, degree, random(seed));
       expect(new Set(edges.map(([a, b]) => `${a}-${b}`)).size).toBe(edges.length);
       for (const [a, b] of edges) expect(a).toBeLessThan(b);
       const wanted = Math.min((size * (size - 1)) / 2, Math.max(size - 1, Math.round((size * degree) / 2)));

@@ -2,11 +2,11 @@
 
 import { entriesOf } from '../../protocols/common/trie.ts';
 import { superpeer } from '../../protocols/superpeer/index.ts';
-import type { Judged } from '../../protocols/superpeer/judge/state.ts';
+import type { JudgeState } from '../../protocols/superpeer/judge/state.ts';
 import type { SuperpeerTypes } from '../../protocols/superpeer/types.ts';
 import { recordOf, type Subject, troubleFor } from '../common/rough-runs.ts';
 
-export const SUBJECT: Subject<SuperpeerTypes, Judged> = {
+export const SUBJECT: Subject<SuperpeerTypes, JudgeState> = {
   system: superpeer,
   memoryOf: (judged) => [
     entriesOf(judged.homes),

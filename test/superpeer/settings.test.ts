@@ -4,13 +4,13 @@ import { describe, expect, test } from 'vitest';
 import { superpeer } from '../../protocols/superpeer/index.ts';
 import {
   deadlineUs,
+  evictionBoundUs,
   groupCount,
   groupOf,
   lookupTimeoutUs,
   membersOf,
   rehomingBoundUs,
   searchAnswerTimeoutUs,
-  strikeOutUs,
 } from '../../protocols/superpeer/setup/config.ts';
 import { type Action, MINUTE, planOf, SECOND, SetupError } from '../../sim/index.ts';
 import { at, operation, type Parts } from '../common/runs.ts';
@@ -83,7 +83,7 @@ describe('time-outs', () => {
 
   test('limits: how long an old registration may last, and how long a peer may be without one', () => {
     const config = configOf('hardened', { strikes: 2, peerPingEvery: '2s', pingTimeout: '1s', requestTimeout: '1s' });
-    expect(strikeOutUs(config)).toBe(6 * SECOND);
+    expect(evictionBoundUs(config)).toBe(6 * SECOND);
     // Notice 5 s, wait 6 s out for each of three groups that may be dead, the balancer's 2 s, six tries of 1.5 s.
     expect(rehomingBoundUs(config)).toBe(34 * SECOND);
     expect(rehomingBoundUs(configOf('described', { requestTimeout: '1s' }))).toBe(16 * SECOND);

@@ -10,7 +10,7 @@ import {
   rehomingBoundUs,
   searchAnswerTimeoutUs,
 } from '../../protocols/superpeer/setup/config.ts';
-import { edgesOf, neighboursIn } from '../../protocols/superpeer/setup/membership.ts';
+import { buildEdges, neighboursIn } from '../../protocols/superpeer/setup/membership.ts';
 import { describe as texts } from '../../protocols/superpeer/show/describe.ts';
 import type { PeerBoot, SuperpeerBoot } from '../../protocols/superpeer/types.ts';
 import { MILLISECOND, MINUTE, type Random, SECOND } from '../../sim/index.ts';
@@ -140,7 +140,7 @@ describe('topologies', () => {
     ['star', 4, '0-1 0-2 0-3'],
   ] as const)('a %s of %i', (shape, size, edges) => {
     expect(
-      edgesOf(shape, size, 4, PLAIN)
+      buildEdges(shape, size, 4, PLAIN)
         .map((edge) => edge.join('-'))
         .join(' '),
     ).toBe(edges);
@@ -152,7 +152,7 @@ describe('topologies', () => {
     [9, '0-1 0-2 0-3 0-4 1-2 1-3 1-4 2-3 2-4 3-4'],
   ])('a random one with the degree %d is a tree, and has further edges once', (degree, edges) => {
     expect(
-      edgesOf('random', 5, degree, PLAIN)
+      buildEdges('random', 5, degree, PLAIN)
         .map((edge) => edge.join('-'))
         .join(' '),
     ).toBe(edges);

@@ -2,7 +2,7 @@
 
 import { balancer as balancerMachine } from '../../protocols/superpeer/balancer.ts';
 import { superpeer } from '../../protocols/superpeer/index.ts';
-import type { Judged } from '../../protocols/superpeer/judge/state.ts';
+import type { JudgeState } from '../../protocols/superpeer/judge/state.ts';
 import { peer as peerMachine } from '../../protocols/superpeer/peer.ts';
 import type { BalancerState, PeerState, SuperpeerState } from '../../protocols/superpeer/state.ts';
 import { superpeer as superpeerMachine } from '../../protocols/superpeer/superpeer.ts';
@@ -32,7 +32,7 @@ export function configOf(variant: Variant, settings: Readonly<Record<string, unk
   return planOf(superpeer, { variant, traits, settings }).config;
 }
 
-export function run(parts: Parts, freeze = false): Run<SuperpeerTypes, Judged> {
+export function run(parts: Parts, freeze = false): Run<SuperpeerTypes, JudgeState> {
   return runSystem(superpeer, parts, { freeze });
 }
 

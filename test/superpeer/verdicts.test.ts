@@ -7,7 +7,7 @@ import { explain, explainDark, flaws } from '../../protocols/superpeer/judge/exp
 import { liveSuperpeers } from '../../protocols/superpeer/judge/ground-truth.ts';
 import { gauges, summary } from '../../protocols/superpeer/judge/metrics.ts';
 import { PROPERTIES } from '../../protocols/superpeer/judge/properties.ts';
-import type { Judged } from '../../protocols/superpeer/judge/state.ts';
+import type { JudgeState } from '../../protocols/superpeer/judge/state.ts';
 import type { PeerState, State } from '../../protocols/superpeer/state.ts';
 import type { SuperpeerOperation, SuperpeerOutcome, SuperpeerTypes } from '../../protocols/superpeer/types.ts';
 import { MILLISECOND as MS, type RunSummary, SECOND } from '../../sim/index.ts';
@@ -278,7 +278,7 @@ describe('numbers', () => {
   test('a run without searches and superpeers has had no failure and no load', () => {
     const run = moment(SECOND, '{ at: 1s, crash: superpeer }').simulation.summary() as RunSummary<
       SuperpeerTypes,
-      Judged
+      JudgeState
     >;
     expect(Object.entries(summary(run)).filter(([, value]) => value !== 0)).toEqual([['success ratio', 1]]);
   });

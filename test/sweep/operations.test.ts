@@ -5,7 +5,7 @@
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { z } from 'zod';
-import { identifierOf } from '../../protocols/chord/identifiers.ts';
+import { hashToIdentifier } from '../../protocols/chord/identifiers.ts';
 import { systems } from '../../protocols/registry.ts';
 import { type Address, type Kinded, SECOND, Simulation } from '../../sim/index.ts';
 import type { AnswerLine } from '../../sim/report/transcript.ts';
@@ -150,7 +150,7 @@ const JOINS: Readonly<Record<string, readonly (readonly [args: string, name: str
     [
       '{ name: ana, files: [x], address: 10.0.0.3:5000 }',
       'ana',
-      { me: { id: identifierOf('10.0.0.3:5000', 24) }, directory: { shared: [{ name: 'x' }] } },
+      { me: { id: hashToIdentifier('10.0.0.3:5000', 24) }, directory: { shared: [{ name: 'x' }] } },
     ],
   ],
   gossip: [

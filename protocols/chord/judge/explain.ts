@@ -4,7 +4,7 @@ import { type Flaws, formatDuration, MINUTE, type OperationRecord, type Reason }
 import { beforeText } from '../../common/texts.ts';
 import { successorIndex } from '../identifiers.ts';
 import type { ChordTypes, ChordWorld } from '../types.ts';
-import { isLiveMember, membersOf } from './ground-truth.ts';
+import { isLiveMember, liveMembers } from './ground-truth.ts';
 
 export const flaws: Flaws = {
   keepsSuccessorList: {
@@ -25,7 +25,7 @@ export const flaws: Flaws = {
 export function explain({ outcome, issuer }: OperationRecord<ChordTypes>, world: ChordWorld): Reason | null {
   if (outcome?.kind !== 'found') return null;
   const { owner, route } = outcome;
-  const members = membersOf(world);
+  const members = liveMembers(world);
   const right = members[successorIndex(members, route.key)];
   // The last peer of the way named the answer; without a way, the asker itself did.
   const namedBy = world.process(route.path.at(-1)?.address ?? issuer);

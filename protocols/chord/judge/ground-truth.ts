@@ -8,7 +8,7 @@
  * - A principal is a member that no adjacent pair of any extended successor list skips.
  */
 import type { Address } from '../../../sim/protocol.ts';
-import { betweenOrLast, rankOf } from '../identifiers.ts';
+import { betweenOrLast, countBelow } from '../identifiers.ts';
 import { isMember, type Peer, type PeerState } from '../state.ts';
 import type { ChordWorld } from '../types.ts';
 
@@ -30,8 +30,8 @@ export interface Ring {
 const predecessors = new WeakMap<readonly Peer[], Ring['before']>();
 const lastRings = new WeakMap<readonly Peer[], Rings>();
 
-/** @param members as `membersOf` gives them; the judge keeps them. */
-export function ringOf(world: ChordWorld, members: readonly Peer[]): Ring {
+/** @param members as `liveMembers` gives them; the judge keeps them. */
+export function captureRing(world: ChordWorld, members: readonly Peer[]): Ring {
   const states = members.map(({ address }) => world.process(address).state);
   return { world, members, states, before: predecessors.get(members) ?? predecessorsIn(members, world.size) };
 }
@@ -48,7 +48,7 @@ export function isLiveMember(world: ChordWorld, address: Address): boolean {
 }
 
 /** The members now, sorted by identifier. */
-export function membersOf(world: ChordWorld): readonly Peer[] {
+export function liveMembers(world: ChordWorld): readonly Peer[] {
   const members: Peer[] = [];
   for (let address = 0; address < world.size; address++) {
     if (isLiveMember(world, address)) members.push(world.process(address).state.me);
@@ -77,20 +77,20 @@ export interface Rings {
   readonly cutOff: readonly Peer[];
 }
 
-export function ringsIn({ members, states, before }: Ring): Rings {
+export function findRings({ members, states, before }: Ring): Rings {
   const bestOf = ({ successors }: PeerState) => successors.find(({ address }) => before[address] !== undefined);
   const last = lastRings.get(members);
   if (last !== undefined && states.every((state) => bestOf(state) === last.bestSuccessor[state.me.address]))
     return last;
   const bestSuccessor = new Array<Peer | undefined>(before.length);
   for (const state of states) bestSuccessor[state.me.address] = bestOf(state);
-  const rings = followed(members, bestSuccessor);
+  const rings = traceRings(members, bestSuccessor);
   lastRings.set(members, rings);
   return rings;
 }
 
 /** Follows best successors from each member until they end, or come to a member that was met before. */
-function followed(members: readonly Peer[], bestSuccessor: Rings['bestSuccessor']): Rings {
+function traceRings(members: readonly Peer[], bestSuccessor: Rings['bestSuccessor']): Rings {
   const rings: Peer[][] = [];
   const cutOff = new Map<number, Peer>();
   const met = new Set<number>();
@@ -114,7 +114,7 @@ export function extendedList({ me, successors }: PeerState): readonly Peer[] {
 }
 
 /** The principals among the members, given all extended successor lists. */
-export function principalsOf(members: readonly Peer[], lists: readonly (readonly Peer[])[]): readonly Peer[] {
+export function findPrincipals(members: readonly Peer[], lists: readonly (readonly Peer[])[]): readonly Peer[] {
   const skipped = new Set<Peer>();
   for (const list of lists) {
     for (let i = 1; i < list.length; i++) {
@@ -126,7 +126,7 @@ export function principalsOf(members: readonly Peer[], lists: readonly (readonly
 
 /** The members strictly between two identifiers, clockwise. */
 function membersBetween(members: readonly Peer[], from: number, to: number): readonly Peer[] {
-  const first = rankOf(members, from + 1);
-  const end = rankOf(members, to);
+  const first = countBelow(members, from + 1);
+  const end = countBelow(members, to);
   return from < to ? members.slice(first, end) : [...members.slice(first), ...members.slice(0, end)];
 }

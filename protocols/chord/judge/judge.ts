@@ -12,11 +12,11 @@ import { successorIndex } from '../identifiers.ts';
 import { isKnown, isMember, NONE, type Peer, type SharedFile } from '../state.ts';
 import { fileIn, hasFile } from '../storage/files.ts';
 import type { ChordTypes, ChordWorld, Note, Operation, Outcome, Route } from '../types.ts';
-import { isLiveMember, membersOf, nameOf } from './ground-truth.ts';
-import { type Timeline, wasSuccessor, withMember, withoutMember } from './timeline.ts';
+import { isLiveMember, liveMembers, nameOf } from './ground-truth.ts';
+import { type MembershipTimeline, wasSuccessor, withMember, withoutMember } from './timeline.ts';
 
-export interface Judged {
-  readonly timeline: Timeline;
+export interface JudgeState {
+  readonly timeline: MembershipTimeline;
   /** In place at the start, sorted by key. */
   readonly placed: readonly SharedFile[];
   /** Stored since then, by the order of their storing. */
@@ -30,10 +30,18 @@ export interface Judged {
   readonly falseDeaths: number;
 }
 
-export const judge: Judge<ChordTypes, Judged> = {
+export const judge: Judge<ChordTypes, JudgeState> = {
   init(world) {
-    const timeline = { members: membersOf(world), changes: null };
-    return { timeline, placed: placedIn(world), added: null, addedCount: 0, byName: null, uploads: 0, falseDeaths: 0 };
+    const timeline = { members: liveMembers(world), changes: null };
+    return {
+      timeline,
+      placed: findInitialFiles(world),
+      added: null,
+      addedCount: 0,
+      byName: null,
+      uploads: 0,
+      falseDeaths: 0,
+    };
   },
 
   watches: (before, after) => before.phase !== after.phase,
@@ -59,7 +67,7 @@ export const judge: Judge<ChordTypes, Judged> = {
   verdict(judged, atStart, { issuer, operation, outcome }, world) {
     if (outcome === null) return { verdict: 'failed', why: 'it ended without an outcome' };
     const judgement = judgeSubject(operation, outcome) ?? verdictOn(outcome, { judged, atStart, issuer, world });
-    const measures = measuresOf(outcome, world.config.verifies);
+    const measures = measureOutcome(outcome, world.config.verifies);
     if (measures === null) return judgement;
     // Nearly all are correct, and a spread is slow.
     return judgement === CORRECT ? { verdict: 'correct', measures } : { ...judgement, measures };
@@ -91,7 +99,7 @@ export const judge: Judge<ChordTypes, Judged> = {
   },
 };
 
-function withNote(judged: Judged, note: Note, world: ChordWorld): Judged {
+function withNote(judged: JudgeState, note: Note, world: ChordWorld): JudgeState {
   if (note.kind === 'stored') return withFile(judged, note.file);
   if (note.kind !== 'successorDead' && note.kind !== 'takenForDead') return judged;
   const dead = note.kind === 'successorDead' ? note.peer.address : note.at;
@@ -100,7 +108,7 @@ function withNote(judged: Judged, note: Note, world: ChordWorld): Judged {
 
 // Files
 
-function placedIn(world: ChordWorld): readonly SharedFile[] {
+function findInitialFiles(world: ChordWorld): readonly SharedFile[] {
   for (let address = 0; address < world.size; address++) {
     const { boot } = world.process(address);
     if (boot.members !== null) return boot.placed;
@@ -108,31 +116,31 @@ function placedIn(world: ChordWorld): readonly SharedFile[] {
   return NONE;
 }
 
-function withFile(judged: Judged, file: SharedFile): Judged {
+function withFile(judged: JudgeState, file: SharedFile): JudgeState {
   if (isStored(judged, file.key, file.name)) return judged;
   const added = set(judged.added, judged.addedCount, file);
   return { ...judged, added, addedCount: judged.addedCount + 1, byName: set(judged.byName, file.name, file) };
 }
 
 /** Whether the file was ever acknowledged as stored. */
-export function isStored(judged: Judged, key: number, name: string): boolean {
+export function isStored(judged: JudgeState, key: number, name: string): boolean {
   return get(judged.byName, name) !== undefined || fileIn(judged.placed, key, name) !== null;
 }
 
 /** How many files were ever stored; `storedFile` gives them by index. */
-export function storedCount(judged: Judged): number {
+export function storedCount(judged: JudgeState): number {
   return judged.placed.length + judged.addedCount;
 }
 
-export function storedFile(judged: Judged, index: number): SharedFile {
+export function storedFile(judged: JudgeState, index: number): SharedFile {
   const { placed } = judged;
   return index < placed.length ? placed[index] : (get(judged.added, index - placed.length) as SharedFile);
 }
 
-const lists = new WeakMap<Judged, readonly SharedFile[]>();
+const lists = new WeakMap<JudgeState, readonly SharedFile[]>();
 
 /** Every file that was ever acknowledged as stored. */
-export function storedFiles(judged: Judged): readonly SharedFile[] {
+export function storedFiles(judged: JudgeState): readonly SharedFile[] {
   const files = lists.get(judged) ?? judged.placed.concat(entriesOf(judged.added).map(([, file]) => file));
   lists.set(judged, files);
   return files;
@@ -142,8 +150,8 @@ export function storedFiles(judged: Judged): readonly SharedFile[] {
 
 /** What an outcome is judged by: `atStart` is the judge's state when the operation began. */
 interface Evidence {
-  readonly judged: Judged;
-  readonly atStart: Judged;
+  readonly judged: JudgeState;
+  readonly atStart: JudgeState;
   /** The peer that answers. */
   readonly issuer: Address;
   readonly world: ChordWorld;
@@ -173,14 +181,14 @@ function verdictOn(outcome: Outcome, evidence: Evidence): Judgement {
       return judgeOwner(outcome.at, outcome.route.key, evidence);
     case 'notFound':
     case 'notStored':
-      return { verdict: 'failed', why: `no answer for key ${outcome.route.key} after ${triesOf(outcome.route)}` };
+      return { verdict: 'failed', why: `no answer for key ${outcome.route.key} after ${attemptsText(outcome.route)}` };
     case 'noSuchFile':
     case 'notFetched':
       return judgeMissing(outcome, evidence);
     case 'fingerTable':
       return judgeTable(outcome.fingers, evidence);
     case 'info':
-      return judgeTable(neighbourPlaces(outcome, evidence.world), evidence);
+      return judgeTable(neighbourEntries(outcome, evidence.world), evidence);
     case 'files':
       return judgeFiles(outcome.files, evidence);
     case 'notInDirectory':
@@ -190,7 +198,7 @@ function verdictOn(outcome: Outcome, evidence: Evidence): Judgement {
   }
 }
 
-function triesOf({ hops, timeouts }: Route): string {
+function attemptsText({ hops, timeouts }: Route): string {
   return `${counted(hops, 'hop')} and ${counted(timeouts, 'time-out')}`;
 }
 
@@ -204,25 +212,25 @@ function judgeOwner(owner: Peer, key: number, { judged, atStart, world }: Eviden
 }
 
 /** A peer that should be the successor of `start`; null: the table has none there. */
-interface Place {
+interface TableEntry {
   readonly start: number;
   readonly peer: Peer | null;
 }
 
 /** Each successor follows the one before it, and the peer itself follows its predecessor. */
-function neighbourPlaces(info: OfKind<Outcome, 'info'>, world: ChordWorld): readonly Place[] {
+function neighbourEntries(info: OfKind<Outcome, 'info'>, world: ChordWorld): readonly TableEntry[] {
   const { me, predecessor, successors } = info;
   if (!isMember(world.process(me.address).state)) return [];
   const after = ({ id }: Peer) => (id + 1) % world.config.ringSize;
   const known = successors.filter(isKnown);
-  const places: Place[] = known.map((peer, i) => ({ start: after(i === 0 ? me : known[i - 1]), peer }));
+  const places: TableEntry[] = known.map((peer, i) => ({ start: after(i === 0 ? me : known[i - 1]), peer }));
   if (known.length === 0) places.push({ start: after(me), peer: null });
   if (predecessor === null) return [...places, { start: me.id, peer: null }];
   return [...places, { start: predecessor.id, peer: predecessor }, { start: after(predecessor), peer: me }];
 }
 
 /** A table is as good as the worst of its places. An empty one is right only where there is no other member. */
-function judgeTable(places: readonly Place[], evidence: Evidence): Judgement {
+function judgeTable(places: readonly TableEntry[], evidence: Evidence): Judgement {
   for (const { start, peer } of places) {
     const judgement = peer === null ? CORRECT : judgeOwner(peer, start, evidence);
     if (judgement !== CORRECT) return judgement;
@@ -256,10 +264,10 @@ function judgeMissing({ kind, name, route }: Missing, { judged, atStart, world }
   if (wasStored && holder === undefined) return { verdict: 'lost', why: `no peer has ${name} any more` };
   const where = holder === undefined ? 'no peer has it' : `${nameOf(world, holder)} has it`;
   const verdict = kind === 'noSuchFile' ? 'false negative' : 'failed';
-  return { verdict, why: `${name} was not found after ${triesOf(route)}; ${where}` };
+  return { verdict, why: `${name} was not found after ${attemptsText(route)}; ${where}` };
 }
 
-function measuresOf(outcome: Outcome, verifies: boolean): Readonly<Record<string, number>> | null {
+function measureOutcome(outcome: Outcome, verifies: boolean): Readonly<Record<string, number>> | null {
   switch (outcome.kind) {
     case 'found': {
       const { hops, timeouts, deadAnswers } = outcome.route;

@@ -1,16 +1,16 @@
 /** Numbers on a run, with their definitions. */
 
 import { kindsFor, type MetricDefinition, type RunSummary, SECOND } from '../../../sim/protocol.ts';
-import { mean, ratio, sent } from '../../common/numbers.ts';
+import { countSent, mean, ratio } from '../../common/numbers.ts';
 import { fingerStart, successorIndex } from '../identifiers.ts';
 import { MESSAGES } from '../messages.ts';
 import { isKnown, type Peer, type PeerState } from '../state.ts';
 import { firstFreeFinger } from '../tables.ts';
 import type { ChordTypes, ChordWorld } from '../types.ts';
-import { isSuccessor, type Ring, ringOf, ringsIn } from './ground-truth.ts';
-import { type Judged, storedCount, storedFiles } from './judge.ts';
+import { captureRing, findRings, isSuccessor, type Ring } from './ground-truth.ts';
+import { type JudgeState, storedCount, storedFiles } from './judge.ts';
 
-export const metrics: Readonly<Record<string, MetricDefinition>> = {
+export const METRICS: Readonly<Record<string, MetricDefinition>> = {
   // Measures of operations.
   'path length': {
     unit: 'hops',
@@ -95,9 +95,9 @@ export const metrics: Readonly<Record<string, MetricDefinition>> = {
 
 const MAINTENANCE = kindsFor(MESSAGES, 'maintenance');
 
-export function summary(run: RunSummary<ChordTypes, Judged>): Readonly<Record<string, number>> {
+export function summary(run: RunSummary<ChordTypes, JudgeState>): Readonly<Record<string, number>> {
   const { judged, sentByKind, processUpUs, holdsSinceUs, lastDisturbanceUs } = run;
-  const maintenance = sent(MAINTENANCE, sentByKind);
+  const maintenance = countSent(MAINTENANCE, sentByKind);
   const lookups = run.countEnded('lookup') + run.countEnded('lookup', 'aborted');
   const failed = run.countEnded('lookup', 'failed');
   const incorrect = run.countEnded('lookup', 'wrong') + run.countEnded('lookup', 'stale');
@@ -118,15 +118,15 @@ export function summary(run: RunSummary<ChordTypes, Judged>): Readonly<Record<st
 
 type Gauges = Readonly<Record<string, number>>;
 
-export function gauges(world: ChordWorld, judged: Judged): Gauges {
-  const ring = ringOf(world, judged.timeline.members);
+export function gauges(world: ChordWorld, judged: JudgeState): Gauges {
+  const ring = captureRing(world, judged.timeline.members);
   const { members, states } = ring;
   const after = (i: number) => members[(i + 1) % members.length];
   const stale = states.filter(({ successors }, i) => successors[0]?.address !== after(i).address).length;
   return {
     members: members.length,
     // Where each member is followed by the next one, all are on one ring.
-    appendages: stale === 0 ? 0 : members.length - ringsIn(ring).rings.flat().length,
+    appendages: stale === 0 ? 0 : members.length - findRings(ring).rings.flat().length,
     'successor staleness': ratio(stale, members.length),
     ...fingerStaleness(ring),
     ...keysOf(ring, judged),
@@ -148,17 +148,17 @@ interface FingerCount {
 }
 
 /** Both tables and membership are immutable, and most are still the same at the next reading. */
-const counted = new WeakMap<PeerState['fingers'], FingerCount>();
+const fingerCounts = new WeakMap<PeerState['fingers'], FingerCount>();
 
 function fingerStaleness(ring: Ring): Gauges {
   const sum = { all: 0, stale: 0, dead: 0 };
   for (const state of ring.states) {
     const { successors, fingers } = state;
     if (successors.length === 0 || !isKnown(successors[0])) continue;
-    let count = counted.get(fingers);
+    let count = fingerCounts.get(fingers);
     if (count?.members !== ring.members) {
       count = countFingers(ring, state);
-      counted.set(fingers, count);
+      fingerCounts.set(fingers, count);
     }
     sum.all += count.all;
     sum.stale += count.stale;
@@ -183,7 +183,7 @@ function countFingers(ring: Ring, state: PeerState): FingerCount {
 // Files
 
 /** Counts keys by the membership, so that transfers under way do not change the load balance. */
-function keysOf({ world, members: all }: Ring, judged: Judged): Gauges {
+function keysOf({ world, members: all }: Ring, judged: JudgeState): Gauges {
   // Without files all these numbers are 0, and a large ring need not be counted.
   const members = storedCount(judged) === 0 ? [] : all;
   const perPeer = members.map(() => 0);

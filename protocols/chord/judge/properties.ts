@@ -7,16 +7,24 @@
  */
 
 import type { Property, Violation } from '../../../sim/protocol.ts';
-import { between, fingerStart, successorIndex, wayTo } from '../identifiers.ts';
+import { arcLength, between, fingerStart, successorIndex } from '../identifiers.ts';
 import { idealSuccessors } from '../setup/ideal.ts';
 import { NONE, type Peer, type PeerState, sameList, samePeer } from '../state.ts';
 import { fileIn } from '../storage/files.ts';
 import type { ChordTypes, ChordWorld } from '../types.ts';
-import { extendedList, isSuccessor, nameOf, principalsOf, type Ring, ringOf, ringsIn } from './ground-truth.ts';
-import { type Judged, storedFiles } from './judge.ts';
+import {
+  captureRing,
+  extendedList,
+  findPrincipals,
+  findRings,
+  isSuccessor,
+  nameOf,
+  type Ring,
+} from './ground-truth.ts';
+import { type JudgeState, storedFiles } from './judge.ts';
 
-type ChordProperty = Property<ChordTypes, Judged>;
-type Statement = (ring: Ring) => Violation | null;
+type ChordProperty = Property<ChordTypes, JudgeState>;
+type RingCheck = (ring: Ring) => Violation | null;
 
 const CCR = 'Zave, CCR 2012, section 3';
 const TSE = 'Zave, TSE 2017, section 5';
@@ -28,27 +36,27 @@ const tablesTouched = (before: PeerState, after: PeerState) =>
 const storesTouched = (before: PeerState, after: PeerState) => before.store !== after.store;
 
 /** A statement on the ring as a property. */
-function ofRing(statement: Statement, touchedBy = listsTouched): Pick<ChordProperty, 'check' | 'touchedBy'> {
-  return { check: (world, judged) => statement(ringOf(world, judged.timeline.members)), touchedBy };
+function ringProperty(statement: RingCheck, touchedBy = listsTouched): Pick<ChordProperty, 'check' | 'touchedBy'> {
+  return { check: (world, judged) => statement(captureRing(world, judged.timeline.members)), touchedBy };
 }
 
 // The ring
 
-const atLeastOneRing: Statement = (ring) => {
-  if (ring.members.length === 0 || ringsIn(ring).rings.length > 0) return null;
+const atLeastOneRing: RingCheck = (ring) => {
+  if (ring.members.length === 0 || findRings(ring).rings.length > 0) return null;
   return violation('no member reaches itself through best successors', ring.members);
 };
 
-const atMostOneRing: Statement = (ring) => {
-  const { rings } = ringsIn(ring);
+const atMostOneRing: RingCheck = (ring) => {
+  const { rings } = findRings(ring);
   if (rings.length <= 1) return null;
   const first = rings.map((members) => members[0]);
-  return violation(`${rings.length} separate rings, through ${names(ring.world, first)}`, first);
+  return violation(`${rings.length} separate rings, through ${namesText(ring.world, first)}`, first);
 };
 
 /** If a ring member skips any other, it skips the next one by identifier. */
-const orderedRing: Statement = (ring) => {
-  const { bestSuccessor, rings } = ringsIn(ring);
+const orderedRing: RingCheck = (ring) => {
+  const { bestSuccessor, rings } = findRings(ring);
   for (const members of rings) {
     for (let i = 0; i < members.length; i++) {
       const a = members[i];
@@ -62,18 +70,18 @@ const orderedRing: Statement = (ring) => {
   return null;
 };
 
-const connectedAppendages: Statement = (ring) => {
-  const { cutOff } = ringsIn(ring);
-  return cutOff.length === 0 ? null : violation(`${names(ring.world, cutOff)}: no way to a ring`, cutOff);
+const connectedAppendages: RingCheck = (ring) => {
+  const { cutOff } = findRings(ring);
+  return cutOff.length === 0 ? null : violation(`${namesText(ring.world, cutOff)}: no way to a ring`, cutOff);
 };
 
-const validRing: Statement = (ring) =>
+const validRing: RingCheck = (ring) =>
   atLeastOneRing(ring) ?? atMostOneRing(ring) ?? orderedRing(ring) ?? connectedAppendages(ring);
 
 // Lists
 
 /** A statement on each member. @param wrong says what is wrong with the one at this position, or null. */
-function forEachMember(wrong: (state: PeerState, ring: Ring, at: number) => string | null): Statement {
+function forEachMember(wrong: (state: PeerState, ring: Ring, at: number) => string | null): RingCheck {
   return (ring) => {
     for (let at = 0; at < ring.members.length; at++) {
       const message = wrong(ring.states[at], ring, at);
@@ -91,7 +99,7 @@ const noDuplicates = forEachMember((state) => {
 
 /** A list is in order if the distance from the member grows along it. */
 const orderedSuccessorLists = forEachMember(({ me, successors }, { world }) => {
-  const distances = successors.map(({ id }) => wayTo(me.id, id, world.config.ringSize));
+  const distances = successors.map(({ id }) => arcLength(me.id, id, world.config.ringSize));
   const astray = successors.find((_, i) => i > 0 && distances[i] <= distances[i - 1]);
   return astray === undefined ? null : `${astray.id} is out of order in its list`;
 });
@@ -100,34 +108,34 @@ const oneLiveSuccessor = forEachMember(({ successors }, { before }) =>
   successors.some(({ address }) => before[address] !== undefined) ? null : 'no entry of its list is a live member',
 );
 
-const sufficientPrincipals: Statement = ({ world, members, states }) => {
-  const principals = principalsOf(members, states.map(extendedList));
+const sufficientPrincipals: RingCheck = ({ world, members, states }) => {
+  const principals = findPrincipals(members, states.map(extendedList));
   const needed = world.config.successors + 1;
   if (principals.length >= needed) return null;
-  const found = principals.length === 0 ? 'none' : names(world, principals);
+  const found = principals.length === 0 ? 'none' : namesText(world, principals);
   const are = principals.length === 1 ? 'is' : 'are';
   return violation(`${needed} principals are needed, there ${are} ${principals.length}: ${found}`, principals);
 };
 
-const inductiveInvariant: Statement = (ring) => oneLiveSuccessor(ring) ?? sufficientPrincipals(ring);
+const inductiveInvariant: RingCheck = (ring) => oneLiveSuccessor(ring) ?? sufficientPrincipals(ring);
 
 // Ideal
 
-const idealPointers = forEachMember(pointersWrong);
+const idealPointers = forEachMember(checkPointers);
 
-const idealRing = forEachMember((state, ring, at) => pointersWrong(state, ring, at) ?? fingersWrong(state, ring));
+const idealRing = forEachMember((state, ring, at) => checkPointers(state, ring, at) ?? checkFingers(state, ring));
 
-function pointersWrong(state: PeerState, { members, before, world }: Ring, at: number): string | null {
+function checkPointers(state: PeerState, { members, before, world }: Ring, at: number): string | null {
   const list = idealSuccessors(members, at, world.config.successors);
   if (!sameList(state.successors, list)) {
-    return `its successor list is [${idsOf(state.successors)}], it should be [${idsOf(list)}]`;
+    return `its successor list is [${idsText(state.successors)}], it should be [${idsText(list)}]`;
   }
   const predecessor = before[state.me.address] as Peer;
   if (samePeer(state.predecessor, predecessor) || (members.length === 1 && state.predecessor === null)) return null;
   return `its predecessor is ${state.predecessor?.id ?? 'nil'}, it should be ${predecessor.id}`;
 }
 
-function fingersWrong({ me, fingers }: PeerState, ring: Ring): string | null {
+function checkFingers({ me, fingers }: PeerState, ring: Ring): string | null {
   const { ringSize } = ring.world.config;
   const i = fingers.findIndex((peer, i) => peer === null || !isSuccessor(ring, peer, fingerStart(me.id, i, ringSize)));
   return i < 0 ? null : `its finger ${i} is ${fingers[i]?.id ?? 'nil'}`;
@@ -136,9 +144,9 @@ function fingersWrong({ me, fingers }: PeerState, ring: Ring): string | null {
 // Informative
 
 /** Where an appendage and a ring member have the same best successor, it lies between the two. */
-const orderedMerges: Statement = (ring) => {
+const orderedMerges: RingCheck = (ring) => {
   const { world } = ring;
-  const { bestSuccessor, rings } = ringsIn(ring);
+  const { bestSuccessor, rings } = findRings(ring);
   const ringMembers = rings.flat();
   const onRing = new Set(ringMembers.map(({ address }) => address));
   const ringBefore = new Map(ringMembers.map((peer) => [bestSuccessor[peer.address]?.address, peer]));
@@ -153,9 +161,9 @@ const orderedMerges: Statement = (ring) => {
 };
 
 /** On its way to the ring, no appendage goes past the ring member that it comes to. */
-const orderedAppendages: Statement = (ring) => {
+const orderedAppendages: RingCheck = (ring) => {
   const { world } = ring;
-  const { bestSuccessor, rings, cutOff } = ringsIn(ring);
+  const { bestSuccessor, rings, cutOff } = findRings(ring);
   const ends = new Set([...rings.flat(), ...cutOff].map(({ address }) => address));
   for (const a of ring.members) {
     if (ends.has(a.address)) continue;
@@ -201,66 +209,66 @@ const keysInPlace: ChordProperty['check'] = (world, judged) => {
   return null;
 };
 
-export const properties: Readonly<Record<string, ChordProperty>> = {
+export const PROPERTIES: Readonly<Record<string, ChordProperty>> = {
   'at least one ring': {
     description: 'Some member reaches itself through best successors. Necessary.',
     source: `${CCR}: AtLeastOneRing`,
-    ...ofRing(atLeastOneRing),
+    ...ringProperty(atLeastOneRing),
   },
   'at most one ring': {
     description: 'All members that reach themselves through best successors reach each other. Necessary.',
     source: `${CCR}: AtMostOneRing`,
-    ...ofRing(atMostOneRing),
+    ...ringProperty(atMostOneRing),
   },
   'ordered ring': {
     description: 'No ring member lies strictly between a ring member and its best successor. Necessary.',
     source: `${CCR}: OrderedRing`,
-    ...ofRing(orderedRing),
+    ...ringProperty(orderedRing),
   },
   'connected appendages': {
     description: 'Every member that is not on the ring reaches it through best successors. Necessary.',
     source: `${CCR}: ConnectedAppendages`,
-    ...ofRing(connectedAppendages),
+    ...ringProperty(connectedAppendages),
   },
   'no duplicates': {
     description: 'No extended successor list names a peer twice. In a ring smaller than the list it cannot hold.',
     source: `${TSE}: NoDuplicates`,
-    ...ofRing(noDuplicates),
+    ...ringProperty(noDuplicates),
   },
   'ordered successor lists': {
     description: 'Of any three entries of an extended successor list, the second lies between the others.',
     source: `${TSE}: OrderedSuccessorLists`,
-    ...ofRing(orderedSuccessorLists),
+    ...ringProperty(orderedSuccessorLists),
   },
   'one live successor': {
     description: 'Every successor list has an entry that is a live member.',
     source: `${TSE}: OneLiveSuccessor`,
-    ...ofRing(oneLiveSuccessor),
+    ...ringProperty(oneLiveSuccessor),
   },
   'sufficient principals': {
     description: 'At least r + 1 members are skipped by no adjacent pair of any extended successor list.',
     source: `${TSE}: SufficientPrincipals`,
-    ...ofRing(sufficientPrincipals),
+    ...ringProperty(sufficientPrincipals),
   },
   'inductive invariant': {
     description: 'One live successor and sufficient principals: what the corrected operations preserve.',
     source: `${TSE}: Invariant`,
-    ...ofRing(inductiveInvariant),
+    ...ringProperty(inductiveInvariant),
   },
   'valid ring': {
     description: 'The four necessary statements together.',
     source: `${CCR}: Valid`,
-    ...ofRing(validRing),
+    ...ringProperty(validRing),
   },
   'ideal pointers': {
     description: 'Every successor list and predecessor is what the membership says.',
     source: `${CCR}: Ideal`,
-    ...ofRing(idealPointers, tablesTouched),
+    ...ringProperty(idealPointers, tablesTouched),
   },
   'ideal ring': {
     description: 'Every successor list, predecessor and finger is what the membership says.',
     source: `${CCR}: Ideal; ToN 2003, section IV-E.2`,
-    ...ofRing(idealRing, tablesTouched),
+    ...ringProperty(idealRing, tablesTouched),
   },
   'no stored key lost': {
     description: 'Some live member has each file that was acknowledged as stored.',
@@ -278,12 +286,12 @@ export const properties: Readonly<Record<string, ChordProperty>> = {
     description:
       'An appendage joins the ring where it belongs. Not to be required: correct Chord breaks it too, and repairs it.',
     source: `${CCR}: OrderedMerges`,
-    ...ofRing(orderedMerges),
+    ...ringProperty(orderedMerges),
   },
   'ordered appendages (informative)': {
     description: 'Paths of appendages go clockwise. Not to be required: correct Chord breaks it too, and repairs it.',
     source: `${CCR}: OrderedAppendages`,
-    ...ofRing(orderedAppendages),
+    ...ringProperty(orderedAppendages),
   },
 };
 
@@ -293,11 +301,11 @@ function violation(message: string, peers: readonly Peer[]): Violation {
   return { message, processes: peers.slice(0, 8).map((peer) => peer.address) };
 }
 
-function names(world: ChordWorld, peers: readonly Peer[]): string {
+function namesText(world: ChordWorld, peers: readonly Peer[]): string {
   const shown = peers.slice(0, 8).map((peer) => nameOf(world, peer));
   return peers.length > shown.length ? `${shown.join(', ')} and ${peers.length - shown.length} more` : shown.join(', ');
 }
 
-function idsOf(peers: readonly Peer[]): string {
+function idsText(peers: readonly Peer[]): string {
   return peers.map((peer) => peer.id).join(', ');
 }

@@ -4,40 +4,43 @@
  * the lookup, however long the run is.
  */
 
-import { between, rankOf, successorIndex } from '../identifiers.ts';
+import { between, countBelow, successorIndex } from '../identifiers.ts';
 import type { Peer } from '../state.ts';
 
-export interface Change {
+export interface MembershipChange {
   readonly peer: Peer;
   /** True: it became a member. False: it ceased to be one. */
   readonly joined: boolean;
-  readonly before: Change | null;
+  readonly before: MembershipChange | null;
 }
 
-export interface Timeline {
+export interface MembershipTimeline {
   /** Live members, sorted by identifier. */
   readonly members: readonly Peer[];
   /** The latest change; null at the start. */
-  readonly changes: Change | null;
+  readonly changes: MembershipChange | null;
 }
 
-export function isListed({ members }: Timeline, peer: Peer): boolean {
-  return members[rankOf(members, peer.id)]?.address === peer.address;
+export function isListed({ members }: MembershipTimeline, peer: Peer): boolean {
+  return members[countBelow(members, peer.id)]?.address === peer.address;
 }
 
-export function withMember(timeline: Timeline, peer: Peer): Timeline {
+export function withMember(timeline: MembershipTimeline, peer: Peer): MembershipTimeline {
   if (isListed(timeline, peer)) return timeline;
   const { members, changes } = timeline;
   return {
-    members: members.toSpliced(rankOf(members, peer.id), 0, peer),
+    members: members.toSpliced(countBelow(members, peer.id), 0, peer),
     changes: { peer, joined: true, before: changes },
   };
 }
 
-export function withoutMember(timeline: Timeline, peer: Peer): Timeline {
+export function withoutMember(timeline: MembershipTimeline, peer: Peer): MembershipTimeline {
   if (!isListed(timeline, peer)) return timeline;
   const { members, changes } = timeline;
-  return { members: members.toSpliced(rankOf(members, peer.id), 1), changes: { peer, joined: false, before: changes } };
+  return {
+    members: members.toSpliced(countBelow(members, peer.id), 1),
+    changes: { peer, joined: false, before: changes },
+  };
 }
 
 /**
@@ -45,7 +48,7 @@ export function withoutMember(timeline: Timeline, peer: Peer): Timeline {
  * member, and no other member was in [key, peer). The loop goes back in time, change by change.
  * @param since an earlier value of the same timeline.
  */
-export function wasSuccessor(now: Timeline, since: Timeline, key: number, peer: Peer): boolean {
+export function wasSuccessor(now: MembershipTimeline, since: MembershipTimeline, key: number, peer: Peer): boolean {
   // Nearly always it still is.
   if (now.members[successorIndex(now.members, key)]?.address === peer.address) return true;
   let isHere = isListed(now, peer);
@@ -61,7 +64,7 @@ export function wasSuccessor(now: Timeline, since: Timeline, key: number, peer: 
 
 /** How many members lie in [key, id). */
 function countFrom(members: readonly Peer[], key: number, id: number): number {
-  const count = rankOf(members, id) - rankOf(members, key);
+  const count = countBelow(members, id) - countBelow(members, key);
   return key <= id ? count : count + members.length;
 }
 

@@ -5,7 +5,7 @@ import { between, distance, fingerStart } from '../identifiers.ts';
 import { ask, GET_NEIGHBOURS } from '../sending.ts';
 import { isKnown, isOther, NONE, type Peer, type PeerState, samePeer } from '../state.ts';
 import { dropEntry, firstFreeFinger, followHead, setSuccessors } from '../tables.ts';
-import type { Answers, ChordContext } from '../types.ts';
+import type { ChordContext, ResponseHandlers } from '../types.ts';
 import { stabilize } from '../variants/dispatch.ts';
 
 /** The successor has nearly the same fingers. A newcomer uses them until it has looked up its own. */
@@ -16,7 +16,7 @@ export function copyFingers(state: PeerState, ctx: ChordContext): PeerState {
 }
 
 /** Each unknown finger becomes the nearest known peer at or after its start. */
-const onFingers: Answers['copyFingers'] = (state, _tag, answer, ctx) => {
+const onFingers: ResponseHandlers['copyFingers'] = (state, _tag, answer, ctx) => {
   if (answer.kind !== 'fingers') return state;
   const { me, successors } = state;
   const { ringSize } = ctx.config;
@@ -54,7 +54,7 @@ export function refreshOne(state: PeerState, cursor: number, ctx: ChordContext):
   return { state, next: at + 1 };
 }
 
-const onEntry: Answers['entry'] = (state, { of }, answer, ctx) => {
+const onEntry: ResponseHandlers['entry'] = (state, { of }, answer, ctx) => {
   const { me, successors } = state;
   const length = ctx.config.successors;
   if (answer.kind !== 'neighbours') return dropEntry(state, of.address, ctx.config);

@@ -12,11 +12,11 @@
 import type { OfKind } from '../../../sim/protocol.ts';
 import { joinLater } from '../chord.ts';
 import { between } from '../identifiers.ts';
-import { findOwnPlace } from '../lookup.ts';
+import { lookUpOwnId } from '../lookup.ts';
 import { isMaintained } from '../setup/config.ts';
-import { type Found, isMember, isOther, type Peer, type PeerState } from '../state.ts';
+import { isMember, isOther, type LookupResult, type Peer, type PeerState } from '../state.ts';
 import { isHead, setSuccessors } from '../tables.ts';
-import type { ChordContext, Ended, Timer } from '../types.ts';
+import type { ChordContext, GoalHandlers, Timer } from '../types.ts';
 
 // Rejoin
 
@@ -29,14 +29,14 @@ export function rejoin(state: PeerState, ctx: ChordContext): PeerState {
   const { bootstraps, phase } = state;
   if (!ctx.config.traits.rejoinsWhenIsolated || bootstraps.length === 0 || phase !== 'member') return state;
   ctx.note({ kind: 'rejoining' });
-  // It begins with any bootstrap peer, and with either of the two ways of `peersBehind`.
+  // It begins with any bootstrap peer, and with either of the two ways of `chooseSuccessors`.
   ctx.setTimer({ kind: 'join', attempt: ctx.random.int(2 * bootstraps.length) }, ctx.config.joinRetryUs);
   return state;
 }
 
-export const onRejoinAnswer: Ended['join'] = (state, found, ctx) => {
+export const onRejoinResult: GoalHandlers['join'] = (state, found, ctx) => {
   const { attempt } = found.goal;
-  const behind = peersBehind(state, found, attempt);
+  const behind = chooseSuccessors(state, found, attempt);
   if (behind.length > 0) return setSuccessors(state, behind, ctx);
   joinLater(state, attempt, ctx);
   // After it has asked all peers in both ways, it becomes a ring of its own. It keeps asking,
@@ -51,7 +51,7 @@ export const onRejoinAnswer: Ended['join'] = (state, found, ctx) => {
  * as successor, and `stabilize` walks back from there. Every second round of attempts does that in
  * any case: the two peers might tell each other about the same dead peer for ever.
  */
-function peersBehind({ me, bootstraps }: PeerState, found: Found, attempt: number): readonly Peer[] {
+function chooseSuccessors({ me, bootstraps }: PeerState, found: LookupResult, attempt: number): readonly Peer[] {
   if (isOther(me, found.owner)) return [found.owner];
   const behind = found.candidates.filter((peer) => isOther(me, peer));
   const before = found.predecessor ?? bootstraps[attempt % bootstraps.length];
@@ -64,24 +64,24 @@ function peersBehind({ me, bootstraps }: PeerState, found: Found, attempt: numbe
 /** The pauses double: with 10s, the last attempt is 42 minutes after the silence began. */
 const ATTEMPTS = 8;
 
-export function rememberSilent(silent: Peer, attempt: number, ctx: ChordContext): void {
+export function scheduleReunion(silent: Peer, attempt: number, ctx: ChordContext): void {
   const { reuniteUs } = ctx.config;
   if (reuniteUs === null || !isMaintained(ctx) || attempt >= ATTEMPTS) return;
   ctx.setTimer({ kind: 'reunite', silent, attempt }, reuniteUs * (1 << attempt), silent.address);
 }
 
-export function askSilent(
+export function tryReunion(
   state: PeerState,
   { silent, attempt }: OfKind<Timer, 'reunite'>,
   ctx: ChordContext,
 ): PeerState {
-  return isMember(state) ? findOwnPlace(state, { kind: 'reunite', silent, attempt }, silent, ctx) : state;
+  return isMember(state) ? lookUpOwnId(state, { kind: 'reunite', silent, attempt }, silent, ctx) : state;
 }
 
-export const onReuniteAnswer: Ended['reunite'] = (state, { owner, goal, avoid }, ctx) => {
+export const onReuniteResult: GoalHandlers['reunite'] = (state, { owner, goal, avoid }, ctx) => {
   // If the silent peer did not answer, the lookup has gone on from this peer's own tables.
   if (owner === null || avoid.includes(goal.silent.address)) {
-    rememberSilent(goal.silent, goal.attempt + 1, ctx);
+    scheduleReunion(goal.silent, goal.attempt + 1, ctx);
     return state;
   }
   const { me, successors } = state;

@@ -7,7 +7,7 @@ import { isMaintained } from '../setup/config.ts';
 import { isKnown, isMember, type PeerState } from '../state.ts';
 import { repair } from '../storage/repair.ts';
 import { dropHead, firstFreeFinger, isHead } from '../tables.ts';
-import type { Answers, ChordContext, ProtocolStep, Routine } from '../types.ts';
+import type { ChordContext, ProtocolStep, ResponseHandlers, Routine } from '../types.ts';
 import { pingSuccessor } from '../variants/described.ts';
 import { notify, stabilize } from '../variants/dispatch.ts';
 import { refreshOne } from './options.ts';
@@ -22,17 +22,17 @@ export function startRoutines(state: PeerState, isNew: boolean, ctx: ChordContex
   const free = firstFreeFinger(state, config);
   const index = isNew || free >= config.idBits ? 0 : free + ctx.random.int(config.idBits - free);
   if (isNew && config.stabilize !== null) ctx.setTimer({ kind: 'stabilize', cursor: 0 }, 0);
-  else begin({ kind: 'stabilize', cursor: index }, config.stabilize, ctx);
-  begin({ kind: 'fixFingers', index }, config.fixFingers, ctx);
-  begin({ kind: 'checkPredecessor' }, config.checkPredecessor, ctx);
-  begin({ kind: 'pingSuccessor' }, config.ping, ctx);
+  else scheduleFirst({ kind: 'stabilize', cursor: index }, config.stabilize, ctx);
+  scheduleFirst({ kind: 'fixFingers', index }, config.fixFingers, ctx);
+  scheduleFirst({ kind: 'checkPredecessor' }, config.checkPredecessor, ctx);
+  scheduleFirst({ kind: 'pingSuccessor' }, config.ping, ctx);
 }
 
-function begin(timer: Routine, period: Distribution | null, ctx: ChordContext): void {
+function scheduleFirst(timer: Routine, period: Distribution | null, ctx: ChordContext): void {
   if (period !== null) ctx.setTimer(timer, Math.floor(ctx.random.double() * ctx.random.sampleUs(period)));
 }
 
-function again(timer: Routine, period: Distribution | null, ctx: ChordContext): void {
+function scheduleNext(timer: Routine, period: Distribution | null, ctx: ChordContext): void {
   // Nothing is drawn for a constant, so the process needs no random stream.
   if (period !== null) ctx.setTimer(timer, period.kind === 'constant' ? period.us : ctx.random.sampleUs(period));
 }
@@ -44,23 +44,23 @@ export function runRoutine(state: PeerState, timer: Routine, ctx: ChordContext):
   switch (timer.kind) {
     case 'stabilize': {
       const other = config.refreshesWholeList ? { state, next: timer.cursor } : refreshOne(state, timer.cursor, ctx);
-      again({ kind: 'stabilize', cursor: other.next }, config.stabilize, ctx);
+      scheduleNext({ kind: 'stabilize', cursor: other.next }, config.stabilize, ctx);
       return stabilize(other.state, ctx);
     }
     case 'fixFingers': {
       const fixed = fixFingers(state, timer.index, ctx);
-      again({ kind: 'fixFingers', index: fixed.next }, config.fixFingers, ctx);
+      scheduleNext({ kind: 'fixFingers', index: fixed.next }, config.fixFingers, ctx);
       return fixed.state;
     }
     case 'checkPredecessor':
-      again(timer, config.checkPredecessor, ctx);
+      scheduleNext(timer, config.checkPredecessor, ctx);
       return checkPredecessor(state, ctx);
     case 'pingSuccessor':
-      again(timer, config.ping, ctx);
+      scheduleNext(timer, config.ping, ctx);
       return pingSuccessor(state, ctx);
     case 'repair':
       if (state.store.length === 0) return state;
-      again(timer, config.repair, ctx);
+      scheduleNext(timer, config.repair, ctx);
       return repair(state, ctx);
   }
 }
@@ -72,7 +72,7 @@ const SETTLING_US = 500 * MILLISECOND;
 export function scheduleRepair(before: PeerState, after: PeerState, ctx: ChordContext): void {
   const { successors, predecessor, store, phase } = after;
   if (store.length === 0 || ctx.config.repair === null || phase !== 'member' || !isMaintained(ctx)) return;
-  if (before.store.length === 0) again({ kind: 'repair' }, ctx.config.repair, ctx);
+  if (before.store.length === 0) scheduleNext({ kind: 'repair' }, ctx.config.repair, ctx);
   else if (before.successors !== successors || before.predecessor !== predecessor)
     ctx.setTimer({ kind: 'repair' }, SETTLING_US);
 }
@@ -109,5 +109,5 @@ function update(state: PeerState, ctx: ChordContext): PeerState {
   return isKnown(head) ? ask(state, head, PING, { kind: 'update', head }, ctx) : dropHead(state, ctx);
 }
 
-export const onUpdateAnswer: Answers['update'] = (state, { head }, answer, ctx) =>
+export const onUpdateResponse: ResponseHandlers['update'] = (state, { head }, answer, ctx) =>
   answer.kind === 'pong' || !isHead(state, head) ? state : dropHead(state, ctx);

@@ -16,7 +16,7 @@ import {
 import { readTraits } from '../../common/traits.ts';
 import { MAX_ID_BITS, MIN_ID_BITS, ringSize } from '../identifiers.ts';
 import { checkParticipants, checkPointers, namedPeers } from './participants.ts';
-import { variants } from './variants.ts';
+import { VARIANTS } from './variants.ts';
 
 /** A period: `5s`, or a distribution from which each wait is drawn, or `off`. */
 const zRound = z.union([z.literal('off'), zDistribution], {
@@ -145,14 +145,14 @@ export const chordSettings = settings({
 export type ChordSettings = z.output<typeof chordSettings>;
 
 /** What a machine sees. Durations are in microseconds; a period that is off is null. */
-export type ChordConfig = Readonly<ReturnType<typeof configureChord>>;
+export type ChordConfig = Readonly<ReturnType<typeof configure>>;
 
 /** The number of hosts if the scenario gives none. */
 export const DEFAULT_NODES = 16;
 
 /** Joins settings and traits. @throws SetupError for combinations that make no sense. */
-export function configureChord(given: ChordSettings, overridden: Traits, setup: ConfigureSetup) {
-  const traits = readTraits(variants.paper.traits, overridden);
+export function configure(given: ChordSettings, overridden: Traits, setup: ConfigureSetup) {
+  const traits = readTraits(VARIANTS.paper.traits, overridden);
   const size = ringSize(given.idBits);
   const { participants } = setup;
   const [first = null] = participants;

@@ -11,16 +11,16 @@ import {
   SetupError,
   settings,
 } from '../../../sim/protocol.ts';
-import { machineIn, zEndpoint } from '../../common/endpoints.ts';
+import { parseHost, zEndpoint } from '../../common/endpoints.ts';
 import { zFiles } from '../../common/participants.ts';
-import { identifierOf } from '../identifiers.ts';
-import { extendedList, isLiveMember, membersOf, principalsOf } from '../judge/ground-truth.ts';
+import { hashToIdentifier } from '../identifiers.ts';
+import { extendedList, findPrincipals, isLiveMember, liveMembers } from '../judge/ground-truth.ts';
 import { type Directory, EMPTY_DIRECTORY, isMember, NONE, type Peer, type SharedFile } from '../state.ts';
 import { byKey } from '../storage/files.ts';
 import { listBehind } from '../tables.ts';
 import type { Boot, ChordTypes, ChordWorld } from '../types.ts';
 import { type ChordConfig, DEFAULT_NODES } from './config.ts';
-import { participants } from './participants.ts';
+import { PARTICIPANTS } from './participants.ts';
 
 /** A joiner knows this many peers, in case one is gone. */
 const BOOTSTRAPS = 3;
@@ -53,11 +53,11 @@ type JoinArguments = z.output<typeof joinArguments>;
 type Via = JoinArguments['via'];
 
 export const membership: Membership<ChordTypes> = {
-  participants,
+  participants: PARTICIPANTS,
 
   populate(config, setup) {
-    const places = identify(config, setup);
-    const boots = bootsOf(config, places, setup);
+    const places = assignIdentities(config, setup);
+    const boots = makeBoots(config, places, setup);
     return places.map(({ name, host }, i): ProcessSpec<ChordTypes> => ({ role: 'peer', name, host, boot: boots[i] }));
   },
 
@@ -69,15 +69,15 @@ export const membership: Membership<ChordTypes> = {
   join(world, args, random) {
     const { name, via, files, address }: JoinArguments = args;
     const known = name === undefined ? undefined : world.named(String(name));
-    if (known === undefined) return newcomer(world, args, random);
+    if (known === undefined) return makeNewcomer(world, args, random);
     if (files !== undefined || address !== undefined)
       throw new SetupError(`join: ${name} is no new peer, and comes back with its own files and address`);
     if (isLiveMember(world, known.address)) return null;
     const { role, host } = known;
-    return { role, name: known.name, host, boot: rebootOf(world, known, via, random), again: known.address };
+    return { role, name: known.name, host, boot: makeRestartBoot(world, known, via, random), again: known.address };
   },
 
-  reboot: (world, process, random) => rebootOf(world, process, undefined, random),
+  reboot: (world, process, random) => makeRestartBoot(world, process, undefined, random),
 
   mayFail,
 
@@ -92,23 +92,24 @@ const JOINER = { members: null, index: 0, bootstraps: NONE, joinAfterUs: 0, dire
 
 // The start
 
-interface Place {
+interface PeerIdentity {
   readonly name: string;
   readonly host: string | null;
   readonly peer: Peer;
 }
 
 /** Names and identifiers of all processes of the start; each host has `virtualNodes` places on the ring. */
-function identify(config: ChordConfig, { nodes, participants, seed }: PopulateSetup): readonly Place[] {
+function assignIdentities(config: ChordConfig, { nodes, participants, seed }: PopulateSetup): readonly PeerIdentity[] {
   const { ids, virtualNodes } = config;
   const named = Object.entries(config.participants);
   const count = ids?.length ?? (named.length || (nodes ?? DEFAULT_NODES) * virtualNodes);
   const taken = new Set<number>(ids ?? named.flatMap(([, { id }]) => id ?? []));
-  const places: Place[] = [];
+  const places: PeerIdentity[] = [];
   for (let address = 0; address < count; address++) {
-    const usual = nameOf(config, address);
+    const usual = defaultName(config, address);
     const name = named[address]?.[0] ?? usual.name;
-    const id = ids?.[address] ?? named[address]?.[1].id ?? freeIdentifier(addressOf(name, config, seed), config, taken);
+    const id =
+      ids?.[address] ?? named[address]?.[1].id ?? freeIdentifier(textToHash(name, config, seed), config, taken);
     taken.add(id);
     const host = named.length === 0 ? usual.host : hostOf(participants[Math.floor(address / virtualNodes)], config);
     places.push({ name: ids === null ? name : String(id), host, peer: { id, address } });
@@ -118,44 +119,51 @@ function identify(config: ChordConfig, { nodes, participants, seed }: PopulateSe
 
 /** With virtual nodes, a peer's own name stands for its machine and all its places. */
 function hostOf({ name, host }: Participant, { virtualNodes, participants }: ChordConfig): string | null {
-  return host ?? (virtualNodes === 1 ? machineIn(participants[name]?.address) : name);
+  return host ?? (virtualNodes === 1 ? parseHost(participants[name]?.address) : name);
 }
 
 /** `n7`; with virtual nodes `n7.0`, `n7.1`, … on the host `n7`. */
-function nameOf({ virtualNodes, ids }: ChordConfig, address: Address): Omit<Place, 'peer'> {
+function defaultName({ virtualNodes, ids }: ChordConfig, address: Address): Omit<PeerIdentity, 'peer'> {
   if (virtualNodes === 1 || ids !== null) return { name: `n${address}`, host: null };
   const host = `n${Math.floor(address / virtualNodes)}`;
   return { name: `${host}.${address % virtualNodes}`, host };
 }
 
 /** The text to hash. Without a given address it has the seed, so that each seed has its own ring. */
-function addressOf(name: string, { participants }: ChordConfig, seed: string): string {
+function textToHash(name: string, { participants }: ChordConfig, seed: string): string {
   return participants[name]?.address ?? `${name}.seed-${seed}`;
 }
 
 /** The hash of the address. If another peer has it, the address gets a suffix. */
 function freeIdentifier(address: string, config: ChordConfig, taken: ReadonlySet<number>): number {
-  let id = identifierOf(address, config.idBits);
-  for (let suffix = 1; taken.has(id); suffix++) id = identifierOf(`${address}#${suffix}`, config.idBits);
+  let id = hashToIdentifier(address, config.idBits);
+  for (let suffix = 1; taken.has(id); suffix++) id = hashToIdentifier(`${address}#${suffix}`, config.idBits);
   return id;
 }
 
 /** All peers. A staggered start begins with one, or with as many as the invariant needs. */
-function usualFounders(independent: readonly Place[], { start, successors, traits }: ChordConfig): readonly Place[] {
+function defaultInitialMembers(
+  independent: readonly PeerIdentity[],
+  { start, successors, traits }: ChordConfig,
+): readonly PeerIdentity[] {
   if (start === 'ideal') return independent;
   return independent.slice(0, traits.startsFromPrincipals ? successors + 1 : 1);
 }
 
-function bootsOf(config: ChordConfig, places: readonly Place[], { random, absent }: PopulateSetup): readonly Boot[] {
-  const bootstrapOf = ({ name }: Place) => config.participants[name]?.via ?? null;
-  const pointersOf = ({ name }: Place) => config.participants[name]?.pointers ?? null;
+function makeBoots(
+  config: ChordConfig,
+  places: readonly PeerIdentity[],
+  { random, absent }: PopulateSetup,
+): readonly Boot[] {
+  const bootstrapOf = ({ name }: PeerIdentity) => config.participants[name]?.via ?? null;
+  const pointersOf = ({ name }: PeerIdentity) => config.participants[name]?.pointers ?? null;
   const independent = places.filter((place) => bootstrapOf(place) === null && !absent.has(place.peer.address));
   const withPointers = places.filter((place) => pointersOf(place) !== null);
-  const founders = withPointers.length > 0 ? withPointers : usualFounders(independent, config);
+  const founders = withPointers.length > 0 ? withPointers : defaultInitialMembers(independent, config);
   const members = founders.map(({ peer }) => peer).sort((a, b) => a.id - b.id);
   const index: number[] = [];
   for (const [i, { address }] of members.entries()) index[address] = i;
-  const directories = places.map(({ name }) => directoryOf(config, name));
+  const directories = places.map(({ name }) => makeDirectory(config, name));
   const wellKnown = random.shuffle(members).slice(0, WELL_KNOWN);
   const placed = distinct(founders.flatMap(({ peer }) => directories[peer.address].shared).sort(byKey));
   const named = new Map(places.filter(({ name }) => name in config.participants).map(({ name, peer }) => [name, peer]));
@@ -186,18 +194,18 @@ function distinct(sorted: readonly SharedFile[]): readonly SharedFile[] {
   return sorted.filter(({ name }, i) => i === 0 || name !== sorted[i - 1].name);
 }
 
-function directoryOf(config: ChordConfig, name: string, given?: number | readonly string[]): Directory {
+function makeDirectory(config: ChordConfig, name: string, given?: number | readonly string[]): Directory {
   const files = given ?? config.participants[name]?.files ?? config.filesPerPeer;
   if (files === 0) return EMPTY_DIRECTORY;
   const names = typeof files === 'number' ? Array.from({ length: files }, (_, i) => `${name}/${i}`) : files;
-  const all = names.map((name) => ({ key: identifierOf(name, config.idBits), name, bytes: config.fileBytes }));
+  const all = names.map((name) => ({ key: hashToIdentifier(name, config.idBits), name, bytes: config.fileBytes }));
   const own = distinct(all.sort(byKey));
   return { ...EMPTY_DIRECTORY, ...(config.sharesAtJoin ? { shared: own } : { unshared: own }) };
 }
 
 // Newcomers
 
-function newcomer(world: ChordWorld, args: JoinArguments, random: Random): ProcessSpec<ChordTypes> | null {
+function makeNewcomer(world: ChordWorld, args: JoinArguments, random: Random): ProcessSpec<ChordTypes> | null {
   const { id: given, name: wanted, via, files, address } = args;
   const { config } = world;
   const usual = freeName(world);
@@ -206,26 +214,31 @@ function newcomer(world: ChordWorld, args: JoinArguments, random: Random): Proce
   for (let at = 0; at < world.size; at++) taken.add(world.process(at).boot.me.id);
   // A full ring takes no newcomer: the search for a free identifier would never end.
   if (given === undefined && taken.size >= config.ringSize) return null;
-  const id = given ?? freeIdentifier(address ?? addressOf(name, config, world.seed), config, taken);
+  const id = given ?? freeIdentifier(address ?? textToHash(name, config, world.seed), config, taken);
   if (id >= config.ringSize)
     throw new SetupError(`join: id ${id} does not fit, idBits allows 0 to ${config.ringSize - 1}`);
   if (given !== undefined && taken.has(given)) return null;
   const bootstraps = bootstrapsFor(world, via, random);
   const me: Peer = { id, address: world.size };
-  const boot: Boot = { ...JOINER, me, bootstraps, directory: directoryOf(config, name, files) };
+  const boot: Boot = { ...JOINER, me, bootstraps, directory: makeDirectory(config, name, files) };
   const isNumbered = wanted === undefined && (given !== undefined || config.ids !== null);
-  return { role: 'peer', name: isNumbered ? String(id) : name, host: machineIn(address) ?? usual.host, boot };
+  return { role: 'peer', name: isNumbered ? String(id) : name, host: parseHost(address) ?? usual.host, boot };
 }
 
 /** The usual name of the next process, or the first one behind it that no participant has. */
-function freeName(world: ChordWorld): Omit<Place, 'peer'> {
+function freeName(world: ChordWorld): Omit<PeerIdentity, 'peer'> {
   let number = world.size;
-  while (world.named(nameOf(world.config, number).name) !== undefined) number++;
-  return nameOf(world.config, number);
+  while (world.named(defaultName(world.config, number).name) !== undefined) number++;
+  return defaultName(world.config, number);
 }
 
 /** A peer that starts again joins through its own bootstrap peer, if it has one. */
-function rebootOf(world: ChordWorld, { name, boot: { me, directory } }: Process, via: Via, random: Random): Boot {
+function makeRestartBoot(
+  world: ChordWorld,
+  { name, boot: { me, directory } }: Process,
+  via: Via,
+  random: Random,
+): Boot {
   const through = via ?? world.config.participants[name]?.via ?? undefined;
   return { ...JOINER, me, directory, bootstraps: bootstrapsFor(world, through, random) };
 }
@@ -243,15 +256,15 @@ function bootstrapsFor(world: ChordWorld, via: Via, random: Random): readonly Pe
   const bootstraps: Peer[] = [];
   for (let n = 0; n < BOOTSTRAPS; n++) {
     const process = randomMember(world, random);
-    if (process === null) return startedBefore(world);
+    if (process === null) return firstStarted(world);
     bootstraps.push(process.boot.me);
   }
   return bootstraps;
 }
 
 /** Without a live member, the first peer that started is about to create a ring. */
-function startedBefore(world: ChordWorld): readonly Peer[] {
-  const [first] = running(world).sort((a, b) => a.startedAtUs - b.startedAtUs || a.address - b.address);
+function firstStarted(world: ChordWorld): readonly Peer[] {
+  const [first] = runningProcesses(world).sort((a, b) => a.startedAtUs - b.startedAtUs || a.address - b.address);
   return first === undefined ? [] : [first.boot.me];
 }
 
@@ -261,11 +274,11 @@ function randomMember(world: ChordWorld, random: Random): Process | null {
     const process = world.process(random.int(world.size));
     if (process.status === 'up' && isMember(process.state)) return process;
   }
-  const members = running(world).filter(({ state }) => isMember(state));
+  const members = runningProcesses(world).filter(({ state }) => isMember(state));
   return members.length === 0 ? null : random.pick(members);
 }
 
-function running(world: ChordWorld): Process[] {
+function runningProcesses(world: ChordWorld): Process[] {
   const all = Array.from({ length: world.size }, (_, address) => world.process(address));
   return all.filter(({ status }) => status === 'up');
 }
@@ -281,18 +294,18 @@ function running(world: ChordWorld): Process[] {
  * list that is on its way counts like one that a peer has: the peer will adopt it as it is.
  */
 function mayFail(world: ChordWorld, address: Address): boolean {
-  const members = membersOf(world);
+  const members = liveMembers(world);
   const others = members.filter((peer) => peer.address !== address);
   if (others.length === members.length) return true;
   const live = new Set(others.map((peer) => peer.address));
   const held = others.map((peer) => extendedList(world.process(peer.address).state));
-  const lists = [...held, ...listsUnderWay(world, address)];
+  const lists = [...held, ...listsInFlight(world, address)];
   const haveLiveEntry = lists.every(([, ...successors]) => successors.some((peer) => live.has(peer.address)));
-  return haveLiveEntry && principalsOf(others, lists).length > world.config.successors;
+  return haveLiveEntry && findPrincipals(others, lists).length > world.config.successors;
 }
 
 /** The extended lists that other peers will have when the answers on their way arrive. */
-function listsUnderWay(world: ChordWorld, failing: Address): readonly (readonly Peer[])[] {
+function listsInFlight(world: ChordWorld, failing: Address): readonly (readonly Peer[])[] {
   return world.inFlight().flatMap(({ from, to, message }) => {
     if (message.kind !== 'neighbours' || to === failing || !world.alive(to)) return [];
     const { me } = world.process(to).state;

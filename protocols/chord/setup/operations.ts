@@ -1,14 +1,14 @@
 /** What clients and scripts can ask of a peer. */
 import { z } from 'zod';
 import { type OperationDraw, type OperationSpec, SetupError, settings, zSize } from '../../../sim/protocol.ts';
-import { identifierOf, shortened } from '../identifiers.ts';
-import { type Judged, storedCount, storedFile } from '../judge/judge.ts';
+import { hashToIdentifier, truncateIdentifier } from '../identifiers.ts';
+import { type JudgeState, storedCount, storedFile } from '../judge/judge.ts';
 import { isMember } from '../state.ts';
 import type { ChordTypes, Operation, ProtocolStep } from '../types.ts';
 
-type ChordOperation = OperationSpec<ChordTypes, Judged>;
+type ChordOperation = OperationSpec<ChordTypes, JudgeState>;
 type Arguments = Readonly<Record<string, unknown>>;
-type Draw = OperationDraw<ChordTypes, Judged>;
+type Draw = OperationDraw<ChordTypes, JudgeState>;
 
 /** Only a peer on the ring can be asked. */
 const issuable: NonNullable<ChordOperation['issuable']> = ({ state }) => isMember(state);
@@ -18,7 +18,7 @@ const OF_CLIENTS: Partial<ChordOperation> = { issuable, users: ({ state }) => st
 
 const NOTHING = settings({});
 
-function lookupOf(args: Arguments, draw: Draw): Operation {
+function makeLookup(args: Arguments, draw: Draw): Operation {
   const { idBits, ringSize } = draw.world.config;
   const { name, items } = args as { name?: string; items?: number };
   const key = givenKey(args, draw);
@@ -26,12 +26,12 @@ function lookupOf(args: Arguments, draw: Draw): Operation {
     if (key >= ringSize) throw new SetupError(`lookup: key ${key} does not fit, idBits allows 0 to ${ringSize - 1}`);
     return { kind: 'lookup', key };
   }
-  if (name !== undefined) return { kind: 'lookup', key: identifierOf(name, idBits), name };
-  if (items !== undefined) return { kind: 'lookup', key: identifierOf(`item-${draw.index(items)}`, idBits) };
+  if (name !== undefined) return { kind: 'lookup', key: hashToIdentifier(name, idBits), name };
+  if (items !== undefined) return { kind: 'lookup', key: hashToIdentifier(`item-${draw.index(items)}`, idBits) };
   return { kind: 'lookup', key: draw.index(ringSize) };
 }
 
-function uploadOf(args: Arguments, draw: Draw): Operation | null {
+function makeUpload(args: Arguments, draw: Draw): Operation | null {
   const { world, judged } = draw;
   if (!world.config.sharesAtJoin && args.file === undefined) {
     const { unshared = [] } = world.process(draw.issuer).state.directory;
@@ -39,22 +39,22 @@ function uploadOf(args: Arguments, draw: Draw): Operation | null {
   }
   const name = (args.file as string | undefined) ?? `file-${judged.uploads}`;
   const bytes = (args.size as number | undefined) ?? world.config.fileBytes;
-  return { kind: 'upload', file: { key: keyOf(args, name, draw), name, bytes } };
+  return { kind: 'upload', file: { key: resolveKey(args, name, draw), name, bytes } };
 }
 
-function keyOf(args: Arguments, name: string, draw: Draw): number {
-  return givenKey(args, draw) ?? identifierOf(name, draw.world.config.idBits);
+function resolveKey(args: Arguments, name: string, draw: Draw): number {
+  return givenKey(args, draw) ?? hashToIdentifier(name, draw.world.config.idBits);
 }
 
 /** The argument `key`: a number, or a full identifier. */
 function givenKey({ key }: Arguments, { world }: Draw): number | undefined {
-  return typeof key === 'string' ? shortened(key, world.config.idBits) : (key as number | undefined);
+  return typeof key === 'string' ? truncateIdentifier(key, world.config.idBits) : (key as number | undefined);
 }
 
-function downloadOf(args: Arguments, draw: Draw): Operation | null {
+function makeDownload(args: Arguments, draw: Draw): Operation | null {
   const { judged } = draw;
   const given = args.file as string | undefined;
-  if (given !== undefined) return { kind: 'download', key: keyOf(args, given, draw), name: given };
+  if (given !== undefined) return { kind: 'download', key: resolveKey(args, given, draw), name: given };
   const count = storedCount(judged);
   if (count === 0) return null;
   const { key, name } = storedFile(judged, draw.index(count));
@@ -71,7 +71,7 @@ const NO_KEY = { error: 'expected a key: a whole number, or the 40 digits of a S
 const zKey = z.union([z.int().min(0), z.string().regex(/^[0-9a-f]{40}$/i, NO_KEY)], NO_KEY);
 const zFileKey = zKey.optional().describe("The key itself, in place of the name's SHA-1 (for small rings).");
 
-export const operations: Readonly<Record<string, ChordOperation>> = {
+export const OPERATIONS: Readonly<Record<string, ChordOperation>> = {
   lookup: {
     plural: 'lookups',
     description: 'successor(key), with the path that it took.',
@@ -91,7 +91,7 @@ export const operations: Readonly<Record<string, ChordOperation>> = {
         ),
     }),
     ...OF_CLIENTS,
-    make: lookupOf,
+    make: makeLookup,
   },
   upload: {
     plural: 'uploads',
@@ -102,7 +102,7 @@ export const operations: Readonly<Record<string, ChordOperation>> = {
       key: zFileKey,
     }),
     ...OF_CLIENTS,
-    make: uploadOf,
+    make: makeUpload,
   },
   download: {
     plural: 'downloads',
@@ -115,7 +115,7 @@ export const operations: Readonly<Record<string, ChordOperation>> = {
       key: zFileKey,
     }),
     ...OF_CLIENTS,
-    make: downloadOf,
+    make: makeDownload,
   },
   fingerTable: {
     plural: 'finger tables',

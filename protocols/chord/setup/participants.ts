@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { type Participant, SetupError, settings } from '../../../sim/protocol.ts';
 import { zEndpoint } from '../../common/endpoints.ts';
-import { listed } from '../../common/incidents.ts';
+import { formatNames } from '../../common/incidents.ts';
 import { zFiles } from '../../common/participants.ts';
 
 const zPeerName = z.union([z.string(), z.int()]).transform(String);
@@ -33,7 +33,7 @@ const zPeer = settings({
     ),
 });
 
-export const participants = { peer: zPeer };
+export const PARTICIPANTS = { peer: zPeer };
 
 function settingsOf({ settings: given }: Participant): z.output<typeof zPeer> {
   return given as z.output<typeof zPeer>;
@@ -88,7 +88,7 @@ export function checkPointers(all: readonly Participant[], listLength: number, v
     }
     for (const [key, name] of [...successors.map((one) => ['successors', one]), ['predecessor', predecessor]]) {
       if (name !== undefined && !names.includes(name)) {
-        throw wrong(`there is no "${name}"; expected one of: ${listed(names)}`, key);
+        throw wrong(`there is no "${name}"; expected one of: ${formatNames(names)}`, key);
       }
     }
   }
@@ -109,7 +109,11 @@ export function checkParticipants(all: readonly Participant[], ringSize: number,
       throw new SetupError(`one identifier is not enough for ${virtualNodes} virtual nodes`, participant, 'id');
     }
     if (via !== undefined && !above.has(via)) {
-      throw new SetupError(`there is no "${via}" above; expected one of: ${listed([...above])}`, participant, 'via');
+      throw new SetupError(
+        `there is no "${via}" above; expected one of: ${formatNames([...above])}`,
+        participant,
+        'via',
+      );
     }
     for (const key of ['id', 'address'] as const) {
       const value = settingsOf(participant)[key];

@@ -86,7 +86,7 @@ const correct: ChordTraits = {
   leaverIsBelieved: false,
 };
 
-export const variants = {
+export const VARIANTS = {
   described: {
     description: 'One successor and a ping to it; joins, leaves and repairs fix neighbours and fingers at once.',
     traits: described,

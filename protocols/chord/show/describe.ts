@@ -9,9 +9,9 @@ import {
   type NameOf,
   type OfKind,
 } from '../../../sim/protocol.ts';
-import { listed } from '../../common/incidents.ts';
+import { formatNames } from '../../common/incidents.ts';
 import { byKind } from '../../common/texts.ts';
-import { clockwise, fullIdentifierOf, shortened } from '../identifiers.ts';
+import { clockwise, hashToFullIdentifier, truncateIdentifier } from '../identifiers.ts';
 import { listText, MESSAGES, peerText } from '../messages.ts';
 import type { ChordConfig } from '../setup/config.ts';
 import { isKnown, type Peer, type PeerState, type SharedFile } from '../state.ts';
@@ -69,22 +69,23 @@ const operation = byKind<Operation>({
   fixFinger: ({ index }) => `fixFinger ${index}`,
 });
 
-function way({ path, hops, timeouts }: Route, nameOf: NameOf): string {
+function routeText({ path, hops, timeouts }: Route, nameOf: NameOf): string {
   const through = path.length === 0 ? counted(hops, 'hop') : `through ${listText(path, nameOf, ', ')}`;
   return timeouts === 0 ? through : `${through}, ${counted(timeouts, 'time-out')}`;
 }
 
 const outcome = byKind<Outcome>({
-  found: ({ route, owner }, nameOf) => `successor(${route.key}) = ${peerText(owner, nameOf)}, ${way(route, nameOf)}`,
-  notFound: ({ route }, nameOf) => `successor(${route.key}) not found, ${way(route, nameOf)}`,
+  found: ({ route, owner }, nameOf) =>
+    `successor(${route.key}) = ${peerText(owner, nameOf)}, ${routeText(route, nameOf)}`,
+  notFound: ({ route }, nameOf) => `successor(${route.key}) not found, ${routeText(route, nameOf)}`,
   stored: ({ file, at, holders, route }, nameOf) =>
-    `stored ${file.name} at ${peerText(at, nameOf)}, ${counted(holders, 'holder')}, ${way(route, nameOf)}`,
+    `stored ${file.name} at ${peerText(at, nameOf)}, ${counted(holders, 'holder')}, ${routeText(route, nameOf)}`,
   notInDirectory: ({ name }) => `this peer has no ${name}`,
-  notStored: ({ file, route }, nameOf) => `${file.name} not stored, ${way(route, nameOf)}`,
+  notStored: ({ file, route }, nameOf) => `${file.name} not stored, ${routeText(route, nameOf)}`,
   fetched: ({ file, from, route }, nameOf) =>
-    `fetched ${file.name} from ${peerText(from, nameOf)}, ${way(route, nameOf)}`,
-  noSuchFile: ({ name, route }, nameOf) => `no such file ${name}, ${way(route, nameOf)}`,
-  notFetched: ({ name, route }, nameOf) => `${name} not fetched, ${way(route, nameOf)}`,
+    `fetched ${file.name} from ${peerText(from, nameOf)}, ${routeText(route, nameOf)}`,
+  noSuchFile: ({ name, route }, nameOf) => `no such file ${name}, ${routeText(route, nameOf)}`,
+  notFetched: ({ name, route }, nameOf) => `${name} not fetched, ${routeText(route, nameOf)}`,
   fingerTable: ({ fingers }, nameOf) =>
     `fingers ${fingers.map(({ start, peer }) => `${start}→${peerText(peer, nameOf)}`).join(' ')}`,
   info: ({ me, predecessor, successors, files }, nameOf) =>
@@ -94,7 +95,7 @@ const outcome = byKind<Outcome>({
 });
 
 function fileNames(files: readonly SharedFile[]): string {
-  return files.length === 0 ? 'no file' : listed(files.map(({ name }) => name));
+  return files.length === 0 ? 'no file' : formatNames(files.map(({ name }) => name));
 }
 
 /** The tables of a peer in full, and the full key of a file. The other answers say everything in one line. */
@@ -119,8 +120,8 @@ function answer(ended: Outcome, { operation, config, nameOf }: Asked<ChordTypes>
 
 /** Nothing if the client gave the file another key than its own. */
 function fullKeyText(name: string, key: number, { idBits }: ChordConfig): string {
-  const full = fullIdentifierOf(name);
-  return shortened(full, idBits) === key ? `; full key ${full}` : '';
+  const full = hashToFullIdentifier(name);
+  return truncateIdentifier(full, idBits) === key ? `; full key ${full}` : '';
 }
 
 /** As in the paper's table I: finger i is the first peer at or after its start, and serves its interval. */

@@ -9,22 +9,22 @@ import {
   type Words,
   type World,
 } from '../../../sim/protocol.ts';
-import type { Judged } from '../judge/judge.ts';
+import type { JudgeState } from '../judge/judge.ts';
 import type { ChordTypes } from '../types.ts';
 import { type ChordView, type PeerView, type PointerView, type SelectedView, view } from './view.ts';
 
 type Focus = SceneFocus<ChordTypes>;
 
 /** With more keys or members, only the keys of the selected peer are drawn. */
-const FEW = 32;
+const MAX_FOR_ALL_KEYS = 32;
 
-export function scene(world: World<ChordTypes>, judged: Judged, focus: Focus): Scene {
+export function scene(world: World<ChordTypes>, judged: JudgeState, focus: Focus): Scene {
   const ring = view(world, judged, focus);
   const { ringSize, peers, members, selected } = ring;
   const byAddress = new Map(peers.map((peer) => [peer.address, peer]));
   const { outcome = null } = focus.followed ?? {};
   const marks = focus.shown.map(({ address, name, boot: { me } }): SceneMark => {
-    const [state, word] = signOf(byAddress.get(address));
+    const [state, word] = peerStyle(byAddress.get(address));
     const isNamed = outcome?.kind === 'found' && outcome.owner.address === address;
     return {
       process: address,
@@ -36,7 +36,8 @@ export function scene(world: World<ChordTypes>, judged: Judged, focus: Focus): S
     };
   });
   const stored = peers.flatMap(({ keys }) => keys);
-  const keys = Math.max(stored.length, members) <= FEW ? stored : (byAddress.get(focus.selected ?? -1)?.keys ?? []);
+  const keys =
+    Math.max(stored.length, members) <= MAX_FOR_ALL_KEYS ? stored : (byAddress.get(focus.selected ?? -1)?.keys ?? []);
   const keyMark = (key: number): SceneMark => ({ at: key / ringSize, shape: 'diamond', word: 'key' });
   const sought = ring.followed?.key;
   if (sought !== undefined) marks.push({ ...keyMark(sought), label: `key ${sought}`, isNamed: true });
@@ -54,27 +55,27 @@ export function scene(world: World<ChordTypes>, judged: Judged, focus: Focus): S
     form: 'ring',
     places: { count: ringSize, join: 'id', ask: ['lookup', 'key'] },
     marks: [...marks.sort((a, b) => a.at - b.at), ...keys.map(keyMark)],
-    links: [...fingersOf(world, focus), ...wrong],
-    facts: factsOf(ring, wrong.length),
-    card: selected === null ? undefined : cardOf(selected, ring),
-    table: tableOf(world, focus),
-    ...(sought !== undefined && lookupOf(sought, world, focus)),
+    links: [...fingerLinks(world, focus), ...wrong],
+    facts: ringFacts(ring, wrong.length),
+    card: selected === null ? undefined : buildCard(selected, ring),
+    table: lookupTable(world, focus),
+    ...(sought !== undefined && drawLookup(sought, world, focus)),
   };
 }
 
-function signOf(peer: PeerView | undefined) {
+function peerStyle(peer: PeerView | undefined) {
   if (peer?.phase === 'leaving') return ['leaving', 'leaving'] as const;
   if (peer?.phase !== 'member') return ['new', 'joining'] as const;
   return peer.onRing ? (['up', 'member'] as const) : (['apart', 'not on the ring'] as const);
 }
 
-function fingersOf(world: World<ChordTypes>, { selected: from }: Focus): readonly SceneLink[] {
+function fingerLinks(world: World<ChordTypes>, { selected: from }: Focus): readonly SceneLink[] {
   if (from === null) return [];
   const known = new Set(world.process(from).state.fingers.flatMap((peer) => peer?.address ?? []));
   return [...known].map((to) => ({ from, to, kind: 'known', word: 'finger' }));
 }
 
-function factsOf({ members, rings, peers }: ChordView, wrong: number): readonly Words[] {
+function ringFacts({ members, rings, peers }: ChordView, wrong: number): readonly Words[] {
   const crashed = peers.filter(({ status }) => status === 'down').length;
   return [
     [counted(members, 'member')],
@@ -84,7 +85,7 @@ function factsOf({ members, rings, peers }: ChordView, wrong: number): readonly 
   ];
 }
 
-function lookupOf(key: number, world: World<ChordTypes>, { followed, arrows }: Focus): Partial<Scene> {
+function drawLookup(key: number, world: World<ChordTypes>, { followed, arrows }: Focus): Partial<Scene> {
   if (followed === null) return {};
   const { issuer, operation, outcome, judgement } = followed;
   const { ringSize } = world.config;
@@ -116,7 +117,7 @@ function lookupOf(key: number, world: World<ChordTypes>, { followed, arrows }: F
   };
 }
 
-function tableOf(world: World<ChordTypes>, { answers }: Focus) {
+function lookupTable(world: World<ChordTypes>, { answers }: Focus) {
   const rows = answers.flatMap(({ id, issuer, outcome }) => {
     if (outcome?.kind !== 'found') return [];
     return [[id, [String(outcome.route.key), world.process(outcome.owner.address).name, world.process(issuer).name]]];
@@ -124,7 +125,7 @@ function tableOf(world: World<ChordTypes>, { answers }: Focus) {
   return { columns: ['Key', 'Kept by', 'Asked by'], rows: Object.fromEntries(rows) };
 }
 
-function cardOf(
+function buildCard(
   { id, predecessor, successors, fingers, files, downloaded }: SelectedView,
   { peers }: ChordView,
 ): Scene['card'] {

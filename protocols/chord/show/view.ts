@@ -1,9 +1,9 @@
 /** The ring as a picture: plain data, without colours or coordinates of a screen. */
 import type { Address, OperationId, ProcessStatus, ViewFocus } from '../../../sim/protocol.ts';
-import { fingerStart, rankOf, successorIndex } from '../identifiers.ts';
-import { type Ring, ringOf, ringsIn } from '../judge/ground-truth.ts';
-import type { Judged } from '../judge/judge.ts';
-import { pathOf } from '../lookup.ts';
+import { countBelow, fingerStart, successorIndex } from '../identifiers.ts';
+import { captureRing, findRings, type Ring } from '../judge/ground-truth.ts';
+import type { JudgeState } from '../judge/judge.ts';
+import { toPath } from '../lookup.ts';
 import { isResponsible, type Peer, type PeerState, type SharedFile } from '../state.ts';
 import type { ChordWorld, Route } from '../types.ts';
 
@@ -95,9 +95,9 @@ export interface FileView {
 /** More dots on one arc would add no information. */
 const MAX_KEYS = 32;
 
-export function view(world: ChordWorld, judged: Judged, focus: ViewFocus): ChordView {
-  const ring = ringOf(world, judged.timeline.members);
-  const { rings } = ringsIn(ring);
+export function view(world: ChordWorld, judged: JudgeState, focus: ViewFocus): ChordView {
+  const ring = captureRing(world, judged.timeline.members);
+  const { rings } = findRings(ring);
   const onRing = new Set(rings.flat().map(({ address }) => address));
   const peers: PeerView[] = [];
   for (let address = 0; address < world.size; address++) {
@@ -144,7 +144,7 @@ function pointer({ before }: Ring, to: Peer, right: Peer): PointerView {
 
 /** The next member behind a peer; with a place above 0, the one that many places further on. */
 function memberAfter({ members }: Ring, peer: Peer, place: number): Peer {
-  return members.length === 0 ? peer : members[(rankOf(members, peer.id + 1) + place) % members.length];
+  return members.length === 0 ? peer : members[(countBelow(members, peer.id + 1) + place) % members.length];
 }
 
 function keysOn(state: PeerState): readonly number[] {
@@ -163,7 +163,7 @@ function lookupsIn(world: ChordWorld): readonly LookupView[] {
     const isMaintenance = message.kind === 'findFinger' || message.kind === 'nextFingerHop';
     if (!isMaintenance && message.kind !== 'findSuccessor' && message.kind !== 'nextHop') return [];
     const { key, initiator, trail } = message;
-    const path = [initiator, ...pathOf(trail), world.process(to).boot.me].map(({ id }) => id);
+    const path = [initiator, ...toPath(trail), world.process(to).boot.me].map(({ id }) => id);
     const operation = isMaintenance ? null : operationFor(world, initiator.address, key);
     return [{ operation, key, path, isMaintenance }];
   });

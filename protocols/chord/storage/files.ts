@@ -41,6 +41,6 @@ export function hasFile({ shared, downloaded, unshared = NONE }: Directory, name
   return [shared, downloaded, unshared].some((files) => files.some((file) => file.name === name));
 }
 
-export function bytesOf(files: readonly SharedFile[]): number {
+export function totalBytes(files: readonly SharedFile[]): number {
   return files.reduce((sum, { bytes }) => sum + bytes, 0);
 }

@@ -8,7 +8,7 @@
  */
 
 import { findSuccessor } from '../chord.ts';
-import { betweenOrLast, wayTo } from '../identifiers.ts';
+import { arcLength, betweenOrLast } from '../identifiers.ts';
 import { newLookup } from '../lookup.ts';
 import { ask, reply } from '../sending.ts';
 import {
@@ -21,9 +21,9 @@ import {
   type SharedFile,
   samePeer,
 } from '../state.ts';
-import type { Answers, ChordContext, Ended, Requests } from '../types.ts';
+import type { ChordContext, GoalHandlers, Requests, ResponseHandlers } from '../types.ts';
 import { fileIn } from './files.ts';
-import { copiesOf, dropFiles, sendStore } from './storage.ts';
+import { dropFiles, replicaRequest, sendStore } from './storage.ts';
 
 export function repair(state: PeerState, ctx: ChordContext): PeerState {
   const own = state.store.filter((file) => isResponsible(state, file.key) === true);
@@ -42,7 +42,7 @@ function copyHolders({ me, successors }: PeerState, { config }: ChordContext): r
 }
 
 function furthestForeign(state: PeerState, size: number): SharedFile | null {
-  const way = ({ key }: SharedFile) => wayTo(key, state.me.id, size);
+  const way = ({ key }: SharedFile) => arcLength(key, state.me.id, size);
   let furthest: SharedFile | null = null;
   for (const file of state.store) {
     if (isResponsible(state, file.key) !== false) continue;
@@ -52,7 +52,7 @@ function furthestForeign(state: PeerState, size: number): SharedFile | null {
 }
 
 /** The owner of the furthest copy is known. Compares with it, and with each owner up to this peer. */
-export const onOwnerFound: Ended['copies'] = (state, { owner, predecessor, candidates }, ctx) => {
+export const onOwnerFound: GoalHandlers['copies'] = (state, { owner, predecessor, candidates }, ctx) => {
   if (owner === null || predecessor === null) return state;
   const copies = state.store.filter(({ key }) => isResponsible(state, key) === false);
   let before = predecessor;
@@ -81,7 +81,7 @@ export const answers = {
     const drop = answer.keep ? NONE : foreign;
     const wanted = answer.files.filter((file) => fileIn(state.store, file.key, file.name) !== null);
     if (wanted.length === 0) return dropFiles(state, drop, ctx);
-    return sendStore(state, to, copiesOf(wanted, 1, to), { kind: 'restore', drop }, ctx);
+    return sendStore(state, to, replicaRequest(wanted, 1, to), { kind: 'restore', drop }, ctx);
   },
   restore: (state, { drop }, answer, ctx) => (answer.kind === 'stored' ? dropFiles(state, drop, ctx) : state),
-} satisfies Partial<Answers>;
+} satisfies Partial<ResponseHandlers>;

@@ -12,8 +12,8 @@
 import type { Address, OfKind, OperationId, RequestId } from '../../../sim/protocol.ts';
 import { findSuccessor } from '../chord.ts';
 import { betweenOrLast } from '../identifiers.ts';
-import { newLookup, routeOf } from '../lookup.ts';
-import type { Fetching, Store, Tag, ToFetch, ToStore, Transfer } from '../messages.ts';
+import { newLookup, toRoute } from '../lookup.ts';
+import type { FetchLookup, FetchProgress, Store, StoreLookup, Tag, Transfer } from '../messages.ts';
 import { ask, reply } from '../sending.ts';
 import { transferUs } from '../setup/config.ts';
 import {
@@ -27,8 +27,8 @@ import {
   type SharedFile,
   samePeer,
 } from '../state.ts';
-import type { Answer, Answers, ChordContext, Datagrams, Ended, Requests, Timer } from '../types.ts';
-import { bytesOf, fileIn, hasFile, withFiles, withoutFiles } from './files.ts';
+import type { ChordContext, Datagrams, GoalHandlers, Requests, Response, ResponseHandlers, Timer } from '../types.ts';
+import { fileIn, hasFile, totalBytes, withFiles, withoutFiles } from './files.ts';
 
 /** How many neighbours may be named in place of the peer that was asked. */
 const REDIRECTS = 4;
@@ -79,11 +79,11 @@ export function publish(state: PeerState, index: number, ctx: ChordContext): Pee
 }
 
 /** The place of a file has been looked up: sends it there. */
-function storeAt(state: PeerState, found: ToStore, ctx: ChordContext): PeerState {
-  return found.owner === null ? notStored(state, found, ctx) : sendToOwner(state, found.owner, found, REDIRECTS, ctx);
+function storeAt(state: PeerState, found: StoreLookup, ctx: ChordContext): PeerState {
+  return found.owner === null ? failStore(state, found, ctx) : sendToOwner(state, found.owner, found, REDIRECTS, ctx);
 }
 
-function sendToOwner(state: PeerState, at: Peer, found: ToStore, redirects: number, ctx: ChordContext): PeerState {
+function sendToOwner(state: PeerState, at: Peer, found: StoreLookup, redirects: number, ctx: ChordContext): PeerState {
   const { file } = found.goal;
   const { replicas: copies } = ctx.config;
   const { me } = state;
@@ -92,41 +92,41 @@ function sendToOwner(state: PeerState, at: Peer, found: ToStore, redirects: numb
     return sendStore(state, at, order, { kind: 'store', found, at, redirects }, ctx);
   }
   const next = nextInChain(state, me.address, copies);
-  if (next === null) stored(state, found, me, 1, ctx);
-  else sendStore(state, next, copiesOf([file], copies - 1, me), { kind: 'storeCopies', found }, ctx);
+  if (next === null) completeStore(state, found, me, 1, ctx);
+  else sendStore(state, next, replicaRequest([file], copies - 1, me), { kind: 'storeCopies', found }, ctx);
   return keep(state, [file]);
 }
 
-type Order = Omit<Store, 'kind'>;
+type StoreRequest = Omit<Store, 'kind'>;
 
 /** An order to keep files, also if the receiver is not their owner. */
-export function copiesOf(files: readonly SharedFile[], copies: number, first: Peer): Order {
+export function replicaRequest(files: readonly SharedFile[], copies: number, first: Peer): StoreRequest {
   return { files, copies, first: first.address, forOwner: false };
 }
 
-export function sendStore(state: PeerState, to: Peer, order: Order, tag: Tag, ctx: ChordContext): PeerState {
+export function sendStore(state: PeerState, to: Peer, order: StoreRequest, tag: Tag, ctx: ChordContext): PeerState {
   const { rpcTimeoutUs, bandwidth } = ctx.config;
   // Each copy is a round trip and a transfer more.
-  const timeoutUs = order.copies * (rpcTimeoutUs + transferUs(bytesOf(order.files), bandwidth));
+  const timeoutUs = order.copies * (rpcTimeoutUs + transferUs(totalBytes(order.files), bandwidth));
   return ask(state, to, { kind: 'store', ...order }, tag, ctx, timeoutUs);
 }
 
-function stored(state: PeerState, found: ToStore, at: Peer, holders: number, ctx: ChordContext): PeerState {
+function completeStore(state: PeerState, found: StoreLookup, at: Peer, holders: number, ctx: ChordContext): PeerState {
   const { goal } = found;
   const { file } = goal;
   ctx.note({ kind: 'stored', file, at, holders });
   if (goal.kind === 'upload') {
-    ctx.complete(goal.operation, { kind: 'stored', file, at, holders, route: routeOf(found, ctx.config) });
+    ctx.complete(goal.operation, { kind: 'stored', file, at, holders, route: toRoute(found, ctx.config) });
   }
   return state;
 }
 
 /** A client gets the failure. A file that the peer publishes by itself is tried again. */
-function notStored(state: PeerState, found: ToStore, ctx: ChordContext): PeerState {
+function failStore(state: PeerState, found: StoreLookup, ctx: ChordContext): PeerState {
   const { goal } = found;
   const { file } = goal;
   if (goal.kind === 'upload') {
-    ctx.complete(goal.operation, { kind: 'notStored', file, route: routeOf(found, ctx.config) });
+    ctx.complete(goal.operation, { kind: 'notStored', file, route: toRoute(found, ctx.config) });
     return state;
   }
   const index = state.directory.shared.findIndex((one) => one.name === file.name);
@@ -136,20 +136,20 @@ function notStored(state: PeerState, found: ToStore, ctx: ChordContext): PeerSta
 
 // Transfers
 
-type Transferred = OfKind<Timer, 'transferred'>;
+type TransferTimer = OfKind<Timer, 'transferred'>;
 
 /** Goes on once the files have passed: at once if that takes no time. */
 function afterTransfer(state: PeerState, id: RequestId, message: Store | Transfer, ctx: ChordContext): PeerState {
-  const bytes = bytesOf(message.kind === 'file' ? [message.file] : message.files);
+  const bytes = totalBytes(message.kind === 'file' ? [message.file] : message.files);
   const us = transferUs(bytes, ctx.config.bandwidth);
-  const timer: Transferred = { kind: 'transferred', request: id, message };
+  const timer: TransferTimer = { kind: 'transferred', request: id, message };
   if (us === 0) return onTransferred(state, timer, ctx);
   ctx.setTimer(timer, us, id);
   return state;
 }
 
 /** Files have arrived, or an answer with files has been sent. */
-export function onTransferred(state: PeerState, { request: id, message }: Transferred, ctx: ChordContext): PeerState {
+export function onTransferred(state: PeerState, { request: id, message }: TransferTimer, ctx: ChordContext): PeerState {
   if (message.kind !== 'store') return reply(state, id, message, ctx);
   const { files, copies, first } = message;
   const next = nextInChain(state, first, copies);
@@ -176,12 +176,12 @@ function transferTimeoutUs({ config }: ChordContext): number {
 // Download
 
 /** Fetches the file from this peer, or from those that follow. @param from null: there is no other to ask. */
-function fetchFrom(state: PeerState, from: Peer | null, fetching: Fetching, ctx: ChordContext): PeerState {
+function fetchFrom(state: PeerState, from: Peer | null, fetching: FetchProgress, ctx: ChordContext): PeerState {
   const { found, tried, silent } = fetching;
   const { key, goal } = found;
   const { name, operation } = goal;
   if (from === null) {
-    ctx.complete(operation, { kind: silent ? 'notFetched' : 'noSuchFile', name, route: routeOf(found, ctx.config) });
+    ctx.complete(operation, { kind: silent ? 'notFetched' : 'noSuchFile', name, route: toRoute(found, ctx.config) });
     return state;
   }
   const next = { ...fetching, tried: [...tried, from.address] };
@@ -191,19 +191,25 @@ function fetchFrom(state: PeerState, from: Peer | null, fetching: Fetching, ctx:
   }
   const file = fileIn(state.store, key, name);
   if (file === null) return fetchFrom(state, holderAfter(from, fetching, ctx), next, ctx);
-  return fetched(state, found, file, from, ctx);
+  return completeFetch(state, found, file, from, ctx);
 }
 
 /** The file stays in the peer's directory. Only what it uploads itself is published again. */
-function fetched(state: PeerState, found: ToFetch, file: SharedFile, from: Peer, ctx: ChordContext): PeerState {
-  ctx.complete(found.goal.operation, { kind: 'fetched', file, from, route: routeOf(found, ctx.config) });
+function completeFetch(
+  state: PeerState,
+  found: FetchLookup,
+  file: SharedFile,
+  from: Peer,
+  ctx: ChordContext,
+): PeerState {
+  ctx.complete(found.goal.operation, { kind: 'fetched', file, from, route: toRoute(found, ctx.config) });
   const { directory } = state;
   if (fileIn(directory.shared, file.key, file.name) !== null) return state;
   return withDirectory(state, { ...directory, downloaded: withFiles(directory.downloaded, [file]) }, ctx);
 }
 
 /** The next peer to try: those that keep copies, and one more, which a newcomer gets its keys from. */
-function holderAfter(last: Peer, { found, tried }: Fetching, { config }: ChordContext): Peer | null {
+function holderAfter(last: Peer, { found, tried }: FetchProgress, { config }: ChordContext): Peer | null {
   const first = found.candidates.findIndex((peer) => samePeer(peer, found.owner));
   const all = found.candidates.slice(first, first + config.replicas + 1);
   return all.find((peer) => isKnown(peer) && peer.address !== last.address && !tried.includes(peer.address)) ?? null;
@@ -246,28 +252,28 @@ export const requests = {
 } satisfies Partial<Requests>;
 
 /** This peer, and the rest of the chain if that has answered. */
-const holdersWith = (answer: Answer) => 1 + (answer.kind === 'stored' ? answer.holders : 0);
+const countHolders = (answer: Response) => 1 + (answer.kind === 'stored' ? answer.holders : 0);
 
 export const answers = {
   store(state, { found, at, redirects }, answer, ctx) {
-    if (answer.kind === 'stored') return stored(state, found, at, answer.holders, ctx);
+    if (answer.kind === 'stored') return completeStore(state, found, at, answer.holders, ctx);
     if (answer.kind === 'elsewhere' && redirects > 0) return sendToOwner(state, answer.peer, found, redirects - 1, ctx);
     // The owner is dead: the next peer is the owner now, even if it does not know that yet.
     const place = found.candidates.findIndex((peer) => samePeer(peer, at));
     const heir = place < 0 ? null : found.candidates[place + 1];
-    if (redirects === 0 || !isOther(state.me, heir)) return notStored(state, found, ctx);
+    if (redirects === 0 || !isOther(state.me, heir)) return failStore(state, found, ctx);
     const again: Tag = { kind: 'store', found, at: heir, redirects: redirects - 1 };
-    return sendStore(state, heir, copiesOf([found.goal.file], ctx.config.replicas, heir), again, ctx);
+    return sendStore(state, heir, replicaRequest([found.goal.file], ctx.config.replicas, heir), again, ctx);
   },
 
-  storeCopies: (state, { found }, answer, ctx) => stored(state, found, state.me, holdersWith(answer), ctx),
+  storeCopies: (state, { found }, answer, ctx) => completeStore(state, found, state.me, countHolders(answer), ctx),
 
   chain: (state, { request }, answer, ctx) =>
-    reply(state, request, { kind: 'stored', holders: holdersWith(answer) }, ctx),
+    reply(state, request, { kind: 'stored', holders: countHolders(answer) }, ctx),
 
   fetch(state, { kind: _, from, ...fetching }, answer, ctx) {
     const { found, tried, redirects } = fetching;
-    if (answer.kind === 'file') return fetched(state, found, answer.file, from, ctx);
+    if (answer.kind === 'file') return completeFetch(state, found, answer.file, from, ctx);
     if (answer.kind === 'elsewhere' && redirects > 0 && !tried.includes(answer.peer.address)) {
       return fetchFrom(state, answer.peer, { ...fetching, redirects: redirects - 1 }, ctx);
     }
@@ -282,11 +288,11 @@ export const answers = {
     ctx.send(from.address, { kind: 'keysTaken', peer: state.me, files });
     return keep(state, files);
   },
-} satisfies Partial<Answers>;
+} satisfies Partial<ResponseHandlers>;
 
-export const ended = {
+export const goalHandlers = {
   upload: storeAt,
   publish: storeAt,
   download: (state, found, ctx) =>
     fetchFrom(state, found.owner, { found, tried: NONE, redirects: REDIRECTS, silent: found.owner === null }, ctx),
-} satisfies Partial<Ended>;
+} satisfies Partial<GoalHandlers>;

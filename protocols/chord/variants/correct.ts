@@ -14,10 +14,10 @@
 import type { RequestId } from '../../../sim/protocol.ts';
 import * as paper from '../chord.ts';
 import { between } from '../identifiers.ts';
-import { ask, GET_NEIGHBOURS, noted, PING } from '../sending.ts';
+import { ask, emitNote, GET_NEIGHBOURS, PING } from '../sending.ts';
 import { isKnown, isOther, NONE, type Peer, type PeerState, samePeer } from '../state.ts';
 import { dropHead, followHead, isHead, takePredecessor, withPredecessor } from '../tables.ts';
-import type { Answers, ChordContext } from '../types.ts';
+import type { ChordContext, ResponseHandlers } from '../types.ts';
 
 // Join
 
@@ -25,7 +25,7 @@ export function joinAfter(state: PeerState, predecessor: Peer, attempt: number, 
   return ask(state, predecessor, GET_NEIGHBOURS, { kind: 'joinAt', predecessor, attempt }, ctx);
 }
 
-const onJoinAnswer: Answers['joinAt'] = (state, { predecessor, attempt }, answer, ctx) => {
+const onJoinResponse: ResponseHandlers['joinAt'] = (state, { predecessor, attempt }, answer, ctx) => {
   if (state.phase !== 'joining') return state;
   const list = answer.kind === 'neighbours' ? answer.successors : NONE;
   const isInArc = list.length > 0 && between(predecessor.id, state.me.id, list[0].id);
@@ -39,13 +39,13 @@ const onJoinAnswer: Answers['joinAt'] = (state, { predecessor, attempt }, answer
 export function stabilize(state: PeerState, ctx: ChordContext, round = true): PeerState {
   if (state.busy) return state;
   const head = state.successors[0];
-  if (!state.successors.some(isKnown)) return noted(state, { kind: 'isolated' }, ctx);
+  if (!state.successors.some(isKnown)) return emitNote(state, { kind: 'isolated' }, ctx);
   if (!isKnown(head)) return stabilize(dropHead(state, ctx), ctx, round);
   const next = paper.stabilize(state, ctx, round);
   return isOther(state.me, head) ? beginStep(next, ctx) : next;
 }
 
-export const onStabilizeAnswer: Answers['stabilize'] = (state, tag, answer, ctx) => {
+export const onStabilizeResponse: ResponseHandlers['stabilize'] = (state, tag, answer, ctx) => {
   const { head, round } = tag;
   const { adoptsUnchecked, delaysQueries } = ctx.config.traits;
   if (!isHead(state, head)) return endStep(state, ctx);
@@ -54,7 +54,7 @@ export const onStabilizeAnswer: Answers['stabilize'] = (state, tag, answer, ctx)
     if (delaysQueries && answer.kind === 'noAnswer') return ask(free, head, PING, { kind: 'probe', head }, ctx);
     return stabilize(dropHead(free, ctx), ctx, round);
   }
-  if (adoptsUnchecked) return endStep(paper.onStabilizeAnswer(state, tag, answer, ctx), ctx);
+  if (adoptsUnchecked) return endStep(paper.onStabilizeResponse(state, tag, answer, ctx), ctx);
   const candidate = answer.predecessor;
   const updated = endStep(followHead(state, head, answer.successors, ctx), ctx);
   if (candidate !== null && between(state.me.id, candidate.id, head.id)) {
@@ -63,13 +63,13 @@ export const onStabilizeAnswer: Answers['stabilize'] = (state, tag, answer, ctx)
   return samePeer(candidate, state.me) ? updated : paper.notifySuccessor(updated, ctx);
 };
 
-const onCandidateAnswer: Answers['adopt'] = (state, { head, candidate }, answer, ctx) => {
+const onCandidateResponse: ResponseHandlers['adopt'] = (state, { head, candidate }, answer, ctx) => {
   const isTaken = answer.kind === 'neighbours' && isHead(state, head);
   const updated = isTaken ? followHead(state, candidate, answer.successors, ctx) : state;
   return paper.notifySuccessor(endStep(updated, ctx), ctx);
 };
 
-const onHeadProbed: Answers['probe'] = (state, { head }, answer, ctx) =>
+const onHeadProbed: ResponseHandlers['probe'] = (state, { head }, answer, ctx) =>
   answer.kind === 'pong' || state.busy || !isHead(state, head) ? state : stabilize(dropHead(state, ctx), ctx);
 
 // Atomic steps
@@ -85,7 +85,7 @@ export function delayQuery(state: PeerState, id: RequestId): PeerState {
 /** The delayed queries see the state after the update. */
 function endStep(state: PeerState, ctx: ChordContext): PeerState {
   if (!state.busy) return state;
-  for (const id of state.deferred) paper.tellNeighbours(state, id, ctx);
+  for (const id of state.deferred) paper.replyWithNeighbours(state, id, ctx);
   return { ...state, busy: false, deferred: NONE };
 }
 
@@ -99,7 +99,7 @@ export function rectify(state: PeerState, newcomer: Peer, ctx: ChordContext): Pe
   return ask(next, predecessor, PING, { kind: 'rectify', predecessor, newcomer }, ctx);
 }
 
-const onRectifyAnswer: Answers['rectify'] = (state, { predecessor, newcomer }, answer, ctx) => {
+const onRectifyResponse: ResponseHandlers['rectify'] = (state, { predecessor, newcomer }, answer, ctx) => {
   if (answer.kind === 'pong') return state;
   // Another peer may have replaced the dead one meanwhile.
   return samePeer(state.predecessor, predecessor)
@@ -108,8 +108,8 @@ const onRectifyAnswer: Answers['rectify'] = (state, { predecessor, newcomer }, a
 };
 
 export const answers = {
-  joinAt: onJoinAnswer,
-  adopt: onCandidateAnswer,
+  joinAt: onJoinResponse,
+  adopt: onCandidateResponse,
   probe: onHeadProbed,
-  rectify: onRectifyAnswer,
+  rectify: onRectifyResponse,
 };

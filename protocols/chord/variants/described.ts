@@ -11,12 +11,12 @@
  */
 
 import { becomeMember, findFinger, joinLater } from '../chord.ts';
-import { between, fingerStart, wayTo } from '../identifiers.ts';
-import type { Farewell, Request, RingUpdate } from '../messages.ts';
-import { acknowledged, ask, noted, PING, reply } from '../sending.ts';
+import { arcLength, between, fingerStart } from '../identifiers.ts';
+import type { LeaveNotice, Request, RingUpdate } from '../messages.ts';
+import { ask, emitNote, PING, reply, withAcknowledgement } from '../sending.ts';
 import { isKnown, isOther, NONE, type Peer, type PeerState, samePeer } from '../state.ts';
 import { firstFreeFinger, isHead, setSuccessors, takePredecessor, withPredecessor } from '../tables.ts';
-import type { Answers, ChordContext, Requests } from '../types.ts';
+import type { ChordContext, Requests, ResponseHandlers } from '../types.ts';
 
 // Join and leave
 
@@ -32,13 +32,13 @@ const onInsert: Requests['insert'] = (state, { id, message: { peer } }, ctx) => 
   return takePredecessor(state, peer, ctx);
 };
 
-const onInserted: Answers['insert'] = (state, { attempt, successor }, answer, ctx) => {
+const onInserted: ResponseHandlers['insert'] = (state, { attempt, successor }, answer, ctx) => {
   if (state.phase !== 'joining') return state;
   if (answer.kind === 'elsewhere') return joinBefore(state, answer.peer, attempt, ctx);
   if (answer.kind !== 'inserted') return joinLater(state, attempt, ctx);
   const placed = becomeMember(withPredecessor(state, answer.predecessor), [successor], ctx);
-  tell(placed, answer.predecessor, { kind: 'setSuccessor', peer: state.me }, ctx);
-  return passOn(placed, { kind: 'ringUpdate', origin: state.me, joined: state.me, gone: null, heir: null }, ctx);
+  sendUpdate(placed, answer.predecessor, { kind: 'setSuccessor', peer: state.me }, ctx);
+  return forwardUpdate(placed, { kind: 'ringUpdate', origin: state.me, joined: state.me, gone: null, heir: null }, ctx);
 };
 
 export function findAllFingers(state: PeerState, ctx: ChordContext): PeerState {
@@ -47,7 +47,7 @@ export function findAllFingers(state: PeerState, ctx: ChordContext): PeerState {
   return next;
 }
 
-export function eagerFarewells({ me, predecessor, successors }: PeerState): readonly Farewell[] {
+export function eagerLeaveNotices({ me, predecessor, successors }: PeerState): readonly LeaveNotice[] {
   const heir = successors.find(isKnown);
   if (predecessor === null || !isOther(me, heir)) return NONE;
   return [
@@ -59,21 +59,21 @@ export function eagerFarewells({ me, predecessor, successors }: PeerState): read
 
 // The update that travels round the ring
 
-function tell(state: PeerState, to: Peer, message: Request, ctx: ChordContext): PeerState {
+function sendUpdate(state: PeerState, to: Peer, message: Request, ctx: ChordContext): PeerState {
   return ask(state, to, message, { kind: 'tell', to }, ctx);
 }
 
 /** An update that does not arrive is lost: no peer behind the gap hears of it. */
-const onTold: Answers['tell'] = (state, { to }, { kind }, ctx) =>
-  kind === 'gone' || kind === 'noAnswer' ? noted(state, { kind: 'updateLost', at: to.address }, ctx) : state;
+const onUpdateSent: ResponseHandlers['tell'] = (state, { to }, { kind }, ctx) =>
+  kind === 'gone' || kind === 'noAnswer' ? emitNote(state, { kind: 'updateLost', at: to.address }, ctx) : state;
 
 /** Sends the update to the successor, unless it has been round the ring. */
-function passOn(state: PeerState, message: RingUpdate, ctx: ChordContext): PeerState {
+function forwardUpdate(state: PeerState, message: RingUpdate, ctx: ChordContext): PeerState {
   const { me, successors } = state;
   const next = successors.find(isKnown);
   if (!isOther(me, next)) return state;
   const goesOn = me.address === message.origin.address || between(me.id, next.id, message.origin.id);
-  return goesOn ? tell(state, next, message, ctx) : state;
+  return goesOn ? sendUpdate(state, next, message, ctx) : state;
 }
 
 function applyUpdate(state: PeerState, { gone, heir, joined }: RingUpdate, size: number): PeerState {
@@ -82,7 +82,7 @@ function applyUpdate(state: PeerState, { gone, heir, joined }: RingUpdate, size:
     const kept = gone !== null && samePeer(finger, gone) ? heir : finger;
     if (!isOther(me, joined)) return kept;
     const before = fingerStart(me.id, i, size) - 1;
-    return kept === null || wayTo(before, joined.id, size) < wayTo(before, kept.id, size) ? joined : kept;
+    return kept === null || arcLength(before, joined.id, size) < arcLength(before, kept.id, size) ? joined : kept;
   });
   return fingers.some((finger, i) => finger !== state.fingers[i]) ? { ...state, fingers } : state;
 }
@@ -94,19 +94,19 @@ export function pingSuccessor(state: PeerState, ctx: ChordContext): PeerState {
   return isOther(state.me, successor) ? ask(state, successor, PING, { kind: 'pingSuccessor', successor }, ctx) : state;
 }
 
-const onPinged: Answers['pingSuccessor'] = (state, { successor: gone }, answer, ctx) => {
+const onPinged: ResponseHandlers['pingSuccessor'] = (state, { successor: gone }, answer, ctx) => {
   if (answer.kind === 'pong' || !isHead(state, gone)) return state;
   ctx.note({ kind: 'successorDead', peer: gone });
   const others: Peer[] = [];
   for (const finger of state.fingers) {
     if (finger !== null && !samePeer(finger, gone) && !others.some((one) => samePeer(one, finger))) others.push(finger);
   }
-  return seek(state, gone, others, ctx);
+  return seekSuccessor(state, gone, others, ctx);
 };
 
 /** Pings the other fingers, nearest first, until one answers. */
-function seek(state: PeerState, gone: Peer, [tried, ...next]: readonly Peer[], ctx: ChordContext): PeerState {
-  if (tried === undefined) return noted(state, { kind: 'isolated' }, ctx);
+function seekSuccessor(state: PeerState, gone: Peer, [tried, ...next]: readonly Peer[], ctx: ChordContext): PeerState {
+  if (tried === undefined) return emitNote(state, { kind: 'isolated' }, ctx);
   if (tried.address !== state.me.address)
     return ask(state, tried, PING, { kind: 'seekSuccessor', gone, tried, next }, ctx);
   // The nearest live finger is the peer itself: as far as it knows, it is alone.
@@ -114,22 +114,27 @@ function seek(state: PeerState, gone: Peer, [tried, ...next]: readonly Peer[], c
   return samePeer(alone.predecessor, gone) ? withPredecessor(alone, null) : alone;
 }
 
-const onSought: Answers['seekSuccessor'] = (state, { gone, tried, next }, answer, ctx) => {
+const onSeekResponse: ResponseHandlers['seekSuccessor'] = (state, { gone, tried, next }, answer, ctx) => {
   if (!isHead(state, gone)) return state;
-  if (answer.kind !== 'pong') return seek(state, gone, next, ctx);
+  if (answer.kind !== 'pong') return seekSuccessor(state, gone, next, ctx);
   const update: RingUpdate = { kind: 'ringUpdate', origin: state.me, joined: null, gone, heir: tried };
   const taken = applyUpdate(setSuccessors(state, [tried], ctx), update, ctx.config.ringSize);
-  tell(taken, tried, { kind: 'setPredecessor', peer: state.me }, ctx);
-  return passOn(taken, update, ctx);
+  sendUpdate(taken, tried, { kind: 'setPredecessor', peer: state.me }, ctx);
+  return forwardUpdate(taken, update, ctx);
 };
 
 export const requests = {
   insert: onInsert,
-  setSuccessor: acknowledged((state, { peer }, ctx) => setSuccessors(state, [peer], ctx)),
-  setPredecessor: acknowledged((state, { peer }, ctx) => takePredecessor(state, peer, ctx)),
-  ringUpdate: acknowledged((state, update, ctx) =>
-    passOn(applyUpdate(state, update, ctx.config.ringSize), update, ctx),
+  setSuccessor: withAcknowledgement((state, { peer }, ctx) => setSuccessors(state, [peer], ctx)),
+  setPredecessor: withAcknowledgement((state, { peer }, ctx) => takePredecessor(state, peer, ctx)),
+  ringUpdate: withAcknowledgement((state, update, ctx) =>
+    forwardUpdate(applyUpdate(state, update, ctx.config.ringSize), update, ctx),
   ),
 } satisfies Partial<Requests>;
 
-export const answers = { insert: onInserted, tell: onTold, pingSuccessor: onPinged, seekSuccessor: onSought };
+export const answers = {
+  insert: onInserted,
+  tell: onUpdateSent,
+  pingSuccessor: onPinged,
+  seekSuccessor: onSeekResponse,
+};

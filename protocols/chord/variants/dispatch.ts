@@ -1,9 +1,9 @@
 /** The seam between the paper's protocol and the variants: the traits choose whose function runs. */
 import * as paper from '../chord.ts';
-import { isAlone, onRejoinAnswer } from '../maintenance/recovery.ts';
-import { noted } from '../sending.ts';
+import { isAlone, onRejoinResult } from '../maintenance/recovery.ts';
+import { emitNote } from '../sending.ts';
 import { isMember, type Peer, type PeerState } from '../state.ts';
-import type { Answers, ChordContext, Ended, Requests } from '../types.ts';
+import type { ChordContext, GoalHandlers, Requests, ResponseHandlers } from '../types.ts';
 import * as correct from './correct.ts';
 import * as described from './described.ts';
 
@@ -13,11 +13,11 @@ export function joinOrCreate(state: PeerState, attempt: number, ctx: ChordContex
   if (isMember(state) && !isAlone(state)) return state;
   if (state.bootstraps.length > 0) return paper.join(state, attempt, ctx);
   const mayCreate = !isMember(state) && !ctx.config.traits.startsFromPrincipals;
-  return mayCreate ? paper.create(state, ctx) : noted(state, { kind: 'isolated' }, ctx);
+  return mayCreate ? paper.create(state, ctx) : emitNote(state, { kind: 'isolated' }, ctx);
 }
 
-export const onPlaceFound: Ended['join'] = (state, found, ctx) => {
-  if (state.phase === 'member' && isAlone(state)) return onRejoinAnswer(state, found, ctx);
+export const onJoinLookupEnded: GoalHandlers['join'] = (state, found, ctx) => {
+  if (state.phase === 'member' && isAlone(state)) return onRejoinResult(state, found, ctx);
   if (state.phase !== 'joining') return state;
   const { owner, predecessor } = found;
   const { attempt } = found.goal;
@@ -46,7 +46,7 @@ export function notify(state: PeerState, other: Peer, ctx: ChordContext): PeerSt
 export const requests = {
   ...described.requests,
   getNeighbours: (state, { id }, ctx) =>
-    state.busy ? correct.delayQuery(state, id) : paper.tellNeighbours(state, id, ctx),
+    state.busy ? correct.delayQuery(state, id) : paper.replyWithNeighbours(state, id, ctx),
 } satisfies Partial<Requests>;
 
 export const answers = {
@@ -54,5 +54,5 @@ export const answers = {
   ...described.answers,
   ...correct.answers,
   stabilize: (state, tag, answer, ctx) =>
-    (stabilizesAsPaper(ctx) ? paper.onStabilizeAnswer : correct.onStabilizeAnswer)(state, tag, answer, ctx),
-} satisfies Partial<Answers>;
+    (stabilizesAsPaper(ctx) ? paper.onStabilizeResponse : correct.onStabilizeResponse)(state, tag, answer, ctx),
+} satisfies Partial<ResponseHandlers>;

@@ -14,8 +14,8 @@ import type { Address, OfKind } from '../../../sim/protocol.ts';
 import { find } from '../by-origin.ts';
 import { receive } from '../gossip.ts';
 import type { GossipMessage } from '../messages.ts';
-import { type Carried, isNewer, type Stamp, stampOf, UNPUBLISHED } from '../metadata.ts';
-import { partnersOf } from '../partners.ts';
+import { type AgedMetadata, isNewer, type Stamp, stampOf, UNPUBLISHED } from '../metadata.ts';
+import { drawPartners } from '../partners.ts';
 import { carry, carryOwn, sendTo, sendToEach } from '../sending.ts';
 import type { PeerState } from '../state.ts';
 import type { GossipContext } from '../types.ts';
@@ -24,7 +24,12 @@ type Digest = OfKind<GossipMessage, 'digest'>;
 type Want = OfKind<GossipMessage, 'want'>;
 
 /** Begins a cycle: sends the digest. With push, a peer that holds nothing sends nothing. */
-export function exchange(state: PeerState, mode: Digest['exchange'], ctx: GossipContext, to = partnersOf(state, ctx)) {
+export function exchange(
+  state: PeerState,
+  mode: Digest['exchange'],
+  ctx: GossipContext,
+  to = drawPartners(state, ctx),
+) {
   const stamps: Stamp[] = state.store.map(({ metadata }) => stampOf(metadata));
   if (state.own.version !== UNPUBLISHED) stamps.push(stampOf(state.own));
   if (stamps.length === 0 && mode === 'push') return state;
@@ -35,10 +40,10 @@ export function exchange(state: PeerState, mode: Digest['exchange'], ctx: Gossip
 export function answerDigest(state: PeerState, from: Address, digest: Digest, ctx: GossipContext): PeerState {
   let next = state;
   if (digest.exchange !== 'push') {
-    next = sendEntries(next, from, lackedBy(digest.stamps, state, ctx), ctx);
+    next = sendEntries(next, from, entriesMissingFrom(digest.stamps, state, ctx), ctx);
   }
   if (digest.exchange !== 'pull') {
-    const origins = digest.stamps.filter((stamp) => isLacked(state, stamp, ctx.self)).map(({ origin }) => origin);
+    const origins = digest.stamps.filter((stamp) => isMissing(state, stamp, ctx.self)).map(({ origin }) => origin);
     if (origins.length > 0) next = sendTo(next, from, { kind: 'want', origins }, ctx);
   }
   return next;
@@ -46,35 +51,35 @@ export function answerDigest(state: PeerState, from: Address, digest: Digest, ct
 
 /** The partner asks the caller for entries of its digest. */
 export function answerWant(state: PeerState, from: Address, { origins }: Want, ctx: GossipContext): PeerState {
-  const entries = held(state, ctx).filter(({ metadata }) => origins.includes(metadata.origin));
+  const entries = heldEntries(state, ctx).filter(({ metadata }) => origins.includes(metadata.origin));
   return sendEntries(state, from, entries, ctx);
 }
 
-function sendEntries(state: PeerState, to: Address, carried: readonly Carried[], ctx: GossipContext): PeerState {
+function sendEntries(state: PeerState, to: Address, carried: readonly AgedMetadata[], ctx: GossipContext): PeerState {
   return carried.length === 0 ? state : sendTo(state, to, { kind: 'entries', carried }, ctx);
 }
 
-export function receiveEntries(state: PeerState, carried: readonly Carried[], ctx: GossipContext): PeerState {
+export function receiveEntries(state: PeerState, carried: readonly AgedMetadata[], ctx: GossipContext): PeerState {
   return carried.reduce((next, one) => receive(next, one, ctx), state);
 }
 
 /** What this peer held before the present instant, its own metadata included. */
-function held(state: PeerState, ctx: GossipContext): readonly Carried[] {
-  const carried: Carried[] = [];
+function heldEntries(state: PeerState, ctx: GossipContext): readonly AgedMetadata[] {
+  const carried: AgedMetadata[] = [];
   if (state.own.version !== UNPUBLISHED) carried.push(carryOwn(state, ctx));
   for (const entry of state.store) if (entry.adoptedAtUs < ctx.nowUs) carried.push(carry(entry, ctx));
   return carried;
 }
 
-function lackedBy(stamps: readonly Stamp[], state: PeerState, ctx: GossipContext): readonly Carried[] {
+function entriesMissingFrom(stamps: readonly Stamp[], state: PeerState, ctx: GossipContext): readonly AgedMetadata[] {
   const known = new Map(stamps.map((stamp) => [stamp.origin, stamp]));
-  return held(state, ctx).filter(({ metadata }) => {
+  return heldEntries(state, ctx).filter(({ metadata }) => {
     const stamp = known.get(metadata.origin);
     return stamp === undefined || isNewer(metadata, stamp);
   });
 }
 
-function isLacked(state: PeerState, stamp: Stamp, self: Address): boolean {
+function isMissing(state: PeerState, stamp: Stamp, self: Address): boolean {
   if (stamp.origin === self) return false;
   const known = find(state.store, stamp.origin)?.metadata ?? find(state.certificates, stamp.origin);
   return known === undefined || isNewer(stamp, known);

@@ -14,7 +14,7 @@ import type { GossipContext } from '../types.ts';
 const SUSPECT = { kind: 'suspect' } as const;
 
 /** A newer version of this origin has arrived. @returns the suspicions that are left. */
-export function heardNewVersion(state: PeerState, origin: Address, ctx: GossipContext): readonly Suspicion[] {
+export function onHeartbeat(state: PeerState, origin: Address, ctx: GossipContext): readonly Suspicion[] {
   const { suspicionUs } = ctx.config;
   if (suspicionUs === null) return state.suspects;
   const isTimerSet = state.store.length > state.suspects.length;

@@ -12,7 +12,7 @@
  * three rounds in a row. It still adds what arrives, but it sends nothing on.
  */
 
-import { partnersOf } from '../partners.ts';
+import { drawPartners } from '../partners.ts';
 import { sendToEach } from '../sending.ts';
 import type { GossipConfig } from '../setup/config.ts';
 import type { PeerState, PushSum } from '../state.ts';
@@ -20,10 +20,10 @@ import { SHARE, startPeriodic } from '../timers.ts';
 import type { GossipContext } from '../types.ts';
 
 /** An estimate that changes by less than this in a round counts as unchanged. */
-const LEAST_CHANGE = 1e-10;
+const MIN_CHANGE = 1e-10;
 const ROUNDS_UNCHANGED = 3;
 /** Numbers near the smallest one lose digits, and then the mean would change. */
-const LEAST_WEIGHT = 1e-250;
+const MIN_WEIGHT = 1e-250;
 
 /** A peer takes part with this value, if push-sum is on. */
 export function startPushSum(state: PeerState, value: number, ctx: GossipContext): PeerState {
@@ -48,14 +48,14 @@ export function hasStopped({ unchanged }: PushSum): boolean {
 }
 
 /** Ends a round and begins the next: shares sum and weight with the partners, unless it stops. */
-export function share(state: PeerState, ctx: GossipContext, to = partnersOf(state, ctx)): PeerState {
+export function share(state: PeerState, ctx: GossipContext, to = drawPartners(state, ctx)): PeerState {
   if (state.pushSum === null || hasStopped(state.pushSum)) return state;
   const pushSum = endRound(state.pushSum, ctx.config);
   if (hasStopped(pushSum)) {
     ctx.note({ kind: 'stopped', estimate: estimateOf(pushSum), rounds: pushSum.rounds });
     return { ...state, pushSum };
   }
-  if (pushSum.weight < LEAST_WEIGHT) return { ...state, pushSum };
+  if (pushSum.weight < MIN_WEIGHT) return { ...state, pushSum };
   const parts = to.length + 1;
   const part = { sum: pushSum.sum / parts, weight: pushSum.weight / parts };
   const next = { ...state, pushSum: { ...pushSum, ...part, rounds: pushSum.rounds + 1 } };
@@ -66,7 +66,7 @@ function endRound(pushSum: PushSum, { pushSum: { stop } }: GossipConfig): PushSu
   const before = estimateOf(pushSum);
   const counts = pushSum.rounds > 0 && (stop === 'rounds' || (stop === 'arrivals' && pushSum.hasNews));
   if (!counts) return { ...pushSum, before, hasNews: false };
-  const isUnchanged = Math.abs(before - pushSum.before) < LEAST_CHANGE;
+  const isUnchanged = Math.abs(before - pushSum.before) < MIN_CHANGE;
   return { ...pushSum, before, hasNews: false, unchanged: isUnchanged ? pushSum.unchanged + 1 : 0 };
 }
 

@@ -18,9 +18,9 @@ import {
 import { complete } from '../../common/replies.ts';
 import { look, receive } from '../gossip.ts';
 import type { QuorumRequest } from '../messages.ts';
-import { partnersOf } from '../partners.ts';
+import { drawPartners } from '../partners.ts';
 import { filesOf } from '../queries.ts';
-import { carryOwn, copyOf, countBytes, countReceipt } from '../sending.ts';
+import { carryOrigin, carryOwn, countBytes, countReceipt } from '../sending.ts';
 import type { PeerState } from '../state.ts';
 import type { GossipContext, GossipOutcome, GossipTypes } from '../types.ts';
 
@@ -45,7 +45,7 @@ function askQuorum(
   request: QuorumRequest,
   ctx: GossipContext,
 ): PeerState {
-  const others = partnersOf(state, ctx, { count: quorum - 1 });
+  const others = drawPartners(state, ctx, { count: quorum - 1 });
   if (others.length < quorum - 1) return complete(state, operation, { kind: 'noQuorum' }, ctx);
   if (others.length === 0) return complete(state, operation, filesOf(state, about, ctx), ctx);
   for (const to of others) ctx.request(to, request, operation, TIMEOUT_US);
@@ -56,7 +56,7 @@ function askQuorum(
 /** What another member does. */
 const REQUESTS: RequestHandlers<GossipTypes, QuorumRequest> = {
   read(state, { id, message: { origin } }, ctx) {
-    const answer = { kind: 'copy', carried: copyOf(state, origin, ctx) } as const;
+    const answer = { kind: 'copy', carried: carryOrigin(state, origin, ctx) } as const;
     ctx.reply(id, answer);
     return countBytes(state, answer);
   },

@@ -23,9 +23,9 @@ import type { Address } from '../../../sim/protocol.ts';
 import { find } from '../by-origin.ts';
 import { receive } from '../gossip.ts';
 import type { Feedback, GossipMessage } from '../messages.ts';
-import { type Carried, isNewer, isSame, type Metadata } from '../metadata.ts';
-import { partnersOf } from '../partners.ts';
-import { copyOf, sendTo, sendToEach } from '../sending.ts';
+import { type AgedMetadata, isNewer, isSame, type Metadata } from '../metadata.ts';
+import { drawPartners } from '../partners.ts';
+import { carryOrigin, sendTo, sendToEach } from '../sending.ts';
 import type { HotRumor, PeerState } from '../state.ts';
 import type { GossipContext } from '../types.ts';
 import { endCycle, hearAgain, recordContact } from './hot-rumors.ts';
@@ -41,7 +41,7 @@ export function spreadRumors(state: PeerState, ctx: GossipContext, to: readonly 
     rumor.direction === 'pull' || next.hot.length === 0
       ? { kind: 'pull' }
       : { kind: 'rumors', carried: carryHot(next.hot, next, ctx), pull: rumor.direction === 'push-pull' };
-  return sendToEach(next, to ?? partnersOf(next, ctx), message, ctx);
+  return sendToEach(next, to ?? drawPartners(next, ctx), message, ctx);
 }
 
 /** Rumors have arrived: learns them, replies which were new, and sends its own if asked. */
@@ -75,7 +75,12 @@ function wasUnknown(before: PeerState, metadata: Metadata, ctx: GossipContext): 
 }
 
 /** A peer asks for hot rumors: sends those that were hot before this instant, except those just received. */
-export function answerPull(state: PeerState, to: Address, received: readonly Carried[], ctx: GossipContext): PeerState {
+export function answerPull(
+  state: PeerState,
+  to: Address,
+  received: readonly AgedMetadata[],
+  ctx: GossipContext,
+): PeerState {
   const spread = state.hot.filter(({ origin }) => knownSinceUs(state, origin, ctx) < ctx.nowUs);
   if (spread.length === 0) return state;
   let { hot } = state;
@@ -99,10 +104,10 @@ export function receiveFeedback(state: PeerState, replies: readonly Feedback[]):
   return withHot(state, hot);
 }
 
-function carryHot(hot: readonly HotRumor[], state: PeerState, ctx: GossipContext): readonly Carried[] {
-  const carried: Carried[] = [];
+function carryHot(hot: readonly HotRumor[], state: PeerState, ctx: GossipContext): readonly AgedMetadata[] {
+  const carried: AgedMetadata[] = [];
   for (const { origin } of hot) {
-    const copy = copyOf(state, origin, ctx);
+    const copy = carryOrigin(state, origin, ctx);
     if (copy !== null) carried.push(copy);
   }
   return carried;

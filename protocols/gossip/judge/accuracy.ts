@@ -4,7 +4,7 @@ import { ratio } from '../../common/numbers.ts';
 import { liveProcesses } from '../../common/world.ts';
 import { estimateOf, hasStopped } from '../extensions/push-sum.ts';
 import type { GossipTypes, GossipWorld } from '../types.ts';
-import type { Judged } from './state.ts';
+import type { JudgeState } from './state.ts';
 
 /** An estimate with a smaller relative error counts as accurate. */
 export const TOLERANCE = 0.01;
@@ -30,25 +30,25 @@ export const ACCURACY_METRICS: Readonly<Record<string, MetricDefinition>> = {
 };
 
 /** The true mean; 0 if no peer is alive. */
-export function meanOf(world: GossipWorld): number {
+export function trueMean(world: GossipWorld): number {
   const live = liveProcesses(world);
   const total = live.reduce((sum, { boot }) => sum + boot.value, 0);
   return ratio(total, live.length);
 }
 
 /** Relative, or absolute if the mean is 0. */
-export function errorOf(estimate: number, mean: number): number {
+export function relativeError(estimate: number, mean: number): number {
   return Math.abs(estimate - mean) / (Math.abs(mean) || 1);
 }
 
 /** The live peer whose estimate is worst; null without push-sum. */
 export function worstEstimate(world: GossipWorld) {
-  const mean = meanOf(world);
+  const mean = trueMean(world);
   let worst: { address: Address; estimate: number; error: number } | null = null;
   for (const { address, state } of liveProcesses(world)) {
     if (state.pushSum === null) continue;
     const estimate = estimateOf(state.pushSum);
-    const error = errorOf(estimate, mean);
+    const error = relativeError(estimate, mean);
     if (worst === null || error > worst.error) worst = { address, estimate, error };
   }
   return worst;
@@ -66,7 +66,7 @@ export function accuracy(world: GossipWorld): Readonly<Record<string, number>> {
 }
 
 /** For the summary; nothing without push-sum. */
-export function pushSumRounds({ world, holdsSinceUs }: RunSummary<GossipTypes, Judged>): Record<string, number> {
+export function pushSumRounds({ world, holdsSinceUs }: RunSummary<GossipTypes, JudgeState>): Record<string, number> {
   const { everyUs } = world.config.pushSum;
   if (everyUs === null) return {};
   const accurateSinceUs = holdsSinceUs['means accurate'];

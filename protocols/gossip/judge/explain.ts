@@ -2,7 +2,7 @@
 import type { Flaws, ProcessView } from '../../../sim/protocol.ts';
 import { type Address, formatDuration, type OperationRecord, type Reason } from '../../../sim/protocol.ts';
 import { beforeText, stoppedText } from '../../common/texts.ts';
-import { addressesOf, nameOf } from '../../common/world.ts';
+import { allAddresses, nameOf } from '../../common/world.ts';
 import { find } from '../by-origin.ts';
 import { carriedIn, type GossipMessage } from '../messages.ts';
 import { isNewer, type Stamp, sameNames, UNPUBLISHED, versionText } from '../metadata.ts';
@@ -36,25 +36,25 @@ export function explain(
     named: readonly { readonly origin: Address }[],
     belongs: (peer: ProcessView<GossipTypes>) => boolean,
   ) =>
-    addressesOf(world).find(
+    allAddresses(world).find(
       (each) => named.some(({ origin }) => origin === each) !== (world.alive(each) && belongs(world.process(each))),
     );
   let origin = operation.kind === 'filesOf' ? operation.origin : undefined;
   if (outcome?.kind === 'members') origin = mistaken(outcome.members, ({ boot }) => boot.publishes);
   if (outcome?.kind === 'holders' && operation.kind === 'whoHas')
     origin = mistaken(outcome.holders, ({ state }) => state.folder.includes(operation.file));
-  return origin === undefined ? null : whatItKnows(issuer, origin, world);
+  return origin === undefined ? null : explainKnowledge(issuer, origin, world);
 }
 
 /** How far what one peer knows of another is from the truth. */
-export function whatItKnows(holder: Address, origin: Address, world: GossipWorld): Reason | null {
-  const sentences = sentencesOn(holder, origin, world);
+export function explainKnowledge(holder: Address, origin: Address, world: GossipWorld): Reason | null {
+  const sentences = knowledgeSentences(holder, origin, world);
   const matters: Reason['matters'] = (message, _from, to) =>
     to === holder && carriedIn(message as GossipMessage).some(({ metadata }) => metadata.origin === origin);
   return sentences.length === 0 ? null : { sentences, processes: [holder, origin], matters };
 }
 
-function sentencesOn(holder: Address, origin: Address, world: GossipWorld): readonly string[] {
+function knowledgeSentences(holder: Address, origin: Address, world: GossipWorld): readonly string[] {
   const { name, state, startedAtUs } = world.process(origin);
   const it = nameOf(holder, world);
   const entry = find(world.process(holder).state.store, origin);
@@ -81,6 +81,6 @@ function sentencesOn(holder: Address, origin: Address, world: GossipWorld): read
 }
 
 /** `version 7 of W`, without the incarnation. */
-export function versionOf({ origin, version }: Stamp, world: GossipWorld): string {
+export function describeVersion({ origin, version }: Stamp, world: GossipWorld): string {
   return `version ${version} of ${nameOf(origin, world)}`;
 }

@@ -16,7 +16,7 @@ export const MILESTONES: readonly number[] = [
   1, 2, 5, 10, 15, 20, 25, 30, 35, 40, 45, 50, 55, 60, 65, 70, 75, 80, 85, 90, 95, 99, 100,
 ];
 
-export interface Made {
+export interface VersionRecord {
   readonly metadata: Metadata;
   /** The incarnation of the process that made it, from 1. */
   readonly life: number;
@@ -33,9 +33,9 @@ export interface Made {
   readonly milestonesUs: readonly number[];
 }
 
-export interface OriginTruth {
+export interface OriginHistory {
   /** In the order in which it made them. */
-  readonly made: Sequence<Made>;
+  readonly made: Sequence<VersionRecord>;
   /** Index of the origin's own metadata; −1 if it is dead or has not published since its start. */
   readonly ownIndex: number;
   /** Index of the first version of its latest incarnation. */
@@ -44,13 +44,13 @@ export interface OriginTruth {
   readonly firstWithNames: number;
 }
 
-export const NOTHING_MADE: OriginTruth = { made: EMPTY_SEQUENCE, ownIndex: -1, firstOfLife: 0, firstWithNames: 0 };
+export const EMPTY_HISTORY: OriginHistory = { made: EMPTY_SEQUENCE, ownIndex: -1, firstOfLife: 0, firstWithNames: 0 };
 
 /**
  * Index of the version that a peer holds, or −1 if its origin never made it. The same object is
  * looked for first: in the described variant two incarnations may make equal versions.
  */
-export function indexOf({ made }: OriginTruth, metadata: Metadata): number {
+export function findVersionIndex({ made }: OriginHistory, metadata: Metadata): number {
   for (let i = made.length - 1; i >= 0; i--) if (at(made, i).metadata === metadata) return i;
   for (let i = made.length - 1; i >= 0; i--) {
     const one = at(made, i).metadata;
@@ -60,7 +60,7 @@ export function indexOf({ made }: OriginTruth, metadata: Metadata): number {
 }
 
 /** A peer that held one version now holds another. */
-export interface Move {
+export interface HolderMove {
   /** Index before and after; −1 for none. */
   readonly from: number;
   readonly to: number;
@@ -74,7 +74,10 @@ export interface Move {
 }
 
 /** A holder changes to a newer version or an older one. */
-export function move(truth: OriginTruth, { from, to, nowUs, live, startedAtUs, known }: Move): OriginTruth {
+export function moveHolder(
+  truth: OriginHistory,
+  { from, to, nowUs, live, startedAtUs, known }: HolderMove,
+): OriginHistory {
   if (from === to) return truth;
   let { made } = truth;
   for (let i = from + 1; i <= to; i++) {
@@ -90,13 +93,13 @@ export function move(truth: OriginTruth, { from, to, nowUs, live, startedAtUs, k
 }
 
 /** The origin has made a new version. */
-export function make(
-  truth: OriginTruth,
+export function addVersion(
+  truth: OriginHistory,
   metadata: Metadata,
   life: number,
   { nowUs, live }: { readonly nowUs: number; readonly live: number },
-): OriginTruth {
-  const one: Made = {
+): OriginHistory {
+  const one: VersionRecord = {
     metadata,
     life,
     madeAtUs: nowUs,
@@ -109,18 +112,25 @@ export function make(
   };
   const before = last(truth.made);
   const to = truth.made.length;
-  const appended: OriginTruth = {
+  const appended: OriginHistory = {
     made: append(truth.made, one),
     ownIndex: to,
     firstOfLife: before?.life === life ? truth.firstOfLife : to,
     firstWithNames:
       before !== undefined && sameNames(before.metadata.files, metadata.files) ? truth.firstWithNames : to,
   };
-  return move(appended, { from: truth.ownIndex, to, nowUs, live, startedAtUs: Number.POSITIVE_INFINITY, known: -1 });
+  return moveHolder(appended, {
+    from: truth.ownIndex,
+    to,
+    nowUs,
+    live,
+    startedAtUs: Number.POSITIVE_INFINITY,
+    known: -1,
+  });
 }
 
 /** A peer has died: the others are a larger share of the live peers. */
-export function refreshMilestones(truth: OriginTruth, nowUs: number, live: number): OriginTruth {
+export function refreshMilestones(truth: OriginHistory, nowUs: number, live: number): OriginHistory {
   let { made } = truth;
   for (let i = 0; i < made.length; i++) {
     const one = at(made, i);
@@ -131,14 +141,14 @@ export function refreshMilestones(truth: OriginTruth, nowUs: number, live: numbe
 }
 
 /** For each version, how many live peers other than the origin hold exactly this one. */
-export function holdersByIndex({ made, ownIndex }: OriginTruth): readonly number[] {
+export function holdersByIndex({ made, ownIndex }: OriginHistory): readonly number[] {
   return toArray(made).map(
     ({ reached }, i, all) => reached - (i + 1 < all.length ? all[i + 1].reached : 0) - (i === ownIndex ? 1 : 0),
   );
 }
 
 /** How many live peers other than the origin hold an older version than this one. */
-export function holdersOfOlder({ made, ownIndex }: OriginTruth, index: number): number {
+export function countOlderHolders({ made, ownIndex }: OriginHistory, index: number): number {
   if (index <= 0 || made.length === 0) return 0;
   const newer = index < made.length ? at(made, index).reached : 0;
   return at(made, 0).reached - newer - (ownIndex >= 0 && ownIndex < index ? 1 : 0);
@@ -147,14 +157,14 @@ export function holdersOfOlder({ made, ownIndex }: OriginTruth, index: number): 
 /**
  * Index of the first version made at this time or later; the number of versions if there is none.
  */
-export function firstMadeSince({ made }: OriginTruth, sinceUs: number): number {
+export function firstMadeSince({ made }: OriginHistory, sinceUs: number): number {
   let index = made.length;
   while (index > 0 && at(made, index - 1).madeAtUs >= sinceUs) index--;
   return index;
 }
 
 /** One more live peer holds it. Without a spread for speed: this runs for every receipt. */
-function withHolder(made: Made, arrives: boolean, nowUs: number): Made {
+function withHolder(made: VersionRecord, arrives: boolean, nowUs: number): VersionRecord {
   const delayUs = nowUs - made.madeAtUs;
   return {
     metadata: made.metadata,
@@ -169,7 +179,7 @@ function withHolder(made: Made, arrives: boolean, nowUs: number): Made {
   };
 }
 
-function withMilestones(made: Made, nowUs: number, live: number): Made {
+function withMilestones(made: VersionRecord, nowUs: number, live: number): VersionRecord {
   let count = made.milestonesUs.length;
   while (count < MILESTONES.length && made.reached * 100 >= MILESTONES[count] * live) count++;
   if (count === made.milestonesUs.length) return made;
@@ -178,6 +188,6 @@ function withMilestones(made: Made, nowUs: number, live: number): Made {
 }
 
 /** Time until this version reached `percent`, one of `MILESTONES`; undefined if it has not. */
-export function reachedAfterUs(made: Made, percent: number): number | undefined {
+export function reachedAfterUs(made: VersionRecord, percent: number): number | undefined {
   return made.milestonesUs[MILESTONES.indexOf(percent)];
 }

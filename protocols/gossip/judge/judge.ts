@@ -6,28 +6,28 @@
  * update cost one number.
  */
 import { type Address, counted, type Judge } from '../../../sim/protocol.ts';
-import { count } from '../../common/durations.ts';
+import { addDuration } from '../../common/durations.ts';
 import { forEach, get, remove, set } from '../../common/trie.ts';
 import { liveProcesses, nameOf, violation } from '../../common/world.ts';
 import { find } from '../by-origin.ts';
 import { isNewer, type Metadata, type Stamp, UNPUBLISHED } from '../metadata.ts';
 import type { PeerState, StoreEntry, Suspicion } from '../state.ts';
 import type { GossipTypes, GossipWorld } from '../types.ts';
-import { versionOf } from './explain.ts';
-import { indexOf, make, move, NOTHING_MADE, refreshMilestones } from './ground-truth.ts';
-import { EMPTY_JUDGED, type Judged, type Violations } from './state.ts';
+import { describeVersion } from './explain.ts';
+import { addVersion, EMPTY_HISTORY, findVersionIndex, moveHolder, refreshMilestones } from './ground-truth.ts';
+import { EMPTY_JUDGE_STATE, type JudgeState, type Violations } from './state.ts';
 import { VERDICTS, verdict } from './verdicts.ts';
 
-export const judge: Judge<GossipTypes, Judged> = {
+export const judge: Judge<GossipTypes, JudgeState> = {
   init(world) {
     const peers = liveProcesses(world);
-    const first = { ...EMPTY_JUDGED, live: peers.length };
-    return peers.reduce((judged, { address }) => followPeer(judged, address, world), first);
+    const first = { ...EMPTY_JUDGE_STATE, live: peers.length };
+    return peers.reduce((judged, { address }) => trackPeer(judged, address, world), first);
   },
   observe(judged, seen, world) {
-    if (seen.kind === 'changed') return changed(judged, seen.address, seen.before, seen.after, world);
-    if (seen.kind === 'started') return started(judged, seen.address, world);
-    return seen.kind === 'stopped' ? stopped(judged, seen.address, world) : judged;
+    if (seen.kind === 'changed') return onChanged(judged, seen.address, seen.before, seen.after, world);
+    if (seen.kind === 'started') return onStarted(judged, seen.address, world);
+    return seen.kind === 'stopped' ? onStopped(judged, seen.address, world) : judged;
   },
   watches: (before, after) =>
     before.store !== after.store || before.own !== after.own || before.suspects !== after.suspects,
@@ -35,25 +35,25 @@ export const judge: Judge<GossipTypes, Judged> = {
   verdicts: VERDICTS,
 };
 
-function started(judged: Judged, address: Address, world: GossipWorld): Judged {
-  const next: Judged = {
+function onStarted(judged: JudgeState, address: Address, world: GossipWorld): JudgeState {
+  const next: JudgeState = {
     ...judged,
     live: judged.live + 1,
     endedAtUs: remove(judged.endedAtUs, address),
     dropped: remove(judged.dropped, address),
   };
-  return followPeer(next, address, world);
+  return trackPeer(next, address, world);
 }
 
 /** What a peer holds when it starts: nothing, unless its machine is broken. */
-function followPeer(judged: Judged, address: Address, world: GossipWorld): Judged {
+function trackPeer(judged: JudgeState, address: Address, world: GossipWorld): JudgeState {
   const { state } = world.process(address);
-  const next = state.own.version === UNPUBLISHED ? judged : followOwn(judged, address, state, world);
-  return followStore(next, address, [], state.store, world);
+  const next = state.own.version === UNPUBLISHED ? judged : trackOwnVersion(judged, address, state, world);
+  return trackStore(next, address, [], state.store, world);
 }
 
 /** A peer has ended: its entries are gone, and the shares of the others have grown. */
-function stopped(judged: Judged, address: Address, world: GossipWorld): Judged {
+function onStopped(judged: JudgeState, address: Address, world: GossipWorld): JudgeState {
   const { state } = world.process(address);
   const live = judged.live - 1;
   const { nowUs } = world;
@@ -61,10 +61,11 @@ function stopped(judged: Judged, address: Address, world: GossipWorld): Judged {
   let origins = judged.origins;
   const own = get(origins, address);
   if (own !== undefined)
-    origins = set(origins, address, { ...move(own, { ...gone, from: own.ownIndex }), ownIndex: -1 });
+    origins = set(origins, address, { ...moveHolder(own, { ...gone, from: own.ownIndex }), ownIndex: -1 });
   for (const { metadata, origin } of state.store) {
     const truth = get(origins, origin);
-    if (truth !== undefined) origins = set(origins, origin, move(truth, { ...gone, from: indexOf(truth, metadata) }));
+    if (truth !== undefined)
+      origins = set(origins, origin, moveHolder(truth, { ...gone, from: findVersionIndex(truth, metadata) }));
   }
   forEach(origins, (truth, origin) => {
     origins = set(origins, origin, refreshMilestones(truth, nowUs, live));
@@ -79,33 +80,39 @@ function stopped(judged: Judged, address: Address, world: GossipWorld): Judged {
   };
 }
 
-function changed(judged: Judged, address: Address, before: PeerState, after: PeerState, world: GossipWorld): Judged {
+function onChanged(
+  judged: JudgeState,
+  address: Address,
+  before: PeerState,
+  after: PeerState,
+  world: GossipWorld,
+): JudgeState {
   let next = judged;
   if (before.own !== after.own) {
-    if (!isNewer(after.own, before.own)) next = regressed(next, before.own, after.own, address, world);
-    next = followOwn(next, address, after, world);
+    if (!isNewer(after.own, before.own)) next = recordRegression(next, before.own, after.own, address, world);
+    next = trackOwnVersion(next, address, after, world);
   }
-  if (before.store !== after.store) next = followStore(next, address, before.store, after.store, world);
-  if (before.suspects !== after.suspects) next = followSuspicions(next, before.suspects, after.suspects, world);
+  if (before.store !== after.store) next = trackStore(next, address, before.store, after.store, world);
+  if (before.suspects !== after.suspects) next = trackSuspicions(next, before.suspects, after.suspects, world);
   return next;
 }
 
-function followOwn(judged: Judged, address: Address, { own }: PeerState, world: GossipWorld): Judged {
-  const truth = get(judged.origins, address) ?? NOTHING_MADE;
+function trackOwnVersion(judged: JudgeState, address: Address, { own }: PeerState, world: GossipWorld): JudgeState {
+  const truth = get(judged.origins, address) ?? EMPTY_HISTORY;
   const life = world.process(address).incarnation;
   return {
     ...judged,
-    origins: set(judged.origins, address, make(truth, own, life, { nowUs: world.nowUs, live: judged.live })),
+    origins: set(judged.origins, address, addVersion(truth, own, life, { nowUs: world.nowUs, live: judged.live })),
   };
 }
 
-function followStore(
-  judged: Judged,
+function trackStore(
+  judged: JudgeState,
   holder: Address,
   before: readonly StoreEntry[],
   after: readonly StoreEntry[],
   world: GossipWorld,
-): Judged {
+): JudgeState {
   let next = judged;
   let isUseful = false;
   let i = 0;
@@ -123,7 +130,7 @@ function followStore(
     const isDeleted = is === undefined || (was !== undefined && was.origin < is.origin);
     const isLearned = !isDeleted && (was === undefined || is.origin < was.origin);
     if (isDeleted || isLearned || was.metadata !== is.metadata) {
-      next = followEntry(next, holder, isLearned ? undefined : was, isDeleted ? undefined : is, world);
+      next = trackEntry(next, holder, isLearned ? undefined : was, isDeleted ? undefined : is, world);
       isUseful ||= !isDeleted;
     }
     if (!isLearned) i++;
@@ -133,39 +140,39 @@ function followStore(
 }
 
 /** A holder has learned, replaced or deleted its entry of one origin. */
-function followEntry(
-  judged: Judged,
+function trackEntry(
+  judged: JudgeState,
   holder: Address,
   was: StoreEntry | undefined,
   is: StoreEntry | undefined,
   world: GossipWorld,
-): Judged {
+): JudgeState {
   const origin = (is ?? was)?.origin ?? holder;
-  const truth = get(judged.origins, origin) ?? NOTHING_MADE;
-  const from = was === undefined ? -1 : indexOf(truth, was.metadata);
-  const to = is === undefined ? -1 : indexOf(truth, is.metadata);
+  const truth = get(judged.origins, origin) ?? EMPTY_HISTORY;
+  const from = was === undefined ? -1 : findVersionIndex(truth, was.metadata);
+  const to = is === undefined ? -1 : findVersionIndex(truth, is.metadata);
   const dropped = get(get(judged.dropped, holder) ?? null, origin) ?? -1;
   let next = judged;
   if (is !== undefined) {
     const { metadata } = is;
-    if (to < 0) next = fabricated(next, metadata, holder, world);
+    if (to < 0) next = recordFabrication(next, metadata, holder, world);
     if (was !== undefined && isNewer(was.metadata, metadata))
-      next = regressed(next, was.metadata, metadata, holder, world);
-    if (was === undefined && to >= 0 && to <= dropped) next = flickered(next, metadata, holder, world);
+      next = recordRegression(next, was.metadata, metadata, holder, world);
+    if (was === undefined && to >= 0 && to <= dropped) next = recordFlicker(next, metadata, holder, world);
   }
   const { startedAtUs } = world.process(holder);
-  const moved = move(truth, { from, to, nowUs: world.nowUs, live: next.live, startedAtUs, known: dropped });
+  const moved = moveHolder(truth, { from, to, nowUs: world.nowUs, live: next.live, startedAtUs, known: dropped });
   next = moved === truth ? next : { ...next, origins: set(next.origins, origin, moved) };
   if (to >= from || from <= dropped) return next;
   return { ...next, dropped: set(next.dropped, holder, set(get(next.dropped, holder) ?? null, origin, from)) };
 }
 
-function followSuspicions(
-  judged: Judged,
+function trackSuspicions(
+  judged: JudgeState,
   before: readonly Suspicion[],
   after: readonly Suspicion[],
   world: GossipWorld,
-): Judged {
+): JudgeState {
   let next = judged;
   for (const one of after) {
     if (find(before, one.origin) !== undefined) continue;
@@ -173,31 +180,31 @@ function followSuspicions(
     next =
       endedAtUs === undefined
         ? { ...next, falseSuspicions: next.falseSuspicions + 1 }
-        : { ...next, detections: count(next.detections, world.nowUs - endedAtUs) };
+        : { ...next, detections: addDuration(next.detections, world.nowUs - endedAtUs) };
   }
   for (const one of before) {
     if (find(after, one.origin) !== undefined || get(judged.endedAtUs, one.origin) !== undefined) continue;
-    next = { ...next, mistakes: count(next.mistakes, Math.max(0, world.nowUs - one.sinceUs)) };
+    next = { ...next, mistakes: addDuration(next.mistakes, Math.max(0, world.nowUs - one.sinceUs)) };
   }
   return next;
 }
 
-function oneMore({ count }: Violations, message: string, processes: readonly Address[]): Violations {
+function addViolation({ count }: Violations, message: string, processes: readonly Address[]): Violations {
   return { count: count + 1, last: violation(message, processes) };
 }
 
-function regressed(judged: Judged, was: Stamp, is: Stamp, holder: Address, world: GossipWorld): Judged {
-  const message = `${nameOf(holder, world)} went back from ${versionOf(was, world)} to version ${is.version}`;
-  return { ...judged, regressions: oneMore(judged.regressions, message, [holder]) };
+function recordRegression(judged: JudgeState, was: Stamp, is: Stamp, holder: Address, world: GossipWorld): JudgeState {
+  const message = `${nameOf(holder, world)} went back from ${describeVersion(was, world)} to version ${is.version}`;
+  return { ...judged, regressions: addViolation(judged.regressions, message, [holder]) };
 }
 
-function fabricated(judged: Judged, metadata: Metadata, holder: Address, world: GossipWorld): Judged {
-  const what = `${versionOf(metadata, world)} with ${counted(metadata.files.length, 'file')}`;
+function recordFabrication(judged: JudgeState, metadata: Metadata, holder: Address, world: GossipWorld): JudgeState {
+  const what = `${describeVersion(metadata, world)} with ${counted(metadata.files.length, 'file')}`;
   const message = `${nameOf(holder, world)} holds ${what}, which was never made`;
-  return { ...judged, fabrications: oneMore(judged.fabrications, message, [holder, metadata.origin]) };
+  return { ...judged, fabrications: addViolation(judged.fabrications, message, [holder, metadata.origin]) };
 }
 
-function flickered(judged: Judged, metadata: Metadata, holder: Address, world: GossipWorld): Judged {
-  const message = `${nameOf(holder, world)} learned ${versionOf(metadata, world)} again after it had expired`;
-  return { ...judged, flickers: oneMore(judged.flickers, message, [holder, metadata.origin]) };
+function recordFlicker(judged: JudgeState, metadata: Metadata, holder: Address, world: GossipWorld): JudgeState {
+  const message = `${nameOf(holder, world)} learned ${describeVersion(metadata, world)} again after it had expired`;
+  return { ...judged, flickers: addViolation(judged.flickers, message, [holder, metadata.origin]) };
 }

@@ -1,15 +1,15 @@
 /** What is measured in a run, with definitions. */
 import { kindsFor, type MetricDefinition, type RunSummary } from '../../../sim/protocol.ts';
-import { meanUs, since } from '../../common/durations.ts';
-import { mean, ratio, sent, sum } from '../../common/numbers.ts';
+import { durationsSince, meanUs } from '../../common/durations.ts';
+import { countSent, mean, ratio, sum } from '../../common/numbers.ts';
 import { entriesOf, forEach } from '../../common/trie.ts';
 import { liveProcesses } from '../../common/world.ts';
 import { MESSAGES } from '../messages.ts';
 import type { GossipTypes, GossipWorld } from '../types.ts';
 import { ACCURACY_METRICS, accuracy, pushSumRounds } from './accuracy.ts';
-import { holdersByIndex, type Made, reachedAfterUs } from './ground-truth.ts';
+import { holdersByIndex, reachedAfterUs, type VersionRecord } from './ground-truth.ts';
 import { at, toArray } from './sequence.ts';
-import type { Judged } from './state.ts';
+import type { JudgeState } from './state.ts';
 
 /** How many versions an entry is behind its origin's newest. */
 const STALENESS = ['entries fresh', 'entries 1 behind', 'entries 2 behind', 'entries 3 or more behind'] as const;
@@ -134,7 +134,7 @@ function timesTo(percent: number): Readonly<Record<string, MetricDefinition>> {
   };
 }
 
-export function gauges(world: GossipWorld, judged: Judged): Readonly<Record<string, number>> {
+export function gauges(world: GossipWorld, judged: JudgeState): Readonly<Record<string, number>> {
   let covered = 0;
   let origins = 0;
   let deadEntries = 0;
@@ -164,17 +164,17 @@ export function gauges(world: GossipWorld, judged: Judged): Readonly<Record<stri
   };
 }
 
-export function summary(run: RunSummary<GossipTypes, Judged>): Readonly<Record<string, number>> {
+export function summary(run: RunSummary<GossipTypes, JudgeState>): Readonly<Record<string, number>> {
   const { world, judged, sentByKind, processUpUs, before, measuredFromUs } = run;
   const versions = entriesOf(judged.origins).flatMap(([, truth]) => toArray(truth.made));
   const made = versions.filter(({ madeAtUs }) => madeAtUs >= measuredFromUs);
-  const entryMessages = sent(kindsFor(MESSAGES, 'metadata'), sentByKind);
-  const reads = sent(kindsFor(MESSAGES, 'quorum reads'), sentByKind);
+  const entryMessages = countSent(kindsFor(MESSAGES, 'metadata'), sentByKind);
+  const reads = countSent(kindsFor(MESSAGES, 'quorum reads'), sentByKind);
   const peers = liveProcesses(world);
   const bytes = judged.bytesOfThePast + sum(peers, ({ state }) => state.bytesSent);
   const receipts = judged.receiptsOfThePast + sum(peers, ({ state }) => state.receipts);
   const redundant = receipts - judged.usefulMessages;
-  const detections = since(before.judged.detections, judged.detections);
+  const detections = durationsSince(before.judged.detections, judged.detections);
   const falseSuspicions = judged.falseSuspicions - before.judged.falseSuspicions;
   return {
     updates: made.length,
@@ -193,11 +193,11 @@ export function summary(run: RunSummary<GossipTypes, Judged>): Readonly<Record<s
     'longest detection time': detections.maxUs,
     'false suspicions': falseSuspicions,
     'false suspicion rate': ratio(falseSuspicions * 1_000_000, processUpUs),
-    'mean mistake time': meanUs(since(before.judged.mistakes, judged.mistakes)),
+    'mean mistake time': meanUs(durationsSince(before.judged.mistakes, judged.mistakes)),
   };
 }
 
-function spreading(made: readonly Made[], world: GossipWorld): Readonly<Record<string, number>> {
+function spreading(made: readonly VersionRecord[], world: GossipWorld): Readonly<Record<string, number>> {
   const { t2Us } = world.config;
   const arrived = made.filter(({ arrivals }) => arrivals > 0);
   const averageUs = mean(arrived.map(({ delaySumUs, arrivals }) => delaySumUs / arrivals));
@@ -220,7 +220,7 @@ function spreading(made: readonly Made[], world: GossipWorld): Readonly<Record<s
   return numbers;
 }
 
-function residue(made: readonly Made[], world: GossipWorld): number {
+function residue(made: readonly VersionRecord[], world: GossipWorld): number {
   const old = made.filter(({ madeAtUs }) => madeAtUs <= world.nowUs - world.config.spreadBoundUs);
   return mean((old.length > 0 ? old : made).map(({ arrivals, liveThen }) => 1 - ratio(arrivals + 1, liveThen)));
 }

@@ -14,13 +14,19 @@ import { isUsable } from '../queries.ts';
 import type { GossipConfig } from '../setup/config.ts';
 import type { PeerState, StoreEntry } from '../state.ts';
 import type { GossipTypes, GossipWorld } from '../types.ts';
-import { meanOf, TOLERANCE, worstEstimate } from './accuracy.ts';
-import { versionOf, whatItKnows } from './explain.ts';
-import { firstMadeSince, holdersOfOlder, indexOf, NOTHING_MADE, type OriginTruth } from './ground-truth.ts';
+import { TOLERANCE, trueMean, worstEstimate } from './accuracy.ts';
+import { describeVersion, explainKnowledge } from './explain.ts';
+import {
+  countOlderHolders,
+  EMPTY_HISTORY,
+  findVersionIndex,
+  firstMadeSince,
+  type OriginHistory,
+} from './ground-truth.ts';
 import { at } from './sequence.ts';
-import type { Judged } from './state.ts';
+import type { JudgeState } from './state.ts';
 
-type GossipProperty = Property<GossipTypes, Judged>;
+type GossipProperty = Property<GossipTypes, JudgeState>;
 
 /**
  * Some of these properties also depend on the time. They are checked again at the next change of
@@ -39,10 +45,10 @@ export function ageBoundUs({ expiryUs, t4Us, slackUs }: GossipConfig): number | 
 }
 
 /** A check that finds a holder and an origin, and why the one knows the other wrongly. */
-function explained(check: GossipProperty['check']): Pick<GossipProperty, 'check' | 'explain'> {
+function withExplanation(check: GossipProperty['check']): Pick<GossipProperty, 'check' | 'explain'> {
   const explain: GossipProperty['explain'] = (world, judged) => {
     const [holder, origin] = check(world, judged)?.processes ?? [];
-    return origin === undefined ? null : whatItKnows(holder, origin, world);
+    return origin === undefined ? null : explainKnowledge(holder, origin, world);
   };
   return { check, explain };
 }
@@ -63,7 +69,7 @@ export const PROPERTIES = {
   'all up to date': {
     description: 'Every live peer knows the latest published file names of every other live peer.',
     source: 'invariant of the protocol: convergence, when folders stop changing and faults stop',
-    ...explained((world, judged) =>
+    ...withExplanation((world, judged) =>
       firstOrigin(judged, (truth, origin) => lacksVersion(truth, origin, truth.firstWithNames, world, judged)),
     ),
     touchedBy: storeTouched,
@@ -73,19 +79,19 @@ export const PROPERTIES = {
       'Every version reaches all live peers within a time limit, unless a later one does. The limit follows from the number ' +
       'of peers, the periods and the setting `allowedLoss`. (Metadata that expires before new versions arrive breaks this.)',
     source: 'invariant of the protocol: convergence within a bound that follows from n, t2, t3 and the loss',
-    ...explained(checkConvergence),
+    ...withExplanation(checkConvergence),
     touchedBy: storeTouched,
   },
   'dead metadata gone': {
     description: "No peer holds a dead peer's metadata longer after its death than it takes to spread and to expire.",
     source: 'invariant of the protocol: expiry; broken as described by the flaw of the zombie',
-    ...explained(checkDead),
+    ...withExplanation(checkDead),
     touchedBy: storeTouched,
   },
   'no zombie': {
     description: 'No peer holds metadata that is older than `expiry` and one period of activity 4.',
     source: 'the zombie: any receipt of the same version refreshes an entry',
-    ...explained((world, judged) => checkAge(world, judged, ageBoundUs(world.config))),
+    ...withExplanation((world, judged) => checkAge(world, judged, ageBoundUs(world.config))),
     touchedBy: storeTouched,
   },
   'restarts heard': {
@@ -93,19 +99,19 @@ export const PROPERTIES = {
       'After a restart, a peer\'s new metadata replaces that of its earlier incarnation at all peers within the time limit of "convergence".',
     source:
       'the mute restart: a peer that restarts counts its versions from the beginning, and the others ignore them as outdated',
-    ...explained(checkRestarts),
+    ...withExplanation(checkRestarts),
     touchedBy: storeTouched,
   },
   'no flicker': {
     description: 'No peer learns an expired version again.',
     source: 'the flicker: a peer deletes an expired version, then learns it again from a peer that still has it',
-    ...explained((_world, { flickers }) => flickers.last),
+    ...withExplanation((_world, { flickers }) => flickers.last),
     touchedBy: storeTouched,
   },
   'no stale names': {
     description: 'No live peer uses metadata older than `maxAge` in its answers (if clocks are right).',
     source: 'stale names: a peer behind a partition goes on answering from old metadata',
-    ...explained((world, judged) => checkAge(world, judged, world.config.maxAgeUs + world.config.slackUs, true)),
+    ...withExplanation((world, judged) => checkAge(world, judged, world.config.maxAgeUs + world.config.slackUs, true)),
     touchedBy: storeTouched,
   },
   'means accurate': {
@@ -114,7 +120,7 @@ export const PROPERTIES = {
     check(world) {
       const worst = worstEstimate(world);
       if (worst === null || worst.error < TOLERANCE) return null;
-      const [is, mean] = [worst.estimate, meanOf(world)].map((value) => formatNumber(value, 6));
+      const [is, mean] = [worst.estimate, trueMean(world)].map((value) => formatNumber(value, 6));
       return violation(`${nameOf(worst.address, world)} estimates ${is}, but the mean is ${mean}`, [worst.address]);
     },
     touchedBy: (before, after) => before?.pushSum !== after.pushSum,
@@ -122,10 +128,10 @@ export const PROPERTIES = {
   'no false suspicion': {
     description: 'No live peer suspects a live peer.',
     source: 'accuracy of a failure detector (Chandra and Toueg 1996, section 3)',
-    ...explained((world) =>
+    ...withExplanation((world) =>
       world.config.suspicionUs === null
         ? null
-        : suspicion(world, (holder, origin) => world.alive(origin) && isSuspected(holder, origin)),
+        : findWrongSuspicion(world, (holder, origin) => world.alive(origin) && isSuspected(holder, origin)),
     ),
     touchedBy: suspicionsTouched,
   },
@@ -139,12 +145,12 @@ export const PROPERTIES = {
 } satisfies Readonly<Record<string, GossipProperty>>;
 
 /** Five properties go through the origins after the same event, and a list is much faster than a trie. */
-let last = { origins: null as Judged['origins'], list: entriesOf<OriginTruth>(null) };
+let last = { origins: null as JudgeState['origins'], list: entriesOf<OriginHistory>(null) };
 
 /** The first violation that concerns an origin, live or not. */
 function firstOrigin(
-  { origins }: Judged,
-  broken: (truth: OriginTruth, origin: Address) => Violation | null,
+  { origins }: JudgeState,
+  broken: (truth: OriginHistory, origin: Address) => Violation | null,
 ): Violation | null {
   if (origins !== last.origins) last = { origins, list: entriesOf(origins) };
   for (const [origin, truth] of last.list) {
@@ -154,7 +160,7 @@ function firstOrigin(
   return null;
 }
 
-function checkConvergence(world: GossipWorld, judged: Judged): Violation | null {
+function checkConvergence(world: GossipWorld, judged: JudgeState): Violation | null {
   const sinceUs = world.nowUs - world.config.spreadBoundUs;
   return firstOrigin(judged, (truth, origin) => {
     // The newest version that had enough time. Those of an earlier incarnation need not spread.
@@ -165,11 +171,11 @@ function checkConvergence(world: GossipWorld, judged: Judged): Violation | null 
 
 /** A live peer, started by `sinceUs`, that has neither this version nor a newer one. */
 function lacksVersion(
-  truth: OriginTruth,
+  truth: OriginHistory,
   origin: Address,
   index: number,
   world: GossipWorld,
-  judged: Judged,
+  judged: JudgeState,
   sinceUs = Number.POSITIVE_INFINITY,
 ): Violation | null {
   // The origin is dead, or has published nothing in this incarnation.
@@ -179,7 +185,7 @@ function lacksVersion(
   return firstPeer(world, (peer) => {
     if (peer.address === origin || peer.startedAtUs > sinceUs) return null;
     const entry = find(peer.state.store, origin);
-    const held = entry === undefined ? -1 : indexOf(truth, entry.metadata);
+    const held = entry === undefined ? -1 : findVersionIndex(truth, entry.metadata);
     if (held >= index) return null;
     const has = held < 0 ? 'no version' : `version ${at(truth.made, held).metadata.version}`;
     const made = `version ${required.metadata.version} ${ago(world, required.madeAtUs)}`;
@@ -187,18 +193,18 @@ function lacksVersion(
   });
 }
 
-function checkDead(world: GossipWorld, judged: Judged): Violation | null {
+function checkDead(world: GossipWorld, judged: JudgeState): Violation | null {
   const { expiryUs, t4Us, spreadBoundUs } = world.config;
   if (expiryUs === null) return null;
   return firstDead(judged, (dead, endedAtUs) => {
-    const { made } = get(judged.origins, dead) ?? NOTHING_MADE;
+    const { made } = get(judged.origins, dead) ?? EMPTY_HISTORY;
     const isOverdue = world.nowUs - endedAtUs > expiryUs + t4Us + spreadBoundUs;
     if (!isOverdue || made.length === 0 || at(made, 0).reached === 0) return null;
-    return holding(world, dead, () => true, `died ${ago(world, endedAtUs)}`);
+    return findHolder(world, dead, () => true, `died ${ago(world, endedAtUs)}`);
   });
 }
 
-function firstDead({ endedAtUs }: Judged, broken: (dead: Address, endedAtUs: number) => Violation | null) {
+function firstDead({ endedAtUs }: JudgeState, broken: (dead: Address, endedAtUs: number) => Violation | null) {
   let found: Violation | null = null;
   forEach(endedAtUs, (us, dead) => {
     found ??= broken(Number(dead), us);
@@ -207,41 +213,42 @@ function firstDead({ endedAtUs }: Judged, broken: (dead: Address, endedAtUs: num
 }
 
 /** A peer holds metadata that is older than `boundUs`. @param inAnswers whether only usable entries count. */
-function checkAge(world: GossipWorld, judged: Judged, boundUs: number | null, inAnswers = false): Violation | null {
+function checkAge(world: GossipWorld, judged: JudgeState, boundUs: number | null, inAnswers = false): Violation | null {
   if (boundUs === null) return null;
   return firstOrigin(judged, (truth, origin) => {
     const firstRecent = firstMadeSince(truth, world.nowUs - boundUs);
-    if (holdersOfOlder(truth, firstRecent) === 0) return null;
+    if (countOlderHolders(truth, firstRecent) === 0) return null;
     const isOld = (entry: StoreEntry) =>
-      indexOf(truth, entry.metadata) < firstRecent && (!inAnswers || isUsable(entry, world.nowUs, world.config));
+      findVersionIndex(truth, entry.metadata) < firstRecent &&
+      (!inAnswers || isUsable(entry, world.nowUs, world.config));
     const what = `was made more than ${formatDuration(boundUs)} ago`;
-    return holding(world, origin, isOld, inAnswers ? `it uses in answers, and which ${what}` : what);
+    return findHolder(world, origin, isOld, inAnswers ? `it uses in answers, and which ${what}` : what);
   });
 }
 
-function checkRestarts(world: GossipWorld, judged: Judged): Violation | null {
+function checkRestarts(world: GossipWorld, judged: JudgeState): Violation | null {
   const sinceUs = world.nowUs - world.config.spreadBoundUs;
   return firstOrigin(judged, (truth, origin) => {
     const first = truth.firstOfLife;
     if (truth.ownIndex < 0 || first === 0 || at(truth.made, first).madeAtUs > sinceUs) return null;
-    if (holdersOfOlder(truth, first) === 0) return null;
-    const isOld = ({ metadata }: StoreEntry) => indexOf(truth, metadata) < first;
-    return holding(world, origin, isOld, 'is from before its restart', sinceUs);
+    if (countOlderHolders(truth, first) === 0) return null;
+    const isOld = ({ metadata }: StoreEntry) => findVersionIndex(truth, metadata) < first;
+    return findHolder(world, origin, isOld, 'is from before its restart', sinceUs);
   });
 }
 
-function checkSuspicions(world: GossipWorld, judged: Judged): Violation | null {
+function checkSuspicions(world: GossipWorld, judged: JudgeState): Violation | null {
   const { suspicionUs, spreadBoundUs } = world.config;
   if (suspicionUs === null) return null;
   const endedBeforeUs = world.nowUs - suspicionUs - spreadBoundUs;
   return firstDead(judged, (dead, endedAtUs) => {
     const trusts = (holder: PeerState, origin: Address) => origin === dead && !isSuspected(holder, origin);
-    return endedAtUs > endedBeforeUs ? null : suspicion(world, trusts, endedBeforeUs);
+    return endedAtUs > endedBeforeUs ? null : findWrongSuspicion(world, trusts, endedBeforeUs);
   });
 }
 
 /** The first peer that holds such metadata. Paused peers cannot delete it, and do not count. */
-function holding(
+function findHolder(
   world: GossipWorld,
   origin: Address,
   matches: (entry: StoreEntry) => boolean,
@@ -252,11 +259,14 @@ function holding(
     if (peer.status !== 'up' || peer.startedAtUs > sinceUs) return null;
     const entry = find(peer.state.store, origin);
     if (entry === undefined || !matches(entry)) return null;
-    return violation(`${peer.name} holds ${versionOf(entry.metadata, world)}, which ${what}`, [peer.address, origin]);
+    return violation(`${peer.name} holds ${describeVersion(entry.metadata, world)}, which ${what}`, [
+      peer.address,
+      origin,
+    ]);
   });
 }
 
-function suspicion(
+function findWrongSuspicion(
   world: GossipWorld,
   wrong: (holder: PeerState, origin: Address) => boolean,
   sinceUs = Number.POSITIVE_INFINITY,

@@ -1,8 +1,8 @@
 /** What the judge remembers: an immutable value. */
 import type { Violation } from '../../../sim/protocol.ts';
-import { EMPTY_TALLY } from '../../common/durations.ts';
+import { NO_DURATIONS } from '../../common/durations.ts';
 import type { Trie } from '../../common/trie.ts';
-import type { OriginTruth } from './ground-truth.ts';
+import type { OriginHistory } from './ground-truth.ts';
 
 /** Events that must never happen: how many there were, and the last one. */
 export interface Violations {
@@ -12,13 +12,13 @@ export interface Violations {
 
 const NO_VIOLATIONS: Violations = { count: 0, last: null };
 
-export type Judged = Readonly<typeof EMPTY_JUDGED>;
+export type JudgeState = Readonly<typeof EMPTY_JUDGE_STATE>;
 
-export const EMPTY_JUDGED = {
+export const EMPTY_JUDGE_STATE = {
   /** Number of live peers, paused ones included. */
   live: 0,
   /** By origin: its versions, and how far they have spread. */
-  origins: null as Trie<OriginTruth>,
+  origins: null as Trie<OriginHistory>,
   /** By dead peer: when it ended. */
   endedAtUs: null as Trie<number>,
   /** By peer and origin: index of the newest version that the peer has dropped in this life. */
@@ -37,9 +37,9 @@ export const EMPTY_JUDGED = {
   bytesOfThePast: 0,
   receiptsOfThePast: 0,
   /** Suspicions of dead peers: the times from a peer's end to each suspicion. */
-  detections: EMPTY_TALLY,
+  detections: NO_DURATIONS,
   /** Suspicions of live peers. */
   falseSuspicions: 0,
   /** How long the false suspicions lasted that have ended. */
-  mistakes: EMPTY_TALLY,
+  mistakes: NO_DURATIONS,
 };

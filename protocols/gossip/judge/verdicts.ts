@@ -8,17 +8,17 @@ import {
   type OperationRecord,
   type ProcessView,
 } from '../../../sim/protocol.ts';
-import { listed } from '../../common/incidents.ts';
+import { formatNames } from '../../common/incidents.ts';
 import { get } from '../../common/trie.ts';
-import { addressesOf, liveProcesses, nameOf } from '../../common/world.ts';
+import { allAddresses, liveProcesses, nameOf } from '../../common/world.ts';
 import { isSame, type Metadata, type Stamp } from '../metadata.ts';
 import type { GossipOperation, GossipOutcome, GossipTypes, GossipWorld, Source } from '../types.ts';
-import { errorOf, meanOf, TOLERANCE } from './accuracy.ts';
-import { NOTHING_MADE } from './ground-truth.ts';
+import { relativeError, TOLERANCE, trueMean } from './accuracy.ts';
+import { EMPTY_HISTORY } from './ground-truth.ts';
 import { at } from './sequence.ts';
-import type { Judged } from './state.ts';
+import type { JudgeState } from './state.ts';
 
-export const VERDICTS: Judge<GossipTypes, Judged>['verdicts'] = {
+export const VERDICTS: Judge<GossipTypes, JudgeState>['verdicts'] = {
   fresh: {
     good: true,
     description: 'The answer was right and complete, and used the newest versions.',
@@ -49,8 +49,8 @@ export const VERDICTS: Judge<GossipTypes, Judged>['verdicts'] = {
 };
 
 export function verdict(
-  judged: Judged,
-  _atStart: Judged,
+  judged: JudgeState,
+  _atStart: JudgeState,
   record: OperationRecord<GossipTypes>,
   world: GossipWorld,
 ): Judgement {
@@ -82,7 +82,7 @@ function verdictOnChange(
 }
 
 function verdictOnHolders(
-  judged: Judged,
+  judged: JudgeState,
   file: string,
   holders: readonly Source[],
   issuer: Address,
@@ -91,19 +91,19 @@ function verdictOnHolders(
   const has = (address: Address) => world.alive(address) && world.process(address).state.folder.includes(file);
   const ghosts = holders.map(({ origin }) => origin).filter((origin) => !has(origin));
   const named = new Set(holders.map(({ origin }) => origin));
-  const missing = addressesOf(world).filter((address) => !named.has(address) && has(address));
-  const staleness = stalenessOf(judged, holders, issuer, world);
+  const missing = allAddresses(world).filter((address) => !named.has(address) && has(address));
+  const staleness = measureStaleness(judged, holders, issuer, world);
   const measures = { 'ghost holders': ghosts.length, 'missing holders': missing.length, ...staleness };
   const rated = rate(
     measures,
-    peers(`peers that do not have ${file}`, ghosts, world),
-    peers(`peers that have ${file}`, missing, world),
+    peerDiscrepancy(`peers that do not have ${file}`, ghosts, world),
+    peerDiscrepancy(`peers that have ${file}`, missing, world),
   );
-  return unlessOutdated(rated, staleness['answer age'], world);
+  return checkAge(rated, staleness['answer age'], world);
 }
 
 function verdictOnFiles(
-  judged: Judged,
+  judged: JudgeState,
   origin: Address,
   answer: Extract<GossipOutcome, { kind: 'files' }>,
   issuer: Address,
@@ -112,15 +112,15 @@ function verdictOnFiles(
   const folder = world.alive(origin) ? world.process(origin).state.folder : [];
   const ghosts = answer.files.filter((file) => !folder.includes(file));
   const missing = folder.filter((file) => !answer.files.includes(file));
-  const measures = stalenessOf(judged, answer.source === null ? [] : [answer.source], issuer, world);
+  const measures = measureStaleness(judged, answer.source === null ? [] : [answer.source], issuer, world);
   const name = nameOf(origin, world);
   const rated = rate(measures, [`files that ${name} does not have`, ghosts], [`files that ${name} has`, missing]);
-  return unlessOutdated(rated, measures['answer age'], world);
+  return checkAge(rated, measures['answer age'], world);
 }
 
 /** Peers without a folder publish nothing, so no peer can know them: they may be missing. */
 function verdictOnMembers(
-  judged: Judged,
+  judged: JudgeState,
   sources: readonly Metadata[],
   issuer: Address,
   world: GossipWorld,
@@ -130,12 +130,16 @@ function verdictOnMembers(
   const publishers = liveProcesses(world).filter(({ boot }) => boot.publishes);
   const missing = publishers.map(({ address }) => address).filter((address) => !members.includes(address));
   const measures = { 'ghost members': ghosts.length, 'missing members': missing.length };
-  const rated = rate(measures, peers('dead peers', ghosts, world), peers('live peers', missing, world));
-  return unlessOutdated(rated, stalenessOf(judged, sources, issuer, world)['answer age'], world);
+  const rated = rate(
+    measures,
+    peerDiscrepancy('dead peers', ghosts, world),
+    peerDiscrepancy('live peers', missing, world),
+  );
+  return checkAge(rated, measureStaleness(judged, sources, issuer, world)['answer age'], world);
 }
 
 /** An answer is not good if it is older than the system promises, even if nothing has changed since. */
-function unlessOutdated(rated: Judgement, ageUs: number | undefined, { config }: GossipWorld): Judgement {
+function checkAge(rated: Judgement, ageUs: number | undefined, { config }: GossipWorld): Judgement {
   const { verdict: formerly } = rated;
   if (ageUs === undefined || ageUs <= config.maxAgeUs + config.slackUs || !VERDICTS[formerly].good) return rated;
   const why = `it used metadata that was ${formatDuration(ageUs)} old, and answers promise at most ${formatDuration(config.maxAgeUs)}`;
@@ -143,16 +147,16 @@ function unlessOutdated(rated: Judgement, ageUs: number | undefined, { config }:
 }
 
 function verdictOnEstimate(estimate: number, world: GossipWorld): Judgement {
-  const mean = meanOf(world);
-  const error = errorOf(estimate, mean);
+  const mean = trueMean(world);
+  const error = relativeError(estimate, mean);
   const measures = { 'estimate error': error };
   if (error < TOLERANCE) return { verdict: 'accurate', measures };
   return { verdict: 'inaccurate', measures, why: `the mean is ${formatNumber(mean, 6)}` };
 }
 
 /** How old the metadata is that the answer used. The peer's own does not count. */
-function stalenessOf(
-  judged: Judged,
+function measureStaleness(
+  judged: JudgeState,
   sources: readonly Stamp[],
   issuer: Address,
   world: GossipWorld,
@@ -163,7 +167,7 @@ function stalenessOf(
   for (const source of sources) {
     if (source.origin === issuer) continue;
     fromOthers = true;
-    const { made } = get(judged.origins, source.origin) ?? NOTHING_MADE;
+    const { made } = get(judged.origins, source.origin) ?? EMPTY_HISTORY;
     let index = made.length - 1;
     while (index >= 0 && !isSame(at(made, index).metadata, source)) index--;
     if (index < 0) continue;
@@ -174,14 +178,14 @@ function stalenessOf(
 }
 
 /** What is wrong in an answer: a description, and the names of the peers or files. */
-type Mistake = readonly [what: string, names: readonly string[]];
+type Discrepancy = readonly [what: string, names: readonly string[]];
 
-function peers(what: string, addresses: readonly Address[], world: GossipWorld): Mistake {
+function peerDiscrepancy(what: string, addresses: readonly Address[], world: GossipWorld): Discrepancy {
   return [what, addresses.map((address) => nameOf(address, world))];
 }
 
-function rate(measures: Readonly<Record<string, number>>, ghosts: Mistake, missing: Mistake): Judgement {
-  const text = ([what, names]: Mistake) => `${what}: ${listed(names)}`;
+function rate(measures: Readonly<Record<string, number>>, ghosts: Discrepancy, missing: Discrepancy): Judgement {
+  const text = ([what, names]: Discrepancy) => `${what}: ${formatNames(names)}`;
   if (ghosts[1].length > 0) return { verdict: 'ghost', measures, why: `names ${text(ghosts)}` };
   if (missing[1].length > 0) return { verdict: 'missing', measures, why: `leaves out ${text(missing)}` };
   return { verdict: measures['versions behind'] > 0 ? 'stale' : 'fresh', measures };

@@ -15,7 +15,7 @@ import { filesNamedBy } from '../../common/participants.ts';
 import { readTraits } from '../../common/traits.ts';
 import { sortedNames } from '../metadata.ts';
 import { spreadByCyclesUs, spreadByForwardingUs, spreadByHopsUs } from './bounds.ts';
-import { extentOf, TOPOLOGIES, type Topology, topologyOf } from './topology.ts';
+import { buildTopology, measureTopology, TOPOLOGIES, type Topology } from './topology.ts';
 import { VARIANTS } from './variants.ts';
 
 /** How many peers a scenario without `nodes:` has. */
@@ -148,7 +148,7 @@ export function configure(chosen: GossipSettings, traits: Traits, { nodes, parti
   }
   checkFolders(participants, chosen);
   checkAddresses(participants);
-  const topology = topologyOf(chosen.topology, peers);
+  const topology = buildTopology(chosen.topology, peers);
   return {
     /** Peers that the configuration file lists, at addresses 0 … peers − 1; at least 2. */
     peers,
@@ -209,7 +209,7 @@ function spreadBoundUs(chosen: GossipSettings, peers: number, topology: Topology
   if (topology !== 'full') {
     // As described, a peer forwards only one of its entries at a time.
     const cycleUs = isDescribed ? Math.max(chosen.t2, chosen.t3 * (peers - 1)) : chosen.t2;
-    return spreadByHopsUs(setting, extentOf(topology, peers), cycleUs, datagrams) + chosen.slack;
+    return spreadByHopsUs(setting, measureTopology(topology, peers), cycleUs, datagrams) + chosen.slack;
   }
   return (isDescribed ? spreadByForwardingUs(setting) : spreadByCyclesUs(setting, datagrams)) + chosen.slack;
 }

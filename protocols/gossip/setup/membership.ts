@@ -11,14 +11,14 @@ import {
   SetupError,
   settings,
 } from '../../../sim/protocol.ts';
-import { machineIn, zEndpoint } from '../../common/endpoints.ts';
+import { parseHost, zEndpoint } from '../../common/endpoints.ts';
 import { checkGroup, freeNames } from '../../common/membership.ts';
 import { zFiles } from '../../common/participants.ts';
-import { addressesOf, liveProcesses, processes } from '../../common/world.ts';
+import { allAddresses, liveProcesses, processesWithRole } from '../../common/world.ts';
 import { sortedNames } from '../metadata.ts';
 import type { GossipTypes, GossipWorld } from '../types.ts';
 import type { GossipConfig } from './config.ts';
-import { neighboursOf } from './topology.ts';
+import { chooseNeighbours } from './topology.ts';
 
 /** What a scenario can say about a peer, at the start and when it joins. */
 const peerSettings = settings({
@@ -41,9 +41,9 @@ export const membership: Membership<GossipTypes> = {
   participants: { peer: peerSettings },
   populate(config, { participants, random }) {
     if (participants.length === 0)
-      return addressesOf({ size: config.started }).map((address) => specOf(address, `n${address}`, config, random));
+      return allAddresses({ size: config.started }).map((address) => makeSpec(address, `n${address}`, config, random));
     return participants.map(({ name, host, settings: own }, address) => {
-      const spec = specOf(address, name, config, random, peerSettings.parse(own));
+      const spec = makeSpec(address, name, config, random, peerSettings.parse(own));
       return { ...spec, host: host ?? spec.host };
     });
   },
@@ -53,11 +53,11 @@ export const membership: Membership<GossipTypes> = {
     const { name, ...own } = joinArguments.parse(args);
     const { size, config } = world;
     // Not with `world.named`: before a run, an error about a name that it misses is taken for a later join.
-    if (name !== undefined && processes(world, 'peer').some((peer) => peer.name === name)) {
+    if (name !== undefined && processesWithRole(world, 'peer').some((peer) => peer.name === name)) {
       throw new SetupError(`join: there is a "${name}" already; \`restart\` lets it come back`);
     }
     // Addresses are never used twice, so the configuration file must list one more.
-    if (size < config.peers) return specOf(size, name ?? freeName(size, world), config, random, own);
+    if (size < config.peers) return makeSpec(size, name ?? freeName(size, world), config, random, own);
     if (name === undefined) return null;
     throw new SetupError(
       `join: the configuration file has only ${config.peers} peers, without ${name}; expected config.listed: ${size + 1}`,
@@ -68,7 +68,7 @@ export const membership: Membership<GossipTypes> = {
     const live = liveProcesses(world).map(({ address }) => address);
     const room = Math.min(size - live.length, world.config.peers - world.size);
     const addresses = Array.from({ length: Math.max(0, room) }, (_, i) => world.size + i);
-    const join = addresses.map((address) => specOf(address, freeName(address, world), world.config, random));
+    const join = addresses.map((address) => makeSpec(address, freeName(address, world), world.config, random));
     return { join, leave: live.slice(size) };
   },
 };
@@ -84,7 +84,7 @@ function drawFiles(count: number, { catalogue }: GossipConfig, random: Random): 
   return sortedNames([...drawn].map(fileName));
 }
 
-function specOf(
+function makeSpec(
   address: Address,
   name: string,
   config: GossipConfig,
@@ -93,8 +93,8 @@ function specOf(
 ): ProcessSpec<GossipTypes> {
   const publishes = address < config.publishers;
   const names = typeof files !== 'number' ? files : publishes ? drawFiles(files, config, random) : [];
-  const neighbours = neighboursOf(address, config.peers, config.topology, random);
-  return { role: 'peer', name, host: machineIn(endpoint), boot: { publishes, files: names, neighbours, value } };
+  const neighbours = chooseNeighbours(address, config.peers, config.topology, random);
+  return { role: 'peer', name, host: parseHost(endpoint), boot: { publishes, files: names, neighbours, value } };
 }
 
 /** The i-th name of the catalogue. */

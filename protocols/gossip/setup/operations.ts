@@ -1,20 +1,20 @@
 /** What clients can ask a peer. */
 import { z } from 'zod';
 import { type Address, type OperationDraw, SetupError, settings } from '../../../sim/protocol.ts';
-import { askedOf } from '../../common/operations.ts';
-import type { Judged } from '../judge/state.ts';
+import { operationsAt } from '../../common/operations.ts';
+import type { JudgeState } from '../judge/state.ts';
 import type { GossipTypes } from '../types.ts';
 import { fileName } from './membership.ts';
 
-type Draw = OperationDraw<GossipTypes, Judged>;
+type Draw = OperationDraw<GossipTypes, JudgeState>;
 
 const fileArguments = settings({ file: z.string().optional().describe('Name of the file. Default: drawn at random.') });
 const quorum = z.int().min(1).optional();
 
 const PUSH_SUM_IS_OFF = 'push-sum is off; set config.pushSum.every, such as 1s';
 
-const atAnyPeer = askedOf<GossipTypes, Judged>();
-const atPublisher = askedOf<GossipTypes, Judged>({ issuable: ({ boot }) => boot.publishes });
+const atAnyPeer = operationsAt<GossipTypes, JudgeState>();
+const atPublisher = operationsAt<GossipTypes, JudgeState>({ issuable: ({ boot }) => boot.publishes });
 
 export const OPERATIONS = {
   addFile: atPublisher({
@@ -61,8 +61,8 @@ export const OPERATIONS = {
       ),
     }),
     make({ peer, quorum }, draw) {
-      const origin = peer === undefined ? draw.index(draw.world.size) : addressOf(peer, draw);
-      return { kind: 'filesOf', origin, quorum: checkedQuorum(quorum, draw) };
+      const origin = peer === undefined ? draw.index(draw.world.size) : resolveAddress(peer, draw);
+      return { kind: 'filesOf', origin, quorum: checkQuorum(quorum, draw) };
     },
   }),
   publish: atPublisher({
@@ -71,7 +71,7 @@ export const OPERATIONS = {
     arguments: settings({
       quorum: quorum.describe('How many peers must have the new version, this one included. Default: 1.'),
     }),
-    make: ({ quorum }, draw) => ({ kind: 'publish', quorum: checkedQuorum(quorum, draw) }),
+    make: ({ quorum }, draw) => ({ kind: 'publish', quorum: checkQuorum(quorum, draw) }),
   }),
   whoIsThere: atAnyPeer({
     plural: 'member lists',
@@ -104,13 +104,13 @@ export const OPERATIONS = {
     step: true,
     make({ do: activity, to, about }, draw) {
       if (activity === 'share' && draw.world.config.pushSum.everyUs === null) throw new SetupError(PUSH_SUM_IS_OFF);
-      const named = (name: string | undefined) => (name === undefined ? null : addressOf(name, draw));
+      const named = (name: string | undefined) => (name === undefined ? null : resolveAddress(name, draw));
       return { kind: 'step', activity, to: named(to), about: named(about) };
     },
   }),
 };
 
-function checkedQuorum(quorum = 1, { world }: Draw): number {
+function checkQuorum(quorum = 1, { world }: Draw): number {
   const { peers } = world.config;
   if (quorum > peers) throw new SetupError(`quorum: ${quorum} is more than the ${peers} peers`);
   return quorum;
@@ -120,7 +120,7 @@ function folderOf({ world, issuer }: Draw): readonly string[] {
   return world.process(issuer).state.folder;
 }
 
-function addressOf(name: string, { world }: Draw): Address {
+function resolveAddress(name: string, { world }: Draw): Address {
   const process = world.named(name);
   if (process === undefined) throw new SetupError(`there is no peer ${name}`);
   return process.address;

@@ -14,7 +14,7 @@ type Shape = (typeof TOPOLOGIES)[number];
 export type Topology = Shape | readonly (readonly Address[])[];
 
 /** @param chosen a shape, or pairs of numbers from 1. @throws SetupError for a number without a peer. */
-export function topologyOf(chosen: Shape | readonly (readonly [number, number])[], peers: number): Topology {
+export function buildTopology(chosen: Shape | readonly (readonly [number, number])[], peers: number): Topology {
   if (typeof chosen === 'string') return chosen;
   const most = largestIn(chosen);
   if (most > peers) throw new SetupError(`topology: it has a node ${most}, but there are only ${peers} peers`);
@@ -36,7 +36,7 @@ const DIMENSIONS = {
 } as const satisfies Readonly<Record<Exclude<Shape, 'full'>, number>>;
 
 /** The peers that this one may contact; null for all. Only imperfect grids draw a random number. */
-export function neighboursOf(
+export function chooseNeighbours(
   address: Address,
   peers: number,
   topology: Topology,
@@ -46,11 +46,11 @@ export function neighboursOf(
   if (typeof topology !== 'string') return topology[address] ?? [];
   if (topology === 'ring') return [...new Set([(address + peers - 1) % peers, (address + 1) % peers])];
   const near = inGrid(address, peers, DIMENSIONS[topology]);
-  return topology.startsWith('imperfect') ? withOneMore(near, address, peers, random) : near;
+  return topology.startsWith('imperfect') ? addRandomNeighbour(near, address, peers, random) : near;
 }
 
 function inGrid(address: Address, peers: number, dimensions: number): readonly Address[] {
-  const side = sideOf(peers, dimensions);
+  const side = gridSide(peers, dimensions);
   const near: Address[] = [];
   // One step in a row, in a column, and in the third dimension.
   for (let step = 1, left = dimensions; left > 0; step *= side, left--) {
@@ -62,7 +62,7 @@ function inGrid(address: Address, peers: number, dimensions: number): readonly A
 }
 
 /** The side of the smallest grid that has room for all. */
-function sideOf(peers: number, dimensions: number): number {
+function gridSide(peers: number, dimensions: number): number {
   if (dimensions === 1) return peers;
   const room = (side: number) => (dimensions === 2 ? side * side : side * side * side);
   let side = 1;
@@ -70,7 +70,12 @@ function sideOf(peers: number, dimensions: number): number {
   return side;
 }
 
-function withOneMore(near: readonly Address[], address: Address, peers: number, random: Random): readonly Address[] {
+function addRandomNeighbour(
+  near: readonly Address[],
+  address: Address,
+  peers: number,
+  random: Random,
+): readonly Address[] {
   if (near.length + 1 >= peers) return near;
   for (;;) {
     const drawn = random.int(peers);
@@ -79,23 +84,23 @@ function withOneMore(near: readonly Address[], address: Address, peers: number, 
 }
 
 /** The longest way through the network, and the largest number of neighbours. */
-export function extentOf(
+export function measureTopology(
   topology: Exclude<Topology, 'full'>,
   peers: number,
 ): { readonly hops: number; readonly neighbours: number } {
   if (typeof topology !== 'string') {
     // No way is longer than twice the longest one from any peer.
-    return { hops: 2 * farthest(topology), neighbours: Math.max(...topology.map((near) => near.length)) };
+    return { hops: 2 * eccentricity(topology), neighbours: Math.max(...topology.map((near) => near.length)) };
   }
   const dimensions = DIMENSIONS[topology];
   return {
-    hops: dimensions * (sideOf(peers, dimensions) - 1),
+    hops: dimensions * (gridSide(peers, dimensions) - 1),
     neighbours: 2 * dimensions + (topology.startsWith('imperfect') ? 1 : 0),
   };
 }
 
 /** Hops from the first peer to the last one that it reaches. */
-function farthest(neighbours: readonly (readonly Address[])[]): number {
+function eccentricity(neighbours: readonly (readonly Address[])[]): number {
   const hops = new Map<Address, number>([[0, 0]]);
   for (const [peer, distance] of hops) {
     for (const next of neighbours[peer]) if (!hops.has(next)) hops.set(next, distance + 1);

@@ -12,25 +12,25 @@ import {
   type World,
 } from '../../../sim/protocol.ts';
 import { estimateOf } from '../extensions/push-sum.ts';
-import { errorOf, meanOf } from '../judge/accuracy.ts';
-import type { Judged } from '../judge/state.ts';
+import { relativeError, trueMean } from '../judge/accuracy.ts';
+import type { JudgeState } from '../judge/state.ts';
 import type { GossipTypes } from '../types.ts';
 import { type Cell, type GossipView, type UpdateView, viewWith } from './view.ts';
 
 type Gossip = World<GossipTypes>;
 type Focus = SceneFocus<GossipTypes>;
 
-export function scene(world: Gossip, judged: Judged, focus: Focus): Scene {
-  if (focus.shown.some(({ state }) => state.pushSum !== null)) return estimates(world, focus);
+export function scene(world: Gossip, judged: JudgeState, focus: Focus): Scene {
+  if (focus.shown.some(({ state }) => state.pushSum !== null)) return drawEstimates(world, focus);
   const { followed, selected, named } = focus;
   // The questions of a workload are many. They change the column only if they go wrong, so that the curve has time to grow.
   const isTelling =
     followed !== null &&
     (focus.isHeld || followed.scripted || ['missing', 'ghost'].includes(followed.judgement?.verdict ?? ''));
-  const asked = isTelling ? folderOf(followed, world) : undefined;
+  const asked = isTelling ? findRelevantOrigin(followed, world) : undefined;
   const known = viewWith(world, judged, selected ?? 0, asked === undefined ? [...named] : [...named, asked]);
   const { rows, cells } = known.matrix;
-  const update = followedIn(known, [selected, asked]);
+  const update = chooseUpdate(known, [selected, asked]);
   // A dead peer keeps its column as long as another one remembers it.
   const columns = known.updates
     .map((each, index) => ({ ...each, index }))
@@ -53,7 +53,7 @@ export function scene(world: Gossip, judged: Judged, focus: Focus): Scene {
       return {
         process,
         at,
-        cells: columns.map((each) => cellOf(cells[at][each.index], world.alive(each.origin), isComing(each))),
+        cells: columns.map((each) => toSceneCell(cells[at][each.index], world.alive(each.origin), isComing(each))),
       };
     }),
     arrows: focus.arrows.map((arrow) => ({ ...arrow, words: [] })),
@@ -63,13 +63,13 @@ export function scene(world: Gossip, judged: Judged, focus: Focus): Scene {
       rows.length < world.size ? [`${rows.length} of ${world.size} peers`] : [],
     ],
     card: peer?.folder.map((file) => [file, [peer.published.includes(file) ? 'published' : 'not published yet']]),
-    ...(update === undefined ? { now: ['No peer has published its folder yet.'] } : spreadOf(update, world)),
+    ...(update === undefined ? { now: ['No peer has published its folder yet.'] } : drawSpread(update, world)),
     ...(isTelling && { now: undefined }),
-    ...(isTelling && asked !== undefined && { detail: [knowledge(followed.issuer, asked, known, world)] }),
+    ...(isTelling && asked !== undefined && { detail: [knowledgeText(followed.issuer, asked, known, world)] }),
   };
 }
 
-function cellOf(cell: Cell, isAlive: boolean, isComing: boolean): SceneCell {
+function toSceneCell(cell: Cell, isAlive: boolean, isComing: boolean): SceneCell {
   if (cell.kind === 'own') return { kind: 'newest', text: cell.version };
   if (cell.kind !== 'held') return { kind: isComing && cell.kind === 'nothing' ? 'coming' : 'unknown' };
   const age = cell.behind === 0 ? 'newest' : isComing ? 'coming' : cell.behind === 1 ? 'behind' : 'older';
@@ -77,7 +77,7 @@ function cellOf(cell: Cell, isAlive: boolean, isComing: boolean): SceneCell {
 }
 
 /** The folder that matters most for the answer. */
-function folderOf(
+function findRelevantOrigin(
   { issuer, operation, outcome, judgement }: OperationRecord<GossipTypes>,
   world: Gossip,
 ): Address | undefined {
@@ -92,14 +92,14 @@ function folderOf(
 }
 
 /** A wanted one, or one of which most peers know something old: a zombie, or a restarted peer that they ignore. */
-function followedIn({ updates, matrix }: GossipView, wanted: readonly unknown[]): UpdateView | undefined {
+function chooseUpdate({ updates, matrix }: GossipView, wanted: readonly unknown[]): UpdateView | undefined {
   const live = matrix.cells.filter(([first]) => first?.kind !== 'down');
   const isOld = (cell: Cell) => cell.kind === 'held' && (cell.overdue || cell.behind > 1);
   const troubled = updates.find((_, column) => 2 * live.filter((row) => isOld(row[column])).length > live.length);
   return wanted.flatMap((peer) => updates.filter(({ origin }) => origin === peer))[0] ?? troubled ?? updates[0];
 }
 
-function spreadOf({ origin, name, reached, live, madeAtUs, curve }: UpdateView, world: Gossip): Partial<Scene> {
+function drawSpread({ origin, name, reached, live, madeAtUs, curve }: UpdateView, world: Gossip): Partial<Scene> {
   const nowUs = world.nowUs - madeAtUs;
   const [halfUs, allUs] = [0.5, 1].map((least) => curve.find(({ share }) => share >= least)?.afterUs);
   const time = (us: number | undefined) => (us === undefined ? 'not yet' : `${(us / SECOND).toFixed(1)}s`);
@@ -122,7 +122,7 @@ function roundUp(us: number): number {
   for (let unit = SECOND; ; unit *= 10) for (const factor of [1, 2, 5]) if (us <= unit * factor) return unit * factor;
 }
 
-function knowledge(asker: Address, origin: Address, { matrix, updates }: GossipView, world: Gossip): string {
+function knowledgeText(asker: Address, origin: Address, { matrix, updates }: GossipView, world: Gossip): string {
   const [{ name: who }, { name, state }] = [world.process(asker), world.process(origin)];
   const column = matrix.columns.indexOf(origin);
   const cell = matrix.cells[matrix.rows.indexOf(asker)][column];
@@ -135,14 +135,14 @@ function knowledge(asker: Address, origin: Address, { matrix, updates }: GossipV
   return `${who} has version ${cell.version} of ${name}, but the newest is ${updates[column].version}.`;
 }
 
-function estimates(world: Gossip, { shown }: Focus): Scene {
-  const mean = meanOf(world);
+function drawEstimates(world: Gossip, { shown }: Focus): Scene {
+  const mean = trueMean(world);
   const peers = shown.flatMap(({ address, state }) =>
     state.pushSum === null ? [] : { address, value: estimateOf(state.pushSum) },
   );
   const reach = peers.reduce((most, { value }) => Math.max(most, Math.abs(value - mean)), Math.abs(mean) || 1);
   const live = peers.filter(({ address }) => world.alive(address));
-  const close = live.filter(({ value }) => errorOf(value, mean) < 0.01).length;
+  const close = live.filter(({ value }) => relativeError(value, mean) < 0.01).length;
   const now: Words = [`${close} of ${counted(live.length, 'peer')} know the `, ['mean', 'followed'], ' to within 1 %.'];
   return {
     form: 'plot',

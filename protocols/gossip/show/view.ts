@@ -2,10 +2,10 @@
 import type { Address, ProcessView, ViewFocus } from '../../../sim/protocol.ts';
 import { addressesIn, get } from '../../common/trie.ts';
 import { find } from '../by-origin.ts';
-import { indexOf, MILESTONES, NOTHING_MADE, type OriginTruth } from '../judge/ground-truth.ts';
+import { EMPTY_HISTORY, findVersionIndex, MILESTONES, type OriginHistory } from '../judge/ground-truth.ts';
 import { ageBoundUs } from '../judge/properties.ts';
 import { at } from '../judge/sequence.ts';
-import type { Judged } from '../judge/state.ts';
+import type { JudgeState } from '../judge/state.ts';
 import { carriedIn, type GossipMessage } from '../messages.ts';
 import { UNPUBLISHED, versionText } from '../metadata.ts';
 import type { GossipTypes, GossipWorld } from '../types.ts';
@@ -17,7 +17,7 @@ export interface GossipView {
   /** For each column of the matrix: how far the newest version has spread. */
   readonly updates: readonly UpdateView[];
   /** Messages on their way. */
-  readonly talk: readonly Talk[];
+  readonly talk: readonly MessageView[];
 }
 
 export interface PeerView {
@@ -32,7 +32,7 @@ export interface PeerView {
 
 /**
  * A row for each peer, dead ones included, and a column for each peer that has published. It shows
- * at most `MATRIX_SIDE` of each, around the selected peer.
+ * at most `MAX_MATRIX_SIDE` of each, around the selected peer.
  */
 export interface Matrix {
   readonly rows: readonly Address[];
@@ -71,7 +71,7 @@ export interface UpdateView {
   readonly curve: readonly { readonly afterUs: number; readonly share: number }[];
 }
 
-export interface Talk {
+export interface MessageView {
   readonly from: Address;
   readonly to: Address;
   /** What it carries. */
@@ -79,19 +79,24 @@ export interface Talk {
 }
 
 /** The greatest number of rows, and of columns. */
-export const MATRIX_SIDE = 64;
+export const MAX_MATRIX_SIDE = 64;
 
-export function view(world: GossipWorld, judged: Judged, focus: ViewFocus): GossipView {
+export function view(world: GossipWorld, judged: JudgeState, focus: ViewFocus): GossipView {
   return viewWith(world, judged, focus.selected ?? 0, []);
 }
 
 /** The peers around one, and some more wherever they are. */
-export function viewWith(world: GossipWorld, judged: Judged, around: Address, more: readonly Address[]): GossipView {
+export function viewWith(
+  world: GossipWorld,
+  judged: JudgeState,
+  around: Address,
+  more: readonly Address[],
+): GossipView {
   const sorted = (...peers: readonly Address[]) => [...new Set(peers)].sort((a, b) => a - b);
-  const shown = sorted(...windowOf(world.size, around), ...more);
+  const shown = sorted(...windowAround(world.size, around), ...more);
   const origins = sorted(...publishedAround(judged, around), ...more.filter((peer) => get(judged.origins, peer)));
-  const truths = origins.map((origin) => get(judged.origins, origin) ?? NOTHING_MADE);
-  const cells = shown.map((row) => origins.map((origin, i) => cellOf(world, row, origin, truths[i])));
+  const truths = origins.map((origin) => get(judged.origins, origin) ?? EMPTY_HISTORY);
+  const cells = shown.map((row) => origins.map((origin, i) => makeCell(world, row, origin, truths[i])));
   return {
     strategy: world.config.strategy,
     peers: shown.map((address) => peerView(world.process(address))),
@@ -101,27 +106,27 @@ export function viewWith(world: GossipWorld, judged: Judged, around: Address, mo
   };
 }
 
-/** At most `MATRIX_SIDE` indexes below `size`, with the focus in the middle if possible. */
-function windowOf(size: number, focus: number): readonly number[] {
-  const length = Math.min(size, MATRIX_SIDE);
+/** At most `MAX_MATRIX_SIDE` indexes below `size`, with the focus in the middle if possible. */
+function windowAround(size: number, focus: number): readonly number[] {
+  const length = Math.min(size, MAX_MATRIX_SIDE);
   const first = Math.max(0, Math.min(size - length, focus - (length >> 1)));
   return Array.from({ length }, (_, i) => first + i);
 }
 
-function publishedAround(judged: Judged, focus: Address): readonly Address[] {
+function publishedAround(judged: JudgeState, focus: Address): readonly Address[] {
   const published = addressesIn(judged.origins);
   const place = published.findIndex((address) => address >= focus);
-  return windowOf(published.length, place < 0 ? published.length : place).map((i) => published[i]);
+  return windowAround(published.length, place < 0 ? published.length : place).map((i) => published[i]);
 }
 
-function cellOf(world: GossipWorld, row: Address, origin: Address, truth: OriginTruth): Cell {
+function makeCell(world: GossipWorld, row: Address, origin: Address, truth: OriginHistory): Cell {
   if (!world.alive(row)) return { kind: 'down' };
   const { state } = world.process(row);
   if (row === origin) {
     return state.own.version === UNPUBLISHED ? { kind: 'nothing' } : { kind: 'own', version: versionText(state.own) };
   }
   const entry = find(state.store, origin);
-  const index = entry === undefined ? -1 : indexOf(truth, entry.metadata);
+  const index = entry === undefined ? -1 : findVersionIndex(truth, entry.metadata);
   if (entry === undefined || index < 0) return { kind: 'nothing' };
   const boundUs = ageBoundUs(world.config);
   return {
@@ -133,8 +138,8 @@ function cellOf(world: GossipWorld, row: Address, origin: Address, truth: Origin
   };
 }
 
-function updateView(world: GossipWorld, judged: Judged, origin: Address): UpdateView {
-  const { made } = get(judged.origins, origin) ?? NOTHING_MADE;
+function updateView(world: GossipWorld, judged: JudgeState, origin: Address): UpdateView {
+  const { made } = get(judged.origins, origin) ?? EMPTY_HISTORY;
   const { metadata, madeAtUs, reached, milestonesUs } = at(made, made.length - 1);
   return {
     origin,
@@ -151,6 +156,6 @@ function peerView({ address, name, status, state }: ProcessView<GossipTypes>): P
   return { address, name, status, folder: state.folder, published: state.own.files };
 }
 
-function versionsIn(message: GossipMessage): Talk['versions'] {
+function versionsIn(message: GossipMessage): MessageView['versions'] {
   return carriedIn(message).map(({ metadata }) => ({ origin: metadata.origin, version: versionText(metadata) }));
 }

@@ -8,7 +8,7 @@
  * kept for the standby and the judge, and also all entries that may not be committed.
  */
 import type { NewsConfig } from '../setup/config.ts';
-import type { Answer, Transaction } from './statements.ts';
+import type { StatementResult, Transaction } from './statements.ts';
 import type { Tables } from './tables.ts';
 import { execute } from './transactions.ts';
 
@@ -25,7 +25,7 @@ export interface LogEntry extends Position {
   readonly atUs: number;
   readonly transaction: Transaction;
   /** For readers of the log. */
-  readonly answer: Answer;
+  readonly answer: StatementResult;
 }
 
 export interface Log {

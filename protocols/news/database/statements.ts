@@ -28,7 +28,7 @@ export interface NewsRow {
   readonly at: number;
 }
 
-export interface CommissionRow {
+export interface ServiceRow {
   readonly name: string;
   readonly address: Address;
   /** Whether it answered its last health check. */
@@ -59,7 +59,7 @@ export interface RequestsRow {
   readonly incarnation: number;
   /** The client has finished all requests below this number; their answers are forgotten. */
   readonly below: number;
-  readonly done: readonly { readonly number: number; readonly answer: Answer }[];
+  readonly done: readonly { readonly number: number; readonly answer: StatementResult }[];
 }
 
 // --- Operations ---
@@ -157,7 +157,7 @@ export type Statement =
     };
 
 /** What the database answers to a statement. */
-export type Answer =
+export type StatementResult =
   | { readonly kind: 'done' }
   | { readonly kind: 'loggedIn'; readonly token: number }
   | { readonly kind: 'areas'; readonly areas: readonly string[] }
@@ -169,14 +169,14 @@ export type Answer =
   /** The commission that serves an area now, and all live commissions. */
   | {
       readonly kind: 'located';
-      readonly commission: CommissionRow | null;
-      readonly candidates: readonly CommissionRow[];
+      readonly commission: ServiceRow | null;
+      readonly candidates: readonly ServiceRow[];
     }
   | { readonly kind: 'overview'; readonly overview: Overview };
 
 /** What an agent needs to know: all commissions, areas and assignments. */
 export interface Overview {
-  readonly commissions: readonly CommissionRow[];
+  readonly commissions: readonly ServiceRow[];
   readonly areas: readonly string[];
   readonly assignments: readonly AssignmentRow[];
 }

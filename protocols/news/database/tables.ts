@@ -9,10 +9,10 @@ import type { NewsConfig } from '../setup/config.ts';
 import type {
   AreaRow,
   AssignmentRow,
-  CommissionRow,
   MarkRow,
   NewsRow,
   RequestsRow,
+  ServiceRow,
   SessionRow,
   SubscriptionRow,
   UserRow,
@@ -44,7 +44,7 @@ export interface Tables {
   readonly sessions: Table<SessionRow>;
   readonly areas: Table<AreaRow>;
   readonly news: Table<NewsRow>;
-  readonly commissions: Table<CommissionRow>;
+  readonly commissions: Table<ServiceRow>;
   readonly subscriptions: Table<SubscriptionRow>;
   readonly assignments: Table<AssignmentRow>;
   readonly marks: Table<MarkRow>;
@@ -93,10 +93,10 @@ export function readUpTo(tables: Tables, area: string, user: string): number {
 }
 
 /** The live commissions: those with the fewest areas first, then by name, as the table has them. */
-export function leastLoaded(tables: Tables): CommissionRow[] {
+export function leastLoaded(tables: Tables): ServiceRow[] {
   const loads = new Map<string, number>();
   for (const { commission } of scan(tables.assignments)) loads.set(commission, (loads.get(commission) ?? 0) + 1);
-  const load = (row: CommissionRow) => loads.get(row.name) ?? 0;
+  const load = (row: ServiceRow) => loads.get(row.name) ?? 0;
   return scan(tables.commissions)
     .filter(({ alive }) => alive)
     .sort((a, b) => load(a) - load(b));
@@ -116,7 +116,7 @@ export function withoutArea(tables: Tables, area: string): Tables {
 }
 
 /** The tables at the start, without commissions: areas, users and their subscriptions. */
-export function seededTables({ areas, users }: NewsConfig): Tables {
+export function initialTables({ areas, users }: NewsConfig): Tables {
   let tables = EMPTY_TABLES;
   for (const name of areas) tables = { ...tables, areas: put(tables.areas, name, { name }) };
   for (const { name, admin, registered, subscriptions } of users) {

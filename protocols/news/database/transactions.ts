@@ -8,7 +8,15 @@
  */
 import type { OfKind } from '../../../sim/protocol.ts';
 import type { NewsConfig } from '../setup/config.ts';
-import type { Answer, Refusal, RequestKey, RequestsRow, Session, Statement, Transaction } from './statements.ts';
+import type {
+  Refusal,
+  RequestKey,
+  RequestsRow,
+  Session,
+  Statement,
+  StatementResult,
+  Transaction,
+} from './statements.ts';
 import {
   get,
   has,
@@ -29,13 +37,13 @@ import {
   withoutArea,
 } from './tables.ts';
 
-interface Executed {
+interface Execution {
   readonly tables: Tables;
-  readonly answer: Answer;
+  readonly answer: StatementResult;
 }
 
 /** Executes one transaction. @param atUs the time by the database's clock. */
-export function execute(tables: Tables, transaction: Transaction, atUs: number, config: NewsConfig): Executed {
+export function execute(tables: Tables, transaction: Transaction, atUs: number, config: NewsConfig): Execution {
   const { statement, key } = transaction;
   if (key === null) return perform(tables, statement, atUs, config);
   const row = get(tables.requests, requestsKey(key.client)) ?? NO_REQUESTS;
@@ -48,12 +56,12 @@ export function execute(tables: Tables, transaction: Transaction, atUs: number, 
   const executed = perform(tables, statement, atUs, config);
   // Refusals are stored too: a late repetition must not succeed after the client has seen the
   // refusal.
-  return { ...executed, tables: remembering(executed.tables, isSameLife ? row : NO_REQUESTS, key, executed.answer) };
+  return { ...executed, tables: storeResult(executed.tables, isSameLife ? row : NO_REQUESTS, key, executed.answer) };
 }
 
 const NO_REQUESTS: Omit<RequestsRow, 'client'> = { incarnation: 0, below: 0, done: [] };
 
-function remembering(tables: Tables, before: typeof NO_REQUESTS, key: RequestKey, answer: Answer): Tables {
+function storeResult(tables: Tables, before: typeof NO_REQUESTS, key: RequestKey, answer: StatementResult): Tables {
   const { client, incarnation, number } = key;
   const below = Math.max(key.below, before.below);
   const done = [...before.done.filter((request) => request.number >= below), { number, answer }];
@@ -63,8 +71,8 @@ function remembering(tables: Tables, before: typeof NO_REQUESTS, key: RequestKey
 // --- Refusals ---
 
 /** Why the statement is refused with these tables, or null. */
-export function refusalOf(tables: Tables, statement: Statement, config: NewsConfig): Refusal | null {
-  if ('session' in statement) return refusalFor(tables, statement);
+export function findRefusal(tables: Tables, statement: Statement, config: NewsConfig): Refusal | null {
+  if ('session' in statement) return findSessionRefusal(tables, statement);
   switch (statement.kind) {
     case 'register':
       return has(tables.users, statement.user) ? 'user exists' : null;
@@ -83,7 +91,10 @@ export function refusalOf(tables: Tables, statement: Statement, config: NewsConf
 }
 
 /** The same for statements that need a login. */
-function refusalFor(tables: Tables, statement: Extract<Statement, { readonly session: Session }>): Refusal | null {
+function findSessionRefusal(
+  tables: Tables,
+  statement: Extract<Statement, { readonly session: Session }>,
+): Refusal | null {
   const { user, token } = statement.session;
   if (token === null || get(tables.sessions, user)?.token !== token) return 'not logged in';
   switch (statement.kind) {
@@ -120,8 +131,8 @@ function refusalFor(tables: Tables, statement: Extract<Statement, { readonly ses
 
 // --- Statements ---
 
-function perform(tables: Tables, statement: Statement, atUs: number, config: NewsConfig): Executed {
-  const reason = refusalOf(tables, statement, config);
+function perform(tables: Tables, statement: Statement, atUs: number, config: NewsConfig): Execution {
+  const reason = findRefusal(tables, statement, config);
   if (reason !== null) return { tables, answer: { kind: 'refused', reason } };
   switch (statement.kind) {
     case 'register':
@@ -162,20 +173,20 @@ function perform(tables: Tables, statement: Statement, atUs: number, config: New
       return { tables, answer: select(tables, statement, config) };
     case 'read': {
       const answer = select(tables, statement, config);
-      return { tables: marked(tables, statement.area, statement.session.user, answer.markUpTo ?? 0), answer };
+      return { tables: markRead(tables, statement.area, statement.session.user, answer.markUpTo ?? 0), answer };
     }
     case 'markRead':
-      return done(marked(tables, statement.area, statement.user, statement.upTo));
+      return done(markRead(tables, statement.area, statement.user, statement.upTo));
 
     case 'deleteNewsOf':
-      return done(changed(tables, { news: removePrefix(tables.news, prefixOf(statement.area)) }));
+      return done(replaceTables(tables, { news: removePrefix(tables.news, prefixOf(statement.area)) }));
     case 'deleteSubscriptionsOf': {
       const prefix = prefixOf(statement.area);
       const subscriptions = removePrefix(tables.subscriptions, prefix);
-      return done(changed(tables, { subscriptions, marks: removePrefix(tables.marks, prefix) }));
+      return done(replaceTables(tables, { subscriptions, marks: removePrefix(tables.marks, prefix) }));
     }
     case 'deleteAssignmentOf':
-      return done(changed(tables, { assignments: remove(tables.assignments, statement.area) }));
+      return done(replaceTables(tables, { assignments: remove(tables.assignments, statement.area) }));
     case 'deleteAreaRow':
       if (config.traits.foreignKeys) return done(withoutArea(tables, statement.area));
       return done({ ...tables, areas: remove(tables.areas, statement.area) });
@@ -195,18 +206,18 @@ function perform(tables: Tables, statement: Statement, atUs: number, config: New
     case 'locate':
       return locate(tables, statement.area);
     case 'assign':
-      return locate(assigned(tables, statement.area, statement.commission), statement.area);
+      return locate(assignArea(tables, statement.area, statement.commission), statement.area);
     case 'compareAndSet':
       return compareAndSet(tables, statement);
   }
 }
 
-function done(tables: Tables): Executed {
+function done(tables: Tables): Execution {
   return { tables, answer: { kind: 'done' } };
 }
 
 /** Replaces some tables; the same object if none has changed. */
-function changed(tables: Tables, some: Partial<Tables>): Tables {
+function replaceTables(tables: Tables, some: Partial<Tables>): Tables {
   const isSame = Object.entries(some).every(([name, table]) => tables[name as keyof Tables] === table);
   return isSame ? tables : { ...tables, ...some };
 }
@@ -216,7 +227,7 @@ function withUser(tables: Tables, name: string): Tables {
 }
 
 /** A user who is already logged in keeps the token, so that a repeated login does no harm. */
-function logIn(tables: Tables, user: string): Executed {
+function logIn(tables: Tables, user: string): Execution {
   const session = get(tables.sessions, user);
   if (session !== undefined) return { tables, answer: { kind: 'loggedIn', token: session.token } };
   const token = tables.nextToken;
@@ -228,16 +239,16 @@ function logIn(tables: Tables, user: string): Executed {
 function withArea(tables: Tables, area: string, config: NewsConfig): Tables {
   const added = { ...tables, areas: put(tables.areas, area, { name: area }) };
   const [first] = config.traits.comparesAndSets ? leastLoaded(tables) : [];
-  return first === undefined ? added : assigned(added, area, first.name);
+  return first === undefined ? added : assignArea(added, area, first.name);
 }
 
-function insertSubscription(tables: Tables, area: string, user: string): Executed {
+function insertSubscription(tables: Tables, area: string, user: string): Execution {
   const key = memberKey(area, user);
   if (has(tables.subscriptions, key)) return done(tables);
   return done({ ...tables, subscriptions: put(tables.subscriptions, key, { area, user }) });
 }
 
-function insertNews(tables: Tables, area: string, author: string, text: string, at: number): Executed {
+function insertNews(tables: Tables, area: string, author: string, text: string, at: number): Execution {
   const id = tables.nextNewsId;
   const news = put(tables.news, newsKey(area, id), { id, area, author, text, at });
   return { tables: { ...tables, news, nextNewsId: id + 1 }, answer: { kind: 'published', id } };
@@ -251,7 +262,7 @@ function select(
   tables: Tables,
   { area, unread, session }: OfKind<Statement, 'read' | 'selectNews'>,
   config: NewsConfig,
-): OfKind<Answer, 'news'> {
+): OfKind<StatementResult, 'news'> {
   const mark = readUpTo(tables, area, session.user);
   const limit = config.readLimit ?? Number.POSITIVE_INFINITY;
   const found = unread ? scan(tables.news, prefixOf(area), newsKey(area, mark)) : newsOf(tables, area);
@@ -262,12 +273,12 @@ function select(
   return { kind: 'news', news, markUpTo: marks ? last : null };
 }
 
-function marked(tables: Tables, area: string, user: string, upTo: number): Tables {
+function markRead(tables: Tables, area: string, user: string, upTo: number): Tables {
   if (upTo <= readUpTo(tables, area, user)) return tables;
   return { ...tables, marks: put(tables.marks, memberKey(area, user), { area, user, upTo }) };
 }
 
-function overview(tables: Tables): Executed {
+function overview(tables: Tables): Execution {
   const overview = {
     commissions: scan(tables.commissions),
     areas: keysOf(tables.areas),
@@ -276,13 +287,13 @@ function overview(tables: Tables): Executed {
   return { tables, answer: { kind: 'overview', overview } };
 }
 
-function locate(tables: Tables, area: string): Executed {
+function locate(tables: Tables, area: string): Execution {
   const name = get(tables.assignments, area)?.commission;
   const commission = name === undefined ? null : (get(tables.commissions, name) ?? null);
   return { tables, answer: { kind: 'located', commission, candidates: leastLoaded(tables) } };
 }
 
-function assigned(tables: Tables, area: string, commission: string): Tables {
+function assignArea(tables: Tables, area: string, commission: string): Tables {
   if (get(tables.assignments, area)?.commission === commission) return tables;
   return { ...tables, assignments: put(tables.assignments, area, { area, commission }) };
 }
@@ -291,10 +302,10 @@ function assigned(tables: Tables, area: string, commission: string): Tables {
  * Assigns the area to a live commission, if its present one is as expected and not alive. The
  * answer is the commission that serves the area now.
  */
-function compareAndSet(tables: Tables, statement: OfKind<Statement, 'compareAndSet'>): Executed {
+function compareAndSet(tables: Tables, statement: OfKind<Statement, 'compareAndSet'>): Execution {
   const { area, expected, commission } = statement;
   const current = get(tables.assignments, area)?.commission ?? null;
   const isAlive = (name: string | null) => name !== null && get(tables.commissions, name)?.alive === true;
   const isDue = current === expected && !isAlive(current) && isAlive(commission);
-  return locate(isDue ? assigned(tables, area, commission) : tables, area);
+  return locate(isDue ? assignArea(tables, area, commission) : tables, area);
 }

@@ -22,12 +22,12 @@ import { byKind } from '../../common/texts.ts';
 import type { Outcome } from '../database/statements.ts';
 import { EMPTY_TABLE, get, keysOf, newsKey, newsOf, prefixOf, put, scan, type Tables } from '../database/tables.ts';
 import { type AreaEvent, type AreaOutcome, type AreaState, areaModel, NO_AREA } from './area-model.ts';
-import { type AreaRecord, clockUs, type Judged, numberKey, type OpenOperation, titleOf } from './state.ts';
+import { type AreaRecord, clockUs, type JudgeState, numberKey, type OpenOperation, quoteNews } from './state.ts';
 
-type AreaRecorded = Recorded<AreaEvent, AreaOutcome>;
+type RecordedAreaEvent = Recorded<AreaEvent, AreaOutcome>;
 
 /** A history must grow by at least this many operations before the next check. */
-const LEAST_GROWTH = 8;
+const MIN_GROWTH = 8;
 
 /** Steps of the model that a check may take. The check at the end may take more. */
 const budgetFor = (length: number): number => Math.max(20_000, 8 * length);
@@ -45,17 +45,17 @@ export function initialRecord(tables: Tables, area: string): AreaRecord {
 }
 
 function newRecord(initial: AreaState): AreaRecord {
-  return { initial, history: EMPTY_TABLE, due: LEAST_GROWTH, found: 'linearizable', message: '' };
+  return { initial, history: EMPTY_TABLE, due: MIN_GROWTH, found: 'linearizable', message: '' };
 }
 
 /** Records the end of an operation. @param outcome null if it is unknown. */
 export function recordEnd(
-  judged: Judged,
+  judged: JudgeState,
   open: OpenOperation,
   outcome: Outcome | null,
   isSuspicious: boolean,
   readLimit: number | null,
-): Judged {
+): JudgeState {
   const { operation, user, id, startedAt: start } = open;
   const end = judged.clock;
   if (operation.kind === 'listAreas' || operation.kind === 'listSubscriptions') {
@@ -67,9 +67,9 @@ export function recordEnd(
       return recordIn(next, area, { operation: event, outcome: seen, start, end }, false, readLimit);
     }, judged);
   }
-  const event = eventOf(open, judged);
+  const event = toAreaEvent(open, judged);
   if (!('area' in operation) || event === null || isIndependentOfArea(outcome)) return judged;
-  const seen = outcome === null ? null : outcomeOf(outcome);
+  const seen = outcome === null ? null : toAreaOutcome(outcome);
   const recorded = { operation: event, outcome: seen, start, end: seen === null ? null : end };
   return recordIn(judged, operation.area, recorded, isSuspicious, readLimit);
 }
@@ -81,7 +81,7 @@ function isIndependentOfArea(outcome: Outcome | null): boolean {
   return outcome?.kind === 'failed' && outcome.executed === 'no';
 }
 
-function eventOf({ operation, user, id, tables }: OpenOperation, judged: Judged): AreaEvent | null {
+function toAreaEvent({ operation, user, id, tables }: OpenOperation, judged: JudgeState): AreaEvent | null {
   switch (operation.kind) {
     case 'addArea':
     case 'deleteArea':
@@ -102,7 +102,7 @@ function eventOf({ operation, user, id, tables }: OpenOperation, judged: Judged)
   }
 }
 
-function outcomeOf(outcome: Outcome): AreaOutcome | null {
+function toAreaOutcome(outcome: Outcome): AreaOutcome | null {
   switch (outcome.kind) {
     case 'news':
       return { kind: 'news', news: outcome.news.map(({ id }) => id) };
@@ -118,12 +118,12 @@ function outcomeOf(outcome: Outcome): AreaOutcome | null {
 }
 
 function recordIn(
-  judged: Judged,
+  judged: JudgeState,
   area: string,
-  recorded: AreaRecorded,
+  recorded: RecordedAreaEvent,
   isSuspicious: boolean,
   readLimit: number | null,
-): Judged {
+): JudgeState {
   const before = get(judged.areas, area) ?? newRecord(NO_AREA);
   const history = put(before.history, numberKey(judged.clock), recorded);
   const record = { ...before, history };
@@ -133,7 +133,7 @@ function recordIn(
   const result = checkArea(next, area, record, readLimit, budgetFor(history.size));
   const checked: AreaRecord = {
     ...record,
-    due: history.size + Math.max(LEAST_GROWTH, history.size >> 1),
+    due: history.size + Math.max(MIN_GROWTH, history.size >> 1),
     found: result.kind,
     message: result.kind === 'violated' ? explain(area, result, next) : '',
   };
@@ -142,16 +142,16 @@ function recordIn(
 
 /** Checks the history of an area up to now, including operations that have not ended. */
 export function checkArea(
-  judged: Judged,
+  judged: JudgeState,
   area: string,
   record: AreaRecord,
   readLimit: number | null,
   budget: number,
 ): Linearizability<AreaEvent, AreaOutcome> {
-  const running: AreaRecorded[] = [];
+  const running: RecordedAreaEvent[] = [];
   for (const open of scan(judged.open)) {
     if (!('area' in open.operation) || open.operation.area !== area) continue;
-    const operation = eventOf(open, judged);
+    const operation = toAreaEvent(open, judged);
     if (operation !== null) running.push({ operation, outcome: null, start: open.startedAt, end: null });
   }
   const history = [...scan(record.history), ...running].map((recorded) => withLog(recorded, judged));
@@ -163,7 +163,7 @@ export function checkArea(
  * id of a publication whose client never got it. If news was published twice, its second id is
  * replaced by the first.
  */
-function withLog(recorded: AreaRecorded, judged: Judged): AreaRecorded {
+function withLog(recorded: RecordedAreaEvent, judged: JudgeState): RecordedAreaEvent {
   const { operation, outcome } = recorded;
   if (operation.kind === 'seesArea' || operation.kind === 'seesSubscription') return recorded;
   const guess = get(judged.committedAt, numberKey(operation.id)) ?? null;
@@ -173,13 +173,13 @@ function withLog(recorded: AreaRecorded, judged: Judged): AreaRecorded {
   return { ...recorded, guess, operation: { ...operation, news } };
 }
 
-function withFirstIds(outcome: AreaOutcome | null, judged: Judged): AreaOutcome | null {
+function withFirstIds(outcome: AreaOutcome | null, judged: JudgeState): AreaOutcome | null {
   if (outcome?.kind === 'published') return { ...outcome, news: firstId(judged, outcome.news) };
   if (outcome?.kind === 'news') return { ...outcome, news: outcome.news.map((id) => firstId(judged, id)) };
   return outcome;
 }
 
-function firstId(judged: Judged, id: number): number {
+function firstId(judged: JudgeState, id: number): number {
   const operation = get(judged.publications, numberKey(id))?.operation ?? null;
   return operation === null ? id : (get(judged.published, numberKey(operation))?.[0] ?? id);
 }
@@ -187,13 +187,13 @@ function firstId(judged: Judged, id: number): number {
 type Violation = OfKind<Linearizability<AreaEvent, AreaOutcome>, 'violated'>;
 
 /** The part of the history that no order explains, with one operation on each line. */
-function explain(area: string, violation: Violation, judged: Judged): string {
-  const text = ({ operation, outcome }: AreaRecorded) =>
+function explain(area: string, violation: Violation, judged: JudgeState): string {
+  const text = ({ operation, outcome }: RecordedAreaEvent) =>
     `${operation.user} ${eventText(operation, judged)}${outcome === null ? '' : `: ${outcomeText(outcome, judged)}`}`;
   return formatViolation({ ...violation, part: area }, text, (instant) => formatInstant(clockUs(instant)));
 }
 
-function eventText(event: AreaEvent, judged: Judged): string {
+function eventText(event: AreaEvent, judged: JudgeState): string {
   return byKind<AreaEvent>({
     addArea: 'adds the area',
     deleteArea: 'deletes the area',
@@ -201,18 +201,18 @@ function eventText(event: AreaEvent, judged: Judged): string {
     unsubscribe: 'unsubscribes',
     read: ({ unread }) => (unread ? 'reads the unread news' : 'reads all news'),
     publish: ({ id }) => `publishes (operation ${id})`,
-    deleteNews: ({ news }) => `deletes ${titleOf(judged, news)}`,
+    deleteNews: ({ news }) => `deletes ${quoteNews(judged, news)}`,
     seesArea: 'lists areas',
     seesSubscription: 'lists subscriptions',
   })(event);
 }
 
-function outcomeText(outcome: AreaOutcome, judged: Judged): string {
+function outcomeText(outcome: AreaOutcome, judged: JudgeState): string {
   return byKind<AreaOutcome>({
     done: 'done',
     seen: ({ yes }) => (yes ? 'it is there' : 'it is not there'),
-    news: ({ news }) => news.map((id) => titleOf(judged, id)).join(', ') || 'none',
-    published: ({ news }) => titleOf(judged, news),
+    news: ({ news }) => news.map((id) => quoteNews(judged, id)).join(', ') || 'none',
+    published: ({ news }) => quoteNews(judged, news),
     refused: ({ reason }) => `refused, ${reason}`,
   })(outcome);
 }

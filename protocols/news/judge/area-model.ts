@@ -39,7 +39,7 @@ export function areaModel(
   return {
     initial,
     step: (state, event, outcome) => step(state, event, outcome, readLimit),
-    key: keyOf,
+    key: stateKey,
     reads: changesNothing,
     narrowings: (history) => (readLimit === null ? narrowings(history) : []),
   };
@@ -126,7 +126,7 @@ function sameNumbers(a: readonly number[], b: readonly number[]): boolean {
   return a.length === b.length && a.every((number, i) => number === b[i]);
 }
 
-function keyOf({ exists, last, news, subscribers, read: marks }: AreaState): string {
+function stateKey({ exists, last, news, subscribers, read: marks }: AreaState): string {
   const users = Object.keys(marks).sort();
   return `${exists}/${last}/${news.join()}/${subscribers.join()}/${users.map((user) => `${user}:${marks[user]}`).join()}`;
 }
@@ -139,16 +139,16 @@ type AreaHistory = History<AreaEvent, AreaOutcome>;
  */
 function* narrowings(history: AreaHistory): Iterable<(history: AreaHistory) => AreaHistory> {
   for (const news of newsIn(history)) {
-    yield (whole) => whole.filter(concerns(news)).map((recorded) => onlyOf(recorded, news));
+    yield (whole) => whole.filter(concerns(news)).map((recorded) => restrictToNews(recorded, news));
   }
   for (const user of new Set(history.map(({ operation }) => operation.user))) {
-    yield (whole) => whole.filter(({ operation }) => operation.user === user || !ofOneUser(operation.kind));
-    yield (whole) => whole.filter(({ operation }) => operation.user !== user || !ofOneUser(operation.kind));
+    yield (whole) => whole.filter(({ operation }) => operation.user === user || !isUserLocal(operation.kind));
+    yield (whole) => whole.filter(({ operation }) => operation.user !== user || !isUserLocal(operation.kind));
   }
 }
 
 /** Whether an operation concerns only its own user. */
-function ofOneUser(kind: AreaEvent['kind']): boolean {
+function isUserLocal(kind: AreaEvent['kind']): boolean {
   return kind === 'subscribe' || kind === 'unsubscribe' || kind === 'read' || kind === 'seesSubscription';
 }
 
@@ -172,7 +172,7 @@ function concerns(news: number): (recorded: Recorded<AreaEvent, AreaOutcome>) =>
   };
 }
 
-function onlyOf(recorded: Recorded<AreaEvent, AreaOutcome>, news: number): Recorded<AreaEvent, AreaOutcome> {
+function restrictToNews(recorded: Recorded<AreaEvent, AreaOutcome>, news: number): Recorded<AreaEvent, AreaOutcome> {
   const { outcome } = recorded;
   if (outcome?.kind !== 'news') return recorded;
   return { ...recorded, outcome: { kind: 'news', news: outcome.news.filter((other) => other === news) } };

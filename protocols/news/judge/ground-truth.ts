@@ -13,20 +13,20 @@ import type { NewsConfig } from '../setup/config.ts';
 import type { DatabaseState, NewsWorld } from '../types.ts';
 import {
   areaKey,
-  type Broken,
-  type Judged,
+  type JudgeState,
   numberKey,
+  type Outage,
   type Publication,
+  quoteNews,
   sessionKey,
   subscriptionKey,
-  titleOf,
   withAnomaly,
 } from './state.ts';
 
 // --- Committed data ---
 
 /** The primary database: the one with the latest epoch; null if there is none. */
-export function primaryOf(world: NewsWorld, judged: Pick<Judged, 'databases' | 'epoch'>): Address | null {
+export function findPrimary(world: NewsWorld, judged: Pick<JudgeState, 'databases' | 'epoch'>): Address | null {
   let found: Address | null = null;
   let latest = judged.epoch;
   for (const address of judged.databases) {
@@ -41,16 +41,16 @@ export function primaryOf(world: NewsWorld, judged: Pick<Judged, 'databases' | '
 }
 
 /** Follows the log entries that were committed since the last call. */
-export function followLog(judged: Judged, world: NewsWorld): Judged {
-  const primary = primaryOf(world, judged);
+export function followLog(judged: JudgeState, world: NewsWorld): JudgeState {
+  const primary = findPrimary(world, judged);
   if (primary === null) return judged;
   const { durable, committed, committedUpTo } = world.process(primary).state as DatabaseState;
   const { epoch } = durable.configuration;
   const checked = checkNothingUndone(judged, primary, world);
   const entries = durable.log.entries.filter(({ number }) => number > judged.upTo.number && number <= committedUpTo);
   if (entries.length === 0 && committed === judged.tables && epoch === judged.epoch) return checked;
-  let next: Judged = { ...checked, primary, epoch };
-  for (const entry of entries) next = takeEntry(next, entry, world.nowUs);
+  let next: JudgeState = { ...checked, primary, epoch };
+  for (const entry of entries) next = applyEntry(next, entry, world.nowUs);
   next = checkRemovals(next, judged.tables, committed, entries, world);
   next = checkAssignments(next, judged.tables, entries, world);
   const last = entries.at(-1);
@@ -58,7 +58,7 @@ export function followLog(judged: Judged, world: NewsWorld): Judged {
 }
 
 /** Committed entries must survive every crash and every change of the primary. */
-function checkNothingUndone(judged: Judged, primary: Address, world: NewsWorld): Judged {
+function checkNothingUndone(judged: JudgeState, primary: Address, world: NewsWorld): JudgeState {
   const { number, epoch } = judged.upTo;
   const { name, state } = world.process(primary);
   const { durable, committedUpTo } = state as DatabaseState;
@@ -73,7 +73,7 @@ function checkNothingUndone(judged: Judged, primary: Address, world: NewsWorld):
 }
 
 /** One committed transaction. */
-function takeEntry(judged: Judged, { transaction, answer }: LogEntry, nowUs: number): Judged {
+function applyEntry(judged: JudgeState, { transaction, answer }: LogEntry, nowUs: number): JudgeState {
   const { statement, operation } = transaction;
   let next = judged;
   if (operation !== null && answer.kind !== 'refused') {
@@ -91,11 +91,15 @@ function takeEntry(judged: Judged, { transaction, answer }: LogEntry, nowUs: num
   return operation === null ? next : withPublished(next, operation, publication);
 }
 
-function withPublication(judged: Judged, publication: Publication): Judged {
+function withPublication(judged: JudgeState, publication: Publication): JudgeState {
   return { ...judged, publications: put(judged.publications, numberKey(publication.id), publication) };
 }
 
-function withPublished(judged: Judged, operation: OperationId, { id, area, author, text }: Publication): Judged {
+function withPublished(
+  judged: JudgeState,
+  operation: OperationId,
+  { id, area, author, text }: Publication,
+): JudgeState {
   const key = numberKey(operation);
   const all = [...(get(judged.published, key) ?? []), id];
   const next = { ...judged, published: put(judged.published, key, all) };
@@ -129,13 +133,13 @@ function changedKey(statement: Statement): string | null {
 
 /** News may only disappear if the author deleted it, or if its area was deleted. */
 function checkRemovals(
-  judged: Judged,
+  judged: JudgeState,
   before: Tables,
   after: Tables,
   entries: readonly LogEntry[],
   world: NewsWorld,
-): Judged {
-  const gone: Removed[] = removedRows(before.news, after.news);
+): JudgeState {
+  const gone: RemovedNews[] = removedRows(before.news, after.news);
   // News that was published and deleted since the last call is in neither table.
   for (const { answer } of entries) {
     if (answer.kind !== 'published') continue;
@@ -143,12 +147,17 @@ function checkRemovals(
     const key = newsKey(publication.area, publication.id);
     if (!has(after.news, key) && !has(before.news, key)) gone.push(publication);
   }
-  return gone.reduce((next, news) => takeRemoval(next, news, entries, world), judged);
+  return gone.reduce((next, news) => recordRemoval(next, news, entries, world), judged);
 }
 
-type Removed = Pick<NewsRow, 'id' | 'area' | 'author'>;
+type RemovedNews = Pick<NewsRow, 'id' | 'area' | 'author'>;
 
-function takeRemoval(judged: Judged, news: Removed, entries: readonly LogEntry[], world: NewsWorld): Judged {
+function recordRemoval(
+  judged: JudgeState,
+  news: RemovedNews,
+  entries: readonly LogEntry[],
+  world: NewsWorld,
+): JudgeState {
   const { id, area, author } = news;
   const known = get(judged.publications, numberKey(id));
   const next = known === undefined ? judged : withPublication(judged, { ...known, removedAt: judged.clock });
@@ -158,19 +167,24 @@ function takeRemoval(judged: Judged, news: Removed, entries: readonly LogEntry[]
   if (isAllowed) return next;
   const processes = [next.primary];
   const { name } = world.process(next.primary);
-  const message = `${name} has lost ${titleOf(next, id)} by ${author} in ${area}: neither the news nor the area was deleted`;
+  const message = `${name} has lost ${quoteNews(next, id)} by ${author} in ${area}: neither the news nor the area was deleted`;
   const removed = withAnomaly(next, 'removed by another', message, processes);
   return has(judged.acknowledged, numberKey(id)) ? withAnomaly(removed, 'lost publish', message, processes) : removed;
 }
 
-function mayRemove(statement: Statement, { id, area, author }: Removed): boolean {
+function mayRemove(statement: Statement, { id, area, author }: RemovedNews): boolean {
   const { kind } = statement;
   if (kind === 'deleteNews') return statement.area === area && statement.id === id && statement.session.user === author;
   return (kind === 'deleteArea' || kind === 'deleteNewsOf' || kind === 'deleteAreaRow') && statement.area === area;
 }
 
 /** The lost update: an assignment to a live commission was overwritten. */
-function checkAssignments(judged: Judged, before: Tables, entries: readonly LogEntry[], world: NewsWorld): Judged {
+function checkAssignments(
+  judged: JudgeState,
+  before: Tables,
+  entries: readonly LogEntry[],
+  world: NewsWorld,
+): JudgeState {
   const isAssignment = ({ transaction: { statement } }: LogEntry) =>
     statement.kind === 'assign' || statement.kind === 'compareAndSet';
   if (!entries.some(isAssignment)) return judged;
@@ -196,11 +210,11 @@ function checkAssignments(judged: Judged, before: Tables, entries: readonly LogE
 // --- Live processes, and the areas that they serve ---
 
 /** A process has started or stopped. */
-export function withProcess(judged: Judged, address: Address, isUp: boolean, world: NewsWorld): Judged {
+export function withProcess(judged: JudgeState, address: Address, isUp: boolean, world: NewsWorld): JudgeState {
   const { boot, incarnation } = world.process(address);
   if (boot.role === 'client') return judged;
   const change = isUp ? 1 : -1;
-  const changed = (parts: Partial<Judged>) => updateFailovers({ ...judged, ...parts }, world, true);
+  const changed = (parts: Partial<JudgeState>) => updateFailovers({ ...judged, ...parts }, world, true);
   if (boot.role === 'agent') return changed({ agentsUp: judged.agentsUp + change });
   if (boot.role === 'arbiter') return changed({ arbiterUp: isUp });
   if (boot.role === 'database') {
@@ -213,13 +227,16 @@ export function withProcess(judged: Judged, address: Address, isUp: boolean, wor
   return changed({ services: { ...judged.services, [boot.commission]: { ...service, ...now } } });
 }
 
-function isLive(judged: Judged, commission: string): boolean {
+function isLive(judged: JudgeState, commission: string): boolean {
   const service = judged.services[commission];
   return service?.gatewayUp === true && service.replicasUp > 0;
 }
 
 /** The area's commission, and whether it can serve. */
-export function servedBy(judged: Judged, area: string): { readonly commission: string | null; readonly live: boolean } {
+export function servedBy(
+  judged: JudgeState,
+  area: string,
+): { readonly commission: string | null; readonly live: boolean } {
   const commission = get(judged.tables.assignments, area)?.commission ?? null;
   return { commission, live: commission !== null && isLive(judged, commission) };
 }
@@ -229,10 +246,10 @@ export function servedBy(judged: Judged, area: string): { readonly commission: s
  * (`isDisturbed`). The deadline of a fail-over counts from the last start or stop, since agents
  * must notice it first.
  */
-export function updateFailovers(judged: Judged, world: NewsWorld, isDisturbed: boolean): Judged {
+export function updateFailovers(judged: JudgeState, world: NewsWorld, isDisturbed: boolean): JudgeState {
   const { nowUs, config } = world;
   const canServeSinceUs = canServe(judged, world) ? (judged.canServeSinceUs ?? nowUs) : null;
-  const broken: Record<string, Broken> = {};
+  const broken: Record<string, Outage> = {};
   const durationsUs = [...judged.failovers.durationsUs];
   let next = judged;
   for (const area of keysOf(judged.tables.areas)) {
@@ -255,7 +272,7 @@ export function updateFailovers(judged: Judged, world: NewsWorld, isDisturbed: b
 }
 
 /** An agent, a live commission and a database that answers, or a standby that may take over. */
-function canServe(judged: Judged, world: NewsWorld): boolean {
+function canServe(judged: JudgeState, world: NewsWorld): boolean {
   if (judged.agentsUp === 0 || !Object.keys(judged.services).some((name) => isLive(judged, name))) return false;
   return world.alive(judged.primary) || (judged.databasesUp > 0 && judged.arbiterUp);
 }

@@ -7,38 +7,38 @@ import { get, keysOf, memberKey, put, remove, scan } from '../database/tables.ts
 import { operationText } from '../messages.ts';
 import type { ClientState, DatabaseState, NewsTypes, NewsWorld, State } from '../types.ts';
 import { initialRecord, recordEnd } from './area-history.ts';
-import { followLog, primaryOf, updateFailovers, withProcess } from './ground-truth.ts';
+import { findPrimary, followLog, updateFailovers, withProcess } from './ground-truth.ts';
 import {
   type Anomaly,
   type Bucket,
   type Deliveries,
-  EMPTY_JUDGED,
-  type Judged,
+  EMPTY_JUDGE_STATE,
+  type JudgeState,
   numberKey,
   type OpenOperation,
   tick,
   withAnomaly,
 } from './state.ts';
-import { deliveredBefore, type Rating, rate, VERDICTS } from './verdicts.ts';
+import { findRedelivery, type Rating, rate, VERDICTS } from './verdicts.ts';
 
-export const judge: Judge<NewsTypes, Judged> = { init, observe, watches, verdict, verdicts: VERDICTS };
+export const judge: Judge<NewsTypes, JudgeState> = { init, observe, watches, verdict, verdicts: VERDICTS };
 
-function init(world: NewsWorld): Judged {
-  let judged = EMPTY_JUDGED;
+function init(world: NewsWorld): JudgeState {
+  let judged = EMPTY_JUDGE_STATE;
   for (let address = 0; address < world.size; address++) judged = withProcess(judged, address, true, world);
-  const primary = primaryOf(world, judged) ?? judged.databases[0];
+  const primary = findPrimary(world, judged) ?? judged.databases[0];
   const { tables, durable } = world.process(primary).state as DatabaseState;
   let { areas } = judged;
   for (const area of keysOf(tables.areas)) areas = put(areas, area, initialRecord(tables, area));
   return updateFailovers({ ...judged, primary, tables, areas, upTo: durable.log.snapshotAt }, world, true);
 }
 
-function observe(judged: Judged, seen: Observation<NewsTypes>, world: NewsWorld): Judged {
+function observe(judged: JudgeState, seen: Observation<NewsTypes>, world: NewsWorld): JudgeState {
   switch (seen.kind) {
     case 'changed':
-      return follow(judged, world);
+      return trackCommits(judged, world);
     case 'started':
-      return follow(withProcess(judged, seen.address, true, world), world);
+      return trackCommits(withProcess(judged, seen.address, true, world), world);
     case 'stopped':
       return onStopped(withProcess(judged, seen.address, false, world), seen.address, world);
     case 'began':
@@ -56,7 +56,7 @@ function watches(before: State, after: State): boolean {
   );
 }
 
-function follow(judged: Judged, world: NewsWorld): Judged {
+function trackCommits(judged: JudgeState, world: NewsWorld): JudgeState {
   const followed = followLog(judged, world);
   const { areas, assignments, commissions } = judged.tables;
   const { tables } = followed;
@@ -66,7 +66,7 @@ function follow(judged: Judged, world: NewsWorld): Judged {
 
 // --- Operations ---
 
-function onBegan(before: Judged, record: OperationRecord<NewsTypes>, world: NewsWorld): Judged {
+function onBegan(before: JudgeState, record: OperationRecord<NewsTypes>, world: NewsWorld): JudgeState {
   const judged = tick(before, world.nowUs);
   const { id, issuer, operation, startUs: startedUs } = record;
   const { user, token } = world.process(issuer).state as ClientState;
@@ -75,19 +75,19 @@ function onBegan(before: Judged, record: OperationRecord<NewsTypes>, world: News
   return { ...judged, begun: judged.begun + 1, open: put(judged.open, numberKey(id), open) };
 }
 
-function onEnded(before: Judged, id: OperationId, outcome: Outcome, world: NewsWorld): Judged {
+function onEnded(before: JudgeState, id: OperationId, outcome: Outcome, world: NewsWorld): JudgeState {
   const open = get(before.open, numberKey(id));
   if (open === undefined) return before;
   const rating = rate(before, open, outcome, world.config);
-  let judged = counted(withoutOpen(before, open, world), outcome, world.nowUs);
+  let judged = countOutcome(withoutOpen(before, open, world), outcome, world.nowUs);
   judged = recordAnomaly(judged, open, outcome, rating);
-  judged = remember(judged, open, outcome, world);
+  judged = recordOutcome(judged, open, outcome, world);
   const isSuspicious = !VERDICTS[rating.verdict].good && rating.verdict !== 'failed';
   return recordEnd(judged, open, outcome, isSuspicious, world.config.readLimit);
 }
 
 /** A client has stopped: the outcomes of its open operations are unknown. */
-function onStopped(before: Judged, address: Address, world: NewsWorld): Judged {
+function onStopped(before: JudgeState, address: Address, world: NewsWorld): JudgeState {
   return scan(before.open)
     .filter(({ issuer }) => issuer === address)
     .reduce((judged, open) => {
@@ -96,23 +96,23 @@ function onStopped(before: Judged, address: Address, world: NewsWorld): Judged {
     }, before);
 }
 
-function withoutOpen(judged: Judged, { id }: OpenOperation, world: NewsWorld): Judged {
+function withoutOpen(judged: JudgeState, { id }: OpenOperation, world: NewsWorld): JudgeState {
   return { ...tick(judged, world.nowUs), open: remove(judged.open, numberKey(id)) };
 }
 
 /** A reading without an answer may have marked news as read. */
-function withUncertain(judged: Judged, { operation, user }: OpenOperation): Judged {
+function withUncertain(judged: JudgeState, { operation, user }: OpenOperation): JudgeState {
   if (operation.kind !== 'read') return judged;
   return { ...judged, uncertain: put(judged.uncertain, memberKey(operation.area, user), true) };
 }
 
 /** Records what is wrong with the outcome. */
 function recordAnomaly(
-  judged: Judged,
+  judged: JudgeState,
   open: OpenOperation,
   outcome: Outcome,
   { verdict, why, missesOwn }: Rating,
-): Judged {
+): JudgeState {
   const { operation, user, issuer, startedUs } = open;
   const record = (wrong: Anomaly, what = why) =>
     withAnomaly(judged, wrong, `${user} asked to ${operationText(operation)}: ${what}`, [issuer]);
@@ -129,12 +129,12 @@ function recordAnomaly(
   if (operation.kind !== 'read' || outcome.kind !== 'news') return judged;
   if (verdict === 'lost') return record('unread lost');
   // The verdict may have another reason: it names only the first mistake.
-  const again = operation.unread ? deliveredBefore(judged, open, operation.area, outcome.news) : null;
+  const again = operation.unread ? findRedelivery(judged, open, operation.area, outcome.news) : null;
   return again === null ? judged : record('unread twice', again);
 }
 
 /** Remembers the outcome, for the rating of later ones. */
-function remember(judged: Judged, open: OpenOperation, outcome: Outcome, world: NewsWorld): Judged {
+function recordOutcome(judged: JudgeState, open: OpenOperation, outcome: Outcome, world: NewsWorld): JudgeState {
   const { id, operation, user } = open;
   if (outcome.kind === 'published') {
     return { ...judged, acknowledged: put(judged.acknowledged, numberKey(outcome.id), id) };
@@ -149,13 +149,13 @@ function remember(judged: Judged, open: OpenOperation, outcome: Outcome, world: 
 }
 
 /** The number of readings that the judge remembers one by one. */
-const KEPT = 32;
+const MAX_READINGS = 32;
 
 function withReading(given: Deliveries, isUnread: boolean, news: readonly NewsRow[], at: number): Deliveries {
   const last = news[news.length - 1].id;
-  if (!isUnread) return { ...given, all: [...given.all, { last, at }].slice(-KEPT) };
+  if (!isUnread) return { ...given, all: [...given.all, { last, at }].slice(-MAX_READINGS) };
   const unread = [...given.unread, { first: news[0].id, last }];
-  if (unread.length <= KEPT) return { ...given, unread };
+  if (unread.length <= MAX_READINGS) return { ...given, unread };
   return { ...given, floor: Math.max(given.floor, unread[0].last), unread: unread.slice(1) };
 }
 
@@ -164,7 +164,7 @@ function withReading(given: Deliveries, isUnread: boolean, news: readonly NewsRo
 /** The gauges of rates use the last seconds of the run: this many. */
 export const WINDOW_SECONDS = 10;
 
-function counted(judged: Judged, outcome: Outcome, nowUs: number): Judged {
+function countOutcome(judged: JudgeState, outcome: Outcome, nowUs: number): JudgeState {
   const { totals, recent } = judged;
   const failed = outcome.kind === 'failed' ? 1 : 0;
   return {
@@ -188,7 +188,12 @@ function withEnded(recent: readonly Bucket[], second: number, failed: number): r
   return [...others, { second, answered: before.answered + 1 - failed, failed: before.failed + failed }];
 }
 
-function verdict(judged: Judged, _atStart: Judged, record: OperationRecord<NewsTypes>, world: NewsWorld): Judgement {
+function verdict(
+  judged: JudgeState,
+  _atStart: JudgeState,
+  record: OperationRecord<NewsTypes>,
+  world: NewsWorld,
+): Judgement {
   const open = get(judged.open, numberKey(record.id));
   const { outcome } = record;
   if (open === undefined || outcome === null) return { verdict: 'failed' };

@@ -7,7 +7,7 @@ import type { NewsTypes, NewsWorld, State } from '../types.ts';
 import { checkArea, FINAL_BUDGET } from './area-history.ts';
 import { servedBy } from './ground-truth.ts';
 import { WINDOW_SECONDS } from './judge.ts';
-import type { Judged } from './state.ts';
+import type { JudgeState } from './state.ts';
 
 export const METRICS: Readonly<Record<string, MetricDefinition>> = {
   retries: { unit: 'count', description: 'How often a client tried an operation again.' },
@@ -65,7 +65,7 @@ function perReplica(statistic: string): MetricDefinition {
   return { unit: 'count', description, wholeRun: true };
 }
 
-export function gauges(world: NewsWorld, judged: Judged): Readonly<Record<string, number>> {
+export function gauges(world: NewsWorld, judged: JudgeState): Readonly<Record<string, number>> {
   const { nowUs } = world;
   const second = Math.floor(nowUs / 1_000_000);
   const recent = judged.recent.filter((bucket) => bucket.second > second - WINDOW_SECONDS);
@@ -90,10 +90,10 @@ function statesUp<Role extends State['role']>(world: NewsWorld, role: Role) {
   );
 }
 
-export function summary(run: RunSummary<NewsTypes, Judged>): Readonly<Record<string, number>> {
+export function summary(run: RunSummary<NewsTypes, JudgeState>): Readonly<Record<string, number>> {
   const { world, judged, measuredFromUs } = run;
   const before = run.before.judged;
-  const counted = (what: keyof Judged['totals']) => judged.totals[what] - before.totals[what];
+  const counted = (what: keyof JudgeState['totals']) => judged.totals[what] - before.totals[what];
   const answered = counted('answered');
   const failed = counted('failed');
   const durationsUs = judged.failovers.durationsUs.slice(before.failovers.durationsUs.length);
@@ -126,7 +126,7 @@ function requests(world: NewsWorld): Record<string, number> {
   };
 }
 
-function linearizability(world: NewsWorld, judged: Judged): Record<string, number> {
+function linearizability(world: NewsWorld, judged: JudgeState): Record<string, number> {
   const areas = keysOf(judged.areas);
   const found = areas.map((area) => {
     const record = get(judged.areas, area)!;

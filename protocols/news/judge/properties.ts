@@ -1,25 +1,25 @@
 /** What the system promises, and which flaw breaks it. */
 import type { Address, Property, Violation } from '../../../sim/protocol.ts';
-import { processes, violation } from '../../common/world.ts';
+import { processesWithRole, violation } from '../../common/world.ts';
 import { groups, has, keysOf, SEPARATOR, scan, type Table, type Tables } from '../database/tables.ts';
 import type { NewsTypes, NewsWorld, State } from '../types.ts';
 import { failoverBoundUs, lateMessage, servedBy } from './ground-truth.ts';
-import type { Anomaly, Judged } from './state.ts';
+import type { Anomaly, JudgeState } from './state.ts';
 
-type NewsProperty = Property<NewsTypes, Judged>;
+type NewsProperty = Property<NewsTypes, JudgeState>;
 
 export const PROPERTIES: Readonly<Record<string, NewsProperty>> = {
-  'no acknowledged publish is lost': never(
+  'no acknowledged publish is lost': forbidAnomaly(
     'lost publish',
     'Acknowledged news stays in the database until its author deletes it, or an administrator deletes its area.',
     'Invariants; durability of the database',
   ),
-  'no publish appears twice': never(
+  'no publish appears twice': forbidAnomaly(
     'publish twice',
     'An operation never publishes its news more than once.',
     'Invariants; flaw 2, the double publication',
   ),
-  'only its author removes news': never(
+  'only its author removes news': forbidAnomaly(
     'removed by another',
     'Only its author can remove a piece of news, or an administrator with the whole area.',
     'Invariants',
@@ -27,10 +27,10 @@ export const PROPERTIES: Readonly<Record<string, NewsProperty>> = {
   'nothing outlives its area': {
     description: 'There are no news, subscriptions, read marks or assignments of areas that do not exist.',
     source: 'Invariants; flaw 5, the orphaned news',
-    check: (_world, { tables }) => orphan(tables),
+    check: (_world, { tables }) => checkOrphans(tables),
     touchedBy: touchesJudge,
   },
-  'clients read their writes': never(
+  'clients read their writes': forbidAnomaly(
     'own write unseen',
     'After a change was acknowledged, its client sees it in all later answers, from any replica.',
     'Invariants',
@@ -46,12 +46,12 @@ export const PROPERTIES: Readonly<Record<string, NewsProperty>> = {
     aboutAnswers: true,
     touchedBy: touchesJudge,
   },
-  'no unread news is delivered twice': never(
+  'no unread news is delivered twice': forbidAnomaly(
     'unread twice',
     'A reading of unread news never delivers news that the user has already received.',
     'Flaw 4, the reading in two steps',
   ),
-  'no unread news is lost': never(
+  'no unread news is lost': forbidAnomaly(
     'unread lost',
     'News never count as read if the user has not received them.',
     'Flaw 4, the reading in two steps',
@@ -59,10 +59,10 @@ export const PROPERTIES: Readonly<Record<string, NewsProperty>> = {
   'no area is served by two nodes': {
     description: 'All agents send the clients of an area to the same commission.',
     source: 'Invariants; flaw 3, the lost update',
-    check: servedByTwo,
+    check: checkServedOnce,
     touchedBy: changesView,
   },
-  'no assignment is overwritten': never(
+  'no assignment is overwritten': forbidAnomaly(
     'overwritten assignment',
     'An area keeps its commission while that is marked as alive (otherwise it is a lost update).',
     'Flaw 3, the lost update',
@@ -70,7 +70,7 @@ export const PROPERTIES: Readonly<Record<string, NewsProperty>> = {
   'every area is served': {
     description: 'Every area is assigned to a live commission: its gateway and at least one replica are up.',
     source: 'Invariants',
-    check: (_world, judged) => unserved(judged),
+    check: (_world, judged) => checkServed(judged),
     touchedBy: touchesJudge,
   },
   'areas fail over in time': {
@@ -78,10 +78,10 @@ export const PROPERTIES: Readonly<Record<string, NewsProperty>> = {
       'An area without a live commission gets one within `healthEvery` + `healthTimeout` + `databaseTimeout`, if there is one. ' +
       'The time counts from the last start or stop of a process.',
     source: 'Invariants',
-    check: late,
+    check: checkFailoverTime,
     touchedBy: touchesJudge,
   },
-  'no operation fails needlessly': never(
+  'no operation fails needlessly': forbidAnomaly(
     'needless failure',
     'A client gives up an operation only if all agents, all commissions or all databases were down at some moment. Broken links do not count.',
     'Flaw 1, the dead node, and flaw 6, no fail-over',
@@ -90,13 +90,13 @@ export const PROPERTIES: Readonly<Record<string, NewsProperty>> = {
     description:
       'Two databases never acknowledge transactions at the same time, and a new primary has everything that was committed.',
     source: 'Flaw 6, no fail-over, and the rules in replication.ts; PacificA, MSR-TR-2008-25, section 2',
-    check: onePrimary,
+    check: checkOnePrimary,
     touchedBy: changesDuty,
   },
 };
 
 /** A property that is false for good after this anomaly. */
-function never(anomaly: Anomaly, description: string, source: string): NewsProperty {
+function forbidAnomaly(anomaly: Anomaly, description: string, source: string): NewsProperty {
   return {
     description,
     source,
@@ -119,7 +119,7 @@ function touchesJudge(): boolean {
 
 // --- Nothing outlives its area ---
 
-function orphan(tables: Tables): Violation | null {
+function checkOrphans(tables: Tables): Violation | null {
   const missing = (area: string) => !has(tables.areas, area);
   const byArea = { news: tables.news, subscriptions: tables.subscriptions, 'read marks': tables.marks };
   for (const [what, table] of Object.entries<Table<unknown>>(byArea)) {
@@ -132,11 +132,11 @@ function orphan(tables: Tables): Violation | null {
 
 // --- Assignments ---
 
-function servedByTwo(world: NewsWorld, judged: Judged): Violation | null {
+function checkServedOnce(world: NewsWorld, judged: JudgeState): Violation | null {
   // With this trait agents do not answer from their views.
   if (world.config.traits.comparesAndSets) return null;
   const first = new Map<string, { readonly address: Address; readonly name: string; readonly commission: string }>();
-  for (const { address, name, status, state } of processes(world, 'agent')) {
+  for (const { address, name, status, state } of processesWithRole(world, 'agent')) {
     if (status !== 'up' || state.role !== 'agent' || state.view === null) continue;
     const { assignments, commissions } = state.view;
     for (const { area, commission } of assignments) {
@@ -153,7 +153,7 @@ function servedByTwo(world: NewsWorld, judged: Judged): Violation | null {
   return null;
 }
 
-function unserved(judged: Judged): Violation | null {
+function checkServed(judged: JudgeState): Violation | null {
   for (const { name } of scan(judged.tables.areas)) {
     const { commission, live } = servedBy(judged, name);
     if (live) continue;
@@ -164,7 +164,7 @@ function unserved(judged: Judged): Violation | null {
   return null;
 }
 
-function late(world: NewsWorld, judged: Judged): Violation | null {
+function checkFailoverTime(world: NewsWorld, judged: JudgeState): Violation | null {
   const seen = judged.anomalies['late fail-over'];
   if (seen !== undefined) return violation(seen.message);
   const { canServeSinceUs } = judged;
@@ -177,7 +177,7 @@ function late(world: NewsWorld, judged: Judged): Violation | null {
   return area === undefined ? null : violation(lateMessage(area));
 }
 
-function onePrimary(world: NewsWorld, judged: Judged): Violation | null {
+function checkOnePrimary(world: NewsWorld, judged: JudgeState): Violation | null {
   const seen = judged.anomalies.undone;
   if (seen !== undefined) return violation(seen.message, seen.processes);
   const alone = judged.databases.filter((address) => {

@@ -74,13 +74,13 @@ export interface AreaRecord {
 }
 
 /** Which processes of a commission are up. */
-export interface Service {
+export interface ServiceStatus {
   readonly gateway: Address | null;
   readonly gatewayUp: boolean;
   readonly replicasUp: number;
 }
 
-export interface Broken {
+export interface Outage {
   readonly sinceUs: number;
   /** The deadline counts from here: the last start or stop of a process. */
   readonly dueFromUs: number;
@@ -95,9 +95,9 @@ export interface Bucket {
   readonly failed: number;
 }
 
-export type Judged = Readonly<typeof EMPTY_JUDGED>;
+export type JudgeState = Readonly<typeof EMPTY_JUDGE_STATE>;
 
-export const EMPTY_JUDGED = {
+export const EMPTY_JUDGE_STATE = {
   /** The judge's clock, see `tick`. */
   clock: 0,
   begun: 0,
@@ -130,7 +130,7 @@ export const EMPTY_JUDGED = {
   uncertain: EMPTY_TABLE as Table<true>,
   areas: EMPTY_TABLE as Table<AreaRecord>,
   // Which processes are up.
-  services: {} as Readonly<Record<string, Service>>,
+  services: {} as Readonly<Record<string, ServiceStatus>>,
   agentsUp: 0,
   databasesUp: 0,
   arbiterUp: false,
@@ -138,7 +138,7 @@ export const EMPTY_JUDGED = {
   canServeSinceUs: null as number | null,
   failovers: {
     /** Areas without a live commission. */
-    broken: {} as Readonly<Record<string, Broken>>,
+    broken: {} as Readonly<Record<string, Outage>>,
     /** Durations of the completed fail-overs in microseconds, in order. */
     durationsUs: [] as readonly number[],
   },
@@ -149,7 +149,12 @@ export const EMPTY_JUDGED = {
   recent: [] as readonly Bucket[],
 };
 
-export function withAnomaly(judged: Judged, wrong: Anomaly, message: string, processes: readonly Address[]): Judged {
+export function withAnomaly(
+  judged: JudgeState,
+  wrong: Anomaly,
+  message: string,
+  processes: readonly Address[],
+): JudgeState {
   const count = (judged.anomalies[wrong]?.count ?? 0) + 1;
   return { ...judged, anomalies: { ...judged.anomalies, [wrong]: { count, message, processes } } };
 }
@@ -158,12 +163,12 @@ export function withAnomaly(judged: Judged, wrong: Anomaly, message: string, pro
  * Moves the judge's clock, which counts thousandths of microseconds. So all operations begin and
  * end at different times, and histories keep their order.
  */
-export function tick(judged: Judged, nowUs: number): Judged {
+export function tick(judged: JudgeState, nowUs: number): JudgeState {
   return { ...judged, clock: Math.max(judged.clock + 1, nowUs * 1000) };
 }
 
 /** The text of a piece of news in quotes; its number if it was never committed. */
-export function titleOf(judged: Judged, id: number): string {
+export function quoteNews(judged: JudgeState, id: number): string {
   const publication = get(judged.publications, numberKey(id));
   return publication === undefined ? `#${id}` : `"${publication.text}"`;
 }

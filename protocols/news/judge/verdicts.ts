@@ -18,17 +18,17 @@ import {
   subscriptionsOf,
   type Tables,
 } from '../database/tables.ts';
-import { refusalOf } from '../database/transactions.ts';
+import { findRefusal } from '../database/transactions.ts';
 import type { NewsConfig } from '../setup/config.ts';
 import {
   areaKey,
   type Deliveries,
-  type Judged,
+  type JudgeState,
   numberKey,
   type OpenOperation,
+  quoteNews,
   sessionKey,
   subscriptionKey,
-  titleOf,
 } from './state.ts';
 
 export const VERDICTS = {
@@ -63,11 +63,11 @@ export interface Rating {
 
 const CORRECT: Rating = { verdict: 'correct', why: null, missesOwn: false };
 
-function rated(verdict: Rating['verdict'], why: string, missesOwn = false): Rating {
+function makeRating(verdict: Rating['verdict'], why: string, missesOwn = false): Rating {
   return { verdict, why, missesOwn };
 }
 
-export function rate(judged: Judged, open: OpenOperation, outcome: Outcome, config: NewsConfig): Rating {
+export function rate(judged: JudgeState, open: OpenOperation, outcome: Outcome, config: NewsConfig): Rating {
   switch (outcome.kind) {
     case 'failed':
       return { ...CORRECT, verdict: 'failed' };
@@ -86,13 +86,13 @@ export function rate(judged: Judged, open: OpenOperation, outcome: Outcome, conf
 }
 
 /** An acknowledged change must be in the database, unless another one has changed it back. */
-function rateChange(judged: Judged, open: OpenOperation): Rating {
-  const isLost = !hasChanged(judged, open, dependencies(open)) && !isIn(judged.tables, open);
-  return isLost ? rated('lost', 'acknowledged, but never committed') : CORRECT;
+function rateChange(judged: JudgeState, open: OpenOperation): Rating {
+  const isLost = !hasChanged(judged, open, dependencies(open)) && !isApplied(judged.tables, open);
+  return isLost ? makeRating('lost', 'acknowledged, but never committed') : CORRECT;
 }
 
 /** Whether the tables show the change. */
-function isIn({ sessions, areas, subscriptions, news }: Tables, { operation, user }: OpenOperation): boolean {
+function isApplied({ sessions, areas, subscriptions, news }: Tables, { operation, user }: OpenOperation): boolean {
   const { kind } = operation;
   if (kind === 'register' || kind === 'login' || kind === 'logout') return has(sessions, user) === (kind !== 'logout');
   if (kind === 'addArea' || kind === 'deleteArea') return has(areas, operation.area) === (kind === 'addArea');
@@ -101,18 +101,18 @@ function isIn({ sessions, areas, subscriptions, news }: Tables, { operation, use
   return has(subscriptions, memberKey(operation.area, user)) === (kind === 'subscribe');
 }
 
-function ratePublication(judged: Judged, open: OpenOperation, id: number): Rating {
+function ratePublication(judged: JudgeState, open: OpenOperation, id: number): Rating {
   const ids = get(judged.published, numberKey(open.id)) ?? [];
   if (ids.length > 1) {
-    return rated('duplicate', `published ${ids.length} times`);
+    return makeRating('duplicate', `published ${ids.length} times`);
   }
-  return ids[0] === id ? CORRECT : rated('lost', 'acknowledged, but never committed');
+  return ids[0] === id ? CORRECT : makeRating('lost', 'acknowledged, but never committed');
 }
 
 // --- Readings ---
 
 interface Reading {
-  readonly judged: Judged;
+  readonly judged: JudgeState;
   readonly open: OpenOperation;
   readonly area: string;
   readonly unread: boolean;
@@ -123,7 +123,7 @@ interface Reading {
   readonly limit: number | null;
 }
 
-function rateReading(judged: Judged, open: OpenOperation, news: readonly NewsRow[], config: NewsConfig): Rating {
+function rateReading(judged: JudgeState, open: OpenOperation, news: readonly NewsRow[], config: NewsConfig): Rating {
   const { operation } = open;
   if (operation.kind !== 'read') return CORRECT;
   const { area, unread } = operation;
@@ -131,49 +131,49 @@ function rateReading(judged: Judged, open: OpenOperation, news: readonly NewsRow
   const there = idsOf(newsOf(judged.tables, area));
   const reading = { judged, open, area, unread, news, shown: idsOf(news), there, limit: config.readLimit };
   return (
-    unknownNews(reading) ??
-    seenTwice(reading) ??
-    (unread ? (unreadTwice(reading) ?? unreadLost(reading)) : null) ??
-    missing(reading) ??
+    checkUnknownNews(reading) ??
+    checkShownTwice(reading) ??
+    (unread ? (checkUnreadTwice(reading) ?? checkUnreadLost(reading)) : null) ??
+    checkMissing(reading) ??
     CORRECT
   );
 }
 
 /** News that never existed, or were deleted before the reading began. */
-function unknownNews({ judged, open, shown, there }: Reading): Rating | null {
+function checkUnknownNews({ judged, open, shown, there }: Reading): Rating | null {
   for (const id of shown) {
     if (there.has(id)) continue;
     const known = get(judged.publications, numberKey(id));
-    if (known === undefined) return rated('wrong', `shows ${titleOf(judged, id)}, which was never committed`);
+    if (known === undefined) return makeRating('wrong', `shows ${quoteNews(judged, id)}, which was never committed`);
     if (known.removedAt !== null && known.removedAt < open.startedAt) {
-      return rated('stale', `shows ${titleOf(judged, id)}, which was deleted before`);
+      return makeRating('stale', `shows ${quoteNews(judged, id)}, which was deleted before`);
     }
   }
   return null;
 }
 
 /** Two pieces of news from one publication. */
-function seenTwice({ judged, shown }: Reading): Rating | null {
+function checkShownTwice({ judged, shown }: Reading): Rating | null {
   if (judged.anomalies['publish twice'] === undefined) return null;
   const seen = new Set<number>();
   for (const id of shown) {
     const operation = get(judged.publications, numberKey(id))?.operation ?? null;
     if (operation === null) continue;
     if (seen.has(operation))
-      return rated('duplicate', `shows ${titleOf(judged, id)} twice, although it was published once`);
+      return makeRating('duplicate', `shows ${quoteNews(judged, id)} twice, although it was published once`);
     seen.add(operation);
   }
   return null;
 }
 
-function unreadTwice({ judged, open, area, news }: Reading): Rating | null {
-  const why = deliveredBefore(judged, open, area, news);
-  return why === null ? null : rated('duplicate', why);
+function checkUnreadTwice({ judged, open, area, news }: Reading): Rating | null {
+  const why = findRedelivery(judged, open, area, news);
+  return why === null ? null : makeRating('duplicate', why);
 }
 
 /** Says which of these news an earlier reading has delivered to the user; null if none. */
-export function deliveredBefore(
-  judged: Judged,
+export function findRedelivery(
+  judged: JudgeState,
   open: OpenOperation,
   area: string,
   news: readonly NewsRow[],
@@ -183,7 +183,7 @@ export function deliveredBefore(
   const ended = given.all.filter(({ at }) => at < open.startedAt);
   const again = news.find(({ id }) => id > given.floor && isWithin(id, given.unread, ended));
   if (again === undefined) return null;
-  return `delivers ${titleOf(judged, again.id)} as unread, but ${open.user} has received it before`;
+  return `delivers ${quoteNews(judged, again.id)} as unread, but ${open.user} has received it before`;
 }
 
 function isWithin(id: number, unread: Deliveries['unread'], all: Deliveries['all']): boolean {
@@ -191,7 +191,7 @@ function isWithin(id: number, unread: Deliveries['unread'], all: Deliveries['all
 }
 
 /** News that count as read now, although no reading has delivered them. */
-function unreadLost({ judged, open, area, shown, there, limit }: Reading): Rating | null {
+function checkUnreadLost({ judged, open, area, shown, there, limit }: Reading): Rating | null {
   const { id: own, user, tables } = open;
   const member = memberKey(area, user);
   const isReadingTwice = scan(judged.open).some(
@@ -205,14 +205,16 @@ function unreadLost({ judged, open, area, shown, there, limit }: Reading): Ratin
     ({ id }) =>
       id <= markNow && !shown.has(id) && there.has(id) && id > given.floor && !isWithin(id, given.unread, given.all),
   );
-  return lost === undefined ? null : rated('lost', `"${lost.text}" counts as read, but ${user} has never received it`);
+  return lost === undefined
+    ? null
+    : makeRating('lost', `"${lost.text}" counts as read, but ${user} has never received it`);
 }
 
 /**
  * News that should be in the answer, since they existed all the time. If the answer has reached the
  * limit, it may leave out the newest unread news, or the oldest of all news.
  */
-function missing({ judged, open, area, unread, news, shown, there, limit }: Reading): Rating | null {
+function checkMissing({ judged, open, area, unread, news, shown, there, limit }: Reading): Rating | null {
   const isFull = limit !== null && news.length >= limit;
   const first = isFull && !unread ? news[0].id : 0;
   const last = isFull && unread ? news[news.length - 1].id : Number.POSITIVE_INFINITY;
@@ -221,12 +223,12 @@ function missing({ judged, open, area, unread, news, shown, there, limit }: Read
     ({ id }) => id > mark && id >= first && id <= last && !shown.has(id) && there.has(id),
   );
   if (left === undefined) return null;
-  return rated('stale', `leaves out "${left.text}", which existed all the time`, left.author === open.user);
+  return makeRating('stale', `leaves out "${left.text}", which existed all the time`, left.author === open.user);
 }
 
 // --- Lists and refusals ---
 
-function rateList(judged: Judged, open: OpenOperation, shown: readonly string[]): Rating {
+function rateList(judged: JudgeState, open: OpenOperation, shown: readonly string[]): Rating {
   const { operation, user } = open;
   const isOwn = operation.kind === 'listSubscriptions';
   const list = (tables: Tables) => (isOwn ? subscriptionsOf(tables, user) : keysOf(tables.areas));
@@ -234,9 +236,9 @@ function rateList(judged: Judged, open: OpenOperation, shown: readonly string[])
   const now = list(judged.tables);
   const isSame = (area: string) => !hasChanged(judged, open, [areaKey(area), subscriptionKey(area, user)]);
   const hidden = before.find((area) => now.includes(area) && !shown.includes(area) && isSame(area));
-  if (hidden !== undefined) return rated('stale', `leaves out ${hidden}, which existed all the time`, isOwn);
+  if (hidden !== undefined) return makeRating('stale', `leaves out ${hidden}, which existed all the time`, isOwn);
   const gone = shown.find((area) => !before.includes(area) && !now.includes(area) && isSame(area));
-  return gone === undefined ? CORRECT : rated('stale', `shows ${gone}, which did not exist`);
+  return gone === undefined ? CORRECT : makeRating('stale', `shows ${gone}, which did not exist`);
 }
 
 /** What the outcome of an operation depends on, apart from news. */
@@ -246,24 +248,24 @@ function dependencies({ operation, user }: OpenOperation): readonly string[] {
 }
 
 /** Whether a change of any of these was committed since the operation began. */
-function hasChanged(judged: Judged, open: OpenOperation, keys: readonly string[]): boolean {
+function hasChanged(judged: JudgeState, open: OpenOperation, keys: readonly string[]): boolean {
   return keys.some((key) => (get(judged.changedAt, key) ?? -1) >= open.startedAt);
 }
 
 /** A refusal is right if its reason was true at some moment during the operation. */
-function rateRefusal(judged: Judged, open: OpenOperation, reason: string, config: NewsConfig): Rating {
+function rateRefusal(judged: JudgeState, open: OpenOperation, reason: string, config: NewsConfig): Rating {
   const isRight =
     hasChanged(judged, open, dependencies(open)) ||
     wouldRefuse(open.tables, open, config) === reason ||
     wouldRefuse(judged.tables, open, config) === reason;
   if (isRight) return { ...CORRECT, verdict: 'refused' };
   const missesOwn = reason === 'not logged in' || reason === 'not subscribed';
-  return rated('wrong', `refused with "${reason}", which was not true`, missesOwn);
+  return makeRating('wrong', `refused with "${reason}", which was not true`, missesOwn);
 }
 
 /** Why these tables would refuse the operation, or null. */
 function wouldRefuse(tables: Tables, { operation, user, token }: OpenOperation, config: NewsConfig): string | null {
   const { kind } = operation;
-  if (kind === 'register' || kind === 'login') return refusalOf(tables, { kind, user }, config);
-  return refusalOf(tables, { ...operation, session: { user, token } }, config);
+  if (kind === 'register' || kind === 'login') return findRefusal(tables, { kind, user }, config);
+  return findRefusal(tables, { ...operation, session: { user, token } }, config);
 }

@@ -8,12 +8,12 @@ import {
   zPeriod,
 } from '../../../sim/protocol.ts';
 import { readTraits } from '../../common/traits.ts';
-import { deploymentOf, NUMBERS } from './participants.ts';
+import { DEPLOYMENT_SETTINGS, planDeployment } from './participants.ts';
 import { VARIANTS } from './variants.ts';
 
 /** What a scenario's `config:` may say. */
 export const newsSettings = settings({
-  ...NUMBERS.shape,
+  ...DEPLOYMENT_SETTINGS.shape,
   autoLogin: z.boolean().default(true).describe('Whether clients log in, or register, when they start.'),
   loginRegisters: z
     .boolean()
@@ -92,7 +92,7 @@ export function configure(set: NewsSettings, given: Traits, setup: ConfigureSetu
   }
   return {
     traits,
-    ...deploymentOf(set, setup),
+    ...planDeployment(set, setup),
     autoLogin: set.autoLogin,
     loginRegisters: set.loginRegisters,
     healthEveryUs: set.healthEvery,

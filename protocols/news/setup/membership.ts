@@ -8,9 +8,9 @@ import {
   SetupError,
   settings,
 } from '../../../sim/protocol.ts';
-import { checkFree, freeNames } from '../../common/membership.ts';
-import { processes } from '../../common/world.ts';
-import { put, seededTables, type Tables } from '../database/tables.ts';
+import { checkNameIsFree, freeNames } from '../../common/membership.ts';
+import { processesWithRole } from '../../common/world.ts';
+import { initialTables, put, type Tables } from '../database/tables.ts';
 import type { Boot, NewsTypes, NewsWorld } from '../types.ts';
 import type { NewsConfig } from './config.ts';
 import { ARBITER, PARTICIPANTS, replicaName, userName } from './participants.ts';
@@ -18,7 +18,7 @@ import { ARBITER, PARTICIPANTS, replicaName, userName } from './participants.ts'
 type Spec = ProcessSpec<NewsTypes>;
 
 /** The names of commissions that `scale` can add. */
-const COMMISSION = /^commission[1-9][0-9]*$/;
+const SERVICE_NAME = /^commission[1-9][0-9]*$/;
 
 const joinArguments = settings({
   commission: z
@@ -50,7 +50,7 @@ export const membership: Membership<NewsTypes> = {
  * The addresses that processes know from the start. Their order is: databases, arbiter, agents,
  * gateways, replicas, users.
  */
-function directoryOf(config: NewsConfig) {
+function wellKnownAddresses(config: NewsConfig) {
   const databases = config.databases.map((_, i) => i);
   const arbiter = databases.length > 1 ? databases.length : null;
   const firstAgent = databases.length + (arbiter === null ? 0 : 1);
@@ -60,8 +60,8 @@ function directoryOf(config: NewsConfig) {
 }
 
 function populate(config: NewsConfig): Spec[] {
-  const { databases, arbiter, agents, gateways } = directoryOf(config);
-  const seed = withCommissions(seededTables(config), config, gateways);
+  const { databases, arbiter, agents, gateways } = wellKnownAddresses(config);
+  const seed = withServices(initialTables(config), config, gateways);
   return [
     ...config.databases.map((place) => spec(place, { role: 'database', arbiter, databases, seed })),
     ...(arbiter === null ? [] : [spec({ name: ARBITER }, { role: 'arbiter', databases })]),
@@ -83,7 +83,7 @@ function populate(config: NewsConfig): Spec[] {
 }
 
 /** The database knows the first commissions from the start. Agents assign the areas. */
-function withCommissions(tables: Tables, config: NewsConfig, gateways: readonly Address[]): Tables {
+function withServices(tables: Tables, config: NewsConfig, gateways: readonly Address[]): Tables {
   const commissions = config.commissions.reduce(
     (rows, { name }, i) => put(rows, name, { name, address: gateways[i], alive: true }),
     tables.commissions,
@@ -99,10 +99,10 @@ function spec({ name, host = null }: { readonly name: string; readonly host?: st
 
 function join(world: NewsWorld, args: Readonly<Record<string, unknown>>): Spec {
   const { commission, name } = args as { commission?: string; name?: string };
-  checkFree(name, world);
-  const group = commission ?? (name === undefined ? shorthanded(world) : undefined);
+  checkNameIsFree(name, world);
+  const group = commission ?? (name === undefined ? findUnderReplicated(world) : undefined);
   if (group !== undefined && world.named(group)?.role !== 'gateway') {
-    const known = processes(world, 'gateway').map((gateway) => gateway.name);
+    const known = processesWithRole(world, 'gateway').map((gateway) => gateway.name);
     throw new SetupError(`join: there is no commission "${group}"; expected one of ${known.join(', ')}`);
   }
   const spec = group === undefined ? newUsers(world, 1, name)[0] : newReplicas(world, group, 1)[0];
@@ -115,9 +115,9 @@ function replace(world: NewsWorld, { boot }: ProcessView<NewsTypes>): Spec {
 }
 
 /** The commission with the fewest replicas, if it has lost some for good. */
-function shorthanded(world: NewsWorld): string | undefined {
+function findUnderReplicated(world: NewsWorld): string | undefined {
   const atStart = new Map(world.config.commissions.map(({ name, replicas }) => [name, replicas.length]));
-  return processes(world, 'gateway')
+  return processesWithRole(world, 'gateway')
     .map(({ name }) => ({ name, replicas: replicasOf(world, name).length }))
     .filter(({ name, replicas }) => replicas < (atStart.get(name) ?? 0))
     .sort((a, b) => a.replicas - b.replicas)[0]?.name;
@@ -125,7 +125,7 @@ function shorthanded(world: NewsWorld): string | undefined {
 
 /** Replicas that have not left for good. */
 function replicasOf(world: NewsWorld, commission: string): ProcessView<NewsTypes>[] {
-  return processes(world, 'node').filter(
+  return processesWithRole(world, 'node').filter(
     ({ boot, status }) => boot.role === 'node' && boot.commission === commission && status !== 'gone',
   );
 }
@@ -137,7 +137,7 @@ function newReplicas(world: NewsWorld, commission: string, count: number): Spec[
 }
 
 function replicaSpecs(world: NewsWorld, commission: string, gateway: Address, count: number): Spec[] {
-  const { databases } = directoryOf(world.config);
+  const { databases } = wellKnownAddresses(world.config);
   const names = freeNames(world, (number) => replicaName(commission, number), 1, count);
   return names.map((name) => spec({ name }, { role: 'node', commission, gateway, databases }));
 }
@@ -145,14 +145,14 @@ function replicaSpecs(world: NewsWorld, commission: string, gateway: Address, co
 /** New users get the next numbers, or this name, and register. */
 function newUsers(world: NewsWorld, count: number, name?: string): Spec[] {
   const { config } = world;
-  const { agents } = directoryOf(config);
+  const { agents } = wellKnownAddresses(config);
   const opening = config.autoLogin ? 'register' : null;
   const names = name === undefined ? freeNames(world, userName, config.users.length + 1, count) : [name];
   return names.map((name) => spec({ name }, { role: 'client', user: name, opening, agents }));
 }
 
 function unknownGroup(world: NewsWorld, group: string): SetupError {
-  const known = processes(world, 'gateway').map(({ name }) => name);
+  const known = processesWithRole(world, 'gateway').map(({ name }) => name);
   return new SetupError(
     `scale: there is no group "${group}"; expected one of ${known.join(', ')}, a new commission such as commission${known.length + 1}, or users`,
   );
@@ -164,13 +164,13 @@ function unknownGroup(world: NewsWorld, group: string): SetupError {
 function scale(world: NewsWorld, group: string, size: number): { readonly join: Spec[]; readonly leave: Address[] } {
   const isUsers = group === 'users';
   if (!isUsers && world.named(group) === undefined) {
-    if (!COMMISSION.test(group)) throw unknownGroup(world, group);
-    const { agents } = directoryOf(world.config);
+    if (!SERVICE_NAME.test(group)) throw unknownGroup(world, group);
+    const { agents } = wellKnownAddresses(world.config);
     const gateway = spec({ name: group }, { role: 'gateway', commission: group, agents });
     return { join: [gateway, ...replicaSpecs(world, group, world.size, size)], leave: [] };
   }
   const there = isUsers
-    ? processes(world, 'client').filter(({ status }) => status !== 'gone')
+    ? processesWithRole(world, 'client').filter(({ status }) => status !== 'gone')
     : replicasOf(world, group);
   const missing = Math.max(0, size - there.length);
   return {
@@ -189,7 +189,8 @@ function mayFail(world: NewsWorld, address: Address): boolean {
   const { role } = world.process(address);
   if (role === 'client' || role === 'node') return true;
   const isAlive = (process: ProcessView<NewsTypes>) => world.alive(process.address);
-  const othersOf = (one: Boot['role']) => processes(world, one).filter((process) => process.address !== address);
+  const othersOf = (one: Boot['role']) =>
+    processesWithRole(world, one).filter((process) => process.address !== address);
   if (role === 'agent' || role === 'gateway') return othersOf(role).some(isAlive);
   const others = [...othersOf('database'), ...othersOf('arbiter')];
   return others.length > 0 && others.every(isAlive);

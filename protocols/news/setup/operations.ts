@@ -3,18 +3,18 @@ import { z } from 'zod';
 import { type OperationDraw, type OperationSpec, SetupError, settings } from '../../../sim/protocol.ts';
 import type { NewsRow, Operation } from '../database/statements.ts';
 import { get, has, keysOf, memberKey, newsOf } from '../database/tables.ts';
-import type { Judged } from '../judge/state.ts';
+import type { JudgeState } from '../judge/state.ts';
 import type { ClientBoot, NewsTypes } from '../types.ts';
 import { zArea } from './participants.ts';
 
-type Spec = OperationSpec<NewsTypes, Judged>;
-type Draw = OperationDraw<NewsTypes, Judged>;
+type Spec = OperationSpec<NewsTypes, JudgeState>;
+type Draw = OperationDraw<NewsTypes, JudgeState>;
 /** An id that no news has. */
 const NO_NEWS = 0;
 
 type Arguments = Readonly<Record<string, unknown>>;
 
-function ofClients(
+function clientOperation(
   plural: string,
   description: string,
   args: Readonly<Record<string, z.ZodType>>,
@@ -26,7 +26,7 @@ function ofClients(
 const area = (description: string) => zArea.optional().describe(description);
 
 /** An operation in the given area, or in one of the candidates; null if there is none. */
-function within(
+function makeInArea(
   { area }: Arguments,
   candidates: readonly string[],
   draw: Draw,
@@ -44,26 +44,31 @@ function isAdministrator(draw: Draw): boolean {
   return get(draw.judged.tables.users, userOf(draw))?.admin === true;
 }
 
-function areasOf({ judged }: Draw): string[] {
+function existingAreas({ judged }: Draw): string[] {
   return keysOf(judged.tables.areas);
 }
 
-function subscribed(draw: Draw, yes: boolean): string[] {
+function filterAreasBySubscription(draw: Draw, yes: boolean): string[] {
   const user = userOf(draw);
-  return areasOf(draw).filter((area) => has(draw.judged.tables.subscriptions, memberKey(area, user)) === yes);
+  return existingAreas(draw).filter((area) => has(draw.judged.tables.subscriptions, memberKey(area, user)) === yes);
 }
 
 export const OPERATIONS: Readonly<Record<string, Spec>> = {
-  register: ofClients('registrations', 'Registers the client’s user, and logs the user in.', {}, () => ({
+  register: clientOperation('registrations', 'Registers the client’s user, and logs the user in.', {}, () => ({
     kind: 'register',
   })),
-  login: ofClients('logins', 'Logs the client’s user in.', {}, () => ({ kind: 'login' })),
-  logout: ofClients('logouts', 'Logs the client’s user out.', {}, () => ({ kind: 'logout' })),
-  listAreas: ofClients('area lists', 'Lists all areas.', {}, () => ({ kind: 'listAreas' })),
-  listSubscriptions: ofClients('subscription lists', 'Lists the areas that the user has subscribed to.', {}, () => ({
-    kind: 'listSubscriptions',
-  })),
-  addArea: ofClients(
+  login: clientOperation('logins', 'Logs the client’s user in.', {}, () => ({ kind: 'login' })),
+  logout: clientOperation('logouts', 'Logs the client’s user out.', {}, () => ({ kind: 'logout' })),
+  listAreas: clientOperation('area lists', 'Lists all areas.', {}, () => ({ kind: 'listAreas' })),
+  listSubscriptions: clientOperation(
+    'subscription lists',
+    'Lists the areas that the user has subscribed to.',
+    {},
+    () => ({
+      kind: 'listSubscriptions',
+    }),
+  ),
+  addArea: clientOperation(
     'new areas',
     'Adds an area. Only administrators may do this.',
     { area: area('Name of the new area. Default: made up, and only for administrators.') },
@@ -72,26 +77,31 @@ export const OPERATIONS: Readonly<Record<string, Spec>> = {
       return isAdministrator(draw) ? { kind: 'addArea', area: `area-${draw.judged.begun + 1}` } : null;
     },
   ),
-  deleteArea: ofClients(
+  deleteArea: clientOperation(
     'deleted areas',
     'Deletes an area with its news, subscriptions and assignment. Only administrators may do this.',
     { area: area('Name of the area. Default: drawn at random, and only for administrators.') },
     (args, draw) =>
-      within(args, isAdministrator(draw) ? areasOf(draw) : [], draw, (area) => ({ kind: 'deleteArea', area })),
+      makeInArea(args, isAdministrator(draw) ? existingAreas(draw) : [], draw, (area) => ({
+        kind: 'deleteArea',
+        area,
+      })),
   ),
-  subscribe: ofClients(
+  subscribe: clientOperation(
     'subscriptions',
     'Subscribes the user to an area.',
     { area: area('The area. Default: one that the user has not subscribed to.') },
-    (args, draw) => within(args, subscribed(draw, false), draw, (area) => ({ kind: 'subscribe', area })),
+    (args, draw) =>
+      makeInArea(args, filterAreasBySubscription(draw, false), draw, (area) => ({ kind: 'subscribe', area })),
   ),
-  unsubscribe: ofClients(
+  unsubscribe: clientOperation(
     'unsubscriptions',
     'Ends a subscription.',
     { area: area('The area. Default: one that the user has subscribed to.') },
-    (args, draw) => within(args, subscribed(draw, true), draw, (area) => ({ kind: 'unsubscribe', area })),
+    (args, draw) =>
+      makeInArea(args, filterAreasBySubscription(draw, true), draw, (area) => ({ kind: 'unsubscribe', area })),
   ),
-  read: ofClients(
+  read: clientOperation(
     'readings',
     'Reads an area’s news.',
     {
@@ -99,9 +109,13 @@ export const OPERATIONS: Readonly<Record<string, Spec>> = {
       unread: z.boolean().optional().describe('Only the news that the user has not read yet. Default: all news.'),
     },
     (args, draw) =>
-      within(args, subscribed(draw, true), draw, (area) => ({ kind: 'read', area, unread: args.unread === true })),
+      makeInArea(args, filterAreasBySubscription(draw, true), draw, (area) => ({
+        kind: 'read',
+        area,
+        unread: args.unread === true,
+      })),
   ),
-  publish: ofClients(
+  publish: clientOperation(
     'publications',
     'Publishes news to an area.',
     {
@@ -110,10 +124,10 @@ export const OPERATIONS: Readonly<Record<string, Spec>> = {
     },
     (args, draw) => {
       const text = typeof args.text === 'string' ? args.text : `news ${draw.judged.begun + 1}`;
-      return within(args, areasOf(draw), draw, (area) => ({ kind: 'publish', area, text }));
+      return makeInArea(args, existingAreas(draw), draw, (area) => ({ kind: 'publish', area, text }));
     },
   ),
-  deleteNews: ofClients(
+  deleteNews: clientOperation(
     'deleted news',
     'Deletes a piece of news. Only its author may do this.',
     {
@@ -135,8 +149,8 @@ function deleteNews(args: Arguments, draw: Draw): Operation | null {
   const user = userOf(draw);
   const isMeant = (news: NewsRow) => (isChosen ? news.id === id || news.text === text : news.author === user);
   const meant = (area: string) => newsOf(draw.judged.tables, area).filter(isMeant);
-  const candidates = areasOf(draw).filter((area) => meant(area).length > 0);
-  return within(args, candidates, draw, (area) => {
+  const candidates = existingAreas(draw).filter((area) => meant(area).length > 0);
+  return makeInArea(args, candidates, draw, (area) => {
     const news = meant(area);
     if (news.length > 0) {
       const { id, text } = isChosen ? news[0] : draw.random.pick(news);

@@ -4,8 +4,8 @@
  */
 import { z } from 'zod';
 import { type ConfigureSetup, type Participant, SetupError, settings } from '../../../sim/protocol.ts';
-import { checkAddresses, machineIn, zEndpoint } from '../../common/endpoints.ts';
-import { ofRole } from '../../common/participants.ts';
+import { checkAddresses, parseHost, zEndpoint } from '../../common/endpoints.ts';
+import { filterByRole } from '../../common/participants.ts';
 
 /** The name of an area. Keys of the database's tables begin with it and a `|`. */
 export const zArea = z
@@ -13,7 +13,7 @@ export const zArea = z
   .regex(/^(?=.{1,40}$)[^\s|]+( [^\s|]+)*$/, { error: 'expected a name of at most 40 characters, without |' });
 
 /** The keys of `config:` for all that a scenario does not name. */
-export const NUMBERS = settings({
+export const DEPLOYMENT_SETTINGS = settings({
   users: z
     .int()
     .min(1)
@@ -50,7 +50,7 @@ export const NUMBERS = settings({
     .describe('Whether a second database, the standby, keeps a copy of all data. Default: false.'),
 });
 
-type Numbers = z.output<typeof NUMBERS>;
+type DeploymentSettings = z.output<typeof DEPLOYMENT_SETTINGS>;
 
 const address = zEndpoint
   .optional()
@@ -84,29 +84,29 @@ export const PARTICIPANTS = {
 };
 
 /** A service and its machine, which is null for one of its own. */
-export interface Place {
+export interface Placement {
   readonly name: string;
   readonly host: string | null;
 }
 
-export interface User extends Place {
+export interface UserPlacement extends Placement {
   readonly admin: boolean;
   readonly registered: boolean;
   readonly subscriptions: readonly string[];
 }
 
 /** Replicas behind one address. */
-export interface Commission extends Place {
-  readonly replicas: readonly Place[];
+export interface ServicePlacement extends Placement {
+  readonly replicas: readonly Placement[];
 }
 
 export interface Deployment {
   readonly areas: readonly string[];
-  readonly users: readonly User[];
-  readonly agents: readonly Place[];
-  readonly commissions: readonly Commission[];
+  readonly users: readonly UserPlacement[];
+  readonly agents: readonly Placement[];
+  readonly commissions: readonly ServicePlacement[];
   /** The primary, and the standby if there is one. */
-  readonly databases: readonly Place[];
+  readonly databases: readonly Placement[];
 }
 
 export const userName = (number: number): string => `user${number}`;
@@ -114,15 +114,15 @@ export const replicaName = (commission: string, number: number): string => `${co
 export const ARBITER = 'arbiter';
 
 /** @throws SetupError if a participant contradicts the settings or another participant. */
-export function deploymentOf(set: Numbers, setup: ConfigureSetup): Deployment {
+export function planDeployment(set: DeploymentSettings, setup: ConfigureSetup): Deployment {
   const { participants } = setup;
-  const areas = areasOf(set);
+  const areas = planAreas(set);
   const deployment: Deployment = {
     areas,
-    users: usersOf(set, areas, setup),
-    agents: placesOf('agents', ofRole(participants, 'agent'), set.agents, 1),
-    commissions: commissionsOf(set, ofRole(participants, 'node')),
-    databases: databasesOf(set, ofRole(participants, 'database')),
+    users: planUsers(set, areas, setup),
+    agents: planPlacements('agents', filterByRole(participants, 'agent'), set.agents, 1),
+    commissions: planServices(set, filterByRole(participants, 'node')),
+    databases: planDatabases(set, filterByRole(participants, 'database')),
   };
   checkNames(deployment, participants);
   checkAddresses(participants);
@@ -131,15 +131,19 @@ export function deploymentOf(set: Numbers, setup: ConfigureSetup): Deployment {
 
 const AREA_NAMES = ['sport', 'politics', 'culture', 'science', 'weather', 'music', 'travel', 'film', 'chess', 'food'];
 
-function areasOf({ areas }: Numbers): readonly string[] {
+function planAreas({ areas }: DeploymentSettings): readonly string[] {
   if (typeof areas === 'number') return times(areas, (i) => AREA_NAMES[i] ?? `area${i + 1}`);
   const twice = areas.find((area, i) => areas.indexOf(area) < i);
   if (twice !== undefined) throw new SetupError(`areas: found ${twice} twice, expected different names`);
   return areas;
 }
 
-function usersOf(set: Numbers, areas: readonly string[], { nodes, participants }: ConfigureSetup): User[] {
-  const named = ofRole(participants, 'client');
+function planUsers(
+  set: DeploymentSettings,
+  areas: readonly string[],
+  { nodes, participants }: ConfigureSetup,
+): UserPlacement[] {
+  const named = filterByRole(participants, 'client');
   if (named.length > 0) return namedUsers(set, areas, named);
   const count = set.users ?? nodes ?? 20;
   const administrators = set.administrators ?? 1;
@@ -149,13 +153,13 @@ function usersOf(set: Numbers, areas: readonly string[], { nodes, participants }
     host: null,
     admin: i < administrators,
     registered: true,
-    subscriptions: someOf(areas, i, set.subscriptions ?? 2),
+    subscriptions: chooseSubscriptions(areas, i, set.subscriptions ?? 2),
   }));
 }
 
-function namedUsers(set: Numbers, areas: readonly string[], named: readonly Participant[]): User[] {
+function namedUsers(set: DeploymentSettings, areas: readonly string[], named: readonly Participant[]): UserPlacement[] {
   checkNumber('users', set.users, named);
-  const users = named.map((participant, i): User => {
+  const users = named.map((participant, i): UserPlacement => {
     const { admin, registered, subscriptions } = participant.settings as z.output<typeof PARTICIPANTS.client>;
     const unknown = subscriptions?.find((area) => !areas.includes(area));
     if (unknown !== undefined) {
@@ -166,8 +170,8 @@ function namedUsers(set: Numbers, areas: readonly string[], named: readonly Part
       const message = 'only a registered user can be an administrator or have subscriptions';
       throw new SetupError(message, participant, 'registered');
     }
-    const drawn = registered ? someOf(areas, i, set.subscriptions ?? 0) : [];
-    return { ...placeOf(participant), admin, registered, subscriptions: subscriptions ?? drawn };
+    const drawn = registered ? chooseSubscriptions(areas, i, set.subscriptions ?? 0) : [];
+    return { ...toPlacement(participant), admin, registered, subscriptions: subscriptions ?? drawn };
   });
   const administrators = named.filter(({ settings: own }) => own.admin === true);
   checkNumber('administrators', set.administrators, administrators);
@@ -175,19 +179,19 @@ function namedUsers(set: Numbers, areas: readonly string[], named: readonly Part
 }
 
 /** Spreads the subscriptions of the users over the areas. */
-function someOf(areas: readonly string[], first: number, count: number): readonly string[] {
+function chooseSubscriptions(areas: readonly string[], first: number, count: number): readonly string[] {
   return times(Math.min(count, areas.length), (i) => areas[(first + i) % areas.length]);
 }
 
-function commissionsOf(set: Numbers, named: readonly Participant[]): Commission[] {
-  return placesOf('commissions', named, set.commissions, 2).map(({ name, host }, i) => {
+function planServices(set: DeploymentSettings, named: readonly Participant[]): ServicePlacement[] {
+  return planPlacements('commissions', named, set.commissions, 2).map(({ name, host }, i) => {
     const { replicas = set.replicas } = (named[i]?.settings ?? {}) as z.output<typeof PARTICIPANTS.node>;
     const hosts = typeof replicas === 'number' ? times(replicas, () => host) : replicas;
     return { name, host, replicas: hosts.map((own, n) => ({ name: replicaName(name, n + 1), host: own })) };
   });
 }
 
-function databasesOf({ standby }: Numbers, named: readonly Participant[]): Place[] {
+function planDatabases({ standby }: DeploymentSettings, named: readonly Participant[]): Placement[] {
   if (named.length > 2) {
     throw new SetupError('there are at most two databases: a primary and its standby', named[2]);
   }
@@ -195,25 +199,25 @@ function databasesOf({ standby }: Numbers, named: readonly Participant[]): Place
     if (standby !== undefined && standby !== named.length > 1) {
       throw new SetupError(`standby: ${standby} contradicts \`participants\`, with ${named.length} of role database`);
     }
-    return named.map(placeOf);
+    return named.map(toPlacement);
   }
   return (standby === true ? ['database', 'standby'] : ['database']).map((name) => ({ name, host: null }));
 }
 
 /** Those that the scenario names, or else as many as `config` says: agent1, agent2, … */
-function placesOf(
+function planPlacements(
   key: 'agents' | 'commissions',
   named: readonly Participant[],
   number: number | undefined,
   usual: number,
-): Place[] {
+): Placement[] {
   if (named.length === 0) return times(number ?? usual, (i) => ({ name: `${key.slice(0, -1)}${i + 1}`, host: null }));
   checkNumber(key, number, named);
-  return named.map(placeOf);
+  return named.map(toPlacement);
 }
 
-function placeOf({ name, host, settings }: Participant): Place {
-  return { name, host: host ?? machineIn(settings.address as string | undefined) };
+function toPlacement({ name, host, settings }: Participant): Placement {
+  return { name, host: host ?? parseHost(settings.address as string | undefined) };
 }
 
 function checkNumber(key: string, number: number | undefined, named: readonly Participant[]): void {

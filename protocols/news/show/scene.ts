@@ -1,15 +1,15 @@
 /** The service from left to right, as a request goes through it, and the latest news. */
 import type { Scene, SceneFocus, SceneLink, SceneMark, Words, World } from '../../../sim/protocol.ts';
-import type { Judged } from '../judge/state.ts';
+import type { JudgeState } from '../judge/state.ts';
 import type { NewsTypes } from '../types.ts';
-import { type CommissionView, type NewsView, view } from './view.ts';
+import { type NewsView, type ServiceView, view } from './view.ts';
 
 const COLUMNS = ['clients', 'agents', 'commissions', 'replicas', 'database'];
 const SERVER = { shape: 'square', word: 'server' } as const;
 const UNUSED = { state: 'apart', word: 'not in use' } as const;
 const DUTIES = { primary: 'primary', standby: 'standby', asking: 'asks who leads' };
 
-export function scene(world: World<NewsTypes>, judged: Judged, focus: SceneFocus<NewsTypes>): Scene {
+export function scene(world: World<NewsTypes>, judged: JudgeState, focus: SceneFocus<NewsTypes>): Scene {
   const service = view(world, judged);
   const { clients, agents, commissions, databases, arbiter, unserved } = service;
   const replicas = commissions.flatMap((each) => each.replicas);
@@ -19,7 +19,7 @@ export function scene(world: World<NewsTypes>, judged: Judged, focus: SceneFocus
     marks: [
       ...clients.map(({ address }) => ({ process: address, at: 0 })),
       ...agents.map(({ address }) => ({ process: address, at: 1, ...SERVER })),
-      ...commissions.map((each) => commissionMark(each, service)),
+      ...commissions.map((each) => serviceMark(each, service)),
       ...replicas.map(({ address, queue, atDatabase, isInRotation }) => {
         return { process: address, at: 3, ...SERVER, queue: queue + atDatabase, ...(!isInRotation && UNUSED) };
       }),
@@ -34,14 +34,14 @@ export function scene(world: World<NewsTypes>, judged: Judged, focus: SceneFocus
       }),
       ...(arbiter === null ? [] : [{ process: arbiter.address, at: 4, ...SERVER }]),
     ],
-    links: linksOf(service),
+    links: buildLinks(service),
     arrows: focus.arrows.map((arrow) => ({ ...arrow, words: [] })),
     facts: [unserved.length === 0 ? [] : [[`✗ no commission serves ${unserved.join(', ')}`, 'wrong']]],
-    list: headlinesOf(service, focus),
+    list: listHeadlines(service, focus),
   };
 }
 
-function commissionMark({ address, name, status, areas, isOffered }: CommissionView, { agents }: NewsView): SceneMark {
+function serviceMark({ address, name, status, areas, isOffered }: ServiceView, { agents }: NewsView): SceneMark {
   const isDead = status === 'down' && areas.length > 0;
   const believed = new Set(
     agents.flatMap(({ differs }) => Object.keys(differs).filter((area) => differs[area] === name)),
@@ -55,7 +55,7 @@ function commissionMark({ address, name, status, areas, isOffered }: CommissionV
 }
 
 /** An agent has a line only if it sends clients to another commission than the database says. */
-function linksOf({ agents, commissions, databases }: NewsView): readonly SceneLink[] {
+function buildLinks({ agents, commissions, databases }: NewsView): readonly SceneLink[] {
   const primaries = databases.filter(({ duty, status }) => duty === 'primary' && status === 'up');
   return commissions.flatMap(({ address, name, replicas }): SceneLink[] => [
     ...replicas.flatMap(({ address: from }) =>
@@ -68,7 +68,7 @@ function linksOf({ agents, commissions, databases }: NewsView): readonly SceneLi
 }
 
 /** What was published twice stands here twice. */
-function headlinesOf(
+function listHeadlines(
   { news, publishedTwice, headlines }: NewsView,
   { followed }: SceneFocus<NewsTypes>,
 ): readonly Words[] {

@@ -2,13 +2,13 @@
 import type { Address, ProcessStatus, World } from '../../../sim/protocol.ts';
 import type { NewsRow } from '../database/statements.ts';
 import { get, has, keysOf, prefixOf, scan } from '../database/tables.ts';
-import { type Judged, numberKey } from '../judge/state.ts';
+import { type JudgeState, numberKey } from '../judge/state.ts';
 import type { DatabaseState, NewsTypes } from '../types.ts';
 
 export interface NewsView {
   readonly clients: readonly ClientView[];
   readonly agents: readonly AgentView[];
-  readonly commissions: readonly CommissionView[];
+  readonly commissions: readonly ServiceView[];
   readonly databases: readonly DatabaseView[];
   readonly arbiter: PartView | null;
   /** Areas that no commission serves. */
@@ -36,7 +36,7 @@ export interface AgentView extends PartView {
   readonly differs: Readonly<Record<string, string>>;
 }
 
-export interface CommissionView extends PartView {
+export interface ServiceView extends PartView {
   /** Whether agents send clients there: the database says that it is alive. */
   readonly isOffered: boolean;
   readonly areas: readonly string[];
@@ -62,14 +62,14 @@ export interface Headline extends Pick<NewsRow, 'id' | 'area' | 'author' | 'text
   readonly flaw: string | null;
 }
 
-const MOST_HEADLINES = 60;
+const MAX_HEADLINES = 60;
 
-export function view(world: World<NewsTypes>, judged: Judged): NewsView {
+export function view(world: World<NewsTypes>, judged: JudgeState): NewsView {
   const { tables } = judged;
   const clients: ClientView[] = [];
   const agents: AgentView[] = [];
   const databases: DatabaseView[] = [];
-  const commissions: (CommissionView & { readonly replicas: ReplicaView[] })[] = [];
+  const commissions: (ServiceView & { readonly replicas: ReplicaView[] })[] = [];
   let arbiter: PartView | null = null;
   for (let address = 0; address < world.size; address++) {
     const { name, status, state } = world.process(address);
@@ -118,12 +118,12 @@ export function view(world: World<NewsTypes>, judged: Judged): NewsView {
     publishedTwice: judged.anomalies['publish twice']?.count ?? 0,
     headlines: scan(tables.news)
       .sort((a, b) => b.id - a.id)
-      .slice(0, MOST_HEADLINES)
-      .map(({ id, area, author, text }) => ({ id, area, author, text, flaw: flawOf(id, area, judged) })),
+      .slice(0, MAX_HEADLINES)
+      .map(({ id, area, author, text }) => ({ id, area, author, text, flaw: describeFlaw(id, area, judged) })),
   };
 }
 
-function flawOf(id: number, area: string, judged: Judged): string | null {
+function describeFlaw(id: number, area: string, judged: JudgeState): string | null {
   if (!has(judged.tables.areas, area)) return `${area} is deleted`;
   const operation = get(judged.publications, numberKey(id))?.operation ?? null;
   const copies = operation === null ? 0 : (get(judged.published, numberKey(operation))?.length ?? 0);

@@ -6,7 +6,7 @@ import { addressesIn } from '../../common/trie.ts';
 import { nameOf } from '../../common/world.ts';
 import { homeOf } from '../node-registration.ts';
 import type { SupernodeTypes } from '../types.ts';
-import { liveSupernodes, placeOf, type SupernodeWorld } from './ground-truth.ts';
+import { findLocation, liveSupernodes, type SupernodeWorld } from './ground-truth.ts';
 
 export const flaws: Flaws = {
   answersEchoId: {
@@ -39,10 +39,10 @@ export function explain(
   if (judgement?.verdict === 'correct' || !('id' in operation)) return null;
   const { state } = world.process(issuer);
   const asked = state.role === 'node' ? homeOf(state) : issuer;
-  const place = outcome?.kind === 'found' ? placeOf(outcome.location, world) : null;
+  const place = outcome?.kind === 'found' ? findLocation(outcome.location, world) : null;
   if (place === null) return null;
   const [name, wanted] = [nameOf(asked, world), operation.name];
-  if (judgement?.verdict !== 'wrong' || place.fileName === wanted) return whyInaccurate(world, place.address);
+  if (judgement?.verdict !== 'wrong' || place.fileName === wanted) return explainInaccuracy(world, place.address);
   return {
     sentences: [
       `${name} got an answer to another search, for ${place.fileName}.`,
@@ -53,7 +53,7 @@ export function explain(
 }
 
 /** A dead node is known until it has missed some checks. @param only this node; default: any. */
-export function whyInaccurate(world: SupernodeWorld, only?: Address): Reason | null {
+export function explainInaccuracy(world: SupernodeWorld, only?: Address): Reason | null {
   const { strikes, healthEveryUs } = world.config;
   for (const [supernode, { registrations }] of liveSupernodes(world)) {
     const dead = addressesIn(registrations).find((node) => !world.alive(node) && node === (only ?? node));

@@ -1,9 +1,9 @@
 /** What is true, whatever the processes believe: for the judge, the properties and the view. */
 import type { Address, World } from '../../../sim/protocol.ts';
 import { includes, itemsOf } from '../../common/holder-index.ts';
-import { registriesOf } from '../../common/registrations.ts';
+import { findRegistries } from '../../common/registrations.ts';
 import { liveIn } from '../../common/world.ts';
-import { type Place, resolveLocation } from '../locations.ts';
+import { type ResolvedLocation, resolveLocation } from '../locations.ts';
 import { ownEntries } from '../node-registration.ts';
 import { type ResourceEntry, shortId } from '../resources.ts';
 import type { State } from '../state.ts';
@@ -21,7 +21,7 @@ export function liveNodes(world: SupernodeWorld) {
 }
 
 export function isRegistered(node: Address, world: SupernodeWorld): boolean {
-  return registriesOf(node, liveSupernodes(world)).length > 0;
+  return findRegistries(node, liveSupernodes(world)).length > 0;
 }
 
 /** Whether the node is live and has the resource, and a live supernode has it in its index. */
@@ -41,14 +41,14 @@ export function indexedFor(node: Address, id: string, world: SupernodeWorld): re
 
 /** Whether a client that fetches this location now gets this resource. */
 export function servesNow(location: string, id: string, world: SupernodeWorld): boolean {
-  const place = placeOf(location, world);
+  const place = findLocation(location, world);
   if (place === null || !world.alive(place.address)) return false;
   const { state } = world.process(place.address);
   return state.role === 'node' && state.resources.some((one) => one.id === id && one.name === place.fileName);
 }
 
 /** The process and the file behind a location, or null if no such process ever existed. */
-export function placeOf(location: string, world: SupernodeWorld): Place | null {
+export function findLocation(location: string, world: SupernodeWorld): ResolvedLocation | null {
   const place = resolveLocation(location, world.config.directory);
   return place === null || place.address >= world.size ? null : place;
 }

@@ -10,77 +10,89 @@
  * forgotten it or removed it as dead: the judge must notice such mistakes.
  */
 import type { Address, Judge } from '../../../sim/protocol.ts';
-import { count } from '../../common/durations.ts';
+import { addDuration } from '../../common/durations.ts';
 import { itemsOf } from '../../common/holder-index.ts';
-import { registriesOf } from '../../common/registrations.ts';
-import { observing, searchAnswered } from '../../common/searches.ts';
-import { follow, remember, type Timeline } from '../../common/timeline.ts';
+import { findRegistries } from '../../common/registrations.ts';
+import { createObserver, recordSearchResult } from '../../common/searches.ts';
+import { recordServed, type Timeline, updateHolder } from '../../common/timeline.ts';
 import { forEachDifference, get, remove, set, type Trie } from '../../common/trie.ts';
-import { addressesOf } from '../../common/world.ts';
-import { locationOf } from '../locations.ts';
+import { allAddresses } from '../../common/world.ts';
+import { formatLocation } from '../locations.ts';
 import { homeOf, ownEntries } from '../node-registration.ts';
 import type { ResourceEntry } from '../resources.ts';
 import type { NodeState, State, SupernodeState } from '../state.ts';
 import type { SupernodeNote, SupernodeTypes } from '../types.ts';
 import { liveSupernodes, nodeChanged, type SupernodeWorld } from './ground-truth.ts';
-import { EMPTY_JUDGED, type Home, type Judged, SEARCHES } from './state.ts';
-import { VERDICTS, verdictOn, verdictOnFinding } from './verdicts.ts';
+import { EMPTY_JUDGE_STATE, type Home, type JudgeState, SEARCHES } from './state.ts';
+import { VERDICTS, verdictOn, verdictOnResult } from './verdicts.ts';
 
 /** About as many as a busy group sends during one search. */
 const DATAGRAMS_KEPT = 48;
 
-export const judge: Judge<SupernodeTypes, Judged> = {
+export const judge: Judge<SupernodeTypes, JudgeState> = {
   verdicts: VERDICTS,
 
-  init: (world) => addressesOf(world).reduce((judged, address) => started(judged, address, world), EMPTY_JUDGED),
+  init: (world) =>
+    allAddresses(world).reduce((judged, address) => onStarted(judged, address, world), EMPTY_JUDGE_STATE),
 
   watches: (before, after) =>
     before.role === 'supernode'
       ? before.registrations !== (after as SupernodeState).registrations
       : nodeChanged(before, after),
 
-  observe: observing<SupernodeTypes, Judged>(SEARCHES, { started, stopped, changed, noted }),
+  observe: createObserver<SupernodeTypes, JudgeState>(SEARCHES, {
+    started: onStarted,
+    stopped: onStopped,
+    changed: onChanged,
+    noted: onNote,
+  }),
   verdict: verdictOn,
 };
 
 // --- The timeline ---
 
-function started(judged: Judged, address: Address, world: SupernodeWorld): Judged {
+function onStarted(judged: JudgeState, address: Address, world: SupernodeWorld): JudgeState {
   const { state } = world.process(address);
   if (state.role === 'supernode') return judged;
   const alive = {
     ...judged,
     deadSinceUs: remove(judged.deadSinceUs, address),
     ghosts: judged.ghosts.filter((ghost) => ghost.node !== address),
-    timeline: rememberAll(judged.timeline, state),
+    timeline: recordResources(judged.timeline, state),
     homes: set(judged.homes, address, homeAfterStart(judged, address, state, world)),
   };
-  return followNode(alive, address, state, world);
+  return trackNode(alive, address, state, world);
 }
 
 /** A node that restarts with the same supernode counts as registered at once: it never left. */
-function homeAfterStart(judged: Judged, node: Address, state: NodeState, world: SupernodeWorld): Home {
+function homeAfterStart(judged: JudgeState, node: Address, state: NodeState, world: SupernodeWorld): Home {
   const before = get(judged.homes, node);
   const supernode = homeOf(state);
   const wasRegistered = before?.supernode === supernode && before.sinceUs !== null;
   return { supernode, sinceUs: wasRegistered ? world.nowUs : null };
 }
 
-function stopped(judged: Judged, address: Address, world: SupernodeWorld): Judged {
+function onStopped(judged: JudgeState, address: Address, world: SupernodeWorld): JudgeState {
   const { state } = world.process(address);
   if (state.role === 'supernode')
     return { ...judged, ghosts: judged.ghosts.filter((ghost) => ghost.supernode !== address) };
-  const registries = registriesOf(address, liveSupernodes(world));
+  const registries = findRegistries(address, liveSupernodes(world));
   const ghosts = registries.map(([supernode]) => ({ node: address, supernode, sinceUs: world.nowUs }));
   const deadSinceUs = set(judged.deadSinceUs, address, world.nowUs);
-  return followNode({ ...judged, deadSinceUs, ghosts: [...judged.ghosts, ...ghosts] }, address, state, world);
+  return trackNode({ ...judged, deadSinceUs, ghosts: [...judged.ghosts, ...ghosts] }, address, state, world);
 }
 
-function changed(judged: Judged, address: Address, before: State, after: State, world: SupernodeWorld): Judged {
+function onChanged(
+  judged: JudgeState,
+  address: Address,
+  before: State,
+  after: State,
+  world: SupernodeWorld,
+): JudgeState {
   if (before.role === 'node' && after.role === 'node') {
     const homes = homesAfter(judged, address, after, world);
     if (before.resources === after.resources) return { ...judged, homes };
-    return followNode({ ...judged, homes, timeline: rememberAll(judged.timeline, after) }, address, after, world);
+    return trackNode({ ...judged, homes, timeline: recordResources(judged.timeline, after) }, address, after, world);
   }
   let now = judged;
   if (before.role === 'supernode' && after.role === 'supernode') {
@@ -88,14 +100,14 @@ function changed(judged: Judged, address: Address, before: State, after: State, 
       const node = Number(key);
       const { state } = world.process(node);
       if (is !== undefined && state.role === 'node')
-        now = followNode(now, node, state, world, itemsOf(after.index, node));
-      if (was === undefined || is === undefined) now = followGhost(now, address, node, is !== undefined, world.nowUs);
+        now = trackNode(now, node, state, world, itemsOf(after.index, node));
+      if (was === undefined || is === undefined) now = trackGhost(now, address, node, is !== undefined, world.nowUs);
     });
   }
   return now;
 }
 
-function homesAfter(judged: Judged, node: Address, state: NodeState, world: SupernodeWorld): Trie<Home> {
+function homesAfter(judged: JudgeState, node: Address, state: NodeState, world: SupernodeWorld): Trie<Home> {
   const supernode = homeOf(state);
   const before = get(judged.homes, node);
   const sinceUs = before?.supernode === supernode ? before.sinceUs : null;
@@ -103,40 +115,46 @@ function homesAfter(judged: Judged, node: Address, state: NodeState, world: Supe
 }
 
 /** A supernode has registered a node for the first time, or has removed it. It matters if the node is dead. */
-function followGhost(judged: Judged, supernode: Address, node: Address, isRegistered: boolean, nowUs: number): Judged {
+function trackGhost(
+  judged: JudgeState,
+  supernode: Address,
+  node: Address,
+  isRegistered: boolean,
+  nowUs: number,
+): JudgeState {
   const deadSinceUs = get(judged.deadSinceUs, node);
   if (deadSinceUs === undefined) return judged;
   if (isRegistered) return { ...judged, ghosts: [...judged.ghosts, { node, supernode, sinceUs: nowUs }] };
   const ghosts = judged.ghosts.filter((ghost) => ghost.node !== node || ghost.supernode !== supernode);
-  return { ...judged, ghosts, detection: count(judged.detection, nowUs - deadSinceUs) };
+  return { ...judged, ghosts, detection: addDuration(judged.detection, nowUs - deadSinceUs) };
 }
 
 /** @param registeredNow the entries that a supernode has just registered for the node. */
-function followNode(
-  judged: Judged,
+function trackNode(
+  judged: JudgeState,
   node: Address,
   state: NodeState,
   world: SupernodeWorld,
   registeredNow: readonly ResourceEntry[] = [],
-): Judged {
+): JudgeState {
   const status = { isLive: world.alive(node), has: ownEntries(state), registeredNow };
-  return { ...judged, timeline: follow(judged.timeline, node, status, world.nowUs) };
+  return { ...judged, timeline: updateHolder(judged.timeline, node, status, world.nowUs) };
 }
 
-function rememberAll(timeline: Timeline, { resources, endpoint }: NodeState): Timeline {
-  return resources.reduce((now, { id, name }) => remember(now, locationOf(endpoint, name), id), timeline);
+function recordResources(timeline: Timeline, { resources, endpoint }: NodeState): Timeline {
+  return resources.reduce((now, { id, name }) => recordServed(now, formatLocation(endpoint, name), id), timeline);
 }
 
 // --- What was noted ---
 
-function noted(judged: Judged, from: Address, note: SupernodeNote, world: SupernodeWorld): Judged {
+function onNote(judged: JudgeState, from: Address, note: SupernodeNote, world: SupernodeWorld): JudgeState {
   switch (note.kind) {
     case 'answered': {
       const { operation, findings, via } = note;
       const isByGroup = via === 'group' && findings.some((finding) => finding.location !== null);
       const counted = isByGroup ? { ...judged, foundByGroup: judged.foundByGroup + 1 } : judged;
-      const rate = (startUs: number) => findings.map((finding) => verdictOnFinding(judged, finding, startUs, world));
-      return searchAnswered(counted, operation, world.nowUs, rate);
+      const rate = (startUs: number) => findings.map((finding) => verdictOnResult(judged, finding, startUs, world));
+      return recordSearchResult(counted, operation, world.nowUs, rate);
     }
     case 'multicast': {
       const datagram = { atUs: world.nowUs, from, text: note.text };
@@ -145,13 +163,13 @@ function noted(judged: Judged, from: Address, note: SupernodeNote, world: Supern
     case 'missed':
       return { ...judged, lastMiss: { supernode: from, node: note.node, inARow: note.inARow } };
     case 'removed':
-      return removed(judged, from, note.node, world);
+      return onRemoved(judged, from, note.node, world);
     default:
       return judged;
   }
 }
 
-function removed(judged: Judged, supernode: Address, node: Address, world: SupernodeWorld): Judged {
+function onRemoved(judged: JudgeState, supernode: Address, node: Address, world: SupernodeWorld): JudgeState {
   const { lastMiss } = judged;
   const struckOut =
     lastMiss?.supernode === supernode && lastMiss.node === node && lastMiss.inARow >= world.config.strikes;

@@ -1,13 +1,13 @@
 /** What is measured in a run, with definitions. */
 import type { MetricDefinition, RunSummary, World } from '../../../sim/protocol.ts';
-import { meanUs, since } from '../../common/durations.ts';
-import { ratio, sent, sum } from '../../common/numbers.ts';
+import { durationsSince, meanUs } from '../../common/durations.ts';
+import { countSent, ratio, sum } from '../../common/numbers.ts';
 import { entriesOf } from '../../common/trie.ts';
-import { processes } from '../../common/world.ts';
+import { processesWithRole } from '../../common/world.ts';
 import type { SupernodeState } from '../state.ts';
 import type { SupernodeTypes } from '../types.ts';
 import { liveSupernodes, servesNow } from './ground-truth.ts';
-import { type Judged, SEARCHES } from './state.ts';
+import { type JudgeState, SEARCHES } from './state.ts';
 
 export const METRICS: Readonly<Record<string, MetricDefinition>> = {
   'dead for': {
@@ -62,11 +62,11 @@ export function gauges(world: World<SupernodeTypes>): Readonly<Record<string, nu
   };
 }
 
-export function summary(run: RunSummary<SupernodeTypes, Judged>): Readonly<Record<string, number>> {
+export function summary(run: RunSummary<SupernodeTypes, JudgeState>): Readonly<Record<string, number>> {
   const { judged, world } = run;
   const before = run.before.judged;
-  const detection = since(before.detection, judged.detection);
-  const malformed = sum(processes(world, 'supernode'), ({ state }) => (state as SupernodeState).malformed);
+  const detection = durationsSince(before.detection, judged.detection);
+  const malformed = sum(processesWithRole(world, 'supernode'), ({ state }) => (state as SupernodeState).malformed);
   const searches = sum(SEARCHES, (kind) => run.countEnded(kind));
   return {
     'nodes removed': detection.count,
@@ -76,6 +76,6 @@ export function summary(run: RunSummary<SupernodeTypes, Judged>): Readonly<Recor
     'wrong locations': judged.wrong.count - before.wrong.count,
     'found through the group': judged.foundByGroup - before.foundByGroup,
     'malformed datagrams': malformed,
-    'datagrams per search': ratio(sent(['wire'], run.sentByKind), searches),
+    'datagrams per search': ratio(countSent(['wire'], run.sentByKind), searches),
   };
 }

@@ -3,14 +3,14 @@ import { type Address, formatDuration, type Property, type Violation } from '../
 import { itemsOf } from '../../common/holder-index.ts';
 import { checkIndexes } from '../../common/registrations.ts';
 import { addressesIn, forEach, has } from '../../common/trie.ts';
-import { anyOf, firstOf, nameOf, violation } from '../../common/world.ts';
+import { firstViolation, nameOf, violation, violationListing } from '../../common/world.ts';
 import { homeOf, ownEntries } from '../node-registration.ts';
 import { detectionBoundUs } from '../setup/config.ts';
 import type { State } from '../state.ts';
 import type { SupernodeTypes } from '../types.ts';
-import { whyInaccurate } from './explain.ts';
+import { explainInaccuracy } from './explain.ts';
 import { liveNodes, liveSupernodes, nodeChanged, type SupernodeWorld } from './ground-truth.ts';
-import type { Judged } from './state.ts';
+import type { JudgeState } from './state.ts';
 
 export const PROPERTIES = {
   'indexes accurate': {
@@ -19,7 +19,7 @@ export const PROPERTIES = {
       'After a fault this takes a few evaluations.',
     source: 'index accuracy; broken for good when a supernode restarts, because it has forgotten its nodes',
     check: checkAccuracy,
-    explain: (world) => whyInaccurate(world),
+    explain: (world) => explainInaccuracy(world),
     touchedBy: (before, after) => indexChanged(before, after) || nodeChanged(before, after),
   },
   'no location of a removed node': {
@@ -31,16 +31,16 @@ export const PROPERTIES = {
   'no wrong location': {
     description: 'No client ever gets a location that never had the resource.',
     source: 'hardened: always; broken by crossed answers, which have no id',
-    check: (_, { wrong }) => firstOf(wrong),
+    check: (_, { wrong }) => firstViolation(wrong),
     aboutAnswers: true,
-    touchedBy: answered,
+    touchedBy: searchEnded,
   },
   'no false negative': {
     description: 'No client ever gets "not found" if a live, registered node had the resource during the whole search.',
     source: 'hardened, without loss and faults: always; broken by a lost query',
-    check: (_, { falseNegatives }) => firstOf(falseNegatives),
+    check: (_, { falseNegatives }) => firstViolation(falseNegatives),
     aboutAnswers: true,
-    touchedBy: answered,
+    touchedBy: searchEnded,
   },
   'crashed nodes removed in time': {
     description:
@@ -59,7 +59,7 @@ export const PROPERTIES = {
   'removed only after strikes': {
     description: 'A node is removed as dead only when it has missed `strikes` checks in a row.',
     source: 'detection: a live node is removed only if two checks in a row were lost',
-    check: (world, { earlyRemovals }) => anyOf('removed too early', earlyRemovals, world),
+    check: (world, { earlyRemovals }) => violationListing('removed too early', earlyRemovals, world),
     touchedBy: indexChanged,
   },
   'every live node registered': {
@@ -73,9 +73,9 @@ export const PROPERTIES = {
     source: 'a run without this does not test the multicast search',
     check: (_, { foundByGroup }) =>
       foundByGroup > 0 ? null : violation('no search has found a resource through the group yet'),
-    touchedBy: answered,
+    touchedBy: searchEnded,
   },
-} satisfies Record<string, Property<SupernodeTypes, Judged>>;
+} satisfies Record<string, Property<SupernodeTypes, JudgeState>>;
 
 // --- When to check again ---
 
@@ -83,7 +83,7 @@ function indexChanged(before: State, after: State): boolean {
   return before.role === 'supernode' && after.role === 'supernode' && before.index !== after.index;
 }
 
-function answered(before: State, after: State): boolean {
+function searchEnded(before: State, after: State): boolean {
   return before.answered !== after.answered;
 }
 
@@ -113,7 +113,7 @@ function checkLocations(world: SupernodeWorld): Violation | null {
   return null;
 }
 
-function checkDetection(world: SupernodeWorld, judged: Judged): Violation | null {
+function checkDetection(world: SupernodeWorld, judged: JudgeState): Violation | null {
   const boundUs = detectionBoundUs(world.config);
   const late = judged.ghosts.find((ghost) => world.nowUs - ghost.sinceUs > boundUs);
   if (late === undefined) return null;
@@ -126,5 +126,5 @@ function checkRegistered(world: SupernodeWorld): Violation | null {
   const nodes = liveNodes(world)
     .map(([node]) => node)
     .filter((node) => !supernodes.some(([, { registrations }]) => has(registrations, node)));
-  return anyOf('live nodes that no live supernode has registered', nodes, world);
+  return violationListing('live nodes that no live supernode has registered', nodes, world);
 }

@@ -1,13 +1,13 @@
 /** What the judge remembers: an immutable value. */
 import type { Address } from '../../../sim/protocol.ts';
-import { EMPTY_TALLY } from '../../common/durations.ts';
+import { NO_DURATIONS } from '../../common/durations.ts';
 import { NO_SEARCHES } from '../../common/searches.ts';
 import { EMPTY_TIMELINE } from '../../common/timeline.ts';
 import type { Trie } from '../../common/trie.ts';
 
-export type Judged = Readonly<typeof EMPTY_JUDGED>;
+export type JudgeState = Readonly<typeof EMPTY_JUDGE_STATE>;
 
-export const EMPTY_JUDGED = {
+export const EMPTY_JUDGE_STATE = {
   ...NO_SEARCHES,
   /** Places are locations, keys are resource ids, holders are nodes. */
   timeline: EMPTY_TIMELINE,
@@ -18,7 +18,7 @@ export const EMPTY_JUDGED = {
   /** Dead nodes that a live supernode still has registered, the first one first. */
   ghosts: [] as readonly Ghost[],
   /** Times from a node's death to its removal from an index. */
-  detection: EMPTY_TALLY,
+  detection: NO_DURATIONS,
   /** Live nodes that were removed as dead. */
   falseRemovals: 0,
   /** Nodes that were removed before they had missed `strikes` checks in a row. */

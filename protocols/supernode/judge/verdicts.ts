@@ -1,23 +1,23 @@
 /** Whether an outcome was right. */
 import { type Address, type Judgement, NO_PROCESS, type OperationRecord } from '../../../sim/protocol.ts';
-import { listed } from '../../common/incidents.ts';
-import { CORRECT, good, verdictOnUnregistered } from '../../common/searches.ts';
-import { everServed, presentSince, servedSince } from '../../common/timeline.ts';
+import { formatNames } from '../../common/incidents.ts';
+import { CORRECT, correctIf, verdictOnUnregistered } from '../../common/searches.ts';
+import { everServed, findPresentSince, findServingSince } from '../../common/timeline.ts';
 import { forEach, get } from '../../common/trie.ts';
 import { nameOf, namesOf } from '../../common/world.ts';
 import { idsOf } from '../resources.ts';
-import type { Finding } from '../state.ts';
+import type { SearchResult } from '../state.ts';
 import type { SupernodeTypes } from '../types.ts';
 import {
+  findLocation,
   indexedFor,
   isRegistered,
   isServing,
-  placeOf,
   resourceName,
   type SupernodeWorld,
   servesNow,
 } from './ground-truth.ts';
-import type { Judged } from './state.ts';
+import type { JudgeState } from './state.ts';
 
 export const VERDICTS = {
   correct: { good: true, description: 'The answer was right when it was given.' },
@@ -40,8 +40,8 @@ export const VERDICTS = {
 } as const;
 
 export function verdictOn(
-  judged: Judged,
-  atStart: Judged,
+  judged: JudgeState,
+  atStart: JudgeState,
   record: OperationRecord<SupernodeTypes>,
   world: SupernodeWorld,
 ): Judgement {
@@ -51,7 +51,7 @@ export function verdictOn(
     case 'found':
     case 'notFound': {
       const id = 'id' in operation ? operation.id : '';
-      return verdictOnFinding(
+      return verdictOnResult(
         judged,
         { id, location: outcome.kind === 'found' ? outcome.location : null },
         startUs,
@@ -59,21 +59,21 @@ export function verdictOn(
       );
     }
     case 'foundMany':
-      return verdictOnFindings(judged, outcome.findings, startUs, world);
+      return verdictOnResults(judged, outcome.findings, startUs, world);
     case 'listed': {
       const isOwn = state.role === 'node' && idsOf(outcome.files).join() === idsOf(state.resources).join();
-      return good(isOwn, 'wrong', `this is not the list of resources of ${name}`);
+      return correctIf(isOwn, 'wrong', `this is not the list of resources of ${name}`);
     }
     case 'added':
-      return good(isServing(issuer, outcome.id, world), 'lost', `no live supernode knows that ${name} has it`);
+      return correctIf(isServing(issuer, outcome.id, world), 'lost', `no live supernode knows that ${name} has it`);
     case 'removed': {
       // Another file of the node may have the same content.
       const isGone = state.role !== 'node' || state.resources.every(({ id }) => id !== outcome.id);
       const isIndexed = isGone && indexedFor(issuer, outcome.id, world).length > 0;
-      return good(!isIndexed, 'stale', `a live supernode still has it in its index for ${name}`);
+      return correctIf(!isIndexed, 'stale', `a live supernode still has it in its index for ${name}`);
     }
     case 'registered':
-      return good(isRegistered(issuer, world), 'lost', `no live supernode has registered ${name}`);
+      return correctIf(isRegistered(issuer, world), 'lost', `no live supernode has registered ${name}`);
     case 'aliveNodes':
       return verdictOnAlive(judged, get(atStart.homes, issuer)?.supernode ?? issuer, outcome.nodes, startUs, world);
     case 'failed':
@@ -87,7 +87,7 @@ export function verdictOn(
  * A list must name only live nodes, and all nodes of this supernode that were live all the time.
  */
 function verdictOnAlive(
-  judged: Judged,
+  judged: JudgeState,
   asked: Address,
   nodes: readonly Address[],
   startUs: number,
@@ -105,37 +105,37 @@ function verdictOnAlive(
     else if (sinceUs === null && startedAtUs <= startUs) unregistered.push(name);
   });
   if (missing.length > 0) {
-    return { verdict: 'false negative', why: `leaves out live, registered nodes: ${listed(missing.sort())}` };
+    return { verdict: 'false negative', why: `leaves out live, registered nodes: ${formatNames(missing.sort())}` };
   }
-  const why = `leaves out live nodes that no supernode has registered: ${listed(unregistered.sort())}`;
+  const why = `leaves out live nodes that no supernode has registered: ${formatNames(unregistered.sort())}`;
   return unregistered.length === 0 ? CORRECT : { verdict: 'unserved', formerly: 'correct', why };
 }
 
 const WORST_FIRST: readonly (keyof typeof VERDICTS)[] = ['wrong', 'false negative', 'stale', 'unserved'];
 
 /** For several ids the worst finding counts. */
-function verdictOnFindings(
-  judged: Judged,
-  findings: readonly Finding[],
+function verdictOnResults(
+  judged: JudgeState,
+  findings: readonly SearchResult[],
   startUs: number,
   world: SupernodeWorld,
 ): Judgement {
-  const judgements = findings.map((finding) => verdictOnFinding(judged, finding, startUs, world));
+  const judgements = findings.map((finding) => verdictOnResult(judged, finding, startUs, world));
   const worst = WORST_FIRST.find((bad) => judgements.some(({ verdict }) => verdict === bad));
   return judgements.find(({ verdict }) => verdict === worst) ?? CORRECT;
 }
 
-export function verdictOnFinding(
-  judged: Judged,
-  { id, location }: Finding,
+export function verdictOnResult(
+  judged: JudgeState,
+  { id, location }: SearchResult,
   startUs: number,
   world: SupernodeWorld,
 ): Judgement {
   const what = resourceName(id, world);
   if (location === null) {
-    const holder = servedSince(judged.timeline, id, startUs);
+    const holder = findServingSince(judged.timeline, id, startUs);
     if (holder === null)
-      return verdictOnUnregistered(presentSince(judged.timeline, id, startUs), what, 'supernode', world);
+      return verdictOnUnregistered(findPresentSince(judged.timeline, id, startUs), what, 'supernode', world);
     return {
       verdict: 'false negative',
       why: `${what} was not found, but ${nameOf(holder, world)} had it all the time`,
@@ -144,6 +144,6 @@ export function verdictOnFinding(
   if (!everServed(judged.timeline, location, id)) return { verdict: 'wrong', why: `${location} never had ${what}` };
   if (servesNow(location, id, world)) return CORRECT;
   const stale = { verdict: 'stale', why: `${location} no longer serves ${what}` };
-  const deadSinceUs = get(judged.deadSinceUs, placeOf(location, world)?.address ?? NO_PROCESS);
+  const deadSinceUs = get(judged.deadSinceUs, findLocation(location, world)?.address ?? NO_PROCESS);
   return deadSinceUs === undefined ? stale : { ...stale, measures: { 'dead for': world.nowUs - deadSinceUs } };
 }

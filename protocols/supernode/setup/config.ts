@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { type ConfigureSetup, SetupError, settings, type Traits, zPeriod } from '../../../sim/protocol.ts';
 import { readTraits } from '../../common/traits.ts';
 import type { NodePlacement } from '../locations.ts';
-import { FILE_NAME, FILE_NAME_EXPECTED, type Resource, resourceNamed } from '../resources.ts';
+import { defaultResource, FILE_NAME, FILE_NAME_EXPECTED, type Resource } from '../resources.ts';
 import { catalogueSize, deploy } from './participants.ts';
 import { VARIANTS } from './variants.ts';
 
@@ -85,7 +85,7 @@ export function configure(chosen: SupernodeSettings, overridden: Traits, setup: 
   const { supernodes, nodes } = deploy(chosen, setup);
   const draws = chosen.catalogue !== undefined || nodes.some(({ files }) => typeof files === 'number');
   const generated = Array.from({ length: draws ? catalogueSize(chosen) : 0 }, (_, i) =>
-    resourceNamed(`file-${i + 1}.txt`),
+    defaultResource(`file-${i + 1}.txt`),
   );
   return {
     traits,
@@ -96,7 +96,7 @@ export function configure(chosen: SupernodeSettings, overridden: Traits, setup: 
     /** `host:port` → address, for the first processes; see `resolve`. */
     directory: Object.fromEntries([...supernodes, ...nodes].map(({ endpoint }, address) => [endpoint, address])),
     /** Every resource that clients may search for or add. */
-    catalogue: catalogueOf(generated, nodes, chosen.wanted),
+    catalogue: buildCatalogue(generated, nodes, chosen.wanted),
     /** Those that nodes draw. */
     generated,
     /** How many a node draws that joins later. */
@@ -127,10 +127,10 @@ function checkTimes(chosen: SupernodeSettings): void {
 }
 
 /** The generated files, then others that the scenario names. */
-function catalogueOf(generated: readonly Resource[], nodes: readonly NodePlacement[], wanted: readonly string[]) {
+function buildCatalogue(generated: readonly Resource[], nodes: readonly NodePlacement[], wanted: readonly string[]) {
   const names = new Set([...nodes.flatMap(({ files }) => (typeof files === 'number' ? [] : files)), ...wanted]);
   for (const { name } of generated) names.delete(name);
-  return [...generated, ...[...names].map(resourceNamed)];
+  return [...generated, ...[...names].map(defaultResource)];
 }
 
 /** How many other supernodes can answer a query. */

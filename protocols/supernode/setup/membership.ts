@@ -9,14 +9,14 @@ import {
   settings,
 } from '../../../sim/protocol.ts';
 import { drawDistinct } from '../../common/draw.ts';
-import { checkFree, checkGroup, freeNames } from '../../common/membership.ts';
+import { checkGroup, checkNameIsFree, freeNames } from '../../common/membership.ts';
 import { zFiles } from '../../common/participants.ts';
 import { liveNodes, type SupernodeWorld } from '../judge/ground-truth.ts';
 import { guestHost, NODE_PORT, type NodePlacement } from '../locations.ts';
-import { contentNamed, fileNames } from '../resources.ts';
+import { defaultContent, fileNames } from '../resources.ts';
 import type { SupernodeTypes } from '../types.ts';
 import type { SupernodeConfig } from './config.ts';
-import { listFrom, PARTICIPANTS } from './participants.ts';
+import { PARTICIPANTS, supernodesStartingAt } from './participants.ts';
 
 type Spec = ProcessSpec<SupernodeTypes>;
 
@@ -31,7 +31,7 @@ const joinArguments = settings({
     .describe('Names of its files, which may be new, or how many it draws from the catalogue. Default: filesPerNode.'),
 });
 
-type Guest = z.output<typeof joinArguments>;
+type JoinArguments = z.output<typeof joinArguments>;
 
 export const membership: Membership<SupernodeTypes> = {
   participants: PARTICIPANTS,
@@ -54,8 +54,8 @@ export const membership: Membership<SupernodeTypes> = {
 
   join(world, args, random) {
     const guest = joinArguments.parse(args);
-    checkFree(guest.name, world);
-    return guestSpec(world, world.size, guest, random);
+    checkNameIsFree(guest.name, world);
+    return newcomerSpec(world, world.size, guest, random);
   },
 
   scale(world, group, size, random) {
@@ -63,7 +63,7 @@ export const membership: Membership<SupernodeTypes> = {
     const live = liveNodes(world).map(([node]) => node);
     const missing = Math.max(0, size - live.length);
     return {
-      join: Array.from({ length: missing }, (_, i) => guestSpec(world, world.size + i, {}, random)),
+      join: Array.from({ length: missing }, (_, i) => newcomerSpec(world, world.size + i, {}, random)),
       leave: live.slice(size),
     };
   },
@@ -80,12 +80,12 @@ function nodeSpec(
   const names =
     typeof files === 'number' ? drawDistinct(generated, files, random).map(({ name }) => name) : fileNames(files);
   // The node hashes its files itself.
-  const disk = names.map((name) => ({ name, content: contentNamed(name) }));
+  const disk = names.map((name) => ({ name, content: defaultContent(name) }));
   return { role: 'node', name, host, boot: { role: 'node', name, endpoint, files: disk, supernodes } };
 }
 
 /** A node that joins later, on its own host. */
-function guestSpec(world: SupernodeWorld, address: Address, guest: Guest, random: Random): Spec {
+function newcomerSpec(world: SupernodeWorld, address: Address, guest: JoinArguments, random: Random): Spec {
   const { config } = world;
   // A participant may have the usual name of a node that joins later.
   const usualName = (taken: number) => `node-${address}${'-new'.repeat(taken)}`;
@@ -94,6 +94,12 @@ function guestSpec(world: SupernodeWorld, address: Address, guest: Guest, random
   const home = supernode === undefined ? address % count : config.supernodes.findIndex((one) => one.name === supernode);
   if (home < 0) throw new SetupError(`there is no supernode "${supernode}"`);
   const host = guestHost(address);
-  const placement = { name, host, endpoint: `${host}:${NODE_PORT}`, supernodes: listFrom(home, count), files };
+  const placement = {
+    name,
+    host,
+    endpoint: `${host}:${NODE_PORT}`,
+    supernodes: supernodesStartingAt(home, count),
+    files,
+  };
   return nodeSpec(placement, config, random);
 }

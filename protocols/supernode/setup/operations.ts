@@ -2,14 +2,14 @@
 import { z } from 'zod';
 import { type OperationDraw, SetupError, settings } from '../../../sim/protocol.ts';
 import { drawFree } from '../../common/draw.ts';
-import { askedOf, askedOfRole } from '../../common/operations.ts';
+import { operationsAt, operationsAtRole } from '../../common/operations.ts';
 import { liveNodes, resourceName } from '../judge/ground-truth.ts';
-import type { Judged } from '../judge/state.ts';
-import { contentNamed, FILE_NAME, fileIn, ID, type Resource, resourceNamed } from '../resources.ts';
+import type { JudgeState } from '../judge/state.ts';
+import { defaultContent, defaultResource, FILE_NAME, fileIn, ID, type Resource } from '../resources.ts';
 import type { NodeState } from '../state.ts';
-import type { Sought, SupernodeTypes } from '../types.ts';
+import type { FileRef, SupernodeTypes } from '../types.ts';
 
-type Draw = OperationDraw<SupernodeTypes, Judged>;
+type Draw = OperationDraw<SupernodeTypes, JudgeState>;
 
 const fileName = z.string().describe('Name or id of a file. Default: a file of the catalogue, drawn at random.');
 
@@ -31,9 +31,9 @@ const findManyArguments = settings({
   howMany: z.int().min(1).max(100).default(3).describe('How many files are drawn.'),
 });
 
-const atNode = askedOfRole<SupernodeTypes, Judged>('node');
-const atSupernode = askedOfRole<SupernodeTypes, Judged>('supernode');
-const atAny = askedOf<SupernodeTypes, Judged>();
+const atNode = operationsAtRole<SupernodeTypes, JudgeState>('node');
+const atSupernode = operationsAtRole<SupernodeTypes, JudgeState>('supernode');
+const atAny = operationsAt<SupernodeTypes, JudgeState>();
 
 export const OPERATIONS = {
   find: atNode({
@@ -82,10 +82,10 @@ export const OPERATIONS = {
       content: z.string().optional().describe("Its content. Default: made from the file's name."),
     }),
     make({ resource, content }, draw) {
-      const name = resource ?? drawLacking(draw)?.name;
+      const name = resource ?? drawMissing(draw)?.name;
       if (name === undefined) return null;
       const own = resource === undefined ? undefined : content;
-      return { kind: 'addResource', file: { name, content: own ?? contentNamed(name) } };
+      return { kind: 'addResource', file: { name, content: own ?? defaultContent(name) } };
     },
   }),
   removeResource: atNode({
@@ -115,7 +115,7 @@ export const OPERATIONS = {
 /** Null if there is no file to draw. */
 function searchForOne(kind: 'find' | 'search', { resource, id }: z.output<typeof findArguments>, draw: Draw) {
   const name = id ?? resource;
-  const sought = name === undefined ? drawResource(draw) : named(name, draw);
+  const sought = name === undefined ? drawResource(draw) : resolveFile(name, draw);
   return sought === null ? null : { kind, ...sought };
 }
 
@@ -123,7 +123,7 @@ function searchForOne(kind: 'find' | 'search', { resource, id }: z.output<typeof
 function searchForMany(kind: 'findMany' | 'searchMany', args: z.output<typeof findManyArguments>, draw: Draw) {
   const { resources, howMany } = args;
   const wanted =
-    resources?.map((name) => named(name, draw)) ?? Array.from({ length: howMany }, () => drawResource(draw));
+    resources?.map((name) => resolveFile(name, draw)) ?? Array.from({ length: howMany }, () => drawResource(draw));
   const files = wanted.filter((one) => one !== null);
   const first = files.filter(({ id }, i) => files.findIndex((other) => other.id === id) === i);
   return first.length === 0 ? null : { kind, files: first };
@@ -139,25 +139,25 @@ function stateOf(draw: Draw): NodeState {
  * The file of that name, or with that id. It may be new: a node has added it, or brought it along.
  * Before the run, when processes have no states, only files of the catalogue are known.
  */
-function named(name: string, { world, issuer }: Draw): Sought {
+function resolveFile(name: string, { world, issuer }: Draw): FileRef {
   if (ID.test(name)) return { id: name, name: resourceName(name, world) };
   const { catalogue } = world.config;
   const isRunning = world.process(issuer).state !== undefined;
-  if (!isRunning || catalogue.some((file) => file.name === name)) return soughtOf(fileIn(catalogue, name));
+  if (!isRunning || catalogue.some((file) => file.name === name)) return toFileRef(fileIn(catalogue, name));
   const added = liveNodes(world).flatMap(([, { resources }]) => resources.filter((file) => file.name === name));
-  return soughtOf(added[0] ?? resourceNamed(name));
+  return toFileRef(added[0] ?? defaultResource(name));
 }
 
-function drawResource({ world: { config }, index }: Draw): Sought | null {
-  return config.catalogue.length === 0 ? null : soughtOf(config.catalogue[index(config.catalogue.length)]);
+function drawResource({ world: { config }, index }: Draw): FileRef | null {
+  return config.catalogue.length === 0 ? null : toFileRef(config.catalogue[index(config.catalogue.length)]);
 }
 
-function drawLacking(draw: Draw): Resource | null {
+function drawMissing(draw: Draw): Resource | null {
   const { resources } = stateOf(draw);
   if (draw.world.config.catalogue.length === 0) return null;
   return drawFree(draw.world.config.catalogue, ({ name }) => resources.some((own) => own.name === name), draw.index);
 }
 
-function soughtOf({ id, name }: Resource): Sought {
+function toFileRef({ id, name }: Resource): FileRef {
   return { id, name };
 }

@@ -4,7 +4,14 @@
  */
 import { z } from 'zod';
 import { type Address, type ConfigureSetup, type Participant, SetupError, settings } from '../../../sim/protocol.ts';
-import { checkHosts, hostOf, indexNamed, ofRole, zAddress, zFiles } from '../../common/participants.ts';
+import {
+  checkHosts,
+  filterByRole,
+  findReferencedIndex,
+  resolveHost,
+  zAddress,
+  zFiles,
+} from '../../common/participants.ts';
 import { GUEST, type NodePlacement, type Placement } from '../locations.ts';
 import { fileNames } from '../resources.ts';
 
@@ -25,7 +32,7 @@ export const PARTICIPANTS = {
 type Role = keyof typeof PARTICIPANTS;
 
 /** The settings that generate processes. */
-interface Generated {
+interface GeneratorSettings {
   readonly catalogue?: number | undefined;
   readonly supernodes?: number | undefined;
   readonly supernodesPerHost: number;
@@ -51,13 +58,13 @@ const CATALOGUE = 100;
 
 /** @throws SetupError for participants that contradict each other or the settings. */
 export function deploy(
-  chosen: Generated,
+  chosen: GeneratorSettings,
   { nodes: size, participants }: ConfigureSetup,
 ): { readonly supernodes: readonly Placement[]; readonly nodes: readonly NodePlacement[] } {
-  if (chosen.filesPerNode > catalogueSize(chosen) && ofRole(participants, 'node').length === 0) {
+  if (chosen.filesPerNode > catalogueSize(chosen) && filterByRole(participants, 'node').length === 0) {
     throw new SetupError(`filesPerNode: ${chosen.filesPerNode} is more than catalogue: ${catalogueSize(chosen)}`);
   }
-  const named = { supernode: sitesOf(participants, 'supernode'), node: sitesOf(participants, 'node') };
+  const named = { supernode: namedSites(participants, 'supernode'), node: namedSites(participants, 'node') };
   const count = named.node.length || (size ?? NODES);
   if (named.supernode.length > 0 && (chosen.supernodes ?? named.supernode.length) !== named.supernode.length) {
     throw new SetupError(
@@ -75,30 +82,32 @@ export function deploy(
   const nextHost = 1 + new Set(supernodes.map(({ host }) => host)).size;
   const nodes = named.node.length ? named.node : generate('node', count, nextHost, chosen.nodesPerHost);
   checkNames([...supernodes, ...nodes]);
-  const placements = placed([...supernodes, ...nodes]);
+  const placements = assignEndpoints([...supernodes, ...nodes]);
   const names = supernodes.map(({ name }) => name);
   const homeOf = (participant: Participant | null, turn: number) =>
-    participant?.settings.supernode === undefined ? turn % names.length : indexNamed(participant, 'supernode', names);
+    participant?.settings.supernode === undefined
+      ? turn % names.length
+      : findReferencedIndex(participant, 'supernode', names);
   return {
     supernodes: placements.slice(0, names.length),
     nodes: nodes.map(({ participant }, i) => ({
       ...placements[names.length + i],
-      supernodes: listFrom(homeOf(participant, i), names.length),
-      files: participant === null ? chosen.filesPerNode : filesOf(participant, catalogueSize(chosen)),
+      supernodes: supernodesStartingAt(homeOf(participant, i), names.length),
+      files: participant === null ? chosen.filesPerNode : readFiles(participant, catalogueSize(chosen)),
     })),
   };
 }
 
 /** How many files are generated, if any. */
-export function catalogueSize({ catalogue = CATALOGUE }: Pick<Generated, 'catalogue'>): number {
+export function catalogueSize({ catalogue = CATALOGUE }: Pick<GeneratorSettings, 'catalogue'>): number {
   return catalogue;
 }
 
-function sitesOf(participants: readonly Participant[], role: Role): readonly Site[] {
-  return ofRole(participants, role).map((participant) => {
+function namedSites(participants: readonly Participant[], role: Role): readonly Site[] {
+  return filterByRole(participants, role).map((participant) => {
     const { name } = participant;
     const { address = null } = PARTICIPANTS[role].parse(participant.settings);
-    return { role, name, host: hostOf(participant) ?? name, address, participant };
+    return { role, name, host: resolveHost(participant) ?? name, address, participant };
   });
 }
 
@@ -121,7 +130,7 @@ function checkNames(sites: readonly Site[]): void {
 }
 
 /** Gives each process its address: that of the scenario, or the next free port of its host. */
-function placed(sites: readonly Site[]): readonly Placement[] {
+function assignEndpoints(sites: readonly Site[]): readonly Placement[] {
   checkHosts(sites.flatMap(({ participant }) => participant ?? []));
   const taken = new Set(sites.map(({ address }) => address));
   return sites.map(({ role, name, host, address, participant }) => {
@@ -135,11 +144,11 @@ function placed(sites: readonly Site[]): readonly Placement[] {
 }
 
 /** All supernodes, the node's own one first. If it dies, its nodes spread over the others. */
-export function listFrom(home: Address, supernodes: number): Address[] {
+export function supernodesStartingAt(home: Address, supernodes: number): Address[] {
   return Array.from({ length: supernodes }, (_, i) => (home + i) % supernodes);
 }
 
-function filesOf(participant: Participant, most: number): NodePlacement['files'] {
+function readFiles(participant: Participant, most: number): NodePlacement['files'] {
   const { files = [] } = PARTICIPANTS.node.parse(participant.settings);
   const refused = (message: string) => new SetupError(message, participant, 'files');
   if (typeof files === 'number') {

@@ -4,8 +4,8 @@ import { byKind } from '../../common/texts.ts';
 import { addressesIn, byName } from '../../common/trie.ts';
 import { endpointAt } from '../locations.ts';
 import { shortenIds, shortId } from '../resources.ts';
-import type { Finding, State } from '../state.ts';
-import type { Sought, SupernodeNote, SupernodeOperation, SupernodeOutcome, SupernodeTypes } from '../types.ts';
+import type { SearchResult, State } from '../state.ts';
+import type { FileRef, SupernodeNote, SupernodeOperation, SupernodeOutcome, SupernodeTypes } from '../types.ts';
 
 const outcomeText = byKind<SupernodeOutcome>({
   found: ({ location, via }) => `found at ${location}${via === 'group' ? ', through the multicast group' : ''}`,
@@ -59,17 +59,17 @@ function answer(outcome: SupernodeOutcome, { operation, config, nameOf }: Asked<
   switch (outcome.kind) {
     case 'listed': {
       const rows = outcome.files.map(({ id, name }) => [name, id]);
-      return tabulated('file', ['file', 'id'], rows);
+      return tabulate('file', ['file', 'id'], rows);
     }
     case 'aliveNodes': {
       const rows = outcome.nodes.map((node) => [nameOf(node), endpointAt(node, config)]);
-      return tabulated('node', ['node', 'address'], rows);
+      return tabulate('node', ['node', 'address'], rows);
     }
     case 'foundMany': {
       const files = 'files' in operation ? operation.files : [];
       const nameFor = (id: string) => files.find((file) => file.id === id)?.name ?? '';
       const rows = outcome.findings.map(({ id, location }) => [nameFor(id), shortId(id), location ?? 'not found']);
-      return tabulated('file', ['file', 'id', 'location'], rows);
+      return tabulate('file', ['file', 'id', 'location'], rows);
     }
     case 'added':
     case 'removed':
@@ -82,7 +82,7 @@ function answer(outcome: SupernodeOutcome, { operation, config, nameOf }: Asked<
   }
 }
 
-function tabulated(what: string, columns: readonly string[], rows: readonly (readonly string[])[]): Answer {
+function tabulate(what: string, columns: readonly string[], rows: readonly (readonly string[])[]): Answer {
   return rows.length === 0 ? { text: `no ${what}s` } : { text: counted(rows.length, what), table: { columns, rows } };
 }
 
@@ -111,10 +111,10 @@ function state(state: State, nameOf: NameOf = byAddress): unknown {
 }
 
 /** A location ends with the name of its file. */
-function findingsText(findings: readonly Finding[]): string {
+function findingsText(findings: readonly SearchResult[]): string {
   return findings.map(({ id, location }) => location ?? `${shortId(id)} not found`).join(', ') || 'nothing';
 }
 
-function namesIn(files: readonly Sought[]): string {
+function namesIn(files: readonly FileRef[]): string {
   return files.map(({ name }) => name).join(', ') || 'no files';
 }

@@ -10,7 +10,7 @@ import {
 } from '../../../sim/protocol.ts';
 import { nameOf } from '../../common/world.ts';
 import { resourceName, type SupernodeWorld } from '../judge/ground-truth.ts';
-import type { Judged } from '../judge/state.ts';
+import type { JudgeState } from '../judge/state.ts';
 import { parseLocation } from '../locations.ts';
 import { decode, type Message } from '../messages.ts';
 import type { SupernodeTypes } from '../types.ts';
@@ -18,7 +18,7 @@ import { type SupernodePicture, type SupernodeView, view } from './view.ts';
 
 type Focus = SceneFocus<SupernodeTypes>;
 
-export function scene(world: SupernodeWorld, judged: Judged, focus: Focus): Scene {
+export function scene(world: SupernodeWorld, judged: JudgeState, focus: Focus): Scene {
   const group = view(world, judged, focus);
   const { operation = {} } = focus.followed ?? {};
   const sought = 'name' in operation ? String(operation.name) : null;
@@ -29,24 +29,24 @@ export function scene(world: SupernodeWorld, judged: Judged, focus: Focus): Scen
     // A crashed supernode knows nothing any more.
     const known = new Map(world.alive(home) ? head.nodes.map((node) => [node.address, node]) : []);
     const search = group.searches.find(({ supernode }) => supernode === home);
-    const lines = world.alive(home) ? indexOf(head, sought, world) : [];
+    const lines = world.alive(home) ? indexLines(head, sought, world) : [];
     marks.push({ process: home, at, shape: 'square', isNamed: true, lines, ...(search && { waits: search.left }) });
     for (const { address: to, alive } of known.values())
       links.push({ from: home, to, kind: alive ? 'normal' : 'wrong' });
     for (const { address } of group.nodes.filter(({ supernode }) => supernode === home))
-      marks.push({ process: address, at, ...signOf(known.get(address)) });
+      marks.push({ process: address, at, ...nodeStyle(known.get(address)) });
   });
   return {
     form: 'lanes',
     marks,
     links,
-    arrows: focus.arrows.flatMap((arrow) => inWords(arrow, focus, world)),
-    now: sought === null ? undefined : searchOf(sought, focus, group, world),
-    card: cardOf(group, world),
+    arrows: focus.arrows.flatMap((arrow) => labelArrow(arrow, focus, world)),
+    now: sought === null ? undefined : describeSearch(sought, focus, group, world),
+    card: buildCard(group, world),
   };
 }
 
-function signOf(entry: SupernodePicture['nodes'][number] | undefined): Partial<SceneMark> {
+function nodeStyle(entry: SupernodePicture['nodes'][number] | undefined): Partial<SceneMark> {
   if (entry === undefined) return { state: 'apart', word: 'not registered' };
   const note = entry.strikes === 0 ? '' : `missed ${entry.strikes}`;
   return entry.alive ? { note } : { note, state: 'stale', word: 'dead, but in the index' };
@@ -55,7 +55,7 @@ function signOf(entry: SupernodePicture['nodes'][number] | undefined): Partial<S
 type IndexEntry = SupernodePicture['index'][number];
 
 /** The sought file first, then those with a dead location. */
-function indexOf({ index }: SupernodePicture, sought: string | null, world: SupernodeWorld): readonly Words[] {
+function indexLines({ index }: SupernodePicture, sought: string | null, world: SupernodeWorld): readonly Words[] {
   const rank = ({ name, locations }: IndexEntry) =>
     name === sought ? 2 : locations.every(({ serves }) => serves) ? 0 : 1;
   const lines = index
@@ -74,7 +74,7 @@ function holders({ locations }: IndexEntry, world: SupernodeWorld): Words {
 const fileIn = (location: string) => parseLocation(location)?.fileName ?? location;
 
 /** The whole group hears an answer, but it is drawn only to the supernode that asked. */
-function inWords(arrow: Arrow, { arrows }: Focus, world: SupernodeWorld): readonly Arrow[] {
+function labelArrow(arrow: Arrow, { arrows }: Focus, world: SupernodeWorld): readonly Arrow[] {
   const wireOf = (message: Message) =>
     message.kind === 'wire' ? decode(message.text, world.config.traits.answersEchoId) : null;
   const wire = wireOf(arrow.message as Message);
@@ -91,7 +91,7 @@ function inWords(arrow: Arrow, { arrows }: Focus, world: SupernodeWorld): readon
     : [];
 }
 
-function searchOf(
+function describeSearch(
   name: string,
   { followed }: Focus,
   { nodes }: SupernodeView,
@@ -111,7 +111,7 @@ function searchOf(
   return [asker, ' gets a ', ['wrong', 'wrong'], ' answer for ', sought, `: ${fileIn(outcome.location)} at ${holder}.`];
 }
 
-function cardOf({ supernodes, nodes }: SupernodeView, world: SupernodeWorld): Scene['card'] {
+function buildCard({ supernodes, nodes }: SupernodeView, world: SupernodeWorld): Scene['card'] {
   const node = nodes.find(({ selected }) => selected);
   if (node !== undefined)
     return [

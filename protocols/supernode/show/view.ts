@@ -4,24 +4,24 @@
 import type { Address, InFlight, ViewFocus } from '../../../sim/protocol.ts';
 import { holdersOf, itemsOf } from '../../common/holder-index.ts';
 import { addressesIn, get } from '../../common/trie.ts';
-import type { Pictured } from '../../common/world.ts';
+import type { ProcessPicture } from '../../common/world.ts';
 import { type SupernodeWorld, servesNow } from '../judge/ground-truth.ts';
-import type { Judged } from '../judge/state.ts';
+import type { JudgeState } from '../judge/state.ts';
 import { decode, type Wire } from '../messages.ts';
 import { homeOf } from '../node-registration.ts';
 import type { Search, SupernodeState } from '../state.ts';
-import type { Sought, SupernodeTypes } from '../types.ts';
+import type { FileRef, SupernodeTypes } from '../types.ts';
 
 export interface SupernodeView {
   readonly supernodes: readonly SupernodePicture[];
   readonly nodes: readonly NodePicture[];
   /** Datagrams on their way, in order of arrival. */
-  readonly travelling: readonly Travelling[];
+  readonly travelling: readonly DatagramPicture[];
   /** The searches that wait for the multicast group; those of one supernode with the oldest first. */
   readonly searches: readonly SearchPicture[];
 }
 
-export interface SupernodePicture extends Pictured {
+export interface SupernodePicture extends ProcessPicture {
   /** Those that are registered with it. */
   readonly nodes: readonly {
     readonly address: Address;
@@ -38,14 +38,14 @@ export interface SupernodePicture extends Pictured {
   }[];
 }
 
-export interface NodePicture extends Pictured {
+export interface NodePicture extends ProcessPicture {
   /** `host:port`, as in the locations of its files. */
   readonly endpoint: string;
   /** The supernode that it uses. */
   readonly supernode: Address;
 }
 
-export interface Travelling {
+export interface DatagramPicture {
   readonly sequence: number;
   readonly from: Address;
   readonly to: Address;
@@ -60,10 +60,10 @@ export interface SearchPicture {
   /** The share of its time that is left, from 1 to 0. */
   readonly left: number;
   /** The files that it has not found yet. */
-  readonly files: readonly Sought[];
+  readonly files: readonly FileRef[];
 }
 
-export function view(world: SupernodeWorld, judged: Judged, focus: ViewFocus): SupernodeView {
+export function view(world: SupernodeWorld, judged: JudgeState, focus: ViewFocus): SupernodeView {
   const names = new Map(world.config.catalogue.map((resource) => [resource.id, resource.name]));
   const nameOf = (id: string) => names.get(id) ?? id.slice(0, 8);
   const leftOf = (supernode: Address, id: string) => {
@@ -81,7 +81,7 @@ export function view(world: SupernodeWorld, judged: Judged, focus: ViewFocus): S
     const { name, status, state } = world.process(address);
     const who = { address, name, status, selected: focus.selected === address };
     if (state.role === 'supernode') {
-      supernodes.push({ ...who, ...pictureOf(state, world, nameOf) });
+      supernodes.push({ ...who, ...drawSupernode(state, world, nameOf) });
       if (world.alive(address)) searches.push(...state.searches.map((search) => searchOf(address, search)));
     } else {
       nodes.push({ ...who, endpoint: state.endpoint, supernode: homeOf(state) });
@@ -90,12 +90,12 @@ export function view(world: SupernodeWorld, judged: Judged, focus: ViewFocus): S
   return {
     supernodes,
     nodes,
-    travelling: world.inFlight().flatMap((flight) => travelling(flight, world)),
+    travelling: world.inFlight().flatMap((flight) => drawDatagram(flight, world)),
     searches,
   };
 }
 
-function pictureOf(state: SupernodeState, world: SupernodeWorld, nameOf: (id: string) => string) {
+function drawSupernode(state: SupernodeState, world: SupernodeWorld, nameOf: (id: string) => string) {
   const nodes = addressesIn(state.registrations).map((address) => {
     const { name } = get(state.registrations, address)!;
     return { address, name, alive: world.alive(address), strikes: get(state.strikes, address) ?? 0 };
@@ -113,10 +113,10 @@ function pictureOf(state: SupernodeState, world: SupernodeWorld, nameOf: (id: st
   return { nodes, index };
 }
 
-function travelling(
+function drawDatagram(
   { sequence, from, to, sentAtUs, arrivesAtUs, message }: InFlight<SupernodeTypes>,
   { nowUs, config }: SupernodeWorld,
-): Travelling[] {
+): DatagramPicture[] {
   if (message.kind !== 'wire') return [];
   const { text } = message;
   const progress = arrivesAtUs <= sentAtUs ? 1 : (nowUs - sentAtUs) / (arrivesAtUs - sentAtUs);

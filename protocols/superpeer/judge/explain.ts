@@ -1,10 +1,10 @@
 /** Why an answer was wrong, or a property is broken, in plain sentences. */
 import { type Flaws, formatDuration, type OperationRecord, type Reason } from '../../../sim/protocol.ts';
 import { stoppedText } from '../../common/texts.ts';
-import { addressesOf, nameOf, namesOf } from '../../common/world.ts';
+import { allAddresses, nameOf, namesOf } from '../../common/world.ts';
 import type { SuperpeerTypes } from '../types.ts';
 import type { SuperpeerWorld } from './ground-truth.ts';
-import type { Judged } from './state.ts';
+import type { JudgeState } from './state.ts';
 
 export const flaws: Flaws = {
   rehomes: {
@@ -43,8 +43,8 @@ export function explain({ outcome }: OperationRecord<SuperpeerTypes>, world: Sup
 }
 
 /** A superpeer crashed, and its peers shut down. */
-export function explainDark(world: SuperpeerWorld, { orphans }: Judged): Reason | null {
-  const dead = addressesOf(world).filter((one) => world.process(one).role === 'superpeer' && !world.alive(one));
+export function explainDark(world: SuperpeerWorld, { orphans }: JudgeState): Reason | null {
+  const dead = allAddresses(world).filter((one) => world.process(one).role === 'superpeer' && !world.alive(one));
   if (dead.length === 0) return null;
   const stopped = `${dead.map((each) => stoppedText(each, world)).join(', and ')}.`;
   const rule = 'Here a peer shuts down as soon as it notices that its superpeer is gone, and takes its files along.';

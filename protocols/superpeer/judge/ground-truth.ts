@@ -2,7 +2,7 @@
 import type { Address, World } from '../../../sim/protocol.ts';
 import { itemsOf } from '../../common/holder-index.ts';
 import { has } from '../../common/trie.ts';
-import { addressesOf, liveIn } from '../../common/world.ts';
+import { allAddresses, liveIn } from '../../common/world.ts';
 import { firstNewcomer } from '../setup/config.ts';
 import type { State, SuperpeerState } from '../state.ts';
 import type { SuperpeerTypes } from '../types.ts';
@@ -46,7 +46,7 @@ export function isOrphan(peer: Address, world: SuperpeerWorld): boolean {
 }
 
 export function orphansIn(world: SuperpeerWorld): readonly Address[] {
-  return addressesOf(world).filter((address) => isOrphan(address, world));
+  return allAddresses(world).filter((address) => isOrphan(address, world));
 }
 
 /** Whether the peer is live and has the resource, and a live superpeer has it in its index. */

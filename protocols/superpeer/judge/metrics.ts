@@ -1,12 +1,12 @@
 /** What is measured in a run, with definitions. */
 import { kindsFor, type MetricDefinition, type RunSummary, type World } from '../../../sim/protocol.ts';
-import { meanUs, since } from '../../common/durations.ts';
-import { mean, ratio, sent, sum } from '../../common/numbers.ts';
+import { durationsSince, meanUs } from '../../common/durations.ts';
+import { countSent, mean, ratio, sum } from '../../common/numbers.ts';
 import { addressesIn } from '../../common/trie.ts';
 import { MESSAGES } from '../messages.ts';
 import type { SuperpeerTypes } from '../types.ts';
 import { keysOf, livePeers, liveSuperpeers, orphansIn, servesNow } from './ground-truth.ts';
-import { type Judged, SEARCHES } from './state.ts';
+import { type JudgeState, SEARCHES } from './state.ts';
 
 export const METRICS: Readonly<Record<string, MetricDefinition>> = {
   'live peers': { unit: 'peers', description: 'Live peers.' },
@@ -62,7 +62,7 @@ export const METRICS: Readonly<Record<string, MetricDefinition>> = {
   },
 };
 
-export function gauges(world: World<SuperpeerTypes>, judged: Judged): Readonly<Record<string, number>> {
+export function gauges(world: World<SuperpeerTypes>, judged: JudgeState): Readonly<Record<string, number>> {
   let stale = 0;
   const loads = liveSuperpeers(world).map(([, superpeer]) => {
     const registered = addressesIn(superpeer.registrations);
@@ -80,12 +80,12 @@ export function gauges(world: World<SuperpeerTypes>, judged: Judged): Readonly<R
   };
 }
 
-export function summary(run: RunSummary<SuperpeerTypes, Judged>): Readonly<Record<string, number>> {
+export function summary(run: RunSummary<SuperpeerTypes, JudgeState>): Readonly<Record<string, number>> {
   const { judged, world, sentByKind, before } = run;
-  const rehoming = since(before.judged.rehoming, judged.rehoming);
+  const rehoming = durationsSince(before.judged.rehoming, judged.rehoming);
   const searches = sum(SEARCHES, (kind) => run.countEnded(kind));
   const correct = sum(SEARCHES, (kind) => run.countEnded(kind, 'correct'));
-  const perSearch = (kinds: readonly string[]) => ratio(sent(kinds, sentByKind), searches);
+  const perSearch = (kinds: readonly string[]) => ratio(countSent(kinds, sentByKind), searches);
   const handled = liveSuperpeers(world).map(([, superpeer]) => superpeer.handled);
   return {
     'success ratio': searches === 0 ? 1 : correct / searches,

@@ -2,14 +2,14 @@
 import { type Address, formatDuration, type Property, type Violation } from '../../../sim/protocol.ts';
 import { checkIndexes } from '../../common/registrations.ts';
 import { addressesIn } from '../../common/trie.ts';
-import { anyOf, firstOf, nameOf, violation } from '../../common/world.ts';
+import { firstViolation, nameOf, violation, violationListing } from '../../common/world.ts';
 import { liveGroups } from '../balancer.ts';
 import { groupOf, rehomingBoundUs } from '../setup/config.ts';
 import type { State } from '../state.ts';
 import type { SuperpeerTypes } from '../types.ts';
 import { explainDark } from './explain.ts';
 import { activityChanged, livePeers, liveSuperpeers, orphansIn, type SuperpeerWorld } from './ground-truth.ts';
-import type { Judged } from './state.ts';
+import type { JudgeState } from './state.ts';
 
 export const PROPERTIES = {
   'indexes accurate': {
@@ -30,21 +30,21 @@ export const PROPERTIES = {
   'no false negative': {
     description: 'No client ever gets a complete "not found" if a live, registered peer had the resource all the time.',
     source: 'hardened: always; described: without loss and faults; broken by a partition, which looks like "not found"',
-    check: (_, { falseNegatives }) => firstOf(falseNegatives),
+    check: (_, { falseNegatives }) => firstViolation(falseNegatives),
     aboutAnswers: true,
-    touchedBy: answered,
+    touchedBy: searchEnded,
   },
   'no wrong peer': {
     description: 'No client ever gets the name of a peer that never had the resource.',
     source: 'always',
-    check: (_, { wrong }) => firstOf(wrong),
+    check: (_, { wrong }) => firstViolation(wrong),
     aboutAnswers: true,
-    touchedBy: answered,
+    touchedBy: searchEnded,
   },
   'no peer goes dark': {
     description: 'No peer ever shuts down because its superpeer is gone.',
     source: 'broken as described: a crash of a superpeer takes its peers along',
-    check: (_, { dark }) => firstOf(dark),
+    check: (_, { dark }) => firstViolation(dark),
     explain: explainDark,
     touchedBy: (before, after) => before.role === 'peer' && before !== after,
   },
@@ -83,7 +83,7 @@ export const PROPERTIES = {
     touchedBy: (before, after) =>
       before.role === 'superpeer' && after.role === 'superpeer' && before.searches !== after.searches,
   },
-} satisfies Record<string, Property<SuperpeerTypes, Judged>>;
+} satisfies Record<string, Property<SuperpeerTypes, JudgeState>>;
 
 // --- When to check again ---
 
@@ -97,7 +97,7 @@ function registrationsOrHomeChanged(before: State, after: State): boolean {
   return before.phase !== after.phase || before.partners !== after.partners || before.resources !== after.resources;
 }
 
-function answered(before: State, after: State): boolean {
+function searchEnded(before: State, after: State): boolean {
   return before.role === 'peer' && after.role === 'peer' && before.answered !== after.answered;
 }
 
@@ -126,16 +126,16 @@ function checkOnce(world: SuperpeerWorld): Violation | null {
   return null;
 }
 
-function checkRehoming(world: SuperpeerWorld, { orphans }: Judged): Violation | null {
+function checkRehoming(world: SuperpeerWorld, { orphans }: JudgeState): Violation | null {
   const boundUs = rehomingBoundUs(world.config);
   const late = orphans.filter((one) => one.because === 'superpeer ended' && world.nowUs - one.sinceUs > boundUs);
   if (liveSuperpeers(world).length === 0) return null;
   const peers = late.map((one) => one.peer);
-  return anyOf(`peers that were not registered again within ${formatDuration(boundUs)}`, peers, world);
+  return violationListing(`peers that were not registered again within ${formatDuration(boundUs)}`, peers, world);
 }
 
 function checkRegistered(world: SuperpeerWorld): Violation | null {
-  return anyOf('live peers that no live superpeer has registered', orphansIn(world), world);
+  return violationListing('live peers that no live superpeer has registered', orphansIn(world), world);
 }
 
 function checkMesh(world: SuperpeerWorld): Violation | null {
@@ -152,7 +152,7 @@ function checkMesh(world: SuperpeerWorld): Violation | null {
   return null;
 }
 
-function checkBalance(world: SuperpeerWorld, { handed }: Judged): Violation | null {
+function checkBalance(world: SuperpeerWorld, { handed }: JudgeState): Violation | null {
   const { balancer, leastLoaded } = world.config;
   const state = balancer === null ? null : world.process(balancer).state;
   if (leastLoaded || state?.role !== 'balancer') return null;

@@ -1,14 +1,14 @@
 /** What the judge remembers: an immutable value. */
 import type { Address } from '../../../sim/protocol.ts';
-import { EMPTY_TALLY } from '../../common/durations.ts';
+import { NO_DURATIONS } from '../../common/durations.ts';
 import { NO_INCIDENTS } from '../../common/incidents.ts';
 import { NO_SEARCHES } from '../../common/searches.ts';
 import { EMPTY_TIMELINE } from '../../common/timeline.ts';
 import type { Trie } from '../../common/trie.ts';
 
-export type Judged = Readonly<typeof EMPTY_JUDGED>;
+export type JudgeState = Readonly<typeof EMPTY_JUDGE_STATE>;
 
-export const EMPTY_JUDGED = {
+export const EMPTY_JUDGE_STATE = {
   ...NO_SEARCHES,
   /** Places and holders are peers, keys are resource names. */
   timeline: EMPTY_TIMELINE,
@@ -19,7 +19,7 @@ export const EMPTY_JUDGED = {
   /** Live peers that no live superpeer has registered any more, the first one first. */
   orphans: [] as readonly Orphan[],
   /** Times from the end of a peer's superpeer to its registration with another. */
-  rehoming: EMPTY_TALLY,
+  rehoming: NO_DURATIONS,
   /** Peers that shut down because their superpeer was gone. */
   dark: NO_INCIDENTS,
   foundElsewhere: 0,

@@ -1,15 +1,15 @@
 /** Whether an outcome was right. */
 import type { Address, Judgement, OfKind, OperationRecord } from '../../../sim/protocol.ts';
 import { holdersOf } from '../../common/holder-index.ts';
-import { listed } from '../../common/incidents.ts';
-import { registriesOf } from '../../common/registrations.ts';
-import { good, verdictOnUnregistered } from '../../common/searches.ts';
-import { everServed, presentSince, servedSince } from '../../common/timeline.ts';
+import { formatNames } from '../../common/incidents.ts';
+import { findRegistries } from '../../common/registrations.ts';
+import { correctIf, verdictOnUnregistered } from '../../common/searches.ts';
+import { everServed, findPresentSince, findServingSince } from '../../common/timeline.ts';
 import { forEach, get } from '../../common/trie.ts';
 import { nameOf, namesOf } from '../../common/world.ts';
 import type { SuperpeerOperation, SuperpeerOutcome, SuperpeerTypes } from '../types.ts';
 import { isServing, keysOf, liveSuperpeers, type SuperpeerWorld, servesNow } from './ground-truth.ts';
-import type { Judged } from './state.ts';
+import type { JudgeState } from './state.ts';
 
 export const VERDICTS = {
   correct: { good: true, description: 'The answer was right when it was given.' },
@@ -44,8 +44,8 @@ export const VERDICTS = {
 } as const;
 
 export function verdictOn(
-  judged: Judged,
-  atStart: Judged,
+  judged: JudgeState,
+  atStart: JudgeState,
   record: OperationRecord<SuperpeerTypes>,
   world: SuperpeerWorld,
 ): Judgement {
@@ -53,14 +53,14 @@ export function verdictOn(
   const name = 'name' in operation ? operation.name : '';
   switch (outcome?.kind) {
     case 'found':
-      return verdictOnAnswer(judged, name, outcome.peer, false, startUs, world);
+      return verdictOnSearch(judged, name, outcome.peer, false, startUs, world);
     case 'notFound':
-      return verdictOnAnswer(judged, name, null, outcome.incomplete, startUs, world);
+      return verdictOnSearch(judged, name, null, outcome.incomplete, startUs, world);
     case 'downloaded':
-      return good(everServed(judged.timeline, outcome.from, name), 'wrong', 'the peer never had it');
+      return correctIf(everServed(judged.timeline, outcome.from, name), 'wrong', 'the peer never had it');
     case 'uploaded': {
       const why = `no live superpeer knows that ${nameOf(outcome.peer, world)} has it`;
-      return good(isServing(outcome.peer, name, world), 'lost', why);
+      return correctIf(isServing(outcome.peer, name, world), 'lost', why);
     }
     case 'indexed':
       return verdictOnIndexed(issuer, operation, world);
@@ -69,14 +69,14 @@ export function verdictOn(
     case 'superpeers': {
       const { active, silent } = outcome;
       const wrong = [...active.filter((one) => !world.alive(one)), ...silent.filter((one) => world.alive(one))];
-      return good(wrong.length === 0, 'stale', `wrong about ${namesOf(wrong, world)}`);
+      return correctIf(wrong.length === 0, 'stale', `wrong about ${namesOf(wrong, world)}`);
     }
     case 'home': {
-      const knowing = registriesOf(issuer, liveSuperpeers(world)).map(([one]) => one);
+      const knowing = findRegistries(issuer, liveSuperpeers(world)).map(([one]) => one);
       const isSame =
         knowing.length === outcome.superpeers.length && knowing.every((one) => outcome.superpeers.includes(one));
       const who = knowing.length === 0 ? 'no live superpeer' : namesOf(knowing, world);
-      return good(isSame, 'stale', `${who} ${knowing.length > 1 ? 'have' : 'has'} registered it`);
+      return correctIf(isSame, 'stale', `${who} ${knowing.length > 1 ? 'have' : 'has'} registered it`);
     }
     case 'failed':
       return { verdict: 'failed' };
@@ -85,8 +85,8 @@ export function verdictOn(
   }
 }
 
-export function verdictOnAnswer(
-  judged: Judged,
+export function verdictOnSearch(
+  judged: JudgeState,
   name: string,
   peer: Address | null,
   incomplete: boolean,
@@ -94,10 +94,10 @@ export function verdictOnAnswer(
   world: SuperpeerWorld,
 ): Judgement {
   if (peer === null) {
-    const indexed = servedSince(judged.indexed, name, startUs);
-    const holder = indexed ?? servedSince(judged.timeline, name, startUs);
+    const indexed = findServingSince(judged.indexed, name, startUs);
+    const holder = indexed ?? findServingSince(judged.timeline, name, startUs);
     if (holder === null)
-      return verdictOnUnregistered(presentSince(judged.timeline, name, startUs), name, 'superpeer', world);
+      return verdictOnUnregistered(findPresentSince(judged.timeline, name, startUs), name, 'superpeer', world);
     const why = `${name} was not found, but ${nameOf(holder, world)} had it all the time`;
     if (incomplete) return { verdict: 'incomplete', why };
     return indexed === null
@@ -107,7 +107,7 @@ export function verdictOnAnswer(
   if (!everServed(judged.timeline, peer, name)) {
     return { verdict: 'wrong', why: `${nameOf(peer, world)} never had ${name}` };
   }
-  return good(servesNow(peer, name, world), 'stale', `${nameOf(peer, world)} no longer serves ${name}`);
+  return correctIf(servesNow(peer, name, world), 'stale', `${nameOf(peer, world)} no longer serves ${name}`);
 }
 
 /**
@@ -117,7 +117,7 @@ export function verdictOnAnswer(
 function verdictOnIndexed(issuer: Address, operation: SuperpeerOperation, world: SuperpeerWorld): Judgement {
   const { name, state } = world.process(issuer);
   const own = state.role === 'peer' ? state.resources : [];
-  const knowing = registriesOf(issuer, liveSuperpeers(world));
+  const knowing = findRegistries(issuer, liveSuperpeers(world));
   if (knowing.length === 0) return { verdict: 'lost', why: `no live superpeer has registered ${name}` };
   const isUnknown = (resource: string | null, isThere: boolean) =>
     resource !== null &&
@@ -125,7 +125,7 @@ function verdictOnIndexed(issuer: Address, operation: SuperpeerOperation, world:
     knowing.some(([, superpeer]) => keysOf(superpeer, issuer).includes(resource) !== isThere);
   const { from, to } = changeBy(operation);
   const unknown = isUnknown(from, false) ? from : isUnknown(to, true) ? to : null;
-  return good(
+  return correctIf(
     from === to || unknown === null,
     'lost',
     `a live superpeer does not know that ${name} changed ${unknown}`,
@@ -141,8 +141,8 @@ function changeBy(operation: SuperpeerOperation): { readonly from: string | null
 
 /** A list must name all resources of the superpeer's live peers, and no others. */
 function verdictOnResources(
-  judged: Judged,
-  atStart: Judged,
+  judged: JudgeState,
+  atStart: JudgeState,
   { superpeer, entries }: OfKind<SuperpeerOutcome, 'resources'>,
   startUs: number,
   world: SuperpeerWorld,
@@ -153,7 +153,7 @@ function verdictOnResources(
   const gone = names.filter(
     (name) => !holdersOf(state.index, name).some(({ holder }) => servesNow(holder, name, world)),
   );
-  if (gone.length > 0) return { verdict: 'stale', why: `none of its live peers has ${listed(gone)}` };
+  if (gone.length > 0) return { verdict: 'stale', why: `none of its live peers has ${formatNames(gone)}` };
   const named = new Set(names);
   const missing = new Set<string>();
   forEach(judged.homes, (homes, peer) => {
@@ -163,10 +163,10 @@ function verdictOnResources(
     }
   });
   const isIndexed = [...missing].some((name) => holdersOf(state.index, name).length > 0);
-  const why = `its peers had ${listed([...missing].sort())} all the time`;
-  return good(missing.size === 0, isIndexed ? 'false negative' : 'forgotten', why);
+  const why = `its peers had ${formatNames([...missing].sort())} all the time`;
+  return correctIf(missing.size === 0, isIndexed ? 'false negative' : 'forgotten', why);
 }
 
-function hasServed(judged: Judged, name: string, holder: Address, startUs: number): boolean {
+function hasServed(judged: JudgeState, name: string, holder: Address, startUs: number): boolean {
   return (get(judged.timeline.serving, name) ?? []).some((one) => one.holder === holder && one.sinceUs <= startUs);
 }

@@ -12,7 +12,7 @@ import {
   zPeriod,
   zSize,
 } from '../../../sim/protocol.ts';
-import { filesNamedBy, ofRole } from '../../common/participants.ts';
+import { filesNamedBy, filterByRole } from '../../common/participants.ts';
 import { readTraits } from '../../common/traits.ts';
 import { checkParticipants } from './participants.ts';
 import { VARIANTS } from './variants.ts';
@@ -128,7 +128,7 @@ export type Edge = readonly [Address, Address];
 export type Shape = 'mesh' | 'ring' | 'line' | 'star' | 'random';
 
 const DEFAULT_SUPERPEERS = 4;
-const MOST_IN_MESH = 1_000;
+const MAX_MESH_SIZE = 1_000;
 const DEFAULT_PEERS = 24;
 const DEFAULT_FILES = 5;
 
@@ -143,7 +143,7 @@ export function configure(chosen: SuperpeerSettings, overridden: Traits, { nodes
     typeof chosen.catalogue === 'number'
       ? Array.from({ length: chosen.catalogue }, (_, i) => `file-${i + 1}`)
       : [...new Set(chosen.catalogue)];
-  const countOf = (role: string, otherwise: number) => ofRole(participants, role).length || otherwise;
+  const countOf = (role: string, otherwise: number) => filterByRole(participants, role).length || otherwise;
   const linked = Array.isArray(topology) ? largestIn(topology) : 0;
   const superpeers = countOf('superpeer', chosen.superpeers ?? Math.max(DEFAULT_SUPERPEERS, linked));
   const balancers = countOf('balancer', chosen.balancer ? 1 : 0);
@@ -192,8 +192,8 @@ function check(chosen: SuperpeerSettings, superpeers: number, balancers: number,
   if (!chosen.balancer && balancers > 0) {
     throw new SetupError('balancer: false, but `participants` names a balancer');
   }
-  if (topology === 'mesh' && superpeers > MOST_IN_MESH) {
-    throw new SetupError(`superpeers: at most ${MOST_IN_MESH} in a mesh, where each knows all others`);
+  if (topology === 'mesh' && superpeers > MAX_MESH_SIZE) {
+    throw new SetupError(`superpeers: at most ${MAX_MESH_SIZE} in a mesh, where each knows all others`);
   }
   if (superpeers % redundancy !== 0) {
     throw new SetupError(`redundancy: ${redundancy} does not divide the number of superpeers, which is ${superpeers}`);
@@ -236,7 +236,7 @@ export function groupCount(config: SuperpeerConfig): number {
 }
 
 /** An upper limit for the sum of all time-outs in a search. */
-export const LONGEST_US = 10 * MINUTE;
+export const MAX_SEARCH_US = 10 * MINUTE;
 
 /**
  * How long a superpeer waits for another one, which may forward the search `ttl` − 1 times: a
@@ -245,7 +245,7 @@ export const LONGEST_US = 10 * MINUTE;
 export function lookupTimeoutUs(config: SuperpeerConfig, ttl: number): number {
   let timeoutUs = config.searchTimeoutUs;
   for (let hop = 1; hop < ttl; hop++)
-    timeoutUs = Math.min(LONGEST_US, config.searchTimeoutUs + answersInTurn(config) * timeoutUs);
+    timeoutUs = Math.min(MAX_SEARCH_US, config.searchTimeoutUs + sequentialWaits(config) * timeoutUs);
   return config.traits.keepsDeadline ? Math.min(timeoutUs, deadlineUs(config, ttl)) : timeoutUs;
 }
 
@@ -258,12 +258,12 @@ export function deadlineUs(config: SuperpeerConfig, ttl: number): number {
 export function searchAnswerTimeoutUs(config: SuperpeerConfig): number {
   const searchUs = config.traits.keepsDeadline
     ? config.searchDeadlineUs
-    : Math.min(LONGEST_US, answersInTurn(config) * lookupTimeoutUs(config, config.ttl));
+    : Math.min(MAX_SEARCH_US, sequentialWaits(config) * lookupTimeoutUs(config, config.ttl));
   return searchUs + config.requestTimeoutUs;
 }
 
 /** For how many answers a superpeer may wait one after the other. */
-function answersInTurn(config: SuperpeerConfig): number {
+function sequentialWaits(config: SuperpeerConfig): number {
   return config.parallel ? config.redundancy : Math.max(1, config.superpeers - 1);
 }
 
@@ -272,7 +272,7 @@ function answersInTurn(config: SuperpeerConfig): number {
  * pings in a row: the first is sent within one period, and the last fails after its time-out. One
  * request time-out is added for messages on their way, and for clocks that run at different speeds.
  */
-export function strikeOutUs(config: SuperpeerConfig): number {
+export function evictionBoundUs(config: SuperpeerConfig): number {
   return config.strikes * config.peerPingEveryUs + config.pingTimeoutUs + config.requestTimeoutUs;
 }
 
@@ -285,7 +285,7 @@ export function strikeOutUs(config: SuperpeerConfig): number {
  */
 export function rehomingBoundUs(config: SuperpeerConfig): number {
   const noticedUs = config.strikes * config.keepAliveEveryUs + config.requestTimeoutUs;
-  const waitedUs = config.traits.waitsOutRegistration ? strikeOutUs(config) : 0;
+  const waitedUs = config.traits.waitsOutRegistration ? evictionBoundUs(config) : 0;
   const deadAtMost = Math.max(1, groupCount(config) - 1);
   const balancerNoticedUs = config.pingEveryUs + config.pingTimeoutUs;
   const triesUs = (groupCount(config) + 2) * (config.requestTimeoutUs + config.retryEveryUs);

@@ -11,13 +11,20 @@ import {
   type World,
 } from '../../../sim/protocol.ts';
 import { drawDistinct } from '../../common/draw.ts';
-import { checkFree, checkGroup, freeNames } from '../../common/membership.ts';
-import { hostOf } from '../../common/participants.ts';
-import { processes } from '../../common/world.ts';
+import { checkGroup, checkNameIsFree, freeNames } from '../../common/membership.ts';
+import { resolveHost } from '../../common/participants.ts';
+import { processesWithRole } from '../../common/world.ts';
 import { livePeers } from '../judge/ground-truth.ts';
 import type { SuperpeerTypes } from '../types.ts';
 import { type Edge, groupCount, groupOf, membersOf, type Shape, type SuperpeerConfig } from './config.ts';
-import { PARTICIPANTS, type PeerSettings, participantsOf, peerSettings, readPeer, unnamed } from './participants.ts';
+import {
+  defaultParticipant,
+  PARTICIPANTS,
+  type PeerSettings,
+  participantsOrDefaults,
+  peerSettings,
+  readPeer,
+} from './participants.ts';
 
 type Spec = ProcessSpec<SuperpeerTypes>;
 
@@ -36,9 +43,9 @@ export const membership: Membership<SuperpeerTypes> = {
 
   populate(config, { participants, random }) {
     const { shape, degree } = config;
-    const edges = typeof shape === 'string' ? edgesOf(shape, config.superpeers, degree, random) : shape;
-    const superpeers = participantsOf('superpeer', config.superpeers, participants);
-    const balancers = participantsOf('balancer', config.balancer === null ? 0 : 1, participants);
+    const edges = typeof shape === 'string' ? buildEdges(shape, config.superpeers, degree, random) : shape;
+    const superpeers = participantsOrDefaults('superpeer', config.superpeers, participants);
+    const balancers = participantsOrDefaults('balancer', config.balancer === null ? 0 : 1, participants);
     const names = superpeers.map(({ name }) => name);
     const neighbours = neighboursIn(edges, config.superpeers);
     return [
@@ -46,7 +53,7 @@ export const membership: Membership<SuperpeerTypes> = {
         return { role, name, host, boot: { role: 'superpeer', name, neighbours: knownTo(i, neighbours[i], config) } };
       }),
       ...balancers.map(({ role, name, host }): Spec => ({ role, name, host, boot: { role: 'balancer' } })),
-      ...participantsOf('peer', config.peers, participants).map((peer, turn) =>
+      ...participantsOrDefaults('peer', config.peers, participants).map((peer, turn) =>
         peerSpec(peer, turn, names, config, random),
       ),
     ];
@@ -63,10 +70,10 @@ export const membership: Membership<SuperpeerTypes> = {
       name = freeNames(world, (number) => `${role}-${number}`, world.size)[0],
       ...own
     } = joinArguments.parse(args);
-    checkFree(name, world);
+    checkNameIsFree(name, world);
     if (role === 'superpeer') return newSuperpeer(world, name, own);
-    const peer = unnamed('peer', name, own);
-    return newcomer(world, { ...peer, host: hostOf(peer) }, world.size, random);
+    const peer = defaultParticipant('peer', name, own);
+    return newcomerSpec(world, { ...peer, host: resolveHost(peer) }, world.size, random);
   },
 
   /** A peer that shut down or left is started again as itself, with the files on its disk. */
@@ -77,7 +84,7 @@ export const membership: Membership<SuperpeerTypes> = {
     const live = livePeers(world).map(([peer]) => peer);
     const names = freeNames(world, (number) => `peer-${number}`, world.size, size - live.length);
     return {
-      join: names.map((name, i) => newcomer(world, unnamed('peer', name), world.size + i, random)),
+      join: names.map((name, i) => newcomerSpec(world, defaultParticipant('peer', name), world.size + i, random)),
       leave: live.slice(size),
     };
   },
@@ -91,12 +98,12 @@ function newSuperpeer(world: World<SuperpeerTypes>, name: string, own: PeerSetti
   if (config.shape !== 'mesh')
     throw new SetupError('join: a superpeer can join only in a mesh, where each knows all others');
   if (config.redundancy > 1) throw new SetupError('join: a superpeer cannot join without its partner (redundancy: 2)');
-  const neighbours = processes(world, 'superpeer').map(({ address }) => address);
-  const host = hostOf(unnamed('superpeer', name, own));
+  const neighbours = processesWithRole(world, 'superpeer').map(({ address }) => address);
+  const host = resolveHost(defaultParticipant('superpeer', name, own));
   return { role: 'superpeer', name, host, boot: { role: 'superpeer', name, neighbours } };
 }
 
-function newcomer(world: World<SuperpeerTypes>, peer: Participant, turn: number, random: Random): Spec {
+function newcomerSpec(world: World<SuperpeerTypes>, peer: Participant, turn: number, random: Random): Spec {
   const superpeers = Array.from({ length: world.config.superpeers }, (_, address) => world.process(address).name);
   const home = world.named(String(peer.settings.via));
   // By address, with gaps before a superpeer that joined later.
@@ -142,7 +149,7 @@ export function neighboursIn(edges: readonly Edge[], size: number): readonly (re
  * The edges of a graph, each with the smaller index first.
  * @param degree the mean number of neighbours in a random graph, which is always connected.
  */
-export function edgesOf(shape: Shape, size: number, degree: number, random: Random): readonly Edge[] {
+export function buildEdges(shape: Shape, size: number, degree: number, random: Random): readonly Edge[] {
   const line = Array.from({ length: size - 1 }, (_, i): Edge => [i, i + 1]);
   switch (shape) {
     case 'mesh':
@@ -154,7 +161,7 @@ export function edgesOf(shape: Shape, size: number, degree: number, random: Rand
     case 'star':
       return line.map(([, index]): Edge => [0, index]);
     case 'random':
-      return connected(size, degree, random);
+      return randomConnectedEdges(size, degree, random);
   }
 }
 
@@ -165,7 +172,7 @@ function pairs(size: number): Edge[] {
 }
 
 /** A random tree, in which each superpeer has an earlier neighbour, then more random edges. */
-function connected(size: number, degree: number, random: Random): readonly Edge[] {
+function randomConnectedEdges(size: number, degree: number, random: Random): readonly Edge[] {
   const edges: Edge[] = [];
   for (let index = 1; index < size; index++) edges.push([random.int(index), index]);
   const taken = new Set(edges.map(([a, b]) => `${a}-${b}`));

@@ -2,18 +2,18 @@
 import { z } from 'zod';
 import { type OperationDraw, SetupError, settings } from '../../../sim/protocol.ts';
 import { drawFree } from '../../common/draw.ts';
-import { askedOfRole } from '../../common/operations.ts';
-import type { Judged } from '../judge/state.ts';
+import { operationsAtRole } from '../../common/operations.ts';
+import type { JudgeState } from '../judge/state.ts';
 import type { SuperpeerTypes } from '../types.ts';
 
-type Draw = OperationDraw<SuperpeerTypes, Judged>;
+type Draw = OperationDraw<SuperpeerTypes, JudgeState>;
 
 const nameArguments = settings({
   resource: z.string().min(1).optional().describe('Name of the resource. Default: drawn from the catalogue.'),
 });
 
 /** Each peer has clients, also after it has shut down. */
-const atPeer = askedOfRole<SuperpeerTypes, Judged>('peer');
+const atPeer = operationsAtRole<SuperpeerTypes, JudgeState>('peer');
 
 export const OPERATIONS = {
   search: atPeer({
@@ -43,7 +43,7 @@ export const OPERATIONS = {
     description: 'The peer gets a new resource, and registers again.',
     arguments: nameArguments,
     make(args, draw) {
-      const name = args.resource ?? drawLacking(draw);
+      const name = args.resource ?? drawMissing(draw);
       return name === null ? null : { kind: 'addResource', name };
     },
   }),
@@ -71,7 +71,7 @@ export const OPERATIONS = {
     }),
     make({ resource, into }, draw) {
       const from = resource ?? drawOwn(draw);
-      const to = into ?? drawLacking(draw);
+      const to = into ?? drawMissing(draw);
       return from === null || to === null ? null : { kind: 'changeResource', from, to };
     },
   }),
@@ -97,18 +97,18 @@ function nameFrom(args: z.output<typeof nameArguments>, { world, index }: Draw):
   return args.resource ?? catalogue[index(catalogue.length)];
 }
 
-function ownOf({ world, issuer }: Draw): readonly string[] {
+function ownResources({ world, issuer }: Draw): readonly string[] {
   const { state } = world.process(issuer);
   if (state.role !== 'peer') throw new SetupError('only a peer has resources');
   return state.resources;
 }
 
 function drawOwn(draw: Draw): string | null {
-  const own = ownOf(draw);
+  const own = ownResources(draw);
   return own.length === 0 ? null : draw.random.pick(own);
 }
 
-function drawLacking(draw: Draw): string | null {
-  const own = ownOf(draw);
+function drawMissing(draw: Draw): string | null {
+  const own = ownResources(draw);
   return drawFree(draw.world.config.catalogue, (name) => own.includes(name), draw.index);
 }

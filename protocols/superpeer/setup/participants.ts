@@ -1,7 +1,14 @@
 /** Who takes part from the start, and what a scenario can say about a peer. */
 import { z } from 'zod';
 import { type Participant, SetupError, settings } from '../../../sim/protocol.ts';
-import { checkHosts, hostOf, indexNamed, ofRole, zAddress, zFiles } from '../../common/participants.ts';
+import {
+  checkHosts,
+  filterByRole,
+  findReferencedIndex,
+  resolveHost,
+  zAddress,
+  zFiles,
+} from '../../common/participants.ts';
 
 const address = zAddress.describe('Its host and port, such as 192.168.0.3:5001. The host is its machine.');
 
@@ -26,19 +33,21 @@ const ROLES = ['superpeer', 'balancer', 'peer'] as const;
 type Role = (typeof ROLES)[number];
 
 /** A participant that the scenario does not name. */
-export function unnamed(role: Role, name: string, own: PeerSettings = {}): Participant {
+export function defaultParticipant(role: Role, name: string, own: PeerSettings = {}): Participant {
   return { name, role, host: null, settings: own, entry: name };
 }
 
 /** The participants of a role. If the scenario names none, there are `count` with default names. */
-export function participantsOf(
+export function participantsOrDefaults(
   role: Role,
   count: number,
   participants: readonly Participant[],
 ): readonly Participant[] {
-  const named = ofRole(participants, role);
-  if (named.length > 0) return named.map((participant) => ({ ...participant, host: hostOf(participant) }));
-  return Array.from({ length: count }, (_, i) => unnamed(role, role === 'balancer' ? role : `${role}-${i + 1}`));
+  const named = filterByRole(participants, role);
+  if (named.length > 0) return named.map((participant) => ({ ...participant, host: resolveHost(participant) }));
+  return Array.from({ length: count }, (_, i) =>
+    defaultParticipant(role, role === 'balancer' ? role : `${role}-${i + 1}`),
+  );
 }
 
 /**
@@ -52,11 +61,11 @@ export function checkParticipants(
   drawable: number,
 ): void {
   checkHosts(participants);
-  const second = ofRole(participants, 'balancer')[1];
+  const second = filterByRole(participants, 'balancer')[1];
   if (second !== undefined) throw new SetupError('there can be only one balancer', second, 'role');
-  const superpeers = participantsOf('superpeer', counts.superpeer, participants).map(({ name }) => name);
-  const byDefault = ROLES.filter((role) => ofRole(participants, role).length === 0).flatMap((role) =>
-    participantsOf(role, counts[role], []),
+  const superpeers = participantsOrDefaults('superpeer', counts.superpeer, participants).map(({ name }) => name);
+  const byDefault = ROLES.filter((role) => filterByRole(participants, role).length === 0).flatMap((role) =>
+    participantsOrDefaults(role, counts[role], []),
   );
   for (const participant of participants) {
     const { name } = participant;
@@ -80,5 +89,5 @@ export function readPeer(peer: Participant, superpeers: readonly string[], drawa
   if (typeof files === 'number' && files > drawable) {
     throw new SetupError(`expected at most ${drawable} files, as many as the catalogue has`, peer, 'files');
   }
-  return { files, superpeer: via === undefined ? null : indexNamed(peer, 'via', superpeers) };
+  return { files, superpeer: via === undefined ? null : findReferencedIndex(peer, 'via', superpeers) };
 }

@@ -2,7 +2,7 @@
 import { counted, type Scene, type SceneFocus, type SceneLink, type SceneMark } from '../../../sim/protocol.ts';
 import { namesOf } from '../../common/world.ts';
 import type { SuperpeerWorld } from '../judge/ground-truth.ts';
-import type { Judged } from '../judge/state.ts';
+import type { JudgeState } from '../judge/state.ts';
 import type { SuperpeerTypes } from '../types.ts';
 import { type PeerPicture, type SuperpeerView, view } from './view.ts';
 
@@ -11,7 +11,7 @@ const OUTDATED = { kind: 'wrong', word: 'outdated' } as const;
 const NORMAL = { kind: 'normal' } as const;
 const REPLIES: Readonly<Record<string, readonly string[]>> = { hit: ['yes'], miss: ['no'] };
 
-export function scene(world: SuperpeerWorld, judged: Judged, focus: SceneFocus<SuperpeerTypes>): Scene {
+export function scene(world: SuperpeerWorld, judged: JudgeState, focus: SceneFocus<SuperpeerTypes>): Scene {
   const mesh = view(world, judged, focus);
   const { superpeers, balancer, dark } = mesh;
   const { operation = {} } = focus.followed ?? {};
@@ -35,7 +35,7 @@ export function scene(world: SuperpeerWorld, judged: Judged, focus: SceneFocus<S
     );
     fan.forEach((peer, place) => {
       const { address: to, resources } = peer;
-      const sign = signOf(peer, registered.has(to), world.alive(to), sought);
+      const sign = peerStyle(peer, registered.has(to), world.alive(to), sought);
       const turn = at + (((place + 0.5) / fan.length - 0.5) * 0.8) / superpeers.length;
       const out = peers.length > 96 ? 1 - (place % 3) * 0.08 : 1;
       const lines =
@@ -56,18 +56,18 @@ export function scene(world: SuperpeerWorld, judged: Judged, focus: SceneFocus<S
       orphans === 0 ? [] : [[counted(orphans, 'orphan'), 'wrong']],
       dark === 0 ? [] : [[`${dark} shut down`, 'wrong']],
     ],
-    card: cardOf(mesh, world),
+    card: buildCard(mesh, world),
   };
 }
 
-function signOf(peer: PeerPicture, isRegistered: boolean, isAlive: boolean, sought: string): Partial<SceneMark> {
+function peerStyle(peer: PeerPicture, isRegistered: boolean, isAlive: boolean, sought: string): Partial<SceneMark> {
   if (!isAlive) return isRegistered ? { state: 'stale', word: 'dead, but in the index' } : { state: 'stopped' };
   if (peer.phase === 'leaving') return { state: 'leaving', word: 'leaving' };
   if (!isRegistered) return peer.orphaned ? { state: 'apart', word: 'orphan' } : { state: 'new', word: 'registering' };
   return peer.resources.includes(sought) ? { shape: 'diamond', word: 'has the file' } : {};
 }
 
-function cardOf({ peers, index }: SuperpeerView, world: SuperpeerWorld): Scene['card'] {
+function buildCard({ peers, index }: SuperpeerView, world: SuperpeerWorld): Scene['card'] {
   const peer = peers.find(({ selected }) => selected);
   if (peer !== undefined)
     return [

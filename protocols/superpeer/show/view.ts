@@ -1,15 +1,15 @@
 /** The data of the picture: superpeers with their peers, an index, and searches. */
 import type { Address, ViewFocus } from '../../../sim/protocol.ts';
 import { addressesIn, entriesOf } from '../../common/trie.ts';
-import type { Pictured } from '../../common/world.ts';
+import type { ProcessPicture } from '../../common/world.ts';
 import { type SuperpeerWorld, servesNow } from '../judge/ground-truth.ts';
-import type { Judged } from '../judge/state.ts';
+import type { JudgeState } from '../judge/state.ts';
 import { groupOf } from '../setup/config.ts';
 import type { Phase } from '../state.ts';
 
 export interface SuperpeerView {
   readonly superpeers: readonly SuperpeerPicture[];
-  readonly balancer: Pictured | null;
+  readonly balancer: ProcessPicture | null;
   readonly peers: readonly PeerPicture[];
   /** The index of the selected superpeer; null if none is selected. */
   readonly index: IndexPicture | null;
@@ -17,7 +17,7 @@ export interface SuperpeerView {
   readonly dark: number;
 }
 
-export interface SuperpeerPicture extends Pictured {
+export interface SuperpeerPicture extends ProcessPicture {
   readonly group: number;
   /** The other superpeers of its configuration. */
   readonly others: readonly { readonly superpeer: Address; readonly active: boolean }[];
@@ -25,7 +25,7 @@ export interface SuperpeerPicture extends Pictured {
   readonly peers: readonly Address[];
 }
 
-export interface PeerPicture extends Pictured {
+export interface PeerPicture extends ProcessPicture {
   readonly phase: Phase;
   /** Its superpeers. */
   readonly superpeers: readonly Address[];
@@ -43,10 +43,10 @@ export interface IndexPicture {
   }[];
 }
 
-export function view(world: SuperpeerWorld, judged: Judged, focus: ViewFocus): SuperpeerView {
+export function view(world: SuperpeerWorld, judged: JudgeState, focus: ViewFocus): SuperpeerView {
   const superpeers: SuperpeerPicture[] = [];
   const peers: PeerPicture[] = [];
-  let balancer: Pictured | null = null;
+  let balancer: ProcessPicture | null = null;
   const orphans = new Set(judged.orphans.map(({ peer }) => peer));
   for (let address = 0; address < world.size; address++) {
     const { name, status, state } = world.process(address);
@@ -79,12 +79,12 @@ export function view(world: SuperpeerWorld, judged: Judged, focus: ViewFocus): S
     superpeers,
     balancer,
     peers,
-    index: indexShown(world, focus),
+    index: selectedIndex(world, focus),
     dark: judged.dark.count,
   };
 }
 
-function indexShown(world: SuperpeerWorld, focus: ViewFocus): IndexPicture | null {
+function selectedIndex(world: SuperpeerWorld, focus: ViewFocus): IndexPicture | null {
   if (focus.selected === null) return null;
   const { address, name, state } = world.process(focus.selected);
   if (state.role !== 'superpeer') return null;
