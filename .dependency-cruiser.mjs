@@ -106,7 +106,7 @@ export default {
       name: 'screens-know-no-protocol',
       comment: 'A screen draws scenes, so it works for any protocol. Put what it needs into protocols/<name>/scene.ts.',
       severity: 'error',
-      from: { path: '^(session|tui|web)/', pathNot: '^web/engine(-own)?\\.ts$' },
+      from: { path: '^(session|tui|web)/', pathNot: '^web/worker/' },
       to: { path: '^protocols/' },
     },
     {
@@ -147,7 +147,7 @@ export default {
         'These modules are for users of the npm package. Import what they export from where it is, so that they can change. ' +
         "Only the page hands them on, to a user's own system.",
       severity: 'error',
-      from: { pathNot: '^(lib|test|docs)/|^web/engine-own\\.ts$' },
+      from: { pathNot: '^(lib|test|docs)/|^web/worker/own-systems\\.ts$' },
       to: { path: '^lib/' },
     },
     {

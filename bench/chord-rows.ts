@@ -1,8 +1,8 @@
 /** The Chord workload: its speed by the number of nodes, its memory, and runs of a million nodes and more. */
 import { SECOND } from '../sim/index.ts';
+import { asCount, asGiB, asKiB, asSeconds, type Benchmark, held } from './benchmark.ts';
 import { CHORD_DURATION_US, chordRun } from './chord.ts';
 import { againstBare, peakBytes, reachableBytes, threadUs } from './measure.ts';
-import { asCount, asGiB, asKiB, asSeconds, type Benchmark, held } from './row.ts';
 
 /** By default V8 takes a quarter or half of the machine's memory, and at most 4 GiB. */
 const heapOf = (gib: number): string => `--max-old-space-size=${Math.round(gib * 1024)}`;

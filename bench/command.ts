@@ -1,7 +1,7 @@
 /** What users wait for: the Chord work as one whole command, against the same work in a plain loop, in turn. */
 import { spawnSync } from 'node:child_process';
 import { buildSync } from 'esbuild';
-import { asRatio, asSeconds, type Benchmark, held, type Outcome } from './row.ts';
+import { asRatio, asSeconds, type Benchmark, held, type Outcome } from './benchmark.ts';
 
 const ROUNDS = 3;
 const MEMORY_GOAL_MB = 250;

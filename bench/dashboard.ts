@@ -10,8 +10,8 @@ import { Controls, type ControlsOptions } from '../tui/controls.ts';
 import { FrameTerminal } from '../tui/screen/changed-rows.ts';
 import { INK } from '../tui/terminal.tsx';
 import { wallClock } from '../tui/wall-clock.ts';
+import type { Benchmark, Outcome } from './benchmark.ts';
 import { costUs, median, processUs, threadUs } from './measure.ts';
-import type { Benchmark, Outcome } from './row.ts';
 
 const SCENARIO = { head: '', title: 'A benchmark', shows: 'A benchmark', text: '', file: 'bench.yaml' };
 const SIZE = { columns: 120, rows: 40 };

@@ -1,8 +1,8 @@
 /** One rumor among a hundred thousand peers: how long until all of them have it. */
 import { gossip } from '../protocols/gossip/index.ts';
 import { planOf, SECOND, Simulation } from '../sim/index.ts';
+import { asCount, asGiB, asSeconds, type Benchmark, held } from './benchmark.ts';
 import { peakBytes, threadUs } from './measure.ts';
-import { asCount, asGiB, asSeconds, type Benchmark, held } from './row.ts';
 
 const PEERS = 100_000;
 const MOST_ROUNDS = 60;

@@ -1,8 +1,8 @@
 /** Two hundred processes of each system for an hour of virtual time, with loss and churn: how long that takes. */
 import { Simulation } from '../sim/index.ts';
+import { asCount, asMillions, asSeconds, type Benchmark } from './benchmark.ts';
 import { planIn } from './load.ts';
 import { threadUs } from './measure.ts';
-import { asCount, asMillions, asSeconds, type Benchmark } from './row.ts';
 
 const COMMON = `
 seed: 1

@@ -1,9 +1,9 @@
 /** The cost of checking invariants: after each event in a small run, and periodically in a large one. */
 import { readFileSync } from 'node:fs';
 import { type Plan, SECOND, Simulation } from '../sim/index.ts';
+import { asCount, asPercent, type Benchmark, held, type Outcome } from './benchmark.ts';
 import { planIn } from './load.ts';
 import { inTurn, median } from './measure.ts';
-import { asCount, asPercent, type Benchmark, held, type Outcome } from './row.ts';
 
 const SMALL = 'scenarios/chord-churn.yaml';
 

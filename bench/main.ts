@@ -3,6 +3,7 @@
  * row has its own process, so that what the compiler learned from one load does not affect the next.
  */
 import { fork } from 'node:child_process';
+import { asCount, asMillions, type Benchmark, type Measured, type Outcome } from './benchmark.ts';
 import { chordRows, speedRows } from './chord-rows.ts';
 import { commandRow } from './command.ts';
 import { dashboardRows } from './dashboard.ts';
@@ -12,7 +13,6 @@ import { invariantRows } from './invariants.ts';
 import { BARE_PENDING, bareRate } from './measure.ts';
 import { pageRows } from './page.ts';
 import { pholdRow } from './phold.ts';
-import { asCount, asMillions, type Benchmark, type Measured, type Outcome } from './row.ts';
 import { scalingLines } from './scaling.ts';
 import { closingLines, failureLine, headLine, machineLines, outcomeLine } from './table.ts';
 import { timerRow } from './timers.ts';

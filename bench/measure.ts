@@ -2,7 +2,7 @@
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { bareHeapLoop } from './bare-heap.ts';
-import { asMillions, asRatio, held, type Outcome } from './row.ts';
+import { asMillions, asRatio, held, type Outcome } from './benchmark.ts';
 
 /** Pending events in the bare loop, with which every rate is compared. */
 export const BARE_PENDING = 10_000;

@@ -6,8 +6,8 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Page } from 'playwright-core';
 import { launch } from '../scripts/browser.ts';
+import { asCount, type Benchmark, held, type Outcome } from './benchmark.ts';
 import { median } from './measure.ts';
-import { asCount, type Benchmark, held, type Outcome } from './row.ts';
 
 const LESSON = 'scenarios/lessons/a-key-finds-its-peer.recording';
 const WORK = 'duration: 1h\nworkload: [{ lookup: { rate: 20/s } }]\n';

@@ -4,8 +4,8 @@
  * machine, an effect, and a link that draws a latency.
  */
 import { type Context, defineMachine, defineSystem, type ProtocolTypes, planOf, Simulation } from '../sim/index.ts';
+import type { Benchmark } from './benchmark.ts';
 import { againstBare } from './measure.ts';
-import type { Benchmark } from './row.ts';
 
 const JOB = { kind: 'job' } as const;
 

@@ -1,5 +1,5 @@
 /** `npm run bench -- scaling`: what a message of the Chord workload costs with more and more nodes. */
-import { asCount, type Measured } from './row.ts';
+import { asCount, type Measured } from './benchmark.ts';
 
 const WIDTHS = [9, 8, 13, 11];
 const BAR_COLUMNS = 40;

@@ -1,6 +1,6 @@
 /** How the benchmark is printed. */
 import { arch, cpus, freemem, loadavg, platform, totalmem } from 'node:os';
-import { asGiB, type Measured, type Outcome } from './row.ts';
+import { asGiB, type Measured, type Outcome } from './benchmark.ts';
 
 const NAME = 42;
 const FIGURE = 10;

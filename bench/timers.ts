@@ -12,8 +12,8 @@ import {
   SECOND,
   Simulation,
 } from '../sim/index.ts';
+import { asRatio, type Benchmark, held } from './benchmark.ts';
 import { inTurn, median } from './measure.ts';
-import { asRatio, type Benchmark, held } from './row.ts';
 
 /** With each question: no timer; one that its answer cancels; or one that fires. */
 export type TimerUse = 'none' | 'cancelled' | 'fired';

@@ -5,16 +5,16 @@
 import type { ReactNode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { FirstFile } from './components/files.tsx';
-import { followGround } from './components/ground.tsx';
 import { Page } from './components/page.tsx';
+import { followGround } from './components/theme.tsx';
+import { timeOf } from './format.ts';
+import { site, version } from './hosting.ts';
 import { drawInLanguage } from './language/choice.ts';
 import { t } from './language/t.ts';
 import { unpacked } from './link.ts';
-import { site, version } from './place.ts';
-import { withAddress } from './play/address.ts';
+import { withAddress } from './play/url.ts';
 import { RemoteSession } from './remote.ts';
 import type { RunData } from './run-data.ts';
-import { timeOf } from './text.ts';
 
 const textOf = (id: string) => document.getElementById(id)?.textContent ?? null;
 

@@ -2,12 +2,12 @@
 import type { SessionAction } from '../session/action.ts';
 import type { Cover } from '../sim/recording/recording.ts';
 import { download } from './download.ts';
-import type { Answer, Outline, Request } from './engine.ts';
-import type { PlainSheet } from './hand-in/sheet.ts';
 import { keptWork } from './lesson/progress.ts';
-import type { Playable } from './play/trials.ts';
 import type { RunData } from './run-data.ts';
-import type { PageState } from './state.ts';
+import type { Answer, Outline, Request } from './worker/main.ts';
+import type { PageState } from './worker/page-state.ts';
+import type { Playable } from './worker/preview.ts';
+import type { PlainSheet } from './worker/submission.ts';
 
 export type Act = (action: SessionAction) => void;
 

@@ -18,7 +18,7 @@ import { InputError, refusal, unexpected } from '../shell/errors.ts';
 import { EXIT, type ExitCode, exitAfter } from '../shell/exit-code.ts';
 import { type EndSignal, listening, printJson, printLines, type Shell } from '../shell/shell.ts';
 import { StatusLine } from '../shell/status-line.ts';
-import { flowWithin } from '../text/flow.ts';
+import { flowWithin } from '../text/flow-style.ts';
 import { hanging, type Layout, layoutFor, paragraph } from '../text/layout.ts';
 
 export async function check(file: string, options: CheckOptions, shell: Shell): Promise<ExitCode> {

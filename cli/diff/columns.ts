@@ -3,7 +3,7 @@ import type { Difference } from '../../sim/compare/differences.ts';
 import { counted } from '../../sim/report/format.ts';
 import { visibleText } from '../../sim/visible.ts';
 import type { Shell } from '../shell/shell.ts';
-import { flow } from '../text/flow.ts';
+import { flow } from '../text/flow-style.ts';
 import { type Layout, layoutFor, widthOf, wrapped } from '../text/layout.ts';
 
 export function columnsFor(shell: Shell, color: boolean): Layout {

@@ -13,15 +13,15 @@ import {
 } from '../../sim/steps/words.ts';
 import { visible } from '../../sim/visible.ts';
 import type { DiffOptions } from '../commands/comparing.ts';
-import { runIn } from '../load/run-in.ts';
+import { runIn } from '../load/run.ts';
 import { guarded, playAll } from '../run/drive.ts';
 import { InputError } from '../shell/errors.ts';
 import { EXIT, type ExitCode, exitAfter } from '../shell/exit-code.ts';
 import { isClone } from '../shell/modules.ts';
 import { printJson, printLines, type Shell } from '../shell/shell.ts';
 import type { Palette } from '../shell/terminal.ts';
+import { eventWithOrigin } from '../text/event-origin.ts';
 import type { Layout } from '../text/layout.ts';
-import { eventWithOrigin } from '../text/origin.ts';
 import { columnsFor, leafLines, pairs, sideBySide } from './columns.ts';
 
 export async function diff(a: string, b: string | undefined, options: DiffOptions, shell: Shell): Promise<ExitCode> {

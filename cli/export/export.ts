@@ -11,7 +11,7 @@ import { visible } from '../../sim/visible.ts';
 import type { ExportOptions } from '../commands/tools.ts';
 import { LineFile } from '../files/line-file.ts';
 import { type OutputPlace, Outputs } from '../files/outputs.ts';
-import { runIn } from '../load/run-in.ts';
+import { runIn } from '../load/run.ts';
 import { answersChosen, checkNames } from '../run/answers.ts';
 import { guarded, playAll } from '../run/drive.ts';
 import { InputError, unexpected } from '../shell/errors.ts';

@@ -14,7 +14,7 @@ import { codeHash } from '../cores/code-hash.ts';
 import { Pool, threadCount, working } from '../cores/pool.ts';
 import { loadSource } from '../load/load.ts';
 import { ownModule } from '../load/own-systems.ts';
-import { plainSource, refusedSource } from '../load/varied.ts';
+import { plainSource, refusedSource } from '../load/raw-scenario.ts';
 import { InputError, unexpected } from '../shell/errors.ts';
 import { EXIT, type ExitCode, exitAfter } from '../shell/exit-code.ts';
 import { HUNT_WORKER } from '../shell/modules.ts';

@@ -1,7 +1,7 @@
 /** The catalogues of the page. Each JSON file in `web/language/` is a language. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Catalogue } from '../../web/language/catalogue.ts';
+import type { Catalogue } from '../../web/language/translation-file.ts';
 import { InputError, reasonOf } from '../shell/errors.ts';
 import { PROJECT } from '../shell/modules.ts';
 

@@ -1,5 +1,5 @@
 /**
- * The user's own systems as a script for the page's engine (`web/engine-own.ts`): each module is a
+ * The user's own systems as a script for the page's engine (`web/worker/own-systems.ts`): each module is a
  * function, and imports of Peerscope get what the engine has.
  */
 import { readFileSync } from 'node:fs';

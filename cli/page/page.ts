@@ -12,7 +12,7 @@ import { isRecording } from '../files/recording-file.ts';
 import { writeTo } from '../files/write.ts';
 import { loadSource, type Source } from '../load/load.ts';
 import { ownModule } from '../load/own-systems.ts';
-import { loadRecorded } from '../load/recorded.ts';
+import { loadRecorded } from '../load/recording.ts';
 import { InputError, reasonNotWritten, trying } from '../shell/errors.ts';
 import { EXIT, type ExitCode } from '../shell/exit-code.ts';
 import type { Shell } from '../shell/shell.ts';

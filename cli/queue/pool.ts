@@ -5,9 +5,9 @@ import type { RunResult, RunTask } from '../../sim/study/run.ts';
 import type { Shell } from '../shell/shell.ts';
 import { typed } from '../shell/user.ts';
 import type { RunPool } from '../study/runs.ts';
-import { queueFor, registerCode } from './codes.ts';
+import { hashOf, Texts } from './scenario-store.ts';
 import { closed, type QueueServer, type TextQueue, within } from './server.ts';
-import { hashOf, Texts } from './texts.ts';
+import { queueFor, registerCode } from './versions.ts';
 
 const DAY_MS = 24 * 60 * 60 * 1000;
 /** Results stay for a day: for a study that was interrupted, and for others with the same runs. */

@@ -12,10 +12,10 @@ import { type ExitCode, exitAfter } from '../shell/exit-code.ts';
 import type { EndSignal, Shell } from '../shell/shell.ts';
 import { StatusLine } from '../shell/status-line.ts';
 import { studyThreads } from '../study/runs.ts';
-import { otherCode, queueFor } from './codes.ts';
 import type { QueuedRun } from './pool.ts';
+import { Texts } from './scenario-store.ts';
 import { closed, QueueServer } from './server.ts';
-import { Texts } from './texts.ts';
+import { otherCode, queueFor } from './versions.ts';
 
 /** A run that ends this many workers has a result of its own. */
 const TRIES = 3;

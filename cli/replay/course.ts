@@ -5,7 +5,7 @@ import { workOn } from '../../sim/recording/sheet.ts';
 import { NO_WORK, type Work } from '../../sim/recording/work.ts';
 import { visible } from '../../sim/visible.ts';
 import type { ReplayOptions } from '../commands/running.ts';
-import { loadRecorded, type Recorded } from '../load/recorded.ts';
+import { loadRecorded, type Recorded } from '../load/recording.ts';
 import { wantsDashboard } from '../run/dashboard.ts';
 import { InputError } from '../shell/errors.ts';
 import { EXIT, type ExitCode } from '../shell/exit-code.ts';

@@ -14,7 +14,7 @@ import { visible } from '../../sim/visible.ts';
 import type { ReplayOptions } from '../commands/running.ts';
 import { Outputs } from '../files/outputs.ts';
 import { writeOutput } from '../files/write.ts';
-import { loadRecorded } from '../load/recorded.ts';
+import { loadRecorded } from '../load/recording.ts';
 import { guarded } from '../run/drive.ts';
 import { InputError } from '../shell/errors.ts';
 import { EXIT, type ExitCode } from '../shell/exit-code.ts';

@@ -7,7 +7,7 @@ import { isAllowed } from '../../sim/recording/marks.ts';
 import { injectionsOf } from '../../sim/recording/recording.ts';
 import type { Try } from '../../sim/recording/work.ts';
 import { moved, restarted } from '../../sim/scenario/play.ts';
-import { loadRecorded, type Recorded } from '../load/recorded.ts';
+import { loadRecorded, type Recorded } from '../load/recording.ts';
 import { InputError } from '../shell/errors.ts';
 import type { Shell } from '../shell/shell.ts';
 import type { Given } from './originals.ts';

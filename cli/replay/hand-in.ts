@@ -10,7 +10,7 @@ import type { ReplayOptions } from '../commands/running.ts';
 import { Outputs } from '../files/outputs.ts';
 import { loadRecording } from '../files/recording-file.ts';
 import { writeOutput } from '../files/write.ts';
-import type { Recorded } from '../load/recorded.ts';
+import type { Recorded } from '../load/recording.ts';
 import { InputError, unexpected } from '../shell/errors.ts';
 import { EXIT, type ExitCode } from '../shell/exit-code.ts';
 import type { Shell } from '../shell/shell.ts';

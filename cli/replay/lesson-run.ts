@@ -6,7 +6,7 @@ import { Replay } from '../../sim/recording/replay.ts';
 import { counted } from '../../sim/report/format.ts';
 import { readableState, textContextOf } from '../../sim/steps/words.ts';
 import { visible, visibleIn } from '../../sim/visible.ts';
-import { flowWithin } from '../text/flow.ts';
+import { flowWithin } from '../text/flow-style.ts';
 import { hanging, type Layout } from '../text/layout.ts';
 
 /** Plays the run from stop to stop. */

@@ -6,7 +6,7 @@ import type { Recording, Sheet } from '../../sim/recording/recording.ts';
 import { Replay } from '../../sim/recording/replay.ts';
 import { branchOf, hasTasks, ownMoments } from '../../sim/recording/sheet.ts';
 import { NO_WORK } from '../../sim/recording/work.ts';
-import { loadRecorded, type Recorded } from '../load/recorded.ts';
+import { loadRecorded, type Recorded } from '../load/recording.ts';
 import type { Shell } from '../shell/shell.ts';
 import { challengeGoal, exerciseGoal, type Goal, type Known, toItsEnd } from './goals.ts';
 import type { HandedIn } from './handed-in.ts';

@@ -7,7 +7,7 @@ import { capitalized, counted, formatNumber } from '../../sim/report/format.ts';
 import { textContextOf } from '../../sim/steps/words.ts';
 import { visible, visibleText } from '../../sim/visible.ts';
 import type { ReplayOptions } from '../commands/running.ts';
-import type { Recorded } from '../load/recorded.ts';
+import type { Recorded } from '../load/recording.ts';
 import { EXIT, type ExitCode } from '../shell/exit-code.ts';
 import type { Shell } from '../shell/shell.ts';
 import { hanging, layoutFor } from '../text/layout.ts';

@@ -3,7 +3,7 @@ import packageJson from '../../package.json' with { type: 'json' };
 import { Replay } from '../../sim/recording/replay.ts';
 import type { ReplayOptions } from '../commands/running.ts';
 import { isFolder } from '../files/read.ts';
-import { loadRecorded, type Recorded } from '../load/recorded.ts';
+import { loadRecorded, type Recorded } from '../load/recording.ts';
 import { wantsDashboard } from '../run/dashboard.ts';
 import { guarded } from '../run/drive.ts';
 import { InputError } from '../shell/errors.ts';

@@ -13,7 +13,7 @@ import { visible } from '../../sim/visible.ts';
 import { placeOf } from '../files/outputs.ts';
 import { loadRecording, recordingBytes, replaceRecording } from '../files/recording-file.ts';
 import { scenarioOfDraft } from '../load/draft-scenario.ts';
-import { loadRecorded } from '../load/recorded.ts';
+import { loadRecorded } from '../load/recording.ts';
 import { guarded } from '../run/drive.ts';
 import { InputError } from '../shell/errors.ts';
 import { EXIT, type ExitCode } from '../shell/exit-code.ts';

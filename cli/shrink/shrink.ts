@@ -17,7 +17,7 @@ import { wholeNumber } from '../commands/options.ts';
 import { type OutputPlace, Outputs, placeOf } from '../files/outputs.ts';
 import { draftFor, writeTo } from '../files/write.ts';
 import { loadSource, type Source } from '../load/load.ts';
-import { plainSource, refusedSource } from '../load/varied.ts';
+import { plainSource, refusedSource } from '../load/raw-scenario.ts';
 import { Defect, InputError, reasonNotWritten, trying } from '../shell/errors.ts';
 import { EXIT, type ExitCode, exitAfter } from '../shell/exit-code.ts';
 import { type EndSignal, printJson, printLines, type Shell } from '../shell/shell.ts';

@@ -4,7 +4,7 @@ import { formatNumber } from '../../sim/report/format.ts';
 import type { Report } from '../../sim/report/report.ts';
 import type { ViolationReport } from '../../sim/report/violations.ts';
 import { visible } from '../../sim/visible.ts';
-import { flowWithin } from './flow.ts';
+import { flowWithin } from './flow-style.ts';
 import { hanging, type Page, paragraph } from './layout.ts';
 
 export function breakdownLines({ breakdown }: Report, { palette, width }: Page): readonly string[] {

@@ -16,8 +16,8 @@ import { EXIT, type ExitCode, exitAfter } from '../shell/exit-code.ts';
 import { listening, printJson, type Shell } from '../shell/shell.ts';
 import { StatusLine } from '../shell/status-line.ts';
 import { paletteFor } from '../shell/terminal.ts';
-import { eventWithOrigin } from '../text/origin.ts';
-import { FreshProcess } from './fresh.ts';
+import { eventWithOrigin } from '../text/event-origin.ts';
+import { FreshProcess } from './fresh-process.ts';
 
 /** The first difference between two runs, or the rule that the system broke in all of them. */
 interface Flaw {

@@ -6,10 +6,10 @@ import { Session } from '../../session/session.ts';
 import { lessonOf } from '../../sim/recording/lesson.ts';
 import { readRecording } from '../../sim/recording/read.ts';
 import { formatProblems, loadScenario } from '../../sim/scenario/load.ts';
-import { type Catalogue, VALUE } from '../../web/language/catalogue.ts';
-import { translated } from '../../web/language/run.ts';
 import { ENGLISH, said, setLanguage } from '../../web/language/t.ts';
-import { type PageState, pageStateOf } from '../../web/state.ts';
+import { translated } from '../../web/language/translate-state.ts';
+import { type Catalogue, VALUE } from '../../web/language/translation-file.ts';
+import { type PageState, pageStateOf } from '../../web/worker/page-state.ts';
 
 export function leftInPictures(recording: string, { run, verdicts }: Catalogue): readonly string[] {
   const { frames, config } = played(recording);

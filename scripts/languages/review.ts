@@ -6,7 +6,7 @@ import {
   SECTIONS,
   type SectionName,
   VALUE,
-} from '../../web/language/catalogue.ts';
+} from '../../web/language/translation-file.ts';
 import type { Texts } from './texts.ts';
 
 export interface Finding {

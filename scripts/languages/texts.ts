@@ -9,7 +9,7 @@ import { courseOf } from '../../sim/recording/course.ts';
 import { paragraphsOf } from '../../sim/recording/lesson.ts';
 import { headOf, partsOf } from '../../sim/scenario/head.ts';
 import { loadScenario } from '../../sim/scenario/load.ts';
-import { asKey, type SectionName } from '../../web/language/catalogue.ts';
+import { asKey, type SectionName } from '../../web/language/translation-file.ts';
 import type { RunData } from '../../web/run-data.ts';
 
 export type Texts = Readonly<Record<Exclude<SectionName, 'run'>, readonly string[]>>;

@@ -242,12 +242,12 @@ describe('the package', () => {
   );
 
   test('has the files of the page ready, and an engine that takes own systems', async () => {
-    const names = ['main', 'engine', 'engine-own', 'page.css', 'site-main'];
+    const names = ['main', 'worker-main', 'worker-own-systems', 'page.css', 'site-main'];
     const packed = names.map((name) => [`build/code/web/${name}.br`, brotliCompressSync(name)]);
     const { bundle, bundled, home } = await copy('package', { ...Object.fromEntries(packed), 'own.js': 'mine();' });
-    expect(await bundle(null)).toEqual({ page: 'main', engine: 'engine', style: 'page.css' });
+    expect(await bundle(null)).toEqual({ page: 'main', engine: 'worker-main', style: 'page.css' });
     expect(bundle()).toBe(bundle(null));
-    expect((await bundle(join(home, 'own.js'))).engine).toMatch(/^engine-own\n.*mine\(\);/s);
+    expect((await bundle(join(home, 'own.js'))).engine).toMatch(/^worker-own-systems\n.*mine\(\);/s);
     expect(await bundled('./web/site/main')).toBe('site-main');
   });
 });

@@ -13,9 +13,9 @@ import { FAMOUS, famousModuleFor, famousScenarios } from '../../cli/load/famous.
 import { scenarioNamed, similarNames } from '../../cli/load/find.ts';
 import { limitOf, loadSource, type Source } from '../../cli/load/load.ts';
 import { moduleOfProject, ownModule } from '../../cli/load/own-systems.ts';
-import { loadRecorded } from '../../cli/load/recorded.ts';
-import { runIn } from '../../cli/load/run-in.ts';
-import { plainSource } from '../../cli/load/varied.ts';
+import { plainSource } from '../../cli/load/raw-scenario.ts';
+import { loadRecorded } from '../../cli/load/recording.ts';
+import { runIn } from '../../cli/load/run.ts';
 import { PROJECT } from '../../cli/shell/modules.ts';
 import type { Recording } from '../../sim/recording/recording.ts';
 import { sim, temporaryFolder } from './fake-shell.ts';

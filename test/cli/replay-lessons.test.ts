@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { loadRecorded } from '../../cli/load/recorded.ts';
+import { loadRecorded } from '../../cli/load/recording.ts';
 import { playLesson } from '../../cli/replay/lesson.ts';
 import { paletteFor } from '../../cli/shell/terminal.ts';
 import { lessonOf } from '../../sim/recording/lesson.ts';

@@ -1,11 +1,11 @@
 /** Sentences of a report that depend on one number or one flag of it. */
 import { describe, expect, test } from 'vitest';
 import { paletteFor } from '../../cli/shell/terminal.ts';
+import { eventWithOrigin } from '../../cli/text/event-origin.ts';
 import { idleFaultsText, missedFaultLines } from '../../cli/text/faults.ts';
-import { flowWithin } from '../../cli/text/flow.ts';
+import { flowWithin } from '../../cli/text/flow-style.ts';
 import { hanging, type Page, paragraph, table } from '../../cli/text/layout.ts';
 import { distributionLines } from '../../cli/text/operations.ts';
-import { eventWithOrigin } from '../../cli/text/origin.ts';
 import { brief, unitSuffix, valueAndUnit } from '../../cli/text/quantities.ts';
 import { reportText } from '../../cli/text/report.ts';
 import { storyLines } from '../../cli/text/summary.ts';

@@ -3,7 +3,7 @@
 import os from 'node:os';
 import { expect, onTestFinished, test } from 'vitest';
 import { codeHash } from '../../cli/cores/code-hash.ts';
-import { FreshProcess } from '../../cli/verify/fresh.ts';
+import { FreshProcess } from '../../cli/verify/fresh-process.ts';
 import { systems } from '../../protocols/registry.ts';
 import { trackOf } from '../../sim/compare/track.ts';
 import { Results } from '../../sim/study/results.ts';

@@ -6,7 +6,7 @@ import { runProgram } from '../../cli/program.ts';
 import { Defect } from '../../cli/shell/errors.ts';
 import { outOfMemory } from '../../cli/shell/memory.ts';
 import type { TrackRequest } from '../../cli/verify/child.ts';
-import { FreshProcess } from '../../cli/verify/fresh.ts';
+import { FreshProcess } from '../../cli/verify/fresh-process.ts';
 import { type Track, trackOf } from '../../sim/compare/track.ts';
 import type { System } from '../../sim/index.ts';
 import { formatProblems, loadScenario } from '../../sim/scenario/load.ts';

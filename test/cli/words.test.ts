@@ -9,7 +9,7 @@ import { costLine, timeLeft } from '../../cli/shell/progress.ts';
 import { bar, StatusLine } from '../../cli/shell/status-line.ts';
 import { isColoured, paletteFor } from '../../cli/shell/terminal.ts';
 import { fromUser, typed } from '../../cli/shell/user.ts';
-import { flow, flowWithin } from '../../cli/text/flow.ts';
+import { flow, flowWithin } from '../../cli/text/flow-style.ts';
 import { hanging, paragraph, table, widthFor } from '../../cli/text/layout.ts';
 import { SetupError } from '../../sim/index.ts';
 import { withColourNames } from './colours.ts';

@@ -4,7 +4,7 @@
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { afterAll, describe, expect, test } from 'vitest';
-import { FreshProcess } from '../../cli/verify/fresh.ts';
+import { FreshProcess } from '../../cli/verify/fresh-process.ts';
 import { Lockstep, ofPlan } from '../../sim/compare/lockstep.ts';
 import { firstDifference } from '../../sim/compare/track.ts';
 import { isLong } from '../long.ts';

@@ -6,10 +6,10 @@ import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'no
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import { otherCode, queueFor, registerCode } from '../../cli/queue/codes.ts';
 import { QueuePool } from '../../cli/queue/pool.ts';
+import { hashOf, Texts } from '../../cli/queue/scenario-store.ts';
 import { QueueServer } from '../../cli/queue/server.ts';
-import { hashOf, Texts } from '../../cli/queue/texts.ts';
+import { otherCode, queueFor, registerCode } from '../../cli/queue/versions.ts';
 import { type JournalLine, linesIn } from '../../cli/study/journal.ts';
 import { loadStudy } from '../../cli/study/load.ts';
 import { systems } from '../../protocols/registry.ts';

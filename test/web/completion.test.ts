@@ -3,9 +3,9 @@ import { expect, it } from 'vitest';
 import { systems } from '../../protocols/registry.ts';
 import { scenarioJsonSchema } from '../../sim/scenario/json-schema.ts';
 import { loadScenario } from '../../sim/scenario/load.ts';
-import { first } from '../../web/editor/first.ts';
-import { completionsAt, explanationAt } from '../../web/editor/language/complete.ts';
-import { clock, timeOf } from '../../web/text.ts';
+import { first } from '../../web/editor/starter.ts';
+import { clock, timeOf } from '../../web/format.ts';
+import { completionsAt, explanationAt } from '../../web/worker/editor/complete.ts';
 
 const schema = scenarioJsonSchema(systems);
 

@@ -6,7 +6,7 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { serve } from '../../cli/site/serve.ts';
 import { executablePath, launch } from '../../scripts/browser.ts';
-import { first } from '../../web/editor/first.ts';
+import { first } from '../../web/editor/starter.ts';
 import { packed, unpacked } from '../../web/link.ts';
 import { LOCAL, newTab, site, soon } from './browser.ts';
 import { expectPinned } from './pinned.ts';

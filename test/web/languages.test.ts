@@ -13,10 +13,10 @@ import {
   textsOfLesson,
   textsOfPlay,
 } from '../../scripts/languages/texts.ts';
-import type { Catalogue } from '../../web/language/catalogue.ts';
-import { saidWords } from '../../web/language/run.ts';
+import { wanted } from '../../web/language/negotiate.ts';
 import { said, setLanguage, t } from '../../web/language/t.ts';
-import { wanted } from '../../web/language/wanted.ts';
+import { saidWords } from '../../web/language/translate-state.ts';
+import type { Catalogue } from '../../web/language/translation-file.ts';
 import type { RunData } from '../../web/run-data.ts';
 import { FIRST_LESSON } from './languages.ts';
 

@@ -1,6 +1,6 @@
 /** Which addresses others can open. Nothing here opens one. */
 import { expect, it } from 'vitest';
-import { reachOf } from '../../web/reach.ts';
+import { reachOf } from '../../web/url-scope.ts';
 
 const HOSTS = {
   'this computer': 'localhost:8000 a.localhost LOCALHOST. 127.0.0.1 127.1 0.0.0.0 [::1]',

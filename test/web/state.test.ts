@@ -1,6 +1,6 @@
 /** What the worker sends to the page, and how the page writes times and names. */
 import { describe, expect, it } from 'vitest';
-import { clock, fileName, timeOf } from '../../web/text.ts';
+import { clock, fileName, timeOf } from '../../web/format.ts';
 import { at, BUSY, finishExplaining, opened } from '../pictures/support.ts';
 import { lesson, ring, stateOf } from './parts/states.ts';
 

@@ -1,10 +1,10 @@
 /** The run and its branches as a tree, and what two of them have different. */
 
 import type { Difference } from '../../session/compare.ts';
+import { clock } from '../format.ts';
 import { language, said, t } from '../language/t.ts';
 import type { Act } from '../remote.ts';
-import type { PageState, PlainLine } from '../state.ts';
-import { clock } from '../text.ts';
+import type { PageState, PlainLine } from '../worker/page-state.ts';
 import { Dialog } from './dialog.tsx';
 
 interface BranchesProps {

@@ -4,9 +4,9 @@
  */
 
 import type { Flight } from '../../session/moment.ts';
+import { clock } from '../format.ts';
 import { t } from '../language/t.ts';
-import type { PlainDiagram, PlainRow } from '../state.ts';
-import { clock } from '../text.ts';
+import type { PlainDiagram, PlainRow } from '../worker/page-state.ts';
 
 interface DiagramProps extends PlainDiagram {
   readonly id?: string;

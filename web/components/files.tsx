@@ -1,16 +1,16 @@
 /** Files: opens another run, from the menu or dropped on the page, and saves what one takes away. */
 
 import { type ReactNode, useCallback, useEffect, useState } from 'react';
-import { AuthorEntry } from '../author/buttons.tsx';
 import { copyPicture, savePng, saveSvg } from '../download.ts';
-import { openHandIn } from '../hand-in/hand-in.tsx';
-import { LanguageMenu } from '../language/chooser.tsx';
+import { fileName } from '../format.ts';
+import { LanguageMenu } from '../language/menu.tsx';
 import { t } from '../language/t.ts';
-import { runIn } from '../open.ts';
+import { AuthorEntry } from '../lesson/author/buttons.tsx';
+import { openHandIn } from '../lesson/submission/button.tsx';
+import { runIn } from '../open-file.ts';
 import type { RemoteSession, RemoteState } from '../remote.ts';
 import type { RunData } from '../run-data.ts';
-import type { PageState } from '../state.ts';
-import { fileName } from '../text.ts';
+import type { PageState } from '../worker/page-state.ts';
 import { Dialog } from './dialog.tsx';
 import { closeMenu, Menu } from './menu.tsx';
 

@@ -1,22 +1,22 @@
 /** The top of the page: what runs here, and what the reader can take away or pass on. */
 
-import { AuthorButton } from '../author/buttons.tsx';
-import { HandIn } from '../hand-in/hand-in.tsx';
+import { clock, fileName } from '../format.ts';
+import { onSite, site } from '../hosting.ts';
 import { withLanguage } from '../language/choice.ts';
-import { LanguageMenu } from '../language/chooser.tsx';
+import { LanguageMenu } from '../language/menu.tsx';
 import { t } from '../language/t.ts';
+import { AuthorButton } from '../lesson/author/buttons.tsx';
+import { HandIn } from '../lesson/submission/button.tsx';
 import { packed } from '../link.ts';
-import { onSite, site } from '../place.ts';
 import type { PlayStore } from '../play/store.ts';
 import type { RemoteSession } from '../remote.ts';
-import type { PageState } from '../state.ts';
-import { clock, fileName } from '../text.ts';
-import { Copy, type Shared } from './copy.tsx';
+import type { PageState } from '../worker/page-state.ts';
+import { Copy, type Shared } from './copy-link.tsx';
 import { FileMenu } from './files.tsx';
 import { FullScreenButton } from './full-screen.tsx';
-import { GroundButton } from './ground.tsx';
 import { Logo } from './icon.tsx';
 import { Menu } from './menu.tsx';
+import { GroundButton } from './theme.tsx';
 
 interface HeaderProps {
   readonly page: PageState;

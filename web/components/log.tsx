@@ -1,8 +1,9 @@
 /** What happened, the latest first, and the filter that chooses the events. */
+
+import { clock } from '../format.ts';
 import { said, t } from '../language/t.ts';
 import type { Act } from '../remote.ts';
-import type { PageState } from '../state.ts';
-import { clock } from '../text.ts';
+import type { PageState } from '../worker/page-state.ts';
 
 interface FilterProps {
   readonly page: PageState;

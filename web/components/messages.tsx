@@ -2,10 +2,10 @@
 import { useEffect, useRef } from 'react';
 import type { Flight } from '../../session/moment.ts';
 import { along, distance, type Point } from '../../session/picture/sheet.ts';
-import type { Framed } from '../picture/frame.ts';
-import { cross } from '../picture/signs.tsx';
+import { cross } from '../picture/shapes.tsx';
+import type { Framed } from '../picture/viewport.ts';
 import type { RemoteState } from '../remote.ts';
-import type { PageState } from '../state.ts';
+import type { PageState } from '../worker/page-state.ts';
 
 export interface NearMessage {
   readonly flight: Flight;

@@ -1,26 +1,26 @@
 /** The whole page of one run. */
 
 import { useCallback, useSyncExternalStore } from 'react';
-import { Authoring } from '../author/context.tsx';
-import { AuthorPanel } from '../author/panel.tsx';
-import { translated } from '../language/run.ts';
+import { isEmbedded, version } from '../hosting.ts';
 import { t } from '../language/t.ts';
+import { translated } from '../language/translate-state.ts';
+import { Authoring } from '../lesson/author/context.tsx';
+import { AuthorPanel } from '../lesson/author/panel.tsx';
+import { Lesson } from '../lesson/lesson.tsx';
 import { Aside } from '../picture/aside.tsx';
-import { Legend } from '../picture/signs.tsx';
-import { isEmbedded, version } from '../place.ts';
+import { Legend } from '../picture/shapes.tsx';
 import { PlayPanel, usePlay } from '../play/panel.tsx';
 import type { Act, RemoteSession, RemoteState } from '../remote.ts';
-import type { PageState } from '../state.ts';
+import type { PageState } from '../worker/page-state.ts';
 import { Finding } from './branches.tsx';
 import { Opening } from './files.tsx';
 import { useFullScreen } from './full-screen.tsx';
 import { EmbeddedHeader, Header } from './header.tsx';
+import { Selected } from './inspector.tsx';
 import { useKeys } from './keys.ts';
-import { Lesson } from './lesson.tsx';
-import { Now } from './now.tsx';
-import { Selected } from './selected.tsx';
-import { Expected, Side } from './side.tsx';
+import { Expected, Side } from './side-panel.tsx';
 import { Stage } from './stage.tsx';
+import { Now } from './status-panel.tsx';
 import { Timeline } from './timeline.tsx';
 import { Why } from './why.tsx';
 

@@ -2,10 +2,10 @@
 
 import { useState } from 'react';
 import { saveSvg } from '../download.ts';
+import { clock, fileName } from '../format.ts';
 import { said, t } from '../language/t.ts';
 import type { Act } from '../remote.ts';
-import type { PageState, PlainRow } from '../state.ts';
-import { clock, fileName } from '../text.ts';
+import type { PageState, PlainRow } from '../worker/page-state.ts';
 import { Diagram, Names } from './diagram.tsx';
 
 export function SpaceTime({ page, act }: { readonly page: PageState; readonly act: Act }) {

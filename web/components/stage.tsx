@@ -11,12 +11,12 @@ import {
 } from 'react';
 import { plainText } from '../../session/picture/signs.ts';
 import { said, t } from '../language/t.ts';
-import { framed } from '../picture/frame.ts';
-import { Hands } from '../picture/hands.tsx';
+import { isOpenChoice } from '../lesson/lesson.tsx';
+import { Hands } from '../picture/gesture-overlay.tsx';
 import { Picture } from '../picture/picture.tsx';
+import { framed } from '../picture/viewport.ts';
 import type { Act, RemoteState } from '../remote.ts';
-import type { PageState } from '../state.ts';
-import { isOpenChoice } from './lesson.tsx';
+import type { PageState } from '../worker/page-state.ts';
 import { Messages, messageAt, type NearMessage } from './messages.tsx';
 import { type Room, useZoom } from './zoom.ts';
 

@@ -1,11 +1,11 @@
 /** The whole run: what lies ahead is grey. A click or a drag goes to that time. */
 
 import { useEffect, useRef } from 'react';
-import type { Outline } from '../engine.ts';
+import { clock } from '../format.ts';
 import { said, t } from '../language/t.ts';
 import type { Act } from '../remote.ts';
-import type { PageState, PlainMarker } from '../state.ts';
-import { clock } from '../text.ts';
+import type { Outline } from '../worker/main.ts';
+import type { PageState, PlainMarker } from '../worker/page-state.ts';
 import { Icon } from './icon.tsx';
 
 interface TimelineProps {

@@ -1,9 +1,9 @@
 /** An explanation: the reason, then the events that led there, beside a diagram of those concerned. */
 
+import { clock } from '../format.ts';
 import { ENGLISH, language, t } from '../language/t.ts';
 import type { Act } from '../remote.ts';
-import type { PageState } from '../state.ts';
-import { clock } from '../text.ts';
+import type { PageState } from '../worker/page-state.ts';
 import { Diagram } from './diagram.tsx';
 
 const ROW = 58;

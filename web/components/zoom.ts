@@ -2,7 +2,7 @@
 import { select } from 'd3-selection';
 import { type ZoomBehavior, type ZoomTransform, zoom, zoomIdentity, zoomTransform } from 'd3-zoom';
 import { type RefObject, useLayoutEffect, useRef, useState } from 'react';
-import type { Frame } from '../picture/frame.ts';
+import type { Frame } from '../picture/viewport.ts';
 import { useKeys } from './keys.ts';
 
 /** Enough to tell a thousand peers on a ring apart. */

@@ -1,6 +1,7 @@
 /** Asks the worker about a scenario: what is wrong in it, what can stand at a place, what a key means. */
-import type { Answer, Request } from '../engine.ts';
-import type { Answers, Question } from './language/assist.ts';
+
+import type { Answers, Question } from '../worker/editor/service.ts';
+import type { Answer, Request } from '../worker/main.ts';
 
 type Kind = Question['kind'];
 

@@ -7,11 +7,11 @@ import { useDrop } from '../components/files.tsx';
 import { language, t } from '../language/t.ts';
 import type { RunData } from '../run-data.ts';
 import type { Assistant } from './assistant.ts';
-import { Bar } from './bar.tsx';
-import { check, useChecked } from './checked.ts';
-import { Mistakes } from './mistakes.tsx';
+import { Mistakes } from './diagnostics.tsx';
 import { Settings } from './settings.tsx';
 import { goTo, replaceText, textView, underline } from './text-view.ts';
+import { Bar } from './toolbar.tsx';
+import { check, useChecked } from './validation.ts';
 
 interface EditorProps {
   readonly initial: RunData;

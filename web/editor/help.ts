@@ -7,8 +7,8 @@ import {
   startCompletion,
 } from '@codemirror/autocomplete';
 import { hoverTooltip } from '@codemirror/view';
+import type { Option } from '../worker/editor/complete.ts';
 import type { Assistant } from './assistant.ts';
-import type { Option } from './language/complete.ts';
 
 export function completing(assistant: Assistant): CompletionSource {
   return async ({ state, pos, explicit }: CompletionContext) => {

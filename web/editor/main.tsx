@@ -1,15 +1,15 @@
 /** Starts the editor with the run in its address, or with a small scenario. */
 
 import { createRoot } from 'react-dom/client';
-import { followGround } from '../components/ground.tsx';
+import { followGround } from '../components/theme.tsx';
+import { version } from '../hosting.ts';
 import { drawInLanguage } from '../language/choice.ts';
 import { t } from '../language/t.ts';
 import { unpacked } from '../link.ts';
-import { version } from '../place.ts';
 import type { RunData } from '../run-data.ts';
 import { Assistant } from './assistant.ts';
 import { Editor } from './editor.tsx';
-import { first } from './first.ts';
+import { first } from './starter.ts';
 
 async function start(root: HTMLElement): Promise<void> {
   followGround();

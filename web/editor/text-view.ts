@@ -11,10 +11,10 @@ import { nextDiagnostic, setDiagnostics } from '@codemirror/lint';
 import { EditorState } from '@codemirror/state';
 import { drawSelection, EditorView, keymap, lineNumbers } from '@codemirror/view';
 import { t } from '../language/t.ts';
+import type { Mistake } from '../worker/editor/service.ts';
 import type { Assistant } from './assistant.ts';
 import { completing, explaining } from './help.ts';
-import type { Mistake } from './language/assist.ts';
-import { look } from './look.ts';
+import { look } from './theme.ts';
 
 export function textView(host: Element, text: string, assistant: Assistant, onChange: (text: string) => void) {
   const root = host.shadowRoot ?? host.attachShadow({ mode: 'open' });

@@ -2,11 +2,11 @@
  * Which language the page has, and where its catalogue comes from. An English page reads none. A site
  * has a file for each; a page that stands alone has them all at its end, as text that is not parsed.
  */
-import { site } from '../place.ts';
-import { store, stored } from '../stored.ts';
-import type { Catalogue } from './catalogue.ts';
+import { site } from '../hosting.ts';
+import { store, stored } from '../storage.ts';
+import { wanted } from './negotiate.ts';
 import { ENGLISH, language, setLanguage } from './t.ts';
-import { wanted } from './wanted.ts';
+import type { Catalogue } from './translation-file.ts';
 
 export const LANGUAGES = [ENGLISH, ...(document.documentElement.dataset.languages?.match(/\S+/g) ?? [])];
 

@@ -4,7 +4,7 @@
  * Call these functions while the page is drawn, not when a module is loaded: the catalogue comes later,
  * and the reader can choose another.
  */
-import { type Catalogue, filled, formsOf, type Values } from './catalogue.ts';
+import { type Catalogue, filled, formsOf, type Values } from './translation-file.ts';
 import { Translator } from './translator.ts';
 
 export const ENGLISH = 'en';

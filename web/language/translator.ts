@@ -1,5 +1,5 @@
 /** Finds the texts of one language in its catalogue. What the catalogue lacks stays English. */
-import { asKey, type Catalogue, type Entry, filled, formsOf, VALUE, type Values } from './catalogue.ts';
+import { asKey, type Catalogue, type Entry, filled, formsOf, VALUE, type Values } from './translation-file.ts';
 
 /** A key of `run`, ready to be compared with a sentence. */
 interface Pattern {

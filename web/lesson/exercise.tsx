@@ -2,7 +2,7 @@
 import { type ShownSetting, valueText } from '../../sim/recording/exercise.ts';
 import { t } from '../language/t.ts';
 import type { Act } from '../remote.ts';
-import type { PlainExercise } from './plain.ts';
+import type { PlainExercise } from '../worker/lesson-view.ts';
 
 export function Exercise({ exercise, act }: { readonly exercise: PlainExercise; readonly act: Act }) {
   const { task, settings, exceeds } = exercise;

@@ -1,7 +1,7 @@
 /** The way from the end of a lesson to the next one. */
 import type { NextLesson } from '../../sim/recording/course.ts';
+import { onSite, site } from '../hosting.ts';
 import { t } from '../language/t.ts';
-import { onSite, site } from '../place.ts';
 
 /** Null unless this page is a lesson of a site: a file or a link has only one lesson in it. */
 export function nextAddress(next: NextLesson | null): string | null {

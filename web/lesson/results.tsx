@@ -1,9 +1,9 @@
 /** In place of the picture: the goal of the exercise, and what the reader's tries gave. */
 import { overridesOf, type ShownTry } from '../../sim/recording/exercise.ts';
+import { onSite, site, version } from '../hosting.ts';
 import { said, t } from '../language/t.ts';
 import { packed } from '../link.ts';
-import { onSite, site, version } from '../place.ts';
-import type { PlainExercise } from './plain.ts';
+import type { PlainExercise } from '../worker/lesson-view.ts';
 
 export function Results({ exercise }: { readonly exercise: PlainExercise }) {
   const { goal, seeds, tries, trying, hint, solved, scenario } = exercise;

@@ -3,8 +3,8 @@ import { useEffect, useRef } from 'react';
 import type { LessonAction } from '../../sim/recording/lesson.ts';
 import { t } from '../language/t.ts';
 import type { Act } from '../remote.ts';
+import type { PlainLesson } from '../worker/lesson-view.ts';
 import { nextAddress } from './next.tsx';
-import type { PlainLesson } from './plain.ts';
 
 export function Steps({ lesson, act }: { readonly lesson: PlainLesson; readonly act: Act }) {
   const { stop, stops, hasExercise, isOver, question, work } = lesson;

@@ -1,7 +1,7 @@
 /** The parts of a scene that stand beside its picture. */
 import type { Scene, SceneCurve } from '../../sim/index.ts';
 import { formatDuration } from '../../sim/time.ts';
-import { Toned } from './signs.tsx';
+import { Toned } from './shapes.tsx';
 
 export function Aside({ scene: { bars = [], curve, list = [], hint, card } }: { readonly scene: Scene }) {
   const most = Math.max(1, ...bars.map(({ value }) => value));

@@ -7,9 +7,9 @@ import type { Peer } from '../../session/moment.ts';
 import { distance, type Point } from '../../session/picture/sheet.ts';
 import { crash, cutLink } from '../../session/what-if.ts';
 import type { Act } from '../remote.ts';
-import type { PageState } from '../state.ts';
-import type { Framed } from './frame.ts';
+import type { PageState } from '../worker/page-state.ts';
 import { type Target, targetAt } from './targets.ts';
+import type { Framed } from './viewport.ts';
 
 export interface HandsProps {
   readonly picture: RefObject<SVGSVGElement | null>;

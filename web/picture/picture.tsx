@@ -2,9 +2,9 @@
 
 import { heading, type Point, type Spot } from '../../session/picture/sheet.ts';
 import { said } from '../language/t.ts';
-import type { PageState } from '../state.ts';
-import { choiceOf, type Framed } from './frame.ts';
-import { cellPath, cross, disc, point, Shape, Toned } from './signs.tsx';
+import type { PageState } from '../worker/page-state.ts';
+import { cellPath, cross, disc, point, Shape, Toned } from './shapes.tsx';
+import { choiceOf, type Framed } from './viewport.ts';
 
 interface PictureProps {
   readonly page: PageState;

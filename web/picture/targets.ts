@@ -1,8 +1,8 @@
 /** What a hand can change at a point of the picture. */
 import type { Peer } from '../../session/moment.ts';
 import { along, type Curve, distance, heading, type Point } from '../../session/picture/sheet.ts';
-import type { PageState } from '../state.ts';
-import type { Framed } from './frame.ts';
+import type { PageState } from '../worker/page-state.ts';
+import type { Framed } from './viewport.ts';
 
 export type Target =
   /** `at` is its point on the ring, in pixels. */

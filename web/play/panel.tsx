@@ -3,10 +3,10 @@ import { useEffect, useId, useState, useSyncExternalStore } from 'react';
 import type { Control } from '../../sim/scenario/play.ts';
 import { t } from '../language/t.ts';
 import type { RemoteSession } from '../remote.ts';
+import type { Playable } from '../worker/preview.ts';
 import { Challenges } from './challenges.tsx';
 import { Comparison, labelAt } from './comparison.tsx';
 import { PlayStore } from './store.ts';
-import type { Playable } from './trials.ts';
 
 /** One store for as long as the scenario is open, whatever the page shows. Null without controls. */
 export function usePlay(session: RemoteSession, playable: Playable | null): PlayStore | null {

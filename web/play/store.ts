@@ -7,9 +7,9 @@ import type { TrialResult } from '../../session/play/trial.ts';
 import { type Challenge, moved, type Play, restarted } from '../../sim/scenario/play.ts';
 import type { RemoteSession } from '../remote.ts';
 import type { RunData } from '../run-data.ts';
-import { writeAddress } from './address.ts';
+import type { Playable, TrialAnswer, TrialRequest } from '../worker/preview.ts';
 import { beginningOf, guessIn, isSolved, type PlayState } from './state.ts';
-import type { Playable, TrialAnswer, TrialRequest } from './trials.ts';
+import { writeAddress } from './url.ts';
 
 /** A control that still moves opens no run. */
 const PAUSE_MS = 250;

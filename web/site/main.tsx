@@ -1,10 +1,10 @@
 /** The first page of the site: lessons, the five systems, and all their scenarios. */
 
 import { createRoot } from 'react-dom/client';
-import { followGround, GroundButton } from '../components/ground.tsx';
 import { Logo } from '../components/icon.tsx';
+import { followGround, GroundButton } from '../components/theme.tsx';
 import { drawInLanguage } from '../language/choice.ts';
-import { LanguageMenu, TranslationNote } from '../language/chooser.tsx';
+import { LanguageMenu, TranslationNote } from '../language/menu.tsx';
 import { ENGLISH, language, t } from '../language/t.ts';
 import type { Contents, SystemEntry } from './contents.ts';
 import { LessonCards, standingsOf } from './lessons.tsx';

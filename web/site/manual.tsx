@@ -1,8 +1,8 @@
 /** A page of the manual, or of a user's folder. Its text stays as it is; its header has the reader's language and ground. */
 import { createRoot } from 'react-dom/client';
-import { followGround, GroundButton } from '../components/ground.tsx';
+import { followGround, GroundButton } from '../components/theme.tsx';
 import { drawInLanguage, parsed } from '../language/choice.ts';
-import { LanguageMenu } from '../language/chooser.tsx';
+import { LanguageMenu } from '../language/menu.tsx';
 import { ENGLISH, language, t } from '../language/t.ts';
 import { OwnLists } from './own-lists.tsx';
 

@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react';
 import type { SceneMark, SceneTone } from '../../sim/index.ts';
 import { Arrows } from '../components/stage.tsx';
-import { Shape } from '../picture/signs.tsx';
+import { Shape } from '../picture/shapes.tsx';
 
 type Point = readonly [x: number, y: number];
 

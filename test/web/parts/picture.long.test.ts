@@ -34,7 +34,7 @@ describe.skipIf(executablePath === undefined)('the picture', () => {
     await stand.page.locator('#picture').waitFor();
     await stand.settle();
   }
-  const FRAMED = "web['picture/frame'].framed(props.page, { width: 600, height: 500, scale: 1, left: 0, top: 0 })";
+  const FRAMED = "web['picture/viewport'].framed(props.page, { width: 600, height: 500, scale: 1, left: 0, top: 0 })";
   /** The pixel of a process, of a share of the way between two, or of a share of the ring. */
   const pixelOf = (code: string) =>
     stand.run<{ x: number; y: number }>(`{ const { sheet, pixel } = ${FRAMED};
@@ -71,7 +71,7 @@ describe.skipIf(executablePath === undefined)('the picture', () => {
     await stand.clickAll('.peer');
     await stage({ ...quiet, peers: peers(6), lesson: { choices, question: { isOpen: false } } }, { ...bare, marks });
     await stand.clickAll('[data-address="4"]');
-    await stand.look('the legend', 'picture/signs Legend', { scene: { ...page.scene, marks, links } });
+    await stand.look('the legend', 'picture/shapes Legend', { scene: { ...page.scene, marks, links } });
     const cells = ['unknown', 'older', 'behind', 'newest', 'coming', 'overdue', 'suspected'].map((kind) => ({ kind }));
     const matrix = {
       ...bare,
@@ -81,7 +81,7 @@ describe.skipIf(executablePath === undefined)('the picture', () => {
     };
     await stage({ ...quiet, peers: peers(1) }, matrix);
     stand.note('cells', await stand.outline('.cells, tbody'));
-    await stand.look('their legend', 'picture/signs Legend', { scene: { ...page.scene, ...matrix } });
+    await stand.look('their legend', 'picture/shapes Legend', { scene: { ...page.scene, ...matrix } });
     await stand.pin('signs');
   });
 
@@ -124,7 +124,7 @@ describe.skipIf(executablePath === undefined)('the picture', () => {
         `busy: ${await stand.page.locator('.busy').count()}\n${(await stand.outline('.stroke.lost')).split('\n')[0]}`,
       );
     }
-    const unit = `web['picture/frame'].framed({ ...props.page, lesson: given.lesson, scene: { ...props.page.scene, ...given.scene } }, { ...given.size, scale: 1, left: 0, top: 0 }).unit.toFixed(2)`;
+    const unit = `web['picture/viewport'].framed({ ...props.page, lesson: given.lesson, scene: { ...props.page.scene, ...given.scene } }, { ...given.size, scale: 1, left: 0, top: 0 }).unit.toFixed(2)`;
     for (const [form, count, isFar, width, height] of [
       ['ring', 7, false, 500, 900],
       ['circle', 6, false, 500, 900],

@@ -11,8 +11,7 @@ import { newTab, type Tab } from '../browser.ts';
 import { OUTLINE } from '../pinned.ts';
 
 /** These start something when they are loaded. */
-const STARTS =
-  /(^|\/)(main|manual|engine|engine-own)\.tsx?$|^editor\/(language|look|help|text-view|editor)|^author\/worker|^hand-in\/sheet|^play\/trials|^state/;
+const STARTS = /(^|\/)(main|manual)\.tsx?$|^editor\/(theme|help|text-view|editor)|^worker\//;
 
 /** In a state, `'$name'` is a function that notes its calls. `'=code'` is the value of the code. */
 const STAND = `
@@ -84,7 +83,7 @@ export class Stand {
     beforeAll(async () => {
       const files: Record<string, () => Promise<string>> = {
         'stand.js': script,
-        'engine.js': () => bundled("import './engine.ts';"),
+        'engine.js': () => bundled("import './worker/main.ts';"),
       };
       const made = new Map<string, Promise<string>>();
       browser = await launch();

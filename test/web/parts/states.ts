@@ -1,7 +1,7 @@
 /** States of the page from real runs, which a test then changes. */
 import { readFileSync } from 'node:fs';
 import { readRecording } from '../../../sim/recording/read.ts';
-import { pageStateOf } from '../../../web/state.ts';
+import { pageStateOf } from '../../../web/worker/page-state.ts';
 import { at, opened } from '../../pictures/support.ts';
 import { teaching } from '../../tui/support/disk.ts';
 import { planFromText } from '../../tui/support/scenarios.ts';

@@ -10,7 +10,7 @@ const sitting = lesson('03-two-neighbours-crash');
 const page = stateOf(sitting);
 sitting.session.act({ kind: 'lesson', step: { kind: 'goTo', stop: 5 } });
 const ended = stateOf(sitting).lesson;
-const LESSON = 'components/lesson Lesson';
+const LESSON = 'lesson/lesson Lesson';
 
 describe.skipIf(executablePath === undefined)('a part of the page', () => {
   const stand = new Stand('https://course.example/lessons/one.html?lang=en');
@@ -264,16 +264,16 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
       onAgain: '$again',
       onClose: '$close',
     });
-    await stand.look('all', 'hand-in/reading Reading', reading({}));
+    await stand.look('all', 'lesson/submission/viewer Reading', reading({}));
     await stand.clickAll();
     await stand.look(
       'little',
-      'hand-in/reading Reading',
+      'lesson/submission/viewer Reading',
       reading({ notes: '', challenge: null, answers: [], tries: 0, changes: [], branch: null }),
     );
     await stand.look(
       'one of each',
-      'hand-in/reading Reading',
+      'lesson/submission/viewer Reading',
       reading({ answers: answers.slice(0, 1), changes: sheet.changes.slice(1) }),
       '.sheet',
     );
@@ -287,7 +287,7 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
       onClose: '$close',
       ...more,
     });
-    await stand.look('a form', 'hand-in/form Form', form(null));
+    await stand.look('a form', 'lesson/submission/form Form', form(null));
     await stand.page.getByLabel('Your name').fill(' Ben ');
     await stand.page.getByLabel('Notes').fill(' My notes ');
     const [download] = await Promise.all([
@@ -305,13 +305,13 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
     ];
     await stand.look(
       'of a sheet, with play',
-      'hand-in/form Form',
+      'lesson/submission/form Form',
       form(sheet, { page: { ...page, lesson: null, lines }, play: play({ isAhead: true }) }),
     );
     await stand.page.getByLabel('Your name').fill('Cleo');
     await stand.look(
       'again',
-      'hand-in/form Form',
+      'lesson/submission/form Form',
       form(null, {
         play: play({ isAhead: true, refusal: 'No.' }),
         page: { ...page, lines: lines.map((line) => ({ ...line, isCurrent: !line.isCurrent })) },
@@ -326,7 +326,7 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
   it('the choices of an author are added, marked and removed', async () => {
     const choice = (text: string, more = {}) => ({ text, isPeer: false, right: false, because: '', ...more });
     const fields = (choices: object[], mistakes: object[] = []) => ({ page, choices, mistakes, onChange: '$change' });
-    await stand.look('none', 'author/choices ChoiceFields', fields([]));
+    await stand.look('none', 'lesson/author/choices ChoiceFields', fields([]));
     await stand.clickAll();
     const choices = [choice('a', { right: true, isPeer: true }), choice(` ${page.peers[0].name} `)];
     const mistakes = [
@@ -334,7 +334,7 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
       { choice: 1, rule: 'reason' },
       { choice: null, rule: 'one right' },
     ];
-    await stand.look('two', 'author/choices ChoiceFields', fields(choices, mistakes));
+    await stand.look('two', 'lesson/author/choices ChoiceFields', fields(choices, mistakes));
     await stand.clickAll();
     await stand.page.getByLabel('Why it is wrong').fill('No.');
     await stand.page.getByRole('textbox', { name: 'Choice 1' }).fill('b');
@@ -342,14 +342,14 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
     for (const count of [1, 5, 6])
       await stand.look(
         `${count}`,
-        'author/choices ChoiceFields',
+        'lesson/author/choices ChoiceFields',
         fields(Array(count).fill(choice('a'))),
         '.more, .hint, .tick [type=checkbox]',
       );
     for (const rule of ['title', 'question', 'text', 'count', 'different'])
       await stand.look(
         rule,
-        'author/field Field',
+        'lesson/author/field Field',
         { label: 'Note', value: '', isLong: true, broken: rule },
         'textarea, p',
       );
@@ -361,13 +361,13 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
       { line: 2, column: 3, text: 'A mistake.', hint: 'A hint.' },
       { line: null, column: null, text: 'Another.', hint: null },
     ];
-    await stand.look('mistakes', 'editor/mistakes Mistakes', { mistakes, onSelect: '$select' });
+    await stand.look('mistakes', 'editor/diagnostics Mistakes', { mistakes, onSelect: '$select' });
     await stand.clickAll();
     const run = { ...RUN, scenario: { file: 'a/b.yaml', text: 'text' }, seed: '7', overrides: ['a=1'] };
     await stand.look('settings', 'editor/settings Settings', { run, onChange: '$change' });
     await stand.page.getByLabel('Seed').fill('');
     await stand.clickAll();
-    await stand.show('editor/bar Bar', { run, mistakes: 0, onOpen: '$open', onSave: '$save', onRun: '$run' });
+    await stand.show('editor/toolbar Bar', { run, mistakes: 0, onOpen: '$open', onSave: '$save', onRun: '$run' });
     await stand.clickAll('header > button:nth-of-type(2), .main');
     await stand.pin('editor');
   });
@@ -378,13 +378,13 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
       isFrame,
       children: 'Copy',
     });
-    await stand.show('components/copy Copy', copy('https://course.example/run.html?embed#x', true));
+    await stand.show('components/copy-link Copy', copy('https://course.example/run.html?embed#x', true));
     await stand.page.getByText('Copy').click();
     await stand.page.getByText('Copied').waitFor();
     stand.note('a frame', await stand.run('navigator.clipboard.readText()'));
     await stand.page.getByText('Copy', { exact: true }).waitFor();
     for (const isFrame of [true, false]) {
-      await stand.show('components/copy Copy', copy('http://192.168.0.2/run.html?embed#x', isFrame));
+      await stand.show('components/copy-link Copy', copy('http://192.168.0.2/run.html?embed#x', isFrame));
       await stand.page.getByText('Copy', { exact: true }).click();
       await stand.page.locator('dialog').waitFor();
       stand.note(`a warning, frame ${isFrame}`, await stand.outline('dialog'));

@@ -129,18 +129,18 @@ describe.skipIf(executablePath === undefined)('the page', () => {
     await open();
     const asked = (more: string) =>
       stand.run(
-        `{ const answer = web['author/ask'].ask(session, 'write', null); ${more}; return answer.catch(({ message }) => message); }`,
+        `{ const answer = web['lesson/author/ask'].ask(session, 'write', null); ${more}; return answer.catch(({ message }) => message); }`,
         RUN,
       );
     expect(await asked('')).toMatch(/null/);
     await stand.run('session.worker.terminate()');
     expect(await asked('session.open(given)')).toBe('Another run was opened.');
     const broken = { ...RUN, scenario: { file: 'a.yaml', text: 'system: none' } };
-    expect(await stand.run("web['author/ask'].opened(session, given).catch(({ message }) => message)", broken)).toMatch(
-      /^a\.yaml:1:9: system/,
-    );
+    expect(
+      await stand.run("web['lesson/author/ask'].opened(session, given).catch(({ message }) => message)", broken),
+    ).toMatch(/^a\.yaml:1:9: system/);
     const kept =
-      "['{', '{}', '{\\\"stops\\\":[]}'].map((text) => (web.stored.store('draft', text), web['author/kept'].keptDraft('draft')))";
+      "['{', '{}', '{\\\"stops\\\":[]}'].map((text) => (web.storage.store('draft', text), web['lesson/author/storage'].keptDraft('draft')))";
     expect(await stand.run(kept)).toEqual([null, null, { stops: [] }]);
   });
 
@@ -153,13 +153,13 @@ describe.skipIf(executablePath === undefined)('the page', () => {
     await stand.page.route('**/one-page.txt', (route) => route.fulfill({ status: 404 }));
     await stand.run("{ navigator.clipboard.writeText = () => Promise.reject(new Error('no')) }");
     const shared = `=async () => (${JSON.stringify({ address: 'http://localhost/run.html#x', run: RUN, name: 'a' })})`;
-    await stand.show('components/copy Copy', { shared, children: 'Copy' });
+    await stand.show('components/copy-link Copy', { shared, children: 'Copy' });
     await click('Copy');
     await click('Copy anyway');
     await reads('Not copied: the browser refused it');
     await click('Save as one page');
     await reads('Not saved: the site does not answer.');
-    await stand.show('author/saving Saving', { run: RUN, title: '…', onClose: '$close' });
+    await stand.show('lesson/author/save-dialog Saving', { run: RUN, title: '…', onClose: '$close' });
     await click('Save as one page');
     await reads('Not saved: the site does not answer.');
     await stand.page.unroute('**/one-page.txt');
@@ -173,10 +173,10 @@ describe.skipIf(executablePath === undefined)('the page', () => {
       const assistant = new web['editor/assistant'].Assistant('/engine.js');
       assistant.worker.terminate();
       window.setTimeout = (call, ms) => (waits.push(ms), real(call, 0));
-      const first = web['editor/checked'].check(assistant, given);
+      const first = web['editor/validation'].check(assistant, given);
       window.setTimeout = (call) => real(call, 3e5);
       const { mistakes } = await first;
-      const second = await web['editor/checked'].check(assistant, given);
+      const second = await web['editor/validation'].check(assistant, given);
       window.setTimeout = real;
       return [waits, mistakes, second.mistakes]; }`;
     const mistake = { line: null, column: null, text: 'this scenario is too large for a browser', hint: null };
@@ -186,9 +186,9 @@ describe.skipIf(executablePath === undefined)('the page', () => {
   it('follows the ground that another tab chose', async () => {
     const after = (code: string) => stand.run(`{ ${code}; return document.documentElement.dataset.ground; }`);
     await stand.page.emulateMedia({ colorScheme: 'dark' });
-    expect(await after("web['components/ground'].followGround()")).toBe('dark');
-    expect(await after("web.stored.store('ground', 'light'); dispatchEvent(new Event('storage'))")).toBe('light');
-    expect(await after("web.stored.store('ground', 'dark'); dispatchEvent(new Event('pageshow'))")).toBe('dark');
+    expect(await after("web['components/theme'].followGround()")).toBe('dark');
+    expect(await after("web.storage.store('ground', 'light'); dispatchEvent(new Event('storage'))")).toBe('light');
+    expect(await after("web.storage.store('ground', 'dark'); dispatchEvent(new Event('pageshow'))")).toBe('dark');
   });
 
   it('translates each part of a scene, but no name of a process', async () => {
@@ -214,7 +214,7 @@ describe.skipIf(executablePath === undefined)('the page', () => {
       run: { one: 'uno', 'one and one': 'ninguno y uno', 'one → one': 'no' },
     };
     const code = `{ web['language/t'].setLanguage('es', given.catalogue);
-      const { about, scene, sentence, held, notice } = web['language/run'].translated(given.page);
+      const { about, scene, sentence, held, notice } = web['language/translate-state'].translated(given.page);
       const address = web['language/choice'].withLanguage('https://course.example/?lang=pt&embed#x');
       web['language/t'].setLanguage('en', null);
       return JSON.stringify({ title: about.title, sentence, held, notice, address, ...scene }).replace(/,(?="\\w+":[[{])/g, '\\n'); }`;
@@ -230,8 +230,8 @@ describe.skipIf(executablePath === undefined)('the page', () => {
 
   it('keeps nothing where the browser forbids it', async () => {
     const code = `{ Object.defineProperty(window, 'localStorage', { get() { throw new Error('forbidden'); } });
-      web.stored.store('a', 'b'); web['lesson/progress'].keepWork('a', {});
-      return [web.stored.stored('a'), web['lesson/progress'].keptWork()]; }`;
+      web.storage.store('a', 'b'); web['lesson/progress'].keepWork('a', {});
+      return [web.storage.stored('a'), web['lesson/progress'].keptWork()]; }`;
     expect(await stand.run(code)).toEqual([null, {}]);
   });
 });

@@ -106,7 +106,9 @@ describe.skipIf(executablePath === undefined)('the page and its workers', () => 
     await click('Add choices');
     const hides = stand.page.getByLabel('Hide messages');
     const kept = (code: string) =>
-      stand.run(`JSON.parse(localStorage.getItem('peerscope.' + web['author/kept'].keyOf(${STATE}.run)))${code}`);
+      stand.run(
+        `JSON.parse(localStorage.getItem('peerscope.' + web['lesson/author/storage'].keyOf(${STATE}.run)))${code}`,
+      );
     for (const _ of [1, 2]) {
       await hides.dispatchEvent('click');
       stand.note(`hides: ${await hides.isChecked()}`, await kept('.stops[0].hide'));
@@ -167,7 +169,7 @@ describe.skipIf(executablePath === undefined)('the page and its workers', () => 
 
   it('keeps the values of controls in the address of its own scenario', async () => {
     await stand.page.goto('https://course.example/run.html?set=a=1&set=b=2');
-    const [withAddress, writeAddress] = ['withAddress', 'writeAddress'].map((name) => `web['play/address'].${name}`);
+    const [withAddress, writeAddress] = ['withAddress', 'writeAddress'].map((name) => `web['play/url'].${name}`);
     const run = { ...RUN, overrides: ['b=2', 'c=3'], event: 5, fingerprint: 'f' };
     const written = (changes: object) =>
       stand.run(`(${writeAddress}(given), location.search)`, { ...RUN, overrides: ['d=4'], ...changes });

@@ -1,0 +1,29 @@
+/** The run in a file that may be a scenario or a recording. */
+import { type MakePlayable, ofPlan, ofRecording } from '../../sim/compare/lockstep.ts';
+import { isRecording } from '../files/recording-file.ts';
+import { InputError } from '../shell/errors.ts';
+import type { Shell } from '../shell/shell.ts';
+import { type Edits, limitOf, loadSource } from './load.ts';
+import { loadRecorded } from './recording.ts';
+
+export interface FoundRun {
+  /** The file and its edits, for messages. */
+  readonly name: string;
+  readonly seed: string;
+  readonly make: MakePlayable;
+  readonly limitUs: number;
+}
+
+/** @throws InputError if the file is neither, or if a recording should be edited. */
+export async function runIn(file: string, options: Edits, shell: Shell): Promise<FoundRun> {
+  const { set = [], seed, until } = options;
+  const edits = [...set.map((edit) => ` --set ${edit}`), ...(seed === undefined ? [] : [` --seed ${seed}`])].join('');
+  if (isRecording(file, shell.env)) {
+    if (edits !== '') throw new InputError(`${file}: a recording cannot be edited;${edits} works only with scenarios`);
+    const { recording, plan } = await loadRecorded(file, shell);
+    const limitUs = limitOf(until, plan.durationUs);
+    return { name: file, seed: plan.seed, make: ofRecording(recording, plan), limitUs };
+  }
+  const { plan, limitUs } = await loadSource(file, options, shell);
+  return { name: `${file}${edits}`, seed: plan.seed, make: ofPlan(plan), limitUs };
+}

@@ -1,0 +1,124 @@
+/** Buttons that pass a run on. An address that others cannot open is copied only after a warning. */
+import { useState } from 'react';
+import { createPortal } from 'react-dom';
+import { saveOnePage } from '../html-file.ts';
+import { withLanguage } from '../language/choice.ts';
+import { t } from '../language/t.ts';
+import type { RunData } from '../run-data.ts';
+import { reachOf } from '../url-scope.ts';
+import { Dialog } from './dialog.tsx';
+
+export interface Shared {
+  readonly address: string;
+  /** The same as data, for a file. */
+  readonly run: RunData;
+  /** Of that file, without its ending. */
+  readonly name: string;
+}
+
+interface CopyProps {
+  readonly shared: () => Promise<Shared>;
+  /** Copies the code of a frame with the address in it. */
+  readonly isFrame?: boolean;
+  readonly disabled?: boolean;
+  readonly children: string;
+}
+
+export function Copy({ shared, isFrame = false, disabled, children }: CopyProps) {
+  const [result, setResult] = useState<string | null>(null);
+  const [local, setLocal] = useState<Shared | null>(null);
+  const onClick = async () => {
+    const given = await shared();
+    if (reachOf(given.address) !== 'anywhere') return setLocal(given);
+    setResult(await copy(textOf(given.address, isFrame)));
+    setTimeout(() => setResult(null), 2000);
+  };
+  return (
+    <>
+      <button type="button" disabled={disabled} onClick={onClick}>
+        {result ?? children}
+      </button>
+      {/* A menu that closes would hide the dialog. */}
+      {local !== null &&
+        createPortal(<Warning shared={local} isFrame={isFrame} onClose={() => setLocal(null)} />, rootOfPage())}
+    </>
+  );
+}
+
+export const rootOfPage = () => document.getElementById('root') ?? document.body;
+
+interface WarningProps {
+  readonly shared: Shared;
+  readonly isFrame: boolean;
+  readonly onClose: () => void;
+}
+
+function Warning({ shared: { address, run, name }, isFrame, onClose }: WarningProps) {
+  const [result, setResult] = useState('');
+  const [showsLink, setShowsLink] = useState(false);
+  const text = textOf(address, isFrame);
+  const copyAnyway = async () => {
+    setShowsLink(true);
+    setResult(await copy(text));
+  };
+  const save = () =>
+    saveOnePage(run, name).then(
+      () => setResult(t('Saved as {file}.', { file: `${name}.html` })),
+      () => setResult(t('Not saved: the site does not answer.')),
+    );
+  return (
+    <Dialog
+      title={
+        reachOf(address) === 'this computer'
+          ? t('This link works only on this computer')
+          : t('This link works only in this network')
+      }
+      onClose={onClose}
+      choices={
+        <>
+          <button type="button" className="main" onClick={save}>
+            {t('Save as one page')}
+          </button>
+          <button type="button" onClick={copyAnyway}>
+            {t('Copy anyway')}
+          </button>
+        </>
+      }
+    >
+      <div className="local">
+        <p>{t('Save the run as one page, and send that file. It opens in any browser, also offline.')}</p>
+        {isFrame && (
+          <>
+            <p>{t('Put the file beside your course page, and use this code:')}</p>
+            <code>{frameFor(`${encodeURIComponent(name)}.html${new URL(withLanguage(address)).search}`)}</code>
+          </>
+        )}
+        <p className="hint">
+          {t('For links that work everywhere, put the site on a web host. This command writes it:')}
+        </p>
+        <code>./peerscope web --build public</code>
+        {/* A browser has no clipboard for a page from a private address, but the reader can copy from here. */}
+        {showsLink && (
+          <input readOnly aria-label={t('The link')} value={text} onFocus={({ target }) => target.select()} />
+        )}
+        <p role="status">{result}</p>
+      </div>
+    </Dialog>
+  );
+}
+
+/** @returns what to tell the reader. */
+async function copy(text: string): Promise<string> {
+  try {
+    await navigator.clipboard.writeText(text);
+    return t('Copied');
+  } catch {
+    return t('Not copied: the browser refused it');
+  }
+}
+
+const textOf = (address: string, isFrame: boolean) =>
+  isFrame ? frameFor(withLanguage(address)) : withLanguage(address);
+
+const frameFor = (address: string) =>
+  `<iframe src="${address}" width="800" height="560" title="${t('A run in Peerscope')}" allow="fullscreen"></iframe>`;

@@ -1,0 +1,82 @@
+/** Each gauge over time. What the first run has beyond this moment, or beside a branch, is grey. */
+
+import { type PointerEvent, useState } from 'react';
+import type { Gauge } from '../../session/moment.ts';
+import { formatValue } from '../../sim/report/format.ts';
+import { clock } from '../format.ts';
+import { t } from '../language/t.ts';
+import type { Act } from '../remote.ts';
+import type { Outline } from '../worker/main.ts';
+import type { PageState } from '../worker/page-state.ts';
+
+interface FiguresProps {
+  readonly page: PageState;
+  readonly outline: Outline | null;
+  readonly act: Act;
+}
+
+export function Figures({ page, outline, act }: FiguresProps) {
+  const [pointedUs, setPointed] = useState<number | null>(null);
+  const { gauges, nowUs, about } = page;
+  const { durationUs } = about;
+  const timeAt = ({ currentTarget, clientX }: Pick<PointerEvent, 'currentTarget' | 'clientX'>) => {
+    const { left, width } = currentTarget.getBoundingClientRect();
+    return Math.round(Math.min(1, Math.max(0, (clientX - left) / width)) * durationUs);
+  };
+  return (
+    <ul className="figures">
+      {gauges.map((gauge) => {
+        const { name, definition } = gauge;
+        const whole = outline?.gauges.find((each) => each.name === name) ?? gauge;
+        const most = Math.max(0, ...[...whole.values, ...gauge.values].filter(Number.isFinite));
+        const lineOf = ({ timesUs, values }: Gauge) =>
+          values
+            .flatMap((value, index) =>
+              Number.isFinite(value)
+                ? [`${(1000 * timesUs[index]) / durationUs},${50 - (48 * value) / (most || 1)}`]
+                : [],
+            )
+            .join(' ');
+        const at = pointedUs ?? nowUs;
+        // What lies ahead is known only from the first run.
+        const value = valueAt(at > nowUs ? whole : gauge, at);
+        const text = (number: number) => formatValue(number, definition.unit, 3);
+        return (
+          <li key={name} title={definition.description}>
+            <span>{name}</span>
+            <b>{value === null ? '–' : text(value)}</b>
+            <small>
+              {pointedUs === null ? t('0 to {most}', { most: text(most) }) : t('at {time}', { time: clock(pointedUs) })}
+            </small>
+            {/* biome-ignore lint/a11y/useKeyWithClickEvents: the timeline goes to a time by keys */}
+            <svg
+              viewBox="0 0 1000 50"
+              preserveAspectRatio="none"
+              role="img"
+              aria-label={t('{name} over time', { name })}
+              onPointerMove={(event) => setPointed(timeAt(event))}
+              onPointerLeave={() => setPointed(null)}
+              onClick={(event) => act({ kind: 'goTo', timeUs: timeAt(event) })}
+            >
+              <polyline className="plot ahead" points={lineOf(whole)} />
+              <polyline className="plot" points={lineOf(gauge)} />
+              <path className="cursor" d={`M${(1000 * nowUs) / durationUs},0v50`} />
+              {pointedUs !== null && <path className="pointed" d={`M${(1000 * pointedUs) / durationUs},0v50`} />}
+            </svg>
+            <small className="scale">
+              <span>{clock(0, 0)}</span>
+              <span>{clock(durationUs / 2, 0)}</span>
+              <span>{clock(durationUs, 0)}</span>
+            </small>
+          </li>
+        );
+      })}
+    </ul>
+  );
+}
+
+/** The last sample up to that time; null if there is none. */
+function valueAt({ timesUs, values }: Gauge, us: number): number | null {
+  const value = values[timesUs.findLastIndex((time) => time <= us)];
+  return Number.isFinite(value) ? value : null;
+}

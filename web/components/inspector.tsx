@@ -1,0 +1,120 @@
+/** The selected process: what it knows, what it waits for, and what can be done to it. */
+
+import { type SyntheticEvent, useState } from 'react';
+import { said, t } from '../language/t.ts';
+import { Card } from '../picture/aside.tsx';
+import type { Act } from '../remote.ts';
+import type { PageState } from '../worker/page-state.ts';
+
+interface SelectedProps {
+  readonly page: PageState;
+  readonly act: Act;
+}
+
+export function Selected({ page, act }: SelectedProps) {
+  const { inspected, whatIf } = page;
+  if (inspected === null)
+    return <p className="hint">{t('Click a process to see what it knows, or to change the run.')}</p>;
+  const { peer, timers, waitsFor } = inspected;
+  const possible = whatIf.filter(({ obstacle, does }) => obstacle === null && typeof does === 'object').slice(0, 5);
+  return (
+    <section className="selected">
+      <h2>
+        {peer.name}
+        <small>
+          {said(peer.role)}, {said(peer.status)}
+        </small>
+        <button
+          type="button"
+          className="close"
+          aria-label={t('Close')}
+          onClick={() => act({ kind: 'select', peer: null })}
+        >
+          ×
+        </button>
+      </h2>
+      <div className="whatif">
+        <span>{t('What if')}</span>
+        {possible.map(({ text, does }) => (
+          <button
+            key={text}
+            type="button"
+            onClick={() => typeof does === 'object' && act({ kind: 'whatIf', action: does })}
+          >
+            {said(text)}
+          </button>
+        ))}
+      </div>
+      {page.scene.card === undefined ? <State value={inspected.state} /> : <Card scene={page.scene} />}
+      {waitsFor.length > 0 && <p className="hint">{t('Waits for {answers}', { answers: waitsFor.join('; ') })}</p>}
+      {timers.length > 0 && (
+        <p className="hint">
+          {t('Next: {timer} in {seconds} s', { timer: timers[0].text, seconds: (timers[0].leftUs / 1e6).toFixed(1) })}
+        </p>
+      )}
+      <Ask page={page} act={act} />
+    </section>
+  );
+}
+
+/** The state of a process as the system describes it. */
+function State({ value }: { readonly value: unknown }) {
+  if (typeof value !== 'object' || value === null) return <p>{String(value)}</p>;
+  return (
+    <table>
+      <tbody>
+        {Object.entries(value)
+          .slice(0, 12)
+          .map(([name, part]) => (
+            <tr key={name}>
+              <th>{name}</th>
+              <td>{typeof part === 'object' ? JSON.stringify(part).slice(0, 80) : String(part)}</td>
+            </tr>
+          ))}
+      </tbody>
+    </table>
+  );
+}
+
+/** Asks the selected process something: an operation of the system, with its arguments. */
+function Ask({ page: { operations, inspected }, act }: SelectedProps) {
+  const [name, setName] = useState(operations[0]?.name ?? '');
+  const operation = operations.find((each) => each.name === name);
+  if (inspected === null || operation === undefined || inspected.peer.status !== 'up') return null;
+  const ask = (event: SyntheticEvent<HTMLFormElement>) => {
+    event.preventDefault();
+    const given = [...new FormData(event.currentTarget)].filter(([, text]) => text !== '');
+    const values = Object.fromEntries(given.map(([key, text]) => [key, typed(String(text))]));
+    act({ kind: 'operate', peer: inspected.peer.name, operation: name, arguments: values });
+  };
+  return (
+    <form className="ask" onSubmit={ask}>
+      <select aria-label={t('What to ask')} value={name} onChange={({ target }) => setName(target.value)}>
+        {operations.map((each) => (
+          <option key={each.name} value={each.name} title={each.description}>
+            {each.name}
+          </option>
+        ))}
+      </select>
+      {operation.arguments.map((argument) => (
+        <input
+          key={`${name} ${argument.name}`}
+          name={argument.name}
+          placeholder={argument.name}
+          title={argument.description}
+        />
+      ))}
+      <button type="submit">{t('Ask')}</button>
+    </form>
+  );
+}
+
+/** As in a scenario: `5` is a number, `[a, b]` a list, and the rest is text. */
+function typed(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    const [, list] = /^\[(.*)\]$/.exec(text) ?? [];
+    return list?.split(',').map((item) => typed(item.trim())) ?? text;
+  }
+}

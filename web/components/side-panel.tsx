@@ -1,0 +1,163 @@
+/** Beside the picture: the sentence of the moment, tabs, expectations, the legend. */
+
+import { useState } from 'react';
+import type { ExpectationStanding } from '../../session/standing.ts';
+import { ENGLISH, language, said, t, verdictText } from '../language/t.ts';
+import type { Act, RemoteSession } from '../remote.ts';
+import type { Outline } from '../worker/main.ts';
+import type { PageState, PlainAnswer } from '../worker/page-state.ts';
+import { Branches } from './branches.tsx';
+import { Figures } from './gauges.tsx';
+import { Filter, Log } from './log.tsx';
+import { SpaceTime } from './space-time.tsx';
+
+interface SideProps {
+  readonly page: PageState;
+  readonly act: Act;
+}
+
+interface TabsProps extends SideProps {
+  readonly outline: Outline | null;
+  readonly ask: RemoteSession['ask'];
+}
+
+const TABS = ['Answers', 'Log', 'Diagram', 'Figures', 'Branches'] as const;
+
+const namesOfTabs = () => ({
+  Answers: t('Answers'),
+  Log: t('Log'),
+  Diagram: t('Diagram'),
+  Figures: t('Figures'),
+  Branches: t('Branches'),
+});
+
+export function Side({ page, act, outline, ask }: TabsProps) {
+  const [tab, setTab] = useState<(typeof TABS)[number]>('Answers');
+  const [filter, setFilter] = useState('');
+  const onFilter = (text: string) => {
+    setFilter(text);
+    ask({ kind: 'filter', text });
+  };
+  return (
+    <div className="side">
+      <div role="tablist">
+        {TABS.map((name) => (
+          <button key={name} type="button" role="tab" aria-selected={tab === name} onClick={() => setTab(name)}>
+            {namesOfTabs()[name]}
+          </button>
+        ))}
+      </div>
+      {(tab === 'Log' || tab === 'Diagram') && <Filter page={page} filter={filter} onFilter={onFilter} />}
+      {tab === 'Answers' && <Answers page={page} act={act} />}
+      {tab === 'Log' && <Log page={page} act={act} />}
+      {tab === 'Diagram' && <SpaceTime page={page} act={act} />}
+      {tab === 'Figures' && <Figures page={page} outline={outline} act={act} />}
+      {tab === 'Branches' && <Branches page={page} act={act} />}
+    </div>
+  );
+}
+
+function Answers({ page, act }: SideProps) {
+  const { answers, counts, scene } = page;
+  const columns = scene.table?.columns;
+  return (
+    <section className="answers">
+      <p className="hint">
+        {t('{n} right', { n: counts.right })}
+        {counts.wrong > 0 && `, ${t('{n} wrong', { n: counts.wrong })}`}
+        {counts.unserved > 0 && `, ${t('{n} unserved', { n: counts.unserved })}`}
+      </p>
+      {answers.length === 0 && <p className="hint">{t('No answers yet. Press play, or go to a later time.')}</p>}
+      {answers.length > 0 && columns !== undefined && (
+        <div className="columns" aria-hidden="true">
+          {columns.map((column) => (
+            <span key={column}>{column}</span>
+          ))}
+        </div>
+      )}
+      <ol>
+        {answers.map((answer) => (
+          <Answer key={answer.id} page={page} answer={answer} act={act} />
+        ))}
+      </ol>
+    </section>
+  );
+}
+
+function Answer({ page, answer, act }: SideProps & { readonly answer: PlainAnswer }) {
+  const { id, at, good, why, verdict, meaning } = answer;
+  const [question, text] = [said(answer.question), said(answer.answer)];
+  const judged = verdict === null ? '' : `${verdictText(verdict)}: ${verdictText(meaning ?? '')}`;
+  const { columns, rows } = page.scene.table ?? {};
+  const values = good ? rows?.[id] : null;
+  return (
+    <li className={markOf(answer)}>
+      <button
+        type="button"
+        title={`${at}: ${question}: ${text}\n${judged}`.trim()}
+        aria-pressed={page.held !== null && page.followedId === id}
+        onClick={() => act({ kind: 'hold', answer: id })}
+      >
+        <b>{SIGNS[markOf(answer)]}</b>
+        {values == null ? (
+          <span>
+            {at}: {question} <i>{good ? text : ''}</i>
+            {/* The judge gives its reason in English. */}
+            {!good && language() !== ENGLISH && <em>{judged}</em>}
+            {why !== null && <em lang={ENGLISH}>{why}</em>}
+          </span>
+        ) : (
+          values.map((value, index) => (
+            <span key={columns?.[index]} className="cell">
+              {value}
+            </span>
+          ))
+        )}
+      </button>
+      {!good && (
+        <button type="button" className="link" onClick={() => act({ kind: 'why', answer: id })}>
+          {t('Why?')}
+        </button>
+      )}
+    </li>
+  );
+}
+
+const SIGNS = { good: '✓', wrong: '✕', shown: '✕', open: '◷', ended: '–' } as const;
+
+/** A process that ended first has given no wrong answer. */
+function markOf({ good, hasOutcome }: PlainAnswer): 'good' | 'wrong' | 'ended' {
+  return good ? 'good' : hasOutcome ? 'wrong' : 'ended';
+}
+
+function signOf(mark: ExpectationStanding['mark']): keyof typeof SIGNS {
+  return mark === 'right' ? 'good' : (mark ?? 'open');
+}
+
+export function Expected({ page, act }: SideProps) {
+  const { standings } = page;
+  if (standings.length === 0) return null;
+  const held = standings.filter(({ mark }) => mark === 'right' || mark === 'shown').length;
+  return (
+    <section className="expected">
+      <h2>
+        {t('Expected')} <small>{t('{n} of {all} hold so far', { n: held, all: standings.length })}</small>
+      </h2>
+      <ul>
+        {standings.map(({ text, mark, note, property }) => (
+          <li key={text} className={signOf(mark)}>
+            <b>{SIGNS[signOf(mark)]}</b>
+            <span>
+              {text} {note !== '' && <i>– {note}</i>}{' '}
+              {property !== null && (mark === 'wrong' || mark === 'shown') && (
+                <button type="button" className="link" onClick={() => act({ kind: 'why', property })}>
+                  {t('Why?')}
+                </button>
+              )}
+            </span>
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}

@@ -1,0 +1,56 @@
+import { Copy } from '../components/copy-link.tsx';
+import { Home } from '../components/header.tsx';
+import { download } from '../download.ts';
+import { onSite } from '../hosting.ts';
+import { LanguageMenu } from '../language/menu.tsx';
+import { t } from '../language/t.ts';
+import { packed } from '../link.ts';
+import type { RunData } from '../run-data.ts';
+
+interface BarProps {
+  readonly run: RunData;
+  /** The number of mistakes in the text. */
+  readonly mistakes: number;
+  readonly onOpen: (file: File | undefined) => void;
+  readonly onSave: (text: string) => void;
+  readonly onRun: () => void;
+}
+
+export function Bar({ run, mistakes, onOpen, onSave, onRun }: BarProps) {
+  const { file, text } = run.scenario;
+  const name = file.replace(/^.*[\\/]/, '');
+  const shared = async () => ({
+    address: `${onSite('edit.html')}#${await packed(run)}`,
+    run,
+    name: name.replace(/\.\w+$/, ''),
+  });
+  const save = () => {
+    download(name, new Blob([text], { type: 'application/yaml' }));
+    onSave(text);
+  };
+  return (
+    <header>
+      <Home />
+      <span className="title">{file}</span>
+      <button type="button" onClick={() => chooseFile(onOpen)}>
+        {t('Open')}
+      </button>
+      <button type="button" onClick={save}>
+        {t('Save')}
+      </button>
+      <Copy shared={shared}>{t('Copy link')}</Copy>
+      <LanguageMenu />
+      <button type="button" className="main" disabled={mistakes > 0} onClick={onRun}>
+        {mistakes === 0 ? t('Run') : t('{n} mistake to correct|{n} mistakes to correct', { n: mistakes })}
+      </button>
+    </header>
+  );
+}
+
+function chooseFile(open: (file: File | undefined) => void): void {
+  const input = document.createElement('input');
+  input.type = 'file';
+  input.accept = '.yaml,.yml';
+  input.onchange = () => open(input.files?.[0]);
+  input.click();
+}

@@ -1,0 +1,31 @@
+/** Saves a run as one HTML file with the simulator in it, as the command `page` does. */
+import { narrowCatalogues } from '../session/narrow-catalogues.ts';
+import { download } from './download.ts';
+import { site } from './hosting.ts';
+import type { RunData } from './run-data.ts';
+
+/** @throws if the site cannot be reached any more. */
+export async function saveOnePage(run: RunData, name: string): Promise<void> {
+  const data = JSON.stringify(run).replaceAll('<', '\\u003c');
+  const empty = site === undefined ? thisPageEmpty() : await emptyPageOf(site);
+  const html = narrowCatalogues(empty, run).replace(
+    '</noscript>',
+    (end) => `${end}\n<script type="application/json" id="run">${data}</script>`,
+  );
+  download(`${name}.html`, new Blob([html], { type: 'text/html' }));
+}
+
+/** Script and style stay letter for letter, because the page's policy names their hashes. */
+function thisPageEmpty(): string {
+  const copy = document.documentElement.cloneNode(true) as HTMLElement;
+  copy.querySelector('#root')?.replaceChildren();
+  copy.querySelector('#run')?.remove();
+  delete copy.dataset.ground;
+  return `<!doctype html>\n${copy.outerHTML}\n`;
+}
+
+async function emptyPageOf(root: string): Promise<string> {
+  const response = await fetch(`${root}one-page.txt`);
+  if (!response.ok) throw new Error(`one-page.txt: ${response.status}`);
+  return response.text();
+}

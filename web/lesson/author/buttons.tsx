@@ -1,0 +1,46 @@
+/** The ways to the author's panel: a button in the header, an entry in the menu, and the dashboard's key `b`. */
+import { useKeys } from '../../components/keys.ts';
+import { closeMenu } from '../../components/menu.tsx';
+import { t } from '../../language/t.ts';
+import type { PageState } from '../../worker/page-state.ts';
+import { useAuthor } from './context.tsx';
+
+interface Props {
+  readonly page: PageState;
+}
+
+function useWayIn({ lesson }: PageState): { readonly text: string; readonly does: () => void } {
+  const [{ draft, mode }, author] = useAuthor();
+  if (mode === 'trying') return { text: t('Back to the stops'), does: () => author.resume() };
+  if (mode === 'closed' && draft !== null) return { text: t('Go on with my lesson'), does: () => author.resume() };
+  if (lesson !== null) return { text: t('Change this lesson'), does: () => author.resume() };
+  return { text: t('Add a stop here'), does: author.add };
+}
+
+/** The reader of a lesson has no button: it would lead to the answers. */
+export function AuthorButton({ page }: Props) {
+  const [{ mode }, author] = useAuthor();
+  const { text, does } = useWayIn(page);
+  useKeys({ b: page.lesson === null ? author.add : undefined });
+  if (mode === 'writing' || (mode === 'closed' && page.lesson !== null)) return null;
+  return (
+    <button type="button" className={mode === 'trying' ? 'main back' : 'wide adds'} onClick={does}>
+      {text}
+    </button>
+  );
+}
+
+export function AuthorEntry({ page }: Props) {
+  const { text, does } = useWayIn(page);
+  return (
+    <button
+      type="button"
+      onClick={({ currentTarget }) => {
+        closeMenu(currentTarget);
+        does();
+      }}
+    >
+      {text}
+    </button>
+  );
+}

@@ -1,0 +1,51 @@
+/** A text field with its label, and its mistake under it. */
+import { type ChangeEvent, useId } from 'react';
+import type { Rule } from '../../../session/author/written.ts';
+import { t } from '../../language/t.ts';
+
+interface FieldProps {
+  readonly label: string;
+  readonly value: string;
+  readonly onChange: (value: string) => void;
+  readonly placeholder?: string;
+  readonly isLong?: boolean;
+  readonly broken?: Rule | undefined;
+}
+
+export function Field({ label, value, onChange, placeholder, isLong = false, broken }: FieldProps) {
+  const id = useId();
+  const input = {
+    id,
+    value,
+    placeholder,
+    'aria-invalid': broken !== undefined,
+    'aria-describedby': broken && `${id}-mistake`,
+    onChange: ({ target }: ChangeEvent<HTMLInputElement | HTMLTextAreaElement>) => onChange(target.value),
+  };
+  return (
+    <div className="field">
+      <label htmlFor={id}>{label}</label>
+      {isLong ? <textarea rows={3} {...input} /> : <input autoComplete="off" {...input} />}
+      <Broken rule={broken} id={`${id}-mistake`} />
+    </div>
+  );
+}
+
+export function Broken({ rule, id }: { readonly rule: Rule | undefined; readonly id?: string }) {
+  if (rule === undefined) return null;
+  const words: Record<Rule, string> = {
+    title: t('Give the stop a title.'),
+    question: t('Choices need a question.'),
+    text: t('Write this choice, or remove it.'),
+    reason: t('Say why this choice is wrong.'),
+    'one right': t('Mark one choice as right.'),
+    count: t('A question has two to six choices, or none.'),
+    different: t('Two choices are the same.'),
+    process: t('No process has this name at this moment.'),
+  };
+  return (
+    <p id={id} className="mistake" role="alert">
+      {words[rule]}
+    </p>
+  );
+}

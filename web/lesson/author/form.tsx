@@ -1,0 +1,81 @@
+/** The form of one stop. The run beside it stays in the author's hands. */
+import { type ReactNode, useEffect, useRef } from 'react';
+import type { Draft, DraftStop } from '../../../session/author/draft.ts';
+import type { Rule } from '../../../session/author/written.ts';
+import type { Hidden } from '../../../sim/recording/recording.ts';
+import { clock } from '../../format.ts';
+import { t } from '../../language/t.ts';
+import type { PageState } from '../../worker/page-state.ts';
+import { ChoiceFields } from './choices.tsx';
+import { useAuthor } from './context.tsx';
+import { Field } from './field.tsx';
+
+interface FormProps {
+  readonly page: PageState;
+  readonly draft: Draft;
+  readonly stop: DraftStop;
+  /** What became of the author's last step. */
+  readonly children: ReactNode;
+}
+
+/** The parts of the picture that give an answer away. */
+const TELLING: readonly Hidden[] = ['owner', 'way'];
+
+export function StopForm({ page, draft, stop, children }: FormProps) {
+  const [{ mistakes: all, isBusy }, author] = useAuthor();
+  const mistakes = all.filter((mistake) => mistake.stop === stop.id);
+  const broken = (rule: Rule) => mistakes.find((mistake) => mistake.rule === rule)?.rule;
+  const edit = (changes: Partial<DraftStop>) => author.editStop(draft, { ...stop, ...changes });
+  const form = useRef<HTMLFormElement>(null);
+  useEffect(() => form.current?.querySelector('input')?.focus(), []);
+  useEffect(() => {
+    if (!isBusy) form.current?.querySelector<HTMLElement>('[aria-invalid=true]')?.focus();
+  }, [isBusy]);
+  const { timeUs, look } = stop.place;
+  const others = stop.hide.filter((part) => !TELLING.includes(part));
+  return (
+    <form
+      ref={form}
+      onSubmit={(event) => {
+        event.preventDefault();
+        author.done(stop);
+      }}
+    >
+      <div className="head">
+        <h2>{t('Stop {n} at {time}', { n: draft.stops.indexOf(stop) + 1, time: clock(timeUs) })}</h2>
+        <button type="button" className="link" onClick={author.toList}>
+          {t('All stops')}
+        </button>
+      </div>
+      <p className="hint">
+        {look === null ? t('No process is selected.') : t('{peer} is selected.', { peer: look })}{' '}
+        <button type="button" className="link" onClick={() => author.move(draft, stop)}>
+          {t('Move to the moment and selection on the screen')}
+        </button>
+      </p>
+      {children}
+      <Field label={t('Title')} value={stop.title} broken={broken('title')} onChange={(title) => edit({ title })} />
+      <Field label={t('Note')} value={stop.note} isLong onChange={(note) => edit({ note })} />
+      <Field label={t('Question')} value={stop.ask} broken={broken('question')} onChange={(ask) => edit({ ask })} />
+      <ChoiceFields page={page} choices={stop.choices} mistakes={mistakes} onChange={(choices) => edit({ choices })} />
+      {stop.choices.length > 0 && (
+        <label className="tick">
+          <input
+            type="checkbox"
+            checked={others.length < stop.hide.length}
+            onChange={({ target }) => edit({ hide: target.checked ? [...TELLING, ...others] : others })}
+          />
+          {t('Hide messages and the answer until the guess')}
+        </label>
+      )}
+      <div className="buttons">
+        <button type="button" onClick={() => author.remove(draft, stop.id)}>
+          {t('Delete')}
+        </button>
+        <button type="submit" className="main">
+          {t('Done')}
+        </button>
+      </div>
+    </form>
+  );
+}

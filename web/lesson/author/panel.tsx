@@ -1,0 +1,166 @@
+/** The author's panel beside the picture: the list of stops, or the form of one. */
+import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
+import { type Draft, type DraftStop, sharesMoment, swapped } from '../../../session/author/draft.ts';
+import { Dialog } from '../../components/dialog.tsx';
+import { clock } from '../../format.ts';
+import { t } from '../../language/t.ts';
+import type { PageState } from '../../worker/page-state.ts';
+import { useAuthor } from './context.tsx';
+import { Field } from './field.tsx';
+import { StopForm } from './form.tsx';
+import { Saving } from './save-dialog.tsx';
+
+interface Props {
+  readonly page: PageState;
+  readonly draft: Draft;
+}
+
+export function AuthorPanel({ page }: Pick<Props, 'page'>) {
+  const [{ draft, mode, open, saving, isBusy, isKept }, author] = useAuthor();
+  if (draft === null || mode !== 'writing') return null;
+  const stop = draft.stops.find(({ id }) => id === open);
+  return (
+    <section className="author" aria-label={t('Your lesson')} aria-busy={isBusy} onKeyDown={leaveSpaceToButtons}>
+      {stop === undefined ? (
+        <Stops page={page} draft={draft} />
+      ) : (
+        <StopForm key={stop.id} page={page} draft={draft} stop={stop}>
+          <LastStep />
+        </StopForm>
+      )}
+      {!isKept && <p className="bad">{t('This browser does not keep the draft. Save the lesson before you leave.')}</p>}
+      {saving !== null && (
+        <Saving run={saving} title={draft.details.title || page.about.title} onClose={author.endSaving} />
+      )}
+    </section>
+  );
+}
+
+/** Elsewhere on the page, the space bar plays the run. */
+function leaveSpaceToButtons(event: KeyboardEvent): void {
+  if (event.key === ' ' && event.target instanceof HTMLButtonElement) event.stopPropagation();
+}
+
+function Stops({ page, draft }: Props) {
+  const [, author] = useAuthor();
+  const heading = useRef<HTMLHeadingElement>(null);
+  // The form had the focus, and is gone.
+  useEffect(() => {
+    heading.current?.focus();
+    heading.current?.scrollIntoView({ block: 'nearest' });
+  }, []);
+  const isEmpty = draft.stops.length === 0;
+  return (
+    <>
+      <div className="head">
+        <h2 ref={heading} tabIndex={-1}>
+          {t('Your lesson')}
+        </h2>
+        <Discard />
+        <button type="button" className="link" onClick={() => author.close(draft)}>
+          {t('Close')}
+        </button>
+      </div>
+      <Field
+        label={t('Title of the lesson')}
+        value={draft.details.title ?? ''}
+        placeholder={page.about.title}
+        onChange={(title) => author.edit({ ...draft, details: { ...draft.details, title } })}
+      />
+      <ol className="stops">
+        {draft.stops.map((stop, index) => (
+          <Row key={stop.id} draft={draft} stop={stop} index={index} />
+        ))}
+      </ol>
+      <LastStep />
+      <button type="button" onClick={author.add}>
+        {t('Add a stop here')}
+      </button>
+      <p className="hint">
+        {t('A lesson plays forward, so time orders its stops. To change the order, move a stop to another moment.')}
+      </p>
+      <div className="buttons">
+        <button type="button" disabled={isEmpty} onClick={() => author.tryOut(draft)}>
+          {t('Try the lesson')}
+        </button>
+        <button type="button" className="main" disabled={isEmpty} onClick={() => author.save(draft)}>
+          {t('Save …')}
+        </button>
+      </div>
+    </>
+  );
+}
+
+const titleOf = ({ title }: DraftStop) => title.trim() || t('No title yet');
+
+function Row({ draft, stop, index }: { readonly draft: Draft; readonly stop: DraftStop; readonly index: number }) {
+  const [{ mistakes }, author] = useAuthor();
+  return (
+    <li>
+      <button type="button" onClick={() => author.resume(stop.id)}>
+        <time>{clock(stop.place.timeUs)}</time> <span>{titleOf(stop)}</span>
+        {mistakes.some((mistake) => mistake.stop === stop.id) && <small className="bad"> {t('not finished')}</small>}
+      </button>
+      {sharesMoment(draft, index) && (
+        <button
+          type="button"
+          aria-label={t('Put “{title}” before the other stop of this moment', { title: titleOf(stop) })}
+          onClick={() => author.edit(swapped(draft, index))}
+        >
+          ↑
+        </button>
+      )}
+    </li>
+  );
+}
+
+function LastStep() {
+  const [{ note }, author] = useAuthor();
+  if (note === null) return null;
+  if (note.kind === 'deleted') {
+    return (
+      <p role="status">
+        {t('The stop is deleted.')}{' '}
+        <button type="button" className="link" onClick={() => author.edit(note.before)}>
+          {t('Undo')}
+        </button>
+      </p>
+    );
+  }
+  return (
+    <p role="alert" className="mistake">
+      {note.kind === 'failed'
+        ? note.text
+        : t(
+            'A lesson has one run, and “{title}” is in a run with other changes. Open that stop to return to its run, or delete it.',
+            { title: titleOf(note.stop) },
+          )}
+    </p>
+  );
+}
+
+function Discard() {
+  const [, author] = useAuthor();
+  const [asks, setAsks] = useState(false);
+  return (
+    <>
+      <button type="button" className="link" onClick={() => setAsks(true)}>
+        {t('Discard')}
+      </button>
+      {asks && (
+        <Dialog
+          title={t('Discard this draft?')}
+          close={t('Stay here')}
+          onClose={() => setAsks(false)}
+          choices={
+            <button type="button" className="main" onClick={() => author.close(null)}>
+              {t('Discard')}
+            </button>
+          }
+        >
+          <p>{t('The browser forgets it. Files and links that you have saved stay as they are.')}</p>
+        </Dialog>
+      )}
+    </>
+  );
+}

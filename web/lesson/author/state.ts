@@ -1,0 +1,39 @@
+/** What the page knows about the lesson that is being written. */
+import type { Draft, DraftStop } from '../../../session/author/draft.ts';
+import type { Mistake } from '../../../session/author/written.ts';
+import type { RunData } from '../../run-data.ts';
+
+export interface AuthorState {
+  /** Null until the first stop is added. It stays when the panel is closed. */
+  readonly draft: Draft | null;
+  readonly mode: 'closed' | 'writing' | 'trying';
+  /** The id of the stop whose form is open; null for the list. */
+  readonly open: number | null;
+  /** From the last check. Mistakes are not shown before the author is done with a stop. */
+  readonly mistakes: readonly Mistake[];
+  readonly note: Note | null;
+  /** The finished lesson, while the author chooses how to save it. */
+  readonly saving: RunData | null;
+  /** The worker has not answered yet. */
+  readonly isBusy: boolean;
+  /** False if the browser refuses to store the draft. */
+  readonly isKept: boolean;
+}
+
+/** About the author's last step. */
+export type Note =
+  /** The moment on the screen is in another run than this stop. */
+  | { readonly kind: 'other run'; readonly stop: DraftStop }
+  | { readonly kind: 'deleted'; readonly before: Draft }
+  | { readonly kind: 'failed'; readonly text: string };
+
+export const CLOSED: AuthorState = {
+  draft: null,
+  mode: 'closed',
+  open: null,
+  mistakes: [],
+  note: null,
+  saving: null,
+  isBusy: false,
+  isKept: true,
+};

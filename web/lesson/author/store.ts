@@ -1,0 +1,173 @@
+/** What the author of a lesson can do. Each change of the draft is stored at once, so there is nothing to lose. */
+import {
+  type Draft,
+  type DraftStop,
+  emptyDraft,
+  emptyStop,
+  type Here,
+  placed,
+  withoutStop,
+  withStop,
+} from '../../../session/author/draft.ts';
+import { isEmbedded } from '../../hosting.ts';
+import type { RemoteSession } from '../../remote.ts';
+import type { RunData } from '../../run-data.ts';
+import { ask, opened } from './ask.ts';
+import { runOf } from './run.ts';
+import { type AuthorState, CLOSED } from './state.ts';
+import { keepDraft, keepPanel, keptDraft, keptPanel, keyOf } from './storage.ts';
+
+export class AuthorStore {
+  private readonly session: RemoteSession;
+  private readonly listeners = new Set<() => void>();
+  private state = CLOSED;
+  /** Of the run that the reader opened. The draft is kept under it. */
+  private key = '';
+  /** The lesson on the screen before the author began, or null. */
+  private lesson: RunData | null = null;
+  /** The recording that this store opened last. */
+  private own: string | null = null;
+
+  constructor(session: RemoteSession) {
+    this.session = session;
+  }
+
+  readonly subscribe = (listener: () => void): (() => void) => {
+    this.listeners.add(listener);
+    return () => this.listeners.delete(listener);
+  };
+
+  readonly getSnapshot = (): AuthorState => this.state;
+
+  /** Finds the draft of this run, and of each one that the reader opens. @returns a function that ends this. */
+  start(): () => void {
+    let last: RunData | null = null;
+    const follow = () => {
+      const { run, page } = this.session.getSnapshot();
+      if (page === null || run === last) return;
+      const isSame = run.scenario.text === last?.scenario.text && [null, this.own].includes(run.recording);
+      last = run;
+      if (!isSame && (this.own === null || run.recording !== this.own)) this.arrive(run, page.lesson !== null);
+    };
+    follow();
+    return this.session.subscribe(follow);
+  }
+
+  private arrive(run: RunData, isLesson: boolean): void {
+    [this.key, this.lesson, this.own] = [keyOf(run), isLesson ? run : null, null];
+    const [draft, open] = [keptDraft(this.key), keptPanel(this.key)];
+    this.state = { ...CLOSED, draft };
+    this.change({});
+    if (draft !== null && open !== null && !isEmbedded) this.resume(open);
+  }
+
+  /** Opens the panel with the draft, or with the lesson on the screen. @param open the id of a stop. */
+  readonly resume = (open: number | null = null) =>
+    this.busy(async () => {
+      const draft = this.state.draft ?? (await ask(this.session, 'lesson', null));
+      if (draft === null) return;
+      const stop = draft.stops.find(({ id }) => id === open);
+      await this.show(draft, stop ?? draft.stops.at(-1));
+      this.change({ draft, mode: 'writing', open: stop?.id ?? null });
+    });
+
+  readonly add = () =>
+    this.busy(async () => {
+      const here = await ask(this.session, 'here', null);
+      const draft = this.state.draft ?? emptyDraft(here);
+      this.place(draft, emptyStop(draft, here.place), here);
+    });
+
+  readonly move = (draft: Draft, stop: DraftStop) =>
+    this.busy(async () => this.place(this.state.draft ?? draft, stop, await ask(this.session, 'here', null)));
+
+  private place(draft: Draft, stop: DraftStop, here: Here): void {
+    const result = placed(draft, stop, here);
+    if ('inTheWay' in result) this.change({ mode: 'writing', note: { kind: 'other run', stop: result.inTheWay } });
+    else this.change({ mode: 'writing', draft: result, open: stop.id });
+  }
+
+  readonly edit = (draft: Draft) => this.change({ draft, note: null });
+
+  /** A mistake that is shown goes away while the author corrects it. */
+  readonly editStop = (draft: Draft, stop: DraftStop) => {
+    this.edit(withStop(draft, stop));
+    if (this.state.mistakes.some((mistake) => mistake.stop === stop.id)) this.check(stop).catch(() => {});
+  };
+
+  /** Closes the form, unless the stop has a mistake. */
+  readonly done = (stop: DraftStop) => this.busy(async () => (await this.check(stop)) && this.change({ open: null }));
+
+  readonly toList = () => this.change({ open: null, note: null });
+
+  private async check(stop: DraftStop): Promise<boolean> {
+    const found = await ask(this.session, 'check', [stop]);
+    this.change({ mistakes: [...this.state.mistakes.filter((mistake) => mistake.stop !== stop.id), ...found] });
+    return found.length === 0;
+  }
+
+  readonly remove = (before: Draft, id: number) => {
+    const mistakes = this.state.mistakes.filter(({ stop }) => stop !== id);
+    this.change({ draft: withoutStop(before, id), open: null, mistakes, note: { kind: 'deleted', before } });
+  };
+
+  readonly tryOut = (draft: Draft) =>
+    this.busy(async () => {
+      const run = await this.finished(draft);
+      if (run === null) return;
+      await this.open(run, [{ kind: 'lesson', step: { kind: 'again' } }]);
+      this.change({ mode: 'trying' });
+    });
+
+  readonly save = (draft: Draft) => this.busy(async () => this.change({ saving: await this.finished(draft) }));
+
+  readonly endSaving = () => this.change({ saving: null });
+
+  /** @param draft what is kept; null deletes the draft. */
+  readonly close = (draft: Draft | null) => {
+    this.change({ ...CLOSED, draft: draft?.stops.length ? draft : null });
+    const { lesson } = this;
+    if (lesson !== null) this.busy(() => this.open(lesson));
+  };
+
+  /** The lesson as a run; null if it has a mistake. Then the form of that stop opens. */
+  private async finished(draft: Draft): Promise<RunData | null> {
+    const result = await ask(this.session, 'write', draft);
+    if (typeof result === 'string') return runOf(draft.origin, result);
+    const stop = draft.stops.find(({ id }) => id === result[0].stop);
+    await this.show(draft, stop);
+    this.change({ mistakes: result, open: stop?.id ?? null });
+    return null;
+  }
+
+  /** Goes to the stop. If the screen has another run, or a lesson, the draft's run opens first. */
+  private async show(draft: Draft, stop: DraftStop | undefined): Promise<void> {
+    const place = stop?.place ?? { event: 0, injections: 0, timeUs: 0, look: null };
+    if (await ask(this.session, 'visit', { draft, place })) return;
+    const bare = { ...draft, stops: [], details: {}, ended: null };
+    const recording = draft.changes.length === 0 ? null : String(await ask(this.session, 'write', bare));
+    await this.open(runOf(draft.origin, recording));
+    await ask(this.session, 'visit', { draft, place });
+  }
+
+  private open(...[run, actions]: Parameters<RemoteSession['open']>): Promise<void> {
+    this.own = run.recording;
+    return opened(this.session, run, actions);
+  }
+
+  private async busy(work: () => Promise<unknown>): Promise<void> {
+    if (this.state.isBusy) return;
+    this.change({ isBusy: true, note: null });
+    await work().catch(({ message }: Error) => this.change({ note: { kind: 'failed', text: message } }));
+    this.change({ isBusy: false });
+  }
+
+  private change(changes: Partial<AuthorState>): void {
+    const { draft, mode, open } = { ...this.state, ...changes };
+    const isKept = draft === this.state.draft ? this.state.isKept : keepDraft(this.key, draft);
+    if (changes.mode !== undefined || changes.open !== undefined)
+      keepPanel(this.key, mode === 'closed' ? null : (open ?? 0));
+    this.state = { ...this.state, ...changes, isKept };
+    for (const listener of this.listeners) listener();
+  }
+}

@@ -1,0 +1,100 @@
+/** A lesson fills the left side: a note and a question, and at the end an exercise. Its rules are in the session. */
+import { type KeyboardEvent, useEffect, useEffectEvent } from 'react';
+import { clock } from '../format.ts';
+import { t } from '../language/t.ts';
+import { Card } from '../picture/aside.tsx';
+import { Toned } from '../picture/shapes.tsx';
+import type { Act } from '../remote.ts';
+import type { PlainLesson } from '../worker/lesson-view.ts';
+import type { PageState } from '../worker/page-state.ts';
+import { Exercise } from './exercise.tsx';
+import { Next, nextAddress } from './next.tsx';
+import { keepWork } from './progress.ts';
+import { Question } from './question.tsx';
+import { Results } from './results.tsx';
+import { Steps } from './steps.tsx';
+
+interface LessonProps {
+  readonly page: PageState;
+  readonly lesson: PlainLesson;
+  readonly act: Act;
+}
+
+/** `isOwn` is false for a sheet that a student has handed in. */
+export function Lesson({ page, lesson, act, isOwn }: LessonProps & { readonly isOwn: boolean }) {
+  const { stop, isOver, exercise, next } = lesson;
+  useProgress(lesson, isOwn);
+  return (
+    // biome-ignore lint/a11y/noStaticElementInteractions: it only keeps a key from the page
+    <div className="teaching" onKeyDown={leaveSpaceToButtons}>
+      {/* Each stop begins at its top. */}
+      <section className="lesson" key={isOver ? 'end' : stop}>
+        {!isOver && <Stop page={page} lesson={lesson} act={act} />}
+        {isOver && (exercise === null ? <End {...lesson} /> : <Exercise exercise={exercise} act={act} />)}
+        {isOver && <Next next={next} />}
+      </section>
+      {exercise === null ? <Caption page={page} /> : <Results exercise={exercise} />}
+      <Steps lesson={lesson} act={act} />
+    </div>
+  );
+}
+
+function Stop({ page, lesson: { heading, paragraphs, question, inspects }, act }: LessonProps) {
+  return (
+    <>
+      <h1>{t(heading)}</h1>
+      {paragraphs.map((paragraph) => (
+        <p key={paragraph}>{t(paragraph)}</p>
+      ))}
+      {question !== null && <Question question={question} act={act} />}
+      {inspects && <Card scene={page.scene} />}
+    </>
+  );
+}
+
+function End({ agreed }: PlainLesson) {
+  return (
+    <>
+      <h1>{t('The end. You can go on with this run.')}</h1>
+      {agreed !== null && <p className="hint">{t('All {n} fingerprints of the recording agree.', { n: agreed })}</p>}
+    </>
+  );
+}
+
+/** What the picture shows, and when. */
+function Caption({ page: { nowUs, scene } }: Pick<LessonProps, 'page'>) {
+  return (
+    <p className="caption">
+      <time>{clock(nowUs)}</time>
+      <span>
+        <Toned words={scene.now} />
+      </span>
+    </p>
+  );
+}
+
+/** Keeps the reader's work, and opens the next lesson when the reader asks for it. */
+function useProgress({ id, work, leaves, next }: PlainLesson, isOwn: boolean): void {
+  // Each frame brings a new object, so the text says whether it has changed.
+  const text = JSON.stringify(work);
+  useEffect(() => {
+    if (isOwn) keepWork(id, JSON.parse(text));
+  }, [id, text, isOwn]);
+  const leave = useEffectEvent(() => {
+    const address = nextAddress(next);
+    if (address !== null) location.assign(address);
+  });
+  useEffect(() => {
+    if (leaves > 0) leave();
+  }, [leaves]);
+}
+
+/** Elsewhere on the page, the space bar plays the run. */
+function leaveSpaceToButtons(event: KeyboardEvent): void {
+  if (event.key === ' ') event.stopPropagation();
+}
+
+/** Whether the reader can choose this process now. */
+export function isOpenChoice(lesson: PlainLesson | null, peer: string): boolean {
+  return lesson?.question?.isOpen === true && lesson.choices.some((choice) => choice.peer === peer);
+}

@@ -1,0 +1,38 @@
+/** The button "Hand in". On a sheet that was handed in, it has the student's name and shows the sheet. */
+import { useState } from 'react';
+import { createPortal } from 'react-dom';
+import { rootOfPage } from '../../components/copy-link.tsx';
+import { t } from '../../language/t.ts';
+import { Form, type FormProps } from './form.tsx';
+import { Reading } from './viewer.tsx';
+
+/** For a menu or a link. A narrow screen hides the button itself. */
+export const openHandIn = () => document.querySelector<HTMLElement>('#hand-in')?.click();
+
+export function HandIn({ page, session, play }: Omit<FormProps, 'onClose'>) {
+  const { sheet } = session.getSnapshot();
+  const [shown, show] = useState<'form' | 'sheet' | null>(null);
+  // A sheet shows itself once, so that the reader knows whose work this is.
+  const [known, setKnown] = useState<typeof sheet>(null);
+  if (sheet !== known) {
+    setKnown(sheet);
+    show(sheet === null ? null : 'sheet');
+  }
+  const close = () => show(null);
+  return (
+    <>
+      <button type="button" id="hand-in" className="wide" onClick={() => show(sheet === null ? 'form' : 'sheet')}>
+        {sheet === null ? t('Hand in') : t('Sheet of {name}', { name: sheet.name })}
+      </button>
+      {createPortal(
+        <>
+          {shown === 'form' && <Form page={page} session={session} play={play} onClose={close} />}
+          {shown === 'sheet' && sheet !== null && (
+            <Reading sheet={sheet} session={session} onAgain={() => show('form')} onClose={close} />
+          )}
+        </>,
+        rootOfPage(),
+      )}
+    </>
+  );
+}

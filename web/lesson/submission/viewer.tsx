@@ -1,0 +1,76 @@
+/** Shows a sheet that was handed in, as its file has it. */
+import type { AnswerMark } from '../../../sim/recording/marks.ts';
+import { Dialog } from '../../components/dialog.tsx';
+import { clock } from '../../format.ts';
+import { t } from '../../language/t.ts';
+import type { RemoteSession } from '../../remote.ts';
+import type { PlainSheet } from '../../worker/submission.ts';
+
+interface ReadingProps {
+  readonly sheet: PlainSheet;
+  readonly session: RemoteSession;
+  readonly onAgain: () => void;
+  readonly onClose: () => void;
+}
+
+export function Reading({ sheet, session, onAgain, onClose }: ReadingProps) {
+  const { name, notes, challenge, answers, tries, changes, branch } = sheet;
+  const openBranch = () => session.open({ ...session.getSnapshot().run, recording: branch, event: null });
+  return (
+    <Dialog
+      title={t('Sheet of {name}', { name })}
+      onClose={onClose}
+      choices={
+        <>
+          <button type="button" className="main" onClick={onClose}>
+            {t('Look at the work')}
+          </button>
+          {branch !== null && (
+            <button type="button" onClick={openBranch}>
+              {t('Open the changed run')}
+            </button>
+          )}
+          <button type="button" onClick={onAgain}>
+            {t('Hand in again')}
+          </button>
+        </>
+      }
+    >
+      <div className="sheet">
+        {notes !== '' && <blockquote>{notes}</blockquote>}
+        {answers.length > 0 && (
+          <ol>
+            {answers.map(({ stop, ask, mark, chosen }) => (
+              <li key={stop}>
+                <span>
+                  {t(ask)}
+                  <small>{chosen.map((text) => t(text)).join(' → ')}</small>
+                </span>
+                <span data-mark={mark}>{markText(mark)}</span>
+              </li>
+            ))}
+          </ol>
+        )}
+        {tries > 0 && <p>{t('Tries at the exercise: {n}', { n: tries })}</p>}
+        {challenge !== null && <p>{t('Challenge: {title}', { title: challenge })}</p>}
+        {changes.length > 0 && (
+          <p>{t('Changes: {list}', { list: changes.map(({ label, us }) => `${label} (${clock(us)})`).join(', ') })}</p>
+        )}
+        <p className="hint">{t('Your own answers stay as they are.')}</p>
+      </div>
+    </Dialog>
+  );
+}
+
+function markText(mark: AnswerMark): string {
+  switch (mark) {
+    case 'first try':
+      return t('first try');
+    case 'second try':
+      return t('second try');
+    case 'wrong':
+      return t('wrong answer');
+    case 'none':
+      return t('not answered');
+  }
+}

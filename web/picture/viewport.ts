@@ -1,0 +1,51 @@
+/** From the places of a sheet to pixels. Zoom moves places apart; signs and words keep their size. */
+import { layOut } from '../../session/picture/layout.ts';
+import type { Point, Sheet } from '../../session/picture/sheet.ts';
+import type { PageState } from '../worker/page-state.ts';
+
+export interface Frame {
+  readonly width: number;
+  readonly height: number;
+  /** 1 shows the whole picture. */
+  readonly scale: number;
+  /** Where the corner of the whole picture is. */
+  readonly left: number;
+  readonly top: number;
+}
+
+export interface Framed extends Frame {
+  readonly sheet: Sheet;
+  /** Pixels for the width of a letter. */
+  readonly unit: number;
+  readonly pixel: (place: Point) => Point;
+}
+
+const MARGIN = 12;
+
+export function framed(page: PageState, frame: Frame): Framed {
+  const { scene, lesson } = page;
+  const { width, height, scale, left, top } = frame;
+  // A lesson and a full screen are read from afar, and a few marks can be large.
+  const isFar = lesson !== null || document.fullscreenElement !== null;
+  const letters = scene.form === 'ring' || scene.marks.length <= 6 ? 48 : 62;
+  const unit = Math.max(
+    7.6,
+    Math.min(isFar ? 15 : scene.marks.length <= 48 ? 11.5 : 9, Math.min(width, 1.15 * height) / letters),
+  );
+  const marks = scene.marks.map((mark) =>
+    choiceOf(page, mark.process) === undefined ? mark : { ...mark, weight: 3, least: 1.5 },
+  );
+  const room = { width: (width - 2 * MARGIN) / unit, height: (height - 2 * MARGIN) / unit };
+  const sheet = layOut({ ...scene, marks }, { ...room, isGrid: false, widthOf: ({ length }) => length }, scale);
+  return {
+    ...frame,
+    sheet,
+    unit,
+    pixel: ({ x, y }) => ({ x: x * unit + left + MARGIN * scale, y: y * unit + top + MARGIN * scale }),
+  };
+}
+
+/** What the reader of a lesson can choose this process as. */
+export function choiceOf({ lesson, peers }: PageState, address = -1) {
+  return lesson?.choices.find(({ peer }) => peer === peers[address]?.name);
+}

@@ -1,0 +1,150 @@
+/**
+ * What the page shows, as plain data. The run is in a worker; this is what the worker sends for each
+ * frame. It is made from the same state that the terminal shows.
+ */
+
+import { type EntryKind, isLostOnTheWay, type LogEntry } from '../../session/event-log.ts';
+import { answerCounts } from '../../session/figures.ts';
+import { type Filter, lastPassing, NO_FILTER, parseFilter } from '../../session/filter.ts';
+import type { Marker } from '../../session/markers.ts';
+import type { LineFacts, Moment } from '../../session/moment.ts';
+import { busiest, lanesOf, latestRows, senderRows } from '../../session/space-time.ts';
+import type { SessionState } from '../../session/state.ts';
+import type { Texts } from '../../session/texts.ts';
+import { choices } from '../../session/what-if.ts';
+import type { Explanation } from '../../session/why.ts';
+import { ENGINE_VERDICTS } from '../../sim/contract/engine-verdicts.ts';
+import type { OperationRecord } from '../../sim/index.ts';
+import { headline } from '../../sim/report/format.ts';
+import { plainLesson } from './lesson-view.ts';
+
+export type PageState = ReturnType<typeof pageStateOf>;
+export type PlainAnswer = ReturnType<typeof answerOf>;
+export type PlainMarker = ReturnType<typeof plainMarker>;
+export type PlainLine = ReturnType<typeof lineOf>;
+export type PlainDiagram = ReturnType<typeof diagramOf>;
+export type PlainRow = PlainDiagram['rows'][number];
+
+const LOG_ROWS = 120;
+const DIAGRAM_ROWS = 40;
+const DIAGRAM_LANES = 6;
+
+/** @param filter the text with which the user chooses events, as in the terminal. */
+export function pageStateOf(state: SessionState, filter: string) {
+  const { moment, pace, selected, explanation, notice, finding, travelling } = state;
+  // These have functions, or more than the page needs. All the rest is sent as it is.
+  const { texts, isGood: _, line: __, figures, entries, chapters, inspected, followed, ...same } = moment;
+  const parsed = parseFilter(filter);
+  const chosen = 'error' in parsed ? NO_FILTER : parsed;
+  return {
+    ...same,
+    selected,
+    travelling,
+    notice,
+    finding,
+    about: { ...moment.about, title: state.lesson?.lesson.details.title ?? headline(moment.about) },
+    playing: pace.playing,
+    /** Virtual time over real time; null at full speed. */
+    factor: pace.speed.kind === 'time' ? pace.speed.factor * pace.direction : null,
+    inspected: inspected && {
+      ...inspected,
+      lastStep: null,
+      waitsFor: inspected.waits.map(({ to, text }) => `${texts.name(to)}: ${text}`),
+    },
+    followedId: followed?.id,
+    answers: moment.answers.map((record) => answerOf(record, moment)),
+    counts: answerCounts(figures),
+    markers: chapters.map((marker) => plainMarker(marker, texts)),
+    /** The latest events that pass the filter, oldest first. */
+    log: lastPassing(chosen, entries, texts, LOG_ROWS).map((entry) => entryOf(entry, texts)),
+    filterError: 'error' in parsed ? parsed.error : null,
+    spaceTime: spaceTimeOf(moment, chosen, selected),
+    lines: moment.lines.map((facts) => lineOf(facts, moment)),
+    /** The changes by hand on the present line. */
+    injections: moment.line.injections,
+    whatIf: choices({ selected, marked: [], message: null }, moment),
+    explanation: explanation && explanationOf(explanation, texts),
+    lesson: state.lesson && plainLesson(state.lesson),
+  };
+}
+
+export function plainMarker(marker: Marker, texts: Texts) {
+  const { timeUs, event, kind } = marker;
+  return { us: timeUs, event, kind, text: texts.marker(marker), property: 'meaning' in marker ? marker.label : null };
+}
+
+function entryOf(entry: LogEntry, texts: Texts) {
+  const { event, timeUs, kind, process, peer, mark } = entry;
+  return { event, us: timeUs, kind, at: texts.name(process), from: texts.name(peer), text: texts.entry(entry), mark };
+}
+
+function spaceTimeOf(moment: Moment, filter: Filter, selected: number | null) {
+  const latest = latestRows(filter, moment, 4 * DIAGRAM_ROWS);
+  const lanes = lanesOf(latest, selected === null ? [] : [selected], DIAGRAM_LANES);
+  const hasLane = ({ kind, process, peer }: LogEntry) =>
+    lanes.includes(process) && (kind !== 'loss' || lanes.includes(peer));
+  return diagramOf(latest.filter(hasLane).slice(-DIAGRAM_ROWS), lanes, moment.texts);
+}
+
+function explanationOf({ question, sentences, steps, processes, isFinal }: Explanation, texts: Texts) {
+  const entries = steps.map(({ entry }) => entry);
+  const diagram = diagramOf(entries, busiest(entries, processes, DIAGRAM_LANES), texts);
+  return {
+    question,
+    sentences,
+    isFinal,
+    diagram: { ...diagram, rows: diagram.rows.map((row, index) => ({ ...row, text: steps[index].text })) },
+  };
+}
+
+const SENT: ReadonlySet<EntryKind> = new Set(['message', 'request', 'reply', 'loss']);
+
+function diagramOf(entries: readonly LogEntry[], lanes: readonly number[], texts: Texts) {
+  const senderRow = senderRows(entries);
+  return {
+    lanes: lanes.map((address) => ({ address, name: texts.name(address) })),
+    rows: entries.map((entry) => ({
+      ...entryOf(entry, texts),
+      process: entry.process,
+      peer: entry.peer,
+      /** The row from which a message was sent, which may be between two rows; null for other events. */
+      sentAt: SENT.has(entry.kind) ? senderRow(entry) : null,
+      isOnTheWay: entry.kind === 'loss' && isLostOnTheWay(entry),
+    })),
+  };
+}
+
+function lineOf({ line, frontier, isCurrent }: LineFacts, { lines }: Moment) {
+  const inherited = lines.find((each) => each.line.id === line.parent)?.line.injections ?? [];
+  const own = line.injections.filter((injection) => !inherited.includes(injection));
+  return {
+    id: line.id,
+    name: line.name,
+    parent: line.parent,
+    isCurrent,
+    seenUpTo: frontier,
+    /** What the user changed on this line, and not on its parent. */
+    changes: own.map(({ label, afterEvent }) => ({ text: label, afterEvent })),
+  };
+}
+
+export function answerOf(record: OperationRecord, { texts, isGood }: Moment) {
+  const { id, issuer, operation, outcome, judgement, startUs, endUs } = record;
+  const verdict = judgement?.verdict ?? null;
+  return {
+    id,
+    at: texts.name(issuer),
+    question: texts.operation(operation),
+    answer: outcome === null ? '' : texts.outcome(outcome),
+    hasOutcome: outcome !== null,
+    verdict,
+    good: verdict !== null && isGood(verdict),
+    meaning:
+      verdict === null
+        ? null
+        : ((texts.system.judge.verdicts[verdict] ?? ENGINE_VERDICTS[verdict])?.description ?? null),
+    why: judgement?.why ?? null,
+    startUs,
+    endUs: endUs ?? startUs,
+  };
+}
