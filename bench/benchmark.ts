@@ -10,44 +10,48 @@ export interface Benchmark {
 
 /** The result of a row. */
 export interface Outcome {
-  readonly figure: string;
+  readonly value: string;
   /** The target of the first version, or ''. If a figure misses it, the benchmark fails. */
-  readonly mark: string;
+  readonly threshold: string;
   /** Whether the figure is as good as the mark. */
   readonly reached: boolean;
   /** A target that may be missed; '' if there is none. */
   readonly goal?: string;
   readonly goalReached?: boolean;
   /** Details of the measurement. */
-  readonly more: string;
+  readonly details: string;
   /** Nanoseconds of processor time for each message, for the plot of `scaling`. */
   readonly nsEach?: number;
 }
 
-export type Measured = { readonly name: string; readonly outcome: Outcome };
+export type Measurement = { readonly name: string; readonly outcome: Outcome };
 
 /** The targets for a figure. */
-export interface Bars {
+export interface Targets {
   /** Which figures are better. */
   readonly better: 'more' | 'less';
-  readonly mark?: number | undefined;
+  readonly threshold?: number | undefined;
   readonly goal?: number;
   /** How a figure is written. */
-  write(value: number): string;
+  format(value: number): string;
 }
 
-export function held(value: number, { better, mark, goal, write }: Bars, more: string): Outcome {
+export function compareWithTargets(
+  value: number,
+  { better, threshold: mark, goal, format: write }: Targets,
+  more: string,
+): Outcome {
   // NaN reaches no target.
   const reaches = (bar: number | undefined) => bar === undefined || (better === 'more' ? value >= bar : value <= bar);
   const written = (bar: number | undefined) =>
     bar === undefined ? '' : `${better === 'more' ? '≥' : '≤'} ${write(bar)}`;
   return {
-    figure: write(value),
-    mark: written(mark),
+    value: write(value),
+    threshold: written(mark),
     reached: reaches(mark),
     goal: written(goal),
     goalReached: reaches(goal),
-    more,
+    details: more,
   };
 }
 

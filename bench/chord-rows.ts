@@ -1,11 +1,11 @@
 /** The Chord workload: its speed by the number of nodes, its memory, and runs of a million nodes and more. */
 import { SECOND } from '../sim/index.ts';
-import { asCount, asGiB, asKiB, asSeconds, type Benchmark, held } from './benchmark.ts';
+import { asCount, asGiB, asKiB, asSeconds, type Benchmark, compareWithTargets } from './benchmark.ts';
 import { CHORD_DURATION_US, chordRun } from './chord.ts';
-import { againstBare, peakBytes, reachableBytes, threadUs } from './measure.ts';
+import { measureAgainstBare, peakBytes, reachableBytes, threadUs } from './measure.ts';
 
 /** By default V8 takes a quarter or half of the machine's memory, and at most 4 GiB. */
-const heapOf = (gib: number): string => `--max-old-space-size=${Math.round(gib * 1024)}`;
+const heapFlag = (gib: number): string => `--max-old-space-size=${Math.round(gib * 1024)}`;
 
 /** Messages per second over heap operations per second. @param sliceUs virtual time of one round. */
 function speedRow(nodes: number, sliceUs: number, mark?: number): Benchmark {
@@ -20,7 +20,7 @@ function speedRow(nodes: number, sliceUs: number, mark?: number): Benchmark {
         simulation.runUntil(simulation.nowUs + sliceUs);
         return simulation.counters.sent - before;
       };
-      return againstBare(5, 'messages', slice, mark);
+      return measureAgainstBare(5, 'messages', slice, mark);
     },
   };
 }
@@ -29,7 +29,7 @@ export const speedRows: readonly Benchmark[] = [
   speedRow(1_000, 150 * SECOND),
   speedRow(10_000, 80 * SECOND, 0.045),
   speedRow(100_000, 8 * SECOND),
-  { ...speedRow(1_000_000, 2 * SECOND), onRequest: true, flags: [heapOf(8)] },
+  { ...speedRow(1_000_000, 2 * SECOND), onRequest: true, flags: [heapFlag(8)] },
 ];
 
 const messagesRow: Benchmark = {
@@ -39,7 +39,12 @@ const messagesRow: Benchmark = {
     simulation.runUntil(CHORD_DURATION_US);
     const { sent } = simulation.counters;
     const reached = Math.abs(sent / 748_000 - 1) < 0.03;
-    return { figure: asCount(sent), mark: '748,000', reached, more: 'within 3 %: the load is the one that others run' };
+    return {
+      value: asCount(sent),
+      threshold: '748,000',
+      reached,
+      details: 'within 3 %: the load is the one that others run',
+    };
   },
 };
 
@@ -53,7 +58,11 @@ const memoryRow: Benchmark = {
     const bytes = (reachableBytes() - before) / 100_000;
     // This use of the run keeps it from being collected before it is measured.
     if (simulation.events === 0) throw new Error('nothing happened');
-    return held(bytes, { better: 'less', mark: 6 * 1024, goal: 3 * 1024, write: asKiB }, 'all in, history included');
+    return compareWithTargets(
+      bytes,
+      { better: 'less', threshold: 6 * 1024, goal: 3 * 1024, format: asKiB },
+      'all in, history included',
+    );
   },
 };
 
@@ -65,7 +74,7 @@ function largeRow(name: string, nodes: number, seconds: number, goalGiB: number,
   return {
     name: `Chord, ${name} nodes, ${seconds} s`,
     onRequest: true,
-    flags: [heapOf(heapGiB)],
+    flags: [heapFlag(heapGiB)],
     run() {
       const started = threadUs();
       const simulation = chordRun(nodes);
@@ -74,7 +83,7 @@ function largeRow(name: string, nodes: number, seconds: number, goalGiB: number,
       const runUs = threadUs() - started - startUs;
       const { sent } = simulation.counters;
       const more = `start ${asSeconds(startUs / 1e6)}, run ${asSeconds(runUs / 1e6)}, ${asCount(sent)} messages, ${Math.round((runUs * 1000) / sent)} ns each`;
-      return held(peakBytes(), { better: 'less', goal: goalGiB * 1024 ** 3, write: asGiB }, more);
+      return compareWithTargets(peakBytes(), { better: 'less', goal: goalGiB * 1024 ** 3, format: asGiB }, more);
     },
   };
 }

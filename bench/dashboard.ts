@@ -25,7 +25,7 @@ function chordPlan(durationUs = 100_000 * SECOND): Plan {
   }) as unknown as Plan;
 }
 
-function controlsOf(plan: Plan, changes: Partial<ControlsOptions> = {}): Controls {
+function createControls(plan: Plan, changes: Partial<ControlsOptions> = {}): Controls {
   const nothing = () => {};
   const stopped: Clock = { now: () => performance.now(), after: () => nothing, soon: () => nothing };
   return new Controls({
@@ -48,7 +48,7 @@ function controlsOf(plan: Plan, changes: Partial<ControlsOptions> = {}): Control
 }
 
 /** Ink on a terminal that discards its output. @returns a function that draws a frame at once. */
-function shown(controls: Controls): () => void {
+function mount(controls: Controls): () => void {
   const stdout = Object.assign(new PassThrough(), { isTTY: true, ...SIZE }) as unknown as NodeJS.WriteStream;
   stdout.resume();
   const screen = () => createElement(Dashboard, { session: controls, size: SIZE, theme: controls.theme });
@@ -58,11 +58,16 @@ function shown(controls: Controls): () => void {
 }
 
 /** Compares the median or the worst of these times with the mark, and also shows the other one. */
-function outcomeOf(judged: 'median' | 'worst', timesMs: readonly number[], markMs: number): Outcome {
+function rateTimes(judged: 'median' | 'worst', timesMs: readonly number[], markMs: number): Outcome {
   const ms = { median: median(timesMs), worst: Math.max(...timesMs) };
   const other = judged === 'median' ? 'worst' : 'median';
   const more = `${judged} of ${timesMs.length}, ${other} ${ms[other].toFixed(1)} ms`;
-  return { figure: `${ms[judged].toFixed(1)} ms`, mark: `${markMs} ms`, reached: ms[judged] <= markMs, more };
+  return {
+    value: `${ms[judged].toFixed(1)} ms`,
+    threshold: `${markMs} ms`,
+    reached: ms[judged] <= markMs,
+    details: more,
+  };
 }
 
 const costMs = (work: () => void) => costUs(work, processUs) / 1000;
@@ -71,32 +76,32 @@ const costMs = (work: () => void) => costUs(work, processUs) / 1000;
 const warm = (measure: () => number) => Array.from({ length: 150 }, measure).slice(50);
 
 function frame(): Outcome {
-  const dashboard = controlsOf(chordPlan(600 * SECOND));
-  const draw = shown(dashboard);
+  const dashboard = createControls(chordPlan(600 * SECOND));
+  const draw = mount(dashboard);
   const { player } = dashboard.session;
   dashboard.press('n');
   const costs = warm(() => {
     player.forward(player.simulation.nowUs + 33_000);
     return costMs(draw);
   });
-  return outcomeOf('median', costs, 16);
+  return rateTimes('median', costs, 16);
 }
 
 function key(): Outcome {
-  const dashboard = controlsOf(chordPlan(600 * SECOND));
-  const draw = shown(dashboard);
+  const dashboard = createControls(chordPlan(600 * SECOND));
+  const draw = mount(dashboard);
   dashboard.session.player.forward(5 * SECOND);
   const press = () => {
     dashboard.press('n');
     draw();
   };
   const costs = warm(() => costMs(press));
-  return outcomeOf('median', costs, 50);
+  return rateTimes('median', costs, 50);
 }
 
 /** Users notice the worst case. It is the first step back after running on: later ones find a checkpoint nearby. */
 function stepBack(): Outcome {
-  const { player } = controlsOf(chordPlan()).session;
+  const { player } = createControls(chordPlan()).session;
   const run = (events: number) => {
     player.log.mute(true);
     player.forward(Infinity, events);
@@ -110,14 +115,14 @@ function stepBack(): Outcome {
       player.arrive();
     });
   });
-  return outcomeOf('worst', costs, 100);
+  return rateTimes('worst', costs, 100);
 }
 
 /** Runs with and without the dashboard take turns, so that both meet the same noise. About half a second. */
 const SLICE_US = 600 * SECOND;
 
 /** Virtual time per processor time: of the simulation's thread, and of the whole process. */
-async function speedOf(simulation: Simulation, advance: () => unknown): Promise<{ thread: number; all: number }> {
+async function measureSpeed(simulation: Simulation, advance: () => unknown): Promise<{ thread: number; all: number }> {
   const [fromUs, thread, all] = [simulation.nowUs, threadUs(), processUs()];
   await advance();
   const us = simulation.nowUs - fromUs;
@@ -127,23 +132,23 @@ async function speedOf(simulation: Simulation, advance: () => unknown): Promise<
 async function fullSpeed(): Promise<Outcome> {
   const plan = chordPlan();
   const bare = new Simulation(plan);
-  const played = playedOnRequest(plan);
+  const played = createSteppedDashboard(plan);
   const ratios = { thread: [] as number[], all: [] as number[] };
-  let before = await speedOf(bare, () => bare.runUntil(SLICE_US));
+  let before = await measureSpeed(bare, () => bare.runUntil(SLICE_US));
   for (let untilUs = SLICE_US; untilUs <= 30 * SLICE_US; untilUs += SLICE_US) {
-    const own = await speedOf(played.simulation, () => played.runUntil(untilUs));
-    const after = await speedOf(bare, () => bare.runUntil(untilUs + SLICE_US));
+    const own = await measureSpeed(played.simulation, () => played.runUntil(untilUs));
+    const after = await measureSpeed(bare, () => bare.runUntil(untilUs + SLICE_US));
     for (const by of ['thread', 'all'] as const) ratios[by].push((2 * own[by]) / (before[by] + after[by]));
     before = after;
   }
   // The first slices warm up the compiler.
   const [ratio, all] = [ratios.thread, ratios.all].map((each) => median(each.slice(5)));
   const more = `frames included; ${all.toFixed(3)} with what the collector does on other cores`;
-  return { figure: ratio.toFixed(3), mark: '0.90', reached: ratio >= 0.9, more };
+  return { value: ratio.toFixed(3), threshold: '0.90', reached: ratio >= 0.9, details: more };
 }
 
 /** A dashboard at full speed that runs only during `runUntil`. In between, its clock stands still. */
-function playedOnRequest(plan: Plan) {
+function createSteppedDashboard(plan: Plan) {
   let draw = () => {};
   let due: (() => void) | null = null;
   let awayMs = 0;
@@ -154,8 +159,8 @@ function playedOnRequest(plan: Plan) {
     };
   };
   const clock: Clock = { now: () => performance.now() - awayMs, after: wallClock.after, soon };
-  const dashboard = controlsOf(plan, { clock, playing: true, changed: () => draw() });
-  draw = shown(dashboard);
+  const dashboard = createControls(plan, { clock, playing: true, changed: () => draw() });
+  draw = mount(dashboard);
   dashboard.session.driver.redraw();
   const { simulation } = dashboard.session.player;
   let stoppedMs = performance.now();
@@ -179,7 +184,7 @@ function keyAtFullSpeed(): Promise<Outcome> {
   const waits: number[] = [];
   let pressedMs: number | null = null;
   return new Promise((resolve, reject) => {
-    const dashboard = controlsOf(chordPlan(), {
+    const dashboard = createControls(chordPlan(), {
       clock: wallClock,
       playing: true,
       changed() {
@@ -190,7 +195,7 @@ function keyAtFullSpeed(): Promise<Outcome> {
         if (waits.length === 60) {
           dashboard.session.driver.stop();
           // The first ones warm up the compiler.
-          resolve(outcomeOf('median', waits.slice(20), 50));
+          resolve(rateTimes('median', waits.slice(20), 50));
         } else {
           pressAfter(30 + ((waits.length * 37) % 90));
         }
@@ -205,7 +210,7 @@ function keyAtFullSpeed(): Promise<Outcome> {
         dashboard.press('n');
       }, ms);
     };
-    draw = shown(dashboard);
+    draw = mount(dashboard);
     dashboard.session.driver.redraw();
     pressAfter(500);
   });

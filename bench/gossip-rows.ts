@@ -1,11 +1,11 @@
 /** One rumor among a hundred thousand peers: how long until all of them have it. */
 import { gossip } from '../protocols/gossip/index.ts';
 import { planOf, SECOND, Simulation } from '../sim/index.ts';
-import { asCount, asGiB, asSeconds, type Benchmark, held } from './benchmark.ts';
+import { asCount, asGiB, asSeconds, type Benchmark, compareWithTargets } from './benchmark.ts';
 import { peakBytes, threadUs } from './measure.ts';
 
 const PEERS = 100_000;
-const MOST_ROUNDS = 60;
+const MAX_ROUNDS = 60;
 /** One update, made by n0 at time 0; nothing else goes on. */
 const ONE_UPDATE = {
   publishers: 1,
@@ -21,7 +21,7 @@ export const rumorRow: Benchmark = {
   name: 'gossip, 100,000 peers, one rumor to all',
   run() {
     const started = threadUs();
-    const durationUs = MOST_ROUNDS * SECOND;
+    const durationUs = MAX_ROUNDS * SECOND;
     // Every peer compares notes with a random other once a second; n0 has news at time 0.
     const plan = planOf(gossip, {
       nodes: PEERS,
@@ -35,9 +35,9 @@ export const rumorRow: Benchmark = {
     while (coverage() < 1 && !simulation.finished) simulation.runUntil(simulation.nowUs + SECOND);
     const seconds = (threadUs() - started) / 1e6;
     const reached = coverage();
-    if (reached < 1) throw new Error(`after ${MOST_ROUNDS} rounds only ${reached} of the peers had it`);
+    if (reached < 1) throw new Error(`after ${MAX_ROUNDS} rounds only ${reached} of the peers had it`);
     const rounds = Math.round(simulation.nowUs / SECOND);
     const more = `${rounds} rounds of push-pull, ${asCount(simulation.events)} events, ${asGiB(peakBytes())} at most`;
-    return held(seconds, { better: 'less', goal: 10, write: asSeconds }, more);
+    return compareWithTargets(seconds, { better: 'less', goal: 10, format: asSeconds }, more);
   },
 };

@@ -1,7 +1,7 @@
 /** Two hundred processes of each system for an hour of virtual time, with loss and churn: how long that takes. */
 import { Simulation } from '../sim/index.ts';
 import { asCount, asMillions, asSeconds, type Benchmark } from './benchmark.ts';
-import { planIn } from './load.ts';
+import { loadPlan } from './load.ts';
 import { threadUs } from './measure.ts';
 
 const COMMON = `
@@ -25,17 +25,17 @@ workload: [ { read: { rate: 5/s } }, { publish: { rate: 1/s } }, { subscribe: { 
 workload: [ { addFile: { rate: 6/min, until: 50m } }, { whoHas: { rate: 1/s } } ]`,
 };
 
-const MOST_SECONDS = 30;
+const MAX_SECONDS = 30;
 
 export const hourRows: readonly Benchmark[] = Object.entries(SCENARIOS).map(([system, own]) => ({
   name: `an hour of ${system}, 200 processes`,
   run() {
-    const plan = planIn(`system: ${system}\n${COMMON}\n${own}\n`, `${system}.yaml`);
+    const plan = loadPlan(`system: ${system}\n${COMMON}\n${own}\n`, `${system}.yaml`);
     const startUs = threadUs();
     const simulation = new Simulation(plan);
     simulation.run();
     const seconds = (threadUs() - startUs) / 1e6;
-    const more = `${asCount(simulation.events)} events, ${asMillions(simulation.events / seconds)}`;
-    return { figure: asSeconds(seconds), mark: `${MOST_SECONDS} s`, reached: seconds < MOST_SECONDS, more };
+    const details = `${asCount(simulation.events)} events, ${asMillions(simulation.events / seconds)}`;
+    return { value: asSeconds(seconds), threshold: `${MAX_SECONDS} s`, reached: seconds < MAX_SECONDS, details };
   },
 }));

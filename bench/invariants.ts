@@ -1,9 +1,9 @@
 /** The cost of checking invariants: after each event in a small run, and periodically in a large one. */
 import { readFileSync } from 'node:fs';
 import { type Plan, SECOND, Simulation } from '../sim/index.ts';
-import { asCount, asPercent, type Benchmark, held, type Outcome } from './benchmark.ts';
-import { planIn } from './load.ts';
-import { inTurn, median } from './measure.ts';
+import { asCount, asPercent, type Benchmark, compareWithTargets, type Outcome } from './benchmark.ts';
+import { loadPlan } from './load.ts';
+import { measureInterleaved, median } from './measure.ts';
 
 const SMALL = 'scenarios/chord-churn.yaml';
 
@@ -35,19 +35,22 @@ function compare(plan: Plan, sliceUs: number | null): Outcome {
     runs[i] = new Simulation(each);
     return runs[i].run();
   });
-  const extraCost = median(inTurn(5, works).map(([checkedUs, bareUs]) => checkedUs / bareUs)) - 1;
+  const extraCost = median(measureInterleaved(5, works).map(([checkedUs, bareUs]) => checkedUs / bareUs)) - 1;
   const [checked, bare] = runs;
   if (checked.fingerprint !== bare.fingerprint) throw new Error('checking has changed the run');
   const checks = checked.watches.reduce((sum, watch) => sum + watch.checks, 0);
   const { length } = checked.watches;
   const more = `${length} properties, ${asCount(checks)} checks in ${asCount(checked.events)} events`;
-  return held(extraCost, { better: 'less', goal: 0.2, write: asPercent }, more);
+  return compareWithTargets(extraCost, { better: 'less', goal: 0.2, format: asPercent }, more);
 }
 
 export const invariantRows: readonly Benchmark[] = [
   {
     name: 'invariants at each event, 64 nodes: cost',
-    run: () => compare({ ...planIn(readFileSync(SMALL, 'utf8'), SMALL), check: 'event' }, null),
+    run: () => compare({ ...loadPlan(readFileSync(SMALL, 'utf8'), SMALL), check: 'event' }, null),
   },
-  { name: 'invariants on a period, 10,000 nodes: cost', run: () => compare(planIn(LARGE, 'large.yaml'), 12 * SECOND) },
+  {
+    name: 'invariants on a period, 10,000 nodes: cost',
+    run: () => compare(loadPlan(LARGE, 'large.yaml'), 12 * SECOND),
+  },
 ];

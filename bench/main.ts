@@ -3,7 +3,7 @@
  * row has its own process, so that what the compiler learned from one load does not affect the next.
  */
 import { fork } from 'node:child_process';
-import { asCount, asMillions, type Benchmark, type Measured, type Outcome } from './benchmark.ts';
+import { asCount, asMillions, type Benchmark, type Measurement, type Outcome } from './benchmark.ts';
 import { chordRows, speedRows } from './chord-rows.ts';
 import { commandRow } from './command.ts';
 import { dashboardRows } from './dashboard.ts';
@@ -63,7 +63,7 @@ async function command(words: readonly string[]): Promise<number> {
     return 0;
   }
   if (wanted === 'scaling') return measureScaling();
-  const chosen = chosenRows(wanted, words.includes('--all'));
+  const chosen = selectRows(wanted, words.includes('--all'));
   if (chosen.length === 0) {
     console.error(`No row's name contains "${wanted}". npm run bench -- --list shows them.`);
     return 2;
@@ -77,7 +77,7 @@ async function command(words: readonly string[]): Promise<number> {
   return measured.length === chosen.length && measured.every(({ outcome }) => outcome.reached) ? 0 : 1;
 }
 
-function chosenRows(wanted: string, all: boolean): readonly Benchmark[] {
+function selectRows(wanted: string, all: boolean): readonly Benchmark[] {
   const named = rows.filter((row) => row.name.toLowerCase().includes(wanted));
   const light = named.filter((row) => row.onRequest !== true);
   return all || light.length === 0 ? named : light;
@@ -89,9 +89,9 @@ function bareLine(): string {
 }
 
 /** Prints the table. Rows that failed are not in the result. */
-async function measureAll(chosen: readonly Benchmark[]): Promise<readonly Measured[]> {
+async function measureAll(chosen: readonly Benchmark[]): Promise<readonly Measurement[]> {
   console.log([...machineLines(), bareLine(), '', headLine()].join('\n'));
-  const measured: Measured[] = [];
+  const measured: Measurement[] = [];
   for (const row of chosen) {
     const outcome = await measure(row);
     if (typeof outcome === 'string') {

@@ -2,7 +2,7 @@
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { bareHeapLoop } from './bare-heap.ts';
-import { asMillions, asRatio, held, type Outcome } from './benchmark.ts';
+import { asMillions, asRatio, compareWithTargets, type Outcome } from './benchmark.ts';
 
 /** Pending events in the bare loop, with which every rate is compared. */
 export const BARE_PENDING = 10_000;
@@ -37,7 +37,7 @@ export function bareRate(): number {
  * may be noisy, so only such ratios mean anything.
  * @param work returns how many units it has done.
  */
-export function againstBare(rounds: number, units: string, work: () => number, mark?: number): Outcome {
+export function measureAgainstBare(rounds: number, units: string, work: () => number, mark?: number): Outcome {
   const rates: number[] = [];
   const ratios: number[] = [];
   let bareBefore = bareRate();
@@ -50,7 +50,10 @@ export function againstBare(rounds: number, units: string, work: () => number, m
     bareBefore = bareAfter;
   }
   const more = `${asMillions(median(rates))} ${units}; ${asRatio(Math.min(...ratios))} to ${asRatio(Math.max(...ratios))}`;
-  return { ...held(median(ratios), { better: 'more', mark, write: asRatio }, more), nsEach: 1e9 / median(rates) };
+  return {
+    ...compareWithTargets(median(ratios), { better: 'more', threshold: mark, format: asRatio }, more),
+    nsEach: 1e9 / median(rates),
+  };
 }
 
 export function median(values: readonly number[]): number {
@@ -63,7 +66,7 @@ export function median(values: readonly number[]): number {
  * Runs several kinds of work in turn, so that all meet the same noise.
  * @returns for each round, the microseconds of each work. One round before them warms up the compiler.
  */
-export function inTurn(rounds: number, works: readonly (() => unknown)[]): number[][] {
+export function measureInterleaved(rounds: number, works: readonly (() => unknown)[]): number[][] {
   return Array.from({ length: rounds + 1 }, () => works.map((work) => costUs(work))).slice(1);
 }
 

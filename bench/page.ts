@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Page } from 'playwright-core';
 import { launch } from '../scripts/browser.ts';
-import { asCount, type Benchmark, held, type Outcome } from './benchmark.ts';
+import { asCount, type Benchmark, compareWithTargets, type Outcome } from './benchmark.ts';
 import { median } from './measure.ts';
 
 const LESSON = 'scenarios/lessons/a-key-finds-its-peer.recording';
@@ -66,7 +66,11 @@ const STEP_BACK = `new Promise((resolve) => {
 })`;
 
 function fileSize(file: string): Outcome {
-  return held(statSync(file).size / 1e6, { better: 'less', mark: 1.5, write: (size) => `${size.toFixed(2)} MB` }, '');
+  return compareWithTargets(
+    statSync(file).size / 1e6,
+    { better: 'less', threshold: 1.5, format: (size) => `${size.toFixed(2)} MB` },
+    '',
+  );
 }
 
 async function firstPicture(page: Page): Promise<Outcome> {
@@ -78,13 +82,17 @@ async function firstPicture(page: Page): Promise<Outcome> {
     waits.push((performance.now() - startMs) / 1000);
   }
   const write = (seconds: number) => `${seconds.toFixed(2)} s`;
-  return held(median(waits), { better: 'less', goal: 1, write }, `median of ${waits.length}`);
+  return compareWithTargets(median(waits), { better: 'less', goal: 1, format: write }, `median of ${waits.length}`);
 }
 
 async function frameRate(page: Page): Promise<Outcome> {
   await page.getByRole('button', { name: 'Play' }).click();
   const rate = (await page.evaluate(FRAMES)) as number;
-  return held(rate, { better: 'more', goal: 50, write: (value) => value.toFixed(0) }, 'in five seconds of play');
+  return compareWithTargets(
+    rate,
+    { better: 'more', goal: 50, format: (value) => value.toFixed(0) },
+    'in five seconds of play',
+  );
 }
 
 async function stepBack(page: Page): Promise<Outcome> {
@@ -98,7 +106,11 @@ async function stepBack(page: Page): Promise<Outcome> {
   const waits: number[] = [];
   for (let round = 0; round < 9; round++) waits.push((await page.evaluate(STEP_BACK)) as number);
   const write = (ms: number) => `${ms.toFixed(0)} ms`;
-  return held(Math.max(...waits), { better: 'less', goal: 100, write }, `worst of ${waits.length}`);
+  return compareWithTargets(
+    Math.max(...waits),
+    { better: 'less', goal: 100, format: write },
+    `worst of ${waits.length}`,
+  );
 }
 
 export const pageRows: readonly Benchmark[] = [

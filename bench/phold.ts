@@ -5,7 +5,7 @@
  */
 import { type Context, defineMachine, defineSystem, type ProtocolTypes, planOf, Simulation } from '../sim/index.ts';
 import type { Benchmark } from './benchmark.ts';
-import { againstBare } from './measure.ts';
+import { measureAgainstBare } from './measure.ts';
 
 const JOB = { kind: 'job' } as const;
 
@@ -55,6 +55,6 @@ export const pholdRow: Benchmark = {
   run() {
     const simulation = pholdRun(10_000);
     simulation.runUntil(Infinity, 500_000);
-    return againstBare(7, 'events', () => simulation.runUntil(Infinity, 1_000_000), 0.14);
+    return measureAgainstBare(7, 'events', () => simulation.runUntil(Infinity, 1_000_000), 0.14);
   },
 };

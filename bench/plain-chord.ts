@@ -18,14 +18,14 @@ interface Node {
   readonly nextFinger: number;
 }
 
-interface Question {
+interface LookupRequest {
   readonly key: number;
   readonly origin: number;
   /** The finger that the answer is for, or −1 for a client's lookup. */
   readonly finger: number;
 }
 
-interface Answer extends Pick<Question, 'key' | 'finger'> {
+interface LookupResponse extends Pick<LookupRequest, 'key' | 'finger'> {
   readonly owner: number;
 }
 
@@ -33,8 +33,8 @@ type Timer = keyof typeof PERIODS_US;
 
 /** A timer or a message of each kind, with what it carries. */
 type Kinds = Readonly<Record<Timer | 'getPredecessor' | 'notify' | 'ping' | 'pong', null>> & {
-  readonly find: Question;
-  readonly found: Answer;
+  readonly find: LookupRequest;
+  readonly found: LookupResponse;
   readonly predecessorIs: number;
 };
 
@@ -84,28 +84,28 @@ function handle(state: Node, event: Event): Node {
   const { kind, from, body } = event;
   switch (kind) {
     case 'stabilize':
-      again(state, kind);
+      rearmTimer(state, kind);
       send(state, state.fingers[0], 'getPredecessor', null);
       return state;
     case 'fixFinger': {
-      again(state, kind);
+      rearmTimer(state, kind);
       const finger = state.nextFinger;
       lookUp(state, { key: (state.id + 2 ** finger) % IDS, origin: state.index, finger });
       return { ...state, nextFinger: (finger + 1) % ID_BITS };
     }
     case 'checkPredecessor':
-      again(state, kind);
+      rearmTimer(state, kind);
       send(state, state.predecessor, 'ping', null);
       return state;
     case 'lookup':
-      again(state, kind);
+      rearmTimer(state, kind);
       lookUp(state, { key: Math.floor(random() * IDS), origin: state.index, finger: -1 });
       return state;
     case 'find':
       lookUp(state, body);
       return state;
     case 'found':
-      return body.finger < 0 ? found(state, body) : withFinger(state, body.finger, body.owner);
+      return body.finger < 0 ? checkResult(state, body) : withFinger(state, body.finger, body.owner);
     case 'getPredecessor':
       send(state, from, 'predecessorIs', state.predecessor);
       return state;
@@ -128,7 +128,7 @@ function handle(state: Node, event: Event): Node {
 }
 
 /** Answers if the key belongs to the successor, else passes the question on to the closest finger before the key. */
-function lookUp(state: Node, question: Question): void {
+function lookUp(state: Node, question: LookupRequest): void {
   const { key, origin, finger } = question;
   const toKey = distance(state.id, key);
   const [successor] = state.fingers;
@@ -162,11 +162,11 @@ function send<Kind extends keyof Kinds>({ index }: Node, to: number, kind: Kind,
   messages.push({ timeUs: nowUs + LATENCY_US, sequence: sequence++, to, kind, from: index, body } as Event);
 }
 
-function again({ index }: Node, kind: Timer): void {
+function rearmTimer({ index }: Node, kind: Timer): void {
   addTimer({ timeUs: nowUs + PERIODS_US[kind], sequence: sequence++, to: index, kind, from: index, body: null });
 }
 
-function found(state: Node, { key, owner }: Answer): Node {
+function checkResult(state: Node, { key, owner }: LookupResponse): Node {
   if (ownerOf(key) === owner) correct++;
   else wrong++;
   return state;

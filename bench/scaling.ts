@@ -1,5 +1,5 @@
 /** `npm run bench -- scaling`: what a message of the Chord workload costs with more and more nodes. */
-import { asCount, type Measured } from './benchmark.ts';
+import { asCount, type Measurement } from './benchmark.ts';
 
 const WIDTHS = [9, 8, 13, 11];
 const BAR_COLUMNS = 40;
@@ -7,8 +7,8 @@ const BAR_COLUMNS = 40;
 const EIGHTHS = ['', '▏', '▎', '▍', '▌', '▋', '▊', '▉', '█'];
 
 /** A line for each size: the cost, the cost if it grew like log N from the first size, and a bar. */
-export function scalingLines(measured: readonly Measured[]): string[] {
-  const known = measured.map(({ name, outcome: { nsEach = 0, figure } }) => ({
+export function scalingLines(measured: readonly Measurement[]): string[] {
+  const known = measured.map(({ name, outcome: { nsEach = 0, value: figure } }) => ({
     nodes: Number(name.replace(/\D/g, '')),
     ns: nsEach,
     figure,

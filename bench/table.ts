@@ -1,10 +1,10 @@
 /** How the benchmark is printed. */
 import { arch, cpus, freemem, loadavg, platform, totalmem } from 'node:os';
-import { asGiB, type Measured, type Outcome } from './benchmark.ts';
+import { asGiB, type Measurement, type Outcome } from './benchmark.ts';
 
-const NAME = 42;
-const FIGURE = 10;
-const BAR = 13;
+const NAME_WIDTH = 42;
+const VALUE_WIDTH = 10;
+const TARGET_WIDTH = 13;
 
 /** The machine, on which the figures depend. */
 export function machineLines(): string[] {
@@ -27,32 +27,32 @@ export function headLine(): string {
 
 /** One line, or two where the second part has no room on the first. */
 export function outcomeLine(name: string, outcome: Outcome, columns: number): string {
-  const { figure, mark, reached, goal = '', goalReached = true, more } = outcome;
-  const start = line(name, figure, barOf(mark, reached), barOf(goal, goalReached));
+  const { value: figure, threshold: mark, reached, goal = '', goalReached = true, details: more } = outcome;
+  const start = line(name, figure, formatTarget(mark, reached), formatTarget(goal, goalReached));
   const long = `${start}  ${more}`;
   return long.length <= columns || more === '' ? long.trimEnd() : `${start.trimEnd()}\n    ${more}`;
 }
 
 export function failureLine(name: string, reason: string): string {
-  return `${name.padEnd(NAME)} ${'failed'.padStart(FIGURE)}  ${reason}`;
+  return `${name.padEnd(NAME_WIDTH)} ${'failed'.padStart(VALUE_WIDTH)}  ${reason}`;
 }
 
-function barOf(bar: string, reached: boolean): string {
+function formatTarget(bar: string, reached: boolean): string {
   return bar === '' ? '' : `${bar} ${reached ? '✓' : '✗'}`;
 }
 
 function line(name: string, figure: string, mark: string, goal: string): string {
-  return `${name.padEnd(NAME)} ${figure.padStart(FIGURE)} ${mark.padStart(BAR)} ${goal.padStart(BAR)}`;
+  return `${name.padEnd(NAME_WIDTH)} ${figure.padStart(VALUE_WIDTH)} ${mark.padStart(TARGET_WIDTH)} ${goal.padStart(TARGET_WIDTH)}`;
 }
 
 /** The marks and goals that were missed. */
-export function closingLines(outcomes: readonly Measured[]): string[] {
+export function closingLines(outcomes: readonly Measurement[]): string[] {
   const missed = outcomes.filter(({ outcome }) => !outcome.reached);
   const short = outcomes.filter(({ outcome }) => outcome.goalReached === false);
   const list = (some: typeof outcomes, bar: (outcome: Outcome) => string | undefined) =>
-    some.map(({ name, outcome }) => `  ${name}: ${outcome.figure}, not ${bar(outcome)}`);
+    some.map(({ name, outcome }) => `  ${name}: ${outcome.value}, not ${bar(outcome)}`);
   const lines: string[] = [];
-  if (missed.length > 0) lines.push('First marks missed:', ...list(missed, ({ mark }) => mark));
+  if (missed.length > 0) lines.push('First marks missed:', ...list(missed, ({ threshold: mark }) => mark));
   if (short.length > 0) lines.push('Goals not reached:', ...list(short, ({ goal }) => goal));
   return lines;
 }

@@ -12,8 +12,8 @@ import {
   SECOND,
   Simulation,
 } from '../sim/index.ts';
-import { asRatio, type Benchmark, held } from './benchmark.ts';
-import { inTurn, median } from './measure.ts';
+import { asRatio, type Benchmark, compareWithTargets } from './benchmark.ts';
+import { measureInterleaved, median } from './measure.ts';
 
 /** With each question: no timer; one that its answer cancels; or one that fires. */
 export type TimerUse = 'none' | 'cancelled' | 'fired';
@@ -28,8 +28,8 @@ interface RingTypes extends ProtocolTypes {
   Operation: { readonly kind: 'none' };
 }
 
-const QUESTION = { kind: 'question' } as const;
-const ANSWER = { kind: 'answer' } as const;
+const PING = { kind: 'question' } as const;
+const PONG = { kind: 'answer' } as const;
 const OVERDUE = { kind: 'overdue' } as const;
 const LATENCY_US = 50 * MILLISECOND;
 /** The first never fires, like most time-outs. The second fires while the answer is on its way. */
@@ -39,7 +39,7 @@ const WAITS_US = { cancelled: SECOND, fired: 1.5 * LATENCY_US } as const;
 function ask(ctx: Context<RingTypes>, isFirst: boolean): void {
   const { nodes, use } = ctx.config;
   if (use === 'cancelled' && !isFirst) ctx.cancelTimer('overdue');
-  ctx.send((ctx.self + 1) % nodes, QUESTION);
+  ctx.send((ctx.self + 1) % nodes, PING);
   if (use !== 'none') ctx.setTimer(OVERDUE, WAITS_US[use]);
 }
 
@@ -50,7 +50,7 @@ const machine = defineMachine<RingTypes>({
   },
   onDatagram(state, { from, message }, ctx) {
     if (message.kind === 'question') {
-      ctx.send(from, ANSWER);
+      ctx.send(from, PONG);
       return state;
     }
     ask(ctx, false);
@@ -80,16 +80,16 @@ const SLICE_US = 8 * SECOND;
 /** Rounds are many, because the timer is only a tenth of what is timed. */
 const ROUNDS = 21;
 /** In a slice, each process asks once in two latencies. */
-const QUESTIONS = (PROCESSES * SLICE_US) / (2 * LATENCY_US);
+const PINGS = (PROCESSES * SLICE_US) / (2 * LATENCY_US);
 
 export const timerRow: Benchmark = {
   name: 'a timer that a machine cancels, over one that fires',
   run() {
     const rings = (['none', 'cancelled', 'fired'] as const).map((use) => ringRun(PROCESSES, use));
     const slices = rings.map((ring) => () => ring.runUntil(ring.nowUs + SLICE_US));
-    const rounds = inTurn(ROUNDS, slices);
-    const [cancelled, fired] = [1, 2].map((use) => median(rounds.map((us) => ((us[use] - us[0]) * 1000) / QUESTIONS)));
+    const rounds = measureInterleaved(ROUNDS, slices);
+    const [cancelled, fired] = [1, 2].map((use) => median(rounds.map((us) => ((us[use] - us[0]) * 1000) / PINGS)));
     const more = `${Math.round(cancelled)} ns to set and cancel, ${Math.round(fired)} ns to set and fire`;
-    return held(cancelled / fired, { better: 'less', write: asRatio }, more);
+    return compareWithTargets(cancelled / fired, { better: 'less', format: asRatio }, more);
   },
 };

@@ -1,7 +1,7 @@
 /** The command itself. */
 
 import { reportError, runProgram } from './program.ts';
-import { whenMemoryEnds } from './shell/memory.ts';
+import { onOutOfMemory } from './shell/memory.ts';
 import { processShell } from './shell/shell.ts';
 import { tuneCollector, tuneCompiler } from './shell/v8.ts';
 
@@ -13,7 +13,7 @@ process.on('uncaughtException', end);
 /** The guard takes a twentieth of a second, so only commands that run a system have it. */
 let guard: Promise<void> | undefined;
 const systems = async () => {
-  guard ??= whenMemoryEnds(end);
+  guard ??= onOutOfMemory(end);
   await guard;
   return shell.systems();
 };

@@ -2,7 +2,7 @@
 import { Command, CommanderError, type CommandUnknownOpts } from '@commander-js/extra-typings';
 import packageJson from '../package.json' with { type: 'json' };
 import { visibleText } from '../sim/visible.ts';
-import { adding, examples } from './commands/command.ts';
+import { commandFactory, examples } from './commands/command.ts';
 import { diffCommand, verifyCommand } from './commands/comparing.ts';
 import { checkCommand, type HuntOptions, huntCommand, shrinkCommand, whyCommand } from './commands/failures.ts';
 import { optionsOfAll, takenByNpm } from './commands/npm-flags.ts';
@@ -10,10 +10,10 @@ import { replayCommand, runCommand } from './commands/running.ts';
 import { mergeCommand, studyCommand, workerCommand } from './commands/studies.ts';
 import { exportCommand, listCommand, newCommand, pageCommand, schemaCommand, webCommand } from './commands/tools.ts';
 import { withOwnSystems } from './load/own-systems.ts';
-import { Defect, InputError } from './shell/errors.ts';
+import { InputError, InternalError } from './shell/errors.ts';
 import { EXIT, type ExitCode } from './shell/exit-code.ts';
 import type { Shell } from './shell/shell.ts';
-import { typed } from './shell/user.ts';
+import { commandName } from './shell/user.ts';
 
 const EXIT_CODES = `
 Exit codes:
@@ -42,7 +42,7 @@ const EXAMPLES = [
 export async function runProgram(args: readonly string[], shell: Shell): Promise<ExitCode> {
   try {
     let code: ExitCode = EXIT.ok;
-    const program = programFor(shell, (ended) => {
+    const program = createProgram(shell, (ended) => {
       code = ended;
     });
     const taken = takenByNpm(args, optionsOfAll(program), shell.env);
@@ -55,14 +55,14 @@ export async function runProgram(args: readonly string[], shell: Shell): Promise
 }
 
 /** All commands with their options. @param done gets the exit code. */
-export function programFor(outside: Shell, done: (code: ExitCode) => void): Command {
+export function createProgram(outside: Shell, done: (code: ExitCode) => void): Command {
   let named: readonly string[] = [];
   const shell = withOwnSystems(
     outside,
     () => program.opts().systems,
     () => named,
   );
-  const program = new Command(typed(shell.env))
+  const program = new Command(commandName(shell.env))
     .description('Peerscope simulates peer-to-peer systems: a scenario and a seed give one run, always the same.')
     .version(packageJson.version)
     .option('--systems <module>', 'a module with your own systems (docs/package.md)')
@@ -77,13 +77,13 @@ export function programFor(outside: Shell, done: (code: ExitCode) => void): Comm
       getOutHelpWidth: () => shell.out.columns,
       getErrHelpWidth: () => shell.err.columns,
     })
-    .addHelpText('after', () => `\n${optionsOf(run)}${EXIT_CODES}${examples(shell.env, ...EXAMPLES)}`);
+    .addHelpText('after', () => `\n${runOptionsHelp(run)}${EXIT_CODES}${examples(shell.env, ...EXAMPLES)}`);
   /** Loads the function of a command only when it is called. It gets the shell in place of Commander's last argument. */
   const lazily =
     <Args extends unknown[]>(load: () => Promise<(...args: [...Args, Shell]) => ExitCode | Promise<ExitCode>>) =>
     async (...args: [...Args, unknown]) =>
       done(await (await load())(...(args.slice(0, -1) as Args), shell));
-  const add = adding(program, shell.env);
+  const add = commandFactory(program, shell.env);
   const run = runCommand(add).action(lazily(async () => (await import('./run/run.ts')).run));
   listCommand(add).action(lazily(async () => (await import('./list/list.ts')).list));
   replayCommand(add).action(lazily(async () => (await import('./replay/replay.ts')).replay));
@@ -95,7 +95,7 @@ export function programFor(outside: Shell, done: (code: ExitCode) => void): Comm
   diffCommand(add).action(lazily(async () => (await import('./diff/diff.ts')).diff));
   huntCommand(add).action(lazily<[string, HuntOptions]>(async () => (await import('./hunt/hunt.ts')).hunt));
   const study = studyCommand(add).action(lazily(async () => (await import('./study/study.ts')).study));
-  mergeCommand(adding(study, shell.env)).action(async (folders, _, merge) => {
+  mergeCommand(commandFactory(study, shell.env)).action(async (folders, _, merge) => {
     const { mergeStudy } = await import('./study/merge.ts');
     // `study` takes the options that it has too.
     done(await mergeStudy(folders, merge.optsWithGlobals(), shell));
@@ -113,7 +113,7 @@ export function programFor(outside: Shell, done: (code: ExitCode) => void): Comm
 }
 
 /** `run` is the default command, so the main help lists its options too. */
-function optionsOf(run: CommandUnknownOpts): string {
+function runOptionsHelp(run: CommandUnknownOpts): string {
   const help = run.helpInformation();
   return help.slice(help.indexOf('Options:')).replace('Options:', 'Options of a run:');
 }
@@ -130,12 +130,12 @@ export function reportError(error: unknown, { err, env }: Shell): ExitCode {
   err.write(
     `This is a bug in Peerscope, not in the scenario:\n  ${message}\nPlease report it with the scenario and this message.\n`,
   );
-  if (env.PEERSCOPE_DEBUG === '1') err.write(`${stackOf(error)}\n`);
+  if (env.PEERSCOPE_DEBUG === '1') err.write(`${formatStack(error)}\n`);
   else err.write('Set PEERSCOPE_DEBUG=1 in the environment to see where in the code it happened.\n');
   return EXIT.defect;
 }
 
-function stackOf(error: unknown): string {
-  const origin = error instanceof Defect && error.cause !== undefined ? error.cause : error;
+function formatStack(error: unknown): string {
+  const origin = error instanceof InternalError && error.cause !== undefined ? error.cause : error;
   return origin instanceof Error ? (origin.stack ?? origin.message) : String(origin);
 }

@@ -8,7 +8,7 @@ import { basename } from 'node:path';
 import { runProgram } from '../cli/program.ts';
 import { EXIT, type ExitCode } from '../cli/shell/exit-code.ts';
 import { processShell } from '../cli/shell/shell.ts';
-import { folderFor } from '../cli/study/folder.ts';
+import { defaultFolder } from '../cli/study/folder.ts';
 import { table } from '../cli/text/layout.ts';
 
 const FOLDER = 'scenarios/studies/papers';
@@ -32,7 +32,7 @@ for (const name of chosen) {
   if (code !== EXIT.ok && code !== EXIT.expectationFailed) process.exit(code);
   worst = code === EXIT.ok ? worst : code;
   const seconds = (performance.now() - started) / 1000;
-  rows.push([name, ...counts(`${folderFor(file)}/results.csv`), `${seconds.toFixed(0)} s`]);
+  rows.push([name, ...counts(`${defaultFolder(file)}/results.csv`), `${seconds.toFixed(0)} s`]);
   console.log();
 }
 const head = ['study', 'figures', 'outside', 'time'];

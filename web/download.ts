@@ -15,7 +15,7 @@ interface Drawing {
 }
 
 /** A drawing of the page with its colours and its font, so that it needs nothing else. */
-function drawingAt(selector: string): Drawing | null {
+function serializeDrawing(selector: string): Drawing | null {
   const drawing = document.querySelector<SVGSVGElement>(selector);
   if (drawing === null) return null;
   const copy = drawing.cloneNode(true) as SVGSVGElement;
@@ -44,21 +44,21 @@ function addMessages(drawing: SVGSVGElement, copy: SVGSVGElement): void {
 }
 
 export function saveSvg(selector: string, name: string): void {
-  const drawing = drawingAt(selector);
+  const drawing = serializeDrawing(selector);
   if (drawing !== null) download(name, new Blob([drawing.text], { type: 'image/svg+xml' }));
 }
 
 export async function savePng(name: string): Promise<void> {
-  download(name, await pngOf('#picture'));
+  download(name, await renderPng('#picture'));
 }
 
 export function copyPicture(): Promise<void> {
-  return navigator.clipboard.write([new ClipboardItem({ 'image/png': pngOf('#picture') })]);
+  return navigator.clipboard.write([new ClipboardItem({ 'image/png': renderPng('#picture') })]);
 }
 
 /** Twice as large as on the screen, so that it is sharp on paper. */
-async function pngOf(selector: string): Promise<Blob> {
-  const drawing = drawingAt(selector);
+async function renderPng(selector: string): Promise<Blob> {
+  const drawing = serializeDrawing(selector);
   if (drawing === null) throw new Error('There is no picture.');
   const image = new Image();
   image.src = `data:image/svg+xml;charset=utf-8,${encodeURIComponent(drawing.text)}`;

@@ -1,5 +1,5 @@
 /** Times as people read them: `1:43.6`. */
-export function clock(us: number, decimals = 1): string {
+export function formatClock(us: number, decimals = 1): string {
   // Rounded first, or 59.96 s would be 0:60.0.
   const seconds = Number((us / 1e6).toFixed(decimals));
   const minutes = Math.floor(seconds / 60);
@@ -10,7 +10,7 @@ export function clock(us: number, decimals = 1): string {
 }
 
 /** Reads what `clock` writes; null for anything else. */
-export function timeOf(text: string): number | null {
+export function parseClock(text: string): number | null {
   const [, hours = '0', minutes, seconds] = /^(?:(\d+):)?(\d+):(\d\d(?:\.\d+)?)$/.exec(text) ?? [];
   if (minutes === undefined || seconds === undefined) return null;
   return Math.round((Number(hours) * 3600 + Number(minutes) * 60 + Number(seconds)) * 1e6);

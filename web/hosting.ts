@@ -9,6 +9,6 @@ export { site, version };
 export const isEmbedded = new URLSearchParams(location.search).has('embed');
 
 /** An address on the site, complete, so that it can be passed on. */
-export function onSite(path: string): string {
+export function siteUrl(path: string): string {
   return new URL((site ?? './') + path, location.href.replace(/[?#].*$/, '')).href;
 }

@@ -5,9 +5,9 @@ import { site } from './hosting.ts';
 import type { RunData } from './run-data.ts';
 
 /** @throws if the site cannot be reached any more. */
-export async function saveOnePage(run: RunData, name: string): Promise<void> {
+export async function saveHtmlFile(run: RunData, name: string): Promise<void> {
   const data = JSON.stringify(run).replaceAll('<', '\\u003c');
-  const empty = site === undefined ? thisPageEmpty() : await emptyPageOf(site);
+  const empty = site === undefined ? templateFromDocument() : await fetchTemplate(site);
   const html = narrowCatalogues(empty, run).replace(
     '</noscript>',
     (end) => `${end}\n<script type="application/json" id="run">${data}</script>`,
@@ -16,7 +16,7 @@ export async function saveOnePage(run: RunData, name: string): Promise<void> {
 }
 
 /** Script and style stay letter for letter, because the page's policy names their hashes. */
-function thisPageEmpty(): string {
+function templateFromDocument(): string {
   const copy = document.documentElement.cloneNode(true) as HTMLElement;
   copy.querySelector('#root')?.replaceChildren();
   copy.querySelector('#run')?.remove();
@@ -24,7 +24,7 @@ function thisPageEmpty(): string {
   return `<!doctype html>\n${copy.outerHTML}\n`;
 }
 
-async function emptyPageOf(root: string): Promise<string> {
+async function fetchTemplate(root: string): Promise<string> {
   const response = await fetch(`${root}one-page.txt`);
   if (!response.ok) throw new Error(`one-page.txt: ${response.status}`);
   return response.text();

@@ -1,23 +1,23 @@
 /** Puts a whole run into the end of an address, and reads it back. It works in browsers and in Node. */
 import type { RunData } from './run-data.ts';
 
-export async function packed(run: RunData): Promise<string> {
-  const bytes = await through(new CompressionStream('deflate-raw'), new TextEncoder().encode(JSON.stringify(run)));
+export async function encodeRun(run: RunData): Promise<string> {
+  const bytes = await pipeBytes(new CompressionStream('deflate-raw'), new TextEncoder().encode(JSON.stringify(run)));
   const binary = Array.from(bytes, (byte) => String.fromCharCode(byte)).join('');
   return btoa(binary).replaceAll('+', '-').replaceAll('/', '_').replace(/=+$/, '');
 }
 
 /** @throws if the text is no such run: an address can be cut when it is copied. */
-export async function unpacked(text: string): Promise<RunData> {
+export async function decodeRun(text: string): Promise<RunData> {
   const binary = atob(text.replaceAll('-', '+').replaceAll('_', '/'));
-  const bytes = await through(
+  const bytes = await pipeBytes(
     new DecompressionStream('deflate-raw'),
     Uint8Array.from(binary, (character) => character.charCodeAt(0)),
   );
   return JSON.parse(new TextDecoder().decode(bytes)) as RunData;
 }
 
-async function through(
+async function pipeBytes(
   stream: CompressionStream | DecompressionStream,
   bytes: Uint8Array<ArrayBuffer>,
 ): Promise<Uint8Array> {

@@ -7,7 +7,7 @@ import { t } from './language/t.ts';
 import type { RunData } from './run-data.ts';
 
 /** @throws Error if the file is none of them. Its content is checked when the run is opened. */
-export async function runIn(file: File, engine: string): Promise<RunData> {
+export async function readRunFile(file: File, engine: string): Promise<RunData> {
   const bytes = new Uint8Array(await file.arrayBuffer());
   const isScenario = /\.ya?ml$/i.test(file.name);
   const text = isScenario ? textOf(bytes) : roughTextOf(bytes);

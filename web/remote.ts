@@ -2,12 +2,12 @@
 import type { SessionAction } from '../session/action.ts';
 import type { Cover } from '../sim/recording/recording.ts';
 import { download } from './download.ts';
-import { keptWork } from './lesson/progress.ts';
+import { loadWork } from './lesson/progress.ts';
 import type { RunData } from './run-data.ts';
 import type { Answer, Outline, Request } from './worker/main.ts';
 import type { PageState } from './worker/page-state.ts';
 import type { Playable } from './worker/preview.ts';
-import type { PlainSheet } from './worker/submission.ts';
+import type { SubmissionView } from './worker/submission.ts';
 
 export type Act = (action: SessionAction) => void;
 
@@ -22,17 +22,17 @@ export interface RemoteState {
   /** Null for a run without controls. */
   readonly playable: Playable | null;
   /** Null unless the run is a sheet that a student has handed in. */
-  readonly sheet: PlainSheet | null;
+  readonly submission: SubmissionView | null;
   readonly failure: string | null;
   /** Why another run could not be opened. */
-  readonly refusal: string | null;
+  readonly openError: string | null;
   /** Another version made the run's address, and the run is not the same in this one. */
-  readonly isOther: boolean;
+  readonly hasDiverged: boolean;
   readonly hasActed: boolean;
 }
 
 export class RemoteSession {
-  readonly engine: string;
+  readonly workerUrl: string;
   private worker: Worker;
   /** Runs ahead for the timeline; null until there is one. */
   private ahead: Worker | null = null;
@@ -45,9 +45,9 @@ export class RemoteSession {
 
   /** @param engine the address of the worker's code. */
   constructor(engine: string, run: RunData) {
-    this.engine = engine;
-    this.state = beginningOf(run);
-    this.worker = this.started({ kind: 'open', run, kept: keptWork() });
+    this.workerUrl = engine;
+    this.state = initialState(run);
+    this.worker = this.started({ kind: 'open', run, kept: loadWork() });
     this.listen();
   }
 
@@ -72,16 +72,16 @@ export class RemoteSession {
   /** Opens another run, and does the actions in it. The present one stays until the other has its first frame. */
   readonly open = (run: RunData, actions: readonly SessionAction[] = []): void => {
     this.coming?.terminate();
-    const next = this.started({ kind: 'open', run, kept: keptWork() });
+    const next = this.started({ kind: 'open', run, kept: loadWork() });
     this.coming = next;
     for (const action of actions) next.postMessage({ kind: 'act', action });
     let { scenario } = run;
     let playable: Playable | null = null;
-    let sheet: PlainSheet | null = null;
+    let sheet: SubmissionView | null = null;
     next.onmessage = ({ data }: MessageEvent<Answer>) => {
       if (data.kind === 'failed') {
         next.terminate();
-        this.refuse(data.text);
+        this.setOpenError(data.text);
       } else if (data.kind === 'opened') {
         ({ scenario, playable, sheet } = data);
       } else {
@@ -91,7 +91,7 @@ export class RemoteSession {
         this.close();
         this.worker = next;
         const hasActed = actions.length > 0 && this.state.hasActed;
-        this.state = { ...beginningOf({ ...run, scenario }), playable, sheet, hasActed };
+        this.state = { ...initialState({ ...run, scenario }), playable, submission: sheet, hasActed };
         this.listen();
         if (needsOutline) this.lookAhead();
         this.receive(data);
@@ -100,8 +100,8 @@ export class RemoteSession {
   };
 
   /** Tells the user why a file was not opened; null removes the message. */
-  readonly refuse = (refusal: string | null): void => {
-    this.change({ refusal });
+  readonly setOpenError = (refusal: string | null): void => {
+    this.change({ openError: refusal });
   };
 
   /** Runs the whole scenario for the timeline. Lessons have none. */
@@ -135,7 +135,7 @@ export class RemoteSession {
   }
 
   private started(request: Request): Worker {
-    const worker = new Worker(this.engine);
+    const worker = new Worker(this.workerUrl);
     worker.postMessage(request);
     return worker;
   }
@@ -148,18 +148,18 @@ export class RemoteSession {
 
   private receive(answer: Answer): void {
     if (answer.kind === 'state') this.show(answer.state);
-    else if (answer.kind === 'opened') this.change({ playable: answer.playable, sheet: answer.sheet });
+    else if (answer.kind === 'opened') this.change({ playable: answer.playable, submission: answer.sheet });
     else if (answer.kind === 'outline') this.change({ outline: answer.outline });
     else if (answer.kind === 'file') this.hand(answer.name, answer.text);
     else if (answer.kind === 'failed') this.change({ failure: answer.text });
   }
 
   private show(page: PageState): void {
-    const { run, page: before, isOther } = this.state;
+    const { run, page: before, hasDiverged: isOther } = this.state;
     const hasArrived = before?.travelling !== null && page.travelling === null;
     const isSame = page.events === run.event && page.fingerprint === run.fingerprint;
     const differs = hasArrived && run.fingerprint !== null && !isSame;
-    this.change({ page, atMs: performance.now(), isOther: isOther || differs });
+    this.change({ page, atMs: performance.now(), hasDiverged: isOther || differs });
   }
 
   private hand(name: string, text: string): void {
@@ -174,17 +174,17 @@ export class RemoteSession {
   }
 }
 
-function beginningOf(run: RunData): RemoteState {
+function initialState(run: RunData): RemoteState {
   return {
     run,
     page: null,
     atMs: 0,
     outline: null,
     playable: null,
-    sheet: null,
+    submission: null,
     failure: null,
-    refusal: null,
-    isOther: false,
+    openError: null,
+    hasDiverged: false,
     hasActed: false,
   };
 }

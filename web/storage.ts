@@ -1,9 +1,9 @@
 /** What the browser keeps for the next page. It may refuse, as in a frame of another site; then nothing is kept. */
 
 /** `localStorage` lasts; `sessionStorage` ends with the tab. */
-type Store = 'localStorage' | 'sessionStorage';
+type StorageArea = 'localStorage' | 'sessionStorage';
 
-export function stored(name: string, where: Store = 'localStorage'): string | null {
+export function readStorage(name: string, where: StorageArea = 'localStorage'): string | null {
   try {
     return window[where].getItem(`peerscope.${name}`);
   } catch {
@@ -11,7 +11,7 @@ export function stored(name: string, where: Store = 'localStorage'): string | nu
   }
 }
 
-export function store(name: string, value: string, where: Store = 'localStorage'): void {
+export function writeStorage(name: string, value: string, where: StorageArea = 'localStorage'): void {
   try {
     window[where].setItem(`peerscope.${name}`, value);
   } catch {

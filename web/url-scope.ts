@@ -1,5 +1,5 @@
 /** From where an address can be opened, as far as the address itself tells. */
-export type Reach = 'this computer' | 'this network' | 'anywhere';
+export type UrlScope = 'this computer' | 'this network' | 'anywhere';
 
 const THIS_COMPUTER = /^((.+\.)?localhost|127(\.\d+){3}|0\.0\.0\.0|\[::1?\])$/;
 
@@ -12,7 +12,7 @@ const THIS_NETWORK = [
   /^[^.:]+$|\.(local|localdomain|lan|internal|home\.arpa|test)$/,
 ];
 
-export function reachOf(address: string): Reach {
+export function classifyUrl(address: string): UrlScope {
   const { protocol, hostname } = new URL(address);
   const host = hostname.replace(/\.$/, '');
   if (!/^https?:$/.test(protocol) || THIS_COMPUTER.test(host)) return 'this computer';

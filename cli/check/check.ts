@@ -12,14 +12,14 @@ import { counted, formatNumber } from '../../sim/report/format.ts';
 import { readableState } from '../../sim/steps/words.ts';
 import { visible, visibleText } from '../../sim/visible.ts';
 import type { CheckOptions } from '../commands/failures.ts';
-import { wholeNumber } from '../commands/options.ts';
+import { parseInteger } from '../commands/options.ts';
 import { loadSource } from '../load/load.ts';
-import { InputError, refusal, unexpected } from '../shell/errors.ts';
+import { InputError, invalidOption, toInputError } from '../shell/errors.ts';
 import { EXIT, type ExitCode, exitAfter } from '../shell/exit-code.ts';
-import { type EndSignal, listening, printJson, printLines, type Shell } from '../shell/shell.ts';
+import { type EndSignal, printJson, printLines, type Shell, withSignalHandler } from '../shell/shell.ts';
 import { StatusLine } from '../shell/status-line.ts';
-import { flowWithin } from '../text/flow-style.ts';
-import { hanging, type Layout, layoutFor, paragraph } from '../text/layout.ts';
+import { formatFlowWithin } from '../text/flow-style.ts';
+import { hangingIndent, type Layout, layoutFor, paragraph } from '../text/layout.ts';
 
 export async function check(file: string, options: CheckOptions, shell: Shell): Promise<ExitCode> {
   try {
@@ -40,8 +40,8 @@ async function checkAndPrint(file: string, options: CheckOptions, shell: Shell):
     );
   }
   const bounds = {
-    depth: wholeNumber('--depth', options.depth, 1),
-    states: wholeNumber('--states', options.states, 1),
+    depth: parseInteger('--depth', options.depth, 1),
+    states: parseInteger('--states', options.states, 1),
   };
   const { model, search } = withInputErrors(file, () => {
     const made = modelOf(plan, modelOptions(options));
@@ -57,12 +57,12 @@ async function checkAndPrint(file: string, options: CheckOptions, shell: Shell):
 
 function modelOptions({ rounds, losses, duplicates, timeouts, after }: CheckOptions): ModelOptions {
   const afterUs = after === '0' ? 0 : parseDuration(after);
-  if (afterUs === null) throw unexpected('--after', after, 'a time such as 2s');
+  if (afterUs === null) throw invalidOption('--after', after, 'a time such as 2s');
   return {
-    rounds: wholeNumber('--rounds', rounds, 0),
-    losses: wholeNumber('--losses', losses, 0),
-    duplicates: wholeNumber('--duplicates', duplicates, 0),
-    timeouts: wholeNumber('--timeouts', timeouts, 0),
+    rounds: parseInteger('--rounds', rounds, 0),
+    losses: parseInteger('--losses', losses, 0),
+    duplicates: parseInteger('--duplicates', duplicates, 0),
+    timeouts: parseInteger('--timeouts', timeouts, 0),
     afterUs,
   };
 }
@@ -71,7 +71,7 @@ function withInputErrors<T>(file: string, make: () => T): T {
   try {
     return make();
   } catch (error) {
-    if (error instanceof SetupError) throw refusal(error, file);
+    if (error instanceof SetupError) throw toInputError(error, file);
     if (error instanceof CheckError) throw new InputError(`${file}: ${error.message}`);
     throw error;
   }
@@ -83,7 +83,7 @@ const SLICE_MS = 30;
 async function explore(search: Search, file: string, { quiet }: CheckOptions, shell: Shell): Promise<EndSignal | null> {
   const status = quiet === true ? null : new StatusLine(shell);
   const text = () => progressText(search, status?.elapsedMs ?? 0);
-  const signal = await listening(shell, async (goesOn) => {
+  const signal = await withSignalHandler(shell, async (goesOn) => {
     while (!search.finished && goesOn()) {
       const untilMs = shell.nowMs() + SLICE_MS;
       do withInputErrors(file, () => search.run(1));
@@ -128,7 +128,7 @@ function print(file: string, result: SearchResult, model: Model, { json, color }
     ...idle.map((label) => palette.warning(`  "${visible(label)}" was not possible in any explored state`)),
     ...(found === null
       ? [palette.good(`  ${propertyNames(model)}: never violated`)]
-      : foundLines(found, path, model, layout)),
+      : counterexampleLines(found, path, model, layout)),
   ]);
 }
 
@@ -140,7 +140,7 @@ function propertyNames({ plan }: Model): string {
 
 const STATE_CHARACTERS = 300;
 
-function foundLines(
+function counterexampleLines(
   { property, violation, at }: NonNullable<SearchResult['found']>,
   path: readonly string[],
   { plan, nowUs }: Model,
@@ -148,11 +148,16 @@ function foundLines(
 ): readonly string[] {
   const speaker = { system: plan.system, world: new ModelWorld(at, plan, nowUs) };
   const steps = path.flatMap((text, index) =>
-    hanging(`${String(index + 1).padStart(3)}. `, visibleText(text), 2, width),
+    hangingIndent(`${String(index + 1).padStart(3)}. `, visibleText(text), 2, width),
   );
   const states = violation.processes.flatMap((address) => {
     const { name, state } = at.processes[address];
-    return hanging(`${visible(name)}: `, flowWithin(readableState(state, speaker), STATE_CHARACTERS), 4, width);
+    return hangingIndent(
+      `${visible(name)}: `,
+      formatFlowWithin(readableState(state, speaker), STATE_CHARACTERS),
+      4,
+      width,
+    );
   });
   return [
     ...paragraph(visibleText(`${property}: ${violation.message}`), 2, width).map(palette.bad),

@@ -4,7 +4,7 @@
  */
 import type { Command, CommandUnknownOpts } from '@commander-js/extra-typings';
 import type { Shell } from '../shell/shell.ts';
-import { NPM, typed } from '../shell/user.ts';
+import { commandName, NPM } from '../shell/user.ts';
 
 interface CommandHelp {
   readonly name: string;
@@ -24,7 +24,7 @@ export type OptionsOf<Declare extends (add: AddCommand) => { opts(): object }> =
   ReturnType<ReturnType<Declare>['opts']>
 >;
 
-export function adding(parent: CommandUnknownOpts, env: Shell['env']): AddCommand {
+export function commandFactory(parent: CommandUnknownOpts, env: Shell['env']): AddCommand {
   return ({ name, summary, description, notes, examples: lines, isDefault = false }) => {
     const command = parent.command(name, { isDefault }).summary(summary).description(description);
     if (notes !== undefined) command.addHelpText('after', `\n${notes}`);
@@ -34,7 +34,7 @@ export function adding(parent: CommandUnknownOpts, env: Shell['env']): AddComman
 
 /** The end of a command's help. @param lines the arguments of each example. */
 export function examples(env: Shell['env'], ...lines: readonly string[]): string {
-  const command = typed(env);
+  const command = commandName(env);
   const commands = lines.map((line) => {
     // npm would print two lines of its own into the file.
     const isSilent = command === NPM && line.includes(' > ');

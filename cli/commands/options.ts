@@ -1,6 +1,6 @@
 /** The options that several commands have, and the values of options. */
 import { Option } from '@commander-js/extra-typings';
-import { unexpected } from '../shell/errors.ts';
+import { invalidOption } from '../shell/errors.ts';
 
 /** For an option that may be given several times. */
 export const collect = (value: string, previous: readonly string[] | undefined): readonly string[] => [
@@ -20,15 +20,15 @@ export const NO_COLOR = ['--no-color', 'no colours'] as const;
  * An option whose former name still works, but is not in the help. Without a `--` before them, npm
  * drops `--only` without a trace, and takes `--script` for its shell, so no message could help.
  */
-export function renamed<Flags extends string>(former: string, flags: Flags, description: string): Option<Flags> {
+export function renamedOption<Flags extends string>(former: string, flags: Flags, description: string): Option<Flags> {
   const option = new Option(flags, description);
   option.short = former;
   return option;
 }
 
 /** The value of an option as a whole number. @throws InputError if it is below `least`. */
-export function wholeNumber(option: string, text: string, least: number): number {
+export function parseInteger(option: string, text: string, least: number): number {
   const value = /^\d{1,12}$/.test(text) ? Number(text) : Number.NaN;
   if (value >= least) return value;
-  throw unexpected(option, text, `a whole number, at least ${least}`);
+  throw invalidOption(option, text, `a whole number, at least ${least}`);
 }

@@ -2,7 +2,7 @@
 import { Option } from '@commander-js/extra-typings';
 import { ANSWERS } from '../../sim/report/transcript.ts';
 import type { AddCommand, OptionsOf } from './command.ts';
-import { AS_JSON, collect, FORCE, NO_COLOR, QUIET, renamed, SEED } from './options.ts';
+import { AS_JSON, collect, FORCE, NO_COLOR, QUIET, renamedOption, SEED } from './options.ts';
 
 const NO_TUI = ['--no-tui', 'no dashboard, even on a terminal'] as const;
 const SPEED = [
@@ -13,7 +13,11 @@ const PAUSED = ['--paused', 'dashboard: start paused'] as const;
 const AT = ['--at <time>', 'dashboard: start paused at this virtual time'] as const;
 const VIEW = ['--view <panel>', 'dashboard: the panel to show large'] as const;
 const keys = () =>
-  renamed('--script', '--keys <file>', 'dashboard: a file of keys to press, one on each line (docs/dashboard.md)');
+  renamedOption(
+    '--script',
+    '--keys <file>',
+    'dashboard: a file of keys to press, one on each line (docs/dashboard.md)',
+  );
 
 export type RunOptions = OptionsOf<typeof runCommand>;
 export const runCommand = (add: AddCommand) =>
@@ -52,7 +56,7 @@ export const runCommand = (add: AddCommand) =>
     )
     .option('--json', 'print the whole report as JSON, and nothing else')
     .addOption(new Option('--answers <which>', 'the answers to print').choices(ANSWERS))
-    .addOption(renamed('--only', '--who <names>', 'print only what these processes were asked: --who ana,bob'))
+    .addOption(renamedOption('--only', '--who <names>', 'print only what these processes were asked: --who ana,bob'))
     .option('--details', 'print all tables: metrics, distributions, messages, faults')
     .option('--definitions', 'the same, and explain the names below each table')
     .option(...QUIET)

@@ -1,7 +1,7 @@
 /** The commands that list or write files: for browsers, editors, other tools and new projects. */
 import { Option } from '@commander-js/extra-typings';
 import type { AddCommand, OptionsOf } from './command.ts';
-import { FORCE, NO_COLOR, renamed, SEED, SET } from './options.ts';
+import { FORCE, NO_COLOR, renamedOption, SEED, SET } from './options.ts';
 
 export type ListOptions = OptionsOf<typeof listCommand>;
 export const listCommand = (add: AddCommand) =>
@@ -51,7 +51,7 @@ export const exportCommand = (add: AddCommand) =>
     .option('--mermaid <file>', 'a sequence diagram (Mermaid)')
     .option('--from <time>', 'leave out what happened before this virtual time')
     .option('--until <time>', 'stop at this virtual time')
-    .addOption(renamed('--only', '--who <names>', 'only these processes: --who ana,bob'))
+    .addOption(renamedOption('--only', '--who <names>', 'only these processes: --who ana,bob'))
     .option(...SEED)
     .option(...SET)
     .option(...FORCE);

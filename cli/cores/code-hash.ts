@@ -6,7 +6,7 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { writeWhole } from '../files/write.ts';
+import { writeAtomically } from '../files/write.ts';
 import { BUNDLE, PROJECT } from '../shell/modules.ts';
 
 const USED = ['sim/study/run', 'sim/hunt/swarm', 'sim/hunt/trial', 'protocols/registry'];
@@ -35,7 +35,7 @@ async function knownHash(): Promise<string> {
   if (existsSync(kept)) return readFileSync(kept, 'utf8');
   const made = await hashOfSources();
   try {
-    writeWhole(kept, made);
+    writeAtomically(kept, made);
   } catch {
     // A read-only clone makes it each time.
   }

@@ -8,10 +8,10 @@
 import { appendFileSync, mkdirSync, readFileSync, truncateSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { roughTextOf } from '../../sim/files/text.ts';
-import { writeWhole } from '../files/write.ts';
-import { InputError, trying } from '../shell/errors.ts';
+import { writeAtomically } from '../files/write.ts';
+import { InputError, tryOrExplain } from '../shell/errors.ts';
 import type { Shell } from '../shell/shell.ts';
-import { fromUser } from '../shell/user.ts';
+import { resolveUserPath } from '../shell/user.ts';
 
 export class Journal<Result> {
   /** As the user would write it. */
@@ -21,8 +21,8 @@ export class Journal<Result> {
   /** Opens it for more lines, and creates what is missing. @throws InputError if that is not possible. */
   constructor(file: string, env: Shell['env']) {
     this.file = file;
-    this.path = fromUser(file, env);
-    saving(dirname(file), () => {
+    this.path = resolveUserPath(file, env);
+    tryWrite(dirname(file), () => {
       mkdirSync(dirname(this.path), { recursive: true });
       // Also finds out whether the file can be written.
       appendFileSync(this.path, '');
@@ -31,28 +31,29 @@ export class Journal<Result> {
   }
 
   append(line: Result): void {
-    saving(this.file, () => appendFileSync(this.path, lineOf(line)));
+    tryWrite(this.file, () => appendFileSync(this.path, toJsonLine(line)));
   }
 
   /** Replaces all lines. Threads end in any order, but a finished journal has one order. */
   write(lines: readonly Result[]): void {
-    saving(this.file, () => writeWhole(this.path, lines.map(lineOf).join('')));
+    tryWrite(this.file, () => writeAtomically(this.path, lines.map(toJsonLine).join('')));
   }
 }
 
 /** The complete lines of a journal. @throws InputError when it comes to a damaged one. */
 export function* readJournal(file: string, env: Shell['env']): Generator<unknown, undefined> {
-  const text = trying(file, () => roughTextOf(readFileSync(fromUser(file, env))));
-  for (const [index, line] of text.split('\n').slice(0, -1).entries()) yield parsed(line, `${file}:${index + 1}`);
+  const text = tryOrExplain(file, () => roughTextOf(readFileSync(resolveUserPath(file, env))));
+  for (const [index, line] of text.split('\n').slice(0, -1).entries())
+    yield parseJsonLine(line, `${file}:${index + 1}`);
 }
 
-export function lineOf(value: unknown): string {
+export function toJsonLine(value: unknown): string {
   return `${JSON.stringify(value)}\n`;
 }
 
 /** @throws InputError if the action cannot write, for example because the disk is full. */
-export function saving(place: string, action: () => void): void {
-  trying(`${place}: it cannot be written`, action);
+export function tryWrite(place: string, action: () => void): void {
+  tryOrExplain(`${place}: it cannot be written`, action);
 }
 
 /** Removes an incomplete last line, so that the next entry begins a new one. */
@@ -62,7 +63,7 @@ function dropTornLine(path: string): void {
   if (end < bytes.length) truncateSync(path, end);
 }
 
-export function parsed(line: string, place: string): unknown {
+export function parseJsonLine(line: string, place: string): unknown {
   try {
     return JSON.parse(line);
   } catch {

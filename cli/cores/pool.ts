@@ -6,12 +6,12 @@
 
 import { availableParallelism } from 'node:os';
 import { Piscina } from 'piscina';
-import { wholeNumber } from '../commands/options.ts';
+import { parseInteger } from '../commands/options.ts';
 import { MODULE_OPTIONS } from '../shell/modules.ts';
-import { type EndSignal, listening, type Shell } from '../shell/shell.ts';
+import { type EndSignal, type Shell, withSignalHandler } from '../shell/shell.ts';
 
 /** How often a task is tried if its thread dies. */
-const TRIES = 3;
+const MAX_ATTEMPTS = 3;
 
 export interface PoolOptions<Task, Result> {
   readonly workers: number;
@@ -25,7 +25,7 @@ export interface PoolOptions<Task, Result> {
 
 export class Pool<Task, Result> {
   /** Threads that died and were replaced. */
-  deaths = 0;
+  crashes = 0;
   private readonly piscina: Piscina<Task, Result>;
   private readonly workers: number;
   private readonly fatal: PoolOptions<Task, Result>['fatal'];
@@ -49,7 +49,7 @@ export class Pool<Task, Result> {
     // Two tasks for each thread, so that no thread waits.
     const lane = async () => {
       for (let next = iterator.next(); !next.done && this.closing === null && wantsMore(); next = iterator.next()) {
-        const result = await this.one(next.value);
+        const result = await this.runOne(next.value);
         if (result === null) return;
         done(result);
       }
@@ -65,15 +65,16 @@ export class Pool<Task, Result> {
   }
 
   /** Runs one task. Null if the pool was closed in the meantime. */
-  async one(task: Task): Promise<Result | null> {
+  async runOne(task: Task): Promise<Result | null> {
     for (let attempt = 1; ; attempt++) {
       try {
         return await this.piscina.run(task);
       } catch (error) {
         if (this.closing !== null) return null;
-        if (!isDeath(error)) throw error;
-        this.deaths++;
-        if (attempt === TRIES) return this.fatal(task, `the thread that runs it dies: ${(error as Error).message}`);
+        if (!isThreadCrash(error)) throw error;
+        this.crashes++;
+        if (attempt === MAX_ATTEMPTS)
+          return this.fatal(task, `the thread that runs it dies: ${(error as Error).message}`);
       }
     }
   }
@@ -81,20 +82,20 @@ export class Pool<Task, Result> {
 
 /** @param option the value of `--workers`. */
 export function threadCount(option?: string): number {
-  return option === undefined ? availableParallelism() : wholeNumber('--workers', option, 1);
+  return option === undefined ? availableParallelism() : parseInteger('--workers', option, 1);
 }
 
 /** Does the work, and then closes the pool. A signal closes it at once. @returns that signal, or null. */
-export function working(
+export function withPool(
   pool: { close(): Promise<void> },
   shell: Shell,
   work: (goesOn: () => boolean) => Promise<void>,
 ): Promise<EndSignal | null> {
-  return listening(shell, work, () => void pool.close()).finally(() => pool.close());
+  return withSignalHandler(shell, work, () => void pool.close()).finally(() => pool.close());
 }
 
 /** Whether the thread ended, and not the run in it. */
-function isDeath(error: unknown): boolean {
+function isThreadCrash(error: unknown): boolean {
   const { name, message } = error as Error;
   return (
     name !== 'ScenarioError' &&

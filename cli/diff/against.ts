@@ -6,13 +6,18 @@ import { type About, reportOf } from '../../sim/report/report.ts';
 import type { DiffOptions } from '../commands/comparing.ts';
 import { isRecording } from '../files/recording-file.ts';
 import { loadSource, type Source } from '../load/load.ts';
-import { guarded, playAll } from '../run/drive.ts';
-import { InputError, trying } from '../shell/errors.ts';
+import { playAll, withRunErrors } from '../run/drive.ts';
+import { InputError, tryOrExplain } from '../shell/errors.ts';
 import { EXIT, type ExitCode, exitAfter } from '../shell/exit-code.ts';
 import { printJson, printLines, type Shell } from '../shell/shell.ts';
 import { StatusLine } from '../shell/status-line.ts';
-import { type Revision, revisionAt } from './revision.ts';
-import { outcomeOf, stateOf, textOf, type VersionDifference } from './version-difference.ts';
+import { loadRevision, type Revision } from './revision.ts';
+import {
+  describeStateDifference,
+  summarizeReport,
+  type VersionDifference,
+  versionDifferenceLines,
+} from './version-difference.ts';
 
 export async function diffAgainst(
   file: string,
@@ -24,10 +29,10 @@ export async function diffAgainst(
   if (isRecording(file, shell.env)) throw new InputError(`--against works with scenarios; ${file} is a recording`);
   const source = await loadSource(file, options, shell);
   const { limitUs } = source;
-  const earlier = await revisionAt(revision, repository);
+  const earlier = await loadRevision(revision, repository);
   const makeEarlier = earlierRun(source, revision, earlier);
   const makeRun: MakeRun = (observer) =>
-    guarded(source.plan, file, () => new Simulation(source.plan, observer && { observer }));
+    withRunErrors(source.plan, file, () => new Simulation(source.plan, observer && { observer }));
 
   const comparison = new StateComparison(makeEarlier, makeRun, limitUs);
   const [before, now] = [makeEarlier(), makeRun()];
@@ -44,10 +49,15 @@ export async function diffAgainst(
   if (signal !== null) return exitAfter(signal);
 
   const about: About = { ...source, title: source.shows };
-  const outcomes = differences(outcomeOf(earlier.reportOf(before, about)), outcomeOf(reportOf(now, about)));
-  const result: VersionDifference = { against: revision, ...stateOf(comparison), outcomes, events: now.events };
+  const outcomes = differences(summarizeReport(earlier.reportOf(before, about)), summarizeReport(reportOf(now, about)));
+  const result: VersionDifference = {
+    against: revision,
+    ...describeStateDifference(comparison),
+    outcomes,
+    events: now.events,
+  };
   if (options.json === true) printJson(shell, result);
-  else printLines(shell, textOf(result, options.color, shell));
+  else printLines(shell, versionDifferenceLines(result, options.color, shell));
   return result.state === null && outcomes.length === 0 ? EXIT.ok : EXIT.expectationFailed;
 }
 
@@ -61,7 +71,7 @@ function earlierRun(
   if (!loaded.ok)
     throw new InputError(`${revision} cannot run this scenario:\n${formatProblems(loaded.problems, text)}`);
   return (observer) =>
-    trying(`${revision} cannot run this scenario`, () => new Simulation(loaded.plan, observer && { observer }));
+    tryOrExplain(`${revision} cannot run this scenario`, () => new Simulation(loaded.plan, observer && { observer }));
 }
 
 const BATCH = 1_000;

@@ -3,10 +3,10 @@ import type { Difference } from '../../sim/compare/differences.ts';
 import { counted } from '../../sim/report/format.ts';
 import { visibleText } from '../../sim/visible.ts';
 import type { Shell } from '../shell/shell.ts';
-import { flow } from '../text/flow-style.ts';
-import { type Layout, layoutFor, widthOf, wrapped } from '../text/layout.ts';
+import { formatFlow } from '../text/flow-style.ts';
+import { type Layout, layoutFor, widthOf, wrapText } from '../text/layout.ts';
 
-export function columnsFor(shell: Shell, color: boolean): Layout {
+export function columnLayout(shell: Shell, color: boolean): Layout {
   return layoutFor(shell, color, shell.out.isTerminal ? Math.max(60, shell.out.columns) : 100);
 }
 
@@ -21,8 +21,8 @@ export function pairs(left: readonly string[], right: readonly string[], width: 
 /** Two texts in two columns, with a mark between them where they differ. */
 export function sideBySide(left: string, right: string, width: number): readonly string[] {
   const half = Math.floor((width - 5) / 2);
-  const lefts = cut(left, half);
-  const rights = cut(right, half);
+  const lefts = wrapHard(left, half);
+  const rights = wrapHard(right, half);
   const mark = left === right ? ' ' : '|';
   return Array.from({ length: Math.max(lefts.length, rights.length) }, (_, i) => {
     const cell = lefts[i] ?? '';
@@ -31,22 +31,22 @@ export function sideBySide(left: string, right: string, width: number): readonly
 }
 
 /** Wrapped at spaces; a word that is too long is broken. */
-function cut(text: string, width: number): readonly string[] {
-  return wrapped(visibleText(text), width).flatMap((line) => {
+function wrapHard(text: string, width: number): readonly string[] {
+  return wrapText(visibleText(text), width).flatMap((line) => {
     const pieces: string[] = [];
     for (let at = 0; at < line.length; at += width) pieces.push(line.slice(at, at + width));
     return pieces;
   });
 }
 
-const SHOWN = 12;
+const MAX_DIFFERENCES = 12;
 const LEAF_CHARACTERS = 200;
 
 /** The parts in which two values differ. */
 export function leafLines(differences: readonly Difference[], width: number): readonly string[] {
-  const rest = differences.length - SHOWN;
+  const rest = differences.length - MAX_DIFFERENCES;
   return [
-    ...differences.slice(0, SHOWN).flatMap(({ path, left, right }) => {
+    ...differences.slice(0, MAX_DIFFERENCES).flatMap(({ path, left, right }) => {
       const name = path === '' ? '' : `${path}: `;
       return sideBySide(`${name}${leafText(left)}`, `${name}${leafText(right)}`, width);
     }),
@@ -56,6 +56,6 @@ export function leafLines(differences: readonly Difference[], width: number): re
 
 function leafText(value: unknown): string {
   if (value === undefined) return '(nothing)';
-  const text = flow(value);
+  const text = formatFlow(value);
   return text.length <= LEAF_CHARACTERS ? text : `${text.slice(0, LEAF_CHARACTERS)}…`;
 }

@@ -13,8 +13,8 @@ import {
 } from '../../sim/steps/words.ts';
 import { visible } from '../../sim/visible.ts';
 import type { DiffOptions } from '../commands/comparing.ts';
-import { runIn } from '../load/run.ts';
-import { guarded, playAll } from '../run/drive.ts';
+import { loadRun } from '../load/run.ts';
+import { playAll, withRunErrors } from '../run/drive.ts';
 import { InputError } from '../shell/errors.ts';
 import { EXIT, type ExitCode, exitAfter } from '../shell/exit-code.ts';
 import { isClone } from '../shell/modules.ts';
@@ -22,7 +22,7 @@ import { printJson, printLines, type Shell } from '../shell/shell.ts';
 import type { Palette } from '../shell/terminal.ts';
 import { eventWithOrigin } from '../text/event-origin.ts';
 import type { Layout } from '../text/layout.ts';
-import { columnsFor, leafLines, pairs, sideBySide } from './columns.ts';
+import { columnLayout, leafLines, pairs, sideBySide } from './columns.ts';
 
 export async function diff(a: string, b: string | undefined, options: DiffOptions, shell: Shell): Promise<ExitCode> {
   if (options.against !== undefined) {
@@ -31,17 +31,17 @@ export async function diff(a: string, b: string | undefined, options: DiffOption
     const { diffAgainst } = await import('./against.ts');
     return diffAgainst(a, options.against, options, shell);
   }
-  const left = await runIn(a, { until: options.until }, shell);
-  const right = await runIn(b ?? a, options, shell);
+  const left = await loadRun(a, { until: options.until }, shell);
+  const right = await loadRun(b ?? a, options, shell);
   const untilUs = Math.min(left.limitUs, right.limitUs);
-  const lockstep = guarded({ seed: left.seed }, a, () => new Lockstep(left.make, right.make, untilUs));
+  const lockstep = withRunErrors({ seed: left.seed }, a, () => new Lockstep(left.make, right.make, untilUs));
   const { state, signal } = await play(lockstep, a, shell);
   if (options.json === true) {
     if (signal !== null) return exitAfter(signal);
-    printJson(shell, jsonOf(lockstep, state, [left.name, right.name]));
+    printJson(shell, toJson(lockstep, state, [left.name, right.name]));
     return lockstep.diverged || state !== null ? EXIT.expectationFailed : EXIT.ok;
   }
-  const page = columnsFor(shell, options.color);
+  const page = columnLayout(shell, options.color);
   const { simulation } = lockstep.left;
   if (!lockstep.diverged) {
     if (state !== null) printLines(shell, stateLines(state, page));
@@ -75,12 +75,12 @@ const BATCH = 2_000;
 
 async function play(lockstep: Lockstep, file: string, shell: Shell) {
   const all = Array.from({ length: lockstep.left.simulation.world.size }, (_, process) => ({ process }));
-  let state = differentState(lockstep, all);
+  let state = findStateDifference(lockstep, all);
   const part = () =>
-    guarded(lockstep.left.simulation, file, () => {
+    withRunErrors(lockstep.left.simulation, file, () => {
       for (let i = 0; i < BATCH && !lockstep.finished; i++) {
         lockstep.play(1);
-        state ??= differentState(lockstep, lockstep.left.last);
+        state ??= findStateDifference(lockstep, lockstep.left.last);
       }
       return !lockstep.finished;
     });
@@ -88,7 +88,10 @@ async function play(lockstep: Lockstep, file: string, shell: Shell) {
   return { state, signal };
 }
 
-function differentState(lockstep: Lockstep, among: readonly { readonly process: number }[]): StateDifference | null {
+function findStateDifference(
+  lockstep: Lockstep,
+  among: readonly { readonly process: number }[],
+): StateDifference | null {
   if (lockstep.diverged) return null;
   for (const { process } of among) {
     const found = process < 0 ? null : stateAt(lockstep, process);
@@ -103,17 +106,23 @@ function stateAt({ left, right, agreed }: Lockstep, address: number): StateDiffe
   // Compares the full states: the readable ones may leave out what makes the runs differ.
   if (differences(process.state, other.state, 1).length === 0) return null;
   const { nowUs: us } = left.simulation;
-  return { event: agreed, us, process: process.name, left: readable(process, left), right: readable(other, right) };
+  return {
+    event: agreed,
+    us,
+    process: process.name,
+    left: readableProcessState(process, left),
+    right: readableProcessState(other, right),
+  };
 }
 
-function readable(process: { readonly state: unknown } | undefined, { simulation }: Side): unknown {
+function readableProcessState(process: { readonly state: unknown } | undefined, { simulation }: Side): unknown {
   return readableState(process?.state, textContextOf(simulation));
 }
 
 // --- Output ---
 
-function jsonOf({ agreed, diverged, left, right }: Lockstep, state: StateDifference | null, names: readonly string[]) {
-  const next = diverged ? nextOf(left, right) : [[], []];
+function toJson({ agreed, diverged, left, right }: Lockstep, state: StateDifference | null, names: readonly string[]) {
+  const next = diverged ? nextEvents(left, right) : [[], []];
   const sides = [left, right].map((side, index) => ({
     run: names[index],
     next: next[index],
@@ -153,7 +162,7 @@ function differenceLines({ agreed, left, right }: Lockstep, { palette, width }: 
     agreed === 0 ? 'They differ from the beginning.' : `The events are the same up to event ${formatNumber(agreed)}.`;
   return [
     palette.heading(before),
-    ...pairs(...nextOf(left, right), width),
+    ...pairs(...nextEvents(left, right), width),
     ...subjectLines(left, right, width),
     ...section('Effects', pairs(effectsText(left, one), effectsText(right, other), width), palette),
     ...section('States that differ', statesLines(left, right, width), palette),
@@ -165,7 +174,7 @@ function section(title: string, lines: readonly string[], palette: Palette): rea
 }
 
 /** What happened on each side after the last event that is the same. */
-function nextOf(left: Side, right: Side): readonly [readonly string[], readonly string[]] {
+function nextEvents(left: Side, right: Side): readonly [readonly string[], readonly string[]] {
   const [one, other] = [eventsText(left), eventsText(right)];
   const isSameText = one.join('\n') === other.join('\n');
   return isSameText ? [eventsText(left, eventWithOrigin), eventsText(right, eventWithOrigin)] : [one, other];
@@ -225,13 +234,13 @@ function statesLines(left: Side, right: Side, width: number): readonly string[] 
     if (before?.status === after?.status && differences(before?.state, after?.state, 1).length === 0) continue;
     shown++;
     lines.push(
-      ...sideBySide(titleOf(before), titleOf(after), width),
-      ...leafLines(differences(readable(before, left), readable(after, right)), width),
+      ...sideBySide(processTitle(before), processTitle(after), width),
+      ...leafLines(differences(readableProcessState(before, left), readableProcessState(after, right)), width),
     );
   }
   return lines;
 }
 
-function titleOf(process: { readonly name: string; readonly status: string } | undefined): string {
+function processTitle(process: { readonly name: string; readonly status: string } | undefined): string {
   return process === undefined ? '(no such process)' : `${process.name}, ${process.status}`;
 }

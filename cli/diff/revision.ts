@@ -5,7 +5,7 @@ import { type BuildFailure, build, type Plugin } from 'esbuild';
 import type { Simulation, System } from '../../sim/index.ts';
 import type { reportOf } from '../../sim/report/report.ts';
 import type { formatProblems, loadScenario } from '../../sim/scenario/load.ts';
-import { InputError, unexpected } from '../shell/errors.ts';
+import { InputError, invalidOption } from '../shell/errors.ts';
 import { PROJECT } from '../shell/modules.ts';
 
 /** What a comparison needs of the other version. */
@@ -28,8 +28,8 @@ export { reportOf } from './sim/report/report.ts';
  * Bundles the files of a commit straight from git, so that there is nothing to clean up. Packages
  * come from this version. @throws InputError if there is no such commit, or it does not build.
  */
-export async function revisionAt(revision: string, repository = PROJECT): Promise<Revision> {
-  const files = filesAt(commitOf(revision, repository), repository);
+export async function loadRevision(revision: string, repository = PROJECT): Promise<Revision> {
+  const files = readSources(resolveCommit(revision, repository), repository);
   const { outputFiles } = await build({
     absWorkingDir: PROJECT,
     stdin: { contents: ENTRY, resolveDir: PROJECT },
@@ -47,20 +47,20 @@ export async function revisionAt(revision: string, repository = PROJECT): Promis
     // Otherwise the stack trace of an exception has the whole bundle in it.
     footer: { js: `//# sourceURL=${encodeURI(revision)}` },
   }).catch((error: BuildFailure) => {
-    throw new InputError(`--against ${revision}: this version does not build\n${problemsOf(error)}`);
+    throw new InputError(`--against ${revision}: this version does not build\n${formatBuildErrors(error)}`);
   });
   const code = Buffer.from(outputFiles[0].contents).toString('base64');
   return import(`data:text/javascript;base64,${code}`);
 }
 
-function problemsOf({ errors }: BuildFailure): string {
+function formatBuildErrors({ errors }: BuildFailure): string {
   const lines = errors.map(({ text, location }) =>
     location === null ? `  ${text}` : `  ${location.file.replace('git:', '')}:${location.line}: ${text}`,
   );
-  return lines.slice(0, MOST_PROBLEMS).join('\n');
+  return lines.slice(0, MAX_PROBLEMS).join('\n');
 }
 
-const MOST_PROBLEMS = 5;
+const MAX_PROBLEMS = 5;
 
 function fromGit(files: ReadonlyMap<string, string>): Plugin {
   return {
@@ -82,7 +82,7 @@ function fromGit(files: ReadonlyMap<string, string>): Plugin {
 
 // --- Git ---
 
-function commitOf(revision: string, repository: string): string {
+function resolveCommit(revision: string, repository: string): string {
   try {
     return git(repository, ['rev-parse', '--verify', '--end-of-options', `${revision}^{commit}`])
       .toString()
@@ -92,12 +92,12 @@ function commitOf(revision: string, repository: string): string {
     if (code === 'ENOENT') throw new InputError('--against needs git, which is not installed');
     if (/not a git repository/.test(String(stderr)))
       throw new InputError(`--against needs earlier versions, but ${repository} is not a git repository`);
-    throw unexpected('--against', revision, 'a commit, such as HEAD~1 or main');
+    throw invalidOption('--against', revision, 'a commit, such as HEAD~1 or main');
   }
 }
 
 /** The texts of the sources, by their paths. */
-function filesAt(commit: string, repository: string): ReadonlyMap<string, string> {
+function readSources(commit: string, repository: string): ReadonlyMap<string, string> {
   const names = git(repository, ['ls-tree', '-rz', '--name-only', commit, 'sim', 'protocols', 'package.json']);
   const paths = names.toString().split('\0').slice(0, -1);
   const blobs = git(repository, ['cat-file', '--batch'], paths.map((path) => `${commit}:./${path}\n`).join(''));

@@ -8,7 +8,7 @@ import type { Report } from '../../sim/report/report.ts';
 import { factText, nameOf, readableState, type TextContext, textContextOf } from '../../sim/steps/words.ts';
 import { visible } from '../../sim/visible.ts';
 import type { Shell } from '../shell/shell.ts';
-import { columnsFor, leafLines, pairs, sideBySide } from './columns.ts';
+import { columnLayout, leafLines, pairs, sideBySide } from './columns.ts';
 
 export interface VersionDifference {
   readonly against: string;
@@ -33,7 +33,7 @@ interface Cause {
   readonly text: string;
 }
 
-export function stateOf(comparison: StateComparison): Pick<VersionDifference, 'state' | 'notCompared'> {
+export function describeStateDifference(comparison: StateComparison): Pick<VersionDifference, 'state' | 'notCompared'> {
   const { found, left, right } = comparison;
   const notCompared = [...comparison.added];
   if (found === null) return { state: null, notCompared };
@@ -55,7 +55,12 @@ export function stateOf(comparison: StateComparison): Pick<VersionDifference, 's
 }
 
 /** What a user would notice first: expectations, verdicts, messages. */
-export function outcomeOf({ result, expectations, operations, messages }: Report): Readonly<Record<string, unknown>> {
+export function summarizeReport({
+  result,
+  expectations,
+  operations,
+  messages,
+}: Report): Readonly<Record<string, unknown>> {
   return {
     result,
     ...Object.fromEntries(
@@ -70,12 +75,12 @@ export function outcomeOf({ result, expectations, operations, messages }: Report
   };
 }
 
-export function textOf(
+export function versionDifferenceLines(
   { against, state, notCompared, outcomes, events }: VersionDifference,
   color: boolean,
   shell: Shell,
 ): readonly string[] {
-  const { palette, width } = columnsFor(shell, color);
+  const { palette, width } = columnLayout(shell, color);
   const { heading, dim } = palette;
   const lines = [...sideBySide(against, 'now', width).map(heading), ''];
   if (notCompared.length > 0)

@@ -10,30 +10,30 @@ import { textContextOf } from '../../sim/steps/words.ts';
 import { visible } from '../../sim/visible.ts';
 import type { ExportOptions } from '../commands/tools.ts';
 import { LineFile } from '../files/line-file.ts';
-import { type OutputPlace, Outputs } from '../files/outputs.ts';
-import { runIn } from '../load/run.ts';
-import { answersChosen, checkNames } from '../run/answers.ts';
-import { guarded, playAll } from '../run/drive.ts';
-import { InputError, unexpected } from '../shell/errors.ts';
+import { Outputs, type OutputTarget } from '../files/outputs.ts';
+import { loadRun } from '../load/run.ts';
+import { checkNames, transcriptChoice } from '../run/answers.ts';
+import { playAll, withRunErrors } from '../run/drive.ts';
+import { InputError, invalidOption } from '../shell/errors.ts';
 import { EXIT, type ExitCode, exitAfter } from '../shell/exit-code.ts';
 import type { Shell } from '../shell/shell.ts';
 
-interface Exported {
+interface ExportResult {
   readonly lines: Iterable<string>;
   /** For the user: what is in the file. */
   readonly about: string;
 }
 
 const FORMATS = {
-  perfetto: (timeline: Timeline, simulation: Simulation): Exported => ({
+  perfetto: (timeline: Timeline, simulation: Simulation): ExportResult => ({
     lines: perfettoLines(timeline, simulation),
     about: `${counted(timeline.steps.length, 'step')}; open it at https://ui.perfetto.dev`,
   }),
-  shiviz: (timeline: Timeline, simulation: Simulation): Exported => ({
+  shiviz: (timeline: Timeline, simulation: Simulation): ExportResult => ({
     lines: shivizLines(timeline, textContextOf(simulation)),
     about: `${counted(timeline.steps.length, 'step')}; open it at https://bestchai.bitbucket.io/shiviz`,
   }),
-  mermaid: (timeline: Timeline, simulation: Simulation): Exported => {
+  mermaid: (timeline: Timeline, simulation: Simulation): ExportResult => {
     const { lines, rows, leftOut } = mermaidDiagram(timeline, simulation);
     const rest = leftOut === 0 ? '' : `; ${counted(leftOut, 'other')} left out: choose with --from, --until and --who`;
     return { lines, about: `${counted(rows, 'row')}${rest}` };
@@ -47,15 +47,15 @@ const BATCH = 5_000;
 export async function exportRun(file: string, options: ExportOptions, shell: Shell): Promise<ExitCode> {
   const wanted = (Object.keys(FORMATS) as Format[]).filter((format) => options[format] !== undefined);
   if (wanted.length === 0) throw new InputError('Which format? Add --perfetto, --shiviz or --mermaid with a file');
-  const { make, limitUs, seed } = await runIn(file, options, shell);
+  const { make, limitUs, seed } = await loadRun(file, options, shell);
   const outputs = new Outputs({ 'the file itself': file }, options, shell);
-  const places = new Map<Format, OutputPlace>();
+  const places = new Map<Format, OutputTarget>();
   for (const format of wanted) {
-    const place = await outputs.settle(`--${format}`, options[format], `${format} file`);
+    const place = await outputs.reserve(`--${format}`, options[format], `${format} file`);
     if (place !== null) places.set(format, place);
   }
-  const writer = new TimelineWriter(fromUs(options.from, limitUs));
-  const { simulation, step } = guarded({ seed }, file, () => make(writer));
+  const writer = new TimelineWriter(parseFrom(options.from, limitUs));
+  const { simulation, step } = withRunErrors({ seed }, file, () => make(writer));
   checkNames(options, simulation);
   const batch = () => {
     for (let i = 0; i < BATCH; i++) if (!step(limitUs)) return false;
@@ -64,7 +64,7 @@ export async function exportRun(file: string, options: ExportOptions, shell: She
   const signal = await playAll([batch], shell);
   if (signal !== null) return exitAfter(signal);
   checkNames(options, simulation);
-  const { only } = answersChosen(options);
+  const { only } = transcriptChoice(options);
   const processes = new Set(only.map((name) => simulation.world.named(name)?.address ?? -1));
   const timeline = only.length === 0 ? writer : among(writer, processes);
   for (const [format, place] of places) {
@@ -75,7 +75,7 @@ export async function exportRun(file: string, options: ExportOptions, shell: She
   return EXIT.ok;
 }
 
-function write(place: OutputPlace, lines: Iterable<string>, format: Format): void {
+function write(place: OutputTarget, lines: Iterable<string>, format: Format): void {
   const file = new LineFile(`--${format}`, place);
   for (const line of lines) file.writeLine(line);
   file.close();
@@ -83,8 +83,8 @@ function write(place: OutputPlace, lines: Iterable<string>, format: Format): voi
   if (incomplete !== null) throw new InputError(`--${format}: ${incomplete.file} is incomplete: ${incomplete.why}`);
 }
 
-function fromUs(from: string | undefined, limitUs: number): number {
+function parseFrom(from: string | undefined, limitUs: number): number {
   const us = parseDuration(from ?? '0');
   if (us !== null && us < limitUs) return us;
-  throw unexpected('--from', from, `a time before the end at ${formatDuration(limitUs)}`);
+  throw invalidOption('--from', from, `a time before the end at ${formatDuration(limitUs)}`);
 }

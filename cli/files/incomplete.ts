@@ -2,7 +2,7 @@
 import { formatDuration } from '../../sim/index.ts';
 import { formatNumber } from '../../sim/report/format.ts';
 
-export interface Incomplete {
+export interface IncompleteFile {
   /** The file with the part that was written. */
   readonly file: string;
   readonly why: string;
@@ -13,12 +13,12 @@ export interface Incomplete {
 }
 
 /** One sentence on each line, because paths are long. */
-export function incompleteLines({ file, why, reached, toReplace }: Incomplete): readonly string[] {
+export function incompleteLines({ file, why, reached, toReplace }: IncompleteFile): readonly string[] {
   const kept = toReplace === null ? [] : [`${toReplace} was not changed.`];
-  return [`${file} is incomplete: ${why}.`, goodText(reached), ...kept];
+  return [`${file} is incomplete: ${why}.`, validPartText(reached), ...kept];
 }
 
-function goodText(reached: Incomplete['reached']): string {
+function validPartText(reached: IncompleteFile['reached']): string {
   if (reached === null) return 'There is nothing in it.';
   if ('seconds' in reached) return `It is good for its first ${formatNumber(reached.seconds)} s.`;
   return `It is good up to event ${formatNumber(reached.event)}, at ${formatDuration(reached.us)}.`;

@@ -1,20 +1,20 @@
 import { closeSync, ftruncateSync, openSync, rmSync, writeSync } from 'node:fs';
-import { InputError, reasonNotWritten, reasonOf } from '../shell/errors.ts';
-import type { Incomplete } from './incomplete.ts';
-import { descriptorOf, type OutputPlace } from './outputs.ts';
-import { draftFor, putInPlace } from './write.ts';
+import { describeError, describeWriteFailure, InputError } from '../shell/errors.ts';
+import type { IncompleteFile } from './incomplete.ts';
+import { type OutputTarget, parseDescriptor } from './outputs.ts';
+import { commitTempFile, createTempFile } from './write.ts';
 
 const BUFFERED_CHARACTERS = 1 << 18;
 const LINE_FEED = 10;
 /** Traces and casts begin with one header line. */
-const HEAD = 1;
+const HEADER_LINES = 1;
 
 /**
  * A file of lines, written synchronously in large pieces. If writing fails, the file ends with its
  * last complete line, and the run continues.
  */
 export class LineFile {
-  private readonly place: OutputPlace;
+  private readonly place: OutputTarget;
   /** The file that is written: the final one, or a draft next to the one that it will replace. */
   private readonly file: string;
   private readonly descriptor: number;
@@ -28,15 +28,15 @@ export class LineFile {
   private problem: string | null = null;
 
   /** @param option names the file in messages. @throws InputError if it cannot be written. */
-  constructor(option: string, place: OutputPlace) {
+  constructor(option: string, place: OutputTarget) {
     this.place = place;
-    const given = descriptorOf(place.file);
+    const given = parseDescriptor(place.file);
     this.isOurs = given === null;
     try {
-      this.file = place.holds === 'file' ? draftFor(place.file) : place.file;
+      this.file = place.holds === 'file' ? createTempFile(place.file) : place.file;
       this.descriptor = given ?? openSync(this.file, place.holds === 'nothing' ? 'wx' : 'w');
     } catch (error) {
-      throw new InputError(`${option}: ${place.path} cannot be written: ${reasonNotWritten(error)}`);
+      throw new InputError(`${option}: ${place.path} cannot be written: ${describeWriteFailure(error)}`);
     }
   }
 
@@ -54,15 +54,15 @@ export class LineFile {
     try {
       if (this.isOurs) closeSync(this.descriptor);
       // Only the header was written, so the old file stays.
-      if (this.lines <= HEAD && this.place.holds !== 'other') rmSync(this.file);
-      else if (this.problem === null) putInPlace(this.file, this.place.file);
+      if (this.lines <= HEADER_LINES && this.place.holds !== 'other') rmSync(this.file);
+      else if (this.problem === null) commitTempFile(this.file, this.place.file);
     } catch (error) {
-      this.problem ??= reasonOf(error);
+      this.problem ??= describeError(error);
     }
   }
 
   /** @param reached reads the position from a line. @returns null if the file is complete. */
-  incomplete(reached: (lastLine: string) => Incomplete['reached']): Incomplete | null {
+  incomplete(reached: (lastLine: string) => IncompleteFile['reached']): IncompleteFile | null {
     const { place, file, problem, lastLine } = this;
     if (problem === null) return null;
     const isDraft = file !== place.file;
@@ -82,7 +82,7 @@ export class LineFile {
     try {
       while (written < bytes.length) written += this.write(bytes, written);
     } catch (error) {
-      this.problem = reasonOf(error);
+      this.problem = describeError(error);
     }
     const whole = bytes.subarray(0, bytes.subarray(0, written).lastIndexOf(LINE_FEED) + 1);
     this.bytes += whole.length;

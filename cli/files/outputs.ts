@@ -8,9 +8,9 @@ import { basename, dirname, join, resolve } from 'node:path';
 import { InputError, orNull } from '../shell/errors.ts';
 import type { Shell } from '../shell/shell.ts';
 import { ask } from '../shell/terminal.ts';
-import { fromUser } from '../shell/user.ts';
+import { resolveUserPath } from '../shell/user.ts';
 
-export interface OutputPlace {
+export interface OutputTarget {
   /** As the user wrote it. */
   readonly path: string;
   /** The file after following links. */
@@ -19,16 +19,16 @@ export interface OutputPlace {
   readonly holds: 'nothing' | 'file' | 'other';
 }
 
-export function placeOf(path: string, env: Shell['env']): OutputPlace {
-  const named = fromUser(path, env);
+export function resolveTarget(path: string, env: Shell['env']): OutputTarget {
+  const named = resolveUserPath(path, env);
   // Also when the shell has redirected them to a file.
-  if (descriptorOf(named) !== null) return { path, file: named, holds: 'other' };
-  const stats = statOf(named);
-  return { path, file: afterLinks(named), holds: stats === null ? 'nothing' : stats.isFile() ? 'file' : 'other' };
+  if (parseDescriptor(named) !== null) return { path, file: named, holds: 'other' };
+  const stats = statOrNull(named);
+  return { path, file: resolveLinks(named), holds: stats === null ? 'nothing' : stats.isFile() ? 'file' : 'other' };
 }
 
 /** The number in `/dev/fd/3`; null for other paths. */
-export function descriptorOf(file: string): number | null {
+export function parseDescriptor(file: string): number | null {
   const [, name, number] = /^\/dev\/(stdout|stderr|fd\/(\d+))$/.exec(file) ?? [];
   if (name === undefined) return null;
   return name === 'stdout' ? 1 : name === 'stderr' ? 2 : Number(number);
@@ -49,7 +49,7 @@ export class Outputs {
     this.shell = shell;
     this.force = force;
     this.protectedFiles = Object.entries(reads).flatMap(([is, path]) =>
-      path === undefined ? [] : [{ is, file: placeOf(path, shell.env).file }],
+      path === undefined ? [] : [{ is, file: resolveTarget(path, shell.env).file }],
     );
   }
 
@@ -57,29 +57,29 @@ export class Outputs {
    * The place that an option names, or null without one. Asks before it replaces a file.
    * @param kind what will be written: `trace`. @throws InputError if it may not be written there.
    */
-  async settle(option: string, path: string | undefined, kind: string): Promise<OutputPlace | null> {
+  async reserve(option: string, path: string | undefined, kind: string): Promise<OutputTarget | null> {
     if (path === undefined) return null;
-    const place = this.placeFor(path, kind, `${option}: `);
-    if (place.holds === 'file' && !this.force) await this.ask(place, option);
-    this.keep(place, kind);
+    const place = this.resolve(path, kind, `${option}: `);
+    if (place.holds === 'file' && !this.force) await this.confirmReplace(place, option);
+    this.protect(place, kind);
     return place;
   }
 
   /** @throws InputError for an input or another output, except an earlier recording. */
-  placeFor(path: string, kind: string, where = ''): OutputPlace {
-    const place = placeOf(path, this.shell.env);
+  resolve(path: string, kind: string, where = ''): OutputTarget {
+    const place = resolveTarget(path, this.shell.env);
     if (place.holds === 'other') return place;
-    const other = this.protectedFiles.find(({ file, is }) => is !== outputOf(kind) && isSame(file, place.file));
+    const other = this.protectedFiles.find(({ file, is }) => is !== describeOutput(kind) && isSame(file, place.file));
     if (other !== undefined) throw new InputError(`${where}${path} is ${other.is}`);
     return place;
   }
 
   /** Protects the file from all later outputs. */
-  keep({ file }: OutputPlace, kind: string): void {
-    this.protectedFiles.push({ file, is: outputOf(kind) });
+  protect({ file }: OutputTarget, kind: string): void {
+    this.protectedFiles.push({ file, is: describeOutput(kind) });
   }
 
-  private async ask({ path }: OutputPlace, option: string): Promise<void> {
+  private async confirmReplace({ path }: OutputTarget, option: string): Promise<void> {
     const { terminal } = this.shell;
     if (terminal === null) throw new InputError(`${option}: ${path} already exists; --force replaces it`);
     if (/^y(es)?$/i.test(await ask(`${path} exists. Replace it? [y/N] `, terminal))) return;
@@ -87,29 +87,29 @@ export class Outputs {
   }
 }
 
-function outputOf(what: string): string {
+function describeOutput(what: string): string {
   return `the ${what} of this run`;
 }
 
 /** Follows links, also for a file that does not exist yet. */
-function afterLinks(path: string): string {
+function resolveLinks(path: string): string {
   try {
     return realpathSync(path);
   } catch (error) {
     const folder = dirname(path);
     if ((error as NodeJS.ErrnoException).code !== 'ENOENT' || folder === path) return path;
-    const place = join(afterLinks(folder), basename(path));
+    const place = join(resolveLinks(folder), basename(path));
     const isLink = lstatSync(place, { throwIfNoEntry: false })?.isSymbolicLink() === true;
-    return isLink ? afterLinks(resolve(dirname(place), readlinkSync(place))) : place;
+    return isLink ? resolveLinks(resolve(dirname(place), readlinkSync(place))) : place;
   }
 }
 
 /** One file can have several names without symbolic links: upper and lower case, or hard links. */
 function isSame(a: string, b: string): boolean {
-  const [one, other] = [statOf(a), statOf(b)];
+  const [one, other] = [statOrNull(a), statOrNull(b)];
   return a === b || (one !== null && other !== null && one.ino === other.ino && one.dev === other.dev);
 }
 
-function statOf(path: string) {
+function statOrNull(path: string) {
   return orNull(() => statSync(path, { bigint: true }));
 }

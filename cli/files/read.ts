@@ -6,9 +6,9 @@ import { MAX_DATA_LENGTH, MAX_TEXT_LENGTH } from '../../sim/scenario/bounds.ts';
 import { isTooLong } from '../../sim/scenario/data.ts';
 import { nearest } from '../../sim/scenario/nearest.ts';
 import { similarNames } from '../load/find.ts';
-import { InputError, orNull, reasonOf, trying } from '../shell/errors.ts';
+import { describeError, InputError, orNull, tryOrExplain } from '../shell/errors.ts';
 import type { Shell } from '../shell/shell.ts';
-import { fromUser, typed } from '../shell/user.ts';
+import { commandName, resolveUserPath } from '../shell/user.ts';
 
 /**
  * Reads any file: also a pipe, a device without an end, or a file larger than the memory.
@@ -39,12 +39,12 @@ function tooLarge(most: number): Error {
 }
 
 /** The question of a study; null for a scenario. */
-export function studyIn(text: string): string | null {
+export function findStudyQuestion(text: string): string | null {
   return /^study: *(.+)$/m.exec(text)?.[1] ?? null;
 }
 
 export function isFolder(path: string, env: Shell['env']): boolean {
-  return statSync(fromUser(path, env), { throwIfNoEntry: false })?.isDirectory() === true;
+  return statSync(resolveUserPath(path, env), { throwIfNoEntry: false })?.isDirectory() === true;
 }
 
 /** A scenario's text, or a file of keys. @throws like `readBytes`. */
@@ -56,33 +56,37 @@ export function readTextAt(path: string): string {
 
 /** @throws InputError with the reason. @param commands names that the user may have meant. */
 export function readScenario(file: string, env: Shell['env'], commands: readonly string[]): string {
-  const path = fromUser(file, env);
+  const path = resolveUserPath(file, env);
   try {
     return readTextAt(path);
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     const hint =
-      code === 'ENOENT' ? hintFor(file, path, commands, env) : code === 'EISDIR' ? `${typed(env)} list ${file}` : null;
-    throw new InputError(`${file}: ${reasonOf(error)}${hint === null ? '' : `\n  hint: ${hint}`}`);
+      code === 'ENOENT'
+        ? missingFileHint(file, path, commands, env)
+        : code === 'EISDIR'
+          ? `${commandName(env)} list ${file}`
+          : null;
+    throw new InputError(`${file}: ${describeError(error)}${hint === null ? '' : `\n  hint: ${hint}`}`);
   }
 }
 
-function hintFor(file: string, path: string, commands: readonly string[], env: Shell['env']): string {
+function missingFileHint(file: string, path: string, commands: readonly string[], env: Shell['env']): string {
   const command = file.includes('/') || file.includes('.') ? null : nearest(file, commands);
   if (command !== null) return `did you mean the command "${command}"?`;
-  const neighbour = nearest(basename(path), namesIn(dirname(path), /\.ya?ml$/));
+  const neighbour = nearest(basename(path), listFolder(dirname(path), /\.ya?ml$/));
   if (neighbour !== null) return `did you mean ${join(dirname(file), neighbour)}?`;
   const similar = similarNames(file);
   if (similar.length > 0) return `did you mean ${similar.join(', ')}?`;
-  return `${typed(env)} list shows the scenarios`;
+  return `${commandName(env)} list shows the scenarios`;
 }
 
 /** The names in a folder that match, sorted; none if it cannot be read. */
-export function namesIn(folder: string, pattern: RegExp): readonly string[] {
+export function listFolder(folder: string, pattern: RegExp): readonly string[] {
   return (orNull(() => readdirSync(folder)) ?? []).filter((name) => pattern.test(name)).sort();
 }
 
 /** Reads a file that the user named. @throws InputError with the reason. */
 export function readText(file: string, env: Shell['env']): string {
-  return trying(file, () => readTextAt(fromUser(file, env)));
+  return tryOrExplain(file, () => readTextAt(resolveUserPath(file, env)));
 }

@@ -7,13 +7,13 @@ import type { Ended, Recording } from '../../sim/recording/recording.ts';
 import { recordingText } from '../../sim/recording/write.ts';
 import { MAX_DATA_LENGTH } from '../../sim/scenario/bounds.ts';
 import type { RunData } from '../../web/run-data.ts';
-import { InputError, orNull, reasonOf, trying } from '../shell/errors.ts';
+import { describeError, InputError, orNull, tryOrExplain } from '../shell/errors.ts';
 import type { Shell } from '../shell/shell.ts';
-import { fromUser, typed } from '../shell/user.ts';
-import type { Incomplete } from './incomplete.ts';
-import type { OutputPlace } from './outputs.ts';
+import { commandName, resolveUserPath } from '../shell/user.ts';
+import type { IncompleteFile } from './incomplete.ts';
+import type { OutputTarget } from './outputs.ts';
 import { readBytes } from './read.ts';
-import { draftFor, putInPlace, writeWhole } from './write.ts';
+import { commitTempFile, createTempFile, writeAtomically } from './write.ts';
 
 /** The time between two writes. A killed process loses at most this much. */
 const FLUSH_MS = 2_000;
@@ -21,7 +21,7 @@ const NOT_WRITTEN = 'the recording cannot be written';
 
 /** A recording, written every two seconds. An old file stays until the new one is complete. */
 export class RecordingFile {
-  private readonly place: OutputPlace;
+  private readonly place: OutputTarget;
   private readonly nowMs: () => number;
   private nextMs: number;
   /** The file that is written: the final one, or a draft next to an existing one. */
@@ -31,7 +31,7 @@ export class RecordingFile {
   /** Why the last write failed; null if it did not. */
   private problem: string | null = null;
 
-  constructor(place: OutputPlace, { nowMs }: Pick<Shell, 'nowMs'>) {
+  constructor(place: OutputTarget, { nowMs }: Pick<Shell, 'nowMs'>) {
     this.place = place;
     this.nowMs = nowMs;
     this.nextMs = nowMs() + FLUSH_MS;
@@ -44,20 +44,20 @@ export class RecordingFile {
     try {
       // The write would replace a device with a file.
       if (place.holds === 'other') throw new Error('it is not a file');
-      this.file ??= place.holds === 'file' ? draftFor(place.file) : place.file;
-      writeWhole(this.file, recordingText(recording));
+      this.file ??= place.holds === 'file' ? createTempFile(place.file) : place.file;
+      writeAtomically(this.file, recordingText(recording));
       this.reached = recording.ended;
       if (recording.ended.how !== 'unfinished') this.complete();
       this.problem = null;
     } catch (error) {
-      this.problem = whyNot(error);
-      if (this.reached === null && this.isDraft) rmSync(this.file ?? '', { force: true });
+      this.problem = describeWriteError(error);
+      if (this.reached === null && this.isTemporary) rmSync(this.file ?? '', { force: true });
       throw new InputError(`${place.path}: ${NOT_WRITTEN}: ${this.problem}`);
     }
   }
 
   /** Writes the recording if the last write is two seconds old. */
-  writeNowAndThen(recording: () => Recording): void {
+  writeIfDue(recording: () => Recording): void {
     if (this.nowMs() >= this.nextMs) this.attempt(recording());
   }
 
@@ -71,8 +71,8 @@ export class RecordingFile {
   }
 
   /** Null if the recording was written completely. */
-  get incomplete(): Incomplete | null {
-    const { place, file, isDraft, reached, problem } = this;
+  get incomplete(): IncompleteFile | null {
+    const { place, file, isTemporary: isDraft, reached, problem } = this;
     if (problem === null) return null;
     return {
       file: isDraft && file !== null ? file : place.path,
@@ -82,37 +82,37 @@ export class RecordingFile {
     };
   }
 
-  private get isDraft(): boolean {
+  private get isTemporary(): boolean {
     return this.file !== null && this.file !== this.place.file;
   }
 
   private complete(): void {
-    if (this.file !== null) putInPlace(this.file, this.place.file);
+    if (this.file !== null) commitTempFile(this.file, this.place.file);
     this.file = this.place.file;
   }
 }
 
 /** Replaces a recording with a new version of it. @throws InputError if it cannot be written. */
-export function replaceRecording({ path, file }: OutputPlace, recording: Recording): void {
-  trying(`${path}: ${NOT_WRITTEN}`, () => writeWhole(file, recordingText(recording)), whyNot);
+export function replaceRecording({ path, file }: OutputTarget, recording: Recording): void {
+  tryOrExplain(`${path}: ${NOT_WRITTEN}`, () => writeAtomically(file, recordingText(recording)), describeWriteError);
 }
 
-function whyNot(error: unknown): string {
+function describeWriteError(error: unknown): string {
   const { code } = error as NodeJS.ErrnoException;
-  return code === 'ENOENT' || code === 'ENOTDIR' ? 'there is no such folder' : reasonOf(error);
+  return code === 'ENOENT' || code === 'ENOTDIR' ? 'there is no such folder' : describeError(error);
 }
 
 /** Room for a scenario of 1 MiB with its data, and a long session. */
-export const LARGEST = 4 * 1_048_576 + MAX_DATA_LENGTH;
+export const MAX_RECORDING_BYTES = 4 * 1_048_576 + MAX_DATA_LENGTH;
 
 /** Whether the file begins like a recording; false if it cannot be read. */
 export function isRecording(file: string, env: Shell['env']): boolean {
-  return orNull(() => looksLikeRecording(readBytes(fromUser(file, env), LARGEST))) ?? false;
+  return orNull(() => looksLikeRecording(readBytes(resolveUserPath(file, env), MAX_RECORDING_BYTES))) ?? false;
 }
 
 /** The recording in a page that `page` wrote; null for other files. @throws InputError for a page without one. */
-export function inPage(bytes: Uint8Array, file: string): Uint8Array | null {
-  const run = trying(
+export function extractRecording(bytes: Uint8Array, file: string): Uint8Array | null {
+  const run = tryOrExplain(
     `${file}: the run in this page cannot be read`,
     () => runInPage(roughTextOf(bytes)) as RunData | null,
   );
@@ -122,18 +122,18 @@ export function inPage(bytes: Uint8Array, file: string): Uint8Array | null {
 }
 
 /** @throws InputError if the file cannot be read. */
-export function recordingBytes(file: string, env: Shell['env']): Uint8Array {
-  return trying(file, () => readBytes(fromUser(file, env), LARGEST));
+export function readRecordingBytes(file: string, env: Shell['env']): Uint8Array {
+  return tryOrExplain(file, () => readBytes(resolveUserPath(file, env), MAX_RECORDING_BYTES));
 }
 
 /** Also reads the recording in a page. @throws InputError if the file is not a valid recording. */
 export function loadRecording(file: string, env: Shell['env'], options: ReadOptions = {}): Recording {
-  const bytes = recordingBytes(file, env);
+  const bytes = readRecordingBytes(file, env);
   try {
-    return readRecording(inPage(bytes, file) ?? bytes, file, options);
+    return readRecording(extractRecording(bytes, file) ?? bytes, file, options);
   } catch (error) {
     if (!(error instanceof RecordingError)) throw error;
-    const hint = `\n  hint: if you changed it on purpose, run ${typed(env)} replay --rewrite ${file}`;
+    const hint = `\n  hint: if you changed it on purpose, run ${commandName(env)} replay --rewrite ${file}`;
     throw new InputError(error.flaw === 'changed' ? error.message + hint : error.message);
   }
 }

@@ -17,11 +17,11 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { join } from 'node:path';
-import { orNull, reasonNotWritten, trying } from '../shell/errors.ts';
-import { descriptorOf, type OutputPlace } from './outputs.ts';
+import { describeWriteFailure, orNull, tryOrExplain } from '../shell/errors.ts';
+import { type OutputTarget, parseDescriptor } from './outputs.ts';
 
 /** Creates an empty draft next to a file; returns the file itself if its folder is read-only. */
-export function draftFor(file: string): string {
+export function createTempFile(file: string): string {
   for (let n = 0; ; n++) {
     const draft = `${file}.${process.pid}-${n}.part`;
     try {
@@ -37,7 +37,7 @@ export function draftFor(file: string): string {
 }
 
 /** Moves a draft to its final name. */
-export function putInPlace(draft: string, file: string): void {
+export function commitTempFile(draft: string, file: string): void {
   if (draft === file) return;
   try {
     renameSync(draft, file);
@@ -50,23 +50,23 @@ export function putInPlace(draft: string, file: string): void {
 }
 
 /** Writes a text to the place that the user chose. */
-export function writeTo({ file, holds }: OutputPlace, text: string): void {
-  // `writeWhole` would replace a device with a file.
-  if (holds === 'other') writeFileSync(descriptorOf(file) ?? file, text);
-  else writeWhole(file, text);
+export function writeTo({ file, holds }: OutputTarget, text: string): void {
+  // `writeAtomically` would replace a device with a file.
+  if (holds === 'other') writeFileSync(parseDescriptor(file) ?? file, text);
+  else writeAtomically(file, text);
 }
 
 /** Like `writeTo`. @throws InputError that names the option. */
-export function writeOutput(option: string, place: OutputPlace, text: string): void {
-  trying(`${option}: ${place.path} cannot be written`, () => writeTo(place, text), reasonNotWritten);
+export function writeOutput(option: string, place: OutputTarget, text: string): void {
+  tryOrExplain(`${option}: ${place.path} cannot be written`, () => writeTo(place, text), describeWriteFailure);
 }
 
 /** Writes the complete file or nothing. */
-export function writeWhole(file: string, content: string | Uint8Array): void {
-  const draft = draftFor(file);
+export function writeAtomically(file: string, content: string | Uint8Array): void {
+  const draft = createTempFile(file);
   try {
     writeFileSync(draft, content);
-    putInPlace(draft, file);
+    commitTempFile(draft, file);
   } catch (error) {
     if (draft !== file) rmSync(draft, { force: true });
     throw error;
@@ -79,13 +79,13 @@ export function writeWhole(file: string, content: string | Uint8Array): void {
  * @returns the name of the file.
  */
 export function writeNew(folder: string, name: string, ending: string, text: string): string {
-  const draft = draftFor(join(folder, '.new'));
+  const draft = createTempFile(join(folder, '.new'));
   try {
     writeFileSync(draft, text, { flush: true });
     for (let number = 1; ; number++) {
       const full = `${name}${number === 1 ? '' : `-${number}`}${ending}`;
       const path = join(folder, full);
-      if ((!existsSync(path) && takesName(draft, path)) || textIn(path) === text) return full;
+      if ((!existsSync(path) && claimName(draft, path)) || readOrNull(path) === text) return full;
     }
   } finally {
     rmSync(draft, { force: true });
@@ -93,7 +93,7 @@ export function writeNew(folder: string, name: string, ending: string, text: str
 }
 
 /** False if another process has just taken the name. A rename would replace its file. */
-function takesName(draft: string, path: string): boolean {
+function claimName(draft: string, path: string): boolean {
   try {
     linkSync(draft, path);
   } catch (error) {
@@ -104,6 +104,6 @@ function takesName(draft: string, path: string): boolean {
   return true;
 }
 
-const textIn = (path: string) => orNull(() => readFileSync(path, 'utf8'));
+const readOrNull = (path: string) => orNull(() => readFileSync(path, 'utf8'));
 
 const isWritable = (file: string) => orNull(() => accessSync(file, constants.W_OK)) !== null;

@@ -9,29 +9,29 @@ import type { System } from '../../sim/index.ts';
 import { formatProblems } from '../../sim/scenario/load.ts';
 import { visible } from '../../sim/visible.ts';
 import type { HuntOptions } from '../commands/failures.ts';
-import { wholeNumber } from '../commands/options.ts';
+import { parseInteger } from '../commands/options.ts';
 import { codeHash } from '../cores/code-hash.ts';
-import { Pool, threadCount, working } from '../cores/pool.ts';
+import { Pool, threadCount, withPool } from '../cores/pool.ts';
 import { loadSource } from '../load/load.ts';
 import { ownModule } from '../load/own-systems.ts';
-import { plainSource, refusedSource } from '../load/raw-scenario.ts';
-import { InputError, unexpected } from '../shell/errors.ts';
+import { findSetupError, toRawScenario } from '../load/raw-scenario.ts';
+import { InputError, invalidOption } from '../shell/errors.ts';
 import { EXIT, type ExitCode, exitAfter } from '../shell/exit-code.ts';
 import { HUNT_WORKER } from '../shell/modules.ts';
 import type { Shell } from '../shell/shell.ts';
 import { StatusLine } from '../shell/status-line.ts';
-import { beginJournal, type OpenJournal, resumeJournal } from './journal.ts';
+import { createJournal, type OpenJournal, resumeJournal } from './journal.ts';
 import { print, progressText } from './report.ts';
-import { Results } from './results.ts';
+import { HuntResults } from './results.ts';
 import type { WorkerData } from './worker.ts';
 
 /** The longest time that a timer can wait: 24 days. */
-const LONGEST_TIMER_MS = 2 ** 31 - 1;
+const MAX_TIMER_MS = 2 ** 31 - 1;
 /** The time between two lines of progress, if there is no terminal. */
 const LINE_MS = 10_000;
 
 /** Replacements for modules, for tests. */
-export interface HuntSetting {
+export interface HuntOverrides {
   readonly worker?: string;
 }
 
@@ -39,21 +39,21 @@ export async function hunt(
   file: string,
   options: HuntOptions,
   shell: Shell,
-  { worker = HUNT_WORKER }: HuntSetting = {},
+  { worker = HUNT_WORKER }: HuntOverrides = {},
 ): Promise<ExitCode> {
-  const count = wholeNumber('--seeds', options.seeds, 1);
-  const from = wholeNumber('--from', options.from, 0);
-  const atMost = wholeNumber('--events', options.events, 1);
+  const count = parseInteger('--seeds', options.seeds, 1);
+  const from = parseInteger('--from', options.from, 0);
+  const atMost = parseInteger('--events', options.events, 1);
   const untilMs =
-    options.minutes === undefined ? Number.POSITIVE_INFINITY : shell.nowMs() + minutes(options.minutes) * 60_000;
+    options.minutes === undefined ? Number.POSITIVE_INFINITY : shell.nowMs() + parseMinutes(options.minutes) * 60_000;
   const workers = threadCount(options.workers);
   const set = options.set ?? [];
   const { base, system, text } = await loadHunt(file, set, shell);
   const code = await codeHash(ownModule(shell));
   const head = { command: 'hunt', code, scenario: text, overrides: set, events: atMost };
-  const opened = (options.resume === true ? resumeJournal : beginJournal)(options.out, head, shell.env);
-  runsAsBefore(opened, base, await shell.systems(), atMost);
-  const results = new Results({
+  const opened = (options.resume === true ? resumeJournal : createJournal)(options.out, head, shell.env);
+  assertRunsUnchanged(opened, base, await shell.systems(), atMost);
+  const results = new HuntResults({
     base,
     system,
     file,
@@ -67,16 +67,16 @@ export async function hunt(
   const line = options.quiet === true ? null : new StatusLine(shell, LINE_MS);
   const before = results.seeds;
   const progress = () =>
-    progressText(results, count, (results.seeds - before) / Math.max(1, line?.elapsedMs ?? 0), pool.deaths);
+    progressText(results, count, (results.seeds - before) / Math.max(1, line?.elapsedMs ?? 0), pool.crashes);
   const data: WorkerData = { base, ownSystems: ownModule(shell), atMost };
-  const pool = new Pool<number, SeedResult>({ workers, worker, data, fatal });
+  const pool = new Pool<number, SeedResult>({ workers, worker, data, fatal: crashResult });
   const done = (result: SeedResult) => {
     results.add(result);
     line?.show(progress);
   };
-  const signal = await working(pool, shell, async () => {
+  const signal = await withPool(pool, shell, async () => {
     // Also ends the runs in progress.
-    const limit = setTimeout(() => void pool.close(), Math.min(untilMs - shell.nowMs(), LONGEST_TIMER_MS));
+    const limit = setTimeout(() => void pool.close(), Math.min(untilMs - shell.nowMs(), MAX_TIMER_MS));
     try {
       results.count();
       await pool.run(results.missing(), () => results.problem === null, done);
@@ -95,7 +95,7 @@ export async function hunt(
   return results.findings.length === 0 ? EXIT.ok : EXIT.expectationFailed;
 }
 
-async function explainAll({ findings }: Results, { color }: HuntOptions, shell: Shell): Promise<void> {
+async function explainAll({ findings }: HuntResults, { color }: HuntOptions, shell: Shell): Promise<void> {
   const { why } = await import('../why/why.ts');
   for (const { file, failure } of findings) {
     if (file === null || failure.property === DEFECT) continue;
@@ -104,7 +104,7 @@ async function explainAll({ findings }: Results, { color }: HuntOptions, shell: 
   }
 }
 
-async function writePages({ findings }: Results, shell: Shell): Promise<void> {
+async function writePages({ findings }: HuntResults, shell: Shell): Promise<void> {
   const { page } = await import('../page/page.ts');
   for (const { file } of findings) {
     // A scenario keeps its name only if it is the same, so a page with that name is the same, too.
@@ -113,7 +113,7 @@ async function writePages({ findings }: Results, shell: Shell): Promise<void> {
 }
 
 /** Runs a seed of the journal again. @throws InputError if the run has changed. */
-function runsAsBefore(
+function assertRunsUnchanged(
   { journal: { file }, earlier }: OpenJournal,
   base: HuntBase,
   systems: ReadonlyMap<string, System>,
@@ -130,7 +130,7 @@ function runsAsBefore(
 }
 
 /** A seed that ends each thread is a finding. */
-function fatal(seed: number, message: string): SeedResult {
+function crashResult(seed: number, message: string): SeedResult {
   const failure = {
     property: DEFECT,
     message,
@@ -144,19 +144,19 @@ function fatal(seed: number, message: string): SeedResult {
   return { seed, failures, events: 0, cutShort: false, fingerprint: '' };
 }
 
-function minutes(text: string): number {
+function parseMinutes(text: string): number {
   const value = Number(text);
   if (value > 0 && Number.isFinite(value)) return value;
-  throw unexpected('--minutes', text, 'a number greater than 0');
+  throw invalidOption('--minutes', text, 'a number greater than 0');
 }
 
 /** @throws InputError if the scenario or its `hunt:` is invalid. */
 async function loadHunt(file: string, set: readonly string[], shell: Shell) {
   const source = await loadSource(file, { set }, shell);
   const { plan, text } = source;
-  const refused = refusedSource(source);
+  const refused = findSetupError(source);
   if (refused !== null) throw refused;
-  const base = huntBaseOf(plainSource(source), plan);
+  const base = huntBaseOf(toRawScenario(source), plan);
   const systems = await shell.systems();
   const mistakes = mistakesInFaults(base, text, { file, systems, overrides: set });
   if (mistakes.length > 0) throw new InputError(formatProblems(mistakes, text));

@@ -3,18 +3,18 @@ import { mkdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import packageJson from '../../package.json' with { type: 'json' };
 import type { SeedResult } from '../../sim/hunt/findings.ts';
-import { Journal, lineOf, readJournal } from '../cores/journal.ts';
-import { namesIn } from '../files/read.ts';
+import { Journal, readJournal, toJsonLine } from '../cores/journal.ts';
+import { listFolder } from '../files/read.ts';
 import { writeNew } from '../files/write.ts';
-import { InputError, orNull, reasonOf } from '../shell/errors.ts';
+import { describeError, InputError, orNull } from '../shell/errors.ts';
 import type { Shell } from '../shell/shell.ts';
-import { fromUser } from '../shell/user.ts';
+import { resolveUserPath } from '../shell/user.ts';
 
 const FORMAT = 1;
 const NAME = /^journal(-\d+)?\.ndjson$/;
 
 /** What all runs of a journal have in common. Only a hunt with the same head can resume it. */
-export type JournalHead = Readonly<Record<string, unknown>>;
+export type JournalHeader = Readonly<Record<string, unknown>>;
 
 export interface OpenJournal {
   readonly journal: Journal<SeedResult>;
@@ -26,15 +26,15 @@ export interface OpenJournal {
  * Creates a journal, and the folder if it is missing. Other journals stay.
  * @throws InputError if the folder cannot be written.
  */
-export function beginJournal(folder: string, head: JournalHead, env: Shell['env']): OpenJournal {
-  const place = fromUser(folder, env);
+export function createJournal(folder: string, head: JournalHeader, env: Shell['env']): OpenJournal {
+  const place = resolveUserPath(folder, env);
   try {
     mkdirSync(place, { recursive: true });
-    const name = writeNew(place, 'journal', '.ndjson', lineOf(complete(head)));
+    const name = writeNew(place, 'journal', '.ndjson', toJsonLine(completeHeader(head)));
     return { journal: new Journal(join(folder, name), env), earlier: [] };
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
-    const why = code === 'EEXIST' || code === 'ENOTDIR' ? 'it is not a folder' : reasonOf(error);
+    const why = code === 'EEXIST' || code === 'ENOTDIR' ? 'it is not a folder' : describeError(error);
     throw new InputError(`${folder}: nothing can be written there: ${why}`);
   }
 }
@@ -43,29 +43,29 @@ export function beginJournal(folder: string, head: JournalHead, env: Shell['env'
  * Opens the newest journal in the folder that has this head.
  * @throws InputError if there is none, with the differences to the newest.
  */
-export function resumeJournal(folder: string, head: JournalHead, env: Shell['env']): OpenJournal {
+export function resumeJournal(folder: string, head: JournalHeader, env: Shell['env']): OpenJournal {
   let refusal = `${folder}: there is no journal to resume`;
-  for (const [index, name] of newestFirst(fromUser(folder, env)).entries()) {
+  for (const [index, name] of newestFirst(resolveUserPath(folder, env)).entries()) {
     const file = join(folder, name);
     const lines = readJournal(file, env);
     // Older journals do not name their code. The hunt then relies on making one of their runs again.
-    const different = differences({ code: head.code, ...(lines.next().value as JournalHead) }, complete(head));
+    const different = differences({ code: head.code, ...(lines.next().value as JournalHeader) }, completeHeader(head));
     if (different.length === 0) return { earlier: [...lines] as SeedResult[], journal: new Journal(file, env) };
     if (index === 0) refusal = [`${file}: cannot be resumed, because it has other runs`, ...different].join('\n  ');
   }
   throw new InputError(`${refusal}\n  hint: without --resume a new journal is created, and no file is replaced`);
 }
 
-function complete(head: JournalHead): JournalHead {
+function completeHeader(head: JournalHeader): JournalHeader {
   return { type: 'journal', format: FORMAT, engine: packageJson.version, ...head };
 }
 
 function newestFirst(place: string): readonly string[] {
   const age = (name: string) => -statSync(join(place, name)).mtimeMs;
-  return orNull(() => namesIn(place, NAME).toSorted((a, b) => age(a) - age(b))) ?? [];
+  return orNull(() => listFolder(place, NAME).toSorted((a, b) => age(a) - age(b))) ?? [];
 }
 
-function differences(found: JournalHead, wanted: JournalHead): readonly string[] {
+function differences(found: JournalHeader, wanted: JournalHeader): readonly string[] {
   return Object.entries(wanted).flatMap(([key, value]) => {
     const [before, now] = [found[key], value].map((each) => JSON.stringify(each) ?? 'nothing');
     if (before === now) return [];

@@ -7,11 +7,11 @@ import { visible, visibleIn } from '../../sim/visible.ts';
 import type { HuntOptions } from '../commands/failures.ts';
 import { barLine } from '../shell/progress.ts';
 import { printJson, printLines, type Shell } from '../shell/shell.ts';
-import { typed } from '../shell/user.ts';
-import { hanging, type Layout, layoutFor, paragraph } from '../text/layout.ts';
-import type { KeptFinding, Results } from './results.ts';
+import { commandName } from '../shell/user.ts';
+import { hangingIndent, type Layout, layoutFor, paragraph } from '../text/layout.ts';
+import type { HuntResults, SavedCounterexample } from './results.ts';
 
-export interface Hunted {
+export interface HuntInfo {
   readonly file: string;
   /** The number of seeds that were asked for. */
   readonly count: number;
@@ -20,7 +20,7 @@ export interface Hunted {
 }
 
 /** `[############            ] 500 of 1,000 seeds, 33/s, 2 findings (17 times)`. */
-export function progressText({ seeds, tally }: Results, count: number, perMs: number, deaths: number): string {
+export function progressText({ seeds, tally }: HuntResults, count: number, perMs: number, deaths: number): string {
   const { times, findings } = tally;
   const found =
     findings.length === 0 ? 'nothing found' : `${counted(findings.length, 'finding')} (${counted(times, 'time')})`;
@@ -28,7 +28,12 @@ export function progressText({ seeds, tally }: Results, count: number, perMs: nu
   return `${barLine(seeds, count, 'seed', perMs)}, ${found}${died}`;
 }
 
-export function print(hunted: Hunted, { tally, findings: kept }: Results, options: HuntOptions, shell: Shell): void {
+export function print(
+  hunted: HuntInfo,
+  { tally, findings: kept }: HuntResults,
+  options: HuntOptions,
+  shell: Shell,
+): void {
   const { file, count, base } = hunted;
   const { seeds, events, cutShort, couldFail } = tally;
   const varied = variedBy(base);
@@ -40,7 +45,7 @@ export function print(hunted: Hunted, { tally, findings: kept }: Results, option
   const { palette, width } = layoutFor(shell, options.color);
   const option = shell.systemsOption();
   const systems = option === undefined ? '' : ` --systems ${option}`;
-  const shrink = (path: string) => `${typed(shell.env)} shrink ${path}${systems}`;
+  const shrink = (path: string) => `${commandName(shell.env)} shrink ${path}${systems}`;
   const done = seeds === count ? counted(seeds, 'seed') : `${formatNumber(seeds)} of ${counted(count, 'seed')}`;
   printLines(shell, [
     palette.heading(`${visible(file)}: ${done}, ${counted(events, 'event')}`),
@@ -85,7 +90,7 @@ function percent(probability: number): string {
 function weaknessLines(
   couldFail: number,
   { churn, faults }: Varied,
-  { base, system }: Hunted,
+  { base, system }: HuntInfo,
   width: number,
 ): readonly string[] {
   const [property] = Object.keys(system.properties);
@@ -107,7 +112,7 @@ function weaknessLines(
 }
 
 function findingLines(
-  { failure, firstSeed, times, file }: KeptFinding,
+  { failure, firstSeed, times, file }: SavedCounterexample,
   shrink: (file: string) => string,
   { palette, width }: Layout,
 ): readonly string[] {
@@ -118,6 +123,6 @@ function findingLines(
   return [
     ...paragraph(`${property}: ${often}, first with seed ${firstSeed}, ${when}`, 2, width).map(palette.bad),
     ...paragraph(message.split('\n')[0], 4, width),
-    ...hanging('', again, 4, width).map(palette.dim),
+    ...hangingIndent('', again, 4, width).map(palette.dim),
   ];
 }

@@ -10,17 +10,17 @@ import { type Finding, findingName, findingYaml, HuntTally, type SeedResult } fr
 import { type HuntBase, scenarioForSeed } from '../../sim/hunt/swarm.ts';
 import type { System } from '../../sim/index.ts';
 import { writeNew } from '../files/write.ts';
-import { InputError, reasonOf } from '../shell/errors.ts';
+import { describeError, InputError } from '../shell/errors.ts';
 import type { Shell } from '../shell/shell.ts';
-import { fromUser } from '../shell/user.ts';
+import { resolveUserPath } from '../shell/user.ts';
 import type { OpenJournal } from './journal.ts';
 
 /** A finding with its file; null if that could not be written. */
-export interface KeptFinding extends Finding {
+export interface SavedCounterexample extends Finding {
   readonly file: string | null;
 }
 
-export interface ResultsOptions extends OpenJournal {
+export interface HuntResultsOptions extends OpenJournal {
   readonly base: HuntBase;
   readonly system: System;
   /** The scenario's path, as the user wrote it. */
@@ -34,17 +34,17 @@ export interface ResultsOptions extends OpenJournal {
   readonly onFound: (failure: Failure, seed: number, file: string) => void;
 }
 
-export class Results {
+export class HuntResults {
   readonly tally = new HuntTally();
   /** Why the folder cannot be written any more. Later findings are only reported. */
   problem: InputError | null = null;
-  private readonly options: ResultsOptions;
+  private readonly options: HuntResultsOptions;
   private readonly files = new Map<string, string | null>();
   /** Results that wait for an earlier seed. */
   private readonly waiting = new Map<number, SeedResult>();
   private next: number;
 
-  constructor(options: ResultsOptions) {
+  constructor(options: HuntResultsOptions) {
     this.options = options;
     this.next = options.from;
     for (const result of options.earlier) {
@@ -58,7 +58,7 @@ export class Results {
     return this.tally.seeds + this.waiting.size;
   }
 
-  get findings(): readonly KeptFinding[] {
+  get findings(): readonly SavedCounterexample[] {
     return this.tally.findings.map((finding) => ({ ...finding, file: this.files.get(finding.key) ?? null }));
   }
 
@@ -100,7 +100,7 @@ export class Results {
       const scenario = scenarioForSeed(base, String(result.seed), new Map([[system.name, system]]));
       const text = findingYaml(scenario, failure, `Found: by hunting through ${file}, with seed ${result.seed}.`);
       const name = `${findingName(system, failure)}${suffix}`;
-      const path = this.write(() => join(out, writeNew(fromUser(out, env), name, '.yaml', text)));
+      const path = this.write(() => join(out, writeNew(resolveUserPath(out, env), name, '.yaml', text)));
       this.files.set(failure.key, path);
       if (path !== null) onFound(failure, result.seed, path);
     }
@@ -111,7 +111,7 @@ export class Results {
     try {
       return action();
     } catch (error) {
-      const reason = reasonOf((error as Error).cause ?? error);
+      const reason = describeError((error as Error).cause ?? error);
       this.problem = new InputError(`${this.options.out}: no more findings can be saved there: ${reason}`);
       return null;
     }

@@ -4,7 +4,7 @@ import { systems as known } from '../../protocols/registry.ts';
 import type { SeedResult } from '../../sim/hunt/findings.ts';
 import { type HuntBase, scenarioForSeed } from '../../sim/hunt/swarm.ts';
 import { runScenario } from '../../sim/hunt/trial.ts';
-import { joined } from '../load/own-systems.ts';
+import { addOwnSystems } from '../load/own-systems.ts';
 
 export interface WorkerData {
   readonly base: HuntBase;
@@ -13,7 +13,7 @@ export interface WorkerData {
 }
 
 const { base, ownSystems, atMost } = Piscina.workerData as WorkerData;
-const systems = await joined(known, ownSystems);
+const systems = await addOwnSystems(known, ownSystems);
 
 export default function hunt(seed: number): SeedResult {
   const scenario = scenarioForSeed(base, String(seed), systems);

@@ -6,12 +6,12 @@ import { lessonOf } from '../../sim/recording/lesson.ts';
 import { capitalized } from '../../sim/report/format.ts';
 import { headOf } from '../../sim/scenario/head.ts';
 import { visible } from '../../sim/visible.ts';
-import { namesIn } from '../files/read.ts';
+import { listFolder } from '../files/read.ts';
 import { loadRecording } from '../files/recording-file.ts';
 import { keptWork } from '../replay/progress.ts';
 import { orNull } from '../shell/errors.ts';
 import type { Shell } from '../shell/shell.ts';
-import { fromUser } from '../shell/user.ts';
+import { resolveUserPath } from '../shell/user.ts';
 import { type Layout, table } from '../text/layout.ts';
 
 export interface ListedLesson {
@@ -25,9 +25,9 @@ export interface ListedLesson {
 }
 
 /** @param dir has the folder `lessons`. */
-export function lessonsIn(dir: string, env: Shell['env']): readonly ListedLesson[] {
+export function listLessons(dir: string, env: Shell['env']): readonly ListedLesson[] {
   const folder = join(dir, 'lessons');
-  return namesIn(fromUser(folder, env), /\.recording$/).flatMap((name) => {
+  return listFolder(resolveUserPath(folder, env), /\.recording$/).flatMap((name) => {
     const file = join(folder, name);
     const recording = orNull(() => loadRecording(file, env));
     if (recording === null) return [];
@@ -40,7 +40,7 @@ export function lessonsIn(dir: string, env: Shell['env']): readonly ListedLesson
 }
 
 /** The course in its order, then the other lessons. A lesson with parts has the name of the first one that is not done. */
-export function inOrder(lessons: readonly ListedLesson[]): { course: ListedLesson[]; extras: ListedLesson[] } {
+export function orderLessons(lessons: readonly ListedLesson[]): { course: ListedLesson[]; extras: ListedLesson[] } {
   const { course, extras } = courseOf(lessons);
   return { course: course.map((parts) => parts.find(({ isDone }) => !isDone) ?? parts[0]), extras };
 }
@@ -50,7 +50,7 @@ export function lessonLines(
   { palette, width }: Layout,
   program: string,
 ): readonly string[] {
-  const { course, extras } = inOrder(lessons);
+  const { course, extras } = orderLessons(lessons);
   const all = [...course, ...extras];
   if (all.length === 0) return [];
   const rows = (some: readonly ListedLesson[]) =>

@@ -6,29 +6,29 @@ import { capitalized } from '../../sim/report/format.ts';
 import { loadScenario } from '../../sim/scenario/load.ts';
 import { visibleIn } from '../../sim/visible.ts';
 import type { ListOptions } from '../commands/tools.ts';
-import { isFolder, readTextAt, studyIn } from '../files/read.ts';
+import { findStudyQuestion, isFolder, readTextAt } from '../files/read.ts';
 import { withDataFiles } from '../load/data-files.ts';
-import { inProject } from '../load/find.ts';
-import { InputError, reasonOf } from '../shell/errors.ts';
+import { shippedScenarioPath } from '../load/find.ts';
+import { describeError, InputError } from '../shell/errors.ts';
 import { EXIT, type ExitCode } from '../shell/exit-code.ts';
 import { printJson, type Shell } from '../shell/shell.ts';
-import { fromUser, typed } from '../shell/user.ts';
+import { commandName, resolveUserPath } from '../shell/user.ts';
 import { type Layout, layoutFor, paragraph } from '../text/layout.ts';
-import { lessonLines, lessonsIn } from './lessons.ts';
+import { lessonLines, listLessons } from './lessons.ts';
 
 export async function list(named: string | undefined, { json, color }: ListOptions, shell: Shell): Promise<ExitCode> {
   const { out, env } = shell;
-  const dir = named ?? (isFolder('scenarios', env) ? 'scenarios' : inProject('.', env));
-  const files = scenariosIn(dir, env);
+  const dir = named ?? (isFolder('scenarios', env) ? 'scenarios' : shippedScenarioPath('.', env));
+  const files = findScenarios(dir, env);
   const systems = await shell.systems();
-  const lessons = lessonsIn(dir, env);
-  const entries = files.map((file) => entryOf(file, systems, env));
+  const lessons = listLessons(dir, env);
+  const entries = files.map((file) => describeScenario(file, systems, env));
   if (json === true) {
     printJson(shell, { lessons: lessons.map(({ file, shows }) => ({ file, shows })), scenarios: entries });
     return EXIT.ok;
   }
   const layout = layoutFor(shell, color);
-  for (const line of lessonLines(lessons, layout, typed(env))) out.write(`${line}\n`);
+  for (const line of lessonLines(lessons, layout, commandName(env))) out.write(`${line}\n`);
   for (const entry of entries) out.write(`${entryText(visibleIn(entry), layout)}\n`);
   if (entries.length === 0) out.write(`There is no scenario (*.yaml) in ${dir}.\n`);
   return EXIT.ok;
@@ -43,28 +43,28 @@ interface ListedScenario {
 }
 
 /** Paths as the user would write them, in order. */
-function scenariosIn(dir: string, env: Shell['env']): readonly string[] {
+function findScenarios(dir: string, env: Shell['env']): readonly string[] {
   try {
-    return readdirSync(fromUser(dir, env), { withFileTypes: true, recursive: true })
+    return readdirSync(resolveUserPath(dir, env), { withFileTypes: true, recursive: true })
       .filter((entry) => entry.isFile() && /\.ya?ml$/.test(entry.name))
-      .map((entry) => join(dir, entry.parentPath.slice(fromUser(dir, env).length), entry.name))
+      .map((entry) => join(dir, entry.parentPath.slice(resolveUserPath(dir, env).length), entry.name))
       .sort();
   } catch (error) {
     const isFile = (error as NodeJS.ErrnoException).code === 'ENOTDIR';
-    const reason = isFile ? 'it is a file' : reasonOf(error).replace('no such file', 'no such directory');
+    const reason = isFile ? 'it is a file' : describeError(error).replace('no such file', 'no such directory');
     throw new InputError(`${dir}: ${reason}`);
   }
 }
 
-function entryOf(file: string, systems: ReadonlyMap<string, System>, env: Shell['env']): ListedScenario {
+function describeScenario(file: string, systems: ReadonlyMap<string, System>, env: Shell['env']): ListedScenario {
   const invalid = (broken: string) => ({ file, system: null, shows: '', broken });
   let text: string;
   try {
-    text = withDataFiles(readTextAt(fromUser(file, env)), file, [], env);
+    text = withDataFiles(readTextAt(resolveUserPath(file, env)), file, [], env);
   } catch (error) {
-    return invalid(reasonOf(error));
+    return invalid(describeError(error));
   }
-  const study = studyIn(text);
+  const study = findStudyQuestion(text);
   if (study !== null) return { file, system: 'study', shows: study, broken: null };
   const loaded = loadScenario(text, { file, systems });
   if (loaded.ok) return { file, system: loaded.plan.system.name, shows: loaded.scenario.shows, broken: null };

@@ -6,15 +6,15 @@ import { headOf } from '../../sim/scenario/head.ts';
 import { nearest } from '../../sim/scenario/nearest.ts';
 import { visible, visibleText } from '../../sim/visible.ts';
 import { readTextAt } from '../files/read.ts';
-import { inProject, scenarioNamed, similarNames } from '../load/find.ts';
+import { resolveScenario, shippedScenarioPath, similarNames } from '../load/find.ts';
 import { InputError, orNull } from '../shell/errors.ts';
 import { printLines, type Shell } from '../shell/shell.ts';
 import { ask, type Palette, paletteFor } from '../shell/terminal.ts';
-import { fromUser, typed } from '../shell/user.ts';
-import { inOrder, lessonsIn } from './lessons.ts';
+import { commandName, resolveUserPath } from '../shell/user.ts';
+import { listLessons, orderLessons } from './lessons.ts';
 
 /** After a system's own demonstration, `originals/<system>`. */
-const SECOND: Readonly<Record<string, string>> = {
+const SECOND_SCENARIO: Readonly<Record<string, string>> = {
   chord: 'chord-churn',
   supernode: 'supernode-crossed-answers',
   superpeer: 'superpeer-search',
@@ -25,13 +25,13 @@ const SECOND: Readonly<Record<string, string>> = {
 const HEAD = 'Peerscope simulates peer-to-peer systems. A scenario is one run:';
 const LESSONS = 'Lessons: a run with stops, notes and questions';
 
-export interface Choice {
+export interface MenuChoice {
   /** The file, as the user would write it. */
   readonly file: string;
   readonly isLesson: boolean;
 }
 
-interface MenuItem extends Choice {
+interface MenuItem extends MenuChoice {
   readonly name: string;
   readonly shows: string;
 }
@@ -42,10 +42,10 @@ interface Group {
 }
 
 /** Prints the menu. On a terminal, asks which one to start. @returns null for none. */
-export async function menu(color: boolean, shell: Shell): Promise<Choice | null> {
-  const groups = await groupsOf(shell);
+export async function menu(color: boolean, shell: Shell): Promise<MenuChoice | null> {
+  const groups = await buildGroups(shell);
   const width = shell.out.isTerminal ? Math.max(60, shell.out.columns) : 80;
-  const forms = menuForms(groups, width, paletteFor(shell.out, color, shell.env), typed(shell.env));
+  const forms = menuLayouts(groups, width, paletteFor(shell.out, color, shell.env), commandName(shell.env));
   // The question needs a row too.
   const rows = (shell.terminal?.stdout.rows || Infinity) - 1;
   printLines(shell, forms.find(({ length }) => length <= rows) ?? forms[forms.length - 1]);
@@ -55,7 +55,7 @@ export async function menu(color: boolean, shell: Shell): Promise<Choice | null>
     const answer = await ask('Which one? A number or a name, or Enter to quit: ', shell.terminal);
     if (answer === '' || answer === 'q') return null;
     try {
-      return choiceOf(answer, items, shell.env);
+      return parseChoice(answer, items, shell.env);
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
       shell.err.write(`${visibleText(error.message)}\n`);
@@ -64,11 +64,11 @@ export async function menu(color: boolean, shell: Shell): Promise<Choice | null>
 }
 
 /** A number of the menu, any scenario, or a lesson. @throws InputError if it is none of them. */
-function choiceOf(answer: string, items: readonly MenuItem[], env: Shell['env']): Choice {
+function parseChoice(answer: string, items: readonly MenuItem[], env: Shell['env']): MenuChoice {
   const numbered = items[Number(answer) - 1];
   if (numbered !== undefined) return numbered;
-  const file = scenarioNamed(answer, env);
-  if (orNull(() => statSync(fromUser(file, env)))?.isFile()) return { file, isLesson: false };
+  const file = resolveScenario(answer, env);
+  if (orNull(() => statSync(resolveUserPath(file, env)))?.isFile()) return { file, isLesson: false };
   const named = items.find(({ name }) => name === answer || name.replace(/^\d+-/, '') === answer);
   if (named !== undefined) return named;
   const meant =
@@ -80,34 +80,34 @@ function choiceOf(answer: string, items: readonly MenuItem[], env: Shell['env'])
   throw new InputError(`${answer}: expected a number from 1 to ${items.length}, or the name of a scenario${hint}`);
 }
 
-async function groupsOf({ env, systems }: Shell): Promise<readonly Group[]> {
+async function buildGroups({ env, systems }: Shell): Promise<readonly Group[]> {
   const groups = [...(await systems()).values()].map(({ name, title }) => {
-    const files = [`originals/${name}`, ...(SECOND[name] === undefined ? [] : [SECOND[name]])];
-    return { title, entries: files.map((file) => entryOf(`${file}.yaml`, env)) };
+    const files = [`originals/${name}`, ...(SECOND_SCENARIO[name] === undefined ? [] : [SECOND_SCENARIO[name]])];
+    return { title, entries: files.map((file) => createItem(`${file}.yaml`, env)) };
   });
-  const { course, extras } = inOrder(lessonsIn(inProject('.', env), env));
+  const { course, extras } = orderLessons(listLessons(shippedScenarioPath('.', env), env));
   const lessons = [...course, ...extras].map(({ file, name, shows }) => ({ file, name, shows, isLesson: true }));
   return [...groups, { title: LESSONS, entries: lessons }]
     .map(({ title, entries }) => ({ title, entries: entries.filter((entry) => entry !== null) }))
     .filter(({ entries }) => entries.length > 0);
 }
 
-function entryOf(name: string, env: Shell['env']): MenuItem | null {
-  const file = inProject(name, env);
-  const path = fromUser(file, env);
+function createItem(name: string, env: Shell['env']): MenuItem | null {
+  const file = shippedScenarioPath(name, env);
+  const path = resolveUserPath(file, env);
   if (!existsSync(path)) return null;
   return { file, isLesson: false, name: name.replace('.yaml', ''), shows: headOf(readTextAt(path)).shows ?? '' };
 }
 
 /** The lines of the menu, from long to short: with all titles, with a row for each item, and with names only. */
-function menuForms(groups: readonly Group[], width: number, palette: Palette, program: string): readonly string[][] {
+function menuLayouts(groups: readonly Group[], width: number, palette: Palette, program: string): readonly string[][] {
   const items = groups.flatMap(({ entries }) => entries);
   const startOf = (item: MenuItem, among: readonly MenuItem[]) =>
     `${String(items.indexOf(item) + 1).padStart(4)}  ${item.name.padEnd(Math.max(...among.map(({ name }) => name.length)))}  `;
   const described = (among: readonly MenuItem[]) =>
     among.map((item) => {
       const start = startOf(item, among);
-      return start + palette.dim(cut(visible(item.shows), width - start.length));
+      return start + palette.dim(truncate(visible(item.shows), width - start.length));
     });
   const inColumns = (among: readonly MenuItem[]) => {
     const cells = among.map((item) => startOf(item, items));
@@ -133,7 +133,7 @@ function menuForms(groups: readonly Group[], width: number, palette: Palette, pr
 }
 
 /** The beginning of a text, up to the end of a word. */
-function cut(text: string, width: number): string {
+function truncate(text: string, width: number): string {
   const line = capitalized(text);
   return line.length <= width ? line : `${line.slice(0, line.lastIndexOf(' ', width - 2)).replace(/[,:;]$/, '')} …`;
 }

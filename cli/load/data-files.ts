@@ -5,9 +5,9 @@ import { withData } from '../../sim/scenario/data.ts';
 import { plainScenario } from '../../sim/scenario/load.ts';
 import { isPlainMap } from '../../sim/scenario/plain.ts';
 import { readBytes } from '../files/read.ts';
-import { InputError, reasonOf } from '../shell/errors.ts';
+import { describeError, InputError } from '../shell/errors.ts';
 import type { Shell } from '../shell/shell.ts';
-import { fromUser } from '../shell/user.ts';
+import { resolveUserPath } from '../shell/user.ts';
 
 /**
  * Adds the contents of the files that a scenario names to its text. The loader reports a file that does
@@ -15,21 +15,21 @@ import { fromUser } from '../shell/user.ts';
  */
 export function withDataFiles(text: string, file: string, overrides: readonly string[], env: Shell['env']): string {
   if (![text, ...overrides].some((each) => /matrix|trace|topology/.test(each))) return text;
-  const folder = dirname(fromUser(file, env));
+  const folder = dirname(resolveUserPath(file, env));
   const contents: Record<string, string> = {};
-  for (const name of filesIn(text, file, overrides)) {
+  for (const name of listDataFiles(text, file, overrides)) {
     try {
       contents[name] = textOf(readBytes(resolve(folder, name), MAX_DATA_LENGTH));
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code === 'ENOENT') continue;
-      throw new InputError(`${file}: ${name} cannot be read: ${reasonOf(error)}`);
+      throw new InputError(`${file}: ${name} cannot be read: ${describeError(error)}`);
     }
   }
   return withData(text, contents);
 }
 
 /** The names of a matrix, a graph and of traces; none if the text has data already. */
-export function filesIn(text: string, file: string, overrides: readonly string[]): readonly string[] {
+export function listDataFiles(text: string, file: string, overrides: readonly string[]): readonly string[] {
   const plain = plainScenario(text, { file, overrides });
   if (!plain.ok || !isPlainMap(plain.scenario) || plain.scenario.data !== undefined) return [];
   const { network, churn, config } = plain.scenario;

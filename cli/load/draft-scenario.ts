@@ -5,15 +5,15 @@ import type { Recording } from '../../sim/recording/recording.ts';
 import { visible } from '../../sim/visible.ts';
 import { readScenario } from '../files/read.ts';
 import type { Shell } from '../shell/shell.ts';
-import { fromUser } from '../shell/user.ts';
+import { resolveUserPath } from '../shell/user.ts';
 import { withDataFiles } from './data-files.ts';
 
 /** The path is relative to the lesson. Older drafts have one from the user's folder, so that is tried next. */
-export function scenarioOfDraft(lesson: string, { scenario, overrides }: Recording, { env, err }: Shell): string {
+export function readDraftScenario(lesson: string, { scenario, overrides }: Recording, { env, err }: Shell): string {
   const beside = isAbsolute(scenario.file) ? scenario.file : join(dirname(lesson), scenario.file);
-  const found = [beside, scenario.file].filter((path) => existsSync(fromUser(path, env)));
+  const found = [beside, scenario.file].filter((path) => existsSync(resolveUserPath(path, env)));
   const [file = beside, other = file] = found;
-  if (fromUser(file, env) !== fromUser(other, env))
+  if (resolveUserPath(file, env) !== resolveUserPath(other, env))
     err.write(`${visible(`${lesson}: its scenario is ${file}, not ${other}`)}: paths are relative to the lesson\n`);
   return withDataFiles(readScenario(file, env, []), file, overrides, env);
 }

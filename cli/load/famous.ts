@@ -9,46 +9,46 @@ import { PROJECT } from '../shell/modules.ts';
 export const FAMOUS = join(PROJECT, 'docs/examples/famous');
 
 /** A larger file has measured data in it, or is something else. */
-const LARGEST = 8_000_000;
+const MAX_BYTES = 8_000_000;
 
 /** The paths of the scenarios, by name: `famous/paid-twice`, `famous/paid-twice/hunt`. */
 export function famousScenarios(): ReadonlyMap<string, string> {
   const nameOf = (file: string) => `famous/${file.replace(/\.yaml$/, '').replace(/^(.+)\/\1$/, '$1')}`;
-  return new Map(filesOfGallery('.yaml').map((file) => [nameOf(file), join(FAMOUS, file)]));
+  return new Map(listGalleryFiles('.yaml').map((file) => [nameOf(file), join(FAMOUS, file)]));
 }
 
 /** The path of the scenario with this name, with or without `famous/`. */
-export function famousNamed(name: string): string | undefined {
+export function findFamousScenario(name: string): string | undefined {
   return famousScenarios().get(`famous/${name.replace(/^famous\/|\.ya?ml$/g, '')}`);
 }
 
 /** The modules of all famous systems: each has the name of its system. */
 export function famousModules(): readonly string[] {
   const definesIt = (file: string) => readFileSync(file, 'utf8').includes(`name: '${basename(file, '.ts')}'`);
-  return filesOfGallery('.ts')
+  return listGalleryFiles('.ts')
     .map((file) => join(FAMOUS, file))
     .filter(definesIt);
 }
 
 /** The module of the famous system that this scenario, study, recording or page names; else null. */
 export function famousModuleFor(file: string): string | null {
-  const system = /(?:^|\\n|[{,])\s*"?system"?: *["']?([\w-]+)/m.exec(runIn(file))?.[1];
-  if (filesOfGallery(`/${system}.ts`).length === 0) return null;
+  const system = /(?:^|\\n|[{,])\s*"?system"?: *["']?([\w-]+)/m.exec(readRunText(file))?.[1];
+  if (listGalleryFiles(`/${system}.ts`).length === 0) return null;
   return famousModules().find((module) => basename(module) === `${system}.ts`) ?? null;
 }
 
 /** The command itself says what is wrong with a file that cannot be read. */
-function runIn(file: string): string {
+function readRunText(file: string): string {
   try {
     const found = statSync(file);
-    const text = found.isFile() && found.size < LARGEST ? readFileSync(file, 'utf8') : '';
+    const text = found.isFile() && found.size < MAX_BYTES ? readFileSync(file, 'utf8') : '';
     return /<script type="application\/json" id="run">(.*)/.exec(text)?.[1] ?? text;
   } catch {
     return '';
   }
 }
 
-function filesOfGallery(ending: string): readonly string[] {
+function listGalleryFiles(ending: string): readonly string[] {
   if (!existsSync(FAMOUS)) return [];
   return readdirSync(FAMOUS, { recursive: true, encoding: 'utf8' })
     .map((file) => file.replaceAll('\\', '/'))

@@ -5,31 +5,31 @@ import { nearestFew } from '../../sim/scenario/nearest.ts';
 import { InputError } from '../shell/errors.ts';
 import { PROJECT } from '../shell/modules.ts';
 import type { Shell } from '../shell/shell.ts';
-import { fromUser } from '../shell/user.ts';
-import { famousNamed, famousScenarios } from './famous.ts';
+import { resolveUserPath } from '../shell/user.ts';
+import { famousScenarios, findFamousScenario } from './famous.ts';
 
 const FOLDER = join(PROJECT, 'scenarios');
 const ENDING = /\.ya?ml$/;
 
 /** The file that a user means; the same text if there is none. @throws InputError for several. */
-export function scenarioNamed(name: string, env: Shell['env']): string {
-  if (existsSync(fromUser(name, env))) return name;
+export function resolveScenario(name: string, env: Shell['env']): string {
+  if (existsSync(resolveUserPath(name, env))) return name;
   const wanted = name.replace(ENDING, '');
   const names = scenarioNames();
   const fitting = names.includes(wanted) ? [wanted] : names.filter((known) => known.endsWith(`/${wanted}`));
   if (fitting.length === 0) {
-    const famous = famousNamed(name);
-    return famous === undefined ? name : inProject(famous, env);
+    const famous = findFamousScenario(name);
+    return famous === undefined ? name : shippedScenarioPath(famous, env);
   }
   // `chord` alone means the demonstration of Chord.
   const found = fitting.length === 1 ? fitting[0] : fitting.find((known) => known === `originals/${wanted}`);
-  if (found !== undefined) return inProject(`${found}.yaml`, env);
+  if (found !== undefined) return shippedScenarioPath(`${found}.yaml`, env);
   throw new InputError(`${name}: several scenarios have this name\n${fitting.map((each) => `  ${each}`).join('\n')}`);
 }
 
 /** A file in the folder of scenarios, as the user would write it. */
-export function inProject(file: string, env: Shell['env']): string {
-  return relative(fromUser('.', env), resolve(FOLDER, file));
+export function shippedScenarioPath(file: string, env: Shell['env']): string {
+  return relative(resolveUserPath('.', env), resolve(FOLDER, file));
 }
 
 /** The most similar names, for a hint. */

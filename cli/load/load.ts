@@ -2,11 +2,11 @@
 
 import { formatDuration, type Plan, parseDuration } from '../../sim/index.ts';
 import type { Problem, Scenario } from '../../sim/scenario/load.ts';
-import { readScenario, studyIn } from '../files/read.ts';
-import { InputError, unexpected } from '../shell/errors.ts';
+import { findStudyQuestion, readScenario } from '../files/read.ts';
+import { InputError, invalidOption } from '../shell/errors.ts';
 import type { Shell } from '../shell/shell.ts';
-import { typed } from '../shell/user.ts';
-import { scenarioNamed } from './find.ts';
+import { commandName } from '../shell/user.ts';
+import { resolveScenario } from './find.ts';
 import { fitsInMemory } from './run-size.ts';
 
 /** The options that change a scenario or its run. */
@@ -53,10 +53,10 @@ const COMMANDS = [
 
 /** @param name a path, or the name of one of the project's scenarios. @throws InputError with everything that is wrong. */
 export async function loadSource(name: string, { seed, set = [], until }: Edits, shell: Shell): Promise<Source> {
-  const file = scenarioNamed(name, shell.env);
+  const file = resolveScenario(name, shell.env);
   const written = readScenario(file, shell.env, COMMANDS);
-  if (studyIn(written) !== null)
-    throw new InputError(`${file} is a study, not a scenario\n  hint: ${typed(shell.env)} study ${file}`);
+  if (findStudyQuestion(written) !== null)
+    throw new InputError(`${file} is a study, not a scenario\n  hint: ${commandName(shell.env)} study ${file}`);
   const [{ loadScenario, formatProblems }, { withDataFiles }, systems] = await Promise.all([
     import('../../sim/scenario/load.ts'),
     import('./data-files.ts'),
@@ -67,8 +67,8 @@ export async function loadSource(name: string, { seed, set = [], until }: Edits,
   const loaded = loadScenario(text, { ...options, ...(seed === undefined ? {} : { seed }) });
   if (!loaded.ok) throw new InputError(formatProblems(loaded.problems.map(withHint), text));
   const { plan, scenario } = loaded;
-  const limitUs = limitOf(until, plan.durationUs);
-  const program = typed(shell.env);
+  const limitUs = parseUntil(until, plan.durationUs);
+  const program = commandName(shell.env);
   return { ...scenario, plan, seed, overrides: set, systemsOption: shell.systemsOption(), program, limitUs };
 }
 
@@ -79,10 +79,10 @@ function withHint(problem: Problem): Problem {
 }
 
 /** `--until`. @throws InputError if it is not within the duration. */
-export function limitOf(until: string | undefined, durationUs: number): number {
+export function parseUntil(until: string | undefined, durationUs: number): number {
   if (until === undefined) return durationUs;
   const us = parseDuration(until);
-  if (us === null || us === 0) throw unexpected('--until', until, 'a duration greater than 0, such as 2m or 1.5s');
+  if (us === null || us === 0) throw invalidOption('--until', until, 'a duration greater than 0, such as 2m or 1.5s');
   if (us <= durationUs) return us;
   throw new InputError(
     `--until: found ${until}, expected at most the scenario's duration, ${formatDuration(durationUs)}\n  hint: --set duration=${until} makes it longer`,

@@ -6,11 +6,11 @@ import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { System } from '../../sim/index.ts';
-import { parsed } from '../cores/journal.ts';
+import { parseJsonLine } from '../cores/journal.ts';
 import { InputError } from '../shell/errors.ts';
 import type { Shell } from '../shell/shell.ts';
-import { fromUser } from '../shell/user.ts';
-import { FAMOUS, famousModuleFor, famousNamed } from './famous.ts';
+import { resolveUserPath } from '../shell/user.ts';
+import { FAMOUS, famousModuleFor, findFamousScenario } from './famous.ts';
 
 type Systems = ReadonlyMap<string, System>;
 
@@ -21,7 +21,7 @@ export function withOwnSystems(
   named: () => readonly string[],
 ): Shell {
   const shell = { ...outside, systemsOption: option, named };
-  return { ...shell, systems: async () => joined(await outside.systems(), ownModule(shell)) };
+  return { ...shell, systems: async () => addOwnSystems(await outside.systems(), ownModule(shell)) };
 }
 
 /** The path of the module with the user's own systems; null if there are none. */
@@ -31,33 +31,35 @@ export function ownModule({
   env,
 }: Pick<Shell, 'systemsOption' | 'named' | 'env'>): string | null {
   const option = systemsOption();
-  if (option !== undefined) return existing(fromUser(option, env), `--systems: ${option}`);
+  if (option !== undefined) return requireFile(resolveUserPath(option, env), `--systems: ${option}`);
   const [first] = named?.() ?? [];
-  if (first === undefined) return moduleOfProject(env);
-  const file = existsSync(fromUser(first, env)) ? resolve(fromUser(first, env)) : famousNamed(first);
+  if (first === undefined) return findProjectModule(env);
+  const file = existsSync(resolveUserPath(first, env))
+    ? resolve(resolveUserPath(first, env))
+    : findFamousScenario(first);
   // A project may have a system with the name of a famous one.
-  const ofProject = file?.startsWith(FAMOUS) ? null : moduleOfProject(env);
+  const ofProject = file?.startsWith(FAMOUS) ? null : findProjectModule(env);
   return ofProject ?? (file === undefined ? null : famousModuleFor(file));
 }
 
 /** The module that the nearest `package.json` names, in this folder or above it. */
-export function moduleOfProject(env: Shell['env'], folder = '.'): string | null {
-  const file = nearest('package.json', fromUser(folder, env));
+export function findProjectModule(env: Shell['env'], folder = '.'): string | null {
+  const file = findUpwards('package.json', resolveUserPath(folder, env));
   if (file === null) return null;
-  const { peerscope } = parsed(readFileSync(file, 'utf8'), file) as { peerscope?: { systems?: string } };
+  const { peerscope } = parseJsonLine(readFileSync(file, 'utf8'), file) as { peerscope?: { systems?: string } };
   const named = peerscope?.systems;
   if (named === undefined) return null;
-  return existing(resolve(dirname(file), named), `${file}: peerscope.systems: ${named}`);
+  return requireFile(resolve(dirname(file), named), `${file}: peerscope.systems: ${named}`);
 }
 
 /** @param module the path of a module that exports systems. @throws InputError if it does not. */
-export async function joined(known: Systems, module: string | null): Promise<Systems> {
+export async function addOwnSystems(known: Systems, module: string | null): Promise<Systems> {
   if (module === null) return known;
   const file = relative('.', module);
   // Loaded late, because `--help` needs no system.
   const { systemsIn } = await import('../../protocols/registry.ts');
   const all = new Map(known);
-  const own = systemsIn(await loaded(module, file));
+  const own = systemsIn(await importModule(module, file));
   if (own.length === 0)
     throw new InputError(
       `${file}: it exports no system\n  hint: export const ring = defineSystem({ name: 'ring', … })`,
@@ -70,32 +72,32 @@ export async function joined(known: Systems, module: string | null): Promise<Sys
 }
 
 /** The file in this folder, or in the nearest one above it. */
-function nearest(name: string, folder: string): string | null {
+function findUpwards(name: string, folder: string): string | null {
   const file = join(folder, name);
   if (existsSync(file)) return file;
-  return dirname(folder) === folder ? null : nearest(name, dirname(folder));
+  return dirname(folder) === folder ? null : findUpwards(name, dirname(folder));
 }
 
-function existing(file: string, named: string): string {
+function requireFile(file: string, named: string): string {
   if (existsSync(file)) return file;
   throw new InputError(`${named}: there is no such file`);
 }
 
-async function loaded(module: string, file: string): Promise<object> {
+async function importModule(module: string, file: string): Promise<object> {
   try {
     // Also a module in JavaScript may import one in TypeScript, or Peerscope.
     const { runTypeScript } = await import('../typescript/hooks.ts');
     await runTypeScript();
     return await import(pathToFileURL(module).href);
   } catch (error) {
-    throw new InputError(`${file}: it cannot be loaded\n  ${await mistakeIn(module, error as Error)}`);
+    throw new InputError(`${file}: it cannot be loaded\n  ${await describeLoadError(module, error as Error)}`);
   }
 }
 
 /** What is wrong, with its place. */
-async function mistakeIn(module: string, error: Error): Promise<string> {
+async function describeLoadError(module: string, error: Error): Promise<string> {
   if (/ES Module|outside a module/.test(error.message)) return 'its package.json needs "type": "module"';
-  const wrong = await wrongSyntaxIn(module);
+  const wrong = await findSyntaxError(module);
   if (wrong !== null) return wrong;
   const { systemFrames } = await import('../../sim/engine/breakdown.ts');
   const place = systemFrames(error)[0];
@@ -103,7 +105,7 @@ async function mistakeIn(module: string, error: Error): Promise<string> {
 }
 
 /** Node does not tell where it is. */
-async function wrongSyntaxIn(module: string): Promise<string | null> {
+async function findSyntaxError(module: string): Promise<string | null> {
   const { ownScript } = await import('../page/own-script.ts');
   try {
     ownScript(module);

@@ -5,7 +5,7 @@ import type { Plain } from '../../sim/scenario/plain.ts';
 import { InputError } from '../shell/errors.ts';
 import type { Source } from './load.ts';
 
-export function plainSource({ file, text, overrides }: Source): Plain {
+export function toRawScenario({ file, text, overrides }: Source): Plain {
   const plain = plainScenario(text, { file, overrides });
   if (!plain.ok) throw new InputError(formatProblems(plain.problems, text));
   // Its controls would not fit a varied scenario.
@@ -14,12 +14,12 @@ export function plainSource({ file, text, overrides }: Source): Plain {
 }
 
 /** Takes about a second. */
-const MOST_EVENTS = 300_000;
+const MAX_EVENTS = 300_000;
 
 /** Runs the beginning, because a system reports some mistakes only then. Null if it accepts the scenario. */
-export function refusedSource({ file, plan, text }: Source): InputError | null {
+export function findSetupError({ file, plan, text }: Source): InputError | null {
   try {
-    runPlan(plan, { atMost: MOST_EVENTS });
+    runPlan(plan, { atMost: MAX_EVENTS });
     return null;
   } catch (error) {
     if (!(error instanceof ScenarioError)) throw error;

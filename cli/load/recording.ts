@@ -7,7 +7,7 @@ import { InputError } from '../shell/errors.ts';
 import type { Shell } from '../shell/shell.ts';
 
 /** A recording that can be played. */
-export interface Recorded {
+export interface LoadedRecording {
   readonly file: string;
   readonly recording: Recording;
   readonly plan: Plan;
@@ -15,11 +15,11 @@ export interface Recorded {
 }
 
 /** @throws InputError if it is no recording, or if this version cannot read the scenario in it. */
-export async function loadRecorded(
+export async function loadPlayableRecording(
   file: string,
   shell: Shell,
   recording = loadRecording(file, shell.env),
-): Promise<Recorded> {
+): Promise<LoadedRecording> {
   const { scenario, overrides, seed } = recording;
   const name = `${file} (the scenario in it, ${scenario.file})`;
   const options = { file: name, systems: await shell.systems(), overrides, stored: true };

@@ -4,7 +4,7 @@ import { type Plan, Simulation } from '../../sim/index.ts';
 import type { SizeCheck } from '../../sim/scenario/load.ts';
 import { orNull } from '../shell/errors.ts';
 
-import { hintFor, limitBytes, sizeText } from '../shell/memory.ts';
+import { limitBytes, memoryHint, sizeText } from '../shell/memory.ts';
 
 /** The sizes of the two runs that are measured. */
 const [SMALL, LARGER] = [500, 1_500];
@@ -26,7 +26,7 @@ export const fitsInMemory: SizeCheck = (nodes, planWith) => {
   if (needed <= limit) return null;
   return {
     expected: `fewer: they need ${sizeText(needed)} of memory or more, and a run may use ${sizeText(limit)}`,
-    hint: hintFor(needed),
+    hint: memoryHint(needed),
   };
 };
 

@@ -3,10 +3,10 @@ import { type MakePlayable, ofPlan, ofRecording } from '../../sim/compare/lockst
 import { isRecording } from '../files/recording-file.ts';
 import { InputError } from '../shell/errors.ts';
 import type { Shell } from '../shell/shell.ts';
-import { type Edits, limitOf, loadSource } from './load.ts';
-import { loadRecorded } from './recording.ts';
+import { type Edits, loadSource, parseUntil } from './load.ts';
+import { loadPlayableRecording } from './recording.ts';
 
-export interface FoundRun {
+export interface LoadedRun {
   /** The file and its edits, for messages. */
   readonly name: string;
   readonly seed: string;
@@ -15,13 +15,13 @@ export interface FoundRun {
 }
 
 /** @throws InputError if the file is neither, or if a recording should be edited. */
-export async function runIn(file: string, options: Edits, shell: Shell): Promise<FoundRun> {
+export async function loadRun(file: string, options: Edits, shell: Shell): Promise<LoadedRun> {
   const { set = [], seed, until } = options;
   const edits = [...set.map((edit) => ` --set ${edit}`), ...(seed === undefined ? [] : [` --seed ${seed}`])].join('');
   if (isRecording(file, shell.env)) {
     if (edits !== '') throw new InputError(`${file}: a recording cannot be edited;${edits} works only with scenarios`);
-    const { recording, plan } = await loadRecorded(file, shell);
-    const limitUs = limitOf(until, plan.durationUs);
+    const { recording, plan } = await loadPlayableRecording(file, shell);
+    const limitUs = parseUntil(until, plan.durationUs);
     return { name: file, seed: plan.seed, make: ofRecording(recording, plan), limitUs };
   }
   const { plan, limitUs } = await loadSource(file, options, shell);

@@ -2,11 +2,11 @@
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import type { NewOptions } from '../commands/tools.ts';
-import { InputError, reasonOf } from '../shell/errors.ts';
+import { describeError, InputError } from '../shell/errors.ts';
 import { EXIT, type ExitCode } from '../shell/exit-code.ts';
 import { isClone, PROJECT } from '../shell/modules.ts';
 import type { Shell } from '../shell/shell.ts';
-import { fromUser } from '../shell/user.ts';
+import { resolveUserPath } from '../shell/user.ts';
 import { pack } from './pack.ts';
 import { type Template, templateFor } from './purpose.ts';
 
@@ -31,7 +31,7 @@ const TYPES = {
 };
 
 export async function newProject(named: string, options: NewOptions, shell: Shell): Promise<ExitCode> {
-  const folder = fromUser(named, shell.env);
+  const folder = resolveUserPath(named, shell.env);
   try {
     if (statSync(folder, { throwIfNoEntry: false })?.isDirectory() && readdirSync(folder).length > 0)
       throw new InputError(`${named}: this folder has files already`);
@@ -44,7 +44,7 @@ export async function newProject(named: string, options: NewOptions, shell: Shel
     shell.out.write(`${named} has ${template.contents}. Next:\n  cd ${named}\n  npm install\n  npm start\n`);
     return EXIT.ok;
   } catch (error) {
-    throw error instanceof InputError ? error : new InputError(`${named}: ${reasonOf(error)}`);
+    throw error instanceof InputError ? error : new InputError(`${named}: ${describeError(error)}`);
   }
 }
 

@@ -9,17 +9,19 @@ import packageJson from '../../package.json' with { type: 'json' };
 import { narrowCatalogues } from '../../session/narrow-catalogues.ts';
 import type { RunData } from '../../web/run-data.ts';
 import type { Bundle } from './bundle.ts';
-import { catalogues, languagesAttribute } from './languages.ts';
+import { languagesAttribute, readTranslationFiles } from './languages.ts';
 
 /** One file with the run and the simulator in it. Without a run, it opens the one in its address. */
-export function htmlOf(title: string, run: RunData | null, { page, engine, style }: Bundle): string {
-  const script = inScript(page);
-  const languages = [...catalogues()].map(([code, catalogue]) => dataOf(catalogue, `language-${code}`)).join('\n');
-  return documentOf({
+export function renderHtmlFile(title: string, run: RunData | null, { page, engine, style }: Bundle): string {
+  const script = escapeScript(page);
+  const languages = [...readTranslationFiles()]
+    .map(([code, catalogue]) => jsonScriptTag(catalogue, `language-${code}`))
+    .join('\n');
+  return renderDocument({
     title,
     policy: [
-      `script-src '${hashOf(script)}'`,
-      `style-src '${hashOf(style)}'`,
+      `script-src '${cspHash(script)}'`,
+      `style-src '${cspHash(style)}'`,
       'font-src data:',
       'img-src data: blob:',
       'worker-src blob:',
@@ -28,8 +30,8 @@ export function htmlOf(title: string, run: RunData | null, { page, engine, style
     head: `<style>${style}</style>`,
     // The catalogues come last, so that an English page does not wait for them.
     body: `${ROOT}
-${run === null ? '' : dataOf(run)}
-<script type="text/plain" id="engine">${inScript(engine)}</script>
+${run === null ? '' : jsonScriptTag(run)}
+<script type="text/plain" id="engine">${escapeScript(engine)}</script>
 <script>${script}</script>
 ${run === null ? languages : narrowCatalogues(languages, run)}`,
   });
@@ -46,11 +48,11 @@ export function runData(scenario: RunData['scenario'], more: Partial<RunData>): 
 }
 
 /** Data for the page's script. */
-export function dataOf(data: unknown, id = 'run'): string {
-  return `<script type="application/json" id="${id}">${inScript(JSON.stringify(data))}</script>`;
+export function jsonScriptTag(data: unknown, id = 'run'): string {
+  return `<script type="application/json" id="${id}">${escapeScript(JSON.stringify(data))}</script>`;
 }
 
-export interface Document {
+export interface HtmlDocument {
   readonly title: string;
   readonly policy: readonly string[];
   readonly head: string;
@@ -59,7 +61,7 @@ export interface Document {
   readonly attributes?: string;
 }
 
-export function documentOf({ title, policy, head, body, attributes = '' }: Document): string {
+export function renderDocument({ title, policy, head, body, attributes = '' }: HtmlDocument): string {
   const rules = ["default-src 'none'", ...policy, "base-uri 'none'", "form-action 'none'"].join('; ');
   return `<!doctype html>
 <html lang="en"${attributes}>
@@ -67,7 +69,7 @@ export function documentOf({ title, policy, head, body, attributes = '' }: Docum
 <meta charset="utf-8">
 <meta http-equiv="Content-Security-Policy" content="${rules}">
 <meta name="viewport" content="width=device-width, initial-scale=1, viewport-fit=cover">
-<title>${asText(title)} · Peerscope</title>
+<title>${escapeHtml(title)} · Peerscope</title>
 <link rel="icon" href="data:,">
 ${head}
 </head>
@@ -78,11 +80,11 @@ ${body}
 `;
 }
 
-export function hashOf(text: string): string {
+export function cspHash(text: string): string {
   return `sha256-${createHash('sha256').update(text).digest('base64')}`;
 }
 
-export const asText = (text: string) => text.replace(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`);
+export const escapeHtml = (text: string) => text.replace(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`);
 
 /** No part of a script may look like its end. In strings, also those of JSON, `\u003c` is a `<`. */
-const inScript = (code: string) => code.replace(/<(?=\/script|script|!--)/gi, '\\u003c');
+const escapeScript = (code: string) => code.replace(/<(?=\/script|script|!--)/gi, '\\u003c');

@@ -1,32 +1,32 @@
 /** The catalogues of the page. Each JSON file in `web/language/` is a language. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Catalogue } from '../../web/language/translation-file.ts';
-import { InputError, reasonOf } from '../shell/errors.ts';
+import type { TranslationFile } from '../../web/language/translation-file.ts';
+import { describeError, InputError } from '../shell/errors.ts';
 import { PROJECT } from '../shell/modules.ts';
 
 export const LANGUAGE_FOLDER = join(PROJECT, 'web/language');
 
-export const EMPTY_CATALOGUE: Catalogue = { page: {}, run: {}, verdicts: {}, titles: {}, lessons: {} };
+export const EMPTY_TRANSLATIONS: TranslationFile = { page: {}, run: {}, verdicts: {}, titles: {}, lessons: {} };
 
 /** By the code of the language, which is the name of the file. */
-export function catalogues(folder = LANGUAGE_FOLDER): ReadonlyMap<string, Catalogue> {
-  return new Map(codesIn(folder).map((code) => [code, catalogueIn(join(folder, `${code}.json`))]));
+export function readTranslationFiles(folder = LANGUAGE_FOLDER): ReadonlyMap<string, TranslationFile> {
+  return new Map(listLanguages(folder).map((code) => [code, readTranslationFile(join(folder, `${code}.json`))]));
 }
 
-function codesIn(folder: string): readonly string[] {
+function listLanguages(folder: string): readonly string[] {
   return readdirSync(folder)
     .flatMap((file) => /^([a-z]{2,3}(?:-\w+)*)\.json$/.exec(file)?.[1] ?? [])
     .sort();
 }
 
-function catalogueIn(file: string): Catalogue {
+function readTranslationFile(file: string): TranslationFile {
   try {
-    return { ...EMPTY_CATALOGUE, ...JSON.parse(readFileSync(file, 'utf8')) };
+    return { ...EMPTY_TRANSLATIONS, ...JSON.parse(readFileSync(file, 'utf8')) };
   } catch (error) {
-    throw new InputError(`${file}: ${reasonOf(error)}`);
+    throw new InputError(`${file}: ${describeError(error)}`);
   }
 }
 
 /** For `<html>`: tells the page what it can offer. */
-export const languagesAttribute = () => ` data-languages="${codesIn(LANGUAGE_FOLDER).join(' ')}"`;
+export const languagesAttribute = () => ` data-languages="${listLanguages(LANGUAGE_FOLDER).join(' ')}"`;

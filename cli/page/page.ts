@@ -7,57 +7,57 @@ import { recordingText } from '../../sim/recording/write.ts';
 import { visible } from '../../sim/visible.ts';
 import type { RunData } from '../../web/run-data.ts';
 import type { PageOptions } from '../commands/tools.ts';
-import { type OutputPlace, Outputs } from '../files/outputs.ts';
+import { Outputs, type OutputTarget } from '../files/outputs.ts';
 import { isRecording } from '../files/recording-file.ts';
 import { writeTo } from '../files/write.ts';
 import { loadSource, type Source } from '../load/load.ts';
 import { ownModule } from '../load/own-systems.ts';
-import { loadRecorded } from '../load/recording.ts';
-import { InputError, reasonNotWritten, trying } from '../shell/errors.ts';
+import { loadPlayableRecording } from '../load/recording.ts';
+import { describeWriteFailure, InputError, tryOrExplain } from '../shell/errors.ts';
 import { EXIT, type ExitCode } from '../shell/exit-code.ts';
 import type { Shell } from '../shell/shell.ts';
 import { bundle } from './bundle.ts';
-import { htmlOf, runData } from './html.ts';
+import { renderHtmlFile, runData } from './html.ts';
 
 export async function page(file: string, options: PageOptions, shell: Shell): Promise<ExitCode> {
   const outputs = new Outputs({ 'the file itself': file }, options, shell);
-  const place = await outputs.settle('--out', options.out, 'page');
+  const place = await outputs.reserve('--out', options.out, 'page');
   const opened = isRecording(file, shell.env)
-    ? await recordedRun(file, options, shell)
-    : await runOf(await loadSource(file, options, shell), shell);
+    ? await recordingRun(file, options, shell)
+    : await scenarioRun(await loadSource(file, options, shell), shell);
   if (place !== null) await write(opened, place, shell);
   return EXIT.ok;
 }
 
 /** Writes a page of a scenario that is run by another command. */
-export async function writePage(source: Source, place: OutputPlace, shell: Shell): Promise<void> {
-  await write(await runOf(source, shell), place, shell);
+export async function writePage(source: Source, place: OutputTarget, shell: Shell): Promise<void> {
+  await write(await scenarioRun(source, shell), place, shell);
 }
 
-async function write({ title, run }: Opened, place: OutputPlace, shell: Shell): Promise<void> {
-  const html = htmlOf(title, run, await bundle(ownModule(shell)));
-  trying(`${place.path}: the page cannot be written`, () => writeTo(place, html), reasonNotWritten);
+async function write({ title, run }: TitledRun, place: OutputTarget, shell: Shell): Promise<void> {
+  const html = renderHtmlFile(title, run, await bundle(ownModule(shell)));
+  tryOrExplain(`${place.path}: the page cannot be written`, () => writeTo(place, html), describeWriteFailure);
   shell.err.write(`${visible(place.path)}: ${(html.length / 1e6).toFixed(1)} MB; open it in a browser\n`);
 }
 
-interface Opened {
+interface TitledRun {
   readonly title: string;
   readonly run: RunData;
 }
 
 /** A page would need too long to open at a later event. */
-const MOST_EVENTS = 1_000_000;
+const MAX_EVENTS = 1_000_000;
 
-async function runOf({ plan, title, file, text, seed, overrides }: Source, shell: Shell): Promise<Opened> {
-  const event = (await firstWrong(new Player(plan), shell.turn, MOST_EVENTS)).any?.event ?? null;
+async function scenarioRun({ plan, title, file, text, seed, overrides }: Source, shell: Shell): Promise<TitledRun> {
+  const event = (await firstWrong(new Player(plan), shell.turn, MAX_EVENTS)).any?.event ?? null;
   return { title, run: runData({ file, text }, { seed: seed ?? null, overrides, event }) };
 }
 
-async function recordedRun(file: string, options: PageOptions, shell: Shell): Promise<Opened> {
+async function recordingRun(file: string, options: PageOptions, shell: Shell): Promise<TitledRun> {
   if (options.seed !== undefined || options.set !== undefined) {
     throw new InputError(`${file} is a recording: its seed and its scenario stay as they are`);
   }
-  const { recording, scenario } = await loadRecorded(file, shell);
+  const { recording, scenario } = await loadPlayableRecording(file, shell);
   const { title } = scenario;
   const { engine, seed, overrides } = recording;
   const event = lessonOf(recording, title).stops.length > 0 ? null : 0;

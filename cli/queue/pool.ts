@@ -3,11 +3,11 @@ import { setTimeout } from 'node:timers/promises';
 import type { QueueEvents } from 'bullmq';
 import type { RunResult, RunTask } from '../../sim/study/run.ts';
 import type { Shell } from '../shell/shell.ts';
-import { typed } from '../shell/user.ts';
+import { commandName } from '../shell/user.ts';
 import type { RunPool } from '../study/runs.ts';
-import { hashOf, Texts } from './scenario-store.ts';
-import { closed, type QueueServer, type TextQueue, within } from './server.ts';
-import { queueFor, registerCode } from './versions.ts';
+import { hashText, ScenarioStore } from './scenario-store.ts';
+import { closeOrDisconnect, type QueueServer, type TextQueue, waitWithTimeout } from './server.ts';
+import { queueName, registerVersion } from './versions.ts';
 
 const DAY_MS = 24 * 60 * 60 * 1000;
 /** Results stay for a day: for a study that was interrupted, and for others with the same runs. */
@@ -21,15 +21,15 @@ export interface QueuedRun {
 }
 
 /** After this time a run is offered again, in case the server has lost it. */
-const PATIENCE_MS = 5_000;
-const PAUSE_MS = 1_000;
+const RESUBMIT_MS = 5_000;
+const RETRY_MS = 1_000;
 /** Tells workers so often that the study is still there. */
-const SIGN_MS = 10_000;
+const HEARTBEAT_MS = 10_000;
 
 export class QueuePool implements RunPool {
   private readonly queue: TextQueue;
   private readonly events: QueueEvents;
-  private readonly texts: Texts;
+  private readonly scenarios: ScenarioStore;
   private readonly server: QueueServer;
   private readonly code: string;
   /** The text of the scenario. */
@@ -37,14 +37,16 @@ export class QueuePool implements RunPool {
   /** By the hash of the run. They get the result as JSON, or null if the pool closes. */
   private readonly waiting = new Map<string, (result: string | null) => void>();
   private closing: Promise<void> | null = null;
-  private signs: NodeJS.Timeout | undefined;
+  private heartbeat: NodeJS.Timeout | undefined;
 
   /** @param text the scenario. */
   static async open(text: string, code: string, server: QueueServer, { err, env }: Shell): Promise<QueuePool> {
     const pool = new QueuePool(text, code, server);
-    await server.refusing(() => pool.begin());
+    await server.withInputErrors(() => pool.begin());
     if ((await pool.queue.getWorkersCount()) === 0)
-      err.write(`No worker is there yet. On any machine with this version: ${typed(env)} worker ${server.name}\n`);
+      err.write(
+        `No worker is there yet. On any machine with this version: ${commandName(env)} worker ${server.name}\n`,
+      );
     return pool;
   }
 
@@ -52,29 +54,29 @@ export class QueuePool implements RunPool {
     this.text = text;
     this.code = code;
     this.server = server;
-    this.texts = new Texts(server);
-    this.queue = server.queue(queueFor(code));
-    this.events = server.events(queueFor(code));
+    this.scenarios = new ScenarioStore(server);
+    this.queue = server.queue(queueName(code));
+    this.events = server.events(queueName(code));
     this.events.on('completed', ({ jobId, returnvalue }) => this.waiting.get(jobId)?.(returnvalue));
   }
 
   /** BullMQ itself only removes old results when new ones come. */
   private async begin(): Promise<void> {
     for (const old of ['completed', 'wait'] as const) await this.queue.clean(DAY_MS, 10_000, old);
-    await this.texts.clean(DAY_MS);
-    await this.giveSign();
+    await this.scenarios.clean(DAY_MS);
+    await this.sendHeartbeat();
     await this.events.waitUntilReady();
     // The server's own problems are reported by its events.
-    this.signs = setInterval(() => void this.giveSign().catch(() => {}), SIGN_MS).unref();
+    this.heartbeat = setInterval(() => void this.sendHeartbeat().catch(() => {}), HEARTBEAT_MS).unref();
   }
 
-  private async giveSign(): Promise<void> {
-    await Promise.all([registerCode(this.code, this.server), this.texts.add(this.text)]);
+  private async sendHeartbeat(): Promise<void> {
+    await Promise.all([registerVersion(this.code, this.server), this.scenarios.add(this.text)]);
   }
 
   async run(tasks: readonly RunTask[], done: (result: RunResult) => void): Promise<void> {
     const one = async (task: RunTask) => {
-      const result = await this.resultOf(task);
+      const result = await this.awaitResult(task);
       if (result !== null) done(JSON.parse(result) as RunResult);
     };
     await Promise.all(tasks.map(one));
@@ -89,32 +91,32 @@ export class QueuePool implements RunPool {
   private async end(): Promise<void> {
     const open = [...this.waiting.keys()];
     for (const resolve of this.waiting.values()) resolve(null);
-    clearInterval(this.signs);
-    await within(Promise.all(open.map((run) => this.queue.remove(run))));
-    await Promise.all([closed(this.events), closed(this.queue), this.texts.close()]);
+    clearInterval(this.heartbeat);
+    await waitWithTimeout(Promise.all(open.map((run) => this.queue.remove(run))));
+    await Promise.all([closeOrDisconnect(this.events), closeOrDisconnect(this.queue), this.scenarios.close()]);
   }
 
-  private async resultOf(task: RunTask): Promise<string | null> {
+  private async awaitResult(task: RunTask): Promise<string | null> {
     const ended = new Promise<string | null>((resolve) => {
       this.waiting.set(task.run, resolve);
     });
-    const data = JSON.stringify({ scenario: hashOf(this.text), task } satisfies QueuedRun);
+    const data = JSON.stringify({ scenario: hashText(this.text), task } satisfies QueuedRun);
     let result: string | null | undefined;
-    while (result === undefined) result = await Promise.race([ended, this.offer(task.run, data)]);
+    while (result === undefined) result = await Promise.race([ended, this.submit(task.run, data)]);
     this.waiting.delete(task.run);
     return result;
   }
 
   /** Adds a run to the queue, unless it is there. @returns an earlier result; undefined after a while. */
-  private async offer(run: string, data: string): Promise<string | undefined> {
+  private async submit(run: string, data: string): Promise<string | undefined> {
     try {
       await this.queue.add('run', data, { ...OPTIONS, jobId: run });
       const result = (await this.queue.getJob(run))?.returnvalue;
       if (typeof result === 'string') return result;
-      await setTimeout(PATIENCE_MS, undefined, { ref: false });
+      await setTimeout(RESUBMIT_MS, undefined, { ref: false });
     } catch (error) {
       this.queue.emit('error', error as Error);
-      await setTimeout(PAUSE_MS, undefined, { ref: false });
+      await setTimeout(RETRY_MS, undefined, { ref: false });
     }
     return undefined;
   }

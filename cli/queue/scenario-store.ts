@@ -3,11 +3,11 @@
  * and a study has thousands of runs.
  */
 import { createHash } from 'node:crypto';
-import { closed, type QueueServer, type TextQueue } from './server.ts';
+import { closeOrDisconnect, type QueueServer, type TextQueue } from './server.ts';
 
 const LIST = 'peerscope-scenarios';
 
-export class Texts {
+export class ScenarioStore {
   private readonly list: TextQueue;
   /** The last text that was read, by its hash. */
   private latest = { hash: '', text: '' };
@@ -18,7 +18,7 @@ export class Texts {
 
   /** Adds it, unless the server has it. */
   async add(text: string): Promise<void> {
-    const jobId = hashOf(text);
+    const jobId = hashText(text);
     if ((await this.list.getJobState(jobId)) === 'unknown') await this.list.add('scenario', text, { jobId });
   }
 
@@ -37,10 +37,10 @@ export class Texts {
   }
 
   close(): Promise<void> {
-    return closed(this.list);
+    return closeOrDisconnect(this.list);
   }
 }
 
-export function hashOf(text: string): string {
+export function hashText(text: string): string {
   return createHash('sha256').update(text).digest('hex').slice(0, 40);
 }

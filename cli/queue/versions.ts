@@ -6,14 +6,14 @@ import type { QueueServer, TextQueue } from './server.ts';
 
 const LIST = 'peerscope';
 /** A study gives a sign of life more often than that. Without one, it was killed. */
-const SILENT_MS = 60_000;
+const HEARTBEAT_TIMEOUT_MS = 60_000;
 
-export function queueFor(code: string): string {
+export function queueName(code: string): string {
   return `${LIST}-${code}`;
 }
 
 /** Says that a study with this code is there now. */
-export async function registerCode(code: string, server: QueueServer): Promise<void> {
+export async function registerVersion(code: string, server: QueueServer): Promise<void> {
   const list = server.queue(LIST);
   const now = String(Date.now());
   await list.add(code, now, { jobId: code });
@@ -22,12 +22,12 @@ export async function registerCode(code: string, server: QueueServer): Promise<v
 }
 
 /** Another code whose study waits for workers, if there is none with this code. */
-export async function otherCode(code: string, server: QueueServer): Promise<string | null> {
+export async function findOtherVersion(code: string, server: QueueServer): Promise<string | null> {
   const list = server.queue(LIST);
-  const known = (await list.getWaiting()).filter(({ data }) => Number(data) > Date.now() - SILENT_MS);
+  const known = (await list.getWaiting()).filter(({ data }) => Number(data) > Date.now() - HEARTBEAT_TIMEOUT_MS);
   await list.close();
   const wanted: string[] = [];
-  for (const { name } of known) if (await hasRuns(server.queue(queueFor(name)))) wanted.push(name);
+  for (const { name } of known) if (await hasRuns(server.queue(queueName(name)))) wanted.push(name);
   return wanted.includes(code) ? null : (wanted[0] ?? null);
 }
 

@@ -13,26 +13,26 @@ import type { EndSignal, Shell } from '../shell/shell.ts';
 import { StatusLine } from '../shell/status-line.ts';
 import { studyThreads } from '../study/runs.ts';
 import type { QueuedRun } from './pool.ts';
-import { Texts } from './scenario-store.ts';
-import { closed, QueueServer } from './server.ts';
-import { otherCode, queueFor } from './versions.ts';
+import { ScenarioStore } from './scenario-store.ts';
+import { closeOrDisconnect, QueueServer } from './server.ts';
+import { findOtherVersion, queueName } from './versions.ts';
 
 /** A run that ends this many workers has a result of its own. */
-const TRIES = 3;
+const MAX_ATTEMPTS = 3;
 /** If the server has lost a scenario, it gets it again after some seconds. */
-const LOST_MS = 2_000;
+const MISSING_SCENARIO_WAIT_MS = 2_000;
 
 export async function worker(address: string, options: WorkerOptions, shell: Shell): Promise<ExitCode> {
   const workers = threadCount(options.workers);
   const [server, code] = await Promise.all([QueueServer.connect(address, shell), codeHash(ownModule(shell))]);
-  const other = await otherCode(code, server);
+  const other = await findOtherVersion(code, server);
   if (other !== null)
     throw new InputError(
       `${server.name}: the runs there are for the code ${other}, and this worker has ${code}\n  hint: a study and its workers need the same version of Peerscope`,
     );
   const { WaitingError } = await import('bullmq');
   const threads = studyThreads(workers, shell);
-  const texts = new Texts(server);
+  const texts = new ScenarioStore(server);
   const line = new StatusLine(shell, 5_000, 60_000);
   let ended = 0;
   const text = () => `${counted(ended, 'run')} for ${server.name}`;
@@ -40,10 +40,12 @@ export async function worker(address: string, options: WorkerOptions, shell: She
     const { scenario, task } = JSON.parse(job.data) as QueuedRun;
     const source = await texts.get(scenario);
     // The study will add its scenario again.
-    if (source === null) await setTimeout(LOST_MS, undefined, { ref: false });
-    const make = () => (source === null ? null : threads.one({ text: source, task }));
+    if (source === null) await setTimeout(MISSING_SCENARIO_WAIT_MS, undefined, { ref: false });
+    const make = () => (source === null ? null : threads.runOne({ text: source, task }));
     const result =
-      job.stalledCounter < TRIES ? await make() : brokenResult(task, `${TRIES} workers died with this run`);
+      job.stalledCounter < MAX_ATTEMPTS
+        ? await make()
+        : brokenResult(task, `${MAX_ATTEMPTS} workers died with this run`);
     if (result === null) {
       // Or this worker stops: another one gets the run at once.
       await job.moveToWait(token);
@@ -53,12 +55,12 @@ export async function worker(address: string, options: WorkerOptions, shell: She
     if (options.quiet !== true) line.show(text);
     return JSON.stringify(result);
   };
-  const queue = server.worker(queueFor(code), run, workers);
-  await server.refusing(() => queue.waitUntilReady());
+  const queue = server.worker(queueName(code), run, workers);
+  await server.withInputErrors(() => queue.waitUntilReady());
   shell.err.write(`Waits for runs at ${server.name}, with ${counted(workers, 'thread')}. Ctrl-C ends it.\n`);
   const signal = await new Promise<EndSignal>((resolve) => shell.onSignal(resolve));
   await threads.close();
-  await Promise.all([closed(queue), texts.close()]);
+  await Promise.all([closeOrDisconnect(queue), texts.close()]);
   line.leave(text());
   return exitAfter(signal);
 }

@@ -5,18 +5,18 @@ import { workOn } from '../../sim/recording/sheet.ts';
 import { NO_WORK, type Work } from '../../sim/recording/work.ts';
 import { visible } from '../../sim/visible.ts';
 import type { ReplayOptions } from '../commands/running.ts';
-import { loadRecorded, type Recorded } from '../load/recording.ts';
+import { type LoadedRecording, loadPlayableRecording } from '../load/recording.ts';
 import { wantsDashboard } from '../run/dashboard.ts';
 import { InputError } from '../shell/errors.ts';
 import { EXIT, type ExitCode } from '../shell/exit-code.ts';
 import type { Shell } from '../shell/shell.ts';
-import { typed } from '../shell/user.ts';
+import { commandName } from '../shell/user.ts';
 import { layoutFor, widthFor } from '../text/layout.ts';
 import { keysOf, playLesson } from './lesson.ts';
 import { exitOfReplay } from './outcome.ts';
 import { keepWork, keptWork } from './progress.ts';
 
-export async function teach(recorded: Recorded, options: ReplayOptions, shell: Shell): Promise<ExitCode> {
+export async function teach(recorded: LoadedRecording, options: ReplayOptions, shell: Shell): Promise<ExitCode> {
   const lesson = lessonIn(recorded, shell);
   // A script of keys must do the same each time, and without a terminal there is no reader.
   const hasReader = shell.terminal !== null && options.keys === undefined;
@@ -31,21 +31,21 @@ export async function teach(recorded: Recorded, options: ReplayOptions, shell: S
   const file = join(dirname(recorded.file), `${next.name}.recording`);
   // A recording and a time belong to one run.
   if (hasReader && state.leaves > 0 && (options.record ?? options.at) === undefined)
-    return teach(await loadRecorded(file, shell), options, shell);
-  shell.out.write(`Next: ${visible(next.title)}\n  ${typed(shell.env)} replay --lesson ${visible(file)}\n`);
+    return teach(await loadPlayableRecording(file, shell), options, shell);
+  shell.out.write(`Next: ${visible(next.title)}\n  ${commandName(shell.env)} replay --lesson ${visible(file)}\n`);
   return code;
 }
 
-function lessonIn({ file, recording, scenario }: Recorded, { env }: Shell): Lesson {
+function lessonIn({ file, recording, scenario }: LoadedRecording, { env }: Shell): Lesson {
   const lesson = lessonOf(recording, scenario.title);
   if (lesson.stops.length > 0) return lesson;
   throw new InputError(
-    `${file}: the recording has no bookmarks, so it is not a lesson\n  hint: ${typed(env)} replay ${file}`,
+    `${file}: the recording has no bookmarks, so it is not a lesson\n  hint: ${commandName(env)} replay ${file}`,
   );
 }
 
 type Show = (
-  recorded: Recorded,
+  recorded: LoadedRecording,
   lesson: Lesson,
   work: Work,
   options: ReplayOptions,

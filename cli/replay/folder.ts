@@ -14,12 +14,12 @@ import { visible } from '../../sim/visible.ts';
 import type { ReplayOptions } from '../commands/running.ts';
 import { Outputs } from '../files/outputs.ts';
 import { writeOutput } from '../files/write.ts';
-import { loadRecorded } from '../load/recording.ts';
-import { guarded } from '../run/drive.ts';
+import { loadPlayableRecording } from '../load/recording.ts';
+import { withRunErrors } from '../run/drive.ts';
 import { InputError } from '../shell/errors.ts';
 import { EXIT, type ExitCode } from '../shell/exit-code.ts';
 import { printLines, type Shell } from '../shell/shell.ts';
-import { fromUser } from '../shell/user.ts';
+import { resolveUserPath } from '../shell/user.ts';
 import { layoutFor } from '../text/layout.ts';
 import { handedIn, LINK_FILE } from './handed-in.ts';
 import { type Marked, type Marker, marked } from './marking.ts';
@@ -33,10 +33,12 @@ type Result = { readonly code: ExitCode } & (Marked | { readonly text: string })
 type Row = { readonly code: ExitCode } & (SheetRow | OtherRow);
 
 export async function replayFolder(folder: string, options: ReplayOptions, shell: Shell): Promise<ExitCode> {
-  const names = readdirSync(fromUser(folder, shell.env)).filter((name) => RUN_FILE.test(name) || LINK_FILE.test(name));
+  const names = readdirSync(resolveUserPath(folder, shell.env)).filter(
+    (name) => RUN_FILE.test(name) || LINK_FILE.test(name),
+  );
   const inputs = Object.fromEntries(names.map((name) => [`the homework ${name}`, join(folder, name)]));
   const outputs = new Outputs({ ...inputs, 'your lesson': options.against }, options, shell);
-  const csv = await outputs.settle('--marks', options.marks, 'table');
+  const csv = await outputs.reserve('--marks', options.marks, 'table');
   const rows = await rowsOf(folder, names.sort(), options.against, shell);
   if (rows.length === 0) throw new InputError(`${folder}: there is no recording or page in this folder`);
   const sheets = rows.filter((row) => 'sheet' in row);
@@ -83,8 +85,8 @@ async function checked(file: string, marker: () => Marker, shell: Shell): Promis
 }
 
 async function played(file: string, recording: Recording, shell: Shell): Promise<Result> {
-  const { plan } = await loadRecorded(file, shell, recording);
-  const replay = guarded({ seed: plan.seed }, file, () => new Replay(recording, plan));
+  const { plan } = await loadPlayableRecording(file, shell, recording);
+  const replay = withRunErrors({ seed: plan.seed }, file, () => new Replay(recording, plan));
   while (!replay.finished) {
     replay.play(SLICE);
     await shell.turn();

@@ -7,7 +7,7 @@ import { isAllowed } from '../../sim/recording/marks.ts';
 import { injectionsOf } from '../../sim/recording/recording.ts';
 import type { Try } from '../../sim/recording/work.ts';
 import { moved, restarted } from '../../sim/scenario/play.ts';
-import { loadRecorded, type Recorded } from '../load/recording.ts';
+import { type LoadedRecording, loadPlayableRecording } from '../load/recording.ts';
 import { InputError } from '../shell/errors.ts';
 import type { Shell } from '../shell/shell.ts';
 import type { Given } from './originals.ts';
@@ -58,10 +58,10 @@ export async function exerciseGoal(
 }
 
 /** From the challenge's start in the teacher's scenario, only the controls that it frees are moved as in the sheet. */
-export async function challengeGoal(sheet: Recorded, title: string, given: Given, shell: Shell): Promise<Goal> {
+export async function challengeGoal(sheet: LoadedRecording, title: string, given: Given, shell: Shell): Promise<Goal> {
   const load = (overrides: readonly string[]) =>
-    loadRecorded(sheet.file, shell, { ...sheet.recording, ...given, overrides });
-  const positionsOf = ({ scenario }: Recorded) => scenario.play?.controls.map(({ at }) => at) ?? [];
+    loadPlayableRecording(sheet.file, shell, { ...sheet.recording, ...given, overrides });
+  const positionsOf = ({ scenario }: LoadedRecording) => scenario.play?.controls.map(({ at }) => at) ?? [];
   const { play } = (await load(given.overrides)).scenario;
   const challenge = play?.challenges.find((each) => each.title === title);
   const missed = { result: 'missed', tries: null, values: [], untrue: [] } as const;

@@ -10,26 +10,26 @@ import type { ReplayOptions } from '../commands/running.ts';
 import { Outputs } from '../files/outputs.ts';
 import { loadRecording } from '../files/recording-file.ts';
 import { writeOutput } from '../files/write.ts';
-import type { Recorded } from '../load/recording.ts';
-import { InputError, unexpected } from '../shell/errors.ts';
+import type { LoadedRecording } from '../load/recording.ts';
+import { InputError, invalidOption } from '../shell/errors.ts';
 import { EXIT, type ExitCode } from '../shell/exit-code.ts';
 import type { Shell } from '../shell/shell.ts';
 import { keptWork } from './progress.ts';
 
-export async function handIn(recorded: Recorded, options: ReplayOptions, shell: Shell): Promise<ExitCode> {
+export async function handIn(recorded: LoadedRecording, options: ReplayOptions, shell: Shell): Promise<ExitCode> {
   const { file, recording, scenario } = recorded;
   const { handIn: path = '', notes = '', challenge } = options;
   const name = options.name?.trim() ?? '';
   if (name === '' || name.length > LONGEST_NAME)
     throw new InputError(`--hand-in: expected --name with your name, of at most ${LONGEST_NAME} characters`);
   if (notes.length > LONGEST_NOTES) throw new InputError(`--notes: expected at most ${LONGEST_NOTES} characters`);
-  if (!path.endsWith('.recording')) throw unexpected('--hand-in', path, 'a name that ends in .recording');
+  if (!path.endsWith('.recording')) throw invalidOption('--hand-in', path, 'a name that ends in .recording');
   const titles = hasTasks(recording) ? [] : (scenario.play?.challenges.map(({ title }) => title) ?? []);
   if (challenge !== undefined && !titles.includes(challenge))
-    throw unexpected('--challenge', challenge, visible(titles.join(', ')) || 'none: this run has no challenges');
+    throw invalidOption('--challenge', challenge, visible(titles.join(', ')) || 'none: this run has no challenges');
   const changed = options.branch === undefined ? null : branchIn(options.branch, recording, shell);
   const outputs = new Outputs({ 'the recording itself': file, 'your branch': options.branch }, options, shell);
-  const place = await outputs.settle('--hand-in', path, 'sheet');
+  const place = await outputs.reserve('--hand-in', path, 'sheet');
   const lesson = lessonOf(recording, scenario.title);
   const work = workOn(recording, keptWork(lesson, shell.env));
   const sheet = withSheet(recording, changed, { name, notes, challenge }, work);

@@ -4,7 +4,7 @@ import { roughTextOf } from '../../sim/files/text.ts';
 import { withDigest, withoutDigest } from '../../sim/recording/digest.ts';
 import { RecordingError, readRecording } from '../../sim/recording/read.ts';
 import type { Recording } from '../../sim/recording/recording.ts';
-import { inPage, LARGEST, recordingBytes } from '../files/recording-file.ts';
+import { extractRecording, MAX_RECORDING_BYTES, readRecordingBytes } from '../files/recording-file.ts';
 import { InputError, orNull } from '../shell/errors.ts';
 import type { Shell } from '../shell/shell.ts';
 
@@ -19,8 +19,8 @@ export const LINK_FILE = /\.(txt|md|url|webloc|desktop)$/i;
 
 /** @returns null for a text file without a link. @throws InputError or RecordingError. */
 export function handedIn(file: string, env: Shell['env']): HandedIn | null {
-  const found = recordingBytes(file, env);
-  const bytes = LINK_FILE.test(file) ? inLink(roughTextOf(found)) : (inPage(found, file) ?? found);
+  const found = readRecordingBytes(file, env);
+  const bytes = LINK_FILE.test(file) ? inLink(roughTextOf(found)) : (extractRecording(found, file) ?? found);
   if (bytes === null) return null;
   try {
     return { recording: readRecording(bytes, file), isEdited: false };
@@ -39,7 +39,7 @@ function inLink(text: string): Uint8Array | null {
   if (packed === undefined) return null;
   const bytes = Buffer.from(packed.replaceAll('\n', ''), 'base64url');
   // A short link can stand for gigabytes.
-  const run = orNull(() => JSON.parse(inflateRawSync(bytes, { maxOutputLength: LARGEST }).toString()));
+  const run = orNull(() => JSON.parse(inflateRawSync(bytes, { maxOutputLength: MAX_RECORDING_BYTES }).toString()));
   if (run === null) throw new InputError('the link is not complete');
   if (typeof run.recording !== 'string') throw new InputError('the link has no recording in it');
   return Buffer.from(run.recording);

@@ -6,8 +6,8 @@ import { Replay } from '../../sim/recording/replay.ts';
 import { counted } from '../../sim/report/format.ts';
 import { readableState, textContextOf } from '../../sim/steps/words.ts';
 import { visible, visibleIn } from '../../sim/visible.ts';
-import { flowWithin } from '../text/flow-style.ts';
-import { hanging, type Layout } from '../text/layout.ts';
+import { formatFlowWithin } from '../text/flow-style.ts';
+import { hangingIndent, type Layout } from '../text/layout.ts';
 
 /** Plays the run from stop to stop. */
 export class LessonRun {
@@ -34,7 +34,7 @@ export class LessonRun {
   lines({ palette, width }: Layout): readonly string[] {
     const { shown, more } = visibleIn(this.highlights.take());
     const lines = shown.flatMap(({ us, text, bad }) =>
-      hanging(`${formatDuration(us)}  `, text, 4, width).map(bad ? palette.bad : palette.dim),
+      hangingIndent(`${formatDuration(us)}  `, text, 4, width).map(bad ? palette.bad : palette.dim),
     );
     const rest = Object.entries(more).filter(([, count]) => count > 0);
     const words = rest.map(([kind, count]) => counted(count, `more ${MORE[kind as keyof typeof MORE]}`));
@@ -56,7 +56,7 @@ const STATE_CHARACTERS = 600;
 export function lookLines(name: string | null, simulation: Simulation, { palette, width }: Layout): readonly string[] {
   const process = name === null ? undefined : simulation.world.named(name);
   if (process === undefined) return [''];
-  const shown = flowWithin(readableState(process.state, textContextOf(simulation)), STATE_CHARACTERS);
+  const shown = formatFlowWithin(readableState(process.state, textContextOf(simulation)), STATE_CHARACTERS);
   const status = process.status === 'up' ? '' : ` (${process.status})`;
-  return ['', ...hanging(`${visible(process.name)}${status}: `, shown, 2, width).map(palette.dim), ''];
+  return ['', ...hangingIndent(`${visible(process.name)}${status}: `, shown, 2, width).map(palette.dim), ''];
 }

@@ -32,7 +32,7 @@ import type { Work } from '../../sim/recording/work.ts';
 import { capitalized } from '../../sim/report/format.ts';
 import { visibleIn, visibleText } from '../../sim/visible.ts';
 import type { Shell } from '../shell/shell.ts';
-import { hanging, type Layout } from '../text/layout.ts';
+import { hangingIndent, type Layout } from '../text/layout.ts';
 import { LessonRun, lookLines } from './lesson-run.ts';
 
 export interface Keys {
@@ -128,7 +128,7 @@ function changeLines(lesson: Lesson, before: LessonState, state: LessonState): r
 
 function print(lines: readonly LessonLine[], { write, palette, width }: LessonPage): void {
   for (const { text, tone, mark = '' } of visibleIn(lines)) {
-    const rows = text === '' ? [''] : hanging(mark, text, 2, width);
+    const rows = text === '' ? [''] : hangingIndent(mark, text, 2, width);
     for (const row of rows) write(`${tone === 'plain' ? row : palette[tone](row)}\n`);
   }
 }

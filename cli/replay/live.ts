@@ -4,7 +4,7 @@ import type { Replayed } from '../../session/recording/recording-session.ts';
 import type { LessonState } from '../../sim/recording/lesson.ts';
 import type { ReplayOptions, RunOptions } from '../commands/running.ts';
 import { incompleteLines } from '../files/incomplete.ts';
-import type { Recorded } from '../load/recording.ts';
+import type { LoadedRecording } from '../load/recording.ts';
 import { showDashboard } from '../run/dashboard.ts';
 import { reportRecorded } from '../run/dashboard-files.ts';
 import { EXIT, type ExitCode, exitAfter } from '../shell/exit-code.ts';
@@ -12,7 +12,7 @@ import { printLines, type Shell } from '../shell/shell.ts';
 import { exitOfReplay, sameLines, stoppedLine } from './outcome.ts';
 
 export async function replayLive(
-  recorded: Recorded,
+  recorded: LoadedRecording,
   taught: Pick<Replayed, 'lesson' | 'work'>,
   options: ReplayOptions,
   shell: Shell,

@@ -6,7 +6,7 @@ import type { Recording, Sheet } from '../../sim/recording/recording.ts';
 import { Replay } from '../../sim/recording/replay.ts';
 import { branchOf, hasTasks, ownMoments } from '../../sim/recording/sheet.ts';
 import { NO_WORK } from '../../sim/recording/work.ts';
-import { loadRecorded, type Recorded } from '../load/recording.ts';
+import { type LoadedRecording, loadPlayableRecording } from '../load/recording.ts';
 import type { Shell } from '../shell/shell.ts';
 import { challengeGoal, exerciseGoal, type Goal, type Known, toItsEnd } from './goals.ts';
 import type { HandedIn } from './handed-in.ts';
@@ -44,7 +44,7 @@ interface Task extends Pick<Marked, 'task' | 'answers' | 'goal'> {
 
 export async function marked(file: string, handed: HandedIn, sheet: Sheet, marker: Marker): Promise<Marked> {
   const { recording, isEdited } = handed;
-  const recorded = await loadRecorded(file, marker.shell, recording);
+  const recorded = await loadPlayableRecording(file, marker.shell, recording);
   const { differences, edits, ...task } = await (hasTasks(recording) ? lessonTask : runTask)(recorded, sheet, marker);
   const isTask = hasTasks(recording) || sheet.challenge !== undefined;
   const moments = ownMoments(recording);
@@ -82,12 +82,12 @@ function originOf(differences: Task['differences'], { areNamed }: Originals): re
   return ['not compared', 'marked by the copy of the task in the sheet; name yours with --against'];
 }
 
-async function lessonTask(recorded: Recorded, { work = NO_WORK }: Sheet, marker: Marker): Promise<Task> {
+async function lessonTask(recorded: LoadedRecording, { work = NO_WORK }: Sheet, marker: Marker): Promise<Task> {
   const { file, recording } = recorded;
   const original = lessonFor(recording, marker.originals);
   const teachers = original ?? recording;
   const lesson = lessonOf(teachers, titleOf(teachers));
-  const { plan } = await loadRecorded(file, marker.shell, teachers);
+  const { plan } = await loadPlayableRecording(file, marker.shell, teachers);
   const runOf = ({ scenario, seed, overrides }: Recording) => JSON.stringify([scenario.text, seed, overrides]);
   const differences = [
     ...differencesOf(lesson, lessonOf(recording, '')),
@@ -103,7 +103,7 @@ async function lessonTask(recorded: Recorded, { work = NO_WORK }: Sheet, marker:
   };
 }
 
-async function runTask(recorded: Recorded, { challenge }: Sheet, { originals, shell }: Marker): Promise<Task> {
+async function runTask(recorded: LoadedRecording, { challenge }: Sheet, { originals, shell }: Marker): Promise<Task> {
   const { recording } = recorded;
   const { scenario, seed, overrides, engine } = recording;
   const original = scenarioFor(recording, originals);
@@ -121,7 +121,7 @@ async function runTask(recorded: Recorded, { challenge }: Sheet, { originals, sh
 }
 
 /** Plays the recording and the sheet's branch. @returns the number of an event, or null if both are as recorded. */
-async function firstDifference({ recording, plan }: Recorded, shell: Shell): Promise<number | null> {
+async function firstDifference({ recording, plan }: LoadedRecording, shell: Shell): Promise<number | null> {
   for (const each of [recording, branchOf(recording)]) {
     const differs = each && (await toItsEnd(playing(new Replay(each, plan)), shell));
     if (differs !== null) return differs;

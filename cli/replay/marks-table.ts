@@ -2,7 +2,7 @@
 import type { AnswerMark } from '../../sim/recording/marks.ts';
 import type { CsvTable } from '../../sim/report/csv.ts';
 import { visible } from '../../sim/visible.ts';
-import { hanging, type Layout, table } from '../text/layout.ts';
+import { hangingIndent, type Layout, table } from '../text/layout.ts';
 import type { Goal } from './goals.ts';
 import type { Marked } from './marking.ts';
 
@@ -54,10 +54,11 @@ function taskLines(rows: readonly SheetRow[], layout: Layout): readonly string[]
 
 function detailLines({ file, sheet, goal, changes, noted, remarks }: SheetRow, layout: Layout): readonly string[] {
   const { palette, width } = layout;
-  const line = (label: string, text: string) => (text === '' ? [] : hanging(`${label}: `, visible(text), 4, width));
+  const line = (label: string, text: string) =>
+    text === '' ? [] : hangingIndent(`${label}: `, visible(text), 4, width);
   return [
-    ...hanging('', `${visible(sheet.name)} ${palette.dim(`(${visible(file)})`)}`, 2, width),
-    ...remarks.flatMap((remark) => hanging('! ', visible(remark), 4, width)).map(palette.bad),
+    ...hangingIndent('', `${visible(sheet.name)} ${palette.dim(`(${visible(file)})`)}`, 2, width),
+    ...remarks.flatMap((remark) => hangingIndent('! ', visible(remark), 4, width)).map(palette.bad),
     ...line(goal?.result === 'reached' ? 'solution' : 'tried', goal?.values.join(', ') ?? ''),
     ...line('changed', changes.join(', ')),
     ...line('noted', noted.join(', ')),

@@ -8,10 +8,10 @@ import { hasTasks } from '../../sim/recording/sheet.ts';
 import { isFolder, readScenario } from '../files/read.ts';
 import { loadRecording } from '../files/recording-file.ts';
 import { withDataFiles } from '../load/data-files.ts';
-import { inProject } from '../load/find.ts';
+import { shippedScenarioPath } from '../load/find.ts';
 import { InputError, orNull } from '../shell/errors.ts';
 import type { Shell } from '../shell/shell.ts';
-import { fromUser } from '../shell/user.ts';
+import { resolveUserPath } from '../shell/user.ts';
 
 export interface Originals {
   /** Whether the teacher has named them. Otherwise they are those that come with Peerscope. */
@@ -26,10 +26,10 @@ const SCENARIO = /\.ya?ml$/;
 
 /** @param against a file or a folder. @throws InputError if it has no lesson and no scenario. */
 export function originalsOf(against: string | undefined, env: Shell['env']): Originals {
-  const path = against ?? inProject('.', env);
+  const path = against ?? shippedScenarioPath('.', env);
   const all =
     against === undefined || isFolder(path, env)
-      ? (orNull(() => readdirSync(fromUser(path, env), { recursive: true, encoding: 'utf8' })) ?? [])
+      ? (orNull(() => readdirSync(resolveUserPath(path, env), { recursive: true, encoding: 'utf8' })) ?? [])
           .filter((name) => /\.(recording|rec|ya?ml)$/.test(name))
           .sort()
           .flatMap((name) => orNull(() => read(join(path, name), env)) ?? [])

@@ -7,10 +7,10 @@ import { capitalized, counted, formatNumber } from '../../sim/report/format.ts';
 import { textContextOf } from '../../sim/steps/words.ts';
 import { visible, visibleText } from '../../sim/visible.ts';
 import type { ReplayOptions } from '../commands/running.ts';
-import type { Recorded } from '../load/recording.ts';
+import type { LoadedRecording } from '../load/recording.ts';
 import { EXIT, type ExitCode } from '../shell/exit-code.ts';
 import type { Shell } from '../shell/shell.ts';
-import { hanging, layoutFor } from '../text/layout.ts';
+import { hangingIndent, layoutFor } from '../text/layout.ts';
 
 /** Also reports where the run differs, if it does. */
 export function exitOfReplay(file: string, { divergence, recording, simulation }: Replay, { err }: Shell): ExitCode {
@@ -25,7 +25,7 @@ export function stoppedLine(file: string, { simulation }: Replay): string {
 }
 
 export function sameLines(
-  { recording, scenario }: Recorded,
+  { recording, scenario }: LoadedRecording,
   { simulation }: Replay,
   { color }: ReplayOptions,
   shell: Shell,
@@ -44,7 +44,7 @@ export function sameLines(
   ];
   const moments = recording.moments.flatMap((moment) => {
     const text = moment.kind === 'injection' ? moment.label : `[${moment.title}]`;
-    return hanging(`${formatDuration(moment.us)}  `, visible(text), 2, width);
+    return hangingIndent(`${formatDuration(moment.us)}  `, visible(text), 2, width);
   });
   const checks = trail.checks.length + recording.moments.length + 1;
   const corrected = Object.entries(simulation.ended.corrected).map(
@@ -53,12 +53,14 @@ export function sameLines(
   const same = `The same run: ${counted(simulation.events, 'event')} to ${formatDuration(simulation.nowUs)}, fingerprint ${simulation.fingerprint}, ${counted(checks, 'check')}.`;
   return [
     palette.heading(visibleText(capitalized(scenario.title))),
-    ...hanging('', visible(parts.join(', ')), 0, width),
+    ...hangingIndent('', visible(parts.join(', ')), 0, width),
     ...moments,
-    ...(sheet === undefined ? [] : hanging('', visibleText(`Handed in by ${sheet.name}. ${sheet.notes}`), 0, width)),
+    ...(sheet === undefined
+      ? []
+      : hangingIndent('', visibleText(`Handed in by ${sheet.name}. ${sheet.notes}`), 0, width)),
     palette.good(same),
     ...(corrected.length === 0
       ? []
-      : hanging('', `Verdicts that earlier versions gave otherwise: ${corrected.join(', ')}.`, 0, width)),
+      : hangingIndent('', `Verdicts that earlier versions gave otherwise: ${corrected.join(', ')}.`, 0, width)),
   ];
 }

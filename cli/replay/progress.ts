@@ -3,8 +3,8 @@ import { mkdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { Lesson } from '../../sim/recording/lesson.ts';
 import { type Work, workIn } from '../../sim/recording/work.ts';
-import { writeWhole } from '../files/write.ts';
-import { orNull, reasonOf } from '../shell/errors.ts';
+import { writeAtomically } from '../files/write.ts';
+import { describeError, orNull } from '../shell/errors.ts';
 import type { Shell } from '../shell/shell.ts';
 
 /** Null if the user has no home folder. */
@@ -29,8 +29,8 @@ export function keepWork(lesson: Lesson, work: Work, { env, err }: Pick<Shell, '
   if (file === null || JSON.stringify(work) === JSON.stringify(keptWork(lesson, env))) return;
   try {
     mkdirSync(dirname(file), { recursive: true });
-    writeWhole(file, `${JSON.stringify({ ...allWork(env), [lesson.id]: work })}\n`);
+    writeAtomically(file, `${JSON.stringify({ ...allWork(env), [lesson.id]: work })}\n`);
   } catch (error) {
-    err.write(`${file}: your answers are not kept: ${reasonOf(error)}\n`);
+    err.write(`${file}: your answers are not kept: ${describeError(error)}\n`);
   }
 }

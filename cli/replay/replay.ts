@@ -3,13 +3,13 @@ import packageJson from '../../package.json' with { type: 'json' };
 import { Replay } from '../../sim/recording/replay.ts';
 import type { ReplayOptions } from '../commands/running.ts';
 import { isFolder } from '../files/read.ts';
-import { loadRecorded, type Recorded } from '../load/recording.ts';
+import { type LoadedRecording, loadPlayableRecording } from '../load/recording.ts';
 import { wantsDashboard } from '../run/dashboard.ts';
-import { guarded } from '../run/drive.ts';
+import { withRunErrors } from '../run/drive.ts';
 import { InputError } from '../shell/errors.ts';
 import { type ExitCode, exitAfter } from '../shell/exit-code.ts';
 import { Progress } from '../shell/progress.ts';
-import { listening, printJson, printLines, type Shell } from '../shell/shell.ts';
+import { printJson, printLines, type Shell, withSignalHandler } from '../shell/shell.ts';
 import { exitOfReplay, sameLines, stoppedLine } from './outcome.ts';
 
 export async function replay(file: string, options: ReplayOptions, shell: Shell): Promise<ExitCode> {
@@ -22,7 +22,7 @@ export async function replay(file: string, options: ReplayOptions, shell: Shell)
     const { replayFolder } = await import('./folder.ts');
     return replayFolder(file, options, shell);
   }
-  const recorded = await loadRecorded(file, shell);
+  const recorded = await loadPlayableRecording(file, shell);
   if (options.handIn !== undefined) {
     const { handIn } = await import('./hand-in.ts');
     return handIn(recorded, options, shell);
@@ -52,11 +52,11 @@ function refuseStrayOptions(file: string, options: ReplayOptions, { env }: Shell
 
 const BATCH = 20_000;
 
-async function check(recorded: Recorded, options: ReplayOptions, shell: Shell): Promise<ExitCode> {
+async function check(recorded: LoadedRecording, options: ReplayOptions, shell: Shell): Promise<ExitCode> {
   const { file, recording, plan } = recorded;
   const progress = options.quiet === true ? null : new Progress(shell, recording.ended.us);
-  const played = guarded({ seed: plan.seed }, file, () => new Replay(recording, plan));
-  const signal = await listening(shell, async (goesOn) => {
+  const played = withRunErrors({ seed: plan.seed }, file, () => new Replay(recording, plan));
+  const signal = await withSignalHandler(shell, async (goesOn) => {
     while (!played.finished && goesOn()) {
       played.play(BATCH);
       await shell.turn();
@@ -73,7 +73,7 @@ async function check(recorded: Recorded, options: ReplayOptions, shell: Shell): 
   return exitOfReplay(file, played, shell);
 }
 
-function outcome({ file, recording }: Recorded, { simulation, divergence }: Replay): unknown {
+function outcome({ file, recording }: LoadedRecording, { simulation, divergence }: Replay): unknown {
   return {
     file,
     same: divergence === null,

@@ -10,11 +10,11 @@ import { recordAgain, UnknownProcess } from '../../sim/recording/recorder.ts';
 import type { Recording } from '../../sim/recording/recording.ts';
 import { Replay } from '../../sim/recording/replay.ts';
 import { visible } from '../../sim/visible.ts';
-import { placeOf } from '../files/outputs.ts';
-import { loadRecording, recordingBytes, replaceRecording } from '../files/recording-file.ts';
-import { scenarioOfDraft } from '../load/draft-scenario.ts';
-import { loadRecorded } from '../load/recording.ts';
-import { guarded } from '../run/drive.ts';
+import { resolveTarget } from '../files/outputs.ts';
+import { loadRecording, readRecordingBytes, replaceRecording } from '../files/recording-file.ts';
+import { readDraftScenario } from '../load/draft-scenario.ts';
+import { loadPlayableRecording } from '../load/recording.ts';
+import { withRunErrors } from '../run/drive.ts';
 import { InputError } from '../shell/errors.ts';
 import { EXIT, type ExitCode } from '../shell/exit-code.ts';
 import type { Shell } from '../shell/shell.ts';
@@ -22,18 +22,18 @@ import type { Shell } from '../shell/shell.ts';
 export async function rewrite(file: string, shell: Shell): Promise<ExitCode> {
   const draft = loadRecording(file, shell.env, { draft: true });
   if (draft.sheet !== undefined) throw new InputError(`${file}: an answer sheet is not rewritten; hand it in again`);
-  const text = draft.scenario.text || scenarioOfDraft(file, draft, shell);
+  const text = draft.scenario.text || readDraftScenario(file, draft, shell);
   const given: Recording = { ...draft, scenario: { ...draft.scenario, text } };
-  const { plan } = await loadRecorded(file, shell, given);
+  const { plan } = await loadPlayableRecording(file, shell, given);
   const { exercise } = lessonOf(given, '');
-  const updated = guarded(
+  const updated = withRunErrors(
     { seed: plan.seed },
     file,
     () => (exercise && mistakeIn(exercise, plan.system)) ?? recordedAgain(given, plan),
   );
   if ('what' in updated)
-    throw new InputError(visible(mistakeText(file, roughTextOf(recordingBytes(file, shell.env)), updated)));
-  replaceRecording(placeOf(file, shell.env), updated);
+    throw new InputError(visible(mistakeText(file, roughTextOf(readRecordingBytes(file, shell.env)), updated)));
+  replaceRecording(resolveTarget(file, shell.env), updated);
   const { fingerprint } = updated.ended;
   shell.out.write(`${visible(file)}: ${rewritten(given.ended.fingerprint, fingerprint)}, fingerprint ${fingerprint}\n`);
   return EXIT.ok;

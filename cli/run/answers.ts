@@ -3,12 +3,12 @@ import type { Plan, Simulation } from '../../sim/index.ts';
 import type { TranscriptChoice } from '../../sim/report/transcript.ts';
 import { nearestName } from '../../sim/scenario/nearest.ts';
 import type { RunOptions } from '../commands/running.ts';
-import { unexpected } from '../shell/errors.ts';
+import { invalidOption } from '../shell/errors.ts';
 
 type AnswerOptions = Pick<RunOptions, 'answers' | 'who'>;
 
 /** With `--who`, all answers are wanted. */
-export function answersChosen({ answers, who }: AnswerOptions): TranscriptChoice {
+export function transcriptChoice({ answers, who }: AnswerOptions): TranscriptChoice {
   const names = who === undefined ? [] : who.split(',').map((name) => name.trim());
   return { answers: answers ?? (names.length === 0 ? 'some' : 'all'), only: names };
 }
@@ -19,12 +19,12 @@ export function answersChosen({ answers, who }: AnswerOptions): TranscriptChoice
  */
 export function checkNames(options: AnswerOptions, { world, plan, nowUs }: Simulation): void {
   if (nowUs === 0 && canGrow(plan)) return;
-  for (const name of answersChosen(options).only) {
+  for (const name of transcriptChoice(options).only) {
     if (world.named(name) !== undefined) continue;
     const names = Array.from({ length: world.size }, (_, address) => world.process(address).name);
     const similar = nearestName(name, names);
     const hint = similar === null ? '' : `\n  hint: did you mean ${similar}?`;
-    throw unexpected('--who', name, `the name of a process, such as ${names[0]}${hint}`);
+    throw invalidOption('--who', name, `the name of a process, such as ${names[0]}${hint}`);
   }
 }
 

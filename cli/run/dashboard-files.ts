@@ -7,12 +7,12 @@ import { formatDuration } from '../../sim/index.ts';
 import { bookmarksOf, injectionsOf, type Origin } from '../../sim/recording/recording.ts';
 import { counted } from '../../sim/report/format.ts';
 import { visibleText } from '../../sim/visible.ts';
-import { type Outputs, placeOf } from '../files/outputs.ts';
+import { type Outputs, resolveTarget } from '../files/outputs.ts';
 import { RecordingFile } from '../files/recording-file.ts';
 import { writeTo } from '../files/write.ts';
-import { InputError, reasonNotWritten, trying } from '../shell/errors.ts';
+import { describeWriteFailure, InputError, tryOrExplain } from '../shell/errors.ts';
 import type { Shell } from '../shell/shell.ts';
-import { typed } from '../shell/user.ts';
+import { commandName } from '../shell/user.ts';
 
 /** @param record the file of `--record`; the user has agreed to replace it if it exists. */
 export function dashboardFiles(
@@ -26,21 +26,21 @@ export function dashboardFiles(
   const recordings: RecordingFiles = {
     origin: { engine: packageJson.version, ...origin },
     open(path, mayReplace) {
-      const place = outputs.placeFor(path, 'recording');
+      const place = outputs.resolve(path, 'recording');
       if (place.holds === 'file' && !mayReplace) return null;
-      outputs.keep(place, 'recording');
+      outputs.protect(place, 'recording');
       const file = new RecordingFile(place, shell);
       files.push(file);
       return file;
     },
-    exists: (path) => placeOf(path, shell.env).holds !== 'nothing',
+    exists: (path) => resolveTarget(path, shell.env).holds !== 'nothing',
     record: record ?? null,
     replay,
   };
   const save: SaveFile = (path, text, mayReplace) => {
-    const place = outputs.placeFor(path, 'saved branch');
+    const place = outputs.resolve(path, 'saved branch');
     if (place.holds === 'file' && !mayReplace) return false;
-    trying(path, () => writeTo(place, text), reasonNotWritten);
+    tryOrExplain(path, () => writeTo(place, text), describeWriteFailure);
     return true;
   };
   /** The recordings that could not be written completely. */
@@ -58,7 +58,7 @@ export function reportRecorded({ made, problem }: SessionResult, { out, env }: P
   const { event, us, fingerprint } = recording.ended;
   out.write(
     visibleText(
-      `\nRecorded the ${line} in ${path}: ${counted(event, 'event')} to ${formatDuration(us)}, ${injections}, ${bookmarks}, fingerprint ${fingerprint}\n  ${typed(env)} replay ${path}\n`,
+      `\nRecorded the ${line} in ${path}: ${counted(event, 'event')} to ${formatDuration(us)}, ${injections}, ${bookmarks}, fingerprint ${fingerprint}\n  ${commandName(env)} replay ${path}\n`,
     ),
   );
 }

@@ -5,13 +5,13 @@ import { SetupError } from '../../sim/index.ts';
 import type { Origin } from '../../sim/recording/recording.ts';
 import type { DashboardOptions } from '../../tui/index.ts';
 import type { RunOptions } from '../commands/running.ts';
-import type { Incomplete } from '../files/incomplete.ts';
+import type { IncompleteFile } from '../files/incomplete.ts';
 import { LineFile } from '../files/line-file.ts';
 import { Outputs } from '../files/outputs.ts';
 import { readText } from '../files/read.ts';
-import { InputError, refusal } from '../shell/errors.ts';
+import { InputError, toInputError } from '../shell/errors.ts';
 import type { Shell } from '../shell/shell.ts';
-import { isColoured, screenOf } from '../shell/terminal.ts';
+import { interactiveTerminal, isColoured } from '../shell/terminal.ts';
 import { dashboardFiles } from './dashboard-files.ts';
 
 /** Options that need a run without the dashboard. */
@@ -29,24 +29,24 @@ const HEADLESS = [
 ] as const;
 
 /** The given options that turn the dashboard off: `--trace`. */
-export function withoutDashboard(options: RunOptions): readonly string[] {
+export function headlessOptions(options: RunOptions): readonly string[] {
   const given = HEADLESS.filter((name) => options[name] !== undefined).map((name) => `--${name}`);
   return options.tui ? given : [...given, '--no-tui'];
 }
 
 /** Whether to show the dashboard: on a terminal, or to record it. */
 export function wantsDashboard(options: RunOptions, shell: Shell): boolean {
-  return withoutDashboard(options).length === 0 && (screenOf(shell) !== null || options.cast !== undefined);
+  return headlessOptions(options).length === 0 && (interactiveTerminal(shell) !== null || options.cast !== undefined);
 }
 
-interface Shown extends Pick<DashboardOptions, 'plan' | 'scenario' | 'edits' | 'limitUs'> {
+interface DashboardRun extends Pick<DashboardOptions, 'plan' | 'scenario' | 'edits' | 'limitUs'> {
   /** What a new recording says about its run. */
   readonly origin: Omit<Origin, 'engine'>;
   readonly replay: RecordingFiles['replay'];
 }
 
 /** Returns when the user quits, also with the files that are incomplete. @throws BrokenStart */
-export async function showDashboard({ origin, replay, ...shown }: Shown, options: RunOptions, shell: Shell) {
+export async function showDashboard({ origin, replay, ...shown }: DashboardRun, options: RunOptions, shell: Shell) {
   const { dashboard, DashboardError } = await import('../../tui/index.ts');
   const { speed, paused, at, view, large, light, keys, record } = options;
   const { env } = shell;
@@ -55,8 +55,8 @@ export async function showDashboard({ origin, replay, ...shown }: Shown, options
   const { stdin, stdout } = shell.terminal ?? process;
   const reads = { 'the recording that is played': replay?.file, 'the scenario itself': file, 'the script': keys };
   const outputs = new Outputs(reads, options, shell);
-  await outputs.settle('--record', record, 'recording');
-  const castPlace = await outputs.settle('--cast', options.cast, 'cast');
+  await outputs.reserve('--record', record, 'recording');
+  const castPlace = await outputs.reserve('--cast', options.cast, 'cast');
   const cast = castPlace && new LineFile('--cast', castPlace);
   const { recordings, save, incomplete } = dashboardFiles(origin, record, replay, outputs, shell);
   try {
@@ -72,12 +72,12 @@ export async function showDashboard({ origin, replay, ...shown }: Shown, options
     return { ...result, incomplete: [...incomplete(), cast?.incomplete(reachedInCast)].filter((each) => each != null) };
   } catch (error) {
     if (error instanceof DashboardError) throw new InputError(error.message);
-    if (error instanceof SetupError) throw refusal(error, file);
+    if (error instanceof SetupError) throw toInputError(error, file);
     throw error;
   }
 }
 
-function reachedInCast(lastLine: string): Incomplete['reached'] {
+function reachedInCast(lastLine: string): IncompleteFile['reached'] {
   const line = JSON.parse(lastLine) as object | readonly [seconds: number, ...unknown[]];
   return Array.isArray(line) ? { seconds: line[0] } : null;
 }

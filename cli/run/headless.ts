@@ -9,19 +9,19 @@ import { StepRecorder } from '../../sim/steps/recorder.ts';
 import type { TraceLine } from '../../sim/trace/lines.ts';
 import type { TraceWriter } from '../../sim/trace/writer.ts';
 import type { RunOptions } from '../commands/running.ts';
-import { type Incomplete, incompleteLines } from '../files/incomplete.ts';
+import { type IncompleteFile, incompleteLines } from '../files/incomplete.ts';
 import { LineFile } from '../files/line-file.ts';
-import { type OutputPlace, Outputs } from '../files/outputs.ts';
+import { Outputs, type OutputTarget } from '../files/outputs.ts';
 import { writeOutput } from '../files/write.ts';
 import type { Source } from '../load/load.ts';
 import { ownModule } from '../load/own-systems.ts';
-import { Defect } from '../shell/errors.ts';
+import { InternalError } from '../shell/errors.ts';
 import { EXIT, type ExitCode, exitAfter, exitFor } from '../shell/exit-code.ts';
 import { Progress } from '../shell/progress.ts';
 import { printJson, printLines, type Shell } from '../shell/shell.ts';
 import { layoutFor } from '../text/layout.ts';
-import { answersChosen, checkNames } from './answers.ts';
-import { drive, guarded } from './drive.ts';
+import { checkNames, transcriptChoice } from './answers.ts';
+import { drive, withRunErrors } from './drive.ts';
 import { NoteLog } from './log.ts';
 
 export async function headless(source: Source, options: RunOptions, shell: Shell): Promise<ExitCode> {
@@ -36,13 +36,13 @@ export async function runAndReport(
   outputs: Outputs,
   shell: Shell,
 ): Promise<{ readonly report: Report; readonly code: ExitCode }> {
-  const tracePlace = await outputs.settle('--trace', options.trace, 'trace');
-  const recordPlace = await outputs.settle('--record', options.record, 'recording');
-  const pagePlace = await outputs.settle('--page', options.page, 'page');
+  const tracePlace = await outputs.reserve('--trace', options.trace, 'trace');
+  const recordPlace = await outputs.reserve('--record', options.record, 'recording');
+  const pagePlace = await outputs.reserve('--page', options.page, 'page');
   const tables = {
-    histogram: await outputs.settle('--histogram', options.histogram, 'table of histograms'),
-    requests: await outputs.settle('--requests', options.requests, 'table of requests'),
-    gauges: await outputs.settle('--gauges', options.gauges, 'table of gauges'),
+    histogram: await outputs.reserve('--histogram', options.histogram, 'table of histograms'),
+    requests: await outputs.reserve('--requests', options.requests, 'table of requests'),
+    gauges: await outputs.reserve('--gauges', options.gauges, 'table of gauges'),
   };
   const trace = tracePlace === null ? null : await openTrace(tracePlace, source);
   const log = options.log === undefined ? undefined : new NoteLog(options.log, shell);
@@ -61,8 +61,8 @@ export async function runAndReport(
   checkNames(options, simulation);
   const { reportOf } = await import('../../sim/report/report.ts');
   const cutShort = signal === null ? 'stopped' : 'interrupted';
-  const about: About = { ...source, title: source.shows, cutShort, transcript: answersChosen(options) };
-  const report = guarded(simulation, source.file, () => reportOf(simulation, about));
+  const about: About = { ...source, title: source.shows, cutShort, transcript: transcriptChoice(options) };
+  const report = withRunErrors(simulation, source.file, () => reportOf(simulation, about));
   for (const [table, place] of Object.entries(tables))
     if (place !== null) writeOutput(`--${table}`, place, await tableText(table, report, simulation));
   if (options.log !== undefined) shell.out.write('\n');
@@ -87,7 +87,7 @@ async function tableText(table: string, report: Report, simulation: Simulation):
 async function play(
   source: Source,
   options: RunOptions,
-  recordPlace: OutputPlace | null,
+  recordPlace: OutputTarget | null,
   observer: StepRecorder | null,
   shell: Shell,
 ) {
@@ -96,9 +96,9 @@ async function play(
   const isQuiet = options.quiet === true || options.log !== undefined;
   const progress = isQuiet ? null : new Progress(shell, limitUs);
   try {
-    const kept = keptFor(options, ownModule(shell) !== null);
+    const kept = retentionOptions(options, ownModule(shell) !== null);
     shell.beforeRun?.(plan);
-    const simulation = guarded({ seed: plan.seed }, file, () => new Simulation(plan, { observer, ...kept }));
+    const simulation = withRunErrors({ seed: plan.seed }, file, () => new Simulation(plan, { observer, ...kept }));
     checkNames(options, simulation);
     const session = recordPlace === null ? null : await openRecording(recordPlace, source, simulation, shell);
     const onTick = () => {
@@ -111,7 +111,7 @@ async function play(
     return { simulation, signal, recording: session?.file };
   } catch (error) {
     progress?.clear();
-    if (error instanceof Defect) throw await withCommand(error, source);
+    if (error instanceof InternalError) throw await withCommand(error, source);
     throw error;
   }
 }
@@ -120,15 +120,15 @@ async function play(
  * A run computes and keeps only what its report and tables will show.
  * @param hasOwnSystems their gauges may break a rule, and their checks may read old operations.
  */
-function keptFor(options: RunOptions, hasOwnSystems: boolean): SimulationOptions {
+function retentionOptions(options: RunOptions, hasOwnSystems: boolean): SimulationOptions {
   const gauges =
     hasOwnSystems || (options.json ?? options.details ?? options.definitions ?? options.gauges) !== undefined;
-  if (answersChosen(options).answers === 'all' || options.requests !== undefined)
+  if (transcriptChoice(options).answers === 'all' || options.requests !== undefined)
     return { gauges, keepFirst: Infinity };
   return hasOwnSystems ? {} : { gauges, keepFirst: SHORT_RUN };
 }
 
-async function openRecording(place: OutputPlace, source: Source, simulation: Simulation, shell: Shell) {
+async function openRecording(place: OutputTarget, source: Source, simulation: Simulation, shell: Shell) {
   const { Recorder } = await import('../../sim/recording/recorder.ts');
   const { RecordingFile } = await import('../files/recording-file.ts');
   const { file, text, overrides } = source;
@@ -139,44 +139,44 @@ async function openRecording(place: OutputPlace, source: Source, simulation: Sim
   recordingFile.write(recorder.recording('unfinished'));
   return {
     recorder,
-    tick: () => recordingFile.writeNowAndThen(() => recorder.recording('unfinished')),
+    tick: () => recordingFile.writeIfDue(() => recorder.recording('unfinished')),
     end: (how: HowEnded) => recordingFile.attempt(recorder.recording(how)),
     file: recordingFile,
   };
 }
 
 /** Adds the command that reproduces the bug. */
-async function withCommand(defect: Defect, { plan, limitUs, ...source }: Source): Promise<Defect> {
+async function withCommand(defect: InternalError, { plan, limitUs, ...source }: Source): Promise<InternalError> {
   const { commandTo } = await import('../../sim/report/violations.ts');
   const command = commandTo(limitUs < plan.durationUs ? limitUs : null, { ...source, seed: plan.seed });
-  return new Defect(`${defect.message}\n  with: ${command}`, { cause: defect.cause });
+  return new InternalError(`${defect.message}\n  with: ${command}`, { cause: defect.cause });
 }
 
-async function openTrace(place: OutputPlace, source: Source): Promise<{ file: LineFile; writer: TraceWriter }> {
+async function openTrace(place: OutputTarget, source: Source): Promise<{ file: LineFile; writer: TraceWriter }> {
   const { manifestOf, TraceWriter } = await import('../../sim/trace/writer.ts');
   const file = new LineFile('--trace', place);
   const manifest = manifestOf({ ...source, engine: packageJson.version });
   return { file, writer: new TraceWriter(manifest, (line) => file.writeLine(line)) };
 }
 
-function reachedInTrace(lastLine: string): Incomplete['reached'] {
+function reachedInTrace(lastLine: string): IncompleteFile['reached'] {
   const line = JSON.parse(lastLine) as TraceLine;
   return line.type === 'event' ? { event: line.n, us: line.us } : null;
 }
 
 /** The report with the version that made it, and the output files that are incomplete. */
-export function jsonOf({ format, ...results }: Report, incomplete: readonly Incomplete[] = []): unknown {
+export function reportToJson({ format, ...results }: Report, incomplete: readonly IncompleteFile[] = []): unknown {
   return { format, engine: packageJson.version, ...results, incomplete };
 }
 
 /** Prints the report as text or JSON, and which output files are incomplete. */
 export async function print(
   report: Report,
-  incomplete: readonly Incomplete[],
+  incomplete: readonly IncompleteFile[],
   { json, details, definitions, color }: RunOptions,
   shell: Shell,
 ): Promise<void> {
-  if (json === true) return printJson(shell, jsonOf(report, incomplete));
+  if (json === true) return printJson(shell, reportToJson(report, incomplete));
   const [{ reportText }, { visibleIn }] = await Promise.all([
     import('../text/report.ts'),
     import('../../sim/visible.ts'),

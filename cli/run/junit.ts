@@ -2,10 +2,10 @@
 import type { Report } from '../../sim/report/report.ts';
 import type { ExpectationResult } from '../../sim/report/results.ts';
 import { visibleText } from '../../sim/visible.ts';
-import { asText } from '../page/html.ts';
+import { escapeHtml } from '../page/html.ts';
 
 /** A scenario that has run, or why it could not. */
-export type Ran =
+export type RunOutcome =
   | { readonly file: string; readonly seconds: number; readonly report: Report }
   | { readonly file: string; readonly problem: string };
 
@@ -15,35 +15,35 @@ interface TestCase {
   readonly problem: { readonly kind: 'failure' | 'error'; readonly text: string } | null;
 }
 
-export function junitText(all: readonly Ran[]): string {
+export function junitText(all: readonly RunOutcome[]): string {
   return `<?xml version="1.0" encoding="UTF-8"?>\n<testsuites>\n${all.map(suiteText).join('')}</testsuites>\n`;
 }
 
-function suiteText(ran: Ran): string {
-  const cases = 'problem' in ran ? [errorCase('the scenario is valid', ran.problem)] : casesOf(ran.report);
+function suiteText(ran: RunOutcome): string {
+  const cases = 'problem' in ran ? [errorCase('the scenario is valid', ran.problem)] : toTestCases(ran.report);
   const count = (kind: 'failure' | 'error') => cases.filter(({ problem }) => problem?.kind === kind).length;
   const seconds = 'problem' in ran ? 0 : ran.seconds;
-  const head = `  <testsuite name=${quoted(ran.file)} tests="${cases.length}" failures="${count('failure')}" errors="${count('error')}" time="${seconds.toFixed(3)}">`;
+  const head = `  <testsuite name=${quoteAttribute(ran.file)} tests="${cases.length}" failures="${count('failure')}" errors="${count('error')}" time="${seconds.toFixed(3)}">`;
   const body = cases.map(({ name, problem }) => {
-    const start = `    <testcase classname=${quoted(classOf(ran.file))} name=${quoted(name)}`;
+    const start = `    <testcase classname=${quoteAttribute(toClassName(ran.file))} name=${quoteAttribute(name)}`;
     if (problem === null) return `${start}/>`;
     const { kind, text } = problem;
     // Some readers show the attribute, others the content.
-    return `${start}>\n      <${kind} message=${quoted(text)}>${written(text)}</${kind}>\n    </testcase>`;
+    return `${start}>\n      <${kind} message=${quoteAttribute(text)}>${escapeXml(text)}</${kind}>\n    </testcase>`;
   });
   return `${[head, ...body, '  </testsuite>'].join('\n')}\n`;
 }
 
-function casesOf({ breakdown, expectations }: Report): readonly TestCase[] {
+function toTestCases({ breakdown, expectations }: Report): readonly TestCase[] {
   const rules =
     breakdown === null
       ? { name: 'no broken rule', problem: null }
       : errorCase('no broken rule', `${breakdown.rule}: ${breakdown.message}`);
-  return [rules, ...expectations.map(caseOf)];
+  return [rules, ...expectations.map(toTestCase)];
 }
 
 /** An expectation that the run ended too early to decide has failed too, as in the exit code. */
-function caseOf({ text, result, finding, line }: ExpectationResult): TestCase {
+function toTestCase({ text, result, finding, line }: ExpectationResult): TestCase {
   const place = line === null ? '' : ` (line ${line})`;
   return { name: text, problem: result === 'passed' ? null : { kind: 'failure', text: `${finding}${place}` } };
 }
@@ -53,7 +53,7 @@ function errorCase(name: string, text: string): TestCase {
 }
 
 /** Readers take the part after the last dot for a class, and the rest for its package. */
-function classOf(file: string): string {
+function toClassName(file: string): string {
   return file
     .replace(/\.ya?ml$/i, '')
     .replace(/^(\.*[\\/])+/, '')
@@ -61,11 +61,11 @@ function classOf(file: string): string {
 }
 
 /** Readers turn line breaks in attributes into spaces. */
-function quoted(text: string): string {
-  return `"${written(text).replaceAll('\n', '&#10;')}"`;
+function quoteAttribute(text: string): string {
+  return `"${escapeXml(text).replaceAll('\n', '&#10;')}"`;
 }
 
 /** XML allows no control characters, and not the last two of the first 65,536. */
-function written(text: string): string {
-  return asText(visibleText(text)).replace(/[\ufffe\uffff]/g, '\ufffd');
+function escapeXml(text: string): string {
+  return escapeHtml(visibleText(text)).replace(/[\ufffe\uffff]/g, '\ufffd');
 }

@@ -10,45 +10,45 @@ import { loadSource } from '../load/load.ts';
 import { InputError } from '../shell/errors.ts';
 import { EXIT, type ExitCode, exitAfter, exitFor } from '../shell/exit-code.ts';
 import { Progress } from '../shell/progress.ts';
-import { listening, printJson, printLines, type Shell } from '../shell/shell.ts';
-import { layoutFor, type Page } from '../text/layout.ts';
+import { printJson, printLines, type Shell, withSignalHandler } from '../shell/shell.ts';
+import { layoutFor, type ReportLayout } from '../text/layout.ts';
 import { countLine, failureLines } from '../text/report.ts';
-import { breakdownLines } from '../text/violations.ts';
-import { drive, guarded } from './drive.ts';
-import { jsonOf, runAndReport } from './headless.ts';
-import { junitText, type Ran } from './junit.ts';
+import { contractViolationLines } from '../text/violations.ts';
+import { drive, withRunErrors } from './drive.ts';
+import { reportToJson, runAndReport } from './headless.ts';
+import { junitText, type RunOutcome } from './junit.ts';
 
 /** What also works with several scenarios. */
-const FOR_SEVERAL = ['seed', 'set', 'strict', 'until', 'junit', 'force', 'json', 'quiet', 'tui', 'color'];
+const MULTI_RUN_OPTIONS = ['seed', 'set', 'strict', 'until', 'junit', 'force', 'json', 'quiet', 'tui', 'color'];
 
 export async function runAll(files: readonly string[], options: RunOptions, shell: Shell): Promise<ExitCode> {
-  const other = Object.keys(options).find((name) => !FOR_SEVERAL.includes(name));
+  const other = Object.keys(options).find((name) => !MULTI_RUN_OPTIONS.includes(name));
   if (other !== undefined && files.length > 1) throw new InputError(`--${other} works with one scenario only`);
   if (options.cast !== undefined)
     throw new InputError('--cast records the dashboard, so it cannot be used with --junit');
   const inputs = Object.fromEntries(files.map((file) => [`the scenario ${file}`, file]));
   const outputs = new Outputs(inputs, options, shell);
-  const junit = await outputs.settle('--junit', options.junit, 'test report');
-  const keep = (all: readonly Ran[]) => {
+  const junit = await outputs.reserve('--junit', options.junit, 'test report');
+  const keep = (all: readonly RunOutcome[]) => {
     if (junit !== null) writeOutput('--junit', junit, junitText(all));
   };
   if (other !== undefined) return runInFull(files[0], options, outputs, keep, shell);
   const layout = layoutFor(shell, options.color, shell.out.isTerminal ? shell.out.columns : 100);
   const page = { ...layout, details: false, definitions: false };
-  const all: Ran[] = [];
+  const all: RunOutcome[] = [];
   // A short scenario may end before it notices the signal; the next ones must not run.
-  const signal = await listening(shell, async (goesOn) => {
+  const signal = await withSignalHandler(shell, async (goesOn) => {
     for (const file of files) {
       const ran = goesOn() ? await run(file, options, shell) : { file, problem: `${file}: not run` };
       all.push(ran);
-      if (options.json !== true && goesOn()) printLines(shell, linesOf(ran, page));
+      if (options.json !== true && goesOn()) printLines(shell, outcomeLines(ran, page));
     }
   });
-  const results = all.map((ran) => ('problem' in ran ? ran : jsonOf(ran.report)));
+  const results = all.map((ran) => ('problem' in ran ? ran : reportToJson(ran.report)));
   if (options.json === true) printJson(shell, results);
-  else if (all.length > 1 && signal === null) shell.out.write(`${totalOf(all)}\n`);
+  else if (all.length > 1 && signal === null) shell.out.write(`${totalText(all)}\n`);
   keep(all);
-  return signal === null ? worst(all) : exitAfter(signal);
+  return signal === null ? worstExitCode(all) : exitAfter(signal);
 }
 
 /** One scenario with the other outputs of a run: it gets its whole report in place of a line. */
@@ -56,7 +56,7 @@ async function runInFull(
   file: string,
   options: RunOptions,
   outputs: Outputs,
-  keep: (all: readonly Ran[]) => void,
+  keep: (all: readonly RunOutcome[]) => void,
   shell: Shell,
 ): Promise<ExitCode> {
   const startedMs = shell.nowMs();
@@ -69,17 +69,17 @@ async function runInFull(
   return code;
 }
 
-async function run(file: string, options: RunOptions, shell: Shell): Promise<Ran> {
+async function run(file: string, options: RunOptions, shell: Shell): Promise<RunOutcome> {
   const startedMs = shell.nowMs();
   try {
     const source = await loadSource(file, options, shell);
     const { plan, limitUs } = source;
     const progress = options.quiet === true ? null : new Progress(shell, limitUs);
-    const simulation = guarded({ seed: plan.seed }, file, () => new Simulation(plan));
+    const simulation = withRunErrors({ seed: plan.seed }, file, () => new Simulation(plan));
     const onTick = () => progress?.tick(simulation);
     const signal = await drive(simulation, { limitUs, onTick, file }, shell).finally(() => progress?.clear());
     if (signal !== null) return { file, problem: `${file}: interrupted` };
-    const report = guarded(simulation, file, () => reportOf(simulation, { ...source, title: source.shows }));
+    const report = withRunErrors(simulation, file, () => reportOf(simulation, { ...source, title: source.shows }));
     return { file, seconds: (shell.nowMs() - startedMs) / 1000, report };
   } catch (error) {
     // The others still run.
@@ -88,17 +88,21 @@ async function run(file: string, options: RunOptions, shell: Shell): Promise<Ran
   }
 }
 
-function linesOf(ran: Ran, page: Page): readonly string[] {
+function outcomeLines(ran: RunOutcome, page: ReportLayout): readonly string[] {
   if ('problem' in ran) return [page.palette.bad(visibleText(ran.problem))];
   const report = visibleIn(ran.report);
   const { good, bad } = page.palette;
   const paint = report.result === 'passed' ? good : bad;
   const result = report.breakdown === null ? countLine(report) : 'The system broke a rule.';
-  return [`${visible(ran.file)}: ${paint(result)}`, ...breakdownLines(report, page), ...failureLines(report, page)];
+  return [
+    `${visible(ran.file)}: ${paint(result)}`,
+    ...contractViolationLines(report, page),
+    ...failureLines(report, page),
+  ];
 }
 
 /** `4 scenarios: 2 passed, 1 failed, 1 cannot run.` */
-function totalOf(all: readonly Ran[]): string {
+function totalText(all: readonly RunOutcome[]): string {
   const results = all.map((ran) => ('problem' in ran ? 'cannot run' : ran.report.result));
   const counts = ['passed', 'failed', 'undecided', 'cannot run'].flatMap((result) => {
     const count = results.filter((each) => each === result).length;
@@ -107,7 +111,7 @@ function totalOf(all: readonly Ran[]): string {
   return `${counted(all.length, 'scenario')}: ${counts.join(', ')}.`;
 }
 
-function worst(all: readonly Ran[]): ExitCode {
+function worstExitCode(all: readonly RunOutcome[]): ExitCode {
   const codes = all.map((ran) => ('problem' in ran ? EXIT.wrongInput : exitFor(ran.report.result)));
   return Math.max(...codes) as ExitCode;
 }

@@ -4,8 +4,8 @@ import { loadSource } from '../load/load.ts';
 import { InputError } from '../shell/errors.ts';
 import { EXIT, type ExitCode } from '../shell/exit-code.ts';
 import type { Shell } from '../shell/shell.ts';
-import { typed } from '../shell/user.ts';
-import { wantsDashboard, withoutDashboard } from './dashboard.ts';
+import { commandName } from '../shell/user.ts';
+import { headlessOptions, wantsDashboard } from './dashboard.ts';
 import { headless } from './headless.ts';
 import { live } from './live.ts';
 
@@ -16,7 +16,7 @@ export async function run(files: readonly string[], given: RunOptions, shell: Sh
     const { runAll } = await import('./run-all.ts');
     return runAll(files, options, shell);
   }
-  const choice = files.length === 0 ? await chosen(options, shell) : { file: files[0], isLesson: false };
+  const choice = files.length === 0 ? await chooseFromMenu(options, shell) : { file: files[0], isLesson: false };
   if (choice === null) return EXIT.ok;
   if (choice.isLesson) {
     const { replay } = await import('../replay/replay.ts');
@@ -25,14 +25,14 @@ export async function run(files: readonly string[], given: RunOptions, shell: Sh
   const source = await loadSource(choice.file, options, shell);
   if (wantsDashboard(options, shell)) return live(source, options, shell);
   if (options.cast === undefined) return headless(source, options, shell);
-  const others = withoutDashboard(options).join(', ');
+  const others = headlessOptions(options).join(', ');
   throw new InputError(`--cast records the dashboard, so it cannot be used with ${others}`);
 }
 
 /** Without a scenario, the user can choose one; null for none. */
-async function chosen({ json, quiet, junit, color }: RunOptions, shell: Shell) {
+async function chooseFromMenu({ json, quiet, junit, color }: RunOptions, shell: Shell) {
   if ((json ?? quiet ?? junit) !== undefined)
-    throw new InputError(`Which scenario?\n  hint: ${typed(shell.env)} list shows them`);
+    throw new InputError(`Which scenario?\n  hint: ${commandName(shell.env)} list shows them`);
   const { menu } = await import('../list/menu.ts');
   return menu(color, shell);
 }

@@ -7,22 +7,22 @@ export class InputError extends Error {
 }
 
 /** A bug in Peerscope, with the place in the run where it happened. */
-export class Defect extends Error {
+export class InternalError extends Error {
   override readonly name = 'Defect';
 }
 
 /** A system's SetupError as an InputError with its place. @param file the scenario that was run. */
-export function refusal({ message, place }: SetupError, file: string): InputError {
+export function toInputError({ message, place }: SetupError, file: string): InputError {
   return new InputError(`${file}${place === null ? '' : `:${place.line}:${place.column}`}: ${message}`);
 }
 
 /** For a wrong value of an option. */
-export function unexpected(option: string, found: string | undefined, expected: string): InputError {
+export function invalidOption(option: string, found: string | undefined, expected: string): InputError {
   return new InputError(`${option}: found ${JSON.stringify(found)}, expected ${expected}`);
 }
 
 /** Does something with a file. @throws InputError that says `what: reason` if it fails. */
-export function trying<T>(what: string, act: () => T, reason = reasonOf): T {
+export function tryOrExplain<T>(what: string, act: () => T, reason = describeError): T {
   try {
     return act();
   } catch (error) {
@@ -59,12 +59,12 @@ const REASONS: Readonly<Record<string, string>> = {
 };
 
 /** An error of the operating system in words. */
-export function reasonOf(error: unknown): string {
+export function describeError(error: unknown): string {
   const { code, message } = error as NodeJS.ErrnoException;
   return REASONS[code ?? ''] ?? message;
 }
 
 /** Why a file could not be written. If something is missing, it is the directory. */
-export function reasonNotWritten(error: unknown): string {
-  return reasonOf(error).replace('no such file', 'no such directory');
+export function describeWriteFailure(error: unknown): string {
+  return describeError(error).replace('no such file', 'no such directory');
 }

@@ -10,7 +10,7 @@ const MIB = 1024 * 1024;
  * just before, and makes some room for it. This debugger is inside the process, and opens no port.
  * @param end must end the process.
  */
-export async function whenMemoryEnds(end: (error: InputError) => void): Promise<void> {
+export async function onOutOfMemory(end: (error: InputError) => void): Promise<void> {
   if (!process.features.inspector) return;
   const { Session } = await import('node:inspector');
   // Made now: the limit will be another one then.
@@ -25,7 +25,7 @@ export function outOfMemory(): InputError {
   const limit = limitBytes();
   return new InputError(
     `Out of memory: the run needs more than the ${sizeText(limit)} that it may use.\n` +
-      `  Try fewer nodes or a shorter run, or look for a state that grows without end.\n  hint: ${hintFor(limit)}`,
+      `  Try fewer nodes or a shorter run, or look for a state that grows without end.\n  hint: ${memoryHint(limit)}`,
   );
 }
 
@@ -34,7 +34,7 @@ const machineBytes = (): number => Math.min(totalmem(), process.constrainedMemor
 
 export const limitBytes = (): number => getHeapStatistics().heap_size_limit;
 
-export function hintFor(needed: number): string {
+export function memoryHint(needed: number): string {
   const all = machineBytes();
   if (needed >= all) return `this machine has ${sizeText(all)} in all`;
   const mib = Math.floor(Math.min(2 * needed, all) / MIB);

@@ -17,15 +17,15 @@ export const BUNDLE = isBundled ? fileURLToPath(new URL('.', import.meta.url)) :
 /** Whether the program runs in a clone: the npm package does not have this script. */
 export const isClone = existsSync(join(PROJECT, 'scripts/sim.mjs'));
 
-export const HUNT_WORKER = fileOf('../hunt/worker.ts');
-export const STUDY_WORKER = fileOf('../study/thread.ts');
-export const VERIFY_CHILD = fileOf('../verify/child.ts');
+export const HUNT_WORKER = resolveEntry('../hunt/worker.ts');
+export const STUDY_WORKER = resolveEntry('../study/thread.ts');
+export const VERIFY_CHILD = resolveEntry('../verify/child.ts');
 
 /** Node's options for running them. */
 export const MODULE_OPTIONS: readonly string[] = isBundled
   ? ['--enable-source-maps']
   : ['--import', new URL('../../scripts/typescript.mjs', import.meta.url).href];
 
-function fileOf(source: string): string {
+function resolveEntry(source: string): string {
   return fileURLToPath(new URL(isBundled ? basename(source).replace(/ts$/, 'js') : source, import.meta.url));
 }

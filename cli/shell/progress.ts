@@ -4,7 +4,7 @@ import { counted, formatNumber } from '../../sim/report/format.ts';
 import type { Shell } from './shell.ts';
 import { bar, StatusLine } from './status-line.ts';
 
-export interface Reached {
+export interface RunPosition {
   readonly nowUs: number;
   readonly events: number;
 }
@@ -19,12 +19,12 @@ export class Progress {
     this.limitUs = limitUs;
   }
 
-  tick(reached: Reached): void {
+  tick(reached: RunPosition): void {
     this.line.show(() => progressLine(reached, this.limitUs, this.line.elapsedMs));
   }
 
   /** Replaces the progress line with the total time. */
-  finish(reached: Reached): void {
+  finish(reached: RunPosition): void {
     this.line.leave(costLine(reached, this.line.elapsedMs));
   }
 
@@ -35,7 +35,7 @@ export class Progress {
 }
 
 /** `3m20s of 10m (33%), 1,234,567 events, 850,000/s, about 12 s left`. */
-export function progressLine({ nowUs, events }: Reached, limitUs: number, elapsedMs: number): string {
+export function progressLine({ nowUs, events }: RunPosition, limitUs: number, elapsedMs: number): string {
   const share = limitUs === 0 ? 1 : nowUs / limitUs;
   const parts = [
     `${formatDuration(wholeSeconds(nowUs))} of ${formatDuration(limitUs)} (${Math.floor(share * 100)}%)`,
@@ -47,7 +47,7 @@ export function progressLine({ nowUs, events }: Reached, limitUs: number, elapse
   return parts.join(', ');
 }
 
-export function costLine({ nowUs, events }: Reached, elapsedMs: number): string {
+export function costLine({ nowUs, events }: RunPosition, elapsedMs: number): string {
   const virtual = `${formatDuration(nowUs)} of virtual time in ${wallTime(elapsedMs)}`;
   return `${virtual}: ${counted(events, 'event')}, ${perSecond(events, elapsedMs)}/s`;
 }

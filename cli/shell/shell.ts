@@ -1,6 +1,6 @@
 import type { Plan, System } from '../../sim/index.ts';
 import { visibleText } from '../../sim/visible.ts';
-import { reasonOf } from './errors.ts';
+import { describeError } from './errors.ts';
 import { EXIT } from './exit-code.ts';
 
 /** Everything outside the program that a command uses. */
@@ -50,7 +50,7 @@ export function printJson({ out }: Shell, value: unknown): void {
  * Listens for a signal during the work. After one, `goesOn` is false.
  * @param interrupt is called at once. @returns the signal, or null.
  */
-export async function listening(
+export async function withSignalHandler(
   shell: Shell,
   work: (goesOn: () => boolean) => Promise<void>,
   interrupt = () => {},
@@ -66,8 +66,8 @@ export async function listening(
 
 export function processShell(): Shell {
   return {
-    out: sinkOf(process.stdout),
-    err: sinkOf(process.stderr),
+    out: createSink(process.stdout),
+    err: createSink(process.stderr),
     env: process.env,
     systems: async () => (await import('../../protocols/registry.ts')).systems,
     systemsOption: () => undefined,
@@ -81,11 +81,11 @@ export function processShell(): Shell {
   };
 }
 
-function sinkOf(stream: NodeJS.WriteStream): Sink {
+function createSink(stream: NodeJS.WriteStream): Sink {
   stream.on('error', (error: NodeJS.ErrnoException) => {
     // A reader that stops early (`| head`) or a closed window is not an error.
     if (error.code === 'EPIPE' || error.code === 'EIO') return;
-    if (stream !== process.stderr) process.stderr.write(`the output cannot be written: ${reasonOf(error)}\n`);
+    if (stream !== process.stderr) process.stderr.write(`the output cannot be written: ${describeError(error)}\n`);
     process.exit(EXIT.wrongInput);
   });
   return {
@@ -105,12 +105,12 @@ function sinkOf(stream: NodeJS.WriteStream): Sink {
 const SAME_SIGNAL_MS = 1_000;
 /** Codes that the command itself writes: colours, and clearing a line before an update. */
 // biome-ignore lint/suspicious/noControlCharactersInRegex: codes begin with one
-const OURS = /(^\r|\u001b\[[\d;]*[mK])/;
+const OWN_ESCAPES = /(^\r|\u001b\[[\d;]*[mK])/;
 
 /** Shows all other control characters as text, in case the code that made the line did not. */
 export function escapeControls(text: string): string {
   return text
-    .split(OURS)
+    .split(OWN_ESCAPES)
     .map((part, index) => (index % 2 === 1 ? part : visibleText(part)))
     .join('');
 }

@@ -14,7 +14,7 @@ export function isInProject({ npm_package_name: name = 'peerscope' }: Shell['env
 }
 
 /** Resolves a path from the user's folder. npm and `./peerscope` change to the project's folder first. */
-export function fromUser(path: string, env: Shell['env']): string {
+export function resolveUserPath(path: string, env: Shell['env']): string {
   const isMoved = env.PEERSCOPE_COMMAND !== undefined || (isStartedByNpm(env) && !isInProject(env));
   return resolve((isMoved ? env.INIT_CWD : undefined) ?? '.', path);
 }
@@ -25,7 +25,7 @@ export const NPM = 'npm run sim --';
  * What each message that proposes a command begins it with: `npm run sim --` or `./peerscope` in a clone,
  * `peerscope` or `npx peerscope` with the npm package.
  */
-export function typed({ PEERSCOPE_COMMAND: command, npm_lifecycle_event: script }: Shell['env']): string {
+export function commandName({ PEERSCOPE_COMMAND: command, npm_lifecycle_event: script }: Shell['env']): string {
   if (!isClone) return script === undefined ? 'peerscope' : 'npx peerscope';
   if (command === undefined) return NPM;
   return command.includes(' ') ? `"${command}"` : command;

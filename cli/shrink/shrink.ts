@@ -13,40 +13,40 @@ import { firstFailure, Shrinker } from '../../sim/shrink/shrinker.ts';
 import { visible, visibleText } from '../../sim/visible.ts';
 import { type Story, storyOf, storyText, storyWithin, whyFails } from '../../sim/why/story.ts';
 import type { ShrinkOptions } from '../commands/failures.ts';
-import { wholeNumber } from '../commands/options.ts';
-import { type OutputPlace, Outputs, placeOf } from '../files/outputs.ts';
-import { draftFor, writeTo } from '../files/write.ts';
+import { parseInteger } from '../commands/options.ts';
+import { Outputs, type OutputTarget, resolveTarget } from '../files/outputs.ts';
+import { createTempFile, writeTo } from '../files/write.ts';
 import { loadSource, type Source } from '../load/load.ts';
-import { plainSource, refusedSource } from '../load/raw-scenario.ts';
-import { Defect, InputError, reasonNotWritten, trying } from '../shell/errors.ts';
+import { findSetupError, toRawScenario } from '../load/raw-scenario.ts';
+import { describeWriteFailure, InputError, InternalError, tryOrExplain } from '../shell/errors.ts';
 import { EXIT, type ExitCode, exitAfter } from '../shell/exit-code.ts';
 import { type EndSignal, printJson, printLines, type Shell } from '../shell/shell.ts';
 import { StatusLine } from '../shell/status-line.ts';
 import type { Palette } from '../shell/terminal.ts';
-import { hanging, type Layout, layoutFor, paragraph } from '../text/layout.ts';
-import { whyNot } from './why-not.ts';
+import { hangingIndent, type Layout, layoutFor, paragraph } from '../text/layout.ts';
+import { explainNoFailure } from './why-not.ts';
 
 /** The parts of the time at which the search and the last story of it end. The rest is for checking the result. */
 const SEARCH_SHARE = 0.8;
-const STORY_SHARE = 0.9;
+const TRACE_SHARE = 0.9;
 /** The time to check and tell the result after a signal. */
 const CLOSING_MS = 1_000;
 
 /** A story with this many lines is short enough. Its first and last line are not counted. */
-const SHORT_STORY_LINES = 13;
+const SHORT_TRACE_LINES = 13;
 
 export async function shrink(file: string, options: ShrinkOptions, shell: Shell): Promise<ExitCode> {
-  const budgetMs = wholeNumber('--seconds', options.seconds, 1) * 1000;
+  const budgetMs = parseInteger('--seconds', options.seconds, 1) * 1000;
   const startedMs = shell.nowMs();
   const systems = await shell.systems();
   const source = await loadSource(file, options, shell);
-  const scenario = scenarioIn(source);
+  const scenario = prepareScenario(source);
   let endMs = startedMs + budgetMs;
   const within = (share: number) => () => shell.nowMs() < endMs - budgetMs * (1 - share);
   const hasTime = within(1);
   const first = unlessOutOfTime(() => {
-    const failing = failureIn(scenario, source, { systems, hasTime }, options.property ?? null);
-    return failing ?? whyNot(source, options.property, hasTime);
+    const failing = findFailure(scenario, source, { systems, hasTime }, options.property ?? null);
+    return failing ?? explainNoFailure(source, options.property, hasTime);
   });
   if (first === null)
     throw new InputError(`--seconds ${options.seconds}: this is not enough to find a failure in one run of ${file}`);
@@ -56,8 +56,8 @@ export async function shrink(file: string, options: ShrinkOptions, shell: Shell)
   }
   const failing = first;
   const outputs = new Outputs({ 'the scenario itself': file }, options, shell);
-  const named = await outputs.settle('--out', options.out, 'small scenario');
-  checkWritable(named ?? freePlace(file, shell));
+  const named = await outputs.reserve('--out', options.out, 'small scenario');
+  checkWritable(named ?? unusedTarget(file, shell));
   let signal: EndSignal | null = null;
   const stopListening = shell.onSignal((received) => {
     signal = received;
@@ -68,14 +68,14 @@ export async function shrink(file: string, options: ShrinkOptions, shell: Shell)
   const hasTimeToSearch = within(SEARCH_SHARE);
   const stories = new Map<Failing, Story>();
   const measure = (smaller: Failing) => {
-    const story = storyOf(planFromPlain(smaller.scenario, systems), smaller.failure, within(STORY_SHARE));
+    const story = storyOf(planFromPlain(smaller.scenario, systems), smaller.failure, within(TRACE_SHARE));
     stories.set(smaller, story);
     return story.lines.length;
   };
   const shrinker = new Shrinker(failing, {
     systems,
     hasTime: () => signal === null && hasTimeToSearch(),
-    aim: { measure, enough: SHORT_STORY_LINES },
+    aim: { measure, enough: SHORT_TRACE_LINES },
     onBetter: ({ failure, scenario: smaller }, step) => {
       const seconds = ((shell.nowMs() - startedMs) / 1000).toFixed(1);
       const size = `${counted(failure.event, 'event')} to ${formatDuration(failure.us)}`;
@@ -94,8 +94,8 @@ export async function shrink(file: string, options: ShrinkOptions, shell: Shell)
   const story = stories.get(best) ?? storyWithin(planFromPlain(best.scenario, systems), best.failure, hasTime);
   const why = whyFails(planFromPlain(best.scenario, systems), best.failure, hasTime);
   const origin = `Found: by shrinking ${file} (it failed after ${formatNumber(failing.failure.event)} events, this one after ${formatNumber(best.failure.event)}).`;
-  const text = `${findingYaml(best.scenario, best.failure, origin)}${commented(storyText(story))}`;
-  const place = named ?? freePlace(file, shell);
+  const text = `${findingYaml(best.scenario, best.failure, origin)}${toYamlComment(storyText(story))}`;
+  const place = named ?? unusedTarget(file, shell);
   attempt(place, () => writeTo(place, text));
   const { key, property, message } = best.failure;
   const events = { before: failing.failure.event, after: best.failure.event };
@@ -105,8 +105,8 @@ export async function shrink(file: string, options: ShrinkOptions, shell: Shell)
   return signal === null ? EXIT.ok : exitAfter(signal);
 }
 
-function scenarioIn(source: Source): Plain {
-  const written = plainSource(source);
+function prepareScenario(source: Source): Plain {
+  const written = toRawScenario(source);
   const scenario = withKey(written, 'hunt', rangesIn(hunt.parse(written.hunt ?? {})));
   return source.seed === undefined ? scenario : withKey(scenario, 'seed', source.seed);
 }
@@ -117,18 +117,18 @@ interface RunLimits {
 }
 
 /** The failure of the given property, or the first failure. @throws OutOfTime */
-function failureIn(scenario: Plain, source: Source, limits: RunLimits, property: string | null): Failing | null {
-  const wanted = property === null ? scenario : withKey(scenario, 'expect', onlyOf(scenario, property));
+function findFailure(scenario: Plain, source: Source, limits: RunLimits, property: string | null): Failing | null {
+  const wanted = property === null ? scenario : withKey(scenario, 'expect', selectExpectations(scenario, property));
   try {
     return firstFailure(wanted, limits);
   } catch (error) {
     if (error instanceof ScenarioError)
-      throw refusedSource(source) ?? new InputError(`${source.file}: ${error.message}`);
+      throw findSetupError(source) ?? new InputError(`${source.file}: ${error.message}`);
     throw error;
   }
 }
 
-function onlyOf(scenario: Plain, property: string): readonly Plain[] {
+function selectExpectations(scenario: Plain, property: string): readonly Plain[] {
   const entries = entriesOf(scenario, 'expect').filter((entry) => Object.hasOwn(entry, property));
   if (entries.length === 0) throw new InputError(`--property ${property}: the scenario has no expectation for it`);
   return entries;
@@ -142,39 +142,39 @@ function checkReproducible({ scenario, failure }: Failing, { systems, hasTime }:
       fingerprint === runs[0].fingerprint && failures.some(({ key }) => key === failure.key),
   );
   if (!isSame)
-    throw new Defect(
+    throw new InternalError(
       'the small scenario does not fail in every run: the command "verify" finds the event that differs',
     );
   return true;
 }
 
 /** An unused file name next to the scenario. */
-function freePlace(file: string, { env }: Shell): OutputPlace {
+function unusedTarget(file: string, { env }: Shell): OutputTarget {
   const [, base = file, ending = '.yaml'] = /^(.*?)(\.ya?ml)?$/s.exec(file) ?? [];
   for (let n = 1; ; n++) {
-    const place = placeOf(`${base}-small${n === 1 ? '' : `-${n}`}${ending}`, env);
+    const place = resolveTarget(`${base}-small${n === 1 ? '' : `-${n}`}${ending}`, env);
     if (place.holds === 'nothing') return place;
   }
 }
 
 /** Before the search starts. @throws InputError if no file can be written there. */
-function checkWritable(place: OutputPlace): void {
+function checkWritable(place: OutputTarget): void {
   attempt(place, () => {
-    const draft = place.holds === 'other' ? place.file : draftFor(place.file);
+    const draft = place.holds === 'other' ? place.file : createTempFile(place.file);
     if (draft !== place.file) rmSync(draft);
   });
 }
 
 /** @throws InputError if the file operation fails. */
-function attempt({ path }: OutputPlace, act: () => void): void {
-  trying(`--out ${path}`, act, reasonNotWritten);
+function attempt({ path }: OutputTarget, act: () => void): void {
+  tryOrExplain(`--out ${path}`, act, describeWriteFailure);
 }
 
-function commented(lines: readonly string[]): string {
+function toYamlComment(lines: readonly string[]): string {
   return `# What leads to it:\n${lines.map((line) => `#   ${visible(line)}`.trimEnd()).join('\n')}\n`;
 }
 
-interface Shrunk {
+interface ShrinkResult {
   /** The file of the small scenario. */
   readonly out: string;
   readonly property: string;
@@ -187,7 +187,7 @@ interface Shrunk {
   readonly why: readonly string[];
 }
 
-function resultLines(shrunk: Shrunk, { palette, width }: Layout): readonly string[] {
+function resultLines(shrunk: ShrinkResult, { palette, width }: Layout): readonly string[] {
   const { out, property, message, events, runs, checked, story, why } = shrunk;
   const size = `It fails after ${counted(events.after, 'event')}; the original after ${formatNumber(events.before)}. Found in ${counted(runs, 'run')}.`;
   return [
@@ -197,7 +197,7 @@ function resultLines(shrunk: Shrunk, { palette, width }: Layout): readonly strin
     ...(checked ? [] : paragraph('There was no time to check that it fails in every run.', 2, width)),
     '',
     palette.heading('What leads to it'),
-    ...storyLines(story, palette, width),
+    ...causalTraceLines(story, palette, width),
     '',
     palette.heading('Why'),
     ...why.flatMap((text) => paragraph(visible(text), 2, width)),
@@ -206,11 +206,11 @@ function resultLines(shrunk: Shrunk, { palette, width }: Layout): readonly strin
   ];
 }
 
-function storyLines(story: Story, palette: Palette, width: number): readonly string[] {
+function causalTraceLines(story: Story, palette: Palette, width: number): readonly string[] {
   const lines = storyText(story).map(visible);
   return lines.flatMap((line, index) => {
     const [, time, text] = /^( *\S+ {2})(.*)$/.exec(line) ?? ['', '', line];
-    const shown = hanging(time, text, 2, width);
+    const shown = hangingIndent(time, text, 2, width);
     return index === lines.length - 1 ? shown.map(palette.bad) : shown;
   });
 }

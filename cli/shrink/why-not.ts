@@ -5,7 +5,11 @@ import { resultsOf } from '../../sim/report/results.ts';
 import type { Source } from '../load/load.ts';
 
 /** Why there is nothing to shrink, although an expectation may have failed. @throws OutOfTime */
-export function whyNot({ plan, file, program }: Source, property: string | undefined, hasTime: HasTime): string {
+export function explainNoFailure(
+  { plan, file, program }: Source,
+  property: string | undefined,
+  hasTime: HasTime,
+): string {
   const hint = `hint: ${program} hunt ${file} looks for a seed that fails`;
   if (property !== undefined) return `does not violate "${property}", so there is nothing to shrink\n  ${hint}`;
   const simulation = new Simulation(plan);

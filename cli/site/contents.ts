@@ -11,10 +11,10 @@ import { formatProblems, loadScenario } from '../../sim/scenario/load.ts';
 import type { RunData } from '../../web/run-data.ts';
 import type { Contents, LessonEntry } from '../../web/site/contents.ts';
 import { runData } from '../page/html.ts';
-import { InputError, reasonOf } from '../shell/errors.ts';
+import { describeError, InputError } from '../shell/errors.ts';
 
 /** A run that has a page of its own. */
-export interface Listed {
+export interface SiteRun {
   /** In `scenarios/`, without its ending. */
   readonly name: string;
   readonly title: string;
@@ -30,17 +30,17 @@ type Systems = ReadonlyMap<string, System>;
 const NO_SINGLE_RUN = /^(hunt|check|studies)\//;
 
 /** @param leaveOut is told why a file has no page: it cannot be read. */
-export function listed(folder: string, systems: Systems, leaveOut: (reason: string) => void): readonly Listed[] {
+export function listRuns(folder: string, systems: Systems, leaveOut: (reason: string) => void): readonly SiteRun[] {
   return readdirSync(folder, { recursive: true, encoding: 'utf8' })
     .map((name) => name.replaceAll('\\', '/'))
     .filter((name) => /\.(yaml|recording)$/.test(name) && !NO_SINGLE_RUN.test(name))
     .sort((a, b) => rank(a) - rank(b) || (a < b ? -1 : 1))
     .flatMap((name) => {
       try {
-        return [listedRun(name, readFileSync(join(folder, name)), systems)];
+        return [loadSiteRun(name, readFileSync(join(folder, name)), systems)];
       } catch (error) {
         const isExplained = error instanceof RecordingError || error instanceof InputError;
-        leaveOut(isExplained ? error.message : `${name}: ${reasonOf(error)}`);
+        leaveOut(isExplained ? error.message : `${name}: ${describeError(error)}`);
         return [];
       }
     });
@@ -51,7 +51,7 @@ const RANKS: Readonly<Record<string, number>> = { play: -2, originals: -1, paper
 const rank = (name: string) => RANKS[name.split('/')[0]] ?? 0;
 
 /** @throws RecordingError or InputError. */
-export function listedRun(file: string, bytes: Uint8Array, systems: Systems): Listed {
+export function loadSiteRun(file: string, bytes: Uint8Array, systems: Systems): SiteRun {
   const recording = file.endsWith('.recording') ? readRecording(bytes, file) : null;
   const text = new TextDecoder().decode(bytes);
   const run =
@@ -72,7 +72,10 @@ export function listedRun(file: string, bytes: Uint8Array, systems: Systems): Li
 }
 
 /** The lessons, as the first page lists them. */
-export function lessonEntries(runs: readonly Listed[], addressOf: (run: Listed) => string): Omit<Contents, 'systems'> {
+export function lessonEntries(
+  runs: readonly SiteRun[],
+  addressOf: (run: SiteRun) => string,
+): Omit<Contents, 'systems'> {
   const lessons = runs.flatMap((run) => {
     const { lesson, system } = run;
     return lesson === null ? [] : { ...lesson, name: basename(run.name), system, address: addressOf(run) };

@@ -16,33 +16,33 @@ export function docPages(root: string): readonly DocPage[] {
     .map((file) => posix.join('docs', file.replaceAll('\\', '/')))
     .filter((file) => file.endsWith('.md'))
     .sort()
-    .map((file) => pageOf(file, readFileSync(join(root, file), 'utf8')));
+    .map((file) => renderMarkdown(file, readFileSync(join(root, file), 'utf8')));
   // Each line has a former page, and the one that has its content now.
   const list = join(root, 'docs/moved.txt');
   const moved = existsSync(list) ? [...readFileSync(list, 'utf8').matchAll(/^(\S+) (\S+)/gm)] : [];
   const hints = moved
     .filter(([, from]) => !pages.some(({ name }) => name === from))
     .map(([, from, to]) =>
-      pageOf(`${from}.md`, `# This page has moved\n\n[Read on](${posix.relative(posix.dirname(from), to)}.md)`),
+      renderMarkdown(`${from}.md`, `# This page has moved\n\n[Read on](${posix.relative(posix.dirname(from), to)}.md)`),
     );
   return [...pages, ...hints];
 }
 
-const linksOfDocs = (file: string): MarkedExtension => ({
+const docLinks = (file: string): MarkedExtension => ({
   renderer: {
     link({ href, tokens }: Tokens.Link) {
-      const [address, text] = [addressOf(href, file), this.parser.parseInline(tokens)];
+      const [address, text] = [rewriteLink(href, file), this.parser.parseInline(tokens)];
       return address === null ? text : `<a href="${address}">${text}</a>`;
     },
   },
 });
 
 /** @param links says where the links of the page lead. */
-export function pageOf(file: string, text: string, links = linksOfDocs(file)): DocPage {
+export function renderMarkdown(file: string, text: string, links = docLinks(file)): DocPage {
   const marked = new Marked(links, {
     renderer: {
       heading({ tokens, depth, text }: Tokens.Heading) {
-        return `<h${depth} id="${anchorOf(text)}">${this.parser.parseInline(tokens)}</h${depth}>\n`;
+        return `<h${depth} id="${slugify(text)}">${this.parser.parseInline(tokens)}</h${depth}>\n`;
       },
     },
   });
@@ -56,14 +56,14 @@ export function pageOf(file: string, text: string, links = linksOfDocs(file)): D
 }
 
 /** As GitHub names the places of headings. */
-const anchorOf = (heading: string) =>
+const slugify = (heading: string) =>
   heading
     .toLowerCase()
     .replace(/[^\p{L}\p{N}\s-]/gu, '')
     .replaceAll(' ', '-');
 
 /** Links lead to other pages of the site. The sources are not there: null. */
-function addressOf(href: string, from: string): string | null {
+function rewriteLink(href: string, from: string): string | null {
   const [path, place] = href.split('#');
   if (/^\w+:/.test(href) || path === '') return href;
   const target = posix.join(posix.dirname(from), path);

@@ -5,7 +5,7 @@ import { Marked } from 'marked';
 import { readRecording } from '../../sim/recording/read.ts';
 import type { RunData } from '../../web/run-data.ts';
 import { FAMOUS } from '../load/famous.ts';
-import { asText, runData } from '../page/html.ts';
+import { escapeHtml, runData } from '../page/html.ts';
 
 export interface FamousBug {
   readonly name: string;
@@ -35,7 +35,7 @@ export function famousBugs(): readonly FamousBug[] {
 export function galleryHtml(bugs: readonly FamousBug[]): string {
   const cards = bugs.map(
     ({ name, title, about }) => `<li>
-<h2><a href="${name}.html">${asText(title)}</a></h2>
+<h2><a href="${name}.html">${escapeHtml(title)}</a></h2>
 <p>${about}</p>
 <a href="../docs/examples/famous/${name}/README.html">Story and sources</a>
 </li>`,

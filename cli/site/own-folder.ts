@@ -1,9 +1,9 @@
 /** The files of a user's folder that a site may have. Nothing else is ever read for it. */
 import { readdirSync, realpathSync, statSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
-import { InputError, orNull, reasonOf } from '../shell/errors.ts';
+import { describeError, InputError, orNull } from '../shell/errors.ts';
 import type { Shell } from '../shell/shell.ts';
-import { fromUser, typed } from '../shell/user.ts';
+import { commandName, resolveUserPath } from '../shell/user.ts';
 
 export interface OwnFolder {
   /** Relative to the folder, with `/`, sorted as people number them: 2 before 10. */
@@ -20,7 +20,7 @@ const isPrivate = (name: string) => name.startsWith('.') || name === 'node_modul
 /** @throws InputError if it is no folder. */
 export function ownFolder(folder: string, env: Shell['env']): OwnFolder {
   try {
-    const names = namesUnder(realpathSync(fromUser(folder, env)), '');
+    const names = listPublicFiles(realpathSync(resolveUserPath(folder, env)), '');
     return {
       names: names.sort(new Intl.Collator('en', { numeric: true }).compare),
       pathOf: (name) => join(folder, name),
@@ -28,17 +28,17 @@ export function ownFolder(folder: string, env: Shell['env']): OwnFolder {
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     if (code === 'ENOTDIR')
-      throw new InputError(`${folder}: it is not a folder\n  hint: for one file, use ${typed(env)} page`);
-    if (code !== 'ENOENT') throw new InputError(`${folder}: ${reasonOf(error)}`);
-    throw new InputError(`${folder}: there is no such folder\n  hint: ${typed(env)} new ${folder} --for course`);
+      throw new InputError(`${folder}: it is not a folder\n  hint: for one file, use ${commandName(env)} page`);
+    if (code !== 'ENOENT') throw new InputError(`${folder}: ${describeError(error)}`);
+    throw new InputError(`${folder}: there is no such folder\n  hint: ${commandName(env)} new ${folder} --for course`);
   }
 }
 
-function namesUnder(root: string, under: string): string[] {
+function listPublicFiles(root: string, under: string): string[] {
   return readdirSync(join(root, under), { withFileTypes: true }).flatMap((entry) => {
     const name = under + entry.name;
     if (isPrivate(entry.name)) return [];
-    if (entry.isDirectory()) return namesUnder(root, `${name}/`);
+    if (entry.isDirectory()) return listPublicFiles(root, `${name}/`);
     return entry.isFile() || leadsToPublicFile(root, name) ? [name] : [];
   });
 }

@@ -6,13 +6,13 @@ import { readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import type { Token } from 'marked';
 import { readText } from '../files/read.ts';
-import { orNull, trying } from '../shell/errors.ts';
-import { fromUser } from '../shell/user.ts';
-import { type DocPage, pageOf } from './docs.ts';
+import { orNull, tryOrExplain } from '../shell/errors.ts';
+import { resolveUserPath } from '../shell/user.ts';
+import { type DocPage, renderMarkdown } from './docs.ts';
 import { NOT_PUBLIC } from './own-folder.ts';
-import { isRun, placeOf, type Reading } from './own-runs.ts';
+import { isRun, locateText, type SiteContext } from './own-runs.ts';
 
-export interface Linked {
+export interface LinkedFiles {
   /** All by the names of their files in the folder. */
   readonly pages: Map<string, DocPage>;
   readonly files: Map<string, Uint8Array>;
@@ -22,22 +22,30 @@ export interface Linked {
 export const isStartPage = (name: string) => name.toLowerCase() === 'readme.md';
 
 /** Where the site has the page of a run. A lesson and its scenario often have the same name. */
-export const pathOfRun = (name: string) =>
+export const runPath = (name: string) =>
   name.endsWith('.recording')
     ? `lessons/${name.replace(/recording$/, 'html')}`
     : `scenarios/${name.replace(/\.yaml$/, '')}.html`;
 
-export const pathOfPage = (name: string) => (isStartPage(name) ? 'index.html' : `pages/${name.replace(/md$/, 'html')}`);
+export const pagePath = (name: string) => (isStartPage(name) ? 'index.html' : `pages/${name.replace(/md$/, 'html')}`);
 
-export const pathOfFile = (name: string) => `files/${name}`;
+export const filePath = (name: string) => `files/${name}`;
 
-export const addressOf = (path: string) => path.split('/').map(encodeURIComponent).join('/');
+export const encodePath = (path: string) => path.split('/').map(encodeURIComponent).join('/');
 
 /** @param hasPage whether the file is a run with a page. */
-export function linkedFrom(start: string | undefined, reading: Reading, hasPage: (name: string) => boolean): Linked {
-  const { folder, env, mistakes } = reading;
-  const linked: Linked = { pages: new Map(), files: new Map(), reached: new Set(start === undefined ? [] : [start]) };
-  const pathOf = (name: string) => (hasPage(name) ? pathOfRun : name.endsWith('.md') ? pathOfPage : pathOfFile)(name);
+export function followLinks(
+  start: string | undefined,
+  reading: SiteContext,
+  hasPage: (name: string) => boolean,
+): LinkedFiles {
+  const { folder, env, errors: mistakes } = reading;
+  const linked: LinkedFiles = {
+    pages: new Map(),
+    files: new Map(),
+    reached: new Set(start === undefined ? [] : [start]),
+  };
+  const pathOf = (name: string) => (hasPage(name) ? runPath : name.endsWith('.md') ? pagePath : filePath)(name);
   // The loop also gets the names that are added on the way.
   for (const name of linked.reached) {
     const file = folder.pathOf(name);
@@ -45,7 +53,7 @@ export function linkedFrom(start: string | undefined, reading: Reading, hasPage:
       if (!hasPage(name))
         linked.files.set(
           name,
-          trying(file, () => readFileSync(fromUser(file, env))),
+          tryOrExplain(file, () => readFileSync(resolveUserPath(file, env))),
         );
       continue;
     }
@@ -53,24 +61,24 @@ export function linkedFrom(start: string | undefined, reading: Reading, hasPage:
     const follow = (href: string): string | null => {
       const [, path, rest] = /^([^?#]*)(.*)$/s.exec(href) ?? [];
       if (path === '' || /^([a-z][\w+.-]*:|\/\/)/i.test(href)) return href;
-      const target = targetOf(path, name, folder.names);
+      const target = resolveLink(path, name, folder.names);
       if (target === undefined) {
-        mistakes.push(`${placeOf(href, file, text)}: ${href}: ${NOT_PUBLIC}`);
+        mistakes.push(`${locateText(href, file, text)}: ${href}: ${NOT_PUBLIC}`);
         return null;
       }
       // A run with a mistake is reported already. A study has no page either, and is linked as a file.
       if (isRun(target) && mistakes.some((each) => each.startsWith(`${folder.pathOf(target)}:`)) && !hasPage(target))
         return null;
       linked.reached.add(target);
-      return addressOf(posix.relative(posix.dirname(pathOf(name)), pathOf(target))) + rest;
+      return encodePath(posix.relative(posix.dirname(pathOf(name)), pathOf(target))) + rest;
     };
-    linked.pages.set(name, pageOf(name, text, { walkTokens: (token) => redirect(token, follow) }));
+    linked.pages.set(name, renderMarkdown(name, text, { walkTokens: (token) => redirect(token, follow) }));
   }
   return linked;
 }
 
 /** As on GitHub, `/` is the folder itself, and a link to a folder leads to its README. */
-function targetOf(path: string, from: string, names: readonly string[]): string | undefined {
+function resolveLink(path: string, from: string, names: readonly string[]): string | undefined {
   const plain = orNull(() => decodeURIComponent(path)) ?? path;
   const target = posix.join(plain.startsWith('/') ? '.' : posix.dirname(from), plain);
   return [target, posix.join(target, 'README.md')].find((name) => names.includes(name));

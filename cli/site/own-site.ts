@@ -2,23 +2,23 @@
 import { basename } from 'node:path';
 import { systems as builtIn } from '../../protocols/registry.ts';
 import type { OwnContents } from '../../web/site/contents.ts';
-import { joined, moduleOfProject, ownModule } from '../load/own-systems.ts';
-import { asText, dataOf } from '../page/html.ts';
+import { addOwnSystems, findProjectModule, ownModule } from '../load/own-systems.ts';
+import { escapeHtml, jsonScriptTag } from '../page/html.ts';
 import { InputError } from '../shell/errors.ts';
 import { PROJECT } from '../shell/modules.ts';
 import type { Shell } from '../shell/shell.ts';
-import { fromUser, typed } from '../shell/user.ts';
-import type { Listed } from './contents.ts';
+import { commandName, resolveUserPath } from '../shell/user.ts';
+import type { SiteRun } from './contents.ts';
 import { docPages } from './docs.ts';
 import { ownFolder } from './own-folder.ts';
-import { addressOf, isStartPage, linkedFrom, pathOfFile, pathOfPage, pathOfRun } from './own-pages.ts';
-import { isRun, ownRuns, type Reading } from './own-runs.ts';
+import { encodePath, filePath, followLinks, isStartPage, pagePath, runPath } from './own-pages.ts';
+import { isRun, ownRuns, type SiteContext } from './own-runs.ts';
 import { commonFiles, type Files, runPage, textPage } from './site.ts';
 
 export interface OwnSite {
   readonly files: Files;
   /** Each one names its file, and its line if it has one. */
-  readonly mistakes: readonly string[];
+  readonly errors: readonly string[];
 }
 
 /** @throws InputError if the folder is missing, or has nothing to show. */
@@ -28,26 +28,26 @@ export async function ownSite(named: string, shell: Shell): Promise<OwnSite> {
   const start = folder.names.find((name) => isStartPage(name) && name.endsWith('.md'));
   if (start === undefined && !folder.names.some(isRun)) {
     const what = 'it has no lesson (.recording), no scenario (.yaml) and no README.md';
-    throw new InputError(`${named}: ${what}\n  hint: ${typed(env)} new ${named} --for course`);
+    throw new InputError(`${named}: ${what}\n  hint: ${commandName(env)} new ${named} --for course`);
   }
-  const own = (shell.systemsOption() === undefined ? moduleOfProject(env, named) : null) ?? ownModule(shell);
-  const reading: Reading = { folder, env, mistakes: [] };
-  const runs = ownRuns(reading, await joined(builtIn, own));
-  const { pages, files, reached } = linkedFrom(start, reading, (name) => runs.has(name));
-  const name = basename(fromUser(named, env));
-  const home = pages.get(start ?? '') ?? { title: name, html: `<h1>${asText(name)}</h1>` };
-  const contents = contentsOf([...runs].filter(([name]) => !reached.has(name)));
-  const lists = `<div class="own-lists"></div>${dataOf(contents, 'own-contents')}`;
+  const own = (shell.systemsOption() === undefined ? findProjectModule(env, named) : null) ?? ownModule(shell);
+  const reading: SiteContext = { folder, env, errors: [] };
+  const runs = ownRuns(reading, await addOwnSystems(builtIn, own));
+  const { pages, files, reached } = followLinks(start, reading, (name) => runs.has(name));
+  const name = basename(resolveUserPath(named, env));
+  const home = pages.get(start ?? '') ?? { title: name, html: `<h1>${escapeHtml(name)}</h1>` };
+  const contents = buildContents([...runs].filter(([name]) => !reached.has(name)));
+  const lists = `<div class="own-lists"></div>${jsonScriptTag(contents, 'own-contents')}`;
   // The menu of languages leads there.
   const manual = docPages(PROJECT).filter((page) => page.name === 'docs/languages');
   return {
-    mistakes: reading.mistakes,
+    errors: reading.errors,
     files: new Map([
       ...(await commonFiles(own)),
       ...manual.map((page) => text(`${page.name}.html`, page, false)),
-      ...[...runs].map(([name, { title, run }]) => [pathOfRun(name), runPage(pathOfRun(name), title, run)] as const),
-      ...[...files].map(([name, bytes]) => [pathOfFile(name), bytes] as const),
-      ...[...pages].map(([name, page]) => text(pathOfPage(name), page, true)),
+      ...[...runs].map(([name, { title, run }]) => [runPath(name), runPage(runPath(name), title, run)] as const),
+      ...[...files].map(([name, bytes]) => [filePath(name), bytes] as const),
+      ...[...pages].map(([name, page]) => text(pagePath(name), page, true)),
       text('index.html', { ...home, html: home.html + lists }, true),
     ]),
   };
@@ -57,12 +57,12 @@ const text = (path: string, { title, html }: { readonly title: string; readonly 
   [path, textPage(path, title, `<main class="text">${html}</main>`, isOwn)] as const;
 
 /** Lessons with a number come first, in its order. */
-function contentsOf(runs: readonly (readonly [string, Listed])[]): OwnContents {
-  const rank = ({ lesson }: Listed) => lesson?.details.number ?? Number.MAX_SAFE_INTEGER;
+function buildContents(runs: readonly (readonly [string, SiteRun])[]): OwnContents {
+  const rank = ({ lesson }: SiteRun) => lesson?.details.number ?? Number.MAX_SAFE_INTEGER;
   const entries = (areLessons: boolean) =>
     runs
       .filter(([, { lesson }]) => (lesson !== null) === areLessons)
       .toSorted(([, a], [, b]) => rank(a) - rank(b))
-      .map(([name, { title }]) => ({ title, address: addressOf(pathOfRun(name)) }));
+      .map(([name, { title }]) => ({ title, address: encodePath(runPath(name)) }));
   return { lessons: entries(true), scenarios: entries(false) };
 }

@@ -20,7 +20,7 @@ const TYPES: Readonly<Record<string, string>> = {
   '.zip': 'application/zip',
 };
 
-interface Answer {
+interface HttpResponse {
   readonly status: number;
   readonly type: string;
   readonly content: string | Uint8Array;
@@ -29,7 +29,7 @@ interface Answer {
 /** @param port 0 for any that is free. */
 export async function serve(files: Files, port: number): Promise<Server> {
   const server = createServer(({ url = '/' }, response) => {
-    const { status, type, content } = answerTo(url, files);
+    const { status, type, content } = respond(url, files);
     response.writeHead(status, { 'content-type': type, 'cache-control': 'no-cache' }).end(content);
   });
   await new Promise<void>((resolve, reject) => {
@@ -41,8 +41,8 @@ export async function serve(files: Files, port: number): Promise<Server> {
 }
 
 /** Never throws: one visitor's wrong address would end the site for all others. */
-export function answerTo(url: string, files: Files): Answer {
-  const path = pathIn(url);
+export function respond(url: string, files: Files): HttpResponse {
+  const path = parsePath(url);
   const name = path === '' || path?.endsWith('/') ? `${path}index.html` : path;
   const content = name === null ? undefined : files.get(name);
   if (name !== null && content !== undefined)
@@ -52,6 +52,6 @@ export function answerTo(url: string, files: Files): Answer {
 }
 
 /** The path in a request, or null if it cannot be read, such as `/100%`. */
-function pathIn(url: string): string | null {
+function parsePath(url: string): string | null {
   return orNull(() => decodeURIComponent(new URL(url, 'http://localhost').pathname).slice(1));
 }

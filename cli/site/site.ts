@@ -10,10 +10,10 @@ import type { System } from '../../sim/index.ts';
 import type { Contents } from '../../web/site/contents.ts';
 import { famousModules } from '../load/famous.ts';
 import { bundle, bundled } from '../page/bundle.ts';
-import { dataOf, documentOf, htmlOf, ROOT as REACT_ROOT } from '../page/html.ts';
-import { catalogues, languagesAttribute } from '../page/languages.ts';
+import { jsonScriptTag, ROOT as REACT_ROOT, renderDocument, renderHtmlFile } from '../page/html.ts';
+import { languagesAttribute, readTranslationFiles } from '../page/languages.ts';
 import { PROJECT } from '../shell/modules.ts';
-import { type Listed, lessonEntries, listed } from './contents.ts';
+import { lessonEntries, listRuns, type SiteRun } from './contents.ts';
 import { type DocPage, docPages } from './docs.ts';
 import { famousBugs, galleryHtml } from './gallery.ts';
 
@@ -47,8 +47,10 @@ export async function commonFiles(...modules: readonly (string | null)[]): Promi
     ['editor.css', editorStyle],
     ['manual.js', manualCode],
     // "Save as one page" puts a run into it.
-    ['one-page.txt', htmlOf('A run', null, { page, engine, style })],
-    ...[...catalogues()].map(([code, catalogue]) => [`languages/${code}.json`, JSON.stringify(catalogue)] as const),
+    ['one-page.txt', renderHtmlFile('A run', null, { page, engine, style })],
+    ...[...readTranslationFiles()].map(
+      ([code, catalogue]) => [`languages/${code}.json`, JSON.stringify(catalogue)] as const,
+    ),
     ['run.html', runPage('run.html', 'A run', null)],
     ['edit.html', editorPage()],
   ]);
@@ -62,16 +64,16 @@ export async function siteFiles(
 ): Promise<Files> {
   // A user's own system comes last, so that it can have the name of a famous one.
   const [common, siteCode] = await Promise.all([commonFiles(...famousModules(), own), bundled('./web/site/main')]);
-  const runs = listed(join(PROJECT, 'scenarios'), systems, leaveOut);
+  const runs = listRuns(join(PROJECT, 'scenarios'), systems, leaveOut);
   const bugs = famousBugs();
   const docs = docPages(PROJECT);
   const pictures = readdirSync(join(PROJECT, 'docs/pictures')).map((name) => `docs/pictures/${name}`);
   return new Map<string, string | Uint8Array>([
     ...common,
     ['site.js', siteCode],
-    ['index.html', homePage(contentsOf(runs, systems, docs))],
+    ['index.html', homePage(buildContents(runs, systems, docs))],
     ...runs.map(({ name, title, run }) => {
-      const path = `${pathOf(name)}.html`;
+      const path = `${runPath(name)}.html`;
       return [path, runPage(path, title, run)] as const;
     }),
     ['famous/index.html', textPage('famous/index.html', 'Famous bugs', galleryHtml(bugs))],
@@ -84,14 +86,14 @@ export async function siteFiles(
   ]);
 }
 
-const pathOf = (name: string) => (name.startsWith('lessons/') ? name : `scenarios/${name}`);
+const runPath = (name: string) => (name.startsWith('lessons/') ? name : `scenarios/${name}`);
 
 /** The way from a page to the first folder of the site. */
 const rootFrom = (path: string) => posix.relative(posix.dirname(path), '.') || '.';
 
 function sitePage(path: string, title: string, body: string, styles: readonly string[], policy = POLICY): string {
   const root = rootFrom(path);
-  return documentOf({
+  return renderDocument({
     title,
     policy,
     attributes: ` data-site="${root}/" data-version="${packageJson.version}"${languagesAttribute()}`,
@@ -101,17 +103,17 @@ function sitePage(path: string, title: string, body: string, styles: readonly st
 }
 
 /** Without a run, the page opens the one in its address. */
-export function runPage(path: string, title: string, run: Listed['run'] | null): string {
+export function runPage(path: string, title: string, run: SiteRun['run'] | null): string {
   const root = rootFrom(path);
   const body = `${REACT_ROOT}
-${run === null ? '' : dataOf(run)}
+${run === null ? '' : jsonScriptTag(run)}
 <script src="${root}/page.js"></script>`;
   return sitePage(path, title, body, ['page.css']);
 }
 
 function homePage(contents: Contents): string {
   const body = `${REACT_ROOT}
-${dataOf(contents, 'contents')}
+${jsonScriptTag(contents, 'contents')}
 <script src="./site.js"></script>`;
   return sitePage('index.html', 'See how peer-to-peer systems work', body, ['page.css', 'site.css']);
 }
@@ -140,9 +142,13 @@ ${main}`;
   return sitePage(path, title, body, ['page.css', 'site.css'], policy);
 }
 
-function contentsOf(runs: readonly Listed[], systems: ReadonlyMap<string, System>, docs: readonly DocPage[]): Contents {
+function buildContents(
+  runs: readonly SiteRun[],
+  systems: ReadonlyMap<string, System>,
+  docs: readonly DocPage[],
+): Contents {
   const introductions = new Set(docs.map((doc) => doc.name));
-  const address = ({ name }: Listed) => `${pathOf(name)}.html`;
+  const address = ({ name }: SiteRun) => `${runPath(name)}.html`;
   return {
     ...lessonEntries(runs, address),
     systems: [...systems.values()].map(({ name, title }) => ({

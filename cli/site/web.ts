@@ -5,13 +5,13 @@ import type { AddressInfo } from 'node:net';
 import { dirname, join } from 'node:path';
 import { counted } from '../../sim/report/format.ts';
 import { visible, visibleText } from '../../sim/visible.ts';
-import { wholeNumber } from '../commands/options.ts';
+import { parseInteger } from '../commands/options.ts';
 import type { WebOptions } from '../commands/tools.ts';
 import { ownModule } from '../load/own-systems.ts';
-import { InputError, reasonOf, trying } from '../shell/errors.ts';
+import { describeError, InputError, tryOrExplain } from '../shell/errors.ts';
 import { EXIT, type ExitCode } from '../shell/exit-code.ts';
 import type { Shell } from '../shell/shell.ts';
-import { fromUser } from '../shell/user.ts';
+import { resolveUserPath } from '../shell/user.ts';
 import { type OwnSite, ownSite } from './own-site.ts';
 import { serve } from './serve.ts';
 import { type Files, siteFiles } from './site.ts';
@@ -20,27 +20,27 @@ import { type Files, siteFiles } from './site.ts';
 export async function web(source: string | undefined, options: WebOptions, shell: Shell): Promise<ExitCode> {
   const { build, force, port } = options;
   if (build === undefined) {
-    const wanted = wholeNumber('--port', port, 0);
-    return serveUntilSignal((await siteOf(source, shell)).files, wanted, shell);
+    const wanted = parseInteger('--port', port, 0);
+    return serveUntilSignal((await buildSite(source, shell)).files, wanted, shell);
   }
-  const folder = fromUser(build, shell.env);
+  const folder = resolveUserPath(build, shell.env);
   if (force !== true) refuseIfUsed(folder, build);
-  const { files, mistakes } = await siteOf(source, shell);
-  trying(`--build: ${build}`, () => write(files, folder));
+  const { files, errors: mistakes } = await buildSite(source, shell);
+  tryOrExplain(`--build: ${build}`, () => write(files, folder));
   shell.err.write(`${visible(build)}: ${files.size} files for any web host; the first page is index.html\n`);
   // A script that publishes the site must notice a missing lesson.
   return mistakes.length === 0 ? EXIT.ok : EXIT.wrongInput;
 }
 
-async function siteOf(source: string | undefined, shell: Shell): Promise<OwnSite> {
+async function buildSite(source: string | undefined, shell: Shell): Promise<OwnSite> {
   if (source === undefined) {
     const leaveOut = (reason: string) => shell.err.write(`${visibleText(reason)}\nThis scenario has no page.\n`);
-    return { files: await siteFiles(await shell.systems(), ownModule(shell), leaveOut), mistakes: [] };
+    return { files: await siteFiles(await shell.systems(), ownModule(shell), leaveOut), errors: [] };
   }
   const site = await ownSite(source, shell);
-  for (const mistake of site.mistakes) shell.err.write(`${visibleText(mistake)}\n`);
-  if (site.mistakes.length > 0)
-    shell.err.write(`${visible(source)} has ${counted(site.mistakes.length, 'mistake')}. All else is on the site.\n`);
+  for (const mistake of site.errors) shell.err.write(`${visibleText(mistake)}\n`);
+  if (site.errors.length > 0)
+    shell.err.write(`${visible(source)} has ${counted(site.errors.length, 'mistake')}. All else is on the site.\n`);
   return site;
 }
 
@@ -51,7 +51,7 @@ function refuseIfUsed(folder: string, named: string): void {
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     if (code === 'ENOENT') return;
-    throw new InputError(`--build: ${named}: ${code === 'ENOTDIR' ? 'it is not a folder' : reasonOf(error)}`);
+    throw new InputError(`--build: ${named}: ${code === 'ENOTDIR' ? 'it is not a folder' : describeError(error)}`);
   }
   if (names.length > 0) throw new InputError(`--build: ${named} has files already; --force writes there too`);
 }
@@ -66,7 +66,7 @@ function write(files: Files, folder: string): void {
 
 async function serveUntilSignal(files: Files, port: number, shell: Shell): Promise<ExitCode> {
   const server = await serve(files, port).catch((error: NodeJS.ErrnoException) => {
-    const reason = error.code === 'EADDRINUSE' ? 'is in use; choose another with --port' : reasonOf(error);
+    const reason = error.code === 'EADDRINUSE' ? 'is in use; choose another with --port' : describeError(error);
     throw new InputError(`port ${port} ${reason}`);
   });
   const address = server.address() as AddressInfo;

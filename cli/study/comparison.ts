@@ -3,7 +3,7 @@ import { type Comparison, comparisonsIn } from '../../sim/study/comparison.ts';
 import type { Results } from '../../sim/study/results.ts';
 import { bandText, intervalText, numberText, type Scale, scalesOf } from '../../sim/study/words.ts';
 import type { Palette } from '../shell/terminal.ts';
-import { hanging, paragraph } from '../text/layout.ts';
+import { hangingIndent, paragraph } from '../text/layout.ts';
 
 /** The source, and each figure outside its band. Empty for a study without published values. */
 export function comparisonLines(results: Results, palette: Palette, width: number): readonly string[] {
@@ -16,7 +16,7 @@ export function comparisonLines(results: Results, palette: Palette, width: numbe
     '',
     ...paragraph(`○ published${source === null ? '' : `: ${source}`}`, 2, width).map(palette.dim),
     ...paragraph(verdictText(comparisons), 2, width).map(outside.length === 0 ? palette.good : palette.bad),
-    ...outside.flatMap((each) => hanging('- ', outsideText(each, results, scales[each.measure]), 4, width)),
+    ...outside.flatMap((each) => hangingIndent('- ', outsideText(each, results, scales[each.measure]), 4, width)),
   ];
 }
 

@@ -23,7 +23,7 @@ interface Point {
   readonly href: string | undefined;
 }
 
-export interface Look {
+export interface PlotStyle {
   /** Of the SVG element. */
   readonly attributes: Readonly<Record<string, string>>;
   readonly options: Plot.PlotOptions;
@@ -48,20 +48,20 @@ export interface Series {
 }
 
 /** Intervals at one place stand side by side. */
-const APART = 7;
+const SERIES_OFFSET = 7;
 /** From this ratio on, an axis is logarithmic. */
-const WIDE = 20;
+const LOG_AXIS_RATIO = 20;
 
 /** @param links the address of a run for each cell; none for a plot without links. */
-export function figureOf(panel: Panel, look: Look, links: readonly string[] = []): string {
+export function renderFigure(panel: Panel, look: PlotStyle, links: readonly string[] = []): string {
   const { name, scale, factors, rows } = panel;
   const factor = factors[panel.x] as Factor | undefined;
   const isSampled = factor?.levels.length === 0;
   const across = horizontalAxis(rows, panel.x, isSampled);
-  const all = rows.flatMap((row) => pointOf(row, panel, across.type === 'point', links[row.cell]));
+  const all = rows.flatMap((row) => toPoint(row, panel, across.type === 'point', links[row.cell]));
   const axis = verticalAxis(all, panel.isLogarithmic);
-  const series = seriesOf(
-    all.map((point) => onAxis(point, axis)),
+  const series = groupSeries(
+    all.map((point) => clampToAxis(point, axis)),
     look,
   );
   const { document } = parseHTML('<html><body></body></html>');
@@ -75,7 +75,7 @@ export function figureOf(panel: Panel, look: Look, links: readonly string[] = []
       ...look.x,
     },
     y: { label: heading(name, scale), grid: true, ...axis, ...look.y },
-    marks: [...series.flatMap((each) => marksOf(each, isSampled)), ...look.legend(series)],
+    marks: [...series.flatMap((each) => seriesMarks(each, isSampled)), ...look.legend(series)],
   });
   const element = svg as unknown as SvgElement;
   // Neither a page with a policy nor a program for drawings needs the styles of Plot.
@@ -92,18 +92,18 @@ interface SvgElement {
   removeAttribute(key: string): void;
 }
 
-function seriesOf(points: readonly Point[], { colours, symbols }: Look): readonly Series[] {
+function groupSeries(points: readonly Point[], { colours, symbols }: PlotStyle): readonly Series[] {
   const names = [...new Set(points.map(({ series }) => series))];
   return names.map((name, index) => ({
     name,
     colour: colours[index % colours.length],
     symbol: symbols[index % symbols.length],
     points: points.filter(({ series }) => series === name),
-    dx: names.length > 12 ? 0 : (index - (names.length - 1) / 2) * APART,
+    dx: names.length > 12 ? 0 : (index - (names.length - 1) / 2) * SERIES_OFFSET,
   }));
 }
 
-function marksOf({ points, colour: stroke, symbol, dx }: Series, isSampled: boolean): readonly Plot.Markish[] {
+function seriesMarks({ points, colour: stroke, symbol, dx }: Series, isSampled: boolean): readonly Plot.Markish[] {
   return [
     ...(isSampled ? [] : [Plot.line(points, { x: 'x', y: 'value', stroke, strokeOpacity: 0.5, dx })]),
     Plot.ruleX(points, { x: 'x', y1: 'low', y2: 'high', stroke, strokeWidth: 2, dx }),
@@ -132,7 +132,7 @@ export function seriesName({ levels }: PanelRow, { factors, x, lines }: Panel): 
 }
 
 /** @param hasWords whether the horizontal axis has. Then a level that is a number stands at its label too. */
-function pointOf(row: PanelRow, panel: Panel, hasWords: boolean, href: string | undefined): readonly Point[] {
+function toPoint(row: PanelRow, panel: Panel, hasWords: boolean, href: string | undefined): readonly Point[] {
   const { result, levels, estimate, published } = row;
   const { scale } = panel;
   if (estimate === null) return [];
@@ -186,7 +186,7 @@ function logarithmicAxis(least: number, most: number): VerticalAxis {
 }
 
 /** An interval may go beyond the axis: up to a time that never ended, or on a logarithmic one down to 0. */
-function onAxis(point: Point, { domain: [least, most] }: VerticalAxis): Point {
+function clampToAxis(point: Point, { domain: [least, most] }: VerticalAxis): Point {
   const { value, low, high } = point;
   return {
     ...point,
@@ -203,7 +203,7 @@ function horizontalAxis(rows: readonly PanelRow[], factor: number, isSampled: bo
   const numbers = levels.flatMap(({ number }) => number ?? []);
   if (numbers.length === 0 || numbers.length < levels.length)
     return { type: 'point', domain: levels.length === 0 ? [''] : levels.map(({ label }) => label) };
-  const isWide = Math.min(...numbers) > 0 && Math.max(...numbers) / Math.min(...numbers) >= WIDE;
+  const isWide = Math.min(...numbers) > 0 && Math.max(...numbers) / Math.min(...numbers) >= LOG_AXIS_RATIO;
   const labels = new Map(levels.map(({ number, label }) => [number, label]));
   return {
     type: isWide ? 'log' : 'linear',

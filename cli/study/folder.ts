@@ -8,14 +8,14 @@ import { panelsOf } from '../../sim/study/panels.ts';
 import type { CellResult, Results } from '../../sim/study/results.ts';
 import type { RunResult } from '../../sim/study/run.ts';
 import { rankedValue } from '../../sim/study/statistics.ts';
-import { packed } from '../../web/link.ts';
-import { saving } from '../cores/journal.ts';
-import { writeWhole } from '../files/write.ts';
+import { encodeRun } from '../../web/link.ts';
+import { tryWrite } from '../cores/journal.ts';
+import { writeAtomically } from '../files/write.ts';
 import { ownModule } from '../load/own-systems.ts';
 import { bundle } from '../page/bundle.ts';
-import { htmlOf, runData } from '../page/html.ts';
+import { renderHtmlFile, runData } from '../page/html.ts';
 import type { Shell } from '../shell/shell.ts';
-import { fromUser } from '../shell/user.ts';
+import { resolveUserPath } from '../shell/user.ts';
 import type { LoadedStudy } from './load.ts';
 import { plotFile, plotName } from './plot-file.ts';
 import { reportHtml } from './report.ts';
@@ -30,7 +30,7 @@ export const STUDY = 'study.yaml';
 export const SCENARIO = 'scenario.yaml';
 
 /** The folder for a study, if the user names none. */
-export function folderFor(file: string): string {
+export function defaultFolder(file: string): string {
   return `out/studies/${basename(file).replace(/\.ya?ml$/, '')}`;
 }
 
@@ -49,7 +49,7 @@ export async function writeResults(folder: string, finished: FinishedStudy, shel
     'runs.parquet': runsParquet(results),
     ...Object.fromEntries(panelsOf(results).map((panel) => [plotName(panel), plotFile(panel)])),
     'CITATION.cff': citation(finished),
-    'run.html': htmlOf('A run', null, pages),
+    'run.html': renderHtmlFile('A run', null, pages),
     'report.html': reportHtml({ results, links, code, style: pages.style }),
   };
   write(folder, files, shell.env);
@@ -58,7 +58,7 @@ export async function writeResults(folder: string, finished: FinishedStudy, shel
 function write(folder: string, files: Readonly<Record<string, string | Uint8Array>>, env: Shell['env']): void {
   for (const [name, content] of Object.entries(files)) {
     const file = join(folder, name);
-    saving(file, () => writeWhole(fromUser(file, env), content));
+    tryWrite(file, () => writeAtomically(resolveUserPath(file, env), content));
   }
 }
 
@@ -71,7 +71,7 @@ async function linkTo({ cell, runs }: CellResult, { results, source }: FinishedS
   const seed = sorted[Math.floor((sorted.length - 1) / 2)]?.seed ?? '1';
   const scenario = { file: SCENARIO, text: source.text };
   const run = runData(scenario, { seed, overrides: cell.set });
-  return `run.html#${await packed(run)}`;
+  return `run.html#${await encodeRun(run)}`;
 }
 
 /** See citation-file-format.github.io. */

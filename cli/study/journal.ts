@@ -7,9 +7,9 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { RunResult } from '../../sim/study/run.ts';
 import { Journal, readJournal } from '../cores/journal.ts';
-import { InputError, trying } from '../shell/errors.ts';
+import { InputError, tryOrExplain } from '../shell/errors.ts';
 import type { Shell } from '../shell/shell.ts';
-import { fromUser } from '../shell/user.ts';
+import { resolveUserPath } from '../shell/user.ts';
 import type { Shard } from './shard.ts';
 
 export interface JournalLine extends RunResult {
@@ -29,9 +29,9 @@ export function journalName(shard: Shard | null): string {
  * The lines of all journals in these folders, without repetitions.
  * @throws InputError if two lines disagree about one run.
  */
-export function linesIn(folders: readonly string[], env: Shell['env']): readonly JournalLine[] {
+export function readJournals(folders: readonly string[], env: Shell['env']): readonly JournalLine[] {
   const lines = new Map<string, { readonly line: JournalLine; readonly place: string }>();
-  for (const file of folders.flatMap((folder) => journalsIn(folder, env))) {
+  for (const file of folders.flatMap((folder) => listJournals(folder, env))) {
     for (const [index, line] of ([...readJournal(file, env)] as JournalLine[]).entries()) {
       const place = `${file}:${index + 1}`;
       const key = `${line.code} ${line.run}`;
@@ -44,8 +44,8 @@ export function linesIn(folders: readonly string[], env: Shell['env']): readonly
   return [...lines.values()].map(({ line }) => line);
 }
 
-function journalsIn(folder: string, env: Shell['env']): readonly string[] {
-  const names = trying(folder, () => readdirSync(fromUser(folder, env))).sort();
+function listJournals(folder: string, env: Shell['env']): readonly string[] {
+  const names = tryOrExplain(folder, () => readdirSync(resolveUserPath(folder, env))).sort();
   return names.filter((name) => JOURNALS.test(name)).map((name) => join(folder, name));
 }
 

@@ -9,13 +9,13 @@ import { type MapEntry, mapTree, plainOf, plainTree, type SourceSpot, type Tree 
 import { treeFromYaml } from '../../sim/scenario/yaml.ts';
 import { type Study, settingsOf, studyOf } from '../../sim/study/study.ts';
 import type { StudyOptions } from '../commands/studies.ts';
-import { readText, studyIn } from '../files/read.ts';
-import { scenarioNamed } from '../load/find.ts';
+import { findStudyQuestion, readText } from '../files/read.ts';
+import { resolveScenario } from '../load/find.ts';
 import { loadSource, type Source } from '../load/load.ts';
 import { fitsInMemory } from '../load/run-size.ts';
-import { InputError, unexpected } from '../shell/errors.ts';
+import { InputError, invalidOption } from '../shell/errors.ts';
 import type { Shell } from '../shell/shell.ts';
-import { fromUser } from '../shell/user.ts';
+import { resolveUserPath } from '../shell/user.ts';
 
 interface StudyRequest extends Pick<StudyOptions, 'vary' | 'measure' | 'repeat' | 'set'> {
   /** A study, or a scenario to vary or to repeat. */
@@ -31,20 +31,22 @@ export interface LoadedStudy {
 
 /** @throws InputError with everything that is wrong. */
 export async function loadStudy(request: StudyRequest, shell: Shell): Promise<LoadedStudy> {
-  const file = scenarioNamed(request.file, shell.env);
+  const file = resolveScenario(request.file, shell.env);
   const found = request.vary === undefined ? readText(file, shell.env) : '';
-  const isScenario = request.vary !== undefined || (studyIn(found) === null && SYSTEM.test(found));
-  if (!isScenario && studyIn(found) === null)
+  const isScenario = request.vary !== undefined || (findStudyQuestion(found) === null && SYSTEM.test(found));
+  if (!isScenario && findStudyQuestion(found) === null)
     throw new InputError(`${file} is not a study: it has no \`study:\`\n  hint: --vary nodes=64,256 varies a scenario`);
   const text = isScenario ? '' : found;
   const problems = new Problems(file);
   const stop = () => new InputError(formatProblems(problems.sorted(), text));
-  const written = isScenario ? plainTree({ study: questionOf(request), scenario: file }) : treeFromYaml(text, problems);
+  const written = isScenario
+    ? plainTree({ study: defaultQuestion(request), scenario: file })
+    : treeFromYaml(text, problems);
   const root = written === null ? null : withOptions(written, request);
   const settings = root === null ? null : settingsOf(root, problems);
   if (root === null || settings === null) throw stop();
   const nextToStudy = join(dirname(file), settings.scenario);
-  const isPath = !isScenario && existsSync(fromUser(nextToStudy, shell.env));
+  const isPath = !isScenario && existsSync(resolveUserPath(nextToStudy, shell.env));
   const source = await loadSource(isPath ? nextToStudy : settings.scenario, {}, shell);
   const study = studyOf(settings, { ...source, checkSize: fitsInMemory }, problems);
   if (study === null) throw stop();
@@ -55,7 +57,7 @@ export async function loadStudy(request: StudyRequest, shell: Shell): Promise<Lo
 const SYSTEM = /^system:/m;
 
 /** `chord-churn by nodes`. */
-function questionOf({ file, vary = [] }: StudyRequest): string {
+function defaultQuestion({ file, vary = [] }: StudyRequest): string {
   const factors = vary.map((text) => text.split('=')[0]);
   const name = basename(file).replace(/\.ya?ml$/, '');
   return factors.length === 0 ? `${name}, repeated` : `${name} by ${factors.join(' and ')}`;
@@ -69,28 +71,30 @@ function withOptions(root: Tree, { vary = [], set = [], measure, repeat }: Study
     const spot: SourceSpot = { kind: 'option', option };
     entries.set(key, { keySpot: spot, tree: plainTree(value, spot) } satisfies MapEntry);
   };
-  if (vary.length > 0) put('vary', '--vary', Object.fromEntries(vary.map((text) => assigned('--vary', text, levels))));
-  if (set.length > 0) put('set', '--set', Object.fromEntries(set.map((text) => assigned('--set', text, value))));
+  if (vary.length > 0)
+    put('vary', '--vary', Object.fromEntries(vary.map((text) => parseAssignment('--vary', text, parseLevels))));
+  if (set.length > 0)
+    put('set', '--set', Object.fromEntries(set.map((text) => parseAssignment('--set', text, parseValue))));
   if (measure !== undefined) put('measure', '--measure', measure);
-  if (repeat !== undefined) put('repeat', '--repeat', value('--repeat', repeat));
+  if (repeat !== undefined) put('repeat', '--repeat', parseValue('--repeat', repeat));
   return mapTree(root.spot, entries);
 }
 
 type Read = (option: string, text: string) => unknown;
 
-function assigned(option: string, text: string, read: Read): readonly [string, unknown] {
+function parseAssignment(option: string, text: string, read: Read): readonly [string, unknown] {
   const [, path, rest] = /^([^=]+)=(.+)$/s.exec(text) ?? [];
-  if (path === undefined) throw unexpected(option, text, 'path=value');
+  if (path === undefined) throw invalidOption(option, text, 'path=value');
   return [path.trim(), read(`${option} ${path}`, rest)];
 }
 
 /** `64,256,1024`, or a range: `{ from: 64, to: 1024, times: 2 }`. */
-const levels: Read = (option, text) => value(option, text.startsWith('{') ? text : `[${text}]`);
+const parseLevels: Read = (option, text) => parseValue(option, text.startsWith('{') ? text : `[${text}]`);
 
-const value: Read = (option, text) => {
+const parseValue: Read = (option, text) => {
   try {
     return parse(text);
   } catch (error) {
-    throw unexpected(option, text, `YAML: ${(error as Error).message}`);
+    throw invalidOption(option, text, `YAML: ${(error as Error).message}`);
   }
 };

@@ -9,16 +9,16 @@ import { ownModule } from '../load/own-systems.ts';
 import { InputError } from '../shell/errors.ts';
 import { EXIT, type ExitCode } from '../shell/exit-code.ts';
 import { printLines, type Shell } from '../shell/shell.ts';
-import { typed } from '../shell/user.ts';
+import { commandName } from '../shell/user.ts';
 import { layoutFor } from '../text/layout.ts';
 import { STUDY, writeStudy } from './folder.ts';
-import { linesIn, studyJournal } from './journal.ts';
+import { readJournals, studyJournal } from './journal.ts';
 import { loadStudy } from './load.ts';
-import { finishStudy, inOrder } from './study.ts';
+import { finishStudy, sortJournal } from './study.ts';
 import { resultLines } from './text.ts';
 
 /** Cells with missing runs that are named. */
-const MOST_NAMED = 20;
+const MAX_LISTED = 20;
 
 export async function mergeStudy(
   folders: readonly string[],
@@ -29,10 +29,10 @@ export async function mergeStudy(
     loadStudy({ file: join(folders[0], STUDY) }, shell),
     codeHash(ownModule(shell)),
   ]);
-  const found = linesIn(folders, shell.env);
+  const found = readJournals(folders, shell.env);
   if (found.length === 0) throw new InputError(`${folders.join(', ')}: there is no run in any journal`);
   const journal = studyJournal(out, shell.env);
-  const lines = linesIn([out, ...folders], shell.env);
+  const lines = readJournals([out, ...folders], shell.env);
   const results = new Results(loaded.study);
   for (const line of lines) if (line.code === code) results.add(line);
   writeStudy(out, loaded, shell);
@@ -40,7 +40,7 @@ export async function mergeStudy(
   printLines(shell, resultLines(results, palette, width));
   const missing = results.missing().length;
   if (missing === 0) return finishStudy(out, { ...loaded, results, code }, lines, shell);
-  journal.write(inOrder(results, lines, code));
+  journal.write(sortJournal(results, lines, code));
   const others = lines.filter((line) => line.code !== code).length;
   printLines(shell, [
     '',
@@ -49,7 +49,7 @@ export async function mergeStudy(
     ...(others === 0
       ? []
       : [`Not counted: ${counted(others, 'run')} of other code. All machines need the same version.`]),
-    `This runs what is missing: ${typed(shell.env)} study ${visible(join(out, STUDY))} --out ${visible(out)}`,
+    `This runs what is missing: ${commandName(shell.env)} study ${visible(join(out, STUDY))} --out ${visible(out)}`,
   ]);
   return EXIT.incomplete;
 }
@@ -63,6 +63,6 @@ function missingLines(results: Results): readonly string[] {
       ? []
       : [`${cell.name}: ${missing.length === 1 ? 'seed' : 'seeds'} ${missing.join(', ')}`];
   });
-  const more = lines.length - MOST_NAMED;
-  return more <= 0 ? lines : [...lines.slice(0, MOST_NAMED), `and in ${counted(more, 'more cell')}`];
+  const more = lines.length - MAX_LISTED;
+  return more <= 0 ? lines : [...lines.slice(0, MAX_LISTED), `and in ${counted(more, 'more cell')}`];
 }

@@ -20,9 +20,11 @@ export function panelLines({ name, scale, factors, rows }: Panel, palette: Palet
   const lines = [head.map(palette.dim), ...texts];
   const used = Math.max(...table(lines, aligns, 2, width).map(widthOf));
   const room = Math.max(10, Math.min(60, width - used - 2));
-  const ends = rows.flatMap((row) => endsOf(row, scale));
+  const ends = rows.flatMap((row) => axisValues(row, scale));
   const axis = { low: Math.min(...ends), high: Math.max(...ends), width: room };
-  const drawn = lines.map((line, index) => (index === 0 ? line : [...line, stripOf(rows[index - 1], scale, axis)]));
+  const drawn = lines.map((line, index) =>
+    index === 0 ? line : [...line, drawInterval(rows[index - 1], scale, axis)],
+  );
   return [palette.heading(heading(name, scale)), ...table(drawn, aligns, 2, width)];
 }
 
@@ -43,7 +45,7 @@ export function runsText(estimate: Estimate | null): string {
 }
 
 /** All that must have a place on the axis. */
-function endsOf({ estimate, published }: PanelRow, scale: Scale): readonly number[] {
+function axisValues({ estimate, published }: PanelRow, scale: Scale): readonly number[] {
   return [
     ...(estimate === null ? [] : finiteIn(shownOf(estimate, scale))),
     ...(published === null ? [] : [published.value]),
@@ -57,7 +59,7 @@ interface Axis {
 }
 
 /** `  ├──●─○┤`: our value with its interval, and the published one. */
-function stripOf({ estimate, published }: PanelRow, scale: Scale, { low, high, width }: Axis): string {
+function drawInterval({ estimate, published }: PanelRow, scale: Scale, { low, high, width }: Axis): string {
   // What did not end is beyond the axis.
   const columnOf = (value: number) =>
     value > high ? width : Math.round(((value - low) / (high - low || 1)) * (width - 1));

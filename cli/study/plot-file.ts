@@ -4,7 +4,7 @@
  */
 import * as Plot from '@observablehq/plot';
 import type { Panel } from '../../sim/study/panels.ts';
-import { figureOf, type Look, type Series, seriesName } from './figure.ts';
+import { type PlotStyle, renderFigure, type Series, seriesName } from './figure.ts';
 
 /** The colours of Okabe and Ito, which almost everybody can tell apart. */
 const COLOURS = ['#0072b2', '#d55e00', '#009e73', '#cc79a7', '#e69f00', '#56b4e9'];
@@ -26,10 +26,10 @@ export function plotName({ name }: Panel): string {
 
 export function plotFile(panel: Panel): string {
   const paper = '<rect width="100%" height="100%" fill="white" />';
-  return `${figureOf(panel, lookFor(panel)).replace('>', `>${paper}`).replaceAll('currentColor', INK)}\n`;
+  return `${renderFigure(panel, paperStyle(panel)).replace('>', `>${paper}`).replaceAll('currentColor', INK)}\n`;
 }
 
-function lookFor(panel: Panel): Look {
+function paperStyle(panel: Panel): PlotStyle {
   const room = Math.max(...panel.rows.map((row) => seriesName(row, panel).length)) * CHARACTER;
   const title = { labelAnchor: 'center', labelArrow: 'none' } as const;
   const caption = panel.scale.isMedian ? 'medians with 95 % intervals; ∞: it did not end' : 'means with 95 % intervals';
@@ -45,12 +45,12 @@ function lookFor(panel: Panel): Look {
     symbols: SYMBOLS,
     legend: (series) => [
       Plot.text([caption], { frameAnchor: 'top-left', textAnchor: 'start', dy: -24 }),
-      ...series.filter(({ name }) => name !== '').flatMap(entryOf),
+      ...series.filter(({ name }) => name !== '').flatMap(legendEntry),
     ],
   };
 }
 
-function entryOf({ name, colour, symbol }: Series, index: number): readonly Plot.Markish[] {
+function legendEntry({ name, colour, symbol }: Series, index: number): readonly Plot.Markish[] {
   const place = { frameAnchor: 'top-right', dy: index * LINE + 8 } as const;
   return [
     Plot.dot([name], { ...place, dx: 24, r: 5, symbol, fill: colour }),

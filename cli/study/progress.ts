@@ -5,7 +5,7 @@ import type { Results } from '../../sim/study/results.ts';
 import { barLine, timeLeft } from '../shell/progress.ts';
 import type { Shell } from '../shell/shell.ts';
 import { StatusLine } from '../shell/status-line.ts';
-import { type Palette, screenOf } from '../shell/terminal.ts';
+import { interactiveTerminal, type Palette } from '../shell/terminal.ts';
 import { panelLines } from './panel.ts';
 import type { Share } from './shard.ts';
 
@@ -13,7 +13,7 @@ const REDRAW_MS = 250;
 
 /** Call `tick` after each run. `finish` removes what is on the screen, and leaves one line. */
 export async function studyProgress(results: Results, share: Share, palette: Palette, shell: Shell) {
-  const terminal = screenOf(shell);
+  const terminal = interactiveTerminal(shell);
   const screen = terminal && new (await import('../../tui/live-text.tsx')).LiveText(terminal.stdout);
   const line = new StatusLine(shell, 5_000, 60_000);
   let nextMs = 0;

@@ -6,9 +6,9 @@ import { type Panel, panelsOf } from '../../sim/study/panels.ts';
 import type { Difference, Results } from '../../sim/study/results.ts';
 import type { Estimate } from '../../sim/study/statistics.ts';
 import { bandText, heading, intervalText, numberText, type Scale, scalesOf } from '../../sim/study/words.ts';
-import { asText, documentOf, hashOf } from '../page/html.ts';
+import { cspHash, escapeHtml, renderDocument } from '../page/html.ts';
 import { verdictText } from './comparison.ts';
-import { figureOf, type Look } from './figure.ts';
+import { type PlotStyle, renderFigure } from './figure.ts';
 import { runsText } from './panel.ts';
 import { methodText } from './text.ts';
 
@@ -46,18 +46,18 @@ export function reportHtml({ results, links, code, style }: ReportData): string 
   const { study } = results;
   const css = style + STYLE;
   const scales = scalesOf(results);
-  return documentOf({
+  return renderDocument({
     title: study.question,
-    policy: [`script-src '${hashOf(SCRIPT)}'`, `style-src '${hashOf(css)}'`, 'font-src data:', 'img-src data:'],
+    policy: [`script-src '${cspHash(SCRIPT)}'`, `style-src '${cspHash(css)}'`, 'font-src data:', 'img-src data:'],
     head: `<style>${css}</style><script>${SCRIPT}</script>`,
-    body: `<h1>${asText(study.question)}</h1>
-<p>${asText(methodText(results))}</p>
-${study.source === null ? '' : `<p>Compared with: ${asText(study.source)}</p>`}
+    body: `<h1>${escapeHtml(study.question)}</h1>
+<p>${escapeHtml(methodText(results))}</p>
+${study.source === null ? '' : `<p>Compared with: ${escapeHtml(study.source)}</p>`}
 <p>Each dot is a cell. It opens one of its runs: the one in the middle.</p>
 ${panelsOf(results)
   .map((panel) => figure(panel, links))
   .join('\n')}
-${compared(results, scales)}
+${comparisonHtml(results, scales)}
 <h2>All cells</h2>
 ${cellTable(results, scales, links)}
 ${study.factors.map((_, factor) => differences(results, factor, scales)).join('\n')}
@@ -69,7 +69,7 @@ peerscope verify study.yaml --sample 20</pre>`,
 }
 
 /** The colours are those of the page. Each line has its name at its end. */
-const LOOK: Look = {
+const PLOT_STYLE: PlotStyle = {
   attributes: {},
   options: { width: 760, height: 380, marginTop: 36, marginLeft: 60, marginRight: 130, marginBottom: 44 },
   x: {},
@@ -86,25 +86,25 @@ const LOOK: Look = {
 function figure(panel: Panel, links: readonly string[]): string {
   const isCompared = panel.rows.some(({ published }) => published !== null);
   const legend = isCompared ? '<figcaption>● here, with its 95 % interval &nbsp; ◇ published</figcaption>' : '';
-  return `<h2>${asText(panel.name)}</h2>
-<p>${asText(panel.description)}</p>
-<figure>${figureOf(panel, LOOK, links)}${legend}</figure>`;
+  return `<h2>${escapeHtml(panel.name)}</h2>
+<p>${escapeHtml(panel.description)}</p>
+<figure>${renderFigure(panel, PLOT_STYLE, links)}${legend}</figure>`;
 }
 
 /** Each published value beside ours. */
-function compared(results: Results, scales: readonly Scale[]): string {
+function comparisonHtml(results: Results, scales: readonly Scale[]): string {
   const comparisons = comparisonsIn(results);
   if (comparisons.length === 0) return '';
   const rows = comparisons.map(({ result, measure, published, isSame }) => [
-    asText(result.cell.name),
-    asText(heading(results.study.measures[measure].name, scales[measure])),
+    escapeHtml(result.cell.name),
+    escapeHtml(heading(results.study.measures[measure].name, scales[measure])),
     intervalText(result.estimates[measure], scales[measure]),
     numberText(published.value, scales[measure]),
     bandText(published, scales[measure]),
     isSame === false ? '<strong class="outside">outside</strong>' : isSame === null ? '' : 'within',
   ]);
   return `<h2>Compared with what is published</h2>
-<p>${asText(verdictText(comparisons))}</p>
+<p>${escapeHtml(verdictText(comparisons))}</p>
 ${table(['cell', 'measure', 'here', 'published', 'band', ''], rows)}`;
 }
 
@@ -112,7 +112,7 @@ function cellTable(results: Results, scales: readonly Scale[], links: readonly s
   const { factors } = results.study;
   const rows = results.cells().map(({ cell, runs, estimates }, index) => [
     ...cell.levels.map(({ label }, factor) =>
-      factor === 0 ? `<a href="${links[index]}" target="_blank">${asText(label)}</a>` : asText(label),
+      factor === 0 ? `<a href="${links[index]}" target="_blank">${escapeHtml(label)}</a>` : escapeHtml(label),
     ),
     String(runs.length),
     ...estimates.map((estimate, measure) => {
@@ -133,10 +133,10 @@ function differences(results: Results, factor: number, ofCells: readonly Scale[]
   if (all.length === 0) return '';
   const name = `${factors[factor].name} ${all[0].against.levels[factor].label}`;
   const rows = all.map(({ cell, estimates }: Difference) => [
-    ...cell.levels.map(({ label }) => asText(label)),
+    ...cell.levels.map(({ label }) => escapeHtml(label)),
     ...estimates.map((estimate, measure) => difference(estimate, scales[measure])),
   ]);
-  return `<h2>Difference to ${asText(name)}</h2>
+  return `<h2>Difference to ${escapeHtml(name)}</h2>
 <p>Both cells have the same seeds, so each run is compared with its twin. A pale number may be chance.</p>
 ${table([...factors.map((each) => each.name), ...headings(results, scales)], rows)}`;
 }
@@ -157,6 +157,6 @@ function headings({ study }: Results, scales: readonly Scale[]): readonly string
 function table(head: readonly string[], rows: readonly (readonly string[])[]): string {
   const line = (tag: string, cells: readonly string[]) =>
     `<tr>${cells.map((cell) => `<${tag}>${cell}</${tag}>`).join('')}</tr>`;
-  return `<div class="scroll"><table><thead>${line('th', head.map(asText))}</thead>
+  return `<div class="scroll"><table><thead>${line('th', head.map(escapeHtml))}</thead>
 <tbody>${rows.map((row) => line('td', row)).join('\n')}</tbody></table></div>`;
 }

@@ -1,6 +1,6 @@
 /** Makes the missing runs of a study, here or elsewhere. */
 import { brokenResult, type RunResult, type RunTask } from '../../sim/study/run.ts';
-import { Pool, working } from '../cores/pool.ts';
+import { Pool, withPool } from '../cores/pool.ts';
 import { ownModule } from '../load/own-systems.ts';
 import { STUDY_WORKER } from '../shell/modules.ts';
 import type { EndSignal, Shell } from '../shell/shell.ts';
@@ -40,7 +40,7 @@ export async function runMissing({ missing, done, open }: Runs, shell: Shell): P
   if (tasks.length === 0) return null;
   const pool = await open();
   const made = new Set<string>();
-  return working(pool, shell, async (goesOn) => {
+  return withPool(pool, shell, async (goesOn) => {
     for (; tasks.length > 0 && goesOn(); tasks = missing()) {
       const again = tasks.find(({ run }) => made.has(run));
       if (again !== undefined) throw new RepeatedRunError(again);
@@ -58,7 +58,7 @@ export function studyThreads(workers: number, shell: Shell): Pool<StudyJob, RunR
 }
 
 /** @param text the scenario. */
-export function threadsFor(text: string, workers: number, shell: Shell): RunPool {
+export function createThreadPool(text: string, workers: number, shell: Shell): RunPool {
   const pool = studyThreads(workers, shell);
   const jobs = (tasks: readonly RunTask[]) => tasks.map((task) => ({ text, task }));
   return { run: (tasks, done) => pool.run(jobs(tasks), () => true, done), close: () => pool.close() };

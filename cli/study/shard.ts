@@ -1,7 +1,7 @@
 /** `--shard 3/10`: one of ten parts of a study, for machines that share nothing. */
 import type { Results } from '../../sim/study/results.ts';
 import type { RunTask } from '../../sim/study/run.ts';
-import { unexpected } from '../shell/errors.ts';
+import { invalidOption } from '../shell/errors.ts';
 
 export interface Shard {
   readonly part: number;
@@ -9,10 +9,10 @@ export interface Shard {
 }
 
 /** @throws InputError unless it is like `3/10`. */
-export function shardOf(text: string): Shard {
+export function parseShard(text: string): Shard {
   const [, part, parts] = /^(\d{1,6})\/(\d{1,6})$/.exec(text) ?? [];
   if (Number(part) >= 1 && Number(part) <= Number(parts)) return { part: Number(part), parts: Number(parts) };
-  throw unexpected('--shard', text, 'a part like 1/10, 2/10, … 10/10');
+  throw invalidOption('--shard', text, 'a part like 1/10, 2/10, … 10/10');
 }
 
 /** What one command has to run. */
@@ -36,7 +36,7 @@ export function wholeStudy(results: Results): Share {
  *
  * @param results without any run.
  */
-export function shareOf({ part, parts }: Shard, results: Results): Share {
+export function selectShare({ part, parts }: Shard, results: Results): Share {
   const hashes = results.missing().map(({ run }) => run);
   const ours = new Set(hashes.sort().filter((_, index) => index % parts === part - 1));
   return { missing: () => results.missing().filter(({ run }) => ours.has(run)), needed: () => ours.size };

@@ -12,33 +12,33 @@ import { QueuePool } from '../queue/pool.ts';
 import { QueueServer } from '../queue/server.ts';
 import { EXIT, type ExitCode, exitAfter } from '../shell/exit-code.ts';
 import { printJson, printLines, type Shell } from '../shell/shell.ts';
-import { typed } from '../shell/user.ts';
+import { commandName } from '../shell/user.ts';
 import { layoutFor } from '../text/layout.ts';
-import { type FinishedStudy, folderFor, writeResults, writeStudy } from './folder.ts';
-import { type JournalLine, journalName, linesIn, studyJournal } from './journal.ts';
+import { defaultFolder, type FinishedStudy, writeResults, writeStudy } from './folder.ts';
+import { type JournalLine, journalName, readJournals, studyJournal } from './journal.ts';
 import { loadStudy } from './load.ts';
 import { studyProgress } from './progress.ts';
-import { runMissing, threadsFor } from './runs.ts';
-import { shardOf, shareOf, wholeStudy } from './shard.ts';
+import { createThreadPool, runMissing } from './runs.ts';
+import { parseShard, selectShare, wholeStudy } from './shard.ts';
 import { resultLines } from './text.ts';
 
 export async function study(file: string, options: StudyOptions, shell: Shell): Promise<ExitCode> {
   const workers = threadCount(options.workers);
-  const shard = options.shard === undefined ? null : shardOf(options.shard);
+  const shard = options.shard === undefined ? null : parseShard(options.shard);
   const server = options.queue === undefined ? null : await QueueServer.connect(options.queue, shell);
   const [loaded, code] = await Promise.all([loadStudy({ file, ...options }, shell), codeHash(ownModule(shell))]);
   const { text } = loaded.source;
-  const out = options.out ?? folderFor(file);
+  const out = options.out ?? defaultFolder(file);
   const journal = studyJournal(out, shell.env, journalName(shard));
-  const before = linesIn([out], shell.env);
+  const before = readJournals([out], shell.env);
   writeStudy(out, loaded, shell);
   const results = new Results(loaded.study);
-  const share = shard === null ? wholeStudy(results) : shareOf(shard, results);
+  const share = shard === null ? wholeStudy(results) : selectShare(shard, results);
   for (const line of before) if (line.code === code) results.add(line);
   const { palette, width } = layoutFor(shell, options.color);
   const progress = options.quiet === true ? null : await studyProgress(results, share, palette, shell);
   const runs = {
-    open: () => (server === null ? threadsFor(text, workers, shell) : QueuePool.open(text, code, server, shell)),
+    open: () => (server === null ? createThreadPool(text, workers, shell) : QueuePool.open(text, code, server, shell)),
     missing: share.missing,
     done: (result: RunResult) => {
       results.add(result);
@@ -47,7 +47,7 @@ export async function study(file: string, options: StudyOptions, shell: Shell): 
     },
   };
   const signal = await runMissing(runs, shell).finally(() => progress?.finish());
-  if (options.json === true) printJson(shell, jsonOf(results));
+  if (options.json === true) printJson(shell, toJson(results));
   else if (shard === null) printLines(shell, resultLines(results, palette, width));
   if (signal !== null) {
     if (shard === null && results.runs().length > 0) {
@@ -59,7 +59,7 @@ export async function study(file: string, options: StudyOptions, shell: Shell): 
   }
   if (shard === null) return finishStudy(out, { ...loaded, results, code }, before, shell);
   shell.out.write(
-    `Shard ${shard.part}/${shard.parts} has ended. After the last one: ${typed(shell.env)} study merge ${visible(out)}\n`,
+    `Shard ${shard.part}/${shard.parts} has ended. After the last one: ${commandName(shell.env)} study merge ${visible(out)}\n`,
   );
   return isBroken(results) ? EXIT.expectationFailed : EXIT.ok;
 }
@@ -72,7 +72,7 @@ export async function finishStudy(
   shell: Shell,
 ): Promise<ExitCode> {
   const { results, code } = finished;
-  studyJournal(out, shell.env).write(inOrder(results, lines, code));
+  studyJournal(out, shell.env).write(sortJournal(results, lines, code));
   await writeResults(out, finished, shell);
   shell.err.write(`${visible(out)}/report.html has the plots; open it in a browser\n`);
   return exitCodeFor(results);
@@ -89,14 +89,14 @@ function isBroken(results: Results): boolean {
 }
 
 /** The runs of this study by cell and seed, then all others as they were. */
-export function inOrder(results: Results, before: readonly JournalLine[], code: string): readonly JournalLine[] {
+export function sortJournal(results: Results, before: readonly JournalLine[], code: string): readonly JournalLine[] {
   const ours = results.runs().map((run) => ({ code, ...run }));
   const names = new Set(ours.map(({ run }) => run));
   return [...ours, ...before.filter((line) => line.code !== code || !names.has(line.run))];
 }
 
 /** The mean of each measure in each cell, with half the width of its 95 % interval. */
-function jsonOf(results: Results) {
+function toJson(results: Results) {
   const { question, measures } = results.study;
   const cells = results.cells().map(({ cell, runs, estimates }) => ({
     cell: cell.name,

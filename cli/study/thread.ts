@@ -2,7 +2,7 @@
 import { Piscina } from 'piscina';
 import { systems } from '../../protocols/registry.ts';
 import { Plans, type RunResult, type RunTask, runOf } from '../../sim/study/run.ts';
-import { joined } from '../load/own-systems.ts';
+import { addOwnSystems } from '../load/own-systems.ts';
 
 export interface WorkerData {
   readonly ownSystems: string | null;
@@ -15,7 +15,7 @@ export interface StudyJob {
 }
 
 const { ownSystems } = Piscina.workerData as WorkerData;
-const all = await joined(systems, ownSystems);
+const all = await addOwnSystems(systems, ownSystems);
 /** Those of the last study. */
 let latest = { text: '', plans: new Plans('', all) };
 

@@ -13,24 +13,26 @@ import { ownModule } from '../load/own-systems.ts';
 import { InputError } from '../shell/errors.ts';
 import { EXIT, type ExitCode, exitAfter } from '../shell/exit-code.ts';
 import type { Shell } from '../shell/shell.ts';
-import { fromUser, typed } from '../shell/user.ts';
-import { folderFor, SCENARIO } from './folder.ts';
-import { JOURNAL, type JournalLine, linesIn } from './journal.ts';
-import { runMissing, threadsFor } from './runs.ts';
+import { commandName, resolveUserPath } from '../shell/user.ts';
+import { defaultFolder, SCENARIO } from './folder.ts';
+import { JOURNAL, type JournalLine, readJournals } from './journal.ts';
+import { createThreadPool, runMissing } from './runs.ts';
 
 /** @param file the study, or the folder with its results. */
 export async function verifyStudy(file: string, sample: number, shell: Shell): Promise<ExitCode> {
-  const folder = resultsOf(file, shell.env);
-  if (!existsSync(fromUser(join(folder, JOURNAL), shell.env)))
-    throw new InputError(`${folder}: there is no ${JOURNAL}\n  hint: ${typed(shell.env)} study ${file} makes one`);
+  const folder = findResultsFolder(file, shell.env);
+  if (!existsSync(resolveUserPath(join(folder, JOURNAL), shell.env)))
+    throw new InputError(
+      `${folder}: there is no ${JOURNAL}\n  hint: ${commandName(shell.env)} study ${file} makes one`,
+    );
   const text = readText(join(folder, SCENARIO), shell.env);
   const code = await codeHash(ownModule(shell));
-  const lines = oneForEachRun(linesFor(text, linesIn([folder], shell.env)), code);
-  const chosen = spread(lines, sample);
+  const lines = dedupeRuns(filterByScenario(text, readJournals([folder], shell.env)), code);
+  const chosen = sampleEvenly(lines, sample);
   const again = new Map<string, RunResult>();
   const missing = () => chosen.flatMap(({ run, seed, set }) => (again.has(run) ? [] : { run, seed, set }));
   const done = (result: RunResult) => void again.set(result.run, result);
-  const open = () => threadsFor(text, threadCount(), shell);
+  const open = () => createThreadPool(text, threadCount(), shell);
   const signal = await runMissing({ open, missing, done }, shell);
   if (signal !== null) return exitAfter(signal);
   const changed = chosen.filter((line) => !isSame(line, again.get(line.run), code));
@@ -49,13 +51,13 @@ function isSame(line: JournalLine, again: RunResult | undefined, code: string): 
   return line.code !== code || JSON.stringify(line.values) === JSON.stringify(again.values);
 }
 
-function resultsOf(file: string, env: Shell['env']): string {
+function findResultsFolder(file: string, env: Shell['env']): string {
   if (isFolder(file, env)) return file;
-  return existsSync(fromUser(join(dirname(file), JOURNAL), env)) ? dirname(file) : folderFor(file);
+  return existsSync(resolveUserPath(join(dirname(file), JOURNAL), env)) ? dirname(file) : defaultFolder(file);
 }
 
 /** Joined journals may have runs of other scenarios too. */
-function linesFor(text: string, lines: readonly JournalLine[]): readonly JournalLine[] {
+function filterByScenario(text: string, lines: readonly JournalLine[]): readonly JournalLine[] {
   const edits = new Map(lines.map(({ set }) => [set.join('\n'), set] as const));
   const hashes = new Map([...edits].map(([key, set]) => [key, hashOfScenario(text, set)]));
   return lines.filter(({ run, seed, set }) => {
@@ -65,13 +67,13 @@ function linesFor(text: string, lines: readonly JournalLine[]): readonly Journal
 }
 
 /** The line of this code, if there is one. */
-function oneForEachRun(lines: readonly JournalLine[], code: string): readonly JournalLine[] {
+function dedupeRuns(lines: readonly JournalLine[], code: string): readonly JournalLine[] {
   const ours = lines.filter((line) => line.code === code);
   return [...new Map([...lines, ...ours].map((line) => [line.run, line])).values()];
 }
 
 /** Up to `count` lines, evenly from all. */
-function spread(lines: readonly JournalLine[], count: number): readonly JournalLine[] {
+function sampleEvenly(lines: readonly JournalLine[], count: number): readonly JournalLine[] {
   const step = Math.max(1, lines.length / count);
   return Array.from({ length: Math.min(count, lines.length) }, (_, index) => lines[Math.floor(index * step)]);
 }

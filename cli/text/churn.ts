@@ -1,22 +1,24 @@
 import { counted, formatNumber } from '../../sim/report/format.ts';
 import type { Report } from '../../sim/report/report.ts';
-import { hanging, type Page } from './layout.ts';
-import { some } from './quantities.ts';
+import { hangingIndent, type ReportLayout } from './layout.ts';
+import { countIfAny } from './quantities.ts';
 
 /** What each churn entry of the scenario did, with a warning for processes that could not join. */
-export function churnLines({ churn }: Report, { palette, width }: Page): readonly string[] {
+export function churnLines({ churn }: Report, { palette, width }: ReportLayout): readonly string[] {
   return churn.flatMap(({ line, joins, returns, leaves, crashes, notJoined }) => {
     const counts = [
       `${formatNumber(joins)} joined`,
-      ...some(returns, 'came back'),
+      ...countIfAny(returns, 'came back'),
       `${formatNumber(leaves)} left`,
       `${formatNumber(crashes)} crashed`,
     ];
     return [
-      ...hanging(line === null ? '' : `line ${line}: `, counts.join(', '), 2, width),
+      ...hangingIndent(line === null ? '' : `line ${line}: `, counts.join(', '), 2, width),
       ...(notJoined === 0
         ? []
-        : hanging('! ', `${counted(notJoined, 'process', 'processes')} could not join`, 2, width).map(palette.warning)),
+        : hangingIndent('! ', `${counted(notJoined, 'process', 'processes')} could not join`, 2, width).map(
+            palette.warning,
+          )),
     ];
   });
 }

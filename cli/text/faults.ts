@@ -2,10 +2,10 @@ import type { FaultReport } from '../../sim/report/faults.ts';
 import { formatNumber } from '../../sim/report/format.ts';
 import type { Report } from '../../sim/report/report.ts';
 import { visible } from '../../sim/visible.ts';
-import { hanging, type Page, table } from './layout.ts';
+import { hangingIndent, type ReportLayout, table } from './layout.ts';
 
 /** The faults and what they changed, and all other actions that changed nothing. */
-export function faultLines({ faults, scenario }: Report, page: Page): readonly string[] {
+export function faultLines({ faults, scenario }: Report, page: ReportLayout): readonly string[] {
   const shown = faults.filter(({ isFault, nothingBecause }) => isFault || nothingBecause !== null);
   if (shown.length === 0) return [];
   const real = shown.filter(({ nothingBecause }) => nothingBecause === null);
@@ -20,18 +20,18 @@ export function faultLines({ faults, scenario }: Report, page: Page): readonly s
     ...(rows.length === 0 ? [] : table([head, ...rows], ['left', 'right', 'right', 'right'], 2, page.width)),
     ...shown
       .filter(({ nothingBecause }) => nothingBecause !== null)
-      .flatMap((fault) => idle(fault, scenario.file, page)),
+      .flatMap((fault) => noEffectLines(fault, scenario.file, page)),
   ];
 }
 
 /** Faults that never happened, although the run reached its end. The transcript has the others. */
-export function missedFaultLines({ faults, run, scenario }: Report, page: Page): readonly string[] {
+export function missedFaultLines({ faults, run, scenario }: Report, page: ReportLayout): readonly string[] {
   const missed = run.ending === 'complete' ? faults.filter(({ struck }) => struck === 0) : [];
-  return missed.flatMap((fault) => idle(fault, scenario.file, page));
+  return missed.flatMap((fault) => noEffectLines(fault, scenario.file, page));
 }
 
 /** For the last line of a report: without any change, the run has tested less than it seems. */
-export function idleFaultsText({ faults, run }: Pick<Report, 'faults' | 'run'>): string {
+export function noEffectText({ faults, run }: Pick<Report, 'faults' | 'run'>): string {
   const real = faults.filter(({ isFault }) => isFault);
   if (run.ending !== 'complete' || real.length === 0 || real.some(({ nothingBecause }) => nothingBecause === null))
     return '';
@@ -40,7 +40,11 @@ export function idleFaultsText({ faults, run }: Pick<Report, 'faults' | 'run'>):
     : ` But none of the ${real.length} faults changed anything.`;
 }
 
-function idle({ label, line, nothingBecause }: FaultReport, file: string, { palette, width }: Page): readonly string[] {
+function noEffectLines(
+  { label, line, nothingBecause }: FaultReport,
+  file: string,
+  { palette, width }: ReportLayout,
+): readonly string[] {
   const place = line === null ? '' : ` (${file}:${line})`;
-  return hanging('! ', `${label}${place} changed nothing: ${nothingBecause}`, 2, width).map(palette.warning);
+  return hangingIndent('! ', `${label}${place} changed nothing: ${nothingBecause}`, 2, width).map(palette.warning);
 }

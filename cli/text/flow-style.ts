@@ -1,17 +1,17 @@
 import { visible } from '../../sim/visible.ts';
 
 /** A plain value in YAML's flow style: easier to read and to wrap than JSON. */
-export function flow(value: unknown): string {
-  if (Array.isArray(value)) return `[${value.map(flow).join(', ')}]`;
+export function formatFlow(value: unknown): string {
+  if (Array.isArray(value)) return `[${value.map(formatFlow).join(', ')}]`;
   if (typeof value !== 'object' || value === null)
     return typeof value === 'string' && /^[\w.-]+$/.test(value) ? value : visible(JSON.stringify(value));
-  const entries = Object.entries(value).map(([key, entry]) => `${visible(key)}: ${flow(entry)}`);
+  const entries = Object.entries(value).map(([key, entry]) => `${visible(key)}: ${formatFlow(entry)}`);
   return `{${entries.join(', ')}}`;
 }
 
 /** Like `flow`, but cut at the end of an entry after at most `most` characters. */
-export function flowWithin(value: unknown, most: number): string {
-  const text = flow(value);
+export function formatFlowWithin(value: unknown, most: number): string {
+  const text = formatFlow(value);
   if (text.length <= most) return text;
   const end = text.lastIndexOf(', ', most);
   return `${text.slice(0, end < 0 ? most : end + 2)}…`;

@@ -8,7 +8,7 @@ export interface Layout {
 }
 
 /** The layout of a report. */
-export interface Page extends Layout {
+export interface ReportLayout extends Layout {
   /** Whether to print all tables. */
   readonly details: boolean;
   /** Whether each name in them is followed by what it means. */
@@ -33,7 +33,7 @@ export function widthOf(text: string): number {
 }
 
 /** Breaks a text at spaces into lines of at most that width. A longer word has its own line. */
-export function wrapped(text: string, width: number): readonly string[] {
+export function wrapText(text: string, width: number): readonly string[] {
   const lines: string[] = [];
   let line = '';
   for (const word of text.split(/\s+/).filter((candidate) => candidate !== '')) {
@@ -49,20 +49,20 @@ export function wrapped(text: string, width: number): readonly string[] {
 
 /** A paragraph with each line indented. */
 export function paragraph(text: string, indent: number, width: number): readonly string[] {
-  return wrapped(text, Math.max(20, width - indent)).map((line) => ' '.repeat(indent) + line);
+  return wrapText(text, Math.max(20, width - indent)).map((line) => ' '.repeat(indent) + line);
 }
 
 /** A paragraph that begins with a mark; its other lines are indented to the text. */
-export function hanging(mark: string, text: string, indent: number, width: number): readonly string[] {
+export function hangingIndent(mark: string, text: string, indent: number, width: number): readonly string[] {
   const inner = indent + widthOf(mark);
-  const [first = '', ...rest] = wrapped(text, Math.max(20, width - inner));
+  const [first = '', ...rest] = wrapText(text, Math.max(20, width - inner));
   return [`${' '.repeat(indent)}${mark}${first}`, ...rest.map((line) => ' '.repeat(inner) + line)];
 }
 
 /** The definition of a name, if `--definitions` is set. */
-export function definitionLines(name: string, description: string, page: Page): readonly string[] {
+export function definitionLines(name: string, description: string, page: ReportLayout): readonly string[] {
   if (!page.definitions || description === '') return [];
-  return hanging(`${name}: `, description, 4, page.width).map(page.palette.dim);
+  return hangingIndent(`${name}: `, description, 4, page.width).map(page.palette.dim);
 }
 
 export type Align = 'left' | 'right';
@@ -85,16 +85,16 @@ export function table(
   // The first column gets the space that the others leave.
   const first = Math.min(widths[0], Math.max(room, 0));
   return rows.flatMap((row) => {
-    const cells = row.slice(1).map((cell, index) => padded(cell, widths[index + 1], aligns[index + 1]));
+    const cells = row.slice(1).map((cell, index) => pad(cell, widths[index + 1], aligns[index + 1]));
     const tail = cells.map((cell) => ' '.repeat(GAP) + cell).join('');
     const head = ' '.repeat(indent);
-    if (widthOf(row[0]) <= first) return [`${head}${padded(row[0], first, aligns[0])}${tail}`.trimEnd()];
+    if (widthOf(row[0]) <= first) return [`${head}${pad(row[0], first, aligns[0])}${tail}`.trimEnd()];
     const below = `${head}${' '.repeat(first)}${tail}`.trimEnd();
     return [`${head}${row[0]}`, ...(below === '' ? [] : [below])];
   });
 }
 
-function padded(text: string, width: number, align: Align): string {
+function pad(text: string, width: number, align: Align): string {
   const space = ' '.repeat(Math.max(0, width - widthOf(text)));
   return align === 'left' ? text + space : space + text;
 }

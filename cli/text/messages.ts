@@ -1,7 +1,7 @@
 import { counted, formatNumber } from '../../sim/report/format.ts';
 import type { Report } from '../../sim/report/report.ts';
-import { hanging, type Page } from './layout.ts';
-import { some } from './quantities.ts';
+import { hangingIndent, type ReportLayout } from './layout.ts';
+import { countIfAny } from './quantities.ts';
 
 const REASONS: Readonly<Record<string, string>> = {
   lost: 'lost on the way',
@@ -17,23 +17,23 @@ const REASONS: Readonly<Record<string, string>> = {
 /** The other kinds are added up. */
 const SHOWN_KINDS = 12;
 
-export function messageLines({ messages }: Report, { width }: Page): readonly string[] {
+export function messageLines({ messages }: Report, { width }: ReportLayout): readonly string[] {
   const { sent, duplicated, delivered, dropped, inFlight, retransmitted, bytes } = messages;
   if (sent === 0) return [];
   const counts = [
     `${formatNumber(sent)} sent`,
-    ...some(duplicated, 'duplicated'),
+    ...countIfAny(duplicated, 'duplicated'),
     `${formatNumber(delivered)} delivered`,
     `${formatNumber(dropped)} dropped`,
-    ...some(inFlight, 'still in flight'),
-    ...some(retransmitted, 'retransmissions'),
-    ...some(bytes, 'bytes'),
+    ...countIfAny(inFlight, 'still in flight'),
+    ...countIfAny(retransmitted, 'retransmissions'),
+    ...countIfAny(bytes, 'bytes'),
   ];
-  const reasons = Object.entries(messages.droppedBy).flatMap(([why, count]) => some(count, REASONS[why] ?? why));
+  const reasons = Object.entries(messages.droppedBy).flatMap(([why, count]) => countIfAny(count, REASONS[why] ?? why));
   return [
-    ...hanging('', counts.join(', '), 2, width),
-    ...(reasons.length === 0 ? [] : hanging('dropped: ', reasons.join(', '), 2, width)),
-    ...hanging('by kind: ', kinds(messages.sentByKind).join(', '), 2, width),
+    ...hangingIndent('', counts.join(', '), 2, width),
+    ...(reasons.length === 0 ? [] : hangingIndent('dropped: ', reasons.join(', '), 2, width)),
+    ...hangingIndent('by kind: ', kinds(messages.sentByKind).join(', '), 2, width),
   ];
 }
 

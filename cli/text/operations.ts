@@ -4,14 +4,14 @@ import { formatNumber, formatShare } from '../../sim/report/format.ts';
 import { distributionsIn, type NamedDistribution } from '../../sim/report/histogram-table.ts';
 import type { OperationsReport, VerdictReport } from '../../sim/report/operations.ts';
 import type { Report } from '../../sim/report/report.ts';
-import { definitionLines, hanging, type Page, table } from './layout.ts';
-import { brief, unitSuffix } from './quantities.ts';
+import { definitionLines, hangingIndent, type ReportLayout, table } from './layout.ts';
+import { formatBrief, unitSuffix } from './quantities.ts';
 
 /** Counts next to `begun`. A column with only zeros is left out. */
 const COLUMNS = ['completed', 'aborted', 'pending', 'skipped'] as const;
 
 /** Each kind of operation with its counts, then with its verdicts. */
-export function operationLines({ operations, measuredFromUs }: Report, page: Page): readonly string[] {
+export function operationLines({ operations, measuredFromUs }: Report, page: ReportLayout): readonly string[] {
   if (operations.length === 0) return [];
   const columns = COLUMNS.filter((column) => column === 'completed' || operations.some((entry) => entry[column] > 0));
   const head = ['', 'begun', ...columns].map((cell) => page.palette.dim(cell));
@@ -27,23 +27,23 @@ export function operationLines({ operations, measuredFromUs }: Report, page: Pag
 }
 
 /** Operations that began in the warm-up. */
-function warmUpLines({ plural, warmUp }: OperationsReport, end: string, page: Page): readonly string[] {
+function warmUpLines({ plural, warmUp }: OperationsReport, end: string, page: ReportLayout): readonly string[] {
   if (warmUp === undefined) return [];
   const { begun, bad } = warmUp;
   const text = `${formatNumber(begun)} began before ${end} and are not counted${bad === 0 ? '' : `, ${formatNumber(bad)} of them with a bad verdict`}`;
-  return hanging(`${plural}: `, text, 2, page.width);
+  return hangingIndent(`${plural}: `, text, 2, page.width);
 }
 
-function verdictLines({ plural, verdicts }: OperationsReport, page: Page): readonly string[] {
+function verdictLines({ plural, verdicts }: OperationsReport, page: ReportLayout): readonly string[] {
   if (verdicts.length === 0) return [];
   const counts = verdicts.map(
-    (verdict) => `${formatNumber(verdict.count)} ${painted(verdict, page)} (${formatShare(verdict.share, 2)})`,
+    (verdict) => `${formatNumber(verdict.count)} ${colourVerdict(verdict, page)} (${formatShare(verdict.share, 2)})`,
   );
   const defined = verdicts.flatMap(({ verdict, description }) => definitionLines(verdict, description, page));
-  return [...hanging(`${plural}: `, counts.join(', '), 2, page.width), ...defined];
+  return [...hangingIndent(`${plural}: `, counts.join(', '), 2, page.width), ...defined];
 }
 
-function painted({ verdict, good }: VerdictReport, { palette }: Page): string {
+function colourVerdict({ verdict, good }: VerdictReport, { palette }: ReportLayout): string {
   if (good) return palette.good(verdict);
   return verdict === 'aborted' ? verdict : palette.bad(verdict);
 }
@@ -51,14 +51,14 @@ function painted({ verdict, good }: VerdictReport, { palette }: Page): string {
 const STATISTICS = ['mean', 'p1', 'p50', 'p90', 'p99', 'max'] as const;
 
 /** One line each, then their histograms. */
-export function distributionLines(report: Report, page: Page): readonly string[] {
+export function distributionLines(report: Report, page: ReportLayout): readonly string[] {
   const all = distributionsIn(report);
   if (all.length === 0) return [];
   const head = ['', 'count', ...STATISTICS].map((cell) => page.palette.dim(cell));
   const rows = all.map(({ name, unit, distribution }) => [
     name + unitSuffix(name, unit),
     formatNumber(distribution.count),
-    ...STATISTICS.map((statistic) => brief(distribution[statistic], unit)),
+    ...STATISTICS.map((statistic) => formatBrief(distribution[statistic], unit)),
   ]);
   return [
     ...table([head, ...rows], ['left', ...head.slice(1).map(() => 'right' as const)], 2, page.width),
@@ -73,5 +73,5 @@ function histogramRow({ name, unit, distribution }: NamedDistribution): readonly
   if (min === max) return [];
   // Bins without values are gaps.
   const bars = histogram.counts.map((count) => (count === 0 ? Number.NaN : count));
-  return [[name, brief(min, unit), sparkline(bars, bars.length), brief(max, unit)]];
+  return [[name, formatBrief(min, unit), sparkline(bars, bars.length), formatBrief(max, unit)]];
 }

@@ -3,7 +3,7 @@ import { formatDuration, HOUR, MINUTE, SECOND } from '../../sim/index.ts';
 import { formatNumber, formatShare, formatValue } from '../../sim/report/format.ts';
 
 /** A value with three digits, like percentiles. Only time and percent show their unit. */
-export function brief(value: number, unit: string): string {
+export function formatBrief(value: number, unit: string): string {
   switch (unit) {
     case 'us':
       return briefDuration(value);
@@ -35,6 +35,6 @@ export function valueAndUnit(value: number, unit: string): readonly [string, str
 }
 
 /** `3 came back`, as a part of a list; none for 0. */
-export function some(count: number, what: string): readonly string[] {
+export function countIfAny(count: number, what: string): readonly string[] {
   return count === 0 ? [] : [`${formatNumber(count)} ${what}`];
 }

@@ -5,24 +5,24 @@ import { capitalized, counted } from '../../sim/report/format.ts';
 import type { Report } from '../../sim/report/report.ts';
 import type { ExpectationResult } from '../../sim/report/results.ts';
 import { churnLines } from './churn.ts';
-import { faultLines, idleFaultsText, missedFaultLines } from './faults.ts';
-import { hanging, type Page, paragraph, wrapped } from './layout.ts';
+import { faultLines, missedFaultLines, noEffectText } from './faults.ts';
+import { hangingIndent, paragraph, type ReportLayout, wrapText } from './layout.ts';
 import { messageLines } from './messages.ts';
 import { distributionLines, operationLines } from './operations.ts';
-import { some } from './quantities.ts';
-import { numberLines, storyLines, verdictCountLines } from './summary.ts';
+import { countIfAny } from './quantities.ts';
+import { numberLines, overviewLines, verdictCountLines } from './summary.ts';
 import { transcriptLines } from './transcript.ts';
 import { valueLines } from './values.ts';
-import { breakdownLines, violationLines } from './violations.ts';
+import { contractViolationLines, violationLines } from './violations.ts';
 
-export function reportText(report: Report, page: Page): string {
+export function reportText(report: Report, page: ReportLayout): string {
   const sections = [
     headLines(report, page),
-    section('What happened', storyLines(report, page), page),
+    section('What happened', overviewLines(report, page), page),
     [...transcriptLines(report, page), ...missedFaultLines(report, page)],
     section('Was it right?', [...verdictCountLines(report, page), ...warningLines(report, page)], page),
     section('Expectations', expectationLines(report, page), page),
-    section('What broke', [...breakdownLines(report, page), ...violationLines(report, page)], page),
+    section('What broke', [...contractViolationLines(report, page), ...violationLines(report, page)], page),
     section('How much', numberLines(report, page), page),
     ...(page.details ? detailSections(report, page) : []),
     [...resultLines(report, page), ...(report.why === null ? [] : [`Why? ${report.why}`])],
@@ -33,7 +33,7 @@ export function reportText(report: Report, page: Page): string {
     .join('\n\n')}\n`;
 }
 
-function detailSections(report: Report, page: Page): readonly (readonly string[])[] {
+function detailSections(report: Report, page: ReportLayout): readonly (readonly string[])[] {
   return [
     section('The run', runLines(report, page), page),
     section('Operations', operationLines(report, page), page),
@@ -45,11 +45,11 @@ function detailSections(report: Report, page: Page): readonly (readonly string[]
   ];
 }
 
-function section(title: string, lines: readonly string[], { palette }: Page): readonly string[] {
+function section(title: string, lines: readonly string[], { palette }: ReportLayout): readonly string[] {
   return lines.length === 0 ? [] : [palette.heading(title), ...lines];
 }
 
-function headLines({ scenario, run }: Report, { palette, width }: Page): readonly string[] {
+function headLines({ scenario, run }: Report, { palette, width }: ReportLayout): readonly string[] {
   const { title, file, system, variant, nodes, seed, overrides, files = [] } = scenario;
   const facts = [
     `${system}, variant ${variant}`,
@@ -58,7 +58,7 @@ function headLines({ scenario, run }: Report, { palette, width }: Page): readonl
     ...overrides.map((override) => `with ${override}`),
   ];
   return [
-    ...wrapped(capitalized(title), width).map(palette.heading),
+    ...wrapText(capitalized(title), width).map(palette.heading),
     ...paragraph(`${file}: ${facts.join(', ')}`, 0, width).map(palette.dim),
     ...files.flatMap((read) => paragraph(`${read.file}: ${read.form}`, 0, width)).map(palette.dim),
     ...earlyEnd(run).map(palette.warning),
@@ -71,9 +71,9 @@ function earlyEnd({ ending, reachedUs, durationUs }: Report['run']): readonly st
   return [`${how} at ${formatDuration(reachedUs)} of ${formatDuration(durationUs)}`];
 }
 
-function runLines({ run, measuredFromUs }: Report, { width }: Page): readonly string[] {
+function runLines({ run, measuredFromUs }: Report, { width }: ReportLayout): readonly string[] {
   const { processes } = run;
-  const states = (['up', 'paused', 'down', 'gone'] as const).flatMap((status) => some(processes[status], status));
+  const states = (['up', 'paused', 'down', 'gone'] as const).flatMap((status) => countIfAny(processes[status], status));
   const created = counted(processes.created, 'process', 'processes');
   return [
     ...paragraph(`${created}; at the end ${states.join(', ')}`, 2, width),
@@ -83,14 +83,14 @@ function runLines({ run, measuredFromUs }: Report, { width }: Page): readonly st
   ];
 }
 
-function warningLines({ warnings }: Report, { palette, width }: Page): readonly string[] {
-  return warnings.flatMap((warning) => hanging('! ', warning, 2, width).map(palette.warning));
+function warningLines({ warnings }: Report, { palette, width }: ReportLayout): readonly string[] {
+  return warnings.flatMap((warning) => hangingIndent('! ', warning, 2, width).map(palette.warning));
 }
 
-const MARKS = { passed: 'holds   ', failed: 'FAILED  ', undecided: 'OPEN    ' } as const;
+const LABELS = { passed: 'holds   ', failed: 'FAILED  ', undecided: 'OPEN    ' } as const;
 const COLOURS = { passed: 'good', failed: 'bad', undecided: 'warning' } as const;
 
-function expectationLines({ expectations, scenario, run }: Report, page: Page): readonly string[] {
+function expectationLines({ expectations, scenario, run }: Report, page: ReportLayout): readonly string[] {
   // Why expectations are open is clear if the run ended early: the last line says so.
   const isClear = (result: Result) => result === 'passed' || (result === 'undecided' && run.ending !== 'complete');
   return expectations.flatMap((expectation) =>
@@ -101,53 +101,53 @@ function expectationLines({ expectations, scenario, run }: Report, page: Page): 
 }
 
 /** The expectations that do not hold, with their reasons. */
-export function failureLines({ expectations, scenario }: Report, page: Page): readonly string[] {
+export function failureLines({ expectations, scenario }: Report, page: ReportLayout): readonly string[] {
   return expectations.flatMap((expectation) =>
     expectation.result === 'passed' ? [] : wholeExpectation(expectation, scenario.file, page),
   );
 }
 
-function shortExpectation(expectation: ExpectationResult, page: Page): readonly string[] {
+function shortExpectation(expectation: ExpectationResult, page: ReportLayout): readonly string[] {
   const { text, result, brief } = expectation;
   return [
-    ...hanging(markOf(result, page), `${text}${brief === '' ? '' : ` – ${brief}`}`, 2, page.width),
+    ...hangingIndent(resultLabel(result, page), `${text}${brief === '' ? '' : ` – ${brief}`}`, 2, page.width),
     ...couldNotFailLines(expectation, page),
   ];
 }
 
-function couldNotFailLines({ couldNotFail, result }: ExpectationResult, page: Page): readonly string[] {
+function couldNotFailLines({ couldNotFail, result }: ExpectationResult, page: ReportLayout): readonly string[] {
   if (couldNotFail === null) return [];
   const text = `could not have failed: ${couldNotFail}`;
-  return paragraph(text, 2 + MARKS[result].length, page.width).map(page.palette.warning);
+  return paragraph(text, 2 + LABELS[result].length, page.width).map(page.palette.warning);
 }
 
-function wholeExpectation(expectation: ExpectationResult, file: string, page: Page): readonly string[] {
+function wholeExpectation(expectation: ExpectationResult, file: string, page: ReportLayout): readonly string[] {
   const { text, line, result, finding } = expectation;
   const place = result === 'passed' || line === null ? '' : ` (${file}:${line})`;
   return [
-    ...hanging(markOf(result, page), text + place, 2, page.width),
+    ...hangingIndent(resultLabel(result, page), text + place, 2, page.width),
     ...(finding === expectation.couldNotFail
       ? []
-      : paragraph(finding, 2 + MARKS[result].length, page.width).map(page.palette.dim)),
+      : paragraph(finding, 2 + LABELS[result].length, page.width).map(page.palette.dim)),
     ...couldNotFailLines(expectation, page),
   ];
 }
 
-function markOf(result: Result, { palette }: Page): string {
-  return palette[COLOURS[result]](MARKS[result]);
+function resultLabel(result: Result, { palette }: ReportLayout): string {
+  return palette[COLOURS[result]](LABELS[result]);
 }
 
 /** The result in one line, at the end. */
-function resultLines(report: Report, { palette, width }: Page): readonly string[] {
+function resultLines(report: Report, { palette, width }: ReportLayout): readonly string[] {
   const { result, expectations, run, violations, breakdown } = report;
   if (breakdown !== null) {
     const text = `The run ended at ${formatDuration(breakdown.timeUs)}: the system broke the rule "${breakdown.rule}". See "What broke".`;
-    return wrapped(text, width).map(palette.bad);
+    return wrapText(text, width).map(palette.bad);
   }
   if (expectations.length === 0) return [countLine(report)];
   const early = run.ending === 'complete' ? '' : ` The run ended early, at ${formatDuration(run.reachedUs)}.`;
   const broken = violations.some(({ isFailure }) => isFailure) ? ' See "What broke" to reproduce it.' : '';
-  return wrapped(countLine(report) + idleFaultsText(report) + early + broken, width).map(palette[COLOURS[result]]);
+  return wrapText(countLine(report) + noEffectText(report) + early + broken, width).map(palette[COLOURS[result]]);
 }
 
 /** `7 of 9 expectations hold, 1 failed, 1 is open.` */

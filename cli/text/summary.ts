@@ -2,8 +2,8 @@
 import { counted, formatNumber } from '../../sim/report/format.ts';
 import type { VerdictReport } from '../../sim/report/operations.ts';
 import type { Report } from '../../sim/report/report.ts';
-import { hanging, type Page, paragraph, table } from './layout.ts';
-import { brief, some, unitSuffix } from './quantities.ts';
+import { hangingIndent, paragraph, type ReportLayout, table } from './layout.ts';
+import { countIfAny, formatBrief, unitSuffix } from './quantities.ts';
 
 /** Kinds of operations to name; the others are added up. */
 const KINDS = 3;
@@ -11,28 +11,28 @@ const KINDS = 3;
 const MEASURES = 2;
 
 /** Who took part, what happened to them, and what clients asked. */
-export function storyLines(report: Report, { width }: Page): readonly string[] {
-  const sentences = [castText(report), askedText(report), ...randomFaults(report)];
+export function overviewLines(report: Report, { width }: ReportLayout): readonly string[] {
+  const sentences = [participantsText(report), workloadText(report), ...randomFaults(report)];
   return paragraph(sentences.filter((sentence) => sentence !== '').join(' '), 2, width);
 }
 
 /** `166 peers took part: 102 joined later, 52 left, 44 crashed.` */
-function castText({ run, churn }: Report): string {
+function participantsText({ run, churn }: Report): string {
   const sum = (key: 'joins' | 'returns' | 'leaves' | 'crashes' | 'notJoined') =>
     churn.reduce((total, tally) => total + tally[key], 0);
   const changes = [
-    ...some(sum('joins'), 'joined later'),
-    ...some(sum('leaves'), 'left'),
-    ...some(sum('crashes'), 'crashed'),
-    ...some(sum('returns'), 'came back'),
-    ...some(sum('notJoined'), 'could not join'),
+    ...countIfAny(sum('joins'), 'joined later'),
+    ...countIfAny(sum('leaves'), 'left'),
+    ...countIfAny(sum('crashes'), 'crashed'),
+    ...countIfAny(sum('returns'), 'came back'),
+    ...countIfAny(sum('notJoined'), 'could not join'),
   ];
   const cast = Object.entries(run.roles).map(([role, count]) => counted(count, role));
-  return `In ${brief(run.reachedUs, 'us')}, ${listed(cast)} took part${changes.length === 0 ? '' : `: ${listed(changes)}`}.`;
+  return `In ${formatBrief(run.reachedUs, 'us')}, ${joinWithAnd(cast)} took part${changes.length === 0 ? '' : `: ${joinWithAnd(changes)}`}.`;
 }
 
 /** `Clients asked 3,645 times: 2,979 lookups, …`. The transcript of a short run has everything. */
-function askedText({ operations, transcript }: Report): string {
+function workloadText({ operations, transcript }: Report): string {
   const total = operations.reduce((sum, { begun }) => sum + begun, 0);
   if (transcript.leftOut === 0 || total === 0) return '';
   const shown = mostFrequent(operations);
@@ -44,7 +44,7 @@ function askedText({ operations, transcript }: Report): string {
   const asked =
     kinds.length === 1
       ? `Clients asked for ${kinds[0]}.`
-      : `Clients asked ${counted(total, 'time')}: ${listed(kinds)}.`;
+      : `Clients asked ${counted(total, 'time')}: ${joinWithAnd(kinds)}.`;
   const unserved = operations.reduce((sum, each) => sum + each.unserved, 0);
   return unserved === 0 ? asked : `${asked} ${counted(unserved, 'more question')} found no process that could answer.`;
 }
@@ -62,12 +62,12 @@ function randomFaults({ faults }: Report): readonly string[] {
 }
 
 /** `a, b and c`. */
-export function listed(parts: readonly string[]): string {
+export function joinWithAnd(parts: readonly string[]): string {
   return parts.length < 2 ? (parts[0] ?? '') : `${parts.slice(0, -1).join(', ')} and ${parts.at(-1)}`;
 }
 
 /** How many answers had each verdict. Operations that never went wrong share a line. */
-export function verdictCountLines({ operations }: Report, page: Page): readonly string[] {
+export function verdictCountLines({ operations }: Report, page: ReportLayout): readonly string[] {
   const judged = operations.filter(({ verdicts }) => verdicts.length > 0);
   const wentWrong = judged.filter(({ verdicts }) => verdicts.some(isWrong));
   const others = judged.filter((entry) => !wentWrong.includes(entry)).flatMap(({ verdicts }) => verdicts);
@@ -83,7 +83,7 @@ function isWrong({ verdict, good }: VerdictReport): boolean {
 }
 
 /** `✓ 616 correct  ✗ 1 wrong  2 aborted`. */
-function countsText(verdicts: readonly VerdictReport[], { palette }: Page): string {
+function countsText(verdicts: readonly VerdictReport[], { palette }: ReportLayout): string {
   const names = [...new Set(verdicts.map(({ verdict }) => verdict))];
   const counts = names.map((name) => {
     const same = verdicts.filter(({ verdict }) => verdict === name);
@@ -100,7 +100,7 @@ function countsText(verdicts: readonly VerdictReport[], { palette }: Page): stri
 }
 
 /** The few numbers that matter. `--details` has the others. */
-export function numberLines(report: Report, { width }: Page): readonly string[] {
+export function numberLines(report: Report, { width }: ReportLayout): readonly string[] {
   const { transcript, messages, run } = report;
   const { sent, dropped } = messages;
   const lost = dropped === 0 ? '' : ` (${formatNumber(dropped)} lost)`;
@@ -115,7 +115,7 @@ export function numberLines(report: Report, { width }: Page): readonly string[] 
 /** How long it took until a property was true for good: `convergence time: 59.5s`. */
 function convergenceLines({ values }: Report, width: number): readonly string[] {
   return values.flatMap(({ name, property, value, unit }) =>
-    property === undefined || value === null ? [] : hanging(`${name}: `, brief(value, unit), 2, width),
+    property === undefined || value === null ? [] : hangingIndent(`${name}: `, formatBrief(value, unit), 2, width),
   );
 }
 
@@ -123,17 +123,17 @@ function convergenceLines({ values }: Report, width: number): readonly string[] 
 function averageLines({ operations, measures }: Report, width: number): readonly string[] {
   const latencies = mostFrequent(operations).flatMap(({ plural, latency, correctLatency }) => {
     if (latency === null || latency.p50 === 0) return [];
-    const [all, correct] = [latency, correctLatency].map((each) => (each === null ? '' : brief(each.p50, 'us')));
+    const [all, correct] = [latency, correctLatency].map((each) => (each === null ? '' : formatBrief(each.p50, 'us')));
     return [`${plural} ${all}${correct === '' || correct === all ? '' : ` (correct ones ${correct})`}`];
   });
   const means = measures
     .filter(({ distribution }) => distribution.mean !== 0)
     .slice(0, MEASURES)
     .map(({ name, unit, distribution: { mean } }) => {
-      return `${name} ${brief(mean, unit)}${unitSuffix(name, unit).replace(/[()]/g, '')}`;
+      return `${name} ${formatBrief(mean, unit)}${unitSuffix(name, unit).replace(/[()]/g, '')}`;
     });
   return [
-    ...(latencies.length === 0 ? [] : hanging('median time: ', latencies.join(', '), 2, width)),
-    ...(means.length === 0 ? [] : hanging('on average: ', means.join(', '), 2, width)),
+    ...(latencies.length === 0 ? [] : hangingIndent('median time: ', latencies.join(', '), 2, width)),
+    ...(means.length === 0 ? [] : hangingIndent('on average: ', means.join(', '), 2, width)),
   ];
 }

@@ -4,7 +4,7 @@ import { formatDuration } from '../../sim/index.ts';
 import { counted } from '../../sim/report/format.ts';
 import type { Report } from '../../sim/report/report.ts';
 import type { ActionLine, AnswerLine, TranscriptLine } from '../../sim/report/transcript.ts';
-import { hanging, type Page, paragraph, table, widthOf } from './layout.ts';
+import { hangingIndent, paragraph, type ReportLayout, table, widthOf } from './layout.ts';
 
 /** Widths of the columns: when, which process, the question. The verdict is on the right. */
 interface Columns {
@@ -15,12 +15,12 @@ interface Columns {
 
 const GAP = 2;
 
-export function transcriptLines({ transcript }: Report, page: Page): readonly string[] {
+export function transcriptLines({ transcript }: Report, page: ReportLayout): readonly string[] {
   const lines = withStepsJoined(transcript.lines);
   const answers = lines.filter((line) => line.kind === 'answer');
   const time = widest(lines.map(({ startUs }) => timeText(startUs)));
   const at = widest(answers.map((line) => line.at));
-  const verdict = widest(answers.map((line) => verdictOf(line, page)));
+  const verdict = widest(answers.map((line) => verdictLabel(line, page)));
   const room = page.width - 2 - time - GAP - at - GAP - GAP - verdict;
   const question = Math.min(widest(answers.map((line) => line.question)), Math.max(20, room));
   const columns = { time, at, question };
@@ -32,7 +32,7 @@ export function transcriptLines({ transcript }: Report, page: Page): readonly st
   ];
 }
 
-function leftOutLines({ leftOut, answers, only }: Report['transcript'], page: Page): readonly string[] {
+function leftOutLines({ leftOut, answers, only }: Report['transcript'], page: ReportLayout): readonly string[] {
   if (leftOut === 0 || answers === 'none') return [];
   const hint = answers === 'some' && only.length === 0 ? ': --answers all, or --answers wrong' : '';
   return paragraph(`${counted(leftOut, 'more answer')}${hint}`, 2, page.width).map(page.palette.dim);
@@ -63,22 +63,24 @@ function withStepsJoined(lines: readonly TranscriptLine[]): readonly TranscriptL
 function actionLines(
   { startUs, what, nothingBecause }: ActionLine,
   { time }: Columns,
-  { palette, width }: Page,
+  { palette, width }: ReportLayout,
 ): readonly string[] {
   const text = nothingBecause === null ? what : `${what} (nothing happened: ${nothingBecause})`;
   const mark = `${timeText(startUs).padStart(time)}${' '.repeat(GAP)}`;
-  return hanging(palette.dim(mark), text, 2, width).map(nothingBecause === null ? palette.heading : palette.warning);
+  return hangingIndent(palette.dim(mark), text, 2, width).map(
+    nothingBecause === null ? palette.heading : palette.warning,
+  );
 }
 
-function answerLines(line: AnswerLine, columns: Columns, page: Page): readonly string[] {
+function answerLines(line: AnswerLine, columns: Columns, page: ReportLayout): readonly string[] {
   const { palette, width } = page;
   const { startUs, at, question, answer, why } = line;
   const start = `${timeText(startUs).padStart(columns.time)}${' '.repeat(GAP)}${at.padEnd(columns.at)}${' '.repeat(GAP)}`;
   const indent = 2 + start.length;
-  const [first, ...rest] = hanging(start, question, 2, indent + columns.question);
+  const [first, ...rest] = hangingIndent(start, question, 2, indent + columns.question);
   const space = ' '.repeat(Math.max(0, indent + columns.question - first.length) + GAP);
   return [
-    `${first}${space}${verdictOf(line, page)}`,
+    `${first}${space}${verdictLabel(line, page)}`,
     ...rest,
     ...(answer === null ? [] : answerText(answer, indent, page)),
     ...(why === null ? [] : paragraph(why, indent, width).map(palette.bad)),
@@ -86,14 +88,18 @@ function answerLines(line: AnswerLine, columns: Columns, page: Page): readonly s
 }
 
 /** A bad verdict is in capitals, to be seen also without colours. */
-function verdictOf({ verdict, good, endUs }: AnswerLine, { palette }: Page): string {
+function verdictLabel({ verdict, good, endUs }: AnswerLine, { palette }: ReportLayout): string {
   if (endUs === null) return palette.warning('… no answer yet');
   if (good === null) return palette.dim(`– ${verdict ?? 'done'}`);
   return good ? palette.good(`✓ ${verdict}`) : palette.bad(`✗ ${verdict?.toUpperCase()}`);
 }
 
-function answerText({ text, table: cells }: Answer, indent: number, { palette, width }: Page): readonly string[] {
-  const said = text === '' ? [] : hanging('→ ', text, indent, width);
+function answerText(
+  { text, table: cells }: Answer,
+  indent: number,
+  { palette, width }: ReportLayout,
+): readonly string[] {
+  const said = text === '' ? [] : hangingIndent('→ ', text, indent, width);
   if (cells === undefined) return said;
   const { columns, rows } = cells;
   const aligned = columns.map(() => 'left' as const);

@@ -1,11 +1,11 @@
 import { formatDuration } from '../../sim/index.ts';
 import type { ValueReport } from '../../sim/report/metrics.ts';
 import type { Report } from '../../sim/report/report.ts';
-import { definitionLines, type Page, table } from './layout.ts';
-import { brief, valueAndUnit } from './quantities.ts';
+import { definitionLines, type ReportLayout, table } from './layout.ts';
+import { formatBrief, valueAndUnit } from './quantities.ts';
 
 /** Numbers of the whole run, numbers of the measured time, then the gauges. */
-export function valueLines({ values, measuredFromUs }: Report, page: Page): readonly string[] {
+export function valueLines({ values, measuredFromUs }: Report, page: ReportLayout): readonly string[] {
   const summary = values.filter(({ kind }) => kind === 'summary');
   const gauges = values.filter(({ kind }) => kind === 'gauge');
   const from = `from ${formatDuration(measuredFromUs)} on`;
@@ -17,24 +17,30 @@ export function valueLines({ values, measuredFromUs }: Report, page: Page): read
   const indent = groups.length > 1 ? 4 : 2;
   return groups.flatMap(({ title, members }) => [
     ...(groups.length > 1 ? [`  ${page.palette.dim(`${title}:`)}`] : []),
-    ...(members === gauges ? gaugeTable(gauges, indent, page) : table(members.map(single), ALIGNS, indent, page.width)),
+    ...(members === gauges
+      ? gaugeTable(gauges, indent, page)
+      : table(members.map(valueRow), ALIGNS, indent, page.width)),
     ...members.flatMap(({ name, description }) => definitionLines(name, description, page)),
   ]);
 }
 
 const ALIGNS = ['left', 'right', 'left', 'right', 'right', 'right'] as const;
 
-function gaugeTable(gauges: readonly ValueReport[], indent: number, { palette, width }: Page): readonly string[] {
+function gaugeTable(
+  gauges: readonly ValueReport[],
+  indent: number,
+  { palette, width }: ReportLayout,
+): readonly string[] {
   const head = ['', 'at the end', '', 'mean', 'least', 'greatest'].map((cell) => palette.dim(cell));
-  return table([head, ...gauges.map(read)], ALIGNS, indent, width);
+  return table([head, ...gauges.map(gaugeRow)], ALIGNS, indent, width);
 }
 
-function single({ name, value, unit, unended }: ValueReport): readonly string[] {
+function valueRow({ name, value, unit, unended }: ValueReport): readonly string[] {
   return [name, ...(value === null ? [unended === true ? 'did not end' : '–', ''] : valueAndUnit(value, unit))];
 }
 
-function read(gauge: ValueReport): readonly string[] {
+function gaugeRow(gauge: ValueReport): readonly string[] {
   const { readings, unit } = gauge;
-  if (readings === undefined) return [...single(gauge), '–', '–', '–'];
-  return [...single(gauge), ...[readings.mean, readings.min, readings.max].map((value) => brief(value, unit))];
+  if (readings === undefined) return [...valueRow(gauge), '–', '–', '–'];
+  return [...valueRow(gauge), ...[readings.mean, readings.min, readings.max].map((value) => formatBrief(value, unit))];
 }

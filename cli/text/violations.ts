@@ -4,10 +4,10 @@ import { formatNumber } from '../../sim/report/format.ts';
 import type { Report } from '../../sim/report/report.ts';
 import type { ViolationReport } from '../../sim/report/violations.ts';
 import { visible } from '../../sim/visible.ts';
-import { flowWithin } from './flow-style.ts';
-import { hanging, type Page, paragraph } from './layout.ts';
+import { formatFlowWithin } from './flow-style.ts';
+import { hangingIndent, paragraph, type ReportLayout } from './layout.ts';
 
-export function breakdownLines({ breakdown }: Report, { palette, width }: Page): readonly string[] {
+export function contractViolationLines({ breakdown }: Report, { palette, width }: ReportLayout): readonly string[] {
   if (breakdown === null) return [];
   const { rule, description, message, input, stack, timeUs, event, command } = breakdown;
   return [
@@ -25,11 +25,11 @@ export function breakdownLines({ breakdown }: Report, { palette, width }: Page):
 const STATES = { summary: 2, details: 4 };
 const STATE_CHARACTERS = { summary: 150, details: 400 };
 
-export function violationLines({ violations }: Report, page: Page): readonly string[] {
+export function violationLines({ violations }: Report, page: ReportLayout): readonly string[] {
   return violations.flatMap((violation) => oneViolation(violation, page));
 }
 
-function oneViolation(violation: ViolationReport, page: Page): readonly string[] {
+function oneViolation(violation: ViolationReport, page: ReportLayout): readonly string[] {
   const { property, description, source, isFailure, timeUs, event, message, command } = violation;
   const { palette, width } = page;
   const after = event === null || !page.details ? '' : `, after event ${formatNumber(event)}`;
@@ -47,11 +47,13 @@ function oneViolation(violation: ViolationReport, page: Page): readonly string[]
   ];
 }
 
-function stateLines({ states }: ViolationReport, { details, width }: Page): readonly string[] {
+function stateLines({ states }: ViolationReport, { details, width }: ReportLayout): readonly string[] {
   const amount = details ? 'details' : 'summary';
   const shown = states.slice(0, STATES[amount]);
   return [
-    ...shown.flatMap(({ name, state }) => hanging(`${name}: `, flowWithin(state, STATE_CHARACTERS[amount]), 4, width)),
+    ...shown.flatMap(({ name, state }) =>
+      hangingIndent(`${name}: `, formatFlowWithin(state, STATE_CHARACTERS[amount]), 4, width),
+    ),
     ...(states.length > shown.length
       ? [`    and ${states.length - shown.length} more: ${details ? '--json' : '--details'}`]
       : []),

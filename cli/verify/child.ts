@@ -3,9 +3,9 @@
 import { systems as known } from '../../protocols/registry.ts';
 import { type Track, trackOf } from '../../sim/compare/track.ts';
 import { loadScenario } from '../../sim/scenario/load.ts';
-import { joined } from '../load/own-systems.ts';
+import { addOwnSystems } from '../load/own-systems.ts';
 import { EXIT } from '../shell/exit-code.ts';
-import { whenMemoryEnds } from '../shell/memory.ts';
+import { onOutOfMemory } from '../shell/memory.ts';
 
 export interface TrackRequest {
   readonly file: string;
@@ -16,23 +16,23 @@ export interface TrackRequest {
   readonly atMost: number | null;
 }
 
-export type TrackAnswer = { readonly track: Track } | { readonly error: string };
+export type TrackResponse = { readonly track: Track } | { readonly error: string };
 
-await whenMemoryEnds(() => process.exit(EXIT.wrongInput));
-const systems = await joined(known, process.argv[2] ?? null);
+await onOutOfMemory(() => process.exit(EXIT.wrongInput));
+const systems = await addOwnSystems(known, process.argv[2] ?? null);
 
 process.on('message', (request: TrackRequest) => {
   // The parent process may have found a difference itself and ended.
-  process.send?.(answer(request), undefined, undefined, gone);
+  process.send?.(respond(request), undefined, undefined, exitOnError);
 });
 process.on('disconnect', () => process.exit());
-process.send?.('ready', undefined, undefined, gone);
+process.send?.('ready', undefined, undefined, exitOnError);
 
-function gone(error: Error | null): void {
+function exitOnError(error: Error | null): void {
   if (error !== null) process.exit();
 }
 
-function answer({ file, text, overrides, seed, untilUs, atMost }: TrackRequest): TrackAnswer {
+function respond({ file, text, overrides, seed, untilUs, atMost }: TrackRequest): TrackResponse {
   try {
     const loaded = loadScenario(text, { file, systems, overrides, seed, stored: true });
     if (!loaded.ok) return { error: 'the scenario is valid in one process and invalid in another' };

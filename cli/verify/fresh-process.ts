@@ -1,16 +1,16 @@
 import { type ChildProcess, fork } from 'node:child_process';
 import type { Track } from '../../sim/compare/track.ts';
-import { Defect } from '../shell/errors.ts';
+import { InternalError } from '../shell/errors.ts';
 import { EXIT } from '../shell/exit-code.ts';
 import { outOfMemory } from '../shell/memory.ts';
 import { MODULE_OPTIONS, VERIFY_CHILD } from '../shell/modules.ts';
-import type { TrackAnswer, TrackRequest } from './child.ts';
+import type { TrackRequest, TrackResponse } from './child.ts';
 
 /** A new process, which has run nothing before. */
 export class FreshProcess {
   private readonly child: ChildProcess;
   private readonly ready: Promise<void>;
-  private answered: ((answer: TrackAnswer) => void) | null = null;
+  private onResponse: ((answer: TrackResponse) => void) | null = null;
 
   /** @param ownSystems the module of the user's own systems. */
   constructor(ownSystems: string | null) {
@@ -21,30 +21,30 @@ export class FreshProcess {
       detached: true,
     });
     this.ready = new Promise((resolve) => this.child.once('message', () => resolve()));
-    this.child.on('exit', (code) => this.answered?.({ error: `the fresh process ended with code ${code}` }));
-    this.child.on('error', ({ message }) => this.answered?.({ error: message }));
+    this.child.on('exit', (code) => this.onResponse?.({ error: `the fresh process ended with code ${code}` }));
+    this.child.on('error', ({ message }) => this.onResponse?.({ error: message }));
     void this.ready.then(() =>
       this.child.on('message', (answer) => {
-        this.answered?.(answer as TrackAnswer);
+        this.onResponse?.(answer as TrackResponse);
       }),
     );
   }
 
   /** @throws Defect if the run broke there. */
   async track(request: TrackRequest): Promise<Track> {
-    const exited = new Promise<TrackAnswer>((resolve) => {
-      this.answered = resolve;
+    const exited = new Promise<TrackResponse>((resolve) => {
+      this.onResponse = resolve;
     });
     await Promise.race([this.ready, exited]);
     this.child.send(request);
     const answer = await exited;
     if (this.child.exitCode === EXIT.wrongInput) throw outOfMemory();
-    if ('error' in answer) throw new Defect(`in a fresh process: ${answer.error}`);
+    if ('error' in answer) throw new InternalError(`in a fresh process: ${answer.error}`);
     return answer.track;
   }
 
   close(): void {
-    this.answered = null;
+    this.onResponse = null;
     this.child.kill();
   }
 }

@@ -7,50 +7,50 @@ import { counted } from '../../sim/report/format.ts';
 import { datedEventText, textContextOf } from '../../sim/steps/words.ts';
 import { visible } from '../../sim/visible.ts';
 import type { VerifyOptions } from '../commands/comparing.ts';
-import { wholeNumber } from '../commands/options.ts';
+import { parseInteger } from '../commands/options.ts';
 import { loadSource, type Source } from '../load/load.ts';
 import { ownModule } from '../load/own-systems.ts';
-import { guarded } from '../run/drive.ts';
+import { withRunErrors } from '../run/drive.ts';
 import { InputError } from '../shell/errors.ts';
 import { EXIT, type ExitCode, exitAfter } from '../shell/exit-code.ts';
-import { listening, printJson, type Shell } from '../shell/shell.ts';
+import { printJson, type Shell, withSignalHandler } from '../shell/shell.ts';
 import { StatusLine } from '../shell/status-line.ts';
 import { paletteFor } from '../shell/terminal.ts';
 import { eventWithOrigin } from '../text/event-origin.ts';
 import { FreshProcess } from './fresh-process.ts';
 
 /** The first difference between two runs, or the rule that the system broke in all of them. */
-interface Flaw {
+interface VerifyFailure {
   readonly kind: 'DIFFERENT' | 'BROKEN';
   readonly seed: string;
   readonly lines: readonly string[];
 }
 
-interface Verdict {
+interface VerifyResult {
   readonly runs: number;
   readonly events: number;
-  readonly flaw: Flaw | null;
+  readonly flaw: VerifyFailure | null;
 }
 
 export async function verify(files: readonly string[], options: VerifyOptions, shell: Shell): Promise<ExitCode> {
   if (options.sample !== undefined) {
     if (options.json === true) throw new InputError('--json does not work with --sample');
     const { verifyStudy } = await import('../study/verify.ts');
-    const sample = wholeNumber('--sample', options.sample, 1);
+    const sample = parseInteger('--sample', options.sample, 1);
     const codes: ExitCode[] = [];
     for (const file of files) codes.push(await verifyStudy(file, sample, shell));
     return codes.find((code) => code !== EXIT.ok) ?? EXIT.ok;
   }
-  const seeds = wholeNumber('--seeds', options.seeds, 1);
-  const atMost = options.events === undefined ? Number.POSITIVE_INFINITY : wholeNumber('--events', options.events, 1);
+  const seeds = parseInteger('--seeds', options.seeds, 1);
+  const atMost = options.events === undefined ? Number.POSITIVE_INFINITY : parseInteger('--events', options.events, 1);
   const sources: Source[] = [];
   for (const file of files) sources.push(await loadSource(file, options, shell));
   const palette = paletteFor(shell.out, options.color, shell.env);
   const status = options.quiet === true ? null : new StatusLine(shell);
   const width = Math.max(...files.map((file) => file.length));
   const print = (text: string) => options.json === true || shell.out.write(text);
-  const verdicts: ({ readonly file: string } & Verdict)[] = [];
-  const signal = await listening(shell, async (goesOn) => {
+  const verdicts: ({ readonly file: string } & VerifyResult)[] = [];
+  const signal = await withSignalHandler(shell, async (goesOn) => {
     for (const source of sources) {
       const verdict = await verifySeeds(source, seeds, { shell, status, atMost, goesOn });
       const { runs, events, flaw } = verdict;
@@ -77,7 +77,7 @@ export async function verify(files: readonly string[], options: VerifyOptions, s
 
 const BATCH = 5_000;
 
-interface Verifying {
+interface VerifyContext {
   readonly shell: Shell;
   readonly status: StatusLine | null;
   /** Events of each run. */
@@ -87,13 +87,13 @@ interface Verifying {
 }
 
 /** All seeds of a scenario, with one new process for them. Stops at the first flaw. */
-async function verifySeeds(source: Source, seeds: number, verifying: Verifying): Promise<Verdict> {
+async function verifySeeds(source: Source, seeds: number, verifying: VerifyContext): Promise<VerifyResult> {
   const { shell, status, goesOn } = verifying;
   const fresh = new FreshProcess(ownModule(shell));
   let events = 0;
   let runs = 0;
   try {
-    for (const seed of seedsOf(source.plan.seed, seeds)) {
+    for (const seed of chooseSeeds(source.plan.seed, seeds)) {
       if (!goesOn()) break;
       const { flaw, track } = await verifySeed(source, seed, fresh, verifying);
       runs++;
@@ -112,8 +112,8 @@ async function verifySeed(
   source: Source,
   seed: string,
   fresh: FreshProcess,
-  { shell, atMost, goesOn }: Verifying,
-): Promise<{ track: Track; flaw: Omit<Flaw, 'seed'> | null }> {
+  { shell, atMost, goesOn }: VerifyContext,
+): Promise<{ track: Track; flaw: Omit<VerifyFailure, 'seed'> | null }> {
   const { file, text, overrides, limitUs } = source;
   const plan: Plan = { ...source.plan, seed };
   const untilUs = limitUs < plan.durationUs ? limitUs : null;
@@ -127,9 +127,9 @@ async function verifySeed(
   });
   // Reported below, unless the runs in this process differ already.
   elsewhere.catch(() => {});
-  const lockstep = guarded({ seed }, file, () => new Lockstep(ofPlan(plan, true), ofPlan(plan, true), limitUs));
+  const lockstep = withRunErrors({ seed }, file, () => new Lockstep(ofPlan(plan, true), ofPlan(plan, true), limitUs));
   for (let played = 0; played < atMost && !lockstep.finished && goesOn(); played += BATCH) {
-    guarded(lockstep.left.simulation, file, () => lockstep.play(Math.min(BATCH, atMost - played)));
+    withRunErrors(lockstep.left.simulation, file, () => lockstep.play(Math.min(BATCH, atMost - played)));
     await shell.turn();
   }
   const { events, nowUs: us, fingerprint } = lockstep.left.simulation;
@@ -139,10 +139,10 @@ async function verifySeed(
   const difference = firstDifference(track, await elsewhere);
   if (difference !== null) return { track, flaw: { kind: 'DIFFERENT', lines: differenceElsewhere(plan, difference) } };
   const { breakdown } = lockstep.left.simulation;
-  return { track, flaw: breakdown === null ? null : { kind: 'BROKEN', lines: brokenLines(breakdown) } };
+  return { track, flaw: breakdown === null ? null : { kind: 'BROKEN', lines: contractViolationLines(breakdown) } };
 }
 
-function brokenLines(breakdown: Breakdown): readonly string[] {
+function contractViolationLines(breakdown: Breakdown): readonly string[] {
   const { rule, timeUs, event } = breakdown;
   return [
     `  all runs end at event ${event}, at ${formatDuration(timeUs)}: the system breaks the rule "${rule}"`,
@@ -151,7 +151,7 @@ function brokenLines(breakdown: Breakdown): readonly string[] {
 }
 
 /** The scenario's own seed first, then 1, 2, 3, … without repeating it. */
-function seedsOf(own: string, count: number): readonly string[] {
+function chooseSeeds(own: string, count: number): readonly string[] {
   const seeds = new Set([own]);
   for (let next = 1; seeds.size < count; next++) seeds.add(String(next));
   return [...seeds];

@@ -16,12 +16,12 @@ import { explain } from '../../sim/why/explain.ts';
 import type { Explanation, Question } from '../../sim/why/question.ts';
 import { sentence } from '../../sim/why/sentences.ts';
 import type { WhyOptions } from '../commands/failures.ts';
-import { wholeNumber } from '../commands/options.ts';
+import { parseInteger } from '../commands/options.ts';
 import { loadSource } from '../load/load.ts';
 import { InputError } from '../shell/errors.ts';
 import { EXIT, type ExitCode } from '../shell/exit-code.ts';
 import { printJson, type Shell } from '../shell/shell.ts';
-import { hanging, layoutFor, wrapped } from '../text/layout.ts';
+import { hangingIndent, layoutFor, wrapText } from '../text/layout.ts';
 
 export async function why(
   file: string,
@@ -29,22 +29,22 @@ export async function why(
   { seconds, json, color, ...edits }: WhyOptions,
   shell: Shell,
 ): Promise<ExitCode> {
-  const budgetMs = 1000 * wholeNumber('--seconds', seconds, 0);
+  const budgetMs = 1000 * parseInteger('--seconds', seconds, 0);
   const source = await loadSource(file, edits, shell);
-  const { plan, question, more } = await asked(source.plan, what, shell);
+  const { plan, question, more } = await resolveQuestion(source.plan, what, shell);
   const { palette, width } = layoutFor(shell, color);
   const print = (lines: readonly string[]) => json ?? shell.out.write(lines.map((line) => `${line}\n`).join(''));
   // The time counts from the first explanation. Sentences are printed as they come.
   let endMs = Infinity;
   let found: Explanation = { question: '', sentences: [], steps: [], isFinal: false };
   const show = (better: Explanation) => {
-    if (endMs === Infinity) print(wrapped(visible(better.question), width).map(palette.heading));
+    if (endMs === Infinity) print(wrapText(visible(better.question), width).map(palette.heading));
     endMs = Math.min(endMs, shell.nowMs() + budgetMs);
     print(
       better.sentences
         .slice(found.sentences.length)
         .flatMap(({ text }) => text.split('\n'))
-        .flatMap((text) => wrapped(visible(text), width)),
+        .flatMap((text) => wrapText(visible(text), width)),
     );
     found = better;
   };
@@ -56,11 +56,11 @@ export async function why(
     }
   show({ ...found, sentences: [...found.sentences, ...more.map((text) => sentence(text))] });
   print(stepLines(found, width));
-  if (json === true) printJson(shell, jsonOf(found));
+  if (json === true) printJson(shell, toJson(found));
   return EXIT.ok;
 }
 
-interface Asked {
+interface ResolvedQuestion {
   readonly plan: Plan;
   /** Only its words, if there is no moment to explain. */
   readonly question: Question | string;
@@ -68,15 +68,15 @@ interface Asked {
   readonly more: readonly string[];
 }
 
-async function asked(given: Plan, what: string | undefined, { turn }: Shell): Promise<Asked> {
+async function resolveQuestion(given: Plan, what: string | undefined, { turn }: Shell): Promise<ResolvedQuestion> {
   const number = what !== undefined && /^#?\d+$/.test(what) ? Number(what.replace('#', '')) : null;
-  if (number !== null) return { plan: given, question: answerIn(given, number), more: [] };
+  if (number !== null) return { plan: given, question: findOperation(given, number), more: [] };
   const isProperty = what !== undefined && !Object.hasOwn(RULES, what);
   if (isProperty) checkProperty(what, given);
-  const plan = isProperty ? watching(what, given) : given;
+  const plan = isProperty ? withPropertyCheck(what, given) : given;
   const player = new Player(plan);
   player.log.mute(true);
-  const marker = what === undefined ? await toExplain(player, turn) : await firstBreak(player, what, turn);
+  const marker = what === undefined ? await findFirstProblem(player, turn) : await firstBreak(player, what, turn);
   const results = resultsOf(player.simulation, numbersOf(player.simulation)).slice(0, given.expect.length);
   if (marker === null && what !== undefined) throw new InputError(`"${what}" does not break in this run`);
   if (marker === null) return whyFailed(results, plan);
@@ -85,11 +85,11 @@ async function asked(given: Plan, what: string | undefined, { turn }: Shell): Pr
   const after = player.log.markers.chapters.find(
     (each) => each.kind === 'restored' && each.label === marker.label && each.timeUs >= marker.timeUs,
   );
-  return { plan, question, more: sequel(marker, after, results) };
+  return { plan, question, more: describeAftermath(marker, after, results) };
 }
 
 /** What failed comes before a flaw that the scenario expects. */
-async function toExplain(player: Player, turn: Shell['turn']): Promise<Marker | null> {
+async function findFirstProblem(player: Player, turn: Shell['turn']): Promise<Marker | null> {
   const { failed, any } = await firstWrong(player, turn);
   return failed ?? any;
 }
@@ -104,7 +104,7 @@ function checkProperty(name: string, { system }: Plan): void {
 }
 
 /** Only properties in `expect:` are checked during a run. */
-function watching(name: string, plan: Plan): Plan {
+function withPropertyCheck(name: string, plan: Plan): Plan {
   const subject = { kind: 'property', name } as const;
   return {
     ...plan,
@@ -113,7 +113,7 @@ function watching(name: string, plan: Plan): Plan {
 }
 
 /** Whether the property became true again, and what the scenario says to that. */
-function sequel(
+function describeAftermath(
   { label, timeUs, kind }: PropertyMarker,
   after: Marker | undefined,
   results: readonly ExpectationResult[],
@@ -133,7 +133,7 @@ function sequel(
 const EXPECTS_NOTHING = 'The scenario expects nothing of this property.';
 
 /** A bound that was missed, or a `sometimes` that never came true, has no moment to explain. */
-function whyFailed(results: readonly ExpectationResult[], plan: Plan): Asked {
+function whyFailed(results: readonly ExpectationResult[], plan: Plan): ResolvedQuestion {
   const { system } = plan;
   const failed = results.find(({ result }) => result !== 'passed');
   if (failed === undefined) throw new InputError('nothing goes wrong in this run');
@@ -144,7 +144,7 @@ function whyFailed(results: readonly ExpectationResult[], plan: Plan): Asked {
 }
 
 /** Plays until the operation with this number has ended, or the run. */
-function answerIn(plan: Plan, number: number): Question {
+function findOperation(plan: Plan, number: number): Question {
   const player = new Player(plan);
   player.log.mute(true);
   do {
@@ -154,14 +154,14 @@ function answerIn(plan: Plan, number: number): Question {
   const { world, events, nowUs } = player.simulation;
   const record = world.pending().find(({ id }) => id === number);
   if (record === undefined) throw new InputError(`this run has no answer #${number}`);
-  return { kind: 'answer', record, event: events, us: Math.min(nowUs, record.startUs + PATIENCE_US) };
+  return { kind: 'answer', record, event: events, us: Math.min(nowUs, record.startUs + RESPONSE_TIMEOUT_US) };
 }
 
 const STEP = 2000;
 /** Re-runs wait this long for an answer that never came. */
-const PATIENCE_US = 2 * MINUTE;
+const RESPONSE_TIMEOUT_US = 2 * MINUTE;
 
-function jsonOf({ question, sentences, steps }: Explanation) {
+function toJson({ question, sentences, steps }: Explanation) {
   const causes = sentences.flatMap(({ text, without }) =>
     without === undefined
       ? []
@@ -183,7 +183,7 @@ function stepLines({ steps }: Explanation, width: number): readonly string[] {
   const times = steps.map(({ step }) => formatDuration(step.event.timeUs));
   const widest = Math.max(...times.map(({ length }) => length));
   const lines = steps.flatMap(({ text }, index) =>
-    hanging(`${times[index].padStart(widest)}  `, visible(text), 2, width),
+    hangingIndent(`${times[index].padStart(widest)}  `, visible(text), 2, width),
   );
   return lines.length === 0 ? [] : ['', ...lines];
 }

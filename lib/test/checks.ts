@@ -8,7 +8,7 @@ export type Check<P extends ProtocolTypes> = (world: World<P>, judged: unknown) 
 /** Names of the system's own properties, or new ones with their names. */
 export type Checks<P extends ProtocolTypes> = readonly string[] | Readonly<Record<string, Check<P>>>;
 
-export const namesOf = <P extends ProtocolTypes>(checks: Checks<P>): readonly string[] =>
+export const propertyNames = <P extends ProtocolTypes>(checks: Checks<P>): readonly string[] =>
   isNames(checks) ? checks : Object.keys(checks);
 
 const isNames = <P extends ProtocolTypes>(checks: Checks<P>): checks is readonly string[] => Array.isArray(checks);

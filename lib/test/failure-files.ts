@@ -1,8 +1,8 @@
 /** The files of a failure, in `__failures__/` next to the test: a small scenario, and its page. */
 import { existsSync, mkdirSync, readdirSync, rmdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { typed } from '../../cli/shell/user.ts';
-import { moduleOfSystem } from './system-module.ts';
+import { commandName } from '../../cli/shell/user.ts';
+import { findSystemModule } from './system-module.ts';
 
 const FOLDER = '__failures__';
 
@@ -32,13 +32,13 @@ export class FailureFiles {
     this.remove();
     mkdirSync(this.folder, { recursive: true });
     writeFileSync(this.scenario, scenario);
-    const module = this.testFile === null ? null : moduleOfSystem(this.testFile, system);
-    const command = (...args: readonly string[]) => [typed(process.env), ...args.map(quoted)].join(' ');
+    const module = this.testFile === null ? null : findSystemModule(this.testFile, system);
+    const command = (...args: readonly string[]) => [commandName(process.env), ...args.map(quote)].join(' ');
     // Without the option, the command knows its own systems, and those in `package.json`.
     for (const option of module === null ? [[]] : [['--systems', module], []]) {
       if (await succeeds('page', this.scenario, '--out', this.page, ...option))
         return [
-          `To open it as a page: ${OPENERS[process.platform] ?? 'xdg-open'} ${quoted(this.page)}`,
+          `To open it as a page: ${OPENERS[process.platform] ?? 'xdg-open'} ${quote(this.page)}`,
           `To see it in the terminal: ${command(this.scenario, ...option)}`,
         ];
     }
@@ -57,7 +57,7 @@ export class FailureFiles {
   }
 }
 
-const quoted = (word: string) => (/^[\p{L}\p{N}_./\\:-]+$/u.test(word) ? word : `"${word}"`);
+const quote = (word: string) => (/^[\p{L}\p{N}_./\\:-]+$/u.test(word) ? word : `"${word}"`);
 
 /** Runs the command, and prints nothing. */
 async function succeeds(...args: readonly string[]): Promise<boolean> {

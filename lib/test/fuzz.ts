@@ -3,13 +3,13 @@ import type { ProtocolTypes } from '../../sim/protocol.ts';
 import { counted, formatNumber } from '../../sim/report/format.ts';
 import { entriesOf, type Plain, withKey } from '../../sim/scenario/plain.ts';
 import { storyText } from '../../sim/why/story.ts';
-import { errorAtCallOf } from './caller.ts';
+import { errorAtCallSite } from './caller.ts';
 import { withChecks } from './checks.ts';
 import { FailureFiles } from './failure-files.ts';
-import { fileOfTest, type TestFunction, testOfRunner } from './runner.ts';
+import { findTestFile, runnerTest, type TestFunction } from './runner.ts';
 import { type AnySystem, systemsWith } from './scenario.ts';
-import { type Found, findFailure } from './search.ts';
-import { type Variations, variationsOf } from './variations.ts';
+import { type FuzzFailure, findFailure } from './search.ts';
+import { loadVariations, type Variations } from './variations.ts';
 
 export interface FuzzOptions<P extends ProtocolTypes = ProtocolTypes, Settings = unknown>
   extends Variations<P, Settings> {
@@ -40,19 +40,19 @@ export function fuzz<P extends ProtocolTypes, Settings>(
   system: AnySystem<P, Settings>,
   options: FuzzOptions<P, Settings> = {},
 ): void {
-  const { runs, seconds, seed, test = testOfRunner, ...variations } = options;
-  const errorHere = errorAtCallOf(fuzz);
+  const { runs, seconds, seed, test = runnerTest, ...variations } = options;
+  const errorHere = errorAtCallSite(fuzz);
   test(name, { timeout: Infinity }, async (context) => {
     const own = withChecks(system, [variations.always ?? [], variations.eventually ?? []]);
-    const base = variationsOf(own, variations, errorHere);
+    const base = loadVariations(own, variations, errorHere);
     const seeds = seed === undefined ? seedsUpTo(runs ?? (seconds === undefined ? 100 : Infinity)) : [seed];
     // A single seed that was cut off would pass.
     const endMs = performance.now() + (seed === undefined ? (seconds ?? Infinity) : Infinity) * 1000;
     const found = await findFailure(base, seeds, systemsWith(own), () => performance.now() < endMs);
-    const files = new FailureFiles(fileOfTest(context), name);
+    const files = new FailureFiles(findTestFile(context), name);
     if (found === null) return files.remove();
     const toSeeIt = await files.write(scenarioText(found, name, system), system.name);
-    throw errorHere(messageFor(found, toSeeIt));
+    throw errorHere(failureMessage(found, toSeeIt));
   });
 }
 
@@ -62,7 +62,7 @@ function* seedsUpTo(most: number): Generator<number> {
 
 /** The command does not know the properties that the test adds, so the scenario does not name them. */
 function scenarioText<P extends ProtocolTypes, Settings>(
-  { small: { scenario, failure }, seed }: Found,
+  { small: { scenario, failure }, seed }: FuzzFailure,
   test: string,
   { properties }: AnySystem<P, Settings>,
 ): string {
@@ -71,7 +71,7 @@ function scenarioText<P extends ProtocolTypes, Settings>(
   return findingYaml(known, failure, `Found: by the test "${test}", with seed ${seed}.`);
 }
 
-function messageFor({ seed, original, small, story, why }: Found, toSeeIt: readonly string[]): string {
+function failureMessage({ seed, original, small, story, why }: FuzzFailure, toSeeIt: readonly string[]): string {
   const { property, message, event, text } = small.failure;
   return [
     `${property}: ${message}`,

@@ -9,10 +9,10 @@ export type TestFunction = (
 ) => unknown;
 
 const runner = process.env.VITEST === undefined ? import('node:test') : import('vitest');
-export const testOfRunner = (await runner).test as TestFunction;
+export const runnerTest = (await runner).test as TestFunction;
 
 /** The test's file, from the current folder; null if the runner does not tell. */
-export function fileOfTest(context: unknown): string | null {
+export function findTestFile(context: unknown): string | null {
   const { task, filePath } = context as { task?: { file: { filepath: string } }; filePath?: string };
   // Node 20 does not tell, but runs each file as a program of its own.
   const file = task?.file.filepath ?? filePath ?? process.argv[1];

@@ -3,7 +3,7 @@ import type { FaultAction } from '../../sim/faults/kinds.ts';
 import type { ProtocolTypes, System, Traits } from '../../sim/protocol.ts';
 import { formatProblems, loadPlain, loadScenario } from '../../sim/scenario/load.ts';
 import type { Plan } from '../../sim/scenario/plan.ts';
-import type { ErrorHere } from './caller.ts';
+import type { ErrorFactory } from './caller.ts';
 
 /** `50ms`, `1m30s`, or 0. */
 export type Duration = string | 0;
@@ -82,10 +82,10 @@ export function systemsWith<P extends ProtocolTypes, Settings>(
  * @param scenario an object, or the text of a scenario file.
  * @throws Error with all mistakes.
  */
-export function planFor<P extends ProtocolTypes, Settings>(
+export function loadPlan<P extends ProtocolTypes, Settings>(
   system: AnySystem<P, Settings>,
   scenario: Scenario<P, Settings> | string,
-  errorHere: ErrorHere,
+  errorHere: ErrorFactory,
 ): Plan<P> {
   const options = { file: 'scenario', systems: systemsWith(system) };
   const isText = typeof scenario === 'string';

@@ -11,7 +11,7 @@ import { type Story, storyWithin, whyFails } from '../../sim/why/story.ts';
 
 type Systems = ReadonlyMap<string, System>;
 
-export interface Found {
+export interface FuzzFailure {
   readonly seed: number;
   /** As it was found, and after it was made small. */
   readonly original: Failing;
@@ -29,25 +29,25 @@ export async function findFailure(
   seeds: Iterable<number>,
   systems: Systems,
   hasTime: HasTime,
-): Promise<Found | null> {
+): Promise<FuzzFailure | null> {
   for (const seed of seeds) {
     if (!hasTime()) return null;
     const scenario = scenarioForSeed(base, String(seed), systems);
     const trial = unlessOutOfTime(() => runScenario(scenario, { systems, strict: true, hasTime }));
     if (trial === null) return null;
-    if (trial.failures.length > 0) return explained(scenario, seed, systems);
-    await otherWork();
+    if (trial.failures.length > 0) return shrinkAndExplain(scenario, seed, systems);
+    await yieldToRunner();
   }
   return null;
 }
 
 /** Lets the test runner do other work between two runs. */
-const otherWork = () => new Promise<void>((resolve) => setImmediate(resolve));
+const yieldToRunner = () => new Promise<void>((resolve) => setImmediate(resolve));
 
-async function explained(scenario: Plain, seed: number, systems: Systems): Promise<Found> {
+async function shrinkAndExplain(scenario: Plain, seed: number, systems: Systems): Promise<FuzzFailure> {
   const original = firstFailure(scenario, { systems, hasTime: () => true });
   if (original === null) throw new Error(`seed ${seed} fails only sometimes, so the system is not deterministic`);
-  const small = await new Shrinker(original, { systems, hasTime: budget(), turn: otherWork }).run();
+  const small = await new Shrinker(original, { systems, hasTime: budget(), turn: yieldToRunner }).run();
   const plan = planFromPlain(small.scenario, systems);
   const story = storyWithin(plan, small.failure, budget());
   return { seed, original, small, story, why: whyFails(plan, small.failure, budget()) };

@@ -12,8 +12,8 @@ import type { Statistic } from '../../sim/scenario/plan.ts';
 import { didYouMean } from '../../sim/scenario/problem.ts';
 import { planWithInjections } from '../../sim/why/question.ts';
 import { whyFails } from '../../sim/why/story.ts';
-import { errorAtCallOf } from './caller.ts';
-import { type AnySystem, type Duration, planFor, type Scenario } from './scenario.ts';
+import { errorAtCallSite } from './caller.ts';
+import { type AnySystem, type Duration, loadPlan, type Scenario } from './scenario.ts';
 
 /**
  * Prepares a run, at time 0. Move it with `runUntil` and `finish`, and ask it at any time:
@@ -30,7 +30,7 @@ export function simulate<P extends ProtocolTypes, Settings>(
   scenario: Scenario<P, Settings> | string = {},
 ): Run<P> {
   return new Run(
-    new Simulation(planFor(system, scenario, errorAtCallOf(simulate)), { keepFirst: Infinity, freeze: true }),
+    new Simulation(loadPlan(system, scenario, errorAtCallSite(simulate)), { keepFirst: Infinity, freeze: true }),
   );
 }
 
@@ -48,7 +48,7 @@ export class Run<P extends ProtocolTypes = ProtocolTypes> {
   runUntil(time: Duration): this {
     const us = time === 0 ? 0 : parseDuration(time);
     if (us === null) {
-      throw errorAtCallOf(this.runUntil)(`found ${JSON.stringify(time)}, expected a time such as 30s or 1m30s`);
+      throw errorAtCallSite(this.runUntil)(`found ${JSON.stringify(time)}, expected a time such as 30s or 1m30s`);
     }
     this.simulation.runUntil(us);
     return this.checkRules(this.runUntil);
@@ -66,7 +66,7 @@ export class Run<P extends ProtocolTypes = ProtocolTypes> {
     if (found !== undefined) return found;
     const names = this.nodes.map((process) => process.name);
     const hint = didYouMean(name, names) ?? `expected one of ${names.join(', ')}`;
-    throw errorAtCallOf(this.node)(`there is no process "${name}": ${hint}`);
+    throw errorAtCallSite(this.node)(`there is no process "${name}": ${hint}`);
   }
 
   /** All processes, also those that have crashed or left, in the order of their addresses. */
@@ -86,7 +86,7 @@ export class Run<P extends ProtocolTypes = ProtocolTypes> {
     const { properties } = plan.system;
     if (!Object.hasOwn(properties, property)) {
       const names = Object.keys(properties).join(', ');
-      throw errorAtCallOf(this.violation)(`${plan.system.name} has no property "${property}", only: ${names}`);
+      throw errorAtCallSite(this.violation)(`${plan.system.name} has no property "${property}", only: ${names}`);
     }
     return violationOf(properties[property], world, judged)?.message ?? null;
   }
@@ -119,9 +119,9 @@ export class Run<P extends ProtocolTypes = ProtocolTypes> {
     return failure === undefined ? '' : whyFails(planWithInjections(run), failure, eventBudget(3_000_000)).join('\n');
   }
 
-  private checkRules(entry: Parameters<typeof errorAtCallOf>[0]): this {
+  private checkRules(entry: Parameters<typeof errorAtCallSite>[0]): this {
     const { breakdown } = this.simulation;
-    if (breakdown !== null) throw errorAtCallOf(entry)(`${breakdown.rule}: ${breakdownText(breakdown)}`);
+    if (breakdown !== null) throw errorAtCallSite(entry)(`${breakdown.rule}: ${breakdownText(breakdown)}`);
     return this;
   }
 }

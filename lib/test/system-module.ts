@@ -3,13 +3,13 @@ import { readFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { orNull } from '../../cli/shell/errors.ts';
 
-const textOf = (file: string) => orNull(() => readFileSync(file, 'utf8')) ?? '';
+const readOrEmpty = (file: string) => orNull(() => readFileSync(file, 'utf8')) ?? '';
 
 /** The file that the test imports, and that defines a system of this name; or null. It runs none of them. */
-export function moduleOfSystem(testFile: string, name: string): string | null {
-  const imports = textOf(testFile).matchAll(/\bfrom ['"](\.[^'"]+)['"]/g);
+export function findSystemModule(testFile: string, name: string): string | null {
+  const imports = readOrEmpty(testFile).matchAll(/\bfrom ['"](\.[^'"]+)['"]/g);
   const files = Array.from(imports, ([, path]) => relative('.', join(dirname(testFile), path)));
   const defines = (text: string) =>
     text.includes('defineSystem') && [`name: '${name}'`, `name: "${name}"`].some((line) => text.includes(line));
-  return files.find((file) => defines(textOf(file))) ?? null;
+  return files.find((file) => defines(readOrEmpty(file))) ?? null;
 }

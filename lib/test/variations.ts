@@ -4,8 +4,8 @@ import type { ProtocolTypes } from '../../sim/protocol.ts';
 import { formatProblems, loadPlain, type Problem } from '../../sim/scenario/load.ts';
 import type { Plain } from '../../sim/scenario/plain.ts';
 import { didYouMean } from '../../sim/scenario/problem.ts';
-import type { ErrorHere } from './caller.ts';
-import { type Checks, namesOf } from './checks.ts';
+import type { ErrorFactory } from './caller.ts';
+import { type Checks, propertyNames } from './checks.ts';
 import {
   type AnySystem,
   type Duration,
@@ -30,7 +30,7 @@ export interface Variations<P extends ProtocolTypes, Settings>
   /** The highest probability that a datagram arrives twice. */
   readonly duplicate?: number | string;
   /** What may go wrong, up to twice each: names, or faults as in a scenario, without their times. */
-  readonly faults?: readonly (keyof typeof USUAL_FAULTS | (FaultEntry & { readonly 'up to'?: number }))[];
+  readonly faults?: readonly (keyof typeof NAMED_FAULTS | (FaultEntry & { readonly 'up to'?: number }))[];
   /** What clients ask for, and how often: `{ lookup: '2/s' }`. */
   readonly operations?: { readonly [Name in OperationName<P>]?: Load };
   /** Properties that must be true all the time. */
@@ -42,7 +42,7 @@ export interface Variations<P extends ProtocolTypes, Settings>
 }
 
 /** The faults that have a name of their own. */
-const USUAL_FAULTS = {
+const NAMED_FAULTS = {
   crash: { crash: 'any' },
   restart: { crash: { nodes: 'any', restart: 'after 5s' } },
   leave: { leave: 'any' },
@@ -53,19 +53,19 @@ const USUAL_FAULTS = {
 } as const;
 
 /** @throws Error with all mistakes in the options. */
-export function variationsOf<P extends ProtocolTypes, Settings>(
+export function loadVariations<P extends ProtocolTypes, Settings>(
   system: AnySystem<P, Settings>,
   options: Variations<P, Settings>,
-  errorHere: ErrorHere,
+  errorHere: ErrorFactory,
 ): HuntBase {
-  const scenario = scenarioOf(system.name, options as Variations<ProtocolTypes, unknown>);
+  const scenario = buildScenario(system.name, options as Variations<ProtocolTypes, unknown>);
   const loaded = loadPlain(scenario, { file: 'fuzz', systems: systemsWith(system) });
   if (loaded.ok) return huntBaseOf(scenario, loaded.plan);
-  throw errorHere(formatProblems(loaded.problems.map(inOptions)));
+  throw errorHere(formatProblems(loaded.problems.map(relocateProblem)));
 }
 
 /** The same problem with the place in the options of `fuzz`, not in the scenario made from them. */
-function inOptions(problem: Problem): Problem {
+function relocateProblem(problem: Problem): Problem {
   const path = problem.path.replace(/^hunt\./, '').replace(/^workload\.\d+/, 'operations');
   const isOption = !path.includes('.') && problem.found?.startsWith('unknown key');
   const own = isOption ? { expected: 'an option of fuzz', hint: didYouMean(path, OPTIONS) } : {};
@@ -78,20 +78,20 @@ const OPTIONS = [
   ...['runs', 'seconds', 'seed', 'test'],
 ];
 
-function scenarioOf(system: string, options: Variations<ProtocolTypes, unknown>): Plain {
+function buildScenario(system: string, options: Variations<ProtocolTypes, unknown>): Plain {
   const { nodes, latency, loss, duplicate, faults = [], operations = {}, ...others } = options;
   const { always = [], eventually = [], within = '30s', ...rest } = others;
   const templates = faults.map((fault) =>
-    typeof fault === 'string' ? (USUAL_FAULTS[fault] ?? { [fault]: 'any' }) : fault,
+    typeof fault === 'string' ? (NAMED_FAULTS[fault] ?? { [fault]: 'any' }) : fault,
   );
   const hasFaults = templates.length > 0 || rest.churn !== undefined;
   const deadline = hasFaults ? `stable within ${within} of the last fault` : `stable after ${within}`;
-  const ranges = { nodes: rangeOf(nodes), latency: rangeOf(latency), loss, duplicate, faults: templates };
+  const ranges = { nodes: toRange(nodes), latency: toRange(latency), loss, duplicate, faults: templates };
   return {
     system,
     duration: '1m',
     ...rest,
-    ...(nodes === undefined ? {} : { nodes: rangeOf(nodes)?.[1] }),
+    ...(nodes === undefined ? {} : { nodes: toRange(nodes)?.[1] }),
     workload: Object.entries(operations).map(([name, load]) => ({
       [name]: typeof load === 'string' ? { rate: load } : load,
     })),
@@ -100,14 +100,14 @@ function scenarioOf(system: string, options: Variations<ProtocolTypes, unknown>)
       fault.rate === undefined ? { at: 0, ...fault } : fault,
     ),
     expect: [
-      ...namesOf(always).map((name) => ({ [name]: 'always' })),
-      ...namesOf(eventually).map((name) => ({ [name]: deadline })),
+      ...propertyNames(always).map((name) => ({ [name]: 'always' })),
+      ...propertyNames(eventually).map((name) => ({ [name]: deadline })),
     ],
     hunt: Object.fromEntries(Object.entries(ranges).filter(([, value]) => value !== undefined)),
   };
 }
 
-function rangeOf<T>(value: T | readonly [T, T] | undefined): readonly [T, T] | undefined {
+function toRange<T>(value: T | readonly [T, T] | undefined): readonly [T, T] | undefined {
   return value === undefined || Array.isArray(value)
     ? (value as readonly [T, T] | undefined)
     : [value as T, value as T];

@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { parseArgs } from 'node:util';
-import { catalogues, EMPTY_CATALOGUE, LANGUAGE_FOLDER } from '../../cli/page/languages.ts';
+import { EMPTY_TRANSLATIONS, LANGUAGE_FOLDER, readTranslationFiles } from '../../cli/page/languages.ts';
 import { counted } from '../../sim/report/format.ts';
 import { leftInPictures } from './pictures.ts';
 import { completed, type Finding, keysOf, review } from './review.ts';
@@ -22,7 +22,7 @@ function main(): boolean {
     console.log(USAGE);
     return true;
   }
-  const [all, writes] = [catalogues(), values.add === true || values.prune === true];
+  const [all, writes] = [readTranslationFiles(), values.add === true || values.prune === true];
   for (const code of positionals) {
     if (!/^(?!en$)[a-z]{2,3}(-[A-Za-z]{2}|-[A-Za-z]{4})?$/.test(code))
       throw new Error(`"${code}" is not the code of a language other than English`);
@@ -32,7 +32,7 @@ function main(): boolean {
   const keys = keysOf(englishTexts(runs), all.values(), sourcesOfRuns());
   const counts = (positionals.length > 0 ? positionals : [...all.keys()]).map((code) => {
     const file = relative('.', join(LANGUAGE_FOLDER, `${code}.json`));
-    const found = all.get(code) ?? EMPTY_CATALOGUE;
+    const found = all.get(code) ?? EMPTY_TRANSLATIONS;
     const catalogue = writes ? completed(found, keys, values.prune === true) : found;
     if (writes) writeFileSync(file, `${JSON.stringify(catalogue, null, 2)}\n`);
     const findings = review(catalogue, keys);

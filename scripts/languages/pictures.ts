@@ -6,12 +6,12 @@ import { Session } from '../../session/session.ts';
 import { lessonOf } from '../../sim/recording/lesson.ts';
 import { readRecording } from '../../sim/recording/read.ts';
 import { formatProblems, loadScenario } from '../../sim/scenario/load.ts';
-import { ENGLISH, said, setLanguage } from '../../web/language/t.ts';
-import { translated } from '../../web/language/translate-state.ts';
-import { type Catalogue, VALUE } from '../../web/language/translation-file.ts';
-import { type PageState, pageStateOf } from '../../web/worker/page-state.ts';
+import { ENGLISH, setLanguage, tRun } from '../../web/language/t.ts';
+import { translateState } from '../../web/language/translate-state.ts';
+import { PLACEHOLDER, type TranslationFile } from '../../web/language/translation-file.ts';
+import { type PageState, toPageState } from '../../web/worker/page-state.ts';
 
-export function leftInPictures(recording: string, { run, verdicts }: Catalogue): readonly string[] {
+export function leftInPictures(recording: string, { run, verdicts }: TranslationFile): readonly string[] {
   const { frames, config } = played(recording);
   // Names of processes, files and areas stand in the scenario, or in the defaults of its config.
   const { title: _, expect: __, ...scenario } = parse(parse(recording).scenario);
@@ -19,17 +19,17 @@ export function leftInPictures(recording: string, { run, verdicts }: Catalogue):
     [...valuesOf([scenario, config]), ...frames.flatMap(({ peers }) => peers.map(({ name }) => name))].flatMap(wordsIn),
   );
   // This catalogue keeps only the values of a sentence. So what still has words is not translated.
-  const blank = (section: Catalogue['run']) =>
+  const blank = (section: TranslationFile['run']) =>
     Object.fromEntries(
       Object.keys(section)
         .filter((key) => section[key] !== '')
-        .map((key) => [key, `… ${key.match(VALUE)?.join(' ') ?? ''}`]),
+        .map((key) => [key, `… ${key.match(PLACEHOLDER)?.join(' ') ?? ''}`]),
     );
   setLanguage('und', { page: {}, titles: {}, lessons: {}, run: blank(run), verdicts: blank(verdicts) });
   const left = frames.flatMap((frame) => {
     const english = shownIn(frame, (text) => text);
     const hasEnglish = (text: string) => wordsIn(text).some((word) => !names.has(word));
-    return shownIn(translated(frame), said).flatMap((text, index) => (hasEnglish(text) ? english[index] : []));
+    return shownIn(translateState(frame), tRun).flatMap((text, index) => (hasEnglish(text) ? english[index] : []));
   });
   setLanguage(ENGLISH, null);
   return [...new Set(left)];
@@ -42,7 +42,7 @@ function valuesOf(value: unknown): readonly string[] {
   return typeof value === 'object' && value !== null ? Object.values(value).flatMap(valuesOf) : [String(value)];
 }
 
-function shownIn({ scene, peers, lesson }: PageState, say: typeof said): readonly string[] {
+function shownIn({ scene, peers, lesson }: PageState, say: typeof tRun): readonly string[] {
   const { marks, links = [], arrows, facts = [], axis = [], card = [] } = scene;
   return [
     plainText(scene.now),
@@ -88,7 +88,7 @@ function played(text: string): { frames: readonly PageState[]; config: unknown }
     session.act({ kind: 'lesson', step: { kind: 'goTo', stop } });
     while (session.player.isTravelling || session.driver.pace.playing) session.driver.elapse(100, () => false);
     session.driver.redraw();
-    return pageStateOf(session.getSnapshot(), '');
+    return toPageState(session.getSnapshot(), '');
   });
   return { frames, config: loaded.plan.config };
 }

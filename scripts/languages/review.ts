@@ -1,11 +1,11 @@
 /** Compares a catalogue with the English texts. The command and the test both use this. */
 import {
-  type Catalogue,
   type Entry,
-  formsOf,
+  PLACEHOLDER,
   SECTIONS,
   type SectionName,
-  VALUE,
+  splitPluralForms,
+  type TranslationFile,
 } from '../../web/language/translation-file.ts';
 import type { Texts } from './texts.ts';
 
@@ -23,16 +23,16 @@ export type Keys = Readonly<Record<SectionName, readonly string[]>>;
  * The sentences of a run are put together in many places, so they cannot be listed. A catalogue should
  * have those that any other has, as long as one source file still has all their words.
  */
-export function keysOf(texts: Texts, catalogues: Iterable<Catalogue>, sources: readonly string[]): Keys {
+export function keysOf(texts: Texts, catalogues: Iterable<TranslationFile>, sources: readonly string[]): Keys {
   const isSaid = (form: string) => {
-    const stems = (form.replace(VALUE, ' ').match(/[a-z]+/gi) ?? []).map((word) => word.replace(/(?<=..)s$/, ''));
+    const stems = (form.replace(PLACEHOLDER, ' ').match(/[a-z]+/gi) ?? []).map((word) => word.replace(/(?<=..)s$/, ''));
     return sources.some((source) => stems.every((stem) => source.includes(stem)));
   };
   const known = new Set([...catalogues].flatMap(({ run }) => Object.keys(run)));
-  return { ...texts, run: [...known].filter((key) => formsOf(key).some(isSaid)) };
+  return { ...texts, run: [...known].filter((key) => splitPluralForms(key).some(isSaid)) };
 }
 
-export function review(catalogue: Catalogue, keys: Keys): readonly Finding[] {
+export function review(catalogue: TranslationFile, keys: Keys): readonly Finding[] {
   return SECTIONS.flatMap((section): Finding[] => {
     const entries = new Map(Object.entries(catalogue[section]));
     const missing = keys[section].filter((key) => (entries.get(key) ?? '') === '');
@@ -54,7 +54,7 @@ function mistakeIn(key: string, entry: Entry): string | null {
   if (entry === '') return null;
   const forms = typeof entry === 'string' ? { other: entry } : (entry ?? {});
   const isForm = ([name, text]: [string, unknown]) => PLURALS.includes(name) && typeof text === 'string' && text !== '';
-  if (forms.other === undefined || !Object.entries(forms).every(isForm) || formsOf(forms.other).length > 1)
+  if (forms.other === undefined || !Object.entries(forms).every(isForm) || splitPluralForms(forms.other).length > 1)
     return 'expected a text, or plural forms such as { "one": "…", "other": "…" }';
   const expected = valuesIn(key);
   // "One file" needs no number.
@@ -64,11 +64,11 @@ function mistakeIn(key: string, entry: Entry): string | null {
 }
 
 function valuesIn(text: string): string {
-  return [...new Set([...text.matchAll(VALUE)].map(([, name]) => `{${name}}`))].sort().join(' ') || '(none)';
+  return [...new Set([...text.matchAll(PLACEHOLDER)].map(([, name]) => `{${name}}`))].sort().join(' ') || '(none)';
 }
 
 /** With an empty text for each missing key. Unused entries stay at the end, unless they are to go. */
-export function completed(catalogue: Catalogue, keys: Keys, prunes: boolean): Catalogue {
+export function completed(catalogue: TranslationFile, keys: Keys, prunes: boolean): TranslationFile {
   const sections = SECTIONS.map((section) => {
     const entries = new Map(Object.entries(catalogue[section]));
     const all = prunes ? keys[section] : [...keys[section], ...entries.keys()];

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { parse } from 'yaml';
-import { type Listed, listed } from '../../cli/site/contents.ts';
+import { listRuns, type SiteRun } from '../../cli/site/contents.ts';
 import { systems } from '../../protocols/registry.ts';
 import { ENGINE_VERDICTS } from '../../sim/contract/engine-verdicts.ts';
 import { courseOf } from '../../sim/recording/course.ts';
@@ -14,7 +14,7 @@ import type { RunData } from '../../web/run-data.ts';
 
 export type Texts = Readonly<Record<Exclude<SectionName, 'run'>, readonly string[]>>;
 
-export function englishTexts(runs: readonly Listed[]): Texts {
+export function englishTexts(runs: readonly SiteRun[]): Texts {
   const verdicts = [ENGINE_VERDICTS, ...[...systems.values()].map(({ judge }) => judge.verdicts)];
   const once = (texts: readonly string[]) => [...new Set(texts)];
   return {
@@ -26,14 +26,14 @@ export function englishTexts(runs: readonly Listed[]): Texts {
 }
 
 /** The scenarios and lessons of the site. */
-export function shippedRuns(): readonly Listed[] {
-  return listed('scenarios', systems, (reason) => {
+export function shippedRuns(): readonly SiteRun[] {
+  return listRuns('scenarios', systems, (reason) => {
     throw new Error(reason);
   });
 }
 
 /** The recordings of the course and of the extra lessons. An old lesson that another one replaces is left out. */
-export function listedLessons(runs: readonly Listed[]): readonly string[] {
+export function listedLessons(runs: readonly SiteRun[]): readonly string[] {
   const lessons = runs.flatMap(({ name, lesson, run: { recording } }) =>
     lesson === null || recording === null ? [] : { name: basename(name), details: lesson.details, recording },
   );

@@ -1,9 +1,9 @@
 /** What a hunt tries before its first thread begins, and other work of commands that takes a moment. */
 import { setImmediate } from 'node:timers/promises';
 import { expect, test } from 'vitest';
-import { beginJournal } from '../../cli/hunt/journal.ts';
+import { createJournal } from '../../cli/hunt/journal.ts';
 import { loadSource } from '../../cli/load/load.ts';
-import { refusedSource } from '../../cli/load/raw-scenario.ts';
+import { findSetupError } from '../../cli/load/raw-scenario.ts';
 import { bytesInUse } from '../../cli/load/run-size.ts';
 import { built } from '../../cli/page/bundle.ts';
 import { greeters } from '../report/greeters.ts';
@@ -31,7 +31,7 @@ test('a hunt tries eight variations of its scenario, always the same ones, befor
 });
 
 test('a resumed hunt repeats the first seed that has a fingerprint', async () => {
-  const { journal } = beginJournal('out', { command: 'hunt', scenario: FEW, overrides: [], events: 2_000_000 }, env);
+  const { journal } = createJournal('out', { command: 'hunt', scenario: FEW, overrides: [], events: 2_000_000 }, env);
   for (const [seed, fingerprint] of ['', 'another', 'a third'].entries())
     journal.append({ seed, fingerprint, failures: [], events: 1, cutShort: false });
   expect((await sim(['hunt', 'few.yaml', '--resume', '--out', 'out', '--seeds', '1'], { env })).err).toBe(
@@ -47,7 +47,7 @@ test('a system has 300,000 events to refuse its scenario', async () => {
     systems,
   });
   // A single greeter makes two events with each beat.
-  expect([refusedSource(result), beats]).toEqual([null, 150_000]);
+  expect([findSetupError(result), beats]).toEqual([null, 150_000]);
 });
 
 test('the memory in use is measured without garbage', async () => {

@@ -5,7 +5,7 @@ import { PassThrough } from 'node:stream';
 import v8 from 'node:v8';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { optionsOfAll, takenByNpm } from '../../cli/commands/npm-flags.ts';
-import { programFor } from '../../cli/program.ts';
+import { createProgram } from '../../cli/program.ts';
 import { sim, temporaryFolder } from './fake-shell.ts';
 import { replace, withShell, writeFiles } from './outside.ts';
 
@@ -29,7 +29,7 @@ test.each([
   [['3', 'a.yml'], 'a.yml --seed 3'],
   [['a.yaml'], 'a.yaml --seed …'],
 ])('npm took --seed and left %j, so the user meant %s', async (args, meant) => {
-  const { result: options } = await withShell((shell) => optionsOfAll(programFor(shell, () => {})));
+  const { result: options } = await withShell((shell) => optionsOfAll(createProgram(shell, () => {})));
   const told = takenByNpm(args, options, { npm_lifecycle_event: 'sim', npm_config_seed: 'true' });
   expect(told?.split('./peerscope ')[1]).toBe(meant);
 });

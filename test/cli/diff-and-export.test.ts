@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { stateOf } from '../../cli/diff/version-difference.ts';
+import { describeStateDifference } from '../../cli/diff/version-difference.ts';
 import { type MakeRun, StateComparison } from '../../sim/compare/states.ts';
 import { planFromPlain } from '../../sim/hunt/trial.ts';
 import { Simulation } from '../../sim/index.ts';
@@ -107,7 +107,7 @@ describe('two versions of the code', () => {
     });
     const comparison = new StateComparison(left, right, 2e6);
     comparison.play(100);
-    return stateOf(comparison);
+    return describeStateDifference(comparison);
   }
 
   test('differ in the words of the readable state, if that shows the difference', () => {

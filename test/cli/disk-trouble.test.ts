@@ -4,16 +4,16 @@ import { join } from 'node:path';
 import { beforeEach, describe, expect, test, vi } from 'vitest';
 import { Journal, readJournal } from '../../cli/cores/journal.ts';
 import { LineFile } from '../../cli/files/line-file.ts';
-import { descriptorOf, Outputs, placeOf } from '../../cli/files/outputs.ts';
-import { namesIn, readBytes, readScenario, readTextAt, studyIn } from '../../cli/files/read.ts';
+import { Outputs, parseDescriptor, resolveTarget } from '../../cli/files/outputs.ts';
+import { findStudyQuestion, listFolder, readBytes, readScenario, readTextAt } from '../../cli/files/read.ts';
 import {
-  inPage,
+  extractRecording,
   isRecording,
   RecordingFile,
-  recordingBytes,
+  readRecordingBytes,
   replaceRecording,
 } from '../../cli/files/recording-file.ts';
-import { draftFor, putInPlace, writeNew, writeTo, writeWhole } from '../../cli/files/write.ts';
+import { commitTempFile, createTempFile, writeAtomically, writeNew, writeTo } from '../../cli/files/write.ts';
 import { Simulation } from '../../sim/index.ts';
 import { Recorder } from '../../sim/recording/recorder.ts';
 import { MAX_DATA_LENGTH, MAX_TEXT_LENGTH } from '../../sim/scenario/bounds.ts';
@@ -36,7 +36,7 @@ const contents = () => Object.fromEntries(readdirSync(folder).map((name) => [nam
 describe('a draft', () => {
   test('takes the next free number, and the mode of its file', () => {
     fs.chmodSync(at('old'), 0o600);
-    expect([draftFor(at('old')), draftFor(at('old'))]).toEqual([draftOf('old', 0), draftOf('old', 1)]);
+    expect([createTempFile(at('old')), createTempFile(at('old'))]).toEqual([draftOf('old', 0), draftOf('old', 1)]);
     expect(statSync(draftOf('old')).mode).toBe(statSync(at('old')).mode);
   });
 
@@ -48,26 +48,26 @@ describe('a draft', () => {
     ['ENOSPC', 'old', 'error ENOSPC'],
   ])('that gets %s is the file %s itself, unless: %s', (code, name, message) => {
     replace(fs, 'openSync', () => failing(code));
-    expect(messageOf(() => expect(draftFor(at(name))).toBe(at(name)))).toBe(message);
+    expect(messageOf(() => expect(createTempFile(at(name))).toBe(at(name)))).toBe(message);
   });
 
   test('is copied over a mount point, which cannot be replaced', () => {
     replace(fs, 'renameSync', () => failing('EBUSY'));
-    writeWhole(at('old'), 'new');
-    putInPlace(at('old'), at('old'));
+    writeAtomically(at('old'), 'new');
+    commitTempFile(at('old'), at('old'));
     expect(contents()).toEqual({ old: 'new' });
   });
 
   test('is removed if it cannot be put in place', () => {
     replace(fs, 'renameSync', () => failing('EIO'));
-    expect(() => writeWhole(at('old'), 'new')).toThrow('error EIO');
+    expect(() => writeAtomically(at('old'), 'new')).toThrow('error EIO');
     expect(contents()).toEqual({ old: 'old' });
   });
 
   test('that is the file itself stays after an error', () => {
     replace(fs, 'openSync', () => failing('EACCES'));
     replace(fs, 'writeFileSync', () => failing('ENOSPC'));
-    expect(() => writeWhole(at('old'), 'new')).toThrow('error ENOSPC');
+    expect(() => writeAtomically(at('old'), 'new')).toThrow('error ENOSPC');
     expect(readdirSync(folder)).toEqual(['old']);
   });
 });
@@ -89,11 +89,11 @@ describe('a new file', () => {
 describe('the place of an output', () => {
   test('may be an open file', () => {
     const paths = ['/dev/stdout', '/dev/stderr', '/dev/fd/12', '/dev/null', '/dev/fd/x'];
-    expect(paths.map(descriptorOf)).toEqual([1, 2, 12, null, null]);
+    expect(paths.map(parseDescriptor)).toEqual([1, 2, 12, null, null]);
     const descriptor = fs.openSync(at('old'), 'a');
     const path = `/dev/fd/${descriptor}`;
-    expect(placeOf(path, {})).toEqual({ path, file: path, holds: 'other' });
-    writeTo(placeOf(path, {}), ' and new');
+    expect(resolveTarget(path, {})).toEqual({ path, file: path, holds: 'other' });
+    writeTo(resolveTarget(path, {}), ' and new');
     fs.closeSync(descriptor);
     expect(contents()).toEqual({ old: 'old and new' });
   });
@@ -103,7 +103,9 @@ describe('the place of an output', () => {
     symlinkSync('real', at('link'));
     symlinkSync('link/new', at('loose'));
     symlinkSync('circle', at('circle'));
-    const places = ['old', 'link', 'link/new', 'loose', 'circle', 'old/below'].map((name) => placeOf(at(name), {}));
+    const places = ['old', 'link', 'link/new', 'loose', 'circle', 'old/below'].map((name) =>
+      resolveTarget(at(name), {}),
+    );
     expect(places.map(({ file, holds }) => [file, holds])).toEqual([
       [at('old'), 'file'],
       [at('real'), 'other'],
@@ -117,10 +119,10 @@ describe('the place of an output', () => {
   test('may be a device twice, and an earlier file of the same kind', async () => {
     await withShell(async (shell) => {
       const outputs = new Outputs({ 'the input': at('old'), 'no input': undefined }, {}, shell);
-      for (const kind of ['trace', 'table']) await outputs.settle('--out', '/dev/null', kind);
-      await outputs.settle('--out', at('new'), 'recording');
-      expect(outputs.placeFor(at('new'), 'recording').holds).toBe('nothing');
-      expect(messageOf(() => outputs.placeFor(at('new'), 'trace'))).toBe(`${at('new')} is the recording of this run`);
+      for (const kind of ['trace', 'table']) await outputs.reserve('--out', '/dev/null', kind);
+      await outputs.reserve('--out', at('new'), 'recording');
+      expect(outputs.resolve(at('new'), 'recording').holds).toBe('nothing');
+      expect(messageOf(() => outputs.resolve(at('new'), 'trace'))).toBe(`${at('new')} is the recording of this run`);
     });
   });
 
@@ -131,7 +133,7 @@ describe('the place of an output', () => {
     ['', false],
   ])('is replaced after the answer "%s": %s', async (answer, agrees) => {
     const { result } = await withShell((shell) =>
-      new Outputs({}, {}, answering(shell, [answer])).settle('--out', at('old'), 'page').catch(() => null),
+      new Outputs({}, {}, answering(shell, [answer])).reserve('--out', at('old'), 'page').catch(() => null),
     );
     expect(result !== null).toBe(agrees);
   });
@@ -141,7 +143,7 @@ describe('a file of lines', () => {
   const LARGE = 'x'.repeat((1 << 18) + 1);
   const lastLine = (line: string) => ({ seconds: line.length });
   const fileAt = (path: string, ...lines: readonly string[]) => {
-    const file = new LineFile('--trace', placeOf(path, {}));
+    const file = new LineFile('--trace', resolveTarget(path, {}));
     for (const line of lines) file.writeLine(line);
     return file;
   };
@@ -285,20 +287,24 @@ describe('reading', () => {
   test('has room for the data in a scenario, and more for a recording', () => {
     const [scenario, recording] = [MAX_TEXT_LENGTH + MAX_DATA_LENGTH, 4 * MIB + MAX_DATA_LENGTH];
     expect(messageOf(() => readTextAt(withSize(scenario + 1)))).toBe(tooLarge(scenario));
-    expect(messageOf(() => recordingBytes(withSize(recording + 1), {}))).toBe(`${at('old')}: ${tooLarge(recording)}`);
+    expect(messageOf(() => readRecordingBytes(withSize(recording + 1), {}))).toBe(
+      `${at('old')}: ${tooLarge(recording)}`,
+    );
   });
 
   test('tells studies, recordings and pages from other files', () => {
-    expect(['a: b\nstudy:  Why?', 'title: a study: b'].map(studyIn)).toEqual(['Why?', null]);
+    expect(['a: b\nstudy:  Why?', 'title: a study: b'].map(findStudyQuestion)).toEqual(['Why?', null]);
     expect([isRecording(at('old'), {}), isRecording(at('none'), {})]).toEqual([false, false]);
     const page = (run: string) =>
       Buffer.from(`<!doctype html><script type="application/json" id="run">${run}</script>`);
-    expect(messageOf(() => inPage(page('{'), 'a.html'))).toMatch(/^a\.html: the run in this page cannot be read: \w/);
+    expect(messageOf(() => extractRecording(page('{'), 'a.html'))).toMatch(
+      /^a\.html: the run in this page cannot be read: \w/,
+    );
   });
 
   test('lists the names that match, in order', () => {
     replace(fs, 'readdirSync', () => () => ['b.yaml', 'c.txt', 'a.yaml']);
-    expect(namesIn(folder, /yaml$/)).toEqual(['a.yaml', 'b.yaml']);
+    expect(listFolder(folder, /yaml$/)).toEqual(['a.yaml', 'b.yaml']);
   });
 
   test('proposes a command only for a plain word', () => {

@@ -1,14 +1,14 @@
 /** What `--help` says: each option has a description, and the examples use files, commands and options that exist. */
 import { existsSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { programFor } from '../../cli/program.ts';
+import { createProgram } from '../../cli/program.ts';
 import { processShell } from '../../cli/shell/shell.ts';
 import { sim } from './fake-shell.ts';
 import { compareTranscript } from './transcript.ts';
 
 test('the help of each command', () => compareTranscript('help.txt'));
 
-const commands = programFor(processShell(), () => {})
+const commands = createProgram(processShell(), () => {})
   .commands.map((command) => command.name())
   .filter((name) => name !== 'run');
 

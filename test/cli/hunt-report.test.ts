@@ -2,9 +2,9 @@
 import { mkdtempSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { beginJournal } from '../../cli/hunt/journal.ts';
+import { createJournal } from '../../cli/hunt/journal.ts';
 import { print } from '../../cli/hunt/report.ts';
-import { Results } from '../../cli/hunt/results.ts';
+import { HuntResults } from '../../cli/hunt/results.ts';
 import packageJson from '../../package.json' with { type: 'json' };
 import type { SeedResult } from '../../sim/hunt/findings.ts';
 import { huntBaseOf } from '../../sim/hunt/swarm.ts';
@@ -22,7 +22,14 @@ const plan = planFromPlain(SCENARIO, systems);
 async function reportOf(more: Plain, failures: SeedResult['failures'] = []): Promise<string> {
   const out = mkdtempSync(join(root, 'hunt-'));
   const hunted = { file: 'a.yaml', count: 1, base: huntBaseOf({ ...SCENARIO, ...more }, plan), system: plan.system };
-  const results = new Results({ ...hunted, ...beginJournal(out, {}, {}), out, env: {}, from: 1, onFound: () => {} });
+  const results = new HuntResults({
+    ...hunted,
+    ...createJournal(out, {}, {}),
+    out,
+    env: {},
+    from: 1,
+    onFound: () => {},
+  });
   results.add({ seed: 1, failures, events: 1, cutShort: false, fingerprint: 'f', couldFail: true });
   const options = { color: false } as Parameters<typeof print>[2];
   const printed = await withShell((shell) => print(hunted, results, options, shell), {
@@ -33,7 +40,7 @@ async function reportOf(more: Plain, failures: SeedResult['failures'] = []): Pro
 }
 
 test('a journal begins with its format and the version that wrote it', () => {
-  const { file } = beginJournal(join(root, 'head'), { command: 'hunt' }, {}).journal;
+  const { file } = createJournal(join(root, 'head'), { command: 'hunt' }, {}).journal;
   expect(readFileSync(file, 'utf8')).toBe(
     `{"type":"journal","format":1,"engine":"${packageJson.version}","command":"hunt"}\n`,
   );

@@ -2,9 +2,9 @@
 import fs, { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
-import { beginJournal, resumeJournal } from '../../cli/hunt/journal.ts';
+import { createJournal, resumeJournal } from '../../cli/hunt/journal.ts';
 import { print, progressText } from '../../cli/hunt/report.ts';
-import { Results } from '../../cli/hunt/results.ts';
+import { HuntResults } from '../../cli/hunt/results.ts';
 import type { SeedResult } from '../../sim/hunt/findings.ts';
 import { huntBaseOf } from '../../sim/hunt/swarm.ts';
 import { planFromPlain } from '../../sim/hunt/trial.ts';
@@ -32,13 +32,13 @@ function result(seed: number, ...properties: readonly string[]): SeedResult {
 /** For the seeds 2 to 5. */
 function resultsOf(earlier: readonly SeedResult[] = []) {
   const env = newEnv();
-  const { journal } = beginJournal('out', {}, env);
+  const { journal } = createJournal('out', {}, env);
   const onFound = vi.fn();
   const options = { base: baseOf(SCENARIO), system, file: 'a.yaml', out: 'out', env, from: 2, count: 4 };
-  return { results: new Results({ ...options, journal, earlier, onFound }), onFound, env };
+  return { results: new HuntResults({ ...options, journal, earlier, onFound }), onFound, env };
 }
 
-async function printed(results: Results, scenario: Plain = SCENARIO, hunted = system) {
+async function printed(results: HuntResults, scenario: Plain = SCENARIO, hunted = system) {
   const options = { color: true } as Parameters<typeof print>[2];
   const { out } = await withShell(
     (shell) => print({ file: 'a.yaml', count: 4, base: baseOf(scenario), system: hunted }, results, options, shell),
@@ -125,7 +125,7 @@ test('a hunt without findings says what could help, unless it has made no run', 
 
 test('a journal of other runs names what differs, if that is short', () => {
   const env = newEnv();
-  beginJournal('out', { a: 'x'.repeat(48), b: 'x'.repeat(48) }, env);
+  createJournal('out', { a: 'x'.repeat(48), b: 'x'.repeat(48) }, env);
   const head = { a: 'y'.repeat(48), b: 'y'.repeat(49), c: 1 };
   expect(
     messageOf(() => resumeJournal('out', head, env))
@@ -140,9 +140,9 @@ test('a journal of other runs names what differs, if that is short', () => {
 
 test('a folder in which no journal can be written or seen is told', () => {
   const env = newEnv();
-  beginJournal('out', { a: 1 }, env);
-  beginJournal('out', { a: 2 }, env);
+  createJournal('out', { a: 1 }, env);
+  createJournal('out', { a: 2 }, env);
   replace(fs, 'statSync', () => failing('EACCES'));
   expect(messageOf(() => resumeJournal('out', {}, env))).toMatch(/^out: there is no journal to resume\n/);
-  expect(messageOf(() => beginJournal('out', {}, env))).toBe('out: nothing can be written there: permission denied');
+  expect(messageOf(() => createJournal('out', {}, env))).toBe('out: nothing can be written there: permission denied');
 });

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { it } from 'vitest';
-import { beginJournal } from '../../cli/hunt/journal.ts';
+import { createJournal } from '../../cli/hunt/journal.ts';
 import { huntBaseOf, scenarioForSeed } from '../../sim/hunt/swarm.ts';
 import { runScenario } from '../../sim/hunt/trial.ts';
 import { formatProblems, loadScenario, plainScenario } from '../../sim/scenario/load.ts';
@@ -34,7 +34,7 @@ function makeSeeds(file: string, out: string, seeds: readonly number[], events =
   if (!loaded.ok || !plain.ok) throw new Error(loaded.ok ? file : formatProblems(loaded.problems, text));
   const base = huntBaseOf(plain.scenario as Plain, loaded.plan);
   const head = { command: 'hunt', scenario: text, overrides: [], events };
-  const { journal } = beginJournal(out, head, { npm_lifecycle_event: 'sim', ...env });
+  const { journal } = createJournal(out, head, { npm_lifecycle_event: 'sim', ...env });
   for (const seed of seeds) {
     const scenario = scenarioForSeed(base, String(seed), systems);
     const { us: _, ...result } = runScenario(scenario, { systems, atMost: events, strict: true });

@@ -210,7 +210,10 @@ describe('the package', () => {
   test('is started by its name, and has its modules in one folder', async () => {
     const parts = await copy('package');
     const beside = (name: string) => join(parts.project, 'code/cli', name);
-    expect([parts.typed({}), parts.typed({ npm_lifecycle_event: 'npx' })]).toEqual(['peerscope', 'npx peerscope']);
+    expect([parts.commandName({}), parts.commandName({ npm_lifecycle_event: 'npx' })]).toEqual([
+      'peerscope',
+      'npx peerscope',
+    ]);
     expect([parts.HUNT_WORKER, parts.VERIFY_CHILD, parts.BUNDLE]).toEqual(['worker.js', 'child.js', '/'].map(beside));
     expect(parts.MODULE_OPTIONS).toEqual(['--enable-source-maps']);
     const urlOf = (name: string) => pathToFileURL(beside(name)).href;

@@ -1,16 +1,16 @@
 import { fc, test } from '@fast-check/vitest';
 import { describe, expect, it } from 'vitest';
-import { hanging, paragraph, table, widthOf, wrapped } from '../../cli/text/layout.ts';
-import { brief, unitSuffix, valueAndUnit } from '../../cli/text/quantities.ts';
+import { hangingIndent, paragraph, table, widthOf, wrapText } from '../../cli/text/layout.ts';
+import { formatBrief, unitSuffix, valueAndUnit } from '../../cli/text/quantities.ts';
 
 describe('text in columns', () => {
   it('breaks lines at spaces', () => {
-    expect(wrapped('a ring that is cut stays cut', 10)).toEqual(['a ring', 'that is', 'cut stays', 'cut']);
-    expect(wrapped('', 10)).toEqual([]);
+    expect(wrapText('a ring that is cut stays cut', 10)).toEqual(['a ring', 'that is', 'cut stays', 'cut']);
+    expect(wrapText('', 10)).toEqual([]);
   });
 
   it('puts a word that is too long on its own line', () => {
-    expect(wrapped('see scenarios/chord-churn.yaml now', 10)).toEqual(['see', 'scenarios/chord-churn.yaml', 'now']);
+    expect(wrapText('see scenarios/chord-churn.yaml now', 10)).toEqual(['see', 'scenarios/chord-churn.yaml', 'now']);
   });
 
   it('indents paragraphs, and aligns text after a mark', () => {
@@ -18,7 +18,7 @@ describe('text in columns', () => {
       '  a ring that is cut',
       '  stays cut for ever',
     ]);
-    expect(hanging('FAILED  ', 'a ring that is cut stays cut', 2, 32)).toEqual([
+    expect(hangingIndent('FAILED  ', 'a ring that is cut stays cut', 2, 32)).toEqual([
       '  FAILED  a ring that is cut',
       '          stays cut',
     ]);
@@ -68,7 +68,7 @@ describe('text in columns', () => {
   test.prop([fc.array(word), fc.integer({ min: 12, max: 60 })])(
     'wrapping keeps every word, and the width',
     (words, width) => {
-      const lines = wrapped(words.join(' '), width);
+      const lines = wrapText(words.join(' '), width);
       expect(lines.join(' ').split(' ').filter(Boolean)).toEqual(words);
       for (const line of lines) expect(line.length).toBeLessThanOrEqual(width);
       // Nothing would have fitted into the line before.
@@ -108,7 +108,7 @@ describe('numbers in columns', () => {
     [Math.PI, 'hops', '3.14'],
     [12345, 'messages', '12,345'],
   ])('%d %s is %s', (value, unit, text) => {
-    expect(brief(value, unit)).toBe(text);
+    expect(formatBrief(value, unit)).toBe(text);
   });
 
   it('say the unit once', () => {

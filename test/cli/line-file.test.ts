@@ -3,7 +3,7 @@ import { closeSync, existsSync, mkdirSync, openSync, readdirSync, readFileSync, 
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { LineFile } from '../../cli/files/line-file.ts';
-import { placeOf } from '../../cli/files/outputs.ts';
+import { resolveTarget } from '../../cli/files/outputs.ts';
 import { RecordingFile } from '../../cli/files/recording-file.ts';
 import { Simulation } from '../../sim/index.ts';
 import { readRecording } from '../../sim/recording/read.ts';
@@ -18,7 +18,7 @@ const filesLike = (name: string) => readdirSync(folder).filter((file) => file.st
 const never = () => null;
 
 function written(path: string, lines: readonly string[]): LineFile {
-  const file = new LineFile('--trace', placeOf(path, {}));
+  const file = new LineFile('--trace', resolveTarget(path, {}));
   for (const line of lines) file.writeLine(line);
   file.close();
   return file;
@@ -27,7 +27,7 @@ function written(path: string, lines: readonly string[]): LineFile {
 describe('a file of lines', () => {
   test('is new, or replaces an old one when it is complete', () => {
     expect(written(at('new'), ['head', 'one']).incomplete(never)).toBeNull();
-    const second = new LineFile('--trace', placeOf(at('new'), {}));
+    const second = new LineFile('--trace', resolveTarget(at('new'), {}));
     second.writeLine('head');
     second.writeLine('two');
     expect([textOf('new'), filesLike('new').length]).toEqual(['head\none\n', 2]);
@@ -44,7 +44,7 @@ describe('a file of lines', () => {
   });
 
   test('is written in large pieces', () => {
-    const file = new LineFile('--trace', placeOf(at('large'), {}));
+    const file = new LineFile('--trace', resolveTarget(at('large'), {}));
     const line = 'x'.repeat(1 << 16);
     for (let count = 0; count < 4; count++) file.writeLine(line);
     expect(textOf('large')).toBe('');
@@ -79,7 +79,7 @@ describe('a recording', () => {
   const recorder = new Recorder(new Simulation(planFrom(GOSSIP)), originOf(GOSSIP));
   const fileAt = (name: string) => {
     const clock = { nowMs: 0 };
-    return { clock, file: new RecordingFile(placeOf(at(name), {}), { nowMs: () => clock.nowMs }) };
+    return { clock, file: new RecordingFile(resolveTarget(at(name), {}), { nowMs: () => clock.nowMs }) };
   };
   const unfinished = () => recorder.recording('unfinished');
 
@@ -87,7 +87,7 @@ describe('a recording', () => {
     const { clock, file } = fileAt('often');
     const isWrittenAt = (nowMs: number) => {
       clock.nowMs = nowMs;
-      file.writeNowAndThen(unfinished);
+      file.writeIfDue(unfinished);
       const isThere = existsSync(at('often'));
       rmSync(at('often'), { force: true });
       return isThere;

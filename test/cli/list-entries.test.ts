@@ -1,7 +1,7 @@
 /** What `list` says of each scenario and lesson in a folder, and what `new` asks. */
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { inOrder, type ListedLesson, lessonLines, lessonsIn } from '../../cli/list/lessons.ts';
+import { type ListedLesson, lessonLines, listLessons, orderLessons } from '../../cli/list/lessons.ts';
 import { templateFor } from '../../cli/new/purpose.ts';
 import { paletteFor } from '../../cli/shell/terminal.ts';
 import { answering } from './answering.ts';
@@ -74,7 +74,7 @@ describe('the lessons of a folder', () => {
   const shows = 'Greetings that time out.';
 
   test('are the recordings that can be read and have a stop', () => {
-    expect(lessonsIn('.', env).map((lesson) => [lesson.file, lesson.name, lesson.shows, lesson.isDone])).toEqual([
+    expect(listLessons('.', env).map((lesson) => [lesson.file, lesson.name, lesson.shows, lesson.isDone])).toEqual([
       ['lessons/extra.recording', 'extra', shows, false],
       ['lessons/first.recording', 'first', shows, false],
       ['lessons/second.recording', 'second', shows, false],
@@ -121,7 +121,7 @@ describe('a list of lessons', () => {
     [[true, true], 'part-1'],
   ])('names a lesson with the parts done: %j by %s', (done, name) => {
     const parts = done.map((isDone, index) => lesson(`part-${index + 1}`, { number: 1, part: index + 1 }, isDone));
-    expect(inOrder(parts).course.map((each) => each.name)).toEqual([name]);
+    expect(orderLessons(parts).course.map((each) => each.name)).toEqual([name]);
   });
 
   test('is empty without lessons', () => {

@@ -3,19 +3,19 @@ import fs, { realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { LineFile } from '../../cli/files/line-file.ts';
-import { placeOf } from '../../cli/files/outputs.ts';
-import { isFolder, namesIn, readBytes, readScenario, readText } from '../../cli/files/read.ts';
-import { inPage, loadRecording } from '../../cli/files/recording-file.ts';
+import { resolveTarget } from '../../cli/files/outputs.ts';
+import { isFolder, listFolder, readBytes, readScenario, readText } from '../../cli/files/read.ts';
+import { extractRecording, loadRecording } from '../../cli/files/recording-file.ts';
 import { writeOutput } from '../../cli/files/write.ts';
-import { filesIn, withDataFiles } from '../../cli/load/data-files.ts';
-import { scenarioOfDraft } from '../../cli/load/draft-scenario.ts';
+import { listDataFiles, withDataFiles } from '../../cli/load/data-files.ts';
+import { readDraftScenario } from '../../cli/load/draft-scenario.ts';
 import { FAMOUS, famousModuleFor, famousScenarios } from '../../cli/load/famous.ts';
-import { scenarioNamed, similarNames } from '../../cli/load/find.ts';
-import { limitOf, loadSource, type Source } from '../../cli/load/load.ts';
-import { moduleOfProject, ownModule } from '../../cli/load/own-systems.ts';
-import { plainSource } from '../../cli/load/raw-scenario.ts';
-import { loadRecorded } from '../../cli/load/recording.ts';
-import { runIn } from '../../cli/load/run.ts';
+import { resolveScenario, similarNames } from '../../cli/load/find.ts';
+import { loadSource, parseUntil, type Source } from '../../cli/load/load.ts';
+import { findProjectModule, ownModule } from '../../cli/load/own-systems.ts';
+import { toRawScenario } from '../../cli/load/raw-scenario.ts';
+import { loadPlayableRecording } from '../../cli/load/recording.ts';
+import { loadRun } from '../../cli/load/run.ts';
 import { PROJECT } from '../../cli/shell/modules.ts';
 import type { Recording } from '../../sim/recording/recording.ts';
 import { sim, temporaryFolder } from './fake-shell.ts';
@@ -59,7 +59,7 @@ describe('the data files of a scenario', () => {
     ['network: { matrix: [', []],
     ['', []],
   ])('%j are %j', (text, names) => {
-    expect(filesIn(text, 'a.yaml', [])).toEqual(names);
+    expect(listDataFiles(text, 'a.yaml', [])).toEqual(names);
   });
 
   test('are left to the loader if they are missing', () => {
@@ -70,7 +70,7 @@ describe('the data files of a scenario', () => {
 
 describe('the scenario of a draft', () => {
   const read = (lesson: string, file: string, overrides: readonly string[] = []) =>
-    withShell((shell) => scenarioOfDraft(lesson, { scenario: { file }, overrides } as Recording, shell), { env });
+    withShell((shell) => readDraftScenario(lesson, { scenario: { file }, overrides } as Recording, shell), { env });
 
   test.each([
     ['course/a.recording', 'few.yaml', FEW, ''],
@@ -127,8 +127,8 @@ describe('the module with own systems', () => {
   });
 
   test('may be that of another folder, and needs a package.json that is JSON', () => {
-    expect([moduleOfProject(env), moduleOfProject(env, 'project/deep')]).toEqual([null, own]);
-    expect(messageOf(() => moduleOfProject(env, 'damaged'))).toBe(
+    expect([findProjectModule(env), findProjectModule(env, 'project/deep')]).toEqual([null, own]);
+    expect(messageOf(() => findProjectModule(env, 'damaged'))).toBe(
       `${at('damaged/package.json')}: found a damaged line, expected JSON`,
     );
   });
@@ -147,7 +147,7 @@ describe('a name', () => {
     ['originals', 'originals'],
     ['table-2', 'table-2'],
   ])('%s means %s', (name, file) => {
-    expect(scenarioNamed(name, envIn(PROJECT))).toBe(file);
+    expect(resolveScenario(name, envIn(PROJECT))).toBe(file);
   });
 
   test('of the gallery belongs to a scenario', () => {
@@ -165,14 +165,14 @@ describe('a name', () => {
 
 describe('a run in a file', () => {
   test('may stop at any time from the first microsecond to its end', () => {
-    expect([undefined, '1us', '3s'].map((until) => limitOf(until, 3e6))).toEqual([3e6, 1, 3e6]);
-    expect(messageOf(() => limitOf('3000001us', 3e6))).toMatch(/^--until: found 3000001us, expected at most/);
-    expect(messageOf(() => limitOf('0s', 3e6))).toMatch(/^--until: found "0s", expected a duration greater than 0/);
+    expect([undefined, '1us', '3s'].map((until) => parseUntil(until, 3e6))).toEqual([3e6, 1, 3e6]);
+    expect(messageOf(() => parseUntil('3000001us', 3e6))).toMatch(/^--until: found 3000001us, expected at most/);
+    expect(messageOf(() => parseUntil('0s', 3e6))).toMatch(/^--until: found "0s", expected a duration greater than 0/);
   });
 
   test('is named with all its edits', async () => {
     const edits = { set: ['nodes=3', 'duration=4s'], seed: '9', until: '1s' };
-    const { result } = await withShell((shell) => runIn('few.yaml', edits, shell), { env });
+    const { result } = await withShell((shell) => loadRun('few.yaml', edits, shell), { env });
     expect(result).toMatchObject({
       name: 'few.yaml --set nodes=3 --set duration=4s --seed 9',
       seed: '9',
@@ -184,10 +184,10 @@ describe('a run in a file', () => {
     await sim(['few.yaml', '--quiet', '--seed', '8', '--record', 'few.recording'], { env });
     await withShell(
       async (shell) => {
-        const found = await runIn('few.recording', { until: '2s' }, shell);
+        const found = await loadRun('few.recording', { until: '2s' }, shell);
         expect(found).toMatchObject({ name: 'few.recording', seed: '8', limitUs: 2e6 });
         const recording = { ...loadRecording('few.recording', env), seed: null };
-        const { plan, scenario } = await loadRecorded('few.recording', shell, recording);
+        const { plan, scenario } = await loadPlayableRecording('few.recording', shell, recording);
         expect([plan.seed, scenario.file]).toEqual(['5', 'few.yaml']);
       },
       { env },
@@ -196,14 +196,14 @@ describe('a run in a file', () => {
 
   test('is plain data with its edits, and without its controls', async () => {
     const { result } = await withShell((shell) => loadSource('few.yaml', { set: ['nodes=3'] }, shell), { env });
-    expect(plainSource({ ...result, text: `${FEW}play: {}\n` })).toEqual({
+    expect(toRawScenario({ ...result, text: `${FEW}play: {}\n` })).toEqual({
       system: 'greeters',
       nodes: 3,
       duration: '3s',
       seed: 5,
     });
     const damaged: Source = { ...result, text: 'nodes: [' };
-    expect(messageOf(() => plainSource(damaged))).toMatch(/^few\.yaml:1:\d+: /);
+    expect(messageOf(() => toRawScenario(damaged))).toMatch(/^few\.yaml:1:\d+: /);
   });
 });
 
@@ -216,7 +216,7 @@ describe('a file', () => {
 
   test('is no folder, and a missing folder has no names', () => {
     expect(['course', 'few.yaml', 'none'].map((name) => isFolder(name, env))).toEqual([true, false, false]);
-    expect(namesIn(at('none'), /./)).toEqual([]);
+    expect(listFolder(at('none'), /./)).toEqual([]);
   });
 
   test('is named as the user wrote it if it cannot be read or written', () => {
@@ -224,7 +224,7 @@ describe('a file', () => {
       FEW,
       'none: there is no such file',
     ]);
-    expect(messageOf(() => writeOutput('--marks', placeOf('none/a.csv', env), ''))).toBe(
+    expect(messageOf(() => writeOutput('--marks', resolveTarget('none/a.csv', env), ''))).toBe(
       '--marks: none/a.csv cannot be written: there is no such directory',
     );
   });
@@ -232,13 +232,13 @@ describe('a file', () => {
   test('that is a page gives its recording, or says that it has none', () => {
     const page = (recording: string | null) =>
       Buffer.from(`<!doctype html><script type="application/json" id="run">${JSON.stringify({ recording })}</script>`);
-    expect(Buffer.from(inPage(page('moments'), 'a.html') ?? []).toString()).toBe('moments');
-    expect(messageOf(() => inPage(page(null), 'a.html'))).toBe('a.html: this page has no recording in it');
+    expect(Buffer.from(extractRecording(page('moments'), 'a.html') ?? []).toString()).toBe('moments');
+    expect(messageOf(() => extractRecording(page(null), 'a.html'))).toBe('a.html: this page has no recording in it');
   });
 
   test('of lines writes each piece as soon as it is full', () => {
     const full = 'x'.repeat((1 << 18) + 1);
-    const file = new LineFile('--trace', placeOf('pieces', env));
+    const file = new LineFile('--trace', resolveTarget('pieces', env));
     const sizes = [full, full].map((line) => {
       file.writeLine(line);
       return fs.statSync(at('pieces')).size;

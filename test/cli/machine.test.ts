@@ -5,14 +5,14 @@ import { PassThrough, Readable } from 'node:stream';
 import v8 from 'node:v8';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { optionsOfAll, takenByNpm } from '../../cli/commands/npm-flags.ts';
-import { threadCount, working } from '../../cli/cores/pool.ts';
+import { threadCount, withPool } from '../../cli/cores/pool.ts';
 import { fitsInMemory } from '../../cli/load/run-size.ts';
-import { programFor, reportError } from '../../cli/program.ts';
+import { createProgram, reportError } from '../../cli/program.ts';
 import { drive } from '../../cli/run/drive.ts';
-import { Defect } from '../../cli/shell/errors.ts';
-import { hintFor, outOfMemory, whenMemoryEnds } from '../../cli/shell/memory.ts';
+import { InternalError } from '../../cli/shell/errors.ts';
+import { memoryHint, onOutOfMemory, outOfMemory } from '../../cli/shell/memory.ts';
 import { barLine, costLine, Progress, progressLine } from '../../cli/shell/progress.ts';
-import { listening, processShell, type Shell } from '../../cli/shell/shell.ts';
+import { processShell, type Shell, withSignalHandler } from '../../cli/shell/shell.ts';
 import { StatusLine } from '../../cli/shell/status-line.ts';
 import { ask } from '../../cli/shell/terminal.ts';
 import { tuneCollector, tuneCompiler } from '../../cli/shell/v8.ts';
@@ -91,12 +91,12 @@ test('a signal closes a pool at once, and the command stops listening after its 
     return () => steps.push('stops listening');
   };
   const pool = { close: async () => void steps.push('closes') };
-  const signal = await working(pool, { onSignal } as Shell, async (goesOn) => {
+  const signal = await withPool(pool, { onSignal } as Shell, async (goesOn) => {
     send('SIGTERM');
     steps.push(`goes on: ${goesOn()}`);
   });
   expect([signal, steps]).toEqual(['SIGTERM', ['closes', 'goes on: false', 'stops listening', 'closes']]);
-  expect(await listening({ onSignal } as Shell, async () => {})).toBeNull();
+  expect(await withSignalHandler({ onSignal } as Shell, async () => {})).toBeNull();
 });
 
 test('there is a thread for each core, unless the user says otherwise', () => {
@@ -131,7 +131,7 @@ describe('memory', () => {
 
   test('is at most that of the machine or of its container', () => {
     machine(2048, 512);
-    expect([300, 511, 512].map((mib) => hintFor(mib * MIB))).toEqual([
+    expect([300, 511, 512].map((mib) => memoryHint(mib * MIB))).toEqual([
       allows(512, '512 MiB'),
       allows(512, '512 MiB'),
       'this machine has 512 MiB in all',
@@ -151,7 +151,7 @@ describe('memory', () => {
     const connect = vi.spyOn(prototype, 'connect').mockReturnValue();
     const post = vi.spyOn(prototype, 'post').mockReturnValue();
     const end = vi.fn();
-    await whenMemoryEnds(end);
+    await onOutOfMemory(end);
     expect(post.mock.calls).toEqual([['Debugger.enable']]);
     const session = connect.mock.contexts[0] as inspector.Session;
     session.emit('Debugger.paused', { params: { reason: 'other' } });
@@ -274,7 +274,7 @@ test.each([
 test.each([
   ['a text', 'a text'],
   [Object.assign(new Error('no stack'), { stack: undefined }), 'no stack'],
-  [Object.assign(new Defect('no cause'), { stack: 'its own stack' }), 'its own stack'],
+  [Object.assign(new InternalError('no cause'), { stack: 'its own stack' }), 'its own stack'],
   [Object.assign(new Error('other', { cause: 'a cause' }), { stack: 'its own stack' }), 'its own stack'],
 ])('with PEERSCOPE_DEBUG, the report of %s ends with %s', async (error, last) => {
   const { err } = await withShell((shell) => reportError(error, shell), { env: { PEERSCOPE_DEBUG: '1' } });
@@ -287,7 +287,7 @@ test.each([
 });
 
 describe('options that npm has taken', async () => {
-  const { result: options } = await withShell((shell) => optionsOfAll(programFor(shell, () => {})));
+  const { result: options } = await withShell((shell) => optionsOfAll(createProgram(shell, () => {})));
   const told = (args: readonly string[], env: object) =>
     takenByNpm(args, options, { npm_lifecycle_event: 'sim', ...env });
 

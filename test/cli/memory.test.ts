@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { hintFor, sizeText } from '../../cli/shell/memory.ts';
+import { memoryHint, sizeText } from '../../cli/shell/memory.ts';
 import { systems } from '../../protocols/registry.ts';
 import { sim, temporaryFolder } from './fake-shell.ts';
 
@@ -21,9 +21,9 @@ test('ten million nodes are refused at their line, with an estimate', async () =
 });
 
 test('the hint allows twice as much, if the machine has it', () => {
-  expect(hintFor(100 * MIB)).toMatch(
+  expect(memoryHint(100 * MIB)).toMatch(
     /^NODE_OPTIONS=--max-old-space-size=200 in the environment allows more; this machine has \d/,
   );
-  expect(hintFor(Infinity)).toMatch(/^this machine has \S+ [MG]iB in all$/);
+  expect(memoryHint(Infinity)).toMatch(/^this machine has \S+ [MG]iB in all$/);
   expect([1023, 1024, 1536].map((mib) => sizeText(mib * MIB))).toEqual(['1023 MiB', '1.0 GiB', '1.5 GiB']);
 });

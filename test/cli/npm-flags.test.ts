@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { optionsOfAll, takenByNpm as takenOf } from '../../cli/commands/npm-flags.ts';
-import { programFor } from '../../cli/program.ts';
+import { createProgram } from '../../cli/program.ts';
 import { processShell } from '../../cli/shell/shell.ts';
 
-const OPTIONS = optionsOfAll(programFor(processShell(), () => {}));
+const OPTIONS = optionsOfAll(createProgram(processShell(), () => {}));
 const takenByNpm = (args: readonly string[], env: Parameters<typeof takenOf>[2]) => takenOf(args, OPTIONS, env);
 
 /** What npm 11 makes of a command line: what is left of it, and what it puts into the environment (measured). */

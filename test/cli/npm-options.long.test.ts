@@ -4,11 +4,11 @@ import { copyFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { optionsOfAll, takenByNpm } from '../../cli/commands/npm-flags.ts';
-import { programFor } from '../../cli/program.ts';
+import { createProgram } from '../../cli/program.ts';
 import { processShell } from '../../cli/shell/shell.ts';
 import { temporaryFolder } from './fake-shell.ts';
 
-const options = optionsOfAll(programFor(processShell(), () => {}));
+const options = optionsOfAll(createProgram(processShell(), () => {}));
 
 const folder = temporaryFolder();
 copyFileSync(new URL('../../.npmrc', import.meta.url).pathname, join(folder, '.npmrc'));

@@ -1,6 +1,6 @@
 /** `check`, `diff`, `why` and `export` with systems that do unusual things, and mistakes that few users make. */
 import { describe, expect, test, vi } from 'vitest';
-import { programFor, runProgram } from '../../cli/program.ts';
+import { createProgram, runProgram } from '../../cli/program.ts';
 import { checkNames } from '../../cli/run/answers.ts';
 import { systems as shipped } from '../../protocols/registry.ts';
 import { greeters } from '../report/greeters.ts';
@@ -166,7 +166,7 @@ test('why names the setting that cures a flaw', async () => {
 });
 
 test('each command is proposed after a typing mistake', async () => {
-  const { result: program } = await withShell((shell) => programFor(shell, () => {}));
+  const { result: program } = await withShell((shell) => createProgram(shell, () => {}));
   for (const name of [...program.commands.map((command) => command.name()), 'help'])
     expect((await sim([`${name}x`], { env })).err).toContain(`did you mean the command "${name}"?`);
 });

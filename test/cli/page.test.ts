@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { htmlOf } from '../../cli/page/html.ts';
+import { renderHtmlFile } from '../../cli/page/html.ts';
 import packageJson from '../../package.json' with { type: 'json' };
 import { sim } from './fake-shell.ts';
 import { copiedFolder } from './transcript.ts';
@@ -34,7 +34,7 @@ test('a page has all that its run needs, and opens where something goes wrong', 
 });
 
 test('a page allows only its own script and style', () => {
-  const page = htmlOf('<a> & "b"', null, { page: 'run("</script>")', engine: '<!-- x', style: 'p {}' });
+  const page = renderHtmlFile('<a> & "b"', null, { page: 'run("</script>")', engine: '<!-- x', style: 'p {}' });
   // The catalogues are data, and need no hash.
   expect(page.replace(/ data-languages=".*"|<script.* id="language-.*\n/g, '')).toMatchInlineSnapshot(`
     "<!doctype html>

@@ -5,14 +5,14 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { Outputs } from '../../cli/files/outputs.ts';
-import { beginJournal, resumeJournal } from '../../cli/hunt/journal.ts';
+import { createJournal, resumeJournal } from '../../cli/hunt/journal.ts';
 import { withDataFiles } from '../../cli/load/data-files.ts';
 import { reportError } from '../../cli/program.ts';
 import { dashboardFiles, reportRecorded } from '../../cli/run/dashboard-files.ts';
-import { guarded, playAll } from '../../cli/run/drive.ts';
-import { Defect, InputError } from '../../cli/shell/errors.ts';
+import { playAll, withRunErrors } from '../../cli/run/drive.ts';
+import { InputError, InternalError } from '../../cli/shell/errors.ts';
 import { processShell } from '../../cli/shell/shell.ts';
-import { JOURNAL, linesIn, studyJournal } from '../../cli/study/journal.ts';
+import { JOURNAL, readJournals, studyJournal } from '../../cli/study/journal.ts';
 import { SetupError, Simulation, SimulationError } from '../../sim/index.ts';
 import { Recorder } from '../../sim/recording/recorder.ts';
 import { GOSSIP, originOf, planFrom } from '../recording/support.ts';
@@ -23,9 +23,9 @@ const at = (name: string) => join(folder, name);
 
 describe('what goes wrong in a run', () => {
   const simulation = new Simulation(planFrom(GOSSIP));
-  const thrown = (error: unknown, run: Parameters<typeof guarded>[0]) => {
+  const thrown = (error: unknown, run: Parameters<typeof withRunErrors>[0]) => {
     try {
-      return guarded(run, 'a.yaml', () => {
+      return withRunErrors(run, 'a.yaml', () => {
         throw error;
       });
     } catch (problem) {
@@ -36,9 +36,9 @@ describe('what goes wrong in a run', () => {
   test('is a mistake of the user, or a defect with its place', () => {
     const run = { seed: '7' };
     expect(thrown(new SetupError('too many'), run)).toEqual(new InputError('a.yaml: too many'));
-    expect(thrown(new SimulationError('at event 3'), run)).toEqual(new Defect('at event 3'));
-    expect(thrown(new Error('oh'), run)).toEqual(new Defect('oh (seed 7)'));
-    expect(thrown('oh', simulation)).toEqual(new Defect('oh (event 6, at 0 us, seed 7)'));
+    expect(thrown(new SimulationError('at event 3'), run)).toEqual(new InternalError('at event 3'));
+    expect(thrown(new Error('oh'), run)).toEqual(new InternalError('oh (seed 7)'));
+    expect(thrown('oh', simulation)).toEqual(new InternalError('oh (event 6, at 0 us, seed 7)'));
   });
 
   test.each([
@@ -47,7 +47,9 @@ describe('what goes wrong in a run', () => {
   ])('is told with %o', async (env, end) => {
     const cause = new Error('the cause');
     cause.stack = 'Error: the cause';
-    const { code, err } = await inShell(async (shell) => reportError(new Defect('oh', { cause }), shell), { env });
+    const { code, err } = await inShell(async (shell) => reportError(new InternalError('oh', { cause }), shell), {
+      env,
+    });
     expect([code, err]).toEqual([
       70,
       `This is a bug in Peerscope, not in the scenario:\n  oh\nPlease report it with the scenario and this message.\n${end}`,
@@ -88,7 +90,7 @@ test('several scenarios end at a signal', async () => {
 
 test('the newest journal of the same runs is resumed', () => {
   const journals = [1, 2, 3].map((entry) => {
-    const { journal } = beginJournal(folder, { runs: entry < 3 ? 'same' : 'others' }, {});
+    const { journal } = createJournal(folder, { runs: entry < 3 ? 'same' : 'others' }, {});
     journal.append(entry as never);
     return journal.file;
   });
@@ -108,12 +110,12 @@ describe('the journal of a study', () => {
     for (const place of [one, other]) studyJournal(place, {}).append(line);
     studyJournal(other, {}, 'journal-1-of-2.ndjson').append({ ...line, run: 's' });
     writeFileSync(join(other, 'journal.txt'), 'none');
-    expect(linesIn([one, other], {}).map(({ run }) => run)).toEqual(['r', 's']);
+    expect(readJournals([one, other], {}).map(({ run }) => run)).toEqual(['r', 's']);
     studyJournal(other, {}).write([{ ...line, fingerprint: 'g' }]);
-    expect(() => linesIn([one, other], {})).toThrow(
+    expect(() => readJournals([one, other], {})).toThrow(
       `${join(other, JOURNAL)}:1: this run has another fingerprint than in ${join(one, JOURNAL)}:1`,
     );
-    expect(() => linesIn([at('none')], {})).toThrow(`${at('none')}: there is no such file`);
+    expect(() => readJournals([at('none')], {})).toThrow(`${at('none')}: there is no such file`);
   });
 
   test('is refused where nothing can be written', () => {

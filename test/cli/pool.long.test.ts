@@ -20,9 +20,9 @@ test('a task that ends three threads has a result of its own, and the others are
     'done: a',
     'done: b',
   ]);
-  expect(pool.deaths).toBe(3);
-  await expect(pool.one('throws')).rejects.toThrow('as asked');
-  const ended = pool.one('endless');
+  expect(pool.crashes).toBe(3);
+  await expect(pool.runOne('throws')).rejects.toThrow('as asked');
+  const ended = pool.runOne('endless');
   await pool.close();
   expect(await ended).toBeNull();
 });

@@ -5,9 +5,9 @@ import timers from 'node:timers/promises';
 import { beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { codeHash } from '../../cli/cores/code-hash.ts';
 import { QueuePool } from '../../cli/queue/pool.ts';
-import { hashOf, Texts } from '../../cli/queue/scenario-store.ts';
-import { closed, QueueServer, within } from '../../cli/queue/server.ts';
-import { otherCode, queueFor, registerCode } from '../../cli/queue/versions.ts';
+import { hashText, ScenarioStore } from '../../cli/queue/scenario-store.ts';
+import { closeOrDisconnect, QueueServer, waitWithTimeout } from '../../cli/queue/server.ts';
+import { findOtherVersion, queueName, registerVersion } from '../../cli/queue/versions.ts';
 import { worker } from '../../cli/queue/worker.ts';
 import { PROJECT } from '../../cli/shell/modules.ts';
 import type { Shell } from '../../cli/shell/shell.ts';
@@ -35,8 +35,11 @@ describe('a server that may be away', () => {
 
   test('is waited for three seconds', async () => {
     const waits = heldWaits();
-    expect([await within(Promise.resolve()), await within(Promise.reject(new Error('away')))]).toEqual([true, false]);
-    const late = within(never());
+    expect([
+      await waitWithTimeout(Promise.resolve()),
+      await waitWithTimeout(Promise.reject(new Error('away'))),
+    ]).toEqual([true, false]);
+    const late = waitWithTimeout(never());
     waits[2].end();
     expect([await late, waits[2].ms]).toEqual([false, 3_000]);
   });
@@ -44,10 +47,10 @@ describe('a server that may be away', () => {
   test('is left without a word if closing fails', async () => {
     const disconnect = vi.fn(async () => {});
     const refuse = () => Promise.reject(new Error('away'));
-    await closed({ close: async () => {}, disconnect });
+    await closeOrDisconnect({ close: async () => {}, disconnect });
     expect(disconnect).not.toHaveBeenCalled();
-    await closed({ close: refuse, disconnect });
-    await closed({ close: refuse });
+    await closeOrDisconnect({ close: refuse, disconnect });
+    await closeOrDisconnect({ close: refuse });
     expect(disconnect).toHaveBeenCalledOnce();
   });
 });
@@ -156,8 +159,8 @@ describe.skipIf(spawnSync('redis-server', ['--version']).status !== 0)('on Redis
     await some.waitUntilReady();
     for (const message of ['away', 'away', 'full']) some.emit('error', new Error(message));
     expect(said).toEqual([`${server.name}: away; trying again\n`, `${server.name}: full; trying again\n`]);
-    expect(await server.refusing(async () => 7)).toBe(7);
-    await expect(server.refusing(() => Promise.reject(new Error('full')))).rejects.toMatchObject({
+    expect(await server.withInputErrors(async () => 7)).toBe(7);
+    await expect(server.withInputErrors(() => Promise.reject(new Error('full')))).rejects.toMatchObject({
       name: 'InputError',
       message: `${server.name}: full`,
     });
@@ -203,25 +206,25 @@ describe.skipIf(spawnSync('redis-server', ['--version']).status !== 0)('on Redis
     const { server, queue } = await connected();
     const startMs = Date.now();
     later(0, startMs);
-    await registerCode('old', server);
-    expect(await otherCode('new', server)).toBeNull();
-    await queue(queueFor('old')).add('run', '');
+    await registerVersion('old', server);
+    expect(await findOtherVersion('new', server)).toBeNull();
+    await queue(queueName('old')).add('run', '');
     later(59_999, startMs);
-    expect([await otherCode('new', server), await otherCode('old', server)]).toEqual(['old', null]);
+    expect([await findOtherVersion('new', server), await findOtherVersion('old', server)]).toEqual(['old', null]);
     later(60_000, startMs);
-    expect(await otherCode('new', server)).toBeNull();
-    await registerCode('old', server);
-    expect(await otherCode('new', server)).toBe('old');
-    await registerCode('new', server);
-    await queue(queueFor('new')).add('run', '');
-    expect(await otherCode('new', server)).toBeNull();
+    expect(await findOtherVersion('new', server)).toBeNull();
+    await registerVersion('old', server);
+    expect(await findOtherVersion('new', server)).toBe('old');
+    await registerVersion('new', server);
+    await queue(queueName('new')).add('run', '');
+    expect(await findOtherVersion('new', server)).toBeNull();
   });
 
   test('the list of codes leaves no connection open', async () => {
     const { server } = await connected();
     const made = vi.spyOn(server, 'queue');
-    await registerCode('old', server);
-    await otherCode('new', server);
+    await registerVersion('old', server);
+    await findOtherVersion('new', server);
     expect(made.mock.results.map(({ value }) => [value.name, value.closing !== undefined])).toEqual([
       ['peerscope', true],
       ['peerscope', true],
@@ -232,21 +235,21 @@ describe.skipIf(spawnSync('redis-server', ['--version']).status !== 0)('on Redis
   test('a scenario is sent once, and the last one is read once', async () => {
     const { server, queue } = await connected();
     const made = vi.spyOn(server, 'queue');
-    const texts = new Texts(server);
+    const texts = new ScenarioStore(server);
     const list = made.mock.results[0].value;
     const add = vi.spyOn(list, 'add');
     for (const text of ['abc', 'abc', 'other']) await texts.add(text);
-    expect([add.mock.calls.length, hashOf('abc')]).toEqual([2, 'ba7816bf8f01cfea414140de5dae2223b00361a3']);
-    expect([await texts.get(hashOf('other')), await texts.get(hashOf('abc'))]).toEqual(['other', 'abc']);
+    expect([add.mock.calls.length, hashText('abc')]).toEqual([2, 'ba7816bf8f01cfea414140de5dae2223b00361a3']);
+    expect([await texts.get(hashText('other')), await texts.get(hashText('abc'))]).toEqual(['other', 'abc']);
     await queue('peerscope-scenarios').drain();
-    expect([await texts.get(hashOf('abc')), await texts.get(hashOf('other'))]).toEqual(['abc', null]);
+    expect([await texts.get(hashText('abc')), await texts.get(hashText('other'))]).toEqual(['abc', null]);
     await texts.close();
     expect(list.closing).toBeDefined();
   });
 
   test('a study removes the runs and scenarios that have waited for a day', async () => {
     const { queue, open } = await connected();
-    const [runs, texts] = [queue(queueFor('code')), queue('peerscope-scenarios')];
+    const [runs, texts] = [queue(queueName('code')), queue('peerscope-scenarios')];
     await Promise.all([runs.add('run', ''), texts.add('scenario', '')]);
     const startMs = Date.now();
     const countsAfter = async (hours: number) => {
@@ -281,16 +284,16 @@ describe.skipIf(spawnSync('redis-server', ['--version']).status !== 0)('on Redis
   test('a result comes as soon as a worker has it, and is kept for the next study', async () => {
     heldWaits();
     const { server, said, queue, open } = await connected();
-    const runs = queue(queueFor('code'));
+    const runs = queue(queueName('code'));
     const echo = vi.fn(async ({ data }: { data: string }) => data);
-    kept(server.worker(queueFor('code'), echo, 1));
+    kept(server.worker(queueName('code'), echo, 1));
     await eventually('the worker is there', async () => (await runs.getWorkersCount()) === 1);
     const results: RunResult[] = [];
     for (const pool of [await open(), await open()]) {
       await pool.run([TASK], (result) => results.push(result));
       await pool.close();
     }
-    const sent = { scenario: hashOf('a scenario'), task: TASK };
+    const sent = { scenario: hashText('a scenario'), task: TASK };
     expect([results, echo.mock.calls.length, said]).toEqual([[sent, sent], 1, []]);
     expect((await runs.getJob(TASK.run))?.opts).toMatchObject({
       removeOnComplete: { age: 86_400 },
@@ -304,8 +307,8 @@ describe.skipIf(spawnSync('redis-server', ['--version']).status !== 0)('on Redis
     const [queues, events] = [vi.spyOn(server, 'queue'), vi.spyOn(server, 'events')];
     const pool = await open();
     const parts = [...queues.mock.results, ...events.mock.results].map(({ value }) => value);
-    const own = parts.find(({ name }) => name === queueFor('code'));
-    const runs = queue(queueFor('code'));
+    const own = parts.find(({ name }) => name === queueName('code'));
+    const runs = queue(queueName('code'));
     const done = vi.fn();
     const running = pool.run([TASK], done);
     await eventually('the first offer', () => waits.length === 1);
@@ -334,7 +337,7 @@ describe.skipIf(spawnSync('redis-server', ['--version']).status !== 0)('on Redis
         return real(ms === 2_000 ? 1 : ms, value, options);
       });
       const { server, queue } = await connected();
-      const runs = queue(queueFor(await codeHash(null)));
+      const runs = queue(queueName(await codeHash(null)));
       const add = async (task: typeof TASK, deaths: number) => {
         await runs.add('run', JSON.stringify({ scenario: 'lost', task }), { jobId: task.run });
         await (await runs.getBackend().client).hset(runs.toKey(task.run), { stc: deaths });

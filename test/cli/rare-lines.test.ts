@@ -1,25 +1,28 @@
 /** Lines of a report that need an unusual run, made from the parts of a report that they read. */
 import { expect, test } from 'vitest';
-import { columnsFor, leafLines } from '../../cli/diff/columns.ts';
+import { columnLayout, leafLines } from '../../cli/diff/columns.ts';
 import { junitText } from '../../cli/run/junit.ts';
 import type { Shell } from '../../cli/shell/shell.ts';
 import { paletteFor } from '../../cli/shell/terminal.ts';
-import { faultLines, idleFaultsText, missedFaultLines } from '../../cli/text/faults.ts';
-import { definitionLines, type Page, table } from '../../cli/text/layout.ts';
+import { faultLines, missedFaultLines, noEffectText } from '../../cli/text/faults.ts';
+import { definitionLines, type ReportLayout, table } from '../../cli/text/layout.ts';
 import { messageLines } from '../../cli/text/messages.ts';
 import { operationLines } from '../../cli/text/operations.ts';
-import { brief } from '../../cli/text/quantities.ts';
-import { numberLines, storyLines, verdictCountLines } from '../../cli/text/summary.ts';
+import { formatBrief } from '../../cli/text/quantities.ts';
+import { numberLines, overviewLines, verdictCountLines } from '../../cli/text/summary.ts';
 import { transcriptLines } from '../../cli/text/transcript.ts';
 import { valueLines } from '../../cli/text/values.ts';
-import { breakdownLines, violationLines } from '../../cli/text/violations.ts';
+import { contractViolationLines, violationLines } from '../../cli/text/violations.ts';
 import type { Report } from '../../sim/report/report.ts';
 import { withColourNames } from './colours.ts';
 
 const terminal = { write: () => {}, isTerminal: true, columns: 80 };
-const PAGE: Page = { palette: paletteFor(terminal, true, {}), width: 80, details: false, definitions: false };
-const textOf = (section: (report: Report, page: Page) => readonly string[], parts: object, page: Partial<Page> = {}) =>
-  withColourNames(section(parts as Report, { ...PAGE, ...page }).join('\n'));
+const PAGE: ReportLayout = { palette: paletteFor(terminal, true, {}), width: 80, details: false, definitions: false };
+const textOf = (
+  section: (report: Report, page: ReportLayout) => readonly string[],
+  parts: object,
+  page: Partial<ReportLayout> = {},
+) => withColourNames(section(parts as Report, { ...PAGE, ...page }).join('\n'));
 
 const fault = (label: string, parts: object = {}) => ({
   ...{ label, line: null, isFault: true, isRandom: false, struck: 2, changed: 1, nothingBecause: null },
@@ -51,7 +54,7 @@ ${warning}`);
     warning,
   ]);
   const stopped = { ...report, faults: [{ ...idle, isFault: true }], run: { ending: 'stopped' } };
-  expect([textOf(missedFaultLines, stopped), idleFaultsText(stopped as unknown as Report)]).toEqual(['', '']);
+  expect([textOf(missedFaultLines, stopped), noEffectText(stopped as unknown as Report)]).toEqual(['', '']);
 });
 
 test('operations have a column for each count that is not zero, and a line for their warm-up', () => {
@@ -75,7 +78,7 @@ test('operations have a column for each count that is not zero, and a line for t
 
 const story = (operations: readonly object[], faults: readonly object[] = []) =>
   textOf(
-    storyLines,
+    overviewLines,
     { run: { roles: { peer: 2 }, reachedUs: 1e6 }, churn: [], transcript: { leftOut: 1 }, operations, faults },
     { width: 200 },
   ).replace('  In 1s, 2 peers took part.', '');
@@ -209,7 +212,7 @@ test('long texts of what broke keep their indentation', () => {
   const violations = [violation({ property: long, message: `one\n${long}`, source: long, event: 3, isFailure: false })];
   const page = { width: 40, details: true, definitions: true };
   expect(
-    [textOf(breakdownLines, { breakdown }, page), textOf(violationLines, { violations }, page)].join('\n'),
+    [textOf(contractViolationLines, { breakdown }, page), textOf(violationLines, { violations }, page)].join('\n'),
   ).toMatchInlineSnapshot(`
     "<bad>  word word word word word word word</>
     <bad>  word word: at 1us, event 1,200</>
@@ -233,7 +236,7 @@ test('long texts of what broke keep their indentation', () => {
         to see it again:
           again"
   `);
-  expect(textOf(breakdownLines, { breakdown: { ...breakdown, input: null } })).not.toContain('on:');
+  expect(textOf(contractViolationLines, { breakdown: { ...breakdown, input: null } })).not.toContain('on:');
 });
 
 test('a question has at least 20 columns, and its time is rounded to milliseconds', () => {
@@ -281,7 +284,7 @@ test.each([
   [3_599_400_000, '59m59s'],
   [3_610_000_000, '1h0m'],
 ])('%i us are %s', (us, text) => {
-  expect(brief(us, 'us')).toBe(text);
+  expect(formatBrief(us, 'us')).toBe(text);
 });
 
 test('a name without a meaning has no definition, and a table without room has no first column', () => {
@@ -292,7 +295,7 @@ test('a name without a meaning has no definition, and a table without room has n
 
 test('two runs have the width of the terminal, but at least 60 columns', () => {
   const widthIn = (columns: number) =>
-    columnsFor({ out: { ...terminal, columns }, env: {} } as unknown as Shell, false).width;
+    columnLayout({ out: { ...terminal, columns }, env: {} } as unknown as Shell, false).width;
   expect([40, 200].map(widthIn)).toEqual([60, 200]);
   const many = Array.from({ length: 13 }, () => ({ path: '', left: 1, right: 2 }));
   expect(leafLines(many, 60).at(-1)).toBe('  and 1 other difference');

@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { loadRecorded } from '../../cli/load/recording.ts';
+import { loadPlayableRecording } from '../../cli/load/recording.ts';
 import { playLesson } from '../../cli/replay/lesson.ts';
 import { paletteFor } from '../../cli/shell/terminal.ts';
 import { lessonOf } from '../../sim/recording/lesson.ts';
@@ -146,7 +146,7 @@ describe('a reader', () => {
     const left = [...lines];
     const { result } = await withShell(
       async (shell) => {
-        const { recording, plan } = await loadRecorded('lessons/second.recording', shell);
+        const { recording, plan } = await loadPlayableRecording('lessons/second.recording', shell);
         const page = { palette: paletteFor(shell.out, false, {}), width: 80, write: () => {} };
         const keys = { ask: async () => left.shift() ?? null };
         return playLesson({ lesson: lessonOf(recording, ''), recording, plan }, keys, page);

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { describe, expect, test, vi } from 'vitest';
 import { Outputs } from '../../cli/files/outputs.ts';
 import { runProgram } from '../../cli/program.ts';
-import { answersChosen } from '../../cli/run/answers.ts';
+import { transcriptChoice } from '../../cli/run/answers.ts';
 import { dashboardFiles } from '../../cli/run/dashboard-files.ts';
 import { drive } from '../../cli/run/drive.ts';
 import { Simulation } from '../../sim/index.ts';
@@ -35,7 +35,7 @@ test.each([
   [{ who: 'ana' }, { answers: 'all', only: ['ana'] }],
   [{ who: 'ana', answers: 'wrong' } as const, { answers: 'wrong', only: ['ana'] }],
 ])('the answers for %j', (options, choice) => {
-  expect(answersChosen(options)).toEqual(choice);
+  expect(transcriptChoice(options)).toEqual(choice);
 });
 
 test('a name that no process can get is refused before the run, and one that none got after it', async () => {

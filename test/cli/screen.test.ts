@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Shell } from '../../cli/shell/shell.ts';
-import { screenOf } from '../../cli/shell/terminal.ts';
+import { interactiveTerminal } from '../../cli/shell/terminal.ts';
 
 const terminal = {} as Shell['terminal'];
 
@@ -12,6 +12,6 @@ test.each([
   [{ TERM: 'dumb' }, false],
   [{ INK_SCREEN_READER: 'true' }, false],
 ])('with %j a terminal redraws: %s', (env, redraws) => {
-  expect(screenOf({ terminal, env })).toBe(redraws ? terminal : null);
-  expect(screenOf({ terminal: null, env })).toBeNull();
+  expect(interactiveTerminal({ terminal, env })).toBe(redraws ? terminal : null);
+  expect(interactiveTerminal({ terminal: null, env })).toBeNull();
 });

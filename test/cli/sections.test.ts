@@ -4,7 +4,7 @@ import { paletteFor } from '../../cli/shell/terminal.ts';
 import { churnLines } from '../../cli/text/churn.ts';
 import { messageLines } from '../../cli/text/messages.ts';
 import { countLine } from '../../cli/text/report.ts';
-import { listed } from '../../cli/text/summary.ts';
+import { joinWithAnd } from '../../cli/text/summary.ts';
 import { transcriptLines } from '../../cli/text/transcript.ts';
 import type { Result } from '../../sim/report/expectation.ts';
 import type { Report } from '../../sim/report/report.ts';
@@ -118,5 +118,5 @@ test.each<[string, readonly Result[]]>([
 });
 
 test('lists of words', () => {
-  expect([[], ['a'], ['a', 'b'], ['a', 'b', 'c']].map(listed)).toEqual(['', 'a', 'a and b', 'a, b and c']);
+  expect([[], ['a'], ['a', 'b'], ['a', 'b', 'c']].map(joinWithAnd)).toEqual(['', 'a', 'a and b', 'a, b and c']);
 });

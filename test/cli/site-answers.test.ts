@@ -2,12 +2,12 @@
 import fs from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { listedRun } from '../../cli/site/contents.ts';
+import { loadSiteRun } from '../../cli/site/contents.ts';
 import { docPages } from '../../cli/site/docs.ts';
 import { ownFolder } from '../../cli/site/own-folder.ts';
-import { linkedFrom, pathOfPage, pathOfRun } from '../../cli/site/own-pages.ts';
-import { ownRuns, placeOf } from '../../cli/site/own-runs.ts';
-import { answerTo as answerToVisitor } from '../../cli/site/serve.ts';
+import { followLinks, pagePath, runPath } from '../../cli/site/own-pages.ts';
+import { locateText, ownRuns } from '../../cli/site/own-runs.ts';
+import { respond as answerToVisitor } from '../../cli/site/serve.ts';
 import { textPage } from '../../cli/site/site.ts';
 import { systems } from '../report/greeters.ts';
 import { temporaryFolder } from './fake-shell.ts';
@@ -30,20 +30,23 @@ test('a picture has its type, however its ending is written', () => {
 });
 
 test('each file of a folder has its own place', () => {
-  expect([
-    ...['a.yaml', 'a.yml', 'a.recording'].map(pathOfRun),
-    ...['Readme.md', 'a/README.md'].map(pathOfPage),
-  ]).toEqual(['scenarios/a.html', 'scenarios/a.yml.html', 'lessons/a.html', 'index.html', 'pages/a/README.html']);
+  expect([...['a.yaml', 'a.yml', 'a.recording'].map(runPath), ...['Readme.md', 'a/README.md'].map(pagePath)]).toEqual([
+    'scenarios/a.html',
+    'scenarios/a.yml.html',
+    'lessons/a.html',
+    'index.html',
+    'pages/a/README.html',
+  ]);
 });
 
 test('words that a text has in another form are placed at its beginning', () => {
-  expect(['one', 'two', 'three', 'four'].map((words) => placeOf(words, 'a.md', 'one two\nthree'))).toEqual([
+  expect(['one', 'two', 'three', 'four'].map((words) => locateText(words, 'a.md', 'one two\nthree'))).toEqual([
     'a.md:1:1',
     'a.md:1:5',
     'a.md:2:1',
     'a.md:1:1',
   ]);
-  expect(placeOf('four', 'a.md', '\none')).toBe('a.md:1:1');
+  expect(locateText('four', 'a.md', '\none')).toBe('a.md:1:1');
 });
 
 test("only a user's page may have pictures from the web", () => {
@@ -72,7 +75,7 @@ test('a recording has its seed and its edits on its page', async () => {
   const text = `peerscope-recording: 1\nfile: a.yaml\nseed: '5'\noverrides: [title=Edited]\nmoments: []\nscenario: ${JSON.stringify(SCENARIO)}\n`;
   await writeCourse(folder, { edited: text });
   const bytes = fs.readFileSync(join(folder, 'edited.recording'));
-  expect(listedRun('edited.recording', bytes, systems)).toMatchObject({
+  expect(loadSiteRun('edited.recording', bytes, systems)).toMatchObject({
     name: 'edited',
     lesson: null,
     run: { seed: '5', overrides: ['title=Edited'], recording: bytes.toString() },
@@ -87,9 +90,9 @@ test('a linked file is published although another one has a mistake, or it has o
     'study.yaml': 'study: Why?',
     'data.txt': 'numbers',
   });
-  const reading = { folder: ownFolder('mine', env), env, mistakes: [] };
+  const reading = { folder: ownFolder('mine', env), env, errors: [] };
   const runs = ownRuns(reading, systems);
-  const { pages, files } = linkedFrom('README.md', reading, (name) => runs.has(name));
+  const { pages, files } = followLinks('README.md', reading, (name) => runs.has(name));
   expect(pages.get('README.md')?.html.match(/(?<=href=")[^"]*/g)).toEqual([
     'index.html',
     'files/study.yaml',
@@ -100,14 +103,14 @@ test('a linked file is published although another one has a mistake, or it has o
     'study.yaml: study: Why?',
     'data.txt: numbers',
   ]);
-  expect(linkedFrom(undefined, reading, () => false).reached.size).toBe(0);
+  expect(followLinks(undefined, reading, () => false).reached.size).toBe(0);
 });
 
 test("a bug of a system is no mistake in a user's folder", () => {
   writeFiles(folder, { 'bug/a.yaml': SCENARIO });
   const broken = new Map(systems);
   broken.get = failing('BUG');
-  const reading = { folder: ownFolder('bug', env), env, mistakes: [] };
+  const reading = { folder: ownFolder('bug', env), env, errors: [] };
   expect(() => ownRuns(reading, broken)).toThrow('error BUG');
 });
 

@@ -2,17 +2,17 @@
 import fs, { readFileSync, symlinkSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { FAMOUS, famousModuleFor, famousModules, famousNamed, famousScenarios } from '../../cli/load/famous.ts';
-import { scenarioNamed, similarNames } from '../../cli/load/find.ts';
+import { FAMOUS, famousModuleFor, famousModules, famousScenarios, findFamousScenario } from '../../cli/load/famous.ts';
+import { resolveScenario, similarNames } from '../../cli/load/find.ts';
 import { ownModule } from '../../cli/load/own-systems.ts';
-import { htmlOf, runData } from '../../cli/page/html.ts';
-import { catalogues, EMPTY_CATALOGUE } from '../../cli/page/languages.ts';
+import { renderHtmlFile, runData } from '../../cli/page/html.ts';
+import { EMPTY_TRANSLATIONS, readTranslationFiles } from '../../cli/page/languages.ts';
 import { ownScript } from '../../cli/page/own-script.ts';
-import { type Listed, lessonEntries, listed } from '../../cli/site/contents.ts';
+import { lessonEntries, listRuns, type SiteRun } from '../../cli/site/contents.ts';
 import { docPages } from '../../cli/site/docs.ts';
 import { famousBugs, galleryHtml } from '../../cli/site/gallery.ts';
 import { ownFolder } from '../../cli/site/own-folder.ts';
-import { linkedFrom } from '../../cli/site/own-pages.ts';
+import { followLinks } from '../../cli/site/own-pages.ts';
 import { ownRuns } from '../../cli/site/own-runs.ts';
 import { resolve } from '../../cli/typescript/hooks.ts';
 import { fileMeant } from '../../cli/typescript/meaning.ts';
@@ -28,10 +28,10 @@ const read = await writeCourse(folder, { 'lessons/plain': draft('title: No stops
 
 test('the first page lists a lesson with the sums of its parts, and the others behind the course', () => {
   writeFiles(folder, { 'lessons/patience.yaml': SCENARIO });
-  const runs = listed(join(folder, 'lessons'), systems, expect.unreachable);
+  const runs = listRuns(join(folder, 'lessons'), systems, expect.unreachable);
   const partsOf = (...names: readonly string[]) =>
     names.map((name) => ({ id: runs.find((run) => run.name === name)?.lesson?.id, address: `${name}.html` }));
-  const entriesOf = (all: readonly Listed[]) => lessonEntries(all, ({ name }) => `${name}.html`);
+  const entriesOf = (all: readonly SiteRun[]) => lessonEntries(all, ({ name }) => `${name}.html`);
   const system = 'greeters';
   expect(entriesOf(runs)).toEqual({
     course: [
@@ -58,7 +58,7 @@ test('the first page lists a lesson with the sums of its parts, and the others b
     ],
   });
   const details = { number: 1, replaces: 'older' };
-  const other = (run: Listed) => ({ ...run, system: 'other', lesson: { ...run.lesson, details } }) as Listed;
+  const other = (run: SiteRun) => ({ ...run, system: 'other', lesson: { ...run.lesson, details } }) as SiteRun;
   expect(entriesOf(runs.map((run) => (run.name === 'first' ? other(run) : run))).course).toMatchObject([
     { system: null, minutes: 3, sketches: ['older', 'other'] },
   ]);
@@ -67,7 +67,7 @@ test('the first page lists a lesson with the sums of its parts, and the others b
 test('runs to play with come before the originals, and those of papers after all others', () => {
   const names = ['play/b', 'play/c', 'originals/a', 'a', 'z', 'papers/a'];
   writeFiles(join(folder, 'ranked'), Object.fromEntries(names.map((name) => [`${name}.yaml`, SCENARIO])));
-  expect(listed(join(folder, 'ranked'), systems, expect.unreachable).map(({ name }) => name)).toEqual(names);
+  expect(listRuns(join(folder, 'ranked'), systems, expect.unreachable).map(({ name }) => name)).toEqual(names);
 });
 
 test('a page that has moved leads on, unless it is there again', () => {
@@ -111,9 +111,13 @@ describe('the famous bugs', () => {
   const module = join(FAMOUS, `paid-twice/${system}.ts`);
 
   test('are found by their names', () => {
-    expect(['paid-twice', 'famous/paid-twice.yaml', 'paid'].map(famousNamed)).toEqual([scenario, scenario, undefined]);
-    expect(scenarioNamed('paid-twice', { ...env, INIT_CWD: FAMOUS })).toBe('paid-twice');
-    expect(scenarioNamed('famous/paid-twice', { ...env, INIT_CWD: FAMOUS })).toBe('paid-twice/paid-twice.yaml');
+    expect(['paid-twice', 'famous/paid-twice.yaml', 'paid'].map(findFamousScenario)).toEqual([
+      scenario,
+      scenario,
+      undefined,
+    ]);
+    expect(resolveScenario('paid-twice', { ...env, INIT_CWD: FAMOUS })).toBe('paid-twice');
+    expect(resolveScenario('famous/paid-twice', { ...env, INIT_CWD: FAMOUS })).toBe('paid-twice/paid-twice.yaml');
     expect(similarNames('famous/paid-twic')).toContain('famous/paid-twice');
     const files = [...famousScenarios().values()];
     expect(files).toEqual(files.toSorted());
@@ -162,18 +166,20 @@ describe('languages', () => {
       'words/de.json': '{ "page": { "a": "b" } }',
       'words/notes.json': '',
     });
-    expect([...catalogues(join(folder, 'words'))]).toEqual([
-      ['de', { ...EMPTY_CATALOGUE, page: { a: 'b' } }],
-      ['pt-BR', EMPTY_CATALOGUE],
+    expect([...readTranslationFiles(join(folder, 'words'))]).toEqual([
+      ['de', { ...EMPTY_TRANSLATIONS, page: { a: 'b' } }],
+      ['pt-BR', EMPTY_TRANSLATIONS],
     ]);
     writeFiles(folder, { 'words/fr.json': '{' });
-    expect(messageOf(() => catalogues(join(folder, 'words')))).toMatch(/words\/fr\.json: .*JSON/);
+    expect(messageOf(() => readTranslationFiles(join(folder, 'words')))).toMatch(/words\/fr\.json: .*JSON/);
   });
 
   test('are all in a page, which has less of each if it has its run', () => {
     const bundle = { page: '', engine: '', style: '' };
-    const [whole, narrow] = [null, runData({ file: '', text: SCENARIO }, {})].map((run) => htmlOf('', run, bundle));
-    const codes = [...catalogues().keys()];
+    const [whole, narrow] = [null, runData({ file: '', text: SCENARIO }, {})].map((run) =>
+      renderHtmlFile('', run, bundle),
+    );
+    const codes = [...readTranslationFiles().keys()];
     for (const page of [whole, narrow]) expect(page.match(/(?<= id="language-)[\w-]+/g)).toEqual(codes);
     expect(whole).toContain(`<html lang="en" data-languages="${codes.join(' ')}">`);
     expect(narrow.length).toBeLessThan(whole.length);
@@ -240,16 +246,16 @@ describe("a user's folder", () => {
       "it's.txt": '',
       'secret.md': '',
     });
-    const reading = { folder: ownFolder('mine', env), env, mistakes: [] };
+    const reading = { folder: ownFolder('mine', env), env, errors: [] };
     const runs = ownRuns(reading, systems);
-    const { pages, files } = linkedFrom('README.md', reading, (name) => runs.has(name));
+    const { pages, files } = followLinks('README.md', reading, (name) => runs.has(name));
     const texts = [
       ...runs.keys(),
       '',
       ...files.keys(),
       '',
       ...[...pages.values()].map(({ html }) => html),
-      ...reading.mistakes,
+      ...reading.errors,
     ];
     expect(texts.join('\n')).toMatchInlineSnapshot(`
       "data.yaml

@@ -3,7 +3,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import type { AddressInfo } from 'node:net';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
-import { listed } from '../../cli/site/contents.ts';
+import { listRuns } from '../../cli/site/contents.ts';
 import { docPages } from '../../cli/site/docs.ts';
 import { serve } from '../../cli/site/serve.ts';
 import { systems } from '../report/greeters.ts';
@@ -58,7 +58,7 @@ test('originals come first, runs of papers last, and hunts have no page', () => 
     'runs/studies/a.yaml': 'study: a?',
     'runs/notes.txt': '',
   });
-  const runs = listed(join(folder, 'runs'), systems, () => {});
+  const runs = listRuns(join(folder, 'runs'), systems, () => {});
   expect(runs.map(({ name, title, system, lesson }) => [name, title, system, lesson])).toEqual([
     ['originals/z', 'The original', 'greeters', null],
     ['a', 'A', 'greeters', null],

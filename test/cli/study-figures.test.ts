@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { paletteFor } from '../../cli/shell/terminal.ts';
 import { comparisonLines } from '../../cli/study/comparison.ts';
-import { figureOf, type Series } from '../../cli/study/figure.ts';
+import { renderFigure, type Series } from '../../cli/study/figure.ts';
 import { panelLines, runsText } from '../../cli/study/panel.ts';
 import { estimateRows, runColumns } from '../../cli/study/tables.ts';
 import { type Panel, panelsOf } from '../../sim/study/panels.ts';
@@ -43,7 +43,7 @@ describe('the points of a plot', () => {
       found.push(...series.flatMap(({ points }) => points.map(({ low, value, high }) => [low, value, high])));
       return [];
     };
-    figureOf(panel, { attributes: {}, options: {}, x: {}, y: {}, colours: ['red'], symbols: ['circle'], legend });
+    renderFigure(panel, { attributes: {}, options: {}, x: {}, y: {}, colours: ['red'], symbols: ['circle'], legend });
     return found;
   }
 

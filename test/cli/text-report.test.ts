@@ -2,13 +2,13 @@
 import { describe, expect, test } from 'vitest';
 import { paletteFor } from '../../cli/shell/terminal.ts';
 import { eventWithOrigin } from '../../cli/text/event-origin.ts';
-import { idleFaultsText, missedFaultLines } from '../../cli/text/faults.ts';
-import { flowWithin } from '../../cli/text/flow-style.ts';
-import { hanging, type Page, paragraph, table } from '../../cli/text/layout.ts';
+import { missedFaultLines, noEffectText } from '../../cli/text/faults.ts';
+import { formatFlowWithin } from '../../cli/text/flow-style.ts';
+import { hangingIndent, paragraph, type ReportLayout, table } from '../../cli/text/layout.ts';
 import { distributionLines } from '../../cli/text/operations.ts';
-import { brief, unitSuffix, valueAndUnit } from '../../cli/text/quantities.ts';
+import { formatBrief, unitSuffix, valueAndUnit } from '../../cli/text/quantities.ts';
 import { reportText } from '../../cli/text/report.ts';
-import { storyLines } from '../../cli/text/summary.ts';
+import { overviewLines } from '../../cli/text/summary.ts';
 import { transcriptLines } from '../../cli/text/transcript.ts';
 import { eventsBetween } from '../../sim/compare/track.ts';
 import type { Report } from '../../sim/report/report.ts';
@@ -18,23 +18,26 @@ import { withColourNames } from './colours.ts';
 import { sim } from './fake-shell.ts';
 
 const palette = paletteFor({ write: () => {}, isTerminal: true, columns: 80 }, true, {});
-const PAGE: Page = { palette, width: 80, details: false, definitions: false };
+const PAGE: ReportLayout = { palette, width: 80, details: false, definitions: false };
 const USUAL: Report = JSON.parse((await sim(['fails.yaml', '--json', '--answers', 'none'])).out);
-const textOf = (section: (report: Report, page: Page) => readonly string[], parts: object, page: Partial<Page> = {}) =>
-  withColourNames(section({ ...USUAL, ...parts }, { ...PAGE, ...page }).join('\n'));
-const sectionsOf = (parts: object, page: Partial<Page> = {}) =>
+const textOf = (
+  section: (report: Report, page: ReportLayout) => readonly string[],
+  parts: object,
+  page: Partial<ReportLayout> = {},
+) => withColourNames(section({ ...USUAL, ...parts }, { ...PAGE, ...page }).join('\n'));
+const sectionsOf = (parts: object, page: Partial<ReportLayout> = {}) =>
   withColourNames(reportText({ ...USUAL, ...parts }, { ...PAGE, ...page })).split('\n\n');
-const sectionOf = (title: string, parts: object, page: Partial<Page> = {}) =>
+const sectionOf = (title: string, parts: object, page: Partial<ReportLayout> = {}) =>
   sectionsOf(parts, page).find((section) => section.startsWith(`<heading>${title}</>`));
 
 test('the story adds up the churn of all entries', () => {
   const churn = [1, 10].map((n) => ({ joins: n, leaves: 2 * n, crashes: 3 * n, returns: 4 * n, notJoined: 5 * n }));
   const run = { ...USUAL.run, roles: { peer: 2, server: 1 } };
-  expect(textOf(storyLines, { churn, run, operations: [] }, { width: 200 })).toBe(
+  expect(textOf(overviewLines, { churn, run, operations: [] }, { width: 200 })).toBe(
     '  In 10s, 2 peers and 1 server took part: 11 joined later, 22 left, 33 crashed, 44 came back and 55 could not join.',
   );
   const one = [{ joins: 0, leaves: 1, crashes: 0, returns: 0, notJoined: 0 }];
-  expect(textOf(storyLines, { churn: one, operations: [] })).toBe('  In 10s, 2 greeters took part: 1 left.');
+  expect(textOf(overviewLines, { churn: one, operations: [] })).toBe('  In 10s, 2 greeters took part: 1 left.');
 });
 
 test('the head names the files that were read, and how the run ended early', () => {
@@ -125,7 +128,7 @@ describe('faults', () => {
     [[fault('it is down'), fault(null, false)], ' But the fault changed nothing.'],
     [[fault('it is down'), fault('it is gone')], ' But none of the 2 faults changed anything.'],
   ])('%j end the report with "%s"', (faults, text) => {
-    expect(idleFaultsText({ ...USUAL, faults } as unknown as Report)).toBe(text);
+    expect(noEffectText({ ...USUAL, faults } as unknown as Report)).toBe(text);
   });
 
   test('that never struck are named with their line', () => {
@@ -182,17 +185,17 @@ test('numbers have their unit once, and times their digits', () => {
     ['1us', ''],
     ['0', 'hops'],
   ]);
-  expect([1, 61_600_000, 3_640_000_000].map((us) => brief(us, 'us'))).toEqual(['1us', '1m2s', '1h1m']);
+  expect([1, 61_600_000, 3_640_000_000].map((us) => formatBrief(us, 'us'))).toEqual(['1us', '1m2s', '1h1m']);
 });
 
 test('text fills its width to the last column', () => {
   const text = `${'x'.repeat(20)} y`;
   expect([24, 23].map((width) => paragraph(text, 2, width).length)).toEqual([1, 2]);
-  expect([26, 25].map((width) => hanging('- ', text, 2, width).length)).toEqual([1, 2]);
+  expect([26, 25].map((width) => hangingIndent('- ', text, 2, width).length)).toEqual([1, 2]);
   const rows = [['name', '1', '22']];
   expect([12, 11].map((width) => table(rows, ['right', 'right', 'right'], 1, width))).toEqual([
     [' name  1  22'],
     [' name', '      1  22'],
   ]);
-  expect([2, 3].map((most) => flowWithin([1, 2, 3], most))).toEqual(['[1, …', '[1, …']);
+  expect([2, 3].map((most) => formatFlowWithin([1, 2, 3], most))).toEqual(['[1, …', '[1, …']);
 });

@@ -5,7 +5,7 @@ import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { QueueServer } from '../../cli/queue/server.ts';
-import { otherCode, queueFor, registerCode } from '../../cli/queue/versions.ts';
+import { findOtherVersion, queueName, registerVersion } from '../../cli/queue/versions.ts';
 import type { JournalLine } from '../../cli/study/journal.ts';
 import { eventually } from '../eventually.ts';
 import { inShell, type Setting, sim, temporaryFolder } from './fake-shell.ts';
@@ -63,7 +63,7 @@ describe.skipIf(!hasRedis)('with a queue on Redis', () => {
     const server = await connected();
     let waiting: string | null = null;
     await eventually('a run waits for a worker', async () => {
-      waiting = await otherCode('none', server);
+      waiting = await findOtherVersion('none', server);
       return waiting !== null;
     });
     const worker = await sim(['worker', url, '--workers', '1'], {
@@ -81,8 +81,8 @@ describe.skipIf(!hasRedis)('with a queue on Redis', () => {
       err: `Waits for runs at ${name}, with 1 thread. Ctrl-C ends it.\n4 runs for ${name}\n`,
     });
     expect(readFileSync(journalIn('queued'), 'utf8').split('\n')).toHaveLength(5);
-    const old = server.queue(queueFor('old'));
-    await registerCode('old', server);
+    const old = server.queue(queueName('old'));
+    await registerVersion('old', server);
     await old.add('run', '');
     expect(await sim(['worker', url], setting)).toEqual({
       code: 2,

@@ -4,7 +4,7 @@ import { EventEmitter } from 'node:events';
 import { join } from 'node:path';
 import { describe, expect, test, vi } from 'vitest';
 import { diffAgainst } from '../../cli/diff/against.ts';
-import { revisionAt } from '../../cli/diff/revision.ts';
+import { loadRevision } from '../../cli/diff/revision.ts';
 import type { TrackRequest } from '../../cli/verify/child.ts';
 import { trackOf } from '../../sim/compare/track.ts';
 import { SetupError, Simulation, type System } from '../../sim/index.ts';
@@ -215,7 +215,7 @@ export const formatProblems = (...args) => globalThis.earlier.formatProblems(...
   }
 
   test('bundles JSON and modules of Node, and names the revision in a stack', async () => {
-    const earlier = await revisionAt('HEAD', repository);
+    const earlier = await loadRevision('HEAD', repository);
     expect(earlier.systems).toEqual(['0.0.1', join('a', 'b')[1]]);
     // Vitest writes stacks in a way of its own.
     replace(Error, 'prepareStackTrace', () => undefined as never);
@@ -283,9 +283,9 @@ export const formatProblems = (...args) => globalThis.earlier.formatProblems(...
   });
 
   test('names five problems of a version that does not build, and needs git', async () => {
-    const message = await revisionAt('HEAD', broken).catch((error: Error) => error.message);
+    const message = await loadRevision('HEAD', broken).catch((error: Error) => error.message);
     expect(`${message}`.split('\n')).toHaveLength(6);
     vi.stubEnv('PATH', broken);
-    await expect(revisionAt('HEAD', repository)).rejects.toThrow('--against needs git, which is not installed');
+    await expect(loadRevision('HEAD', repository)).rejects.toThrow('--against needs git, which is not installed');
   });
 });

@@ -3,7 +3,7 @@ import childProcess from 'node:child_process';
 import { EventEmitter } from 'node:events';
 import { describe, expect, test, vi } from 'vitest';
 import { runProgram } from '../../cli/program.ts';
-import { Defect } from '../../cli/shell/errors.ts';
+import { InternalError } from '../../cli/shell/errors.ts';
 import { outOfMemory } from '../../cli/shell/memory.ts';
 import type { TrackRequest } from '../../cli/verify/child.ts';
 import { FreshProcess } from '../../cli/verify/fresh-process.ts';
@@ -103,7 +103,7 @@ describe('the other process', () => {
   ])('that %s is an error here', async (_, act, message) => {
     children((_request, child) => act(child));
     const error = await new FreshProcess(null).track(REQUEST).catch((found: unknown) => found);
-    expect(error).toEqual(message === null ? outOfMemory() : new Defect(`in a fresh process: ${message}`));
+    expect(error).toEqual(message === null ? outOfMemory() : new InternalError(`in a fresh process: ${message}`));
   });
 
   test('gets no request before it is ready, and does not fail when it is ended', async () => {

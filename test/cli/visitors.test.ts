@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { bytesInUse } from '../../cli/load/run-size.ts';
-import { listed } from '../../cli/site/contents.ts';
+import { listRuns } from '../../cli/site/contents.ts';
 import { serve } from '../../cli/site/serve.ts';
 import { systems } from '../../protocols/registry.ts';
 import { eventually } from '../eventually.ts';
@@ -98,7 +98,7 @@ test('a scenario or recording that cannot be read is left out, with the reason',
   writeFileSync(join(folder, 'bad.yaml'), 'system: gossip\nduration: soon\n');
   writeFileSync(join(folder, 'cut.recording'), 'peerscope-recording: 1\n');
   const reasons: string[] = [];
-  expect(listed(folder, systems, (reason) => reasons.push(reason)).map(({ title }) => title)).toEqual(['Good']);
+  expect(listRuns(folder, systems, (reason) => reasons.push(reason)).map(({ title }) => title)).toEqual(['Good']);
   expect(reasons).toEqual([
     expect.stringContaining('2:11: duration: found "soon"'),
     expect.stringContaining('cut.recording: the recording is incomplete'),

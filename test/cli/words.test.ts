@@ -1,16 +1,16 @@
 /** The small texts and rules that many commands share. */
 import { describe, expect, test } from 'vitest';
 import { examples } from '../../cli/commands/command.ts';
-import { wholeNumber } from '../../cli/commands/options.ts';
+import { parseInteger } from '../../cli/commands/options.ts';
 import { incompleteLines } from '../../cli/files/incomplete.ts';
-import { InputError, reasonNotWritten, reasonOf, refusal } from '../../cli/shell/errors.ts';
+import { describeError, describeWriteFailure, InputError, toInputError } from '../../cli/shell/errors.ts';
 import { exitAfter, exitFor } from '../../cli/shell/exit-code.ts';
 import { costLine, timeLeft } from '../../cli/shell/progress.ts';
 import { bar, StatusLine } from '../../cli/shell/status-line.ts';
 import { isColoured, paletteFor } from '../../cli/shell/terminal.ts';
-import { fromUser, typed } from '../../cli/shell/user.ts';
-import { flow, flowWithin } from '../../cli/text/flow-style.ts';
-import { hanging, paragraph, table, widthFor } from '../../cli/text/layout.ts';
+import { commandName, resolveUserPath } from '../../cli/shell/user.ts';
+import { formatFlow, formatFlowWithin } from '../../cli/text/flow-style.ts';
+import { hangingIndent, paragraph, table, widthFor } from '../../cli/text/layout.ts';
 import { SetupError } from '../../sim/index.ts';
 import { withColourNames } from './colours.ts';
 
@@ -28,8 +28,8 @@ test.each([
 test('text has at least 20 columns, however far it is indented', () => {
   const text = 'one two three four five six';
   expect(paragraph(text, 10, 12)).toEqual(['          one two three four', '          five six']);
-  expect(hanging('mark: ', text, 8, 12)).toEqual(['        mark: one two three four', '              five six']);
-  expect(hanging('mark: ', '', 0, 80)).toEqual(['mark: ']);
+  expect(hangingIndent('mark: ', text, 8, 12)).toEqual(['        mark: one two three four', '              five six']);
+  expect(hangingIndent('mark: ', '', 0, 80)).toEqual(['mark: ']);
 });
 
 test('rows may be shorter than others', () => {
@@ -118,7 +118,7 @@ test('a status line is updated ten times a second, and elsewhere written ever le
 test('errors of the operating system are told in words', () => {
   const codes = `ENOENT ENOTDIR EISDIR EACCES EPERM ENOSPC EROFS EMFILE EEXIST EIO EDQUOT EFBIG EPIPE ECONNREFUSED
     ENOTFOUND EAI_AGAIN`.split(/\s+/);
-  expect(codes.map((code) => `${code}: ${reasonOf({ code })}`)).toMatchInlineSnapshot(`
+  expect(codes.map((code) => `${code}: ${describeError({ code })}`)).toMatchInlineSnapshot(`
     [
       "ENOENT: there is no such file",
       "ENOTDIR: there is no such file",
@@ -138,8 +138,8 @@ test('errors of the operating system are told in words', () => {
       "EAI_AGAIN: the name of the host cannot be looked up",
     ]
   `);
-  expect(reasonOf(new Error('another one'))).toBe('another one');
-  expect(reasonNotWritten({ code: 'ENOENT' })).toBe('there is no such directory');
+  expect(describeError(new Error('another one'))).toBe('another one');
+  expect(describeWriteFailure({ code: 'ENOENT' })).toBe('there is no such directory');
 });
 
 test('an incomplete file is told with the part that is good', () => {
@@ -168,13 +168,13 @@ test('exit codes', () => {
 });
 
 test('a refusal has its place in the scenario', () => {
-  expect(refusal(new SetupError('too many'), 'a.yaml')).toEqual(new InputError('a.yaml: too many'));
+  expect(toInputError(new SetupError('too many'), 'a.yaml')).toEqual(new InputError('a.yaml: too many'));
 });
 
 test('a whole number has at most twelve digits', () => {
-  expect([wholeNumber('--n', '1', 1), wholeNumber('--n', '999999999999', 1)]).toEqual([1, 999_999_999_999]);
+  expect([parseInteger('--n', '1', 1), parseInteger('--n', '999999999999', 1)]).toEqual([1, 999_999_999_999]);
   for (const text of ['0', '1000000000000', '1.5', ' 1', '', '-1'])
-    expect(() => wholeNumber('--n', text, 1)).toThrow(
+    expect(() => parseInteger('--n', text, 1)).toThrow(
       `--n: found ${JSON.stringify(text)}, expected a whole number, at least 1`,
     );
 });
@@ -188,7 +188,7 @@ test.each([
   [{ INIT_CWD: '/user', PEERSCOPE_COMMAND: './peerscope' }, 'a', '/user/a'],
   [{ INIT_CWD: '/user', npm_lifecycle_event: 'sim' }, '/b', '/b'],
 ])('with %o, the path %s is %s', (env, path, expected) => {
-  expect(fromUser(path, env)).toBe(expected);
+  expect(resolveUserPath(path, env)).toBe(expected);
 });
 
 test('examples begin with what the user types', () => {
@@ -196,13 +196,13 @@ test('examples begin with what the user types', () => {
     '\nExamples:\n  npm run sim -- list\n  npm run --silent sim -- schema > a.json\n',
   );
   expect(examples({ PEERSCOPE_COMMAND: 'ps' }, 'schema > a.json')).toBe('\nExample:\n  ps schema > a.json\n');
-  expect(typed({ PEERSCOPE_COMMAND: 'my ps' })).toBe('"my ps"');
+  expect(commandName({ PEERSCOPE_COMMAND: 'my ps' })).toBe('"my ps"');
 });
 
 test('values are short to read, and cut between entries', () => {
   const value = { a: [1, 'n2', 'two words'], 'b c': null, d: { e: true } };
-  expect(flow(value)).toBe('{a: [1, n2, "two words"], b c: null, d: {e: true}}');
-  expect([50, 49, 24, 3].map((most) => flowWithin(value, most))).toEqual([
+  expect(formatFlow(value)).toBe('{a: [1, n2, "two words"], b c: null, d: {e: true}}');
+  expect([50, 49, 24, 3].map((most) => formatFlowWithin(value, most))).toEqual([
     '{a: [1, n2, "two words"], b c: null, d: {e: true}}',
     '{a: [1, n2, "two words"], b c: null, …',
     '{a: [1, n2, "two words"], …',

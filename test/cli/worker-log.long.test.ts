@@ -4,9 +4,9 @@ import { beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { codeHash } from '../../cli/cores/code-hash.ts';
 import { Pool } from '../../cli/cores/pool.ts';
 import { QueuePool } from '../../cli/queue/pool.ts';
-import { hashOf, Texts } from '../../cli/queue/scenario-store.ts';
+import { hashText, ScenarioStore } from '../../cli/queue/scenario-store.ts';
 import { QueueServer } from '../../cli/queue/server.ts';
-import { queueFor } from '../../cli/queue/versions.ts';
+import { queueName } from '../../cli/queue/versions.ts';
 import { worker } from '../../cli/queue/worker.ts';
 import { taskOf } from '../../sim/study/run.ts';
 import { closedPort } from '../closed-port.ts';
@@ -42,11 +42,11 @@ describe.skipIf(spawnSync('redis-server', ['--version']).status !== 0)('on Redis
 
   test('a worker writes a line after five seconds and then at least each minute, and ends its threads', async () => {
     const { server, filled } = await connected(0);
-    const texts = new Texts(server);
+    const texts = new ScenarioStore(server);
     await texts.add('a scenario');
     await texts.close();
-    const data = JSON.stringify({ scenario: hashOf('a scenario'), task: taskOf({ hash: 'h', set: [] }, '1') });
-    const { queue, jobs } = await filled(queueFor(await codeHash(null)), 60, data);
+    const data = JSON.stringify({ scenario: hashText('a scenario'), task: taskOf({ hash: 'h', set: [] }, '1') });
+    const { queue, jobs } = await filled(queueName(await codeHash(null)), 60, data);
     // Runs that have ended three workers need no thread.
     const client = await queue.getBackend().client;
     await Promise.all(jobs.map(({ id }) => client.hset(queue.toKey(`${id}`), { stc: 3 })));
@@ -63,7 +63,7 @@ describe.skipIf(spawnSync('redis-server', ['--version']).status !== 0)('on Redis
 
   test('a study removes at most 10,000 old runs and 1,000 old scenarios before it begins', async () => {
     const { server, filled } = await connected(1);
-    const [runs, texts] = [await filled(queueFor('code'), 10_001), await filled('peerscope-scenarios', 1_001)];
+    const [runs, texts] = [await filled(queueName('code'), 10_001), await filled('peerscope-scenarios', 1_001)];
     vi.spyOn(Date, 'now').mockReturnValue(Date.now() + 25 * 3_600_000);
     const { result: pool } = await withShell((shell) => QueuePool.open('a scenario', 'code', server, shell));
     await pool.close();

@@ -4,8 +4,8 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { leafLines, sideBySide } from '../../cli/diff/columns.ts';
-import { revisionAt } from '../../cli/diff/revision.ts';
-import { outcomeOf, textOf } from '../../cli/diff/version-difference.ts';
+import { loadRevision } from '../../cli/diff/revision.ts';
+import { summarizeReport, versionDifferenceLines } from '../../cli/diff/version-difference.ts';
 import type { Report } from '../../sim/report/report.ts';
 import { inShell, temporaryFolder } from '../cli/fake-shell.ts';
 
@@ -42,7 +42,7 @@ test('the outcome of a run is what a user notices first', () => {
     operations: [{ plural: 'lookups', verdicts: [{ verdict: 'wrong', count: 3 }] }],
     messages: { sent: 7 },
   } as unknown as Report;
-  expect(outcomeOf(report)).toEqual({
+  expect(summarizeReport(report)).toEqual({
     result: 'failed',
     'a: always': 'passed',
     'b: always': 'false at 4s',
@@ -66,7 +66,7 @@ test('two versions of the code', async () => {
   const outcomes = [{ path: 'result', left: 'passed', right: 'failed' }];
   const { out } = await inShell(async (shell) => {
     for (const difference of [same, { ...same, notCompared: ['b', 'c.d'], state, outcomes }])
-      shell.out.write(`${textOf(difference, false, shell).join('\n')}\n\n`);
+      shell.out.write(`${versionDifferenceLines(difference, false, shell).join('\n')}\n\n`);
     return 0;
   });
   expect(out).toMatchInlineSnapshot(`
@@ -96,7 +96,7 @@ test('two versions of the code', async () => {
 
 test('a commit must be there, and build', async () => {
   const folder = temporaryFolder();
-  await expect(revisionAt('HEAD', folder)).rejects.toThrow(
+  await expect(loadRevision('HEAD', folder)).rejects.toThrow(
     `--against needs earlier versions, but ${folder} is not a git repository`,
   );
   mkdirSync(join(folder, 'sim'));
@@ -105,7 +105,7 @@ test('a commit must be there, and build', async () => {
     execFileSync('git', ['-c', 'user.name=test', '-c', 'user.email=test@localhost', ...command.split(' ')], {
       cwd: folder,
     });
-  const problem = await revisionAt('HEAD', folder).catch((error: Error) => error.message);
+  const problem = await loadRevision('HEAD', folder).catch((error: Error) => error.message);
   expect(problem).toMatchInlineSnapshot(`
     "--against HEAD: this version does not build
       <stdin>:2: there is no file protocols/registry.ts

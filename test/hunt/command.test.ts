@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test, vi } from 'vitest';
 import type { HuntOptions } from '../../cli/commands/failures.ts';
-import { type HuntSetting, hunt } from '../../cli/hunt/hunt.ts';
+import { type HuntOverrides, hunt } from '../../cli/hunt/hunt.ts';
 import { systems } from '../../protocols/registry.ts';
 import { runScenario } from '../../sim/hunt/trial.ts';
 import { simProcess } from '../cli/as-process.ts';
@@ -24,7 +24,7 @@ interface HuntReport {
 async function hunted(
   scenario: string,
   options: Partial<HuntOptions>,
-  setting: HuntSetting = {},
+  setting: HuntOverrides = {},
   signal?: Setting['signal'],
 ) {
   const all = {

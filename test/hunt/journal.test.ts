@@ -2,8 +2,8 @@
 import { appendFileSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { beginJournal, type OpenJournal, resumeJournal } from '../../cli/hunt/journal.ts';
-import { Results } from '../../cli/hunt/results.ts';
+import { createJournal, type OpenJournal, resumeJournal } from '../../cli/hunt/journal.ts';
+import { HuntResults } from '../../cli/hunt/results.ts';
 import { scenarioForSeed } from '../../sim/hunt/swarm.ts';
 import { runScenario } from '../../sim/hunt/trial.ts';
 import { temporaryFolder } from '../cli/fake-shell.ts';
@@ -18,7 +18,7 @@ describe('results of a hunt', () => {
     ...runScenario(scenarioForSeed(base, String(seed), systems), { systems }),
   }));
   const resultsIn = (out: string, opened: OpenJournal) =>
-    new Results({
+    new HuntResults({
       base,
       system: planOf(base.scenario).system,
       file: 'gossip.yaml',
@@ -29,12 +29,12 @@ describe('results of a hunt', () => {
       count: 3,
       onFound: () => {},
     });
-  const zombies = ({ findings }: Results) =>
+  const zombies = ({ findings }: HuntResults) =>
     findings.filter(({ failure }) => failure.property === 'no zombie').map(({ firstSeed, file }) => [firstSeed, file]);
 
   test('leave the plain name of a finding to an earlier seed that was cut off', () => {
     const out = join(folder, 'gap');
-    const cutOff = resultsIn(out, beginJournal(out, {}, {}));
+    const cutOff = resultsIn(out, createJournal(out, {}, {}));
     cutOff.add(fourth);
     cutOff.add(third);
     expect(readdirSync(out)).toEqual(['journal.ndjson']);
@@ -50,7 +50,7 @@ describe('results of a hunt', () => {
 
   test('are all there for the report when they can no longer be written', () => {
     const out = join(folder, 'gone');
-    const results = resultsIn(out, beginJournal(out, {}, {}));
+    const results = resultsIn(out, createJournal(out, {}, {}));
     rmSync(out, { recursive: true });
     results.add(second);
     expect(results.problem?.message).toBe(`${out}: no more findings can be saved there: there is no such file`);
@@ -62,7 +62,7 @@ describe('a journal', () => {
   test('returns its entries, without an incomplete last line, and can be continued', () => {
     const out = join(folder, 'journal');
     const head = { command: 'test', text: 'several\nlines' };
-    const first = beginJournal(out, head, {});
+    const first = createJournal(out, head, {});
     for (const entry of [1, 2]) first.journal.append(entry as never);
     appendFileSync(join(out, 'journal.ndjson'), '{"torn');
     const second = resumeJournal(out, head, {});
@@ -73,22 +73,22 @@ describe('a journal', () => {
 
   test('of another version is refused, with both versions', () => {
     const out = join(folder, 'version');
-    const { file } = beginJournal(out, {}, {}).journal;
+    const { file } = createJournal(out, {}, {}).journal;
     writeFileSync(file, readFileSync(file, 'utf8').replace(/"engine":"[^"]+"/, '"engine":"0.0.1"'));
     expect(() => resumeJournal(out, {}, {})).toThrow(/engine: found "0\.0\.1", expected "\d+\.\d+\.\d+"/);
   });
 
   test('of other code is refused, with both hashes; one that names no code is not', () => {
     const [named, unnamed] = ['code', 'no-code'].map((name) => join(folder, name));
-    beginJournal(named, { code: 'aaa' }, {});
+    createJournal(named, { code: 'aaa' }, {});
     expect(() => resumeJournal(named, { code: 'bbb' }, {})).toThrow('code: found "aaa", expected "bbb"');
-    const { file } = beginJournal(unnamed, {}, {}).journal;
+    const { file } = createJournal(unnamed, {}, {}).journal;
     expect(resumeJournal(unnamed, { code: 'bbb' }, {}).journal.file).toBe(file);
   });
 
   test('with a damaged line in its middle is refused, with the line', () => {
     const out = join(folder, 'damaged');
-    const { file } = beginJournal(out, {}, {}).journal;
+    const { file } = createJournal(out, {}, {}).journal;
     appendFileSync(file, '1\n{"half\n3\n');
     expect(() => resumeJournal(out, {}, {})).toThrow(/journal\.ndjson:3: found a damaged line/);
   });

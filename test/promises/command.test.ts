@@ -1,7 +1,7 @@
 /** Each command, flag and exit code of version 0.2.0 still exists. */
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { programFor, reportError } from '../../cli/program.ts';
+import { createProgram, reportError } from '../../cli/program.ts';
 import type { EndSignal } from '../../cli/shell/shell.ts';
 import packageJson from '../../package.json' with { type: 'json' };
 import { systems } from '../../protocols/registry.ts';
@@ -15,7 +15,7 @@ const scenario = join(OLD, 'scenarios/supernode.yaml');
 
 test('each command takes the same arguments and flags', async () => {
   await inShell(async (shell) => {
-    const now = commandsIn(programFor(shell, () => {}));
+    const now = commandsIn(createProgram(shell, () => {}));
     const found = differences(JSON.parse(textOf('commands.json')), now);
     // A first argument that may be left out is an addition.
     expect(found.filter((each) => !each.endsWith('.arguments: was "", is "optional"'))).toEqual([]);

@@ -7,17 +7,17 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { QueuePool } from '../../cli/queue/pool.ts';
-import { hashOf, Texts } from '../../cli/queue/scenario-store.ts';
+import { hashText, ScenarioStore } from '../../cli/queue/scenario-store.ts';
 import { QueueServer } from '../../cli/queue/server.ts';
-import { otherCode, queueFor, registerCode } from '../../cli/queue/versions.ts';
-import { type JournalLine, linesIn } from '../../cli/study/journal.ts';
+import { findOtherVersion, queueName, registerVersion } from '../../cli/queue/versions.ts';
+import { type JournalLine, readJournals } from '../../cli/study/journal.ts';
 import { loadStudy } from '../../cli/study/load.ts';
 import { systems } from '../../protocols/registry.ts';
 import { executablePath, launch } from '../../scripts/browser.ts';
 import { Simulation } from '../../sim/index.ts';
 import { formatProblems, loadScenario } from '../../sim/scenario/load.ts';
 import { Results } from '../../sim/study/results.ts';
-import { unpacked } from '../../web/link.ts';
+import { decodeRun } from '../../web/link.ts';
 import { simProcess } from '../cli/as-process.ts';
 import { inShell, sim, temporaryFolder } from '../cli/fake-shell.ts';
 import { closedPort } from '../closed-port.ts';
@@ -126,10 +126,10 @@ describe('a study', () => {
   test.each(SERVERS)('in a queue on %s is not for workers with other code', async (_, url) => {
     await inShell(async (shell) => {
       const server = await QueueServer.connect(url, shell);
-      await registerCode('old', server);
-      const queue = server.queue(queueFor('old'));
+      await registerVersion('old', server);
+      const queue = server.queue(queueName('old'));
       await queue.add('run', '');
-      expect([await otherCode('new', server), await otherCode('old', server)]).toEqual(['old', null]);
+      expect([await findOtherVersion('new', server), await findOtherVersion('old', server)]).toEqual(['old', null]);
       await queue.obliterate();
       await queue.close();
       return 0;
@@ -147,17 +147,17 @@ describe('a study', () => {
           (seed) => ({ run: `run-${seed}`, seed: String(seed), set: [], measures: [] }) as never,
         );
         const ended = pool.run(tasks, () => {});
-        const queue = server.queue(queueFor('mine'));
+        const queue = server.queue(queueName('mine'));
         await eventually('three runs wait', async () => (await queue.getWaitingCount()) === 3);
         for (const { data } of await queue.getWaiting()) expect(data.length).toBeLessThan(200);
-        const texts = new Texts(server);
-        expect(await texts.get(hashOf(text))).toBe(text);
+        const texts = new ScenarioStore(server);
+        expect(await texts.get(hashText(text))).toBe(text);
         expect(await texts.get('none')).toBeNull();
-        expect(await otherCode('new', server)).toBe('mine');
+        expect(await findOtherVersion('new', server)).toBe('mine');
         // As after a minute without a sign of the study.
         const list = server.queue('peerscope');
         await (await list.getJob('mine'))?.updateData(String(Date.now() - 61_000));
-        expect(await otherCode('new', server)).toBeNull();
+        expect(await findOtherVersion('new', server)).toBeNull();
         await pool.close();
         await ended;
         expect(await queue.getWaitingCount()).toBe(0);
@@ -182,7 +182,7 @@ describe('a study', () => {
   test('has plots whose points open that very run', async () => {
     const report = readFileSync(join(one, 'report.html'), 'utf8');
     const [, address] = /<figure>.*?href="run\.html#([\w-]+)"/s.exec(report) ?? [];
-    const { scenario, seed, overrides } = await unpacked(address);
+    const { scenario, seed, overrides } = await decodeRun(address);
     const loaded = loadScenario(scenario.text, { file: 'ring.yaml', systems, overrides, seed: seed ?? '' });
     if (!loaded.ok) throw new Error(formatProblems(loaded.problems));
     const simulation = new Simulation(loaded.plan);
@@ -213,7 +213,7 @@ describe('a study', () => {
       async (shell) => {
         const { study } = await loadStudy({ file, measure: ['path length p99'], repeat: '4' }, shell);
         const results = new Results(study);
-        for (const line of linesIn([one], {})) results.add(line);
+        for (const line of readJournals([one], {})) results.add(line);
         expect(results.missing()).toEqual([]);
         expect(results.cells().map(({ estimates }) => estimates[0]?.runs)).toEqual([4, 4, 4, 4]);
         return 0;

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { paletteFor } from '../../cli/shell/terminal.ts';
 import { comparisonLines, verdictText } from '../../cli/study/comparison.ts';
-import { figureOf, type Look, type Series, seriesName } from '../../cli/study/figure.ts';
+import { type PlotStyle, renderFigure, type Series, seriesName } from '../../cli/study/figure.ts';
 import { panelLines } from '../../cli/study/panel.ts';
 import { plotFile } from '../../cli/study/plot-file.ts';
 import { reportHtml } from '../../cli/study/report.ts';
@@ -41,7 +41,7 @@ function panelOf(values: readonly number[], xs: readonly (number | string)[] = i
   return { ...USUAL, rows };
 }
 
-const LOOK: Look = {
+const LOOK: PlotStyle = {
   attributes: {},
   options: { width: 400 },
   x: {},
@@ -54,7 +54,7 @@ const LOOK: Look = {
 /** The labels of an axis, each with its place in pixels. */
 function ticksOf(panel: Panel, axis: 'x' | 'y'): readonly (readonly [string, number])[] {
   const [, group = ''] =
-    new RegExp(`aria-label="${axis}-axis tick label"(.*?)</g>`, 's').exec(figureOf(panel, LOOK)) ?? [];
+    new RegExp(`aria-label="${axis}-axis tick label"(.*?)</g>`, 's').exec(renderFigure(panel, LOOK)) ?? [];
   const texts = group.matchAll(/<text[^>]*translate\(([\d.]+),([\d.]+)\)[^>]*>([^<]*)/g);
   return [...texts].map(([, x, y, label]) => [label, Math.round(Number(axis === 'x' ? x : y))]);
 }
@@ -78,7 +78,7 @@ describe('the vertical axis', () => {
 
   test('is linear if no value is above 0', () => {
     const panel = panelOf([-10, 0]);
-    expect(figureOf({ ...panel, isLogarithmic: true }, LOOK)).toBe(figureOf(panel, LOOK));
+    expect(renderFigure({ ...panel, isLogarithmic: true }, LOOK)).toBe(renderFigure(panel, LOOK));
   });
 
   test.each([
@@ -112,7 +112,7 @@ describe('the horizontal axis', () => {
   });
 
   test('has a dot for each level, also if only some are numbers', () => {
-    expect(figureOf(panelOf([1, 2, 3], [1, 'off', 19]), LOOK).match(/<title>/g)).toHaveLength(3);
+    expect(renderFigure(panelOf([1, 2, 3], [1, 'off', 19]), LOOK).match(/<title>/g)).toHaveLength(3);
   });
 });
 
@@ -125,7 +125,7 @@ describe('lines', () => {
       found = series;
       return [];
     };
-    figureOf({ ...panel, rows, factors: [...panel.factors, ...panel.factors], lines: 1 }, { ...LOOK, legend });
+    renderFigure({ ...panel, rows, factors: [...panel.factors, ...panel.factors], lines: 1 }, { ...LOOK, legend });
     return found;
   }
 

@@ -4,12 +4,12 @@ import { dirname, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { codeHash } from '../../cli/cores/code-hash.ts';
 import type { Shell } from '../../cli/shell/shell.ts';
-import { folderFor } from '../../cli/study/folder.ts';
-import { type JournalLine, journalName, linesIn } from '../../cli/study/journal.ts';
+import { defaultFolder } from '../../cli/study/folder.ts';
+import { type JournalLine, journalName, readJournals } from '../../cli/study/journal.ts';
 import { loadStudy } from '../../cli/study/load.ts';
 import { RepeatedRunError, runMissing } from '../../cli/study/runs.ts';
-import { shardOf, shareOf, wholeStudy } from '../../cli/study/shard.ts';
-import { inOrder } from '../../cli/study/study.ts';
+import { parseShard, selectShare, wholeStudy } from '../../cli/study/shard.ts';
+import { sortJournal } from '../../cli/study/study.ts';
 import { Results } from '../../sim/study/results.ts';
 import type { RunTask } from '../../sim/study/run.ts';
 import { inShell, type Setting, sim, temporaryFolder } from '../cli/fake-shell.ts';
@@ -85,7 +85,7 @@ describe('a study', () => {
   });
 
   test('has a folder with its name', () => {
-    expect(['a/b.yaml', 'c.yml', 'd.yaml.txt'].map(folderFor)).toEqual(
+    expect(['a/b.yaml', 'c.yml', 'd.yaml.txt'].map(defaultFolder)).toEqual(
       ['b', 'c', 'd.yaml.txt'].map((name) => `out/studies/${name}`),
     );
   });
@@ -93,18 +93,18 @@ describe('a study', () => {
 
 describe('shards', () => {
   test.each(['0/1', '2/1', '1', '1/2/3', '1/1234567', ''])('"%s" is none', (text) => {
-    expect(() => shardOf(text)).toThrow(`--shard: found "${text}", expected a part like 1/10, 2/10, … 10/10`);
+    expect(() => parseShard(text)).toThrow(`--shard: found "${text}", expected a part like 1/10, 2/10, … 10/10`);
   });
 
   test('have journals of their own', () => {
-    const names = [shardOf('1/1'), shardOf('2/30'), null].map(journalName);
+    const names = [parseShard('1/1'), parseShard('2/30'), null].map(journalName);
     expect(names).toEqual(['journal-1-of-1.ndjson', 'journal-2-of-30.ndjson', 'journal.ndjson']);
   });
 
   test('take turns in the order of hashes, and keep their runs when some have ended', () => {
     const results = new Results(studyWith('repeat: 7'));
     const tasks = results.missing().toSorted((a, b) => (a.run < b.run ? -1 : 1));
-    const shares = [1, 2, 3].map((part) => shareOf({ part, parts: 3 }, results));
+    const shares = [1, 2, 3].map((part) => selectShare({ part, parts: 3 }, results));
     results.add({ ...tasks[3], events: 1, fingerprint: '', values: {} });
     const placesIn = (missing: readonly RunTask[]) => missing.map((task) => tasks.indexOf(task)).sort();
     expect(shares.map(({ missing, needed }) => [placesIn(missing()), needed()])).toEqual([
@@ -130,13 +130,13 @@ describe('journals', () => {
     writeJournal('a/journal.ndjson', [line('x', 'new', 'f', 2), line('x', 'old', 'g')]);
     writeJournal('a/journal-1-of-2.ndjson', [line('y', 'new'), line('x', 'new')]);
     writeJournal('a/journal-old.ndjson', [line('z', 'new')]);
-    expect(linesIn(['a'], env)).toEqual([line('y', 'new'), line('x', 'new'), line('x', 'old', 'g')]);
+    expect(readJournals(['a'], env)).toEqual([line('y', 'new'), line('x', 'new'), line('x', 'old', 'g')]);
   });
 
   test('must agree about a run', () => {
     writeJournal('b/journal.ndjson', [line('y', 'new'), line('x', 'new')]);
     writeJournal('c/journal.ndjson', [line('x', 'new', 'g')]);
-    expect(() => linesIn(['b', 'c'], env)).toThrow(
+    expect(() => readJournals(['b', 'c'], env)).toThrow(
       `${join('c', 'journal.ndjson')}:1: this run has another fingerprint than in ${join('b', 'journal.ndjson')}:2`,
     );
   });
@@ -145,7 +145,7 @@ describe('journals', () => {
     const results = resultsOf('repeat: 2', () => ({ values: {} }));
     const [one, two] = results.runs().map((run) => ({ ...run, code: 'new' }));
     const others = [line('x', 'new'), { ...one, code: 'old' }];
-    expect(inOrder(results, [others[0], two, others[1]], 'new')).toEqual([one, two, ...others]);
+    expect(sortJournal(results, [others[0], two, others[1]], 'new')).toEqual([one, two, ...others]);
   });
 });
 

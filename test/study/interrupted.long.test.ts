@@ -7,7 +7,7 @@ import type { JournalLine } from '../../cli/study/journal.ts';
 import { systems } from '../../protocols/registry.ts';
 import { Results } from '../../sim/study/results.ts';
 import { Plans, runOf } from '../../sim/study/run.ts';
-import { unpacked } from '../../web/link.ts';
+import { decodeRun } from '../../web/link.ts';
 import { type Setting, sim, temporaryFolder } from '../cli/fake-shell.ts';
 import { HEAD, SCENARIO, studyWith } from './read.ts';
 
@@ -60,7 +60,7 @@ describe('a study that is interrupted', () => {
     const { err } = await command('study small.yaml --out some --workers 1 --quiet', AT_ONCE);
     expect(err).toBe(`some/report.html has the runs so far.\n${CONTINUES}`);
     const links = readFileSync(pathOf('some/report.html'), 'utf8').matchAll(/<td><a href="run\.html#([^"]*)"/g);
-    const runs = await Promise.all([...links].map(([, link]) => unpacked(link)));
+    const runs = await Promise.all([...links].map(([, link]) => decodeRun(link)));
     expect(runs.map(({ seed, overrides }) => [seed, overrides.at(-1)])).toEqual([
       ['4', 'nodes=2'],
       ['1', 'nodes=3'],

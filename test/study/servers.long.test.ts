@@ -9,7 +9,7 @@ import { setTimeout } from 'node:timers/promises';
 import { describe, expect, test, vi } from 'vitest';
 import { QueuePool } from '../../cli/queue/pool.ts';
 import { QueueServer } from '../../cli/queue/server.ts';
-import { queueFor } from '../../cli/queue/versions.ts';
+import { queueName } from '../../cli/queue/versions.ts';
 import { simProcess } from '../cli/as-process.ts';
 import { inShell, temporaryFolder } from '../cli/fake-shell.ts';
 import { eventually } from '../eventually.ts';
@@ -88,8 +88,8 @@ describe.each([
   test.skipIf(address === '')('keeps a result for a day', async () => {
     await inShell(async (shell) => {
       const server = await QueueServer.connect(await newDatabase(address), shell);
-      const queue = server.queue(queueFor('day'));
-      const worker = server.worker(queueFor('day'), async () => '{}', 1);
+      const queue = server.queue(queueName('day'));
+      const worker = server.worker(queueName('day'), async () => '{}', 1);
       await queue.add('run', '');
       await eventually('the run has ended', async () => (await queue.getCompletedCount()) === 1);
       await worker.close();

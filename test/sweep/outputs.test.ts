@@ -2,7 +2,7 @@
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { programFor } from '../../cli/program.ts';
+import { createProgram } from '../../cli/program.ts';
 import type { Shell } from '../../cli/shell/shell.ts';
 import { systems } from '../../protocols/registry.ts';
 import { inShell, sim, temporaryFolder } from '../cli/fake-shell.ts';
@@ -80,7 +80,7 @@ function alone(...options: readonly string[]): Promise<Outputs> {
 test('each option of a run is an output here, or none', async () => {
   let names: readonly string[] = [];
   await inShell(async (shell: Shell) => {
-    const run = programFor(shell, () => {}).commands.find((command) => command.name() === 'run');
+    const run = createProgram(shell, () => {}).commands.find((command) => command.name() === 'run');
     names = run?.options.map(({ long }) => long ?? '') ?? [];
     return 0;
   });

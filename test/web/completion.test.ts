@@ -3,9 +3,9 @@ import { expect, it } from 'vitest';
 import { systems } from '../../protocols/registry.ts';
 import { scenarioJsonSchema } from '../../sim/scenario/json-schema.ts';
 import { loadScenario } from '../../sim/scenario/load.ts';
-import { first } from '../../web/editor/starter.ts';
-import { clock, timeOf } from '../../web/format.ts';
-import { completionsAt, explanationAt } from '../../web/worker/editor/complete.ts';
+import { starterRun } from '../../web/editor/starter.ts';
+import { formatClock, parseClock } from '../../web/format.ts';
+import { completionsAt, hoverAt } from '../../web/worker/editor/complete.ts';
 
 const schema = scenarioJsonSchema(systems);
 
@@ -80,7 +80,7 @@ it.each([
   [3_723_000_000, 0, '1:02:03'],
   [3_600_000_000, 0, '1:00:00'],
 ])('writes and reads the time %i', (us, decimals, text) => {
-  expect([clock(us, decimals), timeOf(text), timeOf(`${text}x`)]).toEqual([text, us, null]);
+  expect([formatClock(us, decimals), parseClock(text), parseClock(`${text}x`)]).toEqual([text, us, null]);
 });
 
 it('replaces the word at the cursor, and keeps a colon that is there', () => {
@@ -93,10 +93,12 @@ it('replaces the word at the cursor, and keeps a colon that is there', () => {
 
 it('explains a key in its place', () => {
   const text = 'system: chord\nworkload:\n  - lookup: { rate: 3/s }';
-  expect(explanationAt(text, text.indexOf('ookup'), schema)?.description).toMatch(/^successor\(key\)/);
-  expect(explanationAt(text, text.indexOf('3/s'), schema)).toBeNull();
+  expect(hoverAt(text, text.indexOf('ookup'), schema)?.description).toMatch(/^successor\(key\)/);
+  expect(hoverAt(text, text.indexOf('3/s'), schema)).toBeNull();
 });
 
 it('starts with a correct scenario', () => {
-  expect(loadScenario(first.scenario.text, { file: first.scenario.file, systems })).toMatchObject({ ok: true });
+  expect(loadScenario(starterRun.scenario.text, { file: starterRun.scenario.file, systems })).toMatchObject({
+    ok: true,
+  });
 });

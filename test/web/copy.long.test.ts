@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { answerTo } from '../../cli/site/serve.ts';
+import { respond } from '../../cli/site/serve.ts';
 import { executablePath, launch } from '../../scripts/browser.ts';
 import { temporaryFolder } from '../cli/fake-shell.ts';
 import { eventOf, fingerprintOf, newTab, open, site, written } from './browser.ts';
@@ -22,7 +22,7 @@ describe.skipIf(executablePath === undefined)('a link', () => {
     const files = await site();
     const { page } = await newTab(browser, { permissions: PERMISSIONS });
     await page.context().route(/^https?:/, (route) => {
-      const { status, type, content } = answerTo(route.request().url(), files);
+      const { status, type, content } = respond(route.request().url(), files);
       return route.fulfill({ status, contentType: type, body: Buffer.from(content) });
     });
     await page.goto(address);

@@ -6,8 +6,8 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { serve } from '../../cli/site/serve.ts';
 import { executablePath, launch } from '../../scripts/browser.ts';
-import { first } from '../../web/editor/starter.ts';
-import { packed, unpacked } from '../../web/link.ts';
+import { starterRun } from '../../web/editor/starter.ts';
+import { decodeRun, encodeRun } from '../../web/link.ts';
 import { LOCAL, newTab, site, soon } from './browser.ts';
 import { expectPinned } from './pinned.ts';
 
@@ -147,7 +147,7 @@ describe.skipIf(executablePath === undefined)('the editor', () => {
 
   it('keeps text and seed in its address', async () => {
     await page.getByLabel('Seed').fill('7');
-    await soon(async () => expect((await unpacked(page.url().split('#')[1])).seed).toBe('7'));
+    await soon(async () => expect((await decodeRun(page.url().split('#')[1])).seed).toBe('7'));
     await page.reload();
     expect([await textOfLine(3), await page.getByLabel('Seed').inputValue()]).toEqual(['nodes: 5', '7']);
   });
@@ -169,9 +169,9 @@ describe.skipIf(executablePath === undefined)('the editor', () => {
   });
 
   it('shows text or run on a phone, and what changed the scenario from outside', async () => {
-    const run = { ...first, overrides: ['nodes=4', 'duration=90s'] };
+    const run = { ...starterRun, overrides: ['nodes=4', 'duration=90s'] };
     await page.setViewportSize({ width: 390, height: 844 });
-    await page.evaluate(`location.hash = '${await packed(run)}'`);
+    await page.evaluate(`location.hash = '${await encodeRun(run)}'`);
     await page.getByText('Changed: nodes=4, duration=90s').waitFor();
     await page.locator('iframe').waitFor({ state: 'attached' });
     await page.getByRole('tab', { name: 'Run' }).click();
@@ -179,7 +179,7 @@ describe.skipIf(executablePath === undefined)('the editor', () => {
     await soon(async () => expect(await peers.count()).toBe(4));
     await page.getByRole('tab', { name: 'Text' }).click();
     await page.getByRole('button', { name: 'Undo' }).click();
-    await soon(async () => expect((await unpacked(page.url().split('#')[1])).overrides).toEqual([]));
+    await soon(async () => expect((await decodeRun(page.url().split('#')[1])).overrides).toEqual([]));
     await page.getByRole('tab', { name: 'Run' }).click();
     await page.locator('.editor.shows-run').waitFor();
     await soon(async () => expect(await peers.count()).toBe(8));

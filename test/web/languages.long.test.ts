@@ -3,7 +3,7 @@ import type { Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { catalogues } from '../../cli/page/languages.ts';
+import { readTranslationFiles } from '../../cli/page/languages.ts';
 import { serve } from '../../cli/site/serve.ts';
 import { executablePath, launch } from '../../scripts/browser.ts';
 import { shippedRuns } from '../../scripts/languages/texts.ts';
@@ -117,7 +117,7 @@ describe.skipIf(executablePath === undefined)('the language', () => {
     const letters = await choices.locator('kbd').allTextContents();
     await choose(page, 'Español');
     await page.getByText('Todos los pares son iguales.').waitFor();
-    const spanish = english.map((text) => catalogues().get('es')?.lessons[text]);
+    const spanish = english.map((text) => readTranslationFiles().get('es')?.lessons[text]);
     expect(await choices.locator('span').allTextContents()).toEqual(spanish);
     expect(await choices.locator('kbd').allTextContents()).toEqual(letters);
     await page.keyboard.press(letters[english.indexOf('None of them')].toLowerCase());
@@ -125,7 +125,7 @@ describe.skipIf(executablePath === undefined)('the language', () => {
     expect(problems).toEqual([]);
   });
 
-  it.each([...catalogues()])('%s leaves no English in the first lesson', async (code, catalogue) => {
+  it.each([...readTranslationFiles()])('%s leaves no English in the first lesson', async (code, catalogue) => {
     const { page, problems } = await newTab(browser, { reducedMotion: 'reduce' }, LOCAL);
     const wordsIn = (text: string) => text.toLowerCase().match(/[\p{L}.]*\p{L}{2}/gu) ?? [];
     // English is a word that no translation has, and that is no name.

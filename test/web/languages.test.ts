@@ -1,8 +1,8 @@
 /** The catalogues are complete, and a text finds its translation. `npm run languages` lists the same findings. */
 import { readFileSync } from 'node:fs';
 import { afterEach, describe, expect, it } from 'vitest';
-import { htmlOf } from '../../cli/page/html.ts';
-import { catalogues, EMPTY_CATALOGUE } from '../../cli/page/languages.ts';
+import { renderHtmlFile } from '../../cli/page/html.ts';
+import { EMPTY_TRANSLATIONS, readTranslationFiles } from '../../cli/page/languages.ts';
 import { leftInPictures } from '../../scripts/languages/pictures.ts';
 import { completed, keysOf, review } from '../../scripts/languages/review.ts';
 import {
@@ -13,15 +13,15 @@ import {
   textsOfLesson,
   textsOfPlay,
 } from '../../scripts/languages/texts.ts';
-import { wanted } from '../../web/language/negotiate.ts';
-import { said, setLanguage, t } from '../../web/language/t.ts';
-import { saidWords } from '../../web/language/translate-state.ts';
-import type { Catalogue } from '../../web/language/translation-file.ts';
+import { negotiateLanguage } from '../../web/language/negotiate.ts';
+import { setLanguage, t, tRun } from '../../web/language/t.ts';
+import { translateRichText } from '../../web/language/translate-state.ts';
+import type { TranslationFile } from '../../web/language/translation-file.ts';
 import type { RunData } from '../../web/run-data.ts';
 import { FIRST_LESSON } from './languages.ts';
 
-const all = catalogues();
-const speak = (parts: Partial<Catalogue>, code = 'es') => setLanguage(code, { ...EMPTY_CATALOGUE, ...parts });
+const all = readTranslationFiles();
+const speak = (parts: Partial<TranslationFile>, code = 'es') => setLanguage(code, { ...EMPTY_TRANSLATIONS, ...parts });
 afterEach(() => setLanguage('en', null));
 
 describe('the catalogues', () => {
@@ -37,7 +37,7 @@ describe('the catalogues', () => {
     const ofPlay = ['a ring to play with, in which peers come and go.', 'Time-out', 'straight to all', 'Three hops'];
     expect(keys.lessons).toEqual(expect.arrayContaining([...ofLessons, ...ofPlay]));
     expect(keys.lessons).not.toContain('6/min');
-    expect(leftInPictures(lesson, EMPTY_CATALOGUE)).toContain('8 members');
+    expect(leftInPictures(lesson, EMPTY_TRANSLATIONS)).toContain('8 members');
   });
 
   it.each([...all])('%s lacks nothing, and its values agree (npm run languages)', (_, catalogue) => {
@@ -50,8 +50,8 @@ describe('the catalogues', () => {
 
 it('a page that stands alone has the texts of its own run, and not those of all others', () => {
   const empty = { page: '', engine: '', style: '' };
-  const spanishOf = (run: RunData | null): Catalogue =>
-    JSON.parse(/id="language-es">(.*)<\/script>/.exec(htmlOf('', run, empty))?.[1] ?? '');
+  const spanishOf = (run: RunData | null): TranslationFile =>
+    JSON.parse(/id="language-es">(.*)<\/script>/.exec(renderHtmlFile('', run, empty))?.[1] ?? '');
   const whole = spanishOf(null);
   expect(whole).toEqual(all.get('es'));
   for (const { run, title } of shippedRuns().filter(({ name }) => /^(lessons|play)\//.test(name))) {
@@ -77,7 +77,7 @@ describe('a review', () => {
     Old: 'Viejo',
     '{n} step|{n} steps': { one: 'un paso' },
   };
-  const catalogue = { ...EMPTY_CATALOGUE, page };
+  const catalogue = { ...EMPTY_TRANSLATIONS, page };
 
   it('finds what is missing, unused or wrong', () => {
     expect(review(catalogue, keys).map(({ kind, key, why }) => [kind, key, why])).toEqual([
@@ -95,7 +95,7 @@ describe('a review', () => {
   });
 
   it('wants the sentences of the other catalogues, as long as the code has their words', () => {
-    const other = { ...EMPTY_CATALOGUE, run: { '{n} members': '', 'a former sentence': '' } };
+    const other = { ...EMPTY_TRANSLATIONS, run: { '{n} members': '', 'a former sentence': '' } };
     expect(keysOf(keys, [other], ["counted(members, 'member')"]).run).toEqual(['{n} members']);
   });
 
@@ -119,7 +119,7 @@ describe('a text', () => {
 
   it('stays English if the catalogue lacks it', () => {
     speak({ page: { Close: '' } });
-    expect([t('Close'), t('constructor'), steps(1), said('8 members')]).toEqual([
+    expect([t('Close'), t('constructor'), steps(1), tRun('8 members')]).toEqual([
       'Close',
       'constructor',
       '1 step',
@@ -129,15 +129,15 @@ describe('a text', () => {
 
   it('of a run is matched by its form, and keeps its names', () => {
     setLanguage('es', all.get('es') ?? null);
-    expect(['1 member', '1,000 members', ' in sport, by key', 'board members', 'who has $&.txt?'].map(said)).toEqual([
+    expect(['1 member', '1,000 members', ' in sport, by key', 'board members', 'who has $&.txt?'].map(tRun)).toEqual([
       '1 miembro',
       '1,000 miembros',
       ' en sport, de key',
       'board members',
       '¿quién tiene $&.txt?',
     ]);
-    expect(said('Started branch 1: crash n3.')).toBe('Empieza la rama 1: hacer caer n3.');
-    expect(said('(false negative)')).toBe('(falso negativo)');
+    expect(tRun('Started branch 1: crash n3.')).toBe('Empieza la rama 1: hacer caer n3.');
+    expect(tRun('(false negative)')).toBe('(falso negativo)');
   });
 
   it('of a goal or a finding is matched part by part', () => {
@@ -148,7 +148,7 @@ describe('a text', () => {
       '46.69%, too little',
       'no false suspicion: false at 11.769s: n0 suspects n4, which is alive',
     ];
-    expect(texts.map(said)).toEqual([
+    expect(texts.map(tRun)).toEqual([
       'longitud del camino (máx.): exactamente 0',
       'pares apagados: 3 pares, por encima de la meta',
       '46.69%, por debajo de la meta',
@@ -158,7 +158,7 @@ describe('a text', () => {
 
   it('keeps its colours when the order of its words changes', () => {
     speak({ run: { '{a} asks who keeps key {key}.': 'La clave {key} la busca {a}.', 'key {key}': 'clave {key}' } });
-    expect(saidWords([['3', 'followed'], ' asks who keeps ', ['key 37', 'sought'], '.'])).toEqual([
+    expect(translateRichText([['3', 'followed'], ' asks who keeps ', ['key 37', 'sought'], '.'])).toEqual([
       'La ',
       ['clave 37', 'sought'],
       ' la busca ',
@@ -179,5 +179,5 @@ it.each([
   [['de', 'pt-BR'], 'pt'],
   [['de'], undefined],
 ])('a reader who wishes %j gets %s', (wishes, code) => {
-  expect(wanted(wishes, ['en', 'es', 'pt'])).toBe(code);
+  expect(negotiateLanguage(wishes, ['en', 'es', 'pt'])).toBe(code);
 });

@@ -1,6 +1,6 @@
 /** Which addresses others can open. Nothing here opens one. */
 import { expect, it } from 'vitest';
-import { reachOf } from '../../web/url-scope.ts';
+import { classifyUrl } from '../../web/url-scope.ts';
 
 const HOSTS = {
   'this computer': 'localhost:8000 a.localhost LOCALHOST. 127.0.0.1 127.1 0.0.0.0 [::1]',
@@ -10,9 +10,9 @@ const HOSTS = {
 };
 
 it.each(Object.entries(HOSTS))('knows the hosts that reach %s', (reach, hosts) => {
-  expect(hosts.split(' ').filter((host) => reachOf(`http://${host}/run.html#x`) !== reach)).toEqual([]);
+  expect(hosts.split(' ').filter((host) => classifyUrl(`http://${host}/run.html#x`) !== reach)).toEqual([]);
 });
 
 it('takes a file for one of this computer', () => {
-  expect(reachOf('file:///home/ana/ring.html#0:01.0')).toBe('this computer');
+  expect(classifyUrl('file:///home/ana/ring.html#0:01.0')).toBe('this computer');
 });

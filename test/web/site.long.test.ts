@@ -7,7 +7,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { serve } from '../../cli/site/serve.ts';
 import type { Files } from '../../cli/site/site.ts';
 import { executablePath, launch } from '../../scripts/browser.ts';
-import { packed, unpacked } from '../../web/link.ts';
+import { decodeRun, encodeRun } from '../../web/link.ts';
 import { eventOf, fingerprintOf, LOCAL, newTab, site } from './browser.ts';
 import { expectPinned } from './pinned.ts';
 
@@ -79,9 +79,9 @@ describe.skipIf(executablePath === undefined)('in a browser', () => {
 
   it('says that an address of another version gives another run', async () => {
     const [place, run] = page.url().split('#');
-    const other = { ...(await unpacked(run)), engine: '0.0.1', fingerprint: '0123456789abcdef' };
+    const other = { ...(await decodeRun(run)), engine: '0.0.1', fingerprint: '0123456789abcdef' };
     await page.goto('about:blank');
-    await page.goto(`${place}#${await packed(other)}`);
+    await page.goto(`${place}#${await encodeRun(other)}`);
     await page.getByText('version 0.0.1 made it').waitFor();
   });
 

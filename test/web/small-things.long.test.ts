@@ -7,7 +7,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { runData } from '../../cli/page/html.ts';
 import { serve } from '../../cli/site/serve.ts';
 import { executablePath, launch } from '../../scripts/browser.ts';
-import { packed } from '../../web/link.ts';
+import { encodeRun } from '../../web/link.ts';
 import { eventOf, LOCAL, newTab, site, soon } from './browser.ts';
 
 /** One lookup of several hops. */
@@ -91,7 +91,9 @@ describe.skipIf(executablePath === undefined)('the page', () => {
   ])('keeps its texts in their places from hop to hop, at %i by %i', async (width, height) => {
     await page.setViewportSize({ width, height });
     await page.goto('about:blank');
-    await page.goto(`${address}/run.html#${await packed(runData({ file: 'far.yaml', text: FAR }, { event: 1000 }))}`);
+    await page.goto(
+      `${address}/run.html#${await encodeRun(runData({ file: 'far.yaml', text: FAR }, { event: 1000 }))}`,
+    );
     await hold();
     const places = new Set<unknown>();
     const [sentences, hops] = [new Set<unknown>(), new Set<number>()];

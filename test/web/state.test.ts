@@ -1,6 +1,6 @@
 /** What the worker sends to the page, and how the page writes times and names. */
 import { describe, expect, it } from 'vitest';
-import { clock, fileName, timeOf } from '../../web/format.ts';
+import { fileName, formatClock, parseClock } from '../../web/format.ts';
 import { at, BUSY, finishExplaining, opened } from '../pictures/support.ts';
 import { lesson, ring, stateOf } from './parts/states.ts';
 
@@ -14,14 +14,16 @@ describe('a time', () => {
     [3599, 0, '59:59'],
     [3600, 0, '1:00:00'],
     [7384.5, 1, '2:03:04.5'],
-  ])('of %d s with %i decimals is %s', (seconds, decimals, text) => expect(clock(seconds * 1e6, decimals)).toBe(text));
+  ])('of %d s with %i decimals is %s', (seconds, decimals, text) =>
+    expect(formatClock(seconds * 1e6, decimals)).toBe(text),
+  );
 
   it.each([
     ['2:03:04.5', 7_384_500_000],
     ['1:43', 103e6],
     ['1:4', null],
     ['43', null],
-  ])('is read from %s', (text, us) => expect(timeOf(text)).toBe(us));
+  ])('is read from %s', (text, us) => expect(parseClock(text)).toBe(us));
 });
 
 it('a saved file has the name of the scenario and the event', () => {

@@ -1,10 +1,10 @@
 /** The run and its branches as a tree, and what two of them have different. */
 
 import type { Difference } from '../../session/compare.ts';
-import { clock } from '../format.ts';
-import { language, said, t } from '../language/t.ts';
+import { formatClock } from '../format.ts';
+import { language, t, tRun } from '../language/t.ts';
 import type { Act } from '../remote.ts';
-import type { PageState, PlainLine } from '../worker/page-state.ts';
+import type { BranchView, PageState } from '../worker/page-state.ts';
 import { Dialog } from './dialog.tsx';
 
 interface BranchesProps {
@@ -15,7 +15,7 @@ interface BranchesProps {
 export function Branches({ page, act }: BranchesProps) {
   return (
     <section className="branches">
-      <Twigs page={page} act={act} parent={null} />
+      <BranchList page={page} act={act} parent={null} />
       {page.lines.length === 1 && (
         <p className="hint">
           {t('What if …? Change the world, and a branch starts here: select a process and crash it.')}
@@ -25,7 +25,7 @@ export function Branches({ page, act }: BranchesProps) {
   );
 }
 
-function Twigs({ page, act, parent }: BranchesProps & { readonly parent: number | null }) {
+function BranchList({ page, act, parent }: BranchesProps & { readonly parent: number | null }) {
   const lines = page.lines.filter((line) => line.parent === parent);
   if (lines.length === 0) return null;
   return (
@@ -33,22 +33,22 @@ function Twigs({ page, act, parent }: BranchesProps & { readonly parent: number 
       {lines.map((line) => (
         <li key={line.id}>
           <Branch line={line} act={act} />
-          <Twigs page={page} act={act} parent={line.id} />
+          <BranchList page={page} act={act} parent={line.id} />
         </li>
       ))}
     </ul>
   );
 }
 
-function Branch({ line, act }: { readonly line: PlainLine; readonly act: Act }) {
+function Branch({ line, act }: { readonly line: BranchView; readonly act: Act }) {
   const { id, name, isCurrent, parent, changes, seenUpTo } = line;
   return (
     <div className={isCurrent ? 'branch current' : 'branch'}>
       <button type="button" aria-current={isCurrent} onClick={() => act({ kind: 'switchTo', line: id })}>
-        <b>{said(name)}</b> <small>{t('seen up to #{event}', { event: seenUpTo.toLocaleString(language()) })}</small>
+        <b>{tRun(name)}</b> <small>{t('seen up to #{event}', { event: seenUpTo.toLocaleString(language()) })}</small>
         {changes.map(({ text, afterEvent }) => (
           <span key={`${afterEvent} ${text}`}>
-            {said(text)} <small>{t('after #{event}', { event: afterEvent.toLocaleString(language()) })}</small>
+            {tRun(text)} <small>{t('after #{event}', { event: afterEvent.toLocaleString(language()) })}</small>
           </span>
         ))}
       </button>
@@ -62,7 +62,7 @@ function Branch({ line, act }: { readonly line: PlainLine; readonly act: Act }) 
 }
 
 /** What the last action has found: a comparison, or why the run stopped. */
-export function Finding({ page: { finding }, act }: BranchesProps) {
+export function ResultDialog({ page: { finding }, act }: BranchesProps) {
   const onClose = () => act({ kind: 'dismiss' });
   if (finding === null) return null;
   if (finding.kind === 'difference') return <Comparison difference={finding.difference} onClose={onClose} />;
@@ -80,13 +80,13 @@ export function Finding({ page: { finding }, act }: BranchesProps) {
 function Comparison({ difference, onClose }: { readonly difference: Difference; readonly onClose: () => void }) {
   const { lines, injected, lastCommonEvent, lastCommonUs, same, first, numbers, numbersAtUs } = difference;
   return (
-    <Dialog title={t('{one} and {other}', { one: said(lines[0]), other: said(lines[1]) })} onClose={onClose}>
+    <Dialog title={t('{one} and {other}', { one: tRun(lines[0]), other: tRun(lines[1]) })} onClose={onClose}>
       <p>
         {t('The last common event is #{event} at {time}.', {
           event: lastCommonEvent.toLocaleString(language()),
-          time: clock(lastCommonUs, 3),
+          time: formatClock(lastCommonUs, 3),
         })}{' '}
-        {lines.flatMap((line, index) => injected[index].map((label) => `${said(line)}: ${said(label)}. `))}
+        {lines.flatMap((line, index) => injected[index].map((label) => `${tRun(line)}: ${tRun(label)}. `))}
       </p>
       <p>{same}</p>
       {first !== null && (
@@ -94,8 +94,8 @@ function Comparison({ difference, onClose }: { readonly difference: Difference; 
           <tbody>
             {lines.map((line, index) => (
               <tr key={line}>
-                <th>{said(line)}</th>
-                <th>{first[index] === null ? '' : clock(first[index].timeUs, 3)}</th>
+                <th>{tRun(line)}</th>
+                <th>{first[index] === null ? '' : formatClock(first[index].timeUs, 3)}</th>
                 <td>{first[index]?.text ?? t('no more events')}</td>
               </tr>
             ))}
@@ -104,13 +104,13 @@ function Comparison({ difference, onClose }: { readonly difference: Difference; 
       )}
       {numbers.length > 0 && (
         <>
-          <p>{t('At {time}, these numbers differ:', { time: clock(numbersAtUs, 3) })}</p>
+          <p>{t('At {time}, these numbers differ:', { time: formatClock(numbersAtUs, 3) })}</p>
           <table className="numbers">
             <thead>
               <tr>
                 <th />
                 {lines.map((line) => (
-                  <th key={line}>{said(line)}</th>
+                  <th key={line}>{tRun(line)}</th>
                 ))}
               </tr>
             </thead>

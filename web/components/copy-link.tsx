@@ -1,14 +1,14 @@
 /** Buttons that pass a run on. An address that others cannot open is copied only after a warning. */
 import { useState } from 'react';
 import { createPortal } from 'react-dom';
-import { saveOnePage } from '../html-file.ts';
+import { saveHtmlFile } from '../html-file.ts';
 import { withLanguage } from '../language/choice.ts';
 import { t } from '../language/t.ts';
 import type { RunData } from '../run-data.ts';
-import { reachOf } from '../url-scope.ts';
+import { classifyUrl } from '../url-scope.ts';
 import { Dialog } from './dialog.tsx';
 
-export interface Shared {
+export interface SharedRun {
   readonly address: string;
   /** The same as data, for a file. */
   readonly run: RunData;
@@ -16,21 +16,21 @@ export interface Shared {
   readonly name: string;
 }
 
-interface CopyProps {
-  readonly shared: () => Promise<Shared>;
+interface CopyLinkProps {
+  readonly shared: () => Promise<SharedRun>;
   /** Copies the code of a frame with the address in it. */
   readonly isFrame?: boolean;
   readonly disabled?: boolean;
   readonly children: string;
 }
 
-export function Copy({ shared, isFrame = false, disabled, children }: CopyProps) {
+export function CopyLinkButton({ shared, isFrame = false, disabled, children }: CopyLinkProps) {
   const [result, setResult] = useState<string | null>(null);
-  const [local, setLocal] = useState<Shared | null>(null);
+  const [local, setLocal] = useState<SharedRun | null>(null);
   const onClick = async () => {
     const given = await shared();
-    if (reachOf(given.address) !== 'anywhere') return setLocal(given);
-    setResult(await copy(textOf(given.address, isFrame)));
+    if (classifyUrl(given.address) !== 'anywhere') return setLocal(given);
+    setResult(await copy(clipboardText(given.address, isFrame)));
     setTimeout(() => setResult(null), 2000);
   };
   return (
@@ -40,36 +40,39 @@ export function Copy({ shared, isFrame = false, disabled, children }: CopyProps)
       </button>
       {/* A menu that closes would hide the dialog. */}
       {local !== null &&
-        createPortal(<Warning shared={local} isFrame={isFrame} onClose={() => setLocal(null)} />, rootOfPage())}
+        createPortal(
+          <LocalLinkWarning shared={local} isFrame={isFrame} onClose={() => setLocal(null)} />,
+          rootElement(),
+        )}
     </>
   );
 }
 
-export const rootOfPage = () => document.getElementById('root') ?? document.body;
+export const rootElement = () => document.getElementById('root') ?? document.body;
 
-interface WarningProps {
-  readonly shared: Shared;
+interface LocalLinkWarningProps {
+  readonly shared: SharedRun;
   readonly isFrame: boolean;
   readonly onClose: () => void;
 }
 
-function Warning({ shared: { address, run, name }, isFrame, onClose }: WarningProps) {
+function LocalLinkWarning({ shared: { address, run, name }, isFrame, onClose }: LocalLinkWarningProps) {
   const [result, setResult] = useState('');
   const [showsLink, setShowsLink] = useState(false);
-  const text = textOf(address, isFrame);
+  const text = clipboardText(address, isFrame);
   const copyAnyway = async () => {
     setShowsLink(true);
     setResult(await copy(text));
   };
   const save = () =>
-    saveOnePage(run, name).then(
+    saveHtmlFile(run, name).then(
       () => setResult(t('Saved as {file}.', { file: `${name}.html` })),
       () => setResult(t('Not saved: the site does not answer.')),
     );
   return (
     <Dialog
       title={
-        reachOf(address) === 'this computer'
+        classifyUrl(address) === 'this computer'
           ? t('This link works only on this computer')
           : t('This link works only in this network')
       }
@@ -90,7 +93,7 @@ function Warning({ shared: { address, run, name }, isFrame, onClose }: WarningPr
         {isFrame && (
           <>
             <p>{t('Put the file beside your course page, and use this code:')}</p>
-            <code>{frameFor(`${encodeURIComponent(name)}.html${new URL(withLanguage(address)).search}`)}</code>
+            <code>{iframeHtml(`${encodeURIComponent(name)}.html${new URL(withLanguage(address)).search}`)}</code>
           </>
         )}
         <p className="hint">
@@ -117,8 +120,8 @@ async function copy(text: string): Promise<string> {
   }
 }
 
-const textOf = (address: string, isFrame: boolean) =>
-  isFrame ? frameFor(withLanguage(address)) : withLanguage(address);
+const clipboardText = (address: string, isFrame: boolean) =>
+  isFrame ? iframeHtml(withLanguage(address)) : withLanguage(address);
 
-const frameFor = (address: string) =>
+const iframeHtml = (address: string) =>
   `<iframe src="${address}" width="800" height="560" title="${t('A run in Peerscope')}" allow="fullscreen"></iframe>`;

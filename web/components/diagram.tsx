@@ -4,44 +4,44 @@
  */
 
 import type { Flight } from '../../session/moment.ts';
-import { clock } from '../format.ts';
+import { formatClock } from '../format.ts';
 import { t } from '../language/t.ts';
-import type { PlainDiagram, PlainRow } from '../worker/page-state.ts';
+import type { DiagramRow, DiagramView } from '../worker/page-state.ts';
 
-interface DiagramProps extends PlainDiagram {
+interface DiagramProps extends DiagramView {
   readonly id?: string;
   readonly rowHeight: number;
   readonly selected: number | null;
   /** Messages on their way. With them the diagram has times, and ends at the present. */
   readonly flights?: readonly Flight[];
-  readonly onPoint?: (row: PlainRow | null) => void;
-  readonly onClick?: (row: PlainRow) => void;
+  readonly onPoint?: (row: DiagramRow | null) => void;
+  readonly onClick?: (row: DiagramRow) => void;
 }
 
 /** The height of the names. Those of neighbours stand at two heights, because they can be long. */
 const TOP = 46;
 
 /** Where a lane is, in percent of the width. Times have a column of their own. */
-function placeOf(lane: number, lanes: number, hasTimes: boolean): number {
+function lanePosition(lane: number, lanes: number, hasTimes: boolean): number {
   const first = hasTimes ? 1 : 0;
   return (100 * (lane + first + 0.5)) / (lanes + first);
 }
 
 export function Diagram({ lanes, rows, rowHeight, selected, flights, onPoint, onClick, id }: DiagramProps) {
   const hasTimes = flights !== undefined;
-  const laneOf = new Map(lanes.map(({ address }, index) => [address, placeOf(index, lanes.length, hasTimes)]));
+  const laneOf = new Map(lanes.map(({ address }, index) => [address, lanePosition(index, lanes.length, hasTimes)]));
   const yOf = (row: number) => TOP + (Math.max(row, -0.5) + 0.5) * rowHeight;
   const bottom = TOP + rows.length * rowHeight;
   return (
     <svg id={id} className="diagram" width="100%" height={bottom + (hasTimes ? 28 : 0)} role="img">
       <title>{t('The latest events, as a space-time diagram')}</title>
-      <Heads />
+      <ArrowHeads />
       {[...laneOf].map(([address, x]) => (
         <line key={address} className="lane" x1={`${x}%`} x2={`${x}%`} y1={TOP - 6} y2={bottom} />
       ))}
-      <Names lanes={lanes} selected={selected} hasTimes={hasTimes} />
+      <LaneNames lanes={lanes} selected={selected} hasTimes={hasTimes} />
       {rows.map((row, index) => (
-        <Message key={keyOf(row, index)} row={row} y={yOf(index)} sentY={yOf(row.sentAt ?? 0)} laneOf={laneOf} />
+        <Message key={rowKey(row, index)} row={row} y={yOf(index)} sentY={yOf(row.sentAt ?? 0)} laneOf={laneOf} />
       ))}
       {flights?.map((flight) => {
         const [from, to] = [laneOf.get(flight.from), laneOf.get(flight.to)];
@@ -55,7 +55,7 @@ export function Diagram({ lanes, rows, rowHeight, selected, flights, onPoint, on
       {rows.map((row, index) => (
         // biome-ignore lint/a11y/noStaticElementInteractions: the log has the same events as buttons
         <g
-          key={keyOf(row, index)}
+          key={rowKey(row, index)}
           className={onClick === undefined ? '' : 'event'}
           onPointerEnter={() => onPoint?.(row)}
           onPointerLeave={() => onPoint?.(null)}
@@ -64,7 +64,7 @@ export function Diagram({ lanes, rows, rowHeight, selected, flights, onPoint, on
           <rect className="row" y={yOf(index) - rowHeight / 2} width="100%" height={rowHeight} />
           {hasTimes && row.us !== rows[index - 1]?.us && (
             <text className="axis" y={yOf(index) + 5}>
-              {clock(row.us, 2)}
+              {formatClock(row.us, 2)}
             </text>
           )}
           {row.kind !== 'loss' && (
@@ -89,16 +89,16 @@ export function Diagram({ lanes, rows, rowHeight, selected, flights, onPoint, on
   );
 }
 
-interface NamesProps extends Pick<DiagramProps, 'lanes' | 'selected'> {
+interface LaneNamesProps extends Pick<DiagramProps, 'lanes' | 'selected'> {
   readonly hasTimes: boolean;
 }
 
-export function Names({ lanes, selected, hasTimes }: NamesProps) {
+export function LaneNames({ lanes, selected, hasTimes }: LaneNamesProps) {
   return lanes.map(({ address, name }, index) => (
     <text
       key={address}
       className={address === selected ? 'name chosen' : 'name'}
-      x={`${placeOf(index, lanes.length, hasTimes)}%`}
+      x={`${lanePosition(index, lanes.length, hasTimes)}%`}
       y={index % 2 === 0 ? 16 : 34}
       textAnchor="middle"
     >
@@ -108,10 +108,10 @@ export function Names({ lanes, selected, hasTimes }: NamesProps) {
 }
 
 /** One event can have several rows. */
-const keyOf = ({ event }: PlainRow, index: number) => `${event} ${index}`;
+const rowKey = ({ event }: DiagramRow, index: number) => `${event} ${index}`;
 
 interface MessageProps {
-  readonly row: PlainRow;
+  readonly row: DiagramRow;
   readonly y: number;
   readonly sentY: number;
   readonly laneOf: ReadonlyMap<number, number>;
@@ -142,7 +142,7 @@ function Message({ row: { kind, process, peer, sentAt, isOnTheWay }, y, sentY, l
 }
 
 /** The head of an arrow ends where the dot of the event begins. */
-function Heads() {
+function ArrowHeads() {
   return (
     <defs>
       <marker

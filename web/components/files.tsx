@@ -5,9 +5,9 @@ import { copyPicture, savePng, saveSvg } from '../download.ts';
 import { fileName } from '../format.ts';
 import { LanguageMenu } from '../language/menu.tsx';
 import { t } from '../language/t.ts';
-import { AuthorEntry } from '../lesson/author/buttons.tsx';
-import { openHandIn } from '../lesson/submission/button.tsx';
-import { runIn } from '../open-file.ts';
+import { AuthorMenuItem } from '../lesson/author/buttons.tsx';
+import { openSubmissionDialog } from '../lesson/submission/button.tsx';
+import { readRunFile } from '../open-file.ts';
 import type { RemoteSession, RemoteState } from '../remote.ts';
 import type { RunData } from '../run-data.ts';
 import type { PageState } from '../worker/page-state.ts';
@@ -35,8 +35,8 @@ export function FileMenu({ session, page }: MenuProps) {
   return (
     <Menu name={t('File')}>
       {entry(t('Open …'), () => document.querySelector<HTMLInputElement>('#open')?.click())}
-      <AuthorEntry page={page} />
-      {entry(t('Hand in'), openHandIn)}
+      <AuthorMenuItem page={page} />
+      {entry(t('Hand in'), openSubmissionDialog)}
       <hr />
       {entry(t('Picture, as SVG'), () => saveSvg('#picture', `${name}.svg`))}
       {entry(t('Picture, as PNG'), () => savePng(`${name}.png`))}
@@ -48,17 +48,17 @@ export function FileMenu({ session, page }: MenuProps) {
 }
 
 /** Takes files that are dropped anywhere. A changed run is closed only if the user agrees. */
-export function Opening({ session, state }: { readonly session: RemoteSession; readonly state: RemoteState }) {
+export function FileOpener({ session, state }: { readonly session: RemoteSession; readonly state: RemoteState }) {
   const [waiting, setWaiting] = useState<RunData | null>(null);
   const [isOver, setOver] = useState(false);
-  const { refusal, run, page } = state;
+  const { openError: refusal, run, page } = state;
   const isChanged = page?.lines.some(({ name }) => name.startsWith('branch')) ?? false;
   const take = useCallback(
     (file: File | undefined) => {
       setOver(false);
       if (file === undefined) return;
-      const opened = runIn(file, run.engine).then(isChanged ? setWaiting : session.open);
-      opened.catch(({ message }: Error) => session.refuse(message));
+      const opened = readRunFile(file, run.engine).then(isChanged ? setWaiting : session.open);
+      opened.catch(({ message }: Error) => session.setOpenError(message));
     },
     [session, run, isChanged],
   );
@@ -83,7 +83,7 @@ export function Opening({ session, state }: { readonly session: RemoteSession; r
       />
       {isOver && <p className="drop">{t('Drop a scenario, a recording or a page here to open it.')}</p>}
       {refusal !== null && (
-        <Dialog title={t('This file cannot be opened')} onClose={() => session.refuse(null)}>
+        <Dialog title={t('This file cannot be opened')} onClose={() => session.setOpenError(null)}>
           <pre>{refusal}</pre>
         </Dialog>
       )}
@@ -118,11 +118,11 @@ export function Opening({ session, state }: { readonly session: RemoteSession; r
 }
 
 /** The page before any run is open. */
-export function FirstFile({ engine, onOpen }: { readonly engine: string; readonly onOpen: (run: RunData) => void }) {
+export function OpenFilePage({ engine, onOpen }: { readonly engine: string; readonly onOpen: (run: RunData) => void }) {
   const [problem, setProblem] = useState('');
   const take = useCallback(
     (file: File | undefined) => {
-      if (file !== undefined) runIn(file, engine).then(onOpen, ({ message }: Error) => setProblem(message));
+      if (file !== undefined) readRunFile(file, engine).then(onOpen, ({ message }: Error) => setProblem(message));
     },
     [engine, onOpen],
   );

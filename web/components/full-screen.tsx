@@ -14,13 +14,13 @@ function subscribe(changed: () => void): () => void {
 
 export function FullScreenButton() {
   return (
-    <button type="button" className="square" aria-label={t('Full screen')} onClick={switchFullScreen}>
+    <button type="button" className="square" aria-label={t('Full screen')} onClick={toggleFullScreen}>
       <Icon d="M3,7V3h4M11,3h4v4M15,11v4h-4M7,15H3v-4" />
     </button>
   );
 }
 
-function switchFullScreen(): void {
+function toggleFullScreen(): void {
   // A browser may refuse it; the page stays as it is then.
   if (document.fullscreenElement === null) document.documentElement.requestFullscreen().catch(() => {});
   else document.exitFullscreen().catch(() => {});

@@ -3,19 +3,19 @@
 import { type PointerEvent, useState } from 'react';
 import type { Gauge } from '../../session/moment.ts';
 import { formatValue } from '../../sim/report/format.ts';
-import { clock } from '../format.ts';
+import { formatClock } from '../format.ts';
 import { t } from '../language/t.ts';
 import type { Act } from '../remote.ts';
 import type { Outline } from '../worker/main.ts';
 import type { PageState } from '../worker/page-state.ts';
 
-interface FiguresProps {
+interface GaugesProps {
   readonly page: PageState;
   readonly outline: Outline | null;
   readonly act: Act;
 }
 
-export function Figures({ page, outline, act }: FiguresProps) {
+export function Gauges({ page, outline, act }: GaugesProps) {
   const [pointedUs, setPointed] = useState<number | null>(null);
   const { gauges, nowUs, about } = page;
   const { durationUs } = about;
@@ -46,7 +46,9 @@ export function Figures({ page, outline, act }: FiguresProps) {
             <span>{name}</span>
             <b>{value === null ? '–' : text(value)}</b>
             <small>
-              {pointedUs === null ? t('0 to {most}', { most: text(most) }) : t('at {time}', { time: clock(pointedUs) })}
+              {pointedUs === null
+                ? t('0 to {most}', { most: text(most) })
+                : t('at {time}', { time: formatClock(pointedUs) })}
             </small>
             {/* biome-ignore lint/a11y/useKeyWithClickEvents: the timeline goes to a time by keys */}
             <svg
@@ -64,9 +66,9 @@ export function Figures({ page, outline, act }: FiguresProps) {
               {pointedUs !== null && <path className="pointed" d={`M${(1000 * pointedUs) / durationUs},0v50`} />}
             </svg>
             <small className="scale">
-              <span>{clock(0, 0)}</span>
-              <span>{clock(durationUs / 2, 0)}</span>
-              <span>{clock(durationUs, 0)}</span>
+              <span>{formatClock(0, 0)}</span>
+              <span>{formatClock(durationUs / 2, 0)}</span>
+              <span>{formatClock(durationUs, 0)}</span>
             </small>
           </li>
         );

@@ -1,22 +1,22 @@
 /** The top of the page: what runs here, and what the reader can take away or pass on. */
 
-import { clock, fileName } from '../format.ts';
-import { onSite, site } from '../hosting.ts';
+import { fileName, formatClock } from '../format.ts';
+import { site, siteUrl } from '../hosting.ts';
 import { withLanguage } from '../language/choice.ts';
 import { LanguageMenu } from '../language/menu.tsx';
 import { t } from '../language/t.ts';
 import { AuthorButton } from '../lesson/author/buttons.tsx';
-import { HandIn } from '../lesson/submission/button.tsx';
-import { packed } from '../link.ts';
+import { SubmitButton } from '../lesson/submission/button.tsx';
+import { encodeRun } from '../link.ts';
 import type { PlayStore } from '../play/store.ts';
 import type { RemoteSession } from '../remote.ts';
 import type { PageState } from '../worker/page-state.ts';
-import { Copy, type Shared } from './copy-link.tsx';
+import { CopyLinkButton, type SharedRun } from './copy-link.tsx';
 import { FileMenu } from './files.tsx';
 import { FullScreenButton } from './full-screen.tsx';
 import { Logo } from './icon.tsx';
 import { Menu } from './menu.tsx';
-import { GroundButton } from './theme.tsx';
+import { ThemeButton } from './theme.tsx';
 
 interface HeaderProps {
   readonly page: PageState;
@@ -27,7 +27,7 @@ export function Header({ page, session, play }: HeaderProps & { readonly play: P
   const { about, lines } = page;
   return (
     <header>
-      <Home />
+      <HomeLink />
       <span className="system">{about.system}</span>
       <span className="title">{t(about.title)}</span>
       {lines.some(({ id, name, isCurrent }) => id !== 0 && isCurrent && !(page.lesson && name === 'recording')) && (
@@ -40,22 +40,22 @@ export function Header({ page, session, play }: HeaderProps & { readonly play: P
         <button
           type="button"
           className="wide"
-          onClick={async () => location.assign((await sharedOf('edit.html', page, session)).address)}
+          onClick={async () => location.assign((await shareRun('edit.html', page, session)).address)}
         >
           {t('Edit')}
         </button>
       )}
-      <Share page={page} session={session} />
-      <HandIn page={page} session={session} play={play} />
+      <ShareMenu page={page} session={session} />
+      <SubmitButton page={page} session={session} play={play} />
       <FileMenu session={session} page={page} />
       <LanguageMenu />
       <FullScreenButton />
-      <GroundButton />
+      <ThemeButton />
     </header>
   );
 }
 
-export function Home() {
+export function HomeLink() {
   if (site === undefined) {
     return (
       <>
@@ -86,7 +86,7 @@ export function EmbeddedHeader({ page }: { readonly page: PageState }) {
 }
 
 /** The moment on the screen, with the reader's changes. */
-async function sharedOf(path: string, page: PageState, session: RemoteSession): Promise<Shared> {
+async function shareRun(path: string, page: PageState, session: RemoteSession): Promise<SharedRun> {
   const { events, fingerprint, nowUs, lesson, lines } = page;
   const { run: opened } = session.getSnapshot();
   const isChanged = lesson === null && lines.some(({ id, isCurrent }) => id !== 0 && isCurrent);
@@ -95,19 +95,22 @@ async function sharedOf(path: string, page: PageState, session: RemoteSession): 
   // A file that stands alone can only name a time in itself.
   const address =
     site === undefined
-      ? `${location.href.replace(/#.*$/, '')}#${clock(nowUs, 6)}`
-      : `${onSite(path)}#${await packed(run)}`;
+      ? `${location.href.replace(/#.*$/, '')}#${formatClock(nowUs, 6)}`
+      : `${siteUrl(path)}#${await encodeRun(run)}`;
   return { address, run, name: fileName(page) };
 }
 
-function Share({ page, session }: HeaderProps) {
-  if (site === undefined) return <Copy shared={() => sharedOf('', page, session)}>{t('Copy link')}</Copy>;
+function ShareMenu({ page, session }: HeaderProps) {
+  if (site === undefined)
+    return <CopyLinkButton shared={() => shareRun('', page, session)}>{t('Copy link')}</CopyLinkButton>;
   return (
     <Menu name={t('Share')}>
-      <Copy shared={() => sharedOf('run.html', page, session)}>{t('Copy link to this moment')}</Copy>
-      <Copy shared={() => sharedOf('run.html?embed', page, session)} isFrame>
+      <CopyLinkButton shared={() => shareRun('run.html', page, session)}>
+        {t('Copy link to this moment')}
+      </CopyLinkButton>
+      <CopyLinkButton shared={() => shareRun('run.html?embed', page, session)} isFrame>
         {t('Copy code for a course page')}
-      </Copy>
+      </CopyLinkButton>
     </Menu>
   );
 }

@@ -1,17 +1,17 @@
 /** The selected process: what it knows, what it waits for, and what can be done to it. */
 
 import { type SyntheticEvent, useState } from 'react';
-import { said, t } from '../language/t.ts';
+import { t, tRun } from '../language/t.ts';
 import { Card } from '../picture/aside.tsx';
 import type { Act } from '../remote.ts';
 import type { PageState } from '../worker/page-state.ts';
 
-interface SelectedProps {
+interface InspectorProps {
   readonly page: PageState;
   readonly act: Act;
 }
 
-export function Selected({ page, act }: SelectedProps) {
+export function Inspector({ page, act }: InspectorProps) {
   const { inspected, whatIf } = page;
   if (inspected === null)
     return <p className="hint">{t('Click a process to see what it knows, or to change the run.')}</p>;
@@ -22,7 +22,7 @@ export function Selected({ page, act }: SelectedProps) {
       <h2>
         {peer.name}
         <small>
-          {said(peer.role)}, {said(peer.status)}
+          {tRun(peer.role)}, {tRun(peer.status)}
         </small>
         <button
           type="button"
@@ -41,24 +41,24 @@ export function Selected({ page, act }: SelectedProps) {
             type="button"
             onClick={() => typeof does === 'object' && act({ kind: 'whatIf', action: does })}
           >
-            {said(text)}
+            {tRun(text)}
           </button>
         ))}
       </div>
-      {page.scene.card === undefined ? <State value={inspected.state} /> : <Card scene={page.scene} />}
+      {page.scene.card === undefined ? <StateTable value={inspected.state} /> : <Card scene={page.scene} />}
       {waitsFor.length > 0 && <p className="hint">{t('Waits for {answers}', { answers: waitsFor.join('; ') })}</p>}
       {timers.length > 0 && (
         <p className="hint">
           {t('Next: {timer} in {seconds} s', { timer: timers[0].text, seconds: (timers[0].leftUs / 1e6).toFixed(1) })}
         </p>
       )}
-      <Ask page={page} act={act} />
+      <OperationForm page={page} act={act} />
     </section>
   );
 }
 
 /** The state of a process as the system describes it. */
-function State({ value }: { readonly value: unknown }) {
+function StateTable({ value }: { readonly value: unknown }) {
   if (typeof value !== 'object' || value === null) return <p>{String(value)}</p>;
   return (
     <table>
@@ -77,14 +77,14 @@ function State({ value }: { readonly value: unknown }) {
 }
 
 /** Asks the selected process something: an operation of the system, with its arguments. */
-function Ask({ page: { operations, inspected }, act }: SelectedProps) {
+function OperationForm({ page: { operations, inspected }, act }: InspectorProps) {
   const [name, setName] = useState(operations[0]?.name ?? '');
   const operation = operations.find((each) => each.name === name);
   if (inspected === null || operation === undefined || inspected.peer.status !== 'up') return null;
   const ask = (event: SyntheticEvent<HTMLFormElement>) => {
     event.preventDefault();
     const given = [...new FormData(event.currentTarget)].filter(([, text]) => text !== '');
-    const values = Object.fromEntries(given.map(([key, text]) => [key, typed(String(text))]));
+    const values = Object.fromEntries(given.map(([key, text]) => [key, parseArgument(String(text))]));
     act({ kind: 'operate', peer: inspected.peer.name, operation: name, arguments: values });
   };
   return (
@@ -110,11 +110,11 @@ function Ask({ page: { operations, inspected }, act }: SelectedProps) {
 }
 
 /** As in a scenario: `5` is a number, `[a, b]` a list, and the rest is text. */
-function typed(text: string): unknown {
+function parseArgument(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {
     const [, list] = /^\[(.*)\]$/.exec(text) ?? [];
-    return list?.split(',').map((item) => typed(item.trim())) ?? text;
+    return list?.split(',').map((item) => parseArgument(item.trim())) ?? text;
   }
 }

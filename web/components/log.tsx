@@ -1,7 +1,7 @@
 /** What happened, the latest first, and the filter that chooses the events. */
 
-import { clock } from '../format.ts';
-import { said, t } from '../language/t.ts';
+import { formatClock } from '../format.ts';
+import { t, tRun } from '../language/t.ts';
 import type { Act } from '../remote.ts';
 import type { PageState } from '../worker/page-state.ts';
 
@@ -71,10 +71,10 @@ export function Log({ page: { log }, act }: { readonly page: PageState; readonly
         // biome-ignore lint/suspicious/noArrayIndexKey: one event can have several equal entries
         <li key={`${event} ${index}`} className={mark === 'wrong' ? 'wrong' : ''}>
           <button type="button" onClick={() => act({ kind: 'goToEvent', event })}>
-            <time>{clock(us)}</time>
+            <time>{formatClock(us)}</time>
             <span>
               <b>{at}</b> {from !== '' && <i>{from}: </i>}
-              {said(text)}
+              {tRun(text)}
             </span>
           </button>
         </li>

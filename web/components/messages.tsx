@@ -3,27 +3,27 @@ import { useEffect, useRef } from 'react';
 import type { Flight } from '../../session/moment.ts';
 import { along, distance, type Point } from '../../session/picture/sheet.ts';
 import { cross } from '../picture/shapes.tsx';
-import type { Framed } from '../picture/viewport.ts';
+import type { PictureView } from '../picture/viewport.ts';
 import type { RemoteState } from '../remote.ts';
 import type { PageState } from '../worker/page-state.ts';
 
-export interface NearMessage {
+export interface PlacedMessage {
   readonly flight: Flight;
   readonly place: Point;
 }
 
 /** The message within reach of the pointer. A process that is as near comes first. */
-export function messageAt(page: PageState, pointer: Point, view: Framed): NearMessage | null {
+export function messageAt(page: PageState, pointer: Point, view: PictureView): PlacedMessage | null {
   if (view.sheet.spots.some((spot) => distance(view.pixel(spot), pointer) < 12)) return null;
-  return flying(page, page.nowUs, view).find(({ place }) => distance(place, pointer) < 10) ?? null;
+  return positionMessages(page, page.nowUs, view).find(({ place }) => distance(place, pointer) < 10) ?? null;
 }
 
 /** While a request is held or explained, other messages step back. */
-function flying(
+function positionMessages(
   { flights, held, explanation }: PageState,
   nowUs: number,
-  { sheet, pixel }: Framed,
-): readonly NearMessage[] {
+  { sheet, pixel }: PictureView,
+): readonly PlacedMessage[] {
   return flights.flatMap((flight) => {
     const { from, to, sentAtUs, arrivesAtUs, isFollowed } = flight;
     const route = isFollowed || (held ?? explanation) === null ? sheet.route(from, to) : null;
@@ -35,7 +35,7 @@ function flying(
 interface MessagesProps {
   readonly state: RemoteState;
   readonly page: PageState;
-  readonly view: Framed;
+  readonly view: PictureView;
 }
 
 /** While the run plays, messages move on by the clock between two of its states. */
@@ -67,11 +67,11 @@ function drawMessages(
   context: CanvasRenderingContext2D,
   page: PageState,
   nowUs: number,
-  view: Framed,
+  view: PictureView,
   style: CSSStyleDeclaration,
 ): void {
   const [followed, other, lost] = ['--accent', '--message', '--bad'].map((name) => style.getPropertyValue(name));
-  for (const { flight, place } of flying(page, nowUs, view)) {
+  for (const { flight, place } of positionMessages(page, nowUs, view)) {
     context.fillStyle = flight.isFollowed ? followed : other;
     context.beginPath();
     context.arc(place.x, place.y, flight.isFollowed ? 7 : 3, 0, 2 * Math.PI);

@@ -3,8 +3,8 @@
 import { useCallback, useSyncExternalStore } from 'react';
 import { isEmbedded, version } from '../hosting.ts';
 import { t } from '../language/t.ts';
-import { translated } from '../language/translate-state.ts';
-import { Authoring } from '../lesson/author/context.tsx';
+import { translateState } from '../language/translate-state.ts';
+import { AuthorProvider } from '../lesson/author/context.tsx';
 import { AuthorPanel } from '../lesson/author/panel.tsx';
 import { Lesson } from '../lesson/lesson.tsx';
 import { Aside } from '../picture/aside.tsx';
@@ -12,34 +12,34 @@ import { Legend } from '../picture/shapes.tsx';
 import { PlayPanel, usePlay } from '../play/panel.tsx';
 import type { Act, RemoteSession, RemoteState } from '../remote.ts';
 import type { PageState } from '../worker/page-state.ts';
-import { Finding } from './branches.tsx';
-import { Opening } from './files.tsx';
+import { ResultDialog } from './branches.tsx';
+import { FileOpener } from './files.tsx';
 import { useFullScreen } from './full-screen.tsx';
 import { EmbeddedHeader, Header } from './header.tsx';
-import { Selected } from './inspector.tsx';
+import { Inspector } from './inspector.tsx';
 import { useKeys } from './keys.ts';
-import { Expected, Side } from './side-panel.tsx';
+import { Expectations, SidePanel } from './side-panel.tsx';
 import { Stage } from './stage.tsx';
-import { Now } from './status-panel.tsx';
+import { StatusPanel } from './status-panel.tsx';
 import { Timeline } from './timeline.tsx';
 import { Why } from './why.tsx';
 
 export function Page({ session }: { readonly session: RemoteSession }) {
   const state = useSyncExternalStore(session.subscribe, session.getSnapshot);
   return (
-    <Authoring session={session}>
+    <AuthorProvider session={session}>
       {/* Another run begins with nothing chosen. */}
       <Run key={state.run.scenario.text} session={session} state={state} />
-      <Opening session={session} state={state} />
-    </Authoring>
+      <FileOpener session={session} state={state} />
+    </AuthorProvider>
   );
 }
 
 function Run({ session, state }: { readonly session: RemoteSession; readonly state: RemoteState }) {
-  const { failure, outline, isOther, run } = state;
-  const page = state.page && translated(state.page);
+  const { failure, outline, hasDiverged: isOther, run } = state;
+  const page = state.page && translateState(state.page);
   const { act } = session;
-  useKeys(keysOf(page, act));
+  useKeys(keyBindings(page, act));
   const isLarge = useFullScreen();
   const isNarrow = useMedia('(max-width: 1199px)') || isLarge;
   const play = usePlay(session, isEmbedded ? null : state.playable);
@@ -56,12 +56,12 @@ function Run({ session, state }: { readonly session: RemoteSession; readonly sta
     >
       {isEmbedded ? <EmbeddedHeader page={page} /> : <Header page={page} session={session} play={play} />}
       {lesson !== null && explanation === null ? (
-        <Lesson page={page} lesson={lesson} act={act} isOwn={state.sheet === null} />
+        <Lesson page={page} lesson={lesson} act={act} isOwn={state.submission === null} />
       ) : (
         explanation === null && (
           <div className="left">
-            <Now page={page} act={act} introduces={!state.hasActed && !isEmbedded} />
-            {!isNarrow && !isEmbedded && <Selected page={page} act={act} />}
+            <StatusPanel page={page} act={act} introduces={!state.hasActed && !isEmbedded} />
+            {!isNarrow && !isEmbedded && <Inspector page={page} act={act} />}
           </div>
         )
       )}
@@ -72,16 +72,16 @@ function Run({ session, state }: { readonly session: RemoteSession; readonly sta
           <AuthorPanel page={page} />
           {play !== null && <PlayPanel store={play} />}
           {isNarrow && page.inspected !== null ? (
-            <Selected page={page} act={act} />
+            <Inspector page={page} act={act} />
           ) : (
-            <Side page={page} outline={outline} act={act} ask={session.ask} />
+            <SidePanel page={page} outline={outline} act={act} ask={session.ask} />
           )}
           {isNarrow && (
             <section>
               <Aside scene={scene} />
             </section>
           )}
-          <Expected page={page} act={act} />
+          <Expectations page={page} act={act} />
           <Legend scene={scene} />
         </div>
       )}
@@ -98,14 +98,14 @@ function Run({ session, state }: { readonly session: RemoteSession; readonly sta
           {notice.text}
         </p>
       )}
-      <Finding page={page} act={act} />
+      <ResultDialog page={page} act={act} />
       {layout !== 'teaches' && <Timeline page={page} outline={outline} act={act} lookAhead={session.lookAhead} />}
     </div>
   );
 }
 
 /** The keys of the terminal's dashboard, as far as the page has what they do, and the letters of a lesson. */
-function keysOf(page: PageState | null, act: Act): Readonly<Record<string, () => void>> {
+function keyBindings(page: PageState | null, act: Act): Readonly<Record<string, () => void>> {
   const letters = (page?.lesson?.letters ?? []).flatMap(({ letter, step }) => {
     const choose = () => act({ kind: 'lesson', step });
     return [letter, letter.toLowerCase()].map((key) => [key, choose]);

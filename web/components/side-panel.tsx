@@ -2,28 +2,28 @@
 
 import { useState } from 'react';
 import type { ExpectationStanding } from '../../session/standing.ts';
-import { ENGLISH, language, said, t, verdictText } from '../language/t.ts';
+import { ENGLISH, language, t, tRun, tVerdict } from '../language/t.ts';
 import type { Act, RemoteSession } from '../remote.ts';
 import type { Outline } from '../worker/main.ts';
-import type { PageState, PlainAnswer } from '../worker/page-state.ts';
+import type { OperationView, PageState } from '../worker/page-state.ts';
 import { Branches } from './branches.tsx';
-import { Figures } from './gauges.tsx';
+import { Gauges } from './gauges.tsx';
 import { Filter, Log } from './log.tsx';
 import { SpaceTime } from './space-time.tsx';
 
-interface SideProps {
+interface SidePanelProps {
   readonly page: PageState;
   readonly act: Act;
 }
 
-interface TabsProps extends SideProps {
+interface TabsProps extends SidePanelProps {
   readonly outline: Outline | null;
   readonly ask: RemoteSession['ask'];
 }
 
 const TABS = ['Answers', 'Log', 'Diagram', 'Figures', 'Branches'] as const;
 
-const namesOfTabs = () => ({
+const tabLabels = () => ({
   Answers: t('Answers'),
   Log: t('Log'),
   Diagram: t('Diagram'),
@@ -31,7 +31,7 @@ const namesOfTabs = () => ({
   Branches: t('Branches'),
 });
 
-export function Side({ page, act, outline, ask }: TabsProps) {
+export function SidePanel({ page, act, outline, ask }: TabsProps) {
   const [tab, setTab] = useState<(typeof TABS)[number]>('Answers');
   const [filter, setFilter] = useState('');
   const onFilter = (text: string) => {
@@ -43,21 +43,21 @@ export function Side({ page, act, outline, ask }: TabsProps) {
       <div role="tablist">
         {TABS.map((name) => (
           <button key={name} type="button" role="tab" aria-selected={tab === name} onClick={() => setTab(name)}>
-            {namesOfTabs()[name]}
+            {tabLabels()[name]}
           </button>
         ))}
       </div>
       {(tab === 'Log' || tab === 'Diagram') && <Filter page={page} filter={filter} onFilter={onFilter} />}
-      {tab === 'Answers' && <Answers page={page} act={act} />}
+      {tab === 'Answers' && <OperationList page={page} act={act} />}
       {tab === 'Log' && <Log page={page} act={act} />}
       {tab === 'Diagram' && <SpaceTime page={page} act={act} />}
-      {tab === 'Figures' && <Figures page={page} outline={outline} act={act} />}
+      {tab === 'Figures' && <Gauges page={page} outline={outline} act={act} />}
       {tab === 'Branches' && <Branches page={page} act={act} />}
     </div>
   );
 }
 
-function Answers({ page, act }: SideProps) {
+function OperationList({ page, act }: SidePanelProps) {
   const { answers, counts, scene } = page;
   const columns = scene.table?.columns;
   return (
@@ -77,28 +77,28 @@ function Answers({ page, act }: SideProps) {
       )}
       <ol>
         {answers.map((answer) => (
-          <Answer key={answer.id} page={page} answer={answer} act={act} />
+          <OperationRow key={answer.id} page={page} answer={answer} act={act} />
         ))}
       </ol>
     </section>
   );
 }
 
-function Answer({ page, answer, act }: SideProps & { readonly answer: PlainAnswer }) {
+function OperationRow({ page, answer, act }: SidePanelProps & { readonly answer: OperationView }) {
   const { id, at, good, why, verdict, meaning } = answer;
-  const [question, text] = [said(answer.question), said(answer.answer)];
-  const judged = verdict === null ? '' : `${verdictText(verdict)}: ${verdictText(meaning ?? '')}`;
+  const [question, text] = [tRun(answer.question), tRun(answer.answer)];
+  const judged = verdict === null ? '' : `${tVerdict(verdict)}: ${tVerdict(meaning ?? '')}`;
   const { columns, rows } = page.scene.table ?? {};
   const values = good ? rows?.[id] : null;
   return (
-    <li className={markOf(answer)}>
+    <li className={operationSymbol(answer)}>
       <button
         type="button"
         title={`${at}: ${question}: ${text}\n${judged}`.trim()}
         aria-pressed={page.held !== null && page.followedId === id}
         onClick={() => act({ kind: 'hold', answer: id })}
       >
-        <b>{SIGNS[markOf(answer)]}</b>
+        <b>{SYMBOLS[operationSymbol(answer)]}</b>
         {values == null ? (
           <span>
             {at}: {question} <i>{good ? text : ''}</i>
@@ -123,18 +123,18 @@ function Answer({ page, answer, act }: SideProps & { readonly answer: PlainAnswe
   );
 }
 
-const SIGNS = { good: '✓', wrong: '✕', shown: '✕', open: '◷', ended: '–' } as const;
+const SYMBOLS = { good: '✓', wrong: '✕', shown: '✕', open: '◷', ended: '–' } as const;
 
 /** A process that ended first has given no wrong answer. */
-function markOf({ good, hasOutcome }: PlainAnswer): 'good' | 'wrong' | 'ended' {
+function operationSymbol({ good, hasOutcome }: OperationView): 'good' | 'wrong' | 'ended' {
   return good ? 'good' : hasOutcome ? 'wrong' : 'ended';
 }
 
-function signOf(mark: ExpectationStanding['mark']): keyof typeof SIGNS {
+function expectationSymbol(mark: ExpectationStanding['mark']): keyof typeof SYMBOLS {
   return mark === 'right' ? 'good' : (mark ?? 'open');
 }
 
-export function Expected({ page, act }: SideProps) {
+export function Expectations({ page, act }: SidePanelProps) {
   const { standings } = page;
   if (standings.length === 0) return null;
   const held = standings.filter(({ mark }) => mark === 'right' || mark === 'shown').length;
@@ -145,8 +145,8 @@ export function Expected({ page, act }: SideProps) {
       </h2>
       <ul>
         {standings.map(({ text, mark, note, property }) => (
-          <li key={text} className={signOf(mark)}>
-            <b>{SIGNS[signOf(mark)]}</b>
+          <li key={text} className={expectationSymbol(mark)}>
+            <b>{SYMBOLS[expectationSymbol(mark)]}</b>
             <span>
               {text} {note !== '' && <i>– {note}</i>}{' '}
               {property !== null && (mark === 'wrong' || mark === 'shown') && (

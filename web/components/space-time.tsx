@@ -2,21 +2,21 @@
 
 import { useState } from 'react';
 import { saveSvg } from '../download.ts';
-import { clock, fileName } from '../format.ts';
-import { said, t } from '../language/t.ts';
+import { fileName, formatClock } from '../format.ts';
+import { t, tRun } from '../language/t.ts';
 import type { Act } from '../remote.ts';
-import type { PageState, PlainRow } from '../worker/page-state.ts';
-import { Diagram, Names } from './diagram.tsx';
+import type { DiagramRow, PageState } from '../worker/page-state.ts';
+import { Diagram, LaneNames } from './diagram.tsx';
 
 export function SpaceTime({ page, act }: { readonly page: PageState; readonly act: Act }) {
-  const [near, setNear] = useState<PlainRow | null>(null);
+  const [near, setNear] = useState<DiagramRow | null>(null);
   const { spaceTime, flights, selected } = page;
   if (spaceTime.rows.length === 0) return <p className="hint">{t('No event passes the filter.')}</p>;
   return (
     <section className="space-time">
       {/* The names stay when the events are scrolled. */}
       <svg className="diagram names" width="100%" height="46" aria-hidden="true">
-        <Names lanes={spaceTime.lanes} selected={selected} hasTimes />
+        <LaneNames lanes={spaceTime.lanes} selected={selected} hasTimes />
       </svg>
       <div className="latest">
         <div>
@@ -44,7 +44,7 @@ export function SpaceTime({ page, act }: { readonly page: PageState; readonly ac
             </button>
           </>
         ) : (
-          `${clock(near.us, 3)} ${near.at}: ${said(near.text)}`
+          `${formatClock(near.us, 3)} ${near.at}: ${tRun(near.text)}`
         )}
       </p>
     </section>

@@ -10,15 +10,15 @@ import {
   useState,
 } from 'react';
 import { plainText } from '../../session/picture/signs.ts';
-import { said, t } from '../language/t.ts';
+import { t, tRun } from '../language/t.ts';
 import { isOpenChoice } from '../lesson/lesson.tsx';
-import { Hands } from '../picture/gesture-overlay.tsx';
+import { GestureOverlay } from '../picture/gesture-overlay.tsx';
 import { Picture } from '../picture/picture.tsx';
-import { framed } from '../picture/viewport.ts';
+import { layOutView } from '../picture/viewport.ts';
 import type { Act, RemoteState } from '../remote.ts';
 import type { PageState } from '../worker/page-state.ts';
-import { Messages, messageAt, type NearMessage } from './messages.tsx';
-import { type Room, useZoom } from './zoom.ts';
+import { Messages, messageAt, type PlacedMessage } from './messages.tsx';
+import { type Size, useZoom } from './zoom.ts';
 
 export interface StageProps {
   readonly state: RemoteState;
@@ -29,11 +29,11 @@ export interface StageProps {
 export function Stage({ state, page, act }: StageProps) {
   const box = useRef<HTMLDivElement>(null);
   const picture = useRef<SVGSVGElement>(null);
-  const room = useRoom(box);
+  const room = useElementSize(box);
   const { frame, zoomBy, showAll } = useZoom(picture, room);
   const { width, height } = room;
-  const view = framed(page, frame);
-  const [near, setNear] = useState<NearMessage | null>(null);
+  const view = layOutView(page, frame);
+  const [near, setNear] = useState<PlacedMessage | null>(null);
   const onMove = ({ nativeEvent: { offsetX, offsetY } }: PointerEvent) => {
     setNear(page.playing ? null : messageAt(page, { x: offsetX, y: offsetY }, view));
   };
@@ -61,7 +61,7 @@ export function Stage({ state, page, act }: StageProps) {
             aria-label={t('Picture of the run: {title}', { title: page.about.title })}
             // biome-ignore lint/a11y/noNoninteractiveTabindex: arrow keys go from peer to peer
             tabIndex={0}
-            onKeyDown={walk}
+            onKeyDown={moveFocus}
             onFocus={leaveKeysToRun}
             onPointerMove={onMove}
             onPointerLeave={() => setNear(null)}
@@ -69,17 +69,17 @@ export function Stage({ state, page, act }: StageProps) {
               near !== null && act({ kind: 'whatIf', action: { kind: 'lose', sequence: near.flight.sequence } })
             }
           >
-            <Arrows />
+            <ArrowMarkers />
             <Picture page={page} view={view} onSelect={onSelect} />
           </svg>
           {near !== null && (
             <p className="tip" style={{ left: near.place.x + 14, top: near.place.y - 14 }}>
-              {said(near.flight.text)}
+              {tRun(near.flight.text)}
               <small>{t('Click to lose it')}</small>
             </p>
           )}
-          <Hands picture={picture} page={page} view={view} act={act} isOnMessage={near !== null} />
-          {!page.playing && <InWords page={page} />}
+          <GestureOverlay picture={picture} page={page} view={view} act={act} isOnMessage={near !== null} />
+          {!page.playing && <ScreenReaderTable page={page} />}
           <Messages state={state} page={page} view={view} />
           <div className="zoom">
             {!isWhole && (
@@ -101,7 +101,7 @@ export function Stage({ state, page, act }: StageProps) {
 }
 
 /** The picture as a table, for screen readers. */
-function InWords({ page }: { readonly page: PageState }) {
+function ScreenReaderTable({ page }: { readonly page: PageState }) {
   const { marks, links = [], axis = [] } = page.scene;
   const words = new Map(
     marks.map(({ process, word, note, lines = [], cells = [], queue }) => {
@@ -111,7 +111,7 @@ function InWords({ page }: { readonly page: PageState }) {
       return [
         process,
         [
-          said(word),
+          tRun(word),
           note,
           queue && t('{n} request waits|{n} requests wait', { n: queue }),
           ...lines.map(plainText),
@@ -121,7 +121,7 @@ function InWords({ page }: { readonly page: PageState }) {
     }),
   );
   for (const { from, to, word } of links) {
-    const link = word === undefined ? t('line') : said(word);
+    const link = word === undefined ? t('line') : tRun(word);
     words.get(from)?.push(t('{link} to {name}', { link, name: page.peers[to]?.name }));
   }
   return (
@@ -139,8 +139,8 @@ function InWords({ page }: { readonly page: PageState }) {
         {page.peers.map(({ address, name, role, status }) => (
           <tr key={address}>
             <th>{name}</th>
-            <td>{said(role)}</td>
-            <td>{said(status)}</td>
+            <td>{tRun(role)}</td>
+            <td>{tRun(status)}</td>
             <td>{words.get(address)?.join(', ')}</td>
           </tr>
         ))}
@@ -149,7 +149,7 @@ function InWords({ page }: { readonly page: PageState }) {
   );
 }
 
-function useRoom(box: RefObject<HTMLElement | null>): Room {
+function useElementSize(box: RefObject<HTMLElement | null>): Size {
   const [size, setSize] = useState({ width: 0, height: 0 });
   useLayoutEffect(() => {
     if (box.current === null) return;
@@ -165,7 +165,7 @@ function useRoom(box: RefObject<HTMLElement | null>): Room {
 const STEPS: Readonly<Record<string, number>> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
 
 /** Arrow keys go from peer to peer, and Escape leaves the picture. */
-function walk(event: KeyboardEvent<SVGSVGElement>): void {
+function moveFocus(event: KeyboardEvent<SVGSVGElement>): void {
   const { currentTarget: picture, key } = event;
   const peers = [...picture.querySelectorAll<SVGElement>('.peer')];
   const here = peers.indexOf(document.activeElement as SVGElement);
@@ -187,7 +187,7 @@ function leaveKeysToRun({ target }: FocusEvent<SVGSVGElement, Element>): void {
 }
 
 /** The heads of arrows, which lines refer to by name. */
-export function Arrows() {
+export function ArrowMarkers() {
   return (
     <defs>
       {['way', 'wrong', 'finger'].map((name) => (

@@ -1,13 +1,13 @@
 /** What happens now, the request that the user holds, and what the scenario is about. */
 import { plainText } from '../../session/picture/signs.ts';
 import { capitalized } from '../../sim/report/format.ts';
-import { said, t } from '../language/t.ts';
+import { t, tRun } from '../language/t.ts';
 import { Aside } from '../picture/aside.tsx';
-import { Toned } from '../picture/shapes.tsx';
+import { StyledText } from '../picture/shapes.tsx';
 import type { Act } from '../remote.ts';
 import type { PageState } from '../worker/page-state.ts';
 
-interface NowProps {
+interface StatusPanelProps {
   readonly page: PageState;
   readonly act: Act;
   /** The user has done nothing yet. */
@@ -15,16 +15,16 @@ interface NowProps {
 }
 
 /** A sentence with more letters is set smaller, to fit its place. */
-const LONG = 52;
+const LONG_SENTENCE = 52;
 
-export function Now({ page, act, introduces }: NowProps) {
+export function StatusPanel({ page, act, introduces }: StatusPanelProps) {
   const { scene, about, held, nowUs } = page;
   const isNew = scene.now.length === 0 || nowUs === 0;
   const { length } = isNew ? about.title : plainText(scene.now);
   return (
     <section>
-      <h1 className={length > LONG ? 'sentence long' : 'sentence'} aria-live={page.playing ? 'off' : 'polite'}>
-        {isNew ? about.title : <Toned words={scene.now} />}
+      <h1 className={length > LONG_SENTENCE ? 'sentence long' : 'sentence'} aria-live={page.playing ? 'off' : 'polite'}>
+        {isNew ? about.title : <StyledText words={scene.now} />}
       </h1>
       {held !== null && (
         <nav className="held" aria-label={t('Messages of this request')}>
@@ -53,14 +53,14 @@ export function Now({ page, act, introduces }: NowProps) {
           <summary>{t('About this scenario')}</summary>
           {about.parts.map(([name, text]) => (
             <p key={name}>
-              <b>{said(name)}:</b> {capitalized(t(text))}
+              <b>{tRun(name)}:</b> {capitalized(t(text))}
             </p>
           ))}
         </details>
       )}
       {!isNew && (
         <p className="hint detail">
-          <Toned words={scene.detail} />
+          <StyledText words={scene.detail} />
         </p>
       )}
       {!isNew && <Aside scene={scene} />}

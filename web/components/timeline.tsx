@@ -1,11 +1,11 @@
 /** The whole run: what lies ahead is grey. A click or a drag goes to that time. */
 
 import { useEffect, useRef } from 'react';
-import { clock } from '../format.ts';
-import { said, t } from '../language/t.ts';
+import { formatClock } from '../format.ts';
+import { t, tRun } from '../language/t.ts';
 import type { Act } from '../remote.ts';
 import type { Outline } from '../worker/main.ts';
-import type { PageState, PlainMarker } from '../worker/page-state.ts';
+import type { MarkerView, PageState } from '../worker/page-state.ts';
 import { Icon } from './icon.tsx';
 
 interface TimelineProps {
@@ -52,7 +52,7 @@ export function Timeline({ page, outline, act, lookAhead }: TimelineOptions) {
           <Icon d="M8,4l5,5l-5,5" />
         </button>
         <div className="now">
-          <strong>{clock(nowUs)}</strong>
+          <strong>{formatClock(nowUs)}</strong>
           <span>
             {playing ? t('playing') : t('paused')}
             <select
@@ -114,7 +114,7 @@ function Track({ page, outline, act, durationUs }: TimelineProps & { readonly du
     });
   };
   const shown = apart(markers, 0.035);
-  const named = apart(shown, 0.013 * Math.max(0, ...shown.map(({ text }) => nameIn(text).length)));
+  const named = apart(shown, 0.013 * Math.max(0, ...shown.map(({ text }) => extractProcessName(text).length)));
   // Their words need an eighth of the track each.
   const isFew = apart(wrong, 0.13).length === wrong.length;
   return (
@@ -125,13 +125,13 @@ function Track({ page, outline, act, durationUs }: TimelineProps & { readonly du
           <button
             key={marker.event + marker.text}
             type="button"
-            title={`${clock(marker.us)} ${said(marker.text)}`}
+            title={`${formatClock(marker.us)} ${tRun(marker.text)}`}
             className={marker.us > page.nowUs ? 'mark ahead' : 'mark'}
             style={{ left: share(marker.us) }}
             onClick={() => act({ kind: 'goToEvent', event: marker.event })}
           >
-            <small>{named.includes(marker) && nameIn(marker.text)}</small>
-            <Sign marker={marker} />
+            <small>{named.includes(marker) && extractProcessName(marker.text)}</small>
+            <MarkerIcon marker={marker} />
           </button>
         ))}
       </div>
@@ -145,7 +145,7 @@ function Track({ page, outline, act, durationUs }: TimelineProps & { readonly du
         aria-valuemin={0}
         aria-valuemax={durationUs / 1e6}
         aria-valuenow={page.nowUs / 1e6}
-        aria-valuetext={clock(page.nowUs)}
+        aria-valuetext={formatClock(page.nowUs)}
         onPointerDown={(event) => {
           event.currentTarget.setPointerCapture(event.pointerId);
           goTo(timeAt(event.clientX));
@@ -161,7 +161,7 @@ function Track({ page, outline, act, durationUs }: TimelineProps & { readonly du
           goTo(Math.min(durationUs, Math.max(0, Math.round(page.nowUs + by * durationUs))));
         }}
       >
-        {brokenSpans(outline, durationUs).map(([from, to]) => (
+        {violationSpans(outline, durationUs).map(([from, to]) => (
           <span
             key={from}
             className={from > page.nowUs ? 'mending ahead' : 'mending'}
@@ -175,7 +175,7 @@ function Track({ page, outline, act, durationUs }: TimelineProps & { readonly du
           <button
             key={each.event + each.text}
             type="button"
-            title={`${clock(each.us)} ${said(each.text)}`}
+            title={`${formatClock(each.us)} ${tRun(each.text)}`}
             className={isFew ? 'mark bad' : 'mark bad tick-mark'}
             style={{ left: share(each.us) }}
             onClick={() => act({ kind: 'goToEvent', event: each.event })}
@@ -187,7 +187,7 @@ function Track({ page, outline, act, durationUs }: TimelineProps & { readonly du
       <div className="scale">
         {ticks(durationUs).map((us) => (
           <span key={us} style={{ left: share(us) }}>
-            {clock(us, 0)}
+            {formatClock(us, 0)}
           </span>
         ))}
       </div>
@@ -214,13 +214,13 @@ function Metric({ outline, durationUs }: { readonly outline: Outline | null; rea
 }
 
 /** The process that a fault concerns: `crash 36`, `join (id 118, via 24)`, `churn: n1 crashes`. */
-function nameIn(text: string): string {
+function extractProcessName(text: string): string {
   const [, id, subject, object] = /\(id (\d+)|^churn: (\S+) |^\w+ ([\w-]+)$/.exec(text) ?? [];
   const name = id ?? subject ?? object ?? '';
   return name.length <= 6 ? name : '';
 }
 
-function Sign({ marker: { kind, text } }: { readonly marker: PlainMarker }) {
+function MarkerIcon({ marker: { kind, text } }: { readonly marker: MarkerView }) {
   const isGood = /join|start|restart|heal|resume/.test(text);
   const name = kind === 'bookmark' ? 'bookmark' : isGood ? 'good' : 'fault';
   return (
@@ -237,7 +237,7 @@ function Sign({ marker: { kind, text } }: { readonly marker: PlainMarker }) {
 }
 
 /** While some property is false after the first fault: the system mends itself. */
-function brokenSpans(outline: Outline | null, durationUs: number): readonly (readonly [number, number])[] {
+function violationSpans(outline: Outline | null, durationUs: number): readonly (readonly [number, number])[] {
   const spans: [number, number][] = [];
   const broken = new Set<string>();
   let since = 0;

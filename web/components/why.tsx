@@ -1,6 +1,6 @@
 /** An explanation: the reason, then the events that led there, beside a diagram of those concerned. */
 
-import { clock } from '../format.ts';
+import { formatClock } from '../format.ts';
 import { ENGLISH, language, t } from '../language/t.ts';
 import type { Act } from '../remote.ts';
 import type { PageState } from '../worker/page-state.ts';
@@ -47,7 +47,7 @@ export function Why({ page, act }: { readonly page: PageState; readonly act: Act
         <ol>
           {diagram.rows.map(({ event, us, text }) => (
             <li key={`${event} ${text}`} style={{ height: ROW }}>
-              <time>{clock(us)}</time>
+              <time>{formatClock(us)}</time>
               <span>{text}</span>
             </li>
           ))}

@@ -2,21 +2,21 @@
 import { select } from 'd3-selection';
 import { type ZoomBehavior, type ZoomTransform, zoom, zoomIdentity, zoomTransform } from 'd3-zoom';
 import { type RefObject, useLayoutEffect, useRef, useState } from 'react';
-import type { Frame } from '../picture/viewport.ts';
+import type { ZoomState } from '../picture/viewport.ts';
 import { useKeys } from './keys.ts';
 
 /** Enough to tell a thousand peers on a ring apart. */
-const CLOSEST = 32;
+const MAX_ZOOM = 32;
 
-export type Room = Pick<Frame, 'width' | 'height'>;
+export type Size = Pick<ZoomState, 'width' | 'height'>;
 
 interface Zoom {
-  readonly frame: Frame;
+  readonly frame: ZoomState;
   readonly zoomBy: (factor: number) => void;
   readonly showAll: () => void;
 }
 
-export function useZoom(picture: RefObject<SVGSVGElement | null>, { width, height }: Room): Zoom {
+export function useZoom(picture: RefObject<SVGSVGElement | null>, { width, height }: Size): Zoom {
   const [{ k: scale, x: left, y: top }, setTransform] = useState(zoomIdentity);
   const behaviour = useRef<ZoomBehavior<SVGSVGElement, unknown>>(null);
   const change = (call: (behaviour: ZoomBehavior<SVGSVGElement, unknown>, svg: SVGSVGElement) => void) => {
@@ -33,7 +33,7 @@ export function useZoom(picture: RefObject<SVGSVGElement | null>, { width, heigh
     behaviour.current = zoom<SVGSVGElement, unknown>()
       .extent(all)
       .translateExtent(all)
-      .scaleExtent([1, CLOSEST])
+      .scaleExtent([1, MAX_ZOOM])
       .clickDistance(4)
       .filter(isForPicture)
       .on('zoom', ({ transform }: { readonly transform: ZoomTransform }) => setTransform(transform));

@@ -6,7 +6,7 @@ import type { Answer, Request } from '../worker/main.ts';
 type Kind = Question['kind'];
 
 /** The loader needs minutes for some scenarios with a million processes. */
-const LONGEST_MS = 10_000;
+const TIMEOUT_MS = 10_000;
 
 export class Assistant {
   private readonly engine: string;
@@ -23,7 +23,7 @@ export class Assistant {
   ask<K extends Kind>(question: Question & { readonly kind: K }): Promise<Answers[K]> {
     this.worker.postMessage({ kind: 'assist', question } satisfies Request);
     return new Promise((resolve, reject) => {
-      const timer = setTimeout(() => this.giveUp(), LONGEST_MS);
+      const timer = setTimeout(() => this.giveUp(), TIMEOUT_MS);
       this.waiting.push((answer) => {
         clearTimeout(timer);
         if (answer.kind === 'assisted') resolve(answer.answer as Answers[K]);

@@ -1,13 +1,13 @@
 import { t } from '../language/t.ts';
-import type { Mistake } from '../worker/editor/service.ts';
+import type { Diagnostic } from '../worker/editor/service.ts';
 
-interface MistakesProps {
-  readonly mistakes: readonly Mistake[];
-  readonly onSelect: (mistake: Mistake) => void;
+interface DiagnosticsProps {
+  readonly mistakes: readonly Diagnostic[];
+  readonly onSelect: (mistake: Diagnostic) => void;
 }
 
 /** The list under the text; a click goes to the place. */
-export function Mistakes({ mistakes, onSelect }: MistakesProps) {
+export function Diagnostics({ mistakes, onSelect }: DiagnosticsProps) {
   return (
     <ol className="mistakes" aria-live="polite" aria-label={t('Mistakes')}>
       {mistakes.map((mistake) => {

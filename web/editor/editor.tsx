@@ -7,11 +7,11 @@ import { useDrop } from '../components/files.tsx';
 import { language, t } from '../language/t.ts';
 import type { RunData } from '../run-data.ts';
 import type { Assistant } from './assistant.ts';
-import { Mistakes } from './diagnostics.tsx';
+import { Diagnostics } from './diagnostics.tsx';
 import { Settings } from './settings.tsx';
-import { goTo, replaceText, textView, underline } from './text-view.ts';
-import { Bar } from './toolbar.tsx';
-import { check, useChecked } from './validation.ts';
+import { createTextView, goTo, replaceText, underline } from './text-view.ts';
+import { Toolbar } from './toolbar.tsx';
+import { useValidation, validate } from './validation.ts';
 
 interface EditorProps {
   readonly initial: RunData;
@@ -25,14 +25,14 @@ export function Editor({ initial, assistant }: EditorProps) {
   const [shown, setShown] = useState({ address: '', number: 0 });
   const [tab, setTab] = useState<'text' | 'run'>('text');
   const view = useRef<EditorView>(null);
-  const checked = useChecked(assistant, run);
+  const checked = useValidation(assistant, run);
   const mistakes = checked?.mistakes ?? [];
   const { scenario } = run;
 
   const show = useCallback((address: string) => setShown(({ number }) => ({ address, number: number + 1 })), []);
 
   const start = async () => {
-    const { mistakes, address } = await check(assistant, run);
+    const { mistakes, address } = await validate(assistant, run);
     if (mistakes.length > 0) return;
     show(address);
     setTab('run');
@@ -53,7 +53,7 @@ export function Editor({ initial, assistant }: EditorProps) {
       if (file === undefined) return;
       const isChanged = scenario.text !== keptText;
       if (isChanged && !confirm(t('Replace your text with {file}? Undo brings it back.', { file: file.name }))) return;
-      const text = await textIn(file);
+      const text = await readFileText(file);
       if (text === null) return;
       if (view.current !== null) replaceText(view.current, text);
       setRun((last) => ({ ...last, scenario: { file: file.name, text }, seed: null, overrides: [] }));
@@ -66,7 +66,7 @@ export function Editor({ initial, assistant }: EditorProps) {
   const host = useCallback(
     (element: HTMLDivElement) => {
       const change = (text: string) => setRun((last) => ({ ...last, scenario: { ...last.scenario, text } }));
-      const created = textView(element, initial.scenario.text, assistant, change);
+      const created = createTextView(element, initial.scenario.text, assistant, change);
       view.current = created;
       return () => created.destroy();
     },
@@ -82,10 +82,10 @@ export function Editor({ initial, assistant }: EditorProps) {
 
   return (
     <div className={`editor shows-${tab}`} onKeyDownCapture={onKeyDown}>
-      <Bar run={run} mistakes={mistakes.length} onOpen={open} onSave={setKeptText} onRun={start} />
+      <Toolbar run={run} mistakes={mistakes.length} onOpen={open} onSave={setKeptText} onRun={start} />
       <div className="source">
         <div className="text" ref={host} />
-        <Mistakes mistakes={mistakes} onSelect={(mistake) => view.current !== null && goTo(view.current, mistake)} />
+        <Diagnostics mistakes={mistakes} onSelect={(mistake) => view.current !== null && goTo(view.current, mistake)} />
         <Settings run={run} onChange={setRun} />
       </div>
       <div className={mistakes.length > 0 ? 'result old' : 'result'}>
@@ -114,7 +114,7 @@ export function Editor({ initial, assistant }: EditorProps) {
 }
 
 /** Null if the file has no text; then the user is told why. */
-async function textIn(file: File): Promise<string | null> {
+async function readFileText(file: File): Promise<string | null> {
   try {
     return textOf(new Uint8Array(await file.arrayBuffer()));
   } catch (error) {

@@ -7,31 +7,31 @@ import {
   startCompletion,
 } from '@codemirror/autocomplete';
 import { hoverTooltip } from '@codemirror/view';
-import type { Option } from '../worker/editor/complete.ts';
+import type { CompletionOption } from '../worker/editor/complete.ts';
 import type { Assistant } from './assistant.ts';
 
-export function completing(assistant: Assistant): CompletionSource {
+export function completionSource(assistant: Assistant): CompletionSource {
   return async ({ state, pos, explicit }: CompletionContext) => {
     const found = await assistant.ask({ kind: 'complete', text: state.doc.toString(), offset: pos });
     // An empty line offers nothing by itself: there Enter must begin the next line.
     if (found === null || (found.from === pos && !explicit)) return null;
-    return { from: found.from, to: found.to, options: found.options.map(completionOf), validFor: /^[\w -]*$/ };
+    return { from: found.from, to: found.to, options: found.options.map(toCompletion), validFor: /^[\w -]*$/ };
   };
 }
 
-function completionOf({ kind, label, insert, detail, description }: Option, index: number): Completion {
+function toCompletion({ kind, label, insert, detail, description }: CompletionOption, index: number): Completion {
   return {
     label,
     detail,
     type: kind,
     sortText: String(index).padStart(4, '0'),
-    apply: insert.includes('#{}') ? applyAndGoOn(insert) : insert,
+    apply: insert.includes('#{}') ? applyAndContinue(insert) : insert,
     ...(description === '' ? {} : { info: description }),
   };
 }
 
 /** After a key or a bracket comes a value or the next key. */
-function applyAndGoOn(insert: string): Exclude<Completion['apply'], string | undefined> {
+function applyAndContinue(insert: string): Exclude<Completion['apply'], string | undefined> {
   const write = snippet(insert);
   return (view, completion, from, to) => {
     write(view, completion, from, to);
@@ -39,7 +39,7 @@ function applyAndGoOn(insert: string): Exclude<Completion['apply'], string | und
   };
 }
 
-export function explaining(assistant: Assistant) {
+export function hoverHelp(assistant: Assistant) {
   return hoverTooltip(async ({ state }, pos) => {
     const found = await assistant.ask({ kind: 'explain', text: state.doc.toString(), offset: pos });
     if (found === null || found.description === '') return null;

@@ -1,29 +1,29 @@
 /** Starts the editor with the run in its address, or with a small scenario. */
 
 import { createRoot } from 'react-dom/client';
-import { followGround } from '../components/theme.tsx';
+import { followTheme } from '../components/theme.tsx';
 import { version } from '../hosting.ts';
 import { drawInLanguage } from '../language/choice.ts';
 import { t } from '../language/t.ts';
-import { unpacked } from '../link.ts';
+import { decodeRun } from '../link.ts';
 import type { RunData } from '../run-data.ts';
 import { Assistant } from './assistant.ts';
 import { Editor } from './editor.tsx';
-import { first } from './starter.ts';
+import { starterRun } from './starter.ts';
 
 async function start(root: HTMLElement): Promise<void> {
-  followGround();
+  followTheme();
   const address = location.hash.slice(1);
-  const run = address === '' ? first : await unpacked(address).catch(() => null);
+  const run = address === '' ? starterRun : await decodeRun(address).catch(() => null);
   const page = createRoot(root);
-  const props = run === null ? null : { initial: onlyText(run), assistant: new Assistant('engine.js') };
+  const props = run === null ? null : { initial: keepScenarioOnly(run), assistant: new Assistant('engine.js') };
   await drawInLanguage(() => {
     document.title = `${t('Write a scenario')} · Peerscope`;
-    page.render(props === null ? <Incomplete /> : <Editor {...props} />);
+    page.render(props === null ? <IncompleteUrl /> : <Editor {...props} />);
   });
 }
 
-function Incomplete() {
+function IncompleteUrl() {
   return (
     <p className="failure">
       {t('This address is incomplete, so its scenario cannot be read. Copy it again.')}{' '}
@@ -33,7 +33,7 @@ function Incomplete() {
 }
 
 /** A changed text is another run: what belongs to the moment of the old one has no meaning there. */
-const onlyText = (run: RunData): RunData => ({
+const keepScenarioOnly = (run: RunData): RunData => ({
   ...run,
   engine: version ?? '',
   recording: null,

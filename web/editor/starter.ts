@@ -19,7 +19,7 @@ expect:
   - lookups correct: { at least: 95% }
 `;
 
-export const first: RunData = {
+export const starterRun: RunData = {
   engine: '',
   scenario: { file: 'my-scenario.yaml', text },
   seed: null,

@@ -11,12 +11,12 @@ import { nextDiagnostic, setDiagnostics } from '@codemirror/lint';
 import { EditorState } from '@codemirror/state';
 import { drawSelection, EditorView, keymap, lineNumbers } from '@codemirror/view';
 import { t } from '../language/t.ts';
-import type { Mistake } from '../worker/editor/service.ts';
+import type { Diagnostic } from '../worker/editor/service.ts';
 import type { Assistant } from './assistant.ts';
-import { completing, explaining } from './help.ts';
-import { look } from './theme.ts';
+import { completionSource, hoverHelp } from './help.ts';
+import { editorTheme } from './theme.ts';
 
-export function textView(host: Element, text: string, assistant: Assistant, onChange: (text: string) => void) {
+export function createTextView(host: Element, text: string, assistant: Assistant, onChange: (text: string) => void) {
   const root = host.shadowRoot ?? host.attachShadow({ mode: 'open' });
   return new EditorView({
     doc: text,
@@ -24,8 +24,8 @@ export function textView(host: Element, text: string, assistant: Assistant, onCh
     root,
     extensions: [
       ...[lineNumbers(), history(), drawSelection(), indentOnInput(), bracketMatching(), closeBrackets()],
-      autocompletion({ override: [completing(assistant)], icons: false }),
-      explaining(assistant),
+      autocompletion({ override: [completionSource(assistant)], icons: false }),
+      hoverHelp(assistant),
       yaml(),
       keymap.of([
         { key: 'Tab', run: acceptCompletion },
@@ -38,7 +38,7 @@ export function textView(host: Element, text: string, assistant: Assistant, onCh
       EditorView.updateListener.of((update) => {
         if (update.docChanged) onChange(update.state.doc.toString());
       }),
-      look,
+      editorTheme,
     ],
   });
 }
@@ -53,9 +53,9 @@ export function replaceText(view: EditorView, text: string): void {
 }
 
 /** Underlines the mistakes. */
-export function underline(view: EditorView, mistakes: readonly Mistake[]): void {
+export function underline(view: EditorView, mistakes: readonly Diagnostic[]): void {
   const diagnostics = mistakes.flatMap((mistake) => {
-    const from = offsetOf(view, mistake);
+    const from = diagnosticOffset(view, mistake);
     if (from === null) return [];
     const word = /^(?:[\w.%/-]+|.)?/.exec(view.state.doc.sliceString(from, from + 100))?.[0] ?? '';
     const message = [mistake.text, mistake.hint].filter((each) => each !== null).join('\n');
@@ -64,14 +64,14 @@ export function underline(view: EditorView, mistakes: readonly Mistake[]): void 
   view.dispatch(setDiagnostics(view.state, diagnostics));
 }
 
-export function goTo(view: EditorView, mistake: Mistake): void {
-  const anchor = offsetOf(view, mistake);
+export function goTo(view: EditorView, mistake: Diagnostic): void {
+  const anchor = diagnosticOffset(view, mistake);
   if (anchor !== null) view.dispatch({ selection: { anchor }, scrollIntoView: true });
   view.focus();
 }
 
 /** The text may be newer than the list of its mistakes. */
-function offsetOf({ state: { doc } }: EditorView, { line, column }: Mistake): number | null {
+function diagnosticOffset({ state: { doc } }: EditorView, { line, column }: Diagnostic): number | null {
   if (line === null || column === null || line > doc.lines) return null;
   const { from, to } = doc.line(line);
   return Math.min(from + column - 1, to);

@@ -13,7 +13,7 @@ const colours = HighlightStyle.define([
   { tag: [tags.punctuation, tags.separator, tags.squareBracket, tags.brace], color: 'var(--second)' },
 ]);
 
-export const look = [
+export const editorTheme = [
   syntaxHighlighting(colours),
   EditorView.theme({
     '&': { height: '100%', fontSize: 'var(--editor-size, 14.5px)', color: 'var(--text)' },

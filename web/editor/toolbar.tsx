@@ -1,13 +1,13 @@
-import { Copy } from '../components/copy-link.tsx';
-import { Home } from '../components/header.tsx';
+import { CopyLinkButton } from '../components/copy-link.tsx';
+import { HomeLink } from '../components/header.tsx';
 import { download } from '../download.ts';
-import { onSite } from '../hosting.ts';
+import { siteUrl } from '../hosting.ts';
 import { LanguageMenu } from '../language/menu.tsx';
 import { t } from '../language/t.ts';
-import { packed } from '../link.ts';
+import { encodeRun } from '../link.ts';
 import type { RunData } from '../run-data.ts';
 
-interface BarProps {
+interface ToolbarProps {
   readonly run: RunData;
   /** The number of mistakes in the text. */
   readonly mistakes: number;
@@ -16,11 +16,11 @@ interface BarProps {
   readonly onRun: () => void;
 }
 
-export function Bar({ run, mistakes, onOpen, onSave, onRun }: BarProps) {
+export function Toolbar({ run, mistakes, onOpen, onSave, onRun }: ToolbarProps) {
   const { file, text } = run.scenario;
   const name = file.replace(/^.*[\\/]/, '');
   const shared = async () => ({
-    address: `${onSite('edit.html')}#${await packed(run)}`,
+    address: `${siteUrl('edit.html')}#${await encodeRun(run)}`,
     run,
     name: name.replace(/\.\w+$/, ''),
   });
@@ -30,7 +30,7 @@ export function Bar({ run, mistakes, onOpen, onSave, onRun }: BarProps) {
   };
   return (
     <header>
-      <Home />
+      <HomeLink />
       <span className="title">{file}</span>
       <button type="button" onClick={() => chooseFile(onOpen)}>
         {t('Open')}
@@ -38,7 +38,7 @@ export function Bar({ run, mistakes, onOpen, onSave, onRun }: BarProps) {
       <button type="button" onClick={save}>
         {t('Save')}
       </button>
-      <Copy shared={shared}>{t('Copy link')}</Copy>
+      <CopyLinkButton shared={shared}>{t('Copy link')}</CopyLinkButton>
       <LanguageMenu />
       <button type="button" className="main" disabled={mistakes > 0} onClick={onRun}>
         {mistakes === 0 ? t('Run') : t('{n} mistake to correct|{n} mistakes to correct', { n: mistakes })}

@@ -3,10 +3,10 @@
  * has a file for each; a page that stands alone has them all at its end, as text that is not parsed.
  */
 import { site } from '../hosting.ts';
-import { store, stored } from '../storage.ts';
-import { wanted } from './negotiate.ts';
+import { readStorage, writeStorage } from '../storage.ts';
+import { negotiateLanguage } from './negotiate.ts';
 import { ENGLISH, language, setLanguage } from './t.ts';
-import type { Catalogue } from './translation-file.ts';
+import type { TranslationFile } from './translation-file.ts';
 
 export const LANGUAGES = [ENGLISH, ...(document.documentElement.dataset.languages?.match(/\S+/g) ?? [])];
 
@@ -25,15 +25,15 @@ export async function drawInLanguage(drawPage: () => void, isManual = false): Pr
   };
   const named = new URLSearchParams(location.search).get('lang');
   // The language of a link also holds for the pages that the reader opens from there.
-  if (named !== null) store('language', named, 'sessionStorage');
-  const wishes = [named, stored('language'), stored('language', 'sessionStorage'), ...navigator.languages];
-  await switchTo(wanted(wishes, LANGUAGES) ?? ENGLISH);
+  if (named !== null) writeStorage('language', named, 'sessionStorage');
+  const wishes = [named, readStorage('language'), readStorage('language', 'sessionStorage'), ...navigator.languages];
+  await switchTo(negotiateLanguage(wishes, LANGUAGES) ?? ENGLISH);
 }
 
 /** The run stays as it is, with the reader's changes. @returns false if the catalogue cannot be read. */
 export async function chooseLanguage(code: string): Promise<boolean> {
   if (!(await switchTo(code))) return false;
-  store('language', code);
+  writeStorage('language', code);
   const address = new URL(location.href);
   // Otherwise a reload would undo the choice.
   if (address.searchParams.has('lang')) history.replaceState(null, '', withLanguage(address.href));
@@ -53,7 +53,7 @@ async function switchTo(code: string): Promise<boolean> {
   chosen = code;
   let isRead = true;
   try {
-    const catalogue = code === ENGLISH ? null : await catalogueOf(code);
+    const catalogue = code === ENGLISH ? null : await loadTranslations(code);
     if (chosen === code) setLanguage(code, catalogue);
   } catch {
     isRead = false;
@@ -62,13 +62,13 @@ async function switchTo(code: string): Promise<boolean> {
   return isRead;
 }
 
-async function catalogueOf(code: string): Promise<Catalogue> {
+async function loadTranslations(code: string): Promise<TranslationFile> {
   if (site !== undefined) return (await fetch(`${site}languages/${code}.json`)).json();
-  await parsed();
+  await whenDocumentParsed();
   return JSON.parse(document.getElementById(`language-${code}`)?.textContent ?? '');
 }
 
 /** Waits until the browser has read the whole document. */
-export async function parsed(): Promise<void> {
+export async function whenDocumentParsed(): Promise<void> {
   if (document.readyState === 'loading') await new Promise((resolve) => addEventListener('DOMContentLoaded', resolve));
 }

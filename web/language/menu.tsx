@@ -31,7 +31,7 @@ export function LanguageMenu() {
           aria-current={code === language()}
           onClick={({ currentTarget }) => choose(code, currentTarget)}
         >
-          {nameOf(code)}
+          {nativeName(code)}
         </button>
       ))}
       {hasFailed && <p role="alert">{t('This language could not be loaded. Try again.')}</p>}
@@ -54,7 +54,7 @@ export function TranslationNote() {
 }
 
 /** As its speakers call it. */
-function nameOf(code: string): string {
+function nativeName(code: string): string {
   const name = new Intl.DisplayNames(code, { type: 'language' }).of(code) ?? code;
   return name[0].toUpperCase() + name.slice(1);
 }

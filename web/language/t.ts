@@ -4,7 +4,7 @@
  * Call these functions while the page is drawn, not when a module is loaded: the catalogue comes later,
  * and the reader can choose another.
  */
-import { type Catalogue, filled, formsOf, type Values } from './translation-file.ts';
+import { interpolate, splitPluralForms, type TranslationFile, type Values } from './translation-file.ts';
 import { Translator } from './translator.ts';
 
 export const ENGLISH = 'en';
@@ -15,7 +15,7 @@ let translator: Translator | null = null;
 
 export const language = () => code;
 
-export function setLanguage(next: string, catalogue: Catalogue | null): void {
+export function setLanguage(next: string, catalogue: TranslationFile | null): void {
   translator = catalogue === null ? null : new Translator(next, catalogue);
   code = next;
 }
@@ -26,12 +26,12 @@ export function setLanguage(next: string, catalogue: Catalogue | null): void {
  * It also takes a text of a lesson or of play, or the title of a scenario.
  */
 export function t(english: string, values: Values = {}): string {
-  const [one, other = one] = 'n' in values ? formsOf(english) : [english];
-  return translator?.written(english, values) ?? filled(Number(values.n) === 1 ? one : other, values);
+  const [one, other = one] = 'n' in values ? splitPluralForms(english) : [english];
+  return translator?.translateUi(english, values) ?? interpolate(Number(values.n) === 1 ? one : other, values);
 }
 
 /** For what a system or the session says about a run: `8 members`. */
-export const said = (english: string) => translator?.said(english) ?? english;
+export const tRun = (english: string) => translator?.translateRun(english) ?? english;
 
 /** For the name and the description of a verdict. */
-export const verdictText = (english: string) => translator?.verdict(english) ?? english;
+export const tVerdict = (english: string) => translator?.translateVerdict(english) ?? english;

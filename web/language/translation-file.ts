@@ -16,19 +16,19 @@ export type Section = Readonly<Record<string, Entry>>;
  */
 export const SECTIONS = ['page', 'run', 'verdicts', 'titles', 'lessons'] as const;
 export type SectionName = (typeof SECTIONS)[number];
-export type Catalogue = Readonly<Record<SectionName, Section>>;
+export type TranslationFile = Readonly<Record<SectionName, Section>>;
 
 export type Values = Readonly<Record<string, string | number>>;
 
 /** `{name}`, or `{name...}` in a key of `run` for a value of several words. */
-export const VALUE = /\{(\w+)(\.\.\.)?\}/g;
+export const PLACEHOLDER = /\{(\w+)(\.\.\.)?\}/g;
 
 /** A key with a plural has both forms: `{n} step|{n} steps`. */
-export const formsOf = (key: string): readonly string[] => key.split(/(?<=\S)\|(?=\S)/);
+export const splitPluralForms = (key: string): readonly string[] => key.split(/(?<=\S)\|(?=\S)/);
 
 /** Line breaks in a note mean nothing, so keys have none. */
 export const asKey = (text: string) => text.replace(/\s+/g, ' ').trim();
 
-export function filled(text: string, values: Values): string {
-  return text.replace(VALUE, (whole, name: string) => String(values[name] ?? whole));
+export function interpolate(text: string, values: Values): string {
+  return text.replace(PLACEHOLDER, (whole, name: string) => String(values[name] ?? whole));
 }

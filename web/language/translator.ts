@@ -1,5 +1,13 @@
 /** Finds the texts of one language in its catalogue. What the catalogue lacks stays English. */
-import { asKey, type Catalogue, type Entry, filled, formsOf, VALUE, type Values } from './translation-file.ts';
+import {
+  asKey,
+  type Entry,
+  interpolate,
+  PLACEHOLDER,
+  splitPluralForms,
+  type TranslationFile,
+  type Values,
+} from './translation-file.ts';
 
 /** A key of `run`, ready to be compared with a sentence. */
 interface Pattern {
@@ -11,80 +19,81 @@ interface Pattern {
 }
 
 /** Each frame says nearly the same again. But a long run says ever new things, so the cache has an end. */
-const MOST_CACHED = 5000;
+const MAX_CACHED = 5000;
 
 export class Translator {
-  private readonly catalogue: Catalogue;
+  private readonly translations: TranslationFile;
   private readonly plurals: Intl.PluralRules;
   private readonly patterns: readonly Pattern[];
   private readonly cache = new Map<string, string>();
 
   /** @param code as in `<html lang>`. */
-  constructor(code: string, catalogue: Catalogue) {
-    this.catalogue = catalogue;
+  constructor(code: string, catalogue: TranslationFile) {
+    this.translations = catalogue;
     this.plurals = new Intl.PluralRules(code);
     this.patterns = Object.entries(catalogue.run)
-      .flatMap(([key, entry]) => formsOf(key).map((form) => patternOf(form, entry)))
+      .flatMap(([key, entry]) => splitPluralForms(key).map((form) => compilePattern(form, entry)))
       .sort((a, b) => b.fixed - a.fixed);
   }
 
   /** Words of the page, a text of a lesson, or a title; null if it is not translated. */
-  written(text: string, values: Values): string | null {
-    const { page, lessons, titles } = this.catalogue;
-    return this.textOf(own(page, text) || own(lessons, asKey(text)) || own(titles, text), values);
+  translateUi(text: string, values: Values): string | null {
+    const { page, lessons, titles } = this.translations;
+    return this.format(getOwn(page, text) || getOwn(lessons, asKey(text)) || getOwn(titles, text), values);
   }
 
   /** The name or the description of a verdict. */
-  verdict(text: string): string {
-    return this.textOf(own(this.catalogue.verdicts, text), {}) ?? text;
+  translateVerdict(text: string): string {
+    return this.format(getOwn(this.translations.verdicts, text), {}) ?? text;
   }
 
   /** What a system or the session has said. Spaces around it stay. */
-  said(text: string): string {
+  translateRun(text: string): string {
     let known = this.cache.get(text);
     if (known === undefined) {
       const core = text.trim();
-      known = /[a-z]/i.test(core) ? text.replace(core, () => this.matched(core)) : text;
-      if (this.cache.size >= MOST_CACHED) this.cache.clear();
+      known = /[a-z]/i.test(core) ? text.replace(core, () => this.matchPattern(core)) : text;
+      if (this.cache.size >= MAX_CACHED) this.cache.clear();
       this.cache.set(text, known);
     }
     return known;
   }
 
-  private matched(text: string): string {
+  private matchPattern(text: string): string {
     for (const { matches, phrases, entry } of this.patterns) {
       const match = matches.exec(text);
       if (match === null) continue;
       const values = Object.entries(match.groups ?? {}).map(([name, value]) => {
-        if (name === 'verdict') return [name, this.verdict(value)];
-        return [name, phrases.has(name) && value !== text ? this.said(value) : value];
+        if (name === 'verdict') return [name, this.translateVerdict(value)];
+        return [name, phrases.has(name) && value !== text ? this.translateRun(value) : value];
       });
-      const translated = this.textOf(entry, Object.fromEntries(values));
+      const translated = this.format(entry, Object.fromEntries(values));
       if (translated !== null) return translated;
     }
     return text;
   }
 
   /** The value `n` chooses the plural form. */
-  private textOf(entry: Entry = '', values: Values): string | null {
+  private format(entry: Entry = '', values: Values): string | null {
     const count = Number(String(values.n).replaceAll(',', ''));
     const text = typeof entry === 'string' ? entry : entry[this.plurals.select(count)] || entry.other;
-    return text ? filled(text, values) : null;
+    return text ? interpolate(text, values) : null;
   }
 }
 
 /** A text may be `constructor`, which every object has. */
-const own = (section: Catalogue['page'], key: string) => (Object.hasOwn(section, key) ? section[key] : undefined);
+const getOwn = (section: TranslationFile['page'], key: string) =>
+  Object.hasOwn(section, key) ? section[key] : undefined;
 
 /** What a value with one of these names matches. Any other is one word. */
 const SPECIAL: Readonly<Record<string, string>> = { n: '\\d[\\d,.]*', verdict: '[a-z]+(?: [a-z]+)?' };
 
-function patternOf(form: string, entry: Entry): Pattern {
+function compilePattern(form: string, entry: Entry): Pattern {
   const phrases = new Set<string>();
   const escaped = form.replace(/\{\w+(?:\.\.\.)?\}|[^\w\s]/g, (part) => (part.length > 1 ? part : `\\${part}`));
-  const source = escaped.replace(VALUE, (_, name: string, isPhrase?: string) => {
+  const source = escaped.replace(PLACEHOLDER, (_, name: string, isPhrase?: string) => {
     if (isPhrase !== undefined) phrases.add(name);
     return `(?<${name}>${isPhrase === undefined ? (SPECIAL[name] ?? '\\S+') : '.+?'})`;
   });
-  return { matches: new RegExp(`^${source}$`), fixed: form.replace(VALUE, '').length, phrases, entry };
+  return { matches: new RegExp(`^${source}$`), fixed: form.replace(PLACEHOLDER, '').length, phrases, entry };
 }

@@ -2,9 +2,9 @@
 import { type ShownSetting, valueText } from '../../sim/recording/exercise.ts';
 import { t } from '../language/t.ts';
 import type { Act } from '../remote.ts';
-import type { PlainExercise } from '../worker/lesson-view.ts';
+import type { ExerciseView } from '../worker/lesson-view.ts';
 
-export function Exercise({ exercise, act }: { readonly exercise: PlainExercise; readonly act: Act }) {
+export function Exercise({ exercise, act }: { readonly exercise: ExerciseView; readonly act: Act }) {
   const { task, settings, exceeds } = exercise;
   return (
     <>

@@ -1,22 +1,22 @@
 /** A lesson fills the left side: a note and a question, and at the end an exercise. Its rules are in the session. */
 import { type KeyboardEvent, useEffect, useEffectEvent } from 'react';
-import { clock } from '../format.ts';
+import { formatClock } from '../format.ts';
 import { t } from '../language/t.ts';
 import { Card } from '../picture/aside.tsx';
-import { Toned } from '../picture/shapes.tsx';
+import { StyledText } from '../picture/shapes.tsx';
 import type { Act } from '../remote.ts';
-import type { PlainLesson } from '../worker/lesson-view.ts';
+import type { LessonView } from '../worker/lesson-view.ts';
 import type { PageState } from '../worker/page-state.ts';
 import { Exercise } from './exercise.tsx';
-import { Next, nextAddress } from './next.tsx';
-import { keepWork } from './progress.ts';
+import { NextLessonLink, nextLessonUrl } from './next.tsx';
+import { saveWork } from './progress.ts';
 import { Question } from './question.tsx';
 import { Results } from './results.tsx';
 import { Steps } from './steps.tsx';
 
 interface LessonProps {
   readonly page: PageState;
-  readonly lesson: PlainLesson;
+  readonly lesson: LessonView;
   readonly act: Act;
 }
 
@@ -31,7 +31,7 @@ export function Lesson({ page, lesson, act, isOwn }: LessonProps & { readonly is
       <section className="lesson" key={isOver ? 'end' : stop}>
         {!isOver && <Stop page={page} lesson={lesson} act={act} />}
         {isOver && (exercise === null ? <End {...lesson} /> : <Exercise exercise={exercise} act={act} />)}
-        {isOver && <Next next={next} />}
+        {isOver && <NextLessonLink next={next} />}
       </section>
       {exercise === null ? <Caption page={page} /> : <Results exercise={exercise} />}
       <Steps lesson={lesson} act={act} />
@@ -52,7 +52,7 @@ function Stop({ page, lesson: { heading, paragraphs, question, inspects }, act }
   );
 }
 
-function End({ agreed }: PlainLesson) {
+function End({ agreed }: LessonView) {
   return (
     <>
       <h1>{t('The end. You can go on with this run.')}</h1>
@@ -65,23 +65,23 @@ function End({ agreed }: PlainLesson) {
 function Caption({ page: { nowUs, scene } }: Pick<LessonProps, 'page'>) {
   return (
     <p className="caption">
-      <time>{clock(nowUs)}</time>
+      <time>{formatClock(nowUs)}</time>
       <span>
-        <Toned words={scene.now} />
+        <StyledText words={scene.now} />
       </span>
     </p>
   );
 }
 
 /** Keeps the reader's work, and opens the next lesson when the reader asks for it. */
-function useProgress({ id, work, leaves, next }: PlainLesson, isOwn: boolean): void {
+function useProgress({ id, work, leaves, next }: LessonView, isOwn: boolean): void {
   // Each frame brings a new object, so the text says whether it has changed.
   const text = JSON.stringify(work);
   useEffect(() => {
-    if (isOwn) keepWork(id, JSON.parse(text));
+    if (isOwn) saveWork(id, JSON.parse(text));
   }, [id, text, isOwn]);
   const leave = useEffectEvent(() => {
-    const address = nextAddress(next);
+    const address = nextLessonUrl(next);
     if (address !== null) location.assign(address);
   });
   useEffect(() => {
@@ -95,6 +95,6 @@ function leaveSpaceToButtons(event: KeyboardEvent): void {
 }
 
 /** Whether the reader can choose this process now. */
-export function isOpenChoice(lesson: PlainLesson | null, peer: string): boolean {
+export function isOpenChoice(lesson: LessonView | null, peer: string): boolean {
   return lesson?.question?.isOpen === true && lesson.choices.some((choice) => choice.peer === peer);
 }

@@ -1,18 +1,18 @@
 /** The way from the end of a lesson to the next one. */
 import type { NextLesson } from '../../sim/recording/course.ts';
-import { onSite, site } from '../hosting.ts';
+import { site, siteUrl } from '../hosting.ts';
 import { t } from '../language/t.ts';
 
 /** Null unless this page is a lesson of a site: a file or a link has only one lesson in it. */
-export function nextAddress(next: NextLesson | null): string | null {
-  const isOnSite = site !== undefined && location.href.startsWith(onSite('lessons/'));
+export function nextLessonUrl(next: NextLesson | null): string | null {
+  const isOnSite = site !== undefined && location.href.startsWith(siteUrl('lessons/'));
   return next !== null && isOnSite
     ? new URL(`${encodeURIComponent(next.name)}.html${location.search}`, location.href).href
     : null;
 }
 
-export function Next({ next }: { readonly next: NextLesson | null }) {
-  const address = nextAddress(next);
+export function NextLessonLink({ next }: { readonly next: NextLesson | null }) {
+  const address = nextLessonUrl(next);
   const words = next === null ? null : t('Next: {title}', { title: t(next.title) });
   return (
     <p className="onward">

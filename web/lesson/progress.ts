@@ -4,7 +4,7 @@ import type { Work } from '../../sim/recording/work.ts';
 const KEY = 'peerscope.lessons';
 
 /** Anything may be stored there: `workIn` checks it. */
-export function keptWork(): Readonly<Record<string, Partial<Work> | undefined>> {
+export function loadWork(): Readonly<Record<string, Partial<Work> | undefined>> {
   try {
     return { ...JSON.parse(localStorage.getItem(KEY) ?? '{}') };
   } catch {
@@ -12,9 +12,9 @@ export function keptWork(): Readonly<Record<string, Partial<Work> | undefined>> 
   }
 }
 
-export function keepWork(id: string, work: Work): void {
+export function saveWork(id: string, work: Work): void {
   try {
-    localStorage.setItem(KEY, JSON.stringify({ ...keptWork(), [id]: work }));
+    localStorage.setItem(KEY, JSON.stringify({ ...loadWork(), [id]: work }));
   } catch {
     // A browser may forbid it, as in a frame of another site. The lesson works all the same.
   }

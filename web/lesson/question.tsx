@@ -34,7 +34,7 @@ export function Question({ question, act }: { readonly question: Asked; readonly
             ))}
           </ul>
           <p ref={said} role="status" className="feedback" data-kind={kind}>
-            {feedback !== null && <Said {...feedback} />}
+            {feedback !== null && <FeedbackText {...feedback} />}
           </p>
         </>
       )}
@@ -42,7 +42,7 @@ export function Question({ question, act }: { readonly question: Asked; readonly
   );
 }
 
-function Said({ kind, because, answer }: Feedback) {
+function FeedbackText({ kind, because, answer }: Feedback) {
   return (
     <>
       <b>{kind === 'right' ? t('Right.') : t('No.')}</b> {t(because)} {kind === 'again' && <b>{t('Try again.')}</b>}

@@ -1,11 +1,11 @@
 /** In place of the picture: the goal of the exercise, and what the reader's tries gave. */
 import { overridesOf, type ShownTry } from '../../sim/recording/exercise.ts';
-import { onSite, site, version } from '../hosting.ts';
-import { said, t } from '../language/t.ts';
-import { packed } from '../link.ts';
-import type { PlainExercise } from '../worker/lesson-view.ts';
+import { site, siteUrl, version } from '../hosting.ts';
+import { t, tRun } from '../language/t.ts';
+import { encodeRun } from '../link.ts';
+import type { ExerciseView } from '../worker/lesson-view.ts';
 
-export function Results({ exercise }: { readonly exercise: PlainExercise }) {
+export function Results({ exercise }: { readonly exercise: ExerciseView }) {
   const { goal, seeds, tries, trying, hint, solved, scenario } = exercise;
   const last = tries.at(-1);
   const runs = trying === null ? last?.runs : undefined;
@@ -14,7 +14,7 @@ export function Results({ exercise }: { readonly exercise: PlainExercise }) {
     <section className="results" aria-busy={trying !== null} aria-label={t('Results')}>
       <p className="goal">
         <small>{t('The goal, in each of these runs')}</small>
-        {goal.map(said).join('; ')}
+        {goal.map(tRun).join('; ')}
       </p>
       <ol className="seeds">
         {seeds.map((seed, index) => (
@@ -31,7 +31,7 @@ export function Results({ exercise }: { readonly exercise: PlainExercise }) {
         )}
         {missed !== undefined && (
           <p className="feedback" data-kind="again">
-            <b>{t('Not yet.')}</b> {t('With seed {n}, {finding}', { n: missed.seed, finding: said(missed.finding) })}
+            <b>{t('Not yet.')}</b> {t('With seed {n}, {finding}', { n: missed.seed, finding: tRun(missed.finding) })}
           </p>
         )}
         {trying === null && solved !== null && (
@@ -45,7 +45,7 @@ export function Results({ exercise }: { readonly exercise: PlainExercise }) {
           </p>
         )}
       </div>
-      {last !== undefined && <Tries tries={tries} scenario={scenario} />}
+      {last !== undefined && <Attempts tries={tries} scenario={scenario} />}
       <details>
         <summary>{t('The scenario')}</summary>
         <pre>{scenario}</pre>
@@ -54,7 +54,7 @@ export function Results({ exercise }: { readonly exercise: PlainExercise }) {
   );
 }
 
-function Tries({ tries, scenario }: Pick<PlainExercise, 'tries' | 'scenario'>) {
+function Attempts({ tries, scenario }: Pick<ExerciseView, 'tries' | 'scenario'>) {
   return (
     <table className="tries">
       <thead>
@@ -75,7 +75,7 @@ function Tries({ tries, scenario }: Pick<PlainExercise, 'tries' | 'scenario'>) {
               <td>{each.changes.map((change) => change.replace(/^(config|traits)\./, '')).join(', ') || t('none')}</td>
               <td>{t('{n} of {all}', { n: each.passed, all: each.runs.length })}</td>
               <td>{each.runs[0].messages.toLocaleString(document.documentElement.lang)}</td>
-              <td>{site !== undefined && <Watch attempt={each} scenario={scenario} />}</td>
+              <td>{site !== undefined && <WatchButton attempt={each} scenario={scenario} />}</td>
             </tr>
           ))
           .reverse()}
@@ -85,10 +85,16 @@ function Tries({ tries, scenario }: Pick<PlainExercise, 'tries' | 'scenario'>) {
 }
 
 /** Opens a run of this try: the first one that missed the goal, if there is one. */
-function Watch({ attempt: { values, runs }, scenario }: { readonly attempt: ShownTry; readonly scenario: string }) {
+function WatchButton({
+  attempt: { values, runs },
+  scenario,
+}: {
+  readonly attempt: ShownTry;
+  readonly scenario: string;
+}) {
   const watch = async () => {
     const { seed } = runs.find(({ passed }) => !passed) ?? runs[0];
-    const address = await packed({
+    const address = await encodeRun({
       engine: version ?? '',
       scenario: { file: 'exercise.yaml', text: scenario },
       seed: String(seed),
@@ -97,7 +103,7 @@ function Watch({ attempt: { values, runs }, scenario }: { readonly attempt: Show
       event: null,
       fingerprint: null,
     });
-    open(`${onSite('run.html')}#${address}`, '_blank', 'noopener');
+    open(`${siteUrl('run.html')}#${address}`, '_blank', 'noopener');
   };
   return (
     <button type="button" className="link" onClick={watch}>

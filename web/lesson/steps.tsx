@@ -3,10 +3,10 @@ import { useEffect, useRef } from 'react';
 import type { LessonAction } from '../../sim/recording/lesson.ts';
 import { t } from '../language/t.ts';
 import type { Act } from '../remote.ts';
-import type { PlainLesson } from '../worker/lesson-view.ts';
-import { nextAddress } from './next.tsx';
+import type { LessonView } from '../worker/lesson-view.ts';
+import { nextLessonUrl } from './next.tsx';
 
-export function Steps({ lesson, act }: { readonly lesson: PlainLesson; readonly act: Act }) {
+export function Steps({ lesson, act }: { readonly lesson: LessonView; readonly act: Act }) {
   const { stop, stops, hasExercise, isOver, question, work } = lesson;
   const go = (step: LessonAction) => () => act({ kind: 'lesson', step });
   const here = isOver && hasExercise ? stops : stop;
@@ -16,7 +16,7 @@ export function Steps({ lesson, act }: { readonly lesson: PlainLesson; readonly 
   useEffect(() => {
     if (isAnswered) main.current?.focus({ preventScroll: true });
   }, [isAnswered]);
-  const isPossible = mayGoOn(lesson);
+  const isPossible = canContinue(lesson);
   return (
     <nav className="steps" aria-label={t('Stops of the lesson')}>
       <button type="button" disabled={stop === 0 && !isOver} onClick={go({ kind: 'back' })}>
@@ -34,7 +34,7 @@ export function Steps({ lesson, act }: { readonly lesson: PlainLesson; readonly 
           />
         ))}
       </span>
-      <small>{here === stops ? t('Exercise') : placeText(lesson)}</small>
+      <small>{here === stops ? t('Exercise') : positionText(lesson)}</small>
       {Object.keys(work.answers).length + work.tries.length > 0 && (isOver || stop === 0) && (
         <button type="button" className="link" onClick={go({ kind: 'again' })}>
           {t('Start again')}
@@ -47,24 +47,24 @@ export function Steps({ lesson, act }: { readonly lesson: PlainLesson; readonly 
         aria-disabled={!isPossible}
         onClick={isPossible ? go({ kind: 'next' }) : undefined}
       >
-        {onwardText(lesson)}
+        {nextActionText(lesson)}
       </button>
     </nav>
   );
 }
 
-function placeText({ part, stop, stops }: PlainLesson): string {
+function positionText({ part, stop, stops }: LessonView): string {
   return part !== null && stops === 1 ? t('Part {n}', { n: part }) : t('{n} of {all}', { n: stop + 1, all: stops });
 }
 
-function mayGoOn({ onward, isOnTheWay, isOver, exercise, next }: PlainLesson): boolean {
+function canContinue({ onward, isOnTheWay, isOver, exercise, next }: LessonView): boolean {
   if (isOnTheWay) return true;
   if (onward === 'a try') return exercise?.trying === null && exercise.exceeds === null;
-  if (isOver) return nextAddress(next) !== null;
+  if (isOver) return nextLessonUrl(next) !== null;
   return onward !== 'a guess';
 }
 
-function onwardText({ onward, isOnTheWay, explains, question }: PlainLesson): string {
+function nextActionText({ onward, isOnTheWay, explains, question }: LessonView): string {
   if (isOnTheWay) return t('Skip');
   if (explains && onward !== 'a guess') return t('Why?');
   switch (onward) {

@@ -1,7 +1,7 @@
 /** The parts of a scene that stand beside its picture. */
 import type { Scene, SceneCurve } from '../../sim/index.ts';
 import { formatDuration } from '../../sim/time.ts';
-import { Toned } from './shapes.tsx';
+import { StyledText } from './shapes.tsx';
 
 export function Aside({ scene: { bars = [], curve, list = [], hint, card } }: { readonly scene: Scene }) {
   const most = Math.max(1, ...bars.map(({ value }) => value));
@@ -28,7 +28,7 @@ export function Aside({ scene: { bars = [], curve, list = [], hint, card } }: { 
       <ul className="lines">
         {list.slice(0, 9).map((words, index) => (
           <li key={index}>
-            <Toned words={words} />
+            <StyledText words={words} />
           </li>
         ))}
       </ul>
@@ -45,7 +45,7 @@ export function Card({ scene: { card = [] } }: { readonly scene: Scene }) {
           <tr key={index}>
             <th>{name}</th>
             <td>
-              <Toned words={words} />
+              <StyledText words={words} />
             </td>
           </tr>
         ))}

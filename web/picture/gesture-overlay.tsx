@@ -2,42 +2,42 @@
 import { type CSSProperties, useEffect, useEffectEvent, useRef } from 'react';
 import { along, type Curve, distance, type Point } from '../../session/picture/sheet.ts';
 import { t } from '../language/t.ts';
-import { type HandsProps, isOff, useGestures } from './gestures.ts';
+import { type GestureProps, isCrashDrag, useGestures } from './gestures.ts';
 import { cross, point } from './shapes.tsx';
-import { cutsOf } from './targets.ts';
-import type { Framed } from './viewport.ts';
+import { findCutLinks } from './targets.ts';
+import type { PictureView } from './viewport.ts';
 
-const pathOf = ([from, towards, to]: Curve) => `M${point(from)}Q${point(towards)} ${point(to)}`;
+const curvePath = ([from, towards, to]: Curve) => `M${point(from)}Q${point(towards)} ${point(to)}`;
 
-export function Hands(props: HandsProps) {
+export function GestureOverlay(props: GestureProps) {
   const { page, view } = props;
   const { drag: held, mouse, pointed, chosen, close } = useGestures(props);
   const drag = held !== null && distance(held.from, held.to) > 8 ? held : null;
   const place = chosen ?? (pointed?.kind === 'place' ? pointed : null);
-  const cuts = cutsOf(page, view);
+  const cuts = findCutLinks(page, view);
   if (drag === null && pointed === null && chosen === null && cuts.length === 0) return null;
   return (
     <>
       <svg className="hands" width={view.width} height={view.height} aria-hidden="true">
         {cuts.map((curve, index) => (
           <g key={index} className="cut">
-            <path d={pathOf(curve)} />
+            <path d={curvePath(curve)} />
             <path d={cross(along(curve, 0.5), 7)} />
           </g>
         ))}
-        {pointed?.kind === 'line' && <path className="pointed" d={pathOf(pointed.curve)} />}
+        {pointed?.kind === 'line' && <path className="pointed" d={curvePath(pointed.curve)} />}
         {place !== null && <circle cx={place.at.x} cy={place.at.y} r={8} />}
         {drag !== null && (
-          <g className={isOff(drag) ? 'dragged off' : 'dragged'}>
+          <g className={isCrashDrag(drag) ? 'dragged off' : 'dragged'}>
             <path d={`M${point(drag.from)}L${point(drag.to)}`} />
             <circle cx={drag.to.x} cy={drag.to.y} r={11} />
-            {isOff(drag) && <path d={cross(drag.to, 4)} />}
+            {isCrashDrag(drag) && <path d={cross(drag.to, 4)} />}
           </g>
         )}
       </svg>
       {drag !== null && (
         <p className="tip" style={beside(drag.to, view)}>
-          {isOff(drag)
+          {isCrashDrag(drag)
             ? t('Let go to crash {peer}', { peer: drag.peer.name })
             : t('Drag further to crash {peer}', { peer: drag.peer.name })}
         </p>
@@ -49,27 +49,27 @@ export function Hands(props: HandsProps) {
             : t('Click to cut the line between {a} and {b}', { a: pointed.ends[0].name, b: pointed.ends[1].name })}
         </p>
       )}
-      {chosen !== null && <Offer {...props} place={chosen.place} at={chosen.at} close={close} />}
+      {chosen !== null && <RingMenu {...props} place={chosen.place} at={chosen.at} close={close} />}
     </>
   );
 }
 
 /** Beside a point, on the side that has more room. */
-function beside({ x, y }: Point, { width, height }: Framed): CSSProperties {
+function beside({ x, y }: Point, { width, height }: PictureView): CSSProperties {
   return {
     ...(x < width / 2 ? { left: x + 16 } : { right: width - x + 16 }),
     ...(y < height / 2 ? { top: y + 16 } : { bottom: height - y + 16 }),
   };
 }
 
-interface OfferProps extends HandsProps {
+interface RingMenuProps extends GestureProps {
   readonly place: number;
   readonly at: Point;
   readonly close: () => void;
 }
 
 /** What can be done at a place of the ring. The selected peer asks, or else the first member. */
-function Offer({ page, view, act, place, at, close }: OfferProps) {
+function RingMenu({ page, view, act, place, at, close }: RingMenuProps) {
   const box = useRef<HTMLDivElement>(null);
   useEffect(() => box.current?.querySelector('button')?.focus(), []);
   // After a zoom, the place is somewhere else.

@@ -9,12 +9,12 @@ import { crash, cutLink } from '../../session/what-if.ts';
 import type { Act } from '../remote.ts';
 import type { PageState } from '../worker/page-state.ts';
 import { type Target, targetAt } from './targets.ts';
-import type { Framed } from './viewport.ts';
+import type { PictureView } from './viewport.ts';
 
-export interface HandsProps {
+export interface GestureProps {
   readonly picture: RefObject<SVGSVGElement | null>;
   readonly page: PageState;
-  readonly view: Framed;
+  readonly view: PictureView;
   readonly act: Act;
   /** A click would lose a message. */
   readonly isOnMessage: boolean;
@@ -27,12 +27,12 @@ export interface Drag {
 }
 
 /** In pixels: a peer that is dragged this far crashes. */
-const OFF = 56;
-export const isOff = ({ from, to }: Drag) => distance(from, to) >= OFF;
+const CRASH_DISTANCE = 56;
+export const isCrashDrag = ({ from, to }: Drag) => distance(from, to) >= CRASH_DISTANCE;
 
 /** A double click shows the whole picture, so a cut waits for the second click. */
 const DOUBLE_CLICK_MS = 300;
-const MOUSE_REACH = 6;
+const MOUSE_TOLERANCE = 6;
 const EVENTS = [
   'pointerdown',
   'pointermove',
@@ -43,7 +43,7 @@ const EVENTS = [
   'dblclick',
 ] as const;
 
-export function useGestures({ picture, page, view, act, isOnMessage }: HandsProps) {
+export function useGestures({ picture, page, view, act, isOnMessage }: GestureProps) {
   const [drag, setDrag] = useState<Drag | null>(null);
   /** Where the mouse is, unless it is on a peer. */
   const [mouse, setMouse] = useState<Point | null>(null);
@@ -78,9 +78,10 @@ export function useGestures({ picture, page, view, act, isOnMessage }: HandsProp
       setDrag(drag && { ...drag, to });
       setMouse(pointerType === 'mouse' && buttons === 0 && peer === null ? to : null);
     } else if (type === 'click') {
-      if (peer === null && !isOnMessage) click(targetAt(to, page, view, pointerType === 'touch' ? 14 : MOUSE_REACH));
+      if (peer === null && !isOnMessage)
+        click(targetAt(to, page, view, pointerType === 'touch' ? 14 : MOUSE_TOLERANCE));
     } else {
-      if (type === 'pointerup' && drag !== null && isOff({ ...drag, to }))
+      if (type === 'pointerup' && drag !== null && isCrashDrag({ ...drag, to }))
         act({ kind: 'whatIf', action: crash([drag.peer]) });
       if (type === 'dblclick') {
         clearTimeout(cutting.current);
@@ -97,6 +98,6 @@ export function useGestures({ picture, page, view, act, isOnMessage }: HandsProp
   }, [picture]);
 
   const isPointing = isOn && mouse !== null && !isOnMessage && chosen === null;
-  const pointed = isPointing ? targetAt(mouse, page, view, MOUSE_REACH) : null;
+  const pointed = isPointing ? targetAt(mouse, page, view, MOUSE_TOLERANCE) : null;
   return { drag, mouse, pointed, chosen: isOn ? chosen : null, close: () => setChosen(null) };
 }

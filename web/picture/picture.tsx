@@ -1,14 +1,14 @@
 /** Paints a sheet as SVG. */
 
 import { heading, type Point, type Spot } from '../../session/picture/sheet.ts';
-import { said } from '../language/t.ts';
+import { tRun } from '../language/t.ts';
 import type { PageState } from '../worker/page-state.ts';
-import { cellPath, cross, disc, point, Shape, Toned } from './shapes.tsx';
-import { choiceOf, type Framed } from './viewport.ts';
+import { cellPath, cross, disc, point, Shape, StyledText } from './shapes.tsx';
+import { findChoice, type PictureView } from './viewport.ts';
 
 interface PictureProps {
   readonly page: PageState;
-  readonly view: Framed;
+  readonly view: PictureView;
   readonly onSelect: (address: number) => void;
 }
 
@@ -65,7 +65,7 @@ export function Picture(props: PictureProps) {
         spots.map(
           (spot, index) =>
             spot.mark.weight >= 2 &&
-            choiceOf(props.page, spot.mark.process) === undefined && (
+            findChoice(props.page, spot.mark.process) === undefined && (
               <g key={index} className={`is-${spot.mark.tone}`} pointerEvents="none">
                 <Shape mark={spot.mark} at={pixel(spot)} r={spot.size * unit} />
               </g>
@@ -78,7 +78,7 @@ export function Picture(props: PictureProps) {
           {...pixel(text)}
           textAnchor={ANCHORS[2 * text.align]}
         >
-          <Toned words={text.words} as="tspan" />
+          <StyledText words={text.words} as="tspan" />
         </text>
       ))}
     </g>
@@ -120,14 +120,14 @@ function Process({
 }: PictureProps & { readonly spot: Spot; readonly address: number }) {
   const { mark } = spot;
   const [at, r] = [view.pixel(spot), spot.size * view.unit];
-  const choice = choiceOf(page, address);
+  const choice = findChoice(page, address);
   const around = { cx: at.x, cy: at.y, r: Math.max(12, (mark.shape === 'square' ? 1.25 * r : r) + 4) };
   return (
     // biome-ignore lint/a11y/useSemanticElements: a button cannot stand in a drawing
     <g
       role="button"
       tabIndex={-1}
-      aria-label={`${choice === undefined ? '' : `${choice.letter}: `}${page.peers[address].name}, ${said(mark.word)}`}
+      aria-label={`${choice === undefined ? '' : `${choice.letter}: `}${page.peers[address].name}, ${tRun(mark.word)}`}
       className={`peer is-${mark.tone}${page.selected === address ? ' chosen' : ''}`}
       data-address={address}
       onClick={() => onSelect(address)}

@@ -2,7 +2,7 @@
 import type { Peer } from '../../session/moment.ts';
 import { along, type Curve, distance, heading, type Point } from '../../session/picture/sheet.ts';
 import type { PageState } from '../worker/page-state.ts';
-import type { Framed } from './viewport.ts';
+import type { PictureView } from './viewport.ts';
 
 export type Target =
   /** `at` is its point on the ring, in pixels. */
@@ -10,11 +10,16 @@ export type Target =
   | { readonly kind: 'line'; readonly ends: readonly [Peer, Peer]; readonly curve: Curve };
 
 /** @param reach how far from the pointer it may be, in pixels. */
-export function targetAt(pointer: Point, page: PageState, view: Framed, reach: number): Target | null {
-  return placeAt(pointer, page, view, reach) ?? lineAt(pointer, page, view, reach);
+export function targetAt(pointer: Point, page: PageState, view: PictureView, reach: number): Target | null {
+  return identifierAt(pointer, page, view, reach) ?? linkAt(pointer, page, view, reach);
 }
 
-function placeAt(pointer: Point, { scene }: PageState, { sheet, unit, pixel }: Framed, reach: number): Target | null {
+function identifierAt(
+  pointer: Point,
+  { scene }: PageState,
+  { sheet, unit, pixel }: PictureView,
+  reach: number,
+): Target | null {
   if (sheet.ring === null || scene.places === undefined) return null;
   const [centre, radius] = [pixel(sheet.ring), sheet.ring.radius * unit];
   if (Math.abs(distance(pointer, centre) - radius) > reach + 3) return null;
@@ -25,7 +30,7 @@ function placeAt(pointer: Point, { scene }: PageState, { sheet, unit, pixel }: F
   return { kind: 'place', place, at: { x: centre.x + radius * x, y: centre.y + radius * y } };
 }
 
-function lineAt(pointer: Point, { peers }: PageState, { sheet, pixel }: Framed, reach: number): Target | null {
+function linkAt(pointer: Point, { peers }: PageState, { sheet, pixel }: PictureView, reach: number): Target | null {
   let nearest: Target | null = null;
   let least = reach;
   for (const { ends, curve: places } of sheet.strokes) {
@@ -39,7 +44,7 @@ function lineAt(pointer: Point, { peers }: PageState, { sheet, pixel }: Framed, 
   return nearest;
 }
 
-const inPixels = ([a, b, c]: Curve, pixel: Framed['pixel']): Curve => [pixel(a), pixel(b), pixel(c)];
+const inPixels = ([a, b, c]: Curve, pixel: PictureView['pixel']): Curve => [pixel(a), pixel(b), pixel(c)];
 
 /** Tries a point of the curve every few pixels. */
 function distanceTo(curve: Curve, pointer: Point): number {
@@ -50,7 +55,10 @@ function distanceTo(curve: Curve, pointer: Point): number {
 }
 
 /** The lines that the user has cut up to this moment, in pixels. */
-export function cutsOf({ injections, events, peers }: PageState, { sheet, pixel }: Framed): readonly Curve[] {
+export function findCutLinks(
+  { injections, events, peers }: PageState,
+  { sheet, pixel }: PictureView,
+): readonly Curve[] {
   const actions = injections.filter(({ afterEvent }) => afterEvent <= events).map(({ action }) => action);
   return actions.slice(actions.findLastIndex(({ kind }) => kind === 'heal') + 1).flatMap((action) => {
     const ends = action.kind === 'partition' ? action.sides.flat() : [];

@@ -3,7 +3,7 @@ import { layOut } from '../../session/picture/layout.ts';
 import type { Point, Sheet } from '../../session/picture/sheet.ts';
 import type { PageState } from '../worker/page-state.ts';
 
-export interface Frame {
+export interface ZoomState {
   readonly width: number;
   readonly height: number;
   /** 1 shows the whole picture. */
@@ -13,7 +13,7 @@ export interface Frame {
   readonly top: number;
 }
 
-export interface Framed extends Frame {
+export interface PictureView extends ZoomState {
   readonly sheet: Sheet;
   /** Pixels for the width of a letter. */
   readonly unit: number;
@@ -22,7 +22,7 @@ export interface Framed extends Frame {
 
 const MARGIN = 12;
 
-export function framed(page: PageState, frame: Frame): Framed {
+export function layOutView(page: PageState, frame: ZoomState): PictureView {
   const { scene, lesson } = page;
   const { width, height, scale, left, top } = frame;
   // A lesson and a full screen are read from afar, and a few marks can be large.
@@ -33,7 +33,7 @@ export function framed(page: PageState, frame: Frame): Framed {
     Math.min(isFar ? 15 : scene.marks.length <= 48 ? 11.5 : 9, Math.min(width, 1.15 * height) / letters),
   );
   const marks = scene.marks.map((mark) =>
-    choiceOf(page, mark.process) === undefined ? mark : { ...mark, weight: 3, least: 1.5 },
+    findChoice(page, mark.process) === undefined ? mark : { ...mark, weight: 3, least: 1.5 },
   );
   const room = { width: (width - 2 * MARGIN) / unit, height: (height - 2 * MARGIN) / unit };
   const sheet = layOut({ ...scene, marks }, { ...room, isGrid: false, widthOf: ({ length }) => length }, scale);
@@ -46,6 +46,6 @@ export function framed(page: PageState, frame: Frame): Framed {
 }
 
 /** What the reader of a lesson can choose this process as. */
-export function choiceOf({ lesson, peers }: PageState, address = -1) {
+export function findChoice({ lesson, peers }: PageState, address = -1) {
   return lesson?.choices.find(({ peer }) => peer === peers[address]?.name);
 }

@@ -1,6 +1,6 @@
 /** Chooses a challenge, and says whether the last run solves it. */
-import { said, t } from '../language/t.ts';
-import { isSolved, type PlayState, type Tried } from './state.ts';
+import { t, tRun } from '../language/t.ts';
+import { type FinishedRun, isSolved, type PlayState } from './state.ts';
 import type { PlayStore } from './store.ts';
 
 export function Challenges({ store, state }: { readonly store: PlayStore; readonly state: PlayState }) {
@@ -42,7 +42,7 @@ export function Challenges({ store, state }: { readonly store: PlayStore; readon
   );
 }
 
-function Verdict({ run, onSolution }: { readonly run: Tried; readonly onSolution: () => void }) {
+function Verdict({ run, onSolution }: { readonly run: FinishedRun; readonly onSolution: () => void }) {
   return (
     <>
       {isSolved(run) ? (
@@ -62,7 +62,7 @@ function Verdict({ run, onSolution }: { readonly run: Tried; readonly onSolution
           <li key={text} className={result === 'passed' ? 'good' : 'wrong'}>
             <b>{result === 'passed' ? '✓' : '✕'}</b>
             <span>
-              {said(text)} <i>– {said(finding)}</i>
+              {tRun(text)} <i>– {tRun(finding)}</i>
             </span>
           </li>
         ))}

@@ -1,8 +1,8 @@
 /** The new run beside the old one: the share of right answers, and what it hides. */
 import { capitalized, formatNumber, formatShare, formatValue } from '../../sim/report/format.ts';
 import type { Control } from '../../sim/scenario/play.ts';
-import { said, t } from '../language/t.ts';
-import type { PlayState, Tried } from './state.ts';
+import { t, tRun } from '../language/t.ts';
+import type { FinishedRun, PlayState } from './state.ts';
 
 export function labelAt({ positions }: Control, position: number | null): string {
   return position === null ? t('another value') : t(positions[position].label);
@@ -10,7 +10,7 @@ export function labelAt({ positions }: Control, position: number | null): string
 
 export function Comparison({ state }: { readonly state: PlayState }) {
   const { play, before, now, progress, refusal } = state;
-  const row = (name: string, textOf: (run: Tried) => string, className?: string) => (
+  const row = (name: string, textOf: (run: FinishedRun) => string, className?: string) => (
     <tr key={name} className={className}>
       <th scope="row">{name}</th>
       <td>{before && textOf(before)}</td>
@@ -28,21 +28,21 @@ export function Comparison({ state }: { readonly state: PlayState }) {
           </tr>
         </thead>
         <tbody>
-          {row(t('Right answers'), ({ right }) => figure(right, 'ratio'), 'share')}
+          {row(t('Right answers'), ({ right }) => formatMetric(right, 'ratio'), 'share')}
           {row(t('Unserved questions'), ({ unserved }) => formatNumber(unserved))}
           {row(t('Live at the end'), ({ live }) => formatNumber(live))}
           {row(t('Messages'), ({ messages }) => formatNumber(messages))}
           {play.show.map((name, index) =>
-            row(capitalized(said(name)), ({ shown }) => figure(shown[index].value, shown[index].unit)),
+            row(capitalized(tRun(name)), ({ shown }) => formatMetric(shown[index].value, shown[index].unit)),
           )}
         </tbody>
       </table>
       <progress aria-label={t('The next run')} value={progress ?? 0} />
       <p role="status">
-        <span className="unseen">{now && `${t('Right answers')}: ${figure(now.right, 'ratio')}. `}</span>
+        <span className="unseen">{now && `${t('Right answers')}: ${formatMetric(now.right, 'ratio')}. `}</span>
         {now?.guess != null && <b>{t('You guessed {guess}%.', { guess: now.guess })} </b>}
         {refusal === null ? (
-          differenceOf(state)
+          describeChanges(state)
         ) : (
           <span className="bad">{t('These values give no run. The reason stands below the controls.')}</span>
         )}
@@ -52,7 +52,7 @@ export function Comparison({ state }: { readonly state: PlayState }) {
 }
 
 /** The row's name says what is counted, so only times, shares and rates have a unit. */
-function figure(value: number | null, unit: string): string {
+function formatMetric(value: number | null, unit: string): string {
   if (value === null) return '–';
   if (unit === 'ratio') return formatShare(value, 1);
   if (unit === 'us') return formatValue(Number(value.toPrecision(3)), unit);
@@ -60,7 +60,7 @@ function figure(value: number | null, unit: string): string {
 }
 
 /** `Time-out: 1s → 200ms`. */
-function differenceOf({ play, before, now }: PlayState): string {
+function describeChanges({ play, before, now }: PlayState): string {
   if (now === null) return '';
   if (now.changes > 0) return t('With your changes by hand. A control starts again without them.');
   if (before === null) return t('Move a control to compare two runs.');

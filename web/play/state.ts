@@ -3,7 +3,7 @@ import type { TrialResult } from '../../session/play/trial.ts';
 import type { Challenge, Play } from '../../sim/scenario/play.ts';
 
 /** A run that has been played to its end. */
-export interface Tried extends TrialResult {
+export interface FinishedRun extends TrialResult {
   /** For each control, as in `Control.at`. */
   readonly positions: readonly (number | null)[];
   /** The number of changes by hand. */
@@ -17,8 +17,8 @@ export interface Tried extends TrialResult {
 export interface PlayState {
   readonly play: Play;
   readonly positions: readonly (number | null)[];
-  readonly before: Tried | null;
-  readonly now: Tried | null;
+  readonly before: FinishedRun | null;
+  readonly now: FinishedRun | null;
   /** How much of the next run is done, from 0 to 1; null if none is being made. */
   readonly progress: number | null;
   /** The controls have moved, and the picture has not followed yet. */
@@ -31,7 +31,7 @@ export interface PlayState {
   readonly solved: readonly Challenge[];
 }
 
-export function beginningOf(play: Play): PlayState {
+export function initialPlayState(play: Play): PlayState {
   const positions = play.controls.map(({ at }) => at);
   return {
     play,
@@ -48,12 +48,12 @@ export function beginningOf(play: Play): PlayState {
 }
 
 /** Null for all but a number from 0 to 100. */
-export function guessIn(text: string): number | null {
+export function parseGuess(text: string): number | null {
   const guess = Number.parseFloat(text);
   return guess >= 0 && guess <= 100 ? guess : null;
 }
 
 /** A challenge is solved with the controls alone. */
-export function isSolved({ hasPassed, changes }: Tried): boolean {
+export function isSolved({ hasPassed, changes }: FinishedRun): boolean {
   return hasPassed && changes === 0;
 }

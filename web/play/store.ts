@@ -7,12 +7,12 @@ import type { TrialResult } from '../../session/play/trial.ts';
 import { type Challenge, moved, type Play, restarted } from '../../sim/scenario/play.ts';
 import type { RemoteSession } from '../remote.ts';
 import type { RunData } from '../run-data.ts';
-import type { Playable, TrialAnswer, TrialRequest } from '../worker/preview.ts';
-import { beginningOf, guessIn, isSolved, type PlayState } from './state.ts';
-import { writeAddress } from './url.ts';
+import type { Playable, PreviewRequest, PreviewResponse } from '../worker/preview.ts';
+import { initialPlayState, isSolved, type PlayState, parseGuess } from './state.ts';
+import { writeUrlOverrides } from './url.ts';
 
 /** A control that still moves opens no run. */
-const PAUSE_MS = 250;
+const DEBOUNCE_MS = 250;
 
 export class PlayStore {
   private readonly session: RemoteSession;
@@ -33,8 +33,8 @@ export class PlayStore {
   constructor(session: RemoteSession, playable: Playable) {
     this.session = session;
     this.shown = session.getSnapshot().run;
-    this.run = fromItsStart(this.shown, playable);
-    this.state = { ...beginningOf(playable.play), challenge: this.challengeOfSheet(playable.play) };
+    this.run = restartRun(this.shown, playable);
+    this.state = { ...initialPlayState(playable.play), challenge: this.submittedChallenge(playable.play) };
   }
 
   readonly subscribe = (listener: () => void): (() => void) => {
@@ -46,10 +46,10 @@ export class PlayStore {
 
   /** Makes the first figures, and new ones after each change by hand. @returns a function that ends this. */
   start(): () => void {
-    this.worker = new Worker(this.session.engine);
-    this.worker.onmessage = ({ data }: MessageEvent<TrialAnswer>) => this.receive(data);
+    this.worker = new Worker(this.session.workerUrl);
+    this.worker.onmessage = ({ data }: MessageEvent<PreviewResponse>) => this.receive(data);
     this.injections = this.session.getSnapshot().page?.injections ?? [];
-    this.try();
+    this.startPreview();
     const unsubscribe = this.session.subscribe(() => this.followPicture());
     return () => {
       unsubscribe();
@@ -85,18 +85,18 @@ export class PlayStore {
     this.id++;
     this.change({ progress: 0, isAhead: true });
     clearTimeout(this.timer);
-    this.timer = setTimeout(() => this.try(), PAUSE_MS);
+    this.timer = setTimeout(() => this.startPreview(), DEBOUNCE_MS);
   }
 
-  private try(): void {
+  private startPreview(): void {
     const { run, injections } = this;
     const overrides = run.overrides.concat(this.state.challenge?.goal ?? []);
-    const request: TrialRequest = { kind: 'trial', id: ++this.id, run: { ...run, overrides }, injections };
+    const request: PreviewRequest = { kind: 'trial', id: ++this.id, run: { ...run, overrides }, injections };
     this.worker?.postMessage(request);
     this.change({ progress: 0, refusal: null });
   }
 
-  private receive(answer: TrialAnswer): void {
+  private receive(answer: PreviewResponse): void {
     if (answer.id !== this.id) return;
     if (answer.kind === 'loaded') this.show(answer.positions);
     else if (answer.kind === 'progress') this.change({ progress: answer.share });
@@ -110,13 +110,13 @@ export class PlayStore {
     if (!this.state.isAhead) return;
     const { playing = false } = this.session.getSnapshot().page ?? {};
     this.session.open(this.run, [{ kind: 'goTo', timeUs: this.timeUs }, { kind: playing ? 'play' : 'pause' }]);
-    writeAddress(this.run);
+    writeUrlOverrides(this.run);
   }
 
   private finish(result: TrialResult): void {
     const { now: last, before, positions, challenge, solved, guess } = this.state;
     const changes = this.injections.length;
-    const now = { ...result, positions, changes, challenge, guess: guessIn(guess) };
+    const now = { ...result, positions, changes, challenge, guess: parseGuess(guess) };
     this.change({
       now,
       before: last?.fingerprint === now.fingerprint && `${last.positions}` === `${positions}` ? before : last,
@@ -134,19 +134,19 @@ export class PlayStore {
       if (run.overrides === this.run.overrides) this.change({ isAhead: false });
       else if (!this.state.isAhead && playable !== null) {
         // The reader has opened a file with the same scenario.
-        this.run = fromItsStart(run, playable);
-        this.change({ challenge: this.challengeOfSheet(this.state.play) });
-        this.try();
+        this.run = restartRun(run, playable);
+        this.change({ challenge: this.submittedChallenge(this.state.play) });
+        this.startPreview();
       }
     }
     if (this.state.isAhead || page === null || JSON.stringify(page.injections) === JSON.stringify(this.injections))
       return;
     this.injections = page.injections;
-    this.try();
+    this.startPreview();
   }
 
-  private challengeOfSheet({ challenges }: Play): Challenge | null {
-    const { sheet } = this.session.getSnapshot();
+  private submittedChallenge({ challenges }: Play): Challenge | null {
+    const { submission: sheet } = this.session.getSnapshot();
     return challenges.find(({ title }) => title === sheet?.challenge) ?? null;
   }
 
@@ -156,6 +156,6 @@ export class PlayStore {
   }
 }
 
-function fromItsStart(run: RunData, { seed, overrides }: Playable): RunData {
+function restartRun(run: RunData, { seed, overrides }: Playable): RunData {
   return { ...run, seed, overrides, recording: null, event: null, fingerprint: null };
 }

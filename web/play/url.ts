@@ -2,11 +2,11 @@
 import type { RunData } from '../run-data.ts';
 
 /** The run that the address stands for. Another one may be dropped on the page later. */
-let own: RunData | null = null;
+let pageRun: RunData | null = null;
 
 /** The page's run with the values in its address. */
-export function withAddress(run: RunData): RunData {
-  own = run;
+export function applyUrlOverrides(run: RunData): RunData {
+  pageRun = run;
   const edits = new URLSearchParams(location.search).getAll('set');
   if (edits.length === 0 || run.recording !== null) return run;
   return {
@@ -17,8 +17,8 @@ export function withAddress(run: RunData): RunData {
   };
 }
 
-export function writeAddress({ scenario, overrides }: RunData): void {
-  if (own === null || own.recording !== null || own.scenario.text !== scenario.text) return;
+export function writeUrlOverrides({ scenario, overrides }: RunData): void {
+  if (pageRun === null || pageRun.recording !== null || pageRun.scenario.text !== scenario.text) return;
   const address = new URL(location.href);
   address.searchParams.delete('set');
   for (const edit of overrides) address.searchParams.append('set', edit);

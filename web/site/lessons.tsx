@@ -1,18 +1,18 @@
 /** The cards of lessons on the first page, with what the reader has done on this device. */
-import { said, t } from '../language/t.ts';
-import { keptWork } from '../lesson/progress.ts';
+import { t, tRun } from '../language/t.ts';
+import { loadWork } from '../lesson/progress.ts';
 import type { LessonEntry } from './contents.ts';
-import { SketchOf } from './sketches.tsx';
+import { NamedSketch } from './sketches.tsx';
 
-export interface Standing {
+export interface LessonStatus {
   readonly lesson: LessonEntry;
   /** That of the first part that is not done. */
   readonly address: string;
   readonly progress: 'new' | 'begun' | 'done';
 }
 
-export function standingsOf(lessons: readonly LessonEntry[]): readonly Standing[] {
-  const kept = keptWork();
+export function loadLessonStatuses(lessons: readonly LessonEntry[]): readonly LessonStatus[] {
+  const kept = loadWork();
   return lessons.map((lesson) => {
     const { parts } = lesson;
     const open = parts.find(({ id }) => kept[id]?.isDone !== true);
@@ -22,7 +22,7 @@ export function standingsOf(lessons: readonly LessonEntry[]): readonly Standing[
   });
 }
 
-export function LessonCards({ standings }: { readonly standings: readonly Standing[] }) {
+export function LessonCards({ standings }: { readonly standings: readonly LessonStatus[] }) {
   return (
     <ol className="cards">
       {standings.map((standing) => (
@@ -32,15 +32,15 @@ export function LessonCards({ standings }: { readonly standings: readonly Standi
   );
 }
 
-function LessonCard({ lesson, address, progress }: Standing) {
+function LessonCard({ lesson, address, progress }: LessonStatus) {
   const { number, title, sketches, system, stops, minutes } = lesson;
   return (
     <li>
       <a className="card" href={address} data-progress={progress}>
-        <SketchOf names={sketches} />
+        <NamedSketch names={sketches} />
         <h3>{number === null ? t(title) : `${number}. ${t(title)}`}</h3>
         <small>
-          {system === null ? t('Several systems') : <span className="system">{said(system)}</span>},{' '}
+          {system === null ? t('Several systems') : <span className="system">{tRun(system)}</span>},{' '}
           {minutes === null ? t('{n} steps', { n: stops }) : t('{n} minutes', { n: minutes })}
           {progress !== 'new' && <b className="progress">{progress === 'done' ? t('✓ done') : t('begun')}</b>}
         </small>

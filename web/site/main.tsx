@@ -2,16 +2,16 @@
 
 import { createRoot } from 'react-dom/client';
 import { Logo } from '../components/icon.tsx';
-import { followGround, GroundButton } from '../components/theme.tsx';
+import { followTheme, ThemeButton } from '../components/theme.tsx';
 import { drawInLanguage } from '../language/choice.ts';
 import { LanguageMenu, TranslationNote } from '../language/menu.tsx';
 import { ENGLISH, language, t } from '../language/t.ts';
 import type { Contents, SystemEntry } from './contents.ts';
-import { LessonCards, standingsOf } from './lessons.tsx';
-import { SketchOf } from './sketches.tsx';
+import { LessonCards, loadLessonStatuses } from './lessons.tsx';
+import { NamedSketch } from './sketches.tsx';
 
 /** In the order in which they are easiest to learn. */
-const abouts = (): Readonly<Record<string, readonly [name: string, about: string]>> => ({
+const systemSummaries = (): Readonly<Record<string, readonly [name: string, about: string]>> => ({
   chord: ['Chord', t('Peers on a ring. Each one stores the keys just before it.')],
   supernode: [t('Supernodes'), t('They know who has which file, and ask each other.')],
   superpeer: [t('Superpeers'), t('Each peer asks its superpeer, and they ask on.')],
@@ -19,16 +19,16 @@ const abouts = (): Readonly<Record<string, readonly [name: string, about: string
   gossip: [t('Gossip'), t('Peers tell each other what they have heard.')],
 });
 
-const ranked = (systems: readonly SystemEntry[]) => {
-  const order = Object.keys(abouts());
+const sortSystems = (systems: readonly SystemEntry[]) => {
+  const order = Object.keys(systemSummaries());
   return systems.toSorted((a, b) => order.indexOf(a.name) - order.indexOf(b.name));
 };
 
 /** The lessons beside the first words. */
-const FIRST = 3;
+const FEATURED_LESSONS = 3;
 
 function Home({ course, extras, systems }: Contents) {
-  const standings = standingsOf(course);
+  const standings = loadLessonStatuses(course);
   const done = standings.filter(({ progress }) => progress === 'done').length;
   const next = standings.find(({ progress }) => progress !== 'done');
   const isNew = standings.every(({ progress }) => progress === 'new');
@@ -46,7 +46,7 @@ function Home({ course, extras, systems }: Contents) {
           <a href="docs/browser.html">{t('Help')}</a>
         </nav>
         <LanguageMenu />
-        <GroundButton />
+        <ThemeButton />
       </header>
       <main className="welcome">
         <section className="start">
@@ -66,12 +66,12 @@ function Home({ course, extras, systems }: Contents) {
               <small className="done">{t('{n} of {all} lessons done', { n: done, all: course.length })}</small>
             )}
           </div>
-          <LessonCards standings={standings.slice(0, FIRST)} />
+          <LessonCards standings={standings.slice(0, FEATURED_LESSONS)} />
         </section>
         <h2 id="lessons">{t('The course goes on')}</h2>
-        <LessonCards standings={standings.slice(FIRST)} />
+        <LessonCards standings={standings.slice(FEATURED_LESSONS)} />
         <h2>{t('Extra lessons')}</h2>
-        <LessonCards standings={standingsOf(extras)} />
+        <LessonCards standings={loadLessonStatuses(extras)} />
         <h2>{t('Famous bugs')}</h2>
         <p className="leads">
           {t(
@@ -81,7 +81,7 @@ function Home({ course, extras, systems }: Contents) {
         </p>
         <h2>{t('The systems')}</h2>
         <ul className="cards systems">
-          {ranked(systems).map((system) => (
+          {sortSystems(systems).map((system) => (
             <System key={system.name} system={system} />
           ))}
         </ul>
@@ -93,11 +93,11 @@ function Home({ course, extras, systems }: Contents) {
 
 function System({ system }: { readonly system: SystemEntry }) {
   const { name, address, scenarios } = system;
-  const [title, about] = abouts()[name] ?? [system.title, t('Your own system. Write a scenario for it.')];
+  const [title, about] = systemSummaries()[name] ?? [system.title, t('Your own system. Write a scenario for it.')];
   return (
     <li>
       <a className="card" href={address}>
-        <SketchOf names={[name, 'gossip']} />
+        <NamedSketch names={[name, 'gossip']} />
         <h3>{title}</h3>
         <small>{about}</small>
       </a>
@@ -112,7 +112,7 @@ function System({ system }: { readonly system: SystemEntry }) {
   );
 }
 
-followGround();
+followTheme();
 const contents = JSON.parse(document.getElementById('contents')?.textContent ?? '{}') as Contents;
 const root = document.getElementById('root');
 const page = root === null ? null : createRoot(root);

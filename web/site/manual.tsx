@@ -1,7 +1,7 @@
 /** A page of the manual, or of a user's folder. Its text stays as it is; its header has the reader's language and ground. */
 import { createRoot } from 'react-dom/client';
-import { followGround, GroundButton } from '../components/theme.tsx';
-import { drawInLanguage, parsed } from '../language/choice.ts';
+import { followTheme, ThemeButton } from '../components/theme.tsx';
+import { drawInLanguage, whenDocumentParsed } from '../language/choice.ts';
 import { LanguageMenu } from '../language/menu.tsx';
 import { ENGLISH, language, t } from '../language/t.ts';
 import { OwnLists } from './own-lists.tsx';
@@ -11,7 +11,7 @@ function Tools({ isOwn }: { readonly isOwn: boolean }) {
     <div className="tools" lang={language()}>
       {!isOwn && language() !== ENGLISH && <small>{t('The manual is in English.')}</small>}
       <LanguageMenu />
-      <GroundButton />
+      <ThemeButton />
       <OwnLists />
     </div>
   );
@@ -19,8 +19,8 @@ function Tools({ isOwn }: { readonly isOwn: boolean }) {
 
 async function start(): Promise<void> {
   // This script stands before the text, so that a dark page is never light.
-  followGround();
-  await parsed();
+  followTheme();
+  await whenDocumentParsed();
   const element = document.getElementById('tools');
   if (element === null) return;
   const root = createRoot(element);

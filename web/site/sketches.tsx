@@ -1,7 +1,7 @@
 /** Small drawings of the five systems, with the signs of the large pictures. */
 import type { ReactNode } from 'react';
 import type { SceneMark, SceneTone } from '../../sim/index.ts';
-import { Arrows } from '../components/stage.tsx';
+import { ArrowMarkers } from '../components/stage.tsx';
 import { Shape } from '../picture/shapes.tsx';
 
 type Point = readonly [x: number, y: number];
@@ -11,20 +11,20 @@ const [WIDTH, HEIGHT] = [240, 160];
 function Sketch({ children }: { readonly children: ReactNode }) {
   return (
     <svg className="sketch" viewBox={`0 0 ${WIDTH} ${HEIGHT}`} aria-hidden="true">
-      <Arrows />
+      <ArrowMarkers />
       {children}
     </svg>
   );
 }
 
-interface SignProps {
+interface ShapeProps {
   readonly at: Point;
   readonly tone?: SceneTone;
   readonly r?: number;
   readonly mark?: Partial<SceneMark>;
 }
 
-function Dot({ at: [x, y], tone = 'plain', r = 5, mark }: SignProps) {
+function Dot({ at: [x, y], tone = 'plain', r = 5, mark }: ShapeProps) {
   return (
     <g className={`is-${tone}`}>
       <Shape mark={{ at: 0, state: 'up', ...mark }} at={{ x, y }} r={r} />
@@ -32,15 +32,15 @@ function Dot({ at: [x, y], tone = 'plain', r = 5, mark }: SignProps) {
   );
 }
 
-const Box = (props: SignProps) => <Dot r={11} mark={{ shape: 'square' }} {...props} />;
-const Key = (props: SignProps) => <Dot r={7} mark={{ shape: 'diamond' }} {...props} />;
+const Box = (props: ShapeProps) => <Dot r={11} mark={{ shape: 'square' }} {...props} />;
+const Key = (props: ShapeProps) => <Dot r={7} mark={{ shape: 'diamond' }} {...props} />;
 
 const Link = ({ from, to }: { readonly from: Point; readonly to: Point }) => (
   <path className="stroke normal" d={`M${from}L${to}`} />
 );
 
 /** An arrow that leaves room for the signs at its ends. */
-function Way({
+function Arrow({
   from: [ax, ay],
   to: [bx, by],
   gap = 11,
@@ -69,8 +69,8 @@ function Chord() {
       {others.map((at) => (
         <Dot key={String(at)} at={at} />
       ))}
-      <Way from={way[0]} to={way[1]} />
-      <Way from={way[1]} to={way[2]} />
+      <Arrow from={way[0]} to={way[1]} />
+      <Arrow from={way[1]} to={way[2]} />
       {way.map((at) => (
         <Dot key={String(at)} at={at} tone="followed" />
       ))}
@@ -102,8 +102,8 @@ function Supernode() {
       ))}
       <Box at={servers[0]} tone="followed" />
       <Box at={servers[1]} />
-      <Way from={nodes[0]} to={servers[0]} gap={15} />
-      <Way from={servers[0]} to={servers[1]} gap={18} />
+      <Arrow from={nodes[0]} to={servers[0]} gap={15} />
+      <Arrow from={servers[0]} to={servers[1]} gap={18} />
       <Key at={[210, 125]} />
     </Sketch>
   );
@@ -134,7 +134,7 @@ function Superpeer() {
       {hubs.map((at, index) => (
         <Dot key={String(at)} at={at} r={10} tone={index === 1 ? 'plain' : 'followed'} />
       ))}
-      <Way from={hubs[0]} to={hubs[2]} gap={14} />
+      <Arrow from={hubs[0]} to={hubs[2]} gap={14} />
     </Sketch>
   );
 }
@@ -156,9 +156,9 @@ function News() {
         <Link key={`b ${at}`} from={at} to={database} />,
       ])}
       <Dot at={[28, 80]} tone="followed" />
-      <Way from={[28, 80]} to={agent} gap={14} />
-      <Way from={agent} to={replicas[2]} gap={18} />
-      <Way from={replicas[2]} to={database} gap={18} />
+      <Arrow from={[28, 80]} to={agent} gap={14} />
+      <Arrow from={agent} to={replicas[2]} gap={18} />
+      <Arrow from={replicas[2]} to={database} gap={18} />
       <Box at={agent} tone="followed" />
       {replicas.map((at, index) => (
         <Box key={String(at)} at={at} tone={index === 2 ? 'followed' : 'plain'} />
@@ -226,7 +226,7 @@ const SKETCHES: Readonly<Record<string, () => ReactNode>> = {
 };
 
 /** The drawing for the first of these names that has one. */
-export function SketchOf({ names }: { readonly names: readonly string[] }) {
+export function NamedSketch({ names }: { readonly names: readonly string[] }) {
   const name = names.find((each) => SKETCHES[each] !== undefined);
   const Found = name === undefined ? null : SKETCHES[name];
   return Found === null ? <Sketch>{null}</Sketch> : <Found />;

@@ -3,7 +3,7 @@ import { answeredOnTheWay, explainsNext, type LessonProgress } from '../../sessi
 import { actionOfLetter, exerciseOf, lessonPanel, onwardOf } from '../../sim/recording/lesson.ts';
 import { LETTERS } from '../../sim/recording/recording.ts';
 
-export function plainLesson(progress: LessonProgress) {
+export function toLessonView(progress: LessonProgress) {
   const { lesson, state, from, goal, trying, agreed } = progress;
   const { id, stops, details, exercise } = lesson;
   const answered = answeredOnTheWay(progress);
@@ -39,5 +39,5 @@ export function plainLesson(progress: LessonProgress) {
   };
 }
 
-export type PlainLesson = ReturnType<typeof plainLesson>;
-export type PlainExercise = NonNullable<PlainLesson['exercise']>;
+export type LessonView = ReturnType<typeof toLessonView>;
+export type ExerciseView = NonNullable<LessonView['exercise']>;

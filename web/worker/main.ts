@@ -24,16 +24,16 @@ import { csvText } from '../../sim/report/csv.ts';
 import { formatProblems, loadScenario, type Scenario } from '../../sim/scenario/load.ts';
 import { asItWas } from '../../sim/scenario/version.ts';
 import { fileName } from '../format.ts';
-import { runOf } from '../lesson/author/run.ts';
+import { draftRunData } from '../lesson/author/run.ts';
 import type { RunData } from '../run-data.ts';
 import { type AuthorRequest, answerAuthor } from './author.ts';
 import { type Answers, assist, type Question } from './editor/service.ts';
-import { answerOf, type PageState, type PlainMarker, pageStateOf, plainMarker } from './page-state.ts';
-import { type Playable, startTrial, type TrialRequest } from './preview.ts';
-import { type PlainSheet, plainSheet, sheetOf } from './submission.ts';
+import { type MarkerView, type PageState, toMarkerView, toOperationView, toPageState } from './page-state.ts';
+import { type Playable, type PreviewRequest, startPreview } from './preview.ts';
+import { createSubmission, type SubmissionView, toSubmissionView } from './submission.ts';
 
 export type Request =
-  | TrialRequest
+  | PreviewRequest
   | AuthorRequest
   /** `kept` is the reader's work on lessons, from the device. */
   | { readonly kind: 'open'; readonly run: RunData; readonly kept: unknown }
@@ -52,7 +52,7 @@ export type Answer =
       readonly kind: 'opened';
       readonly scenario: RunData['scenario'];
       readonly playable: Playable | null;
-      readonly sheet: PlainSheet | null;
+      readonly sheet: SubmissionView | null;
     }
   | { readonly kind: 'state'; readonly state: PageState }
   | { readonly kind: 'outline'; readonly outline: Outline }
@@ -64,9 +64,9 @@ export type Answer =
 
 /** What happens in the whole run, or as far as it was executed. */
 export interface Outline {
-  readonly markers: readonly PlainMarker[];
+  readonly markers: readonly MarkerView[];
   /** Wrong answers and broken properties. */
-  readonly wrong: readonly PlainMarker[];
+  readonly wrong: readonly MarkerView[];
   readonly gauges: readonly Gauge[];
   readonly reachedUs: number;
   readonly fingerprint: string;
@@ -109,7 +109,7 @@ addEventListener('message', ({ data, ports }: MessageEvent<Request>) => {
   try {
     if (data.kind === 'open') open(data.run, data.kept);
     else if (data.kind === 'outline') outline(data.run);
-    else if (data.kind === 'trial') startTrial(data, load, clock);
+    else if (data.kind === 'trial') startPreview(data, load, clock);
     else if (data.kind === 'author') helpAuthor(data, ports[0]);
     else if (data.kind === 'act') session?.act(data.action);
     else if (data.kind === 'assist') send({ kind: 'assisted', answer: assist(data.question, systems) });
@@ -151,7 +151,7 @@ function open(run: RunData, kept: unknown): void {
   const { plan, scenario, origin, replay } = load(run);
   const play = replay?.lesson?.stops.length ? undefined : scenario.play;
   const playable = play === undefined ? null : { play, seed: origin.seed, overrides: origin.overrides };
-  send({ kind: 'opened', scenario: origin.scenario, playable, sheet: replay && plainSheet(replay) });
+  send({ kind: 'opened', scenario: origin.scenario, playable, sheet: replay && toSubmissionView(replay) });
   const opened = new Session({
     plan,
     scenario,
@@ -170,7 +170,7 @@ function open(run: RunData, kept: unknown): void {
     fail,
   });
   session = opened;
-  opened.subscribe(() => send({ kind: 'state', state: pageStateOf(opened.getSnapshot(), filter) }));
+  opened.subscribe(() => send({ kind: 'state', state: toPageState(opened.getSnapshot(), filter) }));
   if (run.event !== null) opened.act({ kind: 'goToEvent', event: run.event });
   else opened.driver.redraw();
 }
@@ -179,7 +179,7 @@ function helpAuthor(request: AuthorRequest, port: MessagePort): void {
   if (session === null || session.recordings === null) return;
   const { scenario, seed, overrides } = session.recordings.files.origin;
   const engine = packageJson.version;
-  const planOf = (origin: Origin) => load(runOf(origin, null)).plan;
+  const planOf = (origin: Origin) => load(draftRunData(origin, null)).plan;
   port.postMessage(answerAuthor(request, { session, origin: { engine, scenario, seed, overrides }, planOf }));
 }
 
@@ -195,14 +195,15 @@ function saveRecording(): void {
 }
 
 function handIn(cover: Cover): void {
-  if (session !== null) send({ kind: 'file', name: 'sheet.recording', text: recordingText(sheetOf(session, cover)) });
+  if (session !== null)
+    send({ kind: 'file', name: 'sheet.recording', text: recordingText(createSubmission(session, cover)) });
 }
 
 function saveAnswers(): void {
   if (session === null) return;
   const { moment } = session.getSnapshot();
   const rows = session.player.log.markers.answers(moment.events, Infinity).map((record) => {
-    const { at, question, answer, verdict, why, startUs, endUs } = answerOf(record, moment);
+    const { at, question, answer, verdict, why, startUs, endUs } = toOperationView(record, moment);
     return [startUs / 1e6, endUs / 1e6, at, question, answer, verdict ?? '', why ?? ''];
   });
   const lines = [
@@ -215,7 +216,7 @@ function saveAnswers(): void {
 /** The run is executed in slices: a page may be closed meanwhile. */
 const SLICE = 20_000;
 /** The timeline of a longer run shows only its beginning. */
-const MOST_EVENTS = 3_000_000;
+const MAX_EVENTS = 3_000_000;
 
 function outline(run: RunData): void {
   const { plan } = load(run);
@@ -223,7 +224,7 @@ function outline(run: RunData): void {
   const texts = new Texts(plan.system, player.simulation.world);
   player.log.mute(true);
   const next = () => {
-    const isOver = player.forward(Infinity, SLICE) < SLICE || player.simulation.events > MOST_EVENTS;
+    const isOver = player.forward(Infinity, SLICE) < SLICE || player.simulation.events > MAX_EVENTS;
     if (!isOver) {
       setTimeout(next, 0);
       return;
@@ -231,11 +232,11 @@ function outline(run: RunData): void {
     send({
       kind: 'outline',
       outline: {
-        markers: player.log.markers.chapters.map((marker) => plainMarker(marker, texts)),
+        markers: player.log.markers.chapters.map((marker) => toMarkerView(marker, texts)),
         wrong: player.log.markers
           .all()
           .filter(isWrong)
-          .map((marker) => plainMarker(marker, texts)),
+          .map((marker) => toMarkerView(marker, texts)),
         gauges: gaugesOf(player.simulation),
         reachedUs: player.simulation.nowUs,
         fingerprint: player.simulation.fingerprint,

@@ -16,21 +16,21 @@ import type { Explanation } from '../../session/why.ts';
 import { ENGINE_VERDICTS } from '../../sim/contract/engine-verdicts.ts';
 import type { OperationRecord } from '../../sim/index.ts';
 import { headline } from '../../sim/report/format.ts';
-import { plainLesson } from './lesson-view.ts';
+import { toLessonView } from './lesson-view.ts';
 
-export type PageState = ReturnType<typeof pageStateOf>;
-export type PlainAnswer = ReturnType<typeof answerOf>;
-export type PlainMarker = ReturnType<typeof plainMarker>;
-export type PlainLine = ReturnType<typeof lineOf>;
-export type PlainDiagram = ReturnType<typeof diagramOf>;
-export type PlainRow = PlainDiagram['rows'][number];
+export type PageState = ReturnType<typeof toPageState>;
+export type OperationView = ReturnType<typeof toOperationView>;
+export type MarkerView = ReturnType<typeof toMarkerView>;
+export type BranchView = ReturnType<typeof toBranchView>;
+export type DiagramView = ReturnType<typeof toDiagramView>;
+export type DiagramRow = DiagramView['rows'][number];
 
 const LOG_ROWS = 120;
 const DIAGRAM_ROWS = 40;
 const DIAGRAM_LANES = 6;
 
 /** @param filter the text with which the user chooses events, as in the terminal. */
-export function pageStateOf(state: SessionState, filter: string) {
+export function toPageState(state: SessionState, filter: string) {
   const { moment, pace, selected, explanation, notice, finding, travelling } = state;
   // These have functions, or more than the page needs. All the rest is sent as it is.
   const { texts, isGood: _, line: __, figures, entries, chapters, inspected, followed, ...same } = moment;
@@ -52,43 +52,43 @@ export function pageStateOf(state: SessionState, filter: string) {
       waitsFor: inspected.waits.map(({ to, text }) => `${texts.name(to)}: ${text}`),
     },
     followedId: followed?.id,
-    answers: moment.answers.map((record) => answerOf(record, moment)),
+    answers: moment.answers.map((record) => toOperationView(record, moment)),
     counts: answerCounts(figures),
-    markers: chapters.map((marker) => plainMarker(marker, texts)),
+    markers: chapters.map((marker) => toMarkerView(marker, texts)),
     /** The latest events that pass the filter, oldest first. */
-    log: lastPassing(chosen, entries, texts, LOG_ROWS).map((entry) => entryOf(entry, texts)),
+    log: lastPassing(chosen, entries, texts, LOG_ROWS).map((entry) => toLogRow(entry, texts)),
     filterError: 'error' in parsed ? parsed.error : null,
-    spaceTime: spaceTimeOf(moment, chosen, selected),
-    lines: moment.lines.map((facts) => lineOf(facts, moment)),
+    spaceTime: toSpaceTimeView(moment, chosen, selected),
+    lines: moment.lines.map((facts) => toBranchView(facts, moment)),
     /** The changes by hand on the present line. */
     injections: moment.line.injections,
     whatIf: choices({ selected, marked: [], message: null }, moment),
-    explanation: explanation && explanationOf(explanation, texts),
-    lesson: state.lesson && plainLesson(state.lesson),
+    explanation: explanation && toExplanationView(explanation, texts),
+    lesson: state.lesson && toLessonView(state.lesson),
   };
 }
 
-export function plainMarker(marker: Marker, texts: Texts) {
+export function toMarkerView(marker: Marker, texts: Texts) {
   const { timeUs, event, kind } = marker;
   return { us: timeUs, event, kind, text: texts.marker(marker), property: 'meaning' in marker ? marker.label : null };
 }
 
-function entryOf(entry: LogEntry, texts: Texts) {
+function toLogRow(entry: LogEntry, texts: Texts) {
   const { event, timeUs, kind, process, peer, mark } = entry;
   return { event, us: timeUs, kind, at: texts.name(process), from: texts.name(peer), text: texts.entry(entry), mark };
 }
 
-function spaceTimeOf(moment: Moment, filter: Filter, selected: number | null) {
+function toSpaceTimeView(moment: Moment, filter: Filter, selected: number | null) {
   const latest = latestRows(filter, moment, 4 * DIAGRAM_ROWS);
   const lanes = lanesOf(latest, selected === null ? [] : [selected], DIAGRAM_LANES);
   const hasLane = ({ kind, process, peer }: LogEntry) =>
     lanes.includes(process) && (kind !== 'loss' || lanes.includes(peer));
-  return diagramOf(latest.filter(hasLane).slice(-DIAGRAM_ROWS), lanes, moment.texts);
+  return toDiagramView(latest.filter(hasLane).slice(-DIAGRAM_ROWS), lanes, moment.texts);
 }
 
-function explanationOf({ question, sentences, steps, processes, isFinal }: Explanation, texts: Texts) {
+function toExplanationView({ question, sentences, steps, processes, isFinal }: Explanation, texts: Texts) {
   const entries = steps.map(({ entry }) => entry);
-  const diagram = diagramOf(entries, busiest(entries, processes, DIAGRAM_LANES), texts);
+  const diagram = toDiagramView(entries, busiest(entries, processes, DIAGRAM_LANES), texts);
   return {
     question,
     sentences,
@@ -99,12 +99,12 @@ function explanationOf({ question, sentences, steps, processes, isFinal }: Expla
 
 const SENT: ReadonlySet<EntryKind> = new Set(['message', 'request', 'reply', 'loss']);
 
-function diagramOf(entries: readonly LogEntry[], lanes: readonly number[], texts: Texts) {
+function toDiagramView(entries: readonly LogEntry[], lanes: readonly number[], texts: Texts) {
   const senderRow = senderRows(entries);
   return {
     lanes: lanes.map((address) => ({ address, name: texts.name(address) })),
     rows: entries.map((entry) => ({
-      ...entryOf(entry, texts),
+      ...toLogRow(entry, texts),
       process: entry.process,
       peer: entry.peer,
       /** The row from which a message was sent, which may be between two rows; null for other events. */
@@ -114,7 +114,7 @@ function diagramOf(entries: readonly LogEntry[], lanes: readonly number[], texts
   };
 }
 
-function lineOf({ line, frontier, isCurrent }: LineFacts, { lines }: Moment) {
+function toBranchView({ line, frontier, isCurrent }: LineFacts, { lines }: Moment) {
   const inherited = lines.find((each) => each.line.id === line.parent)?.line.injections ?? [];
   const own = line.injections.filter((injection) => !inherited.includes(injection));
   return {
@@ -128,7 +128,7 @@ function lineOf({ line, frontier, isCurrent }: LineFacts, { lines }: Moment) {
   };
 }
 
-export function answerOf(record: OperationRecord, { texts, isGood }: Moment) {
+export function toOperationView(record: OperationRecord, { texts, isGood }: Moment) {
   const { id, issuer, operation, outcome, judgement, startUs, endUs } = record;
   const verdict = judgement?.verdict ?? null;
   return {

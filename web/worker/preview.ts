@@ -7,7 +7,7 @@ import type { Scenario } from '../../sim/scenario/load.ts';
 import type { Play } from '../../sim/scenario/play.ts';
 import type { RunData } from '../run-data.ts';
 
-export interface TrialRequest {
+export interface PreviewRequest {
   readonly kind: 'trial';
   /** Its answers have the same. */
   readonly id: number;
@@ -15,7 +15,7 @@ export interface TrialRequest {
   readonly injections: readonly Injection[];
 }
 
-export type TrialAnswer = { readonly id: number } & (
+export type PreviewResponse = { readonly id: number } & (
   | { readonly kind: 'loaded'; readonly positions: readonly (number | null)[] }
   | { readonly kind: 'progress'; readonly share: number }
   | { readonly kind: 'result'; readonly result: TrialResult }
@@ -31,9 +31,9 @@ type Load = (run: RunData) => { readonly plan: Plan; readonly scenario: Scenario
 
 let latest = -1;
 
-export function startTrial({ id, run, injections }: TrialRequest, load: Load, clock: Clock): void {
+export function startPreview({ id, run, injections }: PreviewRequest, load: Load, clock: Clock): void {
   latest = id;
-  const send = (answer: TrialAnswer) => postMessage(answer);
+  const send = (answer: PreviewResponse) => postMessage(answer);
   let steps: ReturnType<typeof trial> | undefined;
   const next = () => {
     if (latest !== id) return;

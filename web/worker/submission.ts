@@ -8,7 +8,7 @@ import { NO_WORK } from '../../sim/recording/work.ts';
 import { recordingText } from '../../sim/recording/write.ts';
 
 /** It has the branch on the screen. */
-export function sheetOf(session: Session, cover: Cover): Recording {
+export function createSubmission(session: Session, cover: Cover): Recording {
   const { recordings, player } = session;
   if (recordings === null) throw new RangeError('the session makes no recordings');
   const opened = recordings.files.replay?.recording;
@@ -18,7 +18,7 @@ export function sheetOf(session: Session, cover: Cover): Recording {
 }
 
 /** Null for a recording without a sheet. */
-export function plainSheet({ recording, lesson }: Replayed) {
+export function toSubmissionView({ recording, lesson }: Replayed) {
   if (recording.sheet === undefined) return null;
   const { name, notes, challenge = null, work = NO_WORK } = recording.sheet;
   const branch = branchOf(recording);
@@ -39,4 +39,4 @@ export function plainSheet({ recording, lesson }: Replayed) {
   };
 }
 
-export type PlainSheet = NonNullable<ReturnType<typeof plainSheet>>;
+export type SubmissionView = NonNullable<ReturnType<typeof toSubmissionView>>;

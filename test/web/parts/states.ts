@@ -1,7 +1,7 @@
 /** States of the page from real runs, which a test then changes. */
 import { readFileSync } from 'node:fs';
 import { readRecording } from '../../../sim/recording/read.ts';
-import { pageStateOf } from '../../../web/worker/page-state.ts';
+import { toPageState } from '../../../web/worker/page-state.ts';
 import { at, opened } from '../../pictures/support.ts';
 import { teaching } from '../../tui/support/disk.ts';
 import { planFromText } from '../../tui/support/scenarios.ts';
@@ -17,7 +17,7 @@ script: [ { at: 1s, lookup: { node: n0, key: 30 } }, { at: 2s, lookup: { node: n
 `;
 
 export const stateOf = ({ session }: Pick<Sitting, 'session'>, filter = '') =>
-  pageStateOf(session.getSnapshot(), filter);
+  toPageState(session.getSnapshot(), filter);
 
 /** Four peers. One lookup is answered, and one is on its way. */
 export function ring() {

@@ -20,7 +20,7 @@ export function ask<N extends Name>(session: RemoteSession, name: N, given: Give
 }
 
 /** Ends when the run is on the screen. @throws Error if it cannot be opened. */
-export function opened(session: RemoteSession, run: RunData, actions: readonly SessionAction[] = []): Promise<void> {
+export function openRun(session: RemoteSession, run: RunData, actions: readonly SessionAction[] = []): Promise<void> {
   session.open(run, actions);
   return new Promise((resolve, reject) => {
     onAnotherRun(session, (refusal) => (refusal === null ? resolve() : reject(new Error(refusal))));
@@ -31,8 +31,8 @@ export function opened(session: RemoteSession, run: RunData, actions: readonly S
 function onAnotherRun(session: RemoteSession, call: (refusal: string | null) => void): () => void {
   const before = session.getSnapshot();
   const stop = session.subscribe(() => {
-    const { run, refusal } = session.getSnapshot();
-    if (run === before.run && (refusal === null || refusal === before.refusal)) return;
+    const { run, openError: refusal } = session.getSnapshot();
+    if (run === before.run && (refusal === null || refusal === before.openError)) return;
     stop();
     call(refusal);
   });

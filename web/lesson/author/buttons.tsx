@@ -9,7 +9,7 @@ interface Props {
   readonly page: PageState;
 }
 
-function useWayIn({ lesson }: PageState): { readonly text: string; readonly does: () => void } {
+function useAuthorAction({ lesson }: PageState): { readonly text: string; readonly does: () => void } {
   const [{ draft, mode }, author] = useAuthor();
   if (mode === 'trying') return { text: t('Back to the stops'), does: () => author.resume() };
   if (mode === 'closed' && draft !== null) return { text: t('Go on with my lesson'), does: () => author.resume() };
@@ -20,7 +20,7 @@ function useWayIn({ lesson }: PageState): { readonly text: string; readonly does
 /** The reader of a lesson has no button: it would lead to the answers. */
 export function AuthorButton({ page }: Props) {
   const [{ mode }, author] = useAuthor();
-  const { text, does } = useWayIn(page);
+  const { text, does } = useAuthorAction(page);
   useKeys({ b: page.lesson === null ? author.add : undefined });
   if (mode === 'writing' || (mode === 'closed' && page.lesson !== null)) return null;
   return (
@@ -30,8 +30,8 @@ export function AuthorButton({ page }: Props) {
   );
 }
 
-export function AuthorEntry({ page }: Props) {
-  const { text, does } = useWayIn(page);
+export function AuthorMenuItem({ page }: Props) {
+  const { text, does } = useAuthorAction(page);
   return (
     <button
       type="button"

@@ -6,7 +6,7 @@ import type { Mistake, Rule } from '../../../session/author/written.ts';
 import { LETTERS } from '../../../sim/recording/recording.ts';
 import { t } from '../../language/t.ts';
 import type { PageState } from '../../worker/page-state.ts';
-import { Broken, Field } from './field.tsx';
+import { Field, FieldError } from './field.tsx';
 
 interface ChoicesProps {
   readonly page: PageState;
@@ -73,7 +73,7 @@ export function ChoiceFields({ page, choices, mistakes, onChange }: ChoicesProps
           </fieldset>
         );
       })}
-      <Broken rule={broken(null, 'count', 'one right', 'different', 'process')} />
+      <FieldError rule={broken(null, 'count', 'one right', 'different', 'process')} />
       {choices.length < LETTERS.length && (
         <button type="button" className="more" onClick={add}>
           {choices.length === 0 ? t('Add choices') : t('Add a choice')}

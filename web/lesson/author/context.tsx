@@ -6,7 +6,13 @@ import { AuthorStore } from './store.ts';
 
 const Context = createContext<AuthorStore | null>(null);
 
-export function Authoring({ session, children }: { readonly session: RemoteSession; readonly children: ReactNode }) {
+export function AuthorProvider({
+  session,
+  children,
+}: {
+  readonly session: RemoteSession;
+  readonly children: ReactNode;
+}) {
   const [store] = useState(() => new AuthorStore(session));
   useEffect(() => store.start(), [store]);
   return <Context value={store}>{children}</Context>;

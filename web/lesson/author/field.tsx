@@ -26,12 +26,12 @@ export function Field({ label, value, onChange, placeholder, isLong = false, bro
     <div className="field">
       <label htmlFor={id}>{label}</label>
       {isLong ? <textarea rows={3} {...input} /> : <input autoComplete="off" {...input} />}
-      <Broken rule={broken} id={`${id}-mistake`} />
+      <FieldError rule={broken} id={`${id}-mistake`} />
     </div>
   );
 }
 
-export function Broken({ rule, id }: { readonly rule: Rule | undefined; readonly id?: string }) {
+export function FieldError({ rule, id }: { readonly rule: Rule | undefined; readonly id?: string }) {
   if (rule === undefined) return null;
   const words: Record<Rule, string> = {
     title: t('Give the stop a title.'),

@@ -3,7 +3,7 @@ import { type ReactNode, useEffect, useRef } from 'react';
 import type { Draft, DraftStop } from '../../../session/author/draft.ts';
 import type { Rule } from '../../../session/author/written.ts';
 import type { Hidden } from '../../../sim/recording/recording.ts';
-import { clock } from '../../format.ts';
+import { formatClock } from '../../format.ts';
 import { t } from '../../language/t.ts';
 import type { PageState } from '../../worker/page-state.ts';
 import { ChoiceFields } from './choices.tsx';
@@ -19,7 +19,7 @@ interface FormProps {
 }
 
 /** The parts of the picture that give an answer away. */
-const TELLING: readonly Hidden[] = ['owner', 'way'];
+const SPOILERS: readonly Hidden[] = ['owner', 'way'];
 
 export function StopForm({ page, draft, stop, children }: FormProps) {
   const [{ mistakes: all, isBusy }, author] = useAuthor();
@@ -32,18 +32,18 @@ export function StopForm({ page, draft, stop, children }: FormProps) {
     if (!isBusy) form.current?.querySelector<HTMLElement>('[aria-invalid=true]')?.focus();
   }, [isBusy]);
   const { timeUs, look } = stop.place;
-  const others = stop.hide.filter((part) => !TELLING.includes(part));
+  const others = stop.hide.filter((part) => !SPOILERS.includes(part));
   return (
     <form
       ref={form}
       onSubmit={(event) => {
         event.preventDefault();
-        author.done(stop);
+        author.closeStop(stop);
       }}
     >
       <div className="head">
-        <h2>{t('Stop {n} at {time}', { n: draft.stops.indexOf(stop) + 1, time: clock(timeUs) })}</h2>
-        <button type="button" className="link" onClick={author.toList}>
+        <h2>{t('Stop {n} at {time}', { n: draft.stops.indexOf(stop) + 1, time: formatClock(timeUs) })}</h2>
+        <button type="button" className="link" onClick={author.showList}>
           {t('All stops')}
         </button>
       </div>
@@ -63,7 +63,7 @@ export function StopForm({ page, draft, stop, children }: FormProps) {
           <input
             type="checkbox"
             checked={others.length < stop.hide.length}
-            onChange={({ target }) => edit({ hide: target.checked ? [...TELLING, ...others] : others })}
+            onChange={({ target }) => edit({ hide: target.checked ? [...SPOILERS, ...others] : others })}
           />
           {t('Hide messages and the answer until the guess')}
         </label>

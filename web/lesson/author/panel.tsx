@@ -2,13 +2,13 @@
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
 import { type Draft, type DraftStop, sharesMoment, swapped } from '../../../session/author/draft.ts';
 import { Dialog } from '../../components/dialog.tsx';
-import { clock } from '../../format.ts';
+import { formatClock } from '../../format.ts';
 import { t } from '../../language/t.ts';
 import type { PageState } from '../../worker/page-state.ts';
 import { useAuthor } from './context.tsx';
 import { Field } from './field.tsx';
 import { StopForm } from './form.tsx';
-import { Saving } from './save-dialog.tsx';
+import { SaveDialog } from './save-dialog.tsx';
 
 interface Props {
   readonly page: PageState;
@@ -16,21 +16,21 @@ interface Props {
 }
 
 export function AuthorPanel({ page }: Pick<Props, 'page'>) {
-  const [{ draft, mode, open, saving, isBusy, isKept }, author] = useAuthor();
+  const [{ draft, mode, open, saving, isBusy, isStored: isKept }, author] = useAuthor();
   if (draft === null || mode !== 'writing') return null;
   const stop = draft.stops.find(({ id }) => id === open);
   return (
     <section className="author" aria-label={t('Your lesson')} aria-busy={isBusy} onKeyDown={leaveSpaceToButtons}>
       {stop === undefined ? (
-        <Stops page={page} draft={draft} />
+        <StopList page={page} draft={draft} />
       ) : (
         <StopForm key={stop.id} page={page} draft={draft} stop={stop}>
-          <LastStep />
+          <ActionNotice />
         </StopForm>
       )}
       {!isKept && <p className="bad">{t('This browser does not keep the draft. Save the lesson before you leave.')}</p>}
       {saving !== null && (
-        <Saving run={saving} title={draft.details.title || page.about.title} onClose={author.endSaving} />
+        <SaveDialog run={saving} title={draft.details.title || page.about.title} onClose={author.endSaving} />
       )}
     </section>
   );
@@ -41,7 +41,7 @@ function leaveSpaceToButtons(event: KeyboardEvent): void {
   if (event.key === ' ' && event.target instanceof HTMLButtonElement) event.stopPropagation();
 }
 
-function Stops({ page, draft }: Props) {
+function StopList({ page, draft }: Props) {
   const [, author] = useAuthor();
   const heading = useRef<HTMLHeadingElement>(null);
   // The form had the focus, and is gone.
@@ -56,7 +56,7 @@ function Stops({ page, draft }: Props) {
         <h2 ref={heading} tabIndex={-1}>
           {t('Your lesson')}
         </h2>
-        <Discard />
+        <DiscardButton />
         <button type="button" className="link" onClick={() => author.close(draft)}>
           {t('Close')}
         </button>
@@ -69,10 +69,10 @@ function Stops({ page, draft }: Props) {
       />
       <ol className="stops">
         {draft.stops.map((stop, index) => (
-          <Row key={stop.id} draft={draft} stop={stop} index={index} />
+          <StopRow key={stop.id} draft={draft} stop={stop} index={index} />
         ))}
       </ol>
-      <LastStep />
+      <ActionNotice />
       <button type="button" onClick={author.add}>
         {t('Add a stop here')}
       </button>
@@ -91,20 +91,20 @@ function Stops({ page, draft }: Props) {
   );
 }
 
-const titleOf = ({ title }: DraftStop) => title.trim() || t('No title yet');
+const stopTitle = ({ title }: DraftStop) => title.trim() || t('No title yet');
 
-function Row({ draft, stop, index }: { readonly draft: Draft; readonly stop: DraftStop; readonly index: number }) {
+function StopRow({ draft, stop, index }: { readonly draft: Draft; readonly stop: DraftStop; readonly index: number }) {
   const [{ mistakes }, author] = useAuthor();
   return (
     <li>
       <button type="button" onClick={() => author.resume(stop.id)}>
-        <time>{clock(stop.place.timeUs)}</time> <span>{titleOf(stop)}</span>
+        <time>{formatClock(stop.place.timeUs)}</time> <span>{stopTitle(stop)}</span>
         {mistakes.some((mistake) => mistake.stop === stop.id) && <small className="bad"> {t('not finished')}</small>}
       </button>
       {sharesMoment(draft, index) && (
         <button
           type="button"
-          aria-label={t('Put “{title}” before the other stop of this moment', { title: titleOf(stop) })}
+          aria-label={t('Put “{title}” before the other stop of this moment', { title: stopTitle(stop) })}
           onClick={() => author.edit(swapped(draft, index))}
         >
           ↑
@@ -114,8 +114,8 @@ function Row({ draft, stop, index }: { readonly draft: Draft; readonly stop: Dra
   );
 }
 
-function LastStep() {
-  const [{ note }, author] = useAuthor();
+function ActionNotice() {
+  const [{ notice: note }, author] = useAuthor();
   if (note === null) return null;
   if (note.kind === 'deleted') {
     return (
@@ -133,13 +133,13 @@ function LastStep() {
         ? note.text
         : t(
             'A lesson has one run, and “{title}” is in a run with other changes. Open that stop to return to its run, or delete it.',
-            { title: titleOf(note.stop) },
+            { title: stopTitle(note.stop) },
           )}
     </p>
   );
 }
 
-function Discard() {
+function DiscardButton() {
   const [, author] = useAuthor();
   const [asks, setAsks] = useState(false);
   return (

@@ -1,26 +1,26 @@
 /** The three ways to pass a finished lesson on. All have the same recording in them. */
 import { useState } from 'react';
-import { Copy } from '../../components/copy-link.tsx';
+import { CopyLinkButton } from '../../components/copy-link.tsx';
 import { Dialog } from '../../components/dialog.tsx';
 import { download } from '../../download.ts';
-import { onSite, site } from '../../hosting.ts';
-import { saveOnePage } from '../../html-file.ts';
+import { site, siteUrl } from '../../hosting.ts';
+import { saveHtmlFile } from '../../html-file.ts';
 import { t } from '../../language/t.ts';
-import { packed } from '../../link.ts';
+import { encodeRun } from '../../link.ts';
 import type { RunData } from '../../run-data.ts';
 
-interface SavingProps {
+interface SaveDialogProps {
   readonly run: RunData;
   readonly title: string;
   readonly onClose: () => void;
 }
 
-export function Saving({ run, title, onClose }: SavingProps) {
+export function SaveDialog({ run, title, onClose }: SaveDialogProps) {
   const [result, setResult] = useState('');
   const name = (title.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? ['lesson']).join('-').slice(0, 60);
   const saved = (file: string) => setResult(t('Saved as {file}.', { file }));
   const savePage = () =>
-    saveOnePage(run, name).then(
+    saveHtmlFile(run, name).then(
       () => saved(`${name}.html`),
       () => setResult(t('Not saved: the site does not answer.')),
     );
@@ -29,8 +29,8 @@ export function Saving({ run, title, onClose }: SavingProps) {
     saved(`${name}.recording`);
   };
   const shared = async () => {
-    const opener = site === undefined ? location.href.replace(/[?#].*$/, '') : onSite('run.html');
-    return { address: `${opener}#${await packed(run)}`, run, name };
+    const opener = site === undefined ? location.href.replace(/[?#].*$/, '') : siteUrl('run.html');
+    return { address: `${opener}#${await encodeRun(run)}`, run, name };
   };
   return (
     <Dialog title={t('Save the lesson')} onClose={onClose}>
@@ -39,7 +39,7 @@ export function Saving({ run, title, onClose }: SavingProps) {
           {t('Save as one page')}
         </button>
         <p>{t('One file for your students. It opens in any browser, also offline.')}</p>
-        <Copy shared={shared}>{t('Copy link')}</Copy>
+        <CopyLinkButton shared={shared}>{t('Copy link')}</CopyLinkButton>
         <p>{t('The whole lesson is in the address.')}</p>
         <button type="button" onClick={saveFile}>
           {t('Save as a file')}

@@ -11,17 +11,17 @@ export interface AuthorState {
   readonly open: number | null;
   /** From the last check. Mistakes are not shown before the author is done with a stop. */
   readonly mistakes: readonly Mistake[];
-  readonly note: Note | null;
+  readonly notice: AuthorNotice | null;
   /** The finished lesson, while the author chooses how to save it. */
   readonly saving: RunData | null;
   /** The worker has not answered yet. */
   readonly isBusy: boolean;
   /** False if the browser refuses to store the draft. */
-  readonly isKept: boolean;
+  readonly isStored: boolean;
 }
 
 /** About the author's last step. */
-export type Note =
+export type AuthorNotice =
   /** The moment on the screen is in another run than this stop. */
   | { readonly kind: 'other run'; readonly stop: DraftStop }
   | { readonly kind: 'deleted'; readonly before: Draft }
@@ -32,8 +32,8 @@ export const CLOSED: AuthorState = {
   mode: 'closed',
   open: null,
   mistakes: [],
-  note: null,
+  notice: null,
   saving: null,
   isBusy: false,
-  isKept: true,
+  isStored: true,
 };

@@ -12,10 +12,10 @@ import {
 import { isEmbedded } from '../../hosting.ts';
 import type { RemoteSession } from '../../remote.ts';
 import type { RunData } from '../../run-data.ts';
-import { ask, opened } from './ask.ts';
-import { runOf } from './run.ts';
+import { ask, openRun } from './ask.ts';
+import { draftRunData } from './run.ts';
 import { type AuthorState, CLOSED } from './state.ts';
-import { keepDraft, keepPanel, keptDraft, keptPanel, keyOf } from './storage.ts';
+import { draftKey, loadDraft, loadOpenPanel, saveDraft, saveOpenPanel } from './storage.ts';
 
 export class AuthorStore {
   private readonly session: RemoteSession;
@@ -26,7 +26,7 @@ export class AuthorStore {
   /** The lesson on the screen before the author began, or null. */
   private lesson: RunData | null = null;
   /** The recording that this store opened last. */
-  private own: string | null = null;
+  private lastOpened: string | null = null;
 
   constructor(session: RemoteSession) {
     this.session = session;
@@ -45,17 +45,18 @@ export class AuthorStore {
     const follow = () => {
       const { run, page } = this.session.getSnapshot();
       if (page === null || run === last) return;
-      const isSame = run.scenario.text === last?.scenario.text && [null, this.own].includes(run.recording);
+      const isSame = run.scenario.text === last?.scenario.text && [null, this.lastOpened].includes(run.recording);
       last = run;
-      if (!isSame && (this.own === null || run.recording !== this.own)) this.arrive(run, page.lesson !== null);
+      if (!isSame && (this.lastOpened === null || run.recording !== this.lastOpened))
+        this.restore(run, page.lesson !== null);
     };
     follow();
     return this.session.subscribe(follow);
   }
 
-  private arrive(run: RunData, isLesson: boolean): void {
-    [this.key, this.lesson, this.own] = [keyOf(run), isLesson ? run : null, null];
-    const [draft, open] = [keptDraft(this.key), keptPanel(this.key)];
+  private restore(run: RunData, isLesson: boolean): void {
+    [this.key, this.lesson, this.lastOpened] = [draftKey(run), isLesson ? run : null, null];
+    const [draft, open] = [loadDraft(this.key), loadOpenPanel(this.key)];
     this.state = { ...CLOSED, draft };
     this.change({});
     if (draft !== null && open !== null && !isEmbedded) this.resume(open);
@@ -63,7 +64,7 @@ export class AuthorStore {
 
   /** Opens the panel with the draft, or with the lesson on the screen. @param open the id of a stop. */
   readonly resume = (open: number | null = null) =>
-    this.busy(async () => {
+    this.whileBusy(async () => {
       const draft = this.state.draft ?? (await ask(this.session, 'lesson', null));
       if (draft === null) return;
       const stop = draft.stops.find(({ id }) => id === open);
@@ -72,22 +73,22 @@ export class AuthorStore {
     });
 
   readonly add = () =>
-    this.busy(async () => {
+    this.whileBusy(async () => {
       const here = await ask(this.session, 'here', null);
       const draft = this.state.draft ?? emptyDraft(here);
       this.place(draft, emptyStop(draft, here.place), here);
     });
 
   readonly move = (draft: Draft, stop: DraftStop) =>
-    this.busy(async () => this.place(this.state.draft ?? draft, stop, await ask(this.session, 'here', null)));
+    this.whileBusy(async () => this.place(this.state.draft ?? draft, stop, await ask(this.session, 'here', null)));
 
   private place(draft: Draft, stop: DraftStop, here: Here): void {
     const result = placed(draft, stop, here);
-    if ('inTheWay' in result) this.change({ mode: 'writing', note: { kind: 'other run', stop: result.inTheWay } });
+    if ('inTheWay' in result) this.change({ mode: 'writing', notice: { kind: 'other run', stop: result.inTheWay } });
     else this.change({ mode: 'writing', draft: result, open: stop.id });
   }
 
-  readonly edit = (draft: Draft) => this.change({ draft, note: null });
+  readonly edit = (draft: Draft) => this.change({ draft, notice: null });
 
   /** A mistake that is shown goes away while the author corrects it. */
   readonly editStop = (draft: Draft, stop: DraftStop) => {
@@ -96,9 +97,10 @@ export class AuthorStore {
   };
 
   /** Closes the form, unless the stop has a mistake. */
-  readonly done = (stop: DraftStop) => this.busy(async () => (await this.check(stop)) && this.change({ open: null }));
+  readonly closeStop = (stop: DraftStop) =>
+    this.whileBusy(async () => (await this.check(stop)) && this.change({ open: null }));
 
-  readonly toList = () => this.change({ open: null, note: null });
+  readonly showList = () => this.change({ open: null, notice: null });
 
   private async check(stop: DraftStop): Promise<boolean> {
     const found = await ask(this.session, 'check', [stop]);
@@ -108,18 +110,18 @@ export class AuthorStore {
 
   readonly remove = (before: Draft, id: number) => {
     const mistakes = this.state.mistakes.filter(({ stop }) => stop !== id);
-    this.change({ draft: withoutStop(before, id), open: null, mistakes, note: { kind: 'deleted', before } });
+    this.change({ draft: withoutStop(before, id), open: null, mistakes, notice: { kind: 'deleted', before } });
   };
 
   readonly tryOut = (draft: Draft) =>
-    this.busy(async () => {
-      const run = await this.finished(draft);
+    this.whileBusy(async () => {
+      const run = await this.buildLesson(draft);
       if (run === null) return;
       await this.open(run, [{ kind: 'lesson', step: { kind: 'again' } }]);
       this.change({ mode: 'trying' });
     });
 
-  readonly save = (draft: Draft) => this.busy(async () => this.change({ saving: await this.finished(draft) }));
+  readonly save = (draft: Draft) => this.whileBusy(async () => this.change({ saving: await this.buildLesson(draft) }));
 
   readonly endSaving = () => this.change({ saving: null });
 
@@ -127,13 +129,13 @@ export class AuthorStore {
   readonly close = (draft: Draft | null) => {
     this.change({ ...CLOSED, draft: draft?.stops.length ? draft : null });
     const { lesson } = this;
-    if (lesson !== null) this.busy(() => this.open(lesson));
+    if (lesson !== null) this.whileBusy(() => this.open(lesson));
   };
 
   /** The lesson as a run; null if it has a mistake. Then the form of that stop opens. */
-  private async finished(draft: Draft): Promise<RunData | null> {
+  private async buildLesson(draft: Draft): Promise<RunData | null> {
     const result = await ask(this.session, 'write', draft);
-    if (typeof result === 'string') return runOf(draft.origin, result);
+    if (typeof result === 'string') return draftRunData(draft.origin, result);
     const stop = draft.stops.find(({ id }) => id === result[0].stop);
     await this.show(draft, stop);
     this.change({ mistakes: result, open: stop?.id ?? null });
@@ -146,28 +148,28 @@ export class AuthorStore {
     if (await ask(this.session, 'visit', { draft, place })) return;
     const bare = { ...draft, stops: [], details: {}, ended: null };
     const recording = draft.changes.length === 0 ? null : String(await ask(this.session, 'write', bare));
-    await this.open(runOf(draft.origin, recording));
+    await this.open(draftRunData(draft.origin, recording));
     await ask(this.session, 'visit', { draft, place });
   }
 
   private open(...[run, actions]: Parameters<RemoteSession['open']>): Promise<void> {
-    this.own = run.recording;
-    return opened(this.session, run, actions);
+    this.lastOpened = run.recording;
+    return openRun(this.session, run, actions);
   }
 
-  private async busy(work: () => Promise<unknown>): Promise<void> {
+  private async whileBusy(work: () => Promise<unknown>): Promise<void> {
     if (this.state.isBusy) return;
-    this.change({ isBusy: true, note: null });
-    await work().catch(({ message }: Error) => this.change({ note: { kind: 'failed', text: message } }));
+    this.change({ isBusy: true, notice: null });
+    await work().catch(({ message }: Error) => this.change({ notice: { kind: 'failed', text: message } }));
     this.change({ isBusy: false });
   }
 
   private change(changes: Partial<AuthorState>): void {
     const { draft, mode, open } = { ...this.state, ...changes };
-    const isKept = draft === this.state.draft ? this.state.isKept : keepDraft(this.key, draft);
+    const isKept = draft === this.state.draft ? this.state.isStored : saveDraft(this.key, draft);
     if (changes.mode !== undefined || changes.open !== undefined)
-      keepPanel(this.key, mode === 'closed' ? null : (open ?? 0));
-    this.state = { ...this.state, ...changes, isKept };
+      saveOpenPanel(this.key, mode === 'closed' ? null : (open ?? 0));
+    this.state = { ...this.state, ...changes, isStored: isKept };
     for (const listener of this.listeners) listener();
   }
 }

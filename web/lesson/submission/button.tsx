@@ -1,16 +1,16 @@
 /** The button "Hand in". On a sheet that was handed in, it has the student's name and shows the sheet. */
 import { useState } from 'react';
 import { createPortal } from 'react-dom';
-import { rootOfPage } from '../../components/copy-link.tsx';
+import { rootElement } from '../../components/copy-link.tsx';
 import { t } from '../../language/t.ts';
-import { Form, type FormProps } from './form.tsx';
-import { Reading } from './viewer.tsx';
+import { SubmissionForm, type SubmissionFormProps } from './form.tsx';
+import { SubmissionViewer } from './viewer.tsx';
 
 /** For a menu or a link. A narrow screen hides the button itself. */
-export const openHandIn = () => document.querySelector<HTMLElement>('#hand-in')?.click();
+export const openSubmissionDialog = () => document.querySelector<HTMLElement>('#hand-in')?.click();
 
-export function HandIn({ page, session, play }: Omit<FormProps, 'onClose'>) {
-  const { sheet } = session.getSnapshot();
+export function SubmitButton({ page, session, play }: Omit<SubmissionFormProps, 'onClose'>) {
+  const { submission: sheet } = session.getSnapshot();
   const [shown, show] = useState<'form' | 'sheet' | null>(null);
   // A sheet shows itself once, so that the reader knows whose work this is.
   const [known, setKnown] = useState<typeof sheet>(null);
@@ -26,12 +26,12 @@ export function HandIn({ page, session, play }: Omit<FormProps, 'onClose'>) {
       </button>
       {createPortal(
         <>
-          {shown === 'form' && <Form page={page} session={session} play={play} onClose={close} />}
+          {shown === 'form' && <SubmissionForm page={page} session={session} play={play} onClose={close} />}
           {shown === 'sheet' && sheet !== null && (
-            <Reading sheet={sheet} session={session} onAgain={() => show('form')} onClose={close} />
+            <SubmissionViewer sheet={sheet} session={session} onAgain={() => show('form')} onClose={close} />
           )}
         </>,
-        rootOfPage(),
+        rootElement(),
       )}
     </>
   );

@@ -1,35 +1,35 @@
 /** Asks for a name and notes, and gives the answer sheet as a file or a link. */
 import { useState } from 'react';
 import { LONGEST_NAME, LONGEST_NOTES } from '../../../sim/recording/sheet.ts';
-import { Copy, type Shared } from '../../components/copy-link.tsx';
+import { CopyLinkButton, type SharedRun } from '../../components/copy-link.tsx';
 import { Dialog } from '../../components/dialog.tsx';
 import { download } from '../../download.ts';
-import { onSite, site } from '../../hosting.ts';
-import { saveOnePage } from '../../html-file.ts';
+import { site, siteUrl } from '../../hosting.ts';
+import { saveHtmlFile } from '../../html-file.ts';
 import { t } from '../../language/t.ts';
-import { packed } from '../../link.ts';
+import { encodeRun } from '../../link.ts';
 import type { PlayStore } from '../../play/store.ts';
 import type { RemoteSession } from '../../remote.ts';
-import { store, stored } from '../../storage.ts';
+import { readStorage, writeStorage } from '../../storage.ts';
 import type { PageState } from '../../worker/page-state.ts';
 
-export interface FormProps {
+export interface SubmissionFormProps {
   readonly page: PageState;
   readonly session: RemoteSession;
   readonly play: PlayStore | null;
   readonly onClose: () => void;
 }
 
-export function Form({ page, session, play, onClose }: FormProps) {
-  const { sheet, run: opened } = session.getSnapshot();
-  const [name, setName] = useText('name', sheet?.name);
-  const [notes, setNotes] = useText(`notes.${page.about.title}`, sheet?.notes);
+export function SubmissionForm({ page, session, play, onClose }: SubmissionFormProps) {
+  const { submission: sheet, run: opened } = session.getSnapshot();
+  const [name, setName] = useStoredText('name', sheet?.name);
+  const [notes, setNotes] = useStoredText(`notes.${page.about.title}`, sheet?.notes);
   const [result, setResult] = useState('');
   const controls = play?.getSnapshot();
   const challenge = controls?.challenge?.title;
   // The run of a control that has just moved may not be there yet.
   const isReady = name.trim() !== '' && (controls?.isAhead !== true || controls.refusal !== null);
-  const file = fileNameOf(`${name} ${page.about.title}`);
+  const file = toFileName(`${name} ${page.about.title}`);
   const recording = () => session.sheet({ name: name.trim(), notes: notes.trim(), challenge });
   const run = async () => ({
     ...opened,
@@ -37,12 +37,12 @@ export function Form({ page, session, play, onClose }: FormProps) {
     event: page.lesson === null ? page.events : null,
     fingerprint: null,
   });
-  const link = async (): Promise<Shared> => {
+  const link = async (): Promise<SharedRun> => {
     const data = await run();
-    return { address: `${onSite('run.html')}#${await packed(data)}`, run: data, name: file };
+    return { address: `${siteUrl('run.html')}#${await encodeRun(data)}`, run: data, name: file };
   };
   const savePage = async () =>
-    saveOnePage(await run(), file).then(
+    saveHtmlFile(await run(), file).then(
       () => setResult(t('Saved as {file}.', { file: `${file}.html` })),
       () => setResult(t('Not saved: the site does not answer.')),
     );
@@ -63,9 +63,9 @@ export function Form({ page, session, play, onClose }: FormProps) {
             {t('Save as a recording')}
           </button>
           {site !== undefined && (
-            <Copy shared={link} disabled={!isReady}>
+            <CopyLinkButton shared={link} disabled={!isReady}>
               {t('Copy link')}
-            </Copy>
+            </CopyLinkButton>
           )}
         </>
       }
@@ -111,13 +111,13 @@ function Contents({ page: { lesson, lines }, hasControls, challenge }: ContentsP
 }
 
 /** A text that the browser keeps. One that comes from a sheet is not kept: it may not be the reader's. */
-function useText(key: string, ofSheet: string | undefined) {
-  const [text, setText] = useState(ofSheet ?? stored(key) ?? '');
+function useStoredText(key: string, ofSheet: string | undefined) {
+  const [text, setText] = useState(ofSheet ?? readStorage(key) ?? '');
   const change = (next: string) => {
     setText(next);
-    if (ofSheet === undefined) store(key, next);
+    if (ofSheet === undefined) writeStorage(key, next);
   };
   return [text, change] as const;
 }
 
-const fileNameOf = (text: string) => (text.toLowerCase().match(/[\p{L}\p{M}\p{N}]+/gu) ?? ['sheet']).join('-');
+const toFileName = (text: string) => (text.toLowerCase().match(/[\p{L}\p{M}\p{N}]+/gu) ?? ['sheet']).join('-');

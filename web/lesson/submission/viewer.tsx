@@ -1,19 +1,19 @@
 /** Shows a sheet that was handed in, as its file has it. */
 import type { AnswerMark } from '../../../sim/recording/marks.ts';
 import { Dialog } from '../../components/dialog.tsx';
-import { clock } from '../../format.ts';
+import { formatClock } from '../../format.ts';
 import { t } from '../../language/t.ts';
 import type { RemoteSession } from '../../remote.ts';
-import type { PlainSheet } from '../../worker/submission.ts';
+import type { SubmissionView } from '../../worker/submission.ts';
 
-interface ReadingProps {
-  readonly sheet: PlainSheet;
+interface SubmissionViewerProps {
+  readonly sheet: SubmissionView;
   readonly session: RemoteSession;
   readonly onAgain: () => void;
   readonly onClose: () => void;
 }
 
-export function Reading({ sheet, session, onAgain, onClose }: ReadingProps) {
+export function SubmissionViewer({ sheet, session, onAgain, onClose }: SubmissionViewerProps) {
   const { name, notes, challenge, answers, tries, changes, branch } = sheet;
   const openBranch = () => session.open({ ...session.getSnapshot().run, recording: branch, event: null });
   return (
@@ -46,7 +46,7 @@ export function Reading({ sheet, session, onAgain, onClose }: ReadingProps) {
                   {t(ask)}
                   <small>{chosen.map((text) => t(text)).join(' → ')}</small>
                 </span>
-                <span data-mark={mark}>{markText(mark)}</span>
+                <span data-mark={mark}>{gradeText(mark)}</span>
               </li>
             ))}
           </ol>
@@ -54,7 +54,9 @@ export function Reading({ sheet, session, onAgain, onClose }: ReadingProps) {
         {tries > 0 && <p>{t('Tries at the exercise: {n}', { n: tries })}</p>}
         {challenge !== null && <p>{t('Challenge: {title}', { title: challenge })}</p>}
         {changes.length > 0 && (
-          <p>{t('Changes: {list}', { list: changes.map(({ label, us }) => `${label} (${clock(us)})`).join(', ') })}</p>
+          <p>
+            {t('Changes: {list}', { list: changes.map(({ label, us }) => `${label} (${formatClock(us)})`).join(', ') })}
+          </p>
         )}
         <p className="hint">{t('Your own answers stay as they are.')}</p>
       </div>
@@ -62,7 +64,7 @@ export function Reading({ sheet, session, onAgain, onClose }: ReadingProps) {
   );
 }
 
-function markText(mark: AnswerMark): string {
+function gradeText(mark: AnswerMark): string {
   switch (mark) {
     case 'first try':
       return t('first try');

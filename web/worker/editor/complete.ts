@@ -1,15 +1,15 @@
 /** What can stand at the cursor, and what a key means. */
 import { parseDocument, stringify, visit } from 'yaml';
-import { type Place, pathOf, placeAt, systemIn } from './cursor.ts';
-import { descriptionOf, keysOf, type Schema, schemasAt, valuesOf } from './schema.ts';
+import { type CursorContext, cursorContextAt, declaredSystem, yamlPath } from './cursor.ts';
+import { allowedKeys, findDescription, type Schema, schemasAt, suggestValues } from './schema.ts';
 
 export interface Completions {
   readonly from: number;
   readonly to: number;
-  readonly options: readonly Option[];
+  readonly options: readonly CompletionOption[];
 }
 
-export interface Option {
+export interface CompletionOption {
   readonly kind: 'key' | 'value';
   readonly label: string;
   /** What is inserted; `#{}` is where the cursor goes, and a tab is one step of indentation. */
@@ -19,29 +19,29 @@ export interface Option {
 }
 
 export function completionsAt(text: string, cursor: number, schema: Schema): Completions | null {
-  const place = placeAt(text, cursor);
+  const place = cursorContextAt(text, cursor);
   if (place === null) return null;
   const options = [...keyOptions(place, schema), ...(place.isValue ? valueOptions(place, schema) : [])];
   return { from: place.from, to: place.to, options };
 }
 
-function keyOptions({ system, path, siblings, hasColon }: Place, schema: Schema): readonly Option[] {
+function keyOptions({ system, path, siblings, hasColon }: CursorContext, schema: Schema): readonly CompletionOption[] {
   if (siblings === null) return [];
-  return keysOf(schemasAt(schema, system, path), siblings).map((key) => {
+  return allowedKeys(schemasAt(schema, system, path), siblings).map((key) => {
     const schemas = schemasAt(schema, system, [...path, key]);
-    const [standard] = valuesOf(schemas).filter(({ detail }) => detail === 'default');
+    const [standard] = suggestValues(schemas).filter(({ detail }) => detail === 'default');
     return {
       kind: 'key',
       label: key,
-      insert: hasColon ? key : key + valueBegins(schemas, path.length === 0),
+      insert: hasColon ? key : key + valueSnippet(schemas, path.length === 0),
       detail: standard === undefined ? '' : flow(standard.value),
-      description: descriptionOf(schemas),
+      description: findDescription(schemas),
     };
   });
 }
 
 /** Lists and maps at the top have a line for each entry, others stand in brackets. */
-function valueBegins(schemas: readonly Schema[], isTop: boolean): string {
+function valueSnippet(schemas: readonly Schema[], isTop: boolean): string {
   const types = new Set(schemas.flatMap(({ type = [] }) => type));
   const [isList, isMap] = [types.delete('array'), types.delete('object')];
   if (types.size > 0) return ': #{}';
@@ -50,9 +50,9 @@ function valueBegins(schemas: readonly Schema[], isTop: boolean): string {
   return ': #{}';
 }
 
-function valueOptions({ system, path, siblings }: Place, schema: Schema): readonly Option[] {
+function valueOptions({ system, path, siblings }: CursorContext, schema: Schema): readonly CompletionOption[] {
   const schemas = schemasAt(schema, system, path);
-  const options = valuesOf(schemas).map(({ value, detail, description }): Option => {
+  const options = suggestValues(schemas).map(({ value, detail, description }): CompletionOption => {
     const text = flow(value);
     return { kind: 'value', label: text, insert: text, detail, description };
   });
@@ -60,27 +60,27 @@ function valueOptions({ system, path, siblings }: Place, schema: Schema): readon
   return canBeMap ? [...options, MAP] : options;
 }
 
-const MAP: Option = { kind: 'value', label: '{ … }', insert: '{ #{} }', detail: 'settings', description: '' };
+const MAP: CompletionOption = { kind: 'value', label: '{ … }', insert: '{ #{} }', detail: 'settings', description: '' };
 
 /** A value on one line. */
 const flow = (value: unknown) => stringify(value, { collectionStyle: 'flow', lineWidth: 0 }).trim();
 
-export interface Explanation {
+export interface Hover {
   readonly from: number;
   readonly to: number;
   readonly description: string;
 }
 
 /** Explains the key at an offset. */
-export function explanationAt(text: string, offset: number, schema: Schema): Explanation | null {
+export function hoverAt(text: string, offset: number, schema: Schema): Hover | null {
   const document = parseDocument(text, { prettyErrors: false });
-  let found: Explanation | null = null;
+  let found: Hover | null = null;
   visit(document, {
     Scalar(role, node, ancestors) {
       const [from, to] = node.range ?? [0, 0];
       if (role !== 'key' || offset < from || offset > to) return undefined;
-      const path = pathOf([...ancestors, node]);
-      found = { from, to, description: descriptionOf(schemasAt(schema, systemIn(document), path)) };
+      const path = yamlPath([...ancestors, node]);
+      found = { from, to, description: findDescription(schemasAt(schema, declaredSystem(document), path)) };
       return visit.BREAK;
     },
   });

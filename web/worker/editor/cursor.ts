@@ -7,7 +7,7 @@ import { type Document, isMap, isPair, isScalar, isSeq, parseDocument, visit, ty
 
 export type Path = readonly (string | number)[];
 
-export interface Place {
+export interface CursorContext {
   /** The value of `system:`, if there is one. */
   readonly system: unknown;
   /** Offsets of the word at the cursor. */
@@ -28,7 +28,7 @@ const MARKER = 'CURSOR-STANDS-HERE';
 /** From the start of a line, a bracket, a comma or a colon to the cursor: words may have spaces between them. */
 const BEFORE = /(?<start>^\s*(?:- +)*|[{[,]\s*|: +)(?<word>[^\s{}[\],:#'"-][^{}[\],:#'"]*)?$/;
 
-export function placeAt(text: string, cursor: number): Place | null {
+export function cursorContextAt(text: string, cursor: number): CursorContext | null {
   const line = text.slice(text.lastIndexOf('\n', cursor - 1) + 1, cursor);
   const before = BEFORE.exec(line);
   if (before === null || /(^|\s)#/.test(line)) return null;
@@ -38,23 +38,23 @@ export function placeAt(text: string, cursor: number): Place | null {
   // At the start of a line the word can be a key, and the lines below would not fit to a bare word.
   const word = before.index === 0 && !hasColon ? `${MARKER}:` : MARKER;
   const document = parseDocument(text.slice(0, from) + word + text.slice(to), { prettyErrors: false });
-  const place = marked(document);
-  return place === null ? null : { ...place, system: systemIn(document), from, to, hasColon };
+  const place = findMarker(document);
+  return place === null ? null : { ...place, system: declaredSystem(document), from, to, hasColon };
 }
 
-function marked(document: Document): Pick<Place, 'path' | 'siblings' | 'isValue'> | null {
-  let place: ReturnType<typeof marked> = null;
+function findMarker(document: Document): Pick<CursorContext, 'path' | 'siblings' | 'isValue'> | null {
+  let place: ReturnType<typeof findMarker> = null;
   visit(document, {
     Scalar(role, node, ancestors) {
       if (node.value !== MARKER) return undefined;
       const parent = ancestors.at(-1);
       const map = ancestors.at(-2);
       if (role === 'key' && isMap(map)) {
-        const siblings = siblingsOf(map);
+        const siblings = siblingEntries(map);
         // Alone on its line, the word can be the first key or the whole value.
-        place = { path: pathOf(ancestors.slice(0, -1)), siblings, isValue: siblings.size === 0 && map.flow !== true };
+        place = { path: yamlPath(ancestors.slice(0, -1)), siblings, isValue: siblings.size === 0 && map.flow !== true };
       } else {
-        const path = pathOf([...ancestors, node]);
+        const path = yamlPath([...ancestors, node]);
         place = { path, siblings: isSeq(parent) ? new Map() : null, isValue: true };
       }
       return visit.BREAK;
@@ -63,13 +63,13 @@ function marked(document: Document): Pick<Place, 'path' | 'siblings' | 'isValue'
   return place;
 }
 
-function siblingsOf(map: YAMLMap): Map<string, unknown> {
+function siblingEntries(map: YAMLMap): Map<string, unknown> {
   const pairs = map.items.filter(({ key }) => isScalar(key) && key.value !== MARKER);
   return new Map(pairs.map(({ key, value }) => [String(key), isScalar(value) ? value.value : undefined]));
 }
 
 /** The keys and indices that lead to the last of these nodes, each of which contains the next. */
-export function pathOf(nodes: readonly unknown[]): Path {
+export function yamlPath(nodes: readonly unknown[]): Path {
   return nodes.slice(0, -1).flatMap((node, at): Path => {
     if (isPair(node)) return [String(node.key)];
     return isSeq(node) ? [node.items.indexOf(nodes[at + 1])] : [];
@@ -77,6 +77,6 @@ export function pathOf(nodes: readonly unknown[]): Path {
 }
 
 /** The value of `system:`, which decides what else can stand in the scenario. */
-export function systemIn(document: Document): unknown {
+export function declaredSystem(document: Document): unknown {
   return isMap(document.contents) ? document.contents.get('system') : undefined;
 }

@@ -25,7 +25,7 @@ export function schemasAt(root: Schema, system: unknown, path: Path): readonly S
   const { definitions = {} } = root;
   const top = definitions[String(system)] ?? root;
   return path.reduce(
-    (schemas: readonly Schema[], step) => schemas.flatMap((each) => childOf(each, step)).flatMap(parts),
+    (schemas: readonly Schema[], step) => schemas.flatMap((each) => childSchemas(each, step)).flatMap(parts),
     parts(top),
   );
 
@@ -37,22 +37,22 @@ export function schemasAt(root: Schema, system: unknown, path: Path): readonly S
   }
 }
 
-function childOf({ properties, additionalProperties, items }: Schema, step: string | number): readonly Schema[] {
+function childSchemas({ properties, additionalProperties, items }: Schema, step: string | number): readonly Schema[] {
   const isTuple = Array.isArray(items);
   const child =
     typeof step === 'number' ? (isTuple ? items[step] : items) : (properties?.[step] ?? additionalProperties);
   return typeof child === 'object' ? [child] : [];
 }
 
-export function descriptionOf(schemas: readonly Schema[]): string {
+export function findDescription(schemas: readonly Schema[]): string {
   return schemas.find(({ description }) => description !== undefined)?.description ?? '';
 }
 
 /** The keys that can join the others in a map. */
-export function keysOf(schemas: readonly Schema[], siblings: ReadonlyMap<string, unknown>): readonly string[] {
+export function allowedKeys(schemas: readonly Schema[], siblings: ReadonlyMap<string, unknown>): readonly string[] {
   const fitting = schemas.filter((schema) => fits(schema, siblings));
   const keys = fitting.flatMap(({ properties = {} }) => Object.keys(properties));
-  const excluded = schemas.flatMap(({ oneOf = [] }) => alternativesOf(oneOf, siblings));
+  const excluded = schemas.flatMap(({ oneOf = [] }) => excludedKeys(oneOf, siblings));
   return [...new Set(keys)].filter((key) => !siblings.has(key) && !excluded.includes(key));
 }
 
@@ -65,7 +65,7 @@ function fits({ properties = {}, maxProperties = Infinity }: Schema, siblings: R
 }
 
 /** An action is one of `crash`, `join`, …: after the first, the others cannot follow. */
-function alternativesOf(oneOf: readonly Schema[], siblings: ReadonlyMap<string, unknown>): readonly string[] {
+function excludedKeys(oneOf: readonly Schema[], siblings: ReadonlyMap<string, unknown>): readonly string[] {
   const names = oneOf.filter(({ type }) => type === undefined).flatMap(({ required = [] }) => required);
   return names.some((name) => siblings.has(name)) ? names : [];
 }
@@ -77,15 +77,15 @@ export interface Value {
 }
 
 /** The values that the schemas name: the default first, then all others, without empty maps and lists. */
-export function valuesOf(schemas: readonly Schema[]): readonly Value[] {
+export function suggestValues(schemas: readonly Schema[]): readonly Value[] {
   const values = schemas.flatMap((schema) => [
     ...('default' in schema ? [{ value: schema.default, detail: 'default', description: '' }] : []),
-    ...[...(schema.enum ?? []), ...('const' in schema ? [schema.const] : [])].map((value) => plain(value, schema)),
-    ...(schema.type === 'boolean' ? [true, false].map((value) => plain(value, {})) : []),
+    ...[...(schema.enum ?? []), ...('const' in schema ? [schema.const] : [])].map((value) => toValue(value, schema)),
+    ...(schema.type === 'boolean' ? [true, false].map((value) => toValue(value, {})) : []),
     ...(schema.examples ?? []).map((value) => ({ value, detail: 'example', description: '' })),
   ]);
   const texts = values.map(({ value }) => JSON.stringify(value));
   return values.filter((_, at) => texts.indexOf(texts[at]) === at && !['{}', '[]'].includes(texts[at]));
 }
 
-const plain = (value: unknown, { description = '' }: Schema): Value => ({ value, detail: '', description });
+const toValue = (value: unknown, { description = '' }: Schema): Value => ({ value, detail: '', description });

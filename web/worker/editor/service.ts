@@ -4,7 +4,7 @@ import { scenarioJsonSchema } from '../../../sim/scenario/json-schema.ts';
 import { loadScenario } from '../../../sim/scenario/load.ts';
 import { shortText } from '../../../sim/scenario/problem.ts';
 import type { RunData } from '../../run-data.ts';
-import { type Completions, completionsAt, type Explanation, explanationAt } from './complete.ts';
+import { type Completions, completionsAt, type Hover, hoverAt } from './complete.ts';
 import type { Schema } from './schema.ts';
 
 export type Question =
@@ -13,12 +13,12 @@ export type Question =
 
 /** The answer to each kind of question. */
 export interface Answers {
-  readonly check: readonly Mistake[];
+  readonly check: readonly Diagnostic[];
   readonly complete: Completions | null;
-  readonly explain: Explanation | null;
+  readonly explain: Hover | null;
 }
 
-export interface Mistake {
+export interface Diagnostic {
   /** 1-based; null if the mistake is not in the text, but in a seed or an override. */
   readonly line: number | null;
   readonly column: number | null;
@@ -32,16 +32,16 @@ export function assist(question: Question, systems: Systems): Answers[Question['
   switch (question.kind) {
     case 'check':
       // Soon the user types, and needs the schema. It takes a moment to build.
-      setTimeout(schemaOf, 0, systems);
-      return mistakesIn(question.run, systems);
+      setTimeout(getSchema, 0, systems);
+      return diagnose(question.run, systems);
     case 'complete':
-      return completionsAt(question.text, question.offset, schemaOf(systems));
+      return completionsAt(question.text, question.offset, getSchema(systems));
     case 'explain':
-      return explanationAt(question.text, question.offset, schemaOf(systems));
+      return hoverAt(question.text, question.offset, getSchema(systems));
   }
 }
 
-function mistakesIn({ scenario, seed, overrides }: RunData, systems: Systems): readonly Mistake[] {
+function diagnose({ scenario, seed, overrides }: RunData, systems: Systems): readonly Diagnostic[] {
   const options = { file: scenario.file, systems, overrides, ...(seed === null ? {} : { seed }) };
   const loaded = loadScenario(scenario.text, options);
   if (loaded.ok) return [];
@@ -53,7 +53,7 @@ function mistakesIn({ scenario, seed, overrides }: RunData, systems: Systems): r
 
 let schema: Schema | undefined;
 
-function schemaOf(systems: Systems): Schema {
+function getSchema(systems: Systems): Schema {
   schema ??= scenarioJsonSchema(systems) as Schema;
   return schema;
 }
