@@ -1,7 +1,7 @@
 /** The command line: its commands, its help, and its error messages. */
 import { Command, CommanderError, type CommandUnknownOpts } from '@commander-js/extra-typings';
 import packageJson from '../package.json' with { type: 'json' };
-import { visibleText } from '../sim/visible.ts';
+import { escapeText } from '../sim/visible.ts';
 import { commandFactory, examples } from './commands/command.ts';
 import { diffCommand, verifyCommand } from './commands/comparing.ts';
 import { checkCommand, type HuntOptions, huntCommand, shrinkCommand, whyCommand } from './commands/failures.ts';
@@ -73,7 +73,7 @@ export function createProgram(outside: Shell, done: (code: ExitCode) => void): C
     .showHelpAfterError('(--help lists the commands and options)')
     .configureOutput({
       writeOut: (text) => shell.out.write(text),
-      writeErr: (text) => shell.err.write(visibleText(text)),
+      writeErr: (text) => shell.err.write(escapeText(text)),
       getOutHelpWidth: () => shell.out.columns,
       getErrHelpWidth: () => shell.err.columns,
     })
@@ -123,10 +123,10 @@ export function reportError(error: unknown, { err, env }: Shell): ExitCode {
   // Commander has printed its own message.
   if (error instanceof CommanderError) return error.exitCode === 0 ? EXIT.ok : EXIT.wrongInput;
   if (error instanceof InputError) {
-    err.write(`${visibleText(error.message)}\n`);
+    err.write(`${escapeText(error.message)}\n`);
     return EXIT.wrongInput;
   }
-  const message = visibleText(error instanceof Error ? error.message : String(error));
+  const message = escapeText(error instanceof Error ? error.message : String(error));
   err.write(
     `This is a bug in Peerscope, not in the scenario:\n  ${message}\nPlease report it with the scenario and this message.\n`,
   );

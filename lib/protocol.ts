@@ -3,3 +3,4 @@
 /** Zod, for the schemas of settings and arguments. */
 export { z } from 'zod';
 export * from '../sim/protocol.ts';
+export type * from './deprecated/protocol.ts';

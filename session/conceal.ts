@@ -1,6 +1,6 @@
 /** Takes out of a moment what would give away the answer to a lesson's question. */
 import type { Address, OperationRecord, Simulation } from '../sim/index.ts';
-import type { Hidden } from '../sim/recording/recording.ts';
+import type { HiddenPart } from '../sim/recording/recording.ts';
 import type { Moment } from './moment.ts';
 import type { ShownMark, ShownScene } from './picture/scene.ts';
 import { plainText, toneOf } from './picture/signs.ts';
@@ -8,7 +8,7 @@ import { plainText, toneOf } from './picture/signs.ts';
 /** @param viewer the process that the stop looks at. */
 export function concealed(
   moment: Moment,
-  hidden: readonly Hidden[],
+  hidden: readonly HiddenPart[],
   simulation: Simulation,
   viewer: Address | null,
 ): Moment {

@@ -6,8 +6,8 @@
 
 import {
   type Address,
-  type Breakdown,
-  breakdownText,
+  type ContractViolation,
+  formatContractViolation,
   type Kinded,
   type ObservedDrop,
   type ObservedEvent,
@@ -229,9 +229,9 @@ export class EventLog implements StepReader {
     this.add({ kind: 'property', detail, bad: mark === 'wrong', mark });
   }
 
-  private brokeDown(breakdown: Breakdown): void {
+  private brokeDown(breakdown: ContractViolation): void {
     const { rule, process } = breakdown;
-    const why = breakdownText(breakdown);
+    const why = formatContractViolation(breakdown);
     this.markers.add({ ...this.now(), kind: 'violated', label: rule, why, meaning: 'wrong' });
     const detail = `${rule} is violated: ${why}`;
     this.add({ kind: 'property', process: process ?? -1, detail, bad: true, mark: 'wrong' });

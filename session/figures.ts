@@ -2,18 +2,18 @@
 
 import { UNSERVED } from '../sim/contract/engine-verdicts.ts';
 import type { Simulation } from '../sim/index.ts';
-import { type Numbers, numbersOf } from '../sim/report/metrics.ts';
+import { collectStatistics, type RunStatistics } from '../sim/report/metrics.ts';
 import type { Clock } from './clock.ts';
 import type { Player } from './player.ts';
 
 /** The numbers of the report, at a moment of the run. */
-export interface Figures extends Numbers {
+export interface Figures extends RunStatistics {
   /** The number of events at which they were computed. */
   readonly event: number;
 }
 
 export function figuresOf(simulation: Simulation): Figures {
-  return { event: simulation.events, ...numbersOf(simulation) };
+  return { event: simulation.events, ...collectStatistics(simulation) };
 }
 
 export interface AnswerCounts {

@@ -1,16 +1,16 @@
 /** The user's progress in a lesson. Its rules are in `sim/recording/lesson.ts`; this adds the way between two stops. */
 import {
   hiddenAt,
+  initialLessonState,
   type Lesson,
   type LessonAction,
   type LessonState,
   lessonReducer,
-  onwardOf,
-  startOf,
-  whyNot,
+  nextActionFor,
+  refusalReason,
 } from '../sim/recording/lesson.ts';
-import type { Hidden } from '../sim/recording/recording.ts';
-import type { Work } from '../sim/recording/work.ts';
+import type { HiddenPart } from '../sim/recording/recording.ts';
+import type { StudentProgress } from '../sim/recording/work.ts';
 
 export interface LessonProgress {
   readonly lesson: Lesson;
@@ -45,8 +45,8 @@ export interface LessonStep {
 }
 
 /** The run is on its way to the first stop, or to the one at which the user has left. */
-export function beginningOf(lesson: Lesson, work?: Work, goal: readonly string[] = []): LessonProgress {
-  const state = startOf(lesson, work);
+export function beginningOf(lesson: Lesson, work?: StudentProgress, goal: readonly string[] = []): LessonProgress {
+  const state = initialLessonState(lesson, work);
   return { lesson, state, from: state.stop, opened: null, agreed: null, goal, trying: null };
 }
 
@@ -60,7 +60,7 @@ export const explainsNext = ({ from, opened, state }: LessonProgress): boolean =
   from === null && opened?.panel === 'why' && !state.isOver;
 
 /** What the picture leaves out now. On the way to a stop the run shows what happens, but keeps the point of view. */
-export function hiddenIn(progress: LessonProgress): readonly Hidden[] {
+export function hiddenIn(progress: LessonProgress): readonly HiddenPart[] {
   const hidden = hiddenAt(progress.lesson, progress.state);
   return answeredOnTheWay(progress) === null ? hidden : hidden.filter((part) => part === 'unknown');
 }
@@ -73,10 +73,11 @@ export function lessonStep(at: LessonProgress, action: LessonAction): LessonStep
   if (kind === 'next' && isOnTheWay) return { progress: at, target: { stop: before.stop, plays: false } };
   if (kind === 'choose' && isOnTheWay) return { progress: at };
   if (at.trying !== null && (kind === 'next' || kind === 'set' || kind === 'again')) return { progress: at };
-  const notice = whyNot(lesson, before, action);
+  const notice = refusalReason(lesson, before, action);
   if (notice !== null) return { progress: at, notice };
   if (kind === 'next' && explainsNext(at)) return { progress: { ...at, opened: { panel: null } }, explains: true };
-  if (kind === 'next' && onwardOf(lesson, before) === 'a try') return { progress: { ...at, trying: 0 }, tries: true };
+  if (kind === 'next' && nextActionFor(lesson, before) === 'a try')
+    return { progress: { ...at, trying: 0 }, tries: true };
   const state = lessonReducer(lesson, before, action);
   const progress = { ...at, state, trying: kind === 'tried' ? null : at.trying };
   if (state.stop === before.stop && kind !== 'goTo') return { progress };

@@ -1,6 +1,6 @@
 /** The moments that a user may want to go to: faults, violations, bookmarks, operations. */
 import type { Expectation, OperationRecord } from '../sim/index.ts';
-import { type GapMeaning, meaningOf, type RunSoFar } from '../sim/report/requirement.ts';
+import { classifyGap, type GapMeaning, type RunSoFar } from '../sim/report/requirement.ts';
 import { comparePositions, type Position } from './line.ts';
 
 type At<Kind> = Position & { readonly timeUs: number; readonly kind: Kind };
@@ -93,7 +93,7 @@ export class Markers {
     const meanings = this.expect
       .filter(({ subject }) => subject.kind === 'property' && subject.name === label)
       .map(({ requirement }) => {
-        if (kind === 'violated') return meaningOf(requirement, { fromUs, untilUs }, this.run);
+        if (kind === 'violated') return classifyGap(requirement, { fromUs, untilUs }, this.run);
         return requirement.kind === 'never' ? 'wrong' : 'allowed';
       });
     const meaning = (['wrong', 'shown'] as const).find((each) => meanings.includes(each));

@@ -7,11 +7,11 @@ import {
   type MetricDefinition,
   type OperationRecord,
   type ProcessStatus,
+  type RichText,
   type Simulation,
-  type Words,
   type World,
 } from '../sim/index.ts';
-import { partsOf } from '../sim/scenario/head.ts';
+import { headerSections } from '../sim/scenario/head.ts';
 import type { Scenario } from '../sim/scenario/load.ts';
 import { isLostOnTheWay, type LogEntry } from './event-log.ts';
 import type { Figures } from './figures.ts';
@@ -67,7 +67,7 @@ export interface Moment {
 export interface About {
   readonly title: string;
   /** What it shows, what to look at, and what to expect. */
-  readonly parts: ReturnType<typeof partsOf>;
+  readonly parts: ReturnType<typeof headerSections>;
   readonly file: string;
   readonly system: string;
   readonly variant: string;
@@ -180,13 +180,13 @@ export function momentOf(
   // An answer that lies ahead may name processes that do not exist yet.
   const past = answers.filter(({ endUs }) => (endUs ?? 0) <= simulation.nowUs);
   const { detail } = log.justBroken ?? {};
-  const broken: Words =
+  const broken: RichText =
     detail === undefined ? [] : clipped([['✗ ', 'wrong'], detail.replace(/^.*?(?= is violated)/, '"$&"')], 100);
   const scene = sceneOf(simulation, { ...focus, answers: past, broken, isHeld: held !== null }, texts);
   return {
     about: {
       title: scenario.title,
-      parts: partsOf(scenario.head),
+      parts: headerSections(scenario.head),
       file: scenario.file,
       system: plan.system.name,
       variant: plan.variant,

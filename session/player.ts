@@ -5,7 +5,14 @@
  *
  * A long jump is executed in pieces (`travel`), so that keys can be handled in between.
  */
-import { type Action, breakdownText, type Checkpoint, type FaultTally, type Plan, Simulation } from '../sim/index.ts';
+import {
+  type Action,
+  type Checkpoint,
+  type FaultTally,
+  formatContractViolation,
+  type Plan,
+  Simulation,
+} from '../sim/index.ts';
 import { Checkpoints, positionOf } from './checkpoints.ts';
 import { EventLog } from './event-log.ts';
 import { comparePositions, earlier, type Injection, lastCommon, type Position, type RunLine, TRUNK } from './line.ts';
@@ -85,7 +92,7 @@ export class Player {
     this.limitUs = Math.min(limitUs, plan.durationUs);
     this.log = new EventLog(plan);
     this.simulation = new Simulation(this.log.plan, { observer: this.log.recorder });
-    if (this.simulation.breakdown !== null) throw new BrokenStart(breakdownText(this.simulation.breakdown));
+    if (this.simulation.breakdown !== null) throw new BrokenStart(formatContractViolation(this.simulation.breakdown));
     this.log.attach(this.simulation);
     this.markers.set(TRUNK.id, this.log.markers);
     this.origin = this.simulation.snapshot();

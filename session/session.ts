@@ -7,13 +7,13 @@
  *     <button onClick={() => session.act({ kind: 'step', events: -1 })}>back</button>
  */
 
-import { type Address, breakdownText, type Plan, SetupError, type Simulation } from '../sim/index.ts';
-import { goalOf, tryOut } from '../sim/recording/exercise-runs.ts';
+import { type Address, formatContractViolation, type Plan, SetupError, type Simulation } from '../sim/index.ts';
+import { describeGoal, runAttempt } from '../sim/recording/exercise-runs.ts';
 import type { LessonAction } from '../sim/recording/lesson.ts';
-import type { HowEnded } from '../sim/recording/recording.ts';
-import { entryOf, labelOf } from '../sim/scenario/label.ts';
+import type { EndReason } from '../sim/recording/recording.ts';
+import { actionLabel, toScriptEntry } from '../sim/scenario/label.ts';
 import type { Scenario } from '../sim/scenario/load.ts';
-import type { Question } from '../sim/why/question.ts';
+import type { WhyQuestion } from '../sim/why/question.ts';
 import { existingFile, type Refusal, refusalOf, type SessionAction } from './action.ts';
 import type { Clock } from './clock.ts';
 import { compare } from './compare.ts';
@@ -94,7 +94,7 @@ export class Session {
     this.figures = new CurrentFigures(this.player, clock);
     this.follow = new Follow(this.player, clock);
     const { lesson = null, work } = recordings?.replay ?? {};
-    const goal = lesson?.exercise ? goalOf(lesson.exercise, plan.system) : [];
+    const goal = lesson?.exercise ? describeGoal(lesson.exercise, plan.system) : [];
     this.lesson = lesson !== null && lesson.stops.length > 0 ? beginningOf(lesson, work, goal) : null;
     this.driver = new Driver({
       player: this.player,
@@ -198,7 +198,7 @@ export class Session {
   }
 
   /** Ends the session and completes the recording. The run returns to the trunk, for the report. */
-  finish(how: HowEnded): SessionResult {
+  finish(how: EndReason): SessionResult {
     const { player, driver, recordings } = this;
     const line = player.line.name;
     let made: SessionResult['made'] = null;
@@ -298,7 +298,7 @@ export class Session {
     if (breakdown === this.breakdown) return;
     this.breakdown = breakdown;
     if (breakdown === null) return;
-    this.notify(`The run ends here: ${breakdownText(breakdown)}`, 'bad');
+    this.notify(`The run ends here: ${formatContractViolation(breakdown)}`, 'bad');
     // The details are shown only once, because the user will step back and forth here.
     if (this.isExplained) return;
     this.isExplained = true;
@@ -415,7 +415,10 @@ export class Session {
         this.seeWithout(action.cause);
         return null;
       case 'whatIf':
-        this.inject({ action: action.action, entry: entryOf(action.action, this.options.plan.system.operations) });
+        this.inject({
+          action: action.action,
+          entry: toScriptEntry(action.action, this.options.plan.system.operations),
+        });
         return null;
       case 'operate': {
         const refusal = this.operate(action);
@@ -523,7 +526,7 @@ export class Session {
   }
 
   /** Goes to its moment, and follows the client's question that led there. */
-  private goToAsked(question: Question, holds: boolean): void {
+  private goToAsked(question: WhyQuestion, holds: boolean): void {
     const { player } = this;
     const [last] = player.log.markers.answers(question.event, 1);
     const record = question.kind === 'answer' ? question.record : last?.endUs === question.us ? last : null;
@@ -539,10 +542,10 @@ export class Session {
     const change = this.why.goBefore(cause);
     if (change === undefined) this.notify('No cause is known yet. Ask why first.', 'info');
     for (const [index, action] of change?.actions.entries() ?? [])
-      this.inject({ action, entry: entryOf(action, {}) }, change?.labels?.[index]);
+      this.inject({ action, entry: toScriptEntry(action, {}) }, change?.labels?.[index]);
   }
 
-  private inject({ action, entry }: Pick<Injection, 'action' | 'entry'>, label = labelOf(action)): void {
+  private inject({ action, entry }: Pick<Injection, 'action' | 'entry'>, label = actionLabel(action)): void {
     const { driver, player } = this;
     driver.halt();
     if (player.simulation.breakdown !== null) {
@@ -572,7 +575,7 @@ export class Session {
     }
     const action = { kind: 'operation', name, node: [{ kind: 'name', name: peer }], arguments: parsed.data } as const;
     try {
-      this.inject({ action, entry: entryOf({ ...action, arguments: given }, system.operations) });
+      this.inject({ action, entry: toScriptEntry({ ...action, arguments: given }, system.operations) });
       return null;
     } catch (error) {
       if (!(error instanceof SetupError)) throw error;
@@ -647,7 +650,7 @@ export class Session {
   private tryExercise({ lesson: { exercise }, state }: LessonProgress): void {
     if (exercise === null) return;
     const { plan, clock, fail } = this.options;
-    this.cancelTrial = startTrial(tryOut(exercise, state.values, plan.system), {
+    this.cancelTrial = startTrial(runAttempt(exercise, state.values, plan.system), {
       clock,
       fail,
       advanced: (trying) => {

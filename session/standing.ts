@@ -1,8 +1,8 @@
 /** What the screens show of the expectations: the results of the report, as they are now. */
 import { type Expectation, formatDuration, type Simulation } from '../sim/index.ts';
-import type { Numbers } from '../sim/report/metrics.ts';
-import { isMeantToBreak, type Standing } from '../sim/report/requirement.ts';
-import { resultsOf } from '../sim/report/results.ts';
+import type { RunStatistics } from '../sim/report/metrics.ts';
+import { expectsViolation, type RequirementStatus } from '../sim/report/requirement.ts';
+import { evaluateExpectations } from '../sim/report/results.ts';
 import type { Mark } from './event-log.ts';
 
 export interface ExpectationStanding {
@@ -15,11 +15,11 @@ export interface ExpectationStanding {
   readonly property: string | null;
 }
 
-export function standingsOf(simulation: Simulation, numbers: Numbers): readonly ExpectationStanding[] {
+export function standingsOf(simulation: Simulation, numbers: RunStatistics): readonly ExpectationStanding[] {
   const { breakdown } = simulation;
-  const expected = resultsOf(simulation, numbers).map(
+  const expected = evaluateExpectations(simulation, numbers).map(
     ({ text, subject, requirement, standing, brief, couldNotFail }, index) => {
-      const isShown = isMeantToBreak(requirement);
+      const isShown = expectsViolation(requirement);
       return {
         // "no zombie: violated" would read like a mistake.
         text: isShown ? text.replace(/: .*$/, '') : inWords(simulation.plan.expect[index]),
@@ -52,4 +52,9 @@ function inWords({ text, subject, requirement }: Expectation): string {
   return `${subject.name}: true ${due}${kind === 'stable' ? ', and stays true' : ''}`;
 }
 
-const MARKS: Readonly<Record<Standing, Mark | null>> = { met: 'right', holding: 'right', open: null, broken: 'wrong' };
+const MARKS: Readonly<Record<RequirementStatus, Mark | null>> = {
+  met: 'right',
+  holding: 'right',
+  open: null,
+  broken: 'wrong',
+};

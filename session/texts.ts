@@ -1,7 +1,7 @@
 /** Texts for what happens in a run: the system's own texts, or JSON where it has none. */
 
 import { type Address, formatDuration, type Kinded, type System, type World } from '../sim/index.ts';
-import { LOSSES, readableState, valueText } from '../sim/steps/words.ts';
+import { DROP_TEXTS, readableState, valueText } from '../sim/steps/words.ts';
 import { type LogEntry, notTrue } from './event-log.ts';
 import type { Marker } from './markers.ts';
 
@@ -86,7 +86,7 @@ export class Texts {
       case 'note':
         return this.textOf('note', subject) + detail;
       case 'loss':
-        return `${this.message(subject)}, ${LOSSES[detail] ?? detail}`;
+        return `${this.message(subject)}, ${DROP_TEXTS[detail] ?? detail}`;
       case 'failure':
         return `${this.name(peer)} did not answer (${detail})`;
       default:

@@ -1,17 +1,20 @@
 /** Runs a try at an exercise in short slices, so that the screen handles keys meanwhile. */
-import type { Try } from '../sim/recording/work.ts';
+import type { Attempt } from '../sim/recording/work.ts';
 import type { Clock } from './clock.ts';
 
 export interface TrialOptions {
   readonly clock: Clock;
   /** Gets the number of seeds that are done. */
   readonly advanced: (runs: number) => void;
-  readonly ended: (result: Try) => void;
+  readonly ended: (result: Attempt) => void;
   readonly fail: (error: unknown) => void;
 }
 
 /** @returns a function that cancels it. */
-export function startTrial(steps: Generator<number, Try>, { clock, advanced, ended, fail }: TrialOptions): () => void {
+export function startTrial(
+  steps: Generator<number, Attempt>,
+  { clock, advanced, ended, fail }: TrialOptions,
+): () => void {
   const slice = () => {
     try {
       const step = steps.next();

@@ -7,10 +7,10 @@ import {
   type Explanation as Found,
   planWithInjections,
   processesOf,
-  type Question,
   type Sentence,
+  type WhyQuestion,
 } from '../sim/why/question.ts';
-import { opening } from '../sim/why/sentences.ts';
+import { openingSentences } from '../sim/why/sentences.ts';
 import type { Driver } from './driver.ts';
 import { entryFor, type LogEntry } from './event-log.ts';
 import type { Marker } from './markers.ts';
@@ -23,7 +23,7 @@ export interface Explanation extends Omit<Found, 'steps'> {
 }
 
 /** Null for a marker that is neither an answer nor a property. */
-export function questionAt(marker: Marker): Question | null {
+export function questionAt(marker: Marker): WhyQuestion | null {
   const { event, timeUs: us } = marker;
   if (marker.kind === 'ended') return { kind: 'answer', record: marker.record, event, us };
   if (!('meaning' in marker)) return null;
@@ -41,7 +41,7 @@ export class Explainer {
   explanation: Explanation | null = null;
   private readonly player: Player;
   private readonly driver: Driver;
-  private asked: { readonly question: Question; readonly line: number } | null = null;
+  private asked: { readonly question: WhyQuestion; readonly line: number } | null = null;
   private stop = () => {};
   /** How many of its causes were tried in turn. */
   private tried = 0;
@@ -52,11 +52,11 @@ export class Explainer {
   }
 
   /** Explains the player's moment. The opening needs no re-run, so it is there at once; the rest comes meanwhile. */
-  ask(question: Question): void {
+  ask(question: WhyQuestion): void {
     const { simulation, line } = this.player;
     this.dismiss();
     this.asked = { question, line: line.id };
-    this.explanation = forScreens({ ...opening(question, simulation), steps: [], isFinal: false });
+    this.explanation = forScreens({ ...openingSentences(question, simulation), steps: [], isFinal: false });
     const work = explain(planWithInjections(simulation), question, eventBudget(question.event + BUDGET));
     const turn = () => {
       let found: Found | undefined;

@@ -50,7 +50,7 @@ export function firstIndex(end: number, isReached: (index: number) => boolean): 
 }
 
 /** Makes the result only once for each object. */
-export function cached<Key extends object, T>(make: (key: Key) => T): (key: Key) => T {
+export function memoize<Key extends object, T>(make: (key: Key) => T): (key: Key) => T {
   const known = new WeakMap<Key, T>();
   return (key) => {
     let result = known.get(key);

@@ -6,11 +6,16 @@
 
 export { passOn, type Step, startOf, stepOf } from './contract/context.ts';
 export type { FaultTally } from './engine/actions.ts';
-export { type Breakdown, breakdownText, RULES, type Rule } from './engine/breakdown.ts';
+export {
+  CONTRACT_RULES,
+  type ContractRule,
+  type ContractViolation,
+  formatContractViolation,
+} from './engine/breakdown.ts';
 export type { Checkpoint } from './engine/checkpoint.ts';
 export { DROP_REASONS, type DropReason } from './engine/counters.ts';
 export type { SimulationOptions } from './engine/engine.ts';
-export type { Interval, ObservedViolation, Watch } from './engine/monitors.ts';
+export type { Interval, ObservedViolation, PropertyMonitor } from './engine/monitors.ts';
 export type { ObservedDrop, ObservedEvent, Observer } from './engine/observer.ts';
 export type { Series } from './engine/series.ts';
 export { Simulation, SimulationError } from './engine/simulation.ts';

@@ -11,7 +11,7 @@ export * from './contract/messages.ts';
 export * from './contract/protocol-types.ts';
 export * from './contract/scene.ts';
 export * from './contract/system.ts';
-export type { Finding, Violation } from './contract/violation.ts';
+export type { CheckResult, Violation } from './contract/violation.ts';
 export type * from './contract/world.ts';
 export type { Distribution } from './random/distributions.ts';
 export type { Random } from './random/random.ts';

@@ -13,12 +13,12 @@ export const HOUR = 60 * MINUTE;
 export function formatDuration(us: number): string {
   if (us < 0) return `-${formatDuration(-us)}`;
   if (us < MILLISECOND) return `${Number.isInteger(us) ? us : us.toFixed(1)}us`;
-  if (us < SECOND) return `${trimmed(us / MILLISECOND)}ms`;
-  if (us < MINUTE) return `${trimmed(us / SECOND)}s`;
+  if (us < SECOND) return `${formatThousandths(us / MILLISECOND)}ms`;
+  if (us < MINUTE) return `${formatThousandths(us / SECOND)}s`;
   const seconds = us / SECOND;
   const hours = Math.floor(seconds / 3600);
   const minutes = Math.floor((seconds % 3600) / 60);
-  const rest = trimmed(seconds % 60);
+  const rest = formatThousandths(seconds % 60);
   if (rest === '60') return formatDuration(Math.round(seconds) * SECOND);
   const tail = rest === '0' && hours === 0 ? '' : `${rest}s`;
   return hours > 0 ? `${hours}h${minutes}m${tail}` : `${minutes}m${tail}`;
@@ -31,7 +31,7 @@ export function formatInstant(us: number): string {
   return `${pad(Math.floor(whole / 3600), 2)}:${pad(Math.floor(whole / 60) % 60, 2)}:${pad(whole % 60, 2)}.${pad(us % SECOND, 6)}`;
 }
 
-function trimmed(value: number): string {
+function formatThousandths(value: number): string {
   const thousandths = Math.round(value * 1000);
   // `toFixed` is slow, and rounds otherwise only half-way between two.
   return String(Math.abs(value * 1000 - thousandths) < 0.49 ? thousandths / 1000 : Number(value.toFixed(3)));

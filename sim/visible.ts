@@ -6,23 +6,23 @@
 const CONTROL_CHARACTERS = /[\p{Control}\u202a-\u202e\u2066-\u2069]/gu;
 
 /** For text inside one line: escapes line breaks too. */
-export function visible(text: string): string {
+export function escapeLine(text: string): string {
   return text.replace(CONTROL_CHARACTERS, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`);
 }
 
 /** For text of several lines: keeps line breaks and tabs. */
-export function visibleText(text: string): string {
-  return text.replace(/[^\n\t]+/g, visible);
+export function escapeText(text: string): string {
+  return text.replace(/[^\n\t]+/g, escapeLine);
 }
 
 /** Escapes all texts in plain data, and the names of its keys. */
-export function visibleIn<T>(data: T): T {
-  return escaped(data) as T;
+export function escapeDeep<T>(data: T): T {
+  return escapeValue(data) as T;
 }
 
-function escaped(data: unknown): unknown {
-  if (typeof data === 'string') return visibleText(data);
-  if (Array.isArray(data)) return data.map(escaped);
+function escapeValue(data: unknown): unknown {
+  if (typeof data === 'string') return escapeText(data);
+  if (Array.isArray(data)) return data.map(escapeValue);
   if (typeof data !== 'object' || data === null) return data;
-  return Object.fromEntries(Object.entries(data).map(([key, value]) => [visible(key), escaped(value)]));
+  return Object.fromEntries(Object.entries(data).map(([key, value]) => [escapeLine(key), escapeValue(value)]));
 }

@@ -13,7 +13,7 @@ import type { Session, SessionOptions } from '../session/session.ts';
 import { parseSpeed, REAL_TIME, type Speed } from '../session/speed.ts';
 import type { SessionResult } from '../session/state.ts';
 import { parseDuration } from '../sim/index.ts';
-import { partsOf } from '../sim/scenario/head.ts';
+import { headerSections } from '../sim/scenario/head.ts';
 import { nearest } from '../sim/scenario/nearest.ts';
 import { CastClock, castLines, settle } from './cast.ts';
 import { PANELS } from './components/panels.ts';
@@ -151,7 +151,7 @@ function settingsOf({
     throw new DashboardError(`--speed ${flags.speed}: expected 0.1, x10, 4/s (events a second) or max`);
   const isPlain = [flags.paused, flags.speed, flags.script, recordings?.replay].every((wish) => !wish);
   return {
-    introduces: atUs === null && flags.view === undefined && partsOf(scenario.head).length > 0,
+    introduces: atUs === null && flags.view === undefined && headerSections(scenario.head).length > 0,
     speed,
     playing: flags.paused !== true && atUs === null,
     atUs: atUs ?? (isPlain ? openingUs(plan, limitUs) : null),

@@ -1,7 +1,7 @@
 /** Files that the user brings: a scenario, a recording, or a page with another run. */
 
 import { runInPage } from '../session/recording/in-page.ts';
-import { roughTextOf, textOf } from '../sim/files/text.ts';
+import { decodeText, decodeTextLossy } from '../sim/files/text.ts';
 import { RECORDING_HEADER } from '../sim/recording/recording.ts';
 import { t } from './language/t.ts';
 import type { RunData } from './run-data.ts';
@@ -10,7 +10,7 @@ import type { RunData } from './run-data.ts';
 export async function readRunFile(file: File, engine: string): Promise<RunData> {
   const bytes = new Uint8Array(await file.arrayBuffer());
   const isScenario = /\.ya?ml$/i.test(file.name);
-  const text = isScenario ? textOf(bytes) : roughTextOf(bytes);
+  const text = isScenario ? decodeText(bytes) : decodeTextLossy(bytes);
   const inPage = runInPage(text) as RunData | null;
   if (inPage !== null) return inPage;
   const isRecording = text.startsWith(RECORDING_HEADER);

@@ -1,6 +1,6 @@
 /** The session in the worker, as the page sees it: the same `subscribe`, `getSnapshot` and `act` as a session. */
 import type { SessionAction } from '../session/action.ts';
-import type { Cover } from '../sim/recording/recording.ts';
+import type { SubmissionDetails } from '../sim/recording/recording.ts';
 import { download } from './download.ts';
 import { loadWork } from './lesson/progress.ts';
 import type { RunData } from './run-data.ts';
@@ -119,7 +119,7 @@ export class RemoteSession {
   readonly recording = (): Promise<string> => this.fileFor({ kind: 'save', what: 'recording' });
 
   /** The same as an answer sheet, with the reader's work. */
-  readonly sheet = (cover: Cover): Promise<string> => this.fileFor({ kind: 'handIn', cover });
+  readonly sheet = (cover: SubmissionDetails): Promise<string> => this.fileFor({ kind: 'handIn', cover });
 
   close(): void {
     this.worker.terminate();

@@ -1,16 +1,16 @@
 /** Explores a small scenario exhaustively, and prints the shortest path to a violation. */
 
-import { BrokenRule, breakdownText, systemFrames } from '../../sim/engine/breakdown.ts';
+import { ContractViolationError, formatContractViolation, systemFrames } from '../../sim/engine/breakdown.ts';
 import { formatDuration, parseDuration, SetupError } from '../../sim/index.ts';
 import { CheckError } from '../../sim/model-check/check-error.ts';
 import { moveText } from '../../sim/model-check/move-text.ts';
 import type { Model } from '../../sim/model-check/moves.ts';
 import { checkedProperties, Search, type SearchResult } from '../../sim/model-check/search.ts';
-import { type ModelOptions, modelOf } from '../../sim/model-check/start.ts';
+import { buildModel, type ModelOptions } from '../../sim/model-check/start.ts';
 import { ModelWorld } from '../../sim/model-check/world.ts';
 import { counted, formatNumber } from '../../sim/report/format.ts';
 import { readableState } from '../../sim/steps/words.ts';
-import { visible, visibleText } from '../../sim/visible.ts';
+import { escapeLine, escapeText } from '../../sim/visible.ts';
 import type { CheckOptions } from '../commands/failures.ts';
 import { parseInteger } from '../commands/options.ts';
 import { loadSource } from '../load/load.ts';
@@ -25,9 +25,9 @@ export async function check(file: string, options: CheckOptions, shell: Shell): 
   try {
     return await checkAndPrint(file, options, shell);
   } catch (error) {
-    if (!(error instanceof BrokenRule)) throw error;
-    const text = breakdownText({ message: error.message, stack: systemFrames(error.cause) });
-    shell.err.write(`${visibleText(`${file}: the system broke the rule "${error.rule}": ${text}`)}\n`);
+    if (!(error instanceof ContractViolationError)) throw error;
+    const text = formatContractViolation({ message: error.message, stack: systemFrames(error.cause) });
+    shell.err.write(`${escapeText(`${file}: the system broke the rule "${error.rule}": ${text}`)}\n`);
     return EXIT.expectationFailed;
   }
 }
@@ -44,7 +44,7 @@ async function checkAndPrint(file: string, options: CheckOptions, shell: Shell):
     states: parseInteger('--states', options.states, 1),
   };
   const { model, search } = withInputErrors(file, () => {
-    const made = modelOf(plan, modelOptions(options));
+    const made = buildModel(plan, modelOptions(options));
     return { model: made.model, search: new Search(made.model, made.start, bounds) };
   });
   const signal = await explore(search, file, options, shell);
@@ -111,7 +111,7 @@ const ENDINGS = {
 
 function print(file: string, result: SearchResult, model: Model, { json, color }: CheckOptions, shell: Shell): void {
   const { states, moves, depth, ending, found, truncated, attempts } = result;
-  const idle = model.acts.filter((_, act) => attempts[act] === 0).map(({ label }) => label);
+  const idle = model.actions.filter((_, act) => attempts[act] === 0).map(({ label }) => label);
   const path = found === null ? [] : found.path.map((step) => moveText(step, model));
   if (json === true) {
     const violation = found === null ? null : { property: found.property, message: found.violation.message, path };
@@ -122,10 +122,10 @@ function print(file: string, result: SearchResult, model: Model, { json, color }
   const { palette } = layout;
   printLines(shell, [
     palette.heading(
-      `${visible(file)}: ${counted(states, 'state')}, ${counted(moves, 'move')}, depth ${depth}: ${ENDINGS[ending]}`,
+      `${escapeLine(file)}: ${counted(states, 'state')}, ${counted(moves, 'move')}, depth ${depth}: ${ENDINGS[ending]}`,
     ),
     ...(truncated ? [palette.warning('  some random draws have too many values; not all of them were tried')] : []),
-    ...idle.map((label) => palette.warning(`  "${visible(label)}" was not possible in any explored state`)),
+    ...idle.map((label) => palette.warning(`  "${escapeLine(label)}" was not possible in any explored state`)),
     ...(found === null
       ? [palette.good(`  ${propertyNames(model)}: never violated`)]
       : counterexampleLines(found, path, model, layout)),
@@ -148,19 +148,19 @@ function counterexampleLines(
 ): readonly string[] {
   const speaker = { system: plan.system, world: new ModelWorld(at, plan, nowUs) };
   const steps = path.flatMap((text, index) =>
-    hangingIndent(`${String(index + 1).padStart(3)}. `, visibleText(text), 2, width),
+    hangingIndent(`${String(index + 1).padStart(3)}. `, escapeText(text), 2, width),
   );
   const states = violation.processes.flatMap((address) => {
     const { name, state } = at.processes[address];
     return hangingIndent(
-      `${visible(name)}: `,
+      `${escapeLine(name)}: `,
       formatFlowWithin(readableState(state, speaker), STATE_CHARACTERS),
       4,
       width,
     );
   });
   return [
-    ...paragraph(visibleText(`${property}: ${violation.message}`), 2, width).map(palette.bad),
+    ...paragraph(escapeText(`${property}: ${violation.message}`), 2, width).map(palette.bad),
     '',
     palette.heading(`  ${counted(path.length, 'move')} from the state at ${formatDuration(nowUs)}`),
     ...steps,

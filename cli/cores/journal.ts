@@ -7,7 +7,7 @@
  */
 import { appendFileSync, mkdirSync, readFileSync, truncateSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { roughTextOf } from '../../sim/files/text.ts';
+import { decodeTextLossy } from '../../sim/files/text.ts';
 import { writeAtomically } from '../files/write.ts';
 import { InputError, tryOrExplain } from '../shell/errors.ts';
 import type { Shell } from '../shell/shell.ts';
@@ -42,7 +42,7 @@ export class Journal<Result> {
 
 /** The complete lines of a journal. @throws InputError when it comes to a damaged one. */
 export function* readJournal(file: string, env: Shell['env']): Generator<unknown, undefined> {
-  const text = tryOrExplain(file, () => roughTextOf(readFileSync(resolveUserPath(file, env))));
+  const text = tryOrExplain(file, () => decodeTextLossy(readFileSync(resolveUserPath(file, env))));
   for (const [index, line] of text.split('\n').slice(0, -1).entries())
     yield parseJsonLine(line, `${file}:${index + 1}`);
 }

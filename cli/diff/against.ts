@@ -1,8 +1,8 @@
 /** `diff --against`: runs a scenario with an earlier version and with this one, and compares them. */
-import { differences } from '../../sim/compare/differences.ts';
+import { findDifferences } from '../../sim/compare/differences.ts';
 import { type MakeRun, StateComparison } from '../../sim/compare/states.ts';
 import { formatDuration, Simulation } from '../../sim/index.ts';
-import { type About, reportOf } from '../../sim/report/report.ts';
+import { type RunMetadata, reportOf } from '../../sim/report/report.ts';
 import type { DiffOptions } from '../commands/comparing.ts';
 import { isRecording } from '../files/recording-file.ts';
 import { loadSource, type Source } from '../load/load.ts';
@@ -48,8 +48,11 @@ export async function diffAgainst(
   const signal = await playAll(parts, shell).finally(() => status.leave());
   if (signal !== null) return exitAfter(signal);
 
-  const about: About = { ...source, title: source.shows };
-  const outcomes = differences(summarizeReport(earlier.reportOf(before, about)), summarizeReport(reportOf(now, about)));
+  const about: RunMetadata = { ...source, title: source.shows };
+  const outcomes = findDifferences(
+    summarizeReport(earlier.reportOf(before, about)),
+    summarizeReport(reportOf(now, about)),
+  );
   const result: VersionDifference = {
     against: revision,
     ...describeStateDifference(comparison),

@@ -1,7 +1,7 @@
 /** Two runs in two columns. */
 import type { Difference } from '../../sim/compare/differences.ts';
 import { counted } from '../../sim/report/format.ts';
-import { visibleText } from '../../sim/visible.ts';
+import { escapeText } from '../../sim/visible.ts';
 import type { Shell } from '../shell/shell.ts';
 import { formatFlow } from '../text/flow-style.ts';
 import { type Layout, layoutFor, widthOf, wrapText } from '../text/layout.ts';
@@ -32,7 +32,7 @@ export function sideBySide(left: string, right: string, width: number): readonly
 
 /** Wrapped at spaces; a word that is too long is broken. */
 function wrapHard(text: string, width: number): readonly string[] {
-  return wrapText(visibleText(text), width).flatMap((line) => {
+  return wrapText(escapeText(text), width).flatMap((line) => {
     const pieces: string[] = [];
     for (let at = 0; at < line.length; at += width) pieces.push(line.slice(at, at + width));
     return pieces;

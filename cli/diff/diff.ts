@@ -1,7 +1,7 @@
 /** Plays two runs up to the first event that differs, and shows events, effects and states. */
-import { differences } from '../../sim/compare/differences.ts';
+import { findDifferences } from '../../sim/compare/differences.ts';
 import { Lockstep, type Side } from '../../sim/compare/lockstep.ts';
-import { breakdownText, type Effect, formatDuration, type Kinded } from '../../sim/index.ts';
+import { type Effect, formatContractViolation, formatDuration, type Kinded } from '../../sim/index.ts';
 import { counted, formatNumber } from '../../sim/report/format.ts';
 import {
   datedEventText,
@@ -11,7 +11,7 @@ import {
   textContextOf,
   valueText,
 } from '../../sim/steps/words.ts';
-import { visible } from '../../sim/visible.ts';
+import { escapeLine } from '../../sim/visible.ts';
 import type { DiffOptions } from '../commands/comparing.ts';
 import { loadRun } from '../load/run.ts';
 import { playAll, withRunErrors } from '../run/drive.ts';
@@ -49,7 +49,8 @@ export async function diff(a: string, b: string | undefined, options: DiffOption
     shell.out.write(
       `No different event: ${counted(events, 'event')} to ${formatDuration(nowUs)}, fingerprint ${fingerprint}.\n`,
     );
-    if (simulation.breakdown !== null) shell.out.write(`Both end there: ${breakdownText(simulation.breakdown)}\n`);
+    if (simulation.breakdown !== null)
+      shell.out.write(`Both end there: ${formatContractViolation(simulation.breakdown)}\n`);
     if (signal !== null) return exitAfter(signal);
     return state === null ? EXIT.ok : EXIT.expectationFailed;
   }
@@ -104,7 +105,7 @@ function stateAt({ left, right, agreed }: Lockstep, address: number): StateDiffe
   const process = left.simulation.world.process(address);
   const other = right.simulation.world.process(address);
   // Compares the full states: the readable ones may leave out what makes the runs differ.
-  if (differences(process.state, other.state, 1).length === 0) return null;
+  if (findDifferences(process.state, other.state, 1).length === 0) return null;
   const { nowUs: us } = left.simulation;
   return {
     event: agreed,
@@ -135,7 +136,7 @@ function toJson({ agreed, diverged, left, right }: Lockstep, state: StateDiffere
       event: state.event,
       us: state.us,
       process: state.process,
-      differences: differences(state.left, state.right),
+      differences: findDifferences(state.left, state.right),
     },
     left: sides[0],
     right: sides[1],
@@ -150,9 +151,9 @@ function stateLines(
 ): readonly string[] {
   return [
     palette.heading(
-      `The first state that differs: ${visible(process)}, after event ${event}, at ${formatDuration(us)}`,
+      `The first state that differs: ${escapeLine(process)}, after event ${event}, at ${formatDuration(us)}`,
     ),
-    ...leafLines(differences(left, right), width),
+    ...leafLines(findDifferences(left, right), width),
   ];
 }
 
@@ -182,7 +183,7 @@ function nextEvents(left: Side, right: Side): readonly [readonly string[], reado
 
 function eventsText({ last, simulation }: Side, textOf = datedEventText): readonly string[] {
   const { breakdown } = simulation;
-  const end = breakdown === null ? [] : [`the run ends here: ${breakdownText(breakdown)}`];
+  const end = breakdown === null ? [] : [`the run ends here: ${formatContractViolation(breakdown)}`];
   const context = textContextOf(simulation);
   if (last.length > 0) return [...last.map((event) => textOf(event, context)), ...end];
   if (breakdown !== null) return end;
@@ -193,7 +194,7 @@ function eventsText({ last, simulation }: Side, textOf = datedEventText): readon
 function subjectLines(left: Side, right: Side, width: number): readonly string[] {
   const [one, other] = [left.last[0]?.subject ?? null, right.last[0]?.subject ?? null];
   if (one === null || other === null || one.kind !== other.kind) return [];
-  return leafLines(differences(one, other), width);
+  return leafLines(findDifferences(one, other), width);
 }
 
 function effectsText({ effects }: Side, context: TextContext): readonly string[] {
@@ -231,11 +232,11 @@ function statesLines(left: Side, right: Side, width: number): readonly string[] 
   for (let address = 0; address < Math.max(one.size, other.size) && shown < SHOWN_PROCESSES; address++) {
     const before = address < one.size ? one.process(address) : undefined;
     const after = address < other.size ? other.process(address) : undefined;
-    if (before?.status === after?.status && differences(before?.state, after?.state, 1).length === 0) continue;
+    if (before?.status === after?.status && findDifferences(before?.state, after?.state, 1).length === 0) continue;
     shown++;
     lines.push(
       ...sideBySide(processTitle(before), processTitle(after), width),
-      ...leafLines(differences(readableProcessState(before, left), readableProcessState(after, right)), width),
+      ...leafLines(findDifferences(readableProcessState(before, left), readableProcessState(after, right)), width),
     );
   }
   return lines;

@@ -1,12 +1,12 @@
 /** What differs between two versions of the code: as data, and as text. */
 
-import { type Difference, differences } from '../../sim/compare/differences.ts';
-import type { StateComparison, Touch } from '../../sim/compare/states.ts';
+import { type Difference, findDifferences } from '../../sim/compare/differences.ts';
+import type { ProcessActivity, StateComparison } from '../../sim/compare/states.ts';
 import { formatDuration } from '../../sim/index.ts';
 import { counted } from '../../sim/report/format.ts';
 import type { Report } from '../../sim/report/report.ts';
 import { factText, nameOf, readableState, type TextContext, textContextOf } from '../../sim/steps/words.ts';
-import { visible } from '../../sim/visible.ts';
+import { escapeLine } from '../../sim/visible.ts';
 import type { Shell } from '../shell/shell.ts';
 import { columnLayout, leafLines, pairs, sideBySide } from './columns.ts';
 
@@ -40,8 +40,8 @@ export function describeStateDifference(comparison: StateComparison): Pick<Versi
   const { us, process } = found;
   const [before, now] = [textContextOf(left.simulation), textContextOf(right.simulation)];
   const [earlier, current] = comparison.statesOf(process);
-  const readable = differences(readableState(earlier, before), readableState(current, now));
-  const causes = (touches: readonly Touch[], context: TextContext) =>
+  const readable = findDifferences(readableState(earlier, before), readableState(current, now));
+  const causes = (touches: readonly ProcessActivity[], context: TextContext) =>
     touches.map(({ event, fact }) => ({ event, text: factText(fact, context) }));
   const state = {
     us,
@@ -93,7 +93,7 @@ export function versionDifferenceLines(
     const { us, process } = state;
     const cause = ({ event, text }: Cause) => `event ${event}: ${text}`;
     lines.push(
-      heading(`The first state that differs: ${visible(process)}, at ${formatDuration(us)}`),
+      heading(`The first state that differs: ${escapeLine(process)}, at ${formatDuration(us)}`),
       ...leafLines(state.differences, width),
       '',
       heading('What led to it'),

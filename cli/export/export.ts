@@ -3,11 +3,11 @@
 import { mermaidDiagram } from '../../sim/export/mermaid.ts';
 import { perfettoLines } from '../../sim/export/perfetto.ts';
 import { shivizLines } from '../../sim/export/shiviz.ts';
-import { among, type Timeline, TimelineWriter } from '../../sim/export/timeline.ts';
+import { filterTimeline, type Timeline, TimelineWriter } from '../../sim/export/timeline.ts';
 import { formatDuration, parseDuration, type Simulation } from '../../sim/index.ts';
 import { counted } from '../../sim/report/format.ts';
 import { textContextOf } from '../../sim/steps/words.ts';
-import { visible } from '../../sim/visible.ts';
+import { escapeLine } from '../../sim/visible.ts';
 import type { ExportOptions } from '../commands/tools.ts';
 import { LineFile } from '../files/line-file.ts';
 import { Outputs, type OutputTarget } from '../files/outputs.ts';
@@ -66,11 +66,11 @@ export async function exportRun(file: string, options: ExportOptions, shell: She
   checkNames(options, simulation);
   const { only } = transcriptChoice(options);
   const processes = new Set(only.map((name) => simulation.world.named(name)?.address ?? -1));
-  const timeline = only.length === 0 ? writer : among(writer, processes);
+  const timeline = only.length === 0 ? writer : filterTimeline(writer, processes);
   for (const [format, place] of places) {
     const { lines, about } = FORMATS[format](timeline, simulation);
     write(place, lines, format);
-    shell.err.write(`${visible(place.path)}: ${about}\n`);
+    shell.err.write(`${escapeLine(place.path)}: ${about}\n`);
   }
   return EXIT.ok;
 }

@@ -1,7 +1,7 @@
 /** Reads scenarios from the disk, and explains why one cannot be read. */
 import { closeSync, fstatSync, openSync, readdirSync, readSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { textOf } from '../../sim/files/text.ts';
+import { decodeText } from '../../sim/files/text.ts';
 import { MAX_DATA_LENGTH, MAX_TEXT_LENGTH } from '../../sim/scenario/bounds.ts';
 import { isTooLong } from '../../sim/scenario/data.ts';
 import { nearest } from '../../sim/scenario/nearest.ts';
@@ -49,7 +49,7 @@ export function isFolder(path: string, env: Shell['env']): boolean {
 
 /** A scenario's text, or a file of keys. @throws like `readBytes`. */
 export function readTextAt(path: string): string {
-  const text = textOf(readBytes(path, MAX_TEXT_LENGTH + MAX_DATA_LENGTH));
+  const text = decodeText(readBytes(path, MAX_TEXT_LENGTH + MAX_DATA_LENGTH));
   if (isTooLong(text)) throw tooLarge(MAX_TEXT_LENGTH);
   return text;
 }

@@ -1,9 +1,9 @@
 /** Recordings on the disk. Each write replaces the whole file at once, so it is always valid. */
 import { rmSync } from 'node:fs';
 import { runInPage } from '../../session/recording/in-page.ts';
-import { roughTextOf } from '../../sim/files/text.ts';
+import { decodeTextLossy } from '../../sim/files/text.ts';
 import { looksLikeRecording, type ReadOptions, RecordingError, readRecording } from '../../sim/recording/read.ts';
-import type { Ended, Recording } from '../../sim/recording/recording.ts';
+import type { Recording, RecordingEnd } from '../../sim/recording/recording.ts';
 import { recordingText } from '../../sim/recording/write.ts';
 import { MAX_DATA_LENGTH } from '../../sim/scenario/bounds.ts';
 import type { RunData } from '../../web/run-data.ts';
@@ -27,7 +27,7 @@ export class RecordingFile {
   /** The file that is written: the final one, or a draft next to an existing one. */
   private file: string | null = null;
   /** The end of the recording that was written last. */
-  private reached: Ended | null = null;
+  private reached: RecordingEnd | null = null;
   /** Why the last write failed; null if it did not. */
   private problem: string | null = null;
 
@@ -114,7 +114,7 @@ export function isRecording(file: string, env: Shell['env']): boolean {
 export function extractRecording(bytes: Uint8Array, file: string): Uint8Array | null {
   const run = tryOrExplain(
     `${file}: the run in this page cannot be read`,
-    () => runInPage(roughTextOf(bytes)) as RunData | null,
+    () => runInPage(decodeTextLossy(bytes)) as RunData | null,
   );
   if (run === null) return null;
   if (run.recording === null) throw new InputError(`${file}: this page has no recording in it`);
@@ -134,6 +134,6 @@ export function loadRecording(file: string, env: Shell['env'], options: ReadOpti
   } catch (error) {
     if (!(error instanceof RecordingError)) throw error;
     const hint = `\n  hint: if you changed it on purpose, run ${commandName(env)} replay --rewrite ${file}`;
-    throw new InputError(error.flaw === 'changed' ? error.message + hint : error.message);
+    throw new InputError(error.kind === 'changed' ? error.message + hint : error.message);
   }
 }

@@ -1,13 +1,13 @@
 /** Runs a scenario with many seeds, and saves the first failure of each kind as a scenario. */
 
-import { DEFECT } from '../../sim/hunt/failure.ts';
+import { ENGINE_BUG } from '../../sim/hunt/failure.ts';
 import type { SeedResult } from '../../sim/hunt/findings.ts';
-import { type HuntBase, huntBaseOf, scenarioForSeed } from '../../sim/hunt/swarm.ts';
-import { mistakesInFaults } from '../../sim/hunt/templates.ts';
-import { planFromPlain, runScenario } from '../../sim/hunt/trial.ts';
+import { createHuntBase, type HuntBase, scenarioForSeed } from '../../sim/hunt/swarm.ts';
+import { validateFaultTemplates } from '../../sim/hunt/templates.ts';
+import { planFromRaw, runScenario } from '../../sim/hunt/trial.ts';
 import type { System } from '../../sim/index.ts';
 import { formatProblems } from '../../sim/scenario/load.ts';
-import { visible } from '../../sim/visible.ts';
+import { escapeLine } from '../../sim/visible.ts';
 import type { HuntOptions } from '../commands/failures.ts';
 import { parseInteger } from '../commands/options.ts';
 import { codeHash } from '../cores/code-hash.ts';
@@ -98,8 +98,8 @@ export async function hunt(
 async function explainAll({ findings }: HuntResults, { color }: HuntOptions, shell: Shell): Promise<void> {
   const { why } = await import('../why/why.ts');
   for (const { file, failure } of findings) {
-    if (file === null || failure.property === DEFECT) continue;
-    shell.out.write(`\n${visible(file)}\n`);
+    if (file === null || failure.property === ENGINE_BUG) continue;
+    shell.out.write(`\n${escapeLine(file)}\n`);
     await why(file, failure.property, { seconds: '5', color }, shell);
   }
 }
@@ -132,7 +132,7 @@ function assertRunsUnchanged(
 /** A seed that ends each thread is a finding. */
 function crashResult(seed: number, message: string): SeedResult {
   const failure = {
-    property: DEFECT,
+    property: ENGINE_BUG,
     message,
     text: 'nothing throws',
     us: 0,
@@ -140,7 +140,7 @@ function crashResult(seed: number, message: string): SeedResult {
     sinceUs: 0,
     kind: 'safety',
   } as const;
-  const failures = [{ ...failure, key: `${DEFECT}: the thread dies` }];
+  const failures = [{ ...failure, key: `${ENGINE_BUG}: the thread dies` }];
   return { seed, failures, events: 0, cutShort: false, fingerprint: '' };
 }
 
@@ -156,13 +156,13 @@ async function loadHunt(file: string, set: readonly string[], shell: Shell) {
   const { plan, text } = source;
   const refused = findSetupError(source);
   if (refused !== null) throw refused;
-  const base = huntBaseOf(toRawScenario(source), plan);
+  const base = createHuntBase(toRawScenario(source), plan);
   const systems = await shell.systems();
-  const mistakes = mistakesInFaults(base, text, { file, systems, overrides: set });
+  const mistakes = validateFaultTemplates(base, text, { file, systems, overrides: set });
   if (mistakes.length > 0) throw new InputError(formatProblems(mistakes, text));
   try {
     // Other mistakes in `hunt:` show only when it is used, so a few seeds use it.
-    for (let seed = 0; seed < 8; seed++) planFromPlain(scenarioForSeed(base, `probe ${seed}`, systems), systems);
+    for (let seed = 0; seed < 8; seed++) planFromRaw(scenarioForSeed(base, `probe ${seed}`, systems), systems);
   } catch (error) {
     if (error instanceof Error && error.name === 'ScenarioError')
       throw new InputError(`${file}: hunt generates an invalid scenario from it:\n${error.message}`);

@@ -1,9 +1,9 @@
 /** A hunt in words: its progress, and what it found or tried. */
 import type { HuntBase } from '../../sim/hunt/swarm.ts';
-import { proposedFaults, type Varied, variedBy } from '../../sim/hunt/varied.ts';
+import { suggestFaults, summarizeVariation, type VariationSummary } from '../../sim/hunt/varied.ts';
 import { formatDuration, type System } from '../../sim/index.ts';
 import { counted, formatNumber } from '../../sim/report/format.ts';
-import { visible, visibleIn } from '../../sim/visible.ts';
+import { escapeDeep, escapeLine } from '../../sim/visible.ts';
 import type { HuntOptions } from '../commands/failures.ts';
 import { barLine } from '../shell/progress.ts';
 import { printJson, printLines, type Shell } from '../shell/shell.ts';
@@ -21,7 +21,7 @@ export interface HuntInfo {
 
 /** `[############            ] 500 of 1,000 seeds, 33/s, 2 findings (17 times)`. */
 export function progressText({ seeds, tally }: HuntResults, count: number, perMs: number, deaths: number): string {
-  const { times, findings } = tally;
+  const { times, counterexamples: findings } = tally;
   const found =
     findings.length === 0 ? 'nothing found' : `${counted(findings.length, 'finding')} (${counted(times, 'time')})`;
   const died = deaths === 0 ? '' : `, ${counted(deaths, 'thread')} died and replaced`;
@@ -36,7 +36,7 @@ export function print(
 ): void {
   const { file, count, base } = hunted;
   const { seeds, events, cutShort, couldFail } = tally;
-  const varied = variedBy(base);
+  const varied = summarizeVariation(base);
   if (options.json === true) {
     const findings = kept.map(({ firstSeed, times, failure, file }) => ({ firstSeed, times, ...failure, file }));
     printJson(shell, { file, asked: count, seeds, events, cutShort, couldFail, varied, findings });
@@ -48,13 +48,13 @@ export function print(
   const shrink = (path: string) => `${commandName(shell.env)} shrink ${path}${systems}`;
   const done = seeds === count ? counted(seeds, 'seed') : `${formatNumber(seeds)} of ${counted(count, 'seed')}`;
   printLines(shell, [
-    palette.heading(`${visible(file)}: ${done}, ${counted(events, 'event')}`),
+    palette.heading(`${escapeLine(file)}: ${done}, ${counted(events, 'event')}`),
     ...(cutShort === 0
       ? []
       : [palette.warning(`  ${counted(cutShort, 'run')} reached the limit on events (--events) and ended early`)]),
     ...(kept.length === 0
       ? [palette.good('  No run failed.')]
-      : visibleIn(kept).flatMap((finding) => findingLines(finding, shrink, { palette, width }))),
+      : escapeDeep(kept).flatMap((finding) => findingLines(finding, shrink, { palette, width }))),
     ...paragraph(variedText(varied), 2, width),
     ...(kept.length > 0 || seeds === 0 ? [] : weaknessLines(couldFail, varied, hunted, width).map(palette.warning)),
     ...(seeds === count ? [] : [palette.dim('  The same command with --resume continues from here.')]),
@@ -62,7 +62,7 @@ export function print(
 }
 
 /** `The seeds differed in: random draws, latency (5ms to 50ms), workload (lookup).` */
-function variedText(varied: Varied): string {
+function variedText(varied: VariationSummary): string {
   const { nodes, participants, latency, loss, duplicate, workload, settings, churn, faults } = varied;
   const parts = [
     ...(nodes === null ? [] : [`nodes (${nodes.join(' to ')})`]),
@@ -75,7 +75,7 @@ function variedText(varied: Varied): string {
     ...(churn ? ['churn'] : []),
     ...(faults.length === 0 ? [] : [`faults (${faults.join(', ')})`]),
   ];
-  return visible(`The seeds differed in: ${['random draws', ...parts].join(', ')}.`);
+  return escapeLine(`The seeds differed in: ${['random draws', ...parts].join(', ')}.`);
 }
 
 function valueText(value: unknown): string {
@@ -89,7 +89,7 @@ function percent(probability: number): string {
 /** Why this hunt could find little or nothing, and what helps. */
 function weaknessLines(
   couldFail: number,
-  { churn, faults }: Varied,
+  { churn, faults }: VariationSummary,
   { base, system }: HuntInfo,
   width: number,
 ): readonly string[] {
@@ -99,7 +99,7 @@ function weaknessLines(
   const untested = `Only a broken rule could make a run fail: no expected property could become false. ${help}`;
   const hasHunt = Object.keys(base.settings).length > 0;
   const where = hasHunt ? 'under `hunt:`' : 'in the scenario';
-  const lines = proposedFaults(base, system).map((line) => `  ${line}`);
+  const lines = suggestFaults(base, system).map((line) => `  ${line}`);
   return [
     ...(couldFail > 0 ? [] : paragraph(untested, 2, width)),
     ...(churn || faults.length > 0

@@ -6,7 +6,13 @@
  */
 import { join } from 'node:path';
 import type { Failure } from '../../sim/hunt/failure.ts';
-import { type Finding, findingName, findingYaml, HuntTally, type SeedResult } from '../../sim/hunt/findings.ts';
+import {
+  type Counterexample,
+  counterexampleName,
+  counterexampleYaml,
+  HuntTally,
+  type SeedResult,
+} from '../../sim/hunt/findings.ts';
 import { type HuntBase, scenarioForSeed } from '../../sim/hunt/swarm.ts';
 import type { System } from '../../sim/index.ts';
 import { writeNew } from '../files/write.ts';
@@ -16,7 +22,7 @@ import { resolveUserPath } from '../shell/user.ts';
 import type { OpenJournal } from './journal.ts';
 
 /** A finding with its file; null if that could not be written. */
-export interface SavedCounterexample extends Finding {
+export interface SavedCounterexample extends Counterexample {
   readonly file: string | null;
 }
 
@@ -59,7 +65,7 @@ export class HuntResults {
   }
 
   get findings(): readonly SavedCounterexample[] {
-    return this.tally.findings.map((finding) => ({ ...finding, file: this.files.get(finding.key) ?? null }));
+    return this.tally.counterexamples.map((finding) => ({ ...finding, file: this.files.get(finding.key) ?? null }));
   }
 
   /** The seeds that have not ended. */
@@ -98,8 +104,12 @@ export class HuntResults {
     for (const failure of result.failures) {
       if (this.files.has(failure.key)) continue;
       const scenario = scenarioForSeed(base, String(result.seed), new Map([[system.name, system]]));
-      const text = findingYaml(scenario, failure, `Found: by hunting through ${file}, with seed ${result.seed}.`);
-      const name = `${findingName(system, failure)}${suffix}`;
+      const text = counterexampleYaml(
+        scenario,
+        failure,
+        `Found: by hunting through ${file}, with seed ${result.seed}.`,
+      );
+      const name = `${counterexampleName(system, failure)}${suffix}`;
       const path = this.write(() => join(out, writeNew(resolveUserPath(out, env), name, '.yaml', text)));
       this.files.set(failure.key, path);
       if (path !== null) onFound(failure, result.seed, path);

@@ -1,14 +1,14 @@
 /** The lessons in a folder, for a list: the command that starts one, and a line for each. */
 
 import { basename, join } from 'node:path';
-import { courseOf, type LessonDetails } from '../../sim/recording/course.ts';
-import { lessonOf } from '../../sim/recording/lesson.ts';
-import { capitalized } from '../../sim/report/format.ts';
-import { headOf } from '../../sim/scenario/head.ts';
-import { visible } from '../../sim/visible.ts';
+import { arrangeCourse, type LessonDetails } from '../../sim/recording/course.ts';
+import { createLesson } from '../../sim/recording/lesson.ts';
+import { capitalize } from '../../sim/report/format.ts';
+import { parseHeader } from '../../sim/scenario/head.ts';
+import { escapeLine } from '../../sim/visible.ts';
 import { listFolder } from '../files/read.ts';
 import { loadRecording } from '../files/recording-file.ts';
-import { keptWork } from '../replay/progress.ts';
+import { loadProgress } from '../replay/progress.ts';
 import { orNull } from '../shell/errors.ts';
 import type { Shell } from '../shell/shell.ts';
 import { resolveUserPath } from '../shell/user.ts';
@@ -31,17 +31,17 @@ export function listLessons(dir: string, env: Shell['env']): readonly ListedLess
     const file = join(folder, name);
     const recording = orNull(() => loadRecording(file, env));
     if (recording === null) return [];
-    const lesson = lessonOf(recording, '');
+    const lesson = createLesson(recording, '');
     if (lesson.stops.length === 0) return [];
-    const shows = capitalized(headOf(recording.scenario.text).shows ?? '');
-    const { isDone } = keptWork(lesson, env);
+    const shows = capitalize(parseHeader(recording.scenario.text).shows ?? '');
+    const { isDone } = loadProgress(lesson, env);
     return [{ file, name: basename(name, '.recording'), shows, details: lesson.details, isDone }];
   });
 }
 
 /** The course in its order, then the other lessons. A lesson with parts has the name of the first one that is not done. */
 export function orderLessons(lessons: readonly ListedLesson[]): { course: ListedLesson[]; extras: ListedLesson[] } {
-  const { course, extras } = courseOf(lessons);
+  const { course, extras } = arrangeCourse(lessons);
   return { course: course.map((parts) => parts.find(({ isDone }) => !isDone) ?? parts[0]), extras };
 }
 
@@ -54,13 +54,13 @@ export function lessonLines(
   const all = [...course, ...extras];
   if (all.length === 0) return [];
   const rows = (some: readonly ListedLesson[]) =>
-    some.map(({ name, shows, isDone }) => [`${visible(name)}${isDone ? ' ✓' : ''}`, visible(shows)]);
+    some.map(({ name, shows, isDone }) => [`${escapeLine(name)}${isDone ? ' ✓' : ''}`, escapeLine(shows)]);
   const lines = (some: readonly ListedLesson[]) => table(rows(some), ['left', 'left'], 2, width);
   const next = all.find(({ isDone }) => !isDone) ?? all[0];
   const hasBoth = course.length > 0 && extras.length > 0;
   return [
     palette.heading('Lessons'),
-    palette.dim(`  ${program} replay --lesson ${visible(next.file)}`),
+    palette.dim(`  ${program} replay --lesson ${escapeLine(next.file)}`),
     ...(hasBoth ? [...lines(course), '', palette.heading('Extra lessons'), ...lines(extras)] : lines(all)),
     '',
   ];

@@ -2,9 +2,9 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { System } from '../../sim/index.ts';
-import { capitalized } from '../../sim/report/format.ts';
+import { capitalize } from '../../sim/report/format.ts';
 import { loadScenario } from '../../sim/scenario/load.ts';
-import { visibleIn } from '../../sim/visible.ts';
+import { escapeDeep } from '../../sim/visible.ts';
 import type { ListOptions } from '../commands/tools.ts';
 import { findStudyQuestion, isFolder, readTextAt } from '../files/read.ts';
 import { withDataFiles } from '../load/data-files.ts';
@@ -29,7 +29,7 @@ export async function list(named: string | undefined, { json, color }: ListOptio
   }
   const layout = layoutFor(shell, color);
   for (const line of lessonLines(lessons, layout, commandName(env))) out.write(`${line}\n`);
-  for (const entry of entries) out.write(`${entryText(visibleIn(entry), layout)}\n`);
+  for (const entry of entries) out.write(`${entryText(escapeDeep(entry), layout)}\n`);
   if (entries.length === 0) out.write(`There is no scenario (*.yaml) in ${dir}.\n`);
   return EXIT.ok;
 }
@@ -80,7 +80,7 @@ function entryText({ file, system, shows, broken }: ListedScenario, { palette, w
   const head = palette.heading(file) + (system === null ? '' : palette.dim(` (${system})`));
   const body =
     broken === null
-      ? paragraph(capitalized(shows), 2, width)
+      ? paragraph(capitalize(shows), 2, width)
       : paragraph(`invalid: ${broken}`, 2, width).map(palette.bad);
   return [head, ...body].join('\n');
 }

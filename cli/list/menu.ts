@@ -1,10 +1,10 @@
 /** What the command shows without arguments: the systems, and where to start. */
 
 import { existsSync, statSync } from 'node:fs';
-import { capitalized } from '../../sim/report/format.ts';
-import { headOf } from '../../sim/scenario/head.ts';
+import { capitalize } from '../../sim/report/format.ts';
+import { parseHeader } from '../../sim/scenario/head.ts';
 import { nearest } from '../../sim/scenario/nearest.ts';
-import { visible, visibleText } from '../../sim/visible.ts';
+import { escapeLine, escapeText } from '../../sim/visible.ts';
 import { readTextAt } from '../files/read.ts';
 import { resolveScenario, shippedScenarioPath, similarNames } from '../load/find.ts';
 import { InputError, orNull } from '../shell/errors.ts';
@@ -58,7 +58,7 @@ export async function menu(color: boolean, shell: Shell): Promise<MenuChoice | n
       return parseChoice(answer, items, shell.env);
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
-      shell.err.write(`${visibleText(error.message)}\n`);
+      shell.err.write(`${escapeText(error.message)}\n`);
     }
   }
 }
@@ -96,7 +96,7 @@ function createItem(name: string, env: Shell['env']): MenuItem | null {
   const file = shippedScenarioPath(name, env);
   const path = resolveUserPath(file, env);
   if (!existsSync(path)) return null;
-  return { file, isLesson: false, name: name.replace('.yaml', ''), shows: headOf(readTextAt(path)).shows ?? '' };
+  return { file, isLesson: false, name: name.replace('.yaml', ''), shows: parseHeader(readTextAt(path)).shows ?? '' };
 }
 
 /** The lines of the menu, from long to short: with all titles, with a row for each item, and with names only. */
@@ -107,7 +107,7 @@ function menuLayouts(groups: readonly Group[], width: number, palette: Palette, 
   const described = (among: readonly MenuItem[]) =>
     among.map((item) => {
       const start = startOf(item, among);
-      return start + palette.dim(truncate(visible(item.shows), width - start.length));
+      return start + palette.dim(truncate(escapeLine(item.shows), width - start.length));
     });
   const inColumns = (among: readonly MenuItem[]) => {
     const cells = among.map((item) => startOf(item, items));
@@ -134,6 +134,6 @@ function menuLayouts(groups: readonly Group[], width: number, palette: Palette, 
 
 /** The beginning of a text, up to the end of a word. */
 function truncate(text: string, width: number): string {
-  const line = capitalized(text);
+  const line = capitalize(text);
   return line.length <= width ? line : `${line.slice(0, line.lastIndexOf(' ', width - 2)).replace(/[,:;]$/, '')} …`;
 }

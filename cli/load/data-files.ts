@@ -1,9 +1,9 @@
 import { dirname, resolve } from 'node:path';
-import { textOf } from '../../sim/files/text.ts';
+import { decodeText } from '../../sim/files/text.ts';
 import { MAX_DATA_LENGTH } from '../../sim/scenario/bounds.ts';
 import { withData } from '../../sim/scenario/data.ts';
-import { plainScenario } from '../../sim/scenario/load.ts';
-import { isPlainMap } from '../../sim/scenario/plain.ts';
+import { parseRawScenario } from '../../sim/scenario/load.ts';
+import { isRawMap } from '../../sim/scenario/plain.ts';
 import { readBytes } from '../files/read.ts';
 import { describeError, InputError } from '../shell/errors.ts';
 import type { Shell } from '../shell/shell.ts';
@@ -19,7 +19,7 @@ export function withDataFiles(text: string, file: string, overrides: readonly st
   const contents: Record<string, string> = {};
   for (const name of listDataFiles(text, file, overrides)) {
     try {
-      contents[name] = textOf(readBytes(resolve(folder, name), MAX_DATA_LENGTH));
+      contents[name] = decodeText(readBytes(resolve(folder, name), MAX_DATA_LENGTH));
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code === 'ENOENT') continue;
       throw new InputError(`${file}: ${name} cannot be read: ${describeError(error)}`);
@@ -30,15 +30,15 @@ export function withDataFiles(text: string, file: string, overrides: readonly st
 
 /** The names of a matrix, a graph and of traces; none if the text has data already. */
 export function listDataFiles(text: string, file: string, overrides: readonly string[]): readonly string[] {
-  const plain = plainScenario(text, { file, overrides });
-  if (!plain.ok || !isPlainMap(plain.scenario) || plain.scenario.data !== undefined) return [];
+  const plain = parseRawScenario(text, { file, overrides });
+  if (!plain.ok || !isRawMap(plain.scenario) || plain.scenario.data !== undefined) return [];
   const { network, churn, config } = plain.scenario;
   const named = [
-    isPlainMap(network) ? network.matrix : null,
-    isPlainMap(config) && isPlainMap(config.topology) ? config.topology : null,
-    ...[churn].flat().map((entry) => (isPlainMap(entry) ? entry.trace : null)),
+    isRawMap(network) ? network.matrix : null,
+    isRawMap(config) && isRawMap(config.topology) ? config.topology : null,
+    ...[churn].flat().map((entry) => (isRawMap(entry) ? entry.trace : null)),
   ];
   return named
-    .map((entry) => (isPlainMap(entry) ? entry.file : entry))
+    .map((entry) => (isRawMap(entry) ? entry.file : entry))
     .filter((name): name is string => typeof name === 'string');
 }

@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { dirname, isAbsolute, join } from 'node:path';
 import type { Recording } from '../../sim/recording/recording.ts';
-import { visible } from '../../sim/visible.ts';
+import { escapeLine } from '../../sim/visible.ts';
 import { readScenario } from '../files/read.ts';
 import type { Shell } from '../shell/shell.ts';
 import { resolveUserPath } from '../shell/user.ts';
@@ -14,6 +14,6 @@ export function readDraftScenario(lesson: string, { scenario, overrides }: Recor
   const found = [beside, scenario.file].filter((path) => existsSync(resolveUserPath(path, env)));
   const [file = beside, other = file] = found;
   if (resolveUserPath(file, env) !== resolveUserPath(other, env))
-    err.write(`${visible(`${lesson}: its scenario is ${file}, not ${other}`)}: paths are relative to the lesson\n`);
+    err.write(`${escapeLine(`${lesson}: its scenario is ${file}, not ${other}`)}: paths are relative to the lesson\n`);
   return withDataFiles(readScenario(file, env, []), file, overrides, env);
 }

@@ -1,15 +1,15 @@
 /** For `hunt` and `shrink`, which vary a scenario as plain data. Mistakes keep their places in the file. */
 import { runPlan, ScenarioError } from '../../sim/hunt/trial.ts';
-import { formatProblems, plainScenario } from '../../sim/scenario/load.ts';
-import type { Plain } from '../../sim/scenario/plain.ts';
+import { formatProblems, parseRawScenario } from '../../sim/scenario/load.ts';
+import type { RawMap } from '../../sim/scenario/plain.ts';
 import { InputError } from '../shell/errors.ts';
 import type { Source } from './load.ts';
 
-export function toRawScenario({ file, text, overrides }: Source): Plain {
-  const plain = plainScenario(text, { file, overrides });
+export function toRawScenario({ file, text, overrides }: Source): RawMap {
+  const plain = parseRawScenario(text, { file, overrides });
   if (!plain.ok) throw new InputError(formatProblems(plain.problems, text));
   // Its controls would not fit a varied scenario.
-  const { play: _, ...scenario } = plain.scenario as Plain;
+  const { play: _, ...scenario } = plain.scenario as RawMap;
   return scenario;
 }
 

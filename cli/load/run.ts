@@ -1,5 +1,5 @@
 /** The run in a file that may be a scenario or a recording. */
-import { type MakePlayable, ofPlan, ofRecording } from '../../sim/compare/lockstep.ts';
+import { type MakePlayable, playableFromPlan, playableFromRecording } from '../../sim/compare/lockstep.ts';
 import { isRecording } from '../files/recording-file.ts';
 import { InputError } from '../shell/errors.ts';
 import type { Shell } from '../shell/shell.ts';
@@ -22,8 +22,8 @@ export async function loadRun(file: string, options: Edits, shell: Shell): Promi
     if (edits !== '') throw new InputError(`${file}: a recording cannot be edited;${edits} works only with scenarios`);
     const { recording, plan } = await loadPlayableRecording(file, shell);
     const limitUs = parseUntil(until, plan.durationUs);
-    return { name: file, seed: plan.seed, make: ofRecording(recording, plan), limitUs };
+    return { name: file, seed: plan.seed, make: playableFromRecording(recording, plan), limitUs };
   }
   const { plan, limitUs } = await loadSource(file, options, shell);
-  return { name: `${file}${edits}`, seed: plan.seed, make: ofPlan(plan), limitUs };
+  return { name: `${file}${edits}`, seed: plan.seed, make: playableFromPlan(plan), limitUs };
 }

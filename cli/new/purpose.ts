@@ -1,5 +1,5 @@
 /** What a new project is for, and what it then begins with. */
-import { visible } from '../../sim/visible.ts';
+import { escapeLine } from '../../sim/visible.ts';
 import type { NewOptions } from '../commands/tools.ts';
 import { InputError } from '../shell/errors.ts';
 import { printLines, type Shell } from '../shell/shell.ts';
@@ -48,6 +48,6 @@ async function asked(shell: Shell): Promise<Purpose> {
     // Each name begins with the empty answer, so that gives the first.
     const purpose = purposes[Number(answer) - 1] ?? purposes.find((name) => name.startsWith(answer));
     if (purpose !== undefined) return purpose;
-    shell.err.write(`${visible(answer)}: expected 1, 2 or 3, or one of ${purposes.join(', ')}\n`);
+    shell.err.write(`${escapeLine(answer)}: expected 1, 2 or 3, or one of ${purposes.join(', ')}\n`);
   }
 }

@@ -2,9 +2,9 @@
 
 import { firstWrong } from '../../session/first-wrong.ts';
 import { Player } from '../../session/player.ts';
-import { lessonOf } from '../../sim/recording/lesson.ts';
+import { createLesson } from '../../sim/recording/lesson.ts';
 import { recordingText } from '../../sim/recording/write.ts';
-import { visible } from '../../sim/visible.ts';
+import { escapeLine } from '../../sim/visible.ts';
 import type { RunData } from '../../web/run-data.ts';
 import type { PageOptions } from '../commands/tools.ts';
 import { Outputs, type OutputTarget } from '../files/outputs.ts';
@@ -37,7 +37,7 @@ export async function writePage(source: Source, place: OutputTarget, shell: Shel
 async function write({ title, run }: TitledRun, place: OutputTarget, shell: Shell): Promise<void> {
   const html = renderHtmlFile(title, run, await bundle(ownModule(shell)));
   tryOrExplain(`${place.path}: the page cannot be written`, () => writeTo(place, html), describeWriteFailure);
-  shell.err.write(`${visible(place.path)}: ${(html.length / 1e6).toFixed(1)} MB; open it in a browser\n`);
+  shell.err.write(`${escapeLine(place.path)}: ${(html.length / 1e6).toFixed(1)} MB; open it in a browser\n`);
 }
 
 interface TitledRun {
@@ -60,7 +60,7 @@ async function recordingRun(file: string, options: PageOptions, shell: Shell): P
   const { recording, scenario } = await loadPlayableRecording(file, shell);
   const { title } = scenario;
   const { engine, seed, overrides } = recording;
-  const event = lessonOf(recording, title).stops.length > 0 ? null : 0;
+  const event = createLesson(recording, title).stops.length > 0 ? null : 0;
   return {
     title,
     run: runData(recording.scenario, { engine, seed, overrides, recording: recordingText(recording), event }),

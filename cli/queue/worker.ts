@@ -2,7 +2,7 @@
 import { setTimeout } from 'node:timers/promises';
 import type { Job } from 'bullmq';
 import { counted } from '../../sim/report/format.ts';
-import { brokenResult } from '../../sim/study/run.ts';
+import { abortedResult } from '../../sim/study/run.ts';
 import type { WorkerOptions } from '../commands/studies.ts';
 import { codeHash } from '../cores/code-hash.ts';
 import { threadCount } from '../cores/pool.ts';
@@ -45,7 +45,7 @@ export async function worker(address: string, options: WorkerOptions, shell: She
     const result =
       job.stalledCounter < MAX_ATTEMPTS
         ? await make()
-        : brokenResult(task, `${MAX_ATTEMPTS} workers died with this run`);
+        : abortedResult(task, `${MAX_ATTEMPTS} workers died with this run`);
     if (result === null) {
       // Or this worker stops: another one gets the run at once.
       await job.moveToWait(token);

@@ -10,7 +10,7 @@ import { formatDuration } from '../../sim/index.ts';
 import { bookmarksOf, injectionsOf, type Recording } from '../../sim/recording/recording.ts';
 import { Replay } from '../../sim/recording/replay.ts';
 import { csvText } from '../../sim/report/csv.ts';
-import { visible } from '../../sim/visible.ts';
+import { escapeLine } from '../../sim/visible.ts';
 import type { ReplayOptions } from '../commands/running.ts';
 import { Outputs } from '../files/outputs.ts';
 import { writeOutput } from '../files/write.ts';
@@ -21,16 +21,16 @@ import { EXIT, type ExitCode } from '../shell/exit-code.ts';
 import { printLines, type Shell } from '../shell/shell.ts';
 import { resolveUserPath } from '../shell/user.ts';
 import { layoutFor } from '../text/layout.ts';
-import { handedIn, LINK_FILE } from './handed-in.ts';
-import { type Marked, type Marker, marked } from './marking.ts';
-import { marksCsv, marksLines, type OtherRow, type SheetRow } from './marks-table.ts';
-import { type Originals, originalsOf } from './originals.ts';
+import { LINK_FILE, readSubmittedFile } from './handed-in.ts';
+import { type GradedSubmission, type Grader, gradeSubmission } from './marking.ts';
+import { gradeLines, gradesCsv, type OtherRow, type SubmissionRow } from './marks-table.ts';
+import { type Assignments, loadAssignments } from './originals.ts';
 
 const SLICE = 20_000;
 const RUN_FILE = /\.(recording|rec|html)$/;
 
-type Result = { readonly code: ExitCode } & (Marked | { readonly text: string });
-type Row = { readonly code: ExitCode } & (SheetRow | OtherRow);
+type FileResult = { readonly code: ExitCode } & (GradedSubmission | { readonly text: string });
+type Row = { readonly code: ExitCode } & (SubmissionRow | OtherRow);
 
 export async function replayFolder(folder: string, options: ReplayOptions, shell: Shell): Promise<ExitCode> {
   const names = readdirSync(resolveUserPath(folder, shell.env)).filter(
@@ -39,43 +39,43 @@ export async function replayFolder(folder: string, options: ReplayOptions, shell
   const inputs = Object.fromEntries(names.map((name) => [`the homework ${name}`, join(folder, name)]));
   const outputs = new Outputs({ ...inputs, 'your lesson': options.against }, options, shell);
   const csv = await outputs.reserve('--marks', options.marks, 'table');
-  const rows = await rowsOf(folder, names.sort(), options.against, shell);
+  const rows = await checkFiles(folder, names.sort(), options.against, shell);
   if (rows.length === 0) throw new InputError(`${folder}: there is no recording or page in this folder`);
-  const sheets = rows.filter((row) => 'sheet' in row);
-  const others = rows.flatMap((row) => ('text' in row ? visible(`${row.file}: ${row.text}`) : []));
+  const sheets = rows.filter((row) => 'submission' in row);
+  const others = rows.flatMap((row) => ('text' in row ? escapeLine(`${row.file}: ${row.text}`) : []));
   const gap = sheets.length > 0 && others.length > 0 ? [''] : [];
-  printLines(shell, [...marksLines(sheets, layoutFor(shell, options.color)), ...gap, ...others]);
-  if (csv !== null) writeOutput('--marks', csv, csvText(marksCsv(rows)));
+  printLines(shell, [...gradeLines(sheets, layoutFor(shell, options.color)), ...gap, ...others]);
+  if (csv !== null) writeOutput('--marks', csv, csvText(gradesCsv(rows)));
   return rows.find(({ code }) => code !== EXIT.ok)?.code ?? EXIT.ok;
 }
 
-async function rowsOf(folder: string, names: readonly string[], against: string | undefined, shell: Shell) {
+async function checkFiles(folder: string, names: readonly string[], against: string | undefined, shell: Shell) {
   // These two are the teacher's mistakes, so they must not look like those of a file.
   await shell.systems();
-  let originals: Originals | null = against === undefined ? null : originalsOf(against, shell.env);
-  const known: Marker['known'] = new Map();
+  let originals: Assignments | null = against === undefined ? null : loadAssignments(against, shell.env);
+  const known: Grader['known'] = new Map();
   const marker = () => {
-    originals ??= originalsOf(undefined, shell.env);
+    originals ??= loadAssignments(undefined, shell.env);
     return { originals, known, shell };
   };
   const rows: Row[] = [];
   for (const file of names) {
-    const result = await checked(join(folder, file), marker, shell);
+    const result = await checkFile(join(folder, file), marker, shell);
     if (result !== null) rows.push({ file, ...result });
   }
   // Beside plain recordings, a text with a link is only a note.
-  const isPlain = !rows.some((row) => 'sheet' in row) && names.some((name) => RUN_FILE.test(name));
+  const isPlain = !rows.some((row) => 'submission' in row) && names.some((name) => RUN_FILE.test(name));
   return isPlain ? rows.filter(({ file }) => RUN_FILE.test(file)) : rows;
 }
 
 /** Null for a text without a link. Whatever is wrong with one file, the others are checked. */
-async function checked(file: string, marker: () => Marker, shell: Shell): Promise<Result | null> {
+async function checkFile(file: string, marker: () => Grader, shell: Shell): Promise<FileResult | null> {
   try {
-    const handed = handedIn(file, shell.env);
+    const handed = readSubmittedFile(file, shell.env);
     if (handed === null) return null;
     const { recording } = handed;
-    if (recording.sheet === undefined) return await played(file, recording, shell);
-    const marks = await marked(file, handed, recording.sheet, marker());
+    if (recording.sheet === undefined) return await replayFile(file, recording, shell);
+    const marks = await gradeSubmission(file, handed, recording.sheet, marker());
     const isWrong = marks.check === 'edited' || marks.check === 'other task';
     return { ...marks, code: isWrong ? EXIT.wrongInput : marks.run === 'differs' ? EXIT.diverged : EXIT.ok };
   } catch (error) {
@@ -84,7 +84,7 @@ async function checked(file: string, marker: () => Marker, shell: Shell): Promis
   }
 }
 
-async function played(file: string, recording: Recording, shell: Shell): Promise<Result> {
+async function replayFile(file: string, recording: Recording, shell: Shell): Promise<FileResult> {
   const { plan } = await loadPlayableRecording(file, shell, recording);
   const replay = withRunErrors({ seed: plan.seed }, file, () => new Replay(recording, plan));
   while (!replay.finished) {
@@ -92,11 +92,11 @@ async function played(file: string, recording: Recording, shell: Shell): Promise
     await shell.turn();
   }
   const { divergence } = replay;
-  if (divergence === null) return { code: EXIT.ok, text: `the same run, ${doneIn(recording)}` };
-  return { code: EXIT.diverged, text: `differs from event ${divergence.differs} on; ${doneIn(recording)}` };
+  if (divergence === null) return { code: EXIT.ok, text: `the same run, ${describeChanges(recording)}` };
+  return { code: EXIT.diverged, text: `differs from event ${divergence.differs} on; ${describeChanges(recording)}` };
 }
 
-function doneIn(recording: Recording): string {
+function describeChanges(recording: Recording): string {
   const changed = injectionsOf(recording).map(({ label, us }) => `${label} at ${formatDuration(us)}`);
   const noted = bookmarksOf(recording).map(({ title }) => title);
   return [

@@ -2,47 +2,47 @@
 import { trial } from '../../session/play/trial.ts';
 import type { System } from '../../sim/index.ts';
 import { exercisePanel, hasPassed } from '../../sim/recording/exercise.ts';
-import { type FullExercise, tryOut } from '../../sim/recording/exercise-runs.ts';
-import { isAllowed } from '../../sim/recording/marks.ts';
+import { type FullExercise, runAttempt } from '../../sim/recording/exercise-runs.ts';
+import { areValuesAllowed } from '../../sim/recording/marks.ts';
 import { injectionsOf } from '../../sim/recording/recording.ts';
-import type { Try } from '../../sim/recording/work.ts';
-import { moved, restarted } from '../../sim/scenario/play.ts';
+import type { Attempt } from '../../sim/recording/work.ts';
+import { moveControl, resetControls } from '../../sim/scenario/play.ts';
 import { type LoadedRecording, loadPlayableRecording } from '../load/recording.ts';
 import { InputError } from '../shell/errors.ts';
 import type { Shell } from '../shell/shell.ts';
-import type { Given } from './originals.ts';
+import type { AssignedScenario } from './originals.ts';
 
-export interface Goal {
+export interface GoalGrade {
   readonly result: 'reached' | 'missed' | 'not tried';
   /** For an exercise: the number of tries until it was reached, or else of all. */
-  readonly tries: number | null;
+  readonly attempts: number | null;
   /** The values that reached it, or else the last ones. */
   readonly values: readonly string[];
   /** Why it does not count, if that is no sign of a forged sheet. */
   readonly remark?: string;
   /** What the sheet says that no screen would have written. */
-  readonly untrue: readonly string[];
+  readonly falseClaims: readonly string[];
 }
 
 /** Tries that were run, for the next student with the same values. */
-export type Known = Map<string, Try>;
+export type AttemptCache = Map<string, Attempt>;
 
-export async function exerciseGoal(
+export async function gradeExercise(
   exercise: FullExercise,
-  claimed: readonly Try[],
+  claimed: readonly Attempt[],
   system: System,
-  known: Known,
+  known: AttemptCache,
   shell: Shell,
-): Promise<Goal> {
+): Promise<GoalGrade> {
   const untrue = new Set<string>();
-  const tries: Try[] = [];
+  const tries: Attempt[] = [];
   for (const claim of claimed) {
-    if (!isAllowed(exercise, claim.values)) {
+    if (!areValuesAllowed(exercise, claim.values)) {
       untrue.add('a try has values that the exercise does not allow');
       continue;
     }
     const key = JSON.stringify([exercise, claim.values]);
-    const found = known.get(key) ?? (await toItsEnd(tryOut(exercise, claim.values, system), shell));
+    const found = known.get(key) ?? (await toItsEnd(runAttempt(exercise, claim.values, system), shell));
     known.set(key, found);
     tries.push(found);
     if (hasPassed(found)) break;
@@ -51,33 +51,38 @@ export async function exerciseGoal(
   const last = tries.at(-1);
   return {
     result: last === undefined ? 'not tried' : hasPassed(last) ? 'reached' : 'missed',
-    tries: tries.length,
+    attempts: tries.length,
     values: last === undefined ? [] : exercisePanel(exercise, last.values, [last]).tries[0].changes,
-    untrue: [...untrue],
+    falseClaims: [...untrue],
   };
 }
 
 /** From the challenge's start in the teacher's scenario, only the controls that it frees are moved as in the sheet. */
-export async function challengeGoal(sheet: LoadedRecording, title: string, given: Given, shell: Shell): Promise<Goal> {
+export async function gradeChallenge(
+  sheet: LoadedRecording,
+  title: string,
+  given: AssignedScenario,
+  shell: Shell,
+): Promise<GoalGrade> {
   const load = (overrides: readonly string[]) =>
     loadPlayableRecording(sheet.file, shell, { ...sheet.recording, ...given, overrides });
   const positionsOf = ({ scenario }: LoadedRecording) => scenario.play?.controls.map(({ at }) => at) ?? [];
   const { play } = (await load(given.overrides)).scenario;
   const challenge = play?.challenges.find((each) => each.title === title);
-  const missed = { result: 'missed', tries: null, values: [], untrue: [] } as const;
-  if (play === undefined || challenge === undefined) return { ...missed, untrue: ['there is no such challenge'] };
+  const missed = { result: 'missed', attempts: null, values: [], falseClaims: [] } as const;
+  if (play === undefined || challenge === undefined) return { ...missed, falseClaims: ['there is no such challenge'] };
   const positions = positionsOf(sheet);
   const values: string[] = [];
-  let overrides = restarted(given.overrides, play, challenge.start);
+  let overrides = resetControls(given.overrides, play, challenge.start);
   for (const [index, { name, positions: all }] of play.controls.entries()) {
     const at = positions[index] ?? null;
     if (!challenge.move.includes(name) || at === null || at >= all.length) continue;
-    overrides = moved(overrides, play, index, at);
+    overrides = moveControl(overrides, play, index, at);
     values.push(`${name}: ${all[at].label}`);
   }
   const allowed = await load([...overrides, challenge.goal]);
   const { recording } = sheet;
-  const others = restarted(recording.overrides, play).filter((edit) => edit !== `version=${recording.engine}`);
+  const others = resetControls(recording.overrides, play).filter((edit) => edit !== `version=${recording.engine}`);
   const isFair =
     `${positionsOf(allowed)}` === `${positions}` &&
     allowed.plan.seed === sheet.plan.seed &&
@@ -89,11 +94,11 @@ export async function challengeGoal(sheet: LoadedRecording, title: string, given
 }
 
 /** A slice has some thousand events. An endless run in one file must not stop the others. */
-const MOST_SLICES = 5_000;
+const MAX_SLICES = 5_000;
 
 /** @throws InputError if it takes too long. */
 export async function toItsEnd<T>(slices: Iterator<unknown, T>, shell: Shell): Promise<T> {
-  for (let count = 0; count < MOST_SLICES; count++) {
+  for (let count = 0; count < MAX_SLICES; count++) {
     const slice = slices.next();
     if (slice.done) return slice.value;
     await shell.turn();

@@ -1,6 +1,6 @@
 /** Reads what a student has handed in. Pages and links are only read as data: no code in them runs. */
 import { inflateRawSync } from 'node:zlib';
-import { roughTextOf } from '../../sim/files/text.ts';
+import { decodeTextLossy } from '../../sim/files/text.ts';
 import { withDigest, withoutDigest } from '../../sim/recording/digest.ts';
 import { RecordingError, readRecording } from '../../sim/recording/read.ts';
 import type { Recording } from '../../sim/recording/recording.ts';
@@ -8,7 +8,7 @@ import { extractRecording, MAX_RECORDING_BYTES, readRecordingBytes } from '../fi
 import { InputError, orNull } from '../shell/errors.ts';
 import type { Shell } from '../shell/shell.ts';
 
-export interface HandedIn {
+export interface SubmittedFile {
   readonly recording: Recording;
   /** Its digest is wrong. Only a sheet is read all the same. */
   readonly isEdited: boolean;
@@ -18,15 +18,15 @@ export interface HandedIn {
 export const LINK_FILE = /\.(txt|md|url|webloc|desktop)$/i;
 
 /** @returns null for a text file without a link. @throws InputError or RecordingError. */
-export function handedIn(file: string, env: Shell['env']): HandedIn | null {
+export function readSubmittedFile(file: string, env: Shell['env']): SubmittedFile | null {
   const found = readRecordingBytes(file, env);
-  const bytes = LINK_FILE.test(file) ? inLink(roughTextOf(found)) : (extractRecording(found, file) ?? found);
+  const bytes = LINK_FILE.test(file) ? decodeLink(decodeTextLossy(found)) : (extractRecording(found, file) ?? found);
   if (bytes === null) return null;
   try {
     return { recording: readRecording(bytes, file), isEdited: false };
   } catch (error) {
-    if (!(error instanceof RecordingError && error.flaw === 'changed')) throw error;
-    const text = withoutDigest(`${roughTextOf(bytes).trimEnd()}\n`);
+    if (!(error instanceof RecordingError && error.kind === 'changed')) throw error;
+    const text = withoutDigest(`${decodeTextLossy(bytes).trimEnd()}\n`);
     const recording = orNull(() => readRecording(Buffer.from(withDigest(text)), file));
     if (recording?.sheet === undefined) throw error;
     return { recording, isEdited: true };
@@ -34,7 +34,7 @@ export function handedIn(file: string, env: Shell['env']): HandedIn | null {
 }
 
 /** The recording in an address that `packed` of web/link.ts made. Mail may have broken it into lines. */
-function inLink(text: string): Uint8Array | null {
+function decodeLink(text: string): Uint8Array | null {
   const [, packed] = /run\.html[^#\s]{0,200}#([\w-]+(?:\n[\w-]+)*)/.exec(text) ?? [];
   if (packed === undefined) return null;
   const bytes = Buffer.from(packed.replaceAll('\n', ''), 'base64url');

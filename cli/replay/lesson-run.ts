@@ -5,7 +5,7 @@ import type { Recording } from '../../sim/recording/recording.ts';
 import { Replay } from '../../sim/recording/replay.ts';
 import { counted } from '../../sim/report/format.ts';
 import { readableState, textContextOf } from '../../sim/steps/words.ts';
-import { visible, visibleIn } from '../../sim/visible.ts';
+import { escapeDeep, escapeLine } from '../../sim/visible.ts';
 import { formatFlowWithin } from '../text/flow-style.ts';
 import { hangingIndent, type Layout } from '../text/layout.ts';
 
@@ -27,23 +27,25 @@ export class LessonRun {
     return this.replay.divergence === null;
   }
 
-  toTheEnd(): void {
+  playToEnd(): void {
     while (!this.replay.finished) this.replay.play();
   }
 
   lines({ palette, width }: Layout): readonly string[] {
-    const { shown, more } = visibleIn(this.highlights.take());
+    const { shown, more } = escapeDeep(this.highlights.take());
     const lines = shown.flatMap(({ us, text, bad }) =>
       hangingIndent(`${formatDuration(us)}  `, text, 4, width).map(bad ? palette.bad : palette.dim),
     );
     const rest = Object.entries(more).filter(([, count]) => count > 0);
-    const words = rest.map(([kind, count]) => counted(count, `more ${MORE[kind as keyof typeof MORE]}`));
+    const words = rest.map(([kind, count]) =>
+      counted(count, `more ${HIGHLIGHT_NOUNS[kind as keyof typeof HIGHLIGHT_NOUNS]}`),
+    );
     const last = rest.length === 0 ? [] : [palette.dim(`    and ${words.join(', ')}`)];
     return lines.length === 0 ? [] : ['', ...lines, ...last, ''];
   }
 }
 
-const MORE = {
+const HIGHLIGHT_NOUNS = {
   fault: 'fault',
   property: 'property change',
   operation: 'failed operation',
@@ -53,10 +55,14 @@ const MORE = {
 const STATE_CHARACTERS = 600;
 
 /** The state of the process that the stop looks at. */
-export function lookLines(name: string | null, simulation: Simulation, { palette, width }: Layout): readonly string[] {
+export function processStateLines(
+  name: string | null,
+  simulation: Simulation,
+  { palette, width }: Layout,
+): readonly string[] {
   const process = name === null ? undefined : simulation.world.named(name);
   if (process === undefined) return [''];
   const shown = formatFlowWithin(readableState(process.state, textContextOf(simulation)), STATE_CHARACTERS);
   const status = process.status === 'up' ? '' : ` (${process.status})`;
-  return ['', ...hangingIndent(`${visible(process.name)}${status}: `, shown, 2, width).map(palette.dim), ''];
+  return ['', ...hangingIndent(`${escapeLine(process.name)}${status}: `, shown, 2, width).map(palette.dim), ''];
 }

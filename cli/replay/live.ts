@@ -9,7 +9,7 @@ import { showDashboard } from '../run/dashboard.ts';
 import { reportRecorded } from '../run/dashboard-files.ts';
 import { EXIT, type ExitCode, exitAfter } from '../shell/exit-code.ts';
 import { printLines, type Shell } from '../shell/shell.ts';
-import { exitOfReplay, sameLines, stoppedLine } from './outcome.ts';
+import { replaySummaryLines, reportDivergence, stoppedLine } from './outcome.ts';
 
 export async function replayLive(
   recorded: LoadedRecording,
@@ -30,9 +30,12 @@ export async function replayLive(
   );
   const { replay, ending, incomplete } = result;
   if (replay === null) throw new RangeError('the dashboard has played no recording');
-  const code = exitOfReplay(file, replay, shell);
+  const code = reportDivergence(file, replay, shell);
   if (code === EXIT.ok)
-    printLines(shell, replay.finished ? sameLines(recorded, replay, options, shell) : [stoppedLine(file, replay)]);
+    printLines(
+      shell,
+      replay.finished ? replaySummaryLines(recorded, replay, options, shell) : [stoppedLine(file, replay)],
+    );
   reportRecorded(result, shell);
   for (const each of incomplete) printLines(shell, incompleteLines(each));
   const state = result.lesson?.state;

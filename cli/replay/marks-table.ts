@@ -1,13 +1,13 @@
 /** The marks of a folder: a table for each task, and one CSV table for all files. */
-import type { AnswerMark } from '../../sim/recording/marks.ts';
+import type { AnswerGrade } from '../../sim/recording/marks.ts';
 import type { CsvTable } from '../../sim/report/csv.ts';
-import { visible } from '../../sim/visible.ts';
+import { escapeLine } from '../../sim/visible.ts';
 import { hangingIndent, type Layout, table } from '../text/layout.ts';
-import type { Goal } from './goals.ts';
-import type { Marked } from './marking.ts';
+import type { GoalGrade } from './goals.ts';
+import type { GradedSubmission } from './marking.ts';
 
 /** `file` is its name in the folder. */
-export type SheetRow = Marked & { readonly file: string };
+export type SubmissionRow = GradedSubmission & { readonly file: string };
 
 /** A file without a sheet, or one that cannot be read. */
 export interface OtherRow {
@@ -15,19 +15,26 @@ export interface OtherRow {
   readonly text: string;
 }
 
-const SIGNS: Readonly<Record<AnswerMark, string>> = { 'first try': '1', 'second try': '2', wrong: 'x', none: '-' };
-const LONGEST_NAME = 20;
+const GRADE_SYMBOLS: Readonly<Record<AnswerGrade, string>> = {
+  'first try': '1',
+  'second try': '2',
+  wrong: 'x',
+  none: '-',
+};
+const MAX_NAME_WIDTH = 20;
 /** The CSV has all of them. */
-const LONGEST_NOTES = 300;
+const MAX_NOTES_WIDTH = 300;
 
-export function marksLines(rows: readonly SheetRow[], layout: Layout): readonly string[] {
+export function gradeLines(rows: readonly SubmissionRow[], layout: Layout): readonly string[] {
   const tasks = [...new Set(rows.map(({ task }) => task))].sort();
   const key = '1 right at the first try, 2 at the second, x wrong, - no answer';
   return [
     ...tasks.flatMap((task) => [
-      layout.palette.heading(visible(task)),
+      layout.palette.heading(escapeLine(task)),
       ...taskLines(
-        rows.filter((row) => row.task === task).sort((a, b) => a.sheet.name.localeCompare(b.sheet.name, 'en')),
+        rows
+          .filter((row) => row.task === task)
+          .sort((a, b) => a.submission.name.localeCompare(b.submission.name, 'en')),
         layout,
       ),
       '',
@@ -36,12 +43,12 @@ export function marksLines(rows: readonly SheetRow[], layout: Layout): readonly 
   ].slice(0, -1);
 }
 
-function taskLines(rows: readonly SheetRow[], layout: Layout): readonly string[] {
+function taskLines(rows: readonly SubmissionRow[], layout: Layout): readonly string[] {
   const { palette, width } = layout;
-  const columns: Record<string, (row: SheetRow) => string> = {
-    student: ({ sheet }) => cut(visible(sheet.name), LONGEST_NAME),
-    answers: ({ answers }) => answers.map(({ mark }) => SIGNS[mark]).join(' '),
-    right: (row) => (row.answers.length === 0 ? '' : `${rightOf(row)}/${row.answers.length}`),
+  const columns: Record<string, (row: SubmissionRow) => string> = {
+    student: ({ submission: sheet }) => truncate(escapeLine(sheet.name), MAX_NAME_WIDTH),
+    answers: ({ answers }) => answers.map(({ grade: mark }) => GRADE_SYMBOLS[mark]).join(' '),
+    right: (row) => (row.answers.length === 0 ? '' : `${countCorrect(row)}/${row.answers.length}`),
     goal: ({ goal }) => (goal === null ? '' : goalText(goal)),
     run: ({ run }) => (run === 'differs' ? palette.bad(run) : run),
     sheet: ({ check }) => (check === 'ok' ? check : palette.bad(check)),
@@ -52,50 +59,55 @@ function taskLines(rows: readonly SheetRow[], layout: Layout): readonly string[]
   return [...table(cells, aligns, 2, width), '', ...rows.flatMap((row) => detailLines(row, layout))];
 }
 
-function detailLines({ file, sheet, goal, changes, noted, remarks }: SheetRow, layout: Layout): readonly string[] {
+function detailLines(
+  { file, submission: sheet, goal, changes, bookmarks: noted, remarks }: SubmissionRow,
+  layout: Layout,
+): readonly string[] {
   const { palette, width } = layout;
   const line = (label: string, text: string) =>
-    text === '' ? [] : hangingIndent(`${label}: `, visible(text), 4, width);
+    text === '' ? [] : hangingIndent(`${label}: `, escapeLine(text), 4, width);
   return [
-    ...hangingIndent('', `${visible(sheet.name)} ${palette.dim(`(${visible(file)})`)}`, 2, width),
-    ...remarks.flatMap((remark) => hangingIndent('! ', visible(remark), 4, width)).map(palette.bad),
+    ...hangingIndent('', `${escapeLine(sheet.name)} ${palette.dim(`(${escapeLine(file)})`)}`, 2, width),
+    ...remarks.flatMap((remark) => hangingIndent('! ', escapeLine(remark), 4, width)).map(palette.bad),
     ...line(goal?.result === 'reached' ? 'solution' : 'tried', goal?.values.join(', ') ?? ''),
     ...line('changed', changes.join(', ')),
     ...line('noted', noted.join(', ')),
-    ...line('notes', cut(sheet.notes.replace(/\s+/g, ' '), LONGEST_NOTES)),
+    ...line('notes', truncate(sheet.notes.replace(/\s+/g, ' '), MAX_NOTES_WIDTH)),
   ];
 }
 
-const cut = (text: string, most: number) =>
+const truncate = (text: string, most: number) =>
   [...text].length <= most ? text : `${[...text].slice(0, most - 1).join('')}…`;
 
-const countOf = ({ answers }: Marked, wanted: AnswerMark) => answers.filter(({ mark }) => mark === wanted).length;
-const rightOf = (row: Marked) => countOf(row, 'first try') + countOf(row, 'second try');
-const goalText = ({ result, tries }: Goal) => (result === 'reached' && tries ? `${result}, try ${tries}` : result);
+const countGrade = ({ answers }: GradedSubmission, wanted: AnswerGrade) =>
+  answers.filter(({ grade: mark }) => mark === wanted).length;
+const countCorrect = (row: GradedSubmission) => countGrade(row, 'first try') + countGrade(row, 'second try');
+const goalText = ({ result, attempts: tries }: GoalGrade) =>
+  result === 'reached' && tries ? `${result}, try ${tries}` : result;
 
-export function marksCsv(rows: readonly (SheetRow | OtherRow)[]): CsvTable {
-  const most = Math.max(0, ...rows.map((row) => ('sheet' in row ? row.answers.length : 0)));
-  type Column = readonly [name: string, cell: (row: SheetRow) => string | number | null];
+export function gradesCsv(rows: readonly (SubmissionRow | OtherRow)[]): CsvTable {
+  const most = Math.max(0, ...rows.map((row) => ('submission' in row ? row.answers.length : 0)));
+  type Column = readonly [name: string, cell: (row: SubmissionRow) => string | number | null];
   const columns: readonly Column[] = [
-    ['student', ({ sheet }) => visible(sheet.name)],
-    ['task', ({ task }) => visible(task)],
-    ...(Object.keys(SIGNS) as AnswerMark[]).map((mark): Column => [mark, (row) => countOf(row, mark)]),
+    ['student', ({ submission: sheet }) => escapeLine(sheet.name)],
+    ['task', ({ task }) => escapeLine(task)],
+    ...(Object.keys(GRADE_SYMBOLS) as AnswerGrade[]).map((mark): Column => [mark, (row) => countGrade(row, mark)]),
     ['goal', ({ goal }) => goal?.result ?? null],
-    ['tries', ({ goal }) => goal?.tries ?? null],
+    ['tries', ({ goal }) => goal?.attempts ?? null],
     ['values', ({ goal }) => goal?.values.join(', ') ?? null],
     ['run', ({ run }) => run],
     ['changes', ({ changes }) => changes.join(', ')],
     ['sheet', ({ check }) => check],
-    ['notes', ({ sheet, noted }) => [sheet.notes, ...noted].join('\n').trim()],
+    ['notes', ({ submission: sheet, bookmarks: noted }) => [sheet.notes, ...noted].join('\n').trim()],
     ...Array.from({ length: most }, (_, index): Column[] => [
-      [`question ${index + 1}`, ({ answers }) => answers[index]?.mark ?? null],
+      [`question ${index + 1}`, ({ answers }) => answers[index]?.grade ?? null],
       [`chosen ${index + 1}`, ({ answers }) => answers[index]?.chosen.join(' | ') ?? null],
     ]).flat(),
   ];
   return [
     ['file', ...columns.map(([name]) => name), 'remarks'],
     ...rows.map((row) =>
-      'sheet' in row
+      'submission' in row
         ? [row.file, ...columns.map(([, cell]) => cell(row)), row.remarks.join('. ')]
         : [row.file, ...columns.map(() => null), row.text],
     ),

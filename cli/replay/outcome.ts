@@ -3,9 +3,9 @@ import packageJson from '../../package.json' with { type: 'json' };
 import { formatDuration } from '../../sim/index.ts';
 import { bookmarksOf, injectionsOf } from '../../sim/recording/recording.ts';
 import { divergenceLines, type Replay } from '../../sim/recording/replay.ts';
-import { capitalized, counted, formatNumber } from '../../sim/report/format.ts';
+import { capitalize, counted, formatNumber } from '../../sim/report/format.ts';
 import { textContextOf } from '../../sim/steps/words.ts';
-import { visible, visibleText } from '../../sim/visible.ts';
+import { escapeLine, escapeText } from '../../sim/visible.ts';
 import type { ReplayOptions } from '../commands/running.ts';
 import type { LoadedRecording } from '../load/recording.ts';
 import { EXIT, type ExitCode } from '../shell/exit-code.ts';
@@ -13,18 +13,22 @@ import type { Shell } from '../shell/shell.ts';
 import { hangingIndent, layoutFor } from '../text/layout.ts';
 
 /** Also reports where the run differs, if it does. */
-export function exitOfReplay(file: string, { divergence, recording, simulation }: Replay, { err }: Shell): ExitCode {
+export function reportDivergence(
+  file: string,
+  { divergence, recording, simulation }: Replay,
+  { err }: Shell,
+): ExitCode {
   if (divergence === null) return EXIT.ok;
   const lines = divergenceLines(divergence, recording, packageJson.version, textContextOf(simulation));
-  err.write(visibleText(`${file}: the run differs from what was recorded\n${lines.join('\n')}\n`));
+  err.write(escapeText(`${file}: the run differs from what was recorded\n${lines.join('\n')}\n`));
   return EXIT.diverged;
 }
 
 export function stoppedLine(file: string, { simulation }: Replay): string {
-  return `${visible(file)}: stopped at event ${simulation.events}; the same run so far`;
+  return `${escapeLine(file)}: stopped at event ${simulation.events}; the same run so far`;
 }
 
-export function sameLines(
+export function replaySummaryLines(
   { recording, scenario }: LoadedRecording,
   { simulation }: Replay,
   { color }: ReplayOptions,
@@ -44,7 +48,7 @@ export function sameLines(
   ];
   const moments = recording.moments.flatMap((moment) => {
     const text = moment.kind === 'injection' ? moment.label : `[${moment.title}]`;
-    return hangingIndent(`${formatDuration(moment.us)}  `, visible(text), 2, width);
+    return hangingIndent(`${formatDuration(moment.us)}  `, escapeLine(text), 2, width);
   });
   const checks = trail.checks.length + recording.moments.length + 1;
   const corrected = Object.entries(simulation.ended.corrected).map(
@@ -52,12 +56,12 @@ export function sameLines(
   );
   const same = `The same run: ${counted(simulation.events, 'event')} to ${formatDuration(simulation.nowUs)}, fingerprint ${simulation.fingerprint}, ${counted(checks, 'check')}.`;
   return [
-    palette.heading(visibleText(capitalized(scenario.title))),
-    ...hangingIndent('', visible(parts.join(', ')), 0, width),
+    palette.heading(escapeText(capitalize(scenario.title))),
+    ...hangingIndent('', escapeLine(parts.join(', ')), 0, width),
     ...moments,
     ...(sheet === undefined
       ? []
-      : hangingIndent('', visibleText(`Handed in by ${sheet.name}. ${sheet.notes}`), 0, width)),
+      : hangingIndent('', escapeText(`Handed in by ${sheet.name}. ${sheet.notes}`), 0, width)),
     palette.good(same),
     ...(corrected.length === 0
       ? []

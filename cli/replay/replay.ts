@@ -10,7 +10,7 @@ import { InputError } from '../shell/errors.ts';
 import { type ExitCode, exitAfter } from '../shell/exit-code.ts';
 import { Progress } from '../shell/progress.ts';
 import { printJson, printLines, type Shell, withSignalHandler } from '../shell/shell.ts';
-import { exitOfReplay, sameLines, stoppedLine } from './outcome.ts';
+import { replaySummaryLines, reportDivergence, stoppedLine } from './outcome.ts';
 
 export async function replay(file: string, options: ReplayOptions, shell: Shell): Promise<ExitCode> {
   refuseStrayOptions(file, options, shell);
@@ -24,18 +24,18 @@ export async function replay(file: string, options: ReplayOptions, shell: Shell)
   }
   const recorded = await loadPlayableRecording(file, shell);
   if (options.handIn !== undefined) {
-    const { handIn } = await import('./hand-in.ts');
-    return handIn(recorded, options, shell);
+    const { submit } = await import('./hand-in.ts');
+    return submit(recorded, options, shell);
   }
   const isLive = wantsDashboard(options, shell);
   if (!isLive && options.record !== undefined) {
     throw new InputError('--record works only with the dashboard: without it, a replay adds nothing to the recording');
   }
   if (options.lesson === true) {
-    const { teach } = await import('./course.ts');
-    return teach(recorded, options, shell);
+    const { runCourse } = await import('./course.ts');
+    return runCourse(recorded, options, shell);
   }
-  if (!isLive) return check(recorded, options, shell);
+  if (!isLive) return verifyReplay(recorded, options, shell);
   const { replayLive } = await import('./live.ts');
   return (await replayLive(recorded, { lesson: null }, options, shell)).code;
 }
@@ -52,7 +52,7 @@ function refuseStrayOptions(file: string, options: ReplayOptions, { env }: Shell
 
 const BATCH = 20_000;
 
-async function check(recorded: LoadedRecording, options: ReplayOptions, shell: Shell): Promise<ExitCode> {
+async function verifyReplay(recorded: LoadedRecording, options: ReplayOptions, shell: Shell): Promise<ExitCode> {
   const { file, recording, plan } = recorded;
   const progress = options.quiet === true ? null : new Progress(shell, recording.ended.us);
   const played = withRunErrors({ seed: plan.seed }, file, () => new Replay(recording, plan));
@@ -68,12 +68,12 @@ async function check(recorded: LoadedRecording, options: ReplayOptions, shell: S
     shell.err.write(`${stoppedLine(file, played)}\n`);
     return exitAfter(signal);
   }
-  if (options.json === true) printJson(shell, outcome(recorded, played));
-  else if (played.divergence === null) printLines(shell, sameLines(recorded, played, options, shell));
-  return exitOfReplay(file, played, shell);
+  if (options.json === true) printJson(shell, replayJson(recorded, played));
+  else if (played.divergence === null) printLines(shell, replaySummaryLines(recorded, played, options, shell));
+  return reportDivergence(file, played, shell);
 }
 
-function outcome({ file, recording }: LoadedRecording, { simulation, divergence }: Replay): unknown {
+function replayJson({ file, recording }: LoadedRecording, { simulation, divergence }: Replay): unknown {
   return {
     file,
     same: divergence === null,

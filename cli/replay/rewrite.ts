@@ -1,15 +1,15 @@
 /** `replay --rewrite`: plays a file as it is now, and replaces it with a new recording of that run. */
 import packageJson from '../../package.json' with { type: 'json' };
-import { roughTextOf } from '../../sim/files/text.ts';
+import { decodeTextLossy } from '../../sim/files/text.ts';
 import type { Plan } from '../../sim/index.ts';
-import { mistakeIn } from '../../sim/recording/exercise-runs.ts';
-import { lessonOf } from '../../sim/recording/lesson.ts';
-import { type Mistake, mistakeText } from '../../sim/recording/place.ts';
-import { listOf } from '../../sim/recording/question.ts';
+import { validateExercise } from '../../sim/recording/exercise-runs.ts';
+import { createLesson } from '../../sim/recording/lesson.ts';
+import { formatRecordingProblem, type RecordingProblem } from '../../sim/recording/place.ts';
+import { listChoices } from '../../sim/recording/question.ts';
 import { recordAgain, UnknownProcess } from '../../sim/recording/recorder.ts';
 import type { Recording } from '../../sim/recording/recording.ts';
 import { Replay } from '../../sim/recording/replay.ts';
-import { visible } from '../../sim/visible.ts';
+import { escapeLine } from '../../sim/visible.ts';
 import { resolveTarget } from '../files/outputs.ts';
 import { loadRecording, readRecordingBytes, replaceRecording } from '../files/recording-file.ts';
 import { readDraftScenario } from '../load/draft-scenario.ts';
@@ -25,21 +25,25 @@ export async function rewrite(file: string, shell: Shell): Promise<ExitCode> {
   const text = draft.scenario.text || readDraftScenario(file, draft, shell);
   const given: Recording = { ...draft, scenario: { ...draft.scenario, text } };
   const { plan } = await loadPlayableRecording(file, shell, given);
-  const { exercise } = lessonOf(given, '');
+  const { exercise } = createLesson(given, '');
   const updated = withRunErrors(
     { seed: plan.seed },
     file,
-    () => (exercise && mistakeIn(exercise, plan.system)) ?? recordedAgain(given, plan),
+    () => (exercise && validateExercise(exercise, plan.system)) ?? rerecord(given, plan),
   );
   if ('what' in updated)
-    throw new InputError(visible(mistakeText(file, roughTextOf(readRecordingBytes(file, shell.env)), updated)));
+    throw new InputError(
+      escapeLine(formatRecordingProblem(file, decodeTextLossy(readRecordingBytes(file, shell.env)), updated)),
+    );
   replaceRecording(resolveTarget(file, shell.env), updated);
   const { fingerprint } = updated.ended;
-  shell.out.write(`${visible(file)}: ${rewritten(given.ended.fingerprint, fingerprint)}, fingerprint ${fingerprint}\n`);
+  shell.out.write(
+    `${escapeLine(file)}: ${describeRewrite(given.ended.fingerprint, fingerprint)}, fingerprint ${fingerprint}\n`,
+  );
   return EXIT.ok;
 }
 
-function recordedAgain(given: Recording, plan: Plan): Recording | Mistake {
+function rerecord(given: Recording, plan: Plan): Recording | RecordingProblem {
   const before = new Replay(given, plan);
   while (!before.finished) before.play();
   const agreed = before.divergence === null ? given.ended.event : before.divergence.agreed;
@@ -49,7 +53,7 @@ function recordedAgain(given: Recording, plan: Plan): Recording | Mistake {
     if (!(error instanceof UnknownProcess)) throw error;
     const { bookmark, process, message } = error;
     const { look, choices = null } = bookmark;
-    const index = listOf(choices).findIndex(({ peer }) => peer === process);
+    const index = listChoices(choices).findIndex(({ peer }) => peer === process);
     const inChoices = Array.isArray(choices) ? [index, 'peer'] : ['peers', index];
     const key = look === process ? ['look'] : ['choices', ...inChoices];
     return { path: ['moments', given.moments.findIndex((each) => Object.is(each, bookmark)), ...key], what: message };
@@ -57,7 +61,7 @@ function recordedAgain(given: Recording, plan: Plan): Recording | Mistake {
 }
 
 /** A draft that a person wrote has no fingerprint. */
-function rewritten(before: string, now: string): string {
+function describeRewrite(before: string, now: string): string {
   if (/^0+$/.test(before)) return 'complete now';
   return before === now ? 'written again, the same run as before' : 'written again, the run has changed';
 }

@@ -4,9 +4,9 @@ import type { RecordingFiles } from '../../session/recording/recording-session.t
 import type { SaveFile } from '../../session/session.ts';
 import type { SessionResult } from '../../session/state.ts';
 import { formatDuration } from '../../sim/index.ts';
-import { bookmarksOf, injectionsOf, type Origin } from '../../sim/recording/recording.ts';
+import { bookmarksOf, injectionsOf, type RecordingOrigin } from '../../sim/recording/recording.ts';
 import { counted } from '../../sim/report/format.ts';
-import { visibleText } from '../../sim/visible.ts';
+import { escapeText } from '../../sim/visible.ts';
 import { type Outputs, resolveTarget } from '../files/outputs.ts';
 import { RecordingFile } from '../files/recording-file.ts';
 import { writeTo } from '../files/write.ts';
@@ -16,7 +16,7 @@ import { commandName } from '../shell/user.ts';
 
 /** @param record the file of `--record`; the user has agreed to replace it if it exists. */
 export function dashboardFiles(
-  origin: Omit<Origin, 'engine'>,
+  origin: Omit<RecordingOrigin, 'engine'>,
   record: string | undefined,
   replay: RecordingFiles['replay'],
   outputs: Outputs,
@@ -57,7 +57,7 @@ export function reportRecorded({ made, problem }: SessionResult, { out, env }: P
   const bookmarks = counted(bookmarksOf(recording).length, 'bookmark');
   const { event, us, fingerprint } = recording.ended;
   out.write(
-    visibleText(
+    escapeText(
       `\nRecorded the ${line} in ${path}: ${counted(event, 'event')} to ${formatDuration(us)}, ${injections}, ${bookmarks}, fingerprint ${fingerprint}\n  ${commandName(env)} replay ${path}\n`,
     ),
   );

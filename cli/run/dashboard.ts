@@ -2,7 +2,7 @@
 
 import type { RecordingFiles } from '../../session/recording/recording-session.ts';
 import { SetupError } from '../../sim/index.ts';
-import type { Origin } from '../../sim/recording/recording.ts';
+import type { RecordingOrigin } from '../../sim/recording/recording.ts';
 import type { DashboardOptions } from '../../tui/index.ts';
 import type { RunOptions } from '../commands/running.ts';
 import type { IncompleteFile } from '../files/incomplete.ts';
@@ -41,7 +41,7 @@ export function wantsDashboard(options: RunOptions, shell: Shell): boolean {
 
 interface DashboardRun extends Pick<DashboardOptions, 'plan' | 'scenario' | 'edits' | 'limitUs'> {
   /** What a new recording says about its run. */
-  readonly origin: Omit<Origin, 'engine'>;
+  readonly origin: Omit<RecordingOrigin, 'engine'>;
   readonly replay: RecordingFiles['replay'];
 }
 

@@ -2,8 +2,8 @@
 
 import packageJson from '../../package.json' with { type: 'json' };
 import { Simulation, type SimulationOptions } from '../../sim/index.ts';
-import type { HowEnded } from '../../sim/recording/recording.ts';
-import type { About, Report } from '../../sim/report/report.ts';
+import type { EndReason } from '../../sim/recording/recording.ts';
+import type { Report, RunMetadata } from '../../sim/report/report.ts';
 import { SHORT_RUN } from '../../sim/report/transcript.ts';
 import { StepRecorder } from '../../sim/steps/recorder.ts';
 import type { TraceLine } from '../../sim/trace/lines.ts';
@@ -61,7 +61,7 @@ export async function runAndReport(
   checkNames(options, simulation);
   const { reportOf } = await import('../../sim/report/report.ts');
   const cutShort = signal === null ? 'stopped' : 'interrupted';
-  const about: About = { ...source, title: source.shows, cutShort, transcript: transcriptChoice(options) };
+  const about: RunMetadata = { ...source, title: source.shows, cutShort, transcript: transcriptChoice(options) };
   const report = withRunErrors(simulation, source.file, () => reportOf(simulation, about));
   for (const [table, place] of Object.entries(tables))
     if (place !== null) writeOutput(`--${table}`, place, await tableText(table, report, simulation));
@@ -140,7 +140,7 @@ async function openRecording(place: OutputTarget, source: Source, simulation: Si
   return {
     recorder,
     tick: () => recordingFile.writeIfDue(() => recorder.recording('unfinished')),
-    end: (how: HowEnded) => recordingFile.attempt(recorder.recording(how)),
+    end: (how: EndReason) => recordingFile.attempt(recorder.recording(how)),
     file: recordingFile,
   };
 }
@@ -153,9 +153,9 @@ async function withCommand(defect: InternalError, { plan, limitUs, ...source }: 
 }
 
 async function openTrace(place: OutputTarget, source: Source): Promise<{ file: LineFile; writer: TraceWriter }> {
-  const { manifestOf, TraceWriter } = await import('../../sim/trace/writer.ts');
+  const { createManifest, TraceWriter } = await import('../../sim/trace/writer.ts');
   const file = new LineFile('--trace', place);
-  const manifest = manifestOf({ ...source, engine: packageJson.version });
+  const manifest = createManifest({ ...source, engine: packageJson.version });
   return { file, writer: new TraceWriter(manifest, (line) => file.writeLine(line)) };
 }
 
@@ -177,7 +177,7 @@ export async function print(
   shell: Shell,
 ): Promise<void> {
   if (json === true) return printJson(shell, reportToJson(report, incomplete));
-  const [{ reportText }, { visibleIn }] = await Promise.all([
+  const [{ reportText }, { escapeDeep }] = await Promise.all([
     import('../text/report.ts'),
     import('../../sim/visible.ts'),
   ]);
@@ -186,6 +186,6 @@ export async function print(
     details: (details ?? definitions) === true,
     definitions: definitions === true,
   };
-  shell.out.write(reportText(visibleIn(report), page));
-  for (const each of incomplete) printLines(shell, ['', ...incompleteLines(visibleIn(each)).map(page.palette.bad)]);
+  shell.out.write(reportText(escapeDeep(report), page));
+  for (const each of incomplete) printLines(shell, ['', ...incompleteLines(escapeDeep(each)).map(page.palette.bad)]);
 }

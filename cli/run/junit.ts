@@ -1,7 +1,7 @@
 /** Results in the XML of JUnit, which most CI systems show: a test case for each expectation. */
 import type { Report } from '../../sim/report/report.ts';
 import type { ExpectationResult } from '../../sim/report/results.ts';
-import { visibleText } from '../../sim/visible.ts';
+import { escapeText } from '../../sim/visible.ts';
 import { escapeHtml } from '../page/html.ts';
 
 /** A scenario that has run, or why it could not. */
@@ -67,5 +67,5 @@ function quoteAttribute(text: string): string {
 
 /** XML allows no control characters, and not the last two of the first 65,536. */
 function escapeXml(text: string): string {
-  return escapeHtml(visibleText(text)).replace(/[\ufffe\uffff]/g, '\ufffd');
+  return escapeHtml(escapeText(text)).replace(/[\ufffe\uffff]/g, '\ufffd');
 }

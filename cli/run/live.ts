@@ -1,6 +1,6 @@
 /** Shows a run in the dashboard. When the user quits, prints the report of the run so far. */
 import { lineText, type RunLine } from '../../session/line.ts';
-import { visible } from '../../sim/visible.ts';
+import { escapeLine } from '../../sim/visible.ts';
 import type { RunOptions } from '../commands/running.ts';
 import type { Source } from '../load/load.ts';
 import { EXIT, type ExitCode, exitAfter, exitFor } from '../shell/exit-code.ts';
@@ -36,6 +36,6 @@ function leftOutLines(line: RunLine): readonly string[] {
   return [
     '',
     `This report is of the trunk. It leaves out your changes in ${lineText(line)}:`,
-    ...line.injections.map(({ label }) => `  ${visible(label)}`),
+    ...line.injections.map(({ label }) => `  ${escapeLine(label)}`),
   ];
 }

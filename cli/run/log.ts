@@ -4,7 +4,7 @@ import type { Kinded } from '../../sim/contract/protocol-types.ts';
 import { formatDuration, type Simulation } from '../../sim/index.ts';
 import type { Fact, StepReader } from '../../sim/steps/recorder.ts';
 import { nameOf, textContextOf, valueText } from '../../sim/steps/words.ts';
-import { visible } from '../../sim/visible.ts';
+import { escapeLine } from '../../sim/visible.ts';
 import type { Shell } from '../shell/shell.ts';
 
 /** `1m12.5s  W  sending own data to Z`. */
@@ -26,7 +26,9 @@ export class NoteLog implements StepReader {
     const name = nameOf(fact.process, run);
     if (this.only.length > 0 && !this.only.includes(name)) return;
     const text = valueText('note', fact.effect.value as Kinded, textContextOf(run));
-    this.shell.out.write(`${formatDuration(run.nowUs).padStart(9)}  ${name.padEnd(this.widest)}  ${visible(text)}\n`);
+    this.shell.out.write(
+      `${formatDuration(run.nowUs).padStart(9)}  ${name.padEnd(this.widest)}  ${escapeLine(text)}\n`,
+    );
   }
 
   private checkNames({ world }: Simulation): number {

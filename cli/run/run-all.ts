@@ -2,7 +2,7 @@
 import { Simulation } from '../../sim/index.ts';
 import { counted } from '../../sim/report/format.ts';
 import { reportOf } from '../../sim/report/report.ts';
-import { visible, visibleIn, visibleText } from '../../sim/visible.ts';
+import { escapeDeep, escapeLine, escapeText } from '../../sim/visible.ts';
 import type { RunOptions } from '../commands/running.ts';
 import { Outputs } from '../files/outputs.ts';
 import { writeOutput } from '../files/write.ts';
@@ -89,13 +89,13 @@ async function run(file: string, options: RunOptions, shell: Shell): Promise<Run
 }
 
 function outcomeLines(ran: RunOutcome, page: ReportLayout): readonly string[] {
-  if ('problem' in ran) return [page.palette.bad(visibleText(ran.problem))];
-  const report = visibleIn(ran.report);
+  if ('problem' in ran) return [page.palette.bad(escapeText(ran.problem))];
+  const report = escapeDeep(ran.report);
   const { good, bad } = page.palette;
   const paint = report.result === 'passed' ? good : bad;
   const result = report.breakdown === null ? countLine(report) : 'The system broke a rule.';
   return [
-    `${visible(ran.file)}: ${paint(result)}`,
+    `${escapeLine(ran.file)}: ${paint(result)}`,
     ...contractViolationLines(report, page),
     ...failureLines(report, page),
   ];

@@ -1,5 +1,5 @@
 /** The exit codes of the command; `--help` lists them too. */
-import type { Result } from '../../sim/report/expectation.ts';
+import type { ExpectationOutcome } from '../../sim/report/expectation.ts';
 
 export const EXIT = {
   /** All expectations hold. */
@@ -29,7 +29,7 @@ export type ExitCode = (typeof EXIT)[keyof typeof EXIT];
  * The exit code for the result of a run, however it was run.
  * @param wasQuit the user closed the dashboard before the end, and knows that the rest is undecided.
  */
-export function exitFor(result: Result, wasQuit = false): ExitCode {
+export function exitFor(result: ExpectationOutcome, wasQuit = false): ExitCode {
   return result === 'passed' || (wasQuit && result === 'undecided') ? EXIT.ok : EXIT.expectationFailed;
 }
 

@@ -1,5 +1,5 @@
 import type { Plan, System } from '../../sim/index.ts';
-import { visibleText } from '../../sim/visible.ts';
+import { escapeText } from '../../sim/visible.ts';
 import { describeError } from './errors.ts';
 import { EXIT } from './exit-code.ts';
 
@@ -111,7 +111,7 @@ const OWN_ESCAPES = /(^\r|\u001b\[[\d;]*[mK])/;
 export function escapeControls(text: string): string {
   return text
     .split(OWN_ESCAPES)
-    .map((part, index) => (index % 2 === 1 ? part : visibleText(part)))
+    .map((part, index) => (index % 2 === 1 ? part : escapeText(part)))
     .join('');
 }
 

@@ -1,17 +1,23 @@
 /** Makes a failing scenario small, and explains how it fails. */
 import { rmSync } from 'node:fs';
-import { findingYaml } from '../../sim/hunt/findings.ts';
+import { counterexampleYaml } from '../../sim/hunt/findings.ts';
 import { type HasTime, unlessOutOfTime } from '../../sim/hunt/has-time.ts';
-import { rangesIn } from '../../sim/hunt/swarm.ts';
-import { planFromPlain, runPlan, ScenarioError } from '../../sim/hunt/trial.ts';
+import { shrinkRanges } from '../../sim/hunt/swarm.ts';
+import { planFromRaw, runPlan, ScenarioError } from '../../sim/hunt/trial.ts';
 import { formatDuration, type System } from '../../sim/index.ts';
 import { counted, formatNumber } from '../../sim/report/format.ts';
 import { hunt } from '../../sim/scenario/language/hunt.ts';
-import { entriesOf, type Plain, withKey } from '../../sim/scenario/plain.ts';
-import type { Failing } from '../../sim/shrink/candidate.ts';
+import { entriesOf, type RawMap, withKey } from '../../sim/scenario/plain.ts';
+import type { FailingScenario } from '../../sim/shrink/candidate.ts';
 import { firstFailure, Shrinker } from '../../sim/shrink/shrinker.ts';
-import { visible, visibleText } from '../../sim/visible.ts';
-import { type Story, storyOf, storyText, storyWithin, whyFails } from '../../sim/why/story.ts';
+import { escapeLine, escapeText } from '../../sim/visible.ts';
+import {
+  buildCausalTrace,
+  type CausalTrace,
+  causalTraceWithin,
+  explainFailure,
+  formatCausalTrace,
+} from '../../sim/why/story.ts';
 import type { ShrinkOptions } from '../commands/failures.ts';
 import { parseInteger } from '../commands/options.ts';
 import { Outputs, type OutputTarget, resolveTarget } from '../files/outputs.ts';
@@ -51,7 +57,7 @@ export async function shrink(file: string, options: ShrinkOptions, shell: Shell)
   if (first === null)
     throw new InputError(`--seconds ${options.seconds}: this is not enough to find a failure in one run of ${file}`);
   if (typeof first === 'string') {
-    shell.err.write(visibleText(`${file} ${first}\n`));
+    shell.err.write(escapeText(`${file} ${first}\n`));
     return EXIT.expectationFailed;
   }
   const failing = first;
@@ -66,9 +72,9 @@ export async function shrink(file: string, options: ShrinkOptions, shell: Shell)
   const status = options.quiet === true ? null : new StatusLine(shell);
   let reached = `${counted(failing.failure.event, 'event')}: ${failing.failure.key}`;
   const hasTimeToSearch = within(SEARCH_SHARE);
-  const stories = new Map<Failing, Story>();
-  const measure = (smaller: Failing) => {
-    const story = storyOf(planFromPlain(smaller.scenario, systems), smaller.failure, within(TRACE_SHARE));
+  const stories = new Map<FailingScenario, CausalTrace>();
+  const measure = (smaller: FailingScenario) => {
+    const story = buildCausalTrace(planFromRaw(smaller.scenario, systems), smaller.failure, within(TRACE_SHARE));
     stories.set(smaller, story);
     return story.lines.length;
   };
@@ -83,18 +89,18 @@ export async function shrink(file: string, options: ShrinkOptions, shell: Shell)
       reached = `${seconds} s, ${counted(shrinker.runs, 'run')}, ${size}${nodes}; last step: ${step}`;
     },
     turn: () => {
-      status?.show(() => visible(reached));
+      status?.show(() => escapeLine(reached));
       return shell.turn();
     },
   });
   const best = await shrinker.run();
   stopListening();
-  status?.leave(visible(reached));
+  status?.leave(escapeLine(reached));
   const isChecked = unlessOutOfTime(() => checkReproducible(best, { systems, hasTime })) ?? false;
-  const story = stories.get(best) ?? storyWithin(planFromPlain(best.scenario, systems), best.failure, hasTime);
-  const why = whyFails(planFromPlain(best.scenario, systems), best.failure, hasTime);
+  const story = stories.get(best) ?? causalTraceWithin(planFromRaw(best.scenario, systems), best.failure, hasTime);
+  const why = explainFailure(planFromRaw(best.scenario, systems), best.failure, hasTime);
   const origin = `Found: by shrinking ${file} (it failed after ${formatNumber(failing.failure.event)} events, this one after ${formatNumber(best.failure.event)}).`;
-  const text = `${findingYaml(best.scenario, best.failure, origin)}${toYamlComment(storyText(story))}`;
+  const text = `${counterexampleYaml(best.scenario, best.failure, origin)}${toYamlComment(formatCausalTrace(story))}`;
   const place = named ?? unusedTarget(file, shell);
   attempt(place, () => writeTo(place, text));
   const { key, property, message } = best.failure;
@@ -105,9 +111,9 @@ export async function shrink(file: string, options: ShrinkOptions, shell: Shell)
   return signal === null ? EXIT.ok : exitAfter(signal);
 }
 
-function prepareScenario(source: Source): Plain {
+function prepareScenario(source: Source): RawMap {
   const written = toRawScenario(source);
-  const scenario = withKey(written, 'hunt', rangesIn(hunt.parse(written.hunt ?? {})));
+  const scenario = withKey(written, 'hunt', shrinkRanges(hunt.parse(written.hunt ?? {})));
   return source.seed === undefined ? scenario : withKey(scenario, 'seed', source.seed);
 }
 
@@ -117,7 +123,12 @@ interface RunLimits {
 }
 
 /** The failure of the given property, or the first failure. @throws OutOfTime */
-function findFailure(scenario: Plain, source: Source, limits: RunLimits, property: string | null): Failing | null {
+function findFailure(
+  scenario: RawMap,
+  source: Source,
+  limits: RunLimits,
+  property: string | null,
+): FailingScenario | null {
   const wanted = property === null ? scenario : withKey(scenario, 'expect', selectExpectations(scenario, property));
   try {
     return firstFailure(wanted, limits);
@@ -128,15 +139,15 @@ function findFailure(scenario: Plain, source: Source, limits: RunLimits, propert
   }
 }
 
-function selectExpectations(scenario: Plain, property: string): readonly Plain[] {
+function selectExpectations(scenario: RawMap, property: string): readonly RawMap[] {
   const entries = entriesOf(scenario, 'expect').filter((entry) => Object.hasOwn(entry, property));
   if (entries.length === 0) throw new InputError(`--property ${property}: the scenario has no expectation for it`);
   return entries;
 }
 
 /** Runs the scenario twice more: both runs must fail in the same way, with the same events. @throws OutOfTime */
-function checkReproducible({ scenario, failure }: Failing, { systems, hasTime }: RunLimits): true {
-  const runs = [0, 1].map(() => runPlan(planFromPlain(scenario, systems), { hasTime }));
+function checkReproducible({ scenario, failure }: FailingScenario, { systems, hasTime }: RunLimits): true {
+  const runs = [0, 1].map(() => runPlan(planFromRaw(scenario, systems), { hasTime }));
   const isSame = runs.every(
     ({ failures, fingerprint }) =>
       fingerprint === runs[0].fingerprint && failures.some(({ key }) => key === failure.key),
@@ -171,7 +182,7 @@ function attempt({ path }: OutputTarget, act: () => void): void {
 }
 
 function toYamlComment(lines: readonly string[]): string {
-  return `# What leads to it:\n${lines.map((line) => `#   ${visible(line)}`.trimEnd()).join('\n')}\n`;
+  return `# What leads to it:\n${lines.map((line) => `#   ${escapeLine(line)}`.trimEnd()).join('\n')}\n`;
 }
 
 interface ShrinkResult {
@@ -183,7 +194,7 @@ interface ShrinkResult {
   readonly runs: number;
   /** Whether it failed in two more runs. */
   readonly checked: boolean;
-  readonly story: Story;
+  readonly story: CausalTrace;
   readonly why: readonly string[];
 }
 
@@ -192,7 +203,7 @@ function resultLines(shrunk: ShrinkResult, { palette, width }: Layout): readonly
   const size = `It fails after ${counted(events.after, 'event')}; the original after ${formatNumber(events.before)}. Found in ${counted(runs, 'run')}.`;
   return [
     palette.heading(property),
-    ...paragraph(visible(message.split('\n')[0]), 2, width).map(palette.bad),
+    ...paragraph(escapeLine(message.split('\n')[0]), 2, width).map(palette.bad),
     ...paragraph(size, 2, width),
     ...(checked ? [] : paragraph('There was no time to check that it fails in every run.', 2, width)),
     '',
@@ -200,14 +211,14 @@ function resultLines(shrunk: ShrinkResult, { palette, width }: Layout): readonly
     ...causalTraceLines(story, palette, width),
     '',
     palette.heading('Why'),
-    ...why.flatMap((text) => paragraph(visible(text), 2, width)),
+    ...why.flatMap((text) => paragraph(escapeLine(text), 2, width)),
     '',
-    `The small scenario is in ${visible(out)}`,
+    `The small scenario is in ${escapeLine(out)}`,
   ];
 }
 
-function causalTraceLines(story: Story, palette: Palette, width: number): readonly string[] {
-  const lines = storyText(story).map(visible);
+function causalTraceLines(story: CausalTrace, palette: Palette, width: number): readonly string[] {
+  const lines = formatCausalTrace(story).map(escapeLine);
   return lines.flatMap((line, index) => {
     const [, time, text] = /^( *\S+ {2})(.*)$/.exec(line) ?? ['', '', line];
     const shown = hangingIndent(time, text, 2, width);

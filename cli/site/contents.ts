@@ -3,8 +3,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import type { System } from '../../sim/index.ts';
-import { courseOf } from '../../sim/recording/course.ts';
-import { type Lesson, lessonOf } from '../../sim/recording/lesson.ts';
+import { arrangeCourse } from '../../sim/recording/course.ts';
+import { createLesson, type Lesson } from '../../sim/recording/lesson.ts';
 import { RecordingError, readRecording } from '../../sim/recording/read.ts';
 import { headline } from '../../sim/report/format.ts';
 import { formatProblems, loadScenario } from '../../sim/scenario/load.ts';
@@ -61,7 +61,7 @@ export function loadSiteRun(file: string, bytes: Uint8Array, systems: Systems): 
   const options = { file, systems, overrides: run.overrides, stored: recording !== null };
   const loaded = loadScenario(run.scenario.text, options);
   if (!loaded.ok) throw new InputError(formatProblems(loaded.problems, run.scenario.text));
-  const lesson = recording && lessonOf(recording, headline(loaded.scenario));
+  const lesson = recording && createLesson(recording, headline(loaded.scenario));
   return {
     name: file.replace(/\.\w+$/, ''),
     title: lesson?.title ?? headline(loaded.scenario),
@@ -93,6 +93,6 @@ export function lessonEntries(
       parts: parts.map(({ id, address }) => ({ id, address })),
     };
   };
-  const { course, extras } = courseOf(lessons);
+  const { course, extras } = arrangeCourse(lessons);
   return { course: course.map(entryOf), extras: extras.map((lesson) => entryOf([lesson])) };
 }

@@ -1,8 +1,8 @@
 /** The lessons and scenarios in a user's folder. A mistake is named with its file and line. */
 import { posix } from 'node:path';
-import { roughTextOf } from '../../sim/files/text.ts';
+import { decodeTextLossy } from '../../sim/files/text.ts';
 import type { System } from '../../sim/index.ts';
-import { mistakeText, placeIn } from '../../sim/recording/place.ts';
+import { formatRecordingProblem, locatePath } from '../../sim/recording/place.ts';
 import { RecordingError, readRecording } from '../../sim/recording/read.ts';
 import { findStudyQuestion, readText } from '../files/read.ts';
 import { readRecordingBytes } from '../files/recording-file.ts';
@@ -55,22 +55,22 @@ function loadScenarioFile(name: string, { folder, env }: SiteContext, systems: S
 function loadRecordingFile(name: string, { folder, env, errors: mistakes }: SiteContext, systems: Systems): SiteRun {
   const file = folder.pathOf(name);
   const bytes = readRecordingBytes(file, env);
-  const text = roughTextOf(bytes);
+  const text = decodeTextLossy(bytes);
   try {
     const run = loadSiteRun(file, bytes, systems);
     const next = run.lesson?.details.next?.name;
     if (next !== undefined && !folder.names.includes(posix.join(posix.dirname(name), `${next}.recording`))) {
       const what = `there is no ${next}.recording beside this lesson`;
-      mistakes.push(mistakeText(file, text, { path: ['lesson', 'next', 'name'], what }));
+      mistakes.push(formatRecordingProblem(file, text, { path: ['lesson', 'next', 'name'], what }));
     }
     return run;
   } catch (error) {
     if (error instanceof InputError) {
-      const { line, column } = placeIn(text, [], 'scenario');
+      const { line, column } = locatePath(text, [], 'scenario');
       const inside = error.message.replaceAll(`${file}:`, 'scenario:');
       throw new InputError(`${file}:${line}:${column}: the scenario in it cannot be read\n${inside}`);
     }
-    if (!(error instanceof RecordingError) || !['cut', 'changed'].includes(error.flaw)) throw error;
+    if (!(error instanceof RecordingError) || !['cut', 'changed'].includes(error.kind)) throw error;
     // A person wrote it. If it has a mistake, this throws it with its line.
     readRecording(bytes, file, { draft: true });
     throw new InputError(`${error.message}\n  hint: ${commandName(env)} replay --rewrite ${file}`);

@@ -4,7 +4,7 @@ import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import type { AddressInfo } from 'node:net';
 import { dirname, join } from 'node:path';
 import { counted } from '../../sim/report/format.ts';
-import { visible, visibleText } from '../../sim/visible.ts';
+import { escapeLine, escapeText } from '../../sim/visible.ts';
 import { parseInteger } from '../commands/options.ts';
 import type { WebOptions } from '../commands/tools.ts';
 import { ownModule } from '../load/own-systems.ts';
@@ -27,20 +27,20 @@ export async function web(source: string | undefined, options: WebOptions, shell
   if (force !== true) refuseIfUsed(folder, build);
   const { files, errors: mistakes } = await buildSite(source, shell);
   tryOrExplain(`--build: ${build}`, () => write(files, folder));
-  shell.err.write(`${visible(build)}: ${files.size} files for any web host; the first page is index.html\n`);
+  shell.err.write(`${escapeLine(build)}: ${files.size} files for any web host; the first page is index.html\n`);
   // A script that publishes the site must notice a missing lesson.
   return mistakes.length === 0 ? EXIT.ok : EXIT.wrongInput;
 }
 
 async function buildSite(source: string | undefined, shell: Shell): Promise<OwnSite> {
   if (source === undefined) {
-    const leaveOut = (reason: string) => shell.err.write(`${visibleText(reason)}\nThis scenario has no page.\n`);
+    const leaveOut = (reason: string) => shell.err.write(`${escapeText(reason)}\nThis scenario has no page.\n`);
     return { files: await siteFiles(await shell.systems(), ownModule(shell), leaveOut), errors: [] };
   }
   const site = await ownSite(source, shell);
-  for (const mistake of site.errors) shell.err.write(`${visibleText(mistake)}\n`);
+  for (const mistake of site.errors) shell.err.write(`${escapeText(mistake)}\n`);
   if (site.errors.length > 0)
-    shell.err.write(`${visible(source)} has ${counted(site.errors.length, 'mistake')}. All else is on the site.\n`);
+    shell.err.write(`${escapeLine(source)} has ${counted(site.errors.length, 'mistake')}. All else is on the site.\n`);
   return site;
 }
 

@@ -1,16 +1,16 @@
 /** What a study says of its figures and the published ones. */
-import { type Comparison, comparisonsIn } from '../../sim/study/comparison.ts';
+import { type Comparison, compareWithPublished } from '../../sim/study/comparison.ts';
 import type { Results } from '../../sim/study/results.ts';
-import { bandText, intervalText, numberText, type Scale, scalesOf } from '../../sim/study/words.ts';
+import { bandText, chooseScales, intervalText, numberText, type Scale } from '../../sim/study/words.ts';
 import type { Palette } from '../shell/terminal.ts';
 import { hangingIndent, paragraph } from '../text/layout.ts';
 
 /** The source, and each figure outside its band. Empty for a study without published values. */
 export function comparisonLines(results: Results, palette: Palette, width: number): readonly string[] {
   const { source } = results.study;
-  const comparisons = comparisonsIn(results);
+  const comparisons = compareWithPublished(results);
   if (comparisons.length === 0) return [];
-  const scales = scalesOf(results);
+  const scales = chooseScales(results);
   const outside = comparisons.filter(({ isSame }) => isSame === false);
   return [
     '',

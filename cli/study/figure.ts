@@ -7,7 +7,7 @@ import { parseHTML } from 'linkedom';
 import { counted, formatNumber } from '../../sim/report/format.ts';
 import type { Factor, Level } from '../../sim/study/factors.ts';
 import type { Panel, PanelRow } from '../../sim/study/panels.ts';
-import { heading, intervalText, numberText, shownOf, withUnit } from '../../sim/study/words.ts';
+import { displayEstimate, heading, intervalText, numberText, withUnit } from '../../sim/study/words.ts';
 
 /** NaN stands for what is not there. Plot leaves it out. */
 interface Point {
@@ -136,7 +136,7 @@ function toPoint(row: PanelRow, panel: Panel, hasWords: boolean, href: string | 
   const { result, levels, estimate, published } = row;
   const { scale } = panel;
   if (estimate === null) return [];
-  const { value, interval } = shownOf(estimate, scale);
+  const { value, interval } = displayEstimate(estimate, scale);
   const [low, high] = interval ?? [value, value];
   const level = levels[panel.x] as Level | undefined;
   return [

@@ -3,8 +3,8 @@ import { basename, join } from 'node:path';
 import { stringify } from 'yaml';
 import packageJson from '../../package.json' with { type: 'json' };
 import { csvText } from '../../sim/report/csv.ts';
-import { outcomeOf } from '../../sim/study/measures.ts';
-import { panelsOf } from '../../sim/study/panels.ts';
+import { toObservation } from '../../sim/study/measures.ts';
+import { buildPanels } from '../../sim/study/panels.ts';
 import type { CellResult, Results } from '../../sim/study/results.ts';
 import type { RunResult } from '../../sim/study/run.ts';
 import { rankedValue } from '../../sim/study/statistics.ts';
@@ -47,7 +47,7 @@ export async function writeResults(folder: string, finished: FinishedStudy, shel
     'results.csv': csvText(estimateRows(results)),
     'differences.csv': csvText(differenceRows(results)),
     'runs.parquet': runsParquet(results),
-    ...Object.fromEntries(panelsOf(results).map((panel) => [plotName(panel), plotFile(panel)])),
+    ...Object.fromEntries(buildPanels(results).map((panel) => [plotName(panel), plotFile(panel)])),
     'CITATION.cff': citation(finished),
     'run.html': renderHtmlFile('A run', null, pages),
     'report.html': reportHtml({ results, links, code, style: pages.style }),
@@ -65,7 +65,7 @@ function write(folder: string, files: Readonly<Record<string, string | Uint8Arra
 /** The address of the run in the middle: half of the runs of this cell have a smaller value. */
 async function linkTo({ cell, runs }: CellResult, { results, source }: FinishedStudy): Promise<string> {
   const { y } = results.study.plot;
-  const rank = (run: RunResult) => rankedValue(outcomeOf(run, y)) ?? 0;
+  const rank = (run: RunResult) => rankedValue(toObservation(run, y)) ?? 0;
   const sorted = runs.toSorted((a, b) => rank(a) - rank(b));
   // An interrupted study may have no run of this cell yet.
   const seed = sorted[Math.floor((sorted.length - 1) / 2)]?.seed ?? '1';

@@ -5,9 +5,16 @@ import { basename, dirname, join } from 'node:path';
 import { parse } from 'yaml';
 import { formatProblems } from '../../sim/scenario/load.ts';
 import { Problems } from '../../sim/scenario/problem.ts';
-import { type MapEntry, mapTree, plainOf, plainTree, type SourceSpot, type Tree } from '../../sim/scenario/tree.ts';
+import {
+  type MapEntry,
+  mapTree,
+  type Tree,
+  toRawValue,
+  treeFromRaw,
+  type ValueSource,
+} from '../../sim/scenario/tree.ts';
 import { treeFromYaml } from '../../sim/scenario/yaml.ts';
-import { type Study, settingsOf, studyOf } from '../../sim/study/study.ts';
+import { buildStudy, parseStudySettings, type Study } from '../../sim/study/study.ts';
 import type { StudyOptions } from '../commands/studies.ts';
 import { findStudyQuestion, readText } from '../files/read.ts';
 import { resolveScenario } from '../load/find.ts';
@@ -40,17 +47,17 @@ export async function loadStudy(request: StudyRequest, shell: Shell): Promise<Lo
   const problems = new Problems(file);
   const stop = () => new InputError(formatProblems(problems.sorted(), text));
   const written = isScenario
-    ? plainTree({ study: defaultQuestion(request), scenario: file })
+    ? treeFromRaw({ study: defaultQuestion(request), scenario: file })
     : treeFromYaml(text, problems);
   const root = written === null ? null : withOptions(written, request);
-  const settings = root === null ? null : settingsOf(root, problems);
+  const settings = root === null ? null : parseStudySettings(root, problems);
   if (root === null || settings === null) throw stop();
   const nextToStudy = join(dirname(file), settings.scenario);
   const isPath = !isScenario && existsSync(resolveUserPath(nextToStudy, shell.env));
   const source = await loadSource(isPath ? nextToStudy : settings.scenario, {}, shell);
-  const study = studyOf(settings, { ...source, checkSize: fitsInMemory }, problems);
+  const study = buildStudy(settings, { ...source, checkSize: fitsInMemory }, problems);
   if (study === null) throw stop();
-  return { study, source, plain: plainOf(root) as LoadedStudy['plain'] };
+  return { study, source, plain: toRawValue(root) as LoadedStudy['plain'] };
 }
 
 /** Only a scenario has this key. */
@@ -68,8 +75,8 @@ function withOptions(root: Tree, { vary = [], set = [], measure, repeat }: Study
   if (root.kind !== 'map') return root;
   const entries = new Map(root.entries);
   const put = (key: string, option: string, value: unknown) => {
-    const spot: SourceSpot = { kind: 'option', option };
-    entries.set(key, { keySpot: spot, tree: plainTree(value, spot) } satisfies MapEntry);
+    const spot: ValueSource = { kind: 'option', option };
+    entries.set(key, { keySource: spot, tree: treeFromRaw(value, spot) } satisfies MapEntry);
   };
   if (vary.length > 0)
     put('vary', '--vary', Object.fromEntries(vary.map((text) => parseAssignment('--vary', text, parseLevels))));
@@ -77,7 +84,7 @@ function withOptions(root: Tree, { vary = [], set = [], measure, repeat }: Study
     put('set', '--set', Object.fromEntries(set.map((text) => parseAssignment('--set', text, parseValue))));
   if (measure !== undefined) put('measure', '--measure', measure);
   if (repeat !== undefined) put('repeat', '--repeat', parseValue('--repeat', repeat));
-  return mapTree(root.spot, entries);
+  return mapTree(root.source, entries);
 }
 
 type Read = (option: string, text: string) => unknown;

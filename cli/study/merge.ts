@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { counted } from '../../sim/report/format.ts';
 import { Results } from '../../sim/study/results.ts';
-import { visible } from '../../sim/visible.ts';
+import { escapeLine } from '../../sim/visible.ts';
 import type { MergeOptions } from '../commands/studies.ts';
 import { codeHash } from '../cores/code-hash.ts';
 import { ownModule } from '../load/own-systems.ts';
@@ -49,7 +49,7 @@ export async function mergeStudy(
     ...(others === 0
       ? []
       : [`Not counted: ${counted(others, 'run')} of other code. All machines need the same version.`]),
-    `This runs what is missing: ${commandName(shell.env)} study ${visible(join(out, STUDY))} --out ${visible(out)}`,
+    `This runs what is missing: ${commandName(shell.env)} study ${escapeLine(join(out, STUDY))} --out ${escapeLine(out)}`,
   ]);
   return EXIT.incomplete;
 }

@@ -2,7 +2,7 @@
 import { isWithin } from '../../sim/study/comparison.ts';
 import type { Panel, PanelRow } from '../../sim/study/panels.ts';
 import type { Estimate } from '../../sim/study/statistics.ts';
-import { finiteIn, heading, intervalText, numberText, type Scale, shownOf } from '../../sim/study/words.ts';
+import { displayEstimate, finiteValues, heading, intervalText, numberText, type Scale } from '../../sim/study/words.ts';
 import type { Palette } from '../shell/terminal.ts';
 import { type Align, table, widthOf } from '../text/layout.ts';
 
@@ -47,7 +47,7 @@ export function runsText(estimate: Estimate | null): string {
 /** All that must have a place on the axis. */
 function axisValues({ estimate, published }: PanelRow, scale: Scale): readonly number[] {
   return [
-    ...(estimate === null ? [] : finiteIn(shownOf(estimate, scale))),
+    ...(estimate === null ? [] : finiteValues(displayEstimate(estimate, scale))),
     ...(published === null ? [] : [published.value]),
   ];
 }
@@ -64,7 +64,7 @@ function drawInterval({ estimate, published }: PanelRow, scale: Scale, { low, hi
   const columnOf = (value: number) =>
     value > high ? width : Math.round(((value - low) / (high - low || 1)) * (width - 1));
   const marks = Array.from({ length: width }, () => ' ');
-  const shown = estimate === null ? null : shownOf(estimate, scale);
+  const shown = estimate === null ? null : displayEstimate(estimate, scale);
   if (shown?.interval != null) {
     const [from, to] = shown.interval.map(columnOf);
     marks.fill('─', from, to);

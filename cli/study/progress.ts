@@ -1,6 +1,6 @@
 /** Progress of a study: on a terminal the plot so far, elsewhere a line from time to time. */
 import { counted } from '../../sim/report/format.ts';
-import { panelsOf } from '../../sim/study/panels.ts';
+import { buildPanels } from '../../sim/study/panels.ts';
 import type { Results } from '../../sim/study/results.ts';
 import { barLine, timeLeft } from '../shell/progress.ts';
 import type { Shell } from '../shell/shell.ts';
@@ -34,7 +34,7 @@ export async function studyProgress(results: Results, share: Share, palette: Pal
       if (screen === null) line.show(text);
       else if (line.elapsedMs >= nextMs) {
         nextMs = line.elapsedMs + REDRAW_MS;
-        const lines = panelLines(panelsOf(results)[0], palette, screen.columns - 1);
+        const lines = panelLines(buildPanels(results)[0], palette, screen.columns - 1);
         screen.show([...lines.slice(0, screen.rows - 3), '', text()]);
       }
     },

@@ -1,11 +1,11 @@
 /** The results of a study as one HTML file: plots, tables, and how to get the same again. */
 import * as Plot from '@observablehq/plot';
 import packageJson from '../../package.json' with { type: 'json' };
-import { comparisonsIn } from '../../sim/study/comparison.ts';
-import { type Panel, panelsOf } from '../../sim/study/panels.ts';
-import type { Difference, Results } from '../../sim/study/results.ts';
+import { compareWithPublished } from '../../sim/study/comparison.ts';
+import { buildPanels, type Panel } from '../../sim/study/panels.ts';
+import type { CellDifference, Results } from '../../sim/study/results.ts';
 import type { Estimate } from '../../sim/study/statistics.ts';
-import { bandText, heading, intervalText, numberText, type Scale, scalesOf } from '../../sim/study/words.ts';
+import { bandText, chooseScales, heading, intervalText, numberText, type Scale } from '../../sim/study/words.ts';
 import { cspHash, escapeHtml, renderDocument } from '../page/html.ts';
 import { verdictText } from './comparison.ts';
 import { type PlotStyle, renderFigure } from './figure.ts';
@@ -45,7 +45,7 @@ const SCRIPT =
 export function reportHtml({ results, links, code, style }: ReportData): string {
   const { study } = results;
   const css = style + STYLE;
-  const scales = scalesOf(results);
+  const scales = chooseScales(results);
   return renderDocument({
     title: study.question,
     policy: [`script-src '${cspHash(SCRIPT)}'`, `style-src '${cspHash(css)}'`, 'font-src data:', 'img-src data:'],
@@ -54,7 +54,7 @@ export function reportHtml({ results, links, code, style }: ReportData): string 
 <p>${escapeHtml(methodText(results))}</p>
 ${study.source === null ? '' : `<p>Compared with: ${escapeHtml(study.source)}</p>`}
 <p>Each dot is a cell. It opens one of its runs: the one in the middle.</p>
-${panelsOf(results)
+${buildPanels(results)
   .map((panel) => figure(panel, links))
   .join('\n')}
 ${comparisonHtml(results, scales)}
@@ -93,7 +93,7 @@ function figure(panel: Panel, links: readonly string[]): string {
 
 /** Each published value beside ours. */
 function comparisonHtml(results: Results, scales: readonly Scale[]): string {
-  const comparisons = comparisonsIn(results);
+  const comparisons = compareWithPublished(results);
   if (comparisons.length === 0) return '';
   const rows = comparisons.map(({ result, measure, published, isSame }) => [
     escapeHtml(result.cell.name),
@@ -132,7 +132,7 @@ function differences(results: Results, factor: number, ofCells: readonly Scale[]
   const all = results.differences(factor);
   if (all.length === 0) return '';
   const name = `${factors[factor].name} ${all[0].against.levels[factor].label}`;
-  const rows = all.map(({ cell, estimates }: Difference) => [
+  const rows = all.map(({ cell, estimates }: CellDifference) => [
     ...cell.levels.map(({ label }) => escapeHtml(label)),
     ...estimates.map((estimate, measure) => difference(estimate, scales[measure])),
   ]);

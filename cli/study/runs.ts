@@ -1,5 +1,5 @@
 /** Makes the missing runs of a study, here or elsewhere. */
-import { brokenResult, type RunResult, type RunTask } from '../../sim/study/run.ts';
+import { abortedResult, type RunResult, type RunTask } from '../../sim/study/run.ts';
 import { Pool, withPool } from '../cores/pool.ts';
 import { ownModule } from '../load/own-systems.ts';
 import { STUDY_WORKER } from '../shell/modules.ts';
@@ -53,7 +53,7 @@ export async function runMissing({ missing, done, open }: Runs, shell: Shell): P
 /** Threads for the runs of any study. */
 export function studyThreads(workers: number, shell: Shell): Pool<StudyJob, RunResult> {
   const data: WorkerData = { ownSystems: ownModule(shell) };
-  const fatal = ({ task }: StudyJob, message: string) => brokenResult(task, message);
+  const fatal = ({ task }: StudyJob, message: string) => abortedResult(task, message);
   return new Pool({ workers, worker: STUDY_WORKER, data, fatal });
 }
 

@@ -1,9 +1,9 @@
 /** `study`: runs a scenario with many settings and seeds, and writes a folder with the results. */
 
-import { comparisonsIn } from '../../sim/study/comparison.ts';
+import { compareWithPublished } from '../../sim/study/comparison.ts';
 import { Results } from '../../sim/study/results.ts';
 import type { RunResult } from '../../sim/study/run.ts';
-import { visible } from '../../sim/visible.ts';
+import { escapeLine } from '../../sim/visible.ts';
 import type { StudyOptions } from '../commands/studies.ts';
 import { codeHash } from '../cores/code-hash.ts';
 import { threadCount } from '../cores/pool.ts';
@@ -52,14 +52,14 @@ export async function study(file: string, options: StudyOptions, shell: Shell): 
   if (signal !== null) {
     if (shard === null && results.runs().length > 0) {
       await writeResults(out, { ...loaded, results, code }, shell);
-      shell.err.write(`${visible(out)}/report.html has the runs so far.\n`);
+      shell.err.write(`${escapeLine(out)}/report.html has the runs so far.\n`);
     }
     shell.err.write('The same command continues from here.\n');
     return exitAfter(signal);
   }
   if (shard === null) return finishStudy(out, { ...loaded, results, code }, before, shell);
   shell.out.write(
-    `Shard ${shard.part}/${shard.parts} has ended. After the last one: ${commandName(shell.env)} study merge ${visible(out)}\n`,
+    `Shard ${shard.part}/${shard.parts} has ended. After the last one: ${commandName(shell.env)} study merge ${escapeLine(out)}\n`,
   );
   return isBroken(results) ? EXIT.expectationFailed : EXIT.ok;
 }
@@ -74,13 +74,13 @@ export async function finishStudy(
   const { results, code } = finished;
   studyJournal(out, shell.env).write(sortJournal(results, lines, code));
   await writeResults(out, finished, shell);
-  shell.err.write(`${visible(out)}/report.html has the plots; open it in a browser\n`);
+  shell.err.write(`${escapeLine(out)}/report.html has the plots; open it in a browser\n`);
   return exitCodeFor(results);
 }
 
 /** A study fails if a run broke, or if a figure is outside its published band. */
 export function exitCodeFor(results: Results): ExitCode {
-  const isOutside = comparisonsIn(results).some(({ isSame }) => isSame === false);
+  const isOutside = compareWithPublished(results).some(({ isSame }) => isSame === false);
   return isOutside || isBroken(results) ? EXIT.expectationFailed : EXIT.ok;
 }
 

@@ -1,9 +1,9 @@
 /** The results of a study as tables for other programs. */
 import { type ColumnSource, parquetWriteBuffer } from 'hyparquet-writer';
-import { comparisonsIn, isWithin } from '../../sim/study/comparison.ts';
-import { outcomeOf } from '../../sim/study/measures.ts';
-import type { Published } from '../../sim/study/published.ts';
-import type { Difference, Results } from '../../sim/study/results.ts';
+import { compareWithPublished, isWithin } from '../../sim/study/comparison.ts';
+import { toObservation } from '../../sim/study/measures.ts';
+import type { PublishedValue } from '../../sim/study/published.ts';
+import type { CellDifference, Results } from '../../sim/study/results.ts';
 import type { Estimate } from '../../sim/study/statistics.ts';
 
 type CsvRow = readonly (string | number | null)[];
@@ -14,7 +14,7 @@ type CsvRow = readonly (string | number | null)[];
  */
 export function estimateRows(results: Results): readonly CsvRow[] {
   const { factors, measures } = results.study;
-  const isCompared = comparisonsIn(results).length > 0;
+  const isCompared = compareWithPublished(results).length > 0;
   const rows = results
     .cells()
     .flatMap(({ cell, estimates }) =>
@@ -34,7 +34,7 @@ export function estimateRows(results: Results): readonly CsvRow[] {
 /** One row for each cell, measure, and factor that has its first level in the other cell. */
 export function differenceRows(results: Results): readonly CsvRow[] {
   const { factors, measures } = results.study;
-  const rowsOf = ({ factor, cell, against, estimates }: Difference) =>
+  const rowsOf = ({ factor, cell, against, estimates }: CellDifference) =>
     measures.map(({ name, unit }, index) => [
       ...cell.levels.map(({ label }) => label),
       factors[factor].name,
@@ -55,7 +55,7 @@ const SPREAD = [
 
 const PUBLISHED = ['published', 'band from', 'band to', 'within the band'];
 
-function publishedCells(published: Published | null, estimate: Estimate | null): CsvRow {
+function publishedCells(published: PublishedValue | null, estimate: Estimate | null): CsvRow {
   if (published === null) return PUBLISHED.map(() => null);
   const { value, band } = published;
   const isSame = isWithin(estimate?.mean ?? null, published);
@@ -104,7 +104,7 @@ export function runColumns(results: Results): readonly ColumnSource[] {
     ...measures.map((measure) => ({
       name: measure.name,
       data: runs.map(({ run }) => {
-        const { value, isUnended } = outcomeOf(run, measure);
+        const { value, isUnended } = toObservation(run, measure);
         return value ?? (isUnended ? Number.POSITIVE_INFINITY : null);
       }),
       type: 'DOUBLE' as const,

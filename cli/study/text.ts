@@ -1,7 +1,7 @@
 /** The results of a study for a terminal. */
 import { formatDuration } from '../../sim/index.ts';
 import { counted, formatNumber } from '../../sim/report/format.ts';
-import { panelsOf } from '../../sim/study/panels.ts';
+import { buildPanels } from '../../sim/study/panels.ts';
 import type { CellResult, Results } from '../../sim/study/results.ts';
 import type { Palette } from '../shell/terminal.ts';
 import { paragraph } from '../text/layout.ts';
@@ -14,7 +14,7 @@ export function resultLines(results: Results, palette: Palette, width: number): 
   return [
     ...paragraph(question, 0, width).map(palette.heading),
     ...paragraph(methodText(results), 2, width).map(palette.dim),
-    ...panelsOf(results).flatMap((panel) => ['', ...panelLines(panel, palette, width)]),
+    ...buildPanels(results).flatMap((panel) => ['', ...panelLines(panel, palette, width)]),
     ...comparisonLines(results, palette, width),
     ...brokenLines(results.cells(), palette, width),
   ];

@@ -1,7 +1,7 @@
 /** The runs of studies, in a thread. */
 import { Piscina } from 'piscina';
 import { systems } from '../../protocols/registry.ts';
-import { Plans, type RunResult, type RunTask, runOf } from '../../sim/study/run.ts';
+import { executeTask, PlanCache, type RunResult, type RunTask } from '../../sim/study/run.ts';
 import { addOwnSystems } from '../load/own-systems.ts';
 
 export interface WorkerData {
@@ -17,9 +17,9 @@ export interface StudyJob {
 const { ownSystems } = Piscina.workerData as WorkerData;
 const all = await addOwnSystems(systems, ownSystems);
 /** Those of the last study. */
-let latest = { text: '', plans: new Plans('', all) };
+let latest = { text: '', plans: new PlanCache('', all) };
 
 export default function run({ text, task }: StudyJob): RunResult {
-  if (text !== latest.text) latest = { text, plans: new Plans(text, all) };
-  return runOf(task, latest.plans);
+  if (text !== latest.text) latest = { text, plans: new PlanCache(text, all) };
+  return executeTask(task, latest.plans);
 }

@@ -5,7 +5,7 @@
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { counted } from '../../sim/report/format.ts';
-import { hashOfScenario, type RunResult, taskOf } from '../../sim/study/run.ts';
+import { createTask, hashOfScenario, type RunResult } from '../../sim/study/run.ts';
 import { codeHash } from '../cores/code-hash.ts';
 import { threadCount } from '../cores/pool.ts';
 import { isFolder, readText } from '../files/read.ts';
@@ -62,7 +62,7 @@ function filterByScenario(text: string, lines: readonly JournalLine[]): readonly
   const hashes = new Map([...edits].map(([key, set]) => [key, hashOfScenario(text, set)]));
   return lines.filter(({ run, seed, set }) => {
     const hash = hashes.get(set.join('\n')) ?? null;
-    return hash !== null && taskOf({ hash, set }, seed).run === run;
+    return hash !== null && createTask({ hash, set }, seed).run === run;
   });
 }
 

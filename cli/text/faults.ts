@@ -1,7 +1,7 @@
 import type { FaultReport } from '../../sim/report/faults.ts';
 import { formatNumber } from '../../sim/report/format.ts';
 import type { Report } from '../../sim/report/report.ts';
-import { visible } from '../../sim/visible.ts';
+import { escapeLine } from '../../sim/visible.ts';
 import { hangingIndent, type ReportLayout, table } from './layout.ts';
 
 /** The faults and what they changed, and all other actions that changed nothing. */
@@ -10,7 +10,7 @@ export function faultLines({ faults, scenario }: Report, page: ReportLayout): re
   if (shown.length === 0) return [];
   const real = shown.filter(({ nothingBecause }) => nothingBecause === null);
   const rows = real.map(({ label, line, struck, changed }) => [
-    visible(label),
+    escapeLine(label),
     line === null ? '' : String(line),
     formatNumber(struck),
     formatNumber(changed),

@@ -1,11 +1,11 @@
-import { visible } from '../../sim/visible.ts';
+import { escapeLine } from '../../sim/visible.ts';
 
 /** A plain value in YAML's flow style: easier to read and to wrap than JSON. */
 export function formatFlow(value: unknown): string {
   if (Array.isArray(value)) return `[${value.map(formatFlow).join(', ')}]`;
   if (typeof value !== 'object' || value === null)
-    return typeof value === 'string' && /^[\w.-]+$/.test(value) ? value : visible(JSON.stringify(value));
-  const entries = Object.entries(value).map(([key, entry]) => `${visible(key)}: ${formatFlow(entry)}`);
+    return typeof value === 'string' && /^[\w.-]+$/.test(value) ? value : escapeLine(JSON.stringify(value));
+  const entries = Object.entries(value).map(([key, entry]) => `${escapeLine(key)}: ${formatFlow(entry)}`);
   return `{${entries.join(', ')}}`;
 }
 

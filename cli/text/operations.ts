@@ -1,7 +1,7 @@
 import { sparkline } from '../../session/sparkline.ts';
 import { formatDuration } from '../../sim/index.ts';
 import { formatNumber, formatShare } from '../../sim/report/format.ts';
-import { distributionsIn, type NamedDistribution } from '../../sim/report/histogram-table.ts';
+import { listDistributions, type NamedDistribution } from '../../sim/report/histogram-table.ts';
 import type { OperationsReport, VerdictReport } from '../../sim/report/operations.ts';
 import type { Report } from '../../sim/report/report.ts';
 import { definitionLines, hangingIndent, type ReportLayout, table } from './layout.ts';
@@ -52,7 +52,7 @@ const STATISTICS = ['mean', 'p1', 'p50', 'p90', 'p99', 'max'] as const;
 
 /** One line each, then their histograms. */
 export function distributionLines(report: Report, page: ReportLayout): readonly string[] {
-  const all = distributionsIn(report);
+  const all = listDistributions(report);
   if (all.length === 0) return [];
   const head = ['', 'count', ...STATISTICS].map((cell) => page.palette.dim(cell));
   const rows = all.map(({ name, unit, distribution }) => [

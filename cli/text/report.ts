@@ -1,7 +1,7 @@
 /** The report as text, in order of interest. The result comes last, where people look when a run ends. */
 import { formatDuration } from '../../sim/index.ts';
-import type { Result } from '../../sim/report/expectation.ts';
-import { capitalized, counted } from '../../sim/report/format.ts';
+import type { ExpectationOutcome } from '../../sim/report/expectation.ts';
+import { capitalize, counted } from '../../sim/report/format.ts';
 import type { Report } from '../../sim/report/report.ts';
 import type { ExpectationResult } from '../../sim/report/results.ts';
 import { churnLines } from './churn.ts';
@@ -58,7 +58,7 @@ function headLines({ scenario, run }: Report, { palette, width }: ReportLayout):
     ...overrides.map((override) => `with ${override}`),
   ];
   return [
-    ...wrapText(capitalized(title), width).map(palette.heading),
+    ...wrapText(capitalize(title), width).map(palette.heading),
     ...paragraph(`${file}: ${facts.join(', ')}`, 0, width).map(palette.dim),
     ...files.flatMap((read) => paragraph(`${read.file}: ${read.form}`, 0, width)).map(palette.dim),
     ...earlyEnd(run).map(palette.warning),
@@ -92,7 +92,8 @@ const COLOURS = { passed: 'good', failed: 'bad', undecided: 'warning' } as const
 
 function expectationLines({ expectations, scenario, run }: Report, page: ReportLayout): readonly string[] {
   // Why expectations are open is clear if the run ended early: the last line says so.
-  const isClear = (result: Result) => result === 'passed' || (result === 'undecided' && run.ending !== 'complete');
+  const isClear = (result: ExpectationOutcome) =>
+    result === 'passed' || (result === 'undecided' && run.ending !== 'complete');
   return expectations.flatMap((expectation) =>
     isClear(expectation.result) && !page.details
       ? shortExpectation(expectation, page)
@@ -133,7 +134,7 @@ function wholeExpectation(expectation: ExpectationResult, file: string, page: Re
   ];
 }
 
-function resultLabel(result: Result, { palette }: ReportLayout): string {
+function resultLabel(result: ExpectationOutcome, { palette }: ReportLayout): string {
   return palette[COLOURS[result]](LABELS[result]);
 }
 
@@ -152,7 +153,7 @@ function resultLines(report: Report, { palette, width }: ReportLayout): readonly
 
 /** `7 of 9 expectations hold, 1 failed, 1 is open.` */
 export function countLine({ expectations }: Pick<Report, 'expectations'>): string {
-  const count = (wanted: Result) => expectations.filter(({ result }) => result === wanted).length;
+  const count = (wanted: ExpectationOutcome) => expectations.filter(({ result }) => result === wanted).length;
   const all = expectations.length;
   if (all === 0) return 'The scenario expects nothing.';
   const [passed, failed, open] = [count('passed'), count('failed'), count('undecided')];

@@ -1,5 +1,5 @@
 /** What happened: each question with its answer in full, and the faults between them. */
-import type { Answer } from '../../sim/contract/system.ts';
+import type { ResponseText } from '../../sim/contract/system.ts';
 import { formatDuration } from '../../sim/index.ts';
 import { counted } from '../../sim/report/format.ts';
 import type { Report } from '../../sim/report/report.ts';
@@ -95,7 +95,7 @@ function verdictLabel({ verdict, good, endUs }: AnswerLine, { palette }: ReportL
 }
 
 function answerText(
-  { text, table: cells }: Answer,
+  { text, table: cells }: ResponseText,
   indent: number,
   { palette, width }: ReportLayout,
 ): readonly string[] {

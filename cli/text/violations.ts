@@ -3,7 +3,7 @@ import { formatDuration } from '../../sim/index.ts';
 import { formatNumber } from '../../sim/report/format.ts';
 import type { Report } from '../../sim/report/report.ts';
 import type { ViolationReport } from '../../sim/report/violations.ts';
-import { visible } from '../../sim/visible.ts';
+import { escapeLine } from '../../sim/visible.ts';
 import { formatFlowWithin } from './flow-style.ts';
 import { hangingIndent, paragraph, type ReportLayout } from './layout.ts';
 
@@ -43,7 +43,7 @@ function oneViolation(violation: ViolationReport, page: ReportLayout): readonly 
       : []),
     ...(isFailure || page.details ? stateLines(violation, page) : []),
     '    to see it again:',
-    `      ${visible(command)}`,
+    `      ${escapeLine(command)}`,
   ];
 }
 

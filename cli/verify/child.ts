@@ -1,7 +1,7 @@
 /** A new process that runs scenarios for `verify`. Its argument is the module of the user's own systems. */
 
 import { systems as known } from '../../protocols/registry.ts';
-import { type Track, trackOf } from '../../sim/compare/track.ts';
+import { digestRun, type RunDigest } from '../../sim/compare/track.ts';
 import { loadScenario } from '../../sim/scenario/load.ts';
 import { addOwnSystems } from '../load/own-systems.ts';
 import { EXIT } from '../shell/exit-code.ts';
@@ -16,7 +16,7 @@ export interface TrackRequest {
   readonly atMost: number | null;
 }
 
-export type TrackResponse = { readonly track: Track } | { readonly error: string };
+export type TrackResponse = { readonly track: RunDigest } | { readonly error: string };
 
 await onOutOfMemory(() => process.exit(EXIT.wrongInput));
 const systems = await addOwnSystems(known, process.argv[2] ?? null);
@@ -36,7 +36,7 @@ function respond({ file, text, overrides, seed, untilUs, atMost }: TrackRequest)
   try {
     const loaded = loadScenario(text, { file, systems, overrides, seed, stored: true });
     if (!loaded.ok) return { error: 'the scenario is valid in one process and invalid in another' };
-    const track = trackOf(loaded.plan, untilUs ?? undefined, atMost ?? undefined);
+    const track = digestRun(loaded.plan, untilUs ?? undefined, atMost ?? undefined);
     return { track };
   } catch (error) {
     return { error: String(error) };

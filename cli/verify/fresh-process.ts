@@ -1,5 +1,5 @@
 import { type ChildProcess, fork } from 'node:child_process';
-import type { Track } from '../../sim/compare/track.ts';
+import type { RunDigest } from '../../sim/compare/track.ts';
 import { InternalError } from '../shell/errors.ts';
 import { EXIT } from '../shell/exit-code.ts';
 import { outOfMemory } from '../shell/memory.ts';
@@ -31,7 +31,7 @@ export class FreshProcess {
   }
 
   /** @throws Defect if the run broke there. */
-  async track(request: TrackRequest): Promise<Track> {
+  async track(request: TrackRequest): Promise<RunDigest> {
     const exited = new Promise<TrackResponse>((resolve) => {
       this.onResponse = resolve;
     });

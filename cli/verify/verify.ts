@@ -1,11 +1,11 @@
 /** Tests that a scenario and a seed always give the same run, in this process and in a new one. */
 
-import { Lockstep, ofPlan } from '../../sim/compare/lockstep.ts';
-import { eventsBetween, firstDifference, type Track } from '../../sim/compare/track.ts';
-import { type Breakdown, breakdownText, formatDuration, type Plan } from '../../sim/index.ts';
+import { Lockstep, playableFromPlan } from '../../sim/compare/lockstep.ts';
+import { eventsBetween, firstDifference, type RunDigest } from '../../sim/compare/track.ts';
+import { type ContractViolation, formatContractViolation, formatDuration, type Plan } from '../../sim/index.ts';
 import { counted } from '../../sim/report/format.ts';
 import { datedEventText, textContextOf } from '../../sim/steps/words.ts';
-import { visible } from '../../sim/visible.ts';
+import { escapeLine } from '../../sim/visible.ts';
 import type { VerifyOptions } from '../commands/comparing.ts';
 import { parseInteger } from '../commands/options.ts';
 import { loadSource, type Source } from '../load/load.ts';
@@ -55,10 +55,11 @@ export async function verify(files: readonly string[], options: VerifyOptions, s
       const verdict = await verifySeeds(source, seeds, { shell, status, atMost, goesOn });
       const { runs, events, flaw } = verdict;
       verdicts.push({ file: source.file, ...verdict });
-      const what = flaw === null ? palette.good('same') : palette.bad(`${flaw.kind} with seed ${visible(flaw.seed)}`);
+      const what =
+        flaw === null ? palette.good('same') : palette.bad(`${flaw.kind} with seed ${escapeLine(flaw.seed)}`);
       const count = `${counted(runs, 'seed')}, ${counted(events, 'event')}`;
-      print(`${visible(source.file).padEnd(width)}  ${count}: ${what}\n`);
-      if (flaw !== null) print(`${flaw.lines.map(visible).join('\n')}\n`);
+      print(`${escapeLine(source.file).padEnd(width)}  ${count}: ${what}\n`);
+      if (flaw !== null) print(`${flaw.lines.map(escapeLine).join('\n')}\n`);
       if (!goesOn()) break;
     }
   });
@@ -98,7 +99,7 @@ async function verifySeeds(source: Source, seeds: number, verifying: VerifyConte
       const { flaw, track } = await verifySeed(source, seed, fresh, verifying);
       runs++;
       events += track.events;
-      status?.show(() => visible(`${source.file}: seed ${runs} of ${seeds}, ${counted(events, 'event')}`));
+      status?.show(() => escapeLine(`${source.file}: seed ${runs} of ${seeds}, ${counted(events, 'event')}`));
       if (flaw !== null) return { runs, events, flaw: { seed, ...flaw } };
     }
     return { runs, events, flaw: null };
@@ -113,7 +114,7 @@ async function verifySeed(
   seed: string,
   fresh: FreshProcess,
   { shell, atMost, goesOn }: VerifyContext,
-): Promise<{ track: Track; flaw: Omit<VerifyFailure, 'seed'> | null }> {
+): Promise<{ track: RunDigest; flaw: Omit<VerifyFailure, 'seed'> | null }> {
   const { file, text, overrides, limitUs } = source;
   const plan: Plan = { ...source.plan, seed };
   const untilUs = limitUs < plan.durationUs ? limitUs : null;
@@ -127,13 +128,17 @@ async function verifySeed(
   });
   // Reported below, unless the runs in this process differ already.
   elsewhere.catch(() => {});
-  const lockstep = withRunErrors({ seed }, file, () => new Lockstep(ofPlan(plan, true), ofPlan(plan, true), limitUs));
+  const lockstep = withRunErrors(
+    { seed },
+    file,
+    () => new Lockstep(playableFromPlan(plan, true), playableFromPlan(plan, true), limitUs),
+  );
   for (let played = 0; played < atMost && !lockstep.finished && goesOn(); played += BATCH) {
     withRunErrors(lockstep.left.simulation, file, () => lockstep.play(Math.min(BATCH, atMost - played)));
     await shell.turn();
   }
   const { events, nowUs: us, fingerprint } = lockstep.left.simulation;
-  const track: Track = { events, us, fingerprint, trail: lockstep.checks };
+  const track: RunDigest = { events, us, fingerprint, trail: lockstep.checksums };
   if (lockstep.diverged) return { track, flaw: { kind: 'DIFFERENT', lines: differenceHere(lockstep) } };
   if (!goesOn()) return { track, flaw: null };
   const difference = firstDifference(track, await elsewhere);
@@ -142,11 +147,11 @@ async function verifySeed(
   return { track, flaw: breakdown === null ? null : { kind: 'BROKEN', lines: contractViolationLines(breakdown) } };
 }
 
-function contractViolationLines(breakdown: Breakdown): readonly string[] {
+function contractViolationLines(breakdown: ContractViolation): readonly string[] {
   const { rule, timeUs, event } = breakdown;
   return [
     `  all runs end at event ${event}, at ${formatDuration(timeUs)}: the system breaks the rule "${rule}"`,
-    `    ${breakdownText(breakdown)}`,
+    `    ${formatContractViolation(breakdown)}`,
   ];
 }
 

@@ -4,16 +4,16 @@ import { firstBreak, firstWrong } from '../../session/first-wrong.ts';
 import type { Marker, PropertyMarker } from '../../session/markers.ts';
 import { Player } from '../../session/player.ts';
 import { questionAt } from '../../session/why.ts';
-import { formatDuration, MINUTE, type Plan, RULES } from '../../sim/index.ts';
-import { capitalized } from '../../sim/report/format.ts';
-import { numbersOf } from '../../sim/report/metrics.ts';
-import { isMeantToBreak } from '../../sim/report/requirement.ts';
-import { type ExpectationResult, resultsOf } from '../../sim/report/results.ts';
-import { entryOf } from '../../sim/scenario/label.ts';
+import { CONTRACT_RULES, formatDuration, MINUTE, type Plan } from '../../sim/index.ts';
+import { capitalize } from '../../sim/report/format.ts';
+import { collectStatistics } from '../../sim/report/metrics.ts';
+import { expectsViolation } from '../../sim/report/requirement.ts';
+import { type ExpectationResult, evaluateExpectations } from '../../sim/report/results.ts';
+import { toScriptEntry } from '../../sim/scenario/label.ts';
 import { didYouMean } from '../../sim/scenario/problem.ts';
-import { visible } from '../../sim/visible.ts';
+import { escapeLine } from '../../sim/visible.ts';
 import { explain } from '../../sim/why/explain.ts';
-import type { Explanation, Question } from '../../sim/why/question.ts';
+import type { Explanation, WhyQuestion } from '../../sim/why/question.ts';
 import { sentence } from '../../sim/why/sentences.ts';
 import type { WhyOptions } from '../commands/failures.ts';
 import { parseInteger } from '../commands/options.ts';
@@ -38,13 +38,13 @@ export async function why(
   let endMs = Infinity;
   let found: Explanation = { question: '', sentences: [], steps: [], isFinal: false };
   const show = (better: Explanation) => {
-    if (endMs === Infinity) print(wrapText(visible(better.question), width).map(palette.heading));
+    if (endMs === Infinity) print(wrapText(escapeLine(better.question), width).map(palette.heading));
     endMs = Math.min(endMs, shell.nowMs() + budgetMs);
     print(
       better.sentences
         .slice(found.sentences.length)
         .flatMap(({ text }) => text.split('\n'))
-        .flatMap((text) => wrapText(visible(text), width)),
+        .flatMap((text) => wrapText(escapeLine(text), width)),
     );
     found = better;
   };
@@ -63,7 +63,7 @@ export async function why(
 interface ResolvedQuestion {
   readonly plan: Plan;
   /** Only its words, if there is no moment to explain. */
-  readonly question: Question | string;
+  readonly question: WhyQuestion | string;
   /** What only the whole run can tell. */
   readonly more: readonly string[];
 }
@@ -71,16 +71,19 @@ interface ResolvedQuestion {
 async function resolveQuestion(given: Plan, what: string | undefined, { turn }: Shell): Promise<ResolvedQuestion> {
   const number = what !== undefined && /^#?\d+$/.test(what) ? Number(what.replace('#', '')) : null;
   if (number !== null) return { plan: given, question: findOperation(given, number), more: [] };
-  const isProperty = what !== undefined && !Object.hasOwn(RULES, what);
+  const isProperty = what !== undefined && !Object.hasOwn(CONTRACT_RULES, what);
   if (isProperty) checkProperty(what, given);
   const plan = isProperty ? withPropertyCheck(what, given) : given;
   const player = new Player(plan);
   player.log.mute(true);
   const marker = what === undefined ? await findFirstProblem(player, turn) : await firstBreak(player, what, turn);
-  const results = resultsOf(player.simulation, numbersOf(player.simulation)).slice(0, given.expect.length);
+  const results = evaluateExpectations(player.simulation, collectStatistics(player.simulation)).slice(
+    0,
+    given.expect.length,
+  );
   if (marker === null && what !== undefined) throw new InputError(`"${what}" does not break in this run`);
   if (marker === null) return whyFailed(results, plan);
-  const question = questionAt(marker) as Question;
+  const question = questionAt(marker) as WhyQuestion;
   if (!('meaning' in marker) || plan.system.properties[marker.label] === undefined) return { plan, question, more: [] };
   const after = player.log.markers.chapters.find(
     (each) => each.kind === 'restored' && each.label === marker.label && each.timeUs >= marker.timeUs,
@@ -125,7 +128,7 @@ function describeAftermath(
   const concerned = results.filter(({ subject, requirement }) => subject === label && requirement !== 'bounds');
   const verdicts = concerned.map(({ text, requirement, result, brief }) => {
     if (result !== 'passed') return `"${text}" failed: ${brief}.`;
-    return `The scenario ${isMeantToBreak(requirement) ? 'expects' : 'allows'} this: "${text}" holds.`;
+    return `The scenario ${expectsViolation(requirement) ? 'expects' : 'allows'} this: "${text}" holds.`;
   });
   return [...(kind === 'violated' ? [again] : []), ...(verdicts.length === 0 ? [EXPECTS_NOTHING] : verdicts)];
 }
@@ -139,17 +142,17 @@ function whyFailed(results: readonly ExpectationResult[], plan: Plan): ResolvedQ
   if (failed === undefined) throw new InputError('nothing goes wrong in this run');
   const { subject, text, finding } = failed;
   const { description } = system.properties[subject] ?? system.metrics[subject] ?? { description: null };
-  const more = [`${capitalized(finding)}.`, ...(description === null ? [] : [description])];
+  const more = [`${capitalize(finding)}.`, ...(description === null ? [] : [description])];
   return { question: `Why did "${text}" fail?`, plan, more };
 }
 
 /** Plays until the operation with this number has ended, or the run. */
-function findOperation(plan: Plan, number: number): Question {
+function findOperation(plan: Plan, number: number): WhyQuestion {
   const player = new Player(plan);
   player.log.mute(true);
   do {
     const found = player.log.markers.answerTo(number);
-    if (found !== undefined) return questionAt(found) as Question;
+    if (found !== undefined) return questionAt(found) as WhyQuestion;
   } while (player.forward(Infinity, STEP) > 0);
   const { world, events, nowUs } = player.simulation;
   const record = world.pending().find(({ id }) => id === number);
@@ -167,7 +170,10 @@ function toJson({ question, sentences, steps }: Explanation) {
       ? []
       : {
           text,
-          faults: without.actions.map((action) => ({ 'after-event': without.afterEvent, ...entryOf(action, {}) })),
+          faults: without.actions.map((action) => ({
+            'after-event': without.afterEvent,
+            ...toScriptEntry(action, {}),
+          })),
         },
   );
   return {
@@ -183,7 +189,7 @@ function stepLines({ steps }: Explanation, width: number): readonly string[] {
   const times = steps.map(({ step }) => formatDuration(step.event.timeUs));
   const widest = Math.max(...times.map(({ length }) => length));
   const lines = steps.flatMap(({ text }, index) =>
-    hangingIndent(`${times[index].padStart(widest)}  `, visible(text), 2, width),
+    hangingIndent(`${times[index].padStart(widest)}  `, escapeLine(text), 2, width),
   );
   return lines.length === 0 ? [] : ['', ...lines];
 }

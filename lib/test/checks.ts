@@ -1,9 +1,9 @@
 /** Properties that a test writes itself, in addition to those of the system. */
-import type { Finding, Property, ProtocolTypes, World } from '../../sim/protocol.ts';
+import type { CheckResult, Property, ProtocolTypes, World } from '../../sim/protocol.ts';
 import type { AnySystem } from './scenario.ts';
 
 /** Null or true if all is well; false, or a sentence that says what is wrong, if not. */
-export type Check<P extends ProtocolTypes> = (world: World<P>, judged: unknown) => Finding;
+export type Check<P extends ProtocolTypes> = (world: World<P>, judged: unknown) => CheckResult;
 
 /** Names of the system's own properties, or new ones with their names. */
 export type Checks<P extends ProtocolTypes> = readonly string[] | Readonly<Record<string, Check<P>>>;

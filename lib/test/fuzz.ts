@@ -1,8 +1,8 @@
-import { findingYaml } from '../../sim/hunt/findings.ts';
+import { counterexampleYaml } from '../../sim/hunt/findings.ts';
 import type { ProtocolTypes } from '../../sim/protocol.ts';
 import { counted, formatNumber } from '../../sim/report/format.ts';
-import { entriesOf, type Plain, withKey } from '../../sim/scenario/plain.ts';
-import { storyText } from '../../sim/why/story.ts';
+import { entriesOf, type RawMap, withKey } from '../../sim/scenario/plain.ts';
+import { formatCausalTrace } from '../../sim/why/story.ts';
 import { errorAtCallSite } from './caller.ts';
 import { withChecks } from './checks.ts';
 import { FailureFiles } from './failure-files.ts';
@@ -66,9 +66,9 @@ function scenarioText<P extends ProtocolTypes, Settings>(
   test: string,
   { properties }: AnySystem<P, Settings>,
 ): string {
-  const isKnown = (entry: Plain) => Object.keys(entry).every((name) => Object.hasOwn(properties, name));
+  const isKnown = (entry: RawMap) => Object.keys(entry).every((name) => Object.hasOwn(properties, name));
   const known = withKey(scenario, 'expect', entriesOf(scenario, 'expect').filter(isKnown));
-  return findingYaml(known, failure, `Found: by the test "${test}", with seed ${seed}.`);
+  return counterexampleYaml(known, failure, `Found: by the test "${test}", with seed ${seed}.`);
 }
 
 function failureMessage({ seed, original, small, story, why }: FuzzFailure, toSeeIt: readonly string[]): string {
@@ -77,7 +77,7 @@ function failureMessage({ seed, original, small, story, why }: FuzzFailure, toSe
     `${property}: ${message}`,
     '',
     'What leads to it',
-    ...storyText(story).map((line) => `  ${line}`),
+    ...formatCausalTrace(story).map((line) => `  ${line}`),
     '',
     'Why',
     ...why.map((line) => `  ${line}`),

@@ -1,7 +1,7 @@
 /** Scenarios as objects, with types from the system where it has them. */
 import type { FaultAction } from '../../sim/faults/kinds.ts';
 import type { ProtocolTypes, System, Traits } from '../../sim/protocol.ts';
-import { formatProblems, loadPlain, loadScenario } from '../../sim/scenario/load.ts';
+import { formatProblems, loadRawScenario, loadScenario } from '../../sim/scenario/load.ts';
 import type { Plan } from '../../sim/scenario/plan.ts';
 import type { ErrorFactory } from './caller.ts';
 
@@ -91,7 +91,7 @@ export function loadPlan<P extends ProtocolTypes, Settings>(
   const isText = typeof scenario === 'string';
   const loaded = isText
     ? loadScenario(scenario, options)
-    : loadPlain({ system: system.name, duration: '1m', ...scenario }, options);
+    : loadRawScenario({ system: system.name, duration: '1m', ...scenario }, options);
   if (!loaded.ok) throw errorHere(formatProblems(loaded.problems, isText ? scenario : undefined));
   return loaded.plan as unknown as Plan<P>;
 }

@@ -2,21 +2,21 @@
 
 import { eventBudget, type HasTime, unlessOutOfTime } from '../../sim/hunt/has-time.ts';
 import { type HuntBase, scenarioForSeed } from '../../sim/hunt/swarm.ts';
-import { planFromPlain, runScenario } from '../../sim/hunt/trial.ts';
+import { planFromRaw, runScenario } from '../../sim/hunt/trial.ts';
 import type { System } from '../../sim/protocol.ts';
-import type { Plain } from '../../sim/scenario/plain.ts';
-import type { Failing } from '../../sim/shrink/candidate.ts';
+import type { RawMap } from '../../sim/scenario/plain.ts';
+import type { FailingScenario } from '../../sim/shrink/candidate.ts';
 import { firstFailure, Shrinker } from '../../sim/shrink/shrinker.ts';
-import { type Story, storyWithin, whyFails } from '../../sim/why/story.ts';
+import { type CausalTrace, causalTraceWithin, explainFailure } from '../../sim/why/story.ts';
 
 type Systems = ReadonlyMap<string, System>;
 
 export interface FuzzFailure {
   readonly seed: number;
   /** As it was found, and after it was made small. */
-  readonly original: Failing;
-  readonly small: Failing;
-  readonly story: Story;
+  readonly original: FailingScenario;
+  readonly small: FailingScenario;
+  readonly story: CausalTrace;
   readonly why: readonly string[];
 }
 
@@ -44,13 +44,13 @@ export async function findFailure(
 /** Lets the test runner do other work between two runs. */
 const yieldToRunner = () => new Promise<void>((resolve) => setImmediate(resolve));
 
-async function shrinkAndExplain(scenario: Plain, seed: number, systems: Systems): Promise<FuzzFailure> {
+async function shrinkAndExplain(scenario: RawMap, seed: number, systems: Systems): Promise<FuzzFailure> {
   const original = firstFailure(scenario, { systems, hasTime: () => true });
   if (original === null) throw new Error(`seed ${seed} fails only sometimes, so the system is not deterministic`);
   const small = await new Shrinker(original, { systems, hasTime: budget(), turn: yieldToRunner }).run();
-  const plan = planFromPlain(small.scenario, systems);
-  const story = storyWithin(plan, small.failure, budget());
-  return { seed, original, small, story, why: whyFails(plan, small.failure, budget()) };
+  const plan = planFromRaw(small.scenario, systems);
+  const story = causalTraceWithin(plan, small.failure, budget());
+  return { seed, original, small, story, why: explainFailure(plan, small.failure, budget()) };
 }
 
 /** Events for all runs together. */

@@ -1,17 +1,17 @@
 import { indices } from '../../sim/collections.ts';
-import { violationOf } from '../../sim/contract/violation.ts';
-import { breakdownText } from '../../sim/engine/breakdown.ts';
+import { checkProperty } from '../../sim/contract/violation.ts';
+import { formatContractViolation } from '../../sim/engine/breakdown.ts';
 import { Simulation } from '../../sim/engine/simulation.ts';
-import { failuresOf } from '../../sim/hunt/failure.ts';
+import { findFailures } from '../../sim/hunt/failure.ts';
 import { eventBudget } from '../../sim/hunt/has-time.ts';
 import { type OperationRecord, type ProcessView, type ProtocolTypes, parseDuration } from '../../sim/protocol.ts';
 import { type MessagesReport, messagesReport } from '../../sim/report/messages.ts';
-import { metric, numbersOf } from '../../sim/report/metrics.ts';
+import { collectStatistics, lookUpMetric } from '../../sim/report/metrics.ts';
 import { type Report, reportOf } from '../../sim/report/report.ts';
 import type { Statistic } from '../../sim/scenario/plan.ts';
 import { didYouMean } from '../../sim/scenario/problem.ts';
 import { planWithInjections } from '../../sim/why/question.ts';
-import { whyFails } from '../../sim/why/story.ts';
+import { explainFailure } from '../../sim/why/story.ts';
 import { errorAtCallSite } from './caller.ts';
 import { type AnySystem, type Duration, loadPlan, type Scenario } from './scenario.ts';
 
@@ -88,7 +88,7 @@ export class Run<P extends ProtocolTypes = ProtocolTypes> {
       const names = Object.keys(properties).join(', ');
       throw errorAtCallSite(this.violation)(`${plan.system.name} has no property "${property}", only: ${names}`);
     }
-    return violationOf(properties[property], world, judged)?.message ?? null;
+    return checkProperty(properties[property], world, judged)?.message ?? null;
   }
 
   /** The entries of `expect:` that have failed, each with the reason. */
@@ -99,7 +99,7 @@ export class Run<P extends ProtocolTypes = ProtocolTypes> {
 
   /** A metric of the report: `metric('lookups latency', 'p99')`. Null if there is no value. */
   metric(name: string, statistic: Statistic | null = null): number | null {
-    return metric(numbersOf(this.simulation), name, statistic).value;
+    return lookUpMetric(collectStatistics(this.simulation), name, statistic).value;
   }
 
   /** How many messages were sent, lost and delivered, and how many of each kind. */
@@ -115,13 +115,15 @@ export class Run<P extends ProtocolTypes = ProtocolTypes> {
   /** Why the first property in `expect` has failed, or '' if none has. For the message of an assertion. */
   why(): string {
     const run: Simulation = this.simulation;
-    const [failure] = failuresOf(run);
-    return failure === undefined ? '' : whyFails(planWithInjections(run), failure, eventBudget(3_000_000)).join('\n');
+    const [failure] = findFailures(run);
+    return failure === undefined
+      ? ''
+      : explainFailure(planWithInjections(run), failure, eventBudget(3_000_000)).join('\n');
   }
 
   private checkRules(entry: Parameters<typeof errorAtCallSite>[0]): this {
     const { breakdown } = this.simulation;
-    if (breakdown !== null) throw errorAtCallSite(entry)(`${breakdown.rule}: ${breakdownText(breakdown)}`);
+    if (breakdown !== null) throw errorAtCallSite(entry)(`${breakdown.rule}: ${formatContractViolation(breakdown)}`);
     return this;
   }
 }

@@ -1,8 +1,8 @@
 /** Makes the options of `fuzz` a scenario that varies with each seed, as in `hunt`. */
-import { type HuntBase, huntBaseOf } from '../../sim/hunt/swarm.ts';
+import { createHuntBase, type HuntBase } from '../../sim/hunt/swarm.ts';
 import type { ProtocolTypes } from '../../sim/protocol.ts';
-import { formatProblems, loadPlain, type Problem } from '../../sim/scenario/load.ts';
-import type { Plain } from '../../sim/scenario/plain.ts';
+import { formatProblems, loadRawScenario, type Problem } from '../../sim/scenario/load.ts';
+import type { RawMap } from '../../sim/scenario/plain.ts';
 import { didYouMean } from '../../sim/scenario/problem.ts';
 import type { ErrorFactory } from './caller.ts';
 import { type Checks, propertyNames } from './checks.ts';
@@ -59,8 +59,8 @@ export function loadVariations<P extends ProtocolTypes, Settings>(
   errorHere: ErrorFactory,
 ): HuntBase {
   const scenario = buildScenario(system.name, options as Variations<ProtocolTypes, unknown>);
-  const loaded = loadPlain(scenario, { file: 'fuzz', systems: systemsWith(system) });
-  if (loaded.ok) return huntBaseOf(scenario, loaded.plan);
+  const loaded = loadRawScenario(scenario, { file: 'fuzz', systems: systemsWith(system) });
+  if (loaded.ok) return createHuntBase(scenario, loaded.plan);
   throw errorHere(formatProblems(loaded.problems.map(relocateProblem)));
 }
 
@@ -78,7 +78,7 @@ const OPTIONS = [
   ...['runs', 'seconds', 'seed', 'test'],
 ];
 
-function buildScenario(system: string, options: Variations<ProtocolTypes, unknown>): Plain {
+function buildScenario(system: string, options: Variations<ProtocolTypes, unknown>): RawMap {
   const { nodes, latency, loss, duplicate, faults = [], operations = {}, ...others } = options;
   const { always = [], eventually = [], within = '30s', ...rest } = others;
   const templates = faults.map((fault) =>
@@ -96,7 +96,7 @@ function buildScenario(system: string, options: Variations<ProtocolTypes, unknow
       [name]: typeof load === 'string' ? { rate: load } : load,
     })),
     // `hunt` draws the times.
-    faults: templates.map(({ 'up to': _, ...fault }: Plain) =>
+    faults: templates.map(({ 'up to': _, ...fault }: RawMap) =>
       fault.rate === undefined ? { at: 0, ...fault } : fault,
     ),
     expect: [

@@ -1,12 +1,12 @@
 /** Random partners from the configuration file, whether they are alive or not. */
-import { type Address, NO_PROCESS, type Surroundings } from '../../sim/protocol.ts';
+import { type Address, type MachineEnvironment, NO_PROCESS } from '../../sim/protocol.ts';
 import type { PeerState } from './state.ts';
 import type { GossipTypes } from './types.ts';
 
 /** Different partners for a message: neighbours, or any peers if the topology is full. */
 export function drawPartners(
   { neighbours }: PeerState,
-  ctx: Surroundings<GossipTypes>,
+  ctx: MachineEnvironment<GossipTypes>,
   { count = ctx.config.fanout, except = NO_PROCESS } = {},
 ): readonly Address[] {
   if (neighbours === null) return drawOtherPeers(ctx, count, except);
@@ -15,7 +15,7 @@ export function drawPartners(
 }
 
 /** A random peer of the file other than this one and `except`, or `NO_PROCESS` if there is none. */
-export function drawOtherPeer(ctx: Surroundings<GossipTypes>, except: Address = NO_PROCESS): Address {
+export function drawOtherPeer(ctx: MachineEnvironment<GossipTypes>, except: Address = NO_PROCESS): Address {
   const { peers } = ctx.config;
   const low = Math.min(ctx.self, except);
   const high = Math.max(ctx.self, except);
@@ -28,7 +28,11 @@ export function drawOtherPeer(ctx: Surroundings<GossipTypes>, except: Address = 
 }
 
 /** `count` different peers, or all if there are fewer. */
-export function drawOtherPeers(ctx: Surroundings<GossipTypes>, count: number, except = NO_PROCESS): readonly Address[] {
+export function drawOtherPeers(
+  ctx: MachineEnvironment<GossipTypes>,
+  count: number,
+  except = NO_PROCESS,
+): readonly Address[] {
   const { peers } = ctx.config;
   const found: Address[] = [];
   if (count * 4 > peers) {
@@ -45,7 +49,7 @@ export function drawOtherPeers(ctx: Surroundings<GossipTypes>, count: number, ex
 }
 
 /** The beginning of a Fisher–Yates shuffle, in place. */
-function drawSample(others: Address[], count: number, { random }: Surroundings<GossipTypes>): readonly Address[] {
+function drawSample(others: Address[], count: number, { random }: MachineEnvironment<GossipTypes>): readonly Address[] {
   const length = Math.min(count, others.length);
   for (let i = 0; i < length; i++) {
     const j = i + random.int(others.length - i);

@@ -6,7 +6,13 @@
  * the next replica gets the request. If the first one may have executed it, this happens only if
  * the request has a key, so that the repetition does no harm (otherwise: the double publication).
  */
-import { type Address, byMessage, defineMachine, type RequestHandlers, type Surroundings } from '../../sim/protocol.ts';
+import {
+  type Address,
+  byMessage,
+  defineMachine,
+  type MachineEnvironment,
+  type RequestHandlers,
+} from '../../sim/protocol.ts';
 import { reply } from '../common/replies.ts';
 import { type GatewayRequest, mayBeExecuted } from './messages.ts';
 import type {
@@ -70,7 +76,7 @@ function register(state: GatewayState, ctx: GatewayContext): GatewayState {
 }
 
 /** A gateway or a client changes to another agent, because its own did not answer. */
-export function tryNextAgent<S extends GatewayState | ClientState>(state: S, ctx: Surroundings<NewsTypes>): S {
+export function tryNextAgent<S extends GatewayState | ClientState>(state: S, ctx: MachineEnvironment<NewsTypes>): S {
   if (!ctx.config.traits.triesOtherAgents) return state;
   const agent = (state.agent + 1) % state.agents.length;
   return agent === state.agent ? state : { ...state, agent };

@@ -3,7 +3,7 @@ import { parse } from 'yaml';
 import { systems } from '../../protocols/registry.ts';
 import { plainText } from '../../session/picture/signs.ts';
 import { Session } from '../../session/session.ts';
-import { lessonOf } from '../../sim/recording/lesson.ts';
+import { createLesson } from '../../sim/recording/lesson.ts';
 import { readRecording } from '../../sim/recording/read.ts';
 import { formatProblems, loadScenario } from '../../sim/scenario/load.ts';
 import { ENGLISH, setLanguage, tRun } from '../../web/language/t.ts';
@@ -64,7 +64,7 @@ function played(text: string): { frames: readonly PageState[]; config: unknown }
   const options = { file: source.file, systems, overrides, stored: true, ...(seed === null ? {} : { seed }) };
   const loaded = loadScenario(source.text, options);
   if (!loaded.ok) throw new Error(formatProblems(loaded.problems, source.text));
-  const lesson = lessonOf(recording, loaded.scenario.title);
+  const lesson = createLesson(recording, loaded.scenario.title);
   const never = () => () => {};
   const session = new Session({
     plan: loaded.plan,

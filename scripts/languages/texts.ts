@@ -5,9 +5,9 @@ import { parse } from 'yaml';
 import { listRuns, type SiteRun } from '../../cli/site/contents.ts';
 import { systems } from '../../protocols/registry.ts';
 import { ENGINE_VERDICTS } from '../../sim/contract/engine-verdicts.ts';
-import { courseOf } from '../../sim/recording/course.ts';
-import { paragraphsOf } from '../../sim/recording/lesson.ts';
-import { headOf, partsOf } from '../../sim/scenario/head.ts';
+import { arrangeCourse } from '../../sim/recording/course.ts';
+import { splitParagraphs } from '../../sim/recording/lesson.ts';
+import { headerSections, parseHeader } from '../../sim/scenario/head.ts';
 import { loadScenario } from '../../sim/scenario/load.ts';
 import { asKey, type SectionName } from '../../web/language/translation-file.ts';
 import type { RunData } from '../../web/run-data.ts';
@@ -37,7 +37,7 @@ export function listedLessons(runs: readonly SiteRun[]): readonly string[] {
   const lessons = runs.flatMap(({ name, lesson, run: { recording } }) =>
     lesson === null || recording === null ? [] : { name: basename(name), details: lesson.details, recording },
   );
-  const { course, extras } = courseOf(lessons);
+  const { course, extras } = arrangeCourse(lessons);
   return [...course.flat(), ...extras].map(({ recording }) => recording);
 }
 
@@ -68,7 +68,7 @@ export function textsOfLesson(recording: string): readonly string[] {
     if (typeof value === 'object' && value !== null)
       return Object.entries(value).flatMap(([name, part]) => within(part, name));
     if (typeof value !== 'string' || !READ.has(key)) return [];
-    return key === 'note' ? paragraphsOf(value) : [asKey(value)];
+    return key === 'note' ? splitParagraphs(value) : [asKey(value)];
   };
   return within(parse(recording), '').filter(hasWords);
 }
@@ -79,7 +79,7 @@ export function textsOfPlay({ scenario: { file, text }, recording }: RunData): r
   const play = loaded?.ok ? loaded.scenario.play : null;
   if (play == null) return [];
   return [
-    ...partsOf(headOf(text).head).map(([, part]) => part),
+    ...headerSections(parseHeader(text).head).map(([, part]) => part),
     ...play.controls.flatMap(({ name, positions }) => [name, ...positions.map(({ label }) => label)]),
     ...play.challenges.flatMap(({ title, task }) => [title, task]),
   ]

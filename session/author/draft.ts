@@ -3,15 +3,15 @@
  * changes. A lesson plays forward, so its stops are always in the order of their moments.
  */
 import type { LessonDetails } from '../../sim/recording/course.ts';
-import type { Ended, Hidden, Origin } from '../../sim/recording/recording.ts';
+import type { HiddenPart, RecordingEnd, RecordingOrigin } from '../../sim/recording/recording.ts';
 import { comparePositions, type Injection, type Position } from '../line.ts';
 
 export interface Draft {
-  readonly origin: Origin;
+  readonly origin: RecordingOrigin;
   /** The "what if" changes of its run, in order. */
   readonly changes: readonly Injection[];
   /** Where the recording ended that it was made from. Null: it ends with its last stop or change. */
-  readonly ended: Ended | null;
+  readonly ended: RecordingEnd | null;
   /** The title, and what a lesson had besides, such as its exercise. */
   readonly details: LessonDetails;
   readonly stops: readonly DraftStop[];
@@ -35,7 +35,7 @@ export interface DraftStop {
   /** The file had choices in the short form. They need no reasons until the author gives one. */
   readonly isShort: boolean;
   readonly panel: string | null;
-  readonly hide: readonly Hidden[];
+  readonly hide: readonly HiddenPart[];
 }
 
 export interface DraftChoice {

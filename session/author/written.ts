@@ -1,7 +1,7 @@
 /** From a recording to a draft, and back. The rules and the writer are those of every recording. */
 import type { Plan } from '../../sim/index.ts';
 import { zChoices } from '../../sim/recording/lesson-schema.ts';
-import { listOf, textOf } from '../../sim/recording/question.ts';
+import { choiceText, listChoices } from '../../sim/recording/question.ts';
 import { readRecording } from '../../sim/recording/read.ts';
 import { type BookmarkText, recordRun, UnknownProcess } from '../../sim/recording/recorder.ts';
 import { type Choices, lacksQuestion, type Recording } from '../../sim/recording/recording.ts';
@@ -46,8 +46,8 @@ function stopOf({ event, injections, timeUs, text }: Bookmark, index: number): D
     title,
     note: note.trim(),
     ask: ask ?? '',
-    choices: listOf(choices).map((choice) => ({
-      text: textOf(choice),
+    choices: listChoices(choices).map((choice) => ({
+      text: choiceText(choice),
       isPeer: choice.peer !== undefined,
       right: choice.right === true,
       because: choice.because ?? '',

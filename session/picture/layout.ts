@@ -1,5 +1,5 @@
 /** Gives a scene its places. The form places the marks; lines and labels are the same for all forms. */
-import type { Arrow, Words } from '../../sim/index.ts';
+import type { Arrow, RichText } from '../../sim/index.ts';
 import { circle, columns, lanes, plot } from './forms.ts';
 import { matrix } from './matrix.ts';
 import type { ShownScene } from './scene.ts';
@@ -135,7 +135,7 @@ function writeNotes({ mark, x, y, size }: Spot, label: Text | null, sheet: Sheet
     sheet.write({ words: [[queue > 3 ? `${queue}▮` : '▮'.repeat(queue), 'sought']], x: x - size - 1, y, align: 1 });
   if (label === null) return;
   const { align } = label;
-  const words: Words = [[note, tone === 'faded' ? tone : 'quiet']];
+  const words: RichText = [[note, tone === 'faded' ? tone : 'quiet']];
   const outside = label.x + (1 - 2 * align) * (sheet.room.widthOf(mark.label) + 1);
   const isBeside = note === '' || (sheet.room.isGrid && sheet.write({ words, x: outside, y: label.y, align }) !== null);
   const step = align === 0.5 && label.y < y ? -2 : 2;

@@ -7,20 +7,20 @@ import {
   circle,
   type OperationRecord,
   type ProcessView,
+  type RichText,
   type Scene,
   type SceneFocus,
-  type SceneMark,
+  type SceneNode,
   type SceneTone,
   type Simulation,
-  type Words,
 } from '../../sim/index.ts';
 import type { Texts } from '../texts.ts';
 import { arrowsOf, type Sent } from '../trail.ts';
 import { clipped, toneOf } from './signs.ts';
 
-export interface ShownMark extends SceneMark {
-  readonly shape: NonNullable<SceneMark['shape']>;
-  readonly state: NonNullable<SceneMark['state']>;
+export interface ShownMark extends SceneNode {
+  readonly shape: NonNullable<SceneNode['shape']>;
+  readonly state: NonNullable<SceneNode['state']>;
   readonly word: string;
   readonly label: string;
   readonly tone: SceneTone;
@@ -34,8 +34,8 @@ export interface ShownScene extends Scene {
   readonly marks: readonly ShownMark[];
   readonly arrows: readonly Arrow[];
   /** Empty before the first question. */
-  readonly now: Words;
-  readonly detail: Words;
+  readonly now: RichText;
+  readonly detail: RichText;
   /** A request is held or something is explained, so all else is faded. */
   readonly stepsBack: boolean;
 }
@@ -43,7 +43,7 @@ export interface ShownScene extends Scene {
 export interface Looking extends Pick<SceneFocus, 'selected' | 'followed' | 'isHeld' | 'answers'> {
   readonly trail: readonly Sent[];
   /** About the property that has just broken; or empty. */
-  readonly broken: Words;
+  readonly broken: RichText;
   /** The processes in an open explanation; null without one. */
   readonly explained: readonly Address[] | null;
   /** Processes that stopped are shown for this long. */
@@ -90,7 +90,7 @@ const STATUS = {
 } as const;
 
 function completed(
-  mark: SceneMark,
+  mark: SceneNode,
   process: ProcessView | null,
 ): { -readonly [Key in keyof ShownMark]: ShownMark[Key] } {
   const { name = '', role = '', status = 'up' } = process ?? {};
@@ -116,9 +116,9 @@ function fromView({ world, plan, judged }: Simulation, focus: SceneFocus, trail:
   };
 }
 
-function sentenceOf(followed: OperationRecord, isWrong: boolean, texts: Texts): Words {
+function sentenceOf(followed: OperationRecord, isWrong: boolean, texts: Texts): RichText {
   const { issuer, operation, outcome, judgement } = followed;
-  const asked: Words = [[texts.name(issuer), 'followed'], `: ${texts.operation(operation)}`];
+  const asked: RichText = [[texts.name(issuer), 'followed'], `: ${texts.operation(operation)}`];
   if (judgement === null) return asked;
   if (outcome === null) return [...asked, ' → no answer (the process ended)'];
   return [
@@ -131,7 +131,7 @@ function sentenceOf(followed: OperationRecord, isWrong: boolean, texts: Texts): 
 }
 
 /** `ana → agent, gateway ×2; gateway → node`: ana asked the agent, and twice the gateway, which asked a node. */
-function wayOf(arrows: readonly Arrow[], texts: Texts): Words {
+function wayOf(arrows: readonly Arrow[], texts: Texts): RichText {
   const parts: { readonly from: Address; readonly text: string; readonly isBad: boolean; times: number }[] = [];
   for (const { from, to, fate, isWrong } of arrows) {
     const text = texts.name(to) + { sent: ' …', lost: ' (lost)', arrived: isWrong ? ' ✗' : '' }[fate];
@@ -141,7 +141,7 @@ function wayOf(arrows: readonly Arrow[], texts: Texts): Words {
     else same.times++;
   }
   return parts.flatMap(
-    ({ from, text, isBad, times }, index): Words => [
+    ({ from, text, isBad, times }, index): RichText => [
       parts[index - 1]?.from === from ? ', ' : `${index > 0 ? '; ' : ''}${texts.name(from)} → `,
       [times > 1 ? `${text} ×${times}` : text, isBad ? 'wrong' : 'followed'],
     ],

@@ -1,5 +1,5 @@
 /** A scene with places: what a painter draws. A letter is 1 wide and 2 high, on both screens. */
-import type { Address, SceneCell, SceneTone, Words } from '../../sim/index.ts';
+import type { Address, RichText, SceneCell, SceneTone } from '../../sim/index.ts';
 import type { ShownMark } from './scene.ts';
 import { plainText } from './signs.ts';
 
@@ -39,7 +39,7 @@ export interface Stroke {
 
 /** `align`: the share of its width that lies left of its place. */
 export interface Text extends Point {
-  readonly words: Words;
+  readonly words: RichText;
   readonly align: number;
   readonly isLabel?: boolean;
 }

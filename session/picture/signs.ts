@@ -1,12 +1,12 @@
 /** What the signs and words of a scene mean, for both screens. */
-import type { Scene, SceneCell, SceneLink, SceneMark, SceneTone, Words } from '../../sim/index.ts';
+import type { RichText, Scene, SceneCell, SceneLink, SceneNode, SceneTone } from '../../sim/index.ts';
 
-export const plainText = (words: Words) => words.map((each) => (typeof each === 'string' ? each : each[0])).join('');
+export const plainText = (words: RichText) => words.map((each) => (typeof each === 'string' ? each : each[0])).join('');
 
-export function clipped(words: Words, length: number): Words {
+export function clipped(words: RichText, length: number): RichText {
   if (plainText(words).length <= length) return words;
   let left = Math.floor(length) - 1;
-  const kept = words.map((each): Words[number] => {
+  const kept = words.map((each): RichText[number] => {
     const [text, tone] = typeof each === 'string' ? ([each, 'plain'] as const) : each;
     left -= text.length;
     return [text.slice(0, Math.max(0, left + text.length)), tone];
@@ -25,7 +25,7 @@ const TONES = {
   stale: 'wrong',
 } as const;
 
-export function toneOf({ shape, state = 'up' }: SceneMark): SceneTone {
+export function toneOf({ shape, state = 'up' }: SceneNode): SceneTone {
   return shape === 'diamond' ? 'sought' : TONES[state];
 }
 
@@ -40,7 +40,7 @@ export const CELLS: Readonly<Record<SceneCell['kind'], { readonly word: string; 
 };
 
 export type Sign = { readonly word: string } & (
-  | { readonly mark: SceneMark }
+  | { readonly mark: SceneNode }
   | { readonly link: SceneLink['kind'] }
   | { readonly cell: SceneCell['kind'] }
   | { readonly text: string }

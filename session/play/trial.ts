@@ -1,8 +1,8 @@
 /** A trial: one run from its start to its end, for the figures beside the controls and for a challenge. */
-import { breakdownText, type Plan, Simulation } from '../../sim/index.ts';
-import { numbersOf } from '../../sim/report/metrics.ts';
-import { type ExpectationResult, overall, resultsOf } from '../../sim/report/results.ts';
-import { measuresOf, numbersOfRun, valueIn } from '../../sim/study/measures.ts';
+import { formatContractViolation, type Plan, Simulation } from '../../sim/index.ts';
+import { collectStatistics } from '../../sim/report/metrics.ts';
+import { type ExpectationResult, evaluateExpectations, overallOutcome } from '../../sim/report/results.ts';
+import { availableMeasures, measureRun, measureValue } from '../../sim/study/measures.ts';
 import { answerCounts } from '../figures.ts';
 import type { Injection } from '../line.ts';
 
@@ -44,25 +44,25 @@ export function* trial(
   }));
   const simulation = new Simulation({ ...plan, actions: [...plan.actions, ...byHand] });
   while (simulation.runUntil(plan.durationUs, SLICE) === SLICE) yield simulation.nowUs / plan.durationUs;
-  if (simulation.breakdown !== null) throw new Error(breakdownText(simulation.breakdown));
+  if (simulation.breakdown !== null) throw new Error(formatContractViolation(simulation.breakdown));
   return resultOf(simulation, show);
 }
 
 function resultOf(simulation: Simulation, show: readonly string[]): TrialResult {
   const { world, plan, fingerprint, counters } = simulation;
-  const numbers = numbersOf(simulation);
+  const numbers = collectStatistics(simulation);
   const { right, wrong, unserved } = answerCounts(numbers);
-  const { values } = numbersOfRun(simulation, true);
-  const measures = measuresOf(plan.system);
-  const results = resultsOf(simulation, numbers);
+  const { values } = measureRun(simulation, true);
+  const measures = availableMeasures(plan.system);
+  const results = evaluateExpectations(simulation, numbers);
   return {
     fingerprint,
     right: right + wrong === 0 ? null : right / (right + wrong),
     unserved,
     live: Array.from({ length: world.size }, (_, address) => world.alive(address)).filter(Boolean).length,
     messages: counters.sent,
-    shown: show.map((name) => ({ name, value: valueIn(values, name), unit: measures.get(name)?.unit ?? '' })),
+    shown: show.map((name) => ({ name, value: measureValue(values, name), unit: measures.get(name)?.unit ?? '' })),
     expectations: results.map(({ text, result, finding }) => ({ text, result, finding })),
-    hasPassed: overall(results) === 'passed',
+    hasPassed: overallOutcome(results) === 'passed',
   };
 }

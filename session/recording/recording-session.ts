@@ -7,9 +7,9 @@ import type { Plan } from '../../sim/index.ts';
 import { BranchRecorder } from '../../sim/recording/branch-recorder.ts';
 import type { Lesson } from '../../sim/recording/lesson.ts';
 import type { Cue } from '../../sim/recording/recorder.ts';
-import type { HowEnded, Origin, Recording } from '../../sim/recording/recording.ts';
-import type { Work } from '../../sim/recording/work.ts';
-import { entryOf } from '../../sim/scenario/label.ts';
+import type { EndReason, Recording, RecordingOrigin } from '../../sim/recording/recording.ts';
+import type { StudentProgress } from '../../sim/recording/work.ts';
+import { toScriptEntry } from '../../sim/scenario/label.ts';
 import { existingFile, type Refusal, refusalOf } from '../action.ts';
 import type { Clock } from '../clock.ts';
 import type { Injection, RunLine } from '../line.ts';
@@ -21,7 +21,7 @@ import { type RecordingTarget, RecordingWriter } from './writer.ts';
 /** Where a session writes its recordings, and which recording it plays. */
 export interface RecordingFiles {
   /** The part of a recording that is known before the run starts. */
-  readonly origin: Origin;
+  readonly origin: RecordingOrigin;
   /**
    * Opens a file for a recording. @param mayReplace whether it may replace an existing file.
    * @returns null if the file exists and may not be replaced. @throws Error if it cannot be opened.
@@ -41,7 +41,7 @@ export interface Replayed {
   /** Null if the recording is played without its lesson. */
   readonly lesson: Lesson | null;
   /** What the user has done in the lesson before. */
-  readonly work?: Work | undefined;
+  readonly work?: StudentProgress | undefined;
 }
 
 export type RecordingNews =
@@ -143,7 +143,7 @@ export class RecordingSession {
   recordingSoFar(): Recording {
     const { cues, seen } = this.seen();
     const recorder = new BranchRecorder(this.options.plan, this.files.origin);
-    recorder.aim(cues, seen);
+    recorder.setTarget(cues, seen);
     recorder.play(Number.POSITIVE_INFINITY);
     return recorder.recording(this.howEnded('stopped'));
   }
@@ -170,7 +170,7 @@ export class RecordingSession {
    * @returns the recording, or null. @throws Error if it cannot be written, or differs from the
    * run.
    */
-  finish(how: HowEnded): Recording | null {
+  finish(how: EndReason): Recording | null {
     if (this.isOver) return null;
     // A script may quit before the frame of its last jump.
     this.update();
@@ -180,7 +180,7 @@ export class RecordingSession {
     return this.finishRecording(how);
   }
 
-  private finishRecording(how: HowEnded): Recording | null {
+  private finishRecording(how: EndReason): Recording | null {
     if (this.writer === null) return null;
     const { line, simulation } = this.options.player;
     const { cues, seen } = this.seen();
@@ -195,7 +195,7 @@ export class RecordingSession {
     return recording;
   }
 
-  private howEnded(how: HowEnded): HowEnded {
+  private howEnded(how: EndReason): EndReason {
     const { player } = this.options;
     return how === 'stopped' && player.isSeenToTheEnd(player.line) ? 'complete' : how;
   }
@@ -273,7 +273,13 @@ export function momentsOf(
     const { event, us } = moment;
     if (moment.kind === 'injection') {
       const { action, label } = moment;
-      injections.push({ afterEvent: event, atUs: us, action, label, entry: entryOf(action, plan.system.operations) });
+      injections.push({
+        afterEvent: event,
+        atUs: us,
+        action,
+        label,
+        entry: toScriptEntry(action, plan.system.operations),
+      });
       continue;
     }
     const place = { event, timeUs: us, injections: injections.length };

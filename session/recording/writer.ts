@@ -6,7 +6,7 @@
 import type { Plan } from '../../sim/index.ts';
 import { BranchRecorder } from '../../sim/recording/branch-recorder.ts';
 import type { Cue } from '../../sim/recording/recorder.ts';
-import type { HowEnded, Origin, Recording, Spot } from '../../sim/recording/recording.ts';
+import type { EndReason, Recording, RecordingOrigin, RunPosition } from '../../sim/recording/recording.ts';
 
 export interface RecordingTarget {
   /** Replaces the content of the file. @throws Error if it cannot be written. */
@@ -15,7 +15,7 @@ export interface RecordingTarget {
 
 export interface RecordingWriterOptions {
   readonly plan: Plan;
-  readonly origin: Origin;
+  readonly origin: RecordingOrigin;
   /** The name of the file, as the user wrote it. */
   readonly path: string;
   readonly target: RecordingTarget;
@@ -59,7 +59,7 @@ export class RecordingWriter {
   }
 
   get isBehind(): boolean {
-    return !this.retake.isThere;
+    return !this.retake.isAtTarget;
   }
 
   /** Follows the run until the time is up. */
@@ -85,7 +85,7 @@ export class RecordingWriter {
   }
 
   /** Completes the recording up to a position. @throws Error if the file cannot be written. */
-  finish(cues: readonly Cue[], until: Spot, how: HowEnded): Recording {
+  finish(cues: readonly Cue[], until: RunPosition, how: EndReason): Recording {
     this.take(cues, until);
     this.retake.play(Number.POSITIVE_INFINITY);
     const recording = this.retake.recording(how);
@@ -93,10 +93,10 @@ export class RecordingWriter {
     return recording;
   }
 
-  private take(cues: readonly Cue[], until: Spot): void {
-    if (this.retake.aim(cues, until)) return;
+  private take(cues: readonly Cue[], until: RunPosition): void {
+    if (this.retake.setTarget(cues, until)) return;
     this.retake = new BranchRecorder(this.options.plan, this.options.origin);
-    this.retake.aim(cues, until);
+    this.retake.setTarget(cues, until);
     this.isAhead = false;
   }
 

@@ -6,19 +6,19 @@
  * the answer is the same as that of a search through everything.
  */
 import { DEFAULT_BUDGET } from './linearizability.ts';
-import type { Recorded, SequentialModel } from './model.ts';
+import type { HistoryEntry, SequentialModel } from './model.ts';
 import { findOrder } from './search.ts';
 
 /** An operation of a run. */
-export interface Identified<Operation, Outcome> extends Recorded<Operation, Outcome> {
+export interface IdentifiedEntry<Operation, Outcome> extends HistoryEntry<Operation, Outcome> {
   readonly id: number;
 }
 
 /** An order that explains a history: its last operation, and the ones before it. Null if empty. */
-export type Order<State, Operation, Outcome> = Placed<State, Operation, Outcome> | null;
+export type Order<State, Operation, Outcome> = OrderNode<State, Operation, Outcome> | null;
 
-interface Placed<State, Operation, Outcome> {
-  readonly recorded: Identified<Operation, Outcome>;
+interface OrderNode<State, Operation, Outcome> {
+  readonly recorded: IdentifiedEntry<Operation, Outcome>;
   /** The object's state after it. */
   readonly state: State;
   readonly before: Order<State, Operation, Outcome>;
@@ -35,14 +35,14 @@ const QUICK_BUDGET = 10_000;
  * @param ended the operations that are new in the history, with their outcomes.
  * @param running all operations whose outcome is not known.
  */
-export function extended<State, Operation, Outcome>(
+export function extendOrder<State, Operation, Outcome>(
   model: SequentialModel<State, Operation, Outcome>,
   order: Order<State, Operation, Outcome>,
-  ended: readonly Identified<Operation, Outcome>[],
-  running: readonly Identified<Operation, Outcome>[],
+  ended: readonly IdentifiedEntry<Operation, Outcome>[],
+  running: readonly IdentifiedEntry<Operation, Outcome>[],
 ): { readonly order: Order<State, Operation, Outcome> } | 'violated' | 'undecided' {
   const isNew = new Set(ended.map(({ id }) => id));
-  const again: Identified<Operation, Outcome>[] = [];
+  const again: IdentifiedEntry<Operation, Outcome>[] = [];
   let kept = order;
   for (let stepsBack = 0; ; stepsBack = 4 * stepsBack + 4) {
     // An operation that was placed before it ended must be placed again.
@@ -55,17 +55,17 @@ export function extended<State, Operation, Outcome>(
     const isWhole = kept === null;
     const found = findOrder(model, history, isWhole ? DEFAULT_BUDGET : QUICK_BUDGET, kept?.state ?? model.initial);
     if (found.kind === 'linearizable') {
-      for (const index of found.order) kept = placed(model, kept, history[index]);
+      for (const index of found.order) kept = appendToOrder(model, kept, history[index]);
       return { order: kept };
     }
     if (isWhole) return found.kind;
   }
 }
 
-function placed<State, Operation, Outcome>(
+function appendToOrder<State, Operation, Outcome>(
   model: SequentialModel<State, Operation, Outcome>,
   before: Order<State, Operation, Outcome>,
-  recorded: Identified<Operation, Outcome>,
+  recorded: IdentifiedEntry<Operation, Outcome>,
 ): Order<State, Operation, Outcome> {
   const { operation, outcome, id, end } = recorded;
   const open = before?.open ?? NONE;

@@ -15,7 +15,7 @@
  */
 
 import { firstIndex, groupBy } from '../collections.ts';
-import type { History, Recorded, SequentialModel } from './model.ts';
+import type { History, HistoryEntry, SequentialModel } from './model.ts';
 import { findOrder } from './search.ts';
 
 /** The result of the check of a history. */
@@ -119,7 +119,9 @@ function prefixUntil<Operation, Outcome>(
     .map((recorded) => (recorded.end !== null && recorded.end > until ? withoutOutcome(recorded) : recorded));
 }
 
-function withoutOutcome<Operation, Outcome>(recorded: Recorded<Operation, Outcome>): Recorded<Operation, Outcome> {
+function withoutOutcome<Operation, Outcome>(
+  recorded: HistoryEntry<Operation, Outcome>,
+): HistoryEntry<Operation, Outcome> {
   return { ...recorded, outcome: null, end: null };
 }
 
@@ -147,7 +149,7 @@ function splitCore<Operation, Outcome>(
 /** Formats a violation for people: one operation per line, in order of their starts. */
 export function formatViolation<Operation, Outcome>(
   violation: Extract<Linearizability<Operation, Outcome>, { kind: 'violated' }>,
-  text: (recorded: Recorded<Operation, Outcome>) => string,
+  text: (recorded: HistoryEntry<Operation, Outcome>) => string,
   time: (instant: number) => string,
 ): string {
   const { core, of, part } = violation;

@@ -4,21 +4,21 @@ import type { Describe, Property } from '../contract/system.ts';
 import type { Violation } from '../contract/violation.ts';
 import type { OperationRecord, World } from '../contract/world.ts';
 import { formatDuration } from '../time.ts';
-import { extended, type Identified, type Order } from './growing-order.ts';
+import { extendOrder, type IdentifiedEntry, type Order } from './growing-order.ts';
 import { checkLinearizability, formatViolation } from './linearizability.ts';
-import type { Recorded, SequentialModel } from './model.ts';
+import type { HistoryEntry, SequentialModel } from './model.ts';
 
-interface Asked<Operation extends Kinded, Outcome extends Kinded> extends ProtocolTypes {
+interface ClientTypes<Operation extends Kinded, Outcome extends Kinded> extends ProtocolTypes {
   Operation: Operation;
   Outcome: Outcome;
 }
 
 /** What is known about the operations that have ended, up to one of them. */
-interface Known<State, Operation, Outcome> {
+interface CheckedPrefix<State, Operation, Outcome> {
   /** For each independent part of the object, an order that explains its operations. */
   readonly orders: ReadonlyMap<string, Order<State, Operation, Outcome>>;
   /** Operations that will never have an outcome: their process ended first. */
-  readonly lost: readonly Identified<Operation, Outcome>[];
+  readonly lost: readonly IdentifiedEntry<Operation, Outcome>[];
   /** Later operations cannot repair a violation. */
   readonly problem: Violation | null;
 }
@@ -31,12 +31,12 @@ interface Known<State, Operation, Outcome> {
  */
 export function linearizable<State, Operation extends Kinded, Outcome extends Kinded>(
   model: SequentialModel<State, Operation, Outcome>,
-  describe: Describe<Asked<Operation, Outcome>> = {},
-): Property<Asked<Operation, Outcome>> {
-  type Types = Asked<Operation, Outcome>;
+  describe: Describe<ClientTypes<Operation, Outcome>> = {},
+): Property<ClientTypes<Operation, Outcome>> {
+  type Types = ClientTypes<Operation, Outcome>;
   // A check continues where the last one ended. After a rewind, the records of the new branch are
   // others, so it continues from the last record that both branches have.
-  const known = new WeakMap<OperationRecord<Types>, Known<State, Operation, Outcome>>();
+  const known = new WeakMap<OperationRecord<Types>, CheckedPrefix<State, Operation, Outcome>>();
   return {
     description: 'Clients see one object that answers one operation after the other.',
     aboutAnswers: true,
@@ -45,32 +45,32 @@ export function linearizable<State, Operation extends Kinded, Outcome extends Ki
       const last = ended.findLastIndex((record) => known.has(record));
       const before = known.get(ended[last]) ?? { orders: new Map(), lost: [], problem: null };
       if (last === ended.length - 1) return before.problem;
-      const now = before.problem === null ? continued(model, before, ended.slice(last + 1), world, describe) : before;
+      const now = before.problem === null ? extendCheck(model, before, ended.slice(last + 1), world, describe) : before;
       known.set(ended[ended.length - 1], now);
       return now.problem;
     },
   };
 }
 
-function continued<State, Operation extends Kinded, Outcome extends Kinded>(
+function extendCheck<State, Operation extends Kinded, Outcome extends Kinded>(
   model: SequentialModel<State, Operation, Outcome>,
-  before: Known<State, Operation, Outcome>,
-  ended: readonly OperationRecord<Asked<Operation, Outcome>>[],
-  world: World<Asked<Operation, Outcome>>,
-  describe: Describe<Asked<Operation, Outcome>>,
-): Known<State, Operation, Outcome> {
+  before: CheckedPrefix<State, Operation, Outcome>,
+  ended: readonly OperationRecord<ClientTypes<Operation, Outcome>>[],
+  world: World<ClientTypes<Operation, Outcome>>,
+  describe: Describe<ClientTypes<Operation, Outcome>>,
+): CheckedPrefix<State, Operation, Outcome> {
   const partOf = ({ operation }: { readonly operation: Operation }) => model.part?.(operation) ?? '';
   const isLost = ({ outcome }: { readonly outcome: Outcome | null }) => outcome === null;
-  const lost = [...before.lost, ...ended.filter(isLost).map(recordedOf)];
-  const running = [...lost, ...world.pending().map(recordedOf)];
-  const completed = ended.filter((record) => !isLost(record)).map(recordedOf);
+  const lost = [...before.lost, ...ended.filter(isLost).map(toHistoryEntry)];
+  const running = [...lost, ...world.pending().map(toHistoryEntry)];
+  const completed = ended.filter((record) => !isLost(record)).map(toHistoryEntry);
   const orders = new Map(before.orders);
   for (const part of new Set(completed.map(partOf))) {
-    const isIn = (recorded: Identified<Operation, Outcome>) => partOf(recorded) === part;
-    const found = extended(model, orders.get(part) ?? null, completed.filter(isIn), running.filter(isIn));
+    const isIn = (recorded: IdentifiedEntry<Operation, Outcome>) => partOf(recorded) === part;
+    const found = extendOrder(model, orders.get(part) ?? null, completed.filter(isIn), running.filter(isIn));
     if (found === 'undecided') return { orders, lost, problem: GAVE_UP };
     if (found === 'violated')
-      return { orders, lost, problem: { message: violationIn(world, model, describe), processes: [] } };
+      return { orders, lost, problem: { message: describeViolation(world, model, describe), processes: [] } };
     orders.set(part, found.order);
   }
   return { orders, lost, problem: null };
@@ -82,25 +82,25 @@ const GAVE_UP: Violation = {
   gaveUp: true,
 };
 
-function recordedOf<Operation extends Kinded, Outcome extends Kinded>(
-  record: OperationRecord<Asked<Operation, Outcome>>,
-): Identified<Operation, Outcome> {
+function toHistoryEntry<Operation extends Kinded, Outcome extends Kinded>(
+  record: OperationRecord<ClientTypes<Operation, Outcome>>,
+): IdentifiedEntry<Operation, Outcome> {
   const { id, operation, outcome, startUs, endUs } = record;
   return { id, operation, outcome, start: startUs, end: outcome === null ? null : endUs };
 }
 
 /** The few operations of the run that no order explains. */
-function violationIn<State, Operation extends Kinded, Outcome extends Kinded>(
-  world: World<Asked<Operation, Outcome>>,
+function describeViolation<State, Operation extends Kinded, Outcome extends Kinded>(
+  world: World<ClientTypes<Operation, Outcome>>,
   model: SequentialModel<State, Operation, Outcome>,
-  describe: Describe<Asked<Operation, Outcome>>,
+  describe: Describe<ClientTypes<Operation, Outcome>>,
 ): string {
   const nameOf = (address: number) => world.process(address).name;
   const records = [...world.ended(), ...world.pending()];
-  const history = records.map((record) => ({ ...recordedOf(record), by: world.process(record.issuer).name }));
+  const history = records.map((record) => ({ ...toHistoryEntry(record), by: world.process(record.issuer).name }));
   const found = checkLinearizability(model, history);
   if (found.kind !== 'violated') return 'no order explains the operations';
-  const text = (recorded: Recorded<Operation, Outcome>) => {
+  const text = (recorded: HistoryEntry<Operation, Outcome>) => {
     // The checker returns the records that it was given.
     const { by, operation, outcome } = recorded as (typeof history)[number];
     const asked = `${by}: ${describe.operation?.(operation, nameOf) ?? plainText(operation)}`;

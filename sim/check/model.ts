@@ -1,7 +1,7 @@
 /** What a linearizability check needs: a history, and the object as its clients would see it. */
 
 /** One operation of a history. Times are increasing numbers; equal times are concurrent. */
-export interface Recorded<Operation, Outcome> {
+export interface HistoryEntry<Operation, Outcome> {
   readonly operation: Operation;
   /** Null if the outcome is unknown. */
   readonly outcome: Outcome | null;
@@ -13,7 +13,7 @@ export interface Recorded<Operation, Outcome> {
 }
 
 /** The operations of clients, with their times and outcomes. */
-export type History<Operation, Outcome> = readonly Recorded<Operation, Outcome>[];
+export type History<Operation, Outcome> = readonly HistoryEntry<Operation, Outcome>[];
 
 /** The object as its clients would see it one after the other. All functions are pure. */
 export interface SequentialModel<State, Operation, Outcome> {

@@ -51,7 +51,7 @@ export function findOrder<State, Operation, Outcome>(
   const indexOf = (pick: number) => (pick >= 0 ? completed[pick] : optional[-1 - pick]);
   const instantOf = (pick: number) => (pick >= 0 ? instants[pick] : optionalInstants[-1 - pick]);
   const frontier = (taken: number, early: readonly number[], added: readonly number[]): number[] =>
-    candidatesOf(history, completed, optional, taken, early, added).sort((a, b) => instantOf(a) - instantOf(b));
+    nextCandidates(history, completed, optional, taken, early, added).sort((a, b) => instantOf(a) - instantOf(b));
 
   // Situations that led nowhere; empty if the search never goes back.
   const failed = new Set<string>();
@@ -89,7 +89,7 @@ export function findOrder<State, Operation, Outcome>(
 }
 
 /** The remaining operations that began before the first of them ended. */
-function candidatesOf<Operation, Outcome>(
+function nextCandidates<Operation, Outcome>(
   history: History<Operation, Outcome>,
   completed: readonly number[],
   optional: readonly number[],

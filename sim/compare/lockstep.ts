@@ -2,7 +2,7 @@ import type { ObservedEvent } from '../engine/observer.ts';
 import { Simulation } from '../engine/simulation.ts';
 import type { Recording } from '../recording/recording.ts';
 import { Replay } from '../recording/replay.ts';
-import { type Trail, TrailRecorder } from '../recording/trail.ts';
+import { ChecksumRecorder, type Checksums } from '../recording/trail.ts';
 import type { Plan } from '../scenario/plan.ts';
 import type { FactOf } from '../steps/recorder.ts';
 import { type StepReader, StepRecorder } from '../steps/recorder.ts';
@@ -17,7 +17,7 @@ export interface Playable {
 export type MakePlayable = (reader: StepReader) => Playable;
 
 /** @param freeze whether every rule of the contract is checked. */
-export function ofPlan(plan: Plan, freeze = false): MakePlayable {
+export function playableFromPlan(plan: Plan, freeze = false): MakePlayable {
   return (reader) => {
     const simulation = new Simulation(plan, { observer: new StepRecorder(reader), freeze });
     return { simulation, step: (untilUs) => simulation.runUntil(untilUs, 1) === 1 };
@@ -25,7 +25,7 @@ export function ofPlan(plan: Plan, freeze = false): MakePlayable {
 }
 
 /** Plays the recorded run with its injections, up to the end of the recording. */
-export function ofRecording(recording: Recording, plan: Plan): MakePlayable {
+export function playableFromRecording(recording: Recording, plan: Plan): MakePlayable {
   return (reader) => {
     const replay = new Replay(recording, plan, reader);
     const { simulation } = replay;
@@ -41,7 +41,7 @@ export class Lockstep {
   readonly right: Side;
   private over = false;
   private readonly untilUs: number;
-  private readonly trail = new TrailRecorder(CHECKS);
+  private readonly checksumRecorder = new ChecksumRecorder(MAX_LOCKSTEP_CHECKSUMS);
 
   /** @param untilUs virtual time to stop at. */
   constructor(left: MakePlayable, right: MakePlayable, untilUs = Number.POSITIVE_INFINITY) {
@@ -56,8 +56,8 @@ export class Lockstep {
   }
 
   /** The fingerprints of the left run, to compare with a run in another process. */
-  get checks(): Trail {
-    return this.trail.trail;
+  get checksums(): Checksums {
+    return this.checksumRecorder.checksums;
   }
 
   /** Plays at most this many events of each run. */
@@ -76,14 +76,14 @@ export class Lockstep {
   private compare(): void {
     const { left, right } = this;
     const { fingerprint, events } = left.simulation;
-    this.trail.show(left.simulation);
+    this.checksumRecorder.update(left.simulation);
     if (fingerprint === right.simulation.fingerprint && events === right.simulation.events) this.agreed = events;
     else this.diverged = true;
   }
 }
 
 /** Takes a megabyte. Runs with at most this many events are compared at every event. */
-export const CHECKS = 1 << 18;
+export const MAX_LOCKSTEP_CHECKSUMS = 1 << 18;
 
 /** One of the two runs. */
 export class Side {

@@ -9,10 +9,10 @@ import type { Address } from '../contract/protocol-types.ts';
 import type { Observer } from '../engine/observer.ts';
 import type { Simulation } from '../engine/simulation.ts';
 import { actorOf, type Fact, type StepReader, StepRecorder } from '../steps/recorder.ts';
-import { type Difference, differences } from './differences.ts';
+import { type Difference, findDifferences } from './differences.ts';
 
 /** Something that happened to a process and may have changed its state. */
-export interface Touch {
+export interface ProcessActivity {
   readonly process: Address;
   readonly event: number;
   readonly fact: Fact;
@@ -22,16 +22,16 @@ export interface StateDifference {
   readonly us: number;
   readonly process: Address;
   /** What happened to the process at that time, in each run. */
-  readonly left: readonly Touch[];
-  readonly right: readonly Touch[];
+  readonly left: readonly ProcessActivity[];
+  readonly right: readonly ProcessActivity[];
 }
 
 /** Makes a run of either version. */
 export type MakeRun = (observer?: Observer) => Simulation;
 
 export class StateComparison {
-  readonly left: Run;
-  readonly right: Run;
+  readonly left: ComparedRun;
+  readonly right: ComparedRun;
   /** Parts that only one version has in its states. They are not compared. */
   readonly added: ReadonlySet<string>;
   found: StateDifference | null = null;
@@ -42,9 +42,9 @@ export class StateComparison {
 
   constructor(left: MakeRun, right: MakeRun, untilUs: number) {
     this.untilUs = untilUs;
-    this.left = new Run(left);
-    this.right = new Run(right);
-    this.added = new Set(this.everyProcess().flatMap((address) => keysOfOne(...this.statesOf(address))));
+    this.left = new ComparedRun(left);
+    this.right = new ComparedRun(right);
+    this.added = new Set(this.everyProcess().flatMap((address) => unsharedKeys(...this.statesOf(address))));
     this.compare(this.everyProcess());
   }
 
@@ -69,8 +69,8 @@ export class StateComparison {
 
   /** How the states of a process differ. */
   differencesOf(address: Address, most?: number): readonly Difference[] {
-    const [left, right] = this.statesOf(address).map((state) => without(state, this.added));
-    return differences(left, right, most);
+    const [left, right] = this.statesOf(address).map((state) => omitKeys(state, this.added));
+    return findDifferences(left, right, most);
   }
 
   statesOf(address: Address): readonly [unknown, unknown] {
@@ -80,10 +80,10 @@ export class StateComparison {
   private compare(addresses: readonly Address[]): void {
     const process = addresses.find((address) => this.differs(address));
     if (process === undefined) return;
-    const about = (touch: Touch) => touch.process === process || touch.process === -1;
+    const about = (touch: ProcessActivity) => touch.process === process || touch.process === -1;
     const { left, right } = this;
     const us = left.simulation.nowUs;
-    this.found = { us, process, left: left.touches.filter(about), right: right.touches.filter(about) };
+    this.found = { us, process, left: left.activities.filter(about), right: right.activities.filter(about) };
   }
 
   private differs(address: Address): boolean {
@@ -100,10 +100,10 @@ export class StateComparison {
   }
 }
 
-class Run implements StepReader {
+class ComparedRun implements StepReader {
   readonly simulation: Simulation;
   /** Since the last comparison. */
-  touches: Touch[] = [];
+  activities: ProcessActivity[] = [];
   private current = 0;
 
   constructor(make: MakeRun) {
@@ -112,9 +112,9 @@ class Run implements StepReader {
 
   /** Returns the processes that it touched, and −1 for a fault. */
   playTo(us: number): readonly Address[] {
-    this.touches = [];
+    this.activities = [];
     this.simulation.runUntil(us);
-    return this.touches.map(({ process }) => process);
+    return this.activities.map(({ process }) => process);
   }
 
   stateOf(address: Address): unknown {
@@ -125,16 +125,16 @@ class Run implements StepReader {
   read(fact: Fact): void {
     if (fact.what === 'event') this.current = fact.event.number;
     const process = 'label' in fact ? -1 : actorOf(fact);
-    if (process !== null) this.touches.push({ process, event: this.current, fact });
+    if (process !== null) this.activities.push({ process, event: this.current, fact });
   }
 }
 
-function keysOfOne(left: unknown, right: unknown): readonly string[] {
+function unsharedKeys(left: unknown, right: unknown): readonly string[] {
   const [one, other] = [Object.keys(left ?? {}), Object.keys(right ?? {})];
   return [...one.filter((key) => !other.includes(key)), ...other.filter((key) => !one.includes(key))];
 }
 
-function without(state: unknown, keys: ReadonlySet<string>): unknown {
+function omitKeys(state: unknown, keys: ReadonlySet<string>): unknown {
   if (keys.size === 0 || typeof state !== 'object' || state === null) return state;
   return Object.fromEntries(Object.entries(state).filter(([key]) => !keys.has(key)));
 }

@@ -5,36 +5,40 @@
  */
 import type { ObservedEvent } from '../engine/observer.ts';
 import { Simulation } from '../engine/simulation.ts';
-import { type Trail, TrailRecorder } from '../recording/trail.ts';
+import { ChecksumRecorder, type Checksums } from '../recording/trail.ts';
 import type { Plan } from '../scenario/plan.ts';
-import { CHECKS } from './lockstep.ts';
+import { MAX_LOCKSTEP_CHECKSUMS } from './lockstep.ts';
 
 /** The fingerprints of a complete run. */
-export interface Track {
+export interface RunDigest {
   readonly events: number;
   readonly us: number;
   readonly fingerprint: string;
-  readonly trail: Trail;
+  readonly trail: Checksums;
 }
 
 /** Plays the run and checks every rule of the contract. */
-export function trackOf(plan: Plan, untilUs = Number.POSITIVE_INFINITY, atMost = Number.POSITIVE_INFINITY): Track {
+export function digestRun(
+  plan: Plan,
+  untilUs = Number.POSITIVE_INFINITY,
+  atMost = Number.POSITIVE_INFINITY,
+): RunDigest {
   const simulation = new Simulation(plan, { freeze: true });
-  const maker = new TrailRecorder(CHECKS);
-  maker.show(simulation);
-  for (let played = 0; played < atMost && simulation.runUntil(untilUs, 1) === 1; played++) maker.show(simulation);
+  const maker = new ChecksumRecorder(MAX_LOCKSTEP_CHECKSUMS);
+  maker.update(simulation);
+  for (let played = 0; played < atMost && simulation.runUntil(untilUs, 1) === 1; played++) maker.update(simulation);
   const { events, nowUs, fingerprint } = simulation;
-  return { events, us: nowUs, fingerprint, trail: maker.trail };
+  return { events, us: nowUs, fingerprint, trail: maker.checksums };
 }
 
 /** The last event at which two runs agree, and the first check that differs; null if none does. */
 export function firstDifference(
-  expected: Track,
-  found: Track,
+  expected: RunDigest,
+  found: RunDigest,
 ): { readonly agreed: number; readonly differs: number } | null {
   const every = Math.max(expected.trail.every, found.trail.every);
-  const left = coarser(expected.trail, every);
-  const right = coarser(found.trail, every);
+  const left = downsample(expected.trail, every);
+  const right = downsample(found.trail, every);
   const place = left.findIndex((check, index) => check !== right[index]);
   if (place >= 0) return { agreed: place * every, differs: (place + 1) * every };
   const agreed = Math.min(left.length, right.length) * every;
@@ -42,7 +46,7 @@ export function firstDifference(
   return { agreed, differs: Math.max(expected.events, found.events) };
 }
 
-function coarser({ every, checks }: Trail, wanted: number): readonly string[] {
+function downsample({ every, checks }: Checksums, wanted: number): readonly string[] {
   const step = wanted / every;
   return checks.filter((_, index) => (index + 1) % step === 0);
 }

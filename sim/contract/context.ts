@@ -1,7 +1,7 @@
 import type { Random } from '../random/random.ts';
 import type { Effect, Effects } from './effect.ts';
 import type { Input } from './input.ts';
-import type { Context, Machine, Surroundings } from './machine.ts';
+import type { Context, Machine, MachineEnvironment } from './machine.ts';
 import type { Address, OperationId, ProtocolTypes, RequestId } from './protocol-types.ts';
 
 export type Mutable<T> = { -readonly [Field in keyof T]: T[Field] };
@@ -88,7 +88,7 @@ class StepContext<P extends ProtocolTypes> extends EffectList<P> implements Cont
   readonly config: P['Config'];
   readonly random: Random;
 
-  constructor({ self, nowUs, config, random }: Surroundings<P>) {
+  constructor({ self, nowUs, config, random }: MachineEnvironment<P>) {
     super();
     this.self = self;
     this.nowUs = nowUs;
@@ -108,7 +108,7 @@ export function startOf<P extends ProtocolTypes>(
   machine: Machine<P>,
   boot: P['Boot'],
   durable: P['Durable'] | null,
-  surroundings: Surroundings<P>,
+  surroundings: MachineEnvironment<P>,
 ): Step<P> {
   const ctx = new StepContext(surroundings);
   return { state: machine.start(boot, durable, ctx), effects: ctx.rows };
@@ -119,7 +119,7 @@ export function stepOf<P extends ProtocolTypes>(
   machine: Machine<P>,
   state: P['State'],
   input: Input<P>,
-  surroundings: Surroundings<P>,
+  surroundings: MachineEnvironment<P>,
 ): Step<P> {
   const ctx = new StepContext(surroundings);
   return { state: machine.handle(state, input, ctx), effects: ctx.rows };

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import type { Machine } from './machine.ts';
 import type { ProtocolTypes } from './protocol-types.ts';
 import type { Judge, Membership, OperationSpec, Property, Role, System } from './system.ts';
-import type { Finding, Violation } from './violation.ts';
+import type { CheckResult, Violation } from './violation.ts';
 import type { ProcessView, World } from './world.ts';
 
 type Optional<T, Key extends keyof T> = Omit<T, Key> & Partial<Pick<T, Key>>;
@@ -24,7 +24,7 @@ export interface SystemParts<P extends ProtocolTypes, J, Settings, View>
 
 /** A property whose check may return what is wrong as a text. */
 type PropertyParts<P extends ProtocolTypes, J> = Omit<Property<P, J>, 'check'> & {
-  check(world: World<P>, judged: J): Finding;
+  check(world: World<P>, judged: J): CheckResult;
 };
 
 /**

@@ -1,6 +1,6 @@
 /** Small parts that many systems need. */
 import type { Address, ProtocolTypes } from './protocol-types.ts';
-import type { Scene, Words } from './scene.ts';
+import type { RichText, Scene } from './scene.ts';
 import { type ConfigureSetup, type Property, SetupError, type Traits } from './system.ts';
 import type { ProcessView, World } from './world.ts';
 
@@ -61,7 +61,7 @@ export function noWrongAnswer<P extends ProtocolTypes>(description: string): Pro
  * and below each one stands what it holds: `scene: lanes(({ state }) => [[`holds ${state.value}`]])`.
  */
 export function lanes<P extends ProtocolTypes>(
-  linesOf: (process: ProcessView<P>, world: World<P>) => readonly Words[],
+  linesOf: (process: ProcessView<P>, world: World<P>) => readonly RichText[],
 ): (world: World<P>) => Scene {
   return (world) => ({
     form: 'lanes',

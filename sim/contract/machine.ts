@@ -27,7 +27,7 @@ export interface Machine<P extends ProtocolTypes> {
 }
 
 /** What a machine can read in addition to its state. */
-export interface Surroundings<P extends ProtocolTypes> {
+export interface MachineEnvironment<P extends ProtocolTypes> {
   readonly self: Address;
   /** The process's own clock in microseconds, with the host's skew and drift. */
   readonly nowUs: number;
@@ -41,7 +41,7 @@ export interface Surroundings<P extends ProtocolTypes> {
  * uses one object for all calls. So never keep it, and never derive another object from it; a machine
  * that wraps another one uses `stepOf` and `passOn`.
  */
-export interface Context<P extends ProtocolTypes> extends Surroundings<P>, Effects<P> {}
+export interface Context<P extends ProtocolTypes> extends MachineEnvironment<P>, Effects<P> {}
 
 /** One handler for each kind of input. By default an input changes nothing, and `leave` exits. */
 export interface Handlers<P extends ProtocolTypes> {

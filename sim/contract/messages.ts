@@ -55,11 +55,11 @@ export function byMessage<S, I extends { readonly message: Kinded }, C>(
 }
 
 /** The default size of a message: the headers of a datagram and some fields. */
-const USUAL_BYTES = 100;
+const DEFAULT_BYTES = 100;
 
 /** The size of a message in bytes, from the table or by default. */
 export function bytesOf<M extends Kinded>(table: MessageTable<M> | undefined, message: M): number {
-  const bytes = kindOf(table, message)?.bytes ?? USUAL_BYTES;
+  const bytes = kindOf(table, message)?.bytes ?? DEFAULT_BYTES;
   return typeof bytes === 'number' ? bytes : bytes(message);
 }
 

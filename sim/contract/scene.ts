@@ -13,7 +13,7 @@ export interface Scene {
    * - `plot`: `at` goes from left to right, and `out` from the bottom to the top.
    */
   readonly form: 'circle' | 'ring' | 'columns' | 'lanes' | 'matrix' | 'plot';
-  readonly marks: readonly SceneMark[];
+  readonly marks: readonly SceneNode[];
   readonly links?: readonly SceneLink[];
   /** For a ring: what a click on it can do. */
   readonly places?: ScenePlaces;
@@ -22,16 +22,16 @@ export interface Scene {
   /** The names of columns, or of the levels of a plot. */
   readonly axis?: readonly { readonly label: string; readonly at: number; readonly isFollowed?: boolean }[];
   /** What happens now, in one sentence. Default: the followed question and its answer. */
-  readonly now?: Words | undefined;
+  readonly now?: RichText | undefined;
   /** One more line. Default: the way of the request. */
-  readonly detail?: Words | undefined;
+  readonly detail?: RichText | undefined;
   /** Some numbers about the whole. */
-  readonly facts?: readonly Words[];
+  readonly facts?: readonly RichText[];
   /** What the selected process knows. Default: its state. */
-  readonly card?: readonly (readonly [name: string, words: Words])[] | undefined;
+  readonly card?: readonly (readonly [name: string, words: RichText])[] | undefined;
   /** These stand beside the picture, where there is room. */
   readonly hint?: string;
-  readonly list?: readonly Words[];
+  readonly list?: readonly RichText[];
   readonly bars?: readonly { readonly label: string; readonly value: number; readonly text: string }[];
   readonly curve?: SceneCurve;
   /** Answers as a table. One without a row is shown as a sentence. */
@@ -50,10 +50,10 @@ export interface ScenePlaces {
 /** What a word or a sign means. Each screen has a colour for it. */
 export type SceneTone = 'plain' | 'quiet' | 'faded' | 'followed' | 'sought' | 'right' | 'wrong';
 /** A line of text whose parts may have tones. */
-export type Words = readonly (string | readonly [text: string, tone: SceneTone])[];
+export type RichText = readonly (string | readonly [text: string, tone: SceneTone])[];
 
 /** A process, or a thing such as a key. */
-export interface SceneMark {
+export interface SceneNode {
   readonly process?: Address;
   readonly at: number;
   /** From the middle (0) to the edge (1, the default). */
@@ -68,7 +68,7 @@ export interface SceneMark {
   /** Beside the label, if there is room. */
   readonly note?: string;
   /** What it holds, line by line. */
-  readonly lines?: readonly Words[];
+  readonly lines?: readonly RichText[];
   readonly cells?: readonly SceneCell[];
   /** It has a label however many others there are. */
   readonly isNamed?: boolean;
@@ -133,7 +133,7 @@ export interface SceneFocus<P extends ProtocolTypes = ProtocolTypes> {
 
 /** A scene with the processes on a circle: `scene: circle(({ state }) => ({ note: state.value }))`. */
 export function circle<P extends ProtocolTypes>(
-  markOf: (process: ProcessView<P>, world: World<P>) => Partial<SceneMark> = () => ({}),
+  markOf: (process: ProcessView<P>, world: World<P>) => Partial<SceneNode> = () => ({}),
 ): (world: World<P>, judged: unknown, focus: SceneFocus<P>) => Scene {
   return (world, _judged, { shown }) => ({
     form: 'circle',

@@ -375,7 +375,7 @@ export interface Describe<P extends ProtocolTypes> {
   /** On one line, for the log. */
   outcome?(outcome: P['Outcome'], nameOf?: NameOf): string;
   /** The same in full, for the transcript of the report. Default: the text of `outcome`. */
-  answer?(outcome: P['Outcome'], asked: Asked<P>): Answer | string;
+  answer?(outcome: P['Outcome'], asked: ResponseContext<P>): ResponseText | string;
   note?(note: P['Note'], nameOf?: NameOf): string;
   /**
    * The state for people. Reports show only its beginning: put the most important fields first.
@@ -385,26 +385,26 @@ export interface Describe<P extends ProtocolTypes> {
 }
 
 /** What a full answer may need to know. */
-export interface Asked<P extends ProtocolTypes> {
+export interface ResponseContext<P extends ProtocolTypes> {
   readonly operation: P['Operation'];
   readonly config: P['Config'];
   readonly nameOf: NameOf;
 }
 
 /** An answer for people: a sentence or a list of names, and a table if it has rows. */
-export interface Answer {
+export interface ResponseText {
   readonly text: string;
-  readonly table?: AnswerTable;
+  readonly table?: ResponseTable;
 }
 
 /** The table of an answer: the names of its columns, and its rows. */
-export interface AnswerTable {
+export interface ResponseTable {
   readonly columns: readonly string[];
   readonly rows: readonly (readonly string[])[];
 }
 
 /** A message that belongs to an operation. */
-export interface Leg {
+export interface OperationMessage {
   readonly from: Address;
   readonly to: Address;
   readonly kind: 'message' | 'request' | 'reply';
@@ -429,5 +429,5 @@ export interface ViewFocus {
   /** The client's operation that the screen follows; none if it is left out. */
   readonly followed?: OperationRecord | null;
   /** The messages that it has caused so far, in order. */
-  readonly legs?: readonly Leg[];
+  readonly legs?: readonly OperationMessage[];
 }

@@ -2,7 +2,7 @@ import type { ProtocolTypes } from './protocol-types.ts';
 import type { World } from './world.ts';
 
 /** What a property may return: null, nothing or `true` if it holds, else what is wrong. */
-export type Finding = Violation | string | boolean | null | undefined;
+export type CheckResult = Violation | string | boolean | null | undefined;
 
 /** What is wrong with a property, and which processes it concerns. */
 export interface Violation {
@@ -15,12 +15,12 @@ export interface Violation {
 }
 
 /** What is wrong now; null if the property holds. @throws TypeError if its check returned nonsense. */
-export function violationOf<P extends ProtocolTypes>(
+export function checkProperty<P extends ProtocolTypes>(
   property: { check(world: World<P>, judged: unknown): Violation | null },
   world: World<P>,
   judged: unknown,
 ): Violation | null {
-  const finding = property.check(world, judged) as Finding;
+  const finding = property.check(world, judged) as CheckResult;
   if (finding === null || finding === undefined || finding === true) return null;
   if (finding === false) return { message: 'it does not hold', processes: [] };
   if (typeof finding === 'string') return { message: finding, processes: [] };

@@ -1,5 +1,5 @@
 import type { Address, Kinded, ProtocolTypes } from '../contract/protocol-types.ts';
-import type { Cut, Degradation, FaultRun, New, ProcessControl } from '../faults/fault.ts';
+import type { Cut, Degradation, FaultRun, ProcessControl, Unnumbered } from '../faults/fault.ts';
 import { FAULTS } from '../faults/kinds.ts';
 import type { Action, FaultRate, Selector, TimedAction } from '../scenario/plan.ts';
 import type { AddressSet } from './address-set.ts';
@@ -7,7 +7,7 @@ import { callSystem } from './breakdown.ts';
 import { scheduleArrival } from './draws.ts';
 import { ACTION, ACTION_END, FAULT_RATE, isMessage, RESTART } from './event-kind.ts';
 import type { ScheduledEvent } from './event-queue.ts';
-import type { Saved } from './part.ts';
+import type { SnapshotOf } from './part.ts';
 import { EnginePart } from './part.ts';
 import type { ProcessRecord } from './process-record.ts';
 import { drawAny, matches, resolve, resolveSides } from './selection.ts';
@@ -28,11 +28,11 @@ export interface FaultTally {
 }
 
 /** The payload of the event that ends a fault. */
-interface Ending {
+interface FaultEnd {
   readonly id: number;
   readonly kind: string;
   /** The process or host of the fault; null for a fault of the network. */
-  readonly place: string | null;
+  readonly target: string | null;
 }
 
 /**
@@ -43,7 +43,7 @@ export class Actions<P extends ProtocolTypes> extends EnginePart<P> implements F
   readonly control: ProcessControl = this.engine.lifecycle;
   private readonly plan = this.engine.plan;
   /** One for each action, then one for each fault rate, then one for each injection. */
-  readonly tallies = [...this.plan.actions, ...this.plan.faultRates].map(tallyOf);
+  readonly tallies = [...this.plan.actions, ...this.plan.faultRates].map(createTally);
   /** The current strike: its kind, its tally, and the tally's index. */
   private kind = '';
   private tally!: FaultTally;
@@ -72,19 +72,19 @@ export class Actions<P extends ProtocolTypes> extends EnginePart<P> implements F
   }
 
   /** Carries out one of the plan's actions, by its index. */
-  strikePlanned(index: number): void {
-    this.strike(this.plan.actions[index].action, this.tallies[index], index);
+  injectPlanned(index: number): void {
+    this.inject(this.plan.actions[index].action, this.tallies[index], index);
   }
 
   /** Carries out an action that is not in the scenario. */
-  strikeNow(timed: TimedAction): FaultTally {
-    const tally = tallyOf(timed);
+  injectNow(timed: TimedAction): FaultTally {
+    const tally = createTally(timed);
     this.tallies.push(tally);
-    this.strike(timed.action, tally, this.tallies.length - 1);
+    this.inject(timed.action, tally, this.tallies.length - 1);
     return tally;
   }
 
-  private strike(action: Action, tally: FaultTally, fault: number): void {
+  private inject(action: Action, tally: FaultTally, fault: number): void {
     this.kind = action.kind;
     this.tally = tally;
     this.fault = fault;
@@ -95,11 +95,11 @@ export class Actions<P extends ProtocolTypes> extends EnginePart<P> implements F
     tally.struck++;
     tally.lasts = false;
     tally.why = null;
-    const changed = this.apply(this.engine.tape?.action(action) ?? action);
+    const changed = this.apply(this.engine.draws?.action(action) ?? action);
     tally.changed += changed;
     if (changed > 0) {
       tally.why = null;
-      if (tally.isFault) this.engine.disturbed();
+      if (tally.isFault) this.engine.recordDisturbance();
     }
     this.engine.observer?.action?.(tally.label, changed, tally.lasts, tally.isFault);
   }
@@ -114,7 +114,7 @@ export class Actions<P extends ProtocolTypes> extends EnginePart<P> implements F
       case 'operation':
         return this.issueOperations(action.name, action.arguments, action.node);
       default:
-        return FAULTS[action.kind].strike(action, this);
+        return FAULTS[action.kind].inject(action, this);
     }
   }
 
@@ -155,23 +155,23 @@ export class Actions<P extends ProtocolTypes> extends EnginePart<P> implements F
     return this.engine.choice('sides', resolveSides(selectors, this.engine.members, this.engine.streams.faults));
   }
 
-  cut(cut: New<Cut>, forUs: number | null, why: string): number {
+  cut(cut: Unnumbered<Cut>, forUs: number | null, why: string): number {
     this.engine.network.addCut({ ...cut, id: this.nextId, fault: this.fault });
     return this.startNetworkFault(forUs, why);
   }
 
-  degrade(links: New<Degradation>, forUs: number | null, why: string): number {
+  degrade(links: Unnumbered<Degradation>, forUs: number | null, why: string): number {
     this.engine.network.addDegradation({ ...links, id: this.nextId, fault: this.fault });
     return this.startNetworkFault(forUs, why);
   }
 
   /** Counts no change yet: only affected messages count. */
   private startNetworkFault(forUs: number | null, why: string): number {
-    const ending: Ending = { id: this.nextId++, kind: this.kind, place: null };
+    const ending: FaultEnd = { id: this.nextId++, kind: this.kind, target: null };
     this.tally.lasts = true;
     this.tally.why ??= why;
     if (forUs !== null) this.engine.schedule(forUs, ACTION_END, -1, -1, 0, ending);
-    this.engine.disturbed();
+    this.engine.recordDisturbance();
     return 0;
   }
 
@@ -189,13 +189,13 @@ export class Actions<P extends ProtocolTypes> extends EnginePart<P> implements F
     return true;
   }
 
-  except(kind: 'deliver' | 'skip', number: number): boolean {
+  suppress(kind: 'deliver' | 'skip', number: number): boolean {
     const { engine } = this;
     const isToCome =
       kind === 'deliver'
         ? number > engine.losses
         : number >= engine.scheduled || engine.queue.snapshot().some(({ sequence }) => sequence === number);
-    if (isToCome) engine.exceptions = [...engine.exceptions, `${kind} ${number}`];
+    if (isToCome) engine.suppressions = [...engine.suppressions, `${kind} ${number}`];
     return isToCome;
   }
 
@@ -213,7 +213,7 @@ export class Actions<P extends ProtocolTypes> extends EnginePart<P> implements F
     const place = `${this.kind} ${where}`;
     this.endings.delete(place);
     if (forUs !== null) {
-      const ending: Ending = { id: this.nextId++, kind: this.kind, place };
+      const ending: FaultEnd = { id: this.nextId++, kind: this.kind, target: place };
       this.endings.set(place, ending.id);
       this.engine.schedule(forUs, ACTION_END, address, -1, 0, ending);
     }
@@ -221,7 +221,7 @@ export class Actions<P extends ProtocolTypes> extends EnginePart<P> implements F
   }
 
   onEnd({ target, payload }: Pick<ScheduledEvent, 'target' | 'payload'>): void {
-    const { id, kind, place } = payload as Ending;
+    const { id, kind, target: place } = payload as FaultEnd;
     const { engine, endings } = this;
     const changes =
       place === null
@@ -229,12 +229,12 @@ export class Actions<P extends ProtocolTypes> extends EnginePart<P> implements F
         : endings.get(place) === id &&
           endings.delete(place) &&
           FAULTS[kind].end?.(engine.processes[target], this.control);
-    if (changes) engine.disturbed();
+    if (changes) engine.recordDisturbance();
   }
 
   onRestart(address: Address, incarnation: number): void {
     const process = this.engine.processes[address];
-    if (process.incarnation === incarnation && this.engine.lifecycle.restart(process)) this.engine.disturbed();
+    if (process.incarnation === incarnation && this.engine.lifecycle.restart(process)) this.engine.recordDisturbance();
   }
 
   private joinMany(args: Readonly<Record<string, unknown>>, count: number): number {
@@ -282,7 +282,7 @@ export class Actions<P extends ProtocolTypes> extends EnginePart<P> implements F
         continue;
       }
       const index = (n: number) => engine.streams.faults.int(n);
-      const { world, judged, streams } = engine;
+      const { world, judgeState: judged, streams } = engine;
       const draw = { world, judged, issuer: address, random: streams.faults, index };
       const made = callSystem(`the operation ${name}`, () => spec.make(args, draw));
       const operation = engine.choice(`question ${address}`, made);
@@ -305,7 +305,7 @@ export class Actions<P extends ProtocolTypes> extends EnginePart<P> implements F
   onFaultRate(index: number): void {
     const rate = this.plan.faultRates[index];
     const fault = this.plan.actions.length + index;
-    this.strike(rate.action, this.tallies[fault], fault);
+    this.inject(rate.action, this.tallies[fault], fault);
     this.scheduleFaultRate(index, rate, this.engine.nowUs);
   }
 
@@ -314,7 +314,7 @@ export class Actions<P extends ProtocolTypes> extends EnginePart<P> implements F
     return { tallies: tallies.map((tally) => ({ ...tally })), nextId, endings: new Map(endings) };
   }
 
-  restore(state: Saved<Actions<P>>): void {
+  restore(state: SnapshotOf<Actions<P>>): void {
     this.tallies.length = 0;
     for (const tally of state.tallies) this.tallies.push({ ...tally });
     this.nextId = state.nextId;
@@ -322,7 +322,7 @@ export class Actions<P extends ProtocolTypes> extends EnginePart<P> implements F
   }
 }
 
-function tallyOf({ label, place, action }: TimedAction | FaultRate): FaultTally {
+function createTally({ label, place, action }: TimedAction | FaultRate): FaultTally {
   const isFault = action.kind !== 'operation';
   return { label, line: place?.line ?? null, isFault, struck: 0, changed: 0, lasts: false, why: null };
 }

@@ -2,7 +2,7 @@
  * A map for ids that are given in order, and of which most are soon deleted. Recent ones are in a
  * ring. A `Map` would copy itself all the time, and its old copies keep much garbage alive.
  */
-export class ById<T extends { readonly id: number }> {
+export class IdMap<T extends { readonly id: number }> {
   /** Its length is a power of two. An item is at its id modulo the length. */
   private ring = new Array<T | null>(64).fill(null);
   /** Items that were still there when the ring came round. */

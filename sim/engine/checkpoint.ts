@@ -1,6 +1,6 @@
 import type { ProtocolTypes } from '../contract/protocol-types.ts';
 import type { Engine } from './engine.ts';
-import type { Saved } from './part.ts';
+import type { SnapshotOf } from './part.ts';
 
 /** The engine's own values. */
 const VALUES = [
@@ -10,12 +10,12 @@ const VALUES = [
   'current',
   'eventsAtThisInstant',
   'timersAtThisInstant',
-  'judged',
+  'judgeState',
   'losses',
-  'exceptions',
+  'suppressions',
   'lastDisturbanceUs',
   'finished',
-  'breakdown',
+  'contractViolation',
 ] as const;
 
 /** Its parts that have a state, each with `snapshot` and `restore`. */
@@ -36,15 +36,15 @@ const PARTS = [
 
 /** The complete state of a run at one moment. Small, because it shares states and events with the run. */
 export type Checkpoint = Readonly<Pick<Engine, (typeof VALUES)[number]>> & {
-  readonly [Part in (typeof PARTS)[number]]: Saved<Engine[Part]>;
+  readonly [Part in (typeof PARTS)[number]]: SnapshotOf<Engine[Part]>;
 };
 
-export function checkpointOf<P extends ProtocolTypes>(engine: Engine<P>): Checkpoint {
+export function takeCheckpoint<P extends ProtocolTypes>(engine: Engine<P>): Checkpoint {
   const values = VALUES.map((name) => [name, engine[name]]);
   return Object.fromEntries([...values, ...PARTS.map((name) => [name, engine[name].snapshot()])]);
 }
 
-export function restore<P extends ProtocolTypes>(engine: Engine<P>, saved: Checkpoint): void {
+export function restoreCheckpoint<P extends ProtocolTypes>(engine: Engine<P>, saved: Checkpoint): void {
   for (const name of VALUES) engine[name] = saved[name] as never;
   for (const name of PARTS) engine[name].restore(saved[name] as never);
   engine.timers.restore(saved.queue);

@@ -1,5 +1,5 @@
 import type { Address, ProtocolTypes } from '../contract/protocol-types.ts';
-import { restUs } from '../random/equilibrium.ts';
+import { residualUs } from '../random/equilibrium.ts';
 import type { ChurnPlan } from '../scenario/plan.ts';
 import { SECOND } from '../time.ts';
 import { callSystem } from './breakdown.ts';
@@ -7,7 +7,7 @@ import { pickAmong, scheduleArrival } from './draws.ts';
 import { CHURN, SESSION } from './event-kind.ts';
 import type { ScheduledEvent } from './event-queue.ts';
 import { EnginePart } from './part.ts';
-import { awayInEquilibrium, type Changes, tracedChanges } from './presence.ts';
+import { drawAbsentInEquilibrium, resolveSessionTrace, type SessionChanges } from './presence.ts';
 import type { ProcessRecord } from './process-record.ts';
 
 const JOIN = 0;
@@ -47,15 +47,15 @@ export class Churn<P extends ProtocolTypes> extends EnginePart<P> {
   /** For each entry, the processes that are not there at time 0, and when they come. */
   private away: readonly ReadonlyMap<Address, number>[] = [];
   /** For each entry, the changes in its trace. */
-  private traced: readonly Changes[] = [];
+  private traced: readonly SessionChanges[] = [];
 
   /** Called once, when the processes of time 0 exist. @returns those that arrive later. */
-  settle(): ReadonlySet<Address> {
+  chooseAbsent(): ReadonlySet<Address> {
     const { engine, plan } = this;
     const members = engine.processes.filter((process) => this.churns(process));
-    this.traced = plan.churn.map((churn) => tracedChanges(churn, members, engine));
+    this.traced = plan.churn.map((churn) => resolveSessionTrace(churn, members, engine));
     this.away = plan.churn.map(({ sessions, keep }) =>
-      sessions?.equilibrium === true ? awayInEquilibrium(sessions, keep, members, engine) : new Map(),
+      sessions?.equilibrium === true ? drawAbsentInEquilibrium(sessions, keep, members, engine) : new Map(),
     );
     const later = this.traced.flatMap((changes) => [...changes].filter(([, [firstUs]]) => firstUs > 0));
     return new Set([...later, ...this.away.flatMap((away) => [...away])].map(([address]) => address));
@@ -122,7 +122,7 @@ export class Churn<P extends ProtocolTypes> extends EnginePart<P> {
       return;
     }
     const process = engine.lifecycle.spawn(spec);
-    if (!engine.environment.isSkipping) this.changed(index, 'joins', process);
+    if (!engine.environment.isSkipping) this.recordChange(index, 'joins', process);
   }
 
   private replace(index: number, ended: EndedSession): void {
@@ -145,7 +145,7 @@ export class Churn<P extends ProtocolTypes> extends EnginePart<P> {
       // It was asked to leave while it was paused, and leaves when it is resumed.
       this.scheduleReplacement(index, ended, SECOND);
     } else if (engine.lifecycle.restart(process, true)) {
-      this.changed(index, ended.incarnation === 0 ? 'joins' : 'returns', process);
+      this.recordChange(index, ended.incarnation === 0 ? 'joins' : 'returns', process);
     } else {
       this.tallies[index].notJoined++;
     }
@@ -181,7 +181,7 @@ export class Churn<P extends ProtocolTypes> extends EnginePart<P> {
     if (sessions === null) return;
     const { churn } = engine.streams;
     const isUnderWay = sessions.equilibrium === true && engine.nowUs === 0;
-    const endUs = fromUs + (isUnderWay ? restUs(sessions.length, churn) : churn.sampleUs(sessions.length));
+    const endUs = fromUs + (isUnderWay ? residualUs(sessions.length, churn) : churn.sampleUs(sessions.length));
     if (endUs > untilUs) return;
     const { address, incarnation } = process;
     engine.schedule(endUs - engine.nowUs, SESSION, address, index, incarnation, null);
@@ -192,7 +192,7 @@ export class Churn<P extends ProtocolTypes> extends EnginePart<P> {
     const process = engine.processes[address];
     const churn = this.plan.churn[index];
     if (!process.live || process.incarnation !== incarnation || churn.sessions === null) return;
-    if (this.isOnItsWay(process, index)) return;
+    if (this.isLeaving(process, index)) return;
     const crashes = engine.streams.churn.chance(churn.sessions.crashes);
     const downUs = engine.streams.churn.sampleUs(churn.sessions.downtime);
     if (!this.remove(index, process, crashes)) {
@@ -209,13 +209,17 @@ export class Churn<P extends ProtocolTypes> extends EnginePart<P> {
     if (engine.environment.isSkipping || this.countMembers(index) <= churn.keep) return false;
     if (churn.guard && !engine.lifecycle.mayFail(process)) return false;
     const removed = crashes ? engine.lifecycle.crash(process) : engine.lifecycle.askToLeave(process);
-    if (removed) this.changed(index, crashes ? 'crashes' : 'leaves', process);
+    if (removed) this.recordChange(index, crashes ? 'crashes' : 'leaves', process);
     return removed;
   }
 
-  private changed(index: number, what: 'joins' | 'returns' | 'leaves' | 'crashes', { name }: ProcessRecord<P>): void {
+  private recordChange(
+    index: number,
+    what: 'joins' | 'returns' | 'leaves' | 'crashes',
+    { name }: ProcessRecord<P>,
+  ): void {
     this.tallies[index][what]++;
-    this.engine.disturbed();
+    this.engine.recordDisturbance();
     this.engine.observer?.action?.(`churn: ${name} ${what === 'returns' ? 'comes back' : what}`, 1);
   }
 
@@ -225,12 +229,12 @@ export class Churn<P extends ProtocolTypes> extends EnginePart<P> {
   }
 
   private isMember(process: ProcessRecord<P>, index: number): boolean {
-    if (this.isOnItsWay(process, index)) return false;
+    if (this.isLeaving(process, index)) return false;
     return this.churns(process) && (this.plan.system.membership.hasJoined?.(process) ?? true);
   }
 
   /** A process that says goodbye is no member any more. */
-  private isOnItsWay(process: ProcessRecord<P>, index: number): boolean {
+  private isLeaving(process: ProcessRecord<P>, index: number): boolean {
     return process.isLeaving && this.plan.churn[index].countsLeaving !== true;
   }
 

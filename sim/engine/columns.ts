@@ -44,12 +44,12 @@ interface ColumnState {
   readonly chunks: readonly Float64Array[];
 }
 
-export function countIn(columns: readonly Column[]): number {
+export function countValues(columns: readonly Column[]): number {
   return sumOf(columns, ({ length }) => length);
 }
 
-export function numbersIn(columns: readonly Column[]): Float64Array {
-  const numbers = new Float64Array(countIn(columns));
+export function concatValues(columns: readonly Column[]): Float64Array {
+  const numbers = new Float64Array(countValues(columns));
   let at = 0;
   for (const part of columns.flatMap((column) => column.parts())) {
     numbers.set(part, at);

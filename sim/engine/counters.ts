@@ -1,5 +1,5 @@
 import { hashText } from './fingerprint.ts';
-import type { Saved } from './part.ts';
+import type { SnapshotOf } from './part.ts';
 
 /** Why a message did not reach a process: a count for each reason. */
 const NO_DROPS = {
@@ -96,7 +96,7 @@ export class Counters {
     };
   }
 
-  restore(state: Saved<Counters>): void {
+  restore(state: SnapshotOf<Counters>): void {
     [this.sent, this.duplicated, this.delivered, this.dropped, this.retransmitted, this.bytes] = state.figures;
     Object.assign(this.droppedBy, state.droppedBy);
     for (const tally of this.tallies) tally.sent = state.sentByKind[tally.kind] ?? 0;

@@ -10,7 +10,7 @@ export interface DiskFault {
 /** What the disk holds after a write. */
 export function afterWrite(fault: DiskFault | null, held: unknown, written: unknown): unknown {
   if (fault?.writes === 'lost') return held;
-  return fault?.writes === 'torn' ? torn(held, written) : written;
+  return fault?.writes === 'torn' ? tearWrite(held, written) : written;
 }
 
 type Fields = Record<string, unknown>;
@@ -18,7 +18,7 @@ type Fields = Record<string, unknown>;
 const hasFields = (value: unknown): value is Fields => typeof value === 'object' && value !== null;
 
 /** The first half of the fields that changed is new, and the rest is old. One field alone cannot tear. */
-function torn(held: unknown, written: unknown): unknown {
+function tearWrite(held: unknown, written: unknown): unknown {
   if (!hasFields(held) || !hasFields(written)) return written;
   const changed = Object.keys(written).filter((key) => JSON.stringify(written[key]) !== JSON.stringify(held[key]));
   if (changed.length < 2) return written;

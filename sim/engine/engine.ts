@@ -2,7 +2,7 @@ import type { Address, Kinded, OperationId, ProtocolTypes } from '../contract/pr
 import type { Observation } from '../contract/world.ts';
 import { Streams } from '../random/streams.ts';
 import type { Plan } from '../scenario/plan.ts';
-import { type Breakdown, BrokenRule, callSystem, systemFrames } from './breakdown.ts';
+import { type ContractViolation, ContractViolationError, callSystem, systemFrames } from './breakdown.ts';
 import { Counters } from './counters.ts';
 import { Environment } from './environment.ts';
 import { EVENTS, REPLY } from './event-kind.ts';
@@ -16,13 +16,13 @@ import { Machines } from './machines.ts';
 import { Measurements } from './measurements.ts';
 import { Members } from './members.ts';
 import { Network } from './network.ts';
-import { type Observer, observed } from './observer.ts';
+import { type Observer, toObservedEvent } from './observer.ts';
 import { Operations } from './operations.ts';
 import { queueArrivals } from './path/arrivals.ts';
 import { Transfers } from './path/transfers.ts';
 import { SimulatedWorld } from './simulated-world.ts';
 import { checkTimeAdvances } from './standstill.ts';
-import type { Tape } from './tape.ts';
+import type { RecordedDraws } from './tape.ts';
 import { Timers } from './timers.ts';
 import { Transport } from './transport.ts';
 
@@ -38,7 +38,7 @@ export interface SimulationOptions {
   /** False if nothing will show the system's gauges over time. Then only expectations make it read them. */
   readonly gauges?: boolean;
   /** As `setTape`, from the start. */
-  readonly tape?: Tape | null;
+  readonly tape?: RecordedDraws | null;
 }
 
 /**
@@ -48,7 +48,7 @@ export interface SimulationOptions {
 export class Engine<P extends ProtocolTypes = ProtocolTypes> {
   readonly plan: Plan<P>;
   readonly observer: Observer | null;
-  tape: Tape | null;
+  draws: RecordedDraws | null;
   /** See `SimulationOptions`. */
   readonly freeze: boolean;
 
@@ -83,22 +83,22 @@ export class Engine<P extends ProtocolTypes = ProtocolTypes> {
   eventsAtThisInstant = 0;
   timersAtThisInstant = 0;
   /** The judge's state. It begins after the first processes have started. */
-  judged: unknown = null;
+  judgeState: unknown = null;
   hasBegun = false;
   lastDisturbanceUs: number | null = null;
   /** How many packets chance has lost. */
   losses = 0;
   /** What the faults `deliver` and `skip` have asked for. */
-  exceptions: readonly string[] = [];
+  suppressions: readonly string[] = [];
   finished = false;
   /** Why the run cannot continue, or null. */
-  breakdown: Breakdown | null = null;
+  contractViolation: ContractViolation | null = null;
 
   constructor(plan: Plan<P>, options: SimulationOptions) {
     this.plan = plan;
     this.members.selectors = plan.system.selectors ?? {};
     this.observer = options.observer ?? null;
-    this.tape = options.tape ?? null;
+    this.draws = options.tape ?? null;
     this.freeze = options.freeze ?? plan.strict;
     if (this.freeze) deepFreeze(plan.config);
     this.streams = new Streams(plan.seed);
@@ -112,30 +112,30 @@ export class Engine<P extends ProtocolTypes = ProtocolTypes> {
     try {
       this.lifecycle.populate();
     } catch (error) {
-      this.breakdown = this.breakdownFor(error);
+      this.contractViolation = this.toContractViolation(error);
     }
     this.measurements = new Measurements(this, options.gauges ?? true);
   }
 
   /** Starts the first processes and schedules the scenario's actions. */
   begin(): void {
-    if (this.breakdown !== null) {
-      this.observer?.brokeDown?.(this.breakdown);
+    if (this.contractViolation !== null) {
+      this.observer?.brokeDown?.(this.contractViolation);
       return;
     }
     try {
       this.network.resolveSelectors(this.members, this.streams.setup);
-      this.lifecycle.startFounders();
-      this.judged = callSystem('the judge', () => this.plan.system.judge.init(this.world));
-      if (this.freeze) deepFreeze(this.judged);
+      this.lifecycle.startInitialProcesses();
+      this.judgeState = callSystem('the judge', () => this.plan.system.judge.init(this.world));
+      if (this.freeze) deepFreeze(this.judgeState);
       this.hasBegun = true;
       this.environment.begin();
       for (const process of this.processes) if (process.live) this.environment.started(process);
       this.measurements.begin();
       queueArrivals(this);
-      this.injections.strike();
+      this.injections.injectDue();
     } catch (error) {
-      this.recordBreakdown(error);
+      this.recordViolation(error);
     }
   }
 
@@ -144,14 +144,14 @@ export class Engine<P extends ProtocolTypes = ProtocolTypes> {
     const { queue, measurements, injections } = this;
     let handled = 0;
     try {
-      while (handled < atMost && this.breakdown === null) {
+      while (handled < atMost && this.contractViolation === null) {
         const event = queue.first();
         const firstUs = event?.timeUs ?? Infinity;
         const betweenUs = Math.min(measurements.nextUs, injections.nextUs);
         if (betweenUs < firstUs && betweenUs <= limitUs) {
           this.nowUs = betweenUs;
           measurements.measure();
-          injections.strike();
+          injections.injectDue();
           continue;
         }
         if (event === null || firstUs > limitUs) {
@@ -164,7 +164,7 @@ export class Engine<P extends ProtocolTypes = ProtocolTypes> {
         this.handle(event);
       }
     } catch (error) {
-      this.recordBreakdown(error);
+      this.recordViolation(error);
     }
     return handled;
   }
@@ -178,15 +178,15 @@ export class Engine<P extends ProtocolTypes = ProtocolTypes> {
     this.operation = event.operation;
     this.events++;
     fingerprint.mixEvent(timeUs | 0, (kind << 24) ^ target ^ Math.imul(peer, 0x61c88647), sequence | 0);
-    if (observer !== null && observer.isMuted !== true) observer.event?.(observed(event, this));
+    if (observer !== null && observer.isMuted !== true) observer.event?.(toObservedEvent(event, this));
     if (hasAdvanced) this.eventsAtThisInstant = 0;
     else checkTimeAdvances(event, this);
     if (kind <= REPLY) fingerprint.mix(this.counters.tally((payload as Kinded).kind).hash);
     EVENTS[kind].handle(event, this as unknown as Engine);
     this.operation = -1;
     if (measurements.checkEachEvent) measurements.check();
-    if (this.network.path.lines !== null) queueArrivals(this);
-    if (injections.nextUs <= timeUs) injections.strike();
+    if (this.network.path.accessLinks !== null) queueArrivals(this);
+    if (injections.nextUs <= timeUs) injections.injectDue();
   }
 
   /** Schedules an event, caused by the current one. See `ScheduledEvent` for the arguments. */
@@ -214,7 +214,7 @@ export class Engine<P extends ProtocolTypes = ProtocolTypes> {
 
   /** A choice of the scenario, or what a tape has in its place. */
   choice<T>(name: string, chosen: T): T {
-    return this.tape === null ? chosen : this.tape.choice(name, chosen);
+    return this.draws === null ? chosen : this.draws.choice(name, chosen);
   }
 
   /** The same for the processes that the scenario acts on. A re-run may lack some that the tape has. */
@@ -225,29 +225,29 @@ export class Engine<P extends ProtocolTypes = ProtocolTypes> {
   /** Tells the judge. */
   observe(seen: Observation<P>): void {
     if (!this.hasBegun) return;
-    const before = this.judged;
-    this.judged = callSystem('the judge', () => this.plan.system.judge.observe(before, seen, this.world));
-    if (this.freeze) deepFreeze(this.judged);
+    const before = this.judgeState;
+    this.judgeState = callSystem('the judge', () => this.plan.system.judge.observe(before, seen, this.world));
+    if (this.freeze) deepFreeze(this.judgeState);
     // Properties may read the judge's state and which processes are live.
-    if (this.judged !== before || seen.kind === 'started' || seen.kind === 'stopped')
+    if (this.judgeState !== before || seen.kind === 'started' || seen.kind === 'stopped')
       this.measurements.monitors.touchAll();
   }
 
   /** Records a change of the membership or the network: deadlines start here. */
-  disturbed(): void {
+  recordDisturbance(): void {
     this.lastDisturbanceUs = this.nowUs;
     // Properties may also depend on pauses and partitions.
     this.measurements.monitors.touchAll();
   }
 
   /** Ends the run if the system under test broke a rule. Rethrows all other errors. */
-  recordBreakdown(error: unknown): void {
-    this.breakdown = this.breakdownFor(error);
-    this.observer?.brokeDown?.(this.breakdown);
+  recordViolation(error: unknown): void {
+    this.contractViolation = this.toContractViolation(error);
+    this.observer?.brokeDown?.(this.contractViolation);
   }
 
-  private breakdownFor(error: unknown): Breakdown {
-    if (!(error instanceof BrokenRule)) throw error;
+  private toContractViolation(error: unknown): ContractViolation {
+    if (!(error instanceof ContractViolationError)) throw error;
     const { rule, message, isMachine } = error;
     const { nowUs: timeUs, events: event, machines } = this;
     return {

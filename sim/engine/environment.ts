@@ -1,11 +1,11 @@
 import type { ProtocolTypes } from '../contract/protocol-types.ts';
 import { SetupError } from '../contract/system.ts';
-import type { Place } from '../scenario/plan.ts';
+import type { SourceLocation } from '../scenario/plan.ts';
 import { Actions } from './actions.ts';
 import { Churn, type EndedSession } from './churn.ts';
 import { ACTION, FAULT_RATE, WORKLOAD } from './event-kind.ts';
 import type { ScheduledEvent } from './event-queue.ts';
-import type { Saved } from './part.ts';
+import type { SnapshotOf } from './part.ts';
 import { EnginePart } from './part.ts';
 import type { ProcessRecord } from './process-record.ts';
 import { Workloads } from './workloads.ts';
@@ -42,21 +42,21 @@ export class Environment<P extends ProtocolTypes> extends EnginePart<P> {
   /** Carries out an event of the scenario, as the tape allows. @throws SetupError with the place of its entry. */
   handle(event: ScenarioEvent, carryOut: (event: ScenarioEvent, environment: this) => void): void {
     const { sequence, kind, target } = event;
-    const { tape, exceptions } = this.engine;
+    const { draws: tape, suppressions: exceptions } = this.engine;
     this.isSkipping =
-      tape?.begin(nameOnTape(event), sequence, this.engine) === false ||
+      tape?.begin(scenarioEventKey(event), sequence, this.engine) === false ||
       (exceptions.length > 0 && exceptions.includes(`skip ${sequence}`));
     try {
       carryOut(event, this);
     } catch (error) {
-      if (error instanceof SetupError) error.place = this.placeOf(kind, target);
+      if (error instanceof SetupError) error.place = this.locationOf(kind, target);
       throw error;
     } finally {
       this.isSkipping = false;
     }
   }
 
-  private placeOf(kind: number, target: number): Place | null {
+  private locationOf(kind: number, target: number): SourceLocation | null {
     const { actions, faultRates, workload } = this.engine.plan;
     if (kind === ACTION) return actions[target].place;
     if (kind === FAULT_RATE) return faultRates[target].place;
@@ -72,7 +72,7 @@ export class Environment<P extends ProtocolTypes> extends EnginePart<P> {
     };
   }
 
-  restore(state: Saved<Environment<P>>): void {
+  restore(state: SnapshotOf<Environment<P>>): void {
     this.actions.restore(state.actions);
     this.churn.restore(state.churn);
     this.workloads.restore(state.workloads);
@@ -80,7 +80,7 @@ export class Environment<P extends ProtocolTypes> extends EnginePart<P> {
   }
 }
 
-function nameOnTape({ sequence, kind, target, peer, extra, payload }: ScenarioEvent): string {
+function scenarioEventKey({ sequence, kind, target, peer, extra, payload }: ScenarioEvent): string {
   if (sequence < 0) return String(target);
   return `${kind} ${target} ${peer} ${extra} ${(payload as EndedSession | null)?.address}`;
 }

@@ -27,17 +27,19 @@ function kind(
 }
 
 /** An event of the scenario. The environment decides first whether it is skipped. */
-function ofScenario(carryOut: Parameters<Engine['environment']['handle']>[1]): EventKind['handle'] {
+function scenarioHandler(carryOut: Parameters<Engine['environment']['handle']>[1]): EventKind['handle'] {
   return (event, { environment }) => environment.handle(event, carryOut);
 }
 
-const onRestart = ofScenario(({ target, extra }, { actions }) => actions.onRestart(target, extra));
-const onAction = ofScenario(({ target }, { actions }) => actions.strikePlanned(target));
-const onActionEnd = ofScenario((event, { actions }) => actions.onEnd(event));
-const onChurn = ofScenario((event, { churn }) => churn.onChurn(event));
-const onSession = ofScenario(({ target, peer, extra }, { churn }) => churn.onSession(target, peer, extra));
-const onWorkload = ofScenario(({ target, peer, extra }, { workloads }) => workloads.onWorkload(target, peer, extra));
-const onFaultRate = ofScenario(({ target }, { actions }) => actions.onFaultRate(target));
+const onRestart = scenarioHandler(({ target, extra }, { actions }) => actions.onRestart(target, extra));
+const onAction = scenarioHandler(({ target }, { actions }) => actions.injectPlanned(target));
+const onActionEnd = scenarioHandler((event, { actions }) => actions.onEnd(event));
+const onChurn = scenarioHandler((event, { churn }) => churn.onChurn(event));
+const onSession = scenarioHandler(({ target, peer, extra }, { churn }) => churn.onSession(target, peer, extra));
+const onWorkload = scenarioHandler(({ target, peer, extra }, { workloads }) =>
+  workloads.onWorkload(target, peer, extra),
+);
+const onFaultRate = scenarioHandler(({ target }, { actions }) => actions.onFaultRate(target));
 
 /** A datagram reaches its receiver. */
 export const DATAGRAM = kind(1, 'datagram', 'pair', (event, { transport }) => transport.onDatagram(event));

@@ -1,4 +1,4 @@
-import type { Saved } from './part.ts';
+import type { SnapshotOf } from './part.ts';
 
 /**
  * A 64-bit hash of a run's events, computed in two 32-bit halves. Runs with equal fingerprints
@@ -50,7 +50,7 @@ export class Fingerprint {
     return { high: this.high, low: this.low };
   }
 
-  restore(state: Saved<Fingerprint>): void {
+  restore(state: SnapshotOf<Fingerprint>): void {
     this.high = state.high;
     this.low = state.low;
   }

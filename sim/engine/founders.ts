@@ -7,16 +7,16 @@ import type { Stream, StreamState } from '../random/stream.ts';
 import { Streams } from '../random/streams.ts';
 import type { Plan } from '../scenario/plan.ts';
 
-interface Founders {
+interface InitialProcesses {
   readonly plan: Plan;
   readonly specs: readonly ProcessSpec[];
   /** The `setup` stream after their draws. */
   readonly random: StreamState;
 }
 
-let last: Founders | null = null;
+let last: InitialProcesses | null = null;
 
-export function foundersOf(plan: Plan): readonly ProcessSpec[] {
+export function createInitialProcesses(plan: Plan): readonly ProcessSpec[] {
   const { config, nodes, participants, seed, system } = plan;
   const random = new Streams(seed).setup;
   const specs = system.membership.populate(config, { nodes, participants, seed, random, absent: new Set() });
@@ -25,16 +25,16 @@ export function foundersOf(plan: Plan): readonly ProcessSpec[] {
 }
 
 /** Those of the last call, once and only for the same plan; otherwise null. @param random continues after them. */
-export function takeFounders(plan: Plan, random: Stream): readonly ProcessSpec[] | null {
+export function takeInitialProcesses(plan: Plan, random: Stream): readonly ProcessSpec[] | null {
   const found = last;
-  if (found === null || !isSame(found.plan, plan)) return null;
+  if (found === null || !hasSameSetup(found.plan, plan)) return null;
   last = null;
   random.restore(found.random);
   return found.specs;
 }
 
 /** A copy of a plan may have another seed, or end earlier. Each loaded plan has its own list of participants. */
-function isSame(one: Plan, other: Plan): boolean {
+function hasSameSetup(one: Plan, other: Plan): boolean {
   return (
     one.participants === other.participants &&
     one.config === other.config &&

@@ -1,5 +1,5 @@
 /** Its constructor returns another object, so a subclass adds its private fields to that one. */
-class Host {
+class FieldCarrier {
   constructor(value: object) {
     // biome-ignore lint/correctness/noConstructorReturn: that is its purpose
     return value;
@@ -10,20 +10,20 @@ class Host {
  * Knows the plain objects with all their parts frozen, which `Object.isFrozen` cannot tell. No
  * other code can see a private field. A WeakSet for all took a third of the time of a hunt.
  */
-class Checked extends Host {
+class FrozenMarker extends FieldCarrier {
   #isPlain = true;
   /** Objects that came frozen: some engines add no field to them. */
   private static readonly others = new WeakSet<object>();
 
   static has(value: object): boolean {
-    return #isPlain in value ? value.#isPlain : !Object.isExtensible(value) && Checked.others.has(value);
+    return #isPlain in value ? value.#isPlain : !Object.isExtensible(value) && FrozenMarker.others.has(value);
   }
 
   static set(value: object, isPlain: boolean): void {
-    if (Object.isExtensible(value)) new Checked(value);
+    if (Object.isExtensible(value)) new FrozenMarker(value);
     else if (#isPlain in value) value.#isPlain = isPlain;
-    else if (isPlain) Checked.others.add(value);
-    else Checked.others.delete(value);
+    else if (isPlain) FrozenMarker.others.add(value);
+    else FrozenMarker.others.delete(value);
   }
 }
 
@@ -40,16 +40,16 @@ export function deepFreeze<T>(value: T): T {
 export function freezeAndCheck(value: unknown): string | null {
   if (typeof value === 'string' || typeof value === 'boolean' || value === null) return null;
   if (typeof value === 'number') return Number.isFinite(value) ? null : ` is ${value}`;
-  if (typeof value === 'object') return Checked.has(value) ? null : freezeObject(value);
+  if (typeof value === 'object') return FrozenMarker.has(value) ? null : freezeObject(value);
   return value === undefined ? ' is undefined' : ` is a ${typeof value}`;
 }
 
 function freezeObject(value: object): string | null {
   if (ArrayBuffer.isView(value)) return ` is a ${value.constructor.name}`;
   // Added before its parts, which may refer to it.
-  Checked.set(value, true);
+  FrozenMarker.set(value, true);
   Object.freeze(value);
-  let found = classOf(value);
+  let found = describeClass(value);
   if (Array.isArray(value)) {
     for (let i = 0; i < value.length; i++) {
       const inner = freezeAndCheck(value[i]);
@@ -61,11 +61,11 @@ function freezeObject(value: object): string | null {
       if (inner !== null) found ??= `.${key}${inner}`;
     }
   }
-  if (found !== null) Checked.set(value, false);
+  if (found !== null) FrozenMarker.set(value, false);
   return found;
 }
 
-function classOf(value: object): string | null {
+function describeClass(value: object): string | null {
   const prototype = Object.getPrototypeOf(value);
   const isPlain = prototype === Object.prototype || prototype === Array.prototype || prototype === null;
   return isPlain ? null : ` is a ${prototype.constructor?.name ?? 'class instance'}`;

@@ -1,11 +1,11 @@
 import type { Address, Kinded, OperationId, ProtocolTypes } from '../contract/protocol-types.ts';
 import type { Judge } from '../contract/system.ts';
 import type { Judgement, OperationRecord, World } from '../contract/world.ts';
-import { thrownBy } from './breakdown.ts';
-import { ById } from './by-id.ts';
-import { Columns, countIn } from './columns.ts';
-import { Log } from './log.ts';
-import type { Saved } from './part.ts';
+import { wrapSystemError } from './breakdown.ts';
+import { IdMap } from './by-id.ts';
+import { Columns, countValues } from './columns.ts';
+import { AppendLog } from './log.ts';
+import type { SnapshotOf } from './part.ts';
 
 export interface EndedRecord<P extends ProtocolTypes> extends OperationRecord<P> {
   readonly endUs: number;
@@ -41,9 +41,9 @@ export class History<P extends ProtocolTypes> {
   private readonly judge: Judge<P, unknown>;
   private readonly measureFromUs: number;
   private readonly keepFirst: number;
-  private readonly running = new ById<Running<P>>();
+  private readonly running = new IdMap<Running<P>>();
   /** In order of their ends. */
-  private readonly kept = new Log<EndedRecord<P>>();
+  private readonly kept = new AppendLog<EndedRecord<P>>();
   /** A cache of `records`. */
   private sorted: readonly OperationRecord<P>[] | null = null;
   /** Whether a check has read the operations. */
@@ -133,7 +133,7 @@ export class History<P extends ProtocolTypes> {
     try {
       judgement = this.judge.verdict(judged, running.judged, unjudged, world);
     } catch (error) {
-      throw thrownBy('the judge', error);
+      throw wrapSystemError('the judge', error);
     }
     return this.end({ id, issuer, operation, startUs, endUs, status, outcome, judgement, startSequence, scripted });
   }
@@ -152,7 +152,7 @@ export class History<P extends ProtocolTypes> {
   /** Counts measured operations with this verdict; without one, all except aborted ones. */
   countEnded(operation: string, verdict?: string): number {
     const isCounted = (name: string) => (verdict === undefined ? name !== ABORTED.verdict : name === verdict);
-    return countIn(this.latencies.all.filter((column) => column.operation === operation && isCounted(column.name)));
+    return countValues(this.latencies.all.filter((column) => column.operation === operation && isCounted(column.name)));
   }
 
   private end(record: EndedRecord<P>): EndedRecord<P> {
@@ -202,7 +202,7 @@ export class History<P extends ProtocolTypes> {
     };
   }
 
-  restore(saved: Saved<History<P>>): void {
+  restore(saved: SnapshotOf<History<P>>): void {
     this.length = saved.length;
     this.steps = saved.steps;
     this.skipped = { ...saved.skipped };

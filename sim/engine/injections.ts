@@ -3,7 +3,7 @@ import type { Action, TimedAction } from '../scenario/plan.ts';
 import type { FaultTally } from './actions.ts';
 import { ACTION } from './event-kind.ts';
 import { hashText } from './fingerprint.ts';
-import type { Saved } from './part.ts';
+import type { SnapshotOf } from './part.ts';
 import { EnginePart } from './part.ts';
 import { queueArrivals } from './path/arrivals.ts';
 
@@ -25,21 +25,21 @@ export class Injections<P extends ProtocolTypes> extends EnginePart<P> {
   get nextUs(): number {
     if (this.nextIndex === this.planned.length) return Infinity;
     const { afterEvent, atUs } = this.engine.plan.actions[this.planned[this.nextIndex]];
-    const { events, tape } = this.engine;
+    const { events, draws: tape } = this.engine;
     const isDue = (afterEvent ?? 0) <= events;
     // A re-run may have fewer or more events, so the time counts.
-    if (tape?.otherwise) return tape.timeOf(String(this.planned[this.nextIndex])) + (isDue ? 0 : 1);
+    if (tape?.intervention) return tape.timeOf(String(this.planned[this.nextIndex])) + (isDue ? 0 : 1);
     return isDue ? atUs : Infinity;
   }
 
   /** Carries out the planned injections that are due. */
-  strike(): void {
+  injectDue(): void {
     const { engine } = this;
     while (this.nextUs <= engine.nowUs) {
       const index = this.planned[this.nextIndex++];
       this.prepare(engine.plan.actions[index].action);
       const event = { sequence: -1, kind: ACTION, target: index, peer: -1, extra: 0, payload: null };
-      engine.environment.handle(event, (_, { actions }) => actions.strikePlanned(index));
+      engine.environment.handle(event, (_, { actions }) => actions.injectPlanned(index));
       queueArrivals(engine);
       if (engine.measurements.checkEachEvent) engine.measurements.check();
     }
@@ -52,12 +52,12 @@ export class Injections<P extends ProtocolTypes> extends EnginePart<P> {
     this.manual = [...this.manual, timed];
     this.prepare(action);
     try {
-      const tally = environment.actions.strikeNow(timed);
+      const tally = environment.actions.injectNow(timed);
       queueArrivals(engine);
       if (measurements.checkEachEvent) measurements.check();
       return tally;
     } catch (error) {
-      engine.recordBreakdown(error);
+      engine.recordViolation(error);
       // The action changed at least one thing.
       return { ...environment.actions.tallies[environment.actions.tallies.length - 1], changed: 1 };
     }
@@ -84,7 +84,7 @@ export class Injections<P extends ProtocolTypes> extends EnginePart<P> {
     return { manual: this.manual, nextIndex: this.nextIndex };
   }
 
-  restore({ manual, nextIndex }: Saved<Injections<P>>): void {
+  restore({ manual, nextIndex }: SnapshotOf<Injections<P>>): void {
     this.manual = manual;
     this.nextIndex = nextIndex;
   }

@@ -3,14 +3,14 @@ import type { Address, ProtocolTypes } from '../contract/protocol-types.ts';
 import type { ProcessSpec } from '../contract/system.ts';
 import type { ProcessControl } from '../faults/fault.ts';
 import type { Plan } from '../scenario/plan.ts';
-import { BrokenRule, callSystem } from './breakdown.ts';
+import { ContractViolationError, callSystem } from './breakdown.ts';
 import { afterWrite, type DiskFault } from './disk.ts';
 import { HELD, SAVED, START } from './event-kind.ts';
 import { ScheduledEvent } from './event-queue.ts';
-import { takeFounders } from './founders.ts';
+import { takeInitialProcesses } from './founders.ts';
 import { deepFreeze } from './freeze.ts';
 import { carriesMessage } from './machines.ts';
-import { observed } from './observer.ts';
+import { toObservedEvent } from './observer.ts';
 import { EnginePart } from './part.ts';
 import type { ProcessRecord } from './process-record.ts';
 
@@ -27,9 +27,9 @@ export class Lifecycle<P extends ProtocolTypes> extends EnginePart<P> implements
       const setup = { nodes, participants, seed, random: engine.streams.setup, absent };
       return callSystem('the membership', () => system.membership.populate(config, setup));
     };
-    const known = engine.freeze ? null : takeFounders(engine.plan as unknown as Plan, engine.streams.setup);
+    const known = engine.freeze ? null : takeInitialProcesses(engine.plan as unknown as Plan, engine.streams.setup);
     for (const spec of known ?? specs(new Set())) this.create(spec as ProcessSpec<P>);
-    this.absent = engine.environment.churn.settle();
+    this.absent = engine.environment.churn.chooseAbsent();
     if (this.absent.size === 0) return;
     // The same processes, but the others do not know those that arrive later.
     engine.streams.setup.restore(atStart);
@@ -38,7 +38,7 @@ export class Lifecycle<P extends ProtocolTypes> extends EnginePart<P> implements
     });
   }
 
-  startFounders(): void {
+  startInitialProcesses(): void {
     for (const process of this.engine.processes.slice()) {
       if (this.absent.has(process.address)) this.postpone(process);
       else this.start(process);
@@ -49,7 +49,10 @@ export class Lifecycle<P extends ProtocolTypes> extends EnginePart<P> implements
     const { engine } = this;
     const role = engine.plan.system.roles[spec.role];
     if (role === undefined)
-      throw new BrokenRule('valid members', `the system ${engine.plan.system.name} has no role ${spec.role}`);
+      throw new ContractViolationError(
+        'valid members',
+        `the system ${engine.plan.system.name} has no role ${spec.role}`,
+      );
     if (engine.freeze) deepFreeze(spec.boot);
     return engine.members.create(spec, role.machine);
   }
@@ -83,7 +86,7 @@ export class Lifecycle<P extends ProtocolTypes> extends EnginePart<P> implements
       const { nowUs, current } = engine;
       const event = new ScheduledEvent(nowUs, -1, START, address, -1, 0, null, current, nowUs);
       const { name, role, host } = process;
-      engine.observer.event({ ...observed(event, engine), started: { name, role, host } });
+      engine.observer.event({ ...toObservedEvent(event, engine), started: { name, role, host } });
     }
     const state = engine.machines.start(process);
     engine.members.started(process, engine.nowUs);
@@ -125,7 +128,7 @@ export class Lifecycle<P extends ProtocolTypes> extends EnginePart<P> implements
   }
 
   exit(process: ProcessRecord<P>): void {
-    if (process.live && !process.isLeaving) this.engine.members.dark.push(process.address);
+    if (process.live && !process.isLeaving) this.engine.members.selfExited.push(process.address);
     this.end(process, 'gone');
   }
 

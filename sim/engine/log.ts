@@ -1,7 +1,7 @@
 const SHIFT = 8;
 
 /** A list that only grows. Its snapshots share chunks of 256 items, so they are small. */
-export class Log<T> {
+export class AppendLog<T> {
   /** All items. Only `push` may change them. */
   readonly items: T[] = [];
   /** Copies of the chunks; null if a chunk has changed since. */
@@ -12,7 +12,7 @@ export class Log<T> {
     this.items.push(item);
   }
 
-  snapshot(): LogState<T> {
+  snapshot(): AppendLogState<T> {
     return this.chunks.map((known, i) => {
       const chunk = known ?? this.items.slice(i << SHIFT, (i + 1) << SHIFT);
       this.chunks[i] = chunk;
@@ -20,7 +20,7 @@ export class Log<T> {
     });
   }
 
-  restore(state: LogState<T>): void {
+  restore(state: AppendLogState<T>): void {
     const { items } = this;
     state.forEach((chunk, i) => {
       if (this.chunks[i] === chunk) return;
@@ -34,4 +34,4 @@ export class Log<T> {
   }
 }
 
-export type LogState<T> = readonly (readonly T[])[];
+export type AppendLogState<T> = readonly (readonly T[])[];

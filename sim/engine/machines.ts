@@ -1,11 +1,11 @@
-import { asyncMistake } from '../contract/async-handler.ts';
+import { asyncHandlerMessage } from '../contract/async-handler.ts';
 import { EffectList } from '../contract/context.ts';
 import type { Effect } from '../contract/effect.ts';
 import type { Input } from '../contract/input.ts';
 import type { Context } from '../contract/machine.ts';
 import type { Address, Kinded, ProtocolTypes } from '../contract/protocol-types.ts';
 import type { Random } from '../random/random.ts';
-import { BrokenRule, errorText, type Rule, ruleOf } from './breakdown.ts';
+import { type ContractRule, ContractViolationError, errorText, ruleViolatedBy } from './breakdown.ts';
 import { afterWrite } from './disk.ts';
 import type { Engine } from './engine.ts';
 import { deepFreeze, freezeAndCheck } from './freeze.ts';
@@ -26,7 +26,7 @@ export class Machines<P extends ProtocolTypes> extends EnginePart<P> {
     try {
       state = machine.start(boot, durable, this.context);
     } catch (error) {
-      throw this.brokenRule(ruleOf(error), `threw on start: ${errorText(error)}`, error);
+      throw this.violationError(ruleViolatedBy(error), `threw on start: ${errorText(error)}`, error);
     }
     this.checkState(state, 'start');
     return state;
@@ -52,7 +52,7 @@ export class Machines<P extends ProtocolTypes> extends EnginePart<P> {
     try {
       after = table.machines[address].handle(before, input, this.context);
     } catch (error) {
-      throw this.brokenRule(ruleOf(error), `threw on ${input.kind}: ${errorText(error)}`, error);
+      throw this.violationError(ruleViolatedBy(error), `threw on ${input.kind}: ${errorText(error)}`, error);
     }
     if (after !== before) {
       this.checkState(after, input.kind);
@@ -116,7 +116,7 @@ export class Machines<P extends ProtocolTypes> extends EnginePart<P> {
     switch (kind) {
       case 'request': {
         if (!(us > 0 && us < Infinity))
-          throw this.brokenRule('valid effects', `sent a request with a time-out of ${us} us`);
+          throw this.violationError('valid effects', `sent a request with a time-out of ${us} us`);
         const timeoutUs = Math.max(1, members.realUs(address, Math.round(us)));
         transport.request(address, target, this.messageOf(effect), tag, timeoutUs);
         break;
@@ -125,7 +125,8 @@ export class Machines<P extends ProtocolTypes> extends EnginePart<P> {
         transport.reply(address, target, this.messageOf(effect));
         break;
       case 'setTimer':
-        if (!(us >= 0 && us < Infinity)) throw this.brokenRule('valid effects', `set the timer ${name} to ${us} us`);
+        if (!(us >= 0 && us < Infinity))
+          throw this.violationError('valid effects', `set the timer ${name} to ${us} us`);
         timers.set(address, value as Kinded, target, members.realUs(address, Math.round(us)));
         break;
       case 'cancelTimer':
@@ -150,25 +151,25 @@ export class Machines<P extends ProtocolTypes> extends EnginePart<P> {
   }
 
   /** An error for a rule that the current process broke. @param what the text after its name. */
-  brokenRule(rule: Rule, what: string, cause?: unknown): BrokenRule {
-    return new BrokenRule(rule, `${this.engine.processes[this.context.self].name} ${what}`, true, cause);
+  violationError(rule: ContractRule, what: string, cause?: unknown): ContractViolationError {
+    return new ContractViolationError(rule, `${this.engine.processes[this.context.self].name} ${what}`, true, cause);
   }
 
   private messageOf({ kind, value }: Effect<P>): Kinded {
     if ((value as Kinded | null)?.kind !== undefined) return value as Kinded;
-    throw this.brokenRule('valid effects', `tried to ${kind} a message without a kind`);
+    throw this.violationError('valid effects', `tried to ${kind} a message without a kind`);
   }
 
   private checkState(state: P['State'], on: string): void {
-    if (state === undefined) throw this.brokenRule('step returns a state', `returned no state on ${on}`);
-    if (state instanceof Promise) throw this.brokenRule('step returns a state', asyncMistake(state, on));
+    if (state === undefined) throw this.violationError('step returns a state', `returned no state on ${on}`);
+    if (state instanceof Promise) throw this.violationError('step returns a state', asyncHandlerMessage(state, on));
     if (this.engine.freeze) this.checkPlain(state, 'state');
   }
 
   private checkPlain(value: unknown, what: string): void {
     const found = freezeAndCheck(value);
     if (found !== null)
-      throw this.brokenRule('plain data', `returned a ${what} that is not plain data: ${what}${found}`);
+      throw this.violationError('plain data', `returned a ${what} that is not plain data: ${what}${found}`);
   }
 }
 

@@ -2,8 +2,8 @@ import type { ProtocolTypes } from '../contract/protocol-types.ts';
 import type { RunSummary, RunTotals } from '../contract/system.ts';
 import { callSystem, checkDeclared } from './breakdown.ts';
 import type { Engine } from './engine.ts';
-import { Monitors, type Watch } from './monitors.ts';
-import type { Saved } from './part.ts';
+import { Monitors, type PropertyMonitor } from './monitors.ts';
+import type { SnapshotOf } from './part.ts';
 import { EnginePart } from './part.ts';
 import { Series } from './series.ts';
 
@@ -46,7 +46,7 @@ export class Measurements<P extends ProtocolTypes> extends EnginePart<P> {
 
   /** Called after the first processes have started. */
   begin(): void {
-    const { judged, plan } = this.engine;
+    const { judgeState: judged, plan } = this.engine;
     if (plan.measureFromUs === 0) this.before = { judged, gauges: {}, sentByKind: {}, processUpUs: 0 };
     this.monitors.touchAll();
     this.check();
@@ -77,7 +77,7 @@ export class Measurements<P extends ProtocolTypes> extends EnginePart<P> {
     this.monitors.checkAtEnd(this.engine, this.report);
   }
 
-  private readonly report = ({ name, holds, lastViolation }: Watch): void => {
+  private readonly report = ({ name, holds, lastViolation }: PropertyMonitor): void => {
     const message = holds === true ? null : (lastViolation?.message ?? null);
     this.engine.observer?.property?.(name, holds === true, message);
   };
@@ -107,12 +107,12 @@ export class Measurements<P extends ProtocolTypes> extends EnginePart<P> {
   }
 
   private totalsNow(): RunTotals {
-    const { judged, counters, members, nowUs } = this.engine;
+    const { judgeState: judged, counters, members, nowUs } = this.engine;
     return { judged, gauges: this.gauges(), sentByKind: counters.sentByKind(), processUpUs: members.upUs(nowUs) };
   }
 
   private gauges(): Readonly<Record<string, number>> {
-    const { plan, world, judged } = this.engine;
+    const { plan, world, judgeState: judged } = this.engine;
     const gauges = callSystem('a gauge', () => plan.system.gauges?.(world, judged) ?? {});
     for (const name of Object.keys(gauges)) checkDeclared('gauge', name, plan.system.metrics);
     return gauges;
@@ -120,7 +120,7 @@ export class Measurements<P extends ProtocolTypes> extends EnginePart<P> {
 
   /** The summary of the run so far. */
   summary(): RunSummary<P, unknown> {
-    const { world, judged, plan, counters, history, lastDisturbanceUs, members, nowUs } = this.engine;
+    const { world, judgeState: judged, plan, counters, history, lastDisturbanceUs, members, nowUs } = this.engine;
     const holdsSinceUs: Record<string, number | null> = {};
     for (const watch of this.monitors.all) holdsSinceUs[watch.name] = watch.holds === true ? watch.sinceUs : null;
     // The measured time has not begun, so there is nothing to measure.
@@ -151,7 +151,7 @@ export class Measurements<P extends ProtocolTypes> extends EnginePart<P> {
     };
   }
 
-  restore(state: Saved<Measurements<P>>): void {
+  restore(state: SnapshotOf<Measurements<P>>): void {
     this.monitors.restore(state.monitors);
     this.series.restore(state.series);
     this.nextCheckUs = state.nextCheckUs;

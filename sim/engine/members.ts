@@ -2,8 +2,8 @@ import type { Machine } from '../contract/machine.ts';
 import type { Address, ProtocolTypes } from '../contract/protocol-types.ts';
 import type { ProcessSpec, Selectors } from '../contract/system.ts';
 import type { ProcessView } from '../contract/world.ts';
-import { BrokenRule, callSystem } from './breakdown.ts';
-import type { Saved } from './part.ts';
+import { ContractViolationError, callSystem } from './breakdown.ts';
+import type { SnapshotOf } from './part.ts';
 import { Host, ProcessRecord, ProcessTable } from './process-record.ts';
 
 /** All processes, past and present, and their hosts. */
@@ -14,7 +14,7 @@ export class Members<P extends ProtocolTypes = ProtocolTypes> {
   /** The live processes, in an order that only the run determines. */
   readonly live: Address[] = [];
   /** Processes that gave up: they ended by themselves, although they were not asked to leave. */
-  readonly dark: Address[] = [];
+  readonly selfExited: Address[] = [];
   private sharedHosts = false;
   private readonly names = new Map<string, Address>();
   /** Whether any clock was ever wrong. */
@@ -35,8 +35,8 @@ export class Members<P extends ProtocolTypes = ProtocolTypes> {
   /** Creates a process without starting it. */
   create(spec: ProcessSpec<P>, machine: Machine<P>): ProcessRecord<P> {
     const address = this.processes.length;
-    const name = spec.name ?? freeName(spec.role, address, this);
-    if (this.names.has(name)) throw new BrokenRule('valid members', `two processes are named ${name}`);
+    const name = spec.name ?? unusedName(spec.role, address, this);
+    if (this.names.has(name)) throw new ContractViolationError('valid members', `two processes are named ${name}`);
     const hostName = spec.host ?? name;
     let host = this.hosts.get(hostName);
     if (host === undefined) {
@@ -77,8 +77,8 @@ export class Members<P extends ProtocolTypes = ProtocolTypes> {
     process.startedAtUs = nowUs;
     process.liveIndex = this.live.push(process.address) - 1;
     process.isLeaving = false;
-    const place = this.dark.indexOf(process.address);
-    if (place >= 0) this.dark.splice(place, 1);
+    const place = this.selfExited.indexOf(process.address);
+    if (place >= 0) this.selfExited.splice(place, 1);
   }
 
   ended(process: ProcessRecord<P>, status: 'down' | 'gone', nowUs: number): void {
@@ -124,12 +124,12 @@ export class Members<P extends ProtocolTypes = ProtocolTypes> {
       })),
       hosts: [...this.hosts.values()].map((host) => ({ host, state: { ...host } })),
       live: this.live.slice(),
-      dark: this.dark.slice(),
+      dark: this.selfExited.slice(),
       endedUpUs: this.endedUpUs,
     };
   }
 
-  restore(saved: Saved<Members<P>>): void {
+  restore(saved: SnapshotOf<Members<P>>): void {
     this.processes.length = 0;
     this.names.clear();
     for (const { record, state } of saved.processes) {
@@ -146,14 +146,14 @@ export class Members<P extends ProtocolTypes = ProtocolTypes> {
     }
     this.live.length = 0;
     for (const address of saved.live) this.live.push(address);
-    this.dark.length = 0;
-    this.dark.push(...saved.dark);
+    this.selfExited.length = 0;
+    this.selfExited.push(...saved.dark);
     this.endedUpUs = saved.endedUpUs;
   }
 }
 
 /** `peer-7`; if the scenario gave this name to another process, the next free one. */
-export function freeName(role: string, address: Address, others: { named(name: string): unknown }): string {
+export function unusedName(role: string, address: Address, others: { named(name: string): unknown }): string {
   let number = address;
   while (others.named(`${role}-${number}`) !== undefined) number++;
   return `${role}-${number}`;

@@ -1,10 +1,10 @@
 import type { Address, ProtocolTypes } from '../contract/protocol-types.ts';
 import type { Property } from '../contract/system.ts';
-import { type Violation, violationOf } from '../contract/violation.ts';
+import { checkProperty, type Violation } from '../contract/violation.ts';
 import type { World } from '../contract/world.ts';
 import { callSystem } from './breakdown.ts';
 import type { Engine } from './engine.ts';
-import type { Saved } from './part.ts';
+import type { SnapshotOf } from './part.ts';
 
 /** A violation when it was first observed, with the states of its processes. */
 export interface ObservedViolation {
@@ -22,7 +22,7 @@ export interface Interval {
 }
 
 /** The results for one property so far. */
-export interface Watch {
+export interface PropertyMonitor {
   readonly name: string;
   /** Null before the first check. */
   readonly holds: boolean | null;
@@ -51,7 +51,7 @@ export interface Watch {
  */
 export class Monitors<P extends ProtocolTypes> {
   private readonly properties: readonly (readonly [string, Property<P>])[];
-  private watches: Watch[];
+  private watches: PropertyMonitor[];
   private dirty: boolean[];
   /** Whether the last check of the property has read operations. */
   private readsOperations: boolean[];
@@ -80,7 +80,7 @@ export class Monitors<P extends ProtocolTypes> {
     }));
   }
 
-  get all(): readonly Watch[] {
+  get all(): readonly PropertyMonitor[] {
     return this.watches;
   }
 
@@ -110,14 +110,14 @@ export class Monitors<P extends ProtocolTypes> {
   }
 
   /** Checks the marked properties, and reports those that changed. */
-  check(run: Engine<P>, changed: (watch: Watch) => void): void {
+  check(run: Engine<P>, changed: (watch: PropertyMonitor) => void): void {
     if (!this.anyDirty) return;
     this.anyDirty = false;
     for (let i = 0; i < this.dirty.length; i++) {
       if (!this.dirty[i]) continue;
       this.dirty[i] = false;
       const before = this.watches[i];
-      const after = updated(before, this.violationNow(i, run), run);
+      const after = applyCheck(before, this.violationNow(i, run), run);
       this.watches[i] = after;
       if (after.holds !== before.holds) changed(after);
     }
@@ -127,25 +127,25 @@ export class Monitors<P extends ProtocolTypes> {
    * Checks the properties that read the time once more, at the end of the run: they may have changed
    * since the last event that touched them. A check that finds nothing new does not count.
    */
-  checkAtEnd(run: Engine<P>, changed: (watch: Watch) => void): void {
+  checkAtEnd(run: Engine<P>, changed: (watch: PropertyMonitor) => void): void {
     this.check(run, changed);
     for (let i = 0; i < this.readsTime.length; i++) {
       if (!this.readsTime[i]) continue;
       const before = this.watches[i];
-      const after = updated(before, this.violationNow(i, run), run);
+      const after = applyCheck(before, this.violationNow(i, run), run);
       if (after.holds === before.holds) continue;
       this.watches[i] = after;
       changed(after);
     }
   }
 
-  private violationNow(index: number, { world, judged, history }: Engine<P>): Violation | null {
+  private violationNow(index: number, { world, judgeState: judged, history }: Engine<P>): Violation | null {
     const { reads } = world;
     const [name, property] = this.properties[index];
     reads.operations = false;
     reads.messages = false;
     reads.time = false;
-    const violation = callSystem(`the property "${name}"`, () => violationOf(property, world, judged));
+    const violation = callSystem(`the property "${name}"`, () => checkProperty(property, world, judged));
     this.readsOperations[index] = reads.operations;
     this.readsTime[index] = reads.time;
     // Each event can change the messages in flight.
@@ -163,7 +163,7 @@ export class Monitors<P extends ProtocolTypes> {
     };
   }
 
-  restore(state: Saved<Monitors<P>>): void {
+  restore(state: SnapshotOf<Monitors<P>>): void {
     this.watches = state.watches.slice();
     this.dirty = state.dirty.slice();
     this.readsOperations = state.readsOperations.slice();
@@ -178,11 +178,11 @@ const FORGOTTEN: Violation = {
   gaveUp: true,
 };
 
-function updated<P extends ProtocolTypes>(
-  watch: Watch,
+function applyCheck<P extends ProtocolTypes>(
+  watch: PropertyMonitor,
   violation: Violation | null,
   { world, events }: Engine<P>,
-): Watch {
+): PropertyMonitor {
   const { nowUs } = world;
   const checks = watch.checks + 1;
   if (violation?.gaveUp === true) {
@@ -191,7 +191,7 @@ function updated<P extends ProtocolTypes>(
   }
   const holds = violation === null;
   const lastViolation = violation ?? watch.lastViolation;
-  if (holds === watch.holds) return checkedAgain(watch, nowUs, lastViolation);
+  if (holds === watch.holds) return countUnchangedCheck(watch, nowUs, lastViolation);
   const observed = violation === null ? null : withStates(violation, world, events);
   const broke = watch.everHeld ? observed : null;
   return {
@@ -214,7 +214,11 @@ function updated<P extends ProtocolTypes>(
 }
 
 /** Written out, since nearly every check ends here: a spread would take longer than most checks. */
-function checkedAgain(watch: Watch, checkedUs: number, lastViolation: Violation | null): Watch {
+function countUnchangedCheck(
+  watch: PropertyMonitor,
+  checkedUs: number,
+  lastViolation: Violation | null,
+): PropertyMonitor {
   const { name, holds, sinceUs, everHeld, firstViolation, firstBreak, lastBreak, trueIntervals, gaveUp } = watch;
   return {
     name,
@@ -234,7 +238,7 @@ function checkedAgain(watch: Watch, checkedUs: number, lastViolation: Violation 
 
 /** The violation at that time, if the watch still has it. */
 export function violationAt(
-  { firstViolation, firstBreak, lastBreak }: Watch,
+  { firstViolation, firstBreak, lastBreak }: PropertyMonitor,
   timeUs: number,
 ): ObservedViolation | null {
   return [firstViolation, firstBreak, lastBreak].find((observed) => observed?.timeUs === timeUs) ?? null;

@@ -8,9 +8,9 @@ import type { Streams } from '../random/streams.ts';
 import type { LinkRule, NetworkPlan, Selector } from '../scenario/plan.ts';
 import { contains } from './address-set.ts';
 import type { Members } from './members.ts';
-import type { Saved } from './part.ts';
+import type { SnapshotOf } from './part.ts';
 import { transmissionUs } from './path/access-lines.ts';
-import type { SharedLine } from './path/fair-shares.ts';
+import type { SharedLink } from './path/fair-shares.ts';
 import { linkKey } from './path/model.ts';
 import { Path } from './path/path.ts';
 import type { ProcessRecord } from './process-record.ts';
@@ -26,7 +26,7 @@ export interface Link {
 }
 
 /** A link rule of the scenario, with the processes at each end by address. */
-interface Rule {
+interface ResolvedLinkRule {
   readonly rule: LinkRule;
   readonly from: boolean[];
   readonly to: boolean[];
@@ -50,7 +50,7 @@ export class Network {
   /** `byRegion[from][to]`, or null without regions. */
   private readonly byRegion: readonly (readonly Link[])[] | null;
   private regionOf: number[] = [];
-  private rules: readonly Rule[] = [];
+  private rules: readonly ResolvedLinkRule[] = [];
   /** The selectors of the regions, with `any` already drawn. */
   private placement: readonly { readonly region: number; readonly who: Selector }[] = [];
   private busyUntilUs = new Map<number, number>();
@@ -112,7 +112,7 @@ export class Network {
 
   /** The link between processes on different hosts. Valid until the next call. */
   link(from: Address, to: Address): Link {
-    const base = this.usualLink(from, to);
+    const base = this.baseLink(from, to);
     if (this.rules.length === 0 && this.degradations.length === 0) return base;
     const link = this.scratch;
     link.latency = base.latency;
@@ -121,7 +121,7 @@ export class Network {
     link.bandwidth = base.bandwidth;
     const inRounds = this.plan.roundUs !== null;
     for (const each of this.rules) {
-      if (!isOn(each, from, to)) continue;
+      if (!appliesTo(each, from, to)) continue;
       const { rule } = each;
       if (rule.loss !== undefined) link.loss = rule.loss;
       if (rule.duplicate !== undefined) link.duplicate = rule.duplicate;
@@ -139,27 +139,27 @@ export class Network {
   }
 
   /** Without link rules and faults. */
-  private usualLink(from: Address, to: Address): Link {
+  private baseLink(from: Address, to: Address): Link {
     const { byRegion, regionOf } = this;
     return byRegion === null ? this.defaultLink : byRegion[regionOf[from] ?? 0][regionOf[to] ?? 0];
   }
 
   /** Whether the size of a packet on this link matters. */
-  weighs(link: Link): boolean {
-    return link.bandwidth !== null || this.path.lines !== null;
+  limitsBandwidth(link: Link): boolean {
+    return link.bandwidth !== null || this.path.accessLinks !== null;
   }
 
   /** All limits that a file meets on this link. */
-  linesOf({ bandwidth }: Link, from: Address, to: Address): readonly SharedLine[] {
-    const lines = this.path.linesBetween(from, to);
+  bottlenecks({ bandwidth }: Link, from: Address, to: Address): readonly SharedLink[] {
+    const lines = this.path.accessLinksBetween(from, to);
     return bandwidth === null ? lines : [...lines, { name: `${from} to ${to}`, bitsPerSecond: bandwidth }];
   }
 
   /** The mean delay between processes on different hosts, without faults and queues. */
   meanDelayUs(from: Address, to: Address): number {
     if (this.plan.roundUs !== null) return 0;
-    let { latency } = this.usualLink(from, to);
-    for (const each of this.rules) if (isOn(each, from, to)) latency = each.rule.latency ?? latency;
+    let { latency } = this.baseLink(from, to);
+    for (const each of this.rules) if (appliesTo(each, from, to)) latency = each.rule.latency ?? latency;
     return this.path.distanceUs(from, to) + meanUs(latency);
   }
 
@@ -251,29 +251,29 @@ export class Network {
       cuts: this.cuts,
       degradations: this.degradations,
       regionOf: this.regionOf.slice(),
-      rules: this.rules.map(copyOf),
+      rules: this.rules.map(copyRule),
       busyUntilUs: [...this.busyUntilUs],
       path: this.path.snapshot(),
     };
   }
 
-  restore(state: Saved<Network>): void {
+  restore(state: SnapshotOf<Network>): void {
     this.cuts = state.cuts;
     this.degradations = state.degradations;
     this.regionOf = state.regionOf.slice();
-    this.rules = state.rules.map(copyOf);
+    this.rules = state.rules.map(copyRule);
     this.busyUntilUs = new Map(state.busyUntilUs);
     this.path.restore(state.path);
     this.updateUniformDelay();
   }
 }
 
-function copyOf({ rule, from, to }: Rule): Rule {
+function copyRule({ rule, from, to }: ResolvedLinkRule): ResolvedLinkRule {
   return { rule, from: from.slice(), to: to.slice() };
 }
 
 /** Whether the rule is about packets from one to the other. */
-function isOn({ rule, from: senders, to: receivers }: Rule, from: Address, to: Address): boolean {
+function appliesTo({ rule, from: senders, to: receivers }: ResolvedLinkRule, from: Address, to: Address): boolean {
   return (senders[from] && receivers[to]) || (rule.bothWays && senders[to] && receivers[from]);
 }
 

@@ -2,7 +2,7 @@ import type { Effect } from '../contract/effect.ts';
 import type { Input } from '../contract/input.ts';
 import type { Address, Kinded, OperationId, ProtocolTypes } from '../contract/protocol-types.ts';
 import type { OperationRecord, ProcessView } from '../contract/world.ts';
-import type { Breakdown } from './breakdown.ts';
+import type { ContractViolation } from './breakdown.ts';
 import type { DropReason } from './counters.ts';
 import type { Engine } from './engine.ts';
 import { EVENTS, isMessage, TIMER } from './event-kind.ts';
@@ -40,7 +40,7 @@ export interface Observer {
   /** A watched property became true or false. */
   property?(name: string, holds: boolean, message: string | null): void;
   /** The system under test broke a rule of the contract, which ends the run. */
-  brokeDown?(breakdown: Breakdown): void;
+  brokeDown?(breakdown: ContractViolation): void;
 }
 
 export interface ObservedEvent {
@@ -75,7 +75,7 @@ export interface ObservedDrop {
   readonly message: Kinded;
 }
 
-export function observed<P extends ProtocolTypes>(
+export function toObservedEvent<P extends ProtocolTypes>(
   event: ScheduledEvent,
   { events, history }: Engine<P>,
 ): ObservedEvent {

@@ -20,7 +20,7 @@ export class Operations<P extends ProtocolTypes> extends EnginePart<P> {
 
   private begin(operation: P['Operation'], issuer: Address, scripted: boolean): OperationId {
     const { engine } = this;
-    const record = engine.history.begin(operation, issuer, engine.nowUs, engine.current, engine.judged, scripted);
+    const record = engine.history.begin(operation, issuer, engine.nowUs, engine.current, engine.judgeState, scripted);
     engine.measurements.monitors.touchOperations();
     if (engine.plan.system.judge.begins?.(operation) ?? true) engine.observe({ kind: 'began', record });
     engine.observer?.began?.(record as OperationRecord);
@@ -28,12 +28,12 @@ export class Operations<P extends ProtocolTypes> extends EnginePart<P> {
   }
 
   complete(address: Address, id: OperationId, outcome: P['Outcome']): void {
-    const { history, machines, measurements, plan, nowUs, judged, world } = this.engine;
+    const { history, machines, measurements, plan, nowUs, judgeState: judged, world } = this.engine;
     const issuer = history.issuerOfPending(id);
     // Scripted steps have no client, and second answers are ignored.
     if (issuer < 0) return;
     if (issuer !== address)
-      throw machines.brokenRule('valid effects', `completed operation ${id}, which was issued at another process`);
+      throw machines.violationError('valid effects', `completed operation ${id}, which was issued at another process`);
     const record = history.complete(id, outcome, nowUs, judged, world);
     measurements.monitors.touchOperations();
     checkDeclared('verdict', record.judgement.verdict, plan.system.judge.verdicts);

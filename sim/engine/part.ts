@@ -11,4 +11,4 @@ export class EnginePart<P extends ProtocolTypes> {
 }
 
 /** What a checkpoint keeps of a part of the run. */
-export type Saved<Part extends { snapshot(): unknown }> = Readonly<ReturnType<Part['snapshot']>>;
+export type SnapshotOf<Part extends { snapshot(): unknown }> = Readonly<ReturnType<Part['snapshot']>>;

@@ -1,13 +1,13 @@
 /** Which processes are there at time 0, and when the others arrive. */
 import type { Address, ProtocolTypes } from '../contract/protocol-types.ts';
 import { SetupError } from '../contract/system.ts';
-import { meanUs, restUs } from '../random/equilibrium.ts';
+import { meanUs, residualUs } from '../random/equilibrium.ts';
 import type { ChurnPlan, SessionsPlan } from '../scenario/plan.ts';
 import type { Engine } from './engine.ts';
 import type { ProcessRecord } from './process-record.ts';
 
 /** A share E[length] / (E[length] + E[downtime]) is up. The others come after the rest of their down time. */
-export function awayInEquilibrium<P extends ProtocolTypes>(
+export function drawAbsentInEquilibrium<P extends ProtocolTypes>(
   { length, downtime }: SessionsPlan,
   keep: number,
   members: readonly ProcessRecord<P>[],
@@ -17,22 +17,22 @@ export function awayInEquilibrium<P extends ProtocolTypes>(
   const isAway = members.map(() => !streams.churn.chance(share));
   const away = members.filter((_, i) => isAway[i]);
   const most = Math.max(0, members.length - keep);
-  return new Map(away.slice(0, most).map(({ address }) => [address, restUs(downtime, streams.churn)]));
+  return new Map(away.slice(0, most).map(({ address }) => [address, residualUs(downtime, streams.churn)]));
 }
 
 /** When processes come and go, by their addresses. */
-export type Changes = ReadonlyMap<Address, readonly number[]>;
+export type SessionChanges = ReadonlyMap<Address, readonly number[]>;
 
 /**
  * Finds the processes of a trace. If the trace has the names of processes, it is about those.
  * Otherwise its first participant is the first process, and so on.
  * @throws SetupError if only some of its names are those of processes.
  */
-export function tracedChanges<P extends ProtocolTypes>(
+export function resolveSessionTrace<P extends ProtocolTypes>(
   { trace, place }: ChurnPlan,
   members: readonly ProcessRecord<P>[],
   engine: Engine<P>,
-): Changes {
+): SessionChanges {
   if (trace === null) return new Map();
   const { file, processes } = trace;
   const unknown = processes.filter(({ name }) => engine.members.named(name) === undefined);

@@ -5,7 +5,7 @@ import type { Address, ProtocolTypes } from '../contract/protocol-types.ts';
 import type { ProcessStatus, ProcessView } from '../contract/world.ts';
 import type { Stream } from '../random/stream.ts';
 import type { DiskFault } from './disk.ts';
-import type { Saved } from './part.ts';
+import type { SnapshotOf } from './part.ts';
 
 /** A computer with its own clock, on which processes run. */
 export class Host {
@@ -45,7 +45,7 @@ export class Host {
 }
 
 /** A waiting input. A timer's id allows it to be cancelled. */
-export interface Held<P extends ProtocolTypes> {
+export interface HeldInput<P extends ProtocolTypes> {
   readonly input: Input<P> | RestOfStep<P>;
   readonly timerId: number;
 }
@@ -95,13 +95,13 @@ export class ProcessTable<P extends ProtocolTypes> {
     const gates = new Uint8Array(2 * this.gates.length);
     gates.set(this.gates);
     this.gates = gates;
-    this.incarnations = grown(this.incarnations);
-    this.firstRequest = grown(this.firstRequest);
-    this.firstAccepted = grown(this.firstAccepted);
+    this.incarnations = doubleCapacity(this.incarnations);
+    this.firstRequest = doubleCapacity(this.firstRequest);
+    this.firstAccepted = doubleCapacity(this.firstAccepted);
   }
 }
 
-function grown(column: Int32Array<ArrayBuffer>): Int32Array<ArrayBuffer> {
+function doubleCapacity(column: Int32Array<ArrayBuffer>): Int32Array<ArrayBuffer> {
   const wider = new Int32Array(2 * column.length);
   wider.set(column);
   return wider;
@@ -112,7 +112,7 @@ export class ProcessRecord<P extends ProtocolTypes = ProtocolTypes> implements P
   readonly address: Address;
   private readonly table: ProcessTable<P>;
   private index = -1;
-  private waiting: Held<P>[] | null = null;
+  private waiting: HeldInput<P>[] | null = null;
   readonly hostRecord: Host;
   status: ProcessStatus = 'down';
   durable: P['Durable'] | null = null;
@@ -177,11 +177,11 @@ export class ProcessRecord<P extends ProtocolTypes = ProtocolTypes> implements P
   }
 
   /** Inputs that wait because of a pause or a slow disk. Null if none can wait; not null during a pause. */
-  get held(): Held<P>[] | null {
+  get held(): HeldInput<P>[] | null {
     return this.waiting;
   }
 
-  set held(held: Held<P>[] | null) {
+  set held(held: HeldInput<P>[] | null) {
     this.waiting = held;
     this.setGate();
   }
@@ -200,7 +200,7 @@ export class ProcessRecord<P extends ProtocolTypes = ProtocolTypes> implements P
   }
 
   forgetHeldTimer(kind: string, id: number): void {
-    const isOther = ({ input, timerId }: Held<P>) =>
+    const isOther = ({ input, timerId }: HeldInput<P>) =>
       input.kind !== 'timer' || timerId !== id || input.timer.kind !== kind;
     this.waiting &&= this.waiting.filter(isOther);
   }
@@ -216,7 +216,7 @@ export class ProcessRecord<P extends ProtocolTypes = ProtocolTypes> implements P
     };
   }
 
-  restore({ fields, stream, held, disk, isWriting }: Saved<ProcessRecord<P>>): void {
+  restore({ fields, stream, held, disk, isWriting }: SnapshotOf<ProcessRecord<P>>): void {
     // On another branch, this address may have belonged to another process.
     this.table.add(this);
     Object.assign(this, fields, { disk, isWriting });

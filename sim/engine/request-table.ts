@@ -1,6 +1,6 @@
 import type { Address, Kinded, ProtocolTypes, RequestId } from '../contract/protocol-types.ts';
 import type { ScheduledEvent } from './event-queue.ts';
-import type { Saved } from './part.ts';
+import type { SnapshotOf } from './part.ts';
 import type { ProcessTable } from './process-record.ts';
 
 /** A request that still waits for an answer. */
@@ -148,7 +148,7 @@ export class RequestTable {
     };
   }
 
-  restore(state: Saved<RequestTable>): void {
+  restore(state: SnapshotOf<RequestTable>): void {
     this.slots = state.slots.map((request) => request?.copy() ?? null);
     this.uses = state.uses.slice();
     this.free = state.free.slice();

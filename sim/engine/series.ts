@@ -1,5 +1,5 @@
-import { Log } from './log.ts';
-import type { Saved } from './part.ts';
+import { AppendLog } from './log.ts';
+import type { SnapshotOf } from './part.ts';
 
 /** Time series of gauges: one sample in each period of virtual time. */
 export class Series {
@@ -7,8 +7,8 @@ export class Series {
   readonly timesUs: readonly number[];
   /** By gauge name. Missing samples are NaN. */
   readonly values = new Map<string, readonly number[]>();
-  private readonly times = new Log<number>();
-  private readonly columns = new Map<string, Log<number>>();
+  private readonly times = new AppendLog<number>();
+  private readonly columns = new Map<string, AppendLog<number>>();
 
   constructor(periodUs: number) {
     this.periodUs = periodUs;
@@ -26,7 +26,7 @@ export class Series {
     for (const column of this.columns.values()) if (column.items.length === length) column.push(Number.NaN);
   }
 
-  private addColumn(name: string, column = new Log<number>()): Log<number> {
+  private addColumn(name: string, column = new AppendLog<number>()): AppendLog<number> {
     this.columns.set(name, column);
     this.values.set(name, column.items);
     return column;
@@ -39,7 +39,7 @@ export class Series {
     };
   }
 
-  restore(state: Saved<Series>): void {
+  restore(state: SnapshotOf<Series>): void {
     this.times.restore(state.times);
     const before = new Map(this.columns);
     this.columns.clear();

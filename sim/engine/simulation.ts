@@ -3,16 +3,16 @@ import type { RunSummary } from '../contract/system.ts';
 import type { OperationRecord, World } from '../contract/world.ts';
 import type { Plan, TimedAction } from '../scenario/plan.ts';
 import type { FaultTally } from './actions.ts';
-import { type Breakdown, breakdownText } from './breakdown.ts';
-import { type Checkpoint, checkpointOf, restore } from './checkpoint.ts';
+import { type ContractViolation, formatContractViolation } from './breakdown.ts';
+import { type Checkpoint, restoreCheckpoint, takeCheckpoint } from './checkpoint.ts';
 import type { ChurnTally } from './churn.ts';
 import type { Counters } from './counters.ts';
 import { Engine, type SimulationOptions } from './engine.ts';
 import type { History } from './history.ts';
-import type { Watch } from './monitors.ts';
+import type { PropertyMonitor } from './monitors.ts';
 import type { Series } from './series.ts';
 import type { ShortTimeout } from './short-timeouts.ts';
-import type { Tape } from './tape.ts';
+import type { RecordedDraws } from './tape.ts';
 import type { PendingTimer } from './timers.ts';
 
 /** An error of the engine, or a breakdown in `Simulation.run`, with its place in the run. */
@@ -58,8 +58,8 @@ export class Simulation<P extends ProtocolTypes = ProtocolTypes> {
   }
 
   /** The rule that the system broke, which ended the run; null if the run can continue. */
-  get breakdown(): Breakdown | null {
-    return this.engine.breakdown;
+  get breakdown(): ContractViolation | null {
+    return this.engine.contractViolation;
   }
 
   /** Time-outs that were shorter than the round trips that they covered, by kind of request. */
@@ -72,7 +72,7 @@ export class Simulation<P extends ProtocolTypes = ProtocolTypes> {
   }
 
   get judged(): unknown {
-    return this.engine.judged;
+    return this.engine.judgeState;
   }
 
   /** Operations by id; in a long run only a sample (see `keepFirst`). `ended` counts all. */
@@ -95,7 +95,7 @@ export class Simulation<P extends ProtocolTypes = ProtocolTypes> {
     return this.engine.environment.unserved;
   }
 
-  get watches(): readonly Watch[] {
+  get watches(): readonly PropertyMonitor[] {
     return this.engine.measurements.monitors.all;
   }
 
@@ -163,7 +163,9 @@ export class Simulation<P extends ProtocolTypes = ProtocolTypes> {
     this.engine.advance(this.plan.durationUs, Infinity);
     const { breakdown, events, nowUs, plan } = this;
     if (breakdown !== null)
-      throw new SimulationError(`${breakdownText(breakdown)} (event ${events}, at ${nowUs} us, seed ${plan.seed})`);
+      throw new SimulationError(
+        `${formatContractViolation(breakdown)} (event ${events}, at ${nowUs} us, seed ${plan.seed})`,
+      );
   }
 
   /** Carries out an action before the next event. A plan with `injections` gives the same run. */
@@ -172,8 +174,8 @@ export class Simulation<P extends ProtocolTypes = ProtocolTypes> {
   }
 
   /** From now on, this tape records what chance decides, or repeats it. */
-  setTape(tape: Tape | null): void {
-    this.engine.tape = tape;
+  setTape(tape: RecordedDraws | null): void {
+    this.engine.draws = tape;
   }
 
   /** The summary of the run so far. */
@@ -182,11 +184,11 @@ export class Simulation<P extends ProtocolTypes = ProtocolTypes> {
   }
 
   snapshot(): Checkpoint {
-    return checkpointOf(this.engine);
+    return takeCheckpoint(this.engine);
   }
 
   /** Returns to a checkpoint of this simulation: earlier, later, or on another branch. */
   restore(checkpoint: Checkpoint): void {
-    restore(this.engine, checkpoint);
+    restoreCheckpoint(this.engine, checkpoint);
   }
 }

@@ -1,5 +1,5 @@
 import type { Kinded, ProtocolTypes } from '../contract/protocol-types.ts';
-import { BrokenRule } from './breakdown.ts';
+import { ContractViolationError } from './breakdown.ts';
 import type { Engine } from './engine.ts';
 import { isMessage, TIMER } from './event-kind.ts';
 import type { ScheduledEvent } from './event-queue.ts';
@@ -9,15 +9,15 @@ import type { ScheduledEvent } from './event-queue.ts';
  * without latency, each process may send several messages to each other one.
  */
 const EVENTS_AT_ONE_INSTANT = 1_000_000;
-const EVENTS_OF_EACH_PAIR = 20;
-const MOST_EVENTS_AT_ONE_INSTANT = 20_000_000;
+const EVENTS_PER_PAIR = 20;
+const MAX_EVENTS_AT_ONE_INSTANT = 20_000_000;
 
 /**
  * More timers than this that are set and fire at the same time mean a timer that always sets itself
- * again. A large run may have `TIMERS_OF_EACH` for each process.
+ * again. A large run may have `TIMERS_PER_PROCESS` for each process.
  */
 const TIMERS_AT_ONE_INSTANT = 100_000;
-const TIMERS_OF_EACH = 100;
+const TIMERS_PER_PROCESS = 100;
 
 /** Called for each event at the same time as the last one. Ends a run in which time no longer advances. */
 export function checkTimeAdvances<P extends ProtocolTypes>(event: ScheduledEvent, engine: Engine<P>): void {
@@ -28,16 +28,19 @@ export function checkTimeAdvances<P extends ProtocolTypes>(event: ScheduledEvent
   const { processes } = engine;
   if (
     kind === TIMER &&
-    engine.timersAtThisInstant > Math.max(TIMERS_AT_ONE_INSTANT, TIMERS_OF_EACH * processes.length)
+    engine.timersAtThisInstant > Math.max(TIMERS_AT_ONE_INSTANT, TIMERS_PER_PROCESS * processes.length)
   ) {
     const timer = `the timer ${(payload as Kinded).kind} of ${processes[target].name}`;
-    throw new BrokenRule('time advances', `${timer} fires forever at one time: it is always set again without a delay`);
+    throw new ContractViolationError(
+      'time advances',
+      `${timer} fires forever at one time: it is always set again without a delay`,
+    );
   }
-  const ofPairs = Math.min(EVENTS_OF_EACH_PAIR * processes.length * processes.length, MOST_EVENTS_AT_ONE_INSTANT);
+  const ofPairs = Math.min(EVENTS_PER_PAIR * processes.length * processes.length, MAX_EVENTS_AT_ONE_INSTANT);
   const most = Math.max(EVENTS_AT_ONE_INSTANT, ofPairs);
   if (engine.eventsAtThisInstant <= most) return;
   const last = isMessage(event)
     ? `: ${processes[peer].name} and ${processes[target].name} keep sending ${(payload as Kinded).kind}`
     : '';
-  throw new BrokenRule('time advances', `there are more than ${most} events at one time${last}`);
+  throw new ContractViolationError('time advances', `there are more than ${most} events at one time${last}`);
 }

@@ -6,7 +6,7 @@ import type { DropReason } from './counters.ts';
 import { ACCEPT, CONNECT, DATAGRAM, FAILURE, isMessage, REPLY, REQUEST, RETRANSMIT, TIMEOUT } from './event-kind.ts';
 import type { ScheduledEvent } from './event-queue.ts';
 import { carriesMessage } from './machines.ts';
-import type { Saved } from './part.ts';
+import type { SnapshotOf } from './part.ts';
 import { EnginePart } from './part.ts';
 import { CLOSED, type ProcessRecord } from './process-record.ts';
 import { type PendingRequest, RequestTable } from './request-table.ts';
@@ -55,7 +55,7 @@ export class Transport<P extends ProtocolTypes> extends EnginePart<P> {
       return;
     }
     const { uniformDelayUs } = engine.network;
-    if (uniformDelayUs >= 0 && engine.tape === null && !this.isLocal(from, to)) {
+    if (uniformDelayUs >= 0 && engine.draws === null && !this.isLocal(from, to)) {
       engine.schedule(uniformDelayUs, DATAGRAM, to, from, UNICAST, message);
       return;
     }
@@ -101,7 +101,7 @@ export class Transport<P extends ProtocolTypes> extends EnginePart<P> {
   private sendCopy(from: Address, to: Address, message: Kinded, group: number): void {
     const { engine } = this;
     const { network } = engine;
-    if (engine.tape?.send(from, to, message, '', engine) === false) {
+    if (engine.draws?.send(from, to, message, '', engine) === false) {
       this.drop('removed', from, to, message);
       return;
     }
@@ -115,7 +115,7 @@ export class Transport<P extends ProtocolTypes> extends EnginePart<P> {
     }
     const link = network.link(from, to);
     const { loss, duplicate } = link;
-    const bytes = network.weighs(link) ? bytesOf(engine.plan.system.messages, message) : 0;
+    const bytes = network.limitsBandwidth(link) ? bytesOf(engine.plan.system.messages, message) : 0;
     engine.counters.bytes += bytes;
     const isTransfer = engine.transfers.takes(bytes);
     const queuedBytes = isTransfer ? 0 : bytes;
@@ -129,8 +129,8 @@ export class Transport<P extends ProtocolTypes> extends EnginePart<P> {
     if (this.isLost(loss)) {
       this.drop('lost', from, to, message);
     } else {
-      const packet = engine.schedule(engine.tape?.delayUs(delayUs) ?? delayUs, DATAGRAM, to, from, group, message);
-      if (isTransfer) engine.transfers.begin(packet, bytes, network.linesOf(link, from, to));
+      const packet = engine.schedule(engine.draws?.delayUs(delayUs) ?? delayUs, DATAGRAM, to, from, group, message);
+      if (isTransfer) engine.transfers.begin(packet, bytes, network.bottlenecks(link, from, to));
     }
     if (!isTransfer && network.chance(duplicate)) {
       engine.counters.duplicated++;
@@ -279,12 +279,12 @@ export class Transport<P extends ProtocolTypes> extends EnginePart<P> {
   private segment(stage: number, id: RequestId, from: Address, to: Address, payload: Content, attempt: number): void {
     const { engine } = this;
     const { network } = engine;
-    if (network.uniformDelayUs >= 0 && engine.tape === null && !this.isLocal(from, to)) {
+    if (network.uniformDelayUs >= 0 && engine.draws === null && !this.isLocal(from, to)) {
       engine.schedule(network.uniformDelayUs, stage, to, from, id, payload);
       return;
     }
     const message = typeof payload === 'string' ? null : payload;
-    if (engine.tape?.send(from, to, message, `${stage} ${attempt}`, engine) === false) {
+    if (engine.draws?.send(from, to, message, `${stage} ${attempt}`, engine) === false) {
       this.dropSegment('removed', stage, from, to, payload);
       return;
     }
@@ -300,7 +300,7 @@ export class Transport<P extends ProtocolTypes> extends EnginePart<P> {
     }
     const link = network.link(from, to);
     const { loss } = link;
-    const bytes = message !== null && network.weighs(link) ? bytesOf(engine.plan.system.messages, message) : 0;
+    const bytes = message !== null && network.limitsBandwidth(link) ? bytesOf(engine.plan.system.messages, message) : 0;
     engine.counters.bytes += bytes;
     const isTransfer = engine.transfers.takes(bytes);
     const queuedBytes = isTransfer ? 0 : bytes;
@@ -309,8 +309,8 @@ export class Transport<P extends ProtocolTypes> extends EnginePart<P> {
     const leftUs = isOnItsWay ? pathUs : 0;
     const delayUs = leftUs + network.delayUs(link, from, to, queuedBytes, engine.nowUs + leftUs);
     if (isOnItsWay && !this.isLost(loss)) {
-      const packet = engine.schedule(engine.tape?.delayUs(delayUs) ?? delayUs, stage, to, from, id, payload);
-      if (isTransfer) engine.transfers.begin(packet, bytes, network.linesOf(link, from, to));
+      const packet = engine.schedule(engine.draws?.delayUs(delayUs) ?? delayUs, stage, to, from, id, payload);
+      if (isTransfer) engine.transfers.begin(packet, bytes, network.bottlenecks(link, from, to));
       return;
     }
     if (!this.overTcp || attempt >= this.plan.retries) {
@@ -355,8 +355,8 @@ export class Transport<P extends ProtocolTypes> extends EnginePart<P> {
 
   private isLost(loss: number): boolean {
     const { engine } = this;
-    if (!engine.network.chance(loss) || engine.exceptions.includes(`deliver ${++engine.losses}`)) return false;
-    return engine.tape?.loses(engine.losses) ?? true;
+    if (!engine.network.chance(loss) || engine.suppressions.includes(`deliver ${++engine.losses}`)) return false;
+    return engine.draws?.loses(engine.losses) ?? true;
   }
 
   private isLive(address: Address): boolean {
@@ -390,7 +390,7 @@ export class Transport<P extends ProtocolTypes> extends EnginePart<P> {
     return { requests: requests.snapshot(), groups: [...groups], shortTimeouts: shortTimeouts.snapshot() };
   }
 
-  restore(state: Saved<Transport<P>>): void {
+  restore(state: SnapshotOf<Transport<P>>): void {
     this.requests.restore(state.requests);
     this.shortTimeouts.restore(state.shortTimeouts);
     this.groups.clear();

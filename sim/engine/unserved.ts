@@ -2,7 +2,7 @@ import type { Address, ProtocolTypes } from '../contract/protocol-types.ts';
 import type { OperationSpec } from '../contract/system.ts';
 import type { Selector, WorkloadPlan } from '../scenario/plan.ts';
 import { pickAmong } from './draws.ts';
-import type { Saved } from './part.ts';
+import type { SnapshotOf } from './part.ts';
 import { EnginePart } from './part.ts';
 import { CLOSED, ProcessCursor, type ProcessRecord } from './process-record.ts';
 import { matches } from './selection.ts';
@@ -28,7 +28,7 @@ export class Unserved<P extends ProtocolTypes> extends EnginePart<P> {
     const { members } = this.engine;
     const isClient = (address: Address) => users(this.cursor.at(address)) && matches(this.cursor, issuers, members);
     for (;;) {
-      const address = pickAmong(members.live, this.random, isClient, members.dark);
+      const address = pickAmong(members.live, this.random, isClient, members.selfExited);
       if (address === null) return;
       if (members.table.gates[address] !== CLOSED && issuable?.(this.cursor.at(address)) !== false) return;
       this.add(workload.operation, 1);
@@ -61,19 +61,19 @@ export class Unserved<P extends ProtocolTypes> extends EnginePart<P> {
   total(selectors: readonly Selector[]): Readonly<Record<string, number>> {
     const total = { ...this.counts };
     this.plan.workload.forEach((workload, index) => {
-      const count = workload.perNode ? this.ofDark(workload, selectors[index]) : 0;
+      const count = workload.perNode ? this.countForSelfExited(workload, selectors[index]) : 0;
       if (count > 0) total[workload.operation] = (total[workload.operation] ?? 0) + count;
     });
     return total;
   }
 
   /** What the clients of processes that gave up would have asked since, one by one. */
-  private ofDark(workload: WorkloadPlan, issuers: Selector): number {
+  private countForSelfExited(workload: WorkloadPlan, issuers: Selector): number {
     const { members, processes, nowUs } = this.engine;
     const { arrivals, fromUs, untilUs, operation } = workload;
     const { users } = this.plan.system.operations[operation];
     const everyUs = arrivals.kind === 'rate' ? 1e6 / arrivals.perSecond : arrivals.us;
-    return members.dark
+    return members.selfExited
       .map((address) => processes[address])
       .filter((process) => users?.(process) && matches(process, issuers, this.engine.members))
       .map(({ stoppedAtUs }) => Math.max(stoppedAtUs ?? 0, fromUs, this.plan.measureFromUs))
@@ -84,7 +84,7 @@ export class Unserved<P extends ProtocolTypes> extends EnginePart<P> {
     return { counts: { ...this.counts }, random: this.random.snapshot() };
   }
 
-  restore({ counts, random }: Saved<Unserved<P>>): void {
+  restore({ counts, random }: SnapshotOf<Unserved<P>>): void {
     this.counts = { ...counts };
     this.random.restore(random);
   }

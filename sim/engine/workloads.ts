@@ -3,10 +3,10 @@ import type { Address, ProtocolTypes } from '../contract/protocol-types.ts';
 import type { OperationDraw } from '../contract/system.ts';
 import type { ProcessView } from '../contract/world.ts';
 import type { Selector, WorkloadPlan } from '../scenario/plan.ts';
-import { thrownBy } from './breakdown.ts';
+import { wrapSystemError } from './breakdown.ts';
 import { pickAmong } from './draws.ts';
 import { WORKLOAD } from './event-kind.ts';
-import type { Saved } from './part.ts';
+import type { SnapshotOf } from './part.ts';
 import { EnginePart } from './part.ts';
 import { CLOSED, ProcessCursor, type ProcessRecord } from './process-record.ts';
 import { drawAny, matches } from './selection.ts';
@@ -81,7 +81,7 @@ export class Workloads<P extends ProtocolTypes> extends EnginePart<P> {
         return matches(process, this.issuers[index], engine.members) && this.issuable(workload, process);
       });
     }
-    if (engine.tape !== null) {
+    if (engine.draws !== null) {
       issuer = engine.choice('who', issuer);
       if (issuer !== null && !(engine.world.alive(issuer) && this.issuable(workload, this.cursor.at(issuer)))) return;
     }
@@ -93,7 +93,7 @@ export class Workloads<P extends ProtocolTypes> extends EnginePart<P> {
           ? null
           : engine.choice('question', spec.make(workload.arguments, this.drawFor(index, workload, issuer)));
     } catch (error) {
-      throw thrownBy(`the operation ${workload.operation}`, error);
+      throw wrapSystemError(`the operation ${workload.operation}`, error);
     }
     if (issuer === null || operation === null) {
       const asked = address < 0 ? null : engine.processes[address];
@@ -108,7 +108,7 @@ export class Workloads<P extends ProtocolTypes> extends EnginePart<P> {
 
   /** Reuses one object for each workload, because `make` keeps none. */
   private drawFor(index: number, workload: WorkloadPlan, issuer: Address): OperationDraw<P, unknown> {
-    const { world, judged, streams } = this.engine;
+    const { world, judgeState: judged, streams } = this.engine;
     this.draws[index] ??= { world, judged, issuer, random: streams.workload, index: (n) => this.index(workload, n) };
     const draw = this.draws[index];
     draw.judged = judged;
@@ -137,7 +137,7 @@ export class Workloads<P extends ProtocolTypes> extends EnginePart<P> {
     return { issued: this.issued.slice() };
   }
 
-  restore(state: Saved<Workloads<P>>): void {
+  restore(state: SnapshotOf<Workloads<P>>): void {
     this.issued = state.issued.slice();
   }
 }

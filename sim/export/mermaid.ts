@@ -3,14 +3,14 @@
 import { countEach } from '../collections.ts';
 import type { Address } from '../contract/protocol-types.ts';
 import type { Simulation } from '../engine/simulation.ts';
-import { answerOf, factText, nameOf, type TextContext, textContextOf, valueText } from '../steps/words.ts';
+import { describeResponse, factText, nameOf, type TextContext, textContextOf, valueText } from '../steps/words.ts';
 import { formatDuration } from '../time.ts';
-import type { Step, Timeline } from './timeline.ts';
+import type { Timeline, TimelineStep } from './timeline.ts';
 
 /** More is hard to read. */
-const MOST_ROWS = 60;
-const MOST_PROCESSES = 8;
-const MOST_CHARACTERS = 60;
+const MAX_ROWS = 60;
+const MAX_PROCESSES = 8;
+const MAX_CHARACTERS = 60;
 
 const ARROWS = { datagram: '-)', request: '->>', reply: '-->>' } as const;
 const LOST = '-x';
@@ -35,18 +35,18 @@ export interface Diagram {
 export function mermaidDiagram(timeline: Timeline, simulation: Simulation): Diagram {
   const context = textContextOf(simulation);
   const isWanted = (process: Address) => timeline.only?.has(process) ?? true;
-  const rows = rowsOf(timeline, simulation).filter(({ processes }) => processes.every(isWanted));
-  const lanes = busiest(rows);
+  const rows = collectStatements(timeline, simulation).filter(({ processes }) => processes.every(isWanted));
+  const lanes = busiestProcesses(rows);
   // Notes need a lane too.
   if (lanes.length === 0) return { lines: ['sequenceDiagram', '  %% No messages'], rows: 0, leftOut: 0 };
   const shown = rows
     .filter(({ processes }) => processes.every((process) => lanes.includes(process)))
-    .slice(0, MOST_ROWS);
+    .slice(0, MAX_ROWS);
   const leftOut = rows.length - shown.length;
   const lines = [
     'sequenceDiagram',
-    ...lanes.map((process) => `  participant p${process} as ${escaped(nameOf(process, context))}`),
-    ...shown.map((row) => `  ${line(row, lanes)}: ${escaped(`${formatDuration(row.us)} ${row.text}`)}`),
+    ...lanes.map((process) => `  participant p${process} as ${escapeLabel(nameOf(process, context))}`),
+    ...shown.map((row) => `  ${line(row, lanes)}: ${escapeLabel(`${formatDuration(row.us)} ${row.text}`)}`),
     ...(leftOut === 0 ? [] : [`  Note over p${lanes[0]},p${lanes.at(-1)}: ${leftOut} more not shown`]),
   ];
   return { lines, rows: shown.length, leftOut };
@@ -59,13 +59,16 @@ function line({ processes, arrow }: Statement, lanes: readonly Address[]): strin
 }
 
 /** The processes with the most rows, in order of address. */
-function busiest(rows: readonly Statement[]): readonly Address[] {
+function busiestProcesses(rows: readonly Statement[]): readonly Address[] {
   const counts = countEach(rows.flatMap(({ processes }) => processes));
-  const byCount = [...counts].sort(([, a], [, b]) => b - a).slice(0, MOST_PROCESSES);
+  const byCount = [...counts].sort(([, a], [, b]) => b - a).slice(0, MAX_PROCESSES);
   return byCount.map(([process]) => process).sort((a, b) => a - b);
 }
 
-function rowsOf({ steps, losses, incidents, operations }: Timeline, simulation: Simulation): readonly Statement[] {
+function collectStatements(
+  { steps, losses, incidents, operations }: Timeline,
+  simulation: Simulation,
+): readonly Statement[] {
   const context = textContextOf(simulation);
   const note = (us: number, process: Address, text: string): Statement => ({
     us,
@@ -86,14 +89,14 @@ function rowsOf({ steps, losses, incidents, operations }: Timeline, simulation: 
       text: `${valueText('message', message, context)} (${reason})`,
     })),
     ...operations.map((record) => {
-      const answer = record.outcome === null ? '' : `: ${answerOf(record, simulation).text}`;
+      const answer = record.outcome === null ? '' : `: ${describeResponse(record, simulation).text}`;
       return note(record.endUs ?? record.startUs, record.issuer, `${record.judgement?.verdict ?? 'aborted'}${answer}`);
     }),
   ];
   return rows.sort((a, b) => a.us - b.us);
 }
 
-function messageRow({ us, process, fact }: Step, context: TextContext): Statement | null {
+function messageRow({ us, process, fact }: TimelineStep, context: TextContext): Statement | null {
   // Each lane begins with a start.
   if (fact.what === 'event' && fact.event.kind !== 'start')
     return { us, processes: [process], arrow: '', text: factText(fact, context) };
@@ -103,7 +106,7 @@ function messageRow({ us, process, fact }: Step, context: TextContext): Statemen
 }
 
 /** Mermaid reads some characters as its own, or as HTML, unless they are written as a number. */
-function escaped(text: string): string {
-  const short = text.length <= MOST_CHARACTERS ? text : `${text.slice(0, MOST_CHARACTERS)}…`;
+function escapeLabel(text: string): string {
+  const short = text.length <= MAX_CHARACTERS ? text : `${text.slice(0, MAX_CHARACTERS)}…`;
   return short.replace(/\s+/g, ' ').replace(/[#;<>&%{}]/g, (character) => `#${character.charCodeAt(0)};`);
 }

@@ -8,8 +8,8 @@ import type { Address, Kinded } from '../contract/protocol-types.ts';
 import type { OperationRecord } from '../contract/world.ts';
 import type { Simulation } from '../engine/simulation.ts';
 import type { FactOf } from '../steps/recorder.ts';
-import { answerOf, factText, nameOf, type TextContext, textContextOf, valueText } from '../steps/words.ts';
-import type { Step, Timeline } from './timeline.ts';
+import { describeResponse, factText, nameOf, type TextContext, textContextOf, valueText } from '../steps/words.ts';
+import type { Timeline, TimelineStep } from './timeline.ts';
 
 /** An event of the format: https://docs.google.com/document/d/1CvAClvFfyA5R-PhYUmn5OOQtYMH4h6I0nSsKchNAySU. */
 type TraceEvent = { readonly ph: string; readonly pid: number } & Readonly<Record<string, unknown>>;
@@ -25,20 +25,20 @@ const WIDTH_US = 1_000;
 
 export function* perfettoLines(timeline: Timeline, simulation: Simulation): Generator<string> {
   yield '{"displayTimeUnit":"ms","traceEvents":[';
-  for (const event of eventsOf(timeline, simulation)) yield `${JSON.stringify(event)},`;
+  for (const event of traceEvents(timeline, simulation)) yield `${JSON.stringify(event)},`;
   // The list must not end with a comma.
-  yield `${JSON.stringify(named('process_name', SCENARIO, SCENARIO, 'scenario'))}]}`;
+  yield `${JSON.stringify(metadataEvent('process_name', SCENARIO, SCENARIO, 'scenario'))}]}`;
 }
 
-function* eventsOf(timeline: Timeline, simulation: Simulation): Generator<TraceEvent> {
+function* traceEvents(timeline: Timeline, simulation: Simulation): Generator<TraceEvent> {
   const context = textContextOf(simulation);
   const processes = new Set([
     ...timeline.steps.map(({ process }) => process),
     ...timeline.operations.map(({ issuer }) => issuer),
   ]);
   for (const process of processes) {
-    yield named('process_name', pidOf(process), trackOf(process, 0), nameOf(process, context));
-    yield named('thread_name', pidOf(process), trackOf(process, 0), 'steps');
+    yield metadataEvent('process_name', pidOf(process), trackOf(process, 0), nameOf(process, context));
+    yield metadataEvent('thread_name', pidOf(process), trackOf(process, 0), 'steps');
   }
   for (const { us, label } of timeline.incidents)
     yield { ph: 'i', s: 'g', name: label, ts: us, pid: SCENARIO, tid: SCENARIO };
@@ -51,12 +51,12 @@ function* eventsOf(timeline: Timeline, simulation: Simulation): Generator<TraceE
   yield* gaugeEvents(simulation, timeline.fromUs);
 }
 
-function named(name: 'process_name' | 'thread_name', pid: number, tid: number, text: string): TraceEvent {
+function metadataEvent(name: 'process_name' | 'thread_name', pid: number, tid: number, text: string): TraceEvent {
   return { ph: 'M', name, pid, tid, args: { name: text } };
 }
 
-function* stepEvents(steps: readonly Step[], context: TextContext): Generator<TraceEvent> {
-  const times = timesOf(steps);
+function* stepEvents(steps: readonly TimelineStep[], context: TextContext): Generator<TraceEvent> {
+  const times = layOutSteps(steps);
   let flow = 0;
   for (const step of steps) {
     const { process, fact, sender } = step;
@@ -72,7 +72,7 @@ function* stepEvents(steps: readonly Step[], context: TextContext): Generator<Tr
 }
 
 /** The kind of the message or timer, so that Perfetto can count and colour them. */
-function kindOf({ fact }: Step): string {
+function kindOf({ fact }: TimelineStep): string {
   if (fact.what === 'event') return fact.event.kind;
   const { input } = fact as FactOf<'input'>;
   const { message, timer, operation } = input as { message?: Kinded; timer?: Kinded; operation?: Kinded };
@@ -80,8 +80,10 @@ function kindOf({ fact }: Step): string {
 }
 
 /** Steps of a process must not overlap. Those at the same time follow each other by a nanosecond. */
-function timesOf(steps: readonly Step[]): ReadonlyMap<Step, { readonly ts: number; readonly dur: number }> {
-  const times = new Map<Step, { ts: number; dur: number }>();
+function layOutSteps(
+  steps: readonly TimelineStep[],
+): ReadonlyMap<TimelineStep, { readonly ts: number; readonly dur: number }> {
+  const times = new Map<TimelineStep, { ts: number; dur: number }>();
   /** The start of the last step of each process, in nanoseconds. */
   const last = new Map<Address, { readonly ns: number; readonly time: { dur: number } }>();
   for (const step of steps) {
@@ -107,13 +109,13 @@ function* operationEvents(operations: readonly OperationRecord[], simulation: Si
     let track = 1;
     while ((busyUntil.get(trackOf(issuer, track)) ?? 0) > startUs) track++;
     const tid = trackOf(issuer, track);
-    if (!busyUntil.has(tid)) yield named('thread_name', pidOf(issuer), tid, 'clients');
+    if (!busyUntil.has(tid)) yield metadataEvent('thread_name', pidOf(issuer), tid, 'clients');
     const dur = Math.max(1, (endUs ?? startUs) - startUs);
     busyUntil.set(tid, startUs + dur);
     const args = {
       verdict: judgement?.verdict ?? 'aborted',
       ...(judgement?.why === undefined ? {} : { why: judgement.why }),
-      ...(outcome === null ? {} : { answer: answerOf(record, simulation).text }),
+      ...(outcome === null ? {} : { answer: describeResponse(record, simulation).text }),
     };
     const name = valueText('operation', operation, context);
     yield { ph: 'X', name, ts: startUs, dur, pid: pidOf(issuer), tid, args };

@@ -11,19 +11,19 @@ import { actorOf, type Fact, type RunStep, type StepReader } from '../steps/reco
 import { factText, textContextOf } from '../steps/words.ts';
 
 /** A process handled an input, or did what an event says, such as to start. */
-export interface Step {
+export interface TimelineStep {
   readonly us: number;
   readonly process: Address;
   readonly fact: Fact;
   /** The step that sent the message. Null if it is too early, or if there was no message. */
-  readonly sender: Step | null;
+  readonly sender: TimelineStep | null;
 }
 
 export interface Timeline {
   readonly fromUs: number;
   /** The processes that it is about; null for all. */
   readonly only: ReadonlySet<Address> | null;
-  readonly steps: readonly Step[];
+  readonly steps: readonly TimelineStep[];
   readonly losses: readonly (ObservedDrop & { readonly us: number })[];
   /** Faults, joins, leaves, and violated properties. */
   readonly incidents: readonly { readonly us: number; readonly label: string }[];
@@ -34,13 +34,13 @@ export interface Timeline {
 /** Collects a timeline while a run is played. */
 export class TimelineWriter implements StepReader, Timeline {
   readonly only = null;
-  readonly steps: Step[] = [];
+  readonly steps: TimelineStep[] = [];
   readonly losses: (ObservedDrop & { us: number })[] = [];
   readonly incidents: { us: number; label: string }[] = [];
   readonly operations: OperationRecord[] = [];
   readonly fromUs: number;
   /** The steps that each event led to, by its sequence number. */
-  private readonly stepsOf = new Map<number, Step[]>();
+  private readonly stepsOf = new Map<number, TimelineStep[]>();
   private readonly causeOf = new Map<number, number>();
 
   /** @param fromUs earlier events are left out. */
@@ -66,7 +66,7 @@ export class TimelineWriter implements StepReader, Timeline {
   }
 
   /** Follows the causes back to a step of the sender. There are others between for a connection. */
-  private stepOf(sender: Address, cause: number): Step | null {
+  private stepOf(sender: Address, cause: number): TimelineStep | null {
     for (let at: number | undefined = cause; at !== undefined; at = this.causeOf.get(at)) {
       const step = this.stepsOf.get(at)?.findLast(({ process }) => process === sender);
       if (step !== undefined) return step;
@@ -81,7 +81,7 @@ function isIncident(fact: Fact): boolean {
 }
 
 /** The part of a timeline that is about these processes. */
-export function among(timeline: Timeline, only: ReadonlySet<Address>): Timeline {
+export function filterTimeline(timeline: Timeline, only: ReadonlySet<Address>): Timeline {
   const { fromUs, steps, losses, incidents, operations } = timeline;
   return {
     fromUs,

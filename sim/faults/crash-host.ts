@@ -8,7 +8,7 @@ export const crashHost = defineFault({
     .meta({ id: 'crashHost', description: 'Hosts crash with all their processes; nothing answers there.' }),
   label: ({ who, restartAfterUs }) => `crash host ${selectorText(who)}${restartText(restartAfterUs)}`,
   entry: ({ who, restartAfterUs }) => nodeFaultEntry(who, { restart: restartEntry(restartAfterUs) }),
-  strike: ({ who, restartAfterUs }, run) =>
+  inject: ({ who, restartAfterUs }, run) =>
     run.eachHost(
       who,
       (process) => run.control.crashHost(process) || run.noChange(`host ${process.host} was already down`),
@@ -25,7 +25,7 @@ export const restartHost = defineFault({
   }),
   label: ({ who }) => `restart host ${selectorText(who)}`,
   entry: ({ who }) => nodeFaultEntry(who),
-  strike: ({ who }, run) =>
+  inject: ({ who }, run) =>
     run.eachHost(who, (process) => run.control.restartHost(process) || run.noChange(`host ${process.host} was up`)),
   members: 'return',
 });

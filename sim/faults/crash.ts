@@ -8,7 +8,7 @@ export const crash = defineFault({
     .meta({ id: 'crash', description: 'Processes end without notice and lose their volatile state.' }),
   label: ({ who, restartAfterUs }) => `crash ${selectorText(who)}${restartText(restartAfterUs)}`,
   entry: ({ who, restartAfterUs, guard }) => nodeFaultEntry(who, { restart: restartEntry(restartAfterUs), guard }),
-  strike: ({ who, restartAfterUs, guard }, run) =>
+  inject: ({ who, restartAfterUs, guard }, run) =>
     run.eachProcess(who, (process) => {
       if (guard && !run.mayFail(process)) return run.noChange(`the failure guard protects ${process.name}`);
       if (!run.control.crash(process)) return run.noChange(`${process.name} was not running`);
@@ -26,7 +26,7 @@ export const restart = defineFault({
   }),
   label: ({ who }) => `restart ${selectorText(who)}`,
   entry: ({ who }) => nodeFaultEntry(who),
-  strike: ({ who }, run) =>
+  inject: ({ who }, run) =>
     run.eachProcess(who, (process) => {
       if (run.control.restart(process)) return true;
       const { name, status, hostRecord } = process;

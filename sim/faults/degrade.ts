@@ -1,6 +1,6 @@
 import type { Distribution } from '../random/distributions.ts';
 import { refuse } from '../scenario/expectation.ts';
-import { ends, endsOf } from '../scenario/language/selectors.ts';
+import { ends, resolveEnds } from '../scenario/language/selectors.ts';
 import { durationText } from '../scenario/quantities.ts';
 import { ALL, selectorEntry, selectorText } from '../scenario/selector.ts';
 import { settings, zDistribution, zProbability } from '../scenario/units.ts';
@@ -24,7 +24,9 @@ export const degrade = defineFault({
       const saysEnds = (between ?? from ?? to) !== undefined;
       if (nodes !== undefined && saysEnds) refuse(ctx, 'only one of `nodes`, `between`, or `from` with `to`');
       if ((latency ?? loss ?? duplicate) === undefined) refuse(ctx, 'at least one of latency, loss and duplicate');
-      const where = saysEnds ? endsOf({ between, from, to }, ctx) : { from: nodes ?? ALL, to: ALL, bothWays: true };
+      const where = saysEnds
+        ? resolveEnds({ between, from, to }, ctx)
+        : { from: nodes ?? ALL, to: ALL, bothWays: true };
       return { ...where, extraLatency: latency ?? null, loss: loss ?? 0, duplicate: duplicate ?? 0, forUs };
     })
     .meta({ id: 'degrade', description: 'Links become slower, or lose or duplicate packets. Default: all links.' }),
@@ -38,7 +40,7 @@ export const degrade = defineFault({
       ...withoutDefaults({ latency, loss, duplicate, for: forUs && durationText(forUs) }),
     };
   },
-  strike({ from, to, forUs, ...worse }, run) {
+  inject({ from, to, forUs, ...worse }, run) {
     const [senders, receivers] = run.sides([from, to]);
     return run.degrade({ ...worse, from: senders, to: receivers }, forUs, 'no message used these links');
   },

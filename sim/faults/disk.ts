@@ -33,7 +33,7 @@ export const disk = defineFault({
   },
   entry: ({ who, writes, latencyUs, forUs }) =>
     nodeFaultEntry(who, { writes, latency: latencyUs && durationText(latencyUs), for: forUs && durationText(forUs) }),
-  strike: ({ who, writes, latencyUs, forUs }, run) =>
+  inject: ({ who, writes, latencyUs, forUs }, run) =>
     run.eachProcess(who, (process) => run.control.setDisk(process, { writes, latencyUs }), forUs),
   end: (process, control) => control.setDisk(process, null),
 });

@@ -19,7 +19,7 @@ export interface Fault<Args> {
   /** The arguments in the scenario's form, for `schema` to read again. */
   entry(args: Args): unknown;
   /** Applies the fault. Returns how many processes, hosts or messages it changed at once. */
-  strike(args: Args, run: FaultRun): number;
+  inject(args: Args, run: FaultRun): number;
   /** Ends what `eachProcess` or `eachHost` started. Returns whether that changed anything. */
   end?(process: ProcessRecord, control: ProcessControl): boolean;
   /** Its effect on one process in `check`. Without this, `check` does not support it. */
@@ -50,14 +50,14 @@ export interface FaultRun {
   /** The processes on each side now. `rest` means all that no side names. */
   sides(selectors: readonly Selector[]): readonly AddressSet[];
   /** Returns 0, because only affected messages count. @param why the report's text until then. */
-  cut(cut: New<Cut>, forUs: number | null, why: string): number;
-  degrade(links: New<Degradation>, forUs: number | null, why: string): number;
+  cut(cut: Unnumbered<Cut>, forUs: number | null, why: string): number;
+  degrade(links: Unnumbered<Degradation>, forUs: number | null, why: string): number;
   /** Ends all cuts and degradations, and returns their number. */
   heal(): number;
   /** Drops the message whose arrival event has this sequence number. */
   lose(sequence: number): boolean;
   /** Spares the run a loss or an event of the scenario; false if that is over. */
-  except(kind: 'deliver' | 'skip', number: number): boolean;
+  suppress(kind: 'deliver' | 'skip', number: number): boolean;
 }
 
 /** Actions on processes and hosts. Each returns whether it changed anything. */
@@ -83,7 +83,7 @@ interface NetworkFault {
 }
 
 /** Before the engine has numbered it. */
-export type New<T extends NetworkFault> = Omit<T, keyof NetworkFault>;
+export type Unnumbered<T extends NetworkFault> = Omit<T, keyof NetworkFault>;
 
 /** Blocks messages between different sides. */
 export interface Cut extends NetworkFault {

@@ -9,5 +9,5 @@ export const heal = defineFault({
     .meta({ id: 'heal', description: 'Ends every partition, isolation and degradation: `heal: all`.' }),
   label: () => 'heal',
   entry: () => 'all',
-  strike: (_, run) => run.heal() || Number(run.noChange('there was no partition, isolation or degradation')),
+  inject: (_, run) => run.heal() || Number(run.noChange('there was no partition, isolation or degradation')),
 });

@@ -10,7 +10,7 @@ export const isolate = defineFault({
   label: ({ who, forUs }) => `isolate ${selectorText(who)}${forText(forUs)}`,
   entry: ({ who, answers, forUs }) =>
     nodeFaultEntry(who, { for: forUs && durationText(forUs), answers: answers && 'unreachable' }),
-  strike({ who, answers, forUs }, run) {
+  inject({ who, answers, forUs }, run) {
     const [inside, outside] = run.sides([who, [{ kind: 'rest' }]]);
     if (inside.addresses.size === 0) return Number(run.noChange('no process matches'));
     // Each node is a side of its own, so they cannot reach each other either.

@@ -6,7 +6,7 @@ export const leave = defineFault({
   schema: zNodeFault({ guard }).meta({ id: 'leave', description: 'Processes leave in good order.' }),
   label: ({ who }) => `leave ${selectorText(who)}`,
   entry: ({ who, guard }) => nodeFaultEntry(who, { guard }),
-  strike: ({ who, guard }, run) =>
+  inject: ({ who, guard }, run) =>
     run.eachProcess(who, (process) => {
       if (guard && !run.mayFail(process)) return run.noChange(`the failure guard protects ${process.name}`);
       return run.control.askToLeave(process) || run.noChange(`${process.name} was not running`);

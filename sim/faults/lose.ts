@@ -9,5 +9,5 @@ export const lose = defineFault({
     .describe('Loses the message in flight whose arrival event has this sequence number.'),
   label: ({ sequence }) => `lose message ${sequence}`,
   entry: ({ sequence }) => sequence,
-  strike: ({ sequence }, run) => Number(run.lose(sequence) || run.noChange('that message is not in flight')),
+  inject: ({ sequence }, run) => Number(run.lose(sequence) || run.noChange('that message is not in flight')),
 });

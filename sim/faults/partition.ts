@@ -11,7 +11,7 @@ const parts = {
   'one-way': z.boolean().default(false).describe('Block only messages from the first side to the others.'),
   answers,
 };
-const usual = settings(parts).parse({});
+const defaults = settings(parts).parse({});
 const long = settings({
   between: zSelectors.describe('The sides; `rest` means all nodes that no other side names.'),
   ...parts,
@@ -21,7 +21,7 @@ const long = settings({
 export const partition = defineFault({
   schema: z
     .union(
-      [zSelectors.transform((between) => ({ ...usual, between })), long],
+      [zSelectors.transform((between) => ({ ...defaults, between })), long],
       expecting("the sides, such as ['0-9', rest], or a map with `between`"),
     )
     .refine(({ between }) => between.filter(hasRest).length <= 1, expecting('`rest` on one side only'))
@@ -41,7 +41,7 @@ export const partition = defineFault({
     const between = sides.map(selectorEntry);
     return Object.keys(rest).length === 0 ? between : { between, ...rest };
   },
-  strike({ sides: selectors, oneWay, answers, forUs }, run) {
+  inject({ sides: selectors, oneWay, answers, forUs }, run) {
     const sides = run.sides(selectors);
     const empty = sides.findIndex(({ addresses, newcomers }) => addresses.size === 0 && !newcomers);
     if (empty >= 0) run.noChange(`side ${empty + 1} of the partition matches no process`);

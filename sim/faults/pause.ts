@@ -9,7 +9,7 @@ export const pause = defineFault({
     .meta({ id: 'pause', description: 'Processes stop, as after SIGSTOP; messages to them wait.' }),
   label: ({ who, forUs }) => `pause ${selectorText(who)}${forText(forUs)}`,
   entry: ({ who, forUs }) => nodeFaultEntry(who, { for: forUs && durationText(forUs) }),
-  strike: ({ who, forUs }, run) =>
+  inject: ({ who, forUs }, run) =>
     run.eachProcess(
       who,
       (process) => run.control.pause(process) || run.noChange(`${process.name} was not running`),
@@ -22,6 +22,6 @@ export const resume = defineFault({
   schema: zNodeFault({}).meta({ id: 'resume', description: 'Paused processes continue.' }),
   label: ({ who }) => `resume ${selectorText(who)}`,
   entry: ({ who }) => nodeFaultEntry(who),
-  strike: ({ who }, run) =>
+  inject: ({ who }, run) =>
     run.eachProcess(who, (process) => run.control.resume(process) || run.noChange(`${process.name} was not paused`)),
 });

@@ -35,7 +35,7 @@ export const skew = defineFault({
     nodes: selectorEntry(who),
     ...withoutDefaults({ by: durationText(offsetUs), drift: driftPpm, for: forUs && durationText(forUs) }),
   }),
-  strike: ({ who, offsetUs, driftPpm, forUs }, run) =>
+  inject: ({ who, offsetUs, driftPpm, forUs }, run) =>
     run.eachHost(
       who,
       (process) => {

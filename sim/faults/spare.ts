@@ -10,7 +10,7 @@ export const deliver = defineFault({
     .describe('Lets a packet arrive that chance would lose: 3 is the third such packet of the run.'),
   label: ({ loss }) => `deliver lost packet ${loss}`,
   entry: ({ loss }) => loss,
-  strike: ({ loss }, run) => Number(run.except('deliver', loss) || run.noChange('that packet was lost before')),
+  inject: ({ loss }, run) => Number(run.suppress('deliver', loss) || run.noChange('that packet was lost before')),
 });
 
 export const skip = defineFault({
@@ -21,5 +21,5 @@ export const skip = defineFault({
     .describe('Leaves out the fault, join or question whose event has this sequence number.'),
   label: ({ sequence }) => `skip event ${sequence}`,
   entry: ({ sequence }) => sequence,
-  strike: ({ sequence }, run) => Number(run.except('skip', sequence) || run.noChange('that event is over')),
+  inject: ({ sequence }, run) => Number(run.suppress('skip', sequence) || run.noChange('that event is over')),
 });

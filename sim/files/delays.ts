@@ -8,8 +8,8 @@
  * A list that has each pair is a measurement. With fewer, the delays add up along the shortest path.
  */
 import { counted } from '../report/format.ts';
-import { type Graph, graphIn } from './graph.ts';
-import { isEmpty, numberIn, type TableRow, tableOf } from './table.ts';
+import { type Graph, parseGraph } from './graph.ts';
+import { isEmpty, parseNumber, parseTable, type TableRow } from './table.ts';
 
 export interface Delays {
   /** The number of hosts. */
@@ -21,42 +21,42 @@ export interface Delays {
 }
 
 /** What is wrong in the file, and where. */
-export interface Flaw {
+export interface FormatError {
   readonly found: string;
   readonly expected: string;
 }
 
 /** 16 million delays. */
-const MOST_HOSTS = 4_000;
+const MAX_HOSTS = 4_000;
 
 /** @param most the longest delay, in the unit of the file. */
-export function delaysIn(file: string, text: string, most = Number.POSITIVE_INFINITY): Delays | Flaw {
-  const table = /^\s*(graph\s*\[|<|Topology:|\d+,\d+[ \t]+\S+$)/m.test(text) ? null : tableOf(file, text);
+export function parseDelays(file: string, text: string, most = Number.POSITIVE_INFINITY): Delays | FormatError {
+  const table = /^\s*(graph\s*\[|<|Topology:|\d+,\d+[ \t]+\S+$)/m.test(text) ? null : parseTable(file, text);
   if (table !== null) {
-    const square = squareIn(table.rows, most);
+    const square = parseSquare(table.rows, most);
     if (square !== null && !('found' in square)) return square;
     // Numbers may have different separators in one file.
     const rows = table.rows.map((row) => ({ ...row, cells: row.text.trim().split(/[\s,;]+/) }));
-    const mixed = squareIn(rows, most);
+    const mixed = parseSquare(rows, most);
     if (mixed !== null && !('found' in mixed)) return mixed;
     if (square !== null) return square;
   }
-  const graph = graphIn(file, text);
+  const graph = parseGraph(file, text);
   if (graph === null) return { found: 'no delays', expected: 'a square of numbers, or a pair of hosts in each line' };
-  if (graph.nodes.length > MOST_HOSTS) return tooMany(graph.nodes.length);
+  if (graph.nodes.length > MAX_HOSTS) return tooMany(graph.nodes.length);
   if (graph.links.every(({ delay }) => delay === null))
     return { found: 'no delay for any link', expected: 'a number for each link; without them it can be a `topology`' };
   const slow = graph.links.find(({ delay }) => delay !== null && delay > most);
   if (slow !== undefined) return { found: `a delay of ${slow.delay}`, expected: 'a delay from 0 to an hour' };
-  return ofGraph(graph);
+  return delaysFromGraph(graph);
 }
 
-function tooMany(hosts: number): Flaw {
-  return { found: `${hosts} hosts`, expected: `at most ${MOST_HOSTS}` };
+function tooMany(hosts: number): FormatError {
+  return { found: `${hosts} hosts`, expected: `at most ${MAX_HOSTS}` };
 }
 
 /** No data is NaN, until it is replaced. */
-class Matrix {
+class DelayMatrix {
   readonly values: Float64Array;
   readonly size: number;
 
@@ -75,7 +75,7 @@ class Matrix {
   }
 
   /** A missing delay is that of the other direction, or else the median of the row. */
-  complete(): Delays | Flaw {
+  complete(): Delays | FormatError {
     const { size, values } = this;
     const missing: (readonly [number, number])[] = [];
     for (let from = 0; from < size; from++) {
@@ -103,15 +103,15 @@ class Matrix {
 }
 
 /** @returns null if the table is no square, nor half of one. */
-function squareIn(all: readonly TableRow[], most: number): Delays | Flaw | null {
+function parseSquare(all: readonly TableRow[], most: number): Delays | FormatError | null {
   const rows = withoutNames(all);
-  const shape = shapeOf(rows);
+  const shape = detectShape(rows);
   if (shape === null || 'found' in shape) return shape;
-  if (shape.size > MOST_HOSTS) return tooMany(shape.size);
-  const matrix = new Matrix(shape.size);
+  if (shape.size > MAX_HOSTS) return tooMany(shape.size);
+  const matrix = new DelayMatrix(shape.size);
   for (const [index, { line, cells }] of rows.entries()) {
     for (const [column, cell] of cells.entries()) {
-      const delay = numberIn(cell);
+      const delay = parseNumber(cell);
       if ((Number.isNaN(delay) && !isEmpty(cell)) || delay > most)
         return { found: `"${cell}" as value ${column + 1} in line ${line}`, expected: 'a delay from 0 to an hour' };
       const [from, to] = shape.pair(index, column);
@@ -129,7 +129,7 @@ interface Shape {
 }
 
 /** A whole square, or the half below or above its diagonal, with the diagonal or without it. */
-function shapeOf(rows: readonly TableRow[]): Shape | Flaw | null {
+function detectShape(rows: readonly TableRow[]): Shape | FormatError | null {
   const size = rows.length;
   if (size === 0) return { found: 'no numbers', expected: 'a row for each host' };
   const lengths = rows.map(({ cells }) => cells.length);
@@ -144,7 +144,7 @@ function shapeOf(rows: readonly TableRow[]): Shape | Flaw | null {
     return { found, expected: `${size}, because the file has ${size} rows` };
   }
   const [shortest] = rows[isLower ? 0 : size - 1].cells;
-  const missing = numberIn(shortest) > 0 ? 1 : 0; // The diagonal is zero.
+  const missing = parseNumber(shortest) > 0 ? 1 : 0; // The diagonal is zero.
   return {
     size: size + missing,
     pair: isLower ? (row, cell) => [row + missing, cell] : (row, cell) => [row, row + cell + missing],
@@ -154,14 +154,14 @@ function shapeOf(rows: readonly TableRow[]): Shape | Flaw | null {
 /** Three rows of three numbers may also be three links. */
 function isSymmetric(rows: readonly TableRow[]): boolean {
   return (
-    rows.every(({ cells }, index) => !(numberIn(cells[index]) > 0)) ||
+    rows.every(({ cells }, index) => !(parseNumber(cells[index]) > 0)) ||
     rows.every(({ cells }, row) => cells.every((cell, column) => cell === rows[column].cells[row]))
   );
 }
 
 /** Leaves out a title, names above the columns, and names or numbers before the rows. */
 function withoutNames(all: readonly TableRow[]): readonly TableRow[] {
-  const isName = (cell = '') => Number.isNaN(numberIn(cell)) && !isEmpty(cell);
+  const isName = (cell = '') => Number.isNaN(parseNumber(cell)) && !isEmpty(cell);
   const start = all.findIndex(({ cells }) => cells.filter((cell) => cell !== '').length > 1 || !isName(cells[0]));
   const [head, ...body] = all.slice(Math.max(start, 0));
   if (head === undefined) return [];
@@ -172,9 +172,9 @@ function withoutNames(all: readonly TableRow[]): readonly TableRow[] {
   return rows.map((row) => ({ ...row, cells: row.cells.slice(1) }));
 }
 
-function ofGraph({ nodes, links }: Graph): Delays | Flaw {
+function delaysFromGraph({ nodes, links }: Graph): Delays | FormatError {
   const size = nodes.length;
-  const matrix = new Matrix(size);
+  const matrix = new DelayMatrix(size);
   const isMeasured = size > 3 && links.length === (size * (size - 1)) / 2;
   const known = links.flatMap(({ ends, delay }) => (delay === null || delay < 0 ? [] : [{ ends, delay }]));
   if (isMeasured) {

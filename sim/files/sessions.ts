@@ -9,8 +9,8 @@
 import { groupBy, indices } from '../collections.ts';
 import { counted } from '../report/format.ts';
 import { parseDuration } from '../scenario/quantities.ts';
-import { dateIn, dateText, unixTimeIn } from './dates.ts';
-import { isEmpty, numberIn, plainName, type Table, type TableRow } from './table.ts';
+import { dateText, parseDate, parseUnixTime } from './dates.ts';
+import { isEmpty, normalizeColumnName, parseNumber, type Table, type TableRow } from './table.ts';
 
 export interface Sessions {
   /** In the order of their first lines. */
@@ -20,7 +20,7 @@ export interface Sessions {
 }
 
 /** Reports a wrong cell. */
-type Wrong = (row: TableRow, cell: number, expected: string) => void;
+type ReportCell = (row: TableRow, cell: number, expected: string) => void;
 
 interface Session {
   readonly row: TableRow;
@@ -33,11 +33,11 @@ interface Session {
 const TIME = 'a time: a duration such as 90s or 1h30m, a number of seconds, or a date such as 2026-12-24 10:00';
 
 /** @param endUs when the sessions end that have no end in the table. */
-export function sessionsIn(table: Table, endUs: number, wrong: Wrong): Sessions {
-  const sessions = sessionsOf(table, wrong);
+export function parseSessions(table: Table, endUs: number, wrong: ReportCell): Sessions {
+  const sessions = findSessions(table, wrong);
   const firstUs = firstDateOf(sessions);
   const begun = sessions.flatMap((session) => {
-    const upUs = timeIn(session.row.cells[session.up], firstUs);
+    const upUs = parseTime(session.row.cells[session.up], firstUs);
     if (upUs === null) wrong(session.row, session.up, TIME);
     return upUs === null ? [] : [{ ...session, upUs }];
   });
@@ -45,7 +45,7 @@ export function sessionsIn(table: Table, endUs: number, wrong: Wrong): Sessions 
     const changesUs: number[] = [];
     for (const { row, up, down, upUs } of its.sort((a, b) => a.upUs - b.upUs)) {
       const end = row.cells[down] ?? '';
-      const downUs = isEmpty(end) && end !== '' ? Math.max(endUs, upUs + 1) : timeIn(end, firstUs);
+      const downUs = isEmpty(end) && end !== '' ? Math.max(endUs, upUs + 1) : parseTime(end, firstUs);
       if (upUs < (changesUs.at(-1) ?? 0)) wrong(row, up, `a time after the last session of ${name}`);
       else if (downUs === null) wrong(row, down, TIME);
       else if (downUs <= upUs) wrong(row, down, 'a time after the start of the session');
@@ -62,26 +62,26 @@ export function sessionsIn(table: Table, endUs: number, wrong: Wrong): Sessions 
 function firstDateOf(sessions: readonly Session[]): number | null {
   let firstUs: number | null = null;
   for (const { row, up } of sessions) {
-    const us = absoluteIn(row.cells[up] ?? '');
+    const us = parseAbsoluteTime(row.cells[up] ?? '');
     if (us !== null && (firstUs === null || us < firstUs)) firstUs = us;
   }
   return firstUs;
 }
 
-function absoluteIn(cell: string): number | null {
-  return dateIn(cell) ?? unixTimeIn(numberIn(cell));
+function parseAbsoluteTime(cell: string): number | null {
+  return parseDate(cell) ?? parseUnixTime(parseNumber(cell));
 }
 
-function timeIn(cell = '', firstUs: number | null): number | null {
+function parseTime(cell = '', firstUs: number | null): number | null {
   if (firstUs !== null) {
-    const us = absoluteIn(cell);
+    const us = parseAbsoluteTime(cell);
     return us === null ? null : us - firstUs;
   }
-  const seconds = numberIn(cell);
+  const seconds = parseNumber(cell);
   return Number.isNaN(seconds) ? parseDuration(cell) : parseDuration(`${seconds}s`);
 }
 
-function sessionsOf(table: Table, wrong: Wrong): readonly Session[] {
+function findSessions(table: Table, wrong: ReportCell): readonly Session[] {
   const { rows } = table;
   const named = namedColumns(table);
   if (named !== null) {
@@ -109,22 +109,34 @@ function sessionsOf(table: Table, wrong: Wrong): readonly Session[] {
 /** The events of archives during which a machine is available. */
 const AVAILABLE = '1';
 
-const WHO = ['nodename', 'participant', 'peer', 'node', 'host', 'machine', 'user', 'name', 'nodeid', 'peerid', 'id'];
+const NAME_COLUMNS = [
+  'nodename',
+  'participant',
+  'peer',
+  'node',
+  'host',
+  'machine',
+  'user',
+  'name',
+  'nodeid',
+  'peerid',
+  'id',
+];
 const UP = /^(up|start|begin|from|join|joined|login|arrival|connect(ed)?)(time|at)?$|^event(start|begin)time$/;
 const DOWN = /^(down|end|stop|until|to|leave|left|logout|departure|disconnect(ed)?)(time|at)?$|^event(end|stop)time$/;
 /** A title may stand above the names. */
-const MOST_ABOVE = 10;
+const MAX_TITLE_ROWS = 10;
 
 /** Finds the line that names the columns: a comment of the same length, or one of the first rows. */
 function namedColumns({ comments, rows }: Table) {
   const width = rows[0]?.cells.length;
   const lines = [
     ...comments.filter((cells) => cells.length === width).map((cells) => ({ cells, start: 0 })),
-    ...rows.slice(0, MOST_ABOVE).map(({ cells }, index) => ({ cells, start: index + 1 })),
+    ...rows.slice(0, MAX_TITLE_ROWS).map(({ cells }, index) => ({ cells, start: index + 1 })),
   ];
   for (const { cells, start } of lines) {
-    const names = cells.map(plainName);
-    const name = names.indexOf(WHO.find((each) => names.includes(each)) ?? 'none');
+    const names = cells.map(normalizeColumnName);
+    const name = names.indexOf(NAME_COLUMNS.find((each) => names.includes(each)) ?? 'none');
     const [up, down] = [UP, DOWN].map((pattern) => names.findIndex((each) => pattern.test(each)));
     if (name >= 0 && up >= 0 && down >= 0) return { name, up, down, kind: names.indexOf('eventtype'), start };
   }

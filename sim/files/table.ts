@@ -24,14 +24,14 @@ export interface Table {
 type Separator = '\t' | ';' | '|' | ',' | ' ';
 
 /** `#` begins a comment, and `%` or `//` at the start of a line too. Lines without any content are left out. */
-export function tableOf(file: string, text: string): Table {
+export function parseTable(file: string, text: string): Table {
   const lines = text.split('\n');
   const contents = lines.map(withoutComment);
-  const separator = separatorOf(contents.filter((line) => line !== '').slice(0, SAMPLE));
+  const separator = detectSeparator(contents.filter((line) => line !== '').slice(0, SAMPLE));
   const rows: TableRow[] = [];
   for (const [index, content] of contents.entries()) {
     if (content === '') continue;
-    const cells = cellsOf(content, separator);
+    const cells = splitCells(content, separator);
     if (cells.some((cell) => cell !== '')) rows.push({ file, line: index + 1, text: lines[index], cells });
   }
   const comments = lines
@@ -52,7 +52,7 @@ function withoutComment(line: string): string {
 }
 
 /** The one that most lines have: a title above the table has none. */
-function separatorOf(lines: readonly string[]): Separator {
+function detectSeparator(lines: readonly string[]): Separator {
   const most = (pattern: RegExp) => 2 * lines.filter((line) => pattern.test(withoutQuotes(line))).length > lines.length;
   if (most(/\t/)) return '\t';
   if (most(/;/)) return ';';
@@ -66,7 +66,7 @@ function withoutQuotes(line: string): string {
   return line.replace(/"[^"]*"/g, '""');
 }
 
-function cellsOf(line: string, separator: Separator): readonly string[] {
+function splitCells(line: string, separator: Separator): readonly string[] {
   if (!line.includes('"')) {
     return separator === ' ' ? line.split(/\s+/) : line.split(separator).map((cell) => cell.trim());
   }
@@ -91,19 +91,19 @@ export function isEmpty(cell: string): boolean {
 }
 
 /** NaN if the cell is no number. */
-export function numberIn(cell: string): number {
+export function parseNumber(cell: string): number {
   const number = cell === '' ? Number.NaN : Number(cell);
   return Number.isNaN(number) && /^[+-]?\d+,\d+$/.test(cell) ? Number(cell.replace(',', '.')) : number;
 }
 
 /** Null if the cell is no number. */
-export function numberOrNull(cell: string): number | null {
-  const number = numberIn(cell);
+export function parseNumberOrNull(cell: string): number | null {
+  const number = parseNumber(cell);
   return Number.isNaN(number) ? null : number;
 }
 
 /** A name of a column without capital letters, signs and units: `Start Time (s)` is `starttime`. */
-export function plainName(cell: string): string {
+export function normalizeColumnName(cell: string): string {
   return cell
     .toLowerCase()
     .replace(/\(.*\)|\[.*\]/, '')

@@ -5,28 +5,30 @@
 import { firstIndex } from '../collections.ts';
 
 /** The file has no text that can be read for certain. The message says what it has instead. */
-export class NotText extends Error {
+export class NotTextError extends Error {
   override readonly name = 'NotText';
 }
 
-/** @returns the text, in which each line ends with `\n`. @throws NotText */
-export function textOf(bytes: Uint8Array): string {
+/** @returns the text, in which each line ends with `\n`. @throws NotTextError */
+export function decodeText(bytes: Uint8Array): string {
   const other = OTHER_FILES.find(({ start }) => start.every((byte, index) => bytes[index] === byte));
-  if (other !== undefined) throw new NotText(other.why);
-  const encoding = encodingOf(bytes);
+  if (other !== undefined) throw new NotTextError(other.why);
+  const encoding = detectEncoding(bytes);
   let text: string;
   try {
     text = new TextDecoder(encoding, { fatal: true }).decode(bytes);
   } catch {
-    throw new NotText(encoding === 'utf-8' ? notUtf8(bytes) : `it begins as ${encoding.toUpperCase()}, but is damaged`);
+    throw new NotTextError(
+      encoding === 'utf-8' ? notUtf8(bytes) : `it begins as ${encoding.toUpperCase()}, but is damaged`,
+    );
   }
-  if (text.includes('\0')) throw new NotText('it is a binary file, not a text');
+  if (text.includes('\0')) throw new NotTextError('it is a binary file, not a text');
   return withLineFeeds(text);
 }
 
 /** The text with a sign in place of all that cannot be read: enough to tell what kind of file it is. */
-export function roughTextOf(bytes: Uint8Array): string {
-  return withLineFeeds(new TextDecoder(encodingOf(bytes)).decode(bytes));
+export function decodeTextLossy(bytes: Uint8Array): string {
+  return withLineFeeds(new TextDecoder(detectEncoding(bytes)).decode(bytes));
 }
 
 const OTHER_FILES = [
@@ -39,7 +41,7 @@ const OTHER_FILES = [
 type Encoding = 'utf-8' | 'utf-16le' | 'utf-16be';
 
 /** Without a byte order mark, UTF-16 shows itself by zeros: every second byte of a Latin letter is one. */
-function encodingOf(bytes: Uint8Array): Encoding {
+function detectEncoding(bytes: Uint8Array): Encoding {
   const [first, second] = bytes;
   if (first === 0xff && second === 0xfe) return 'utf-16le';
   if (first === 0xfe && second === 0xff) return 'utf-16be';

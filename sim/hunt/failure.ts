@@ -9,10 +9,10 @@
 
 import { leavesOf } from '../collections.ts';
 import type { OperationRecord, World } from '../contract/world.ts';
-import { type Breakdown, breakdownText, errorText } from '../engine/breakdown.ts';
+import { type ContractViolation, errorText, formatContractViolation } from '../engine/breakdown.ts';
 import { violationAt } from '../engine/monitors.ts';
 import type { Simulation } from '../engine/simulation.ts';
-import { type Deadline, decide, isDecidedAtTheEnd, isMeantToBreak } from '../report/requirement.ts';
+import { type Deadline, decide, expectsViolation, isDecidedAtTheEnd } from '../report/requirement.ts';
 import type { Expectation } from '../scenario/plan.ts';
 
 export interface Failure {
@@ -31,15 +31,15 @@ export interface Failure {
 }
 
 /** The property that fails when the engine throws: a bug in Peerscope, not in the system. */
-export const DEFECT = 'no defect';
+export const ENGINE_BUG = 'no defect';
 
 /** The broken rule, if any, and the failed expectations of properties so far, without metrics. */
-export function failuresOf(simulation: Simulation): readonly Failure[] {
+export function findFailures(simulation: Simulation): readonly Failure[] {
   const found = new Map<string, Failure>();
   const { breakdown } = simulation;
-  if (breakdown !== null) found.set(breakdown.rule, brokenRule(breakdown, simulation));
+  if (breakdown !== null) found.set(breakdown.rule, contractFailure(breakdown, simulation));
   for (const expectation of simulation.plan.expect) {
-    const failure = failureOf(expectation, simulation);
+    const failure = checkExpectation(expectation, simulation);
     if (failure !== null && !found.has(failure.property)) found.set(failure.property, failure);
   }
   return [...found.values()];
@@ -47,29 +47,29 @@ export function failuresOf(simulation: Simulation): readonly Failure[] {
 
 /** Whether any expectation could fail in this run. If not, a hunt finds only broken rules. */
 export function couldFail(simulation: Simulation): boolean {
-  return simulation.plan.expect.some((expectation) => testIn(expectation, simulation) !== null);
+  return simulation.plan.expect.some((expectation) => testableRequirement(expectation, simulation) !== null);
 }
 
 /** Null if the expectation cannot fail in this run. */
-function testIn({ subject, requirement }: Expectation, simulation: Simulation) {
+function testableRequirement({ subject, requirement }: Expectation, simulation: Simulation) {
   const watch = simulation.watches.find(({ name }) => name === subject.name);
   // A `sometimes` that never came true is a weakness of the scenario, not a flaw of the system.
   if (requirement.kind === 'bounds' || requirement.kind === 'sometimes' || watch === undefined || watch.holds === null)
     return null;
   // If it may become true as late as the end, a property that was never true does not apply to this run.
   const mustHaveHeld =
-    isMeantToBreak(requirement.kind) || ('withinUs' in requirement && !hasDeadline(requirement, simulation));
+    expectsViolation(requirement.kind) || ('withinUs' in requirement && !hasDeadline(requirement, simulation));
   return mustHaveHeld && !watch.everHeld ? null : { watch, requirement };
 }
 
-function failureOf(expectation: Expectation, simulation: Simulation): Failure | null {
-  const test = testIn(expectation, simulation);
+function checkExpectation(expectation: Expectation, simulation: Simulation): Failure | null {
+  const test = testableRequirement(expectation, simulation);
   if (test === null) return null;
   const { subject, text } = expectation;
   const { watch, requirement } = test;
-  const { standing, atUs } = decide(requirement, watch, simulation);
+  const { status: standing, atUs } = decide(requirement, watch, simulation);
   // If the scenario expects the property to break, breaking it is the failure to find.
-  if (standing !== (isMeantToBreak(requirement.kind) ? 'met' : 'broken')) return null;
+  if (standing !== (expectsViolation(requirement.kind) ? 'met' : 'broken')) return null;
   if (requirement.kind === 'stable' && !simulation.finished) return null;
   const isLiveness = isDecidedAtTheEnd(requirement.kind);
   const seen = isLiveness || atUs === null ? null : violationAt(watch, atUs);
@@ -79,7 +79,7 @@ function failureOf(expectation: Expectation, simulation: Simulation): Failure | 
   // It may have become true after its deadline.
   const sinceUs = isLiveness && watch.holds ? (watch.lastBreak?.timeUs ?? 0) : watch.sinceUs;
   return {
-    key: `${subject.name}: ${kindOf(message, simulation)}`,
+    key: `${subject.name}: ${normalizeMessage(message, simulation)}`,
     property: subject.name,
     message,
     text,
@@ -95,11 +95,17 @@ function hasDeadline({ since, withinUs }: Deadline, { plan }: Simulation): boole
   return since.kind === 'last fault' || since.us + withinUs < plan.durationUs;
 }
 
-function brokenRule(breakdown: Breakdown, simulation: Simulation): Failure {
+function contractFailure(breakdown: ContractViolation, simulation: Simulation): Failure {
   const { rule, message, stack, timeUs, event } = breakdown;
   // The same message from two places is two flaws.
-  const key = [`${rule}: ${kindOf(message, simulation)}`, ...stack.slice(0, 1)].join(' at ');
-  return { key, property: rule, message: breakdownText(breakdown), text: `${rule}: always`, ...seenAt(timeUs, event) };
+  const key = [`${rule}: ${normalizeMessage(message, simulation)}`, ...stack.slice(0, 1)].join(' at ');
+  return {
+    key,
+    property: rule,
+    message: formatContractViolation(breakdown),
+    text: `${rule}: always`,
+    ...seenAt(timeUs, event),
+  };
 }
 
 function seenAt(us: number, event: number): Pick<Failure, 'us' | 'event' | 'sinceUs' | 'kind'> {
@@ -107,15 +113,15 @@ function seenAt(us: number, event: number): Pick<Failure, 'us' | 'event' | 'sinc
 }
 
 /** An error of the engine as a failure. */
-export function defectOf(error: unknown, run: Simulation | null): Failure {
+export function engineBugFailure(error: unknown, run: Simulation | null): Failure {
   // Another place in the run is still the same failure.
   const message = errorText(error).replace(/ \(event \d+, at \d+ us, seed .*\)$/s, '');
-  const key = `${DEFECT}: ${kindOf(message, run)}`;
-  return { key, property: DEFECT, message, text: 'nothing throws', ...seenAt(run?.nowUs ?? 0, run?.events ?? 0) };
+  const key = `${ENGINE_BUG}: ${normalizeMessage(message, run)}`;
+  return { key, property: ENGINE_BUG, message, text: 'nothing throws', ...seenAt(run?.nowUs ?? 0, run?.events ?? 0) };
 }
 
-/** Where `kindOf` looks for names. */
-export interface Names {
+/** Where `normalizeMessage` looks for names. */
+export interface NameSource {
   readonly world: Pick<World, 'named'>;
   readonly history: readonly Pick<OperationRecord, 'operation'>[];
 }
@@ -125,32 +131,34 @@ export interface Names {
  * becomes `peer both serve *`. A process becomes its role. Names from clients and words with digits
  * become `*`. Numbers become `#`. Brackets, repetitions and all lines after the first are removed.
  */
-export function kindOf(message: string, names: Names | null): string {
+export function normalizeMessage(message: string, names: NameSource | null): string {
   const [line] = message.split('\n');
-  const fromClients = namedByClients(names?.history ?? []);
+  const fromClients = clientSuppliedNames(names?.history ?? []);
   const words = line
     .replace(/ \([^()]*\)/g, '')
     .replace(/(?<![\w.-])(?:\d+(?:\.\d+)?(?:us|ms|s|m|h))+(?![\w-])/g, '#')
-    .replace(/[\p{L}_](?:[\p{L}\p{M}\p{N}_.-]*[\p{L}\p{M}\p{N}_])?/gu, (word) => generic(word, names, fromClients))
+    .replace(/[\p{L}_](?:[\p{L}\p{M}\p{N}_.-]*[\p{L}\p{M}\p{N}_])?/gu, (word) =>
+      generalizeWord(word, names, fromClients),
+    )
     // Some processes have numbers as names.
     .replace(/(?<![\w.:-])\d+(?![\w.:-])/g, (number) => names?.world.named(number)?.role ?? number)
     .replace(/[#\d]+(?:[.,:]\d+)*/g, '#');
-  return collapsed(collapsed(words.replace(/#(?: #)+/g, '#')));
+  return collapseRepeats(collapseRepeats(words.replace(/#(?: #)+/g, '#')));
 }
 
-function generic(word: string, names: Names | null, fromClients: ReadonlySet<unknown>): string {
+function generalizeWord(word: string, names: NameSource | null, fromClients: ReadonlySet<unknown>): string {
   return names?.world.named(word)?.role ?? (fromClients.has(word) || /\d/.test(word) ? '*' : word);
 }
 
 /** `peer, peer and peer` becomes `peer`: their number does not matter. */
-function collapsed(text: string): string {
+function collapseRepeats(text: string): string {
   return text.replace(/(\S+?)(?:(?:,| and|, and| →|;)? \1)+(?![\w#*])/g, '$1').replace(/(\S+) and # more/g, '$1');
 }
 
 /** How many operations to search for names: later ones rarely have new names. */
 const SEARCHED_OPERATIONS = 2000;
 
-function namedByClients(history: Names['history']): ReadonlySet<unknown> {
+function clientSuppliedNames(history: NameSource['history']): ReadonlySet<unknown> {
   const searched = history.slice(0, SEARCHED_OPERATIONS);
   return new Set(searched.flatMap(({ operation: { kind: _, ...rest } }) => leavesOf(rest)));
 }

@@ -1,7 +1,7 @@
 /** Counts the failures of a hunt by key. The order of the seeds does not change the result. */
 import type { System } from '../contract/system.ts';
-import { RULES } from '../engine/breakdown.ts';
-import { entriesOf, type Plain, scenarioYaml, withKey } from '../scenario/plain.ts';
+import { CONTRACT_RULES } from '../engine/breakdown.ts';
+import { entriesOf, type RawMap, scenarioYaml, withKey } from '../scenario/plain.ts';
 import type { Failure } from './failure.ts';
 
 /** The result of one seed. */
@@ -16,7 +16,7 @@ export interface SeedResult {
   readonly couldFail?: boolean;
 }
 
-export interface Finding {
+export interface Counterexample {
   readonly key: string;
   /** The failure with the first seed. */
   readonly failure: Failure;
@@ -30,7 +30,7 @@ export class HuntTally {
   cutShort = 0;
   /** Runs in which a property could have failed. */
   couldFail = 0;
-  private readonly byKey = new Map<string, Finding>();
+  private readonly byKey = new Map<string, Counterexample>();
 
   add({ seed, failures, events, cutShort, couldFail = true }: SeedResult): void {
     this.seeds++;
@@ -46,32 +46,32 @@ export class HuntTally {
   }
 
   /** Sorted by first seed. */
-  get findings(): readonly Finding[] {
+  get counterexamples(): readonly Counterexample[] {
     return [...this.byKey.values()].sort((a, b) => a.firstSeed - b.firstSeed || (a.key < b.key ? -1 : 1));
   }
 
   get times(): number {
-    return this.findings.reduce((sum, finding) => sum + finding.times, 0);
+    return this.counterexamples.reduce((sum, finding) => sum + finding.times, 0);
   }
 }
 
 /** The scenario with only the expectation that failed. A broken rule needs no expectation. */
-export function onlyFailing(scenario: Plain, { property }: Pick<Failure, 'property'>): Plain {
+export function onlyFailing(scenario: RawMap, { property }: Pick<Failure, 'property'>): RawMap {
   // Some rules are checked only with `strict`.
-  if (Object.hasOwn(RULES, property)) return withKey(scenario, 'strict', true);
+  if (Object.hasOwn(CONTRACT_RULES, property)) return withKey(scenario, 'strict', true);
   const expected = entriesOf(scenario, 'expect').filter((entry) => Object.hasOwn(entry, property));
   return expected.length === 0 ? scenario : withKey(scenario, 'expect', expected);
 }
 
 /** @param origin a sentence that says how it was found. */
-export function findingYaml(scenario: Plain, failure: Failure, origin: string): string {
+export function counterexampleYaml(scenario: RawMap, failure: Failure, origin: string): string {
   const { property, message } = failure;
-  const lines = wrapped(`Shows: ${property} fails: ${message.split('\n')[0]}`);
-  return scenarioYaml(onlyFailing(scenario, failure), [...lines, ...wrapped(origin), 'Expect: it fails.']);
+  const lines = wrapComment(`Shows: ${property} fails: ${message.split('\n')[0]}`);
+  return scenarioYaml(onlyFailing(scenario, failure), [...lines, ...wrapComment(origin), 'Expect: it fails.']);
 }
 
 /** The file name of a finding: `gossip-no-zombie`. */
-export function findingName(system: Pick<System, 'name'>, { property }: Failure): string {
+export function counterexampleName(system: Pick<System, 'name'>, { property }: Failure): string {
   return `${system.name}-${property}`
     .toLowerCase()
     .replace(/[^a-z0-9]+/g, '-')
@@ -81,7 +81,7 @@ export function findingName(system: Pick<System, 'name'>, { property }: Failure)
 const WIDTH = 116;
 
 /** Lines of a comment, indented after the first. */
-function wrapped(text: string): readonly string[] {
+function wrapComment(text: string): readonly string[] {
   const lines: string[] = [];
   let line = '';
   for (const word of text.split(/\s+/)) {

@@ -16,18 +16,18 @@ export class OutOfTime extends Error {
 }
 
 /** Events between two questions: a few milliseconds of work. */
-const PART = 1_000;
+const CHECK_INTERVAL = 1_000;
 
 /** For runs that go on event by event: call it after each. @throws OutOfTime */
 export function checkTime({ events }: Simulation, hasTime: HasTime): void {
-  if (events % PART === 0 && !hasTime(PART)) throw new OutOfTime();
+  if (events % CHECK_INTERVAL === 0 && !hasTime(CHECK_INTERVAL)) throw new OutOfTime();
 }
 
 /** Like `Simulation.runUntil`. @throws OutOfTime */
 export function runWithin(simulation: Simulation, untilUs: number, atMost: number, hasTime: HasTime): number {
   let handled = 0;
   while (handled < atMost) {
-    const part = Math.min(PART - (simulation.events % PART), atMost - handled);
+    const part = Math.min(CHECK_INTERVAL - (simulation.events % CHECK_INTERVAL), atMost - handled);
     const now = simulation.runUntil(untilUs, part);
     handled += now;
     if (now < part) break;
@@ -49,7 +49,7 @@ export function unlessOutOfTime<T>(work: () => T): T | null {
 /** A limit that counts events, not seconds: a slow machine gives the same result. The start of a run counts as 1,000. */
 export function eventBudget(most: number): HasTime {
   let left = most;
-  return (events = PART) => {
+  return (events = CHECK_INTERVAL) => {
     left -= events;
     return left > 0;
   };

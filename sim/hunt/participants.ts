@@ -2,31 +2,31 @@
 
 import { leavesOf } from '../collections.ts';
 import type { Random } from '../random/random.ts';
-import { isPlainMap, mapIn, type Plain } from '../scenario/plain.ts';
+import { asRawMap, isRawMap, type RawMap } from '../scenario/plain.ts';
 
 /**
  * Leaves out participants of the ordinary role, and makes their groups smaller. One stays, and
  * those that the rest of the scenario needs. All with a `role:` stay: with fewer servers, a system
  * would tolerate fewer failures than the scenario asks for.
  */
-export function withFewerParticipants(scenario: Plain, random: Random): Plain {
+export function withFewerParticipants(scenario: RawMap, random: Random): RawMap {
   const { participants, ...rest } = scenario;
-  if (!isPlainMap(participants)) return scenario;
-  const entries = Object.entries(participants).map(([name, entry]) => [name, mapIn(entry)] as const);
+  if (!isRawMap(participants)) return scenario;
+  const entries = Object.entries(participants).map(([name, entry]) => [name, asRawMap(entry)] as const);
   const ordinary = entries.filter(([, { role }]) => role === undefined);
   if (ordinary.length === 0) return scenario;
   const [one] = random.pick(ordinary);
-  const outside = new Set(wordsIn(rest));
-  const everywhere = new Set([...outside, ...entries.flatMap(([, entry]) => wordsIn(entry))]);
-  const isNeeded = (name: string, { count: _, ...own }: Plain) =>
+  const outside = new Set(leafTexts(rest));
+  const everywhere = new Set([...outside, ...entries.flatMap(([, entry]) => leafTexts(entry))]);
+  const isNeeded = (name: string, { count: _, ...own }: RawMap) =>
     name === one ||
     everywhere.has(name) ||
     // An operation may ask for a file that only this participant has.
-    wordsIn(own).some((word) => outside.has(word) && !Object.hasOwn(participants, word));
+    leafTexts(own).some((word) => outside.has(word) && !Object.hasOwn(participants, word));
   const kept = entries.flatMap(([name, entry]) => {
     const { count, role } = entry;
     if (role !== undefined) return [[name, entry] as const];
-    const least = Math.max(isNeeded(name, entry) ? 1 : 0, lastNamed(name, everywhere));
+    const least = Math.max(isNeeded(name, entry) ? 1 : 0, highestNamedMember(name, everywhere));
     if (least === 0 && random.chance(0.3)) return [];
     if (typeof count !== 'number' || count <= least) return [[name, entry] as const];
     return [[name, { ...entry, count: count - random.int(count - Math.max(1, least) + 1) }] as const];
@@ -35,11 +35,11 @@ export function withFewerParticipants(scenario: Plain, random: Random): Plain {
 }
 
 /** The largest number of a group's member among the words: 3 for `peers-3`, 0 for none. */
-function lastNamed(group: string, words: ReadonlySet<string>): number {
+function highestNamedMember(group: string, words: ReadonlySet<string>): number {
   const members = [...words].filter((word) => word.startsWith(`${group}-`));
   return Math.max(0, ...members.map((word) => Number(word.slice(group.length + 1)) || 0));
 }
 
-function wordsIn(value: unknown): readonly string[] {
+function leafTexts(value: unknown): readonly string[] {
   return leavesOf(value).map(String);
 }

@@ -20,14 +20,14 @@ import { seedOf } from '../random/streams.ts';
 import { WHEN_KEYS } from '../scenario/language/actions.ts';
 import { type HuntSettings, hunt } from '../scenario/language/hunt.ts';
 import {
-  durationOf,
+  asRawMap,
   durationText,
   entriesOf,
-  isPlainMap,
-  mapIn,
-  meanOf,
-  type Plain,
-  probabilityOf,
+  isRawMap,
+  type RawMap,
+  readDuration,
+  readMeanUs,
+  readProbability,
   withKey,
   withKeys,
   withPath,
@@ -35,13 +35,13 @@ import {
 import type { Plan } from '../scenario/plan.ts';
 import { parseRate } from '../scenario/quantities.ts';
 import { MILLISECOND } from '../time.ts';
-import { fitted } from './fitting.ts';
+import { pruneDanglingEntries } from './fitting.ts';
 import { withFewerParticipants } from './participants.ts';
 
 /** A scenario to vary. */
 export interface HuntBase {
   /** The scenario as in YAML, without `hunt:` and seed, and with expectations. */
-  readonly scenario: Plain;
+  readonly scenario: RawMap;
   readonly settings: HuntSettings;
   readonly durationUs: number;
   /** When faults and churn end. */
@@ -51,7 +51,7 @@ export interface HuntBase {
 }
 
 /** @param plan the plan of the same scenario. */
-export function huntBaseOf(scenario: Plain, plan: Plan): HuntBase {
+export function createHuntBase(scenario: RawMap, plan: Plan): HuntBase {
   const { hunt: written, seed: _, ...rest } = scenario;
   const settings = hunt.parse(written ?? {});
   const { durationUs } = plan;
@@ -67,7 +67,7 @@ export function huntBaseOf(scenario: Plain, plan: Plan): HuntBase {
 }
 
 /** Adds default expectations: each property that was true must be true at the end. */
-function withExpectations(scenario: Plain, system: System): Plain {
+function withExpectations(scenario: RawMap, system: System): RawMap {
   const everything = Object.keys(system.properties).map((name) => ({
     [name]: `stable by ${String(scenario.duration)}`,
   }));
@@ -75,12 +75,12 @@ function withExpectations(scenario: Plain, system: System): Plain {
 }
 
 /** The complete scenario of one seed. It keeps the ranges of the user, so that shrinking stays within them. */
-export function scenarioForSeed(base: HuntBase, seed: string, systems: ReadonlyMap<string, System>): Plain {
-  return withKey(drawnFor(base, seed, systems), 'hunt', rangesIn(base.settings));
+export function scenarioForSeed(base: HuntBase, seed: string, systems: ReadonlyMap<string, System>): RawMap {
+  return withKey(drawValidScenario(base, seed, systems), 'hunt', shrinkRanges(base.settings));
 }
 
 /** The ranges of `hunt:` that also hold for smaller scenarios. A single value may become smaller, as in a scenario. */
-export function rangesIn({ nodes, latency }: HuntSettings): Plain | undefined {
+export function shrinkRanges({ nodes, latency }: HuntSettings): RawMap | undefined {
   const isRange = (range: readonly [number, number] | undefined) => range !== undefined && range[0] < range[1];
   const ranges = {
     ...(isRange(nodes) ? { nodes } : {}),
@@ -89,14 +89,14 @@ export function rangesIn({ nodes, latency }: HuntSettings): Plain | undefined {
   return Object.keys(ranges).length === 0 ? undefined : ranges;
 }
 
-function drawnFor(base: HuntBase, seed: string, systems: ReadonlyMap<string, System>): Plain {
-  const varied = variation(base, seed);
+function drawValidScenario(base: HuntBase, seed: string, systems: ReadonlyMap<string, System>): RawMap {
+  const varied = drawVariation(base, seed);
   const smaller = withFewerParticipants(varied, new Stream(seedOf(seed, 'participants')));
   // The system may need all participants, and the rest of the scenario all nodes.
   const complete = withKey(varied, 'nodes', nodesWithin(base));
   const largest = withKey(varied, 'nodes', base.settings.nodes?.[1] ?? base.scenario.nodes);
   for (const candidate of [smaller, varied, complete, largest]) {
-    const fitting = fitted(candidate, systems);
+    const fitting = pruneDanglingEntries(candidate, systems);
     if (fitting !== null) return fitting;
   }
   return varied;
@@ -109,7 +109,7 @@ function nodesWithin({ scenario: { nodes }, settings }: HuntBase): unknown {
   return typeof nodes === 'number' ? Math.min(most, Math.max(least, nodes)) : most;
 }
 
-function variation(base: HuntBase, seed: string): Plain {
+function drawVariation(base: HuntBase, seed: string): RawMap {
   const random = new Stream(seedOf(seed, 'swarm'));
   const { scenario, settings } = base;
   let drawn = withKey(scenario, 'seed', seed);
@@ -119,42 +119,42 @@ function variation(base: HuntBase, seed: string): Plain {
   }
   for (const [path, values] of Object.entries(settings.vary ?? {}))
     drawn = withPath(drawn, path.split('.'), random.pick(values));
-  drawn = withKey(drawn, 'network', network(mapIn(drawn.network), settings, random));
-  drawn = withKey(drawn, 'workload', workload(entriesOf(drawn, 'workload'), base, random));
-  return disturbed(drawn, base, random);
+  drawn = withKey(drawn, 'network', drawNetwork(asRawMap(drawn.network), settings, random));
+  drawn = withKey(drawn, 'workload', drawWorkload(entriesOf(drawn, 'workload'), base, random));
+  return drawDisturbances(drawn, base, random);
 }
 
 // --- Network ---
 
 export const DEFAULT_LATENCY = '50ms';
 
-function network(scenario: Plain, settings: HuntSettings, random: Random): Plain {
+function drawNetwork(scenario: RawMap, settings: HuntSettings, random: Random): RawMap {
   const range = latencyRange(scenario, settings);
-  let drawn = range === null ? scenario : withKey(scenario, 'latency', latency(range, random));
+  let drawn = range === null ? scenario : withKey(scenario, 'latency', drawLatency(range, random));
   for (const key of ['loss', 'duplicate'] as const) {
-    const most = highest(key, scenario, settings);
-    if (most > 0) drawn = withKey(drawn, key, random.chance(0.4) ? 0 : rounded(random.uniform(0, most)));
+    const most = maxProbability(key, scenario, settings);
+    if (most > 0) drawn = withKey(drawn, key, random.chance(0.4) ? 0 : roundProbability(random.uniform(0, most)));
     else drawn = withKey(drawn, key, undefined);
   }
   return drawn;
 }
 
 /** The smallest and the largest mean latency; null if all seeds have the same latencies. */
-export function latencyRange(network: Plain, settings: HuntSettings): readonly [number, number] | null {
+export function latencyRange(network: RawMap, settings: HuntSettings): readonly [number, number] | null {
   // Regions and rounds set all latencies.
   if (network.regions !== undefined || network.rounds !== undefined) return null;
-  const meanUs = meanOf(network.latency ?? DEFAULT_LATENCY);
+  const meanUs = readMeanUs(network.latency ?? DEFAULT_LATENCY);
   const range = settings.latency ?? [meanUs / 10, meanUs];
   return range[1] > 0 ? range : null;
 }
 
 /** The highest probability of losses or duplicates. */
-export function highest(key: 'loss' | 'duplicate', network: Plain, settings: HuntSettings): number {
-  return settings[key] ?? probabilityOf(network[key]);
+export function maxProbability(key: 'loss' | 'duplicate', network: RawMap, settings: HuntSettings): number {
+  return settings[key] ?? readProbability(network[key]);
 }
 
-function latency([least, most]: readonly [number, number], random: Random): unknown {
-  const drawnUs = milliseconds(least + (most - least) * random.pick([0, 0.1, 0.3, 0.6, 1]));
+function drawLatency([least, most]: readonly [number, number], random: Random): unknown {
+  const drawnUs = roundToMilliseconds(least + (most - least) * random.pick([0, 0.1, 0.3, 0.6, 1]));
   const mean = durationText(drawnUs);
   switch (random.int(4)) {
     case 0:
@@ -170,7 +170,7 @@ function latency([least, most]: readonly [number, number], random: Random): unkn
 
 // --- Workload ---
 
-function workload(entries: readonly Plain[], base: HuntBase, random: Random): readonly Plain[] {
+function drawWorkload(entries: readonly RawMap[], base: HuntBase, random: Random): readonly RawMap[] {
   const { settings, quietClients, untilUs } = base;
   const [least, most] = settings.rates ?? [0.3, 3];
   const kept = entries.filter(() => !random.chance(0.2));
@@ -178,9 +178,9 @@ function workload(entries: readonly Plain[], base: HuntBase, random: Random): re
     const [name] = Object.keys(entry);
     const load = entry[name];
     const factor = random.pick([least, 1, most]);
-    if (!isPlainMap(load)) return entry;
-    const scaled = scaledRates(load, ['rate'], factor);
-    return { [name]: quietClients ? { ...scaled, until: earlier(load.until, untilUs) } : scaled };
+    if (!isRawMap(load)) return entry;
+    const scaled = scaleRates(load, ['rate'], factor);
+    return { [name]: quietClients ? { ...scaled, until: clampTime(load.until, untilUs) } : scaled };
   });
 }
 
@@ -190,42 +190,42 @@ const UP_TO = 'up to';
 const WHEN = [...WHEN_KEYS, UP_TO];
 
 /** The faults that a seed may have. Their times are drawn. */
-export function templatesOf({ scenario, settings }: HuntBase): readonly Plain[] {
+export function faultTemplates({ scenario, settings }: HuntBase): readonly RawMap[] {
   return settings.faults ?? entriesOf(scenario, 'faults');
 }
 
 /** The name of the fault in an entry. */
-export function faultIn(entry: Plain): string {
+export function faultNameOf(entry: RawMap): string {
   return Object.keys(entry).filter((key) => !WHEN.includes(key))[0];
 }
 
-function disturbed(scenario: Plain, base: HuntBase, random: Random): Plain {
-  const templates = templatesOf({ ...base, scenario });
+function drawDisturbances(scenario: RawMap, base: HuntBase, random: Random): RawMap {
+  const templates = faultTemplates({ ...base, scenario });
   const churns = entriesOf(scenario, 'churn');
   const all = [...templates, ...churns];
   // At least one fault or churn entry stays: deadlines may count from the last fault.
   const sure = all.length === 0 ? -1 : random.int(all.length);
   const isOn = all.map((_, index) => !random.chance(0.4) || index === sure);
-  const faults = templates.flatMap((template, index) => (isOn[index] ? faultsFrom(template, base, random) : []));
+  const faults = templates.flatMap((template, index) => (isOn[index] ? drawFaults(template, base, random) : []));
   const churn = churns
     .filter((_, index) => isOn[templates.length + index])
-    .map((entry) => churnFrom(entry, base, random));
+    .map((entry) => drawChurn(entry, base, random));
   return withKeys(scenario, { faults, churn });
 }
 
-function faultsFrom(template: Plain, { untilUs }: HuntBase, random: Random): readonly Plain[] {
-  const name = faultIn(template);
+function drawFaults(template: RawMap, { untilUs }: HuntBase, random: Random): readonly RawMap[] {
+  const name = faultNameOf(template);
   const value = template[name];
   if (template.rate !== undefined) {
-    const scaled = scaledRates(template, ['rate'], random.pick([0.3, 0.6, 1]));
-    const latestUs = untilUs - lengthOf(value);
-    return latestUs > 0 ? [{ ...withKey(scaled, UP_TO, undefined), until: earlier(template.until, latestUs) }] : [];
+    const scaled = scaleRates(template, ['rate'], random.pick([0.3, 0.6, 1]));
+    const latestUs = untilUs - faultDurationUs(value);
+    return latestUs > 0 ? [{ ...withKey(scaled, UP_TO, undefined), until: clampTime(template.until, latestUs) }] : [];
   }
   const upTo = typeof template[UP_TO] === 'number' ? template[UP_TO] : 2;
   const faults = Array.from({ length: 1 + random.int(upTo) }, () => {
-    const weaker = weakened(name, value, random);
-    const latestUs = Math.max(0, untilUs - lengthOf(weaker));
-    return { atUs: milliseconds(random.uniform(latestUs / 20, latestUs)), fault: weaker };
+    const weaker = weakenFault(name, value, random);
+    const latestUs = Math.max(0, untilUs - faultDurationUs(weaker));
+    return { atUs: roundToMilliseconds(random.uniform(latestUs / 20, latestUs)), fault: weaker };
   });
   return faults.sort((a, b) => a.atUs - b.atUs).map(({ atUs, fault }) => ({ at: durationText(atUs), [name]: fault }));
 }
@@ -233,9 +233,9 @@ function faultsFrom(template: Plain, { untilUs }: HuntBase, random: Random): rea
 const LENGTHS = ['for', 'restart'];
 
 /** How long a fault lasts; 0 if it does not end by itself. */
-function lengthOf(fault: unknown): number {
-  if (!isPlainMap(fault)) return 0;
-  return Math.max(0, ...LENGTHS.map((key) => durationOf(withoutAfter(fault[key])) ?? 0));
+function faultDurationUs(fault: unknown): number {
+  if (!isRawMap(fault)) return 0;
+  return Math.max(0, ...LENGTHS.map((key) => readDuration(withoutAfter(fault[key])) ?? 0));
 }
 
 function withoutAfter(value: unknown): unknown {
@@ -243,27 +243,27 @@ function withoutAfter(value: unknown): unknown {
 }
 
 /** The fault as written, or weaker: fewer nodes, a shorter time, less loss. */
-function weakened(name: string, fault: unknown, random: Random): unknown {
+function weakenFault(name: string, fault: unknown, random: Random): unknown {
   // In other faults, a number is a name or an address.
   if (name === 'join' && typeof fault === 'number' && fault > 1) return 1 + random.int(fault);
-  if (!isPlainMap(fault)) return fewer(fault, random);
-  return mapValues(fault, (value, key) => weakenedPart(key, value, random));
+  if (!isRawMap(fault)) return weakenSelector(fault, random);
+  return mapValues(fault, (value, key) => weakenField(key, value, random));
 }
 
-function weakenedPart(key: string, value: unknown, random: Random): unknown {
+function weakenField(key: string, value: unknown, random: Random): unknown {
   switch (key) {
     case 'nodes':
-      return fewer(value, random);
+      return weakenSelector(value, random);
     case 'count':
       return typeof value === 'number' ? 1 + random.int(value) : value;
     case 'for':
     case 'by':
-      return scaledDuration(value, random.pick(STRENGTHS));
+      return scaleDuration(value, random.pick(STRENGTHS));
     case 'restart':
-      return `after ${String(scaledDuration(withoutAfter(value), random.pick(STRENGTHS)))}`;
+      return `after ${String(scaleDuration(withoutAfter(value), random.pick(STRENGTHS)))}`;
     case 'loss':
     case 'duplicate':
-      return rounded(probabilityOf(value) * random.pick(STRENGTHS));
+      return roundProbability(readProbability(value) * random.pick(STRENGTHS));
     default:
       return value;
   }
@@ -272,43 +272,45 @@ function weakenedPart(key: string, value: unknown, random: Random): unknown {
 const STRENGTHS = [0.05, 0.2, 0.5, 1];
 
 /** `any 3` becomes `any 1`, `any 2` or `any 3`. Other selectors stay. */
-function fewer(selector: unknown, random: Random): unknown {
+function weakenSelector(selector: unknown, random: Random): unknown {
   if (typeof selector !== 'string') return selector;
   const many = /^any (\d+)$/.exec(selector);
   return many === null ? selector : `any ${1 + random.int(Number(many[1]))}`;
 }
 
-function churnFrom(entry: Plain, { untilUs }: HuntBase, random: Random): Plain {
+function drawChurn(entry: RawMap, { untilUs }: HuntBase, random: Random): RawMap {
   const factor = random.pick([0.2, 0.5, 1]);
-  return { ...scaledRates(entry, ['joins', 'leaves', 'crashes'], factor), until: earlier(entry.until, untilUs) };
+  return { ...scaleRates(entry, ['joins', 'leaves', 'crashes'], factor), until: clampTime(entry.until, untilUs) };
 }
 
 // --- Quantities ---
 
-function earlier(written: unknown, untilUs: number): string {
-  return durationText(Math.min(durationOf(written) ?? Number.POSITIVE_INFINITY, untilUs));
+function clampTime(written: unknown, untilUs: number): string {
+  return durationText(Math.min(readDuration(written) ?? Number.POSITIVE_INFINITY, untilUs));
 }
 
-function scaledRates(entry: Plain, keys: readonly string[], factor: number): Plain {
-  return mapValues(entry, (value, key) => (keys.includes(key) ? scaledRate(value, factor) : value));
+function scaleRates(entry: RawMap, keys: readonly string[], factor: number): RawMap {
+  return mapValues(entry, (value, key) => (keys.includes(key) ? scaleRate(value, factor) : value));
 }
 
-function scaledRate(value: unknown, factor: number): unknown {
+function scaleRate(value: unknown, factor: number): unknown {
   const perSecond = typeof value === 'string' ? parseRate(value) : null;
   return perSecond === null ? value : `${Number((perSecond * factor).toPrecision(3))}/s`;
 }
 
-function scaledDuration(value: unknown, factor: number): unknown {
+function scaleDuration(value: unknown, factor: number): unknown {
   const sign = typeof value === 'string' && value.startsWith('-') ? '-' : '';
-  const us = durationOf(typeof value === 'string' ? value.replace(/^[+-]/, '') : value);
-  return us === null || us === 0 ? value : `${sign}${durationText(Math.max(MILLISECOND, milliseconds(us * factor)))}`;
+  const us = readDuration(typeof value === 'string' ? value.replace(/^[+-]/, '') : value);
+  return us === null || us === 0
+    ? value
+    : `${sign}${durationText(Math.max(MILLISECOND, roundToMilliseconds(us * factor)))}`;
 }
 
-function rounded(probability: number): number {
+function roundProbability(probability: number): number {
   return Number(probability.toFixed(4));
 }
 
 /** Rounds to whole milliseconds, as a person would write; shorter times stay. */
-function milliseconds(us: number): number {
+function roundToMilliseconds(us: number): number {
   return us < MILLISECOND ? Math.round(us) : Math.round(us / MILLISECOND) * MILLISECOND;
 }

@@ -1,23 +1,23 @@
 /** Finds mistakes in the faults of `hunt:` before any of them is drawn. */
-import { type LoadOptions, loadPlain } from '../scenario/load.ts';
+import { type LoadOptions, loadRawScenario } from '../scenario/load.ts';
 import { withOverrides } from '../scenario/overrides.ts';
-import { type Plain, withKey } from '../scenario/plain.ts';
+import { type RawMap, withKey } from '../scenario/plain.ts';
 import { type Problem, Problems } from '../scenario/problem.ts';
 import { treeFromYaml } from '../scenario/yaml.ts';
 import type { HuntBase } from './swarm.ts';
 
 /** @param text the scenario's text, for the places. */
-export function mistakesInFaults(
+export function validateFaultTemplates(
   { scenario, settings }: HuntBase,
   text: string,
   { file, systems, overrides = [] }: LoadOptions,
 ): readonly Problem[] {
   const { faults = [], nodes } = settings;
   const timed = faults.map(
-    ({ 'up to': _, ...fault }): Plain => (fault.rate === undefined ? { at: 0, ...fault } : fault),
+    ({ 'up to': _, ...fault }): RawMap => (fault.rate === undefined ? { at: 0, ...fault } : fault),
   );
   const largest = nodes === undefined ? scenario : withKey(scenario, 'nodes', nodes[1]);
-  const loaded = timed.length === 0 ? null : loadPlain(withKey(largest, 'faults', timed), { file, systems });
+  const loaded = timed.length === 0 ? null : loadRawScenario(withKey(largest, 'faults', timed), { file, systems });
   const problems = new Problems(file);
   const root = treeFromYaml(text, problems);
   problems.root = root && withOverrides(root, overrides, problems);

@@ -1,14 +1,14 @@
 /** Runs a scenario once and returns its failures. Hunts and the shrinker do this many times. */
 import { SetupError, type System } from '../contract/system.ts';
 import { Simulation } from '../engine/simulation.ts';
-import { loadPlain } from '../scenario/load.ts';
-import type { Plain } from '../scenario/plain.ts';
+import { loadRawScenario } from '../scenario/load.ts';
+import type { RawMap } from '../scenario/plain.ts';
 import type { Plan } from '../scenario/plan.ts';
 import { type Problem, problemText } from '../scenario/problem.ts';
-import { couldFail, defectOf, type Failure, failuresOf } from './failure.ts';
+import { couldFail, engineBugFailure, type Failure, findFailures } from './failure.ts';
 import { type HasTime, OutOfTime, runWithin } from './has-time.ts';
 
-export interface Trial {
+export interface RunOutcome {
   readonly failures: readonly Failure[];
   readonly events: number;
   readonly us: number;
@@ -19,7 +19,7 @@ export interface Trial {
   readonly couldFail: boolean;
 }
 
-export interface TrialOptions {
+export interface ScenarioRunOptions {
   readonly systems: ReadonlyMap<string, System>;
   /** The limit on events; a longer run is cut short. */
   readonly atMost?: number;
@@ -42,54 +42,54 @@ export class ScenarioError extends Error {
   }
 }
 
-function wrongSetup({ message, place }: SetupError): Problem {
+function setupProblem({ message, place }: SetupError): Problem {
   const { line, column } = place ?? { line: null, column: null };
   return { file: 'scenario', line, column, path: '', found: null, expected: message, hint: null };
 }
 
 /** @throws ScenarioError */
-export function planFromPlain(scenario: Plain, systems: ReadonlyMap<string, System>): Plan {
-  const loaded = loadPlain(scenario, { file: 'scenario', systems });
+export function planFromRaw(scenario: RawMap, systems: ReadonlyMap<string, System>): Plan {
+  const loaded = loadRawScenario(scenario, { file: 'scenario', systems });
   if (!loaded.ok) throw new ScenarioError(loaded.problems);
   return loaded.plan;
 }
 
 /** @throws ScenarioError, OutOfTime */
-export function runScenario(scenario: Plain, options: TrialOptions): Trial {
-  return runPlan(planFromPlain(scenario, options.systems), options);
+export function runScenario(scenario: RawMap, options: ScenarioRunOptions): RunOutcome {
+  return runPlan(planFromRaw(scenario, options.systems), options);
 }
 
 /** How often a run is checked for failures, so that it can end after the first one. */
-const LOOKS = 40;
+const FAILURE_CHECKS = 40;
 
 /** @throws ScenarioError, OutOfTime */
 export function runPlan(
   plan: Plan,
-  { atMost = 20_000_000, strict = false, toTheEnd = false, hasTime = () => true }: Omit<TrialOptions, 'systems'>,
-): Trial {
+  { atMost = 20_000_000, strict = false, toTheEnd = false, hasTime = () => true }: Omit<ScenarioRunOptions, 'systems'>,
+): RunOutcome {
   let simulation: Simulation | null = null;
   try {
     simulation = new Simulation(strict ? { ...plan, strict } : plan);
-    for (let look = 1; look <= LOOKS; look++) {
-      const untilUs = look === LOOKS ? plan.durationUs : Math.floor((plan.durationUs / LOOKS) * look);
+    for (let look = 1; look <= FAILURE_CHECKS; look++) {
+      const untilUs = look === FAILURE_CHECKS ? plan.durationUs : Math.floor((plan.durationUs / FAILURE_CHECKS) * look);
       const room = atMost - simulation.events;
-      if (room <= 0 || runWithin(simulation, untilUs, room, hasTime) >= room) return ended(simulation, true);
-      if (!toTheEnd && failuresOf(simulation).length > 0) break;
+      if (room <= 0 || runWithin(simulation, untilUs, room, hasTime) >= room) return summarizeRun(simulation, true);
+      if (!toTheEnd && findFailures(simulation).length > 0) break;
     }
-    return ended(simulation, false);
+    return summarizeRun(simulation, false);
   } catch (error) {
     if (error instanceof OutOfTime) throw error;
-    if (error instanceof SetupError) throw new ScenarioError([wrongSetup(error)]);
-    const failure = defectOf(error, simulation);
+    if (error instanceof SetupError) throw new ScenarioError([setupProblem(error)]);
+    const failure = engineBugFailure(error, simulation);
     const { event: events, us } = failure;
     return { failures: [failure], events, us, fingerprint: '', cutShort: false, couldFail: true };
   }
 }
 
-function ended(simulation: Simulation, cutShort: boolean): Trial {
+function summarizeRun(simulation: Simulation, cutShort: boolean): RunOutcome {
   const { events, nowUs, fingerprint } = simulation;
   return {
-    failures: failuresOf(simulation),
+    failures: findFailures(simulation),
     events,
     us: nowUs,
     fingerprint,

@@ -3,13 +3,13 @@
 import { indices } from '../collections.ts';
 import type { System } from '../contract/system.ts';
 import { Stream } from '../random/stream.ts';
-import { durationText, entriesOf, isPlainMap, mapIn, type Plain } from '../scenario/plain.ts';
+import { asRawMap, durationText, entriesOf, isRawMap, type RawMap } from '../scenario/plain.ts';
 import { SECOND } from '../time.ts';
 import { withFewerParticipants } from './participants.ts';
-import { faultIn, type HuntBase, highest, latencyRange, templatesOf } from './swarm.ts';
+import { faultNameOf, faultTemplates, type HuntBase, latencyRange, maxProbability } from './swarm.ts';
 
 /** Quantities are written as in a scenario. */
-export interface Varied {
+export interface VariationSummary {
   /** The smallest and the largest number; null if all runs have the same. */
   readonly nodes: readonly [number, number] | null;
   /** Whether some runs leave out participants. */
@@ -28,38 +28,38 @@ export interface Varied {
   readonly faults: readonly string[];
 }
 
-export function variedBy(base: HuntBase): Varied {
+export function summarizeVariation(base: HuntBase): VariationSummary {
   const { scenario, settings } = base;
-  const network = mapIn(scenario.network);
+  const network = asRawMap(scenario.network);
   const range = latencyRange(network, settings);
   return {
     nodes: settings.nodes ?? null,
     participants: mayLackParticipants(scenario),
     latency: range && [durationText(range[0]), durationText(range[1])],
-    loss: highest('loss', network, settings),
-    duplicate: highest('duplicate', network, settings),
+    loss: maxProbability('loss', network, settings),
+    duplicate: maxProbability('duplicate', network, settings),
     workload: variedOperations(entriesOf(scenario, 'workload')),
     settings: settings.vary ?? {},
     churn: entriesOf(scenario, 'churn').length > 0,
-    faults: [...new Set(templatesOf(base).map(faultIn))],
+    faults: [...new Set(faultTemplates(base).map(faultNameOf))],
   };
 }
 
 /** Which ones are needed depends on the whole scenario, so a few draws show it. */
-function mayLackParticipants(scenario: Plain): boolean {
+function mayLackParticipants(scenario: RawMap): boolean {
   const text = JSON.stringify(scenario);
   return indices(20).some((seed) => JSON.stringify(withFewerParticipants(scenario, new Stream(seed))) !== text);
 }
 
-function variedOperations(entries: readonly Plain[]): readonly string[] {
+function variedOperations(entries: readonly RawMap[]): readonly string[] {
   const varied = entries
     .flatMap(Object.entries)
-    .filter(([, load]) => entries.length > 1 || (isPlainMap(load) && 'rate' in load));
+    .filter(([, load]) => entries.length > 1 || (isRawMap(load) && 'rate' in load));
   return [...new Set(varied.map(([name]) => name))];
 }
 
 /** Lines for `hunt:` in the scenario that add faults from which a system should recover. */
-export function proposedFaults({ untilUs }: HuntBase, { membership }: System): readonly string[] {
+export function suggestFaults({ untilUs }: HuntBase, { membership }: System): readonly string[] {
   const us = [30, 10, 5, 1].map((seconds) => seconds * SECOND).find((each) => each <= untilUs / 10) ?? untilUs / 10;
   const time = durationText(Math.round(us));
   const guard = membership.mayFail === undefined ? '' : ', guard: true';

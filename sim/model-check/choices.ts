@@ -9,10 +9,10 @@
 import type { Random } from '../random/random.ts';
 
 /** Limits on the values of one draw, and on the outcomes of one step. */
-const MOST_VALUES = 24;
-const MOST_WAYS = 5_000;
+const MAX_VALUES = 24;
+const MAX_OUTCOMES = 5_000;
 
-export class Choices implements Random {
+export class ScriptedRandom implements Random {
   /** The number of possible values of each draw so far. */
   readonly sizes: number[] = [];
   private readonly picked: readonly number[];
@@ -77,28 +77,28 @@ export interface Outcomes<T> {
  * The results of an action for every possible random draw.
  * @param hashOf equal for equal results.
  */
-export function everyChoice<T>(act: (random: Choices) => T, hashOf: (result: T) => number): Outcomes<T> {
+export function enumerateChoices<T>(act: (random: ScriptedRandom) => T, hashOf: (result: T) => number): Outcomes<T> {
   const results: T[] = [];
   let truncated = false;
   /** Tries these choices, then the other values of all later draws: the last draw first. */
   const tryFrom = (picked: readonly number[]): void => {
-    if (results.length >= MOST_WAYS) {
+    if (results.length >= MAX_OUTCOMES) {
       truncated = true;
       return;
     }
-    const random = new Choices(picked);
+    const random = new ScriptedRandom(picked);
     const result = act(random);
     results.push(result);
     const { sizes } = random;
     const withValue = (draw: number, value: number) => [...picked, ...new Array(draw - picked.length).fill(0), value];
     const isDuration = (draw: number) =>
-      [1, MOST_VALUES - 1].every((value) => hashOf(act(new Choices(withValue(draw, value)))) === hashOf(result));
+      [1, MAX_VALUES - 1].every((value) => hashOf(act(new ScriptedRandom(withValue(draw, value)))) === hashOf(result));
     for (let draw = sizes.length - 1; draw >= picked.length; draw--) {
-      if (sizes[draw] > MOST_VALUES) {
+      if (sizes[draw] > MAX_VALUES) {
         if (isDuration(draw)) continue;
         truncated = true;
       }
-      for (let value = 1; value < Math.min(sizes[draw], MOST_VALUES); value++) tryFrom(withValue(draw, value));
+      for (let value = 1; value < Math.min(sizes[draw], MAX_VALUES); value++) tryFrom(withValue(draw, value));
     }
   };
   tryFrom([]);

@@ -4,24 +4,24 @@
  */
 
 import { mapValues } from '../collections.ts';
-import { asyncMistake } from '../contract/async-handler.ts';
+import { asyncHandlerMessage } from '../contract/async-handler.ts';
 import type { Mutable } from '../contract/context.ts';
 import { startOf, stepOf } from '../contract/context.ts';
 import type { Effect } from '../contract/effect.ts';
 import type { Input } from '../contract/input.ts';
-import type { Surroundings } from '../contract/machine.ts';
+import type { MachineEnvironment } from '../contract/machine.ts';
 import type { Address, Kinded, ProtocolTypes, RequestId } from '../contract/protocol-types.ts';
 import type { OperationSpec, ProcessSpec } from '../contract/system.ts';
 import type { Observation, OperationRecord } from '../contract/world.ts';
 import { callSystem } from '../engine/breakdown.ts';
-import { freeName } from '../engine/members.ts';
+import { unusedName } from '../engine/members.ts';
 import type { Random } from '../random/random.ts';
 import type { Plan } from '../scenario/plan.ts';
 import { CheckError } from './check-error.ts';
 import type { ModelProcess, ModelRequest, ModelState, ModelTimer } from './state.ts';
 import { ModelWorld } from './world.ts';
 
-export interface Setting {
+export interface ModelContext {
   readonly plan: Plan;
   /** The time on all clocks. */
   readonly nowUs: number;
@@ -31,15 +31,15 @@ export interface Setting {
 const REQUESTS_PER_PROCESS = 1_000_000;
 
 /** The next state, while it is built. */
-export class Draft {
-  readonly setting: Setting;
+export class StateBuilder {
+  readonly context: ModelContext;
   private readonly random: Random;
   private readonly at: Mutable<ModelState>;
   private begun: boolean;
 
-  constructor(from: ModelState, setting: Setting, random: Random, begun = true) {
+  constructor(from: ModelState, setting: ModelContext, random: Random, begun = true) {
     this.at = { ...from };
-    this.setting = setting;
+    this.context = setting;
     this.random = random;
     this.begun = begun;
   }
@@ -49,7 +49,7 @@ export class Draft {
   }
 
   get world(): ModelWorld {
-    const { plan, nowUs } = this.setting;
+    const { plan, nowUs } = this.context;
     return new ModelWorld(this.at, plan, nowUs);
   }
 
@@ -59,18 +59,18 @@ export class Draft {
 
   // --- Steps ---
 
-  hand(address: Address, input: Input<ProtocolTypes>): void {
+  deliverInput(address: Address, input: Input<ProtocolTypes>): void {
     const process = this.at.processes[address];
     if (process.status !== 'up') return;
-    const machine = this.setting.plan.system.roles[process.role].machine;
+    const machine = this.context.plan.system.roles[process.role].machine;
     const before = process.state;
     const { state: after, effects } = callSystem(process.name, () =>
-      stepOf(machine, before, input, this.surroundingsOf(address)),
+      stepOf(machine, before, input, this.environmentOf(address)),
     );
-    if (after instanceof Promise) throw new CheckError(`${process.name} ${asyncMistake(after, input.kind)}`);
+    if (after instanceof Promise) throw new CheckError(`${process.name} ${asyncHandlerMessage(after, input.kind)}`);
     if (after !== before) {
       this.put({ ...process, state: after });
-      if (this.setting.plan.system.judge.watches?.(before, after))
+      if (this.context.plan.system.judge.watches?.(before, after))
         this.observe({ kind: 'changed', address, before, after });
     }
     this.perform(address, effects);
@@ -78,31 +78,31 @@ export class Draft {
 
   start(address: Address): void {
     const process = this.at.processes[address];
-    const machine = this.setting.plan.system.roles[process.role].machine;
+    const machine = this.context.plan.system.roles[process.role].machine;
     const started = { ...process, status: 'up' as const, incarnation: process.incarnation + 1 };
     const step = callSystem(process.name, () =>
-      startOf(machine, process.boot, process.durable, this.surroundingsOf(address)),
+      startOf(machine, process.boot, process.durable, this.environmentOf(address)),
     );
     this.put({ ...started, state: step.state });
     this.observe({ kind: 'started', address });
     this.perform(address, step.effects);
   }
 
-  private surroundingsOf(self: Address): Surroundings<ProtocolTypes> {
-    return { self, nowUs: this.setting.nowUs, config: this.setting.plan.config, random: this.random };
+  private environmentOf(self: Address): MachineEnvironment<ProtocolTypes> {
+    return { self, nowUs: this.context.nowUs, config: this.context.plan.config, random: this.random };
   }
 
   private observe(seen: Observation): void {
     if (!this.begun) return;
     this.at.judged = callSystem('the judge', () =>
-      this.setting.plan.system.judge.observe(this.at.judged, seen, this.world),
+      this.context.plan.system.judge.observe(this.at.judged, seen, this.world),
     );
   }
 
   /** Starts the judge. */
   begin(): void {
     this.begun = true;
-    this.at.judged = this.setting.plan.system.judge.init(this.world);
+    this.at.judged = this.context.plan.system.judge.init(this.world);
   }
 
   // --- Effects ---
@@ -179,7 +179,7 @@ export class Draft {
 
   /** The error of a request to a dead process. */
   private get refusal(): 'refused' | 'timeout' {
-    return this.setting.plan.network.requests.transport === 'tcp' ? 'refused' : 'timeout';
+    return this.context.plan.network.requests.transport === 'tcp' ? 'refused' : 'timeout';
   }
 
   private reply(from: Address, id: RequestId, message: Kinded): void {
@@ -196,7 +196,7 @@ export class Draft {
   private setTimer(address: Address, timer: Kinded, id: number): void {
     this.cancelTimer(address, timer.kind, id);
     const process = this.at.processes[address];
-    this.put({ ...process, timers: [...process.timers, { timer, id }].sort(byKind) });
+    this.put({ ...process, timers: [...process.timers, { timer, id }].sort(compareTimers) });
   }
 
   private cancelTimer(address: Address, kind: string, id: number): void {
@@ -208,7 +208,7 @@ export class Draft {
   private complete(id: number, outcome: Kinded): void {
     const operation = this.at.operations.find(({ record }) => record.id === id && record.status === 'pending');
     if (operation === undefined) return;
-    const { nowUs, plan } = this.setting;
+    const { nowUs, plan } = this.context;
     const ended: OperationRecord = { ...operation.record, endUs: nowUs, status: 'completed', outcome };
     const judgement = plan.system.judge.verdict(this.at.judged, operation.atStart, ended, this.world);
     const record = { ...ended, judgement };
@@ -224,7 +224,7 @@ export class Draft {
       return spec.again;
     }
     const address = this.at.processes.length;
-    const name = spec.name ?? freeName(spec.role, address, this.world);
+    const name = spec.name ?? unusedName(spec.role, address, this.world);
     const process: ModelProcess = {
       address,
       name,
@@ -247,7 +247,7 @@ export class Draft {
   end(address: Address, status: 'down' | 'gone'): void {
     const process = this.at.processes[address];
     if (process.status !== 'up') return;
-    const overTcp = this.setting.plan.network.requests.transport === 'tcp';
+    const overTcp = this.context.plan.network.requests.transport === 'tcp';
     this.put({ ...process, status, timers: [] });
     this.at.messages = this.at.messages.filter(({ to }) => to !== address);
     this.at.groups = mapValues(this.at.groups, (members) => members.filter((each) => each !== address));
@@ -273,14 +273,14 @@ export class Draft {
   /** @param id the index of the scenario's action: the same in any order of operations. */
   issue(spec: OperationSpec<ProtocolTypes>, operation: Kinded, issuer: Address, id: number): void {
     if (spec.step === true) {
-      this.hand(issuer, { kind: 'operation', id: -1 - id, operation });
+      this.deliverInput(issuer, { kind: 'operation', id: -1 - id, operation });
       return;
     }
     const record: OperationRecord = {
       id,
       issuer,
       operation,
-      startUs: this.setting.nowUs,
+      startUs: this.context.nowUs,
       endUs: null,
       status: 'pending',
       outcome: null,
@@ -290,12 +290,12 @@ export class Draft {
     };
     const operations = [...this.at.operations, { record, atStart: this.at.judged }];
     this.at.operations = operations.sort((a, b) => a.record.id - b.record.id);
-    if (this.setting.plan.system.judge.begins?.(operation) ?? true) this.observe({ kind: 'began', record });
-    this.hand(issuer, { kind: 'operation', id, operation });
+    if (this.context.plan.system.judge.begins?.(operation) ?? true) this.observe({ kind: 'began', record });
+    this.deliverInput(issuer, { kind: 'operation', id, operation });
   }
 }
 
-export function byKind(a: ModelTimer, b: ModelTimer): number {
+export function compareTimers(a: ModelTimer, b: ModelTimer): number {
   if (a.timer.kind !== b.timer.kind) return a.timer.kind < b.timer.kind ? -1 : 1;
   return a.id - b.id;
 }

@@ -37,7 +37,7 @@ export function moveText(step: PathStep, model: Model): string {
 }
 
 function actText({ act, on }: Move & { kind: 'act' }, { before, after }: PathStep, model: Model, context: TextContext) {
-  const { action, label } = model.acts[act];
+  const { action, label } = model.actions[act];
   const names = on.map((address) => nameOf(address, context));
   switch (action.kind) {
     case 'join': {

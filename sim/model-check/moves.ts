@@ -2,17 +2,17 @@
 import type { Address } from '../contract/protocol-types.ts';
 import { SetupError } from '../contract/system.ts';
 import { FAULTS } from '../faults/kinds.ts';
-import type { Action, Place, Selector } from '../scenario/plan.ts';
-import { type Choices, everyChoice } from './choices.ts';
-import { Draft, type Setting } from './machine.ts';
+import type { Action, Selector, SourceLocation } from '../scenario/plan.ts';
+import { enumerateChoices, type ScriptedRandom } from './choices.ts';
+import { type ModelContext, StateBuilder } from './machine.ts';
 import { type ModelMessage, type ModelState, stateHash } from './state.ts';
 import { ModelWorld } from './world.ts';
 
 /** An action of the scenario, which can happen once, at any time. */
-export interface Act {
+export interface ModelAction {
   readonly label: string;
   readonly action: Action;
-  readonly place: Place | null;
+  readonly place: SourceLocation | null;
 }
 
 export interface Bounds {
@@ -20,8 +20,8 @@ export interface Bounds {
   readonly rounds: number;
 }
 
-export interface Model extends Setting {
-  readonly acts: readonly Act[];
+export interface Model extends ModelContext {
+  readonly actions: readonly ModelAction[];
   readonly bounds: Bounds;
   /** Whether processes that crashed may start again. */
   readonly restarts: boolean;
@@ -38,7 +38,7 @@ export type Move =
   | { readonly kind: 'act'; readonly act: number; readonly on: readonly Address[] }
   | { readonly kind: 'restart'; readonly address: Address };
 
-export function movesFrom(at: ModelState, model: Model): readonly Move[] {
+export function enabledMoves(at: ModelState, model: Model): readonly Move[] {
   const { messages, requests, processes, left } = at;
   const udp = model.plan.network.requests.transport === 'udp';
   const moves: Move[] = messages.map((_, message) => ({ kind: 'deliver', message }));
@@ -53,7 +53,7 @@ export function movesFrom(at: ModelState, model: Model): readonly Move[] {
     });
   }
   for (const act of left.actions)
-    for (const on of targetsOf(model.acts[act].action, at, model)) moves.push({ kind: 'act', act, on });
+    for (const on of possibleTargets(model.actions[act].action, at, model)) moves.push({ kind: 'act', act, on });
   messages.forEach(({ kind }, message) => {
     // TCP sends lost messages again.
     if (left.losses > 0 && (kind === 'datagram' || udp)) moves.push({ kind: 'lose', message });
@@ -63,15 +63,15 @@ export function movesFrom(at: ModelState, model: Model): readonly Move[] {
 }
 
 /** The next states after a move: one for each possible random draw. */
-export function after(at: ModelState, move: Move, model: Model) {
-  return everyChoice((random) => {
-    const draft = new Draft(at, model, random);
+export function successorStates(at: ModelState, move: Move, model: Model) {
+  return enumerateChoices((random) => {
+    const draft = new StateBuilder(at, model, random);
     carryOut(draft, move, model, random);
     return draft.state;
   }, stateHash);
 }
 
-function carryOut(draft: Draft, move: Move, model: Model, random: Choices): void {
+function carryOut(draft: StateBuilder, move: Move, model: Model, random: ScriptedRandom): void {
   const { state } = draft;
   switch (move.kind) {
     case 'deliver':
@@ -99,7 +99,7 @@ function carryOut(draft: Draft, move: Move, model: Model, random: Choices): void
       const fired = { ...process.fired, [timer.kind]: (process.fired[timer.kind] ?? 0) + 1 };
       const timers = process.timers.toSpliced(move.timer, 1);
       draft.put({ ...process, timers, fired });
-      draft.hand(move.address, { kind: 'timer', timer });
+      draft.deliverInput(move.address, { kind: 'timer', timer });
       return;
     }
     case 'fail':
@@ -110,7 +110,7 @@ function carryOut(draft: Draft, move: Move, model: Model, random: Choices): void
         left: move.kind === 'timeout' ? { ...left, timeouts: left.timeouts - 1 } : left,
       }));
       const { from, to, tag } = request;
-      draft.hand(from, { kind: 'failure', to, reason: request.failure ?? 'timeout', tag });
+      draft.deliverInput(from, { kind: 'failure', to, reason: request.failure ?? 'timeout', tag });
       return;
     }
     case 'restart':
@@ -119,46 +119,51 @@ function carryOut(draft: Draft, move: Move, model: Model, random: Choices): void
     case 'act':
       draft.change(({ left }) => ({ left: { ...left, actions: left.actions.filter((each) => each !== move.act) } }));
       try {
-        strike(draft, model.acts[move.act], move, random);
+        applyAction(draft, model.actions[move.act], move, random);
       } catch (error) {
-        if (error instanceof SetupError) error.place = model.acts[move.act].place;
+        if (error instanceof SetupError) error.place = model.actions[move.act].place;
         throw error;
       }
   }
 }
 
-function deliver(draft: Draft, message: ModelMessage, takesIt: boolean): void {
+function deliver(draft: StateBuilder, message: ModelMessage, takesIt: boolean): void {
   if (takesIt) draft.change(({ messages }) => ({ messages: messages.filter((each) => each !== message) }));
   const { from, to } = message;
   switch (message.kind) {
     case 'datagram':
-      draft.hand(to, { kind: 'datagram', from, message: message.message, group: message.group });
+      draft.deliverInput(to, { kind: 'datagram', from, message: message.message, group: message.group });
       return;
     case 'request': {
       const request = draft.state.requests.find(({ id }) => id === message.id);
       if (request !== undefined) draft.putRequest({ ...request, heldBy: draft.state.processes[to].incarnation });
-      draft.hand(to, { kind: 'request', from, id: message.id, message: message.message });
+      draft.deliverInput(to, { kind: 'request', from, id: message.id, message: message.message });
       return;
     }
     case 'reply': {
       const request = draft.state.requests.find(({ id }) => id === message.id);
       if (request === undefined) return;
       draft.change(({ requests }) => ({ requests: requests.filter((each) => each !== request) }));
-      draft.hand(to, { kind: 'reply', from, message: message.message, tag: request.tag });
+      draft.deliverInput(to, { kind: 'reply', from, message: message.message, tag: request.tag });
     }
   }
 }
 
-function restart(draft: Draft, address: Address, random: Choices): void {
-  const { membership } = draft.setting.plan.system;
+function restart(draft: StateBuilder, address: Address, random: ScriptedRandom): void {
+  const { membership } = draft.context.plan.system;
   const view = draft.world.process(address);
   const boot = membership.reboot === undefined ? view.boot : membership.reboot(draft.world, view, random);
   draft.put({ ...draft.state.processes[address], boot });
   draft.start(address);
 }
 
-function strike(draft: Draft, { action }: Act, { act, on }: Move & { kind: 'act' }, random: Choices): void {
-  const { system } = draft.setting.plan;
+function applyAction(
+  draft: StateBuilder,
+  { action }: ModelAction,
+  { act, on }: Move & { kind: 'act' },
+  random: ScriptedRandom,
+): void {
+  const { system } = draft.context.plan;
   switch (action.kind) {
     case 'join': {
       const spec = system.membership.join(draft.world, action.arguments, random);
@@ -184,14 +189,14 @@ function strike(draft: Draft, { action }: Act, { act, on }: Move & { kind: 'act'
       for (const address of on) {
         if (explored === 'crash') draft.end(address, 'down');
         else if (explored === 'restart') restart(draft, address, random);
-        else draft.hand(address, { kind: 'leave' });
+        else draft.deliverInput(address, { kind: 'leave' });
       }
     }
   }
 }
 
 /** The processes that an action can affect now: one list for each possible choice. */
-function targetsOf(action: Action, at: ModelState, model: Model): readonly (readonly Address[])[] {
+function possibleTargets(action: Action, at: ModelState, model: Model): readonly (readonly Address[])[] {
   const world = new ModelWorld(at, model.plan, model.nowUs);
   const { selectors = {} } = model.plan.system;
   const selects = (name: string, address: Address) =>
@@ -201,7 +206,7 @@ function targetsOf(action: Action, at: ModelState, model: Model): readonly (read
       return [[]];
     case 'operation': {
       const spec = model.plan.system.operations[action.name];
-      return chosen(action.node, at, 'up', selects).filter(
+      return resolveSelector(action.node, at, 'up', selects).filter(
         ([issuer]) => issuer !== undefined && (spec.issuable?.(world.process(issuer)) ?? true),
       );
     }
@@ -210,13 +215,15 @@ function targetsOf(action: Action, at: ModelState, model: Model): readonly (read
       if (explored === undefined || !('who' in action)) return [];
       const mayFail = (address: Address) =>
         !('guard' in action && action.guard) || (model.plan.system.membership.mayFail?.(world, address) ?? true);
-      return chosen(action.who, at, explored === 'restart' ? 'down' : 'up', selects).filter((on) => on.every(mayFail));
+      return resolveSelector(action.who, at, explored === 'restart' ? 'down' : 'up', selects).filter((on) =>
+        on.every(mayFail),
+      );
     }
   }
 }
 
 /** `any` gives one list for each process. Other selectors give one list of all that match. */
-function chosen(
+function resolveSelector(
   selector: Selector,
   { processes }: ModelState,
   status: 'up' | 'down',

@@ -6,10 +6,10 @@
  * the possible moves in it, and `machine.ts` carries them out. `choices.ts` tries every value of a
  * random draw. `start.ts` makes the first state, and `move-text.ts` describes a path.
  */
-import { type Violation, violationOf } from '../contract/violation.ts';
+import { checkProperty, type Violation } from '../contract/violation.ts';
 import { truthInEachState } from '../report/requirement.ts';
 import type { Plan } from '../scenario/plan.ts';
-import { after, type Model, type Move, movesFrom } from './moves.ts';
+import { enabledMoves, type Model, type Move, successorStates } from './moves.ts';
 import { type ModelState, stateHash } from './state.ts';
 import { ModelWorld } from './world.ts';
 
@@ -27,7 +27,7 @@ export interface PathStep {
   readonly after: ModelState;
 }
 
-export interface Found {
+export interface ViolatingPath {
   readonly property: string;
   readonly violation: Violation;
   readonly path: readonly PathStep[];
@@ -45,7 +45,7 @@ export interface SearchResult {
   readonly truncated: boolean;
   /** For each action of the model, in how many states it was tried. */
   readonly attempts: readonly number[];
-  readonly found: Found | null;
+  readonly found: ViolatingPath | null;
 }
 
 /** A property that must be true in every state, or false in every state. */
@@ -63,7 +63,7 @@ export function checkedProperties(plan: Plan): readonly CheckedProperty[] {
 }
 
 /** How each state was reached. */
-interface Origin {
+interface ParentLink {
   readonly parent: number;
   readonly move: Move | null;
   readonly outcome: number;
@@ -78,7 +78,7 @@ export class Search {
   private readonly bounds: SearchBounds;
   private readonly checked: readonly CheckedProperty[];
   private readonly seen = new Set<number>();
-  private readonly origins: Origin[] = [];
+  private readonly origins: ParentLink[] = [];
   private frontier: { readonly state: ModelState; readonly node: number }[] = [];
   private next: { readonly state: ModelState; readonly node: number }[] = [];
   private place = 0;
@@ -87,14 +87,14 @@ export class Search {
   private truncated = false;
   private readonly attempts: number[];
   private ending: SearchResult['ending'] | null = null;
-  private found: Found | null = null;
+  private found: ViolatingPath | null = null;
 
   constructor(model: Model, start: ModelState, bounds: SearchBounds) {
     this.model = model;
     this.start = start;
     this.bounds = bounds;
     this.checked = checkedProperties(model.plan);
-    this.attempts = model.acts.map(() => 0);
+    this.attempts = model.actions.map(() => 0);
     this.enter(start, { parent: -1, move: null, outcome: 0 });
     this.frontier = this.next;
     this.next = [];
@@ -112,7 +112,7 @@ export class Search {
       else if (this.place === this.frontier.length) this.deepen();
       else {
         const { state, node } = this.frontier[this.place++];
-        this.current = { state, node, left: movesFrom(state, this.model).toReversed() };
+        this.current = { state, node, left: enabledMoves(state, this.model).toReversed() };
       }
     }
   }
@@ -134,7 +134,7 @@ export class Search {
   }
 
   private attempt(state: ModelState, node: number, move: Move): void {
-    const { results, truncated } = after(state, move, this.model);
+    const { results, truncated } = successorStates(state, move, this.model);
     this.truncated ||= truncated;
     if (move.kind === 'act') this.attempts[move.act]++;
     for (let outcome = 0; outcome < results.length && this.ending === null; outcome++) {
@@ -143,13 +143,13 @@ export class Search {
     }
   }
 
-  private enter(state: ModelState, origin: Origin): void {
+  private enter(state: ModelState, origin: ParentLink): void {
     const hash = stateHash(state);
     if (this.seen.has(hash)) return;
     this.seen.add(hash);
     this.states++;
     const node = this.origins.push(origin) - 1;
-    const broken = this.brokenIn(state);
+    const broken = this.findViolation(state);
     if (broken !== null) {
       this.found = { ...broken, path: this.pathTo(node), at: state };
       this.ending = 'violated';
@@ -159,11 +159,11 @@ export class Search {
     this.next.push({ state, node });
   }
 
-  private brokenIn(state: ModelState): Pick<Found, 'property' | 'violation'> | null {
+  private findViolation(state: ModelState): Pick<ViolatingPath, 'property' | 'violation'> | null {
     const { plan, nowUs } = this.model;
     const world = new ModelWorld(state, plan, nowUs);
     for (const { property, holds } of this.checked) {
-      const violation = violationOf(plan.system.properties[property], world, state.judged);
+      const violation = checkProperty(plan.system.properties[property], world, state.judged);
       if (holds ? violation !== null : violation === null)
         return { property, violation: violation ?? { message: 'it holds', processes: [] } };
     }
@@ -172,12 +172,12 @@ export class Search {
 
   /** Repeats the moves to a state, because the search keeps only moves, not states. */
   private pathTo(node: number): readonly PathStep[] {
-    const steps: Origin[] = [];
+    const steps: ParentLink[] = [];
     for (let at = node; this.origins[at].parent >= 0; at = this.origins[at].parent) steps.unshift(this.origins[at]);
     let state = this.start;
     return steps.map(({ move, outcome }) => {
       const before = state;
-      state = after(before, move as Move, this.model).results[outcome];
+      state = successorStates(before, move as Move, this.model).results[outcome];
       return { before, move: move as Move, after: state };
     });
   }

@@ -1,17 +1,17 @@
 /** Makes the first state of a search from a scenario: its state at time 0, or at a later time. */
 
-import { violationOf } from '../contract/violation.ts';
+import { checkProperty } from '../contract/violation.ts';
 import { Simulation } from '../engine/simulation.ts';
 import { FAULTS } from '../faults/kinds.ts';
 import { Streams } from '../random/streams.ts';
 import { MAX_JOINS } from '../scenario/bounds.ts';
-import { labelOf } from '../scenario/label.ts';
+import { actionLabel } from '../scenario/label.ts';
 import type { Plan } from '../scenario/plan.ts';
 import { formatDuration } from '../time.ts';
 import { CheckError } from './check-error.ts';
-import { byKind, Draft, type Setting } from './machine.ts';
-import type { Act, Bounds, Model } from './moves.ts';
-import type { Allowance, ModelProcess, ModelState } from './state.ts';
+import { compareTimers, type ModelContext, StateBuilder } from './machine.ts';
+import type { Bounds, Model, ModelAction } from './moves.ts';
+import type { ModelProcess, ModelState, RemainingBudget } from './state.ts';
 import { ModelWorld } from './world.ts';
 
 export interface ModelOptions extends Bounds {
@@ -22,26 +22,26 @@ export interface ModelOptions extends Bounds {
   readonly afterUs: number;
 }
 
-export function modelOf(plan: Plan, options: ModelOptions): { readonly model: Model; readonly start: ModelState } {
-  const acts = actsOf(plan, options.afterUs);
-  const setting: Setting = { plan, nowUs: options.afterUs };
+export function buildModel(plan: Plan, options: ModelOptions): { readonly model: Model; readonly start: ModelState } {
+  const acts = collectActions(plan, options.afterUs);
+  const setting: ModelContext = { plan, nowUs: options.afterUs };
   const restarts =
     plan.supervise.length > 0 ||
     acts.some(({ action }) => 'restartAfterUs' in action && action.restartAfterUs !== null);
-  const model: Model = { ...setting, acts, bounds: { rounds: options.rounds }, restarts };
+  const model: Model = { ...setting, actions: acts, bounds: { rounds: options.rounds }, restarts };
   const { losses, duplicates, timeouts } = options;
-  const left: Allowance = { losses, duplicates, timeouts, actions: acts.map((_, index) => index) };
-  const start = options.afterUs === 0 ? beginning(setting, left) : stateOf(plan, options.afterUs, left);
-  refuseBroken(setting, start);
+  const left: RemainingBudget = { losses, duplicates, timeouts, actions: acts.map((_, index) => index) };
+  const start = options.afterUs === 0 ? initialState(setting, left) : stateAfter(plan, options.afterUs, left);
+  requireInitiallyTrue(setting, start);
   return { model, start };
 }
 
 /** A property that is expected to be violated must be true at first. */
-function refuseBroken({ plan, nowUs }: Setting, start: ModelState): void {
+function requireInitiallyTrue({ plan, nowUs }: ModelContext, start: ModelState): void {
   const world = new ModelWorld(start, plan, nowUs);
   for (const { text, subject, requirement } of plan.expect) {
     if (requirement.kind !== 'violated') continue;
-    const violation = violationOf(plan.system.properties[subject.name], world, start.judged);
+    const violation = checkProperty(plan.system.properties[subject.name], world, start.judged);
     if (violation === null) continue;
     throw new CheckError(
       `"${text}" needs a property that is true at first, but it is false at the start of the search: ${violation.message}\n` +
@@ -52,7 +52,7 @@ function refuseBroken({ plan, nowUs }: Setting, start: ModelState): void {
 
 const EXPLORED = ['join', 'operation', ...Object.keys(FAULTS).filter((kind) => FAULTS[kind].explored !== undefined)];
 
-function actsOf(plan: Plan, afterUs: number): readonly Act[] {
+function collectActions(plan: Plan, afterUs: number): readonly ModelAction[] {
   if (plan.churn.length > 0 || plan.faultRates.length > 0 || plan.workload.length > 0) {
     throw new CheckError(
       'churn, workload and rates cannot be explored: write each fault and operation in faults and script instead',
@@ -63,27 +63,30 @@ function actsOf(plan: Plan, afterUs: number): readonly Act[] {
     .flatMap(({ action, label, place }) => {
       if (!EXPLORED.includes(action.kind))
         throw new CheckError(`"${label}" cannot be explored; these can: ${EXPLORED.join(', ')} and steps`);
-      const many = manyOf(action);
+      const many = multiplicity(action);
       if (many > MAX_JOINS)
         throw new CheckError(`"${label}" cannot be explored: at most ${MAX_JOINS} processes are possible`);
-      return Array.from({ length: many }, (): Act => ({ ...(many === 1 ? { label, action } : single(action)), place }));
+      return Array.from(
+        { length: many },
+        (): ModelAction => ({ ...(many === 1 ? { label, action } : singleAction(action)), place }),
+      );
     });
 }
 
 /** Two joins are two separate actions, and so are two crashes of `any 2`. */
-function manyOf(action: Act['action']): number {
+function multiplicity(action: ModelAction['action']): number {
   if (action.kind === 'join') return action.count;
   const who = 'who' in action ? action.who : [];
   return who.reduce((sum, term) => sum + (term.kind === 'any' ? term.count : 0), 0) || 1;
 }
 
-function single(action: Act['action']): Omit<Act, 'place'> {
+function singleAction(action: ModelAction['action']): Omit<ModelAction, 'place'> {
   const one =
     action.kind === 'join' ? { ...action, count: 1 } : { ...action, who: [{ kind: 'any' as const, count: 1 }] };
-  return { action: one as Act['action'], label: labelOf(one as Act['action']) };
+  return { action: one as ModelAction['action'], label: actionLabel(one as ModelAction['action']) };
 }
 
-const NOTHING: Omit<ModelState, 'left'> = {
+const EMPTY_STATE: Omit<ModelState, 'left'> = {
   processes: [],
   messages: [],
   requests: [],
@@ -92,11 +95,11 @@ const NOTHING: Omit<ModelState, 'left'> = {
   judged: null,
 };
 
-function beginning(setting: Setting, left: Allowance): ModelState {
+function initialState(setting: ModelContext, left: RemainingBudget): ModelState {
   const { plan } = setting;
   const { nodes, participants, seed } = plan;
   const { setup } = new Streams(seed);
-  const draft = new Draft({ ...NOTHING, left }, setting, setup, false);
+  const draft = new StateBuilder({ ...EMPTY_STATE, left }, setting, setup, false);
   const founding = { nodes, participants, seed, random: setup, absent: new Set<number>() };
   const specs = plan.system.membership.populate(plan.config, founding);
   for (const spec of specs) draft.spawn(spec);
@@ -105,16 +108,16 @@ function beginning(setting: Setting, left: Allowance): ModelState {
   return draft.state;
 }
 
-function stateOf(plan: Plan, afterUs: number, left: Allowance): ModelState {
+function stateAfter(plan: Plan, afterUs: number, left: RemainingBudget): ModelState {
   const simulation = new Simulation(plan);
   // Actions at exactly that time belong to the search.
   simulation.runUntil(afterUs - 1);
-  const { members, transport, judged } = simulation.snapshot();
+  const { members, transport, judgeState: judged } = simulation.snapshot();
   const processes = members.processes.map(({ record, state }, address): ModelProcess => {
     const { name, role, host } = simulation.world.process(address);
     const { status, incarnation, durable, boot } = state.fields;
     const timers = simulation.timersOf(address).map(({ timer, id }) => ({ timer, id }));
-    timers.sort(byKind);
+    timers.sort(compareTimers);
     const known = { address, name, role, host, boot, status, incarnation, durable, timers };
     return { ...known, state: record.state, fired: {}, requestCount: 0 };
   });
@@ -126,5 +129,5 @@ function stateOf(plan: Plan, afterUs: number, left: Allowance): ModelState {
     );
   }
   const groups = Object.fromEntries(transport.groups);
-  return { ...NOTHING, processes, groups, judged, left };
+  return { ...EMPTY_STATE, processes, groups, judged, left };
 }

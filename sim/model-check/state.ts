@@ -6,7 +6,7 @@
  * also has no latency, bandwidth or partitions. Every process has its own host.
  */
 
-import { cached } from '../collections.ts';
+import { memoize } from '../collections.ts';
 import type { Address, Kinded, RequestId } from '../contract/protocol-types.ts';
 import type { OperationRecord, ProcessStatus } from '../contract/world.ts';
 
@@ -21,7 +21,7 @@ export interface ModelState {
   readonly operations: readonly ModelOperation[];
   readonly judged: unknown;
   /** The events that the bounds still allow. */
-  readonly left: Allowance;
+  readonly left: RemainingBudget;
 }
 
 export interface ModelProcess {
@@ -79,7 +79,7 @@ export interface ModelOperation {
 }
 
 /** How often each event may still happen. */
-export interface Allowance {
+export interface RemainingBudget {
   /** Messages that may be lost. */
   readonly losses: number;
   /** Datagrams that may arrive twice. */
@@ -95,15 +95,15 @@ type Lanes = readonly [number, number];
 
 export function stateHash(at: ModelState): number {
   const lanes: [number, number] = [0x243f6a88, 0x85a308d3];
-  for (const process of at.processes) mix(lanes, lanesOf(process));
+  for (const process of at.processes) mix(lanes, hashObject(process));
   // A sum does not depend on the order.
-  mix(lanes, sumOf(at.messages));
-  mix(lanes, sumOf(at.requests));
-  mix(lanes, lanesOf(at.groups));
-  for (const operation of at.operations) mix(lanes, lanesOf(operation));
+  mix(lanes, hashUnordered(at.messages));
+  mix(lanes, hashUnordered(at.requests));
+  mix(lanes, hashObject(at.groups));
+  for (const operation of at.operations) mix(lanes, hashObject(operation));
   // The judge's state may be a mere number.
-  mix(lanes, lanesOf(typeof at.judged === 'object' && at.judged !== null ? at.judged : [at.judged]));
-  mix(lanes, lanesOf(at.left));
+  mix(lanes, hashObject(typeof at.judged === 'object' && at.judged !== null ? at.judged : [at.judged]));
+  mix(lanes, hashObject(at.left));
   return (lanes[0] >>> 0) * 0x20_0000 + (lanes[1] >>> 11);
 }
 
@@ -114,11 +114,11 @@ function mix(lanes: [number, number], [high, low]: Lanes): void {
   lanes[1] ^= lanes[1] >>> 13;
 }
 
-function sumOf(values: readonly object[]): Lanes {
+function hashUnordered(values: readonly object[]): Lanes {
   let high = values.length;
   let low = 0;
   for (const value of values) {
-    const [a, b] = lanesOf(value);
+    const [a, b] = hashObject(value);
     high = (high + a) | 0;
     low = (low + b) | 0;
   }
@@ -126,7 +126,7 @@ function sumOf(values: readonly object[]): Lanes {
 }
 
 /** Objects are shared between states, so the hash of each one is stored. */
-const lanesOf = cached((value: object): Lanes => {
+const hashObject = memoize((value: object): Lanes => {
   const text = JSON.stringify(value);
   let high = 0x811c9dc5 | 0;
   let low = 0x2f0b4ac7 | 0;

@@ -1,4 +1,4 @@
-import { cached } from '../collections.ts';
+import { memoize } from '../collections.ts';
 import type { Address, ProtocolTypes } from '../contract/protocol-types.ts';
 import type { InFlight, OperationRecord, ProcessView, World } from '../contract/world.ts';
 import type { Plan } from '../scenario/plan.ts';
@@ -68,7 +68,7 @@ export class ModelWorld implements World {
 }
 
 /** Always the same view for a process object, because judges compare views. */
-const viewOf = cached((process: ModelProcess): ProcessView => {
+const viewOf = memoize((process: ModelProcess): ProcessView => {
   const { address, name, role, host, status, incarnation, state, boot } = process;
   return { address, name, role, host, status, incarnation, state, boot, startedAtUs: 0, stoppedAtUs: null };
 });

@@ -1,18 +1,18 @@
 import { Simulation } from '../engine/simulation.ts';
 import type { Plan } from '../scenario/plan.ts';
-import { type Cue, mayPass, Recorder } from './recorder.ts';
-import type { HowEnded, Origin, Recording, Spot } from './recording.ts';
+import { type Cue, canAdvanceTo, Recorder } from './recorder.ts';
+import type { EndReason, Recording, RecordingOrigin, RunPosition } from './recording.ts';
 
 export class BranchRecorder {
   private readonly recorder: Recorder;
   private cues: readonly Cue[] = [];
-  private until: Spot = { event: 0, us: 0 };
+  private until: RunPosition = { event: 0, us: 0 };
   /** The number of cues that were played. */
   private done = 0;
   /** Whether time has passed since the last event. */
   private hasPassed = false;
 
-  constructor(plan: Plan, origin: Origin) {
+  constructor(plan: Plan, origin: RecordingOrigin) {
     this.recorder = new Recorder(new Simulation(plan), origin);
   }
 
@@ -21,7 +21,7 @@ export class BranchRecorder {
    * @param cues in the order of the run, with event numbers, none after `until`.
    * @returns false if the recorder is already past it, so that a new one is needed.
    */
-  aim(cues: readonly Cue[], until: Spot): boolean {
+  setTarget(cues: readonly Cue[], until: RunPosition): boolean {
     const next = cues[this.done] ?? until;
     const isSame = this.cues.slice(0, this.done).every((cue, index) => isSameCue(cue, cues[index]));
     if (!isSame || this.isPast(next)) return false;
@@ -31,14 +31,14 @@ export class BranchRecorder {
   }
 
   /** Whether it has reached the aim. */
-  get isThere(): boolean {
+  get isAtTarget(): boolean {
     return this.done === this.cues.length && this.isAt(this.until);
   }
 
   /** Plays about `atMost` events towards the aim. */
   play(atMost: number): void {
     let left = atMost;
-    while (!this.isThere) {
+    while (!this.isAtTarget) {
       left -= this.playTo(this.cues[this.done] ?? this.until, left);
       const cue = this.cues[this.done];
       if (cue === undefined || !this.isAt(cue)) return;
@@ -47,11 +47,11 @@ export class BranchRecorder {
   }
 
   /** The recording up to the current place. */
-  recording(how: HowEnded): Recording {
+  recording(how: EndReason): Recording {
     return this.recorder.recording(how);
   }
 
-  private playTo({ event, us }: Spot, atMost: number): number {
+  private playTo({ event, us }: RunPosition, atMost: number): number {
     const { recorder } = this;
     const { simulation } = recorder;
     let played = 0;
@@ -61,7 +61,7 @@ export class BranchRecorder {
       this.hasPassed = false;
       played++;
     }
-    if (simulation.events === event && mayPass(simulation, us)) {
+    if (simulation.events === event && canAdvanceTo(simulation, us)) {
       recorder.play(us);
       this.hasPassed = true;
     }
@@ -74,11 +74,11 @@ export class BranchRecorder {
     this.done++;
   }
 
-  private isAt({ event, us }: Spot): boolean {
-    return this.recorder.simulation.events >= event && !mayPass(this.recorder.simulation, us);
+  private isAt({ event, us }: RunPosition): boolean {
+    return this.recorder.simulation.events >= event && !canAdvanceTo(this.recorder.simulation, us);
   }
 
-  private isPast({ event, us }: Spot): boolean {
+  private isPast({ event, us }: RunPosition): boolean {
     const { simulation } = this.recorder;
     return event < simulation.events || (event === simulation.events && this.hasPassed && us < simulation.nowUs);
   }

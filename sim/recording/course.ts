@@ -26,7 +26,7 @@ export interface NextLesson {
 export interface Exercise {
   readonly task: string;
   /** What the reader may change. */
-  readonly change: readonly Setting[];
+  readonly change: readonly ExerciseSetting[];
   /** How many of these may differ from their given values. Default: all. */
   readonly atMost?: number | undefined;
   /** The goal must hold with each of them, so that luck does not solve the exercise. */
@@ -38,19 +38,19 @@ export interface Exercise {
   readonly scenario?: string | undefined;
 }
 
-export type Value = string | number | boolean;
+export type SettingValue = string | number | boolean;
 
-export interface Setting {
+export interface ExerciseSetting {
   /** A path in the scenario, as for `--set`. */
   readonly key: string;
   /** Default: the key. */
   readonly label?: string | undefined;
-  readonly values: readonly Value[];
+  readonly values: readonly SettingValue[];
   /** The value at the start. Default: the first one. */
-  readonly given?: Value | undefined;
+  readonly given?: SettingValue | undefined;
 }
 
-interface Named {
+interface NamedLesson {
   /** The name of its file, without `.recording`. */
   readonly name: string;
   readonly details: LessonDetails;
@@ -60,7 +60,7 @@ interface Named {
  * Sorts lessons for a list.
  * @returns the lessons with a number, in order, each as a list of its parts; and the others that no lesson replaces.
  */
-export function courseOf<T extends Named>(lessons: readonly T[]): { course: T[][]; extras: T[] } {
+export function arrangeCourse<T extends NamedLesson>(lessons: readonly T[]): { course: T[][]; extras: T[] } {
   const replaced = new Set(lessons.map(({ details }) => details.replaces));
   const numbers = [...new Set(lessons.flatMap(({ details }) => details.number ?? []))].sort((a, b) => a - b);
   const byPart = (a: T, b: T) => (a.details.part ?? 1) - (b.details.part ?? 1);

@@ -1,10 +1,10 @@
-import { hashOf } from '../scenario/hash.ts';
+import { sha256Hex } from '../scenario/hash.ts';
 
 const KEY = 'sha256: ';
 
 /** The text with its digest. @param body ends with a line feed. */
 export function withDigest(body: string): string {
-  return `${body}${KEY}${hashOf(body)}\n`;
+  return `${body}${KEY}${sha256Hex(body)}\n`;
 }
 
 export type DigestStatus = 'whole' | 'changed' | 'missing';

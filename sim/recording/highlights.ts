@@ -21,7 +21,7 @@ export interface Highlight {
 const NO_HIGHLIGHTS: Readonly<Record<HighlightKind, number>> = { fault: 0, property: 0, operation: 0, note: 0 };
 
 /** How many of each kind are kept. */
-const KEPT: Readonly<Record<HighlightKind, number>> = { fault: 8, property: 8, operation: 4, note: 4 };
+const MAX_KEPT: Readonly<Record<HighlightKind, number>> = { fault: 8, property: 8, operation: 4, note: 4 };
 
 export class Highlights implements StepReader {
   private kept: Highlight[] = [];
@@ -38,15 +38,15 @@ export class Highlights implements StepReader {
   }
 
   read(fact: Fact, _step: unknown, run: Simulation): void {
-    const kind = kindOf(fact, run.plan.system);
-    if (kind === null || this.counts[kind]++ >= KEPT[kind]) return;
+    const kind = classifyFact(fact, run.plan.system);
+    if (kind === null || this.counts[kind]++ >= MAX_KEPT[kind]) return;
     const changed = 'changed' in fact && fact.changed > 0 ? ` (${fact.changed} changed)` : '';
     const bad = kind === 'operation' || (fact.what === 'property' && !fact.holds);
     this.kept.push({ kind, us: run.nowUs, text: factText(fact, textContextOf(run)) + changed, bad });
   }
 }
 
-function kindOf(fact: Fact, { judge }: System): HighlightKind | null {
+function classifyFact(fact: Fact, { judge }: System): HighlightKind | null {
   if (fact.what === 'fault' || fact.what === 'script') return 'fault';
   if (fact.what === 'ended') return judge.verdicts[fact.record.judgement?.verdict ?? '']?.good ? null : 'operation';
   if (fact.what === 'effect') return fact.effect.kind === 'note' ? 'note' : null;

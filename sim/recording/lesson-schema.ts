@@ -1,7 +1,7 @@
 /** What the parts of a lesson must look like in a file. `read.ts` has the rest of a recording. */
 import { z } from 'zod';
 import type { LessonDetails } from './course.ts';
-import { type Choices, HIDDEN, LETTERS } from './recording.ts';
+import { type Choices, HIDDEN_PARTS, LETTERS } from './recording.ts';
 
 /** YAML reads `52` as a number, and people do not expect that. */
 const text = z.union([z.string().min(1), z.number().transform(String)], { error: 'expected a text' });
@@ -40,18 +40,18 @@ const choiceList = z
 export const zChoices = z.unknown().transform((given, context): Choices => {
   const parsed = (Array.isArray(given) ? choiceList : peerChoices).safeParse(given);
   if (parsed.success) return parsed.data;
-  for (const issue of parsed.error.issues) context.addIssue({ code: 'custom', ...placedIssue(issue) });
+  for (const issue of parsed.error.issues) context.addIssue({ code: 'custom', ...forwardIssue(issue) });
   return z.NEVER;
 });
 
 /** For an issue that is passed on. The parameter keeps an unknown key, so that the error can point at it. */
-export function placedIssue(issue: z.core.$ZodIssue) {
+export function forwardIssue(issue: z.core.$ZodIssue) {
   const given = issue.code === 'custom' ? issue.params?.key : undefined;
   const key: unknown = issue.code === 'unrecognized_keys' ? issue.keys[0] : given;
   return { message: issue.message, path: issue.path, params: { key } };
 }
 
-export const zHide = z.array(z.enum(HIDDEN));
+export const zHide = z.array(z.enum(HIDDEN_PARTS));
 
 const value = z.union([z.string(), z.number(), z.boolean()], { error: 'expected a text, a number, true or false' });
 
@@ -70,7 +70,7 @@ const setting = z
     path: ['given'],
   });
 
-const MOST_SEEDS = 20;
+const MAX_SEEDS = 20;
 
 const exercise = z.strictObject({
   task: text,
@@ -80,7 +80,7 @@ const exercise = z.strictObject({
     .max(LETTERS.length, { error: `expected at most ${LETTERS.length} keys` })
     .refine((all) => isUnique(all.map(({ key }) => key)), { error: 'expected different keys' }),
   atMost: positive.optional(),
-  seeds: z.array(z.int().min(0)).min(1).max(MOST_SEEDS).default([1, 2, 3, 4, 5]),
+  seeds: z.array(z.int().min(0)).min(1).max(MAX_SEEDS).default([1, 2, 3, 4, 5]),
   hint: text.optional(),
   solved: text.optional(),
   scenario: z.string().optional(),

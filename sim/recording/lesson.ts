@@ -7,14 +7,14 @@
  * dashboard and a plain terminal have no rules of their own.
  */
 import { counted } from '../report/format.ts';
-import { hashOf } from '../scenario/hash.ts';
+import { sha256Hex } from '../scenario/hash.ts';
 import { formatInstant } from '../time.ts';
-import type { LessonDetails, Value } from './course.ts';
-import { type ExercisePanel, exercisePanel, givenValues, hasPassed } from './exercise.ts';
+import type { LessonDetails, SettingValue } from './course.ts';
+import { type ExercisePanel, exercisePanel, hasPassed, initialValues } from './exercise.ts';
 import type { FullExercise } from './exercise-runs.ts';
-import { listOf, type Question, questionOf } from './question.ts';
-import { type Bookmark, bookmarksOf, type Hidden, type Recording } from './recording.ts';
-import { NO_WORK, type Try, type Values, type Work } from './work.ts';
+import { listChoices, presentQuestion, type QuestionView } from './question.ts';
+import { type Bookmark, bookmarksOf, type HiddenPart, type Recording } from './recording.ts';
+import { type Attempt, NO_PROGRESS, type SettingValues, type StudentProgress } from './work.ts';
 
 export interface Lesson {
   /** A reader's work is kept under it. It changes with the questions and the exercise, so old answers never meet new questions. */
@@ -31,28 +31,28 @@ export interface LessonState {
   /** The reader is past the last stop: at the exercise, or at the end. */
   readonly isOver: boolean;
   /** What the reader has chosen for the next try at the exercise. */
-  readonly values: Values;
-  readonly work: Work;
+  readonly values: SettingValues;
+  readonly work: StudentProgress;
   /** How often the reader has asked for the next lesson. A screen opens it when this grows. */
   readonly leaves: number;
 }
 
 export type LessonAction =
-  /** Does what `onwardOf` says. */
+  /** Does what `nextActionFor` says. */
   | { readonly kind: 'next' }
   | { readonly kind: 'back' }
   /** The number after the last stop is the exercise. */
   | { readonly kind: 'goTo'; readonly stop: number }
   /** The reader answers with the choice that has this text. */
   | { readonly kind: 'choose'; readonly text: string }
-  | { readonly kind: 'set'; readonly key: string; readonly value: Value }
+  | { readonly kind: 'set'; readonly key: string; readonly value: SettingValue }
   /** The runs of a try have ended. */
-  | { readonly kind: 'tried'; readonly result: Try }
+  | { readonly kind: 'tried'; readonly result: Attempt }
   /** Forgets the reader's work, and goes to the first stop. */
   | { readonly kind: 'again' };
 
 /** What `next` does now. It waits for `a guess`, and the caller must run `a try`. */
-export type Onward =
+export type NextAction =
   | 'a guess'
   | 'next stop'
   | 'the exercise'
@@ -68,34 +68,38 @@ export interface LessonPanel {
   /** `00:02:00.000000, after event 300`. */
   readonly place: string;
   readonly paragraphs: readonly string[];
-  readonly question: Question | null;
+  readonly question: QuestionView | null;
 }
 
 /** @param title of the scenario. */
-export function lessonOf(recording: Recording, title: string): Lesson {
+export function createLesson(recording: Recording, title: string): Lesson {
   const { lesson: details = {}, scenario } = recording;
   const stops = bookmarksOf(recording);
   const given = details.exercise;
   const exercise = given === undefined ? null : { ...given, scenario: given.scenario ?? scenario.text };
-  const asked = stops.map((stop) => [stop.title, stop.ask, listOf(stop.choices).map(({ because, ...rest }) => rest)]);
-  const id = hashOf(JSON.stringify([asked, exercise?.scenario, exercise?.change, exercise?.seeds])).slice(0, 16);
+  const asked = stops.map((stop) => [
+    stop.title,
+    stop.ask,
+    listChoices(stop.choices).map(({ because, ...rest }) => rest),
+  ]);
+  const id = sha256Hex(JSON.stringify([asked, exercise?.scenario, exercise?.change, exercise?.seeds])).slice(0, 16);
   return { id, title: details.title ?? title, stops, details, exercise };
 }
 
 /** A reader who has begun goes on at the first open question, or at the exercise. */
-export function startOf(lesson: Lesson, work = NO_WORK): LessonState {
+export function initialLessonState(lesson: Lesson, work = NO_PROGRESS): LessonState {
   const { stops, exercise } = lesson;
-  const values = exercise === null ? {} : { ...givenValues(exercise), ...work.tries.at(-1)?.values };
+  const values = exercise === null ? {} : { ...initialValues(exercise), ...work.tries.at(-1)?.values };
   const start = { stop: 0, isOver: false, values, work, leaves: 0 };
   if (work.isDone || Object.keys(work.answers).length === 0) return start;
   const open = stops.findIndex((_, stop) => questionAt(lesson, work, stop)?.isOpen);
   return open >= 0 ? { ...start, stop: open } : { ...start, stop: stops.length - 1, isOver: exercise !== null };
 }
 
-export function onwardOf(lesson: Lesson, state: LessonState): Onward {
+export function nextActionFor(lesson: Lesson, state: LessonState): NextAction {
   const { stops, exercise, details } = lesson;
   const next = details.next === undefined ? null : details.part && exercise === null ? 'next part' : 'next lesson';
-  if (state.isOver) return exerciseOf(lesson, state)?.passes === false ? 'a try' : next;
+  if (state.isOver) return currentExercise(lesson, state)?.passes === false ? 'a try' : next;
   if (questionAt(lesson, state.work, state.stop)?.waits) return 'a guess';
   if (state.stop + 1 < stops.length) return 'next stop';
   if (exercise !== null) return 'the exercise';
@@ -103,7 +107,7 @@ export function onwardOf(lesson: Lesson, state: LessonState): Onward {
 }
 
 /** Why the action is not possible now; null if it is. */
-export function whyNot(lesson: Lesson, state: LessonState, action: LessonAction): string | null {
+export function refusalReason(lesson: Lesson, state: LessonState, action: LessonAction): string | null {
   const { stops, exercise } = lesson;
   if (action.kind === 'back') return state.stop === 0 && !state.isOver ? 'This is the first stop.' : null;
   if (action.kind === 'goTo') {
@@ -111,8 +115,8 @@ export function whyNot(lesson: Lesson, state: LessonState, action: LessonAction)
     return isThere ? null : `The lesson has ${counted(stops.length, 'stop')}.`;
   }
   if (action.kind !== 'next') return null;
-  const onward = onwardOf(lesson, state);
-  const most = exerciseOf(lesson, state)?.exceeds ?? null;
+  const onward = nextActionFor(lesson, state);
+  const most = currentExercise(lesson, state)?.exceeds ?? null;
   if (onward === 'a guess') return 'Guess first. Then the run goes on.';
   if (onward === 'a try' && most !== null) return `Change at most ${counted(most, 'setting')}.`;
   return onward === null ? 'The lesson is over. Go back to a stop, or quit.' : null;
@@ -120,18 +124,18 @@ export function whyNot(lesson: Lesson, state: LessonState, action: LessonAction)
 
 /** @returns the same state if the action changes nothing. */
 export function lessonReducer(lesson: Lesson, state: LessonState, action: LessonAction): LessonState {
-  if (whyNot(lesson, state, action) !== null) return state;
-  const next = after(lesson, state, action);
+  if (refusalReason(lesson, state, action) !== null) return state;
+  const next = applyAction(lesson, state, action);
   return next.work.isDone || !isDone(lesson, next) ? next : { ...next, work: { ...next.work, isDone: true } };
 }
 
-function after(lesson: Lesson, state: LessonState, action: LessonAction): LessonState {
+function applyAction(lesson: Lesson, state: LessonState, action: LessonAction): LessonState {
   const { stop, isOver, values, work, leaves } = state;
   const last = lesson.stops.length - 1;
   const at = (index: number) => ({ ...state, stop: Math.min(index, last), isOver: index > last });
   switch (action.kind) {
     case 'next': {
-      const onward = onwardOf(lesson, state);
+      const onward = nextActionFor(lesson, state);
       if (onward === 'next lesson' || onward === 'next part') return { ...state, isOver: true, leaves: leaves + 1 };
       return isOver ? state : at(stop + 1);
     }
@@ -152,7 +156,7 @@ function after(lesson: Lesson, state: LessonState, action: LessonAction): Lesson
     case 'tried':
       return { ...state, work: { ...work, tries: [...work.tries, action.result] } };
     case 'again':
-      return { ...startOf(lesson), leaves };
+      return { ...initialLessonState(lesson), leaves };
   }
 }
 
@@ -162,31 +166,31 @@ function isDone(lesson: Lesson, { isOver, work }: LessonState): boolean {
 }
 
 /** What a letter means now: an answer, or the next value of a setting. Null if nothing has this letter. */
-export function actionOfLetter(lesson: Lesson, state: LessonState, key: string): LessonAction | null {
+export function actionForLetter(lesson: Lesson, state: LessonState, key: string): LessonAction | null {
   const hasIt = ({ letter }: { readonly letter: string }) => letter === key.toUpperCase();
-  const setting = exerciseOf(lesson, state)?.settings.find(hasIt);
+  const setting = currentExercise(lesson, state)?.settings.find(hasIt);
   if (setting !== undefined) return { kind: 'set', key: setting.key, value: setting.following };
   const choice = state.isOver ? undefined : questionAt(lesson, state.work, state.stop)?.choices.find(hasIt);
   return choice === undefined ? null : { kind: 'choose', text: choice.text };
 }
 
-function questionAt({ stops }: Lesson, { answers }: Work, stop: number): Question | null {
-  return questionOf(stops[stop], answers[stop] ?? []);
+function questionAt({ stops }: Lesson, { answers }: StudentProgress, stop: number): QuestionView | null {
+  return presentQuestion(stops[stop], answers[stop] ?? []);
 }
 
 export function lessonPanel(lesson: Lesson, { stop, work }: Pick<LessonState, 'stop' | 'work'>): LessonPanel {
   const { title, event, us, note } = lesson.stops[stop];
   const place = `${formatInstant(us)}, after event ${event}`;
-  return { title, place, paragraphs: paragraphsOf(note), question: questionAt(lesson, work, stop) };
+  return { title, place, paragraphs: splitParagraphs(note), question: questionAt(lesson, work, stop) };
 }
 
 /** Null unless the reader is at the exercise. */
-export function exerciseOf({ exercise }: Lesson, { isOver, values, work }: LessonState): ExercisePanel | null {
+export function currentExercise({ exercise }: Lesson, { isOver, values, work }: LessonState): ExercisePanel | null {
   return isOver && exercise !== null ? exercisePanel(exercise, values, work.tries) : null;
 }
 
 /** What the picture must leave out now. An answer shows it, unless the next stop hides it too. A point of view stays. */
-export function hiddenAt(lesson: Lesson, { stop, isOver, work }: LessonState): readonly Hidden[] {
+export function hiddenAt(lesson: Lesson, { stop, isOver, work }: LessonState): readonly HiddenPart[] {
   const { hide = [] } = lesson.stops[stop];
   const question = questionAt(lesson, work, stop);
   if (isOver) return [];
@@ -195,7 +199,7 @@ export function hiddenAt(lesson: Lesson, { stop, isOver, work }: LessonState): r
 }
 
 /** Paragraphs are separated by empty lines. */
-export function paragraphsOf(note: string): readonly string[] {
+export function splitParagraphs(note: string): readonly string[] {
   return note
     .split(/\n\s*\n/)
     .map((paragraph) => paragraph.replace(/\s+/g, ' ').trim())

@@ -8,7 +8,7 @@ export interface Place {
 }
 
 /** A mistake in a recording that shows only when it is played. The caller has the text, and adds the place. */
-export interface Mistake {
+export interface RecordingProblem {
   readonly path: readonly PropertyKey[];
   readonly what: string;
   /** A place in the value, if that is a block of text. */
@@ -19,7 +19,7 @@ export interface Mistake {
  * The place of the value at this path, or of the nearest one around it.
  * @param key a key of that value: then it is the place of this key.
  */
-export function placeIn(text: string, path: readonly PropertyKey[], key?: unknown): Place {
+export function locatePath(text: string, path: readonly PropertyKey[], key?: unknown): Place {
   const lineCounter = new LineCounter();
   const document = parseDocument(text, { lineCounter });
   for (let length = path.length; length >= 0; length--) {
@@ -34,13 +34,13 @@ export function placeIn(text: string, path: readonly PropertyKey[], key?: unknow
 }
 
 /** `a.recording:12:5: lesson.exercise: …` */
-export function mistakeText(file: string, text: string, { path, what, inside }: Mistake): string {
-  const { line, column } = within(text, placeIn(text, path), inside);
+export function formatRecordingProblem(file: string, text: string, { path, what, inside }: RecordingProblem): string {
+  const { line, column } = locateInBlock(text, locatePath(text, path), inside);
   return `${file}:${line}:${column}: ${path.join('.')}: ${what}`;
 }
 
 /** The lines of a block begin below its `|`, and are indented. */
-function within(text: string, block: Place, inside: Place | undefined): Place {
+function locateInBlock(text: string, block: Place, inside: Place | undefined): Place {
   const lines = text.split('\n');
   if (inside === undefined || lines[block.line - 1][block.column - 1] !== '|') return block;
   const indent =

@@ -1,14 +1,14 @@
 /** The rules of a question with choices: their order, the second try, and the reasons. */
-import { hashOf } from '../scenario/hash.ts';
+import { sha256Hex } from '../scenario/hash.ts';
 import { type Bookmark, type Choice, type Choices, LETTERS } from './recording.ts';
 
 /** After this many wrong choices, the right one is shown. */
-const GUESSES = 2;
+const MAX_GUESSES = 2;
 
-export interface Question {
+export interface QuestionView {
   readonly text: string;
   /** Empty if the reader only thinks of an answer. */
-  readonly choices: readonly ShownChoice[];
+  readonly choices: readonly ChoiceView[];
   /** Whether the reader can choose now. */
   readonly isOpen: boolean;
   /** Whether the run waits for the reader's guess. */
@@ -17,7 +17,7 @@ export interface Question {
   readonly feedback: Feedback | null;
 }
 
-export interface ShownChoice {
+export interface ChoiceView {
   readonly letter: string;
   readonly text: string;
   /** The name of the process, if the choice is one. The picture then has its letter. */
@@ -36,22 +36,22 @@ export interface Feedback {
 }
 
 /** @param chosen the texts of the reader's choices so far, in order. @returns null if the stop has no question. */
-export function questionOf({ ask, choices }: Bookmark, chosen: readonly string[]): Question | null {
+export function presentQuestion({ ask, choices }: Bookmark, chosen: readonly string[]): QuestionView | null {
   if (ask === null) return null;
-  const all = choices === null ? [] : inOrder(choices, ask);
+  const all = choices === null ? [] : shuffleChoices(choices, ask);
   const right = all.find((choice) => choice.right);
-  const last = all.find((choice) => textOf(choice) === chosen.at(-1));
+  const last = all.find((choice) => choiceText(choice) === chosen.at(-1));
   // With one choice left, a second try would be no guess.
-  const isOpen = right !== undefined && last !== right && chosen.length < Math.min(GUESSES, all.length - 1);
+  const isOpen = right !== undefined && last !== right && chosen.length < Math.min(MAX_GUESSES, all.length - 1);
   const markOf = (choice: Choice) => {
     if (choice === right) return isOpen ? null : 'right';
-    return chosen.includes(textOf(choice)) ? 'wrong' : null;
+    return chosen.includes(choiceText(choice)) ? 'wrong' : null;
   };
   return {
     text: ask,
     choices: all.map((choice, index) => ({
       letter: LETTERS[index],
-      text: textOf(choice),
+      text: choiceText(choice),
       peer: choice.peer ?? null,
       mark: markOf(choice),
     })),
@@ -63,23 +63,23 @@ export function questionOf({ ask, choices }: Bookmark, chosen: readonly string[]
         : {
             kind: last === right ? 'right' : isOpen ? 'again' : 'shown',
             because: last.because ?? '',
-            answer: isOpen ? '' : textOf(right),
+            answer: isOpen ? '' : choiceText(right),
           },
   };
 }
 
-export const textOf = ({ text, peer }: Choice): string => text ?? peer ?? '';
+export const choiceText = ({ text, peer }: Choice): string => text ?? peer ?? '';
 
 /** The choices as they are written. */
-export function listOf(choices: Choices | null): readonly Choice[] {
+export function listChoices(choices: Choices | null): readonly Choice[] {
   if (choices === null) return [];
   return 'peers' in choices ? choices.peers.map((peer) => ({ peer, right: peer === choices.right })) : choices;
 }
 
 /** Authors write the right choice first. So a list is mixed, in the same way for every reader. */
-function inOrder(choices: Choices, ask: string): readonly Choice[] {
-  if ('peers' in choices) return listOf(choices);
-  const rank = (choice: Choice) => hashOf(`${ask}\n${textOf(choice)}`);
+function shuffleChoices(choices: Choices, ask: string): readonly Choice[] {
+  if ('peers' in choices) return listChoices(choices);
+  const rank = (choice: Choice) => sha256Hex(`${ask}\n${choiceText(choice)}`);
   return choices.toSorted((a, b) => (rank(a) < rank(b) ? -1 : 1));
 }
 

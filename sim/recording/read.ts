@@ -6,36 +6,36 @@ import { parse, YAMLError } from 'yaml';
 import { z } from 'zod';
 import { errorText } from '../engine/breakdown.ts';
 import { isFault } from '../faults/kinds.ts';
-import { roughTextOf, textOf } from '../files/text.ts';
+import { decodeText, decodeTextLossy } from '../files/text.ts';
 import { MAX_GROUP, MAX_JOINS } from '../scenario/bounds.ts';
 import type { Action } from '../scenario/plan.ts';
 import { zDuration } from '../scenario/units.ts';
-import { asItWas } from '../scenario/version.ts';
+import { pinVersion } from '../scenario/version.ts';
 import { digestStatus, withoutDigest } from './digest.ts';
-import { placedIssue, zChoices, zDetails, zHide } from './lesson-schema.ts';
-import { type Mistake, type Place, placeIn } from './place.ts';
+import { forwardIssue, zChoices, zDetails, zHide } from './lesson-schema.ts';
+import { locatePath, type Place, type RecordingProblem } from './place.ts';
 import { BY_TIME } from './recorder.ts';
 import {
-  type Branch,
-  HOW_ENDED,
+  END_REASONS,
   lacksQuestion,
   RECORDING_FORMAT,
   RECORDING_HEADER,
-  type RecordedMoment,
+  type RecordedBranch,
+  type RecordedEntry,
   type Recording,
 } from './recording.ts';
-import { zSheet } from './sheet.ts';
-import { MOST_CHECKS } from './trail.ts';
+import { zSubmission } from './sheet.ts';
+import { MAX_CHECKSUMS } from './trail.ts';
 
-export type Flaw = 'foreign' | 'future' | 'cut' | 'changed' | 'malformed';
+export type RecordingErrorKind = 'foreign' | 'future' | 'cut' | 'changed' | 'malformed';
 
 export class RecordingError extends Error {
   override readonly name = 'RecordingError';
-  readonly flaw: Flaw;
+  readonly kind: RecordingErrorKind;
 
-  constructor(file: string, flaw: Flaw, what: string, place?: Place) {
+  constructor(file: string, flaw: RecordingErrorKind, what: string, place?: Place) {
     super(`${file}${place === undefined ? '' : `:${place.line}:${place.column}`}: ${what}`);
-    this.flaw = flaw;
+    this.kind = flaw;
   }
 }
 
@@ -50,9 +50,9 @@ export interface ReadOptions {
 
 /** @param file the name of the file, for messages. @throws RecordingError */
 export function readRecording(found: Uint8Array, file: string, options: ReadOptions = {}): Recording {
-  const flawed = (flaw: Flaw, what: string) => new RecordingError(file, flaw, what);
-  const text = asWritten(found);
-  const version = versionOf(text);
+  const flawed = (flaw: RecordingErrorKind, what: string) => new RecordingError(file, flaw, what);
+  const text = normalizeText(found);
+  const version = parseFormatVersion(text);
   const header = `${RECORDING_HEADER}${RECORDING_FORMAT}`;
   if (version === null)
     throw flawed('foreign', `not a recording of Peerscope: expected the first line to be "${header}"`);
@@ -66,29 +66,29 @@ export function readRecording(found: Uint8Array, file: string, options: ReadOpti
   if (status === 'missing')
     throw flawed('cut', 'the recording is incomplete: its last line should be the digest (sha256: …)');
   try {
-    textOf(found);
+    decodeText(found);
   } catch (error) {
     throw flawed('malformed', errorText(error));
   }
   if (status === 'changed') throw flawed('changed', 'the recording was changed: its digest does not match its content');
-  return recordingOf(text, file, isDraft);
+  return parseRecording(text, file, isDraft);
 }
 
 /** Whether the file begins like a recording of any format. */
 export function looksLikeRecording(bytes: Uint8Array): boolean {
-  return versionOf(asWritten(bytes)) !== null;
+  return parseFormatVersion(normalizeText(bytes)) !== null;
 }
 
 /**
  * The text as Peerscope wrote it: git, mail and editors may have changed the encoding and the line ends,
  * or dropped the last one. The writer puts other carriage returns in quotes, as `\r`.
  */
-function asWritten(bytes: Uint8Array): string {
-  const text = roughTextOf(bytes);
+function normalizeText(bytes: Uint8Array): string {
+  const text = decodeTextLossy(bytes);
   return text.endsWith('\n') ? text : `${text}\n`;
 }
 
-function versionOf(text: string): number | null {
+function parseFormatVersion(text: string): number | null {
   const found = /^peerscope-recording: (\d{1,6})\n/.exec(text);
   return found === null ? null : Number(found[1]);
 }
@@ -97,7 +97,7 @@ function versionOf(text: string): number | null {
 
 const count = z.int().min(0);
 const fingerprint = z.string().regex(/^[0-9a-f]{16}$/, { error: 'expected sixteen hexadecimal digits' });
-const spot = { event: count, us: count };
+const position = { event: count, us: count };
 /** For a missing fingerprint in a draft. */
 const UNKNOWN = '0'.repeat(16);
 
@@ -106,7 +106,7 @@ const action = z.string().transform((text, context): Action => {
   try {
     const value = JSON.parse(text) as Action;
     const isKnown = isFault(value) || ['join', 'scale', 'operation'].includes(value.kind);
-    if (isKnown && !isTooMuch(value)) return value;
+    if (isKnown && !exceedsLimits(value)) return value;
   } catch {
     // Reported below.
   }
@@ -115,7 +115,7 @@ const action = z.string().transform((text, context): Action => {
 });
 
 /** Whether the action exceeds the limits for scenarios. */
-function isTooMuch(value: Action): boolean {
+function exceedsLimits(value: Action): boolean {
   return (
     (value.kind === 'join' && !(value.count <= MAX_JOINS)) || (value.kind === 'scale' && !(value.size <= MAX_GROUP))
   );
@@ -133,21 +133,24 @@ const bookmark = {
   hide: zHide.optional(),
 };
 
-const place = { ...spot, fingerprint };
-const injectionEntry = z.strictObject({ ...injection, ...place });
-const bookmarkEntry = z.strictObject({ ...bookmark, ...place });
+const checkedPosition = { ...position, fingerprint };
+const injectionEntry = z.strictObject({ ...injection, ...checkedPosition });
+const bookmarkEntry = z.strictObject({ ...bookmark, ...checkedPosition });
 
-const draftPlace = {
+const draftPosition = {
   event: count.default(BY_TIME),
   us: count.optional(),
   at: zDuration.optional(),
   fingerprint: fingerprint.default(UNKNOWN),
 };
-const draftInjection = z.strictObject({ ...injection, ...draftPlace }).transform(placed);
-const draftBookmark = z.strictObject({ ...bookmark, ...draftPlace }).transform(placed);
+const draftInjection = z.strictObject({ ...injection, ...draftPosition }).transform(resolveDraftPosition);
+const draftBookmark = z.strictObject({ ...bookmark, ...draftPosition }).transform(resolveDraftPosition);
 
 /** A person wrote or moved a moment with `at`, so its event number is ignored. */
-function placed<T extends { event: number; us?: number | undefined; at?: number | undefined }>({ at, ...entry }: T) {
+function resolveDraftPosition<T extends { event: number; us?: number | undefined; at?: number | undefined }>({
+  at,
+  ...entry
+}: T) {
   return at === undefined ? { ...entry, us: entry.us ?? 0 } : { ...entry, us: at, event: BY_TIME };
 }
 
@@ -157,13 +160,13 @@ const checks = z
   .pipe(
     z
       .array(z.string().regex(/^[0-9a-f]{3}$/, { error: 'expected three hexadecimal digits' }))
-      .max(MOST_CHECKS, { error: `expected at most ${MOST_CHECKS} checks` }),
+      .max(MAX_CHECKSUMS, { error: `expected at most ${MAX_CHECKSUMS} checks` }),
   );
 
-const ended = z.strictObject({ ...place, how: z.enum(HOW_ENDED) });
-const trail = z.strictObject({ every: z.int().min(1), checks });
+const ended = z.strictObject({ ...checkedPosition, how: z.enum(END_REASONS) });
+const checksums = z.strictObject({ every: z.int().min(1), checks });
 
-const run = { ended, moments: moments(injectionEntry, bookmarkEntry), trail };
+const run = { ended, moments: entryList(injectionEntry, bookmarkEntry), trail: checksums };
 
 const content = z.strictObject({
   'peerscope-recording': z.literal(RECORDING_FORMAT),
@@ -171,7 +174,7 @@ const content = z.strictObject({
   file: z.string(),
   seed: z.string().nullable(),
   overrides: z.array(z.string()),
-  sheet: zSheet.extend({ branch: z.strictObject(run).optional() }).optional(),
+  sheet: zSubmission.extend({ branch: z.strictObject(run).optional() }).optional(),
   lesson: zDetails.optional(),
   ...run,
   scenario: z.string(),
@@ -182,28 +185,28 @@ const draftContent = content.extend({
   seed: z.string().nullable().default(null),
   overrides: z.array(z.string()).default([]),
   ended: ended.default({ event: BY_TIME, us: Number.MAX_SAFE_INTEGER, how: 'complete', fingerprint: UNKNOWN }),
-  moments: moments(draftInjection, draftBookmark),
-  trail: trail.default({ every: 1, checks: [] }),
+  moments: entryList(draftInjection, draftBookmark),
+  trail: checksums.default({ every: 1, checks: [] }),
   /** Empty for the text of `file`, which the caller must read. */
   scenario: z.string().default(''),
 });
 
-type WrittenMoment = z.output<typeof injectionEntry> | z.output<typeof bookmarkEntry>;
+type WrittenEntry = z.output<typeof injectionEntry> | z.output<typeof bookmarkEntry>;
 
 /** No union: its issues would not say what is wrong with the kind that was meant. */
-function moments(ofInjection: z.ZodType<WrittenMoment>, ofBookmark: z.ZodType<WrittenMoment>) {
+function entryList(ofInjection: z.ZodType<WrittenEntry>, ofBookmark: z.ZodType<WrittenEntry>) {
   return z.array(
     z.unknown().transform((entry, context) => {
       const isInjection = typeof entry === 'object' && entry !== null && 'inject' in entry;
       const parsed = (isInjection ? ofInjection : ofBookmark).safeParse(entry);
-      if (parsed.success) return momentOf(parsed.data);
-      for (const issue of parsed.error.issues) context.addIssue({ code: 'custom', ...placedIssue(issue) });
+      if (parsed.success) return toRecordedEntry(parsed.data);
+      for (const issue of parsed.error.issues) context.addIssue({ code: 'custom', ...forwardIssue(issue) });
       return z.NEVER;
     }),
   );
 }
 
-function momentOf(entry: WrittenMoment): RecordedMoment {
+function toRecordedEntry(entry: WrittenEntry): RecordedEntry {
   const { event, us, fingerprint: found } = entry;
   const here = { event, us, fingerprint: found };
   if ('inject' in entry) return { kind: 'injection', ...here, label: entry.inject, action: entry.action };
@@ -211,11 +214,11 @@ function momentOf(entry: WrittenMoment): RecordedMoment {
   return { kind: 'bookmark', ...here, title, note, ask, choices, look, panel, ...(hide && { hide }) };
 }
 
-function recordingOf(text: string, file: string, isDraft: boolean): Recording {
+function parseRecording(text: string, file: string, isDraft: boolean): Recording {
   const malformed = (what: string, place?: Place) =>
     new RecordingError(file, 'malformed', `invalid recording: ${what}`, place);
   const wrongAt = (path: readonly PropertyKey[], what: string, key?: unknown) =>
-    malformed(path.length === 0 ? what : `${path.map(String).join('.')}: ${what}`, placeIn(text, path, key));
+    malformed(path.length === 0 ? what : `${path.map(String).join('.')}: ${what}`, locatePath(text, path, key));
   let plain: unknown;
   try {
     plain = parse(withoutDigest(text), { version: '1.2', schema: 'core', merge: false, maxAliasCount: 0 });
@@ -230,26 +233,26 @@ function recordingOf(text: string, file: string, isDraft: boolean): Recording {
   if (!parsed.success) {
     const { issues } = parsed.error;
     // A mistyped key also makes the right one missing.
-    const placed = issues.map(placedIssue);
+    const placed = issues.map(forwardIssue);
     const { path, message, params } = placed.find(({ params }) => params.key !== undefined) ?? placed[0];
     throw wrongAt(path, message, params.key);
   }
   const { 'peerscope-recording': _, file: name, scenario, ...rest } = parsed.data;
   const recording: Recording = { ...rest, scenario: { file: name, text: scenario } };
-  const wrong = isDraft ? withoutQuestion(recording) : disorder(recording);
+  const wrong = isDraft ? findChoicesWithoutQuestion(recording) : findOrderProblem(recording);
   if (wrong !== null) throw wrongAt(wrong.path, wrong.what);
-  const inBranch = rest.sheet?.branch && disorder(rest.sheet.branch);
+  const inBranch = rest.sheet?.branch && findOrderProblem(rest.sheet.branch);
   if (inBranch) throw wrongAt(['sheet', 'branch', ...inBranch.path], inBranch.what);
-  return asItWas(recording);
+  return pinVersion(recording);
 }
 
-function withoutQuestion({ moments }: Recording): Mistake | null {
+function findChoicesWithoutQuestion({ moments }: Recording): RecordingProblem | null {
   const index = moments.findIndex((each) => each.kind === 'bookmark' && lacksQuestion(each));
   return index < 0 ? null : { path: ['moments', index], what: 'expected `ask`, the question for these choices' };
 }
 
 /** What is wrong with the order of the moments; null if it is right. */
-function disorder({ moments, ended, trail }: Branch): Mistake | null {
+function findOrderProblem({ moments, ended, trail }: RecordedBranch): RecordingProblem | null {
   let last = { event: 0, us: 0 };
   for (const [index, moment] of moments.entries()) {
     if (moment.event < last.event || moment.us < last.us)

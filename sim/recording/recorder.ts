@@ -2,9 +2,9 @@ import { SetupError } from '../contract/system.ts';
 import type { FaultTally } from '../engine/actions.ts';
 import { Simulation } from '../engine/simulation.ts';
 import type { Action, Plan } from '../scenario/plan.ts';
-import { listOf } from './question.ts';
-import type { Bookmark, HowEnded, Origin, RecordedMoment, Recording, Spot } from './recording.ts';
-import { TrailRecorder } from './trail.ts';
+import { listChoices } from './question.ts';
+import type { Bookmark, EndReason, RecordedEntry, Recording, RecordingOrigin, RunPosition } from './recording.ts';
+import { ChecksumRecorder } from './trail.ts';
 
 /** The texts of a bookmark. */
 export type BookmarkText = Pick<Bookmark, 'title'> &
@@ -24,22 +24,22 @@ export class UnknownProcess extends SetupError {
 
 export class Recorder {
   readonly simulation: Simulation;
-  private readonly origin: Origin;
-  private readonly trail = new TrailRecorder();
-  private readonly moments: RecordedMoment[] = [];
+  private readonly origin: RecordingOrigin;
+  private readonly checksumRecorder = new ChecksumRecorder();
+  private readonly moments: RecordedEntry[] = [];
 
   /** @param simulation at its beginning. */
-  constructor(simulation: Simulation, origin: Origin) {
+  constructor(simulation: Simulation, origin: RecordingOrigin) {
     this.simulation = simulation;
     this.origin = origin;
-    this.trail.show(simulation);
+    this.checksumRecorder.update(simulation);
   }
 
   /** Like the simulation's `runUntil`, but event by event, so that the trail misses none. */
   play(timeUs: number, atMost = Number.POSITIVE_INFINITY): number {
     const { simulation } = this;
     let played = 0;
-    for (; played < atMost && simulation.runUntil(timeUs, 1) === 1; played++) this.trail.show(simulation);
+    for (; played < atMost && simulation.runUntil(timeUs, 1) === 1; played++) this.checksumRecorder.update(simulation);
     return played;
   }
 
@@ -69,16 +69,16 @@ export class Recorder {
   }
 
   /** The recording of the run so far. @param how the run ended; ignored if it broke down. */
-  recording(how: HowEnded): Recording {
+  recording(how: EndReason): Recording {
     return {
       ...this.origin,
       moments: this.moments.slice(),
       ended: { ...this.here(), how: this.simulation.breakdown === null ? how : 'broken' },
-      trail: this.trail.trail,
+      trail: this.checksumRecorder.checksums,
     };
   }
 
-  private here(): Spot & { readonly fingerprint: string } {
+  private here(): RunPosition & { readonly fingerprint: string } {
     const { events, nowUs, fingerprint } = this.simulation;
     return { event: events, us: nowUs, fingerprint };
   }
@@ -86,15 +86,21 @@ export class Recorder {
 
 /** An injection or bookmark to record, at its place in the run. */
 export type Cue =
-  | (Spot & { readonly inject: Action; readonly label: string })
-  | (Spot & { readonly remark: BookmarkText });
+  | (RunPosition & { readonly inject: Action; readonly label: string })
+  | (RunPosition & { readonly remark: BookmarkText });
 
 /**
  * Plays a run from its beginning with these injections and bookmarks, and records it.
  * @param cues in the order of the run.
  * @param until where to stop: the last event, and a time after it.
  */
-export function recordRun(plan: Plan, origin: Origin, cues: readonly Cue[], until: Spot, how: HowEnded): Recording {
+export function recordRun(
+  plan: Plan,
+  origin: RecordingOrigin,
+  cues: readonly Cue[],
+  until: RunPosition,
+  how: EndReason,
+): Recording {
   const recorder = new Recorder(new Simulation(plan), origin);
   for (const cue of cues) {
     playTo(recorder, cue);
@@ -110,7 +116,7 @@ function perform(recorder: Recorder, cue: Cue): void {
     return;
   }
   const { look = null, choices = null } = cue.remark;
-  const unknown = [...(look === null ? [] : [look]), ...listOf(choices).flatMap(({ peer }) => peer ?? [])].find(
+  const unknown = [...(look === null ? [] : [look]), ...listChoices(choices).flatMap(({ peer }) => peer ?? [])].find(
     (name) => recorder.simulation.world.named(name) === undefined,
   );
   if (unknown !== undefined) throw new UnknownProcess(cue.remark, unknown);
@@ -121,15 +127,15 @@ function perform(recorder: Recorder, cue: Cue): void {
 export const BY_TIME = 0;
 
 /** Plays a run to a later place: first to its event, then to its time. */
-function playTo(recorder: Recorder, { event, us }: Spot): void {
+function playTo(recorder: Recorder, { event, us }: RunPosition): void {
   const { simulation } = recorder;
   while (simulation.events < event && recorder.play(Number.POSITIVE_INFINITY, 1) === 1);
   // After an event with a number, another event before that time would be one too many.
-  if (event === BY_TIME ? us > simulation.nowUs : mayPass(simulation, us)) recorder.play(us);
+  if (event === BY_TIME ? us > simulation.nowUs : canAdvanceTo(simulation, us)) recorder.play(us);
 }
 
 /** Whether time can pass until then without an event. */
-export function mayPass({ nowUs, nextEventUs }: Simulation, us: number): boolean {
+export function canAdvanceTo({ nowUs, nextEventUs }: Simulation, us: number): boolean {
   return us > nowUs && nextEventUs > us;
 }
 
@@ -144,7 +150,7 @@ export function recordAgain(
   engine: string,
   agreed: number,
 ): Recording {
-  const spot = ({ event, us }: Spot): Spot => ({ event: event <= agreed ? event : BY_TIME, us });
+  const spot = ({ event, us }: RunPosition): RunPosition => ({ event: event <= agreed ? event : BY_TIME, us });
   const cues = moments.map((moment) =>
     moment.kind === 'injection'
       ? { ...spot(moment), inject: moment.action, label: moment.label }

@@ -8,8 +8,8 @@
  */
 import type { Action } from '../scenario/plan.ts';
 import type { LessonDetails } from './course.ts';
-import type { Trail } from './trail.ts';
-import type { Work } from './work.ts';
+import type { Checksums } from './trail.ts';
+import type { StudentProgress } from './work.ts';
 
 export const RECORDING_FORMAT = 1;
 /** Every recording begins with this, and the number of its format. */
@@ -28,29 +28,29 @@ export interface Recording {
   /** The edits of `--set`, in order. */
   readonly overrides: readonly string[];
   /** Injections and bookmarks, in the order of the run. */
-  readonly moments: readonly RecordedMoment[];
+  readonly moments: readonly RecordedEntry[];
   /** The end of the recorded run. */
-  readonly ended: Ended;
-  readonly trail: Trail;
+  readonly ended: RecordingEnd;
+  readonly trail: Checksums;
   /** What a lesson has besides its stops. */
   readonly lesson?: LessonDetails | undefined;
   /** What a student hands in with it. */
-  readonly sheet?: Sheet | undefined;
+  readonly sheet?: Submission | undefined;
 }
 
 /**
  * A place in a run: after that many events, at that virtual time (which also passes between
  * events). Several moments at one place keep their order.
  */
-export interface Spot {
+export interface RunPosition {
   readonly event: number;
   readonly us: number;
 }
 
 /** `fingerprint` is the run's fingerprint at this place; for an injection, right after it. */
-export type RecordedMoment = Injection | Bookmark;
+export type RecordedEntry = Injection | Bookmark;
 
-export interface Injection extends Spot {
+export interface Injection extends RunPosition {
   readonly kind: 'injection';
   readonly fingerprint: string;
   /** The action as text. */
@@ -58,7 +58,7 @@ export interface Injection extends Spot {
   readonly action: Action;
 }
 
-export interface Bookmark extends Spot {
+export interface Bookmark extends RunPosition {
   readonly kind: 'bookmark';
   readonly fingerprint: string;
   readonly title: string;
@@ -73,7 +73,7 @@ export interface Bookmark extends Spot {
   /** Name of the panel to open, as in `--view`; null for the picture. */
   readonly panel: string | null;
   /** What the picture leaves out until the question is answered. */
-  readonly hide?: readonly Hidden[] | undefined;
+  readonly hide?: readonly HiddenPart[] | undefined;
 }
 
 /**
@@ -82,9 +82,9 @@ export interface Bookmark extends Spot {
  * - `links`: lines between processes, such as fingers.
  * - `unknown`: all that the process in `look` cannot know.
  */
-export type Hidden = (typeof HIDDEN)[number];
+export type HiddenPart = (typeof HIDDEN_PARTS)[number];
 
-export const HIDDEN = ['owner', 'way', 'links', 'unknown'] as const;
+export const HIDDEN_PARTS = ['owner', 'way', 'links', 'unknown'] as const;
 
 /** The letters of choices. */
 export const LETTERS = 'ABCDEF';
@@ -120,20 +120,20 @@ export interface PeerChoices {
  * - `broken`: the system broke a rule of the contract at its last event, for example by an error.
  * - `unfinished`: the recording was written during the run, and the process was killed later.
  */
-export type HowEnded = (typeof HOW_ENDED)[number];
+export type EndReason = (typeof END_REASONS)[number];
 
-export const HOW_ENDED = ['complete', 'stopped', 'interrupted', 'broken', 'unfinished'] as const;
+export const END_REASONS = ['complete', 'stopped', 'interrupted', 'broken', 'unfinished'] as const;
 
-export interface Ended extends Spot {
-  readonly how: HowEnded;
+export interface RecordingEnd extends RunPosition {
+  readonly how: EndReason;
   readonly fingerprint: string;
 }
 
 /** The parts of a recording that are known before the run. */
-export type Origin = Pick<Recording, 'engine' | 'scenario' | 'seed' | 'overrides'>;
+export type RecordingOrigin = Pick<Recording, 'engine' | 'scenario' | 'seed' | 'overrides'>;
 
 /** What a student adds when handing in. */
-export interface Cover {
+export interface SubmissionDetails {
   readonly name: string;
   /** Empty for none. */
   readonly notes: string;
@@ -141,15 +141,15 @@ export interface Cover {
   readonly challenge?: string | undefined;
 }
 
-export interface Sheet extends Cover {
+export interface Submission extends SubmissionDetails {
   /** Only for a lesson. */
-  readonly work?: Work | undefined;
+  readonly work?: StudentProgress | undefined;
   /** The student's "what if" in a lesson, whose own run must stay as it is. Other recordings have it in `moments`. */
-  readonly branch?: Branch | undefined;
+  readonly branch?: RecordedBranch | undefined;
 }
 
 /** Another run of the recording's scenario. */
-export type Branch = Pick<Recording, 'ended' | 'moments' | 'trail'>;
+export type RecordedBranch = Pick<Recording, 'ended' | 'moments' | 'trail'>;
 
 export function injectionsOf({ moments }: Recording): readonly Injection[] {
   return moments.filter((moment) => moment.kind === 'injection');

@@ -4,16 +4,16 @@
  * on.
  */
 
-import { breakdownText, errorText } from '../engine/breakdown.ts';
+import { errorText, formatContractViolation } from '../engine/breakdown.ts';
 import type { ObservedEvent } from '../engine/observer.ts';
 import { Simulation } from '../engine/simulation.ts';
 import type { Plan } from '../scenario/plan.ts';
 import { isEarlier } from '../scenario/version.ts';
 import { type Fact, type StepReader, StepRecorder } from '../steps/recorder.ts';
 import { datedEventText, type TextContext } from '../steps/words.ts';
-import { mayPass } from './recorder.ts';
-import type { Injection, RecordedMoment, Recording, Spot } from './recording.ts';
-import { checkOf } from './trail.ts';
+import { canAdvanceTo } from './recorder.ts';
+import type { Injection, RecordedEntry, Recording, RunPosition } from './recording.ts';
+import { checksumOf } from './trail.ts';
 
 /** Where a replay differs from its recording. */
 export interface Divergence {
@@ -32,7 +32,7 @@ export interface Divergence {
 }
 
 /** How many events are kept since the last check. */
-const KEPT = 64;
+const MAX_KEPT_EVENTS = 64;
 
 export class Replay {
   readonly recording: Recording;
@@ -42,15 +42,15 @@ export class Replay {
   private agreed = 0;
   private readonly since: ObservedEvent[] = [];
   private nextCheck = 0;
-  private nextMoment = 0;
+  private nextEntry = 0;
   private over = false;
 
   /** @param plan the plan of the recording. @param readers also get all steps. */
   constructor(recording: Recording, plan: Plan, ...readers: readonly StepReader[]) {
     this.recording = recording;
-    const read = (fact: Fact) => fact.what === 'event' && this.hear(fact.event);
+    const read = (fact: Fact) => fact.what === 'event' && this.keepEvent(fact.event);
     this.simulation = new Simulation(plan, { observer: new StepRecorder({ read }, ...readers) });
-    this.look();
+    this.verifyChecksums();
   }
 
   /** Whether it has reached the end of the recording, or differs from it. */
@@ -60,7 +60,7 @@ export class Replay {
 
   /** The number of moments that were played. */
   get passed(): number {
-    return this.nextMoment;
+    return this.nextEntry;
   }
 
   /**
@@ -70,9 +70,9 @@ export class Replay {
   play(atMost = Number.POSITIVE_INFINITY, stops = false, until = Number.POSITIVE_INFINITY): number {
     let played = 0;
     while (played < atMost && !this.finished) {
-      const before = this.nextMoment;
-      if (this.isDue(this.goal)) {
-        this.pass();
+      const before = this.nextEntry;
+      if (this.isDue(this.nextPosition)) {
+        this.playNextEntry();
         if (stops && this.recording.moments[before]?.kind === 'bookmark') return played;
         continue;
       }
@@ -83,38 +83,38 @@ export class Replay {
   }
 
   /** The next moment, or the end. */
-  private get goal(): Spot {
-    return this.recording.moments[this.nextMoment] ?? this.recording.ended;
+  private get nextPosition(): RunPosition {
+    return this.recording.moments[this.nextEntry] ?? this.recording.ended;
   }
 
-  private isDue({ event, us }: Spot): boolean {
+  private isDue({ event, us }: RunPosition): boolean {
     const { simulation } = this;
     if (simulation.events < event) return false;
     // The moment may be at a time between two events.
-    if (mayPass(simulation, us)) simulation.runUntil(us);
+    if (canAdvanceTo(simulation, us)) simulation.runUntil(us);
     return true;
   }
 
   private step(): boolean {
     try {
-      if (this.simulation.step()) return this.look();
+      if (this.simulation.step()) return this.verifyChecksums();
     } catch (error) {
       return this.diverge('trail', 'an event', 'an error', String(error));
     }
     const { events, breakdown } = this.simulation;
-    const { event } = this.goal;
-    const why = breakdown === null ? '' : `: ${breakdownText(breakdown)}`;
+    const { event } = this.nextPosition;
+    const why = breakdown === null ? '' : `: ${formatContractViolation(breakdown)}`;
     const instead = `the run ends after event ${events}, the recorded one had ${event} and more${why}`;
     return this.diverge('end', 'an event', 'the end', instead, event);
   }
 
   /** Compares the run with the checks of the trail that are due. False if it differs. */
-  private look(): boolean {
+  private verifyChecksums(): boolean {
     const { every, checks } = this.recording.trail;
     const { events } = this.simulation;
     const due = Math.min(checks.length, Math.floor(events / every));
     if (due <= this.nextCheck) return true;
-    const found = checkOf(this.simulation.fingerprint);
+    const found = checksumOf(this.simulation.fingerprint);
     for (const expected of checks.slice(this.nextCheck, due)) {
       if (expected !== found) return this.diverge('trail', expected, found);
       this.nextCheck++;
@@ -125,17 +125,17 @@ export class Replay {
   }
 
   /** Plays the next moment, or checks the end. */
-  private pass(): void {
-    const moment = this.recording.moments[this.nextMoment];
+  private playNextEntry(): void {
+    const moment = this.recording.moments[this.nextEntry];
     if (moment === undefined) {
       this.over = true;
       this.compare(this.recording.ended, 'end');
       return;
     }
-    const spot = this.spot();
+    const spot = this.position();
     if (moment.kind === 'injection' && !this.inject(moment)) return;
     this.compare(moment, 'moment', spot);
-    this.nextMoment++;
+    this.nextEntry++;
   }
 
   /** False if the injection is not possible, because the run differs. */
@@ -148,13 +148,13 @@ export class Replay {
     }
   }
 
-  private spot(): Spot {
+  private position(): RunPosition {
     const { events, nowUs } = this.simulation;
     return { event: events, us: nowUs };
   }
 
   /** @param spot the place of the run; for an injection, before it. */
-  private compare(place: RecordedMoment | Recording['ended'], at: 'moment' | 'end', spot = this.spot()): void {
+  private compare(place: RecordedEntry | Recording['ended'], at: 'moment' | 'end', spot = this.position()): void {
     const { events, fingerprint } = this.simulation;
     const isThere = spot.event === place.event && spot.us === place.us;
     if (isThere && fingerprint === place.fingerprint) {
@@ -178,8 +178,8 @@ export class Replay {
     return false;
   }
 
-  private hear(event: ObservedEvent): void {
-    if (this.since.length < KEPT) this.since.push(event);
+  private keepEvent(event: ObservedEvent): void {
+    if (this.since.length < MAX_KEPT_EVENTS) this.since.push(event);
   }
 }
 
@@ -193,7 +193,7 @@ export function divergenceLines(
   const { agreed, differs, expected, found, events, instead } = divergence;
   const exact = differs - agreed === 1;
   const named = events
-    .slice(0, SHOWN)
+    .slice(0, MAX_SHOWN_EVENTS)
     .map((event, index) => `${index === 0 ? '  found:' : '    then'} ${datedEventText(event, context)}`);
   const versions =
     recording.engine === engine
@@ -214,4 +214,4 @@ export function divergenceLines(
 }
 
 /** How many events are shown. */
-const SHOWN = 4;
+const MAX_SHOWN_EVENTS = 4;

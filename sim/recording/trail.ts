@@ -8,7 +8,7 @@ import type { Simulation } from '../engine/simulation.ts';
  * Short runs have a check for each event, so the first different event is known exactly. In longer
  * runs the interval doubles whenever there are too many checks, so only a range of events is known.
  */
-export interface Trail {
+export interface Checksums {
   /** Events between two checks; at least 1. */
   readonly every: number;
   /** Three hexadecimal digits each. */
@@ -16,33 +16,33 @@ export interface Trail {
 }
 
 /** Takes 16 KiB of text. */
-export const MOST_CHECKS = 4096;
+export const MAX_CHECKSUMS = 4096;
 
-export function checkOf(fingerprint: string): string {
+export function checksumOf(fingerprint: string): string {
   return fingerprint.slice(-3);
 }
 
 /** Collects the checks of a run while it is played forward. */
-export class TrailRecorder {
+export class ChecksumRecorder {
   private every = 1;
   private checks: string[] = [];
-  private readonly most: number;
+  private readonly limit: number;
 
-  constructor(most = MOST_CHECKS) {
-    this.most = most;
+  constructor(most = MAX_CHECKSUMS) {
+    this.limit = most;
   }
 
   /** Looks at the run between two steps. A step may count as several events. */
-  show(run: Pick<Simulation, 'events' | 'fingerprint'>): void {
+  update(run: Pick<Simulation, 'events' | 'fingerprint'>): void {
     while ((this.checks.length + 1) * this.every <= run.events) {
-      this.checks.push(checkOf(run.fingerprint));
-      if (this.checks.length < this.most) continue;
+      this.checks.push(checksumOf(run.fingerprint));
+      if (this.checks.length < this.limit) continue;
       this.checks = this.checks.filter((_, index) => index % 2 === 1);
       this.every *= 2;
     }
   }
 
-  get trail(): Trail {
+  get checksums(): Checksums {
     return { every: this.every, checks: this.checks.slice() };
   }
 }

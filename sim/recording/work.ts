@@ -1,21 +1,21 @@
 /** All that a reader has done in one lesson, as plain data. A screen keeps it on the reader's device. */
 import { z } from 'zod';
-import type { Value } from './course.ts';
+import type { SettingValue } from './course.ts';
 
-export interface Work {
+export interface StudentProgress {
   /** By the index of the stop: the texts of the reader's choices, in order. */
   readonly answers: Readonly<Record<string, readonly string[]>>;
   /** The tries at the exercise, in order. */
-  readonly tries: readonly Try[];
+  readonly tries: readonly Attempt[];
   /** The reader has come to the end, answered each question that waits, and solved the exercise. */
   readonly isDone: boolean;
 }
 
 /** By the key in the scenario. */
-export type Values = Readonly<Record<string, Value>>;
+export type SettingValues = Readonly<Record<string, SettingValue>>;
 
-export interface Try {
-  readonly values: Values;
+export interface Attempt {
+  readonly values: SettingValues;
   /** One for each seed. */
   readonly runs: readonly SeedRun[];
 }
@@ -29,11 +29,11 @@ export interface SeedRun {
   readonly messages: number;
 }
 
-export const NO_WORK: Work = { answers: {}, tries: [], isDone: false };
+export const NO_PROGRESS: StudentProgress = { answers: {}, tries: [], isDone: false };
 
 const seedRun = z.object({ seed: z.number(), passed: z.boolean(), finding: z.string(), messages: z.number() });
 const values = z.record(z.string(), z.union([z.string(), z.number(), z.boolean()]));
-export const zWork = z.object({
+export const zProgress = z.object({
   answers: z.record(z.string(), z.array(z.string())),
   tries: z.array(z.object({ values, runs: z.array(seedRun).min(1) })),
   isDone: z.boolean(),
@@ -43,6 +43,6 @@ export const zWork = z.object({
  * The work on one lesson.
  * @param kept what a device has: the work on all lessons, by their ids. Anything else counts as no work.
  */
-export function workIn(kept: unknown, id: string): Work {
-  return z.object({ [id]: zWork }).safeParse(kept).data?.[id] ?? NO_WORK;
+export function parseProgress(kept: unknown, id: string): StudentProgress {
+  return z.object({ [id]: zProgress }).safeParse(kept).data?.[id] ?? NO_PROGRESS;
 }

@@ -2,12 +2,12 @@
 import { parse, stringify } from 'yaml';
 import { withDigest } from './digest.ts';
 import {
-  type Branch,
   RECORDING_FORMAT,
   RECORDING_HEADER,
-  type RecordedMoment,
+  type RecordedBranch,
+  type RecordedEntry,
   type Recording,
-  type Sheet,
+  type Submission,
 } from './recording.ts';
 
 const HEAD = `\
@@ -16,34 +16,34 @@ const HEAD = `\
 `;
 
 /** Checks in a line. */
-const CHECKS_A_LINE = 30;
+const CHECKSUMS_PER_LINE = 30;
 
 export function recordingText(recording: Recording): string {
   const { engine, scenario, seed, overrides, lesson, sheet } = recording;
   const parts = [
     { engine, file: scenario.file, seed, overrides: [...overrides] },
-    ...(sheet === undefined ? [] : [{ sheet: sheetEntry(sheet) }]),
+    ...(sheet === undefined ? [] : [{ sheet: submissionEntry(sheet) }]),
     ...(lesson === undefined ? [] : [{ lesson }]),
     ...runParts(recording),
     { scenario: scenario.text },
   ];
-  return withDigest(`${RECORDING_HEADER}${RECORDING_FORMAT}\n${HEAD}${parts.map(yamlOf).join('')}`);
+  return withDigest(`${RECORDING_HEADER}${RECORDING_FORMAT}\n${HEAD}${parts.map(toYaml).join('')}`);
 }
 
-function runParts({ ended, moments, trail }: Branch): readonly object[] {
+function runParts({ ended, moments, trail }: RecordedBranch): readonly object[] {
   return [
     { ended: { event: ended.event, us: ended.us, how: ended.how, fingerprint: ended.fingerprint } },
-    { moments: moments.map(momentEntry) },
-    { trail: { every: trail.every, checks: checkLines(trail.checks) } },
+    { moments: moments.map(serializeEntry) },
+    { trail: { every: trail.every, checks: formatChecksums(trail.checks) } },
   ];
 }
 
-function sheetEntry({ branch, ...rest }: Sheet): object {
+function submissionEntry({ branch, ...rest }: Submission): object {
   return { ...rest, ...(branch && { branch: Object.assign({}, ...runParts(branch)) }) };
 }
 
 /** Writes texts as readable blocks; in quotes if a block would change them. */
-function yamlOf(part: unknown): string {
+function toYaml(part: unknown): string {
   const readable = stringify(part, { lineWidth: 0, blockQuote: 'literal', aliasDuplicateObjects: false });
   if (JSON.stringify(parse(readable)) === JSON.stringify(part)) return readable;
   return stringify(part, {
@@ -55,7 +55,7 @@ function yamlOf(part: unknown): string {
 }
 
 /** Leaves out default values. */
-function momentEntry(moment: RecordedMoment): Record<string, unknown> {
+function serializeEntry(moment: RecordedEntry): Record<string, unknown> {
   const { event, us, fingerprint } = moment;
   if (moment.kind === 'injection')
     return { inject: moment.label, event, us, fingerprint, action: JSON.stringify(moment.action) };
@@ -74,8 +74,9 @@ function momentEntry(moment: RecordedMoment): Record<string, unknown> {
   };
 }
 
-function checkLines(checks: readonly string[]): string {
+function formatChecksums(checks: readonly string[]): string {
   const lines: string[] = [];
-  for (let i = 0; i < checks.length; i += CHECKS_A_LINE) lines.push(checks.slice(i, i + CHECKS_A_LINE).join(' '));
+  for (let i = 0; i < checks.length; i += CHECKSUMS_PER_LINE)
+    lines.push(checks.slice(i, i + CHECKSUMS_PER_LINE).join(' '));
   return lines.join('\n');
 }

@@ -1,10 +1,10 @@
-import { type Breakdown, RULES, type Rule } from '../engine/breakdown.ts';
+import { CONTRACT_RULES, type ContractRule, type ContractViolation } from '../engine/breakdown.ts';
 import type { Simulation } from '../engine/simulation.ts';
 import { factText } from '../steps/words.ts';
 import { commandTo, type RunArguments } from './violations.ts';
 
-export interface BreakdownReport {
-  readonly rule: Rule;
+export interface ContractViolationReport {
+  readonly rule: ContractRule;
   /** What the rule requires. */
   readonly description: string;
   readonly message: string;
@@ -20,17 +20,17 @@ export interface BreakdownReport {
   readonly command: string;
 }
 
-export function breakdownReport(simulation: Simulation, origin: RunArguments): BreakdownReport | null {
+export function contractViolationReport(simulation: Simulation, origin: RunArguments): ContractViolationReport | null {
   const { breakdown, world } = simulation;
   if (breakdown === null) return null;
   const { rule, message, process, stack, timeUs, event } = breakdown;
   return {
     rule,
-    description: RULES[rule],
+    description: CONTRACT_RULES[rule],
     message,
     // A process that broke the rule at its start was not added.
     process: process === null || process >= world.size ? null : world.process(process).name,
-    input: inputOf(breakdown, simulation),
+    input: describeInput(breakdown, simulation),
     stack,
     timeUs,
     event,
@@ -38,7 +38,7 @@ export function breakdownReport(simulation: Simulation, origin: RunArguments): B
   };
 }
 
-function inputOf({ process, input }: Breakdown, { plan, world }: Simulation): string | null {
+function describeInput({ process, input }: ContractViolation, { plan, world }: Simulation): string | null {
   if (process === null || input === null) return null;
   try {
     return factText({ what: 'input', process, input }, { system: plan.system, world });

@@ -1,21 +1,21 @@
 import type { System } from '../contract/system.ts';
-import type { Watch } from '../engine/monitors.ts';
+import type { PropertyMonitor } from '../engine/monitors.ts';
 import type { Simulation } from '../engine/simulation.ts';
 import { derivedMetrics } from '../scenario/language/expect.ts';
 import type { Expectation, Requirement } from '../scenario/plan.ts';
 import { formatDuration } from '../time.ts';
-import { metric, type Numbers } from './metrics.ts';
+import { lookUpMetric, type RunStatistics } from './metrics.ts';
 import type { PropertyRequirement } from './requirement.ts';
 
 /** @returns why an expectation that did not fail could not fail; null if it could. */
 export function whyItCouldNotFail(
   { subject, requirement }: Expectation,
   { plan, watches }: Simulation,
-  numbers: Numbers,
+  numbers: RunStatistics,
 ): string | null {
   if (requirement.kind === 'bounds') {
     if (subject.kind !== 'metric') return null;
-    const measured = metric(numbers, subject.name, subject.statistic);
+    const measured = lookUpMetric(numbers, subject.name, subject.statistic);
     if (measured.value === null) return measured.why;
     return isWithinAnyway(subject.name, requirement, plan.system) ? 'every possible value is within the bounds' : null;
   }
@@ -30,7 +30,7 @@ export function whyItCouldNotFail(
 const FORBIDS: ReadonlySet<Requirement['kind']> = new Set(['always', 'never', 'eventually', 'stable']);
 
 /** Properties are checked after each change that can affect them. */
-function whyUntouched(requirement: PropertyRequirement, { checks, checkedUs }: Watch): string | null {
+function whyUntouched(requirement: PropertyRequirement, { checks, checkedUs }: PropertyMonitor): string | null {
   const fromUs = requirement.kind === 'always' ? requirement.fromUs : 0;
   if (checks > 1 && checkedUs >= fromUs) return null;
   return `nothing that matters for it changed after ${fromUs === 0 ? 'the start' : formatDuration(fromUs)}`;

@@ -3,66 +3,87 @@
  * the end of the run, so deadlines that count from it are undecided before. They stay undecided if no
  * fault changed anything, because such a run has tested nothing.
  */
-import type { Watch } from '../engine/monitors.ts';
+import type { PropertyMonitor } from '../engine/monitors.ts';
 import { formatDuration as at } from '../time.ts';
-import { type Finding, lastSeen, soFar } from './finding.ts';
-import { type Deadline, type Decision, firstWithin, gapsOf, type RunSoFar, windowOf } from './requirement.ts';
+import { type Assessment, currentViolationSuffix, provisional } from './finding.ts';
+import {
+  type Deadline,
+  type Decision,
+  deadlineWindow,
+  falseIntervals,
+  firstWithin,
+  type RunSoFar,
+} from './requirement.ts';
 
-export function deadlineFinding(requirement: Deadline, decision: Decision, watch: Watch, run: RunSoFar): Finding {
-  const { standing, atUs } = decision;
+export function assessDeadline(
+  requirement: Deadline,
+  decision: Decision,
+  watch: PropertyMonitor,
+  run: RunSoFar,
+): Assessment {
+  const { status: standing, atUs } = decision;
   const { nowUs, finished } = run;
-  const window = windowOf(requirement, run);
+  const window = deadlineWindow(requirement, run);
   if (window === null) {
-    if (!finished) return soFar(standing, 'no fault yet', run);
+    if (!finished) return provisional(standing, 'no fault yet', run);
     const finding = 'no fault has changed anything, so there is no instant to count from';
     return { standing, brief: 'no fault', finding };
   }
   const { sinceUs, deadlineUs } = window;
-  const missed = { kind: requirement.kind, standing, deadlineUs };
+  const missed = { kind: requirement.kind, status: standing, deadlineUs };
   if (finished && standing === 'open') {
     const finding = `the deadline, ${at(deadlineUs)}, is after the end of the run, ${at(nowUs)}`;
     return { standing, brief: `due by ${at(deadlineUs)}`, finding };
   }
-  if (nowUs < sinceUs) return soFar(standing, `not checked before ${at(sinceUs)}`, run);
+  if (nowUs < sinceUs) return provisional(standing, `not checked before ${at(sinceUs)}`, run);
   const trueUs = atUs ?? firstWithin(watch.trueIntervals, deadlineUs, nowUs);
-  if (trueUs === null || (requirement.kind === 'stable' && atUs === null)) return stillFalse(missed, watch, run);
+  if (trueUs === null || (requirement.kind === 'stable' && atUs === null)) return assessStillFalse(missed, watch, run);
   const numbers = { trueSinceUs: trueUs, measured: trueUs - sinceUs, unit: 'us', margin: deadlineUs - trueUs };
-  if (trueUs > deadlineUs) return { ...late(missed, trueUs, watch, run), ...numbers };
+  if (trueUs > deadlineUs) return { ...assessLate(missed, trueUs, watch, run), ...numbers };
   if (standing === 'holding') {
     const since = trueUs === sinceUs ? 'so far' : `since ${at(trueUs)}`;
-    return { ...soFar(standing, since, run, `true ${since}`), ...numbers };
+    return { ...provisional(standing, since, run, `true ${since}`), ...numbers };
   }
-  return { ...inTime(requirement, sinceUs, deadlineUs, trueUs), ...numbers };
+  return { ...assessInTime(requirement, sinceUs, deadlineUs, trueUs), ...numbers };
 }
 
-type Missed = Pick<Deadline, 'kind'> & Pick<Decision, 'standing'> & { readonly deadlineUs: number };
+type MissedDeadline = Pick<Deadline, 'kind'> & Pick<Decision, 'status'> & { readonly deadlineUs: number };
 
-function stillFalse({ kind, standing, deadlineUs }: Missed, watch: Watch, run: RunSoFar): Finding {
+function assessStillFalse(
+  { kind, status: standing, deadlineUs }: MissedDeadline,
+  watch: PropertyMonitor,
+  run: RunSoFar,
+): Assessment {
   const due = `due by ${at(deadlineUs)}`;
   const brief = run.finished ? 'false at the end' : run.nowUs < deadlineUs ? due : `late, ${due}`;
-  if (standing === 'open') return soFar(standing, brief, run, `false so far, ${due}`);
+  if (standing === 'open') return provisional(standing, brief, run, `false so far, ${due}`);
   if (kind === 'stable') {
-    const finding = `false ${run.finished ? 'at the end, ' : ''}since ${at(watch.sinceUs)}${lastSeen(watch)}`;
+    const finding = `false ${run.finished ? 'at the end, ' : ''}since ${at(watch.sinceUs)}${currentViolationSuffix(watch)}`;
     return { standing, brief, finding, firstViolatedUs: watch.sinceUs };
   }
-  const finding = `still false at the deadline, ${at(deadlineUs)}${lastSeen(watch)}`;
+  const finding = `still false at the deadline, ${at(deadlineUs)}${currentViolationSuffix(watch)}`;
   return { standing, brief, finding, firstViolatedUs: deadlineUs };
 }
 
 /** The system did what it should, but after the deadline. */
-function late({ kind, standing, deadlineUs }: Missed, trueUs: number, watch: Watch, run: RunSoFar): Finding {
+function assessLate(
+  { kind, status: standing, deadlineUs }: MissedDeadline,
+  trueUs: number,
+  watch: PropertyMonitor,
+  run: RunSoFar,
+): Assessment {
   const by = at(trueUs - deadlineUs);
   const brief = `${by} late, at ${at(trueUs)}`;
-  if (standing === 'open') return soFar(standing, brief, run);
+  if (standing === 'open') return provisional(standing, brief, run);
   if (kind === 'eventually') {
     const finding = `still false at the deadline, ${at(deadlineUs)}; true at ${at(trueUs)}, ${by} late`;
     return { standing, brief, finding, firstViolatedUs: deadlineUs };
   }
-  const firstViolatedUs = Math.max(gapsOf(watch).at(-1)?.fromUs ?? 0, deadlineUs);
+  const firstViolatedUs = Math.max(falseIntervals(watch).at(-1)?.fromUs ?? 0, deadlineUs);
   return { standing, brief, finding: `true for good only at ${at(trueUs)}, ${by} after the deadline`, firstViolatedUs };
 }
 
-function inTime({ kind, since }: Deadline, sinceUs: number, deadlineUs: number, trueUs: number): Finding {
+function assessInTime({ kind, since }: Deadline, sinceUs: number, deadlineUs: number, trueUs: number): Assessment {
   const origin = since.kind === 'last fault' ? `the last fault (${at(sinceUs)})` : at(sinceUs);
   const took = at(trueUs - sinceUs);
   const [brief, when] =

@@ -1,7 +1,7 @@
 /** Distributions of what was measured. */
 
 import { mapValues } from '../collections.ts';
-import { type Histogram, histogramOf } from './histogram.ts';
+import { buildHistogram, type Histogram } from './histogram.ts';
 
 /** The percentiles of a report, in tenths of a percent. */
 export const PERCENTILES = {
@@ -35,7 +35,7 @@ export interface DistributionReport extends Readonly<Record<Percentile, number>>
  * @param name the name of the measure, for the message.
  * @throws RangeError for a value that is not a finite number.
  */
-export function distributionOf(list: readonly number[] | Float64Array, name = ''): DistributionReport | null {
+export function summarizeDistribution(list: readonly number[] | Float64Array, name = ''): DistributionReport | null {
   const values = list instanceof Float64Array ? list : Float64Array.from(list);
   const count = values.length;
   if (count === 0) return null;
@@ -57,7 +57,7 @@ export function distributionOf(list: readonly number[] | Float64Array, name = ''
     min: sorted[0],
     ...(percentiles as Record<Percentile, number>),
     max: sorted[count - 1],
-    histogram: histogramOf(sorted),
+    histogram: buildHistogram(sorted),
   };
 }
 

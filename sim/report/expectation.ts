@@ -4,24 +4,30 @@
  * `requirement.ts` decides the requirements of properties. This file and `deadline.ts` put them into
  * words.
  */
-import type { Watch } from '../engine/monitors.ts';
+import type { PropertyMonitor } from '../engine/monitors.ts';
 import type { Expectation, Requirement, Statistic } from '../scenario/plan.ts';
 import { formatDuration as at } from '../time.ts';
-import { deadlineFinding } from './deadline.ts';
-import { type Finding, lastSeen, type Numbers, soFar, type Told } from './finding.ts';
+import { assessDeadline } from './deadline.ts';
+import {
+  type Assessment,
+  type AssessmentNumbers,
+  currentViolationSuffix,
+  provisional,
+  type ResultText,
+} from './finding.ts';
 import { formatNumber, formatValue } from './format.ts';
 import {
   type Deadline,
   type Decision,
   decide,
   type PropertyRequirement,
+  type RequirementStatus,
   type RunSoFar,
-  type Standing,
 } from './requirement.ts';
 
-export type Result = 'passed' | 'failed' | 'undecided';
+export type ExpectationOutcome = 'passed' | 'failed' | 'undecided';
 
-export interface Evaluation extends Told {
+export interface Evaluation extends ResultText {
   /** As the scenario writes it. */
   readonly text: string;
   /** The line in the scenario; null if it has none. */
@@ -29,17 +35,17 @@ export interface Evaluation extends Told {
   readonly subject: string;
   readonly requirement: Requirement['kind'];
   /** Undecided counts as failed when the run has ended. */
-  readonly result: Result;
+  readonly result: ExpectationOutcome;
 }
 
 /** The results of a run that expectations are compared with. */
 export interface Evidence extends RunSoFar {
-  watch(property: string): Watch | undefined;
-  metric(name: string, statistic: Statistic | null): Measured;
+  watch(property: string): PropertyMonitor | undefined;
+  metric(name: string, statistic: Statistic | null): MetricValue;
 }
 
 /** A metric's value, or why there is none. */
-export type Measured = ({ readonly value: number } | { readonly value: null; readonly why: string }) & {
+export type MetricValue = ({ readonly value: number } | { readonly value: null; readonly why: string }) & {
   readonly unit: string;
   /** It measures the time until something that has not happened yet. A value is then the time so far. */
   readonly isUnended?: boolean;
@@ -48,101 +54,117 @@ export type Measured = ({ readonly value: number } | { readonly value: null; rea
 export function evaluate(expectation: Expectation, evidence: Evidence): Evaluation {
   const { text, place, subject, requirement } = expectation;
   const asked = { text, line: place?.line ?? null, subject: subject.name, requirement: requirement.kind };
-  const found = findingOf(expectation, evidence);
+  const found = assess(expectation, evidence);
   return { ...asked, ...NO_NUMBERS, result: RESULTS[found.standing], ...found };
 }
 
-const RESULTS: Readonly<Record<Standing, Result>> = {
+const RESULTS: Readonly<Record<RequirementStatus, ExpectationOutcome>> = {
   met: 'passed',
   broken: 'failed',
   holding: 'undecided',
   open: 'undecided',
 };
 
-const NO_NUMBERS: Numbers = { measured: null, unit: '', margin: null, firstViolatedUs: null, trueSinceUs: null };
+const NO_NUMBERS: AssessmentNumbers = {
+  measured: null,
+  unit: '',
+  margin: null,
+  firstViolatedUs: null,
+  trueSinceUs: null,
+};
 
-function findingOf({ subject, requirement }: Expectation, evidence: Evidence): Finding {
+function assess({ subject, requirement }: Expectation, evidence: Evidence): Assessment {
   if (requirement.kind === 'bounds') {
     if (subject.kind !== 'metric') throw new Error(`bounds on the property "${subject.name}"`);
-    return bounds(requirement, evidence.metric(subject.name, subject.statistic), evidence);
+    return assessBounds(requirement, evidence.metric(subject.name, subject.statistic), evidence);
   }
   if (subject.kind !== 'property') throw new Error(`"${requirement.kind}" of the metric "${subject.name}"`);
   const watch = evidence.watch(subject.name);
   if (watch === undefined || watch.holds === null)
     return { standing: 'open', brief: 'not checked yet', finding: 'it was never checked' };
   const decision = decide(requirement, watch, evidence);
-  if (decision.standing === 'open' && watch.gaveUp !== null) {
+  if (decision.status === 'open' && watch.gaveUp !== null) {
     const { timeUs, message } = watch.gaveUp;
     return { standing: 'open', brief: 'its check gave up', finding: `its check gave up at ${at(timeUs)}: ${message}` };
   }
   return 'withinUs' in requirement
-    ? deadlineFinding(requirement, decision, watch, evidence)
-    : propertyFinding(requirement, decision, watch, evidence);
+    ? assessDeadline(requirement, decision, watch, evidence)
+    : assessProperty(requirement, decision, watch, evidence);
 }
 
 // --- Properties ---
 
-function propertyFinding(
+function assessProperty(
   requirement: Exclude<PropertyRequirement, Deadline>,
-  { standing, atUs }: Decision,
-  watch: Watch,
+  { status: standing, atUs }: Decision,
+  watch: PropertyMonitor,
   evidence: Evidence,
-): Finding {
+): Assessment {
   const when = atUs === null ? '' : at(atUs);
   switch (requirement.kind) {
     case 'always':
-      if (atUs !== null) return broke(`false at ${when}`, because(watch, atUs), atUs);
-      if (standing === 'met') return { standing, brief: '', finding: held(requirement, watch) };
-      if (standing === 'open') return soFar(standing, `not checked before ${at(requirement.fromUs)}`, evidence);
-      return soFar(standing, '', evidence, 'held so far');
+      if (atUs !== null) return unexpectedViolation(`false at ${when}`, violationSuffix(watch, atUs), atUs);
+      if (standing === 'met') return { standing, brief: '', finding: heldText(requirement, watch) };
+      if (standing === 'open') return provisional(standing, `not checked before ${at(requirement.fromUs)}`, evidence);
+      return provisional(standing, '', evidence, 'held so far');
     case 'never':
-      if (atUs !== null) return broke(`true at ${when}`, '', atUs);
-      if (standing === 'met') return { standing, brief: '', finding: `false ${checked(watch)}` };
-      return soFar(standing, '', evidence, 'false so far');
+      if (atUs !== null) return unexpectedViolation(`true at ${when}`, '', atUs);
+      if (standing === 'met') return { standing, brief: '', finding: `false ${checksText(watch)}` };
+      return provisional(standing, '', evidence, 'false so far');
     case 'sometimes':
       if (atUs !== null) return { standing, brief: `at ${when}`, finding: `first true at ${when}`, trueSinceUs: atUs };
-      if (standing === 'open') return soFar(standing, 'not yet', evidence);
-      return { standing, brief: 'never true', finding: `false ${checked(watch)}${lastly(watch)}` };
+      if (standing === 'open') return provisional(standing, 'not yet', evidence);
+      return { standing, brief: 'never true', finding: `false ${checksText(watch)}${lastViolationSuffix(watch)}` };
     case 'violated':
-      if (atUs !== null) return shown(`broke at ${when}`, atUs, watch.firstBreak);
-      if (standing === 'open') return soFar(standing, watch.holds ? 'still true' : 'not true yet', evidence);
-      return { standing, brief: 'it never broke', finding: neverBroke(watch) };
+      if (atUs !== null) return expectedViolation(`broke at ${when}`, atUs, watch.firstBreak);
+      if (standing === 'open') return provisional(standing, watch.holds ? 'still true' : 'not true yet', evidence);
+      return { standing, brief: 'it never broke', finding: neverViolatedText(watch) };
     case 'violated for good':
-      if (standing === 'met' && atUs !== null) return shown(`broke for good at ${when}`, atUs, watch.lastBreak);
-      if (standing === 'holding') return soFar(standing, `${truthNow(watch)}, as expected`, evidence, truthNow(watch));
-      if (standing === 'open') return soFar(standing, truthNow(watch), evidence);
-      if (watch.lastBreak === null) return { standing, brief: 'it never broke', finding: neverBroke(watch) };
-      return { standing, brief: `true again since ${at(watch.sinceUs)}`, finding: healed(watch, watch.lastBreak) };
+      if (standing === 'met' && atUs !== null)
+        return expectedViolation(`broke for good at ${when}`, atUs, watch.lastBreak);
+      if (standing === 'holding')
+        return provisional(standing, `${truthNow(watch)}, as expected`, evidence, truthNow(watch));
+      if (standing === 'open') return provisional(standing, truthNow(watch), evidence);
+      if (watch.lastBreak === null) return { standing, brief: 'it never broke', finding: neverViolatedText(watch) };
+      return {
+        standing,
+        brief: `true again since ${at(watch.sinceUs)}`,
+        finding: recoveredText(watch, watch.lastBreak),
+      };
   }
 }
 
 /** Outside of the window, the property may have been false at some checks. */
-function held({ fromUs, untilUs }: Requirement & { kind: 'always' }, watch: Watch): string {
-  return watch.firstViolation === null ? `held ${checked(watch)}` : `held from ${at(fromUs)} to ${at(untilUs)}`;
+function heldText({ fromUs, untilUs }: Requirement & { kind: 'always' }, watch: PropertyMonitor): string {
+  return watch.firstViolation === null ? `held ${checksText(watch)}` : `held from ${at(fromUs)} to ${at(untilUs)}`;
 }
 
-function broke(brief: string, why: string, atUs: number): Finding {
+function unexpectedViolation(brief: string, why: string, atUs: number): Assessment {
   return { standing: 'broken', brief, finding: brief + why, firstViolatedUs: atUs };
 }
 
-function shown(how: string, atUs: number, sighting: Watch['lastBreak']): Finding {
+function expectedViolation(how: string, atUs: number, sighting: PropertyMonitor['lastBreak']): Assessment {
   const brief = `${how}, as expected`;
   return { standing: 'met', brief, finding: `${brief}: ${sighting?.violation.message}`, firstViolatedUs: atUs };
 }
 
-function healed({ sinceUs }: Watch, { timeUs }: NonNullable<Watch['lastBreak']>): string {
+function recoveredText({ sinceUs }: PropertyMonitor, { timeUs }: NonNullable<PropertyMonitor['lastBreak']>): string {
   return `it broke at ${at(timeUs)}, but is true again since ${at(sinceUs)}`;
 }
 
-function neverBroke(watch: Watch): string {
-  if (!watch.everHeld) return `it was never true, so it could not break${lastSeen(watch)}`;
-  if (watch.firstViolation === null) return `it never broke: held ${checked(watch)}`;
+function neverViolatedText(watch: PropertyMonitor): string {
+  if (!watch.everHeld) return `it was never true, so it could not break${currentViolationSuffix(watch)}`;
+  if (watch.firstViolation === null) return `it never broke: held ${checksText(watch)}`;
   return `it never broke: true since ${at(watch.sinceUs)} and to the end`;
 }
 
 // --- Metrics ---
 
-function bounds({ min, max }: Requirement & { kind: 'bounds' }, measured: Measured, evidence: Evidence): Finding {
+function assessBounds(
+  { min, max }: Requirement & { kind: 'bounds' },
+  measured: MetricValue,
+  evidence: Evidence,
+): Assessment {
   if (measured.value === null) {
     const standing = isMissed(measured, max, evidence) ? 'broken' : 'open';
     return { standing, brief: 'no value', finding: measured.why };
@@ -152,18 +174,18 @@ function bounds({ min, max }: Requirement & { kind: 'bounds' }, measured: Measur
   const above = max === null ? Number.POSITIVE_INFINITY : max - value;
   const margin = Math.min(below, above);
   const numbers = { measured: value, unit, margin: Number.isFinite(margin) ? margin : null };
-  const shown = distinct(value, below < above ? min : max, unit);
+  const shown = formatDistinct(value, below < above ? min : max, unit);
   // A value that is a bound stands in the text already.
   const brief = margin === 0 ? 'so far' : `${shown} so far`;
   if (!evidence.finished)
-    return { ...soFar(margin >= 0 ? 'holding' : 'open', brief, evidence, `${shown} so far`), ...numbers };
+    return { ...provisional(margin >= 0 ? 'holding' : 'open', brief, evidence, `${shown} so far`), ...numbers };
   if (margin >= 0) return { standing: 'met', brief: margin === 0 ? '' : shown, finding: shown, ...numbers };
   return { standing: 'broken', brief: shown, finding: `${shown}, too ${below < 0 ? 'little' : 'much'}`, ...numbers };
 }
 
 /** Whether the system has already taken longer than the bound, without an end. */
 function isMissed(
-  { unit, isUnended }: Measured & { value: null },
+  { unit, isUnended }: MetricValue & { value: null },
   max: number | null,
   { nowUs, finished, lastDisturbanceUs }: Evidence,
 ): boolean {
@@ -172,7 +194,7 @@ function isMissed(
 }
 
 /** The value, with more digits if it would look the same as the bound. */
-function distinct(value: number, bound: number | null, unit: string): string {
+function formatDistinct(value: number, bound: number | null, unit: string): string {
   const shown = formatValue(value, unit);
   if (bound === null || value === bound || shown !== formatValue(bound, unit)) return shown;
   return `${shown} (${value})`;
@@ -180,20 +202,20 @@ function distinct(value: number, bound: number | null, unit: string): string {
 
 // --- Words ---
 
-function checked({ checks }: Watch): string {
+function checksText({ checks }: PropertyMonitor): string {
   return checks === 1 ? 'at its only check' : `at all ${formatNumber(checks)} checks`;
 }
 
-function truthNow({ holds, sinceUs }: Watch): string {
+function truthNow({ holds, sinceUs }: PropertyMonitor): string {
   return `${holds === true ? 'true' : 'false'} since ${at(sinceUs)}`;
 }
 
 /** The message of the violation at that time, if the monitors still have it. */
-function because(watch: Watch, atUs: number): string {
+function violationSuffix(watch: PropertyMonitor, atUs: number): string {
   if (watch.firstViolation?.timeUs === atUs) return `: ${watch.firstViolation.violation.message}`;
-  return watch.holds === false && watch.sinceUs === atUs ? lastSeen(watch) : '';
+  return watch.holds === false && watch.sinceUs === atUs ? currentViolationSuffix(watch) : '';
 }
 
-function lastly({ lastViolation }: Watch): string {
+function lastViolationSuffix({ lastViolation }: PropertyMonitor): string {
   return lastViolation === null ? '' : `; at last: ${lastViolation.message}`;
 }

@@ -23,12 +23,12 @@ export function faultsReport(simulation: Simulation): readonly FaultReport[] {
   return simulation.faults.map((tally, index) => {
     const { label, line, isFault, struck, changed } = tally;
     const isRandom = rateAt(simulation.plan, index) !== undefined;
-    const nothingBecause = changed > 0 ? null : why(tally, index, simulation);
+    const nothingBecause = changed > 0 ? null : explainNoChange(tally, index, simulation);
     return { label, line, isFault, isRandom, struck, changed, nothingBecause };
   });
 }
 
-function why(tally: FaultTally, index: number, { plan, nowUs, finished }: Simulation): string {
+function explainNoChange(tally: FaultTally, index: number, { plan, nowUs, finished }: Simulation): string {
   if (tally.struck > 0) return tally.why ?? 'it changed nothing';
   const rate = rateAt(plan, index);
   if (rate !== undefined) return `with a rate of ${formatNumber(rate.perSecond)}/s, it never happened in this run`;

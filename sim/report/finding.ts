@@ -1,11 +1,11 @@
 /** What is found of one expectation, in words and numbers. */
-import type { Watch } from '../engine/monitors.ts';
+import type { PropertyMonitor } from '../engine/monitors.ts';
 import { formatDuration } from '../time.ts';
-import type { RunSoFar, Standing } from './requirement.ts';
+import type { RequirementStatus, RunSoFar } from './requirement.ts';
 
-export interface Told {
+export interface ResultText {
   /** `met` and `broken` are final. Before, `holding` means: met if nothing changes until the end. */
-  readonly standing: Standing;
+  readonly standing: RequirementStatus;
   /** The reason for the result, in one sentence. */
   readonly finding: string;
   /** The same in a few words, to stand after the text; empty if there is nothing to add. */
@@ -22,15 +22,20 @@ export interface Told {
   readonly trueSinceUs: number | null;
 }
 
-export type Numbers = Pick<Told, 'measured' | 'unit' | 'margin' | 'firstViolatedUs' | 'trueSinceUs'>;
-export type Finding = Pick<Told, 'standing' | 'brief' | 'finding'> & Partial<Numbers>;
+export type AssessmentNumbers = Pick<ResultText, 'measured' | 'unit' | 'margin' | 'firstViolatedUs' | 'trueSinceUs'>;
+export type Assessment = Pick<ResultText, 'standing' | 'brief' | 'finding'> & Partial<AssessmentNumbers>;
 
 /** Not decided yet. The sentence is for the report of a run that ended early. */
-export function soFar(standing: Standing, brief: string, { nowUs }: RunSoFar, sentence = brief): Finding {
+export function provisional(
+  standing: RequirementStatus,
+  brief: string,
+  { nowUs }: RunSoFar,
+  sentence = brief,
+): Assessment {
   return { standing, brief, finding: `${sentence}; the run ended early, at ${formatDuration(nowUs)}` };
 }
 
 /** The message, if the property is false now. */
-export function lastSeen(watch: Watch): string {
+export function currentViolationSuffix(watch: PropertyMonitor): string {
   return watch.holds === false && watch.lastViolation !== null ? `: ${watch.lastViolation.message}` : '';
 }

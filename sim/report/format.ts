@@ -4,11 +4,11 @@ import { formatDuration, SECOND } from '../time.ts';
 /** `12,345`, `3.142`, `0.00012`: whole numbers in full, others with `digits` significant digits. */
 export function formatNumber(value: number, digits = 4): string {
   if (!Number.isFinite(value)) return String(value);
-  if (Number.isInteger(value)) return Math.abs(value) < 1e15 ? grouped(String(value)) : String(value);
+  if (Number.isInteger(value)) return Math.abs(value) < 1e15 ? groupThousands(String(value)) : String(value);
   const whole = String(Math.trunc(Math.abs(value))).length;
   const decimals = Math.abs(value) < 1 ? digits : Math.max(0, digits - whole);
   const text = Math.abs(value) < 1 ? Number(value.toPrecision(digits)).toString() : value.toFixed(decimals);
-  return text.includes('e') ? text : grouped(trimZeros(text));
+  return text.includes('e') ? text : groupThousands(trimZeros(text));
 }
 
 /** `99.7%`, with more decimals if it would otherwise be rounded to `100%` or `0%`. */
@@ -18,7 +18,7 @@ export function formatShare(ratio: number, decimals = 3): string {
   if ((text === '100' && ratio < 1) || (text === '0' && ratio > 0)) {
     return decimals < 12 ? formatShare(ratio, decimals + 2) : `${percent}%`;
   }
-  return `${grouped(text)}%`;
+  return `${groupThousands(text)}%`;
 }
 
 /** A value with its unit: `us` as a duration, `ratio` in percent, `1/s` as a rate. */
@@ -54,7 +54,7 @@ export function counted(count: number, singular: string, plural = `${singular}s`
   return `${formatNumber(count)} ${count === 1 ? singular : plural}`;
 }
 
-function grouped(text: string): string {
+function groupThousands(text: string): string {
   const [whole, fraction] = text.split('.');
   const separated = whole.replace(/\B(?=(\d{3})+$)/g, ',');
   return fraction === undefined ? separated : `${separated}.${fraction}`;
@@ -65,11 +65,11 @@ function trimZeros(text: string): string {
 }
 
 /** A text that begins a line of its own. */
-export function capitalized(text: string): string {
+export function capitalize(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
 /** Titles come from a sentence at the head of the file, or are its name. */
 export function headline({ title, file }: { readonly title: string; readonly file: string }): string {
-  return title === file ? title : capitalized(title).replace(/\.$/, '');
+  return title === file ? title : capitalize(title).replace(/\.$/, '');
 }

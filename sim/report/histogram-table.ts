@@ -11,7 +11,7 @@ export interface NamedDistribution {
 }
 
 /** Latencies that are not all 0, also without the bad answers if there were any, and the judge's measures. */
-export function distributionsIn({ operations, measures }: Report): readonly NamedDistribution[] {
+export function listDistributions({ operations, measures }: Report): readonly NamedDistribution[] {
   const latencies = operations.flatMap(({ plural, latency, correctLatency }) => [
     ...latencyNamed(`${plural} latency`, latency),
     ...(correctLatency?.count === latency?.count ? [] : latencyNamed(`${plural} ${CORRECT_LATENCY}`, correctLatency)),
@@ -25,7 +25,7 @@ function latencyNamed(name: string, distribution: DistributionReport | null): re
 
 /** Rows for a CSV file, one for each bin. */
 export function histogramRows(report: Report): CsvTable {
-  const rows = distributionsIn(report).flatMap(({ name, unit, distribution: { histogram } }) =>
+  const rows = listDistributions(report).flatMap(({ name, unit, distribution: { histogram } }) =>
     binsOf(histogram).map(({ from, to, count }) => [name, unit, from, to, count]),
   );
   return [['name', 'unit', 'from', 'to', 'count'], ...rows];

@@ -6,14 +6,14 @@ export interface Histogram {
   readonly counts: readonly number[];
 }
 
-const MOST_BINS = 20;
+const MAX_BINS = 20;
 
 /** @param sorted at least one value. */
-export function histogramOf(sorted: Float64Array): Histogram {
+export function buildHistogram(sorted: Float64Array): Histogram {
   const least = sorted[0];
   const greatest = sorted[sorted.length - 1];
   // The difference of the largest numbers would be infinite.
-  const narrowest = greatest / (MOST_BINS - 1) - least / (MOST_BINS - 1);
+  const narrowest = greatest / (MAX_BINS - 1) - least / (MAX_BINS - 1);
   // Also if they differ only by rounding errors.
   if (narrowest <= 1e-10 * Math.max(-least, greatest)) return { from: least, width: 0, counts: [sorted.length] };
   // Whole numbers, such as hops, never share a bin with a gap.

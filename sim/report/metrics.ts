@@ -4,10 +4,10 @@ import { ENGINE_VERDICTS } from '../contract/engine-verdicts.ts';
 import type { Simulation } from '../engine/simulation.ts';
 import { CORRECT_LATENCY, FIRST_BAD, JUDGED, TIME_TO_CORRECT } from '../scenario/language/expect.ts';
 import type { Statistic } from '../scenario/plan.ts';
-import { type DistributionReport, distributionOf } from './distribution.ts';
-import type { Measured } from './expectation.ts';
+import { type DistributionReport, summarizeDistribution } from './distribution.ts';
+import type { MetricValue } from './expectation.ts';
 import {
-  definition,
+  describeMetric,
   type MeasureReport,
   measuresReport,
   type OperationsReport,
@@ -47,7 +47,7 @@ export function valuesReport(simulation: Simulation): readonly ValueReport[] {
       kind,
       value: Number.isFinite(number) ? number : null,
       ...(number === Number.POSITIVE_INFINITY ? { unended: true } : {}),
-      ...definition(system, name),
+      ...describeMetric(system, name),
       fromUs: kind === 'summary' && system.metrics[name]?.wholeRun ? 0 : plan.measureFromUs,
       ...(watches === undefined ? {} : { property: watches }),
       ...(readings === null ? {} : { readings }),
@@ -64,13 +64,13 @@ export function valuesReport(simulation: Simulation): readonly ValueReport[] {
 /** The readings of a gauge after the warm-up; null if there are none. */
 function readingsOf(name: string, { series, plan }: Simulation): DistributionReport | null {
   const values = series.values.get(name) ?? [];
-  return distributionOf(
+  return summarizeDistribution(
     values.filter((value, index) => series.timesUs[index] >= plan.measureFromUs && Number.isFinite(value)),
   );
 }
 
 /** The parts of the report that metrics come from. */
-export interface Numbers {
+export interface RunStatistics {
   /** All possible verdicts, also those that this run does not have. */
   readonly verdicts: ReadonlySet<string>;
   readonly operations: readonly OperationsReport[];
@@ -80,7 +80,7 @@ export interface Numbers {
   readonly measured: { readonly fromUs: number; readonly untilUs: number };
 }
 
-export function numbersOf(simulation: Simulation): Numbers {
+export function collectStatistics(simulation: Simulation): RunStatistics {
   return {
     verdicts: new Set([...Object.keys(simulation.plan.system.judge.verdicts), ...Object.keys(ENGINE_VERDICTS)]),
     operations: operationsReport(simulation),
@@ -91,15 +91,17 @@ export function numbersOf(simulation: Simulation): Numbers {
 }
 
 /** The value of a metric, such as `lookups correct`, `lookups latency` p99, or a gauge. */
-export function metric(numbers: Numbers, name: string, statistic: Statistic | null): Measured {
+export function lookUpMetric(numbers: RunStatistics, name: string, statistic: Statistic | null): MetricValue {
   for (const operations of numbers.operations) {
-    const measured = ofOperations(operations, numbers, name, statistic);
+    const measured = operationMetric(operations, numbers, name, statistic);
     if (measured !== null) return measured;
   }
   const measure = numbers.measures.find((candidate) => candidate.name === name);
-  if (measure !== undefined && statistic !== null) return ofDistribution(measure.distribution, statistic, measure.unit);
+  if (measure !== undefined && statistic !== null)
+    return distributionMetric(measure.distribution, statistic, measure.unit);
   const found = numbers.values.find((candidate) => candidate.name === name);
-  if (found?.readings !== undefined && statistic !== null) return ofDistribution(found.readings, statistic, found.unit);
+  if (found?.readings !== undefined && statistic !== null)
+    return distributionMetric(found.readings, statistic, found.unit);
   if (found !== undefined && statistic === null) {
     const { value, unit, unended } = found;
     if (value !== null) return { value, unit };
@@ -110,20 +112,20 @@ export function metric(numbers: Numbers, name: string, statistic: Statistic | nu
   return { value: null, unit: '', why: 'nothing was measured' };
 }
 
-function ofOperations(
+function operationMetric(
   operations: OperationsReport,
-  { verdicts: known, measured }: Numbers,
+  { verdicts: known, measured }: RunStatistics,
   name: string,
   statistic: Statistic | null,
-): Measured | null {
+): MetricValue | null {
   const { plural, begun, completed, aborted, unserved, verdicts } = operations;
   if (name === plural) return { value: begun, unit: '' };
   if (!name.startsWith(`${plural} `)) return null;
   const rest = name.slice(plural.length + 1);
   if (rest === 'latency' && statistic !== null)
-    return ofLatency(operations.latency, statistic, `no ${plural} were completed`);
+    return latencyMetric(operations.latency, statistic, `no ${plural} were completed`);
   if (rest === CORRECT_LATENCY && statistic !== null)
-    return ofLatency(operations.correctLatency, statistic, `no ${plural} had a good verdict`);
+    return latencyMetric(operations.correctLatency, statistic, `no ${plural} had a good verdict`);
   const ended = completed + aborted;
   if (rest === JUDGED && statistic === null) return { value: ended + unserved, unit: '' };
   if (rest === FIRST_BAD) {
@@ -144,11 +146,11 @@ function ofOperations(
   return { value: tally?.share ?? 0, unit: 'ratio' };
 }
 
-function ofLatency(latency: DistributionReport | null, statistic: Statistic, why: string): Measured {
-  if (latency !== null) return ofDistribution(latency, statistic, 'us');
+function latencyMetric(latency: DistributionReport | null, statistic: Statistic, why: string): MetricValue {
+  if (latency !== null) return distributionMetric(latency, statistic, 'us');
   return statistic === 'count' ? { value: 0, unit: '' } : { value: null, unit: 'us', why };
 }
 
-function ofDistribution(distribution: DistributionReport, statistic: Statistic, unit: string): Measured {
+function distributionMetric(distribution: DistributionReport, statistic: Statistic, unit: string): MetricValue {
   return { value: distribution[statistic], unit: statistic === 'count' ? '' : unit };
 }

@@ -5,9 +5,9 @@ import { ENGINE_VERDICTS, UNSERVED } from '../contract/engine-verdicts.ts';
 import type { Kinded } from '../contract/protocol-types.ts';
 import type { System } from '../contract/system.ts';
 import type { OperationRecord } from '../contract/world.ts';
-import { type Column, countIn, numbersIn } from '../engine/columns.ts';
+import { type Column, concatValues, countValues } from '../engine/columns.ts';
 import type { Simulation } from '../engine/simulation.ts';
-import { type DistributionReport, distributionOf } from './distribution.ts';
+import { type DistributionReport, summarizeDistribution } from './distribution.ts';
 
 /** Counts only operations that began in the measured time. */
 export interface OperationsReport {
@@ -78,25 +78,26 @@ function reportOn(operation: string, simulation: Simulation, allPending: readonl
   const pending = allPending.filter((record) => (record.operation as Kinded).kind === operation);
   const measured = pending.filter(({ startUs }) => startUs >= plan.measureFromUs).length;
   const completed = ended.filter(({ name }) => name !== 'aborted');
-  const correct = numbersIn(completed.filter(({ name }) => verdictNamed(plan.system, name).good));
-  const correctLatency = distributionOf(correct);
+  const correct = concatValues(completed.filter(({ name }) => verdictNamed(plan.system, name).good));
+  const correctLatency = summarizeDistribution(correct);
   const unserved = simulation.unserved[operation] ?? 0;
-  const begun = countIn(ended) + measured;
+  const begun = countValues(ended) + measured;
   const warmUp = {
-    begun: countIn(endedOfWarmUp) + pending.length - measured,
-    bad: countIn(endedOfWarmUp.filter(({ name }) => isBad(name, plan.system))),
+    begun: countValues(endedOfWarmUp) + pending.length - measured,
+    bad: countValues(endedOfWarmUp.filter(({ name }) => isBad(name, plan.system))),
   };
   return {
     operation,
     plural: plan.system.operations[operation]?.plural ?? operation,
     begun,
-    completed: countIn(completed),
-    aborted: countIn(ended) - countIn(completed),
+    completed: countValues(completed),
+    aborted: countValues(ended) - countValues(completed),
     pending: measured,
     skipped: skipped[operation] ?? 0,
     unserved,
-    verdicts: verdictsOf(ended, unserved, plan.system),
-    latency: correct.length === countIn(completed) ? correctLatency : distributionOf(numbersIn(completed)),
+    verdicts: countVerdicts(ended, unserved, plan.system),
+    latency:
+      correct.length === countValues(completed) ? correctLatency : summarizeDistribution(concatValues(completed)),
     correctLatency,
     timeToCorrectUs: correct[Math.ceil((begun + unserved) / 2) - 1] ?? null,
     firstBadUs: simulation.ended.firstBadUs[operation] ?? null,
@@ -104,11 +105,11 @@ function reportOn(operation: string, simulation: Simulation, allPending: readonl
   };
 }
 
-function verdictsOf(ended: readonly Column[], unserved: number, system: System): readonly VerdictReport[] {
+function countVerdicts(ended: readonly Column[], unserved: number, system: System): readonly VerdictReport[] {
   const counts = new Map(ended.map(({ name, length }) => [name, length]));
   // The judge gives this verdict too, if the process that was asked could not know the answer.
   if (unserved > 0) counts.set(UNSERVED, (counts.get(UNSERVED) ?? 0) + unserved);
-  const total = countIn(ended) + unserved;
+  const total = countValues(ended) + unserved;
   return Array.from(counts, ([verdict, count]) => {
     return { verdict, ...verdictNamed(system, verdict), count, share: count / total };
   }).sort((a, b) => Number(b.good) - Number(a.good) || b.count - a.count);
@@ -120,12 +121,12 @@ export function measuresReport({ plan, ended }: Simulation): readonly MeasureRep
   return [...groupBy(ended.measures.all, ({ name }) => name)]
     .sort(([a], [b]) => order.indexOf(a) - order.indexOf(b))
     .map(([name, columns]) => {
-      const distribution = distributionOf(numbersIn(columns), name) as DistributionReport;
-      return { name, ...definition(plan.system, name), distribution };
+      const distribution = summarizeDistribution(concatValues(columns), name) as DistributionReport;
+      return { name, ...describeMetric(plan.system, name), distribution };
     });
 }
 
-export function definition({ metrics }: System, name: string): { unit: string; description: string } {
+export function describeMetric({ metrics }: System, name: string): { unit: string; description: string } {
   return { unit: metrics[name]?.unit ?? '', description: metrics[name]?.description ?? '' };
 }
 

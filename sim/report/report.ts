@@ -8,27 +8,27 @@ import type { ProtocolTypes } from '../contract/protocol-types.ts';
 import type { ProcessStatus } from '../contract/world.ts';
 import type { ChurnTally } from '../engine/churn.ts';
 import type { Simulation } from '../engine/simulation.ts';
-import { hashOf } from '../scenario/hash.ts';
+import { sha256Hex } from '../scenario/hash.ts';
 import type { ReadFile } from '../scenario/plan.ts';
-import { type BreakdownReport, breakdownReport } from './breakdown.ts';
-import type { Result } from './expectation.ts';
+import { type ContractViolationReport, contractViolationReport } from './breakdown.ts';
+import type { ExpectationOutcome } from './expectation.ts';
 import { type FaultReport, faultsReport } from './faults.ts';
 import { type MessagesReport, messagesReport } from './messages.ts';
-import { numbersOf, type ValueReport } from './metrics.ts';
+import { collectStatistics, type ValueReport } from './metrics.ts';
 import type { MeasureReport, OperationsReport } from './operations.ts';
-import { type ExpectationResult, overall, resultsOf } from './results.ts';
-import { SOME_ANSWERS, type TranscriptChoice, type TranscriptReport, transcriptOf } from './transcript.ts';
+import { type ExpectationResult, evaluateExpectations, overallOutcome } from './results.ts';
+import { buildTranscript, SOME_ANSWERS, type TranscriptChoice, type TranscriptReport } from './transcript.ts';
 import { type ViolationReport, violationsReport, whyCommand } from './violations.ts';
-import { warningsOf } from './warnings.ts';
+import { collectWarnings } from './warnings.ts';
 
 export interface Report {
   readonly format: 2;
   readonly scenario: ScenarioReport;
   readonly run: RunReport;
   /** `failed` if an expectation failed or the run broke down; else `undecided` if one is. */
-  readonly result: Result;
+  readonly result: ExpectationOutcome;
   /** The broken rule that ended the run; null for none. */
-  readonly breakdown: BreakdownReport | null;
+  readonly breakdown: ContractViolationReport | null;
   /** What happened: questions with their answers, and timed faults. */
   readonly transcript: TranscriptReport;
   readonly expectations: readonly ExpectationResult[];
@@ -67,7 +67,7 @@ export interface ScenarioReport {
 
 export interface RunReport {
   /** `broken`: by a broken rule; `stopped`: by `--until` or a quit; `interrupted`: by a signal. */
-  readonly ending: Ending;
+  readonly ending: RunEnding;
   readonly durationUs: number;
   readonly reachedUs: number;
   readonly events: number;
@@ -79,7 +79,7 @@ export interface RunReport {
   readonly lastDisturbanceUs: number | null;
 }
 
-export type Ending = 'complete' | 'broken' | 'stopped' | 'interrupted';
+export type RunEnding = 'complete' | 'broken' | 'stopped' | 'interrupted';
 
 export interface SeriesReport {
   readonly periodUs: number;
@@ -89,7 +89,7 @@ export interface SeriesReport {
 }
 
 /** Facts about a run that the simulation does not have. */
-export interface About {
+export interface RunMetadata {
   readonly title: string;
   readonly file: string;
   /** The scenario's text. */
@@ -105,23 +105,23 @@ export interface About {
   readonly transcript?: TranscriptChoice;
 }
 
-export function reportOf<P extends ProtocolTypes>(simulation: Simulation<P>, about: About): Report {
+export function reportOf<P extends ProtocolTypes>(simulation: Simulation<P>, about: RunMetadata): Report {
   const { plan } = simulation;
-  const numbers = numbersOf(simulation);
+  const numbers = collectStatistics(simulation);
   const { operations, measures, values } = numbers;
-  const expectations = resultsOf(simulation, numbers);
+  const expectations = evaluateExpectations(simulation, numbers);
   const origin = { ...about, seed: plan.seed };
-  const breakdown = breakdownReport(simulation, origin);
+  const breakdown = contractViolationReport(simulation, origin);
   const violations = violationsReport(simulation, expectations, origin);
   return {
     format: 2,
     scenario: scenarioReport(simulation, about),
     run: runReport(simulation, about),
-    result: breakdown === null ? overall(expectations) : 'failed',
+    result: breakdown === null ? overallOutcome(expectations) : 'failed',
     breakdown,
-    transcript: transcriptOf(simulation, about.transcript ?? SOME_ANSWERS),
+    transcript: buildTranscript(simulation, about.transcript ?? SOME_ANSWERS),
     expectations,
-    warnings: warningsOf(simulation),
+    warnings: collectWarnings(simulation),
     measuredFromUs: plan.measureFromUs,
     violations,
     why: whyCommand(simulation, violations, origin),
@@ -137,14 +137,14 @@ export function reportOf<P extends ProtocolTypes>(simulation: Simulation<P>, abo
   };
 }
 
-function scenarioReport({ plan }: Simulation, about: About): ScenarioReport {
+function scenarioReport({ plan }: Simulation, about: RunMetadata): ScenarioReport {
   const { system, variant, nodes, seed, files } = plan;
   const { title, file, text, overrides } = about;
-  const sha256 = text === undefined ? null : hashOf(text);
+  const sha256 = text === undefined ? null : sha256Hex(text);
   return { title, file, sha256, system: system.name, variant, nodes, seed, overrides, ...(files && { files }) };
 }
 
-function runReport(simulation: Simulation, about: About): RunReport {
+function runReport(simulation: Simulation, about: RunMetadata): RunReport {
   const { plan, world, nowUs, events, fingerprint, lastDisturbanceUs, breakdown } = simulation;
   const cutShort = breakdown === null ? (about.cutShort ?? 'stopped') : 'broken';
   const processes = { created: world.size, up: 0, paused: 0, down: 0, gone: 0 };

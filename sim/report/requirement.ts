@@ -5,7 +5,7 @@
  * The monitors record the stretches of time in which the property was true. A stretch or a gap can
  * have length 0: two events at the same time can change the property and change it back.
  */
-import type { Interval, Watch } from '../engine/monitors.ts';
+import type { Interval, PropertyMonitor } from '../engine/monitors.ts';
 import type { Requirement } from '../scenario/plan.ts';
 
 export type PropertyRequirement = Exclude<Requirement, { kind: 'bounds' }>;
@@ -19,47 +19,47 @@ export interface RunSoFar {
 }
 
 /** `met` and `broken` are final. Before, `holding` means: met if nothing changes until the end. */
-export type Standing = 'met' | 'holding' | 'open' | 'broken';
+export type RequirementStatus = 'met' | 'holding' | 'open' | 'broken';
 
 export interface Decision {
-  readonly standing: Standing;
+  readonly status: RequirementStatus;
   /** When the property became true or false and so decided it; null if it did not. */
   readonly atUs: number | null;
 }
 
-export function decide(requirement: PropertyRequirement, watch: Watch, run: RunSoFar): Decision {
+export function decide(requirement: PropertyRequirement, watch: PropertyMonitor, run: RunSoFar): Decision {
   const decision = decideAsSeen(requirement, watch, run);
-  return watch.gaveUp === null || wasSeen(requirement.kind, decision) ? decision : { standing: 'open', atUs: null };
+  return watch.gaveUp === null || wasSeen(requirement.kind, decision) ? decision : { status: 'open', atUs: null };
 }
 
 /** Whether a moment of the run decided it. Otherwise, a check that gave up may have missed one. */
-function wasSeen(kind: Requirement['kind'], { standing }: Decision): boolean {
+function wasSeen(kind: Requirement['kind'], { status: standing }: Decision): boolean {
   return standing === (kind === 'always' || kind === 'never' ? 'broken' : 'met') && !isDecidedAtTheEnd(kind);
 }
 
-function decideAsSeen(requirement: PropertyRequirement, watch: Watch, run: RunSoFar): Decision {
+function decideAsSeen(requirement: PropertyRequirement, watch: PropertyMonitor, run: RunSoFar): Decision {
   const { nowUs, finished } = run;
   const [firstTrue] = watch.trueIntervals;
   switch (requirement.kind) {
     case 'always': {
       const { fromUs, untilUs } = requirement;
-      const gapUs = firstWithin(gapsOf(watch), fromUs, Math.min(untilUs, nowUs));
-      if (gapUs !== null) return { standing: 'broken', atUs: gapUs };
-      return { standing: nowUs < fromUs ? 'open' : nowUs < untilUs ? 'holding' : 'met', atUs: null };
+      const gapUs = firstWithin(falseIntervals(watch), fromUs, Math.min(untilUs, nowUs));
+      if (gapUs !== null) return { status: 'broken', atUs: gapUs };
+      return { status: nowUs < fromUs ? 'open' : nowUs < untilUs ? 'holding' : 'met', atUs: null };
     }
     case 'never':
-      if (firstTrue !== undefined) return { standing: 'broken', atUs: firstTrue.fromUs };
-      return { standing: finished ? 'met' : 'holding', atUs: null };
+      if (firstTrue !== undefined) return { status: 'broken', atUs: firstTrue.fromUs };
+      return { status: finished ? 'met' : 'holding', atUs: null };
     case 'sometimes':
-      if (firstTrue !== undefined) return { standing: 'met', atUs: firstTrue.fromUs };
-      return { standing: finished ? 'broken' : 'open', atUs: null };
+      if (firstTrue !== undefined) return { status: 'met', atUs: firstTrue.fromUs };
+      return { status: finished ? 'broken' : 'open', atUs: null };
     case 'violated':
-      if (watch.firstBreak !== null) return { standing: 'met', atUs: watch.firstBreak.timeUs };
-      return { standing: finished ? 'broken' : 'open', atUs: null };
+      if (watch.firstBreak !== null) return { status: 'met', atUs: watch.firstBreak.timeUs };
+      return { status: finished ? 'broken' : 'open', atUs: null };
     case 'violated for good':
       if (watch.holds === false && watch.lastBreak !== null)
-        return { standing: finished ? 'met' : 'holding', atUs: watch.lastBreak.timeUs };
-      return { standing: finished ? 'broken' : 'open', atUs: null };
+        return { status: finished ? 'met' : 'holding', atUs: watch.lastBreak.timeUs };
+      return { status: finished ? 'broken' : 'open', atUs: null };
     case 'eventually':
     case 'stable':
       return decideDeadline(requirement, watch, run);
@@ -68,28 +68,31 @@ function decideAsSeen(requirement: PropertyRequirement, watch: Watch, run: RunSo
 
 export type Deadline = Extract<Requirement, { withinUs: number }>;
 
-function decideDeadline(requirement: Deadline, watch: Watch, run: RunSoFar): Decision {
+function decideDeadline(requirement: Deadline, watch: PropertyMonitor, run: RunSoFar): Decision {
   const { kind, since } = requirement;
   const { nowUs, finished } = run;
-  const window = windowOf(requirement, run);
-  if (window === null || nowUs < window.sinceUs) return { standing: 'open', atUs: null };
+  const window = deadlineWindow(requirement, run);
+  if (window === null || nowUs < window.sinceUs) return { status: 'open', atUs: null };
   const { sinceUs, deadlineUs } = window;
   // Another fault would start the deadline again, so only the end of the run decides.
   const isCertain = finished || since.kind === 'instant';
   const isOver = nowUs >= deadlineUs;
   if (kind === 'eventually') {
     const atUs = firstWithin(watch.trueIntervals, sinceUs, Math.min(deadlineUs, nowUs));
-    if (atUs !== null) return { standing: isCertain ? 'met' : 'holding', atUs };
-    return { standing: isOver && isCertain ? 'broken' : 'open', atUs };
+    if (atUs !== null) return { status: isCertain ? 'met' : 'holding', atUs };
+    return { status: isOver && isCertain ? 'broken' : 'open', atUs };
   }
   const trueUs = trueSince(watch);
   const atUs = trueUs === null ? null : Math.max(trueUs, sinceUs);
-  if (atUs !== null && atUs <= deadlineUs) return { standing: !finished ? 'holding' : isOver ? 'met' : 'open', atUs };
-  return { standing: isOver && isCertain ? 'broken' : 'open', atUs };
+  if (atUs !== null && atUs <= deadlineUs) return { status: !finished ? 'holding' : isOver ? 'met' : 'open', atUs };
+  return { status: isOver && isCertain ? 'broken' : 'open', atUs };
 }
 
 /** The start and end of a deadline; null if it counts from the last fault and there was none. */
-export function windowOf({ since, withinUs }: Deadline, { lastDisturbanceUs }: Pick<RunSoFar, 'lastDisturbanceUs'>) {
+export function deadlineWindow(
+  { since, withinUs }: Deadline,
+  { lastDisturbanceUs }: Pick<RunSoFar, 'lastDisturbanceUs'>,
+) {
   const sinceUs = since.kind === 'instant' ? since.us : lastDisturbanceUs;
   return sinceUs === null ? null : { sinceUs, deadlineUs: sinceUs + withinUs };
 }
@@ -102,7 +105,7 @@ export function windowOf({ since, withinUs }: Deadline, { lastDisturbanceUs }: P
 export type GapMeaning = 'wrong' | 'shown' | 'allowed';
 
 /** @param gap its end is null while it lasts. */
-export function meaningOf(requirement: Requirement, gap: Interval, run: RunSoFar): GapMeaning {
+export function classifyGap(requirement: Requirement, gap: Interval, run: RunSoFar): GapMeaning {
   switch (requirement.kind) {
     case 'always': {
       const { fromUs, untilUs } = requirement;
@@ -115,7 +118,7 @@ export function meaningOf(requirement: Requirement, gap: Interval, run: RunSoFar
       return gap.fromUs > 0 && gap.untilUs === null ? 'shown' : 'allowed';
     case 'eventually':
     case 'stable': {
-      const window = windowOf(requirement, run);
+      const window = deadlineWindow(requirement, run);
       // Another fault would start the deadline again.
       if (window === null || !(run.finished || requirement.since.kind === 'instant')) return 'allowed';
       const { sinceUs, deadlineUs } = window;
@@ -128,7 +131,7 @@ export function meaningOf(requirement: Requirement, gap: Interval, run: RunSoFar
 }
 
 /** Whether the scenario expects the property to break. */
-export function isMeantToBreak(kind: Requirement['kind']): boolean {
+export function expectsViolation(kind: Requirement['kind']): boolean {
   return kind === 'violated' || kind === 'violated for good';
 }
 
@@ -143,10 +146,10 @@ export function truthInEachState(kind: Requirement['kind']): boolean | null {
   return kind === 'never' ? false : null;
 }
 
-type Truth = Pick<Watch, 'holds' | 'trueIntervals' | 'firstViolation'>;
+type TruthHistory = Pick<PropertyMonitor, 'holds' | 'trueIntervals' | 'firstViolation'>;
 
 /** The stretches in which the property was false, in order. The last may have no end. */
-export function gapsOf({ holds, trueIntervals, firstViolation }: Truth): readonly Interval[] {
+export function falseIntervals({ holds, trueIntervals, firstViolation }: TruthHistory): readonly Interval[] {
   if (holds === null) return [];
   const [first] = trueIntervals;
   // The first check is at time 0, so any time before the first stretch is a gap.
@@ -172,6 +175,6 @@ export function firstWithin(stretches: readonly Interval[], fromUs: number, unti
 }
 
 /** When the property became true for the last time; null if it is false now. */
-export function trueSince({ holds, trueIntervals }: Truth): number | null {
+export function trueSince({ holds, trueIntervals }: TruthHistory): number | null {
   return holds === true ? trueIntervals[trueIntervals.length - 1].fromUs : null;
 }

@@ -2,7 +2,7 @@
 import type { Simulation } from '../engine/simulation.ts';
 import type { CsvTable } from './csv.ts';
 import type { SeriesReport } from './report.ts';
-import { transcriptOf } from './transcript.ts';
+import { buildTranscript } from './transcript.ts';
 
 const REQUESTS = [
   'id',
@@ -19,7 +19,7 @@ const REQUESTS = [
 
 /** What clients asked, and which answers they got. The simulation must keep all operations. */
 export function requestRows(simulation: Simulation): CsvTable {
-  const { lines } = transcriptOf(simulation, { answers: 'all', only: [] });
+  const { lines } = buildTranscript(simulation, { answers: 'all', only: [] });
   const rows = lines.flatMap((line) => {
     if (line.kind !== 'answer') return [];
     const { id, operation, at, startUs, endUs, verdict, good, question, answer } = line;

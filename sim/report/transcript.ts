@@ -1,10 +1,10 @@
 /** The transcript: who asked what, and which answer they got, in full. */
 import type { Kinded, ProtocolTypes } from '../contract/protocol-types.ts';
-import type { Answer, System } from '../contract/system.ts';
+import type { ResponseText, System } from '../contract/system.ts';
 import type { OperationRecord } from '../contract/world.ts';
-import { countIn } from '../engine/columns.ts';
+import { countValues } from '../engine/columns.ts';
 import type { Simulation } from '../engine/simulation.ts';
-import { answerOf, nameOf, textContextOf, valueText } from '../steps/words.ts';
+import { describeResponse, nameOf, textContextOf, valueText } from '../steps/words.ts';
 
 export interface TranscriptReport extends TranscriptChoice {
   /** In order of time. */
@@ -29,7 +29,7 @@ export interface AnswerLine {
   readonly at: string;
   readonly question: string;
   /** Null if there is none (yet). */
-  readonly answer: Answer | null;
+  readonly answer: ResponseText | null;
   readonly verdict: string | null;
   /** Null for operations without a verdict, and for those whose process ended first. */
   readonly good: boolean | null;
@@ -62,13 +62,13 @@ export const SOME_ANSWERS: TranscriptChoice = { answers: 'some', only: [] };
 /** A run with at most this many operations is short. The history must keep the first ones. */
 export const SHORT_RUN = 20;
 
-export function transcriptOf<P extends ProtocolTypes>(
+export function buildTranscript<P extends ProtocolTypes>(
   simulation: Simulation<P>,
   { answers, only }: TranscriptChoice,
 ): TranscriptReport {
   const { history, ended, world } = simulation;
   const { system } = simulation.plan;
-  const total = countIn([...ended.latencies.all, ...ended.warmUp.all]) + world.pending().length;
+  const total = countValues([...ended.latencies.all, ...ended.warmUp.all]) + world.pending().length;
   const asked = history.filter(({ issuer }) => only.length === 0 || only.includes(world.process(issuer).name));
   const chosen = chooseFrom(asked, answers, total, system);
   const actions = only.length > 0 || answers === 'wrong' || answers === 'none' ? [] : actionLines(simulation);
@@ -87,7 +87,7 @@ function chooseFrom(
   if (answers === 'all' || (answers === 'some' && total <= SHORT_RUN)) return records;
   if (answers === 'wrong') return records.filter((record) => isGood(record, system) === false);
   const drawn = records.filter(({ scripted }) => !scripted);
-  const examples = examplesOf(drawn, system);
+  const examples = pickExamples(drawn, system);
   return records.filter((record) => record.scripted || examples.has(record));
 }
 
@@ -95,7 +95,7 @@ function chooseFrom(
  * The first answer with each bad verdict. Of the right ones the slowest: it shows more than one that
  * the process knew itself. It is one of the first, because long runs keep no others.
  */
-function examplesOf(records: readonly OperationRecord[], system: System): ReadonlySet<OperationRecord> {
+function pickExamples(records: readonly OperationRecord[], system: System): ReadonlySet<OperationRecord> {
   const examples = new Map<string, OperationRecord>();
   for (const record of records) {
     const good = isGood(record, system);
@@ -127,7 +127,7 @@ function answerLine(record: OperationRecord, simulation: Simulation): AnswerLine
     endUs,
     at: nameOf(issuer, context),
     question: valueText('operation', operation, context),
-    answer: outcome === null ? null : answerOf(record, simulation),
+    answer: outcome === null ? null : describeResponse(record, simulation),
     verdict: judgement?.verdict ?? null,
     good: isGood(record, simulation.plan.system),
     why: judgement?.why ?? null,

@@ -1,8 +1,8 @@
-import { violationAt, type Watch } from '../engine/monitors.ts';
+import { type PropertyMonitor, violationAt } from '../engine/monitors.ts';
 import type { Simulation } from '../engine/simulation.ts';
 import { durationText } from '../scenario/quantities.ts';
 import { readableState, textContextOf } from '../steps/words.ts';
-import { gapsOf, isMeantToBreak } from './requirement.ts';
+import { expectsViolation, falseIntervals } from './requirement.ts';
 import type { ExpectationResult } from './results.ts';
 
 export interface ViolationReport {
@@ -45,7 +45,7 @@ export function violationsReport(
 ): readonly ViolationReport[] {
   const earliest = new Map<string, { timeUs: number; isFailure: boolean }>();
   for (const { subject, requirement, result, firstViolatedUs } of results) {
-    const matters = result === 'failed' || (isMeantToBreak(requirement) && result === 'passed');
+    const matters = result === 'failed' || (expectsViolation(requirement) && result === 'passed');
     if (!matters || firstViolatedUs === null || requirement === 'never') continue;
     const known = earliest.get(subject) ?? { timeUs: firstViolatedUs, isFailure: false };
     earliest.set(subject, {
@@ -56,11 +56,19 @@ export function violationsReport(
   return [...earliest].map(([property, { timeUs, isFailure }]) => {
     const { description, source = null } = simulation.plan.system.properties[property];
     const command = commandTo(timeUs, origin);
-    return { property, description, source, isFailure, timeUs, ...sighted(simulation, property, timeUs), command };
+    return {
+      property,
+      description,
+      source,
+      isFailure,
+      timeUs,
+      ...observedDetails(simulation, property, timeUs),
+      command,
+    };
   });
 }
 
-function sighted(
+function observedDetails(
   simulation: Simulation,
   property: string,
   timeUs: number,
@@ -76,9 +84,9 @@ function sighted(
 }
 
 /** A deadline passes while the property is false, so the message is that of an earlier event. */
-function messageDuring(watch: Watch, timeUs: number): string | null {
+function messageDuring(watch: PropertyMonitor, timeUs: number): string | null {
   if (watch.holds === false && watch.sinceUs <= timeUs) return watch.lastViolation?.message ?? null;
-  const gap = gapsOf(watch).find(({ fromUs, untilUs }) => fromUs <= timeUs && (untilUs ?? Infinity) > timeUs);
+  const gap = falseIntervals(watch).find(({ fromUs, untilUs }) => fromUs <= timeUs && (untilUs ?? Infinity) > timeUs);
   return gap === undefined ? null : (violationAt(watch, gap.fromUs)?.violation.message ?? null);
 }
 
@@ -87,11 +95,11 @@ export function commandTo(
   timeUs: number | null,
   { file, seed, overrides, systemsOption, program = 'peerscope' }: RunArguments,
 ): string {
-  const sets = overrides.flatMap((override) => ['--set', quoted(override)]);
-  const systems = systemsOption === undefined ? [] : ['--systems', quoted(systemsOption)];
+  const sets = overrides.flatMap((override) => ['--set', shellQuote(override)]);
+  const systems = systemsOption === undefined ? [] : ['--systems', shellQuote(systemsOption)];
   // Any run shows the state at time 0.
   const stop = timeUs === null || timeUs === 0 ? [] : ['--until', durationText(timeUs)];
-  return [program, quoted(file), '--seed', quoted(seed), ...sets, ...systems, ...stop].join(' ');
+  return [program, shellQuote(file), '--seed', shellQuote(seed), ...sets, ...systems, ...stop].join(' ');
 }
 
 /** Explains a property that failed, or else the first wrong answer, or else a property that was meant to break. */
@@ -104,10 +112,10 @@ export function whyCommand(
   const what = violations.find(({ isFailure }) => isFailure)?.property ?? wrong?.id ?? violations.at(0)?.property;
   // The scenario does not have the changes by hand.
   if (what === undefined || injections.length > 0) return null;
-  return `${commandTo(null, { ...origin, program: `${origin.program ?? 'peerscope'} why` })} ${quoted(String(what))}`;
+  return `${commandTo(null, { ...origin, program: `${origin.program ?? 'peerscope'} why` })} ${shellQuote(String(what))}`;
 }
 
 /** For a POSIX shell. */
-function quoted(text: string): string {
+function shellQuote(text: string): string {
   return /^[\w@%+=:,./-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
 }

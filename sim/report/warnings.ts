@@ -6,11 +6,11 @@ import { counted, formatNumber } from './format.ts';
 
 const NAMES_SHOWN = 5;
 /** A process that started less than this share of the run ago may still be about to join. */
-const LEAST_SHARE = 0.1;
+const MIN_AGE_SHARE = 0.1;
 /** Requests of a kind that must have been in vain, as a share: with a random latency, some always are. */
-const IN_VAIN = 0.1;
+const MIN_TIMED_OUT_SHARE = 0.1;
 
-export function warningsOf(simulation: Simulation): readonly string[] {
+export function collectWarnings(simulation: Simulation): readonly string[] {
   return [...notJoined(simulation), ...shortTimeouts(simulation), ...unusedSessions(simulation.plan)];
 }
 
@@ -21,16 +21,16 @@ function notJoined({ plan, world, nowUs }: Simulation): readonly string[] {
   const all = indices(world.size).map((address) => world.process(address));
   const sizes = countEach(all.map(({ role }) => role));
   const outside = all.filter((process) => {
-    const isNew = nowUs - process.startedAtUs < LEAST_SHARE * plan.durationUs;
+    const isNew = nowUs - process.startedAtUs < MIN_AGE_SHARE * plan.durationUs;
     return world.alive(process.address) && !isNew && isOutside(process);
   });
   return [...groupBy(outside, ({ role }) => role)].map(([role, processes]) => {
     const names = processes.map(({ name }) => name);
-    return `${formatNumber(names.length)} of ${counted(sizes.get(role) ?? 0, role)} could not join: ${some(names)}.`;
+    return `${formatNumber(names.length)} of ${counted(sizes.get(role) ?? 0, role)} could not join: ${abbreviateNames(names)}.`;
   });
 }
 
-function some(names: readonly string[]): string {
+function abbreviateNames(names: readonly string[]): string {
   const more = names.length > NAMES_SHOWN ? ` and ${formatNumber(names.length - NAMES_SHOWN)} more` : '';
   return `${names.slice(0, NAMES_SHOWN).join(', ')}${more}`;
 }
@@ -50,8 +50,12 @@ function unusedSessions(plan: Plan): readonly string[] {
     return [
       ...(surplus.length === 0
         ? []
-        : [`${file} has ${all}, and this run only ${counted(nodes, 'node')}. No node acts as ${some(surplus)}.`]),
-      ...(late.length === 0 ? [] : [`Some sessions in ${file} begin after the end of this run: ${some(late)}.`]),
+        : [
+            `${file} has ${all}, and this run only ${counted(nodes, 'node')}. No node acts as ${abbreviateNames(surplus)}.`,
+          ]),
+      ...(late.length === 0
+        ? []
+        : [`Some sessions in ${file} begin after the end of this run: ${abbreviateNames(late)}.`]),
     ];
   });
 }
@@ -59,7 +63,7 @@ function unusedSessions(plan: Plan): readonly string[] {
 /** `The time-out of nextHop (500ms) is shorter than its round trips (520ms), so 448 requests were in vain.` */
 function shortTimeouts({ shortTimeouts: all, counters }: Simulation): readonly string[] {
   const sent = counters.sentByKind();
-  const bad = all.filter(({ message, count }) => count >= IN_VAIN * (sent[message] ?? 0));
+  const bad = all.filter(({ message, count }) => count >= MIN_TIMED_OUT_SHARE * (sent[message] ?? 0));
   // Most systems have one time-out for several kinds of requests.
   const alike = groupBy(bad, (one) => `${formatDuration(one.timeoutUs)} ${formatDuration(one.roundTripsUs)}`);
   return Array.from(alike.values(), (same) => {

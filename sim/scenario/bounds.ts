@@ -19,4 +19,4 @@ export const MAX_JOINS = 1_000;
 export const MAX_GROUP = 100_000;
 
 /** Samples in a run, or periodic checks of properties. */
-export const MAX_LOOKS = 100_000;
+export const MAX_SAMPLES = 100_000;

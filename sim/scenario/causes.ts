@@ -2,11 +2,11 @@
 import type { Problem } from './problem.ts';
 
 /** Adds a hint to each problem whose line has such a cause. */
-export function withCauses(problems: readonly Problem[], text: string): readonly Problem[] {
+export function withSyntaxHints(problems: readonly Problem[], text: string): readonly Problem[] {
   const lines = text.split(/\r?\n/);
   return problems.map((problem) => {
     const cause =
-      problem.line === null || problem.excerpt !== undefined ? null : causeIn(lines[problem.line - 1] ?? '');
+      problem.line === null || problem.excerpt !== undefined ? null : findSyntaxHint(lines[problem.line - 1] ?? '');
     return cause === null ? problem : { ...problem, hint: cause };
   });
 }
@@ -16,7 +16,7 @@ const CURLY_QUOTES = /[“”„«»‘’]/;
 /** `nodes:8`, but not a time, or the value in `address: localhost:5000`. */
 const NO_SPACE = /(?:^|[\s{,])(?<!: *)([A-Za-z][\w-]*):([^\s:/,}\]][^\s,}\]]*)/;
 
-function causeIn(line: string): string | null {
+function findSyntaxHint(line: string): string | null {
   const [invisible] = INVISIBLE.exec(line) ?? [];
   if (invisible !== undefined) {
     const code = invisible.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0');

@@ -3,7 +3,7 @@
  * `data:`, because recordings, pages, studies and workers have only the text.
  */
 import { MAX_DATA_LENGTH, MAX_TEXT_LENGTH } from './bounds.ts';
-import { type Problems, shown } from './problem.ts';
+import { describeValue, type Problems } from './problem.ts';
 import type { Path } from './tree.ts';
 
 /** Adds the contents of files to the end of a scenario. All lines before them keep their numbers. */
@@ -17,12 +17,12 @@ export function withData(text: string, files: Readonly<Record<string, string>>):
 }
 
 /** The content of a file that the scenario names at this path; null if it is missing, which is reported. */
-export function contentOf(data: unknown, file: string, path: Path, problems: Problems): string | null {
+export function readDataFile(data: unknown, file: string, path: Path, problems: Problems): string | null {
   if (typeof data === 'object' && data !== null && Object.hasOwn(data, file)) {
     return String((data as Readonly<Record<string, unknown>>)[file]);
   }
   const hint = 'the path is relative to the scenario; a page in the browser reads no files';
-  problems.value(path, shown(file), 'a file that exists, or its content in `data`', hint);
+  problems.value(path, describeValue(file), 'a file that exists, or its content in `data`', hint);
   return null;
 }
 

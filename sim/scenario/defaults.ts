@@ -3,7 +3,7 @@ import { type NetworkSettings, network } from './language/network.ts';
 import type { NetworkPlan } from './plan.ts';
 
 /** The plan of a network, without distances and regions: these need the rest of the scenario. */
-export function networkOf(settings: NetworkSettings): NetworkPlan {
+export function baseNetworkPlan(settings: NetworkSettings): NetworkPlan {
   const { latency, loss, duplicate, requests, links } = settings;
   return {
     latency,
@@ -23,7 +23,7 @@ export function networkOf(settings: NetworkSettings): NetworkPlan {
 }
 
 /** The network of a scenario without `network:`. */
-export const QUIET_NETWORK = networkOf(network.parse({}));
+export const QUIET_NETWORK = baseNetworkPlan(network.parse({}));
 
 /**
  * 200 samples in a run, at least a millisecond apart. A sample reads every process, so large systems have fewer: 40 with

@@ -2,7 +2,7 @@ import { z } from 'zod';
 
 const PREFIX = 'expected ';
 
-/** The error message of a schema that says what was expected. `expectationIn` reads it again. */
+/** The error message of a schema that says what was expected. `parseExpectation` reads it again. */
 export function expectation(expected: string): string {
   return PREFIX + expected;
 }
@@ -13,7 +13,7 @@ export function expecting(expected: string): { readonly error: string } {
 }
 
 /** The text that was passed to `expectation`; null for other messages. */
-export function expectationIn(message: string): string | null {
+export function parseExpectation(message: string): string | null {
   return message.startsWith(PREFIX) ? message.slice(PREFIX.length) : null;
 }
 

@@ -1,5 +1,5 @@
 /** The comments at the head of a scenario. */
-export interface Head {
+export interface ScenarioHeader {
   /** All lines of the head, without their `#`. */
   readonly head: string;
   /** The text after `Shows:`, with its indented lines, as one line. Null if there is none. */
@@ -9,27 +9,27 @@ export interface Head {
 /** Lines for editors and parsers, not for people. */
 const NOT_FOR_PEOPLE = /^(# *yaml-language-server:|%|---\s*$)/;
 
-export function headOf(text: string): Head {
-  const blocks = blocksOf(text);
+export function parseHeader(text: string): ScenarioHeader {
+  const blocks = commentBlocks(text);
   // The first comment may be a licence.
   const lines = blocks.find((block) => block.some((line) => SHOWS.test(line))) ?? blocks[0] ?? [];
-  const shows = partsOf(lines.join('\n')).find(([name]) => name === 'Shows')?.[1] ?? null;
+  const shows = headerSections(lines.join('\n')).find(([name]) => name === 'Shows')?.[1] ?? null;
   return { head: lines.join('\n').trim(), shows };
 }
 
 /** What a head says after `Shows:`, `Look at:` and `Expect:`. */
-export function partsOf(head: string): readonly (readonly [name: string, text: string])[] {
+export function headerSections(head: string): readonly (readonly [name: string, text: string])[] {
   const lines = head.split('\n');
   return lines.flatMap((line, index) => {
     const [, name, text] = /^ *(Shows|Look at|Expect): *(\S.*)/s.exec(line) ?? [];
-    return name === undefined ? [] : [[name, [text, ...continued(lines, index)].join(' ')] as const];
+    return name === undefined ? [] : [[name, [text, ...continuationLines(lines, index)].join(' ')] as const];
   });
 }
 
 const SHOWS = /^ *Shows: *\S/;
 
 /** The comments before the content, divided by empty lines. */
-function blocksOf(text: string): readonly (readonly string[])[] {
+function commentBlocks(text: string): readonly (readonly string[])[] {
   const blocks: string[][] = [[]];
   for (const line of text.replace(/^\uFEFF/, '').split(/\r?\n/)) {
     if (NOT_FOR_PEOPLE.test(line)) continue;
@@ -41,7 +41,7 @@ function blocksOf(text: string): readonly (readonly string[])[] {
 }
 
 /** The lines after one that are indented more than it. */
-function continued(lines: readonly string[], first: number): readonly string[] {
+function continuationLines(lines: readonly string[], first: number): readonly string[] {
   const depth = indent(lines[first]);
   const rest = lines.slice(first + 1);
   const end = rest.findIndex((line) => line.trim() === '' || indent(line) <= depth);

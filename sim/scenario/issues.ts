@@ -1,15 +1,15 @@
 /** Turns the issues of zod into problems that say what was found and what was expected. */
 import { z } from 'zod';
-import { expectationIn } from './expectation.ts';
-import { didYouMean, type Problems, shown } from './problem.ts';
-import { successorOf } from './renamed.ts';
-import { type Path, pathText, plainAt, plainOf, type Tree, treeAt } from './tree.ts';
+import { parseExpectation } from './expectation.ts';
+import { describeValue, didYouMean, type Problems } from './problem.ts';
+import { replacementHint } from './renamed.ts';
+import { type Path, pathText, rawValueAt, type Tree, toRawValue, treeAt } from './tree.ts';
 
 type Issue = z.core.$ZodIssue;
 
 /** Adds a problem for each issue. */
 export function addIssues(issues: readonly Issue[], schema: z.core.$ZodType, root: Tree, problems: Problems): void {
-  const all = issues.flatMap((each) => unfolded(each, [], root));
+  const all = issues.flatMap((each) => flattenIssue(each, [], root));
   // A mistyped key also causes "exactly one of …", which does not help.
   const mistyped = new Set(
     all.filter((issue) => issue.code === 'unrecognized_keys').map((issue) => pathText(issue.path)),
@@ -21,47 +21,47 @@ export function addIssues(issues: readonly Issue[], schema: z.core.$ZodType, roo
 
 function addIssue(issue: Issue, schema: z.core.$ZodType, root: Tree, problems: Problems): void {
   const path = issue.path;
-  const value = plainAt(root, path);
+  const value = rawValueAt(root, path);
   if (issue.code === 'unrecognized_keys') {
-    const known = knownKeys(schema, path, plainOf(root));
+    const known = knownKeys(schema, path, toRawValue(root));
     for (const key of issue.keys) {
       const here = [...path, key];
       // The key belongs to another option of a union.
       if (known.includes(key)) problems.key(here, null, `"${key}" does not go together with the other keys here`);
-      else problems.name(here, 'key', key, known, successorOf(here, root));
+      else problems.name(here, 'key', key, known, replacementHint(here, root));
     }
     return;
   }
-  if (issue.code === 'custom' && expectationIn(issue.message) === null) {
+  if (issue.code === 'custom' && parseExpectation(issue.message) === null) {
     problems.value(path, null, issue.message);
     return;
   }
-  const expected = expectedIn(issue);
-  problems.value(path, shown(value), expected, hintFor(issue, expected, value));
+  const expected = describeExpected(issue);
+  problems.value(path, describeValue(value), expected, hintFor(issue, expected, value));
 }
 
 /**
  * Replaces the issue of a union with those of the option that the user meant, if that is clear, and
  * completes its path. For a scalar the union's own message is better: it lists all possible values.
  */
-function unfolded(issue: Issue, prefix: Path, root: Tree): readonly Issue[] {
+function flattenIssue(issue: Issue, prefix: Path, root: Tree): readonly Issue[] {
   const path = [...prefix, ...issue.path];
   const whole = { ...issue, path } as Issue;
   if (issue.code === 'invalid_union') {
-    if (expectationIn(issue.message) !== null && treeAt(root, path)?.kind === 'scalar') return [whole];
-    const options = issue.errors.map((option) => option.flatMap((each) => unfolded(each, path, root)));
+    if (parseExpectation(issue.message) !== null && treeAt(root, path)?.kind === 'scalar') return [whole];
+    const options = issue.errors.map((option) => option.flatMap((each) => flattenIssue(each, path, root)));
     // Without a message for the whole value, the first option says at least what could be changed.
-    const isMute = expectedIn(issue) === '' && options.length > 0;
-    return meantOption(options, path) ?? (isMute ? options[0] : [whole]);
+    const isMute = describeExpected(issue) === '' && options.length > 0;
+    return intendedOption(options, path) ?? (isMute ? options[0] : [whole]);
   }
   if (issue.code === 'invalid_key' || issue.code === 'invalid_element') {
-    return issue.issues.flatMap((each) => unfolded(each, path, root));
+    return issue.issues.flatMap((each) => flattenIssue(each, path, root));
   }
   return [whole];
 }
 
 /** The issues of the option whose shape the value has; null if none or several match. */
-function meantOption(options: readonly (readonly Issue[])[], path: Path): readonly Issue[] | null {
+function intendedOption(options: readonly (readonly Issue[])[], path: Path): readonly Issue[] | null {
   const here = (issue: Issue) => issue.path.length === path.length;
   const isWrongShape = (issue: Issue) => here(issue) && WRONG_SHAPE.has(issue.code);
   const fitting = options.filter((issues) => !issues.some(isWrongShape));
@@ -74,8 +74,8 @@ function meantOption(options: readonly (readonly Issue[])[], path: Path): readon
 
 const WRONG_SHAPE: ReadonlySet<string> = new Set(['invalid_type', 'invalid_value', 'invalid_union']);
 
-function expectedIn(issue: Issue): string {
-  const expected = expectationIn(issue.message);
+function describeExpected(issue: Issue): string {
+  const expected = parseExpectation(issue.message);
   // Our own messages begin with "expected", those of zod with "Invalid", "Too small" and so on.
   if (expected !== null) return expected;
   switch (issue.code) {
@@ -100,7 +100,7 @@ function expectedIn(issue: Issue): string {
 
 /** For a union without its own message. */
 function alternatives(options: readonly (readonly Issue[])[]): string {
-  const expected = options.flatMap((issues) => issues.filter((issue) => issue.path.length === 0).map(expectedIn));
+  const expected = options.flatMap((issues) => issues.filter((issue) => issue.path.length === 0).map(describeExpected));
   return [...new Set(expected)].join(', or ');
 }
 
@@ -131,7 +131,7 @@ function hintFor(issue: Issue, expected: string, value: unknown): string | null 
     return didYouMean(value, expected.slice(ONE_OF.length).split(', '));
   }
   const wantsText =
-    expectationIn(issue.message) === null && issue.code === 'invalid_type' && issue.expected === 'string';
+    parseExpectation(issue.message) === null && issue.code === 'invalid_type' && issue.expected === 'string';
   return wantsText && typeof value !== 'object' && value !== undefined
     ? `write it in quotes: "${String(value)}"`
     : null;
@@ -141,7 +141,7 @@ function hintFor(issue: Issue, expected: string, value: unknown): string | null 
 function knownKeys(schema: z.core.$ZodType, path: Path, value: unknown): readonly string[] {
   const [key, ...rest] = path;
   const below = key === undefined ? undefined : (value as Record<PropertyKey, unknown> | undefined)?.[key];
-  const keys = objectsIn(schema, value).flatMap((object) => {
+  const keys = unwrapSchema(schema, value).flatMap((object) => {
     if (object instanceof z.core.$ZodObject) {
       const shape: z.core.$ZodLooseShape = object._zod.def.shape;
       if (key === undefined) return Object.keys(shape);
@@ -158,18 +158,19 @@ function knownKeys(schema: z.core.$ZodType, path: Path, value: unknown): readonl
 }
 
 /** The schemas that apply to a value, without wrappers and unions. */
-function objectsIn(schema: z.core.$ZodType, value: unknown): readonly z.core.$ZodType[] {
+function unwrapSchema(schema: z.core.$ZodType, value: unknown): readonly z.core.$ZodType[] {
   if (schema instanceof z.core.$ZodDiscriminatedUnion) {
     const chosen = (value as Record<string, z.core.util.Primitive> | null)?.[schema._zod.def.discriminator];
     return schema._zod.def.options.filter((option) =>
       option._zod.propValues?.[schema._zod.def.discriminator]?.has(chosen),
     );
   }
-  if (schema instanceof z.core.$ZodUnion) return schema._zod.def.options.flatMap((option) => objectsIn(option, value));
+  if (schema instanceof z.core.$ZodUnion)
+    return schema._zod.def.options.flatMap((option) => unwrapSchema(option, value));
   if (schema instanceof z.core.$ZodPipe) {
     const { in: first, out } = schema._zod.def;
-    return objectsIn(first instanceof z.core.$ZodTransform ? out : first, value);
+    return unwrapSchema(first instanceof z.core.$ZodTransform ? out : first, value);
   }
   const inner = (schema._zod.def as { readonly innerType?: z.core.$ZodType }).innerType;
-  return inner === undefined ? [schema] : objectsIn(inner, value);
+  return inner === undefined ? [schema] : unwrapSchema(inner, value);
 }

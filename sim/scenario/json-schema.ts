@@ -30,14 +30,14 @@ export function scenarioJsonSchema(systems: ReadonlyMap<string, System>): Json {
 /** A system's schema under its name, and the parts with ids, which systems may share. */
 function definitionsOf(system: System): Json {
   const { definitions, $schema: _, ...own } = jsonSchemaOf(system);
-  return apart({ ...(definitions as Json | undefined), [system.name]: own }) as Json;
+  return isolateRefs({ ...(definitions as Json | undefined), [system.name]: own }) as Json;
 }
 
 /** Separates references from other keys: draft 7 ignores the keys next to a reference. */
-function apart(schema: unknown): unknown {
-  if (Array.isArray(schema)) return schema.map(apart);
+function isolateRefs(schema: unknown): unknown {
+  if (Array.isArray(schema)) return schema.map(isolateRefs);
   if (typeof schema !== 'object' || schema === null) return schema;
-  const { $ref, ...rest } = Object.fromEntries(Object.entries(schema).map(([key, value]) => [key, apart(value)]));
+  const { $ref, ...rest } = Object.fromEntries(Object.entries(schema).map(([key, value]) => [key, isolateRefs(value)]));
   if ($ref === undefined) return rest;
   return Object.keys(rest).length === 0 ? { $ref } : { ...rest, allOf: [{ $ref }] };
 }

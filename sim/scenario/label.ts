@@ -5,7 +5,7 @@ import type { Action } from './plan.ts';
 import { selectorEntry, selectorText } from './selector.ts';
 
 /** `partition 0-9 from rest for 20s`. */
-export function labelOf(action: Action): string {
+export function actionLabel(action: Action): string {
   switch (action.kind) {
     case 'join':
       return joinText(action.count, argumentsText(action.arguments));
@@ -19,7 +19,10 @@ export function labelOf(action: Action): string {
 }
 
 /** The entry of `script:` for the same action, without its time. */
-export function entryOf(action: Action, operations: System['operations'] = {}): Readonly<Record<string, unknown>> {
+export function toScriptEntry(
+  action: Action,
+  operations: System['operations'] = {},
+): Readonly<Record<string, unknown>> {
   switch (action.kind) {
     case 'join': {
       const { count, arguments: args } = action;

@@ -7,26 +7,35 @@
  * none.
  */
 import type { z } from 'zod';
-import { cached } from '../collections.ts';
+import { memoize } from '../collections.ts';
 import type { System } from '../contract/system.ts';
 import { formatDuration } from '../time.ts';
-import { withCauses } from './causes.ts';
-import { headOf } from './head.ts';
+import { withSyntaxHints } from './causes.ts';
+import { parseHeader } from './head.ts';
 import { addIssues } from './issues.ts';
 import { type ScenarioSettings, scenarioSchema } from './language/scenario.ts';
 import { withLinks } from './links.ts';
 import { checkNames } from './names/check.ts';
 import { withOverrides } from './overrides.ts';
 import type { Plan, ReadFile } from './plan.ts';
-import { Draft } from './planning/draft.ts';
+import { ScenarioDraft } from './planning/draft.ts';
 import { planFromSettings } from './planning/plan.ts';
-import { playOf } from './planning/play.ts';
+import { planPlay } from './planning/play.ts';
 import type { Play } from './play.ts';
 import { checkPlay } from './play-check.ts';
-import { type Problem, Problems, shown } from './problem.ts';
+import { describeValue, type Problem, Problems } from './problem.ts';
 import { parseDuration } from './quantities.ts';
-import { parsedWithSpellings } from './spelling.ts';
-import { type MapTree, mapTree, plainAt, plainOf, plainTree, type SourceSpot, scalarTree, type Tree } from './tree.ts';
+import { parseLeniently } from './spelling.ts';
+import {
+  type MapTree,
+  mapTree,
+  rawValueAt,
+  scalarTree,
+  type Tree,
+  toRawValue,
+  treeFromRaw,
+  type ValueSource,
+} from './tree.ts';
 import { treeFromYaml } from './yaml.ts';
 
 export { formatProblems, type Problem } from './problem.ts';
@@ -72,11 +81,11 @@ export interface Scenario {
   readonly play?: Play;
 }
 
-export type Loaded =
+export type LoadResult =
   | { readonly ok: true; readonly plan: Plan; readonly scenario: Scenario }
   | { readonly ok: false; readonly problems: readonly Problem[] };
 
-export function loadScenario(text: string, options: LoadOptions): Loaded {
+export function loadScenario(text: string, options: LoadOptions): LoadResult {
   const problems = new Problems(options.file);
   const parsed = treeFromYaml(text, problems);
   const loaded = parsed && loadTree(parsed, text, options, problems);
@@ -86,26 +95,26 @@ export function loadScenario(text: string, options: LoadOptions): Loaded {
     checkPlay(play, (overrides) => problemsWith(parsed, overrides, options), problems);
   return loaded !== null && problems.none
     ? { ok: true, ...loaded }
-    : { ok: false, problems: withCauses(problems.sorted(), text) };
+    : { ok: false, problems: withSyntaxHints(problems.sorted(), text) };
 }
 
 /**
  * Loads a scenario from a plain value, so its problems have no places.
  * @param scenario the same value as from YAML.
  */
-export function loadPlain(scenario: unknown, options: LoadOptions): Loaded {
+export function loadRawScenario(scenario: unknown, options: LoadOptions): LoadResult {
   const problems = new Problems(options.file);
-  const loaded = loadTree(plainTree(scenario), '', options, problems);
+  const loaded = loadTree(treeFromRaw(scenario), '', options, problems);
   return loaded !== null && problems.none ? { ok: true, ...loaded } : { ok: false, problems: problems.sorted() };
 }
 
 /** Parses a scenario with its overrides to a plain value, or returns the problems. */
-export function plainScenario(text: string, options: Pick<LoadOptions, 'file' | 'overrides'>) {
+export function parseRawScenario(text: string, options: Pick<LoadOptions, 'file' | 'overrides'>) {
   const problems = new Problems(options.file);
   const parsed = treeFromYaml(text, problems);
   const root = parsed === null ? null : withOverrides(parsed, options.overrides ?? [], problems);
   return root !== null && problems.none
-    ? { ok: true as const, scenario: plainOf(root) }
+    ? { ok: true as const, scenario: toRawValue(root) }
     : { ok: false as const, problems: problems.sorted() };
 }
 
@@ -114,30 +123,30 @@ function loadTree(parsed: Tree, text: string, options: LoadOptions, problems: Pr
   problems.root = root;
   if (!problems.none) return null;
   if (root.kind !== 'map') {
-    const found = root.kind === 'scalar' && root.value === null ? 'nothing' : shown(plainOf(root));
+    const found = root.kind === 'scalar' && root.value === null ? 'nothing' : describeValue(toRawValue(root));
     problems.value([], found, 'a scenario: a map with at least `system` and `duration`');
     return null;
   }
   const files: ReadFile[] = [];
   const written = withLinks(withoutEmpty(root), problems, files);
   if (!problems.none) return null;
-  const system = systemOf(written, options.systems, problems);
+  const system = findSystem(written, options.systems, problems);
   if (system === null) return null;
   const schema = schemaOf(system);
-  const { tree, result } = parsedWithSpellings(schema, written);
+  const { tree, result } = parseLeniently(schema, written);
   if (!result.success) {
     addIssues(result.error.issues, schema, tree, problems);
     return null;
   }
   if (isTooLarge(result.data.nodes ?? 0, root, options, problems)) return null;
-  const draft = new Draft(tree, result.data, files, problems);
+  const draft = new ScenarioDraft(tree, result.data, files, problems);
   const plan = planFromSettings(system, result.data, draft);
   if (problems.none && options.stored !== true) checkNames(plan, result.data, draft);
-  const play = result.data.play && playOf(result.data.play, system, draft);
-  const { head, shows } = headOf(text);
+  const play = result.data.play && planPlay(result.data.play, system, draft);
+  const { head, shows } = parseHeader(text);
   const title = result.data.title ?? shows ?? options.file;
   return {
-    plan: cut(plan, options.until, problems),
+    plan: truncatePlan(plan, options.until, problems),
     scenario: { head, title, shows: shows ?? title, text, file: options.file, ...(play && { play }) },
   };
 }
@@ -160,37 +169,40 @@ function isTooLarge(nodes: number, root: Tree, { file, systems, checkSize }: Loa
 
 function withSeed(root: Tree, seed: string | number | undefined): Tree {
   if (seed === undefined || root.kind !== 'map') return root;
-  const spot: SourceSpot = { kind: 'option', option: '--seed' };
-  return mapTree(root.spot, new Map([...root.entries, ['seed', { keySpot: spot, tree: scalarTree(spot, seed) }]]));
+  const source: ValueSource = { kind: 'option', option: '--seed' };
+  return mapTree(
+    root.source,
+    new Map([...root.entries, ['seed', { keySource: source, tree: scalarTree(source, seed) }]]),
+  );
 }
 
 /** Removes top-level keys without a value: people comment out all entries of a list. */
 function withoutEmpty(root: MapTree): MapTree {
   const entries = [...root.entries].filter(([, { tree }]) => tree.kind !== 'scalar' || tree.value !== null);
-  return mapTree(root.spot, new Map(entries));
+  return mapTree(root.source, new Map(entries));
 }
 
-function systemOf(root: MapTree, systems: ReadonlyMap<string, System>, problems: Problems): System | null {
+function findSystem(root: MapTree, systems: ReadonlyMap<string, System>, problems: Problems): System | null {
   const names = [...systems.keys()];
-  const name = plainAt(root, ['system']);
+  const name = rawValueAt(root, ['system']);
   const system = typeof name === 'string' ? (systems.get(name) ?? systems.get(name.toLowerCase())) : undefined;
   if (system !== undefined) return system;
   if (typeof name === 'string') problems.unknown(['system'], 'system', name, names);
-  else problems.value(['system'], shown(name), `one of: ${names.join(', ')}`);
+  else problems.value(['system'], describeValue(name), `one of: ${names.join(', ')}`);
   return null;
 }
 
 /** Schemas are expensive to build and have no state. */
-const schemaOf: (system: System) => z.ZodType<ScenarioSettings> = cached(scenarioSchema);
+const schemaOf: (system: System) => z.ZodType<ScenarioSettings> = memoize(scenarioSchema);
 
-function cut(plan: Plan, until: string | undefined, problems: Problems): Plan {
+function truncatePlan(plan: Plan, until: string | undefined, problems: Problems): Plan {
   if (until === undefined) return plan;
   const us = parseDuration(until);
-  const spot: SourceSpot = { kind: 'option', option: '--until' };
-  if (us === null || us === 0) problems.at(spot, [], shown(until), 'a duration such as 2m');
+  const source: ValueSource = { kind: 'option', option: '--until' };
+  if (us === null || us === 0) problems.at(source, [], describeValue(until), 'a duration such as 2m');
   else if (us > plan.durationUs) {
     const expected = `at most the scenario's duration, ${formatDuration(plan.durationUs)}`;
-    problems.at(spot, [], until, expected, '--set duration=… makes it longer');
+    problems.at(source, [], until, expected, '--set duration=… makes it longer');
   } else return { ...plan, durationUs: us };
   return plan;
 }

@@ -5,7 +5,7 @@ export function nearest(found: string, known: readonly string[]): string | null 
   let best: string | null = null;
   let bestDistance = Number.POSITIVE_INFINITY;
   for (const name of known) {
-    const away = distance(plain(found), plain(name));
+    const away = distance(normalizeName(found), normalizeName(name));
     if (away < bestDistance) {
       best = name;
       bestDistance = away;
@@ -40,6 +40,6 @@ export function nearestFew(found: string, known: readonly string[], most = 3): r
   return first === null ? [] : [first, ...nearestFew(found, others, most - 1)];
 }
 
-function plain(name: string): string {
+function normalizeName(name: string): string {
   return name.toLowerCase().replace(/[-_ ]/g, '');
 }

@@ -3,7 +3,7 @@ import type { ProtocolTypes } from '../contract/protocol-types.ts';
 import type { ConfigureSetup, Participant, System, Traits } from '../contract/system.ts';
 import { MINUTE } from '../time.ts';
 import { defaultSampleUs, QUIET_NETWORK } from './defaults.ts';
-import { labelOf } from './label.ts';
+import { actionLabel } from './label.ts';
 import type {
   Action,
   ChurnPlan,
@@ -48,7 +48,7 @@ export interface PlanParts {
 export function planOf<P extends ProtocolTypes>(system: AnySystem<P>, parts: PlanParts = {}): Plan<P> {
   const { variant } = setupOf(system, parts);
   if (system.variants[variant] === undefined) throw new RangeError(`${system.name} has no variant "${variant}"`);
-  return planWith(system, configured(system, system.settings.parse(parts.settings ?? {}), parts), parts);
+  return completePlan(system, configureSystem(system, system.settings.parse(parts.settings ?? {}), parts), parts);
 }
 
 // biome-ignore lint/suspicious/noExplicitAny: a plan does not depend on the types of judge, settings and view
@@ -57,7 +57,7 @@ type AnySystem<P extends ProtocolTypes> = System<P, any, any, any>;
 export type Configuration<P extends ProtocolTypes = ProtocolTypes> = Pick<Plan<P>, 'config' | 'made'>;
 
 /** @param settings as the system's schema has parsed them. @throws SetupError */
-export function configured<P extends ProtocolTypes>(
+export function configureSystem<P extends ProtocolTypes>(
   system: AnySystem<P>,
   settings: unknown,
   parts: PlanParts,
@@ -76,7 +76,7 @@ function setupOf({ defaultVariant }: Pick<System, 'defaultVariant'>, parts: Plan
 }
 
 /** Fills in the defaults of all parts that are missing. */
-export function planWith<P extends ProtocolTypes>(
+export function completePlan<P extends ProtocolTypes>(
   system: AnySystem<P>,
   configuration: Configuration<P>,
   parts: PlanParts,
@@ -95,8 +95,13 @@ export function planWith<P extends ProtocolTypes>(
     network: { ...QUIET_NETWORK, ...parts.network },
     churn: (parts.churn ?? []).map((churn) => ({ ...NO_CHURN, ...window, ...churn })),
     workload: (parts.workload ?? []).map((entry) => ({ ...ANY_WORKLOAD, ...window, ...entry })),
-    actions: (parts.actions ?? []).map((timed) => ({ ...unplaced(timed.action), atUs: 0, afterEvent: null, ...timed })),
-    faultRates: (parts.faultRates ?? []).map((rate) => ({ ...unplaced(rate.action), ...window, ...rate })),
+    actions: (parts.actions ?? []).map((timed) => ({
+      ...labelWithoutLocation(timed.action),
+      atUs: 0,
+      afterEvent: null,
+      ...timed,
+    })),
+    faultRates: (parts.faultRates ?? []).map((rate) => ({ ...labelWithoutLocation(rate.action), ...window, ...rate })),
     supervise: parts.supervise ?? [],
     expect: parts.expect ?? [],
     check: parts.check ?? 'auto',
@@ -126,6 +131,6 @@ const ANY_WORKLOAD: Omit<WorkloadPlan, 'operation' | 'arrivals' | 'fromUs' | 'un
   place: null,
 };
 
-function unplaced(action: Action): { readonly label: string; readonly place: null } {
-  return { label: labelOf(action), place: null };
+function labelWithoutLocation(action: Action): { readonly label: string; readonly place: null } {
+  return { label: actionLabel(action), place: null };
 }

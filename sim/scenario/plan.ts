@@ -153,7 +153,7 @@ export interface LinkRule {
 }
 
 /** A place in the scenario file, counted from 1. */
-export interface Place {
+export interface SourceLocation {
   readonly line: number;
   readonly column: number;
 }
@@ -165,7 +165,7 @@ export interface TimedAction {
   readonly action: Action;
   /** The action as text: `partition 0-9 from rest for 20s`. */
   readonly label: string;
-  readonly place: Place | null;
+  readonly place: SourceLocation | null;
 }
 
 export type Action =
@@ -186,7 +186,7 @@ export interface FaultRate {
   readonly untilUs: number;
   readonly action: Action;
   readonly label: string;
-  readonly place: Place | null;
+  readonly place: SourceLocation | null;
 }
 
 /** Processes join and leave, with total rates or with a session time for each process. */
@@ -206,7 +206,7 @@ export interface ChurnPlan {
   readonly countsLeaving?: boolean;
   /** Whether leaves and crashes respect the system's failure guard. */
   readonly guard: boolean;
-  readonly place: Place | null;
+  readonly place: SourceLocation | null;
 }
 
 export interface SessionsPlan {
@@ -250,7 +250,7 @@ export interface WorkloadPlan {
   /** The largest number of operations; null for no limit. */
   readonly count: number | null;
   readonly arguments: Readonly<Record<string, unknown>>;
-  readonly place: Place | null;
+  readonly place: SourceLocation | null;
 }
 
 export interface SupervisePlan {
@@ -259,13 +259,13 @@ export interface SupervisePlan {
 }
 
 /** The start of a deadline. */
-export type Since = { readonly kind: 'last fault' } | { readonly kind: 'instant'; readonly us: number };
+export type DeadlineStart = { readonly kind: 'last fault' } | { readonly kind: 'instant'; readonly us: number };
 
 /** An entry of `expect:`. */
 export interface Expectation {
   /** As the scenario writes it, for reports. */
   readonly text: string;
-  readonly place: Place | null;
+  readonly place: SourceLocation | null;
   readonly subject:
     | { readonly kind: 'property'; readonly name: string }
     | { readonly kind: 'metric'; readonly name: string; readonly statistic: Statistic | null };
@@ -286,8 +286,8 @@ export type Requirement =
   /** True at some time, and later false until the end of the run. */
   | { readonly kind: 'violated for good' }
   /** True at some time from `since` to `since` + `withinUs`. */
-  | { readonly kind: 'eventually'; readonly withinUs: number; readonly since: Since }
+  | { readonly kind: 'eventually'; readonly withinUs: number; readonly since: DeadlineStart }
   /** True from `since` + `withinUs`, or earlier, until the end of the run. */
-  | { readonly kind: 'stable'; readonly withinUs: number; readonly since: Since }
+  | { readonly kind: 'stable'; readonly withinUs: number; readonly since: DeadlineStart }
   /** Inclusive bounds on a metric's value at the end; null for no bound. */
   | { readonly kind: 'bounds'; readonly min: number | null; readonly max: number | null };

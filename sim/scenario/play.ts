@@ -9,12 +9,12 @@ export interface Play {
 
 export interface Control {
   readonly name: string;
-  readonly positions: readonly Position[];
+  readonly positions: readonly ControlPosition[];
   /** The position that the scenario has with its overrides; null if it has none of them. */
   readonly at: number | null;
 }
 
-export interface Position {
+export interface ControlPosition {
   readonly label: string;
   /** As for `--set`: `config.replicas=3`. */
   readonly edits: readonly string[];
@@ -35,7 +35,7 @@ export interface Challenge {
 
 const pathOf = (edit: string) => edit.split('=')[0].trim();
 
-function without(overrides: readonly string[], edits: readonly string[]): readonly string[] {
+function withoutPaths(overrides: readonly string[], edits: readonly string[]): readonly string[] {
   const paths = new Set(edits.map(pathOf));
   return overrides.filter((override) => !paths.has(pathOf(override)));
 }
@@ -43,18 +43,22 @@ function without(overrides: readonly string[], edits: readonly string[]): readon
 const editsOf = ({ positions }: Control) => positions.flatMap(({ edits }) => edits);
 
 /** The overrides with a control at another position. Of its earlier one, only settings of other controls remain. */
-export function moved(
+export function moveControl(
   overrides: readonly string[],
   { controls }: Play,
   control: number,
   position: number,
 ): readonly string[] {
   const { edits } = controls[control].positions[position];
-  const own = without(editsOf(controls[control]), controls.toSpliced(control, 1).flatMap(editsOf));
-  return [...without(overrides, [...own, ...edits]), ...edits];
+  const own = withoutPaths(editsOf(controls[control]), controls.toSpliced(control, 1).flatMap(editsOf));
+  return [...withoutPaths(overrides, [...own, ...edits]), ...edits];
 }
 
 /** The overrides with all controls as in the file, and then these edits. */
-export function restarted(overrides: readonly string[], play: Play, edits: readonly string[] = []): readonly string[] {
-  return [...without(overrides, play.controls.flatMap(editsOf)), ...edits];
+export function resetControls(
+  overrides: readonly string[],
+  play: Play,
+  edits: readonly string[] = [],
+): readonly string[] {
+  return [...withoutPaths(overrides, play.controls.flatMap(editsOf)), ...edits];
 }

@@ -2,9 +2,9 @@
 
 import { groupBy } from '../collections.ts';
 import { columnOf, type TableRow } from '../files/table.ts';
-import { visible } from '../visible.ts';
+import { escapeLine } from '../visible.ts';
 import { nearest } from './nearest.ts';
-import { keySpotOf, type Path, pathText, type SourceSpot, spotOf, type Tree } from './tree.ts';
+import { keySourceOf, type Path, pathText, sourceOf, type Tree, type ValueSource } from './tree.ts';
 
 export interface Problem {
   /** The name of the file, or the option with the mistake (`--set config.stabilise`, `--until`). */
@@ -40,12 +40,12 @@ export class Problems {
 
   /** Reports a wrong value. */
   value(path: Path, found: string | null, expected: string, hint: string | null = null): void {
-    this.at(this.root === null ? START : spotOf(this.root, path), path, found, expected, hint);
+    this.at(this.root === null ? START : sourceOf(this.root, path), path, found, expected, hint);
   }
 
   /** Reports a wrong key. */
   key(path: Path, found: string | null, expected: string, hint: string | null = null): void {
-    this.at(this.root === null ? START : keySpotOf(this.root, path), path, found, expected, hint);
+    this.at(this.root === null ? START : keySourceOf(this.root, path), path, found, expected, hint);
   }
 
   /** Reports a key with an unknown name. Without a hint, the most similar known name is one. */
@@ -61,15 +61,15 @@ export class Problems {
   /** Reports a wrong cell in a file that the scenario names. */
   cell(row: TableRow, cell: number, expected: string): void {
     const { file, line, text, cells } = row;
-    const found = shown(cells[cell]);
+    const found = describeValue(cells[cell]);
     this.list.push({ file, line, column: columnOf(row, cell), path: '', found, expected, hint: null, excerpt: text });
   }
 
-  at(spot: SourceSpot, path: Path, found: string | null, expected: string, hint: string | null = null): void {
+  at(source: ValueSource, path: Path, found: string | null, expected: string, hint: string | null = null): void {
     const place =
-      spot.kind === 'file'
-        ? { file: this.file, line: spot.line, column: spot.column }
-        : { file: spot.option, line: null, column: null };
+      source.kind === 'file'
+        ? { file: this.file, line: source.line, column: source.column }
+        : { file: source.option, line: null, column: null };
     this.list.push({ ...place, path: pathText(path), found, expected, hint });
   }
 
@@ -81,7 +81,7 @@ export class Problems {
   }
 }
 
-const START: SourceSpot = { kind: 'file', line: 1, column: 1 };
+const START: ValueSource = { kind: 'file', line: 1, column: 1 };
 
 function oneOf(what: string, known: readonly string[]): string {
   return known.length === 0 ? `no ${what} (there are none)` : `one of: ${known.join(', ')}`;
@@ -99,15 +99,15 @@ export function problemText(problem: Problem): string {
   return where + what;
 }
 
-const LONGEST = 300;
+const MAX_PROBLEM_LENGTH = 300;
 
 /** The same, cut if it is long, and sooner with a hint: that names the likely word of a long list. */
-export function shortText(problem: Problem): string {
+export function shortProblemText(problem: Problem): string {
   const text = problemText(problem);
-  const longest = problem.hint === null ? 3 * LONGEST : LONGEST;
+  const longest = problem.hint === null ? 3 * MAX_PROBLEM_LENGTH : MAX_PROBLEM_LENGTH;
   const cut = text.length <= longest ? -1 : text.lastIndexOf(',', longest);
-  if (cut < 0) return visible(text);
-  return visible(`${text.slice(0, cut)} and ${text.slice(cut + 1).split(', ').length} more`);
+  if (cut < 0) return escapeLine(text);
+  return escapeLine(`${text.slice(0, cut)} and ${text.slice(cut + 1).split(', ').length} more`);
 }
 
 /**
@@ -119,14 +119,14 @@ export function formatProblems(problems: readonly Problem[], text?: string): str
   const kinds = groupBy(problems, ({ file, path, found, expected }) =>
     [file, path.replace(/\d+/g, '*'), found, expected].join('\n'),
   );
-  return Array.from(kinds.values(), (alike) => alikeText(alike, lines)).join('\n');
+  return Array.from(kinds.values(), (alike) => formatSimilar(alike, lines)).join('\n');
 }
 
 /** More than these are summed up. */
-const MOST_ALIKE = 3;
+const MAX_SIMILAR = 3;
 
-function alikeText(alike: readonly Problem[], lines: readonly string[]): string {
-  const shown = alike.length > MOST_ALIKE ? alike.slice(0, 1) : alike;
+function formatSimilar(alike: readonly Problem[], lines: readonly string[]): string {
+  const shown = alike.length > MAX_SIMILAR ? alike.slice(0, 1) : alike;
   const texts = shown.map((problem) => formatProblem(problem, lines));
   const last = alike.at(-1)?.line;
   const until = last === null ? '' : `, down to line ${last}`;
@@ -137,30 +137,30 @@ const EXCERPT = 120;
 
 function formatProblem(problem: Problem, lines: readonly string[]): string {
   const place = problem.line === null ? problem.file : `${problem.file}:${problem.line}:${problem.column}`;
-  const parts = [`${visible(place)}: ${shortText(problem)}`];
+  const parts = [`${escapeLine(place)}: ${shortProblemText(problem)}`];
   const line = problem.excerpt ?? (problem.line === null ? undefined : lines[problem.line - 1]);
   if (line !== undefined && problem.column !== null && problem.column <= EXCERPT) {
-    const excerpt = (end: number) => visible(line.slice(0, end).replaceAll('\t', ' '));
+    const excerpt = (end: number) => escapeLine(line.slice(0, end).replaceAll('\t', ' '));
     parts.push(`    ${excerpt(EXCERPT)}`, `    ${' '.repeat(excerpt(problem.column - 1).length)}^`);
   }
-  if (problem.hint !== null) parts.push(visible(`  hint: ${problem.hint}`));
+  if (problem.hint !== null) parts.push(escapeLine(`  hint: ${problem.hint}`));
   return parts.join('\n');
 }
 
-const SHOWN = 60;
+const MAX_VALUE_LENGTH = 60;
 
 /** A short text for a value, for "found". */
-export function shown(value: unknown): string {
+export function describeValue(value: unknown): string {
   if (value === undefined) return 'nothing';
   if (value === null) return 'nothing (null)';
   if (Array.isArray(value)) return value.length === 0 ? 'an empty list' : 'a list';
   if (typeof value === 'object') {
     const keys = Object.keys(value);
-    return keys.length === 0 ? 'an empty map' : `a map with ${abridged(keys.join(', '))}`;
+    return keys.length === 0 ? 'an empty map' : `a map with ${abridge(keys.join(', '))}`;
   }
-  return abridged(JSON.stringify(value));
+  return abridge(JSON.stringify(value));
 }
 
-function abridged(text: string): string {
-  return text.length <= SHOWN ? text : `${text.slice(0, SHOWN - 1)}…`;
+function abridge(text: string): string {
+  return text.length <= MAX_VALUE_LENGTH ? text : `${text.slice(0, MAX_VALUE_LENGTH - 1)}…`;
 }

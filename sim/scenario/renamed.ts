@@ -3,10 +3,10 @@
  * key gives it as a hint, so that each old file can be brought up to date.
  */
 import type { Path, Tree } from './tree.ts';
-import { plainAt } from './tree.ts';
+import { rawValueAt } from './tree.ts';
 
 /** By system and path, without the indexes of lists. */
-const SUCCESSORS: Readonly<Record<string, string>> = {
+const REPLACEMENTS: Readonly<Record<string, string>> = {
   'supernode config.files':
     'instead of this and `nodes`, write participants: { node-1: { files: [a.txt] }, node-2: {} }',
   'supernode config.topology': 'leave it out: `participants` or `nodes` says who takes part',
@@ -15,7 +15,7 @@ const SUCCESSORS: Readonly<Record<string, string>> = {
 };
 
 /** What to write in place of this key; null if no version had it. */
-export function successorOf(path: Path, root: Tree): string | null {
+export function replacementHint(path: Path, root: Tree): string | null {
   const keys = path.filter((key) => typeof key === 'string').join('.');
-  return SUCCESSORS[`${plainAt(root, ['system'])} ${keys}`] ?? null;
+  return REPLACEMENTS[`${rawValueAt(root, ['system'])} ${keys}`] ?? null;
 }

@@ -3,37 +3,37 @@
  * (`transport: UDP`). The schemas know one spelling, so the tree is changed where they refuse another one.
  */
 import type { z } from 'zod';
-import { type Path, plainOf, type Scalar, scalarTree, type Tree, treeAt, withTree } from './tree.ts';
+import { type Path, type Scalar, scalarTree, type Tree, toRawValue, treeAt, withTree } from './tree.ts';
 
 type Issue = z.core.$ZodIssue;
 
 /** The result of the schema for the tree, or for the tree with other spellings if that has fewer issues. */
-export function parsedWithSpellings<T>(
+export function parseLeniently<T>(
   schema: z.ZodType<T>,
   tree: Tree,
 ): { readonly tree: Tree; readonly result: z.ZodSafeParseResult<T> } {
-  const result = schema.safeParse(plainOf(tree));
+  const result = schema.safeParse(toRawValue(tree));
   if (result.success) return { tree, result };
-  const mended = result.error.issues.reduce((root, issue) => respelled(root, issue, []), tree);
+  const mended = result.error.issues.reduce((root, issue) => respell(root, issue, []), tree);
   if (mended === tree) return { tree, result };
-  const again = schema.safeParse(plainOf(mended));
+  const again = schema.safeParse(toRawValue(mended));
   const isBetter = again.success || again.error.issues.length < result.error.issues.length;
   return isBetter ? { tree: mended, result: again } : { tree, result };
 }
 
-function respelled(root: Tree, issue: Issue, prefix: Path): Tree {
+function respell(root: Tree, issue: Issue, prefix: Path): Tree {
   const path = [...prefix, ...issue.path];
   if (issue.code === 'invalid_union') {
-    return issue.errors.flat().reduce((tree, each) => respelled(tree, each, path), root);
+    return issue.errors.flat().reduce((tree, each) => respell(tree, each, path), root);
   }
   const found = treeAt(root, path);
   if (found?.kind !== 'scalar' || typeof found.value !== 'string') return root;
-  const value = meant(found.value.trim(), issue);
-  return value === undefined ? root : withTree(root, path, scalarTree(found.spot, value));
+  const value = coerceScalar(found.value.trim(), issue);
+  return value === undefined ? root : withTree(root, path, scalarTree(found.source, value));
 }
 
 /** What a text means where the schema wants a number, or one of some words. */
-function meant(text: string, issue: Issue): Scalar | undefined {
+function coerceScalar(text: string, issue: Issue): Scalar | undefined {
   if (issue.code === 'invalid_value') {
     return issue.values.find((value) => String(value).toLowerCase() === text.toLowerCase()) as Scalar | undefined;
   }

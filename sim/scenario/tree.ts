@@ -5,7 +5,7 @@
 import { sumOf } from '../collections.ts';
 
 /** A place in the file (from 1), or an option of the command (`--set config.stabilize`). */
-export type SourceSpot =
+export type ValueSource =
   | { readonly kind: 'file'; readonly line: number; readonly column: number }
   | { readonly kind: 'option'; readonly option: string };
 
@@ -16,7 +16,7 @@ export type Tree = (
   | { readonly kind: 'list'; readonly items: readonly Tree[] }
   | { readonly kind: 'map'; readonly entries: ReadonlyMap<string, MapEntry> }
 ) & {
-  readonly spot: SourceSpot;
+  readonly source: ValueSource;
   /** The number of nodes. The nodes of an alias count each time. */
   readonly size: number;
   /** The depth of the tree; 1 for a scalar. */
@@ -26,51 +26,51 @@ export type Tree = (
 export type MapTree = Tree & { readonly kind: 'map' };
 
 export interface MapEntry {
-  readonly keySpot: SourceSpot;
+  readonly keySource: ValueSource;
   readonly tree: Tree;
 }
 
 export type Path = readonly PropertyKey[];
 
-export function scalarTree(spot: SourceSpot, value: Scalar): Tree {
-  return { kind: 'scalar', spot, value, size: 1, height: 1 };
+export function scalarTree(source: ValueSource, value: Scalar): Tree {
+  return { kind: 'scalar', source, value, size: 1, height: 1 };
 }
 
-export function listTree(spot: SourceSpot, items: readonly Tree[]): Tree {
-  return { kind: 'list', spot, items, ...measured(items) };
+export function listTree(source: ValueSource, items: readonly Tree[]): Tree {
+  return { kind: 'list', source, items, ...measureChildren(items) };
 }
 
-export function mapTree(spot: SourceSpot, entries: ReadonlyMap<string, MapEntry>): MapTree {
-  return { kind: 'map', spot, entries, ...measured([...entries.values()].map((entry) => entry.tree)) };
+export function mapTree(source: ValueSource, entries: ReadonlyMap<string, MapEntry>): MapTree {
+  return { kind: 'map', source, entries, ...measureChildren([...entries.values()].map((entry) => entry.tree)) };
 }
 
-function measured(children: readonly Tree[]): Pick<Tree, 'size' | 'height'> {
+function measureChildren(children: readonly Tree[]): Pick<Tree, 'size' | 'height'> {
   const highest = children.reduce((most, { height }) => Math.max(most, height), 0);
   return { size: 1 + sumOf(children, ({ size }) => size), height: 1 + highest };
 }
 
 /** The plain value, as JSON would have it. */
-export function plainOf(tree: Tree): unknown {
+export function toRawValue(tree: Tree): unknown {
   switch (tree.kind) {
     case 'scalar':
       return tree.value;
     case 'list':
-      return tree.items.map(plainOf);
+      return tree.items.map(toRawValue);
     case 'map':
-      return Object.fromEntries([...tree.entries].map(([key, entry]) => [key, plainOf(entry.tree)]));
+      return Object.fromEntries([...tree.entries].map(([key, entry]) => [key, toRawValue(entry.tree)]));
   }
 }
 
 /** A tree from a plain value, with one place for all of it. */
-export function plainTree(value: unknown, spot: SourceSpot = NOWHERE): Tree {
-  const below = (each: unknown) => plainTree(each, spot);
-  if (Array.isArray(value)) return listTree(spot, value.map(below));
-  if (typeof value !== 'object' || value === null) return scalarTree(spot, value as Scalar);
+export function treeFromRaw(value: unknown, source: ValueSource = NOWHERE): Tree {
+  const below = (each: unknown) => treeFromRaw(each, source);
+  if (Array.isArray(value)) return listTree(source, value.map(below));
+  if (typeof value !== 'object' || value === null) return scalarTree(source, value as Scalar);
   const entries = Object.entries(value).filter(([, entry]) => entry !== undefined);
-  return mapTree(spot, new Map(entries.map(([key, entry]) => [key, { keySpot: spot, tree: below(entry) }])));
+  return mapTree(source, new Map(entries.map(([key, entry]) => [key, { keySource: source, tree: below(entry) }])));
 }
 
-const NOWHERE: SourceSpot = { kind: 'option', option: 'the scenario' };
+const NOWHERE: ValueSource = { kind: 'option', option: 'the scenario' };
 
 /** The tree at a key or an index, or undefined. */
 export function childOf(tree: Tree, key: PropertyKey): Tree | undefined {
@@ -85,15 +85,15 @@ export function treeAt(root: Tree, path: Path): Tree | undefined {
 }
 
 /** The plain value at a path, or undefined. */
-export function plainAt(root: Tree, path: Path): unknown {
+export function rawValueAt(root: Tree, path: Path): unknown {
   const tree = treeAt(root, path);
-  return tree && plainOf(tree);
+  return tree && toRawValue(tree);
 }
 
-/** The map with this value at a key. @param spot the place of the key, if it is new. */
-export function withEntry(map: MapTree, key: string, tree: Tree, spot: SourceSpot): MapTree {
-  const keySpot = map.entries.get(key)?.keySpot ?? spot;
-  return mapTree(map.spot, new Map([...map.entries, [key, { keySpot, tree }]]));
+/** The map with this value at a key. @param source the place of the key, if it is new. */
+export function withEntry(map: MapTree, key: string, tree: Tree, source: ValueSource): MapTree {
+  const keySource = map.entries.get(key)?.keySource ?? source;
+  return mapTree(map.source, new Map([...map.entries, [key, { keySource, tree }]]));
 }
 
 /** The tree with another value at a path that it has. */
@@ -102,20 +102,20 @@ export function withTree(root: Tree, [key, ...rest]: Path, value: Tree): Tree {
   const child = childOf(root, key);
   if (child === undefined) return root;
   const below = withTree(child, rest, value);
-  if (root.kind === 'list') return listTree(root.spot, root.items.with(Number(key), below));
-  return root.kind === 'map' ? withEntry(root, String(key), below, below.spot) : root;
+  if (root.kind === 'list') return listTree(root.source, root.items.with(Number(key), below));
+  return root.kind === 'map' ? withEntry(root, String(key), below, below.source) : root;
 }
 
 /** The place of the value at a path; if it does not exist, of the nearest value around it. */
-export function spotOf(root: Tree, path: Path): SourceSpot {
-  return treeAt(root, path)?.spot ?? spotOf(root, path.slice(0, -1));
+export function sourceOf(root: Tree, path: Path): ValueSource {
+  return treeAt(root, path)?.source ?? sourceOf(root, path.slice(0, -1));
 }
 
-/** The place of the last key of a path; like `spotOf` if it is not a key of a map. */
-export function keySpotOf(root: Tree, path: Path): SourceSpot {
+/** The place of the last key of a path; like `sourceOf` if it is not a key of a map. */
+export function keySourceOf(root: Tree, path: Path): ValueSource {
   const parent = treeAt(root, path.slice(0, -1));
   const entry = parent?.kind === 'map' ? parent.entries.get(String(path.at(-1))) : undefined;
-  return entry === undefined ? spotOf(root, path) : entry.keySpot;
+  return entry === undefined ? sourceOf(root, path) : entry.keySource;
 }
 
 /** `workload.0.lookup.rate`, as in `--set`. */

@@ -44,7 +44,7 @@ function unknownKeys(keys: readonly string[], known: readonly string[]): string 
 }
 
 /** A quantity written as a text or a number. `readText` returns null for an invalid text. */
-function quantityOf(
+function quantitySchema(
   expected: string,
   pattern: RegExp,
   number: z.ZodType<number, number>,
@@ -61,14 +61,19 @@ function quantityOf(
 const DURATION_EXPECTED = 'a duration in whole microseconds, such as 50ms, 1.5s, 2m or 0';
 
 /** `50ms`, `1.5s`, `2m`, `1h30m`, `250us`, `0` → whole microseconds, at least 0. */
-export const zDuration = quantityOf(DURATION_EXPECTED, quantity.DURATION, z.literal(0), quantity.parseDuration).meta({
+export const zDuration = quantitySchema(
+  DURATION_EXPECTED,
+  quantity.DURATION,
+  z.literal(0),
+  quantity.parseDuration,
+).meta({
   id: 'duration',
   description: 'A duration: a number and a unit (us, ms, s, m, h, d), or 0.',
   examples: ['50ms', '1.5s', '2m', '1h30m', '250us', 0],
 });
 
 /** A text for a number greater than 0. */
-function positiveOf(expected: string, pattern: RegExp, readText: (text: string) => number | null) {
+function positiveQuantitySchema(expected: string, pattern: RegExp, readText: (text: string) => number | null) {
   const error = expectation(expected);
   return z
     .string({ error })
@@ -77,7 +82,7 @@ function positiveOf(expected: string, pattern: RegExp, readText: (text: string) 
 }
 
 /** A duration greater than 0, for periods and time-outs. */
-export const zPeriod = positiveOf(
+export const zPeriod = positiveQuantitySchema(
   'a duration greater than 0 in whole microseconds, such as 50ms, 1.5s or 2m',
   quantity.DURATION,
   quantity.parseDuration,
@@ -88,7 +93,7 @@ export const zPeriod = positiveOf(
 });
 
 /** A duration with a sign: `-30ms`. */
-export const zSignedDuration = quantityOf(
+export const zSignedDuration = quantitySchema(
   'a duration with or without a sign, such as 50ms or -1.5s',
   quantity.SIGNED_DURATION,
   z.literal(0),
@@ -99,7 +104,12 @@ export const zSignedDuration = quantityOf(
 const MAX_RATE = 1_000_000;
 
 /** `5/s`, `0.2/min`, `1/20m` → events a second. */
-export const zRate = quantityOf('a rate such as 5/s, 0.2/min or 1/20m', quantity.RATE, z.literal(0), quantity.parseRate)
+export const zRate = quantitySchema(
+  'a rate such as 5/s, 0.2/min or 1/20m',
+  quantity.RATE,
+  z.literal(0),
+  quantity.parseRate,
+)
   .refine((perSecond) => perSecond <= MAX_RATE, expecting(`a rate of at most ${MAX_RATE}/s`))
   .meta({
     id: 'rate',
@@ -110,7 +120,7 @@ export const zRate = quantityOf('a rate such as 5/s, 0.2/min or 1/20m', quantity
 const PROBABILITY_EXPECTED = 'a probability from 0 to 1, or from 0% to 100%';
 
 /** `1%` or `0.01` → 0.01. */
-export const zProbability = quantityOf(
+export const zProbability = quantitySchema(
   PROBABILITY_EXPECTED,
   quantity.PERCENTAGE,
   z.number().min(0, expecting(PROBABILITY_EXPECTED)).max(1, expecting(PROBABILITY_EXPECTED)),
@@ -126,7 +136,7 @@ export const zProbability = quantityOf(
 const SIZE_EXPECTED = 'a size in whole bytes, such as 100, 64KiB or 1MB';
 
 /** `1MB`, `64KiB`, `100B`, `100` → bytes. */
-export const zSize = quantityOf(
+export const zSize = quantitySchema(
   SIZE_EXPECTED,
   quantity.SIZE,
   z.int(expecting(SIZE_EXPECTED)).min(0, expecting(SIZE_EXPECTED)),
@@ -138,7 +148,7 @@ export const zSize = quantityOf(
 });
 
 /** `10Mbit/s`, `1MB/s` → bits a second. */
-export const zBandwidth = positiveOf(
+export const zBandwidth = positiveQuantitySchema(
   'a bandwidth greater than 0, such as 10Mbit/s or 1MB/s',
   quantity.BANDWIDTH,
   quantity.parseBandwidth,

@@ -9,7 +9,7 @@ export function isEarlier(version: string, other: string): boolean {
 const WITH_VERSIONS = '0.4.0';
 
 /** The run of an earlier version, with an edit that keeps it as it was. */
-export function asItWas<T extends { readonly engine: string; readonly overrides: readonly string[] }>(run: T): T {
+export function pinVersion<T extends { readonly engine: string; readonly overrides: readonly string[] }>(run: T): T {
   const { engine, overrides } = run;
   return isEarlier(engine, WITH_VERSIONS) ? { ...run, overrides: [`version=${engine}`, ...overrides] } : run;
 }

@@ -6,13 +6,13 @@ import { isAlias, isMap, isScalar, isSeq, type Pair, parseDocument, type YAMLErr
 import { firstIndex } from '../collections.ts';
 import { isTooLong } from './data.ts';
 import type { Problems } from './problem.ts';
-import { listTree, type MapEntry, mapTree, type Path, type SourceSpot, scalarTree, type Tree } from './tree.ts';
+import { listTree, type MapEntry, mapTree, type Path, scalarTree, type Tree, type ValueSource } from './tree.ts';
 
 export const MAX_YAML_NODES = 100_000;
 export const MAX_DEPTH = 48;
 
 /** Returns the place of an offset in the text. */
-type Locate = (offset: number) => SourceSpot;
+type Locate = (offset: number) => ValueSource;
 
 /** @returns the tree, or null when problems were added. */
 export function treeFromYaml(text: string, problems: Problems): Tree | null {
@@ -20,7 +20,7 @@ export function treeFromYaml(text: string, problems: Problems): Tree | null {
     problems.value([], null, `a scenario has at most 1 MiB of text, this one has ${text.length} characters`);
     return null;
   }
-  return parsed(text, problems, locator(text));
+  return parseTree(text, problems, locator(text));
 }
 
 /** The parser's own line counter misses line breaks in some unclosed quotes. */
@@ -35,14 +35,14 @@ function locator(text: string): Locate {
 
 /** Parses the value of `--set path=value`. */
 export function treeFromOverride(text: string, path: string, problems: Problems): Tree | null {
-  const spot: SourceSpot = { kind: 'option', option: `--set ${path}` };
-  return parsed(text, problems, () => spot);
+  const source: ValueSource = { kind: 'option', option: `--set ${path}` };
+  return parseTree(text, problems, () => source);
 }
 
-function parsed(text: string, problems: Problems, locate: Locate): Tree | null {
+function parseTree(text: string, problems: Problems, locate: Locate): Tree | null {
   const document = parseDocument(text, { prettyErrors: false, version: '1.2', schema: 'core', merge: false });
   const complaints = [...document.errors, ...document.warnings];
-  for (const error of complaints) problems.at(locate(error.pos[0]), [], null, complaint(error));
+  for (const error of complaints) problems.at(locate(error.pos[0]), [], null, describeYamlError(error));
   if (complaints.length > 0) return null;
   const start = locate(0);
   if (document.contents === null) return scalarTree(start, null);
@@ -51,7 +51,7 @@ function parsed(text: string, problems: Problems, locate: Locate): Tree | null {
   return converter.failed ? null : tree;
 }
 
-function complaint(error: YAMLError): string {
+function describeYamlError(error: YAMLError): string {
   switch (error.code) {
     case 'DUPLICATE_KEY':
       return TWICE;
@@ -84,80 +84,80 @@ class Converter {
   }
 
   /** @param fallback the place for a node without text, such as the value of `key:`. */
-  tree(node: unknown, path: Path, fallback: SourceSpot, depth: number): Tree {
-    const spot = this.spotOf(node, fallback);
-    if (this.failed) return scalarTree(spot, null);
-    if (depth > MAX_DEPTH) return this.refuse(spot, path, TOO_DEEP);
-    if (isAlias(node)) return this.aliased(node.source, spot, path, depth);
+  tree(node: unknown, path: Path, fallback: ValueSource, depth: number): Tree {
+    const source = this.sourceOf(node, fallback);
+    if (this.failed) return scalarTree(source, null);
+    if (depth > MAX_DEPTH) return this.refuse(source, path, TOO_DEEP);
+    if (isAlias(node)) return this.resolveAlias(node.source, source, path, depth);
     const anchor = (node as { anchor?: string } | null)?.anchor;
     if (anchor !== undefined) this.anchors.set(anchor, null);
-    const tree = this.plain(node, spot, path, depth);
+    const tree = this.convert(node, source, path, depth);
     if (anchor !== undefined) this.anchors.set(anchor, tree);
     return tree;
   }
 
-  private plain(node: unknown, spot: SourceSpot, path: Path, depth: number): Tree {
-    if (!this.count(1, spot, path)) return scalarTree(spot, null);
+  private convert(node: unknown, source: ValueSource, path: Path, depth: number): Tree {
+    if (!this.count(1, source, path)) return scalarTree(source, null);
     const tag = (node as { tag?: string } | null)?.tag;
     if (tag !== undefined && !CORE_TAGS.has(tag))
-      return this.refuse(spot, path, `a scenario cannot have the tag ${tag}`);
-    if (isMap(node)) return this.map(node, spot, path, depth);
+      return this.refuse(source, path, `a scenario cannot have the tag ${tag}`);
+    if (isMap(node)) return this.map(node, source, path, depth);
     if (isSeq(node)) {
-      const items = node.items.map((item, index) => this.tree(item, [...path, index], spot, depth + 1));
-      return listTree(spot, items);
+      const items = node.items.map((item, index) => this.tree(item, [...path, index], source, depth + 1));
+      return listTree(source, items);
     }
-    if (node === null) return scalarTree(spot, null);
+    if (node === null) return scalarTree(source, null);
     const value: unknown = isScalar(node) ? node.value : undefined;
     if (value === null || typeof value === 'string' || typeof value === 'boolean' || typeof value === 'number') {
-      return scalarTree(spot, value);
+      return scalarTree(source, value);
     }
-    return this.refuse(spot, path, 'a scenario can have only maps, lists, texts, numbers, true and false');
+    return this.refuse(source, path, 'a scenario can have only maps, lists, texts, numbers, true and false');
   }
 
-  private map(node: YAMLMap, spot: SourceSpot, path: Path, depth: number): Tree {
+  private map(node: YAMLMap, source: ValueSource, path: Path, depth: number): Tree {
     const entries = new Map<string, MapEntry>();
     for (const pair of node.items) {
-      const keySpot = this.spotOf(pair.key, spot);
-      const key = this.key(pair, keySpot, path);
+      const keySource = this.sourceOf(pair.key, source);
+      const key = this.key(pair, keySource, path);
       if (key === null) continue;
       // `8: a` and `"8": b` are different keys in YAML, but the same key in a scenario.
-      if (entries.has(key)) this.refuse(keySpot, [...path, key], TWICE);
-      entries.set(key, { keySpot, tree: this.tree(pair.value, [...path, key], keySpot, depth + 1) });
+      if (entries.has(key)) this.refuse(keySource, [...path, key], TWICE);
+      entries.set(key, { keySource, tree: this.tree(pair.value, [...path, key], keySource, depth + 1) });
     }
-    return mapTree(spot, entries);
+    return mapTree(source, entries);
   }
 
-  private key(pair: Pair, spot: SourceSpot, path: Path): string | null {
+  private key(pair: Pair, source: ValueSource, path: Path): string | null {
     const key = isScalar(pair.key) ? pair.key.value : pair.key;
     if (typeof key === 'string' && key !== '__proto__') return key;
     if (typeof key === 'number' || typeof key === 'boolean') return String(key);
-    this.refuse(spot, path, 'a key is a text or a number');
+    this.refuse(source, path, 'a key is a text or a number');
     return null;
   }
 
-  private aliased(name: string, spot: SourceSpot, path: Path, depth: number): Tree {
+  private resolveAlias(name: string, source: ValueSource, path: Path, depth: number): Tree {
     const tree = this.anchors.get(name);
-    if (tree === undefined) return this.refuse(spot, path, `there is no &${name} before this`);
-    if (tree === null) return this.refuse(spot, path, `*${name} is inside its own anchor`);
-    if (depth + tree.height - 1 > MAX_DEPTH) return this.refuse(spot, path, TOO_DEEP);
-    return this.count(tree.size, spot, path) ? { ...tree, spot } : scalarTree(spot, null);
+    if (tree === undefined) return this.refuse(source, path, `there is no &${name} before this`);
+    if (tree === null) return this.refuse(source, path, `*${name} is inside its own anchor`);
+    if (depth + tree.height - 1 > MAX_DEPTH) return this.refuse(source, path, TOO_DEEP);
+    return this.count(tree.size, source, path) ? { ...tree, source } : scalarTree(source, null);
   }
 
-  private count(nodes: number, spot: SourceSpot, path: Path): boolean {
+  private count(nodes: number, source: ValueSource, path: Path): boolean {
     this.nodes += nodes;
     if (this.nodes <= MAX_YAML_NODES) return true;
-    this.refuse(spot, path, `with its aliases expanded the scenario has more than ${MAX_YAML_NODES} values`);
+    this.refuse(source, path, `with its aliases expanded the scenario has more than ${MAX_YAML_NODES} values`);
     return false;
   }
 
   /** Reports only the first problem, because it may cause the others. */
-  private refuse(spot: SourceSpot, path: Path, why: string): Tree {
-    if (!this.failed) this.problems.at(spot, path, null, why);
+  private refuse(source: ValueSource, path: Path, why: string): Tree {
+    if (!this.failed) this.problems.at(source, path, null, why);
     this.failed = true;
-    return scalarTree(spot, null);
+    return scalarTree(source, null);
   }
 
-  private spotOf(node: unknown, fallback: SourceSpot): SourceSpot {
+  private sourceOf(node: unknown, fallback: ValueSource): ValueSource {
     const range = (node as { range?: readonly number[] | null } | null)?.range;
     return range === undefined || range === null ? fallback : this.locate(range[0]);
   }

@@ -1,9 +1,9 @@
 import type { Failure } from '../hunt/failure.ts';
-import type { Plain } from '../scenario/plain.ts';
+import type { RawMap } from '../scenario/plain.ts';
 
 /** A scenario that fails. */
-export interface Failing {
-  readonly scenario: Plain;
+export interface FailingScenario {
+  readonly scenario: RawMap;
   readonly failure: Failure;
   readonly events: number;
   readonly cost: number;
@@ -11,7 +11,7 @@ export interface Failing {
 
 /** A smaller scenario to try. */
 export interface Candidate {
-  readonly scenario: Plain;
+  readonly scenario: RawMap;
   /** Other seeds to try besides its own, because every change leads to other random draws. */
   readonly seeds: { readonly from: number; readonly count: number };
 }

@@ -4,23 +4,23 @@
  * would fail for another reason. The ranges in `hunt:` say what the user wants to know about.
  */
 import { z } from 'zod';
-import { cached } from '../collections.ts';
+import { memoize } from '../collections.ts';
 import type { System } from '../contract/system.ts';
 import type { HasTime } from '../hunt/has-time.ts';
 import { DEFAULT_LATENCY } from '../hunt/swarm.ts';
 import { hunt } from '../scenario/language/hunt.ts';
-import { entriesOf, mapIn, meanOf, type Plain } from '../scenario/plain.ts';
+import { asRawMap, entriesOf, type RawMap, readMeanUs } from '../scenario/plain.ts';
 import type { Plan } from '../scenario/plan.ts';
-import { churnOf } from './write-out.ts';
+import { recordChurn } from './write-out.ts';
 
 export class Limits {
   private readonly system: System;
   private readonly margins: readonly { readonly name: string; readonly least: number }[];
   /** The number of members that must remain after each leave or crash. */
   private readonly keep: number;
-  private readonly ranges: readonly { readonly range: Range; readonly valueIn: (scenario: Plain) => number | null }[];
+  private readonly ranges: readonly { readonly range: Range; readonly valueIn: (scenario: RawMap) => number | null }[];
 
-  constructor(original: Plain, plan: Plan) {
+  constructor(original: RawMap, plan: Plan) {
     this.system = plan.system;
     this.margins = (this.system.margins ?? []).flatMap((name) => {
       const least = this.setting(original, name);
@@ -30,7 +30,7 @@ export class Limits {
     this.keep = written.length === 0 ? 0 : Math.min(...written);
     const { nodes, latency } = hunt.parse(original.hunt ?? {});
     const ranges = [
-      { range: nodes, valueIn: (scenario: Plain) => this.sizeOf(scenario) },
+      { range: nodes, valueIn: (scenario: RawMap) => this.sizeOf(scenario) },
       { range: latency, valueIn: meanLatencyOf },
     ];
     // The original may be outside of them, because only `hunt` varies it.
@@ -40,7 +40,7 @@ export class Limits {
   }
 
   /** Whether all margins are at least as large as in the original, and all ranges are respected. */
-  allows(scenario: Plain): boolean {
+  allows(scenario: RawMap): boolean {
     return (
       this.margins.every(({ name, least }) => (this.setting(scenario, name) ?? least) >= least) &&
       this.ranges.every(({ range, valueIn }) => isWithin(range, valueIn(scenario)))
@@ -48,27 +48,27 @@ export class Limits {
   }
 
   /** The number of processes at the start; null if participants decide it. */
-  private sizeOf({ nodes, config }: Plain): number | null {
+  private sizeOf({ nodes, config }: RawMap): number | null {
     if (typeof nodes === 'number') return nodes;
     const [key = ''] = Object.keys(this.system.membership.written?.config([]) ?? {});
-    const members = mapIn(config)[key];
+    const members = asRawMap(config)[key];
     return Array.isArray(members) ? members.length : null;
   }
 
   /** Whether enough members remain after each leave or crash, up to that time. @throws OutOfTime */
   allowsRun(plan: Plan, untilUs: number, hasTime: HasTime): boolean {
     if (this.keep === 0) return true;
-    return churnOf(plan, untilUs, hasTime).strikes.every(({ members, changes }) => {
+    return recordChurn(plan, untilUs, hasTime).events.every(({ members, changes }) => {
       const gone = new Set(changes.flatMap(({ kind, address }) => (kind === 'join' ? [] : [address])));
       const left = members.filter((address) => !gone.has(address)).length;
       return left === members.length || left >= this.keep;
     });
   }
 
-  private setting({ config }: Plain, name: string): number | null {
-    const value = mapIn(config)[name];
+  private setting({ config }: RawMap, name: string): number | null {
+    const value = asRawMap(config)[name];
     if (typeof value === 'number') return value;
-    return countsOf(this.system).get(name)?.usual ?? null;
+    return integerSettings(this.system).get(name)?.usual ?? null;
   }
 }
 
@@ -79,13 +79,13 @@ function isWithin([least, most]: Range, value: number | null): boolean {
 }
 
 /** Null if regions or rounds set all latencies. */
-function meanLatencyOf({ network }: Plain): number | null {
-  const { regions, rounds, latency = DEFAULT_LATENCY } = mapIn(network);
-  return regions === undefined && rounds === undefined ? meanOf(latency) : null;
+function meanLatencyOf({ network }: RawMap): number | null {
+  const { regions, rounds, latency = DEFAULT_LATENCY } = asRawMap(network);
+  return regions === undefined && rounds === undefined ? readMeanUs(latency) : null;
 }
 
 /** The settings of a system that are whole numbers, with minimum and default. */
-export const countsOf = cached((system: System) => {
+export const integerSettings = memoize((system: System) => {
   const schema = z.toJSONSchema(system.settings, { io: 'input', unrepresentable: 'any' }) as {
     readonly properties?: Readonly<Record<string, { type?: string; minimum?: number; default?: unknown }>>;
   };

@@ -3,27 +3,27 @@
 import { leavesOf } from '../collections.ts';
 import type { System } from '../contract/system.ts';
 import type { HasTime } from '../hunt/has-time.ts';
-import { planFromPlain } from '../hunt/trial.ts';
-import { entriesOf, isPlainMap, type Plain, withEntries, withKey } from '../scenario/plain.ts';
-import type { Failing } from './candidate.ts';
-import { fewer } from './smaller.ts';
-import { churnOf, withBeginningWritten, withChurnWritten, withoutStrangers } from './write-out.ts';
+import { planFromRaw } from '../hunt/trial.ts';
+import { entriesOf, isRawMap, type RawMap, withEntries, withKey } from '../scenario/plain.ts';
+import type { FailingScenario } from './candidate.ts';
+import { sublists } from './smaller.ts';
+import { materializeChurn, materializeFrom, recordChurn, withoutUnknownMembers } from './write-out.ts';
 
 /**
  * Writes churn as single faults. First tries short ends of the run, without the churn after the
  * failure, then longer ones, and at last the complete run, which is most likely to fail.
  */
-export function* churnWritten(
-  { scenario, failure }: Failing,
+export function* explicitChurn(
+  { scenario, failure }: FailingScenario,
   systems: ReadonlyMap<string, System>,
   hasTime: HasTime,
-): Generator<Plain> {
-  const churn = churnOf(planFromPlain(scenario, systems), failure.us, hasTime);
-  const { strikes } = churn;
+): Generator<RawMap> {
+  const churn = recordChurn(planFromRaw(scenario, systems), failure.us, hasTime);
+  const { events: strikes } = churn;
   const before = { ...churn, strikes: strikes.filter(({ us }) => us <= failure.sinceUs) };
-  for (const first of latestFirst(before.strikes)) yield* withBeginningWritten(scenario, before, first);
-  if (before.strikes.length < strikes.length) yield* withBeginningWritten(scenario, churn, 0);
-  for (const written of [withChurnWritten(scenario, before), withChurnWritten(scenario, churn)])
+  for (const first of latestFirst(before.strikes)) yield* materializeFrom(scenario, before, first);
+  if (before.strikes.length < strikes.length) yield* materializeFrom(scenario, churn, 0);
+  for (const written of [materializeChurn(scenario, before), materializeChurn(scenario, churn)])
     if (written !== null) yield written;
 }
 
@@ -34,15 +34,15 @@ function* latestFirst(strikes: readonly unknown[]): Generator<number> {
 }
 
 /** Removes members, by halves first, then single ones, with their joins and faults. */
-export function* fewerMembers(scenario: Plain, system: System | undefined): Generator<Plain> {
+export function* fewerMembers(scenario: RawMap, system: System | undefined): Generator<RawMap> {
   const written = system?.membership.written;
-  if (written === undefined || !isPlainMap(scenario.config)) return;
+  if (written === undefined || !isRawMap(scenario.config)) return;
   const [key] = Object.keys(written.config([]));
   const listed = scenario.config[key];
   if (!Array.isArray(listed)) return;
-  const newcomers = entriesOf(scenario, 'faults').flatMap(newcomerIn);
+  const newcomers = entriesOf(scenario, 'faults').flatMap(joinedNames);
   const names = [...new Set([...listed, ...newcomers].map(String))];
-  for (const kept of fewer(names)) {
+  for (const kept of sublists(names)) {
     const gone = new Set(names.filter((name) => !kept.includes(name)));
     const config = { ...scenario.config, [key]: listed.filter((name) => !gone.has(String(name))) };
     yield withoutMembers(withKey(scenario, 'config', config), gone);
@@ -50,30 +50,30 @@ export function* fewerMembers(scenario: Plain, system: System | undefined): Gene
 }
 
 /** Removes faults, by halves first. Without its join, a newcomer's other faults go too. */
-export function* fewerFaults(scenario: Plain): Generator<Plain> {
+export function* fewerFaults(scenario: RawMap): Generator<RawMap> {
   const faults = entriesOf(scenario, 'faults');
-  for (const kept of fewer(faults)) {
-    const gone = new Set(faults.filter((entry) => !kept.includes(entry)).flatMap(newcomerIn));
-    for (const entry of kept) for (const name of newcomerIn(entry)) gone.delete(name);
+  for (const kept of sublists(faults)) {
+    const gone = new Set(faults.filter((entry) => !kept.includes(entry)).flatMap(joinedNames));
+    for (const entry of kept) for (const name of joinedNames(entry)) gone.delete(name);
     const without = withKey(scenario, 'faults', kept);
     yield gone.size === 0 ? without : withoutMembers(without, gone);
   }
 }
 
 /** The name of the process that joins, if the entry has one. */
-function newcomerIn({ join }: Plain): readonly string[] {
-  return isPlainMap(join) ? Object.values(join).slice(0, 1).map(String) : [];
+function joinedNames({ join }: RawMap): readonly string[] {
+  return isRawMap(join) ? Object.values(join).slice(0, 1).map(String) : [];
 }
 
 /** The scenario without the faults and operations that name these members. */
-export function withoutMembers(scenario: Plain, gone: ReadonlySet<string>): Plain {
+export function withoutMembers(scenario: RawMap, gone: ReadonlySet<string>): RawMap {
   return withEntries(scenario, ['faults', 'script'], (entry) => {
-    const kept = withoutStrangers(entry, gone);
+    const kept = withoutUnknownMembers(entry, gone);
     return isAbout(kept, gone) ? null : kept;
   });
 }
 
 /** Whether an entry names one of the removed members. */
-function isAbout({ at: _, ...rest }: Plain, gone: ReadonlySet<string>): boolean {
+function isAbout({ at: _, ...rest }: RawMap, gone: ReadonlySet<string>): boolean {
   return leavesOf(rest).some((value) => gone.has(String(value)));
 }

@@ -6,69 +6,73 @@
 
 import { mapValues } from '../collections.ts';
 import {
-  durationOf,
   durationText,
   entriesOf,
-  isPlainMap,
-  isRated,
-  type Plain,
+  hasRate,
+  isRawMap,
+  type RawMap,
+  readDuration,
   withEntries,
   withKey,
 } from '../scenario/plain.ts';
-import type { Candidate, Failing } from './candidate.ts';
-import { roundedTo } from './smaller.ts';
+import type { Candidate, FailingScenario } from './candidate.ts';
+import { roundTo } from './smaller.ts';
 
 /** Faults and churn end after this many seconds. */
 const WINDOWS_S = [10, 20, 40, 5, 80];
 const NODES = [3, 2, 4, 5];
-const LARGE = 2500;
+const LARGE_RUN_EVENTS = 2500;
 /** How often all sizes are tried, for each unit of patience. */
 const TURNS = 6;
 /** Seeds for one size before the next size is tried. */
 const BLOCK = 50;
 
 /** @param patience with 1, only large runs are replaced. */
-export function* smallRuns({ scenario, failure }: Failing, most: Plain, patience: number): Generator<Candidate> {
+export function* smallRuns(
+  { scenario, failure }: FailingScenario,
+  most: RawMap,
+  patience: number,
+): Generator<Candidate> {
   const lastUs = lastDisturbance(scenario);
-  if (lastUs === null || (patience === 1 && failure.event < LARGE)) return;
-  const durationUs = durationOf(scenario.duration) ?? 0;
+  if (lastUs === null || (patience === 1 && failure.event < LARGE_RUN_EVENTS)) return;
+  const durationUs = readDuration(scenario.duration) ?? 0;
   const quietUs = failure.kind === 'safety' ? 1_000_000 : Math.max(0, durationUs - lastUs) + 1_000_000;
   const windows = WINDOWS_S.map((seconds) => seconds * 1_000_000).filter((us) => us < lastUs * 0.7);
   for (let block = 0; block < TURNS * patience; block++) {
     for (const us of windows) {
-      const small = withKey(scaled(scenario, us, us / lastUs), 'duration', durationText(us + quietUs));
+      const small = withKey(scaleTimes(scenario, us, us / lastUs), 'duration', durationText(us + quietUs));
       const seeds = { from: block * BLOCK + 1, count: BLOCK };
-      for (const nodes of nodesOf(scenario, most))
+      for (const nodes of nodeCountsToTry(scenario, most))
         yield { scenario: nodes === null ? small : { ...small, nodes }, seeds };
     }
   }
 }
 
 /** At most as many nodes as in the original; null if the system decides. */
-function nodesOf(scenario: Plain, { nodes: most }: Plain): readonly (number | null)[] {
+function nodeCountsToTry(scenario: RawMap, { nodes: most }: RawMap): readonly (number | null)[] {
   if (typeof most !== 'number') return [null];
   const now = Number(scenario.nodes ?? most);
   return [now, ...NODES.filter((nodes) => nodes <= most && nodes !== now)];
 }
 
 /** When the last rate ends; null if there are no rates. */
-function lastDisturbance(scenario: Plain): number | null {
-  const rated = [...entriesOf(scenario, 'churn'), ...entriesOf(scenario, 'faults').filter(isRated)];
-  const durationUs = durationOf(scenario.duration);
+function lastDisturbance(scenario: RawMap): number | null {
+  const rated = [...entriesOf(scenario, 'churn'), ...entriesOf(scenario, 'faults').filter(hasRate)];
+  const durationUs = readDuration(scenario.duration);
   if (rated.length === 0 || durationUs === null) return null;
-  return Math.max(...rated.map(({ until }) => durationOf(until) ?? durationUs));
+  return Math.max(...rated.map(({ until }) => readDuration(until) ?? durationUs));
 }
 
 /** Scales all times to a shorter run; rates stay. */
-function scaled(scenario: Plain, untilUs: number, factor: number): Plain {
-  const shorter = (entry: Plain): Plain => {
+function scaleTimes(scenario: RawMap, untilUs: number, factor: number): RawMap {
+  const shorter = (entry: RawMap): RawMap => {
     const times = ['at', 'from', 'until'].flatMap((key) => {
-      const us = durationOf(entry[key]);
-      return us === null ? [] : [[key, durationText(Math.min(untilUs, roundedTo(us * factor, 100_000)))] as const];
+      const us = readDuration(entry[key]);
+      return us === null ? [] : [[key, durationText(Math.min(untilUs, roundTo(us * factor, 100_000)))] as const];
     });
     return { ...entry, ...Object.fromEntries(times) };
   };
-  const part = (value: unknown) => (isPlainMap(value) ? shorter(value) : value);
+  const part = (value: unknown) => (isRawMap(value) ? shorter(value) : value);
   let small = withEntries(scenario, ['churn'], (entry) => ({ until: durationText(untilUs), ...shorter(entry) }));
   small = withEntries(small, ['workload'], (entry) => mapValues(entry, part));
   return withEntries(small, ['faults', 'script'], shorter);

@@ -1,7 +1,7 @@
 /** Shorter lists and smaller numbers to try. */
 
 /** The list without a half, a quarter, … one entry (delta debugging, Zeller and Hildebrandt). */
-export function* fewer<T>(entries: readonly T[]): Generator<readonly T[]> {
+export function* sublists<T>(entries: readonly T[]): Generator<readonly T[]> {
   for (let size = entries.length >> 1; size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2)) {
     for (let start = 0; start < entries.length; start += size) yield entries.toSpliced(start, size);
   }
@@ -14,6 +14,6 @@ export function smallerThan(value: number, least: number): readonly number[] {
   return [...candidates].filter((candidate) => candidate >= least && candidate < value);
 }
 
-export function roundedTo(us: number, unitUs: number): number {
+export function roundTo(us: number, unitUs: number): number {
   return Math.round(us / unitUs) * unitUs;
 }

@@ -8,17 +8,17 @@ import type { System } from '../contract/system.ts';
 import { FAULTS } from '../faults/kinds.ts';
 import type { HasTime } from '../hunt/has-time.ts';
 import { DEFAULT_LATENCY } from '../hunt/swarm.ts';
-import { planFromPlain } from '../hunt/trial.ts';
+import { planFromRaw } from '../hunt/trial.ts';
 import {
-  durationOf,
+  asRawMap,
   durationText,
   entriesOf,
   isDistribution,
-  isPlainMap,
-  mapIn,
-  meanOf,
-  type Plain,
-  probabilityOf,
+  isRawMap,
+  type RawMap,
+  readDuration,
+  readMeanUs,
+  readProbability,
   withEntries,
   withKey,
   withKeys,
@@ -26,24 +26,24 @@ import {
 } from '../scenario/plain.ts';
 import { parseRate } from '../scenario/quantities.ts';
 import { MILLISECOND, MINUTE, SECOND } from '../time.ts';
-import type { Candidate, Failing } from './candidate.ts';
-import { countsOf } from './limits.ts';
-import { churnWritten, fewerFaults, fewerMembers } from './members.ts';
+import type { Candidate, FailingScenario } from './candidate.ts';
+import { integerSettings } from './limits.ts';
+import { explicitChurn, fewerFaults, fewerMembers } from './members.ts';
 import { fewerParticipants, simplerParticipants } from './participants.ts';
 import { smallRuns } from './small-runs.ts';
-import { fewer, roundedTo, smallerThan } from './smaller.ts';
-import { namesAtStart, withOperationsWritten } from './write-out.ts';
+import { roundTo, smallerThan, sublists } from './smaller.ts';
+import { materializeOperations, namesAtStart } from './write-out.ts';
 
 export interface ShrinkStep {
   readonly name: string;
-  candidates(failing: Failing): Iterable<Candidate>;
+  candidates(failing: FailingScenario): Iterable<Candidate>;
 }
 
 /** The context of the steps. */
-export interface ShrinkSetting {
+export interface ShrinkContext {
   readonly systems: ReadonlyMap<string, System>;
   /** The scenario before shrinking. No number may become larger than in it. */
-  readonly original: Plain;
+  readonly original: RawMap;
   /** Multiplies the number of seeds: 1 at first, more when no step helps any more. */
   readonly patience: number;
   /** Some steps play the run to make their candidates. */
@@ -51,12 +51,16 @@ export interface ShrinkSetting {
 }
 
 export function stepsFor(
-  { scenario }: Failing,
-  { systems, original, patience, hasTime }: ShrinkSetting,
+  { scenario }: FailingScenario,
+  { systems, original, patience, hasTime }: ShrinkContext,
 ): readonly ShrinkStep[] {
   const system = systems.get(String(scenario.system));
   /** @param seeds how many other seeds each candidate gets. */
-  const step = (name: string, seeds: number, make: (from: Plain, failing: Failing) => Iterable<Plain>): ShrinkStep => ({
+  const step = (
+    name: string,
+    seeds: number,
+    make: (from: RawMap, failing: FailingScenario) => Iterable<RawMap>,
+  ): ShrinkStep => ({
     name,
     *candidates(failing) {
       for (const scenario of make(failing.scenario, failing)) yield { scenario, seeds: { from: 1, count: seeds } };
@@ -69,25 +73,25 @@ export function stepsFor(
   const without = (key: string) => step(`fewer ${key}`, many, (from) => fewerEntries(from, key));
   return [
     { name: 'a small run', candidates: (failing) => smallRuns(failing, original, patience) },
-    step('shorter', 0, (_, failing) => shorter(failing)),
+    step('shorter', 0, (_, failing) => shorterRuns(failing)),
     step('without whole parts', few, withoutParts),
     step('fewer nodes', few, fewerNodes),
     step('fewer participants', few, fewerParticipants),
     step('smaller numbers', few, (from) => smallerNumbers(from, system)),
     without('churn'),
     without('workload'),
-    step('churn written out', many, (_, failing) => churnWritten(failing, systems, hasTime)),
-    step('operations written out', few, (_, failing) => operationsWritten(failing, systems, hasTime)),
+    step('churn written out', many, (_, failing) => explicitChurn(failing, systems, hasTime)),
+    step('operations written out', few, (_, failing) => explicitOperations(failing, systems, hasTime)),
     step('fewer faults', many, fewerFaults),
     without('script'),
     step('fewer members', many, (from) => fewerMembers(from, system)),
     step('lower rates', few, lowerRates),
-    step('names', few, (from) => named(from, systems)),
+    step('names', few, (from) => namedTargets(from, systems)),
     step('simpler network', many, simplerNetwork),
     step('steadier periods', many, steadierPeriods),
-    step('weaker faults', few, (from) => oneChanged(from, 'faults', weakenings)),
-    step('earlier', few, earlier),
-    step('rounder times', few, rounder),
+    step('weaker faults', few, (from) => varyEachEntry(from, 'faults', weakenings)),
+    step('earlier', few, earlierTimes),
+    step('rounder times', few, rounderTimes),
     step('without settings', few, withoutSettings),
     step('simpler participants', few, (from) => simplerParticipants(from, system?.margins ?? [])),
     step('a simple seed', 0, (from) => [withKey(from, 'seed', '1')]),
@@ -97,15 +101,15 @@ export function stepsFor(
 // --- Less of everything ---
 
 /** Ends the run soon after a violation; for liveness failures, tries shorter durations. */
-function* shorter({ scenario, failure }: Failing): Generator<Plain> {
-  const durationUs = durationOf(scenario.duration) ?? 0;
+function* shorterRuns({ scenario, failure }: FailingScenario): Generator<RawMap> {
+  const durationUs = readDuration(scenario.duration) ?? 0;
   const goals =
     failure.kind === 'safety'
       ? [failure.us + SECOND, failure.us * 1.1 + SECOND]
       : [failure.sinceUs + SECOND, durationUs / 2, durationUs * 0.75, durationUs * 0.9];
   for (const goalUs of goals) {
     const us = Math.ceil(goalUs / SECOND) * SECOND;
-    if (us < durationUs) yield until(scenario, us);
+    if (us < durationUs) yield truncateAt(scenario, us);
   }
 }
 
@@ -113,52 +117,52 @@ function* shorter({ scenario, failure }: Failing): Generator<Plain> {
 const TIMED = ['faults', 'script'];
 
 /** The scenario with an earlier end, without the entries after it. */
-function until(scenario: Plain, us: number): Plain {
+function truncateAt(scenario: RawMap, us: number): RawMap {
   const text = durationText(us);
   // The warm-up may be longer than the run now, and properties do not need it.
   let cut = withKeys(scenario, { measure: undefined, duration: text });
-  cut = withEntries(cut, TIMED, (entry) => ((durationOf(entry.at) ?? 0) < us ? windowed(entry, us) : null));
-  cut = withEntries(cut, ['churn'], (entry) => windowed(entry, us));
+  cut = withEntries(cut, TIMED, (entry) => ((readDuration(entry.at) ?? 0) < us ? clipWindow(entry, us) : null));
+  cut = withEntries(cut, ['churn'], (entry) => clipWindow(entry, us));
   cut = withEntries(cut, ['workload'], (entry) =>
-    mapValues(entry, (load) => (isPlainMap(load) ? windowed(load, us) : load)),
+    mapValues(entry, (load) => (isRawMap(load) ? clipWindow(load, us) : load)),
   );
   const words = (old: unknown) => (old === `stable by ${String(scenario.duration)}` ? `stable by ${text}` : old);
   return withEntries(cut, ['expect'], (entry) => mapValues(entry, words));
 }
 
 /** Removes an `until` after the end of the run. */
-function windowed(entry: Plain, us: number): Plain {
-  const end = durationOf(entry.until);
+function clipWindow(entry: RawMap, us: number): RawMap {
+  const end = readDuration(entry.until);
   return end !== null && end >= us ? withKey(entry, 'until', undefined) : entry;
 }
 
-function* withoutParts(scenario: Plain): Generator<Plain> {
+function* withoutParts(scenario: RawMap): Generator<RawMap> {
   for (const key of PARTS) if (scenario[key] !== undefined) yield withKey(scenario, key, undefined);
 }
 
 const PARTS = ['churn', 'faults', 'workload', 'script', 'network', 'title', 'sample', 'measure', 'check'];
 
-function* fewerNodes(scenario: Plain): Generator<Plain> {
+function* fewerNodes(scenario: RawMap): Generator<RawMap> {
   if (typeof scenario.nodes !== 'number') return;
   for (const nodes of smallerThan(scenario.nodes, 1)) yield withKey(scenario, 'nodes', nodes);
 }
 
 /** Reduces the settings that are whole numbers, including defaults. */
-function* smallerNumbers(scenario: Plain, system: System | undefined): Generator<Plain> {
-  const config = mapIn(scenario.config);
-  for (const [name, { least, usual }] of system === undefined ? [] : countsOf(system)) {
+function* smallerNumbers(scenario: RawMap, system: System | undefined): Generator<RawMap> {
+  const config = asRawMap(scenario.config);
+  for (const [name, { least, usual }] of system === undefined ? [] : integerSettings(system)) {
     const now = typeof config[name] === 'number' ? config[name] : usual;
     if (now === null) continue;
     for (const value of smallerThan(now, least)) yield withPath(scenario, ['config', name], value);
   }
 }
 
-function* fewerEntries(scenario: Plain, key: string): Generator<Plain> {
-  for (const kept of fewer(entriesOf(scenario, key))) yield withKey(scenario, key, kept);
+function* fewerEntries(scenario: RawMap, key: string): Generator<RawMap> {
+  for (const kept of sublists(entriesOf(scenario, key))) yield withKey(scenario, key, kept);
 }
 
 /** Scenarios with one changed entry of a list: each entry in turn, with each of its variations. */
-function* oneChanged(scenario: Plain, key: string, ways: (entry: Plain) => Iterable<Plain>): Generator<Plain> {
+function* varyEachEntry(scenario: RawMap, key: string, ways: (entry: RawMap) => Iterable<RawMap>): Generator<RawMap> {
   const entries = entriesOf(scenario, key);
   for (const [index, entry] of entries.entries())
     for (const other of ways(entry)) yield withKey(scenario, key, entries.toSpliced(index, 1, other));
@@ -166,16 +170,16 @@ function* oneChanged(scenario: Plain, key: string, ways: (entry: Plain) => Itera
 
 // --- Single events in place of rates ---
 
-function* operationsWritten(
-  { scenario, failure }: Failing,
+function* explicitOperations(
+  { scenario, failure }: FailingScenario,
   systems: ReadonlyMap<string, System>,
   hasTime: HasTime,
-): Generator<Plain> {
-  const plan = planFromPlain(scenario, systems);
+): Generator<RawMap> {
+  const plan = planFromRaw(scenario, systems);
   const names = new Set(entriesOf(scenario, 'workload').flatMap((entry) => Object.keys(entry)));
   const before = entriesOf(scenario, 'script').length;
   for (const only of names.size === 1 ? [null] : [null, ...names]) {
-    const written = withOperationsWritten(scenario, plan, failure.us, only, hasTime);
+    const written = materializeOperations(scenario, plan, failure.us, only, hasTime);
     if (written === null) continue;
     const script = entriesOf(written, 'script');
     // The last operations are most likely to matter.
@@ -187,96 +191,96 @@ function* operationsWritten(
 
 const FEW = [1, 2, 3, 4, 6, 10, 20, 40];
 
-function lowerRates(scenario: Plain): Iterable<Plain> {
-  return oneChanged(scenario, 'workload', (entry) => {
+function lowerRates(scenario: RawMap): Iterable<RawMap> {
+  return varyEachEntry(scenario, 'workload', (entry) => {
     const [name] = Object.keys(entry);
     const load = entry[name];
-    const perSecond = isPlainMap(load) && typeof load.rate === 'string' ? parseRate(load.rate) : null;
-    if (perSecond === null || !isPlainMap(load)) return [];
+    const perSecond = isRawMap(load) && typeof load.rate === 'string' ? parseRate(load.rate) : null;
+    if (perSecond === null || !isRawMap(load)) return [];
     const lower = (factor: number) => `${Number((perSecond * factor).toPrecision(2))}/s`;
-    return [0.1, 0.5].map((factor): Plain => ({ [name]: { ...load, rate: lower(factor) } }));
+    return [0.1, 0.5].map((factor): RawMap => ({ [name]: { ...load, rate: lower(factor) } }));
   });
 }
 
-const MOST_NAMES = 24;
+const MAX_NAMES = 24;
 
 /** Replaces `any` with names, so that a reader knows the process. */
-function named(scenario: Plain, systems: ReadonlyMap<string, System>): Iterable<Plain> {
-  const names = namesAtStart(planFromPlain(scenario, systems)).slice(0, MOST_NAMES);
-  return oneChanged(scenario, 'faults', (entry) =>
+function namedTargets(scenario: RawMap, systems: ReadonlyMap<string, System>): Iterable<RawMap> {
+  const names = namesAtStart(planFromRaw(scenario, systems)).slice(0, MAX_NAMES);
+  return varyEachEntry(scenario, 'faults', (entry) =>
     names.map((name) => withName(entry, name)).filter((other) => other !== null),
   );
 }
 
-function withName(entry: Plain, name: string): Plain | null {
+function withName(entry: RawMap, name: string): RawMap | null {
   for (const [key, value] of Object.entries(entry)) {
-    if (isMany(value)) return { ...entry, [key]: name };
-    if (isPlainMap(value) && isMany(value.nodes)) return { ...entry, [key]: { ...value, nodes: name } };
+    if (isAnyOne(value)) return { ...entry, [key]: name };
+    if (isRawMap(value) && isAnyOne(value.nodes)) return { ...entry, [key]: { ...value, nodes: name } };
   }
   return null;
 }
 
-function isMany(selector: unknown): boolean {
+function isAnyOne(selector: unknown): boolean {
   return selector === 'any' || selector === 'any 1';
 }
 
 // --- Simpler ---
 
-function* simplerNetwork(scenario: Plain): Generator<Plain> {
+function* simplerNetwork(scenario: RawMap): Generator<RawMap> {
   const { network } = scenario;
-  if (!isPlainMap(network)) return;
+  if (!isRawMap(network)) return;
   // A slower network may break assumptions of the protocol and cause another failure.
-  const meanUs = meanOf(network.latency ?? DEFAULT_LATENCY);
+  const meanUs = readMeanUs(network.latency ?? DEFAULT_LATENCY);
   for (const key of Object.keys(network)) {
     const isFaster = key !== 'latency' || meanUs >= 50 * MILLISECOND;
-    if (isFaster) yield withKey(scenario, 'network', emptied(withKey(network, key, undefined)));
+    if (isFaster) yield withKey(scenario, 'network', undefinedIfEmpty(withKey(network, key, undefined)));
   }
   if (network.latency !== undefined) {
     for (const latency of ['50ms', '20ms', '10ms', '100ms', '1s', durationText(meanUs)]) {
-      const us = durationOf(latency) ?? 0;
+      const us = readDuration(latency) ?? 0;
       if (network.latency !== latency && us <= meanUs) yield withPath(scenario, ['network', 'latency'], latency);
     }
   }
   for (const key of ['loss', 'duplicate'] as const) {
-    const now = probabilityOf(network[key]);
+    const now = readProbability(network[key]);
     if (now > 0) yield withPath(scenario, ['network', key], Number((now / 2).toPrecision(1)));
   }
 }
 
 /** Replaces random periods with their mean. */
-function* steadierPeriods(scenario: Plain): Generator<Plain> {
-  const config = mapIn(scenario.config);
+function* steadierPeriods(scenario: RawMap): Generator<RawMap> {
+  const config = asRawMap(scenario.config);
   const drawn = Object.entries(config).filter(([, value]) => isDistribution(value));
   if (drawn.length === 0) return;
-  const steady = ([name, value]: readonly [string, unknown]) => [name, durationText(meanOf(value))] as const;
+  const steady = ([name, value]: readonly [string, unknown]) => [name, durationText(readMeanUs(value))] as const;
   yield withKey(scenario, 'config', { ...config, ...Object.fromEntries(drawn.map(steady)) });
   for (const entry of drawn) yield withKey(scenario, 'config', { ...config, ...Object.fromEntries([steady(entry)]) });
 }
 
-function emptied(map: Plain): Plain | undefined {
+function undefinedIfEmpty(map: RawMap): RawMap | undefined {
   return Object.keys(map).length === 0 ? undefined : map;
 }
 
-function* weakenings(entry: Plain): Generator<Plain> {
+function* weakenings(entry: RawMap): Generator<RawMap> {
   for (const [key, value] of Object.entries(entry)) {
     // Under other keys, a number is a name or an address.
     if (key === 'join' && typeof value === 'number')
       for (const fewer of smallerThan(value, 1)) yield { ...entry, [key]: fewer };
     const many = typeof value === 'string' ? /^any (\d+)$/.exec(value) : null;
     if (many !== null) for (const fewer of smallerThan(Number(many[1]), 1)) yield { ...entry, [key]: `any ${fewer}` };
-    if (!isPlainMap(value)) continue;
+    if (!isRawMap(value)) continue;
     const keys = Object.keys(value);
     if (keys.every((part) => part === 'nodes')) yield { ...entry, [key]: value.nodes };
     for (const part of keys) {
       // The first key of a join names the process.
       const isKept = KEPT_PARTS.has(part) || FAULTS[key]?.keeps?.includes(part) || (key === 'join' && part === keys[0]);
       if (!isKept) yield { ...entry, [key]: withKey(value, part, undefined) };
-      if (part === 'latency' && isPlainMap(value[part])) {
+      if (part === 'latency' && isRawMap(value[part])) {
         for (const latency of ['2s', '1s', '500ms', '200ms', '100ms']) yield { ...entry, [key]: { ...value, latency } };
       }
-      const us = durationOf(value[part]);
+      const us = readDuration(value[part]);
       if (us !== null)
-        for (const shorterUs of rounds(us / 2))
+        for (const shorterUs of roundings(us / 2))
           yield { ...entry, [key]: { ...value, [part]: durationText(shorterUs) } };
       if (part === 'nodes')
         for (const inner of weakenings({ nodes: value.nodes })) yield { ...entry, [key]: { ...value, ...inner } };
@@ -290,61 +294,61 @@ const KEPT_PARTS = new Set(['nodes', 'for', 'restart', 'guard']);
 // --- Times ---
 
 /** Moves faults and operations to earlier times. */
-function* earlier(scenario: Plain): Generator<Plain> {
-  const timed = TIMED.flatMap((key) => entriesOf(scenario, key)).flatMap(({ at }) => durationOf(at) ?? []);
+function* earlierTimes(scenario: RawMap): Generator<RawMap> {
+  const timed = TIMED.flatMap((key) => entriesOf(scenario, key)).flatMap(({ at }) => readDuration(at) ?? []);
   if (timed.length === 0) return;
   const first = Math.min(...timed);
   const last = Math.max(...timed);
   for (const shift of [first - SECOND, first / 2])
-    if (shift >= SECOND / 10) yield timesMapped(scenario, (us) => us - shift);
-  for (const factor of [0.1, 0.5]) if (last > SECOND) yield timesMapped(scenario, (us) => us * factor);
+    if (shift >= SECOND / 10) yield mapTimes(scenario, (us) => us - shift);
+  for (const factor of [0.1, 0.5]) if (last > SECOND) yield mapTimes(scenario, (us) => us * factor);
   // Moves each entry, and all after it, closer to the one before.
   const sorted = [...new Set(timed)].sort((a, b) => a - b);
   for (const [index, us] of sorted.entries()) {
     const before = index === 0 ? 0 : sorted[index - 1];
     const gap = us - before;
-    if (gap > SECOND) yield timesMapped(scenario, (each) => (each >= us ? each - Math.floor(gap / 2) : each));
+    if (gap > SECOND) yield mapTimes(scenario, (each) => (each >= us ? each - Math.floor(gap / 2) : each));
   }
 }
 
-function* rounder(scenario: Plain): Generator<Plain> {
+function* rounderTimes(scenario: RawMap): Generator<RawMap> {
   for (const unit of [MINUTE, 10 * SECOND, SECOND, 100 * MILLISECOND, MILLISECOND]) {
-    yield timesMapped(scenario, (us) => roundedTo(us, unit));
+    yield mapTimes(scenario, (us) => roundTo(us, unit));
   }
-  const near = (entry: Plain) => {
-    const us = durationOf(entry.at) ?? 0;
+  const near = (entry: RawMap) => {
+    const us = readDuration(entry.at) ?? 0;
     const times = [10 * SECOND, SECOND, 100 * MILLISECOND, 10 * MILLISECOND, MILLISECOND].map((unit) =>
-      roundedTo(us, unit),
+      roundTo(us, unit),
     );
     return times.filter((time) => time !== us).map((time) => ({ ...entry, at: durationText(time) }));
   };
-  for (const key of TIMED) yield* oneChanged(scenario, key, near);
-  const durationUs = durationOf(scenario.duration) ?? 0;
-  for (const unit of [MINUTE, 10 * SECOND, SECOND]) yield until(scenario, Math.ceil(durationUs / unit) * unit);
+  for (const key of TIMED) yield* varyEachEntry(scenario, key, near);
+  const durationUs = readDuration(scenario.duration) ?? 0;
+  for (const unit of [MINUTE, 10 * SECOND, SECOND]) yield truncateAt(scenario, Math.ceil(durationUs / unit) * unit);
 }
 
 /** Changes all times of faults and script; times above one second become whole milliseconds. */
-function timesMapped(scenario: Plain, map: (us: number) => number): Plain {
+function mapTimes(scenario: RawMap, map: (us: number) => number): RawMap {
   return withEntries(scenario, TIMED, (entry) => {
-    const us = durationOf(entry.at);
+    const us = readDuration(entry.at);
     if (us === null) return entry;
     const goal = map(us);
-    return { ...entry, at: durationText(goal < SECOND ? goal : roundedTo(goal, MILLISECOND)) };
+    return { ...entry, at: durationText(goal < SECOND ? goal : roundTo(goal, MILLISECOND)) };
   });
 }
 
-function rounds(us: number): readonly number[] {
-  return [MINUTE, 10 * SECOND, SECOND, 100 * MILLISECOND].map((unit) => roundedTo(us, unit)).filter((each) => each > 0);
+function roundings(us: number): readonly number[] {
+  return [MINUTE, 10 * SECOND, SECOND, 100 * MILLISECOND].map((unit) => roundTo(us, unit)).filter((each) => each > 0);
 }
 
-function* withoutSettings(scenario: Plain): Generator<Plain> {
+function* withoutSettings(scenario: RawMap): Generator<RawMap> {
   for (const key of ['config', 'traits'] as const) {
     const map = scenario[key];
-    if (!isPlainMap(map)) continue;
+    if (!isRawMap(map)) continue;
     for (const name of Object.keys(map)) {
       // Periods and time-outs depend on each other and on the network.
-      const isTiming = durationOf(map[name]) !== null || isPlainMap(map[name]);
-      if (!isTiming) yield withKey(scenario, key, emptied(withKey(map, name, undefined)));
+      const isTiming = readDuration(map[name]) !== null || isRawMap(map[name]);
+      if (!isTiming) yield withKey(scenario, key, undefinedIfEmpty(withKey(map, name, undefined)));
     }
   }
 }

@@ -15,13 +15,13 @@ import { FAULTS } from '../faults/kinds.ts';
 import { checkTime, type HasTime, runWithin } from '../hunt/has-time.ts';
 import type { Random } from '../random/random.ts';
 import {
-  durationOf,
+  asRawMap,
   durationText,
   entriesOf,
-  isPlainMap,
-  isRated,
-  mapIn,
-  type Plain,
+  hasRate,
+  isRawMap,
+  type RawMap,
+  readDuration,
   withKeys,
 } from '../scenario/plain.ts';
 import type { Plan } from '../scenario/plan.ts';
@@ -33,63 +33,63 @@ import { type Fact, type RunStep, type StepReader, StepRecorder } from '../steps
  * @returns null if there is no such workload, or a script cannot request one of the operations.
  * @throws OutOfTime
  */
-export function withOperationsWritten(
-  scenario: Plain,
+export function materializeOperations(
+  scenario: RawMap,
   plan: Plan,
   untilUs: number,
   only: string | null,
   hasTime: HasTime,
-): Plain | null {
+): RawMap | null {
   const isMeant = (name: string) => only === null || name === only;
   const workload = entriesOf(scenario, 'workload');
   const kept = workload.filter((entry) => !Object.keys(entry).some(isMeant));
   if (kept.length === workload.length) return null;
   const simulation = new Simulation(plan, { keepFirst: Infinity });
   runWithin(simulation, untilUs, Infinity, hasTime);
-  const script: Plain[] = [];
+  const script: RawMap[] = [];
   for (const { operation, issuer, startUs, scripted } of simulation.history) {
     if (!isMeant(operation.kind) || scripted) continue;
     const at = durationText(startUs);
-    const args = argumentsOf(operation, issuer, simulation);
+    const args = inferArguments(operation, issuer, simulation);
     if (args === null) return null;
     script.push({ at, [operation.kind]: { node: simulation.world.process(issuer).name, ...args } });
   }
   return withKeys(scenario, { workload: kept, script: [...entriesOf(scenario, 'script'), ...script].sort(byTime) });
 }
 
-function byTime(a: Plain, b: Plain): number {
-  return (durationOf(a.at) ?? 0) - (durationOf(b.at) ?? 0);
+function byTime(a: RawMap, b: RawMap): number {
+  return (readDuration(a.at) ?? 0) - (readDuration(b.at) ?? 0);
 }
 
 /** The arguments with which a script requests exactly this operation; null if there are none. */
-function argumentsOf(operation: Kinded, issuer: Address, simulation: Simulation): Plain | null {
+function inferArguments(operation: Kinded, issuer: Address, simulation: Simulation): RawMap | null {
   const { system } = simulation.plan;
   const spec = system.operations[operation.kind];
   if (spec === undefined || spec.step === true) return null;
-  const draw = { world: simulation.world, judged: simulation.judged, issuer, ...NO_CHANCE };
-  const asksForIt = (args: Plain) => {
+  const draw = { world: simulation.world, judged: simulation.judged, issuer, ...NO_DRAWS };
+  const asksForIt = (args: RawMap) => {
     try {
       return JSON.stringify(spec.make(args, draw)) === JSON.stringify(operation);
     } catch {
       return false;
     }
   };
-  return guesses(operation, Object.keys(spec.arguments.shape)).find(asksForIt) ?? null;
+  return candidateArguments(operation, Object.keys(spec.arguments.shape)).find(asksForIt) ?? null;
 }
 
 /** Possible arguments: fields with the same name, or any text of the operation. */
-function guesses(operation: Kinded, known: readonly string[]): readonly Plain[] {
+function candidateArguments(operation: Kinded, known: readonly string[]): readonly RawMap[] {
   const own = Object.entries(operation).filter(([key, value]) => known.includes(key) && value !== null);
   const texts = leavesOf(operation).filter((value) => typeof value === 'string');
   return [Object.fromEntries(own), ...known.flatMap((key) => texts.map((text) => ({ [key]: text })))];
 }
 
-function noChance(): never {
+function refuseDraw(): never {
   throw new RangeError('the arguments leave something to chance');
 }
 
 /** Throws if the arguments do not determine the operation completely. */
-const NO_CHANCE = { index: noChance, random: new Proxy({} as Random, { get: noChance }) };
+const NO_DRAWS = { index: refuseDraw, random: new Proxy({} as Random, { get: refuseDraw }) };
 
 /** The names of all processes at time 0. */
 export function namesAtStart(plan: Plan): readonly string[] {
@@ -106,31 +106,31 @@ interface Change {
 }
 
 /** An event of the environment that changed the membership. */
-interface Strike {
+interface MembershipEvent {
   readonly us: number;
   /** False for a fault with a fixed time in the scenario. */
   readonly byRate: boolean;
   /** The members before the event, in order of address. */
   readonly members: readonly Address[];
   /** Live processes that were not members yet. */
-  readonly coming: readonly Address[];
+  readonly joining: readonly Address[];
   readonly changes: readonly Change[];
 }
 
-export interface WrittenChurn {
-  readonly strikes: readonly Strike[];
+export interface RecordedChurn {
+  readonly events: readonly MembershipEvent[];
   readonly simulation: Simulation;
   /** Whether the churn respects the failure guard; then the single faults do too. */
   readonly guarded: boolean;
 }
 
 /** The joins, leaves and crashes of a run up to that time. @throws OutOfTime */
-export function churnOf(plan: Plan, untilUs: number, hasTime: HasTime): WrittenChurn {
-  const strikes: Strike[] = [];
-  let before = null as ({ readonly step: RunStep } & ReturnType<typeof membersOf>) | null;
+export function recordChurn(plan: Plan, untilUs: number, hasTime: HasTime): RecordedChurn {
+  const strikes: MembershipEvent[] = [];
+  let before = null as ({ readonly step: RunStep } & ReturnType<typeof currentMembers>) | null;
   const read: StepReader['read'] = (fact, step, run) => {
     if (step === null || fact.what !== 'event') return;
-    if (BY_RATE.has(fact.event.kind) || fact.event.kind === 'action') before = { step, ...membersOf(run) };
+    if (BY_RATE.has(fact.event.kind) || fact.event.kind === 'action') before = { step, ...currentMembers(run) };
   };
   const simulation = new Simulation(plan, { observer: new StepRecorder({ read }) });
   while (simulation.nextEventUs <= untilUs && simulation.step()) {
@@ -138,14 +138,14 @@ export function churnOf(plan: Plan, untilUs: number, hasTime: HasTime): WrittenC
     if (before === null) continue;
     const { step, members, coming, size } = before;
     const byRate = BY_RATE.has(step.event.kind);
-    const changes = step.facts.flatMap((fact) => changeIn(fact, size, byRate) ?? []);
-    if (changes.length > 0) strikes.push({ us: simulation.nowUs, byRate, members, coming, changes });
+    const changes = step.facts.flatMap((fact) => toChange(fact, size, byRate) ?? []);
+    if (changes.length > 0) strikes.push({ us: simulation.nowUs, byRate, members, joining: coming, changes });
     before = null;
   }
-  return { strikes, simulation, guarded: plan.churn.some(({ guard }) => guard) };
+  return { events: strikes, simulation, guarded: plan.churn.some(({ guard }) => guard) };
 }
 
-function membersOf({ plan, world }: Simulation) {
+function currentMembers({ plan, world }: Simulation) {
   const { churns, hasJoined } = plan.system.membership;
   const isMember = (address: Address) => [churns, hasJoined].every((is) => is?.(world.process(address)) ?? true);
   const live = indices(world.size).filter((address) => world.alive(address));
@@ -153,7 +153,7 @@ function membersOf({ plan, world }: Simulation) {
 }
 
 /** @param size the number of processes before the step. */
-function changeIn(fact: Fact, size: number, byRate: boolean): Change | null {
+function toChange(fact: Fact, size: number, byRate: boolean): Change | null {
   if (fact.what === 'input' && fact.input.kind === 'leave') return { kind: 'leave', address: fact.process };
   if (fact.what === 'stopped' && fact.status === 'down') return { kind: 'crash', address: fact.process };
   if (fact.what !== 'event' || fact.event.kind !== 'start') return null;
@@ -162,25 +162,25 @@ function changeIn(fact: Fact, size: number, byRate: boolean): Change | null {
 }
 
 /** Replaces churn and fault rates with single faults; null if there are none. */
-export function withChurnWritten(scenario: Plain, churn: WrittenChurn): Plain | null {
-  if (entriesOf(scenario, 'churn').length === 0 && !entriesOf(scenario, 'faults').some(isRated)) return null;
+export function materializeChurn(scenario: RawMap, churn: RecordedChurn): RawMap | null {
+  if (entriesOf(scenario, 'churn').length === 0 && !entriesOf(scenario, 'faults').some(hasRate)) return null;
   const { world } = churn.simulation;
-  const faults = churn.strikes.flatMap((strike) => {
+  const faults = churn.events.flatMap((strike) => {
     if (!strike.byRate) return [];
     const at = durationText(strike.us);
     const joins = strike.changes.filter(({ kind }) => kind === 'join').length;
     return [
       ...strike.changes
         .filter(({ kind }) => kind !== 'join')
-        .map((change) => struck(at, change, world.process(change.address).name, churn)),
+        .map((change) => faultEntry(at, change, world.process(change.address).name, churn)),
       ...(joins === 0 ? [] : [{ at, join: joins }]),
     ];
   });
-  const kept = entriesOf(scenario, 'faults').filter((entry) => !isRated(entry));
+  const kept = entriesOf(scenario, 'faults').filter((entry) => !hasRate(entry));
   return withKeys(scenario, { churn: undefined, faults: [...kept, ...faults] });
 }
 
-function struck(at: string, { kind }: Change, name: unknown, { guarded }: WrittenChurn): Plain {
+function faultEntry(at: string, { kind }: Change, name: unknown, { guarded }: RecordedChurn): RawMap {
   return { at, [kind]: guarded && kind !== 'restart' ? { nodes: name, guard: true } : name };
 }
 
@@ -188,12 +188,12 @@ function struck(at: string, { kind }: Change, name: unknown, { guarded }: Writte
  * The scenario from that strike on, beginning with the members of that time. None if the system
  * cannot name its members, if there were none, or if processes restart later.
  */
-export function* withBeginningWritten(scenario: Plain, churn: WrittenChurn, first: number): Generator<Plain> {
-  const { strikes, simulation } = churn;
+export function* materializeFrom(scenario: RawMap, churn: RecordedChurn, first: number): Generator<RawMap> {
+  const { events: strikes, simulation } = churn;
   const { plan, world } = simulation;
   const { written } = plan.system.membership;
-  const { us: fromUs, members, coming } = strikes[first];
-  if (written === undefined || members.length === 0 || comeBack(scenario)) return;
+  const { us: fromUs, members, joining: coming } = strikes[first];
+  if (written === undefined || members.length === 0 || mayRestart(scenario)) return;
   const nameOf = (address: Address) => writtenName(written, churn, address);
   const later = strikes.slice(first);
   const newcomers = later.flatMap(({ changes }) => changes.filter(({ kind }) => kind === 'join'));
@@ -203,27 +203,27 @@ export function* withBeginningWritten(scenario: Plain, churn: WrittenChurn, firs
       .filter((address) => !known.has(address))
       .map((address) => String(nameOf(address))),
   );
-  const joins = (at: string, address: Address): Plain =>
-    withoutStrangers({ at, join: written.join(world.process(address)) }, strangers);
+  const joins = (at: string, address: Address): RawMap =>
+    withoutUnknownMembers({ at, join: written.join(world.process(address)) }, strangers);
   const faults = later.flatMap((strike) => {
     const at = durationText(strike.us - fromUs);
     return strike.changes.map((change) =>
-      change.kind === 'join' ? joins(at, change.address) : struck(at, change, nameOf(change.address), churn),
+      change.kind === 'join' ? joins(at, change.address) : faultEntry(at, change, nameOf(change.address), churn),
     );
   });
   const names = new Map(indices(world.size).map((address) => [world.process(address).name, nameOf(address)]));
   const kept = (key: string) =>
     entriesOf(scenario, key).flatMap((entry) => {
-      const atUs = durationOf(entry.at);
-      if (isWritten(entry) || atUs === null || atUs < fromUs) return [];
-      return [{ ...(renamed(entry, names) as Plain), at: durationText(atUs - fromUs) }];
+      const atUs = readDuration(entry.at);
+      if (isMaterialized(entry) || atUs === null || atUs < fromUs) return [];
+      return [{ ...(renameMembers(entry, names) as RawMap), at: durationText(atUs - fromUs) }];
     });
   const settings = written.config(members.map((address) => world.process(address)));
   yield withKeys(scenario, {
     churn: undefined,
     nodes: undefined,
     measure: undefined,
-    config: { ...mapIn(scenario.config), ...settings },
+    config: { ...asRawMap(scenario.config), ...settings },
     faults: [...kept('faults'), ...coming.map((address) => joins('0s', address)), ...faults],
     script: kept('script'),
     duration: durationText(plan.durationUs - fromUs),
@@ -231,24 +231,24 @@ export function* withBeginningWritten(scenario: Plain, churn: WrittenChurn, firs
 }
 
 /** Whether processes may restart. */
-function comeBack(scenario: Plain): boolean {
-  const restarts = (entry: Plain) =>
+function mayRestart(scenario: RawMap): boolean {
+  const restarts = (entry: RawMap) =>
     Object.entries(entry).some(
       ([kind, value]) =>
-        kind === 'scale' || FAULTS[kind]?.members === 'return' || (isPlainMap(value) && value.restart !== undefined),
+        kind === 'scale' || FAULTS[kind]?.members === 'return' || (isRawMap(value) && value.restart !== undefined),
     );
   return entriesOf(scenario, 'supervise').length > 0 || entriesOf(scenario, 'faults').some(restarts);
 }
 
 /** Whether the strikes include the effects of this entry. */
-function isWritten(entry: Plain): boolean {
-  return isRated(entry) || Object.keys(entry).some((kind) => kind === 'join' || FAULTS[kind]?.members === 'go');
+function isMaterialized(entry: RawMap): boolean {
+  return hasRate(entry) || Object.keys(entry).some((kind) => kind === 'join' || FAULTS[kind]?.members === 'go');
 }
 
 /** Removes unknown members from the arguments of a join, so that it can use any other member. */
-export function withoutStrangers(entry: Plain, strangers: ReadonlySet<string>): Plain {
+export function withoutUnknownMembers(entry: RawMap, strangers: ReadonlySet<string>): RawMap {
   const { join } = entry;
-  if (!isPlainMap(join)) return entry;
+  if (!isRawMap(join)) return entry;
   const known = Object.entries(join).flatMap(([key, value], place) => {
     if (place === 0) return [[key, value] as const];
     const left = (Array.isArray(value) ? value : [value]).filter((name) => !strangers.has(String(name)));
@@ -258,13 +258,13 @@ export function withoutStrangers(entry: Plain, strangers: ReadonlySet<string>): 
 }
 
 /** A member's name as the scenario writes it: numbers without quotes. */
-function writtenName(written: WrittenMembership<never>, { simulation }: WrittenChurn, address: Address): unknown {
+function writtenName(written: WrittenMembership<never>, { simulation }: RecordedChurn, address: Address): unknown {
   const name = written.name(simulation.world.process(address) as never);
   return /^(0|[1-9]\d{0,9})$/.test(name) ? Number(name) : name;
 }
 
-function renamed(value: unknown, names: ReadonlyMap<string, unknown>): unknown {
+function renameMembers(value: unknown, names: ReadonlyMap<string, unknown>): unknown {
   if (typeof value === 'string') return names.get(value) ?? value;
-  if (Array.isArray(value)) return value.map((each) => renamed(each, names));
-  return isPlainMap(value) ? mapValues(value, (each) => renamed(each, names)) : value;
+  if (Array.isArray(value)) return value.map((each) => renameMembers(each, names));
+  return isRawMap(value) ? mapValues(value, (each) => renameMembers(each, names)) : value;
 }

@@ -6,7 +6,7 @@ import type { Effect } from '../contract/effect.ts';
 import type { Input } from '../contract/input.ts';
 import type { Address, ProtocolTypes } from '../contract/protocol-types.ts';
 import type { OperationRecord } from '../contract/world.ts';
-import type { Breakdown } from '../engine/breakdown.ts';
+import type { ContractViolation } from '../engine/breakdown.ts';
 import type { ObservedDrop, ObservedEvent, Observer } from '../engine/observer.ts';
 import type { Simulation } from '../engine/simulation.ts';
 
@@ -30,7 +30,7 @@ export type Fact =
   | Action<'fault'>
   | Action<'script'>
   | { readonly what: 'property'; readonly name: string; readonly holds: boolean; readonly message: string | null }
-  | { readonly what: 'breakdown'; readonly breakdown: Breakdown };
+  | { readonly what: 'breakdown'; readonly breakdown: ContractViolation };
 
 type Action<What> = { readonly what: What; readonly label: string; readonly changed: number; readonly lasts: boolean };
 
@@ -79,7 +79,7 @@ export class StepRecorder implements Observer {
     this.add({ what: isFault ? 'fault' : 'script', label, changed, lasts });
   property = (name: string, holds: boolean, message: string | null) =>
     this.add({ what: 'property', name, holds, message });
-  brokeDown = (breakdown: Breakdown) => this.add({ what: 'breakdown', breakdown });
+  brokeDown = (breakdown: ContractViolation) => this.add({ what: 'breakdown', breakdown });
 
   private add(fact: Fact): void {
     this.step?.facts.push(fact);

@@ -3,7 +3,7 @@
 import type { Input } from '../contract/input.ts';
 import { messageText, type NameOf, plainText } from '../contract/messages.ts';
 import type { Address, Kinded, ProtocolTypes } from '../contract/protocol-types.ts';
-import type { Answer, System } from '../contract/system.ts';
+import type { ResponseText, System } from '../contract/system.ts';
 import type { OperationRecord, World } from '../contract/world.ts';
 import type { ObservedEvent } from '../engine/observer.ts';
 import type { Simulation } from '../engine/simulation.ts';
@@ -47,10 +47,10 @@ export function valueText(what: Described, value: Kinded, context: TextContext):
 }
 
 /** The answer to an operation in full. */
-export function answerOf(
+export function describeResponse(
   { operation, outcome }: Pick<OperationRecord, 'operation' | 'outcome'>,
   simulation: Pick<Simulation, 'plan' | 'world'>,
-): Answer {
+): ResponseText {
   const context = textContextOf(simulation);
   const { config } = simulation.plan;
   const asked = { operation, config, nameOf: (address: Address) => nameOf(address, context) };
@@ -74,7 +74,7 @@ export function factText(fact: Fact, context: TextContext): string {
     }
     case 'drop': {
       const { from, to, message, reason } = fact.drop;
-      return `${messageLine('datagram', from, to, message, context)}, ${LOSSES[reason]}`;
+      return `${messageLine('datagram', from, to, message, context)}, ${DROP_TEXTS[reason]}`;
     }
     case 'began':
     case 'ended': {
@@ -149,7 +149,7 @@ export function messageLine(
   return `${nameOf(from, context)} ${VERBS[kind]} ${nameOf(to, context)}: ${valueText('message', message, context)}`;
 }
 
-export const LOSSES: Readonly<Record<string, string>> = {
+export const DROP_TEXTS: Readonly<Record<string, string>> = {
   lost: 'lost on the way',
   cut: 'cut off',
   nat: 'stopped by the NAT of the receiver',

@@ -10,7 +10,7 @@ export interface Cell {
   readonly levels: readonly Level[];
 }
 
-export function cellsOf(factors: readonly Factor[], design: Design): readonly Cell[] {
+export function designCells(factors: readonly Factor[], design: Design): readonly Cell[] {
   if (design.kind === 'grid' || factors.length === 0) {
     return factors.reduce<readonly Cell[]>(
       (cells, factor) => cells.flatMap(({ levels }) => factor.levels.map((level) => ({ levels: [...levels, level] }))),

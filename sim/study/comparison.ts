@@ -1,17 +1,17 @@
 /** The figures of a study beside the published ones. */
-import type { Published } from './published.ts';
+import type { PublishedValue } from './published.ts';
 import type { CellResult, Results } from './results.ts';
 
 export interface Comparison {
   readonly result: CellResult;
   /** An index. */
   readonly measure: number;
-  readonly published: Published;
+  readonly published: PublishedValue;
   /** Null if the study does not say what counts as the same. */
   readonly isSame: boolean | null;
 }
 
-export function comparisonsIn(results: Results): readonly Comparison[] {
+export function compareWithPublished(results: Results): readonly Comparison[] {
   return results.cells().flatMap((result) =>
     result.cell.published.flatMap((published, measure) => {
       if (published === null) return [];
@@ -22,7 +22,7 @@ export function comparisonsIn(results: Results): readonly Comparison[] {
 }
 
 /** A figure that no run has is outside of every band. */
-export function isWithin(mean: number | null, { band }: Published): boolean | null {
+export function isWithin(mean: number | null, { band }: PublishedValue): boolean | null {
   if (band === null) return null;
   return mean !== null && mean >= band[0] && mean <= band[1];
 }

@@ -10,13 +10,13 @@
  *         low: { churn.joins: 0.02/s, churn.crashes: 0.02/s }
  *         high: { churn.joins: 0.2/s, churn.crashes: 0.2/s }
  */
-import { isPlainMap, type Plain } from '../scenario/plain.ts';
-import { type Problems, shown } from '../scenario/problem.ts';
+import { isRawMap, type RawMap } from '../scenario/plain.ts';
+import { describeValue, type Problems } from '../scenario/problem.ts';
 import { parseDuration, parsePercentage, parseRate, parseSize } from '../scenario/quantities.ts';
 import type { Path } from '../scenario/tree.ts';
-import { visible } from '../visible.ts';
+import { escapeLine } from '../visible.ts';
 import type { Design } from './language.ts';
-import { isRange, rangeOf, stepsOf, valueAt } from './range.ts';
+import { expandRange, isRange, parseRange, valueAt } from './range.ts';
 
 /** One edit of the scenario, and where the study has its value. */
 export interface Edit {
@@ -43,33 +43,33 @@ export interface Factor {
 }
 
 /** Columns of the results. */
-const TAKEN: readonly string[] = ['seed', 'fingerprint', 'events'];
+const RESERVED_NAMES: readonly string[] = ['seed', 'fingerprint', 'events'];
 const HINT = 'repeat: 20 gives each cell 20 runs with other seeds';
 
 /** Null if problems were added. */
-export function factorOf(name: string, written: unknown, design: Design, problems: Problems): Factor | null {
+export function parseFactor(name: string, written: unknown, design: Design, problems: Problems): Factor | null {
   const at: Path = ['vary', name];
-  if (TAKEN.includes(name)) {
+  if (RESERVED_NAMES.includes(name)) {
     problems.key(at, name, 'a name that the results do not use for something else', HINT);
     return null;
   }
   if (Array.isArray(written) || isRange(written))
-    return factorOfPath(name, { path: name, value: written, at }, design, problems);
-  if (!isPlainMap(written) || Object.keys(written).length === 0) {
-    problems.value(at, shown(written), EXPECTED);
+    return parsePathFactor(name, { path: name, value: written, at }, design, problems);
+  if (!isRawMap(written) || Object.keys(written).length === 0) {
+    problems.value(at, describeValue(written), EXPECTED);
     return null;
   }
   const entries = Object.entries(written);
   const [[path, values]] = entries;
   if (entries.length === 1 && (Array.isArray(values) || isRange(values)))
-    return factorOfPath(name, { path, value: values, at: [...at, path] }, design, problems);
-  const wrong = entries.find(([, edits]) => !isPlainMap(edits));
+    return parsePathFactor(name, { path, value: values, at: [...at, path] }, design, problems);
+  const wrong = entries.find(([, edits]) => !isRawMap(edits));
   if (wrong !== undefined) {
-    problems.value([...at, wrong[0]], shown(wrong[1]), EXPECTED);
+    problems.value([...at, wrong[0]], describeValue(wrong[1]), EXPECTED);
     return null;
   }
   const levels = entries.map(([label, edits]) => ({
-    label: visible(label),
+    label: escapeLine(label),
     number: null,
     edits: Object.entries(edits as object).map(([key, value]) => ({ path: key, value, at: [...at, label, key] })),
   }));
@@ -79,10 +79,10 @@ export function factorOf(name: string, written: unknown, design: Design, problem
 const EXPECTED =
   'a list of values, a range such as { from: 1s, to: 9s, step: 2s }, one setting with these, or named levels such as { low: { nodes: 8 }, high: { nodes: 99 } }';
 
-function factorOfPath(name: string, { path, value: values, at }: Edit, design: Design, problems: Problems) {
+function parsePathFactor(name: string, { path, value: values, at }: Edit, design: Design, problems: Problems) {
   const level = (value: unknown, place: Path): Level => ({
-    label: visible(typeof value === 'object' ? JSON.stringify(value) : String(value)),
-    number: numberOf(value),
+    label: escapeLine(typeof value === 'object' ? JSON.stringify(value) : String(value)),
+    number: numericValue(value),
     edits: [{ path, value, at: place }],
   });
   if (Array.isArray(values) && values.length > 0) {
@@ -93,26 +93,26 @@ function factorOfPath(name: string, { path, value: values, at }: Edit, design: D
     problems.value(at, 'an empty list', 'at least one value');
     return null;
   }
-  const range = rangeOf(values as Plain, at, problems);
+  const range = parseRange(values as RawMap, at, problems);
   if (range === null) return null;
-  const steps = stepsOf(range).map((value) => level(value, at));
+  const steps = expandRange(range).map((value) => level(value, at));
   if (steps.length > 0) return fromLevels(name, steps);
   if (design.kind !== 'grid') {
     const levelAt = (place: number) => {
       const value = valueAt(range, place);
       return { ...level(value, at), number: Number.parseFloat(String(value)) };
     };
-    return { name: visible(name), levels: [], unit: range.unit, levelAt };
+    return { name: escapeLine(name), levels: [], unit: range.unit, levelAt };
   }
   problems.value(at, 'a range without a step', 'a step to add (step: 2s) or to multiply by (times: 2)');
   return null;
 }
 
 function fromLevels(name: string, levels: readonly Level[]): Factor {
-  return { name: visible(name), levels, unit: '', levelAt: (place) => levels[Math.floor(place * levels.length)] };
+  return { name: escapeLine(name), levels, unit: '', levelAt: (place) => levels[Math.floor(place * levels.length)] };
 }
 
-function numberOf(value: unknown): number | null {
+function numericValue(value: unknown): number | null {
   if (typeof value === 'number') return value;
   if (typeof value !== 'string') return null;
   return parseDuration(value) ?? parseRate(value) ?? parsePercentage(value) ?? parseSize(value);

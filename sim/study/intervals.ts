@@ -12,10 +12,10 @@ export interface Sample {
   readonly deviation: number;
 }
 
-export type Interval = readonly [low: number, high: number];
+export type ConfidenceInterval = readonly [low: number, high: number];
 
 /** @param widening how much wider than usual it is. */
-export function studentInterval({ runs, mean, deviation }: Sample, widening = 1): Interval {
+export function studentInterval({ runs, mean, deviation }: Sample, widening = 1): ConfidenceInterval {
   const half = (widening * studentT95(runs - 1) * deviation) / Math.sqrt(runs);
   return [mean - half, mean + half];
 }
@@ -30,7 +30,11 @@ const Z_SQUARED = 3.8414588206941254;
  *
  * @param trials the number of lookups in all runs; null if it is unknown.
  */
-export function shareInterval({ runs, mean, deviation }: Sample, trials: number | null, widening = 1): Interval {
+export function shareInterval(
+  { runs, mean, deviation }: Sample,
+  trials: number | null,
+  widening = 1,
+): ConfidenceInterval {
   // The variance of a single trial.
   const single = mean * (1 - mean);
   // If nothing has failed, or everything, each run is one trial at least.
@@ -46,14 +50,14 @@ export function shareInterval({ runs, mean, deviation }: Sample, trials: number 
  * The shares p with (mean − p)² ≤ c·p·(1 − p).
  * @param c the square of the quantile, divided by the number of independent trials.
  */
-function wilson(mean: number, c: number): Interval {
+function wilson(mean: number, c: number): ConfidenceInterval {
   const high = (mean + c / 2 + Math.sqrt(c * mean * (1 - mean) + (c * c) / 4)) / (1 + c);
   // The product of both ends is mean²/(1 + c). So the lower end is exactly 0 if the mean is.
   return [mean === 0 ? 0 : (mean * mean) / (1 + c) / high, Math.min(1, high)];
 }
 
 /** A mean with its interval. */
-export interface Bounded {
+export interface MeanWithInterval {
   readonly mean: number;
   readonly low: number;
   readonly high: number;
@@ -65,7 +69,11 @@ export interface Bounded {
  *
  * @param correlation of both over runs with the same seeds. What acts on both does not count.
  */
-export function differenceInterval(one: Bounded, other: Bounded, correlation: number): Interval {
+export function differenceInterval(
+  one: MeanWithInterval,
+  other: MeanWithInterval,
+  correlation: number,
+): ConfidenceInterval {
   const together = (a: number, b: number) => Math.sqrt(Math.max(0, a * a + b * b - 2 * correlation * a * b));
   const difference = one.mean - other.mean;
   return [

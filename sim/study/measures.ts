@@ -1,12 +1,12 @@
 /** The numbers of a run that a study can ask for. They have the names of the report. */
 import type { MetricDefinition, System } from '../contract/system.ts';
 import type { Simulation } from '../engine/simulation.ts';
-import { numbersOf } from '../report/metrics.ts';
-import { measuredIn, overall, resultsOf } from '../report/results.ts';
+import { collectStatistics } from '../report/metrics.ts';
+import { evaluateExpectations, measureMetric, overallOutcome } from '../report/results.ts';
 import { derivedMetrics, STATISTICS } from '../scenario/language/expect.ts';
 import type { Statistic } from '../scenario/plan.ts';
-import { missingShare, shareIn, sharesOf } from './shares.ts';
-import type { Outcome } from './statistics.ts';
+import { computeShares, missingShare, parseShareName } from './shares.ts';
+import type { RunObservation } from './statistics.ts';
 
 export interface Measure extends MetricDefinition {
   /** `lookups wrong`, or with a statistic of the values within one run: `lookups latency p99`. */
@@ -23,9 +23,9 @@ export const EXPECTATIONS_MET: Measure = {
 };
 
 /** All measures of a system, by name. A distribution without a statistic means its mean. */
-export function measuresOf(system: System): ReadonlyMap<string, Measure> {
+export function availableMeasures(system: System): ReadonlyMap<string, Measure> {
   const measures = new Map([[EXPECTATIONS_MET.name, EXPECTATIONS_MET]]);
-  for (const { name, statistic, ...metric } of numbersIn(system)) {
+  for (const { name, statistic, ...metric } of measureQueries(system)) {
     if (!measures.has(name)) measures.set(name, { ...metric, name });
     if (statistic === null) continue;
     const unit = statistic === 'count' ? '' : metric.unit;
@@ -37,20 +37,20 @@ export function measuresOf(system: System): ReadonlyMap<string, Measure> {
 
 /** The measure with such a name; undefined if there is none. */
 export function shareNamed(name: string, known: ReadonlyMap<string, Measure>): Measure | undefined {
-  const share = shareIn(name);
+  const share = parseShareName(name);
   const measure = share === null ? undefined : known.get(`${share.of} mean`);
   if (share === null || measure === undefined) return undefined;
   const description = `Share of the values of "${share.of}" that are ${share.value}.`;
   return { ...measure, name, unit: 'ratio', description, shareOf: `${share.of} count` };
 }
 
-interface Asked extends Measure {
+interface MeasureQuery extends Measure {
   /** Null for a single number. */
   readonly statistic: Statistic | null;
 }
 
 /** What the report can be asked for. It depends on the run whether it has an answer. */
-function numbersIn(system: System): readonly Asked[] {
+function measureQueries(system: System): readonly MeasureQuery[] {
   const statistics = Object.keys(STATISTICS) as Statistic[];
   const all = [...derivedMetrics(system), ...Object.entries(system.metrics)] as const;
   return all.flatMap(([name, metric]) => {
@@ -65,38 +65,39 @@ function numbersIn(system: System): readonly Asked[] {
 /** Every number of a run, by the name of its measure. */
 export type RunValues = Readonly<Record<string, number>>;
 
-export interface RunNumbers {
+export interface RunMeasures {
   readonly values: RunValues;
   /** The measures whose time had not ended when the run did. Left out if there are none. */
   readonly unended?: readonly string[];
 }
 
 /** @param isExpected whether the run has the scenario's own expectations. */
-export function numbersOfRun(simulation: Simulation, isExpected: boolean): RunNumbers {
-  const numbers = numbersOf(simulation);
+export function measureRun(simulation: Simulation, isExpected: boolean): RunMeasures {
+  const numbers = collectStatistics(simulation);
   const values: Record<string, number> = {};
   const unended: string[] = [];
-  if (isExpected) values[EXPECTATIONS_MET.name] = overall(resultsOf(simulation, numbers)) === 'passed' ? 1 : 0;
-  for (const { name, statistic } of numbersIn(simulation.plan.system)) {
-    const { value, isUnended } = measuredIn(simulation, numbers, name, statistic);
+  if (isExpected)
+    values[EXPECTATIONS_MET.name] = overallOutcome(evaluateExpectations(simulation, numbers)) === 'passed' ? 1 : 0;
+  for (const { name, statistic } of measureQueries(simulation.plan.system)) {
+    const { value, isUnended } = measureMetric(simulation, numbers, name, statistic);
     const measure = statistic === null ? name : `${name} ${statistic}`;
     const isMissing = value === null || (statistic === 'count' && value === 0);
     if (!isMissing) values[measure] = value;
     if (isUnended === true && statistic === null) unended.push(measure);
   }
-  return { values: { ...values, ...sharesOf(simulation) }, ...(unended.length === 0 ? {} : { unended }) };
+  return { values: { ...values, ...computeShares(simulation) }, ...(unended.length === 0 ? {} : { unended }) };
 }
 
 /** The value of a measure; null if the run has none. */
-export function valueIn(values: RunValues, name: string): number | null {
+export function measureValue(values: RunValues, name: string): number | null {
   return values[name] ?? values[`${name} mean`] ?? (name.endsWith(' count') ? 0 : missingShare(values, name));
 }
 
 /** @param run one that broke has no values. */
-export function outcomeOf(run: RunNumbers & { readonly broke?: string }, measure: Measure): Outcome {
+export function toObservation(run: RunMeasures & { readonly broke?: string }, measure: Measure): RunObservation {
   if (run.broke !== undefined) return { value: null, trials: null, isUnended: false };
   const { values, unended = [] } = run;
   const { name, shareOf } = measure;
-  const trials = name === EXPECTATIONS_MET.name ? 1 : shareOf === undefined ? null : valueIn(values, shareOf);
-  return { value: valueIn(values, name), trials, isUnended: unended.includes(name) };
+  const trials = name === EXPECTATIONS_MET.name ? 1 : shareOf === undefined ? null : measureValue(values, shareOf);
+  return { value: measureValue(values, name), trials, isUnended: unended.includes(name) };
 }

@@ -3,13 +3,13 @@
  * healed: these are infinite, so they are larger than all others.
  */
 import { exp, ln } from '../random/exact.ts';
-import type { Interval } from './intervals.ts';
+import type { ConfidenceInterval } from './intervals.ts';
 
 /**
  * A 95 % interval for the median, whatever the distribution: two values with the same rank from below
  * and from above. Null for fewer than six values, which are too few for any.
  */
-export function medianInterval(sorted: Float64Array): Interval | null {
+export function medianInterval(sorted: Float64Array): ConfidenceInterval | null {
   const rank = lowerRank(sorted.length);
   return rank === 0 ? null : [sorted[rank - 1], sorted[sorted.length - rank]];
 }

@@ -3,9 +3,9 @@
 import { groupBy } from '../collections.ts';
 import type { Factor, Level } from './factors.ts';
 import type { Measure } from './measures.ts';
-import type { Published } from './published.ts';
+import type { PublishedValue } from './published.ts';
 import type { CellResult, Results } from './results.ts';
-import { shareIn } from './shares.ts';
+import { parseShareName } from './shares.ts';
 import type { Estimate } from './statistics.ts';
 import { type Scale, scaleFor } from './words.ts';
 
@@ -29,25 +29,27 @@ export interface PanelRow {
   readonly cell: number;
   readonly levels: readonly Level[];
   readonly estimate: Estimate | null;
-  readonly published: Published | null;
+  readonly published: PublishedValue | null;
 }
 
 /** In the order of the study, but that of its plot first. */
-export function panelsOf(results: Results): readonly Panel[] {
+export function buildPanels(results: Results): readonly Panel[] {
   const { measures, plot } = results.study;
   const nameOf = ({ name }: Measure) => {
-    const share = shareIn(name);
+    const share = parseShareName(name);
     return share === null ? name : `share of each ${share.of}`;
   };
   const byName = groupBy(measures.keys(), (index) => nameOf(measures[index]));
-  return [...new Set([plot.y, ...measures].map(nameOf))].map((name) => panelOf(name, byName.get(name) ?? [], results));
+  return [...new Set([plot.y, ...measures].map(nameOf))].map((name) =>
+    buildPanel(name, byName.get(name) ?? [], results),
+  );
 }
 
-function panelOf(name: string, indices: readonly number[], results: Results): Panel {
+function buildPanel(name: string, indices: readonly number[], results: Results): Panel {
   const { measures, factors, plot } = results.study;
   const cells = results.cells();
   const { unit, description } = measures[indices[0]];
-  const shares = indices.flatMap((index) => shareIn(measures[index].name) ?? []);
+  const shares = indices.flatMap((index) => parseShareName(measures[index].name) ?? []);
   const values = shares.map(({ value }): Level => ({ label: String(value), number: value, edits: [] }));
   const rows = cells.flatMap((result, cell) =>
     indices.map((measure, index) => ({

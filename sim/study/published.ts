@@ -13,16 +13,16 @@
  *       - [path length, 3.84, 0.15,   5.09, 0.15]
  */
 import { counted } from '../report/format.ts';
-import { expectationIn } from '../scenario/expectation.ts';
+import { parseExpectation } from '../scenario/expectation.ts';
 import { zValueIn } from '../scenario/language/expect.ts';
-import { type Problems, shown } from '../scenario/problem.ts';
+import { describeValue, type Problems } from '../scenario/problem.ts';
 import { parsePercentage } from '../scenario/quantities.ts';
 import type { Path } from '../scenario/tree.ts';
 import type { Cell } from './cells.ts';
 import type { Factor } from './factors.ts';
 import type { Measure } from './measures.ts';
 
-export interface Published {
+export interface PublishedValue {
   readonly value: number;
   /** The least and the greatest mean that count as the same; null if the value is only shown. */
   readonly band: Band | null;
@@ -37,17 +37,17 @@ interface TableValue {
 }
 
 /** Names are in the first row. */
-export type Table = readonly (readonly TableValue[])[];
+export type PublishedTable = readonly (readonly TableValue[])[];
 
 const WITHIN = 'within';
 const nameIn = ({ value }: TableValue) => String(value);
 
 /** Turns a table that lies on its side. Empty if problems were added. */
-export function tableOf(
+export function parsePublishedTable(
   written: readonly (readonly unknown[])[],
   factors: readonly Factor[],
   problems: Problems,
-): Table {
+): PublishedTable {
   const rows = written.map((row, y) => row.map((value, x): TableValue => ({ value, at: ['published', y, x] })));
   const [head = []] = rows;
   const ragged = rows.findIndex(({ length }) => length !== head.length);
@@ -61,13 +61,16 @@ export function tableOf(
   return isOnSide ? head.map((_, x) => rows.map((row) => row[x])) : rows;
 }
 
-export interface Named {
+export interface MeasureReference {
   readonly name: string;
   readonly at: Path;
 }
 
 /** The measures that a table names. */
-export function measuresIn([head = []]: Table, factors: readonly Factor[]): readonly Named[] {
+export function referencedMeasures(
+  [head = []]: PublishedTable,
+  factors: readonly Factor[],
+): readonly MeasureReference[] {
   return head.flatMap((entry) => {
     const name = nameIn(entry);
     return name === WITHIN || factors.some((factor) => factor.name === name) ? [] : { name, at: entry.at };
@@ -75,24 +78,24 @@ export function measuresIn([head = []]: Table, factors: readonly Factor[]): read
 }
 
 /** @returns the published values of a cell, one for each measure. */
-export function publishedIn(
-  table: Table,
+export function indexPublished(
+  table: PublishedTable,
   factors: readonly Factor[],
   measures: readonly Measure[],
   problems: Problems,
-): (cell: Cell) => readonly (Published | null)[] {
+): (cell: Cell) => readonly (PublishedValue | null)[] {
   const head = (table[0] ?? []).map(nameIn);
   const varied = factors.filter(({ name }) => head.includes(name));
-  const found = new Map<string, readonly (Published | null)[]>();
+  const found = new Map<string, readonly (PublishedValue | null)[]>();
   for (let y = 1; y < table.length; y++) {
     const row = table[y];
     if (row[0].value === WITHIN) continue;
-    const levels = varied.map((factor) => levelIn(factor, row[head.indexOf(factor.name)], problems));
+    const levels = varied.map((factor) => parseLevel(factor, row[head.indexOf(factor.name)], problems));
     const values = measures.map(({ name, unit }) => {
       const x = head.indexOf(name);
       if (x < 0 || row[x].value === null) return null;
       const below = table[y + 1]?.[0].value === WITHIN ? table[y + 1][x] : null;
-      return publishedOf(row[x], head[x + 1] === WITHIN ? row[x + 1] : below, unit, problems);
+      return parsePublished(row[x], head[x + 1] === WITHIN ? row[x + 1] : below, unit, problems);
     });
     if (found.has(levels.join('\n')))
       problems.value(row[0].at, null, `${levels.join(', ') || 'the only cell'} is there twice`);
@@ -105,22 +108,29 @@ export function publishedIn(
   };
 }
 
-function levelIn({ name, levels }: Factor, { value, at }: TableValue, problems: Problems): string {
+function parseLevel({ name, levels }: Factor, { value, at }: TableValue, problems: Problems): string {
   const known = levels.map(({ label }) => label);
   if (!known.includes(String(value))) problems.unknown(at, `level of ${name}`, String(value), known);
   return String(value);
 }
 
-function publishedOf(entry: TableValue, within: TableValue | null, unit: string, problems: Problems): Published | null {
-  const value = numberOf(entry, unit, problems);
+function parsePublished(
+  entry: TableValue,
+  within: TableValue | null,
+  unit: string,
+  problems: Problems,
+): PublishedValue | null {
+  const value = parseValue(entry, unit, problems);
   if (value === null) return null;
-  return { value, band: within === null || within.value === null ? null : bandOf(value, within, unit, problems) };
+  return { value, band: within === null || within.value === null ? null : parseBand(value, within, unit, problems) };
 }
 
 /** `10%` of the value, `0.15` around it, or `[0, 0.004]`. */
-function bandOf(value: number, within: TableValue, unit: string, problems: Problems): Band | null {
+function parseBand(value: number, within: TableValue, unit: string, problems: Problems): Band | null {
   if (Array.isArray(within.value)) {
-    const ends = within.value.map((end, index) => numberOf({ value: end, at: [...within.at, index] }, unit, problems));
+    const ends = within.value.map((end, index) =>
+      parseValue({ value: end, at: [...within.at, index] }, unit, problems),
+    );
     const [low, high] = ends;
     if (ends.includes(null)) return null;
     if (ends.length === 2 && Number(low) <= Number(high)) return [Number(low), Number(high)];
@@ -128,15 +138,15 @@ function bandOf(value: number, within: TableValue, unit: string, problems: Probl
     return null;
   }
   const share = parsePercentage(String(within.value));
-  const distance = share === null ? numberOf(within, unit, problems) : Math.abs(value) * share;
+  const distance = share === null ? parseValue(within, unit, problems) : Math.abs(value) * share;
   return distance === null ? null : [value - distance, value + distance];
 }
 
 /** Null if a problem was added. */
-function numberOf({ value, at }: TableValue, unit: string, problems: Problems): number | null {
+function parseValue({ value, at }: TableValue, unit: string, problems: Problems): number | null {
   const result = zValueIn(unit).safeParse(value);
   if (result.success) return result.data;
   const [{ message }] = result.error.issues;
-  problems.value(at, shown(value), expectationIn(message) ?? message);
+  problems.value(at, describeValue(value), parseExpectation(message) ?? message);
   return null;
 }

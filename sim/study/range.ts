@@ -1,6 +1,6 @@
 /** Ranges of quantities, whatever their unit: `{ from: 1s, to: 9s, step: 2s }`. */
-import { isPlainMap, type Plain } from '../scenario/plain.ts';
-import { type Problems, shown } from '../scenario/problem.ts';
+import { isRawMap, type RawMap } from '../scenario/plain.ts';
+import { describeValue, type Problems } from '../scenario/problem.ts';
 import type { Path } from '../scenario/tree.ts';
 
 export interface Range {
@@ -13,18 +13,18 @@ export interface Range {
 }
 
 export function isRange(written: unknown): boolean {
-  return isPlainMap(written) && 'from' in written && 'to' in written;
+  return isRawMap(written) && 'from' in written && 'to' in written;
 }
 
 const QUANTITY = /^(\d+(?:\.\d+)?)(.*)$/;
 
 /** Null if problems were added. */
-export function rangeOf({ from, to, step, times, ...others }: Plain, at: Path, problems: Problems): Range | null {
+export function parseRange({ from, to, step, times, ...others }: RawMap, at: Path, problems: Problems): Range | null {
   for (const key of Object.keys(others)) problems.name([...at, key], 'key', key, ['from', 'to', 'step', 'times']);
   const units = new Set<string>();
   const numberIn = (key: string, value: unknown) => {
     const [, digits, unit] = QUANTITY.exec(String(value)) ?? [];
-    if (digits === undefined) problems.value([...at, key], shown(value), 'a number, with or without a unit');
+    if (digits === undefined) problems.value([...at, key], describeValue(value), 'a number, with or without a unit');
     else units.add(unit);
     return Number(digits);
   };
@@ -35,9 +35,9 @@ export function rangeOf({ from, to, step, times, ...others }: Plain, at: Path, p
   const [unit] = units;
   if (units.size > 1) problems.value(at, null, 'the values of a range have the same unit');
   else if (low >= high) problems.value(at, null, 'a range goes up: `from` is less than `to`');
-  else if (add === 0) problems.value([...at, 'step'], shown(step), 'a step greater than 0');
+  else if (add === 0) problems.value([...at, 'step'], describeValue(step), 'a step greater than 0');
   else if (factor !== null && !(factor > 1 && low > 0))
-    problems.value([...at, 'times'], shown(times), 'a factor greater than 1, and a range that begins above 0');
+    problems.value([...at, 'times'], describeValue(times), 'a factor greater than 1, and a range that begins above 0');
   else return { low, high, unit, next: nextBy(add, factor) };
   return null;
 }
@@ -49,14 +49,14 @@ function nextBy(add: number | null, factor: number | null): Range['next'] {
 }
 
 /** One more than a study may have cells, so that a longer range is refused and not cut. */
-const MOST_STEPS = 10_001;
+const MAX_STEPS = 10_001;
 
 /** The values of a range with a step; none without. */
-export function stepsOf({ low, high, unit, next }: Range): readonly unknown[] {
+export function expandRange({ low, high, unit, next }: Range): readonly unknown[] {
   const steps: unknown[] = [];
   if (next === null) return steps;
-  for (let value = low; value <= high && steps.length < MOST_STEPS; value = next(value))
-    steps.push(written(value, unit));
+  for (let value = low; value <= high && steps.length < MAX_STEPS; value = next(value))
+    steps.push(withUnit(value, unit));
   return steps;
 }
 
@@ -64,9 +64,9 @@ export function stepsOf({ low, high, unit, next }: Range): readonly unknown[] {
 export function valueAt({ low, high, unit }: Range, place: number): unknown {
   const value = low + place * (high - low);
   const isWhole = unit === '' && Number.isInteger(low) && Number.isInteger(high);
-  return written(isWhole ? Math.round(value) : Number(value.toPrecision(3)), unit);
+  return withUnit(isWhole ? Math.round(value) : Number(value.toPrecision(3)), unit);
 }
 
-function written(value: number, unit: string): unknown {
+function withUnit(value: number, unit: string): unknown {
   return unit === '' ? value : `${value}${unit}`;
 }

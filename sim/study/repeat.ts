@@ -25,11 +25,11 @@ export function runsNeeded(
   const { within, atMost } = repeat;
   const isEnough = (runs: number) =>
     within === null || runs > finished || estimatesOf(runs).every((estimate) => isPrecise(estimate, within));
-  return looks(repeat).find(isEnough) ?? atMost;
+  return interimAnalyses(repeat).find(isEnough) ?? atMost;
 }
 
 /** After `atLeast` runs, then each time after half as many again. */
-function looks({ atLeast, atMost }: Repeat): readonly number[] {
+function interimAnalyses({ atLeast, atMost }: Repeat): readonly number[] {
   const runs = [atLeast];
   for (let next = atLeast + 1; next < atMost; next++) if (next >= 1.5 * runs[runs.length - 1]) runs.push(next);
   return runs;

@@ -1,11 +1,11 @@
 /** The runs of a study so far, what they say, and which are missing. */
 
 import { indices } from '../collections.ts';
-import { differenceOf } from './difference.ts';
-import { type Measure, outcomeOf } from './measures.ts';
+import { estimateDifference } from './difference.ts';
+import { type Measure, toObservation } from './measures.ts';
 import { runsNeeded } from './repeat.ts';
-import { type RunResult, type RunTask, taskOf } from './run.ts';
-import { type Estimate, estimateOf, type Method } from './statistics.ts';
+import { createTask, type RunResult, type RunTask } from './run.ts';
+import { computeEstimate, type Estimate, type Method } from './statistics.ts';
 import type { Study, StudyCell } from './study.ts';
 
 export interface CellResult {
@@ -19,7 +19,7 @@ export interface CellResult {
 }
 
 /** What one level of a factor changes, all others being equal. */
-export interface Difference {
+export interface CellDifference {
   readonly factor: number;
   readonly cell: StudyCell;
   /** The cell with the first level of the factor. */
@@ -70,7 +70,7 @@ export class Results {
   }
 
   /** Each cell against the one that has the first level of a factor. A random design has none. */
-  differences(factor: number): readonly Difference[] {
+  differences(factor: number): readonly CellDifference[] {
     const { cells, measures, factors } = this.study;
     const [first] = factors[factor].levels;
     return cells.flatMap((cell, index) => {
@@ -80,7 +80,7 @@ export class Results {
       if (reference < 0 || reference === index) return [];
       const [these, those] = [index, reference].map((each) => this.firstRuns(each));
       const estimates = measures.map((measure) =>
-        differenceOf(outcomesOf(these, measure), outcomesOf(those, measure), this.method(measure)),
+        estimateDifference(toObservations(these, measure), toObservations(those, measure), this.method(measure)),
       );
       return { factor, cell, against: cells[reference], estimates };
     });
@@ -91,7 +91,7 @@ export class Results {
   }
 
   private estimates(runs: readonly RunResult[]): readonly (Estimate | null)[] {
-    return this.study.measures.map((measure) => estimateOf(outcomesOf(runs, measure), this.method(measure)));
+    return this.study.measures.map((measure) => computeEstimate(toObservations(runs, measure), this.method(measure)));
   }
 
   private needed(cell: number): number {
@@ -116,9 +116,9 @@ export class Results {
   }
 
   private task(cell: number, seed: number): RunTask {
-    this.tasks[cell][seed] ??= taskOf(this.study.cells[cell], String(seed));
+    this.tasks[cell][seed] ??= createTask(this.study.cells[cell], String(seed));
     return this.tasks[cell][seed];
   }
 }
 
-const outcomesOf = (runs: readonly RunResult[], measure: Measure) => runs.map((run) => outcomeOf(run, measure));
+const toObservations = (runs: readonly RunResult[], measure: Measure) => runs.map((run) => toObservation(run, measure));

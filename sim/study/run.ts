@@ -1,11 +1,11 @@
 /** One run of a study: what a worker is asked for, and what it answers. */
 import type { System } from '../contract/system.ts';
-import { breakdownText } from '../engine/breakdown.ts';
+import { formatContractViolation } from '../engine/breakdown.ts';
 import { Simulation } from '../engine/simulation.ts';
-import { hashOf } from '../scenario/hash.ts';
-import { formatProblems, loadScenario, plainScenario } from '../scenario/load.ts';
+import { sha256Hex } from '../scenario/hash.ts';
+import { formatProblems, loadScenario, parseRawScenario } from '../scenario/load.ts';
 import type { Plan } from '../scenario/plan.ts';
-import { numbersOfRun, type RunNumbers } from './measures.ts';
+import { measureRun, type RunMeasures } from './measures.ts';
 
 export interface RunTask {
   /** Identifies the run: a hash of the edited scenario and the seed. */
@@ -15,7 +15,7 @@ export interface RunTask {
   readonly set: readonly string[];
 }
 
-export interface RunResult extends RunTask, RunNumbers {
+export interface RunResult extends RunTask, RunMeasures {
   readonly events: number;
   readonly fingerprint: string;
   /** Why the run ended early; its values do not count. */
@@ -27,17 +27,17 @@ export interface RunResult extends RunTask, RunNumbers {
  * write the same scenario have the same runs.
  */
 export function hashOfScenario(text: string, set: readonly string[]): string | null {
-  const plain = plainScenario(text, { file: 'scenario', overrides: set });
-  return plain.ok ? hashOf(JSON.stringify({ ...(plain.scenario as object), seed: null })) : null;
+  const plain = parseRawScenario(text, { file: 'scenario', overrides: set });
+  return plain.ok ? sha256Hex(JSON.stringify({ ...(plain.scenario as object), seed: null })) : null;
 }
 
 /** @param cell its edits, and the hash of the edited scenario. */
-export function taskOf({ hash, set }: Pick<RunTask, 'set'> & { readonly hash: string }, seed: string): RunTask {
-  return { run: hashOf(`${hash} ${seed}`).slice(0, 20), seed, set };
+export function createTask({ hash, set }: Pick<RunTask, 'set'> & { readonly hash: string }, seed: string): RunTask {
+  return { run: sha256Hex(`${hash} ${seed}`).slice(0, 20), seed, set };
 }
 
 /** Makes the plans of tasks. Plans take longer to make than to keep, and cells are run many times. */
-export class Plans {
+export class PlanCache {
   private readonly text: string;
   private readonly systems: ReadonlyMap<string, System>;
   private readonly made = new Map<string, Plan>();
@@ -50,7 +50,7 @@ export class Plans {
   planOf({ set, seed }: RunTask): Plan {
     const key = set.join('\n');
     const plan = this.made.get(key) ?? this.make(set);
-    if (this.made.size === MOST_KEPT) this.made.clear();
+    if (this.made.size === MAX_CACHED_PLANS) this.made.clear();
     this.made.set(key, plan);
     return { ...plan, seed };
   }
@@ -62,23 +62,24 @@ export class Plans {
   }
 }
 
-const MOST_KEPT = 500;
+const MAX_CACHED_PLANS = 500;
 
-export function runOf(task: RunTask, plans: Plans): RunResult {
+export function executeTask(task: RunTask, plans: PlanCache): RunResult {
   const plan = plans.planOf(task);
   let simulation: Simulation | null = null;
   try {
     simulation = new Simulation(plan);
     simulation.runUntil(plan.durationUs);
     const { events, fingerprint, breakdown } = simulation;
-    if (breakdown !== null) return { ...task, events, fingerprint, values: {}, broke: breakdownText(breakdown) };
+    if (breakdown !== null)
+      return { ...task, events, fingerprint, values: {}, broke: formatContractViolation(breakdown) };
     const isExpected = !task.set.some((edit) => edit.startsWith('expect='));
-    return { ...task, events, fingerprint, ...numbersOfRun(simulation, isExpected) };
+    return { ...task, events, fingerprint, ...measureRun(simulation, isExpected) };
   } catch (error) {
-    return brokenResult(task, (error as Error).message, simulation?.events);
+    return abortedResult(task, (error as Error).message, simulation?.events);
   }
 }
 
-export function brokenResult(task: RunTask, broke: string, events = 0): RunResult {
+export function abortedResult(task: RunTask, broke: string, events = 0): RunResult {
   return { ...task, events, fingerprint: '', values: {}, broke };
 }

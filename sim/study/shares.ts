@@ -4,19 +4,19 @@
  */
 
 import { countEach, groupBy } from '../collections.ts';
-import { numbersIn } from '../engine/columns.ts';
+import { concatValues } from '../engine/columns.ts';
 import type { Simulation } from '../engine/simulation.ts';
 
 const SHARE = /^(.+) = (\d+)$/;
 /** With more different values, a share says little, and the journal would grow. */
-const MOST_VALUES = 40;
+const MAX_VALUES = 40;
 
-export function sharesOf({ ended }: Simulation): Readonly<Record<string, number>> {
+export function computeShares({ ended }: Simulation): Readonly<Record<string, number>> {
   const shares: Record<string, number> = {};
   for (const [name, columns] of groupBy(ended.measures.all, (column) => column.name)) {
-    const numbers = numbersIn(columns);
+    const numbers = concatValues(columns);
     const counts = countEach(numbers);
-    if (counts.size > MOST_VALUES || ![...counts.keys()].every(Number.isInteger)) continue;
+    if (counts.size > MAX_VALUES || ![...counts.keys()].every(Number.isInteger)) continue;
     for (const [number, count] of counts) shares[`${name} = ${number}`] = count / numbers.length;
   }
   return shares;
@@ -29,13 +29,13 @@ export interface Share {
 }
 
 /** What the name of a measure means; null if it is no share. */
-export function shareIn(name: string): Share | null {
+export function parseShareName(name: string): Share | null {
   const [, of, value] = SHARE.exec(name) ?? [];
   return of === undefined ? null : { of, value: Number(value) };
 }
 
 /** Zero if the run has other values; null if it has none. */
 export function missingShare(values: Readonly<Record<string, number>>, name: string): number | null {
-  const share = shareIn(name);
+  const share = parseShareName(name);
   return share !== null && `${share.of} mean` in values ? 0 : null;
 }

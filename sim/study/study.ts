@@ -7,13 +7,19 @@ import { nearestFew } from '../scenario/nearest.ts';
 import type { Plan } from '../scenario/plan.ts';
 import type { Problem, Problems } from '../scenario/problem.ts';
 import { durationText } from '../scenario/quantities.ts';
-import { keySpotOf, plainOf, type Tree } from '../scenario/tree.ts';
-import { visible } from '../visible.ts';
-import { type Cell, cellName, cellsOf } from './cells.ts';
-import { type Edit, type Factor, factorOf } from './factors.ts';
+import { keySourceOf, type Tree, toRawValue } from '../scenario/tree.ts';
+import { escapeLine } from '../visible.ts';
+import { type Cell, cellName, designCells } from './cells.ts';
+import { type Edit, type Factor, parseFactor } from './factors.ts';
 import { type StudySettings, studySchema } from './language.ts';
-import { EXPECTATIONS_MET, type Measure, measuresOf, shareNamed } from './measures.ts';
-import { measuresIn, type Named, type Published, publishedIn, tableOf } from './published.ts';
+import { availableMeasures, EXPECTATIONS_MET, type Measure, shareNamed } from './measures.ts';
+import {
+  indexPublished,
+  type MeasureReference,
+  type PublishedValue,
+  parsePublishedTable,
+  referencedMeasures,
+} from './published.ts';
 import type { Repeat } from './repeat.ts';
 import { hashOfScenario } from './run.ts';
 
@@ -38,7 +44,7 @@ export interface StudyCell extends Cell {
   /** The end of the warm-up. */
   readonly measuredFromUs: number;
   /** One for each measure; null where the study has none. */
-  readonly published: readonly (Published | null)[];
+  readonly published: readonly (PublishedValue | null)[];
 }
 
 /** Factors are indices. */
@@ -51,63 +57,63 @@ export interface Plot {
 }
 
 /** Null if problems were added. */
-export function settingsOf(root: Tree, problems: Problems): StudySettings | null {
+export function parseStudySettings(root: Tree, problems: Problems): StudySettings | null {
   problems.root = root;
-  const result = studySchema.safeParse(plainOf(root));
+  const result = studySchema.safeParse(toRawValue(root));
   if (result.success) return result.data;
   addIssues(result.error.issues, studySchema, root, problems);
   return null;
 }
 
 /** The scenario that a study varies. Its own plan has no problems. */
-export interface Base {
+export interface BaseScenario {
   readonly file: string;
   readonly text: string;
   readonly plan: Plan;
   readonly checkSize?: SizeCheck;
 }
 
-const MOST_CELLS = 10_000;
+const MAX_CELLS = 10_000;
 
 /** Null if problems were added. */
-export function studyOf(settings: StudySettings, base: Base, problems: Problems): Study | null {
+export function buildStudy(settings: StudySettings, base: BaseScenario, problems: Problems): Study | null {
   const factors = Object.entries(settings.vary).flatMap(
-    ([name, written]) => factorOf(name, written, settings.design, problems) ?? [],
+    ([name, written]) => parseFactor(name, written, settings.design, problems) ?? [],
   );
   if (!problems.none) return null;
-  const table = tableOf(settings.published, factors, problems);
-  const measures = measuresFor(settings, measuresIn(table, factors), base.plan, problems);
-  const plot = plotOf(settings.plot, Object.keys(settings.vary), measures, problems);
-  const publishedFor = publishedIn(table, factors, measures, problems);
+  const table = parsePublishedTable(settings.published, factors, problems);
+  const measures = measuresFor(settings, referencedMeasures(table, factors), base.plan, problems);
+  const plot = resolvePlot(settings.plot, Object.keys(settings.vary), measures, problems);
+  const publishedFor = indexPublished(table, factors, measures, problems);
   if (!problems.none) return null;
   const count = factors.reduce((product, { levels }) => product * Math.max(1, levels.length), 1);
-  if (settings.design.kind === 'grid' && count > MOST_CELLS) {
-    const expected = `at most ${formatNumber(MOST_CELLS)}`;
+  if (settings.design.kind === 'grid' && count > MAX_CELLS) {
+    const expected = `at most ${formatNumber(MAX_CELLS)}`;
     problems.value(['vary'], counted(count, 'cell'), expected, 'a random design has fewer');
     return null;
   }
-  const common = [...Object.entries(settings.set).map(edit), ...measuring(settings, measures)];
+  const common = [...Object.entries(settings.set).map(edit), ...measurementEdits(settings, measures)];
   const cells: StudyCell[] = [];
-  for (const cell of cellsOf(factors, settings.design)) {
+  for (const cell of designCells(factors, settings.design)) {
     const edits = [...common, ...cell.levels.flatMap((level) => level.edits)];
-    const set = edits.map(overrideOf);
-    const plan = planWith(set, edits, base, problems);
+    const set = edits.map(toOverride);
+    const plan = loadCellPlan(set, edits, base, problems);
     // The other cells probably have the same mistake.
     if (plan === null) return null;
     const hash = hashOfScenario(base.text, set) ?? '';
     const published = publishedFor(cell);
     cells.push({ ...cell, name: cellName(cell, factors), set, hash, measuredFromUs: plan.measureFromUs, published });
   }
-  const question = visible(settings.study);
-  const source = settings.source === undefined ? null : visible(settings.source);
+  const question = escapeLine(settings.study);
+  const source = settings.source === undefined ? null : escapeLine(settings.source);
   return { question, source, factors, cells, repeat: settings.repeat, measures, plot };
 }
 
 /** Null if problems were added. */
-function planWith(
+function loadCellPlan(
   overrides: readonly string[],
   edits: readonly Edit[],
-  { file, text, plan: { system }, checkSize }: Base,
+  { file, text, plan: { system }, checkSize }: BaseScenario,
   problems: Problems,
 ): Plan | null {
   const loaded = loadScenario(text, { file, systems: new Map([[system.name, system]]), overrides, checkSize });
@@ -124,7 +130,7 @@ function edit([path, value]: readonly [string, unknown]): Edit {
  * Most studies ask how much, not whether expectations hold: without them a run takes half the time.
  * Only what a measure needs is watched.
  */
-function measuring({ 'warm-up': warmUpUs }: StudySettings, measures: readonly Measure[]): readonly Edit[] {
+function measurementEdits({ 'warm-up': warmUpUs }: StudySettings, measures: readonly Measure[]): readonly Edit[] {
   const watched = new Set(measures.flatMap(({ watches }) => watches ?? []));
   const expect = watched.size === 0 ? null : [...watched].map((property) => ({ [property]: 'sometimes' }));
   return [
@@ -133,7 +139,7 @@ function measuring({ 'warm-up': warmUpUs }: StudySettings, measures: readonly Me
   ];
 }
 
-function overrideOf({ path, value }: Edit): string {
+function toOverride({ path, value }: Edit): string {
   const text = typeof value === 'string' ? stringify(value, { lineWidth: 0 }).trim() : JSON.stringify(value);
   return `${path}=${text}`;
 }
@@ -147,20 +153,20 @@ function addProblem(problem: Problem, edits: readonly Edit[], problems: Problems
   const cell = edits.flatMap(({ path, value, at }) => (at[0] === 'vary' ? `${path}=${String(value)}` : []));
   const isClear = problem.found === null || cause !== undefined || cell.length === 0;
   const found = isClear ? problem.found : `${problem.found} with ${cell.join(' and ')}`;
-  const spot = problems.root === null ? null : keySpotOf(problems.root, at);
-  if (spot === null) problems.value(at, found, expected, hint);
-  else problems.at(spot, path.split('.'), found, expected, hint);
+  const source = problems.root === null ? null : keySourceOf(problems.root, at);
+  if (source === null) problems.value(at, found, expected, hint);
+  else problems.at(source, path.split('.'), found, expected, hint);
 }
 
 /** Those that the study names, also in its table of published values and for the plot. */
 function measuresFor(
   { measure, plot }: StudySettings,
-  inTable: readonly Named[],
+  inTable: readonly MeasureReference[],
   plan: Plan,
   problems: Problems,
 ): readonly Measure[] {
-  const known = measuresOf(plan.system);
-  const usual = inTable.length === 0 ? usualMeasures(plan) : [];
+  const known = availableMeasures(plan.system);
+  const usual = inTable.length === 0 ? defaultMeasures(plan) : [];
   const asked = (measure ?? usual).map((name, index) => ({ name, at: ['measure', index] }));
   const inPlot = plot.y === undefined ? [] : [{ name: plot.y, at: ['plot', 'y'] }];
   const names = [...asked, ...inTable, ...inPlot].filter(
@@ -179,7 +185,7 @@ function measuresFor(
 }
 
 /** Latency and correct answers of the operations in the workload. */
-function usualMeasures({ workload, system }: Plan): readonly string[] {
+function defaultMeasures({ workload, system }: Plan): readonly string[] {
   const good = Object.entries(system.judge.verdicts).find(([, verdict]) => verdict.good)?.[0];
   const plurals = new Set(workload.map(({ operation }) => system.operations[operation].plural));
   return [...plurals].flatMap((plural) => [
@@ -188,7 +194,7 @@ function usualMeasures({ workload, system }: Plan): readonly string[] {
   ]);
 }
 
-function plotOf(
+function resolvePlot(
   written: StudySettings['plot'],
   factors: readonly string[],
   measures: readonly Measure[],

@@ -1,7 +1,7 @@
 /** Estimates as text. All values of one measure have the same unit, so that they can be compared. */
 import { formatNumber } from '../report/format.ts';
-import type { Interval } from './intervals.ts';
-import type { Published } from './published.ts';
+import type { ConfidenceInterval } from './intervals.ts';
+import type { PublishedValue } from './published.ts';
 import type { Results } from './results.ts';
 import type { Estimate } from './statistics.ts';
 
@@ -15,25 +15,28 @@ export interface Scale {
 }
 
 /** What tables and plots show of the runs of a cell. */
-export interface Shown {
+export interface DisplayedEstimate {
   /** Infinite for a median time that did not end. */
   readonly value: number;
   /** Null if there are too few runs. */
-  readonly interval: Interval | null;
+  readonly interval: ConfidenceInterval | null;
 }
 
-export function shownOf({ mean, low, high, p50, p50Interval }: Estimate, { isMedian }: Pick<Scale, 'isMedian'>): Shown {
+export function displayEstimate(
+  { mean, low, high, p50, p50Interval }: Estimate,
+  { isMedian }: Pick<Scale, 'isMedian'>,
+): DisplayedEstimate {
   if (mean === null || isMedian) return { value: p50, interval: p50Interval };
   return { value: mean, interval: low === null || high === null ? null : [low, high] };
 }
 
 /** The finite ones among the value and the ends of its interval. */
-export function finiteIn({ value, interval }: Shown): readonly number[] {
+export function finiteValues({ value, interval }: DisplayedEstimate): readonly number[] {
   return [value, ...(interval ?? [])].filter(Number.isFinite);
 }
 
 /** One for each measure. */
-export function scalesOf(results: Results): readonly Scale[] {
+export function chooseScales(results: Results): readonly Scale[] {
   const cells = results.cells();
   const estimatesOf = (measure: number) => cells.map(({ estimates }) => estimates[measure]);
   return results.study.measures.map(({ unit }, measure) => scaleFor(unit, estimatesOf(measure)));
@@ -42,7 +45,7 @@ export function scalesOf(results: Results): readonly Scale[] {
 export function scaleFor(unit: string, estimates: readonly (Estimate | null)[]): Scale {
   const found = estimates.filter((estimate) => estimate !== null);
   const isMedian = found.some(({ unended }) => unended > 0);
-  const values = found.map((estimate) => Math.abs(shownOf(estimate, { isMedian }).value));
+  const values = found.map((estimate) => Math.abs(displayEstimate(estimate, { isMedian }).value));
   return { ...unitFor(unit, Math.max(0, ...values.filter(Number.isFinite))), isMedian };
 }
 
@@ -59,7 +62,7 @@ export function numberText(value: number, { factor }: Scale): string {
 }
 
 /** `4.94 to 5.24`; empty if the value is only shown. */
-export function bandText({ band }: Published, scale: Scale): string {
+export function bandText({ band }: PublishedValue, scale: Scale): string {
   return band === null ? '' : band.map((end) => numberText(end, scale)).join(' to ');
 }
 
@@ -70,12 +73,12 @@ export function bandText({ band }: Published, scale: Scale): string {
 export function intervalText(estimate: Estimate | null, scale: Scale): string {
   if (estimate === null) return '–';
   const { factor, unit, isMedian } = scale;
-  const shown = shownOf(estimate, scale);
+  const shown = displayEstimate(estimate, scale);
   const { value, interval } = shown;
-  if (interval === null || interval[0] === Number.POSITIVE_INFINITY) return plainText(value * factor);
+  if (interval === null || interval[0] === Number.POSITIVE_INFINITY) return valueOrNever(value * factor);
   const [low, high] = interval.map((end) => end * factor);
   // No interval can tell how much runs may differ that were all alike.
-  if (low === high) return `${plainText(value * factor)} in each run`;
+  if (low === high) return `${valueOrNever(value * factor)} in each run`;
   if (isMedian || unit === '%') return bracketText(value * factor, low, high);
   const decimals = decimalsOf((high - low) / 2);
   return `${(value * factor).toFixed(decimals)} ± ${((high - low) / 2).toFixed(decimals)}`;
@@ -85,13 +88,13 @@ function bracketText(...numbers: readonly [value: number, low: number, high: num
   const finite = numbers.filter(Number.isFinite);
   const decimals = decimalsOf(Math.max(...finite) - Math.min(...finite));
   const [value, low, high] = numbers.map((number) =>
-    number === 0 || !Number.isFinite(number) ? plainText(number) : number.toFixed(decimals),
+    number === 0 || !Number.isFinite(number) ? valueOrNever(number) : number.toFixed(decimals),
   );
   return `${value} [${low}, ${high}]`;
 }
 
 /** A time that did not end is infinite. */
-function plainText(value: number): string {
+function valueOrNever(value: number): string {
   return Number.isFinite(value) ? formatNumber(value) : 'never';
 }
 

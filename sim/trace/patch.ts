@@ -3,7 +3,7 @@
  * state as a whole; writing all of it each time would make traces very large. States share
  * unchanged parts, so the comparison stops at equal references.
  */
-import { isPlainMap, type Plain } from '../scenario/plain.ts';
+import { isRawMap, type RawMap } from '../scenario/plain.ts';
 
 export type PatchOperation =
   | { readonly op: 'add' | 'replace'; readonly path: string; readonly value: unknown }
@@ -12,7 +12,7 @@ export type PatchOperation =
 export type Patch = readonly PatchOperation[];
 
 /** The patch that changes `before` into `after`; empty if they are equal. */
-export function patchOf(before: unknown, after: unknown): Patch {
+export function createPatch(before: unknown, after: unknown): Patch {
   const patch: PatchOperation[] = [];
   compare('', before, after, patch);
   return patch;
@@ -20,22 +20,22 @@ export function patchOf(before: unknown, after: unknown): Patch {
 
 /** Returns a patched copy. @throws RangeError if the patch does not fit the value. */
 export function applyPatch(value: unknown, patch: Patch): unknown {
-  return patch.reduce((current, operation) => apply(current, keysOf(operation.path), operation), value);
+  return patch.reduce((current, operation) => apply(current, parsePointer(operation.path), operation), value);
 }
 
 function compare(path: string, before: unknown, after: unknown, patch: PatchOperation[]): void {
   if (before === after) return;
   if (Array.isArray(before) && Array.isArray(after)) compareArrays(path, before, after, patch);
-  else if (isPlainMap(before) && isPlainMap(after)) compareObjects(path, before, after, patch);
+  else if (isRawMap(before) && isRawMap(after)) compareObjects(path, before, after, patch);
   else patch.push({ op: 'replace', path, value: after });
 }
 
-function compareObjects(path: string, before: Plain, after: Plain, patch: PatchOperation[]): void {
+function compareObjects(path: string, before: RawMap, after: RawMap, patch: PatchOperation[]): void {
   for (const key of Object.keys(before)) {
-    if (!Object.hasOwn(after, key)) patch.push({ op: 'remove', path: `${path}/${escaped(key)}` });
+    if (!Object.hasOwn(after, key)) patch.push({ op: 'remove', path: `${path}/${escapeKey(key)}` });
   }
   for (const key of Object.keys(after)) {
-    const inner = `${path}/${escaped(key)}`;
+    const inner = `${path}/${escapeKey(key)}`;
     if (Object.hasOwn(before, key)) compare(inner, before[key], after[key], patch);
     else patch.push({ op: 'add', path: inner, value: after[key] });
   }
@@ -58,11 +58,11 @@ function compareArrays(path: string, before: unknown[], after: unknown[], patch:
   for (let i = common; i < after.length; i++) patch.push({ op: 'add', path: `${path}/-`, value: after[i] });
 }
 
-function escaped(key: string): string {
+function escapeKey(key: string): string {
   return key.replaceAll('~', '~0').replaceAll('/', '~1');
 }
 
-function keysOf(path: string): readonly string[] {
+function parsePointer(path: string): readonly string[] {
   return path
     .split('/')
     .slice(1)
@@ -75,7 +75,7 @@ function apply(value: unknown, [key, ...rest]: readonly string[], operation: Pat
     return operation.value;
   }
   if (Array.isArray(value)) return applyToArray(value, key, rest, operation);
-  if (!isPlainMap(value)) throw patchError(operation);
+  if (!isRawMap(value)) throw patchError(operation);
   const isLast = rest.length === 0;
   if (!Object.hasOwn(value, key) && !(isLast && operation.op === 'add')) throw patchError(operation);
   if (isLast && operation.op === 'remove')

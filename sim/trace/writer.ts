@@ -12,12 +12,12 @@ import type { Input } from '../contract/input.ts';
 import type { Address, Kinded, ProtocolTypes } from '../contract/protocol-types.ts';
 import type { ObservedEvent } from '../engine/observer.ts';
 import type { Simulation } from '../engine/simulation.ts';
-import { hashOf } from '../scenario/hash.ts';
+import { sha256Hex } from '../scenario/hash.ts';
 import type { Plan } from '../scenario/plan.ts';
 import { kindedNote } from '../steps/note.ts';
 import type { Fact, RunStep, StepReader } from '../steps/recorder.ts';
 import { type Consequence, type EndLine, type EventLine, type Manifest, TRACE_FORMAT } from './lines.ts';
-import { patchOf } from './patch.ts';
+import { createPatch } from './patch.ts';
 import { TraceTally } from './tally.ts';
 
 export interface TraceSource<P extends ProtocolTypes> {
@@ -30,14 +30,20 @@ export interface TraceSource<P extends ProtocolTypes> {
   readonly engine: string;
 }
 
-export function manifestOf<P extends ProtocolTypes>({ plan, file, text, overrides, engine }: TraceSource<P>): Manifest {
+export function createManifest<P extends ProtocolTypes>({
+  plan,
+  file,
+  text,
+  overrides,
+  engine,
+}: TraceSource<P>): Manifest {
   return {
     type: 'trace',
     format: TRACE_FORMAT,
     engine,
     system: plan.system.name,
     variant: plan.variant,
-    scenario: { file, sha256: hashOf(text) },
+    scenario: { file, sha256: sha256Hex(text) },
     seed: plan.seed,
     overrides: [...overrides],
     durationUs: plan.durationUs,
@@ -77,26 +83,26 @@ export class TraceWriter implements StepReader {
     if (fact.what === 'event') {
       if (fact.event === step?.event) this.flush();
       const { process, subject } = fact.event;
-      this.open.push({ line: eventLineOf(fact.event), process, subject });
+      this.open.push({ line: toEventLine(fact.event), process, subject });
       return;
     }
     const process = 'process' in fact ? fact.process : fact.what === 'ended' ? fact.record.issuer : null;
     const isResult = fact.what === 'property' || fact.what === 'breakdown';
     const open = this.open.findLast((each) => isResult || each.process === process) ?? this.open.at(0);
-    const written = this.consequenceOf(fact, open?.subject ?? null, nowUs);
+    const written = this.toConsequence(fact, open?.subject ?? null, nowUs);
     if (written !== null)
       open?.line.follows.push(process === null || process === open.process ? written : { ...written, process });
   }
 
   /** Null for what a trace does not have. */
-  private consequenceOf(fact: Fact, subject: Kinded | null, us: number): Consequence | null {
+  private toConsequence(fact: Fact, subject: Kinded | null, us: number): Consequence | null {
     switch (fact.what) {
       case 'input':
-        return inputOf(fact.input, subject);
+        return serializeInput(fact.input, subject);
       case 'effect': {
         const saved = this.durables.get(fact.process) ?? null;
         if (fact.effect.kind === 'save') this.durables.set(fact.process, fact.effect.value);
-        return effectOf(fact.effect, saved);
+        return serializeEffect(fact.effect, saved);
       }
       case 'drop': {
         const { reason, from, to, message } = fact.drop;
@@ -132,7 +138,7 @@ export class TraceWriter implements StepReader {
   }
 }
 
-function eventLineOf(event: ObservedEvent): EventLine {
+function toEventLine(event: ObservedEvent): EventLine {
   const { number, timeUs, kind, process, peer, sequence, cause, bornUs, subject, started } = event;
   return {
     type: 'event',
@@ -151,7 +157,7 @@ function eventLineOf(event: ObservedEvent): EventLine {
 }
 
 /** Omits the tag, and the message or timer if it is the event's own. */
-function inputOf(input: Input<ProtocolTypes>, subject: Kinded | null): Consequence {
+function serializeInput(input: Input<ProtocolTypes>, subject: Kinded | null): Consequence {
   const {
     message,
     timer,
@@ -166,7 +172,7 @@ function inputOf(input: Input<ProtocolTypes>, subject: Kinded | null): Consequen
  * In the engine all effects have the same fields; here each kind has its own names.
  * @param saved the last data that the process saved: a save is written as a difference.
  */
-function effectOf({ kind, target, value, tag, us, name }: Effect, saved: unknown): Consequence {
+function serializeEffect({ kind, target, value, tag, us, name }: Effect, saved: unknown): Consequence {
   switch (kind) {
     case 'send':
       return { what: kind, to: target, message: value as Kinded };
@@ -184,7 +190,7 @@ function effectOf({ kind, target, value, tag, us, name }: Effect, saved: unknown
     case 'cancelTimer':
       return { what: kind, timer: name, id: target };
     case 'save':
-      return { what: kind, patch: [...patchOf(saved, value)] };
+      return { what: kind, patch: [...createPatch(saved, value)] };
     case 'complete':
       return { what: kind, id: target, outcome: value as Kinded };
     case 'exit':

@@ -3,139 +3,148 @@
  * questions and losses of a ring that it can. What is left is told only if the real run, without
  * just that, does not fail: with the same chance, with other delays, and when a user tries it by hand.
  */
-import type { Act, Packet } from '../engine/tape.ts';
+import type { RecordedAction, RecordedPacket } from '../engine/tape.ts';
 import type { Action } from '../scenario/plan.ts';
 import { SECOND } from '../time.ts';
-import type { Lab, Outcome } from './lab.ts';
-import { processesOf, type Sentence, type ToldStep, type Work } from './question.ts';
+import type { CounterfactualRunner, RerunOutcome } from './lab.ts';
+import { type ExplainedStep, type Pausable, processesOf, type Sentence } from './question.ts';
 
 /** Something that a re-run can do without. */
-export interface Thing extends ToldStep {
+export interface CandidateCause extends ExplainedStep {
   readonly kind: 'fault' | 'question' | 'loss';
-  readonly mark: Act | Packet;
+  readonly recorded: RecordedAction | RecordedPacket;
   /** Leaves it out by hand; null if nothing can. */
   readonly undo: Action | null;
 }
 
 /** One thing that is needed, or several that can stand in for each other. */
-export type Cause = readonly Thing[];
+export type Cause = readonly CandidateCause[];
 
 /** If more things are needed at once, it was chance. */
-const MOST_NEEDED = 6;
-export const SEEDS = [1, 2, 3];
+const MAX_NECESSARY = 6;
+export const DELAY_SEEDS = [1, 2, 3];
 
-const stillFails = (outcome: Outcome) => outcome === 'fails' || outcome === 'later';
-export const isPrevented = (outcome: Outcome) => outcome === 'holds' || outcome === 'later';
+const stillFails = (outcome: RerunOutcome) => outcome === 'fails' || outcome === 'later';
+export const isPrevented = (outcome: RerunOutcome) => outcome === 'holds' || outcome === 'later';
 
 export class CauseSearch {
   /** In order of time. */
-  readonly things: readonly Thing[];
+  readonly candidates: readonly CandidateCause[];
   readonly causes: Cause[] = [];
-  private readonly lab: Lab;
+  private readonly runner: CounterfactualRunner;
   private readonly concerned: readonly number[];
   /** The run still fails without all of these. */
-  private needless: readonly Thing[];
+  private unnecessary: readonly CandidateCause[];
   private readonly endUs: number;
 
   /** @param concerned processes whose losses and questions are suspected first. */
-  constructor(lab: Lab, concerned: readonly number[]) {
-    this.lab = lab;
+  constructor(lab: CounterfactualRunner, concerned: readonly number[]) {
+    this.runner = lab;
     this.concerned = concerned;
-    this.things = thingsIn(lab);
+    this.candidates = collectCandidates(lab);
     this.endUs = lab.deadlineUs ?? lab.question.us;
-    this.needless = this.things.filter(({ mark }) => mark.us > this.endUs);
+    this.unnecessary = this.candidates.filter(({ recorded: mark }) => mark.us > this.endUs);
   }
 
   /** @param tell gets each cause when it is found, the nearest first. */
-  *search(tell: (cause: Cause) => Work<void>): Work<void> {
-    const { question } = this.lab;
+  *search(tell: (cause: Cause) => Pausable<void>): Pausable<void> {
+    const { question } = this.runner;
     let lengthUs = Math.max(SECOND, question.kind === 'answer' ? 2 * (question.us - question.record.startUs) : 0);
-    let older = except(this.things, this.needless);
+    let older = except(this.candidates, this.unnecessary);
     // A fault or a loss ends the search: what led to it is taken as given.
     for (; older.length > 0 && this.causes.flat().every(({ kind }) => kind === 'question'); lengthUs *= 3) {
-      const ring = older.filter(({ mark }) => mark.us >= this.endUs - lengthUs);
+      const ring = older.filter(({ recorded: mark }) => mark.us >= this.endUs - lengthUs);
       older = except(older, ring);
-      yield* this.searchIn(ring, tell);
+      yield* this.searchWindow(ring, tell);
       if (this.causes.length > 1) break;
     }
     // But a few older faults are soon tried, and one of them may have caused the loss.
     const faults = older.filter(({ kind }) => kind === 'fault');
-    if (faults.length <= 3) yield* this.searchIn(faults, tell);
+    if (faults.length <= 3) yield* this.searchWindow(faults, tell);
   }
 
-  private *searchIn(ring: readonly Thing[], tell: (cause: Cause) => Work<void>): Work<void> {
+  private *searchWindow(ring: readonly CandidateCause[], tell: (cause: Cause) => Pausable<void>): Pausable<void> {
     if (ring.length === 0) return;
-    const failsWith = (kept: readonly Thing[]) => this.ends(stillFails, [...this.needless, ...except(ring, kept)]);
+    const failsWith = (kept: readonly CandidateCause[]) =>
+      this.ends(stillFails, [...this.unnecessary, ...except(ring, kept)]);
     const near = ring.filter(
       ({ kind, fact }) => kind === 'fault' || processesOf(fact).every((each) => this.concerned.includes(each)),
     );
-    const needed = (yield* failsWith([])) ? [] : yield* fewest((yield* failsWith(near)) ? near : ring, failsWith);
-    this.needless = [...this.needless, ...except(ring, needed)];
-    for (const thing of needed.length > MOST_NEEDED ? needed.filter(({ kind }) => kind === 'fault') : needed) {
-      const cause = this.causes.flat().includes(thing) ? null : yield* this.withStandIns(thing);
-      if (cause === null || (yield* this.isLuck(cause))) continue;
+    const needed = (yield* failsWith([]))
+      ? []
+      : yield* minimizeSubset((yield* failsWith(near)) ? near : ring, failsWith);
+    this.unnecessary = [...this.unnecessary, ...except(ring, needed)];
+    for (const thing of needed.length > MAX_NECESSARY ? needed.filter(({ kind }) => kind === 'fault') : needed) {
+      const cause = this.causes.flat().includes(thing) ? null : yield* this.withAlternatives(thing);
+      if (cause === null || (yield* this.isCoincidence(cause))) continue;
       this.causes.push(cause);
       yield* tell(cause);
     }
   }
 
   /** The thing, and the others of its kind that would have done the same. Null if that does not explain it. */
-  private *withStandIns(thing: Thing): Work<Cause | null> {
+  private *withAlternatives(thing: CandidateCause): Pausable<Cause | null> {
     const outcome = yield* this.without([thing]);
     if (isPrevented(outcome)) return [thing];
     if (outcome === 'other' || thing.kind !== 'fault') return null;
-    const others = this.things.filter((each) => each.kind === 'fault' && each !== thing && each.mark.us <= this.endUs);
-    const prevents = (some: readonly Thing[]) => this.ends(isPrevented, [thing, ...some]);
+    const others = this.candidates.filter(
+      (each) => each.kind === 'fault' && each !== thing && each.recorded.us <= this.endUs,
+    );
+    const prevents = (some: readonly CandidateCause[]) => this.ends(isPrevented, [thing, ...some]);
     if (!(yield* prevents(others))) return null;
-    const all = [thing, ...(yield* fewest(others, prevents))].sort(byTime);
-    return all.length > MOST_NEEDED || (yield* this.ends(isPrevented, except(all, [thing]))) ? null : all;
+    const all = [thing, ...(yield* minimizeSubset(others, prevents))].sort(byTime);
+    return all.length > MAX_NECESSARY || (yield* this.ends(isPrevented, except(all, [thing]))) ? null : all;
   }
 
   /** Whether leaving it out only sent the run on a lucky way. */
-  private *isLuck(cause: Cause): Work<boolean> {
-    for (const seed of SEEDS) if ((yield* this.without(cause, seed)) === 'fails') return true;
-    const change = changeFor(cause);
-    return change !== undefined && (yield* this.lab.byHand(change)) === 'fails';
+  private *isCoincidence(cause: Cause): Pausable<boolean> {
+    for (const seed of DELAY_SEEDS) if ((yield* this.without(cause, seed)) === 'fails') return true;
+    const change = undoInjection(cause);
+    return change !== undefined && (yield* this.runner.rerunWithInjections(change)) === 'fails';
   }
 
-  private *ends(as: (outcome: Outcome) => boolean, without: readonly Thing[]): Work<boolean> {
+  private *ends(as: (outcome: RerunOutcome) => boolean, without: readonly CandidateCause[]): Pausable<boolean> {
     return as(yield* this.without(without));
   }
 
   /** @param seed for other delays from the first thing on. */
-  private without(things: readonly Thing[], seed?: number): Work<Outcome> {
+  private without(things: readonly CandidateCause[], seed?: number): Pausable<RerunOutcome> {
     const [first] = things.toSorted(byTime);
-    const delays = seed === undefined ? {} : { delays: { fromUs: first.mark.us, seed } };
-    const event = Math.min(first?.step.event.number ?? Infinity, this.lab.failedEvent);
-    return this.lab.rerun({ without: new Set(things.map(({ mark }) => mark)), ...delays }, event);
+    const delays = seed === undefined ? {} : { delays: { fromUs: first.recorded.us, seed } };
+    const event = Math.min(first?.step.event.number ?? Infinity, this.runner.failedEvent);
+    return this.runner.rerun({ without: new Set(things.map(({ recorded: mark }) => mark)), ...delays }, event);
   }
 
   /** How long a fault may last without harm; 0 if that is not known. */
-  *harmlessUs({ mark, step }: Thing): Work<number> {
+  *harmlessUs({ recorded: mark, step }: CandidateCause): Pausable<number> {
     if (!('forUs' in mark) || mark.forUs === null) return 0;
     let [harmless, harmful] = [0, mark.forUs];
     for (let round = 0; round < 6; round++) {
       const forUs = Number(((harmless + harmful) / 2).toPrecision(2));
-      if ((yield* this.lab.rerun({ shorter: { act: mark, forUs } }, step.event.number)) === 'holds') harmless = forUs;
+      if ((yield* this.runner.rerun({ shorter: { act: mark, forUs } }, step.event.number)) === 'holds')
+        harmless = forUs;
       else harmful = forUs;
     }
     return harmless;
   }
 
   /** With how many of the other delays it fails without any thing; null if it does not with its own. */
-  *failsByItself(): Work<number | null> {
-    const { fromUs, plan, idleFaults } = this.lab;
+  *failsByItself(): Pausable<number | null> {
+    const { fromUs, plan, idleFaults } = this.runner;
     if (fromUs > 0 || plan.network.bursts !== null) return null;
-    const nothing = { without: new Set([...this.things.map(({ mark }) => mark), ...idleFaults]), isLossless: true };
-    if (!stillFails(yield* this.lab.rerun(nothing, 0))) return null;
+    const nothing = {
+      without: new Set([...this.candidates.map(({ recorded: mark }) => mark), ...idleFaults]),
+      isLossless: true,
+    };
+    if (!stillFails(yield* this.runner.rerun(nothing, 0))) return null;
     let count = 0;
-    for (const seed of SEEDS)
-      if (stillFails(yield* this.lab.rerun({ ...nothing, delays: { fromUs, seed } }, 0))) count++;
+    for (const seed of DELAY_SEEDS)
+      if (stillFails(yield* this.runner.rerun({ ...nothing, delays: { fromUs, seed } }, 0))) count++;
     return count;
   }
 }
 
-export function changeFor(cause: Cause): Sentence['without'] {
+export function undoInjection(cause: Cause): Sentence['without'] {
   const actions = cause.flatMap(({ undo }) => undo ?? []);
   return actions.length < cause.length ? undefined : { afterEvent: cause[0].step.event.number - 1, actions };
 }
@@ -144,7 +153,10 @@ export function changeFor(cause: Cause): Sentence['without'] {
  * A part of `all` that is enough, and of which no item can go. It leaves out large parts first, so k
  * items among n cost about k · log n runs (Zeller and Hildebrandt 2002).
  */
-export function* fewest<T>(all: readonly T[], isEnough: (kept: readonly T[]) => Work<boolean>): Work<readonly T[]> {
+export function* minimizeSubset<T>(
+  all: readonly T[],
+  isEnough: (kept: readonly T[]) => Pausable<boolean>,
+): Pausable<readonly T[]> {
   let kept = all;
   for (let size = kept.length; size > 1; ) {
     size = Math.ceil(size / 2);
@@ -156,26 +168,32 @@ export function* fewest<T>(all: readonly T[], isEnough: (kept: readonly T[]) => 
   return kept;
 }
 
-function thingsIn({ acts, tape, steps, question }: Lab): readonly Thing[] {
+function collectCandidates({
+  actions: acts,
+  draws: tape,
+  steps,
+  question,
+}: CounterfactualRunner): readonly CandidateCause[] {
   const own = question.kind === 'answer' ? question.record : null;
-  const done = [...acts].flatMap(([mark, { step, fact }]): Thing[] => {
+  const done = [...acts].flatMap(([mark, { step, fact }]): CandidateCause[] => {
     const isOwn = fact.what === 'input' && step.event.sequence === own?.startSequence;
     if (isOwn || mark.kind === 'heal') return [];
     const undo = mark.sequence < 0 ? null : ({ kind: 'skip', sequence: mark.sequence } as const);
-    return [{ kind: fact.what === 'fault' ? 'fault' : 'question', mark, step, fact, undo }];
+    return [{ kind: fact.what === 'fault' ? 'fault' : 'question', recorded: mark, step, fact, undo }];
   });
   let at = 0;
-  const lost = tape.packets.flatMap((mark): Thing[] => {
+  const lost = tape.packets.flatMap((mark): CandidateCause[] => {
     while (steps[at + 1]?.event.number <= mark.event) at++;
     if (mark.loss === null) return [];
     const drop = { ...mark, message: mark.message ?? { kind: 'a packet of a connection' }, reason: 'lost' } as const;
     const undo = steps[at].event.sequence < 0 ? null : ({ kind: 'deliver', loss: mark.loss } as const);
-    return [{ kind: 'loss', mark, step: steps[at], fact: { what: 'drop', drop }, undo }];
+    return [{ kind: 'loss', recorded: mark, step: steps[at], fact: { what: 'drop', drop }, undo }];
   });
   return [...done, ...lost].sort(byTime);
 }
 
-export const byTime = (one: ToldStep, other: ToldStep): number => one.step.event.number - other.step.event.number;
+export const byTime = (one: ExplainedStep, other: ExplainedStep): number =>
+  one.step.event.number - other.step.event.number;
 
 function except<T>(all: readonly T[], some: readonly T[]): readonly T[] {
   const gone = new Set(some);

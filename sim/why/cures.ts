@@ -1,23 +1,23 @@
 /** Finds the traits of a system that would have prevented a failure. */
 import { SetupError, type Traits } from '../contract/system.ts';
 import type { Plan } from '../scenario/plan.ts';
-import { fewest, SEEDS } from './causes.ts';
-import type { Lab } from './lab.ts';
-import type { Work } from './question.ts';
+import { DELAY_SEEDS, minimizeSubset } from './causes.ts';
+import type { CounterfactualRunner } from './lab.ts';
+import type { Pausable } from './question.ts';
 
 export type Trait = readonly [name: string, value: Traits[string]];
 
 /** These variants say which value of a trait mends its flaw. The other value may prevent a failure too, but is no cure. */
-const WITHOUT_FLAWS = ['cured', 'hardened', 'correct'];
+const FIXED_VARIANTS = ['cured', 'hardened', 'correct'];
 
 /** One trait, or the fewest that prevent it together. Empty if none is known. */
-export function* cureOf(lab: Lab): Work<readonly Trait[]> {
+export function* findFix(lab: CounterfactualRunner): Pausable<readonly Trait[]> {
   const { plan, question, fromUs } = lab;
   // Another protocol must be played from the start.
   if (fromUs > 0 || question.kind === 'message') return [];
   const failed = question.kind === 'answer' ? question.record.judgement?.verdict : question.name;
   const { variants, flaws } = plan.system;
-  const mended = Object.keys(variants).filter((name) => WITHOUT_FLAWS.includes(name));
+  const mended = Object.keys(variants).filter((name) => FIXED_VARIANTS.includes(name));
   const tried = flaws === undefined || mended.length === 0 ? Object.keys(variants) : mended;
   const others = tried.flatMap((name) => Object.entries(variants[name].traits));
   const traits = [
@@ -31,15 +31,16 @@ export function* cureOf(lab: Lab): Work<readonly Trait[]> {
         );
   for (const trait of suspects) if (yield* prevents([trait], lab)) return [trait];
   if (suspects.length < 2 || !(yield* prevents(suspects, lab))) return [];
-  return yield* fewest(suspects, (some) => prevents(some, lab));
+  return yield* minimizeSubset(suspects, (some) => prevents(some, lab));
 }
 
 /** With the same chance, with other delays, and as a user would try it. */
-function* prevents(traits: readonly Trait[], lab: Lab): Work<boolean> {
+function* prevents(traits: readonly Trait[], lab: CounterfactualRunner): Pausable<boolean> {
   const plan = withTraits(lab.plan, traits);
   if (plan === null || (yield* lab.rerun({}, 0, plan)) !== 'holds') return false;
-  for (const seed of SEEDS) if ((yield* lab.rerun({ delays: { fromUs: 0, seed } }, 0, plan)) === 'fails') return false;
-  return (yield* lab.byHand({ afterEvent: 0, actions: [] }, plan)) !== 'fails';
+  for (const seed of DELAY_SEEDS)
+    if ((yield* lab.rerun({ delays: { fromUs: 0, seed } }, 0, plan)) === 'fails') return false;
+  return (yield* lab.rerunWithInjections({ afterEvent: 0, actions: [] }, plan)) !== 'fails';
 }
 
 /** Null if the system refuses them. */

@@ -7,16 +7,31 @@ import { type HasTime, OutOfTime } from '../hunt/has-time.ts';
 import type { Plan } from '../scenario/plan.ts';
 import { formatDuration } from '../time.ts';
 import { byTime, CauseSearch } from './causes.ts';
-import { cureOf } from './cures.ts';
-import { Lab } from './lab.ts';
-import { chainTo, mattering, neededMessages } from './messages.ts';
-import { type Explanation, processesOf, type Question, type Sentence, type ToldStep, type Work } from './question.ts';
-import { causeSentence, cureSentence, near, noCauseSentence, opening, sentence, stepText } from './sentences.ts';
+import { findFix } from './cures.ts';
+import { CounterfactualRunner } from './lab.ts';
+import { causalChain, findNecessaryMessages, relevantMessages } from './messages.ts';
+import {
+  type ExplainedStep,
+  type Explanation,
+  type Pausable,
+  processesOf,
+  type Sentence,
+  type WhyQuestion,
+} from './question.ts';
+import {
+  causeSentence,
+  fixSentence,
+  formatRoughTime,
+  noCauseSentence,
+  openingSentences,
+  sentence,
+  stepText,
+} from './sentences.ts';
 
 /** A longer chain loses its middle. */
-const MOST_LINKS = 12;
-const MOST_MESSAGES = 4;
-const MOST_TRIED = 24;
+const MAX_CHAIN_LENGTH = 12;
+const MAX_MESSAGES = 4;
+const MAX_TRIED = 24;
 
 /**
  * Gives better and better explanations, and returns the last one. Between them it gives nothing,
@@ -24,33 +39,37 @@ const MOST_TRIED = 24;
  */
 export function* explain(
   plan: Plan,
-  asked: Question,
+  asked: WhyQuestion,
   hasTime: HasTime,
 ): Generator<Explanation | undefined, Explanation> {
-  const lab = new Lab(plan, asked, hasTime);
-  const draft: Draft = { question: 'Why?', sentences: [], steps: [] };
+  const lab = new CounterfactualRunner(plan, asked, hasTime);
+  const draft: ExplanationDraft = { question: 'Why?', sentences: [], steps: [] };
   let count = 0;
   try {
     for (const _ of write(draft, lab)) {
-      yield draft.sentences.length === count ? undefined : explanationOf(draft, lab, false);
+      yield draft.sentences.length === count ? undefined : toExplanation(draft, lab, false);
       count = draft.sentences.length;
     }
   } catch (error) {
     if (!(error instanceof OutOfTime)) throw error;
     draft.sentences.push(sentence('There was no time to try everything'));
   }
-  return explanationOf(draft, lab, true);
+  return toExplanation(draft, lab, true);
 }
 
-interface Draft {
+interface ExplanationDraft {
   question: string;
   readonly sentences: Sentence[];
-  readonly steps: ToldStep[];
+  readonly steps: ExplainedStep[];
 }
 
-function explanationOf({ question, sentences, steps }: Draft, { context }: Lab, isFinal: boolean): Explanation {
+function toExplanation(
+  { question, sentences, steps }: ExplanationDraft,
+  { context }: CounterfactualRunner,
+  isFinal: boolean,
+): Explanation {
   // Within one event, a request comes before its lost answer.
-  const place = ({ fact }: ToldStep) => Number(fact.what === 'drop');
+  const place = ({ fact }: ExplainedStep) => Number(fact.what === 'drop');
   const once = [...new Map(steps.map((told) => [told.fact, told])).values()].sort(
     (one, other) => byTime(one, other) || place(one) - place(other),
   );
@@ -62,22 +81,22 @@ function explanationOf({ question, sentences, steps }: Draft, { context }: Lab, 
   };
 }
 
-function* write(draft: Draft, lab: Lab): Work<void> {
+function* write(draft: ExplanationDraft, lab: CounterfactualRunner): Pausable<void> {
   const { sentences, steps } = draft;
   yield* lab.record();
-  const first = opening(lab.question, lab.run);
-  const chain = chainTo(lastStep(lab), lab.steps);
+  const first = openingSentences(lab.question, lab.run);
+  const chain = causalChain(lastStep(lab), lab.steps);
   draft.question = first.question;
   sentences.push(...first.sentences);
   steps.push(
     ...chain.slice(0, 2),
-    ...chain.slice(2 - MOST_LINKS),
-    ...mattering(first.reason, lab.steps, MOST_MESSAGES),
+    ...chain.slice(2 - MAX_CHAIN_LENGTH),
+    ...relevantMessages(first.reason, lab.steps, MAX_MESSAGES),
   );
   if (!isFailure(lab)) return;
   yield;
   yield* lab.recordRest();
-  if (lab.deadlineUs !== null) sentences.push(sentence(`It was still false at ${near(lab.deadlineUs)}`));
+  if (lab.deadlineUs !== null) sentences.push(sentence(`It was still false at ${formatRoughTime(lab.deadlineUs)}`));
   const concerned = sentences.flatMap(({ processes }) => processes);
   const search = new CauseSearch(lab, [...concerned, ...chain.flatMap(({ fact }) => processesOf(fact))]);
   yield* search.search(function* (cause) {
@@ -89,16 +108,16 @@ function* write(draft: Draft, lab: Lab): Work<void> {
   const { length } = search.causes;
   if (length === 0) sentences.push(noCauseSentence(yield* search.failsByItself()));
   if (length > 1) sentences.push(sentence(`It needs ${length === 2 ? 'both' : 'all of these'}`));
-  const cure = yield* cureOf(lab);
-  if (cure.length > 0) sentences.push(cureSentence(cure, lab));
+  const cure = yield* findFix(lab);
+  if (cure.length > 0) sentences.push(fixSentence(cure, lab));
   // The way of an answer is its chain.
   if (lab.question.kind === 'answer') return;
-  const needed: ToldStep[] = [];
-  yield* neededMessages(lab, concerned, lab.fromUs, MOST_TRIED, needed);
-  steps.push(...needed.sort(byTime).slice(-MOST_MESSAGES));
+  const needed: ExplainedStep[] = [];
+  yield* findNecessaryMessages(lab, concerned, lab.fromUs, MAX_TRIED, needed);
+  steps.push(...needed.sort(byTime).slice(-MAX_MESSAGES));
 }
 
-function lastStep({ question, steps, run }: Lab) {
+function lastStep({ question, steps, run }: CounterfactualRunner) {
   if (question.kind === 'message') {
     const cause = run.world.inFlight().find(({ sequence }) => sequence === question.sequence)?.cause;
     return steps.findLast(({ event }) => event.sequence === cause);
@@ -108,7 +127,7 @@ function lastStep({ question, steps, run }: Lab) {
   return steps.findLast(({ event }) => event.operation === id || event.sequence === startSequence);
 }
 
-function isFailure({ question, plan }: Lab): boolean {
+function isFailure({ question, plan }: CounterfactualRunner): boolean {
   if (question.kind !== 'answer') return question.kind === 'property' && question.state !== 'true';
   return plan.system.judge.verdicts[question.record.judgement?.verdict ?? '']?.good !== true;
 }

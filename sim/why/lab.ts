@@ -2,37 +2,37 @@
 import type { OperationRecord } from '../contract/world.ts';
 import type { Checkpoint } from '../engine/checkpoint.ts';
 import { Simulation } from '../engine/simulation.ts';
-import { type Act, type Otherwise, Tape } from '../engine/tape.ts';
-import { kindOf } from '../hunt/failure.ts';
+import { type Intervention, type RecordedAction, RecordedDraws } from '../engine/tape.ts';
+import { normalizeMessage } from '../hunt/failure.ts';
 import { type HasTime, OutOfTime } from '../hunt/has-time.ts';
 import type { Plan } from '../scenario/plan.ts';
 import { type Fact, type RunStep, StepRecorder } from '../steps/recorder.ts';
 import { type TextContext, textContextOf } from '../steps/words.ts';
 import { SECOND } from '../time.ts';
-import type { Question, Sentence, ToldStep, Work } from './question.ts';
+import type { ExplainedStep, Pausable, Sentence, WhyQuestion } from './question.ts';
 
 /**
  * How a re-run ends. `later`: not this failure, but soon one of its kind. `other`: neither the
  * failure nor its opposite, for example because the question was never asked.
  */
-export type Outcome = 'fails' | 'later' | 'holds' | 'other';
+export type RerunOutcome = 'fails' | 'later' | 'holds' | 'other';
 
 /** About this many events before a failure are recorded. What is older is taken as given. */
-const MOST_RECORDED = 100_000;
+const MAX_RECORDED_EVENTS = 100_000;
 /** Events between two pauses, and at least between two checkpoints. */
-const PART = 250;
+const SLICE = 250;
 
-export class Lab {
-  readonly question: Question;
+export class CounterfactualRunner {
+  readonly question: WhyQuestion;
   readonly plan: Plan;
   /** It is at the moment of the question after `record`, and anywhere after a re-run. */
   readonly run: Simulation;
-  readonly tape = new Tape();
+  readonly draws = new RecordedDraws();
   readonly steps: RunStep[] = [];
   /** What the scenario did, where that changed something. */
-  readonly acts = new Map<Act, ToldStep>();
+  readonly actions = new Map<RecordedAction, ExplainedStep>();
   /** Faults that changed nothing. In a re-run without another fault they might. */
-  readonly idleFaults: Act[] = [];
+  readonly idleFaults: RecordedAction[] = [];
   /** When the tape begins. */
   readonly fromUs: number;
   /** For a property that had time to become true: when it was still false. Otherwise null. */
@@ -45,34 +45,37 @@ export class Lab {
   private readonly recorder = new StepRecorder(this);
   private readonly checkpoints: Checkpoint[] = [];
   private isRecording = true;
-  private outcome: Outcome | null = null;
+  private outcome: RerunOutcome | null = null;
   /** What was wrong, and since when the property had been true before. */
   private message = '';
   private heldSinceUs = 0;
   private untilUs = 0;
 
-  constructor(plan: Plan, question: Question, hasTime: HasTime) {
+  constructor(plan: Plan, question: WhyQuestion, hasTime: HasTime) {
     const name = question.kind === 'property' ? question.name : null;
     const startUs = question.kind === 'answer' ? question.record.startUs - 1 : Infinity;
     this.question = question;
     this.hasTime = hasTime;
     this.plan = { ...plan, expect: plan.expect.filter(({ subject }) => subject.name === name) };
-    this.fromUs = Math.max(0, Math.min(startUs, Math.floor(question.us * (1 - MOST_RECORDED / (question.event + 1)))));
+    this.fromUs = Math.max(
+      0,
+      Math.min(startUs, Math.floor(question.us * (1 - MAX_RECORDED_EVENTS / (question.event + 1)))),
+    );
     this.recorder.interrupt(this.fromUs > 0);
-    this.run = this.start(this.plan, this.fromUs > 0 ? null : this.tape);
+    this.run = this.start(this.plan, this.fromUs > 0 ? null : this.draws);
     this.context = textContextOf(this.run);
   }
 
-  private start(plan: Plan, tape: Tape | null): Simulation {
+  private start(plan: Plan, tape: RecordedDraws | null): Simulation {
     return new Simulation(plan, { observer: this.recorder, gauges: false, tape });
   }
 
   /** Plays up to the moment of the question. */
-  *record(): Work<void> {
+  *record(): Pausable<void> {
     const { run, question, fromUs } = this;
     if (fromUs > 0) {
-      while (run.runUntil(fromUs, PART) === PART) yield* this.pause();
-      run.setTape(this.tape);
+      while (run.runUntil(fromUs, SLICE) === SLICE) yield* this.pause();
+      run.setTape(this.draws);
       this.recorder.interrupt(false);
     }
     yield* this.recordUntil(question.us, () => run.events >= question.event && run.nextEventUs <= question.us);
@@ -83,7 +86,7 @@ export class Lab {
   }
 
   /** Plays on, since a re-run may fail a little later, and a property may have time to become true. */
-  *recordRest(): Work<void> {
+  *recordRest(): Pausable<void> {
     const { run, question, plan } = this;
     const requirements = plan.expect.map(({ requirement }) => requirement);
     const patient = requirements.find((each) => 'withinUs' in each || each.kind === 'violated for good');
@@ -109,36 +112,39 @@ export class Lab {
     this.recorder.interrupt(true);
   }
 
-  private *recordUntil(untilUs: number, isOver: () => boolean): Work<void> {
+  private *recordUntil(untilUs: number, isOver: () => boolean): Pausable<void> {
     const { run, checkpoints } = this;
     for (let count = 1; !isOver(); count++) {
-      const isDue = run.events - (checkpoints.at(-1)?.events ?? -Infinity) > PART + 10 * run.world.size;
+      const isDue = run.events - (checkpoints.at(-1)?.events ?? -Infinity) > SLICE + 10 * run.world.size;
       if (isDue && run.nextEventUs > run.nowUs) checkpoints.push(run.snapshot());
       if (run.runUntil(untilUs, 1) === 0) return;
-      if (count % PART === 0) yield* this.pause();
+      if (count % SLICE === 0) yield* this.pause();
     }
   }
 
   /** The run again. @param event the first one that is otherwise. @param isPunctual it ends at the time of the failure. */
-  *rerun(otherwise: Otherwise, event: number, plan = this.plan, isPunctual = false): Work<Outcome> {
-    this.tape.repeat(otherwise);
-    return yield* this.played(
-      () => this.before(event, plan, this.tape),
+  *rerun(otherwise: Intervention, event: number, plan = this.plan, isPunctual = false): Pausable<RerunOutcome> {
+    this.draws.replayWith(otherwise);
+    return yield* this.play(
+      () => this.restoreBefore(event, plan, this.draws),
       isPunctual ? (this.deadlineUs ?? this.question.us) : this.untilUs,
     );
   }
 
   /** The same as a user would try it: without the tape, so chance is another from the change on. */
-  *byHand({ afterEvent, actions }: NonNullable<Sentence['without']>, plan = this.plan): Work<Outcome> {
-    return yield* this.played(() => {
-      const run = this.before(afterEvent + 1, plan, null);
+  *rerunWithInjections(
+    { afterEvent, actions }: NonNullable<Sentence['without']>,
+    plan = this.plan,
+  ): Pausable<RerunOutcome> {
+    return yield* this.play(() => {
+      const run = this.restoreBefore(afterEvent + 1, plan, null);
       while (run.events < afterEvent && run.step());
       for (const action of actions) run.inject(action, '');
       return run;
     });
   }
 
-  private before(event: number, plan: Plan, tape: Tape | null): Simulation {
+  private restoreBefore(event: number, plan: Plan, tape: RecordedDraws | null): Simulation {
     const checkpoint = this.checkpoints.findLast(({ events }) => events < event);
     if (checkpoint === undefined || plan !== this.plan) return this.start(plan, tape);
     // The recorder may have served another run since.
@@ -148,7 +154,7 @@ export class Lab {
     return this.run;
   }
 
-  private *played(begin: () => Simulation, untilUs = this.untilUs): Work<Outcome> {
+  private *play(begin: () => Simulation, untilUs = this.untilUs): Pausable<RerunOutcome> {
     yield* this.pause();
     const { question } = this;
     this.outcome = null;
@@ -156,13 +162,13 @@ export class Lab {
       const run = begin();
       // Without an answer, a protocol may ask for ever.
       const most = run.events + 4 * this.steps.length + 10_000;
-      while (this.outcome === null && run.runUntil(untilUs, PART) === PART) {
+      while (this.outcome === null && run.runUntil(untilUs, SLICE) === SLICE) {
         if (run.events > most) return 'other';
         yield* this.pause();
       }
       if (this.outcome !== null) return this.outcome;
       if (question.kind !== 'answer') return this.deadlineUs === null || run.watches[0].holds ? 'holds' : 'fails';
-      const waits = run.world.pending().some((record) => isSame(record, question.record));
+      const waits = run.world.pending().some((record) => isSameOperation(record, question.record));
       return waits && question.record.endUs === null ? 'fails' : 'other';
     } catch (error) {
       if (error instanceof OutOfTime) throw error;
@@ -171,26 +177,26 @@ export class Lab {
     }
   }
 
-  private *pause(): Work<void> {
-    if (!this.hasTime(PART)) throw new OutOfTime();
+  private *pause(): Pausable<void> {
+    if (!this.hasTime(SLICE)) throw new OutOfTime();
     yield;
   }
 
   read(fact: Fact, step: RunStep | null, run: Simulation): void {
-    if (!this.isRecording) this.outcome ??= this.outcomeOf(fact, run);
+    if (!this.isRecording) this.outcome ??= this.classify(fact, run);
     if (step === null) return;
     if (step.facts.length === 1) this.steps.push(step);
     const isAct =
       fact.what === 'fault' ? fact.changed > 0 || fact.lasts : fact.what === 'input' && fact.input.kind === 'operation';
-    const { act } = this.tape;
-    if (act === undefined || this.acts.has(act)) return;
-    if (isAct) this.acts.set(act, { step, fact });
+    const { currentAction: act } = this.draws;
+    if (act === undefined || this.actions.has(act)) return;
+    if (isAct) this.actions.set(act, { step, fact });
     else if (fact.what === 'fault') this.idleFaults.push(act);
   }
 
-  private outcomeOf(fact: Fact, run: Simulation): Outcome | null {
+  private classify(fact: Fact, run: Simulation): RerunOutcome | null {
     const { question } = this;
-    if (question.kind === 'answer' && fact.what === 'ended' && isSame(fact.record, question.record)) {
+    if (question.kind === 'answer' && fact.what === 'ended' && isSameOperation(fact.record, question.record)) {
       const verdict = fact.record.judgement?.verdict ?? '';
       if (verdict === question.record.judgement?.verdict) return 'fails';
       return this.plan.system.judge.verdicts[verdict]?.good ? 'holds' : 'other';
@@ -198,18 +204,18 @@ export class Lab {
     const isViolation = fact.what === 'property' && run.watches[0].everHeld && this.deadlineUs === null;
     const message = fact.what === 'breakdown' ? fact.breakdown.message : isViolation ? fact.message : null;
     if (message === null || (isViolation && run.nowUs <= this.heldSinceUs && run.nowUs < question.us)) return null;
-    if (timeless(message) === timeless(this.message)) return 'fails';
-    if (kindOf(message, run) !== kindOf(this.message, run)) return 'other';
+    if (withoutTimes(message) === withoutTimes(this.message)) return 'fails';
+    if (normalizeMessage(message, run) !== normalizeMessage(this.message, run)) return 'other';
     return run.nowUs > question.us ? 'later' : 'fails';
   }
 }
 
 /** Numbers of operations change when one is left out. */
-function isSame(one: OperationRecord, other: OperationRecord): boolean {
+function isSameOperation(one: OperationRecord, other: OperationRecord): boolean {
   if (one.startUs !== other.startUs || one.issuer !== other.issuer) return false;
   return JSON.stringify(one.operation) === JSON.stringify(other.operation);
 }
 
-function timeless(message: string): string {
+function withoutTimes(message: string): string {
   return message.split('\n')[0].replace(/\d[\d.]*(?:us|ms|s|m|h)(?![a-z])/g, '#');
 }

@@ -1,28 +1,28 @@
 /** Which steps led to a failure: its chain of causes, and the messages that it cannot do without. */
 import type { Reason } from '../contract/system.ts';
-import type { Packet } from '../engine/tape.ts';
+import type { RecordedPacket } from '../engine/tape.ts';
 import { actorOf, type RunStep } from '../steps/recorder.ts';
-import type { Lab } from './lab.ts';
-import type { ToldStep, Work } from './question.ts';
+import type { CounterfactualRunner } from './lab.ts';
+import type { ExplainedStep, Pausable } from './question.ts';
 
 /** What a step is about: an input, or else a fault. Null for the work of the network. */
-function told(step: RunStep): ToldStep | null {
+function toExplainedStep(step: RunStep): ExplainedStep | null {
   const fact = step.facts.find(({ what }) => what === 'fault') ?? step.facts.find((each) => actorOf(each) !== null);
   return fact === undefined ? null : { step, fact };
 }
 
-export const inputKindOf = ({ fact }: ToldStep) => (fact.what === 'input' ? fact.input.kind : null);
+export const inputKindOf = ({ fact }: ExplainedStep) => (fact.what === 'input' ? fact.input.kind : null);
 
 /**
  * Follows the causes back from a step, to a client's question or to a fault. A timer that belongs to
  * no question also ends the chain: what led to it is routine.
  */
-export function chainTo(last: RunStep | undefined, steps: readonly RunStep[]): readonly ToldStep[] {
-  const chain: ToldStep[] = [];
+export function causalChain(last: RunStep | undefined, steps: readonly RunStep[]): readonly ExplainedStep[] {
+  const chain: ExplainedStep[] = [];
   for (let at = steps.lastIndexOf(last as RunStep), cause = last?.event.sequence; at >= 0 && cause !== -1; at--) {
     const { event } = steps[at];
     if (event.sequence !== cause) continue;
-    const link = told(steps[at]);
+    const link = toExplainedStep(steps[at]);
     cause = event.cause;
     if (link === null) continue;
     chain.push(link);
@@ -33,7 +33,11 @@ export function chainTo(last: RunStep | undefined, steps: readonly RunStep[]): r
 }
 
 /** The last messages of which the system says that they matter, also lost ones. */
-export function mattering({ matters }: Reason, steps: readonly RunStep[], most: number): readonly ToldStep[] {
+export function relevantMessages(
+  { matters }: Reason,
+  steps: readonly RunStep[],
+  most: number,
+): readonly ExplainedStep[] {
   const all =
     matters === undefined ? [] : steps.slice(-2000).flatMap((step) => step.facts.map((fact) => ({ step, fact })));
   const found = all.filter(({ fact }) =>
@@ -49,42 +53,42 @@ export function mattering({ matters }: Reason, steps: readonly RunStep[], most: 
  * fail if this one disappears? Another one of its kind may replace it, so each kind on a link is tried too.
  * @param found gets each that is needed, since time may run out.
  */
-export function* neededMessages(
-  lab: Lab,
+export function* findNecessaryMessages(
+  lab: CounterfactualRunner,
   concerned: readonly number[],
   fromUs: number,
   most: number,
-  found: ToldStep[],
-): Work<void> {
-  const packets = new Map(lab.tape.packets.map((packet) => [packet.sequence, packet]));
-  const arrivals = new Map<Packet, ToldStep>();
-  for (const step of pastOf(
+  found: ExplainedStep[],
+): Pausable<void> {
+  const packets = new Map(lab.draws.packets.map((packet) => [packet.sequence, packet]));
+  const arrivals = new Map<RecordedPacket, ExplainedStep>();
+  for (const step of causalPast(
     lab.steps.filter(({ event }) => event.number <= lab.failedEvent),
     concerned,
   )) {
-    const [packet, link] = [packets.get(step.event.sequence), told(step)];
+    const [packet, link] = [packets.get(step.event.sequence), toExplainedStep(step)];
     const isItsArrival = packet?.message != null && packet.message === step.event.subject;
     if (isItsArrival && link !== null && packet.us >= fromUs && arrivals.size < most) arrivals.set(packet, link);
   }
-  function* areNeeded(some: readonly Packet[]): Work<boolean> {
+  function* areNeeded(some: readonly RecordedPacket[]): Pausable<boolean> {
     const first = Math.min(...some.map(({ event }) => event));
     return (yield* lab.rerun({ removed: new Set(some) }, first, lab.plan, true)) !== 'fails';
   }
-  const kinds = new Map<string, Packet[]>();
+  const kinds = new Map<string, RecordedPacket[]>();
   for (const packet of arrivals.keys()) {
     const kind = `${packet.from} ${packet.to} ${packet.message?.kind}`;
     kinds.set(kind, [...(kinds.get(kind) ?? []), packet]);
   }
   for (const kind of kinds.values()) {
     const before = found.length;
-    for (const packet of kind) if (yield* areNeeded([packet])) found.push(arrivals.get(packet) as ToldStep);
+    for (const packet of kind) if (yield* areNeeded([packet])) found.push(arrivals.get(packet) as ExplainedStep);
     if (found.length === before && kind.length > 1 && (yield* areNeeded(kind)))
-      found.push(arrivals.get(kind[0]) as ToldStep);
+      found.push(arrivals.get(kind[0]) as ExplainedStep);
   }
 }
 
 /** The steps that can have influenced the last one or these processes, the latest first. */
-function pastOf(steps: readonly RunStep[], concerned: readonly number[]): readonly RunStep[] {
+function causalPast(steps: readonly RunStep[], concerned: readonly number[]): readonly RunStep[] {
   const processes = new Set(concerned);
   const causes = new Set([steps.at(-1)?.event.sequence]);
   return steps.toReversed().filter(({ event, facts }) => {

@@ -8,7 +8,7 @@ import type { Action, Plan } from '../scenario/plan.ts';
 import type { Fact, RunStep } from '../steps/recorder.ts';
 
 /** Its moment is right after `event`, or at the time `us`, whichever comes first. */
-export type Question = { readonly event: number; readonly us: number } & (
+export type WhyQuestion = { readonly event: number; readonly us: number } & (
   | { readonly kind: 'answer'; readonly record: OperationRecord }
   /** Also a rule of the contract. */
   | { readonly kind: 'property'; readonly name: string; readonly state: 'violated' | 'not true' | 'true' }
@@ -16,7 +16,7 @@ export type Question = { readonly event: number; readonly us: number } & (
   | { readonly kind: 'message'; readonly sequence: number }
 );
 
-export function questionOf({ property: name, event, us, sinceUs, kind }: Failure): Question {
+export function failureQuestion({ property: name, event, us, sinceUs, kind }: Failure): WhyQuestion {
   return { kind: 'property', name, state: 'violated', event, us: kind === 'safety' ? us : sinceUs };
 }
 
@@ -30,7 +30,7 @@ export interface Explanation {
   /** A later explanation of the same question has the same sentences, and more behind them. */
   readonly sentences: readonly Sentence[];
   /** What led there, in order. */
-  readonly steps: readonly (ToldStep & { readonly text: string })[];
+  readonly steps: readonly (ExplainedStep & { readonly text: string })[];
   /** False while a better one may follow. */
   readonly isFinal: boolean;
 }
@@ -50,15 +50,15 @@ export interface Sentence {
 }
 
 /** One fact of a step. */
-export interface ToldStep {
+export interface ExplainedStep {
   readonly step: RunStep;
   readonly fact: Fact;
 }
 
 /** Work that pauses often, so that a screen stays alive. */
-export type Work<Result> = Generator<undefined, Result>;
+export type Pausable<Result> = Generator<undefined, Result>;
 
-export function finished<Result>(work: Generator<unknown, Result>): Result {
+export function runToCompletion<Result>(work: Generator<unknown, Result>): Result {
   for (;;) {
     const next = work.next();
     if (next.done) return next.value;

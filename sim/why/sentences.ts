@@ -1,29 +1,32 @@
 /** The words of an explanation. */
 import type { Reason } from '../contract/system.ts';
-import { breakdownText } from '../engine/breakdown.ts';
+import { formatContractViolation } from '../engine/breakdown.ts';
 import type { Simulation } from '../engine/simulation.ts';
 import { factText, nameOf, type TextContext, textContextOf, valueText } from '../steps/words.ts';
 import { formatDuration, SECOND } from '../time.ts';
-import { type Cause, changeFor, SEEDS, type Thing } from './causes.ts';
+import { type CandidateCause, type Cause, DELAY_SEEDS, undoInjection } from './causes.ts';
 import type { Trait } from './cures.ts';
-import type { Lab } from './lab.ts';
-import { processesOf, type Question, type Sentence, type ToldStep } from './question.ts';
+import type { CounterfactualRunner } from './lab.ts';
+import { type ExplainedStep, processesOf, type Sentence, type WhyQuestion } from './question.ts';
 
 /** A fault that strikes more processes is told without their names. */
-const MOST_NAMED = 8;
+const MAX_NAMED = 8;
 
 export function sentence(text: string, processes: readonly number[] = []): Sentence {
   return { text: /[.!?]$/.test(text) ? text : `${text}.`, processes };
 }
 
 /** It is also about the processes whose names it has. A mere number may be a key, so that does not count. */
-function naming(text: string, about: readonly number[], { world }: TextContext): Sentence {
+function sentenceAbout(text: string, about: readonly number[], { world }: TextContext): Sentence {
   const named = (text.match(/\p{L}[\p{L}\d-]*/gu) ?? []).flatMap((word) => world.named(word)?.address ?? []);
   return sentence(text, [...new Set([...about, ...named])]);
 }
 
 /** What a run says at the moment of the question. The system's own reason comes first. */
-export function opening(asked: Question, run: Simulation): { question: string; sentences: Sentence[]; reason: Reason } {
+export function openingSentences(
+  asked: WhyQuestion,
+  run: Simulation,
+): { question: string; sentences: Sentence[]; reason: Reason } {
   const context = textContextOf(run);
   const name = (address: number) => nameOf(address, context);
   const { world, judged, plan, breakdown } = run;
@@ -34,18 +37,23 @@ export function opening(asked: Question, run: Simulation): { question: string; s
     about: readonly number[],
   ) => {
     const reason = given ?? { sentences: [], processes: [] };
-    const own = reason.sentences.map((text) => naming(text, reason.processes, context));
+    const own = reason.sentences.map((text) => sentenceAbout(text, reason.processes, context));
     return {
       question,
       reason,
-      sentences: [...own, ...texts.flatMap((text) => (text ? naming(text, about, context) : []))],
+      sentences: [...own, ...texts.flatMap((text) => (text ? sentenceAbout(text, about, context) : []))],
     };
   };
   if (asked.kind === 'answer') {
     const { id, issuer, operation, outcome, judgement, startUs, endUs } = asked.record;
     const question = `#${id}, ${name(issuer)}: ${sentence(valueText('operation', operation, context)).text} Why ${judgement?.verdict ?? 'no answer'}?`;
     if (endUs === null)
-      return made(question, null, [`${name(issuer)} was asked at ${near(startUs)}, and never answered`], [issuer]);
+      return made(
+        question,
+        null,
+        [`${name(issuer)} was asked at ${formatRoughTime(startUs)}, and never answered`],
+        [issuer],
+      );
     const plain =
       outcome === null
         ? `${name(issuer)} ended before it could answer`
@@ -59,7 +67,12 @@ export function opening(asked: Question, run: Simulation): { question: string; s
   }
   const question = `Why was "${asked.name}" ${asked.state} at ${formatDuration(asked.us)}?`;
   if (breakdown?.rule === asked.name)
-    return made(question, null, [breakdownText(breakdown)], breakdown.process === null ? [] : [breakdown.process]);
+    return made(
+      question,
+      null,
+      [formatContractViolation(breakdown)],
+      breakdown.process === null ? [] : [breakdown.process],
+    );
   const property = plan.system.properties[asked.name];
   const watch = run.watches.find((each) => each.name === asked.name);
   if (watch?.holds !== false) return made(question, null, [property?.description], []);
@@ -75,13 +88,13 @@ export function opening(asked: Question, run: Simulation): { question: string; s
 }
 
 /** Rounded, as people say it. */
-export function near(us: number): string {
+export function formatRoughTime(us: number): string {
   const unit = us < SECOND ? 1000 : SECOND / 10;
   return formatDuration(Math.round(us / unit) * unit);
 }
 
 /** The processes that start or stop in a step. Its own event does not count: a change by hand follows any event. */
-function struckIn({ facts }: ToldStep['step']): readonly number[] {
+function affectedProcesses({ facts }: ExplainedStep['step']): readonly number[] {
   return facts
     .slice(1)
     .filter(({ what }) => what === 'event' || what === 'stopped')
@@ -89,56 +102,59 @@ function struckIn({ facts }: ToldStep['step']): readonly number[] {
 }
 
 /** With the processes that the label of a fault does not name: `crash any 2 (n3, n7)`. */
-export function stepText({ step, fact }: ToldStep, context: TextContext): string {
+export function stepText({ step, fact }: ExplainedStep, context: TextContext): string {
   const text = factText(fact, context);
   if (fact.what !== 'fault') return step.event.kind === 'restart' ? `${text} again` : text;
-  const struck = struckIn(step);
+  const struck = affectedProcesses(step);
   const lacking = struck
     .map((address) => nameOf(address, context))
     .filter((name) => !text.split(/[ ,()]+/).includes(name));
-  const isTold = lacking.length > 0 && lacking.length <= MOST_NAMED;
+  const isTold = lacking.length > 0 && lacking.length <= MAX_NAMED;
   return text.replace(/^churn: /, '') + (isTold ? ` (${lacking.join(', ')})` : '');
 }
 
-function otherwise({ question, deadlineUs }: Lab): string {
+function counterfactualText({ question, deadlineUs }: CounterfactualRunner): string {
   if (question.kind === 'answer')
     return question.record.outcome === null ? 'the right answer would have come' : 'the answer would have been right';
-  return deadlineUs === null ? 'it would not have happened' : `it would have been true at ${near(deadlineUs)}`;
+  return deadlineUs === null
+    ? 'it would not have happened'
+    : `it would have been true at ${formatRoughTime(deadlineUs)}`;
 }
 
-export function causeSentence(cause: Cause, lab: Lab): Sentence {
-  const named = (thing: Thing) => `"${stepText(thing, lab.context)}" at ${near(thing.mark.us)}`;
-  const [{ fact, mark }] = cause;
-  let text = `Without ${named(cause[0])}, ${otherwise(lab)}`;
+export function causeSentence(cause: Cause, lab: CounterfactualRunner): Sentence {
+  const named = (thing: CandidateCause) => `"${stepText(thing, lab.context)}" at ${formatRoughTime(thing.recorded.us)}`;
+  const [{ fact, recorded: mark }] = cause;
+  let text = `Without ${named(cause[0])}, ${counterfactualText(lab)}`;
   if (fact.what === 'drop') {
     const [from, to] = processesOf(fact).map((address) => nameOf(address, lab.context));
     const message = valueText('message', fact.drop.message, lab.context);
     const what = 'message' in mark && mark.message === null ? message : `"${message}"`;
-    text = `${from} sent ${what} to ${to} at ${near(mark.us)}, but it was lost. Had it arrived, ${otherwise(lab)}`;
+    text = `${from} sent ${what} to ${to} at ${formatRoughTime(mark.us)}, but it was lost. Had it arrived, ${counterfactualText(lab)}`;
   } else if (cause.length > 1) {
     const [each, all] = cause.length === 2 ? ['Either of these two', 'both'] : ['Each of these', 'all of them'];
-    text = `${each} would have been enough: ${cause.map(named).join(', ')}. Without ${all}, ${otherwise(lab)}`;
+    text = `${each} would have been enough: ${cause.map(named).join(', ')}. Without ${all}, ${counterfactualText(lab)}`;
   }
   const facts = cause.flatMap((thing) => (thing.kind === 'fault' ? thing.step.facts.slice(1) : thing.fact));
   const struck = [...new Set(facts.flatMap(processesOf))];
   const labels = cause.map((thing) => (thing.kind === 'loss' ? 'the lost packet arrives' : `without ${named(thing)}`));
-  const without = changeFor(cause);
+  const without = undoInjection(cause);
   return {
-    ...naming(text, struck.length > MOST_NAMED ? [] : struck, lab.context),
+    ...sentenceAbout(text, struck.length > MAX_NAMED ? [] : struck, lab.context),
     ...(without && { without: { ...without, labels } }),
   };
 }
 
-export function cureSentence(traits: readonly Trait[], lab: Lab): Sentence {
+export function fixSentence(traits: readonly Trait[], lab: CounterfactualRunner): Sentence {
   const set = traits.map(([name, value]) => `traits.${name}=${value}`);
   const words = traits.flatMap(([name]) => lab.plan.system.flaws?.[name]?.sentence ?? []);
-  return { ...sentence([...words, `With ${set.join(' and ')}, ${otherwise(lab)}`].join(' ')), set };
+  return { ...sentence([...words, `With ${set.join(' and ')}, ${counterfactualText(lab)}`].join(' ')), set };
 }
 
 /** @param count see `failsByItself`. */
 export function noCauseSentence(count: number | null): Sentence {
   if (count === null) return sentence('The cause is not known: nothing that was tried explained it');
   const needs = 'It needs no fault, no lost message and no other question';
-  if (count < SEEDS.length) return sentence(`${needs}. It is a race: with other delays it does not always happen`);
+  if (count < DELAY_SEEDS.length)
+    return sentence(`${needs}. It is a race: with other delays it does not always happen`);
   return sentence(`${needs}. The protocol did it with all ${count + 1} sets of delays that were tried`);
 }

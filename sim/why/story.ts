@@ -2,7 +2,7 @@
  * All that a small failing run does, for `shrink` and `fuzz`. Its scenario has only the faults and
  * questions that are needed, so each has a line, and so has each message that is needed.
  */
-import { DEFECT, type Failure } from '../hunt/failure.ts';
+import { ENGINE_BUG, type Failure } from '../hunt/failure.ts';
 import { type HasTime, unlessOutOfTime } from '../hunt/has-time.ts';
 import type { Plan } from '../scenario/plan.ts';
 import type { RunStep } from '../steps/recorder.ts';
@@ -10,12 +10,12 @@ import { valueText } from '../steps/words.ts';
 import { formatDuration } from '../time.ts';
 import { byTime } from './causes.ts';
 import { explain } from './explain.ts';
-import { Lab } from './lab.ts';
-import { chainTo, inputKindOf, neededMessages } from './messages.ts';
-import { finished, processesOf, questionOf, type ToldStep } from './question.ts';
+import { CounterfactualRunner } from './lab.ts';
+import { causalChain, findNecessaryMessages, inputKindOf } from './messages.ts';
+import { type ExplainedStep, failureQuestion, processesOf, runToCompletion } from './question.ts';
 import { stepText } from './sentences.ts';
 
-export interface Story {
+export interface CausalTrace {
   /** When the story begins; before that, only routine events happened. */
   readonly fromUs: number;
   /** `times`: how often this happened in a row. */
@@ -24,20 +24,22 @@ export interface Story {
   readonly endUs: number;
 }
 
-const MOST_TRIED = 160;
+const MAX_TRIED = 160;
 
 /** The sentences of `why`, without the later lines of a long one. A bug of the engine has none. */
-export function whyFails(plan: Plan, failure: Failure, hasTime: HasTime): readonly string[] {
-  if (failure.property === DEFECT) return [];
-  return finished(explain(plan, questionOf(failure), hasTime)).sentences.map(({ text }) => text.split('\n')[0]);
+export function explainFailure(plan: Plan, failure: Failure, hasTime: HasTime): readonly string[] {
+  if (failure.property === ENGINE_BUG) return [];
+  return runToCompletion(explain(plan, failureQuestion(failure), hasTime)).sentences.map(
+    ({ text }) => text.split('\n')[0],
+  );
 }
 
 /** The story, or only its end if there is no time to play the run for it. */
-export function storyWithin(plan: Plan, failure: Failure, hasTime: HasTime): Story {
+export function causalTraceWithin(plan: Plan, failure: Failure, hasTime: HasTime): CausalTrace {
   const { us, event, property, message } = failure;
   const lines = [{ us, event, text: 'there was no time to find out what led to it', times: 1 }];
   return (
-    unlessOutOfTime(() => storyOf(plan, failure, hasTime)) ?? {
+    unlessOutOfTime(() => buildCausalTrace(plan, failure, hasTime)) ?? {
       fromUs: 0,
       lines,
       ending: `${property}: ${message}`,
@@ -47,40 +49,46 @@ export function storyWithin(plan: Plan, failure: Failure, hasTime: HasTime): Sto
 }
 
 /** @throws OutOfTime if there is no time to play the run for it. */
-export function storyOf(plan: Plan, failure: Failure, hasTime: HasTime): Story {
-  const isDefect = failure.property === DEFECT;
-  const lab = new Lab(plan, { ...questionOf(failure), ...(isDefect && { event: failure.event - 1 }) }, hasTime);
-  finished(lab.record());
+export function buildCausalTrace(plan: Plan, failure: Failure, hasTime: HasTime): CausalTrace {
+  const isDefect = failure.property === ENGINE_BUG;
+  const lab = new CounterfactualRunner(
+    plan,
+    { ...failureQuestion(failure), ...(isDefect && { event: failure.event - 1 }) },
+    hasTime,
+  );
+  runToCompletion(lab.record());
   const steps = [...lab.steps];
   const { watches, breakdown } = lab.run;
   const concerned = breakdown?.process == null ? (watches[0]?.lastViolation?.processes ?? []) : [breakdown.process];
-  const told = steps.flatMap(ofScenario);
+  const told = steps.flatMap(scenarioSteps);
   const fromUs = told[0]?.step.event.timeUs ?? 0;
-  const needed: ToldStep[] = [];
+  const needed: ExplainedStep[] = [];
   if (!isDefect)
-    unlessOutOfTime(() => [lab.recordRest(), neededMessages(lab, concerned, fromUs, MOST_TRIED, needed)].map(finished));
+    unlessOutOfTime(() =>
+      [lab.recordRest(), findNecessaryMessages(lab, concerned, fromUs, MAX_TRIED, needed)].map(runToCompletion),
+    );
   // If time made it fail, the last step may have nothing to do with it.
-  const isAboutThem = (link: ToldStep) =>
+  const isAboutThem = (link: ExplainedStep) =>
     concerned.length === 0 || processesOf(link.fact).some((each) => concerned.includes(each));
   needed.push(
-    ...chainTo(steps.at(-1), steps)
+    ...causalChain(steps.at(-1), steps)
       .slice(-1)
       .filter((link) => inputKindOf(link) !== 'timer' && isAboutThem(link)),
   );
   // A missing answer may have made the sender act.
   const silences = needed
-    .flatMap(({ step }) => chainTo(step, steps).slice(-2, -1))
+    .flatMap(({ step }) => causalChain(step, steps).slice(-2, -1))
     .filter((link) => inputKindOf(link) === 'failure');
   const all = [...new Map([...told, ...needed, ...silences].map((each) => [each.fact, each])).values()].sort(byTime);
   return {
     fromUs,
-    lines: linesOf(all, lab),
+    lines: toTraceLines(all, lab),
     ending: `${failure.property}: ${failure.message}`,
     endUs: lab.question.us,
   };
 }
 
-function ofScenario(step: RunStep): readonly ToldStep[] {
+function scenarioSteps(step: RunStep): readonly ExplainedStep[] {
   const { kind } = step.event;
   const facts = step.facts.filter((fact) => {
     if (fact.what === 'fault') return fact.changed > 0 || fact.lasts;
@@ -91,9 +99,9 @@ function ofScenario(step: RunStep): readonly ToldStep[] {
 }
 
 /** A request and its reply share a line, and so do equal lines in a row. */
-function linesOf(all: readonly ToldStep[], { context }: Lab): Story['lines'] {
-  const lines: Story['lines'][number][] = [];
-  const joined = new Set<ToldStep | undefined>();
+function toTraceLines(all: readonly ExplainedStep[], { context }: CounterfactualRunner): CausalTrace['lines'] {
+  const lines: CausalTrace['lines'][number][] = [];
+  const joined = new Set<ExplainedStep | undefined>();
   for (const [index, told] of all.entries()) {
     if (joined.has(told)) continue;
     const { timeUs: us, number: event, sequence, kind } = told.step.event;
@@ -113,7 +121,7 @@ function linesOf(all: readonly ToldStep[], { context }: Lab): Story['lines'] {
 }
 
 /** The story as lines of text. */
-export function storyText({ fromUs, lines, ending, endUs }: Story): readonly string[] {
+export function formatCausalTrace({ fromUs, lines, ending, endUs }: CausalTrace): readonly string[] {
   const width = Math.max(...lines.map(({ us }) => formatDuration(us).length), formatDuration(endUs).length);
   const at = (us: number) => formatDuration(us).padStart(width);
   return [

@@ -9,9 +9,9 @@ import {
   type Context,
   type Effect,
   type Input,
+  type MachineEnvironment,
   planOf,
   type Step,
-  type Surroundings,
   stepOf,
 } from '../../sim/index.ts';
 import { messageText, type NameOf, NO_PROCESS } from '../../sim/protocol.ts';
@@ -28,7 +28,7 @@ function frozen<T>(value: T): T {
   return value;
 }
 
-function contextOf(variant: string, settings: Readonly<Record<string, unknown>> = {}): Surroundings<ChordTypes> {
+function contextOf(variant: string, settings: Readonly<Record<string, unknown>> = {}): MachineEnvironment<ChordTypes> {
   const { config } = planOf(chord, { variant, settings: { idBits: 6, successors: 2, replicas: 1, ...settings } });
   const random = {
     double: () => 0.5,

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { systems } from '../../protocols/registry.ts';
 import { Simulation } from '../../sim/index.ts';
-import { metric, numbersOf } from '../../sim/report/metrics.ts';
+import { collectStatistics, lookUpMetric } from '../../sim/report/metrics.ts';
 import { formatProblems, loadScenario } from '../../sim/scenario/load.ts';
 import type { Statistic } from '../../sim/scenario/plan.ts';
 
@@ -11,7 +11,7 @@ function measured(text: string): (name: string, statistic?: Statistic) => number
   if (!loaded.ok) throw new Error(formatProblems(loaded.problems));
   const simulation = new Simulation(loaded.plan);
   simulation.run();
-  return (name, statistic) => metric(numbersOf(simulation), name, statistic ?? null).value;
+  return (name, statistic) => lookUpMetric(collectStatistics(simulation), name, statistic ?? null).value;
 }
 
 test('stretch is the time of a lookup over the direct round trip', () => {

@@ -4,7 +4,7 @@ import { hashToFullIdentifier, hashToIdentifier } from '../../protocols/chord/id
 import { chord } from '../../protocols/chord/index.ts';
 import type { ChordTypes } from '../../protocols/chord/types.ts';
 import { type Plan, Simulation, type System } from '../../sim/index.ts';
-import { transcriptOf } from '../../sim/report/transcript.ts';
+import { buildTranscript } from '../../sim/report/transcript.ts';
 import { loadScenario } from '../../sim/scenario/load.ts';
 import { problemText } from '../../sim/scenario/problem.ts';
 
@@ -144,7 +144,7 @@ participants: { ana: { id: 10 }, ben: { id: 200 } }
 script:
   - { at: 1s, upload: { node: ana, file: thesis.pdf } }
   - { at: 2s, lookup: { node: ana, key: ${full} } }`);
-  const { lines } = transcriptOf(simulation, { answers: 'all', only: [] });
+  const { lines } = buildTranscript(simulation, { answers: 'all', only: [] });
   expect(lines.map((line) => line.kind === 'answer' && `${line.question}: ${line.answer?.text}`)).toEqual([
     expect.stringMatching(`^upload thesis.pdf \\(key 81\\): .*; full key ${full}$`),
     'lookup 81: successor(81) = ben (200), 0 hops',
@@ -286,7 +286,7 @@ script:
   - { at: 3s, download: { node: ben, file: x } }
   - { at: 4s, files: { node: ben } }
   - { at: 5s, lookup: { node: ana, key: 5 } }`);
-  const { lines } = transcriptOf(simulation, { answers: 'all', only: [] });
+  const { lines } = buildTranscript(simulation, { answers: 'all', only: [] });
   const answers = lines.flatMap((line) => (line.kind === 'answer' ? [[line.question, line.answer, line.good]] : []));
   const table = (columns: readonly string[], ...rows: readonly (readonly string[])[]) => ({
     text: '',

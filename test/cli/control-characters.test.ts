@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { escapeControls } from '../../cli/shell/shell.ts';
 import { systems } from '../../protocols/registry.ts';
-import { visible, visibleText } from '../../sim/visible.ts';
+import { escapeLine, escapeText } from '../../sim/visible.ts';
 import { hasTmux, TmuxTerminal } from '../tui/support/tmux.ts';
 import { sim } from './fake-shell.ts';
 
@@ -93,7 +93,7 @@ test.each([
   async (_name, args) => {
     const { out, err } = await sim(args, { systems, isTerminal: true, env: { FORCE_COLOR: '1' }, tickMs: 20 });
     const said = (out + err).replace(OURS, '');
-    expect(said).toBe(visibleText(said));
+    expect(said).toBe(escapeText(said));
     expect(said).toContain('\\u001b]0;O');
   },
   60_000,
@@ -108,8 +108,8 @@ test('a line break in a name does not begin a new table line', async () => {
 });
 
 test('a quoted text is still the same text, as JSON', () => {
-  expect(visible(EVIL)).toBe(SHOWN);
-  expect(JSON.parse(`"${visible(`${EVIL}\n\t`)}"`)).toBe(`${EVIL}\n\t`);
+  expect(escapeLine(EVIL)).toBe(SHOWN);
+  expect(JSON.parse(`"${escapeLine(`${EVIL}\n\t`)}"`)).toBe(`${EVIL}\n\t`);
 });
 
 test('the outputs of the process allow colours and cleared lines, and no other control codes', () => {

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { describeStateDifference } from '../../cli/diff/version-difference.ts';
 import { type MakeRun, StateComparison } from '../../sim/compare/states.ts';
-import { planFromPlain } from '../../sim/hunt/trial.ts';
+import { planFromRaw } from '../../sim/hunt/trial.ts';
 import { Simulation } from '../../sim/index.ts';
 import { greeter, greeters } from '../report/greeters.ts';
 import { sim, temporaryFolder } from './fake-shell.ts';
@@ -102,7 +102,7 @@ describe('two versions of the code', () => {
   function compared(earlier: object, now: object) {
     const [left, right] = [earlier, now].map((more): MakeRun => {
       const { systems } = greetersWith(() => more, readable);
-      const plan = planFromPlain({ system: 'greeters', nodes: 2, duration: '2s' }, systems);
+      const plan = planFromRaw({ system: 'greeters', nodes: 2, duration: '2s' }, systems);
       return (observer) => new Simulation(plan, observer && { observer });
     });
     const comparison = new StateComparison(left, right, 2e6);

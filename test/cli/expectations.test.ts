@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { systems } from '../../protocols/registry.ts';
 import type { Report } from '../../sim/report/report.ts';
-import { Plans, runOf, taskOf } from '../../sim/study/run.ts';
+import { createTask, executeTask, PlanCache } from '../../sim/study/run.ts';
 import { sim } from './fake-shell.ts';
 
 const FOLDER = new URL('./expectations', import.meta.url).pathname;
@@ -63,7 +63,7 @@ describe('the time until a ring is ideal again', () => {
 
   it('is the same in a report and in a study, and can have bounds', async () => {
     const text = readFileSync(`${FOLDER}/late.yaml`, 'utf8');
-    const study = runOf(taskOf({ hash: '', set: [] }, '1'), new Plans(text, systems));
+    const study = executeTask(createTask({ hash: '', set: [] }, '1'), new PlanCache(text, systems));
     expect(study.values['convergence time']).toBe(15_509_890);
     expect(timeIn(await reportOn('late.yaml'))).toBe(15_509_890);
     expect(await told(['late.yaml', '--quiet', '--no-tui'])).toContain('convergence time: 15.5s');

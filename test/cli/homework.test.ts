@@ -1,16 +1,16 @@
 /** All that `replay` says when students hand in, and when their teacher marks a folder. */
 import { deflateRawSync } from 'node:zlib';
 import { expect, test, vi } from 'vitest';
-import { exerciseGoal, toItsEnd } from '../../cli/replay/goals.ts';
-import { lessonFor, titleOf } from '../../cli/replay/originals.ts';
-import { keepWork } from '../../cli/replay/progress.ts';
+import { gradeExercise, toItsEnd } from '../../cli/replay/goals.ts';
+import { findAssignedLesson, titleOf } from '../../cli/replay/originals.ts';
+import { saveProgress } from '../../cli/replay/progress.ts';
 import type { Shell } from '../../cli/shell/shell.ts';
 import packageJson from '../../package.json' with { type: 'json' };
 import type { System } from '../../sim/index.ts';
 import type { FullExercise } from '../../sim/recording/exercise-runs.ts';
-import { lessonOf } from '../../sim/recording/lesson.ts';
-import type { Recording, Sheet } from '../../sim/recording/recording.ts';
-import { NO_WORK, type Work } from '../../sim/recording/work.ts';
+import { createLesson } from '../../sim/recording/lesson.ts';
+import type { Recording, Submission } from '../../sim/recording/recording.ts';
+import { NO_PROGRESS, type StudentProgress } from '../../sim/recording/work.ts';
 import { recordingText } from '../../sim/recording/write.ts';
 import { systems } from '../report/greeters.ts';
 import { sim, temporaryFolder } from './fake-shell.ts';
@@ -55,19 +55,19 @@ const read = await writeCourse(folder, {
   ),
 });
 const [first, second] = ['first', 'second'].map((name) => read(`lessons/${name}`));
-const lesson = lessonOf(second, '');
+const lesson = createLesson(second, '');
 
-const sheet = (of: Recording, name: string, more: Partial<Sheet> = {}) =>
+const sheet = (of: Recording, name: string, more: Partial<Submission> = {}) =>
   recordingText({ ...of, sheet: { name, notes: '', ...more } });
-const worked = (of: Recording, name: string, work: Partial<Work>, notes = '') =>
-  sheet(of, name, { work: { ...NO_WORK, ...work }, notes });
+const worked = (of: Recording, name: string, work: Partial<StudentProgress>, notes = '') =>
+  sheet(of, name, { work: { ...NO_PROGRESS, ...work }, notes });
 const claim = (patience: string, passed: boolean) => ({
   values: { 'config.patience': patience, nodes: 2 },
   runs: [{ seed: 1, passed, finding: '', messages: 0 }],
 });
 const link = (run: object) =>
   `See https://course.example/run.html#${deflateRawSync(JSON.stringify(run)).toString('base64url').replace(/.{70}/g, '$&\n')}`;
-const ofRuns = (to: string, names: readonly string[], more: Partial<Sheet> = {}) =>
+const ofRuns = (to: string, names: readonly string[], more: Partial<Submission> = {}) =>
   Object.fromEntries(names.map((name) => [`${to}/${name}.recording`, sheet(read(`runs/${name}`), name, more)]));
 const plain = read('runs/plain');
 const withText = (of: Recording, text: string) => ({ ...of, scenario: { ...of.scenario, text } });
@@ -147,8 +147,8 @@ test('marks that need a look are in colour', async () => {
 });
 
 test('a student hands in', async () => {
-  const work = { ...NO_WORK, answers: { 0: ['Enough'] }, tries: [claim('1ms', false), claim('5ms', false)] };
-  await withShell((shell) => keepWork(lesson, work, shell), { env });
+  const work = { ...NO_PROGRESS, answers: { 0: ['Enough'] }, tries: [claim('1ms', false), claim('5ms', false)] };
+  await withShell((shell) => saveProgress(lesson, work, shell), { env });
   await compareTranscript('hand-in.txt', { env });
 });
 
@@ -176,7 +176,7 @@ test('a try is run once for all students', async () => {
   const known = new Map();
   const goalOf = async () => {
     const [exercise, system] = [lesson.exercise as FullExercise, systems.get('greeters') as System];
-    return (await withShell((shell) => exerciseGoal(exercise, [claim('5ms', false)], system, known, shell))).result;
+    return (await withShell((shell) => gradeExercise(exercise, [claim('5ms', false)], system, known, shell))).result;
   };
   expect((await goalOf()).result).toBe('missed');
   for (const key of known.keys()) known.set(key, claim('5ms', true));
@@ -185,7 +185,7 @@ test('a try is run once for all students', async () => {
 
 test("a sheet belongs to the teacher's lesson with its questions, or else its stops, or else its title", () => {
   const sameStops = { ...withOtherExercise, lesson: { ...withOtherExercise.lesson, title: 'Other' } };
-  const among = (...lessons: Recording[]) => lessonFor(second, { areNamed: true, lessons, scenarios: [] });
+  const among = (...lessons: Recording[]) => findAssignedLesson(second, { areNamed: true, lessons, scenarios: [] });
   expect([among(first, sameStops, second), among(first, sameStops), among(plain, first), among(plain)]).toEqual([
     second,
     sameStops,

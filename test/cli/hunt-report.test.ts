@@ -7,21 +7,26 @@ import { print } from '../../cli/hunt/report.ts';
 import { HuntResults } from '../../cli/hunt/results.ts';
 import packageJson from '../../package.json' with { type: 'json' };
 import type { SeedResult } from '../../sim/hunt/findings.ts';
-import { huntBaseOf } from '../../sim/hunt/swarm.ts';
-import { planFromPlain } from '../../sim/hunt/trial.ts';
-import type { Plain } from '../../sim/scenario/plain.ts';
+import { createHuntBase } from '../../sim/hunt/swarm.ts';
+import { planFromRaw } from '../../sim/hunt/trial.ts';
+import type { RawMap } from '../../sim/scenario/plain.ts';
 import { systems } from '../report/greeters.ts';
 import { temporaryFolder } from './fake-shell.ts';
 import { withShell } from './outside.ts';
 
 const root = temporaryFolder();
 const SCENARIO = { system: 'greeters', duration: '10s', nodes: 3, network: { latency: '0s' } };
-const plan = planFromPlain(SCENARIO, systems);
+const plan = planFromRaw(SCENARIO, systems);
 
 /** The report of a hunt of one seed. @param more parts of the scenario. */
-async function reportOf(more: Plain, failures: SeedResult['failures'] = []): Promise<string> {
+async function reportOf(more: RawMap, failures: SeedResult['failures'] = []): Promise<string> {
   const out = mkdtempSync(join(root, 'hunt-'));
-  const hunted = { file: 'a.yaml', count: 1, base: huntBaseOf({ ...SCENARIO, ...more }, plan), system: plan.system };
+  const hunted = {
+    file: 'a.yaml',
+    count: 1,
+    base: createHuntBase({ ...SCENARIO, ...more }, plan),
+    system: plan.system,
+  };
   const results = new HuntResults({
     ...hunted,
     ...createJournal(out, {}, {}),
@@ -53,7 +58,7 @@ test.each([
   [{ hunt: { loss: 1, duplicate: 1 } }, ', loss (up to 100%), duplicates (up to 100%)'],
   [{ hunt: { vary: { 'config.a': [{ b: 1 }, 'c', [2]] } } }, ', config.a ({"b":1}, c, [2])'],
 ])('with %j the seeds differ in random draws%s', async (more, parts) => {
-  expect((await reportOf(more as Plain)).split('\n')[2]).toBe(`  The seeds differed in: random draws${parts}.`);
+  expect((await reportOf(more as RawMap)).split('\n')[2]).toBe(`  The seeds differed in: random draws${parts}.`);
 });
 
 test('a hunt with a single finding proposes no faults', async () => {

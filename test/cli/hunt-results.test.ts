@@ -6,10 +6,10 @@ import { createJournal, resumeJournal } from '../../cli/hunt/journal.ts';
 import { print, progressText } from '../../cli/hunt/report.ts';
 import { HuntResults } from '../../cli/hunt/results.ts';
 import type { SeedResult } from '../../sim/hunt/findings.ts';
-import { huntBaseOf } from '../../sim/hunt/swarm.ts';
-import { planFromPlain } from '../../sim/hunt/trial.ts';
+import { createHuntBase } from '../../sim/hunt/swarm.ts';
+import { planFromRaw } from '../../sim/hunt/trial.ts';
 import type { System } from '../../sim/index.ts';
-import type { Plain } from '../../sim/scenario/plain.ts';
+import type { RawMap } from '../../sim/scenario/plain.ts';
 import { systems } from '../report/greeters.ts';
 import { withColourNames } from './colours.ts';
 import { temporaryFolder } from './fake-shell.ts';
@@ -19,7 +19,7 @@ const root = temporaryFolder();
 const newEnv = () => ({ PEERSCOPE_COMMAND: 'ps', INIT_CWD: mkdtempSync(join(root, 'hunt-')) });
 const system = systems.get('greeters') as System;
 const SCENARIO = { system: 'greeters', duration: '10s', nodes: 3 };
-const baseOf = (scenario: Plain) => huntBaseOf(scenario, planFromPlain(scenario, systems));
+const baseOf = (scenario: RawMap) => createHuntBase(scenario, planFromRaw(scenario, systems));
 
 function result(seed: number, ...properties: readonly string[]): SeedResult {
   const failures = properties.map((property) => ({
@@ -38,7 +38,7 @@ function resultsOf(earlier: readonly SeedResult[] = []) {
   return { results: new HuntResults({ ...options, journal, earlier, onFound }), onFound, env };
 }
 
-async function printed(results: HuntResults, scenario: Plain = SCENARIO, hunted = system) {
+async function printed(results: HuntResults, scenario: RawMap = SCENARIO, hunted = system) {
   const options = { color: true } as Parameters<typeof print>[2];
   const { out } = await withShell(
     (shell) => print({ file: 'a.yaml', count: 4, base: baseOf(scenario), system: hunted }, results, options, shell),

@@ -4,10 +4,10 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { it } from 'vitest';
 import { createJournal } from '../../cli/hunt/journal.ts';
-import { huntBaseOf, scenarioForSeed } from '../../sim/hunt/swarm.ts';
+import { createHuntBase, scenarioForSeed } from '../../sim/hunt/swarm.ts';
 import { runScenario } from '../../sim/hunt/trial.ts';
-import { formatProblems, loadScenario, plainScenario } from '../../sim/scenario/load.ts';
-import type { Plain } from '../../sim/scenario/plain.ts';
+import { formatProblems, loadScenario, parseRawScenario } from '../../sim/scenario/load.ts';
+import type { RawMap } from '../../sim/scenario/plain.ts';
 import { systems } from '../report/greeters.ts';
 import { compareTranscript, copiedFolder } from './transcript.ts';
 
@@ -30,9 +30,9 @@ hunt:
 
 function makeSeeds(file: string, out: string, seeds: readonly number[], events = 2_000_000): void {
   const text = readFileSync(join(env.INIT_CWD, file), 'utf8');
-  const [plain, loaded] = [plainScenario(text, { file }), loadScenario(text, { file, systems })];
+  const [plain, loaded] = [parseRawScenario(text, { file }), loadScenario(text, { file, systems })];
   if (!loaded.ok || !plain.ok) throw new Error(loaded.ok ? file : formatProblems(loaded.problems, text));
-  const base = huntBaseOf(plain.scenario as Plain, loaded.plan);
+  const base = createHuntBase(plain.scenario as RawMap, loaded.plan);
   const head = { command: 'hunt', scenario: text, overrides: [], events };
   const { journal } = createJournal(out, head, { npm_lifecycle_event: 'sim', ...env });
   for (const seed of seeds) {

@@ -2,12 +2,12 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, it } from 'vitest';
-import { keepWork } from '../../cli/replay/progress.ts';
+import { saveProgress } from '../../cli/replay/progress.ts';
 import { systems } from '../../protocols/registry.ts';
 import { withDigest, withoutDigest } from '../../sim/recording/digest.ts';
-import { markedAnswers } from '../../sim/recording/marks.ts';
+import { gradeAnswers } from '../../sim/recording/marks.ts';
 import { BY_TIME, recordRun } from '../../sim/recording/recorder.ts';
-import { NO_WORK, type Values, type Work } from '../../sim/recording/work.ts';
+import { NO_PROGRESS, type SettingValues, type StudentProgress } from '../../sim/recording/work.ts';
 import { recordingText } from '../../sim/recording/write.ts';
 import { loadScenario } from '../../sim/scenario/load.ts';
 import { fileOf, lessonNamed, recordingNamed } from '../recording/course.ts';
@@ -24,12 +24,12 @@ function put(file: string, text: string): void {
   writeFileSync(join(root, file), text);
 }
 
-const sheetText = (name: string, work: Partial<Work> = {}) =>
-  recordingText({ ...recordingNamed(NAME), sheet: { name, notes: '', work: { ...NO_WORK, ...work } } });
+const sheetText = (name: string, work: Partial<StudentProgress> = {}) =>
+  recordingText({ ...recordingNamed(NAME), sheet: { name, notes: '', work: { ...NO_PROGRESS, ...work } } });
 /** As a student who knows how to renew the digest. */
 const forged = (text: string, from: string | RegExp, to: string) => withDigest(withoutDigest(text.replace(from, to)));
 const claim = (successors: number, replicas: number, passed = true) => ({
-  values: { 'config.successors': successors, 'config.replicas': replicas } satisfies Values,
+  values: { 'config.successors': successors, 'config.replicas': replicas } satisfies SettingValues,
   runs: [{ seed: 1, passed, finding: '', messages: 0 }],
 });
 
@@ -41,11 +41,11 @@ it.each([
   [['26', '34', '42'], 'wrong'],
   [['no choice', '42'], 'none'],
 ])('the choices %j are marked %s', (chosen, mark) => {
-  expect(markedAnswers(lessonNamed(NAME), { ...NO_WORK, answers: { 1: chosen } })[1].mark).toBe(mark);
+  expect(gradeAnswers(lessonNamed(NAME), { ...NO_PROGRESS, answers: { 1: chosen } })[1].grade).toBe(mark);
 });
 
 it('a student in the terminal hands in the kept work, and nothing is replaced unasked', async () => {
-  keepWork(lessonNamed(NAME), { ...NO_WORK, answers: { 1: ['42'] }, tries: [claim(3, 3)] }, { env } as never);
+  saveProgress(lessonNamed(NAME), { ...NO_PROGRESS, answers: { 1: ['42'] }, tries: [claim(3, 3)] }, { env } as never);
   mkdirSync(join(root, 'own'));
   const args = ['replay', LESSON, '--hand-in', 'own/a.recording', '--name', '=Ana', '--notes', 'Three, "copies"'];
   expect((await run(...args)).out).toBe('own/a.recording: the sheet of =Ana, 1 of 5 questions answered, 1 try\n');

@@ -11,14 +11,14 @@ import { findOtherVersion, queueName, registerVersion } from '../../cli/queue/ve
 import { worker } from '../../cli/queue/worker.ts';
 import { PROJECT } from '../../cli/shell/modules.ts';
 import type { Shell } from '../../cli/shell/shell.ts';
-import { brokenResult, type RunResult, taskOf } from '../../sim/study/run.ts';
+import { abortedResult, createTask, type RunResult } from '../../sim/study/run.ts';
 import { closedPort } from '../closed-port.ts';
 import { eventually } from '../eventually.ts';
 import { inShell, temporaryFolder } from './fake-shell.ts';
 import { replace, withShell } from './outside.ts';
 
 const HOUR_MS = 3_600_000;
-const [TASK, OTHER_TASK] = ['1', '2'].map((seed) => taskOf({ hash: 'h', set: [] }, seed));
+const [TASK, OTHER_TASK] = ['1', '2'].map((seed) => createTask({ hash: 'h', set: [] }, seed));
 
 /** The waits that keep no process alive. None ends by itself. */
 function heldWaits() {
@@ -359,7 +359,7 @@ describe.skipIf(spawnSync('redis-server', ['--version']).status !== 0)('on Redis
       const results = await Promise.all(
         [TASK, OTHER_TASK].map(async ({ run }) => (await runs.getJob(run))?.returnvalue),
       );
-      expect(results).toEqual([JSON.stringify(brokenResult(TASK, '3 workers died with this run')), null]);
+      expect(results).toEqual([JSON.stringify(abortedResult(TASK, '3 workers died with this run')), null]);
     },
   );
 });

@@ -5,7 +5,7 @@ import { describe, expect, test } from 'vitest';
 import { loadPlayableRecording } from '../../cli/load/recording.ts';
 import { playLesson } from '../../cli/replay/lesson.ts';
 import { paletteFor } from '../../cli/shell/terminal.ts';
-import { lessonOf } from '../../sim/recording/lesson.ts';
+import { createLesson } from '../../sim/recording/lesson.ts';
 import { recordingText } from '../../sim/recording/write.ts';
 import { sim, temporaryFolder } from './fake-shell.ts';
 import { withShell, writeFiles } from './outside.ts';
@@ -149,7 +149,7 @@ describe('a reader', () => {
         const { recording, plan } = await loadPlayableRecording('lessons/second.recording', shell);
         const page = { palette: paletteFor(shell.out, false, {}), width: 80, write: () => {} };
         const keys = { ask: async () => left.shift() ?? null };
-        return playLesson({ lesson: lessonOf(recording, ''), recording, plan }, keys, page);
+        return playLesson({ lesson: createLesson(recording, ''), recording, plan }, keys, page);
       },
       { env },
     );

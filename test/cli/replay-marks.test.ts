@@ -2,15 +2,15 @@
 import { deflateRawSync } from 'node:zlib';
 import { describe, expect, test, vi } from 'vitest';
 import { runProgram } from '../../cli/program.ts';
-import { exerciseGoal } from '../../cli/replay/goals.ts';
-import { handedIn } from '../../cli/replay/handed-in.ts';
-import { marksCsv, marksLines, type SheetRow } from '../../cli/replay/marks-table.ts';
-import { originalsOf, scenarioFor } from '../../cli/replay/originals.ts';
+import { gradeExercise } from '../../cli/replay/goals.ts';
+import { readSubmittedFile } from '../../cli/replay/handed-in.ts';
+import { gradeLines, gradesCsv, type SubmissionRow } from '../../cli/replay/marks-table.ts';
+import { findAssignedScenario, loadAssignments } from '../../cli/replay/originals.ts';
 import { paletteFor } from '../../cli/shell/terminal.ts';
 import type { System } from '../../sim/index.ts';
 import type { FullExercise } from '../../sim/recording/exercise-runs.ts';
-import { lessonOf } from '../../sim/recording/lesson.ts';
-import type { Recording, Sheet } from '../../sim/recording/recording.ts';
+import { createLesson } from '../../sim/recording/lesson.ts';
+import type { Recording, Submission } from '../../sim/recording/recording.ts';
 import { recordingText } from '../../sim/recording/write.ts';
 import { systems } from '../report/greeters.ts';
 import { inShell, sim, temporaryFolder } from './fake-shell.ts';
@@ -27,7 +27,7 @@ const read = await writeCourse(folder, {
   solved: run(PLAY, 'overrides: [config.patience=1s]\n'),
 });
 const [plain, seeded, second] = ['plain', 'seeded', 'lessons/second'].map(read);
-const sheetOf = (of: Recording, more: Partial<Sheet> = {}) =>
+const sheetOf = (of: Recording, more: Partial<Submission> = {}) =>
   recordingText({ ...of, sheet: { name: 'Ana', notes: '', ...more } });
 
 describe('a table of marks', () => {
@@ -36,7 +36,7 @@ describe('a table of marks', () => {
     ({
       ...{ file: `${name}.txt`, sheet: { name, notes }, task: 'Rings', answers: [], goal: null },
       ...{ run: 'unchanged', changes: [], noted: [], check: 'ok', remarks: [], ...parts },
-    }) as unknown as SheetRow;
+    }) as unknown as SubmissionRow;
   const answers = (...marks: string[]) => marks.map((mark, index) => ({ mark, chosen: ['a', 'b'].slice(index) }));
   const goal = (result: string, tries: number | null) => ({ result, tries, values: ['x=1', 'y=2'], untrue: [] });
   const ROWS = [
@@ -47,7 +47,7 @@ describe('a table of marks', () => {
   ];
 
   test('has tasks and students in order, and only the columns that a task needs', () => {
-    expect(marksLines(ROWS, { palette, width: 80 }).join('\n')).toMatchInlineSnapshot(`
+    expect(gradeLines(ROWS, { palette, width: 80 }).join('\n')).toMatchInlineSnapshot(`
       "Gossip
         student  run        sheet
         Bob      unchanged  ok
@@ -77,7 +77,7 @@ describe('a table of marks', () => {
   });
 
   test('as CSV has two columns for each question of the longest lesson', () => {
-    const rows = marksCsv([...ROWS, { file: 'other.txt', text: 'no sheet' }]);
+    const rows = gradesCsv([...ROWS, { file: 'other.txt', text: 'no sheet' }]);
     expect(rows.map((cells) => JSON.stringify(cells)).join('\n')).toMatchInlineSnapshot(`
       "["file","student","task","first try","second try","wrong","none","goal","tries","values","run","changes","sheet","notes","question 1","chosen 1","question 2","chosen 2","question 3","chosen 3","question 4","chosen 4","remarks"]
       ["Zoe.txt","Zoe","Rings",1,1,1,1,"reached",2,"x=1, y=2","unchanged","","ok","","first try","a | b","second try","b","wrong","","none","",""]
@@ -86,15 +86,15 @@ describe('a table of marks', () => {
       ["Bob.txt","Bob","Gossip",0,0,0,0,null,null,null,"unchanged","","ok","",null,null,null,null,null,null,null,null,""]
       ["other.txt",null,null,null,null,null,null,null,null,null,null,null,null,null,null,null,null,null,null,null,null,null,"no sheet"]"
     `);
-    expect(marksCsv([])[0].slice(-2)).toEqual(['notes', 'remarks']);
-    expect(marksCsv([{ file: 'other.txt', text: '' }])[0].slice(-2)).toEqual(['notes', 'remarks']);
+    expect(gradesCsv([])[0].slice(-2)).toEqual(['notes', 'remarks']);
+    expect(gradesCsv([{ file: 'other.txt', text: '' }])[0].slice(-2)).toEqual(['notes', 'remarks']);
   });
 
   test.each([
     [300, 'x'.repeat(300)],
     [301, `${'x'.repeat(299)}…`],
   ])('shows notes of %i characters', (length, shown) => {
-    expect(marksLines([row('Ana', {}, 'x'.repeat(length))], { palette, width: 80 }).at(-1)).toBe(`    notes: ${shown}`);
+    expect(gradeLines([row('Ana', {}, 'x'.repeat(length))], { palette, width: 80 }).at(-1)).toBe(`    notes: ${shown}`);
   });
 });
 
@@ -102,7 +102,7 @@ describe('what is handed in', () => {
   const packed = (value: unknown) => deflateRawSync(JSON.stringify(value)).toString('base64url');
   const handed = (name: string, text: string) => {
     writeFiles(folder, { [name]: text });
-    return handedIn(name, env);
+    return readSubmittedFile(name, env);
   };
 
   test.each([
@@ -143,7 +143,7 @@ describe("the teacher's files", () => {
     'one/b.recording': sheetOf(plain),
   });
   const namesIn = (against: string) => {
-    const { lessons, scenarios } = originalsOf(against, env);
+    const { lessons, scenarios } = loadAssignments(against, env);
     return [lessons.length, ...scenarios.map(({ scenario }) => scenario.file)];
   };
 
@@ -158,7 +158,8 @@ describe("the teacher's files", () => {
 
   test('match a sheet by their text first, and then by their title', () => {
     const fileFor = (text: string) =>
-      scenarioFor({ ...plain, scenario: { file: 'mine.yaml', text } }, originalsOf('teacher', env))?.scenario.file;
+      findAssignedScenario({ ...plain, scenario: { file: 'mine.yaml', text } }, loadAssignments('teacher', env))
+        ?.scenario.file;
     expect([SCENARIO, SCENARIO.replace('4s', '6s'), 'title: Other'].map(fileFor)).toEqual([
       'teacher/b.yaml',
       'teacher/a.yml',
@@ -214,9 +215,9 @@ test('an exercise counts the tries up to the first that passes, and names each u
     values: { 'config.patience': patience, nodes: 2 },
     runs: [{ seed: 1, passed, finding: '', messages: 0 }],
   });
-  const [exercise, system] = [lessonOf(second, '').exercise as FullExercise, systems.get('greeters') as System];
+  const [exercise, system] = [createLesson(second, '').exercise as FullExercise, systems.get('greeters') as System];
   const goalOf = async (...claims: ReturnType<typeof claim>[]) =>
-    (await withShell((shell) => exerciseGoal(exercise, claims, system, new Map(), shell))).result;
+    (await withShell((shell) => gradeExercise(exercise, claims, system, new Map(), shell))).result;
   expect(await goalOf()).toEqual({ result: 'not tried', tries: 0, values: [], untrue: [] });
   expect(await goalOf(claim('1ms', true), claim('5ms', true), claim('1s', false), claim('9s', true))).toEqual({
     result: 'reached',

@@ -6,7 +6,7 @@ import { messageLines } from '../../cli/text/messages.ts';
 import { countLine } from '../../cli/text/report.ts';
 import { joinWithAnd } from '../../cli/text/summary.ts';
 import { transcriptLines } from '../../cli/text/transcript.ts';
-import type { Result } from '../../sim/report/expectation.ts';
+import type { ExpectationOutcome } from '../../sim/report/expectation.ts';
 import type { Report } from '../../sim/report/report.ts';
 import type { ExpectationResult } from '../../sim/report/results.ts';
 import { withColourNames } from './colours.ts';
@@ -105,7 +105,7 @@ test('what happened: questions with their answers, and the steps between them', 
   expect([lastLine({ answers: 'none' }), lastLine({ leftOut: 0 })]).toEqual([[], []]);
 });
 
-test.each<[string, readonly Result[]]>([
+test.each<[string, readonly ExpectationOutcome[]]>([
   ['The scenario expects nothing.', []],
   ['The expectation holds.', ['passed']],
   ['All 2 expectations hold.', ['passed', 'passed']],

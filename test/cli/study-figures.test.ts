@@ -5,12 +5,12 @@ import { comparisonLines } from '../../cli/study/comparison.ts';
 import { renderFigure, type Series } from '../../cli/study/figure.ts';
 import { panelLines, runsText } from '../../cli/study/panel.ts';
 import { estimateRows, runColumns } from '../../cli/study/tables.ts';
-import { type Panel, panelsOf } from '../../sim/study/panels.ts';
+import { buildPanels, type Panel } from '../../sim/study/panels.ts';
 import type { Estimate } from '../../sim/study/statistics.ts';
 import { resultsOf } from '../study/results.ts';
 
 const palette = paletteFor({ write: () => {}, isTerminal: false, columns: 80 }, false, {});
-const [USUAL] = panelsOf(
+const [USUAL] = buildPanels(
   resultsOf('vary: { nodes: [8] }\nrepeat: 1\nmeasure: time-outs', () => ({ values: { 'time-outs': 1 } })),
 );
 

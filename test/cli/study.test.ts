@@ -5,7 +5,7 @@ import { it } from 'vitest';
 import { codeHash } from '../../cli/cores/code-hash.ts';
 import { loadStudy } from '../../cli/study/load.ts';
 import { Results } from '../../sim/study/results.ts';
-import { Plans, runOf } from '../../sim/study/run.ts';
+import { executeTask, PlanCache } from '../../sim/study/run.ts';
 import { systems } from '../report/greeters.ts';
 import { inShell } from './fake-shell.ts';
 import { compareTranscript, copiedFolder } from './transcript.ts';
@@ -37,9 +37,11 @@ async function makeRuns(file: string, folders: readonly string[]): Promise<void>
   await inShell(
     async (shell) => {
       const { study, source } = await loadStudy({ file }, shell);
-      const plans = new Plans(source.text, systems);
+      const plans = new PlanCache(source.text, systems);
       const code = await codeHash(null);
-      const lines = new Results(study).missing().map((task) => `${JSON.stringify({ code, ...runOf(task, plans) })}\n`);
+      const lines = new Results(study)
+        .missing()
+        .map((task) => `${JSON.stringify({ code, ...executeTask(task, plans) })}\n`);
       for (const [index, folder] of folders.entries()) {
         mkdirSync(join(env.INIT_CWD, folder), { recursive: true });
         const ours = lines.filter((_, line) => line % folders.length === index);

@@ -4,11 +4,11 @@ import { join } from 'node:path';
 import { PassThrough, Writable } from 'node:stream';
 import { describe, expect, test, vi } from 'vitest';
 import { runProgram } from '../../cli/program.ts';
-import { keysOf } from '../../cli/replay/lesson.ts';
-import { keepWork, keptWork } from '../../cli/replay/progress.ts';
+import { openLineReader } from '../../cli/replay/lesson.ts';
+import { loadProgress, saveProgress } from '../../cli/replay/progress.ts';
 import type { Shell } from '../../cli/shell/shell.ts';
-import { lessonOf } from '../../sim/recording/lesson.ts';
-import { NO_WORK } from '../../sim/recording/work.ts';
+import { createLesson } from '../../sim/recording/lesson.ts';
+import { NO_PROGRESS } from '../../sim/recording/work.ts';
 import { recordingText } from '../../sim/recording/write.ts';
 import { isLong } from '../long.ts';
 import { greeters } from '../report/greeters.ts';
@@ -35,7 +35,7 @@ const [first, second] = ['first', 'second'].map((name) => read(`lessons/${name}`
 const otherScenario = { ...second.scenario, text: SCENARIO.replace('1500ms', '2s') };
 writeFiles(folder, {
   'lessons/changed.rec': recordingText({ ...second, scenario: otherScenario }),
-  'lessons/sheet.rec': recordingText({ ...first, sheet: { name: 'Ana', notes: 'Easy.', work: NO_WORK } }),
+  'lessons/sheet.rec': recordingText({ ...first, sheet: { name: 'Ana', notes: 'Easy.', work: NO_PROGRESS } }),
   quit: 'q\n',
   end: 'g\ntype end\nenter\nq\n',
 });
@@ -126,11 +126,11 @@ describe('a reader', () => {
   test('needs a terminal at both ends, and gets it back', async () => {
     const out = { write: () => {}, isTerminal: true, columns: 80 };
     const { stdin } = seatReader({ out }, []);
-    expect(keysOf({ out: { ...out, isTerminal: false } })).toBeNull();
-    keysOf({ out })?.close();
+    expect(openLineReader({ out: { ...out, isTerminal: false } })).toBeNull();
+    openLineReader({ out })?.close();
     expect(stdin.isPaused()).toBe(true);
     stdin.isTTY = false;
-    expect(keysOf({ out })).toBeNull();
+    expect(openLineReader({ out })).toBeNull();
   });
 });
 
@@ -208,10 +208,10 @@ test.runIf(isLong)('recordings and lessons in the dashboard', async () => {
 });
 
 describe('the work on lessons', () => {
-  const [one, other] = [first, second].map((recording) => lessonOf(recording, ''));
-  const work = { ...NO_WORK, answers: { 0: ['Enough'] } };
-  const keep = (env: Record<string, string>, lesson = one, kept: typeof NO_WORK = work) =>
-    withShell((shell) => keepWork(lesson, kept, shell), { env });
+  const [one, other] = [first, second].map((recording) => createLesson(recording, ''));
+  const work = { ...NO_PROGRESS, answers: { 0: ['Enough'] } };
+  const keep = (env: Record<string, string>, lesson = one, kept: typeof NO_PROGRESS = work) =>
+    withShell((shell) => saveProgress(lesson, kept, shell), { env });
 
   test.each([
     [['XDG_STATE_HOME', 'LOCALAPPDATA', 'HOME'], 'XDG_STATE_HOME'],
@@ -228,14 +228,14 @@ describe('the work on lessons', () => {
 
   test('is not written without a home, or without a change', async () => {
     const env = newHome();
-    await keep(env, one, NO_WORK);
+    await keep(env, one, NO_PROGRESS);
     expect([(await keep({})).err, existsSync(join(env.XDG_STATE_HOME, 'peerscope'))]).toEqual(['', false]);
   });
 
   test.each(['"a text"', 'null', '{'])('replaces a file with %s', async (text) => {
     const env = newHome();
     writeFiles(env.XDG_STATE_HOME, { 'peerscope/lessons.json': text });
-    expect(keptWork(one, env)).toEqual(NO_WORK);
+    expect(loadProgress(one, env)).toEqual(NO_PROGRESS);
     await keep(env);
     const kept = readFileSync(join(env.XDG_STATE_HOME, 'peerscope/lessons.json'), 'utf8');
     expect(JSON.parse(kept)).toEqual({ [one.id]: work });

@@ -6,7 +6,7 @@ import { describe, expect, test, vi } from 'vitest';
 import { diffAgainst } from '../../cli/diff/against.ts';
 import { loadRevision } from '../../cli/diff/revision.ts';
 import type { TrackRequest } from '../../cli/verify/child.ts';
-import { trackOf } from '../../sim/compare/track.ts';
+import { digestRun } from '../../sim/compare/track.ts';
 import { SetupError, Simulation, type System } from '../../sim/index.ts';
 import { reportOf } from '../../sim/report/report.ts';
 import { formatProblems, loadScenario } from '../../sim/scenario/load.ts';
@@ -43,7 +43,8 @@ describe('verify', () => {
   const running = (systems: Systems, ...more: readonly string[]) =>
     freshProcess(({ text, file, seed, overrides, untilUs, atMost }, child) => {
       const loaded = loadScenario(text, { file, seed, overrides: [...overrides, ...more], systems });
-      if (loaded.ok) child.emit('message', { track: trackOf(loaded.plan, untilUs ?? undefined, atMost ?? undefined) });
+      if (loaded.ok)
+        child.emit('message', { track: digestRun(loaded.plan, untilUs ?? undefined, atMost ?? undefined) });
     });
 
   test("takes the scenario's seed, and then the others from 1 on", async () => {

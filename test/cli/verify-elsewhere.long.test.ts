@@ -5,9 +5,9 @@ import { expect, onTestFinished, test } from 'vitest';
 import { codeHash } from '../../cli/cores/code-hash.ts';
 import { FreshProcess } from '../../cli/verify/fresh-process.ts';
 import { systems } from '../../protocols/registry.ts';
-import { trackOf } from '../../sim/compare/track.ts';
+import { digestRun } from '../../sim/compare/track.ts';
 import { Results } from '../../sim/study/results.ts';
-import { Plans, runOf } from '../../sim/study/run.ts';
+import { executeTask, PlanCache } from '../../sim/study/run.ts';
 import { planFrom } from '../recording/support.ts';
 import { SCENARIO, studyWith } from '../study/read.ts';
 import { temporaryFolder } from './fake-shell.ts';
@@ -22,9 +22,9 @@ test('a fresh process keeps to the limits of each request, and says what it cann
   const text = 'system: gossip\nnodes: 3\nduration: 30s\n';
   const request = { file: 'a.yaml', text, overrides: [], seed: '4', untilUs: null, atMost: null };
   const plan = planFrom(text, [], '4');
-  expect(await fresh.track(request)).toEqual(trackOf(plan));
-  expect(await fresh.track({ ...request, untilUs: 9e6 })).toEqual(trackOf(plan, 9e6));
-  expect(await fresh.track({ ...request, atMost: 2 })).toEqual(trackOf(plan, Infinity, 2));
+  expect(await fresh.track(request)).toEqual(digestRun(plan));
+  expect(await fresh.track({ ...request, untilUs: 9e6 })).toEqual(digestRun(plan, 9e6));
+  expect(await fresh.track({ ...request, atMost: 2 })).toEqual(digestRun(plan, Infinity, 2));
   await expect(fresh.track({ ...request, overrides: ['duration=soon'] })).rejects.toThrow(
     'in a fresh process: the scenario is valid in one process and invalid in another',
   );
@@ -35,10 +35,10 @@ test('a fresh process keeps to the limits of each request, and says what it cann
 test('of several studies the first that differs gives the exit code; older code is only counted', async () => {
   replace(os, 'availableParallelism', () => () => 1);
   const code = await codeHash(null);
-  const plans = new Plans(SCENARIO, systems);
+  const plans = new PlanCache(SCENARIO, systems);
   const [one, two, three, four] = new Results(studyWith('set: { duration: 1s, nodes: 2 }\nrepeat: 4'))
     .missing()
-    .map((task) => ({ code, ...runOf(task, plans) }));
+    .map((task) => ({ code, ...executeTask(task, plans) }));
   const lines = [
     { ...one, values: {} },
     { ...two, code: 'old', fingerprint: 'another' },

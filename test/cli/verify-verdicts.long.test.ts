@@ -7,7 +7,7 @@ import { InternalError } from '../../cli/shell/errors.ts';
 import { outOfMemory } from '../../cli/shell/memory.ts';
 import type { TrackRequest } from '../../cli/verify/child.ts';
 import { FreshProcess } from '../../cli/verify/fresh-process.ts';
-import { type Track, trackOf } from '../../sim/compare/track.ts';
+import { digestRun, type RunDigest } from '../../sim/compare/track.ts';
 import type { System } from '../../sim/index.ts';
 import { formatProblems, loadScenario } from '../../sim/scenario/load.ts';
 import { systems as greeters } from '../report/greeters.ts';
@@ -54,13 +54,13 @@ function children(onRequest: (request: TrackRequest, child: Child) => void, isRe
   return all;
 }
 
-function trackFor({ text, untilUs, atMost, ...rest }: TrackRequest, systems: ReadonlyMap<string, System>): Track {
+function trackFor({ text, untilUs, atMost, ...rest }: TrackRequest, systems: ReadonlyMap<string, System>): RunDigest {
   const loaded = loadScenario(text, { ...rest, systems });
   if (!loaded.ok) throw new Error(formatProblems(loaded.problems));
-  return trackOf(loaded.plan, untilUs ?? undefined, atMost ?? undefined);
+  return digestRun(loaded.plan, untilUs ?? undefined, atMost ?? undefined);
 }
 
-const answering = (change = (track: Track, _: TrackRequest) => track) =>
+const answering = (change = (track: RunDigest, _: TrackRequest) => track) =>
   children((request, child) => child.emit('message', { track: change(trackFor(request, greeters), request) }));
 
 describe('the other process', () => {
@@ -124,16 +124,16 @@ describe('the other process', () => {
 });
 
 describe('a run that differs elsewhere', () => {
-  const wrongAt = (place: number) => (track: Track) => ({
+  const wrongAt = (place: number) => (track: RunDigest) => ({
     ...track,
     trail: { ...track.trail, checks: track.trail.checks.map((check, index) => (index === place ? '' : check)) },
   });
-  const coarse = (track: Track) => ({ ...track, trail: { every: 4, checks: [track.trail.checks[3], ''] } });
-  const longer = (track: Track) => ({ ...track, events: track.events + 1 });
+  const coarse = (track: RunDigest) => ({ ...track, trail: { every: 4, checks: [track.trail.checks[3], ''] } });
+  const longer = (track: RunDigest) => ({ ...track, events: track.events + 1 });
 
   test('is told as exactly as its checks allow, and no further seed is tried', async () => {
     const texts: string[] = [];
-    let change = (track: Track) => track;
+    let change = (track: RunDigest) => track;
     answering((track) => change(track));
     for (change of [wrongAt(0), wrongAt(1), wrongAt(4), coarse, longer])
       texts.push(await answerTo('verify few.yaml --seeds 2', { env }));

@@ -8,7 +8,7 @@ import { hashText, ScenarioStore } from '../../cli/queue/scenario-store.ts';
 import { QueueServer } from '../../cli/queue/server.ts';
 import { queueName } from '../../cli/queue/versions.ts';
 import { worker } from '../../cli/queue/worker.ts';
-import { taskOf } from '../../sim/study/run.ts';
+import { createTask } from '../../sim/study/run.ts';
 import { closedPort } from '../closed-port.ts';
 import { eventually } from '../eventually.ts';
 import { inShell, temporaryFolder } from './fake-shell.ts';
@@ -45,7 +45,7 @@ describe.skipIf(spawnSync('redis-server', ['--version']).status !== 0)('on Redis
     const texts = new ScenarioStore(server);
     await texts.add('a scenario');
     await texts.close();
-    const data = JSON.stringify({ scenario: hashText('a scenario'), task: taskOf({ hash: 'h', set: [] }, '1') });
+    const data = JSON.stringify({ scenario: hashText('a scenario'), task: createTask({ hash: 'h', set: [] }, '1') });
     const { queue, jobs } = await filled(queueName(await codeHash(null)), 60, data);
     // Runs that have ended three workers need no thread.
     const client = await queue.getBackend().client;

@@ -6,7 +6,9 @@ import {
   type Context,
   type Expectation,
   type Machine,
+  type MachineEnvironment,
   type Observer,
+  type PropertyMonitor,
   type ProtocolTypes,
   passOn,
   planOf,
@@ -15,12 +17,10 @@ import {
   type Selector,
   Simulation,
   type Step,
-  type Surroundings,
   type System,
   startOf,
   stepOf,
   type TimedAction,
-  type Watch,
 } from '../../sim/index.ts';
 
 export type Parts = NonNullable<Parameters<typeof planOf>[1]>;
@@ -36,7 +36,7 @@ export interface Run<P extends ProtocolTypes, J> {
   holds(name: string): boolean;
   /** Whether it was ever false. */
   wasViolated(name: string): boolean;
-  watch(name: string): Watch;
+  watch(name: string): PropertyMonitor;
   /** How often each verdict was given, for all operations or those of one kind. */
   verdicts(kind?: string): Readonly<Record<string, number>>;
   outcomes(kind: string): readonly (P['Outcome'] | null)[];
@@ -59,7 +59,7 @@ export function run<P extends ProtocolTypes, J>(
   const plan = planOf(system, { check: 'event', ...parts, expect });
   const simulation = new Simulation<P>(plan, { freeze, observer: observer ?? null });
   simulation.run();
-  const watch = (name: string): Watch => {
+  const watch = (name: string): PropertyMonitor => {
     const found = simulation.watches.find((one) => one.name === name);
     if (found === undefined) throw new Error(`${name} was not watched`);
     return found;
@@ -145,7 +145,7 @@ function twice<P extends ProtocolTypes>(machine: Machine<P>): Machine<P> {
   };
 }
 
-function same<P extends ProtocolTypes>(ctx: Context<P>, step: (ctx: Surroundings<P>) => Step<P>): P['State'] {
+function same<P extends ProtocolTypes>(ctx: Context<P>, step: (ctx: MachineEnvironment<P>) => Step<P>): P['State'] {
   const { recorded, replayed } = recorder(ctx.random);
   const first = step({ self: ctx.self, nowUs: ctx.nowUs, config: ctx.config, random: recorded });
   const second = step({ self: ctx.self, nowUs: ctx.nowUs, config: ctx.config, random: replayed });
@@ -172,7 +172,11 @@ function recorder(random: Random): { readonly recorded: Random; readonly replaye
 }
 
 /** What a machine knows in a single step that draws nothing. */
-export function contextOf<P extends ProtocolTypes>(config: P['Config'], self: Address, nowUs = 0): Surroundings<P> {
+export function contextOf<P extends ProtocolTypes>(
+  config: P['Config'],
+  self: Address,
+  nowUs = 0,
+): MachineEnvironment<P> {
   const random = new Proxy({} as Random, {
     get(_, name) {
       return () => {

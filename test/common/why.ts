@@ -6,7 +6,7 @@ import { type Explanation, forScreens, questionAt } from '../../session/why.ts';
 import { eventBudget } from '../../sim/hunt/has-time.ts';
 import { type Plan, type ProtocolTypes, planOf, type Simulation } from '../../sim/index.ts';
 import { explain } from '../../sim/why/explain.ts';
-import { finished } from '../../sim/why/question.ts';
+import { runToCompletion } from '../../sim/why/question.ts';
 import { type AnySystem, type Parts, watching } from './runs.ts';
 
 /** A run, and the properties whose last violation is explained. */
@@ -41,7 +41,7 @@ function whyIn<P extends ProtocolTypes, J>(system: AnySystem<P, J>, { properties
   );
   const explained = [...answers.flatMap(({ id }) => markers.answerTo(id) ?? []), ...broken]
     .flatMap((marker) => questionAt(marker) ?? [])
-    .map((question) => forScreens(finished(explain(plan, question, eventBudget(100_000)))));
+    .map((question) => forScreens(runToCompletion(explain(plan, question, eventBudget(100_000)))));
   return explained.map((one) => textOf(one, (address) => texts.name(address))).join('\n\n');
 }
 
@@ -56,5 +56,5 @@ function textOf({ question, sentences, processes, steps }: Explanation, nameOf: 
 /** The last sentence about an answer: its cure, if it has one. */
 export function lastWordOn<P extends ProtocolTypes>(id: number, { plan, history, events }: Simulation<P>) {
   const question = { kind: 'answer', record: history[id], event: events, us: history[id].endUs ?? 0 } as const;
-  return finished(explain(plan as unknown as Plan, question, eventBudget(300_000))).sentences.at(-1)?.text;
+  return runToCompletion(explain(plan as unknown as Plan, question, eventBudget(300_000))).sentences.at(-1)?.text;
 }

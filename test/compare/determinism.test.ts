@@ -5,7 +5,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { afterAll, describe, expect, test } from 'vitest';
 import { FreshProcess } from '../../cli/verify/fresh-process.ts';
-import { Lockstep, ofPlan } from '../../sim/compare/lockstep.ts';
+import { Lockstep, playableFromPlan } from '../../sim/compare/lockstep.ts';
 import { firstDifference } from '../../sim/compare/track.ts';
 import { isLong } from '../long.ts';
 import { planFrom } from '../recording/support.ts';
@@ -23,11 +23,11 @@ describe('the same run each time', () => {
     for (let seed = 1; seed <= SEEDS; seed++) {
       const plan = planFrom(text, [], String(seed));
       const elsewhere = fresh.track({ file, text, overrides: [], seed: plan.seed, untilUs: null, atMost: STEPS });
-      const lockstep = new Lockstep(ofPlan(plan), ofPlan(plan));
+      const lockstep = new Lockstep(playableFromPlan(plan), playableFromPlan(plan));
       lockstep.play(STEPS);
       expect([lockstep.diverged, lockstep.agreed]).toEqual([false, lockstep.left.simulation.events]);
       const { events, nowUs: us, fingerprint } = lockstep.left.simulation;
-      expect(firstDifference({ events, us, fingerprint, trail: lockstep.checks }, await elsewhere)).toBeNull();
+      expect(firstDifference({ events, us, fingerprint, trail: lockstep.checksums }, await elsewhere)).toBeNull();
     }
   });
 });

@@ -6,7 +6,7 @@ import { fc, test as property } from '@fast-check/vitest';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { sideBySide } from '../../cli/diff/columns.ts';
 import { systems } from '../../protocols/registry.ts';
-import { differences } from '../../sim/compare/differences.ts';
+import { findDifferences } from '../../sim/compare/differences.ts';
 import { Simulation } from '../../sim/index.ts';
 import { Recorder } from '../../sim/recording/recorder.ts';
 import { recordingText } from '../../sim/recording/write.ts';
@@ -86,7 +86,7 @@ describe('differences of values', () => {
     [{ x: null }, {}, ['x: null -']],
   ])('of %j and %j', (left, right, expected) => {
     const text = (value: unknown) => (value === undefined ? '-' : JSON.stringify(value));
-    expect(differences(left, right).map((each) => `${each.path}: ${text(each.left)} ${text(each.right)}`)).toEqual(
+    expect(findDifferences(left, right).map((each) => `${each.path}: ${text(each.left)} ${text(each.right)}`)).toEqual(
       expected,
     );
   });
@@ -97,8 +97,8 @@ describe('differences of values', () => {
       // JSON has one zero.
       const [left, right] = [JSON.parse(JSON.stringify(a)), JSON.parse(JSON.stringify(b))];
       const same = JSON.stringify(sorted(left)) === JSON.stringify(sorted(right));
-      expect(differences(left, right).length === 0).toBe(same);
-      expect(differences(left, left)).toEqual([]);
+      expect(findDifferences(left, right).length === 0).toBe(same);
+      expect(findDifferences(left, left)).toEqual([]);
     },
   );
 });

@@ -1,8 +1,8 @@
 /** The tools of `diff` and `verify`, with runs that differ at a known moment. */
 import { expect, test } from 'vitest';
-import { Lockstep, ofPlan } from '../../sim/compare/lockstep.ts';
+import { Lockstep, playableFromPlan } from '../../sim/compare/lockstep.ts';
 import { StateComparison } from '../../sim/compare/states.ts';
-import { eventsBetween, firstDifference, type Track, trackOf } from '../../sim/compare/track.ts';
+import { digestRun, eventsBetween, firstDifference, type RunDigest } from '../../sim/compare/track.ts';
 import { type Plan, Simulation } from '../../sim/index.ts';
 import { factText, textContextOf } from '../../sim/steps/words.ts';
 import { inLine } from '../lines-of.ts';
@@ -62,7 +62,7 @@ test('finds the first state that differs, and what happened to the process then'
 
 test('lockstep stops at the first event that differs, or at the time that it gets', () => {
   const until = (untilUs: number | undefined, other: Plan) => {
-    const both = new Lockstep(ofPlan(planWith('')), ofPlan(other), untilUs);
+    const both = new Lockstep(playableFromPlan(planWith('')), playableFromPlan(other), untilUs);
     both.play(1);
     const kinds = [both.left, both.right].map(({ last, effects }) => [
       ...last.map(({ number, kind }) => `${number} ${kind}`),
@@ -71,7 +71,7 @@ test('lockstep stops at the first event that differs, or at the time that it get
     both.play(4);
     const early = both.finished;
     both.play();
-    const { agreed, diverged, checks } = both;
+    const { agreed, diverged, checksums: checks } = both;
     return inLine({ kinds, early, agreed, diverged, checks: checks.checks.length, every: checks.every });
   };
   expect([
@@ -92,7 +92,7 @@ test('lockstep stops at the first event that differs, or at the time that it get
 });
 
 test('tracks of two runs differ between two checks', () => {
-  const track = (checks: readonly string[], every = 1, changes: Partial<Track> = {}): Track => ({
+  const track = (checks: readonly string[], every = 1, changes: Partial<RunDigest> = {}): RunDigest => ({
     events: checks.length * every,
     us: 0,
     fingerprint: checks.join(''),
@@ -116,10 +116,10 @@ test('a track ends at a time or after some events, and its events can be listed'
   const plan = planWith(GREETING);
   const alone = new Simulation(plan);
   alone.run();
-  expect(trackOf(plan)).toMatchObject({ events: alone.events, us: 10_000_000, fingerprint: alone.fingerprint });
-  expect(trackOf(plan, 1_000_000).us).toBe(1_000_000);
-  expect(trackOf(plan, undefined, 7)).toMatchObject({ events: 10, trail: { every: 1 } });
-  expect(trackOf(plan, undefined, 7).trail.checks).toHaveLength(10);
+  expect(digestRun(plan)).toMatchObject({ events: alone.events, us: 10_000_000, fingerprint: alone.fingerprint });
+  expect(digestRun(plan, 1_000_000).us).toBe(1_000_000);
+  expect(digestRun(plan, undefined, 7)).toMatchObject({ events: 10, trail: { every: 1 } });
+  expect(digestRun(plan, undefined, 7).trail.checks).toHaveLength(10);
   const { events, simulation } = eventsBetween(plan, 5, 9);
   expect(events.map(({ number }) => number)).toEqual([6, 7, 8, 9]);
   expect(simulation.events).toBe(9);

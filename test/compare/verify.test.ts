@@ -6,8 +6,8 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import type { Shell } from '../../cli/shell/shell.ts';
 import { verify } from '../../cli/verify/verify.ts';
-import { Lockstep, ofPlan } from '../../sim/compare/lockstep.ts';
-import { firstDifference, trackOf } from '../../sim/compare/track.ts';
+import { Lockstep, playableFromPlan } from '../../sim/compare/lockstep.ts';
+import { digestRun, firstDifference } from '../../sim/compare/track.ts';
 import type { System } from '../../sim/index.ts';
 import { inShell, temporaryFolder } from '../cli/fake-shell.ts';
 import { isLong } from '../long.ts';
@@ -65,7 +65,7 @@ describe('verify', () => {
 
 describe('lockstep', () => {
   test('of the same plan goes to the end of both', () => {
-    const lockstep = new Lockstep(ofPlan(planFrom(CHORD)), ofPlan(planFrom(CHORD)));
+    const lockstep = new Lockstep(playableFromPlan(planFrom(CHORD)), playableFromPlan(planFrom(CHORD)));
     lockstep.play();
     expect(lockstep.diverged).toBe(false);
     expect(lockstep.left.simulation.finished).toBe(true);
@@ -75,7 +75,7 @@ describe('lockstep', () => {
   test('stops exactly at the first event that another setting changes', () => {
     // From the crash of n2 on the two are different scenarios.
     const other = GOSSIP.replace('at: 30s, crash: { nodes: n2', 'at: 30s, crash: { nodes: n3');
-    const lockstep = new Lockstep(ofPlan(planFrom(GOSSIP)), ofPlan(planFrom(other)));
+    const lockstep = new Lockstep(playableFromPlan(planFrom(GOSSIP)), playableFromPlan(planFrom(other)));
     lockstep.play();
     expect(lockstep.diverged).toBe(true);
     expect(lockstep.left.simulation.nowUs).toBeGreaterThanOrEqual(30_000_000);
@@ -84,13 +84,13 @@ describe('lockstep', () => {
   });
 
   test('leaves tracks that agree with those of a run alone', () => {
-    const lockstep = new Lockstep(ofPlan(planFrom(CHORD)), ofPlan(planFrom(CHORD)));
+    const lockstep = new Lockstep(playableFromPlan(planFrom(CHORD)), playableFromPlan(planFrom(CHORD)));
     lockstep.play();
     const { events, nowUs: us, fingerprint } = lockstep.left.simulation;
-    const alone = trackOf(planFrom(CHORD));
-    expect(alone).toEqual({ events, us, fingerprint, trail: lockstep.checks });
+    const alone = digestRun(planFrom(CHORD));
+    expect(alone).toEqual({ events, us, fingerprint, trail: lockstep.checksums });
     expect(firstDifference(alone, alone)).toBeNull();
-    const other = trackOf(planFrom(CHORD, [], '4'));
+    const other = digestRun(planFrom(CHORD, [], '4'));
     expect(firstDifference(alone, other)?.agreed).toBeLessThan(20);
   });
 });

@@ -1,9 +1,9 @@
 /** Two versions of a system side by side, where their states have other shapes or one of them breaks. */
 import { describe, expect, test } from 'vitest';
-import { differences } from '../../sim/compare/differences.ts';
-import { CHECKS, Lockstep, ofPlan } from '../../sim/compare/lockstep.ts';
+import { findDifferences } from '../../sim/compare/differences.ts';
+import { Lockstep, MAX_LOCKSTEP_CHECKSUMS, playableFromPlan } from '../../sim/compare/lockstep.ts';
 import { StateComparison } from '../../sim/compare/states.ts';
-import { eventsBetween, firstDifference, type Track, trackOf } from '../../sim/compare/track.ts';
+import { digestRun, eventsBetween, firstDifference, type RunDigest } from '../../sim/compare/track.ts';
 import { defineSystem, type Plan, planOf, SECOND, Simulation } from '../../sim/index.ts';
 
 /** One process, whose state is a function of the seconds so far. */
@@ -104,13 +104,13 @@ describe('states', () => {
 describe('differences', () => {
   test('are at most 100, or as many as are asked for, also in nested values', () => {
     const [left, right] = [0, 1].map((value) => [new Array(60).fill(value), new Array(60).fill(value), value]);
-    expect(differences(left, right).at(-1)).toEqual({ path: '1.39', left: 0, right: 1 });
-    expect(differences(left, right, 120).at(-1)?.path).toBe('1.59');
-    expect(differences(left, right, 121).at(-1)?.path).toBe('2');
+    expect(findDifferences(left, right).at(-1)).toEqual({ path: '1.39', left: 0, right: 1 });
+    expect(findDifferences(left, right, 120).at(-1)?.path).toBe('1.59');
+    expect(findDifferences(left, right, 121).at(-1)?.path).toBe('2');
   });
 
   test('tell null from a map, and have the keys of the left side first', () => {
-    expect(differences({ b: null, c: Number.NaN }, { a: 1, b: {}, c: Number.NaN })).toEqual([
+    expect(findDifferences({ b: null, c: Number.NaN }, { a: 1, b: {}, c: Number.NaN })).toEqual([
       { path: 'b', left: null, right: {} },
       { path: 'a', left: undefined, right: 1 },
     ]);
@@ -120,7 +120,7 @@ describe('differences', () => {
 describe('runs in lockstep', () => {
   test('differ if one of them ends sooner', () => {
     const whole = breaksAt(9);
-    const both = new Lockstep(ofPlan(whole), ofPlan({ ...whole, durationUs: 2 * SECOND }));
+    const both = new Lockstep(playableFromPlan(whole), playableFromPlan({ ...whole, durationUs: 2 * SECOND }));
     both.play(2);
     expect([both.agreed, both.finished]).toEqual([3, false]);
     both.play();
@@ -128,24 +128,24 @@ describe('runs in lockstep', () => {
   });
 
   test('may differ before the first step', () => {
-    const both = new Lockstep(ofPlan(ticking(() => 0)), ofPlan(ticking(() => 0, 2)));
+    const both = new Lockstep(playableFromPlan(ticking(() => 0)), playableFromPlan(ticking(() => 0, 2)));
     expect([both.agreed, both.diverged, both.finished]).toEqual([0, true, true]);
   });
 
   test('check all rules only if they are asked to, and a track always does', () => {
-    const both = new Lockstep(ofPlan(changesItsState), ofPlan(changesItsState, true));
+    const both = new Lockstep(playableFromPlan(changesItsState), playableFromPlan(changesItsState, true));
     both.play();
     expect([both.left, both.right].map(({ simulation }) => simulation.breakdown !== null)).toEqual([false, true]);
-    expect(trackOf(changesItsState).events).toBe(2);
+    expect(digestRun(changesItsState).events).toBe(2);
   });
 
   test('keep a megabyte of checks', () => {
-    expect(CHECKS * 4).toBe(1024 * 1024);
+    expect(MAX_LOCKSTEP_CHECKSUMS * 4).toBe(1024 * 1024);
   });
 });
 
 test('tracks may differ at their first check, or only in their number of events', () => {
-  const track = (check: string, events: number): Track => ({
+  const track = (check: string, events: number): RunDigest => ({
     events,
     us: 0,
     fingerprint: '',

@@ -3,15 +3,15 @@ import { describe, expect, it } from 'vitest';
 import { type PingTypes, peer, ping } from '../../docs/examples/ping.ts';
 import {
   type Input,
+  type MachineEnvironment,
   planOf,
   type Random,
   SECOND,
   Simulation,
-  type Surroundings,
   type System,
   stepOf,
 } from '../../sim/index.ts';
-import { SOME_ANSWERS, transcriptOf } from '../../sim/report/transcript.ts';
+import { buildTranscript, SOME_ANSWERS } from '../../sim/report/transcript.ts';
 import { formatProblems, loadScenario } from '../../sim/scenario/load.ts';
 
 const page = readFileSync('docs/writing-a-protocol.md', 'utf8');
@@ -34,7 +34,7 @@ describe('the page on writing a protocol', () => {
 });
 
 describe('a peer of the ping example, step by step', () => {
-  const surroundings: Surroundings<PingTypes> = {
+  const surroundings: MachineEnvironment<PingTypes> = {
     self: 0,
     nowUs: 0,
     config: { nodes: 2, period: SECOND },
@@ -99,7 +99,7 @@ describe('the ping example, run', () => {
     if (!loaded.ok) throw new Error(formatProblems(loaded.problems, text));
     const simulation = new Simulation(loaded.plan);
     simulation.run();
-    const { lines } = transcriptOf(simulation, SOME_ANSWERS);
+    const { lines } = buildTranscript(simulation, SOME_ANSWERS);
     const asked = lines.flatMap((line) =>
       line.kind === 'answer' ? [`${line.at}: ${line.question} ${line.answer?.text}\n`] : [],
     );

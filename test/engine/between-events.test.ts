@@ -1,7 +1,7 @@
 /** What the engine does before the first event, around a change by hand, and when it returns to another branch. */
 import { describe, expect, test } from 'vitest';
 import { Engine } from '../../sim/engine/engine.ts';
-import { foundersOf } from '../../sim/engine/founders.ts';
+import { createInitialProcesses } from '../../sim/engine/founders.ts';
 import { Host } from '../../sim/engine/process-record.ts';
 import {
   type Context,
@@ -36,7 +36,7 @@ describe('the processes of the start', () => {
       return ['a', 'b'].map((name) => ({ role: 'puppet', name, host: null, boot: boots.at(-1) }));
     };
     const plan = planFor({ system: { membership: { populate } }, ...story });
-    if (isLoaded) foundersOf(plan);
+    if (isLoaded) createInitialProcesses(plan);
     return { boot: new Simulation(plan).world.process(0).boot, boots };
   }
 

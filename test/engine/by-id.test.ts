@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { ById } from '../../sim/engine/by-id.ts';
+import { IdMap } from '../../sim/engine/by-id.ts';
 
 test('a map by id has what a Map has, however long its items stay', () => {
   const ages = fc.array(fc.oneof(fc.nat(3), fc.nat(200)), { minLength: 300, maxLength: 600 });
   fc.assert(
     fc.property(ages, (all) => {
-      const [ours, plain] = [new ById<{ id: number }>(), new Map<number, { id: number }>()];
+      const [ours, plain] = [new IdMap<{ id: number }>(), new Map<number, { id: number }>()];
       for (const [id, age] of all.entries()) {
         ours.add({ id });
         plain.set(id, { id });

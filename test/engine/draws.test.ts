@@ -5,7 +5,7 @@ import { pickAmong } from '../../sim/engine/draws.ts';
 import { Fingerprint, hashText } from '../../sim/engine/fingerprint.ts';
 import { Zipf } from '../../sim/engine/zipf.ts';
 import type { Distribution } from '../../sim/index.ts';
-import { meanUs, restUs } from '../../sim/random/equilibrium.ts';
+import { meanUs, residualUs } from '../../sim/random/equilibrium.ts';
 import { erfc, exp, gamma, ln, studentT95 } from '../../sim/random/exact.ts';
 import { Stream } from '../../sim/random/stream.ts';
 import { Streams, seedOf } from '../../sim/random/streams.ts';
@@ -48,7 +48,8 @@ describe('a distribution', () => {
 
   test('gives the same durations, and the same rests of them, in every version', () => {
     const lines = DISTRIBUTIONS.map(
-      ([of]) => `${of.kind}: ${drawn(500, (each) => each.sampleUs(of))}; ${drawn(1_000, (each) => restUs(of, each))}`,
+      ([of]) =>
+        `${of.kind}: ${drawn(500, (each) => each.sampleUs(of))}; ${drawn(1_000, (each) => residualUs(of, each))}`,
     );
     expect(lines).toMatchInlineSnapshot(`
       [

@@ -1,7 +1,7 @@
 /** A run that starts in equilibrium looks the same at every time: checked against renewal theory. */
 import { describe, expect, test } from 'vitest';
 import { type Distribution, planOf, Simulation } from '../../sim/index.ts';
-import { meanUs, restUs } from '../../sim/random/equilibrium.ts';
+import { meanUs, residualUs } from '../../sim/random/equilibrium.ts';
 import { Stream } from '../../sim/random/stream.ts';
 import { seedOf } from '../../sim/random/streams.ts';
 import { type PuppetTypes, puppets } from './support/puppet.ts';
@@ -24,7 +24,7 @@ describe('a session that is under way at a random time', () => {
   test.each(DISTRIBUTIONS)('$kind: has the mean, and E[X²] / 2E[X] is left of it', (distribution) => {
     const stream = new Stream(seedOf('rest', distribution.kind));
     const whole = Array.from({ length: 6_000 }, () => stream.sampleUs(distribution));
-    const rest = Array.from({ length: 6_000 }, () => restUs(distribution, stream));
+    const rest = Array.from({ length: 6_000 }, () => residualUs(distribution, stream));
     expect(Math.abs(mean(whole) - meanUs(distribution))).toBeLessThanOrEqual(confidence(whole) + 1);
     const squares = whole.map((us) => us * us);
     const expected = mean(squares) / (2 * mean(whole));

@@ -1,6 +1,6 @@
 /** The loader describes the first processes, and a run takes them over if its plan is still the same. */
 import { expect, test } from 'vitest';
-import { foundersOf, takeFounders } from '../../sim/engine/founders.ts';
+import { createInitialProcesses, takeInitialProcesses } from '../../sim/engine/founders.ts';
 import { defineMachine, defineSystem, type Plan, planOf, Simulation } from '../../sim/index.ts';
 import { Streams } from '../../sim/random/streams.ts';
 
@@ -18,13 +18,13 @@ const plan = planOf(lottery, { nodes: 3 }) as unknown as Plan;
 const random = () => new Streams(plan.seed).setup;
 
 test('they are taken once, and the draws continue after theirs', () => {
-  const specs = foundersOf(plan);
+  const specs = createInitialProcesses(plan);
   const continued = random();
-  expect(takeFounders(plan, continued)).toBe(specs);
+  expect(takeInitialProcesses(plan, continued)).toBe(specs);
   const drawn = random();
   for (const { boot } of specs) expect(drawn.int(1_000)).toBe(boot);
   expect(continued.int(1_000)).toBe(drawn.int(1_000));
-  expect(takeFounders(plan, random())).toBeNull();
+  expect(takeInitialProcesses(plan, random())).toBeNull();
 });
 
 test.each<[string, Partial<Plan>]>([
@@ -33,9 +33,9 @@ test.each<[string, Partial<Plan>]>([
   ['another configuration', { config: {} }],
   ['other participants', { participants: [] }],
 ])('a plan with %s gets its own', (_, parts) => {
-  foundersOf(plan);
-  expect(takeFounders({ ...plan, ...parts }, random())).toBeNull();
-  expect(takeFounders({ ...plan, durationUs: 1 }, random())).not.toBeNull();
+  createInitialProcesses(plan);
+  expect(takeInitialProcesses({ ...plan, ...parts }, random())).toBeNull();
+  expect(takeInitialProcesses({ ...plan, durationUs: 1 }, random())).not.toBeNull();
 });
 
 test('a run is the same, with them and without', () => {
@@ -44,7 +44,7 @@ test('a run is the same, with them and without', () => {
     return [0, 1, 2].map((address) => world.process(address).state);
   };
   const own = states();
-  foundersOf(plan);
+  createInitialProcesses(plan);
   expect(states()).toEqual(own);
   expect(new Set(own).size).toBe(3);
 });

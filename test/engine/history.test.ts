@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Kinded } from '../../sim/contract/protocol-types.ts';
-import { Columns, type ColumnsState, numbersIn } from '../../sim/engine/columns.ts';
+import { Columns, type ColumnsState, concatValues } from '../../sim/engine/columns.ts';
 import { History } from '../../sim/engine/history.ts';
 import type { Judge, ProtocolTypes, World } from '../../sim/index.ts';
 
@@ -48,7 +48,7 @@ class Shop {
 }
 
 function listsIn(columns: Columns): Readonly<Record<string, readonly number[]>> {
-  return Object.fromEntries(columns.all.map((column) => [column.name, [...numbersIn([column])]]));
+  return Object.fromEntries(columns.all.map((column) => [column.name, [...concatValues([column])]]));
 }
 
 describe('the history', () => {

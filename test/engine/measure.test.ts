@@ -1,7 +1,7 @@
 /** What a run measures: gauges at random instants, and everything from the end of the warm-up on. */
 import { describe, expect, test } from 'vitest';
 import { systems } from '../../protocols/registry.ts';
-import { numbersIn } from '../../sim/engine/columns.ts';
+import { concatValues } from '../../sim/engine/columns.ts';
 import { type PlanParts, planOf, type Selector, Simulation, type System } from '../../sim/index.ts';
 import { mean } from './support/statistics.ts';
 
@@ -85,7 +85,7 @@ describe('a warm-up', () => {
     const latencies = whole.history.flatMap(({ startUs, endUs }) =>
       startUs >= 2 * MINUTE && endUs !== null ? [endUs - startUs] : [],
     );
-    const counted = [...numbersIn(measured.ended.latencies.all)];
+    const counted = [...concatValues(measured.ended.latencies.all)];
     expect(counted.sort((a, b) => a - b)).toEqual(latencies.sort((a, b) => a - b));
   });
 });

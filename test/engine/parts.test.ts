@@ -1,15 +1,15 @@
 /** The small parts that the engine is made of, each at its limits. */
 import { describe, expect, test } from 'vitest';
 import { indices } from '../../sim/collections.ts';
-import { Columns, countIn, numbersIn } from '../../sim/engine/columns.ts';
+import { Columns, concatValues, countValues } from '../../sim/engine/columns.ts';
 import { Counters } from '../../sim/engine/counters.ts';
 import { afterWrite } from '../../sim/engine/disk.ts';
 import { Engine } from '../../sim/engine/engine.ts';
 import { DATAGRAM, TIMEOUT, TIMER } from '../../sim/engine/event-kind.ts';
 import { EventQueue, ScheduledEvent } from '../../sim/engine/event-queue.ts';
-import { foundersOf, takeFounders } from '../../sim/engine/founders.ts';
+import { createInitialProcesses, takeInitialProcesses } from '../../sim/engine/founders.ts';
 import { freezeAndCheck } from '../../sim/engine/freeze.ts';
-import { Log } from '../../sim/engine/log.ts';
+import { AppendLog } from '../../sim/engine/log.ts';
 import { fairShares } from '../../sim/engine/path/fair-shares.ts';
 import { linkKey } from '../../sim/engine/path/model.ts';
 import type { PendingRequest } from '../../sim/engine/request-table.ts';
@@ -111,7 +111,7 @@ describe('the event queue', () => {
 
 test.each([0, 1, 1_023, 1_024, 1_025])('a branch after %d numbers does not change those of another', (count) => {
   const columns = new Columns();
-  const log = new Log<number>();
+  const log = new AppendLog<number>();
   const push = (...numbers: readonly number[]) => {
     for (const number of numbers) {
       columns.push('ask', 'hops', number);
@@ -122,7 +122,10 @@ test.each([0, 1, 1_023, 1_024, 1_025])('a branch after %d numbers does not chang
   const restore = (saved: ReturnType<typeof push>) => {
     columns.restore(saved[0]);
     log.restore(saved[1]);
-    expect([countIn(columns.all), [...numbersIn(columns.all)].join()]).toEqual([log.items.length, log.items.join()]);
+    expect([countValues(columns.all), [...concatValues(columns.all)].join()]).toEqual([
+      log.items.length,
+      log.items.join(),
+    ]);
     return log.items.join();
   };
   const fork = push(...indices(count));
@@ -134,7 +137,7 @@ test.each([0, 1, 1_023, 1_024, 1_025])('a branch after %d numbers does not chang
 });
 
 test('snapshots of a log share their full chunks of 256 items', () => {
-  const log = new Log<number>();
+  const log = new AppendLog<number>();
   for (const item of indices(257)) log.push(item);
   const before = log.snapshot();
   log.push(257);
@@ -218,9 +221,9 @@ test('the table of requests agrees with plain lists, also beyond its first 64 pr
 
 test('founders are known only for a plan with the same participants, configuration, size and seed', () => {
   const plan = planFor({});
-  const specs = foundersOf(plan);
+  const specs = createInitialProcesses(plan);
   const others = [{ participants: [] }, { config: {} }, { nodes: 3 }, { seed: '2' }, { durationUs: 5 }];
-  const taken = others.map((other) => takeFounders({ ...plan, ...other }, new Stream(1)));
+  const taken = others.map((other) => takeInitialProcesses({ ...plan, ...other }, new Stream(1)));
   expect(taken).toEqual([null, null, null, null, specs]);
 });
 

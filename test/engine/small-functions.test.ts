@@ -1,8 +1,8 @@
 /** Durations as texts, safe texts, and the helpers for lists. */
 import { expect, test } from 'vitest';
-import { cached, countEach, firstIndex, groupBy, leavesOf, mapValues, sumOf } from '../../sim/collections.ts';
+import { countEach, firstIndex, groupBy, leavesOf, mapValues, memoize, sumOf } from '../../sim/collections.ts';
 import { formatDuration, formatInstant } from '../../sim/time.ts';
-import { visible, visibleIn, visibleText } from '../../sim/visible.ts';
+import { escapeDeep, escapeLine, escapeText } from '../../sim/visible.ts';
 
 test.each([
   [119_999_499, '1m59.999s'],
@@ -24,9 +24,9 @@ test('an instant has hours, minutes, seconds and microseconds', () => {
 });
 
 test('control characters become escapes, in texts and in keys', () => {
-  expect(visible('a\n\t\u001b\u202e')).toBe('a\\u000a\\u0009\\u001b\\u202e');
-  expect(visibleText('a\n\t\r')).toBe('a\n\t\\u000d');
-  expect(visibleIn({ 'a\n': ['b\n\r', null, 5, { c: true }] })).toEqual({
+  expect(escapeLine('a\n\t\u001b\u202e')).toBe('a\\u000a\\u0009\\u001b\\u202e');
+  expect(escapeText('a\n\t\r')).toBe('a\n\t\\u000d');
+  expect(escapeDeep({ 'a\n': ['b\n\r', null, 5, { c: true }] })).toEqual({
     'a\\u000a': ['b\n\\u000d', null, 5, { c: true }],
   });
 });
@@ -48,7 +48,7 @@ test('a binary search finds each index, or the end', () => {
 
 test('a result is made once for each object', () => {
   let calls = 0;
-  const numberOf = cached(() => ++calls);
+  const numberOf = memoize(() => ++calls);
   const [one, other] = [{}, {}];
   expect([one, other, one].map(numberOf)).toEqual([1, 2, 1]);
 });

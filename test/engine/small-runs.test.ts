@@ -3,7 +3,7 @@
  * it again; a difference means that runs of earlier versions have changed.
  */
 import { expect, test } from 'vitest';
-import { numbersIn } from '../../sim/engine/columns.ts';
+import { concatValues } from '../../sim/engine/columns.ts';
 import { type Plan, Simulation } from '../../sim/index.ts';
 import { formatDuration } from '../../sim/time.ts';
 import type { BabbleTypes } from './support/babble.ts';
@@ -36,8 +36,8 @@ function toldOf(name: string, simulation: Simulation<BabbleTypes>): string {
     ),
     churn: simulation.churn.map(({ line: _, ...tally }) => counts(tally)),
     questions: [
-      ...ended.latencies.all.map((column) => `${column.name}: ${column.length}, ${sumOf(numbersIn([column]))} us`),
-      ...ended.measures.all.map((column) => `${column.name}: ${sumOf(numbersIn([column]))}`),
+      ...ended.latencies.all.map((column) => `${column.name}: ${column.length}, ${sumOf(concatValues([column]))} us`),
+      ...ended.measures.all.map((column) => `${column.name}: ${sumOf(concatValues([column]))}`),
       `warm-up: ${ended.warmUp.all.reduce((sum, { length }) => sum + length, 0)}`,
       counts({ skipped: simulation.skipped.query ?? 0, unserved: simulation.unserved.query ?? 0 }),
     ],

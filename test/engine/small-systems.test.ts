@@ -1,7 +1,7 @@
 /** What `defineSystem` and `defineMachine` add to a system that leaves things out, and how steps run without an engine. */
 import { describe, expect, test } from 'vitest';
 import { byMessage, bytesOf, kindsFor, messageText, plainText } from '../../sim/contract/messages.ts';
-import { violationOf } from '../../sim/contract/violation.ts';
+import { checkProperty } from '../../sim/contract/violation.ts';
 import {
   defineMachine,
   defineSystem,
@@ -151,7 +151,7 @@ test.each([
     { message: 'no light', processes: [3] },
   ],
 ])('a property that finds %j', (finding, violation) => {
-  expect(violationOf({ check: () => finding as never }, {} as never, null)).toEqual(violation);
+  expect(checkProperty({ check: () => finding as never }, {} as never, null)).toEqual(violation);
 });
 
 test('a problem of a live process violates a property, with its name', () => {

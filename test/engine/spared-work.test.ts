@@ -1,11 +1,11 @@
 /** Work that the engine must not do. It is counted, never timed. */
 import { describe, expect, test, vi } from 'vitest';
 import { indices } from '../../sim/collections.ts';
-import { ById } from '../../sim/engine/by-id.ts';
+import { IdMap } from '../../sim/engine/by-id.ts';
 import { Column } from '../../sim/engine/columns.ts';
 import { Counters } from '../../sim/engine/counters.ts';
 import { Engine } from '../../sim/engine/engine.ts';
-import { Log } from '../../sim/engine/log.ts';
+import { AppendLog } from '../../sim/engine/log.ts';
 import { Zipf } from '../../sim/engine/zipf.ts';
 import { type OperationDraw, type ProtocolTypes, Simulation } from '../../sim/index.ts';
 import { Stream } from '../../sim/random/stream.ts';
@@ -33,7 +33,7 @@ function onEachRead<T extends object>(object: T, key: keyof T, onRead: () => unk
 }
 
 test('an item that stays in a map by id moves only when the ring comes round to it, or doubles', () => {
-  const byId = new ById<{ id: number }>();
+  const byId = new IdMap<{ id: number }>();
   const movedAt = new Set<number>();
   let id = 0;
   byId.add(onEachRead({ id }, 'id', () => movedAt.add(id)));
@@ -77,7 +77,7 @@ describe('a restore', () => {
   });
 
   test('of a log reads only the chunks that have changed', () => {
-    const log = new Log<number>();
+    const log = new AppendLog<number>();
     for (const item of indices(300)) log.push(item);
     const read: number[] = [];
     const saved = log.snapshot().map((chunk, at) => onEachRead(chunk, 0, () => read.push(at)));

@@ -1,6 +1,6 @@
 /** What is kept of an exception: the rule that it broke, and the lines of the system's own code. */
 import { expect, test } from 'vitest';
-import { breakdownText, ruleOf, systemFrames } from '../../sim/engine/breakdown.ts';
+import { formatContractViolation, ruleViolatedBy, systemFrames } from '../../sim/engine/breakdown.ts';
 
 /** An exception as another engine, or another place of the project, would write it. */
 function thrown(...lines: readonly string[]): Error {
@@ -45,11 +45,11 @@ test.each([
   ['Unable to delete property.', 'no mutation'],
   ['x is undefined', 'no exception'],
 ])('%s: %s', (message, rule) => {
-  expect(ruleOf(new TypeError(message))).toBe(rule);
-  expect(ruleOf(new Error(message))).toBe('no exception');
+  expect(ruleViolatedBy(new TypeError(message))).toBe(rule);
+  expect(ruleViolatedBy(new Error(message))).toBe('no exception');
 });
 
 test('the text has the first line of code', () => {
-  expect(breakdownText({ message: 'n1 threw', stack: [] })).toBe('n1 threw');
-  expect(breakdownText({ message: 'n1 threw', stack: ['a (b.ts:1:2)', 'c'] })).toBe('n1 threw (a b.ts:1:2)');
+  expect(formatContractViolation({ message: 'n1 threw', stack: [] })).toBe('n1 threw');
+  expect(formatContractViolation({ message: 'n1 threw', stack: ['a (b.ts:1:2)', 'c'] })).toBe('n1 threw (a b.ts:1:2)');
 });

@@ -3,7 +3,14 @@ import { describe, expect, test } from 'vitest';
 import { Simulation } from '../../sim/index.ts';
 import { kindedNote } from '../../sim/steps/note.ts';
 import { actorOf, type Fact, type RunStep, StepRecorder } from '../../sim/steps/recorder.ts';
-import { answerOf, datedEventText, factText, readableState, textContextOf, valueText } from '../../sim/steps/words.ts';
+import {
+  datedEventText,
+  describeResponse,
+  factText,
+  readableState,
+  textContextOf,
+  valueText,
+} from '../../sim/steps/words.ts';
 import { effect } from './support/effects.ts';
 import { alarm, doing, remark } from './support/puppet.ts';
 import { at, joins, MS, planFor, type Story } from './support/stories.ts';
@@ -61,7 +68,7 @@ describe('the words of a system', () => {
     const full = (outcome: object, asked: { operation: object; config: object; nameOf: NameOf }) =>
       JSON.stringify([outcome, asked.operation, asked.config, asked.nameOf(0)]);
     const words = [{}, { outcome: own }, { answer: full }, { answer: () => ({ text: 'a', table }) }];
-    expect(words.map((each) => answerOf(record, runWith(each)))).toEqual([
+    expect(words.map((each) => describeResponse(record, runWith(each)))).toEqual([
       { text: 'done' },
       { text: 'own p1' },
       { text: '[{"kind":"done"},{"kind":"ask"},{"nodes":2,"perHost":1},"p0"]' },

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { indices } from '../../sim/collections.ts';
 import { Engine } from '../../sim/engine/engine.ts';
-import { Tape } from '../../sim/engine/tape.ts';
+import { RecordedDraws } from '../../sim/engine/tape.ts';
 import { Simulation } from '../../sim/index.ts';
 import { hashed } from './support/hash.ts';
 import { at, does, fault, joins, MS, planFor, type Story } from './support/stories.ts';
@@ -12,7 +12,7 @@ const ping = { kind: 'ping' };
 /** A tape with packets of one name at these times. */
 function recorded(...timesUs: readonly number[]) {
   const engine = new Engine(planFor({}), {});
-  const tape = new Tape();
+  const tape = new RecordedDraws();
   const send = (us: number, part = '', message: { kind: string } | null = ping) => {
     engine.nowUs = us;
     return tape.send(0, 1, message, part, engine) ? engine.streams.network.double() : 'gone';
@@ -38,24 +38,24 @@ describe('a packet of a re-run', () => {
     [5_500_001, -1],
   ])('at %d us is the nearest one within half a second: %d', (us, twin) => {
     const { tape, twinOf } = recorded(1_000_000, 1_200_000, 5_000_000);
-    tape.repeat({});
+    tape.replayWith({});
     expect(twinOf(us)).toBe(twin);
   });
 
   test('has the same number among those of its instant', () => {
     const { tape, twinOf } = recorded(0, 0, 100, 100, 100, 200);
     expect(tape.packets.map(({ number }) => number)).toEqual([0, 1, 0, 1, 2, 0]);
-    tape.repeat({});
+    tape.replayWith({});
     expect([200, 200].map((us) => twinOf(us))).toEqual([5, -1]);
-    tape.repeat({});
+    tape.replayWith({});
     expect([0, 0, 0].map((us) => twinOf(us))).toEqual([0, 1, -1]);
-    tape.repeat({});
+    tape.replayWith({});
     expect([0, 110, 110, 110, 110].map((us) => twinOf(us))).toEqual([0, 2, 3, 4, -1]);
   });
 
   test('has the same kind and part', () => {
     const { tape, twinOf } = recorded(0);
-    tape.repeat({});
+    tape.replayWith({});
     expect([twinOf(0, 'again'), twinOf(0, '', null), twinOf(0, '', { kind: 'pong' }), twinOf(0)]).toEqual([
       -1, -1, -1, 0,
     ]);
@@ -63,11 +63,11 @@ describe('a packet of a re-run', () => {
 
   test('that the tape does not have draws by its name, number and time', () => {
     const { tape, send } = recorded();
-    tape.repeat({ removed: new Set() });
+    tape.replayWith({ removed: new Set() });
     const draws = [send(5), send(5), send(5, 'again'), send(6)];
     expect(new Set(draws).size).toBe(4);
     expect(hashed(draws)).toMatchInlineSnapshot(`"1a7c2a66"`);
-    tape.repeat({});
+    tape.replayWith({});
     expect(send(6)).toBe(draws[3]);
   });
 
@@ -75,17 +75,17 @@ describe('a packet of a re-run', () => {
     const { tape, send } = recorded(0, 10, 20);
     expect(tape.loses(7)).toBe(true);
     const [first, second] = tape.packets;
-    tape.repeat({ removed: new Set([first]), without: new Set([second]) });
+    tape.replayWith({ removed: new Set([first]), without: new Set([second]) });
     expect(send(0)).toBe('gone');
     expect([10, 20].map((us) => send(us) !== 'gone' && tape.loses(9))).toEqual([false, true]);
     expect(tape.packets.map(({ loss }) => loss)).toEqual([null, null, 7]);
-    tape.repeat({ isLossless: true });
+    tape.replayWith({ isLossless: true });
     expect(tape.loses(1)).toBe(false);
   });
 
   test('takes between half and twice as long from the given time on', () => {
     const { tape, send } = recorded(...indices(500));
-    tape.repeat({ delays: { fromUs: 2, seed: 1 } });
+    tape.replayWith({ delays: { fromUs: 2, seed: 1 } });
     const [first, second, ...later] = indices(500).map((us) => send(us) && tape.delayUs(1_024));
     expect([first, second]).toEqual([1_024, 1_024]);
     expect([later[0], Math.min(...later), Math.max(...later), hashed(later)].join(' ')).toMatchInlineSnapshot(
@@ -102,7 +102,7 @@ describe('an act of a re-run', () => {
     expect(tape.begin('crash', 0, engine)).toBe(true);
     const first = draws();
     expect([tape.choice('who', 1), tape.choice('who', null), tape.choice('what', 3)]).toEqual([1, null, 3]);
-    tape.repeat({});
+    tape.replayWith({});
     tape.begin('crash', 9, engine);
     expect(draws()).toEqual(first);
     expect(['what', 'who', 'who', 'who'].map((name) => tape.choice(name, 7))).toEqual([3, 1, null, 7]);
@@ -112,15 +112,15 @@ describe('an act of a re-run', () => {
     const { engine, tape } = recorded();
     engine.nowUs = 5;
     tape.begin('crash', 0, engine);
-    const planned = tape.act;
+    const planned = tape.currentAction;
     tape.begin('3', -1, engine);
-    expect(tape.act).toMatchObject({ us: 5, sequence: -1, kind: '', forUs: null });
-    tape.repeat({ without: new Set([planned, tape.act]) });
+    expect(tape.currentAction).toMatchObject({ us: 5, sequence: -1, kind: '', forUs: null });
+    tape.replayWith({ without: new Set([planned, tape.currentAction]) });
     expect(tape.begin('crash', 0, engine)).toBe(false);
     engine.nowUs = 6;
     expect([tape.begin('3', -1, engine), tape.begin('crash', 0, engine)]).toEqual([false, true]);
     const heal = fault('heal', 'all');
-    expect([tape.act, tape.choice('who', 7), tape.action(heal)]).toEqual([undefined, 7, heal]);
+    expect([tape.currentAction, tape.choice('who', 7), tape.action(heal)]).toEqual([undefined, 7, heal]);
     expect([tape.timeOf('3'), tape.timeOf('4')]).toEqual([5, Infinity]);
   });
 
@@ -130,13 +130,13 @@ describe('an act of a re-run', () => {
     const acts = [pause, heal].flatMap((action) => {
       tape.begin(action.kind, 0, engine);
       expect(tape.action(action)).toBe(action);
-      return tape.act ?? [];
+      return tape.currentAction ?? [];
     });
     expect(acts).toMatchObject([
       { kind: 'pause', forUs: 9 },
       { kind: 'heal', forUs: null },
     ]);
-    tape.repeat({ shorter: { act: acts[0], forUs: 4 } });
+    tape.replayWith({ shorter: { act: acts[0], forUs: 4 } });
     expect(tape.action(heal)).toBe(heal);
     tape.begin('pause', 0, engine);
     expect(tape.action(pause)).toEqual({ ...pause, forUs: 4 });
@@ -148,7 +148,7 @@ test.each<[string, Story]>([
   ['a question', { actions: [does(1, 2)] }],
   ['churn', { churn: [{ crashesPerSecond: 1_000, fromUs: MS, untilUs: 9 * MS, keep: 0, guard: true }] }],
 ])('%s leaves out a process that only the tape has', (_, story) => {
-  const tape = new Tape();
+  const tape = new RecordedDraws();
   const ran = (newcomers: number) => {
     const system = { membership: { churns: ({ address }: { address: number }) => address === 2 } };
     const actions = [joins(0, {}, newcomers), ...(story.actions ?? [])];
@@ -157,6 +157,6 @@ test.each<[string, Story]>([
     return run.faults[1]?.changed ?? run.churn[0].crashes;
   };
   expect(ran(1)).toBe(1);
-  tape.repeat({});
+  tape.replayWith({});
   expect(ran(0)).toBe(0);
 });

@@ -1,6 +1,6 @@
 /** What the history of a run keeps of verdicts: corrected ones, first bad answers, and how long answers took. */
 import { expect, test } from 'vitest';
-import { numbersIn } from '../../sim/engine/columns.ts';
+import { concatValues } from '../../sim/engine/columns.ts';
 import { type Judgement, type PlanParts, planOf, Simulation, type System } from '../../sim/index.ts';
 import { who } from './support/names.ts';
 import { doing, type PuppetTypes, puppets } from './support/puppet.ts';
@@ -48,7 +48,7 @@ test('the stretch of an answer is its time, divided by that of a round trip to t
   };
   const found = (parts: PlanParts, ...outcomes: readonly string[]) => {
     const { ended } = run({ stretch }, { actions: outcomes.map((outcome) => doing(S, 0, [], outcome)), ...parts });
-    return ended.measures.all.filter(({ name }) => name === 'stretch').flatMap((column) => [...numbersIn([column])]);
+    return ended.measures.all.filter(({ name }) => name === 'stretch').flatMap((column) => [...concatValues([column])]);
   };
   // An answer at once takes no time. Nothing is measured without a process, or on the same host.
   expect(found({}, '1', '2', 'nobody', '0')).toEqual([0, 0]);

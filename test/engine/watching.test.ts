@@ -1,10 +1,10 @@
 /** What a run watches and keeps: properties, gauges, records of operations, and what it tells an observer. */
 import { describe, expect, test } from 'vitest';
-import { numbersIn } from '../../sim/engine/columns.ts';
+import { concatValues } from '../../sim/engine/columns.ts';
 import { Engine } from '../../sim/engine/engine.ts';
 import { History } from '../../sim/engine/history.ts';
 import { violationAt } from '../../sim/engine/monitors.ts';
-import { Tape } from '../../sim/engine/tape.ts';
+import { RecordedDraws } from '../../sim/engine/tape.ts';
 import { type Observer, Simulation, type SimulationOptions, type World } from '../../sim/index.ts';
 import { who } from './support/names.ts';
 import { alarm, ask, doing, echo, remark, tell } from './support/puppet.ts';
@@ -185,7 +185,7 @@ describe('the history', () => {
       end(history, record.id, 'bad', 9 + record.id * 10);
       history.measure(record, 'own', record.startUs);
     }
-    const numbers = [history.warmUp, history.latencies, history.measures].map(({ all }) => [...numbersIn(all)]);
+    const numbers = [history.warmUp, history.latencies, history.measures].map(({ all }) => [...concatValues(all)]);
     expect([numbers, history.firstBadUs]).toEqual([[[5], [14], [0, 5]], { do: 19 }]);
     const counts = [['do', 'wrong'], ['do', 'correct'], ['nap']].map(([name, verdict]) =>
       history.countEnded(name, verdict),
@@ -280,18 +280,18 @@ describe('a run', () => {
 
   test('repeats a change by hand at its time on the tape, also with fewer events before it', () => {
     const actions = [does(1, 0, alarm(1, MS)), { ...at(0, 'crash', 'p1'), afterEvent: 4 }];
-    const [plan, tape] = [planFor({ actions }), new Tape()];
+    const [plan, tape] = [planFor({ actions }), new RecordedDraws()];
     const first = new Simulation(plan, { tape });
     first.step();
-    const { act } = tape;
+    const { currentAction: act } = tape;
     first.run();
     const crashUs = (without: readonly unknown[]) => {
-      tape.repeat({ without: new Set(without) });
+      tape.replayWith({ without: new Set(without) });
       const run = new Simulation(plan);
       run.setTape(tape);
       run.run();
       return run.world.process(1).stoppedAtUs;
     };
-    expect([crashUs([]), crashUs([act]), crashUs([tape.act])]).toEqual([2 * MS, 2 * MS + 1, null]);
+    expect([crashUs([]), crashUs([act]), crashUs([tape.currentAction])]).toEqual([2 * MS, 2 * MS + 1, null]);
   });
 });

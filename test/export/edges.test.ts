@@ -4,7 +4,7 @@ import { indices } from '../../sim/collections.ts';
 import { mermaidDiagram } from '../../sim/export/mermaid.ts';
 import { perfettoLines } from '../../sim/export/perfetto.ts';
 import { shivizLines } from '../../sim/export/shiviz.ts';
-import { among, type Timeline, TimelineWriter } from '../../sim/export/timeline.ts';
+import { filterTimeline, type Timeline, TimelineWriter } from '../../sim/export/timeline.ts';
 import { type OperationRecord, SECOND, Simulation } from '../../sim/index.ts';
 import { StepRecorder } from '../../sim/steps/recorder.ts';
 import { textContextOf } from '../../sim/steps/words.ts';
@@ -75,7 +75,7 @@ describe('a timeline', () => {
 
   test('of some processes has their operations, and the losses of their messages', () => {
     const losses = [0, 1].map((from) => ({ from, to: 1 - from })) as never;
-    const part = among({ ...EMPTY, losses, operations: [operationAt(1, 0), operationAt(2, 1)] }, new Set([1]));
+    const part = filterTimeline({ ...EMPTY, losses, operations: [operationAt(1, 0), operationAt(2, 1)] }, new Set([1]));
     expect([part.losses, part.operations]).toEqual([[{ from: 1, to: 0 }], [operationAt(2, 1)]]);
   });
 });

@@ -3,12 +3,12 @@
 import { mermaidDiagram } from '../../sim/export/mermaid.ts';
 import { perfettoLines } from '../../sim/export/perfetto.ts';
 import { shivizLines } from '../../sim/export/shiviz.ts';
-import { among, TimelineWriter } from '../../sim/export/timeline.ts';
+import { filterTimeline, TimelineWriter } from '../../sim/export/timeline.ts';
 import { type Observer, Simulation } from '../../sim/index.ts';
 import { Highlights } from '../../sim/recording/highlights.ts';
 import { StepRecorder } from '../../sim/steps/recorder.ts';
 import { datedEventText, factText, textContextOf } from '../../sim/steps/words.ts';
-import { manifestOf, TraceWriter } from '../../sim/trace/writer.ts';
+import { createManifest, TraceWriter } from '../../sim/trace/writer.ts';
 import { linesOf } from '../lines-of.ts';
 import { loadText } from '../load-text.ts';
 import { testTranscripts } from '../transcripts.ts';
@@ -24,7 +24,7 @@ testTranscripts('test/export/runs', (text) => {
     const [format, fromUs = '0', ...only] = question.split(' ');
     const writer = new TimelineWriter(Number(fromUs));
     const simulation = played(new StepRecorder(writer));
-    const timeline = only.length === 0 ? writer : among(writer, new Set(only.map(Number)));
+    const timeline = only.length === 0 ? writer : filterTimeline(writer, new Set(only.map(Number)));
     switch (format) {
       case 'mermaid': {
         const { lines, rows, leftOut } = mermaidDiagram(timeline, simulation);
@@ -37,7 +37,7 @@ testTranscripts('test/export/runs', (text) => {
       case 'trace': {
         const lines: string[] = [];
         const source = { plan, file: 'test.yaml', text, overrides: ['seed=1'], engine: '0.0.0-test' };
-        const trace = new TraceWriter(manifestOf(source), (line) => lines.push(line));
+        const trace = new TraceWriter(createManifest(source), (line) => lines.push(line));
         const run = new Simulation(plan, { observer: new StepRecorder(trace) });
         run.run();
         trace.end(run);

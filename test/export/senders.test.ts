@@ -1,7 +1,7 @@
 /** Which step a timeline takes for the sender of a message, and which facts for incidents. */
 import { expect, test } from 'vitest';
 import { shivizLines } from '../../sim/export/shiviz.ts';
-import { type Step, TimelineWriter } from '../../sim/export/timeline.ts';
+import { type TimelineStep, TimelineWriter } from '../../sim/export/timeline.ts';
 import { Simulation } from '../../sim/index.ts';
 import type { Fact, RunStep } from '../../sim/steps/recorder.ts';
 import { textContextOf } from '../../sim/steps/words.ts';
@@ -66,7 +66,7 @@ test.each<[string, readonly Read[], number]>([
   ],
 ])('the sender is %s', (_, reads, index) => {
   const { steps } = timelineOf(reads);
-  expect(steps.indexOf(steps.at(-1)?.sender as Step)).toBe(index);
+  expect(steps.indexOf(steps.at(-1)?.sender as TimelineStep)).toBe(index);
 });
 
 test.each([

@@ -1,7 +1,7 @@
 /** How a text is found in bytes, and cells in a text. */
 import { describe, expect, test } from 'vitest';
-import { columnOf, numberOrNull, tableOf } from '../../sim/files/table.ts';
-import { roughTextOf, textOf } from '../../sim/files/text.ts';
+import { columnOf, parseNumberOrNull, parseTable } from '../../sim/files/table.ts';
+import { decodeText, decodeTextLossy } from '../../sim/files/text.ts';
 
 describe('the separator', () => {
   test.each([
@@ -15,7 +15,7 @@ describe('the separator', () => {
     ['is no decimal comma', '1,5 2,5', ' '],
     ['is found in the first 50 lines', `${'a\n'.repeat(24)}${'a;b\n'.repeat(26)}${'a\n'.repeat(60)}`, ';'],
   ])('%s', (_, text, separator) => {
-    expect(tableOf('a', text).separator).toBe(separator);
+    expect(parseTable('a', text).separator).toBe(separator);
   });
 });
 
@@ -27,11 +27,11 @@ test.each([
   ['"a|b"|c d', ['a|b', 'c d']],
   ['a "b', ['a', '"b']],
 ])('the cells of %j', (text, cells) => {
-  expect(tableOf('a', text).rows[0].cells).toEqual(cells);
+  expect(parseTable('a', text).rows[0].cells).toEqual(cells);
 });
 
 test('only the comments above the first row are kept, as words', () => {
-  expect(tableOf('a', '# a b\n\n// c\n %% d,e\n1 2 # f\n# g')).toEqual({
+  expect(parseTable('a', '# a b\n\n// c\n %% d,e\n1 2 # f\n# g')).toEqual({
     rows: [{ file: 'a', line: 5, text: '1 2 # f', cells: ['1', '2'] }],
     comments: [
       ['a', 'b'],
@@ -39,17 +39,17 @@ test('only the comments above the first row are kept, as words', () => {
     ],
     separator: ' ',
   });
-  expect(tableOf('a', '# a\n# b\n').comments).toEqual([]);
+  expect(parseTable('a', '# a\n# b\n').comments).toEqual([]);
 });
 
 test('a cell has its own column, also among equal ones; a missing one is at the end', () => {
-  const [row] = tableOf('a', ' 11, 1,1').rows;
+  const [row] = parseTable('a', ' 11, 1,1').rows;
   expect([0, 1, 2, 3].map((cell) => columnOf(row, cell))).toEqual([2, 6, 8, 9]);
-  expect(columnOf(tableOf('a', '"a ""b""",c').rows[0], 0)).toBe(1);
+  expect(columnOf(parseTable('a', '"a ""b""",c').rows[0], 0)).toBe(1);
 });
 
 test('a cell without a number is null', () => {
-  expect(['0', '-1,5', '1e3', '', 'NA', '1,2,3'].map(numberOrNull)).toEqual([0, -1.5, 1000, null, null, null]);
+  expect(['0', '-1,5', '1e3', '', 'NA', '1,2,3'].map(parseNumberOrNull)).toEqual([0, -1.5, 1000, null, null, null]);
 });
 
 describe('bytes', () => {
@@ -72,11 +72,11 @@ describe('bytes', () => {
       'it is not UTF-8: line 3 has a "é" as Windows-1252 (ANSI) writes it. Save the file as UTF-8',
     ],
   ])('that are no text: %#', (given, message) => {
-    expect(() => textOf(given)).toThrow(expect.objectContaining({ name: 'NotText', message }));
+    expect(() => decodeText(given)).toThrow(expect.objectContaining({ name: 'NotText', message }));
   });
 
   describe.each([little, big])('are UTF-16 without a mark, %#', (save) => {
-    const isRead = (text: string) => roughTextOf(save(text)) === text;
+    const isRead = (text: string) => decodeTextLossy(save(text)) === text;
 
     test('if more than two of three letters are Latin', () => {
       expect(['a', 'abcЖ', 'abЖ'].map(isRead)).toEqual([true, true, false]);
@@ -88,11 +88,11 @@ describe('bytes', () => {
     });
 
     test('unless the other bytes have zeros too', () => {
-      expect(() => textOf(save('abcdefg\u4100'))).toThrow('it is a binary file, not a text');
+      expect(() => decodeText(save('abcdefg\u4100'))).toThrow('it is a binary file, not a text');
     });
   });
 
   test('keep a single carriage return if the lines end with line feeds', () => {
-    expect(textOf(Buffer.from('a\rb\r\nc\n'))).toBe('a\rb\nc\n');
+    expect(decodeText(Buffer.from('a\rb\r\nc\n'))).toBe('a\rb\nc\n');
   });
 });

@@ -1,10 +1,10 @@
 /** Which table of delays is a square, half of one, or a list of links; and what is refused. */
 import { describe, expect, test } from 'vitest';
-import { delaysIn } from '../../sim/files/delays.ts';
+import { parseDelays } from '../../sim/files/delays.ts';
 
 /** The rows, with a slash between them, or the flaw. */
 function read(text: string, most?: number): string {
-  const delays = delaysIn('a', text, most);
+  const delays = parseDelays('a', text, most);
   if ('found' in delays) return `found ${delays.found}, expected ${delays.expected}`;
   const { size, values } = delays;
   return Array.from({ length: size }, (_, row) => values.slice(row * size, (row + 1) * size).join(' ')).join(' / ');
@@ -40,7 +40,7 @@ describe('a square', () => {
   });
 
   test('says how many pairs had no data', () => {
-    expect(delaysIn('a', '0 - - 1\n- 0 1 1\n- 1 0 1\n1 1 1 0')).toMatchObject({
+    expect(parseDelays('a', '0 - - 1\n- 0 1 1\n- 1 0 1\n1 1 1 0')).toMatchObject({
       form: '4 hosts; 2 pairs without data: the median of the row',
     });
   });

@@ -1,10 +1,10 @@
 /** Each form of a graph, with what is odd about it in real files. */
 import { describe, expect, test } from 'vitest';
-import { graphIn } from '../../sim/files/graph.ts';
+import { parseGraph } from '../../sim/files/graph.ts';
 
 /** `a b c: a-b 5, b-c`; null if the text has no graph. */
 function read(text: string): string | null {
-  const graph = graphIn('a', text);
+  const graph = parseGraph('a', text);
   if (graph === null) return null;
   const { nodes, links } = graph;
   const texts = links.map(({ ends: [a, b], delay }) => `${nodes[a]}-${nodes[b]}${delay === null ? '' : ` ${delay}`}`);
@@ -41,8 +41,8 @@ describe('a list of links', () => {
   );
 
   test('counts its nodes and links', () => {
-    expect(graphIn('a', 'a a')?.form).toBe('1 node with 0 links');
-    expect(graphIn('a', 'a b')?.form).toBe('2 nodes with 1 link');
+    expect(parseGraph('a', 'a a')?.form).toBe('1 node with 0 links');
+    expect(parseGraph('a', 'a b')?.form).toBe('2 nodes with 1 link');
   });
 });
 

@@ -1,15 +1,15 @@
 /** Dates in tables, and what is told of files that have something else than they should. */
 import { describe, expect, test } from 'vitest';
-import { dateIn, dateText, unixTimeIn } from '../../sim/files/dates.ts';
-import { delaysIn } from '../../sim/files/delays.ts';
-import { graphIn } from '../../sim/files/graph.ts';
-import { sessionsIn } from '../../sim/files/sessions.ts';
-import { columnOf, numberIn, plainName, tableOf } from '../../sim/files/table.ts';
-import { NotText, roughTextOf, textOf } from '../../sim/files/text.ts';
+import { dateText, parseDate, parseUnixTime } from '../../sim/files/dates.ts';
+import { parseDelays } from '../../sim/files/delays.ts';
+import { parseGraph } from '../../sim/files/graph.ts';
+import { parseSessions } from '../../sim/files/sessions.ts';
+import { columnOf, normalizeColumnName, parseNumber, parseTable } from '../../sim/files/table.ts';
+import { decodeText, decodeTextLossy, NotTextError } from '../../sim/files/text.ts';
 
 describe('a date', () => {
   const seconds = (text: string) => {
-    const us = dateIn(text);
+    const us = parseDate(text);
     return us === null ? null : us / 1e6;
   };
 
@@ -42,13 +42,13 @@ describe('a date', () => {
     for (let day = -400; day < 60_000; day += 37) {
       const us = day * 86_400_000_000 + 12_345 * 1_000_000;
       const iso = new Date(us / 1_000).toISOString();
-      expect(dateIn(iso.slice(0, 19))).toBe(us);
+      expect(parseDate(iso.slice(0, 19))).toBe(us);
       if (day >= 0) expect(dateText(us)).toBe(iso.slice(0, 16).replace('T', ' '));
     }
   });
 
   test('can be a number of seconds or milliseconds', () => {
-    expect([99_999_999, 100_000_000, 99_999_999_999, 100_000_000_000, Number.NaN].map(unixTimeIn)).toEqual([
+    expect([99_999_999, 100_000_000, 99_999_999_999, 100_000_000_000, Number.NaN].map(parseUnixTime)).toEqual([
       null,
       100_000_000_000_000,
       99_999_999_999_000_000,
@@ -71,12 +71,12 @@ describe('a table', () => {
     ['"a b" c', ' ', ['a b', 'c']],
     ['a,"# no comment" # a comment', ',', ['a', '# no comment']],
   ])('%j has the separator %j', (text, separator, cells) => {
-    const table = tableOf('t', text);
+    const table = parseTable('t', text);
     expect([table.separator, table.rows[0].cells]).toEqual([separator, cells]);
   });
 
   test('has lines without comments, and the words of those above', () => {
-    const { rows, comments } = tableOf('t', '# a, b\n% c d\n// e\n\n1,2\n,\n3,4 # five\n# six\n');
+    const { rows, comments } = parseTable('t', '# a, b\n% c d\n// e\n\n1,2\n,\n3,4 # five\n# six\n');
     expect(rows.map(({ line, text, cells }) => [line, text, cells.join('|')])).toEqual([
       [5, '1,2', '1|2'],
       [7, '3,4 # five', '3|4'],
@@ -88,9 +88,9 @@ describe('a table', () => {
   });
 
   test('knows the column of a cell, the number in it, and names without units', () => {
-    const [row] = tableOf('t', 'ab, b, b, 7').rows;
+    const [row] = parseTable('t', 'ab, b, b, 7').rows;
     expect([0, 1, 2, 3, 4].map((cell) => columnOf(row, cell))).toEqual([1, 5, 8, 11, 12]);
-    expect(['1.5', '1,5', '-1,5', '', 'x', '1,5,2', '1e3'].map(numberIn)).toEqual([
+    expect(['1.5', '1,5', '-1,5', '', 'x', '1,5,2', '1e3'].map(parseNumber)).toEqual([
       1.5,
       1.5,
       -1.5,
@@ -99,7 +99,11 @@ describe('a table', () => {
       Number.NaN,
       1_000,
     ]);
-    expect(['Start Time (s)', 'node_name', 'Delay [ms]'].map(plainName)).toEqual(['starttime', 'nodename', 'delay']);
+    expect(['Start Time (s)', 'node_name', 'Delay [ms]'].map(normalizeColumnName)).toEqual([
+      'starttime',
+      'nodename',
+      'delay',
+    ]);
   });
 });
 
@@ -112,7 +116,7 @@ test.each([
   ['a,1,2,3,4', 1, '1:3: three columns: participant, up and down; or a first line that names them'],
 ])('sessions as %j', (text, count, expected) => {
   const wrong: string[] = [];
-  sessionsIn(tableOf('t', text), 1e9, ({ line }, cell, what) => wrong.push(`${line}:${cell}: ${what}`));
+  parseSessions(parseTable('t', text), 1e9, ({ line }, cell, what) => wrong.push(`${line}:${cell}: ${what}`));
   expect(wrong).toEqual([expected]);
   expect(wrong).toHaveLength(count);
 });
@@ -129,11 +133,11 @@ test.each([
   ['0 4000 2 3\n1 0 2 3\n1 1 0 3\n1 1 1 0', '"4000" as value 2 in line 1', 'a delay from 0 to an hour'],
   ['0 -1 1 1\n-1 0 -1 -1\n1 -1 0 1\n1 -1 1 0', 'no delay for host 2', 'at least one'],
 ])('delays as %j', (text, found, expected) => {
-  expect(delaysIn('t', text, 3_600)).toEqual({ found, expected });
+  expect(parseDelays('t', text, 3_600)).toEqual({ found, expected });
 });
 
 test('delays without data are those of the other direction, or the median of the row', () => {
-  const delays = delaysIn('t', '0 1 2 3\n9 0 ? 5\n2 ? 0 6\n? 5 6 0');
+  const delays = parseDelays('t', '0 1 2 3\n9 0 ? 5\n2 ? 0 6\n? 5 6 0');
   expect(delays).toMatchObject({ size: 4, form: '4 hosts; 1 pair without data: the median of the row' });
   expect([...(delays as { values: Float64Array }).values]).toEqual([0, 1, 2, 3, 9, 0, 9, 5, 2, 6, 0, 6, 3, 5, 6, 0]);
 });
@@ -146,7 +150,7 @@ test.each([
   ['a b x', null],
   ['a b c d', null],
 ])('a graph as %j', (text, form) => {
-  expect(graphIn('t', text)?.form ?? null).toBe(form);
+  expect(parseGraph('t', text)?.form ?? null).toBe(form);
 });
 
 test.each([
@@ -158,16 +162,16 @@ test.each([
   [[65, 0, 66], 'it is a binary file, not a text'],
   [[10, 65, 10, 0xe1], 'it is not UTF-8: line 3 has a "á" as Windows-1252 (ANSI) writes it. Save the file as UTF-8'],
 ])('a file that begins with %j', (bytes, why) => {
-  expect(() => textOf(Uint8Array.from(bytes))).toThrow(new NotText(why));
-  expect(typeof roughTextOf(Uint8Array.from(bytes))).toBe('string');
+  expect(() => decodeText(Uint8Array.from(bytes))).toThrow(new NotTextError(why));
+  expect(typeof decodeTextLossy(Uint8Array.from(bytes))).toBe('string');
 });
 
 test('a rough text has a sign in place of what cannot be read', () => {
-  expect(roughTextOf(Uint8Array.from([65, 0xe1, 13, 10, 66]))).toBe('A\ufffd\nB');
+  expect(decodeTextLossy(Uint8Array.from([65, 0xe1, 13, 10, 66]))).toBe('A\ufffd\nB');
 });
 
 test('a byte order mark tells UTF-16, also of letters that have no zeros', () => {
   const text = '\ufeff\u5c0f\u660e\n';
   const [little, big] = [Buffer.from(text, 'utf16le'), Buffer.from(text, 'utf16le').swap16()];
-  expect([textOf(little), textOf(big)]).toEqual(['\u5c0f\u660e\n', '\u5c0f\u660e\n']);
+  expect([decodeText(little), decodeText(big)]).toEqual(['\u5c0f\u660e\n', '\u5c0f\u660e\n']);
 });

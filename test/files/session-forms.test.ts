@@ -1,15 +1,15 @@
 /** How the columns of sessions are found, and which times they may have. */
 import { describe, expect, test } from 'vitest';
-import { dateIn, dateText, unixTimeIn } from '../../sim/files/dates.ts';
-import { sessionsIn } from '../../sim/files/sessions.ts';
-import { tableOf } from '../../sim/files/table.ts';
+import { dateText, parseDate, parseUnixTime } from '../../sim/files/dates.ts';
+import { parseSessions } from '../../sim/files/sessions.ts';
+import { parseTable } from '../../sim/files/table.ts';
 
 const SECOND = 1_000_000;
 
 /** The changes of each participant in seconds, in a run of 100s; or each wrong cell as `line.cell`. */
 function read(text: string): readonly string[] {
   const wrong: string[] = [];
-  const { participants } = sessionsIn(tableOf('a', text), 100 * SECOND, ({ line }, cell, expected) =>
+  const { participants } = parseSessions(parseTable('a', text), 100 * SECOND, ({ line }, cell, expected) =>
     wrong.push(`${line}.${cell} ${expected}`),
   );
   if (wrong.length > 0) return wrong;
@@ -82,7 +82,7 @@ describe('a date', () => {
     '2401-01-01 00:00',
   ])('%s is that of the calendar', (text) => {
     const us = Date.parse(`${text.replace(' ', 'T')}Z`) * 1_000;
-    expect([dateIn(text), dateText(us)]).toEqual([us, text]);
+    expect([parseDate(text), dateText(us)]).toEqual([us, text]);
   });
 
   test.each([
@@ -93,7 +93,7 @@ describe('a date', () => {
     ['1970-01-01T00:00-0130', 5_400],
     ['1970-01-01 00:01 UTC', 60],
   ])('%s is %d seconds after 1970', (text, seconds) => {
-    expect(dateIn(text)).toBe(seconds * SECOND);
+    expect(parseDate(text)).toBe(seconds * SECOND);
   });
 
   test.each([
@@ -103,6 +103,6 @@ describe('a date', () => {
     [100_000_000_000, 1e14],
     [Number.NaN, null],
   ])('is a large number of seconds, or a very large one of milliseconds: %d', (number, us) => {
-    expect(unixTimeIn(number)).toBe(us);
+    expect(parseUnixTime(number)).toBe(us);
   });
 });

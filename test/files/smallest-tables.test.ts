@@ -1,8 +1,8 @@
 /** Tables of one or a few lines, which could be taken for another form. */
 import { expect, test } from 'vitest';
-import { delaysIn } from '../../sim/files/delays.ts';
-import { sessionsIn } from '../../sim/files/sessions.ts';
-import { tableOf } from '../../sim/files/table.ts';
+import { parseDelays } from '../../sim/files/delays.ts';
+import { parseSessions } from '../../sim/files/sessions.ts';
+import { parseTable } from '../../sim/files/table.ts';
 
 test.each([
   ['a start at half a second is no number of sessions', 'a,0.5,9', [500_000, 9_000_000]],
@@ -10,7 +10,7 @@ test.each([
   ['a comment is as wide as the first row', '# down up peer\n9 1 a\n12 11 a late', [1e6, 9e6, 11e6, 12e6]],
   ['a session may last a microsecond', 'a,0,1us', [0, 1]],
 ])('sessions: %s', (_, text, changesUs) => {
-  const { participants } = sessionsIn(tableOf('a', text), 100_000_000, () => expect.unreachable());
+  const { participants } = parseSessions(parseTable('a', text), 100_000_000, () => expect.unreachable());
   expect(participants).toEqual([{ name: 'a', changesUs }]);
 });
 
@@ -24,6 +24,6 @@ test.each([
   ['a square with numbers above, and a gap in its first row', ',5,6,7\n5,0,,2\n6,1,0,3\n7,2,3,0', '0 1 2 1 0 3 2 3 0'],
   ['a square below a title with empty cells', 'Delays,,\n0,1,2\n1,0,3\n2,3,0', '0 1 2 1 0 3 2 3 0'],
 ])('delays: %s', (_, text, values) => {
-  const delays = delaysIn('a', text);
+  const delays = parseDelays('a', text);
   expect('found' in delays ? delays : delays.values.join(' ')).toBe(values);
 });

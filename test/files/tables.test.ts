@@ -1,10 +1,10 @@
 /** Sessions, delays and graphs in the forms in which people have them. */
 import { describe, expect, test } from 'vitest';
 import { systems } from '../../protocols/registry.ts';
-import { delaysIn } from '../../sim/files/delays.ts';
-import { graphIn } from '../../sim/files/graph.ts';
-import { sessionsIn } from '../../sim/files/sessions.ts';
-import { tableOf } from '../../sim/files/table.ts';
+import { parseDelays } from '../../sim/files/delays.ts';
+import { parseGraph } from '../../sim/files/graph.ts';
+import { parseSessions } from '../../sim/files/sessions.ts';
+import { parseTable } from '../../sim/files/table.ts';
 import { Simulation } from '../../sim/index.ts';
 import { withData } from '../../sim/scenario/data.ts';
 import { formatProblems, loadScenario } from '../../sim/scenario/load.ts';
@@ -16,7 +16,7 @@ describe('sessions', () => {
   /** `peer-a 600-3600 7200-14000`, or what is wrong. */
   function read(text: string): readonly string[] {
     const wrong: string[] = [];
-    const { participants, form } = sessionsIn(tableOf('a', text), HOUR, ({ line, cells }, cell, expected) =>
+    const { participants, form } = parseSessions(parseTable('a', text), HOUR, ({ line, cells }, cell, expected) =>
       wrong.push(`${line}: ${cells[cell]}: ${expected}`),
     );
     if (wrong.length > 0) return wrong;
@@ -83,7 +83,7 @@ describe('sessions', () => {
 
 describe('delays', () => {
   const read = (text: string) => {
-    const delays = delaysIn('a', text, 3_600_000);
+    const delays = parseDelays('a', text, 3_600_000);
     return 'found' in delays ? delays : [delays.form, ...delays.values];
   };
   const THREE = ['3 hosts', 0, 10, 20, 10, 0, 30, 20, 30, 0];
@@ -145,7 +145,7 @@ describe('delays', () => {
 
 describe('graphs', () => {
   const linksIn = (text: string) =>
-    graphIn('a', text)
+    parseGraph('a', text)
       ?.links.map(({ ends }) => ends.join(' '))
       .sort();
   const GRAPHML = `<?xml version="1.0"?>
@@ -186,7 +186,7 @@ Edges: (2):
       'graph [ node [ id 7 ] node [ id 8 ] node [ id 9 ] edge [ source 7 target 8 delay 2.5 ] edge [ source 9 target 8 ] ]',
     ],
   ])('%s has delays where its links have them', (_, text) => {
-    expect(graphIn('a', text)).toMatchObject({
+    expect(parseGraph('a', text)).toMatchObject({
       form: '3 nodes with 2 links',
       links: [
         { ends: [0, 1], delay: 2.5 },
@@ -243,7 +243,7 @@ script: [ { at: 1s, search: { node: peer-1, resource: nothing } } ]
 
   test('asks as often as a small program counts', () => {
     const graph = caseNamed('abilene.gml');
-    const links = graphIn('a', graph)?.links.map(({ ends }) => ends) ?? [];
+    const links = parseGraph('a', graph)?.links.map(({ ends }) => ends) ?? [];
     expect(flood(graph).counters.sentByKind().lookup).toBe(lookupsIn(links, 0));
   });
 
@@ -255,7 +255,7 @@ config: { topology: { file: graph }, t1: 10s, t2: 1s, t3: 1s }
 `;
     const loaded = loadScenario(withData(scenario, { graph: caseNamed('edges.txt') }), { file: 'a.yaml', systems });
     if (!loaded.ok) throw new Error(formatProblems(loaded.problems));
-    const links = new Set(graphIn('a', caseNamed('edges.txt'))?.links.map(({ ends }) => ends.join(' ')));
+    const links = new Set(parseGraph('a', caseNamed('edges.txt'))?.links.map(({ ends }) => ends.join(' ')));
     const used = new Set<string>();
     const simulation = new Simulation(loaded.plan, {
       observer: {

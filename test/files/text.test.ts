@@ -4,7 +4,7 @@ import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { systems } from '../../protocols/registry.ts';
-import { textOf } from '../../sim/files/text.ts';
+import { decodeText } from '../../sim/files/text.ts';
 import { sim, temporaryFolder } from '../cli/fake-shell.ts';
 import { isLong } from '../long.ts';
 import { SAVED } from './support.ts';
@@ -14,7 +14,7 @@ const pinned = JSON.parse(readFileSync('test/fingerprints.json', 'utf8'));
 const TEXT = 'a: päth\nb: 50 µs\n';
 
 test.each(Object.entries(SAVED))('a text %s', (_, save) => {
-  expect(textOf(save(TEXT)).trimEnd()).toBe(TEXT.trimEnd());
+  expect(decodeText(save(TEXT)).trimEnd()).toBe(TEXT.trimEnd());
 });
 
 test.each([
@@ -26,7 +26,7 @@ test.each([
   ['a workbook', Buffer.from('PK\u0003\u0004'), 'it is a ZIP archive or a spreadsheet'],
   ['a program', Buffer.from('\u007fELF\u0002\u0001\u0001\0\0'), 'it is a binary file, not a text'],
 ])('%s is refused by its name', (_, bytes, why) => {
-  expect(() => textOf(bytes)).toThrow(why);
+  expect(() => decodeText(bytes)).toThrow(why);
 });
 
 describe('files that commands read', () => {
@@ -47,7 +47,7 @@ describe('files that commands read', () => {
     'the scenario %s from another editor',
     async (name) => {
       const text = readFileSync(`scenarios/${name}.yaml`, 'utf8');
-      for (const save of Object.values(SAVED)) expect(textOf(save(text)).trimEnd()).toBe(text.trimEnd());
+      for (const save of Object.values(SAVED)) expect(decodeText(save(text)).trimEnd()).toBe(text.trimEnd());
       writeFileSync(join(folder, `${name}.yaml`), SAVED['with a byte order mark'](text));
       const { code, out } = await run(`${name}.yaml`, '--quiet');
       expect([code, out]).toEqual([0, expect.stringContaining(pinned[`scenarios/${name}.yaml`].fingerprint)]);

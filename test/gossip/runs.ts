@@ -4,7 +4,14 @@ import { gossip } from '../../protocols/gossip/index.ts';
 import { PROPERTIES } from '../../protocols/gossip/judge/properties.ts';
 import type { JudgeState } from '../../protocols/gossip/judge/state.ts';
 import type { GossipTypes } from '../../protocols/gossip/types.ts';
-import { type Expectation, planOf, type RunSummary, Simulation, type System, type Watch } from '../../sim/index.ts';
+import {
+  type Expectation,
+  type PropertyMonitor,
+  planOf,
+  type RunSummary,
+  Simulation,
+  type System,
+} from '../../sim/index.ts';
 
 export type PropertyName = keyof typeof PROPERTIES;
 
@@ -16,7 +23,7 @@ export interface Run {
   readonly simulation: Simulation<GossipTypes>;
   readonly judged: JudgeState;
   readonly summary: Readonly<Record<string, number>>;
-  watch(name: PropertyName): Watch;
+  watch(name: PropertyName): PropertyMonitor;
   /** How often each verdict was given. */
   readonly verdicts: Readonly<Record<string, number>>;
 }

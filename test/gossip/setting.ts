@@ -11,10 +11,10 @@ import {
   type Address,
   type Context,
   type Machine,
+  type MachineEnvironment,
   passOn,
   type Random,
   type Step,
-  type Surroundings,
   startOf,
   stepOf,
   type Traits,
@@ -44,7 +44,7 @@ export function contextOf(
   self: Address,
   nowUs: number,
   random: Random = new Stream(1 + self),
-): Surroundings<GossipTypes> {
+): MachineEnvironment<GossipTypes> {
   return { config, self, nowUs, random };
 }
 

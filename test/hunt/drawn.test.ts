@@ -6,10 +6,10 @@
  *     > run         the failures of the scenario itself
  *     > finding     the first of them as a scenario
  */
-import { findingName, findingYaml } from '../../sim/hunt/findings.ts';
-import { huntBaseOf, scenarioForSeed } from '../../sim/hunt/swarm.ts';
-import { planFromPlain, runPlan } from '../../sim/hunt/trial.ts';
-import { proposedFaults, variedBy } from '../../sim/hunt/varied.ts';
+import { counterexampleName, counterexampleYaml } from '../../sim/hunt/findings.ts';
+import { createHuntBase, scenarioForSeed } from '../../sim/hunt/swarm.ts';
+import { planFromRaw, runPlan } from '../../sim/hunt/trial.ts';
+import { suggestFaults, summarizeVariation } from '../../sim/hunt/varied.ts';
 import { inLine, linesOf } from '../lines-of.ts';
 import { SYSTEMS } from '../load-text.ts';
 import { testTranscripts } from '../transcripts.ts';
@@ -17,16 +17,19 @@ import { plainOf } from './support.ts';
 
 testTranscripts('test/hunt/transcripts', (text) => {
   const scenario = plainOf(text);
-  const plan = planFromPlain(scenario, SYSTEMS);
-  const base = huntBaseOf(scenario, plan);
+  const plan = planFromRaw(scenario, SYSTEMS);
+  const base = createHuntBase(scenario, plan);
   return (question) => {
     const [word, seed] = question.split(' ');
     if (word === 'seed')
       return Object.entries(scenarioForSeed(base, seed, SYSTEMS)).map(([key, value]) => `${key}: ${inLine(value)}`);
-    if (word === 'varied') return [...linesOf('varied', variedBy(base)), ...proposedFaults(base, plan.system)];
+    if (word === 'varied') return [...linesOf('varied', summarizeVariation(base)), ...suggestFaults(base, plan.system)];
     const { failures, ...trial } = runPlan(plan, { strict: word === 'strict', toTheEnd: word === 'whole' });
     if (word !== 'finding') return [inLine(trial), ...failures.flatMap((failure) => linesOf('failure', failure))];
     const [first] = failures;
-    return [`${findingName(plan.system, first)}.yaml`, ...findingYaml(scenario, first, 'Found by a test.').split('\n')];
+    return [
+      `${counterexampleName(plan.system, first)}.yaml`,
+      ...counterexampleYaml(scenario, first, 'Found by a test.').split('\n'),
+    ];
   };
 });

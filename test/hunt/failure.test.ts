@@ -1,11 +1,11 @@
 /** When two failures are one. */
 import { describe, expect, test } from 'vitest';
-import { kindOf, type Names } from '../../sim/hunt/failure.ts';
+import { type NameSource, normalizeMessage } from '../../sim/hunt/failure.ts';
 import { HuntTally } from '../../sim/hunt/findings.ts';
 import { runScenario } from '../../sim/hunt/trial.ts';
 import { plainOf, systems } from './support.ts';
 
-const names: Names = {
+const names: NameSource = {
   world: {
     named: (name) => (/^(n\d+|node-\d+|agent\d|49|X|josé|小明)$/.test(name) ? ({ role: 'peer' } as never) : undefined),
   },
@@ -44,12 +44,14 @@ describe('the kind of a failure is its message without', () => {
     ['names that are numbers', '2 separate rings, through 49, 7 (3)', '# separate rings, through peer, #'],
     ['the length of a list of numbers', 'as #3, #4, #9', 'as #'],
   ])('%s', (_, message, kind) => {
-    expect(kindOf(message, names)).toBe(kind);
+    expect(normalizeMessage(message, names)).toBe(kind);
   });
 
   test('but keeps what distinguishes two kinds', () => {
-    expect(kindOf('n3 has n4, which is dead', names)).not.toBe(kindOf('n3 has n4, which is not registered', names));
-    expect(kindOf('n3 lacks n4', names)).not.toBe(kindOf('n3 lacks itself', names));
+    expect(normalizeMessage('n3 has n4, which is dead', names)).not.toBe(
+      normalizeMessage('n3 has n4, which is not registered', names),
+    );
+    expect(normalizeMessage('n3 lacks n4', names)).not.toBe(normalizeMessage('n3 lacks itself', names));
   });
 });
 
@@ -125,7 +127,7 @@ test('a tally is the same whatever the order of seeds', () => {
     const tally = new HuntTally();
     for (const index of order) tally.add(results[index]);
     return {
-      findings: tally.findings,
+      findings: tally.counterexamples,
       seeds: tally.seeds,
       events: tally.events,
       cutShort: tally.cutShort,

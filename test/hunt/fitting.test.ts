@@ -1,7 +1,7 @@
 /** Variations with fewer processes than the scenario names. */
 import { describe, expect, test } from 'vitest';
 import { scenarioForSeed } from '../../sim/hunt/swarm.ts';
-import { mistakesInFaults } from '../../sim/hunt/templates.ts';
+import { validateFaultTemplates } from '../../sim/hunt/templates.ts';
 import { entriesOf } from '../../sim/scenario/plain.ts';
 import { formatProblems } from '../../sim/scenario/problem.ts';
 import { hunted, planOf, systems } from './support.ts';
@@ -56,7 +56,7 @@ hunt:
     - { crash: n11 }
     - { up to: 3, crash: n12 }
 `;
-  const mistakes = mistakesInFaults(hunted(text), text, { file: 'a.yaml', systems });
+  const mistakes = validateFaultTemplates(hunted(text), text, { file: 'a.yaml', systems });
   expect(formatProblems(mistakes, text)).toBe(
     `a.yaml:8:26: hunt.faults.1.crash: found "n12", expected the name of a process, host or role of this run, such as n0
         - { up to: 3, crash: n12 }

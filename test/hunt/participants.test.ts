@@ -1,9 +1,9 @@
 /** A hunt leaves participants out, but none that the scenario needs. */
 import { describe, expect, test } from 'vitest';
-import { huntBaseOf, scenarioForSeed } from '../../sim/hunt/swarm.ts';
-import { planFromPlain } from '../../sim/hunt/trial.ts';
+import { createHuntBase, scenarioForSeed } from '../../sim/hunt/swarm.ts';
+import { planFromRaw } from '../../sim/hunt/trial.ts';
 import { SetupError, type System } from '../../sim/protocol.ts';
-import type { Plain } from '../../sim/scenario/plain.ts';
+import type { RawMap } from '../../sim/scenario/plain.ts';
 import { indexSystem, systems } from '../scenario/index-system.ts';
 import { plainOf } from './support.ts';
 
@@ -30,16 +30,16 @@ hunt:
 const SEEDS = Array.from({ length: 60 }, (_, seed) => String(seed));
 
 interface Drawn {
-  readonly scenario: Plain;
+  readonly scenario: RawMap;
   readonly names: readonly string[];
   readonly roles: ReadonlySet<string>;
 }
 
 function drawnWith(known: ReadonlyMap<string, System>): readonly Drawn[] {
-  const base = huntBaseOf(SCENARIO, planFromPlain(SCENARIO, known));
+  const base = createHuntBase(SCENARIO, planFromRaw(SCENARIO, known));
   return SEEDS.map((seed) => {
     const scenario = scenarioForSeed(base, seed, known);
-    const { participants } = planFromPlain(scenario, known);
+    const { participants } = planFromRaw(scenario, known);
     return {
       scenario,
       names: participants.map(({ name }) => name),
@@ -57,7 +57,7 @@ describe('a hunt', () => {
       expect(seeds, name).toBeGreaterThan(SEEDS.length / 10);
       expect(seeds, name).toBeLessThan(SEEDS.length);
     }
-    const complete = planFromPlain(SCENARIO, systems).participants.map(({ name }) => name);
+    const complete = planFromRaw(SCENARIO, systems).participants.map(({ name }) => name);
     for (const { names } of drawn) expect(complete).toEqual(expect.arrayContaining([...names]));
   });
 

@@ -8,10 +8,10 @@
  */
 import { parse } from 'yaml';
 import { countEach, indices } from '../../sim/collections.ts';
-import { huntBaseOf, scenarioForSeed } from '../../sim/hunt/swarm.ts';
-import { planFromPlain } from '../../sim/hunt/trial.ts';
-import { proposedFaults, variedBy } from '../../sim/hunt/varied.ts';
-import type { Plain } from '../../sim/scenario/plain.ts';
+import { createHuntBase, scenarioForSeed } from '../../sim/hunt/swarm.ts';
+import { planFromRaw } from '../../sim/hunt/trial.ts';
+import { suggestFaults, summarizeVariation } from '../../sim/hunt/varied.ts';
+import type { RawMap } from '../../sim/scenario/plain.ts';
 import { inLine } from '../lines-of.ts';
 import { SYSTEMS } from '../load-text.ts';
 import { systems as index } from '../scenario/index-system.ts';
@@ -20,16 +20,16 @@ import { testTranscripts } from '../transcripts.ts';
 const systems = new Map([...SYSTEMS, ...index]);
 
 testTranscripts('test/hunt/ranges', (text) => (question) => {
-  const [[asked, keys]] = Object.entries(parse(question) as Record<string, Plain>);
+  const [[asked, keys]] = Object.entries(parse(question) as Record<string, RawMap>);
   const scenario = { ...parse(text), ...keys };
-  const plan = planFromPlain(scenario, systems);
-  const base = huntBaseOf(scenario, plan);
+  const plan = planFromRaw(scenario, systems);
+  const base = createHuntBase(scenario, plan);
   const { durationUs, untilUs, quietClients } = base;
   if (asked === 'base') return [inLine({ durationUs, untilUs, quietClients }), inLine(base.scenario)];
-  if (asked === 'varied') return [inLine(variedBy(base))];
-  if (asked === 'proposed') return proposedFaults(base, plan.system);
+  if (asked === 'varied') return [inLine(summarizeVariation(base))];
+  if (asked === 'proposed') return suggestFaults(base, plan.system);
   const [path, seeds] = asked.split(' ');
-  const partOf = (drawn: Plain) => path.split('.').reduce((part, key) => part?.[key] as Plain, drawn);
+  const partOf = (drawn: RawMap) => path.split('.').reduce((part, key) => part?.[key] as RawMap, drawn);
   const parts = indices(Number(seeds)).map((seed) => inLine(partOf(scenarioForSeed(base, String(seed), systems))));
   return [...countEach(parts)].map(([part, count]) => `${count} × ${part}`);
 });

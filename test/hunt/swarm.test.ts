@@ -4,7 +4,14 @@ import { describe, expect, test } from 'vitest';
 import { scenarioForSeed } from '../../sim/hunt/swarm.ts';
 import { runScenario } from '../../sim/hunt/trial.ts';
 import { loadScenario } from '../../sim/scenario/load.ts';
-import { durationOf, durationText, entriesOf, isPlainMap, type Plain, scenarioYaml } from '../../sim/scenario/plain.ts';
+import {
+  durationText,
+  entriesOf,
+  isRawMap,
+  type RawMap,
+  readDuration,
+  scenarioYaml,
+} from '../../sim/scenario/plain.ts';
 import { hunted, plainOf, planOf, scenario, systems } from './support.ts';
 
 const files = readdirSync(new URL('../../scenarios/hunt', import.meta.url)).map((name) => `hunt/${name}`);
@@ -90,13 +97,13 @@ describe('a swarm', () => {
   });
 
   test('stays within the limits of the scenario, and uses all of the range', () => {
-    const values = (read: (plain: Plain) => unknown) =>
+    const values = (read: (plain: RawMap) => unknown) =>
       new Set(drawn.map((plain) => JSON.stringify(read(plain) ?? null)));
     expect([...values((plain) => plain.nodes)].map(Number).every((nodes) => nodes >= 3 && nodes <= 9)).toBe(true);
     expect(values((plain) => plain.nodes).size).toBeGreaterThan(3);
-    expect(values((plain) => (plain.config as Plain).t2)).toEqual(new Set(['"1s"', '"2s"', '"7s"']));
-    expect(values((plain) => (plain.config as Plain).files)).toEqual(new Set(['1', '2']));
-    for (const plain of drawn) expect(Number((plain.network as Plain).loss)).toBeLessThanOrEqual(0.1);
+    expect(values((plain) => (plain.config as RawMap).t2)).toEqual(new Set(['"1s"', '"2s"', '"7s"']));
+    expect(values((plain) => (plain.config as RawMap).files)).toEqual(new Set(['1', '2']));
+    for (const plain of drawn) expect(Number((plain.network as RawMap).loss)).toBeLessThanOrEqual(0.1);
     // Of faults, churn and workload each is left out now and then, and there now and then.
     for (const key of ['crash', 'degrade', 'pause']) {
       const has = drawn.filter((plain) => entriesOf(plain, 'faults').some((fault) => key in fault)).length;
@@ -107,9 +114,9 @@ describe('a swarm', () => {
       expect(entriesOf(plain, 'faults').length + entriesOf(plain, 'churn').length).toBeGreaterThan(0);
       expect(entriesOf(plain, 'workload').length).toBeGreaterThan(0);
       for (const { degrade } of entriesOf(plain, 'faults')) {
-        if (!isPlainMap(degrade)) continue;
+        if (!isRawMap(degrade)) continue;
         expect(Number(degrade.loss)).toBeLessThanOrEqual(0.5);
-        expect(durationOf(degrade.for)).toBeLessThanOrEqual(60_000_000);
+        expect(readDuration(degrade.for)).toBeLessThanOrEqual(60_000_000);
       }
     }
   });
@@ -122,7 +129,7 @@ describe('a swarm', () => {
     expect(names).toEqual(Object.keys(systems.get('gossip')?.properties ?? {}));
     for (const seed of SEEDS) {
       const [load] = entriesOf(scenarioForSeed(open, seed, systems), 'workload');
-      expect((load.whoHas as Plain).until).toBe('6m');
+      expect((load.whoHas as RawMap).until).toBe('6m');
     }
   });
 });
@@ -152,5 +159,5 @@ test.each([
   [3_600_000_000, '1h0m0s'],
 ])('%i us is written %s, and read again', (us, text) => {
   expect(durationText(us)).toBe(text);
-  expect(durationOf(text)).toBe(us);
+  expect(readDuration(text)).toBe(us);
 });

@@ -1,18 +1,18 @@
 /** One run of a hunt: when it ends, what counts as a failure, and how a finding is written. */
 import { describe, expect, test } from 'vitest';
-import { defectOf, type Failure, kindOf, type Names } from '../../sim/hunt/failure.ts';
-import { findingName, findingYaml, HuntTally, onlyFailing } from '../../sim/hunt/findings.ts';
+import { engineBugFailure, type Failure, type NameSource, normalizeMessage } from '../../sim/hunt/failure.ts';
+import { counterexampleName, counterexampleYaml, HuntTally, onlyFailing } from '../../sim/hunt/findings.ts';
 import { checkTime, eventBudget, OutOfTime, runWithin, unlessOutOfTime } from '../../sim/hunt/has-time.ts';
-import { huntBaseOf, latencyRange } from '../../sim/hunt/swarm.ts';
-import { mistakesInFaults } from '../../sim/hunt/templates.ts';
-import { planFromPlain, runPlan, runScenario, ScenarioError, type TrialOptions } from '../../sim/hunt/trial.ts';
+import { createHuntBase, latencyRange } from '../../sim/hunt/swarm.ts';
+import { validateFaultTemplates } from '../../sim/hunt/templates.ts';
+import { planFromRaw, runPlan, runScenario, ScenarioError, type ScenarioRunOptions } from '../../sim/hunt/trial.ts';
 import { type Plan, SECOND, SetupError, Simulation } from '../../sim/index.ts';
 import { inLine } from '../lines-of.ts';
 import { loadText, SYSTEMS } from '../load-text.ts';
 import { plainOf } from './support.ts';
 
 const planWith = (keys: string): Plan => loadText(`{ system: greeters, duration: 40s, nodes: 2, ${keys} }`).plan;
-const trialOf = (keys: string, options: Omit<TrialOptions, 'systems'> = {}) => runPlan(planWith(keys), options);
+const trialOf = (keys: string, options: Omit<ScenarioRunOptions, 'systems'> = {}) => runPlan(planWith(keys), options);
 
 const DOWN = 'faults: { at: 4500ms, crash: { nodes: greeter-1, restart: after 3s } }';
 const GONE = 'faults: { at: 4500ms, crash: greeter-1 }';
@@ -144,7 +144,7 @@ describe('the time', () => {
 test('an error of the engine is the same failure at any place of a run', () => {
   const run = new Simulation(planWith('seed: 1'));
   run.runUntil(SECOND);
-  expect(defectOf(new Error('greeter-1 has 3 ends (event 4, at 5 us, seed 6\n7)'), run)).toEqual({
+  expect(engineBugFailure(new Error('greeter-1 has 3 ends (event 4, at 5 us, seed 6\n7)'), run)).toEqual({
     key: 'no defect: greeter has # ends',
     property: 'no defect',
     message: 'greeter-1 has 3 ends',
@@ -163,15 +163,15 @@ describe('the kind of a message', () => {
     ['it (one) is (two) late', 'it is late'],
     ['7 waits', '# waits'],
   ])('"%s" is "%s"', (message, kind) => {
-    expect(kindOf(message, null)).toBe(kind);
+    expect(normalizeMessage(message, null)).toBe(kind);
   });
 
   test('has no names from the first 2,000 operations', () => {
     const history = Array.from({ length: 2_001 }, (_, index) => ({
       operation: { kind: 'read', area: { 0: 'first', 1999: 'last', 2000: 'late' }[index] ?? '' },
     }));
-    const names: Names = { world: { named: () => undefined }, history };
-    expect(kindOf('read first or last or late', names)).toBe('read * or * or late');
+    const names: NameSource = { world: { named: () => undefined }, history };
+    expect(normalizeMessage('read first or last or late', names)).toBe('read * or * or late');
   });
 });
 
@@ -187,7 +187,12 @@ describe('a finding', () => {
     add(5, 'bcaz', { couldFail: false });
     add(5, 'b', { cutShort: true });
     add(4, 'z', { couldFail: true });
-    const found = tally.findings.map(({ key, failure, firstSeed, times }) => [key, failure.message, firstSeed, times]);
+    const found = tally.counterexamples.map(({ key, failure, firstSeed, times }) => [
+      key,
+      failure.message,
+      firstSeed,
+      times,
+    ]);
     expect(found).toEqual([
       ['z', 'result 2', 4, 2],
       ['a', 'result 0', 5, 1],
@@ -206,11 +211,12 @@ describe('a finding', () => {
   });
 
   test('has a name for any file system', () => {
-    expect(findingName({ name: 'My Ring' }, failureOf('no  "lost" key (2)'))).toBe('my-ring-no-lost-key-2');
+    expect(counterexampleName({ name: 'My Ring' }, failureOf('no  "lost" key (2)'))).toBe('my-ring-no-lost-key-2');
   });
 
   test('has comments of at most 116 characters, and the first line of the message', () => {
-    const head = (origin: string) => findingYaml({}, failureOf('p', 'one\ntwo'), origin).split('\n').slice(0, -2);
+    const head = (origin: string) =>
+      counterexampleYaml({}, failureOf('p', 'one\ntwo'), origin).split('\n').slice(0, -2);
     const word = 'x'.repeat(114);
     expect(head(`${word} a`)).toEqual(['# Shows: p fails: one', `# ${word} a`, '# Expect: it fails.']);
     expect(head(`${word} ab  c`).slice(1, -1)).toEqual([`# ${word}`, '#   ab c']);
@@ -228,8 +234,8 @@ test.each([
 ])('the mistakes in the faults of %s %j', (hunt, overrides, mistakes) => {
   const text = `system: greeters\nduration: 9s\n${hunt}\n`;
   const scenario = { ...plainOf(text), ...(overrides.length > 0 && { hunt: { faults: [{ crash: 'x' }] } }) };
-  const base = huntBaseOf(scenario, planFromPlain(scenario, SYSTEMS));
-  const found = mistakesInFaults(base, text, { file: 'a.yaml', systems: SYSTEMS, overrides });
+  const base = createHuntBase(scenario, planFromRaw(scenario, SYSTEMS));
+  const found = validateFaultTemplates(base, text, { file: 'a.yaml', systems: SYSTEMS, overrides });
   expect(found.map(({ path, file }) => `${path} ${file}`)).toEqual(mistakes);
 });
 

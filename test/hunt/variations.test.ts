@@ -1,12 +1,12 @@
 /** All that one variation can be, and what stays of it if it lacks a process. */
 import { describe, expect, test } from 'vitest';
-import { fitted } from '../../sim/hunt/fitting.ts';
+import { pruneDanglingEntries } from '../../sim/hunt/fitting.ts';
 import { withFewerParticipants } from '../../sim/hunt/participants.ts';
-import { huntBaseOf, scenarioForSeed } from '../../sim/hunt/swarm.ts';
-import { planFromPlain, runPlan } from '../../sim/hunt/trial.ts';
+import { createHuntBase, scenarioForSeed } from '../../sim/hunt/swarm.ts';
+import { planFromRaw, runPlan } from '../../sim/hunt/trial.ts';
 import { type Plan, SECOND, Simulation } from '../../sim/index.ts';
-import { everyChoice } from '../../sim/model-check/choices.ts';
-import { entriesOf, type Plain } from '../../sim/scenario/plain.ts';
+import { enumerateChoices } from '../../sim/model-check/choices.ts';
+import { entriesOf, type RawMap } from '../../sim/scenario/plain.ts';
 import { SYSTEMS } from '../load-text.ts';
 import { plainOf } from './support.ts';
 
@@ -16,12 +16,12 @@ describe('the participants that can remain', () => {
   /** `b2` is the group `b` with two members. */
   function remaining(participants: string, rest = ''): string {
     const scenario = plainOf(`{ participants: { ${participants} }, ${rest} }`);
-    const { results } = everyChoice(
+    const { results } = enumerateChoices(
       (random) => withFewerParticipants(scenario, random),
       () => 0,
     );
     const texts = results.map((each) =>
-      Object.entries(each.participants as Record<string, Plain>)
+      Object.entries(each.participants as Record<string, RawMap>)
         .map(([name, { count = '' }]) => `${name}${count}`)
         .join(''),
     );
@@ -52,14 +52,14 @@ describe('a variation', () => {
 
   test('that is right stays as it is, also with a single entry in place of a list', () => {
     const scenario = scenarioOf(`faults: { at: 1s, crash: ${THERE} }`);
-    expect(fitted(scenario, SYSTEMS)).toBe(scenario);
+    expect(pruneDanglingEntries(scenario, SYSTEMS)).toBe(scenario);
   });
 
   test('loses only the entries that lack their process', () => {
     const faults = `faults: [ { at: 1s, crash: ${THERE} }, { at: 2s, crash: ${LACKING} } ]`;
-    expect(fitted(scenarioOf(`${faults}, script: { at: 1s, greet: { node: ${LACKING} } }`), SYSTEMS)).toEqual(
-      scenarioOf(`faults: [ { at: 1s, crash: ${THERE} } ]`),
-    );
+    expect(
+      pruneDanglingEntries(scenarioOf(`${faults}, script: { at: 1s, greet: { node: ${LACKING} } }`), SYSTEMS),
+    ).toEqual(scenarioOf(`faults: [ { at: 1s, crash: ${THERE} } ]`));
   });
 
   test.each([
@@ -69,14 +69,17 @@ describe('a variation', () => {
       `faults: { at: 1s, crash: ${LACKING} }, expect: { all are up: stable within 1s of the last fault }`,
     ],
   ])('with %s does not fit', (_, keys) => {
-    expect(fitted(scenarioOf(keys), SYSTEMS)).toBeNull();
+    expect(pruneDanglingEntries(scenarioOf(keys), SYSTEMS)).toBeNull();
   });
 });
 
 describe('faults', () => {
-  function drawn(keys: string, seed = '1'): readonly Plain[] {
+  function drawn(keys: string, seed = '1'): readonly RawMap[] {
     const scenario = scenarioOf(keys);
-    return entriesOf(scenarioForSeed(huntBaseOf(scenario, planFromPlain(scenario, SYSTEMS)), seed, SYSTEMS), 'faults');
+    return entriesOf(
+      scenarioForSeed(createHuntBase(scenario, planFromRaw(scenario, SYSTEMS)), seed, SYSTEMS),
+      'faults',
+    );
   }
 
   test.each([
@@ -99,15 +102,15 @@ describe('faults', () => {
     const scenario = scenarioOf(
       'faults: { at: 1s, crash: any }, expect: { all are up: stable within 5s of the last fault }',
     );
-    const plan = planFromPlain(scenario, SYSTEMS);
-    expect([4, 5, 6].map((seconds) => huntBaseOf(scenario, { ...plan, durationUs: seconds * SECOND }).untilUs)).toEqual(
-      [0, 0, SECOND],
-    );
+    const plan = planFromRaw(scenario, SYSTEMS);
+    expect(
+      [4, 5, 6].map((seconds) => createHuntBase(scenario, { ...plan, durationUs: seconds * SECOND }).untilUs),
+    ).toEqual([0, 0, SECOND]);
   });
 });
 
 test('an exception is known by its message and by the one place that threw it', () => {
-  const plan = planFromPlain(scenarioOf('seed: 1'), SYSTEMS);
+  const plan = planFromRaw(scenarioOf('seed: 1'), SYSTEMS);
   const { greeter } = plan.system.roles;
   function inner(): never {
     throw new Error('greeter-1 has 3 ends');

@@ -7,8 +7,8 @@ import { afterAll, describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { isFault } from '../../sim/faults/kinds.ts';
 import { scenarioForSeed } from '../../sim/hunt/swarm.ts';
-import { mistakesInFaults } from '../../sim/hunt/templates.ts';
-import { proposedFaults, variedBy } from '../../sim/hunt/varied.ts';
+import { validateFaultTemplates } from '../../sim/hunt/templates.ts';
+import { suggestFaults, summarizeVariation } from '../../sim/hunt/varied.ts';
 import { isLong } from '../long.ts';
 import { command, hunted, planOf, scenario, systems } from './support.ts';
 
@@ -89,10 +89,10 @@ const files = readdirSync(folderOfScenarios, { recursive: true, encoding: 'utf8'
 describe('the proposed faults fit', () => {
   test.each(files)('%s', (file) => {
     const base = hunted(scenario(file));
-    const { faults } = parse(proposedFaults(base, planOf(base.scenario).system).join('\n'));
+    const { faults } = parse(suggestFaults(base, planOf(base.scenario).system).join('\n'));
     const braver = { ...base, settings: { ...base.settings, faults } };
-    expect(mistakesInFaults(braver, scenario(file), { file, systems })).toEqual([]);
-    expect(variedBy(braver).faults).toEqual(['crash', 'isolate']);
+    expect(validateFaultTemplates(braver, scenario(file), { file, systems })).toEqual([]);
+    expect(summarizeVariation(braver).faults).toEqual(['crash', 'isolate']);
     const plans = ['1', '2', '3'].map((seed) => planOf(scenarioForSeed(braver, seed, systems)));
     expect(plans.flatMap(({ actions }) => actions.filter(({ action }) => isFault(action)))).not.toEqual([]);
   });

@@ -10,8 +10,8 @@ import {
   type System,
   settings,
 } from '../../sim/index.ts';
-import { numbersOf } from '../../sim/report/metrics.ts';
-import { resultsOf } from '../../sim/report/results.ts';
+import { collectStatistics } from '../../sim/report/metrics.ts';
+import { evaluateExpectations } from '../../sim/report/results.ts';
 import { loadScenario } from '../../sim/scenario/load.ts';
 import { problemText } from '../../sim/scenario/problem.ts';
 
@@ -79,6 +79,6 @@ export function resultOf(system: System, expectation: string, more = FAULTS): st
   if (!loaded.ok) throw new Error(loaded.problems.map(problemText).join('\n'));
   const simulation = new Simulation(loaded.plan);
   simulation.run();
-  const [{ result, finding }] = resultsOf(simulation, numbersOf(simulation));
+  const [{ result, finding }] = evaluateExpectations(simulation, collectStatistics(simulation));
   return `${result}: ${finding}`;
 }

@@ -6,7 +6,7 @@ import { ping } from '../../docs/examples/ping.ts';
 import { type RegisterTypes, register } from '../../docs/examples/register.ts';
 import type { TestFunction } from '../../lib/test/runner.ts';
 import { type FuzzOptions, fuzz, simulate } from '../../lib/test.ts';
-import { meanOf } from '../../sim/scenario/plain.ts';
+import { readMeanUs } from '../../sim/scenario/plain.ts';
 import { temporaryFolder } from '../cli/fake-shell.ts';
 
 const folder = temporaryFolder();
@@ -83,7 +83,7 @@ test('a failure is not made smaller than the options allow', async () => {
   await failureOf((runner) => fuzz('in range', ping, { ...options, test: runner }));
   const small = parse(readFileSync(join(folder, '__failures__/in-range.yaml'), 'utf8'));
   expect(small).toMatchObject({ nodes: 3, hunt: { nodes: [3, 5], latency: ['20ms', '80ms'] } });
-  expect(meanOf(small.network?.latency ?? '50ms')).toBeGreaterThanOrEqual(20_000);
+  expect(readMeanUs(small.network?.latency ?? '50ms')).toBeGreaterThanOrEqual(20_000);
 });
 
 test('each mistake in the options has its place and a hint', async () => {

@@ -1,4 +1,4 @@
-import type { Recorded, SequentialModel } from '../../sim/check/model.ts';
+import type { HistoryEntry, SequentialModel } from '../../sim/check/model.ts';
 
 /**
  * The obvious checker: every choice of optional operations, in every order, by the definition and nothing else.
@@ -6,7 +6,7 @@ import type { Recorded, SequentialModel } from '../../sim/check/model.ts';
  */
 export function isLinearizable<State, Operation, Outcome>(
   model: SequentialModel<State, Operation, Outcome>,
-  history: readonly Recorded<Operation, Outcome>[],
+  history: readonly HistoryEntry<Operation, Outcome>[],
 ): boolean {
   const completed = history.filter(({ end }) => end !== null);
   const optional = history.filter(({ end }) => end === null);
@@ -26,13 +26,13 @@ function permutations<T>(items: readonly T[]): T[][] {
   return items.flatMap((item, i) => permutations(items.filter((_, j) => j !== i)).map((rest) => [item, ...rest]));
 }
 
-function respectsTime<Operation, Outcome>(order: readonly Recorded<Operation, Outcome>[]): boolean {
+function respectsTime<Operation, Outcome>(order: readonly HistoryEntry<Operation, Outcome>[]): boolean {
   return order.every((later, i) => order.slice(i + 1).every(({ end }) => end === null || end >= later.start));
 }
 
 function explains<State, Operation, Outcome>(
   model: SequentialModel<State, Operation, Outcome>,
-  order: readonly Recorded<Operation, Outcome>[],
+  order: readonly HistoryEntry<Operation, Outcome>[],
 ): boolean {
   let state: State | null = model.initial;
   for (const { operation, outcome } of order) {

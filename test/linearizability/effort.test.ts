@@ -1,6 +1,6 @@
 /** How much the checker searches, and what exactly it finds. A budget makes sense only if the steps stay the same. */
 import { describe, expect, test } from 'vitest';
-import { extended, type Identified, type Order } from '../../sim/check/growing-order.ts';
+import { extendOrder, type IdentifiedEntry, type Order } from '../../sim/check/growing-order.ts';
 import { checkLinearizability, DEFAULT_BUDGET, formatViolation } from '../../sim/check/linearizability.ts';
 import { linearizable } from '../../sim/check/linearizable.ts';
 import type { History, SequentialModel } from '../../sim/check/model.ts';
@@ -11,7 +11,7 @@ import { hashed } from '../engine/support/hash.ts';
 type Operation = { readonly kind: 'read' | 'write' | 'append'; readonly value: number; readonly key: string };
 type Outcome = { readonly kind: 'done'; readonly value: number };
 type Model = SequentialModel<number, Operation, Outcome>;
-type Item = Identified<Operation, Outcome>;
+type Item = IdentifiedEntry<Operation, Outcome>;
 
 /** A register that counts its steps. To append is to add a digit, so each order leads to another state. */
 function register(parts: Partial<Model> = {}): Model & { steps: number } {
@@ -106,7 +106,7 @@ test('a violation is printed in the order of starts, with operations that are st
 describe('an order that grows', () => {
   type Found = Order<number, Operation, Outcome>;
   const idsOf = (order: Found): number[] => (order === null ? [] : [...idsOf(order.before), order.recorded.id]);
-  const orderIn = (found: ReturnType<typeof extended<number, Operation, Outcome>>) =>
+  const orderIn = (found: ReturnType<typeof extendOrder<number, Operation, Outcome>>) =>
     typeof found === 'string' ? null : found.order;
 
   test('is the same, with the same steps, in every version', () => {
@@ -118,7 +118,7 @@ describe('an order that grows', () => {
       return indices(20).map((now) => {
         const ended = history.filter(({ end }) => end === now);
         const running = history.filter(({ start, end }) => start <= now && (end ?? Infinity) > now);
-        const found = extended(
+        const found = extendOrder(
           model,
           order,
           ended,
@@ -134,7 +134,7 @@ describe('an order that grows', () => {
   test('goes back by 0, 4, 20 and 84 operations, and then to the start', () => {
     const model = register();
     const order = orderIn(
-      extended(
+      extendOrder(
         model,
         null,
         indices(100).map((id) => item(id, 'write', id, id, id)),
@@ -142,16 +142,16 @@ describe('an order that grows', () => {
       ),
     );
     model.steps = 0;
-    expect(extended(model, order, [item(100, 'read', -1, 100, 100)], [])).toBe('violated');
+    expect(extendOrder(model, order, [item(100, 'read', -1, 100, 100)], [])).toBe('violated');
     expect(model.steps).toBe(1 + 5 + 21 + 85 + 101);
   });
 
   test('goes further back after 10,000 steps', () => {
     const model = register();
     const first = item(9, 'write', 0, 0, 0);
-    const order = orderIn(extended(model, null, [first], []));
+    const order = orderIn(extendOrder(model, null, [first], []));
     model.steps = 0;
-    expect(extended(model, order, tangle(7), [])).toBe('violated');
+    expect(extendOrder(model, order, tangle(7), [])).toBe('violated');
     // All orders of up to 7 appends, the read after each full one, and the first write.
     expect(model.steps).toBe(10_000 + 13_699 + 5_040 + 1);
   });

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { extended, type Identified, type Order } from '../../sim/check/growing-order.ts';
+import { extendOrder, type IdentifiedEntry, type Order } from '../../sim/check/growing-order.ts';
 import { checkLinearizability, formatViolation } from '../../sim/check/linearizability.ts';
-import type { Recorded, SequentialModel } from '../../sim/check/model.ts';
+import type { HistoryEntry, SequentialModel } from '../../sim/check/model.ts';
 import { runs } from '../long.ts';
 import { isLinearizable } from './brute-force.ts';
 
@@ -21,7 +21,7 @@ const REGISTER: SequentialModel<number, Operation, Outcome> = {
   reads: ({ kind }) => kind === 'read',
 };
 
-type Event = Recorded<Operation, Outcome>;
+type Event = HistoryEntry<Operation, Outcome>;
 const wrote = (value: number, start: number, end: number): Event => ({
   operation: { kind: 'write', value },
   outcome: 'done',
@@ -119,7 +119,7 @@ describe('parts', () => {
     key: String,
     part: ({ key }) => key,
   };
-  const event = (key: string, write: number | null, outcome: number, start: number): Recorded<Keyed, number> => ({
+  const event = (key: string, write: number | null, outcome: number, start: number): HistoryEntry<Keyed, number> => ({
     operation: { key, write },
     outcome,
     start,
@@ -149,7 +149,7 @@ describe('narrowings', () => {
       }
     },
   };
-  const event = (key: string, write: number | null, outcome: number, start: number): Recorded<Entry, number> => {
+  const event = (key: string, write: number | null, outcome: number, start: number): HistoryEntry<Entry, number> => {
     return { operation: { key, write }, outcome, start, end: start + 1 };
   };
 
@@ -240,9 +240,9 @@ describe('against the obvious checker', () => {
           const ended = all.filter(({ end }) => end === now);
           const running = all
             .filter(({ start, end }) => start <= now && (end === null || end > now))
-            .map((event): Identified<Operation, Outcome> => ({ ...event, outcome: null, end: null }));
+            .map((event): IdentifiedEntry<Operation, Outcome> => ({ ...event, outcome: null, end: null }));
           const soFar = [...all.filter(({ end }) => end !== null && end <= now), ...running];
-          const found: Found = extended(REGISTER, order, ended, running);
+          const found: Found = extendOrder(REGISTER, order, ended, running);
           expect(found === 'violated').toBe(!isLinearizable(REGISTER, soFar));
           if (typeof found === 'string') {
             violated++;

@@ -1,9 +1,9 @@
 /** Where a search ends, and which states it takes for the same. */
 import { describe, expect, test } from 'vitest';
 import type { Plan } from '../../sim/index.ts';
-import { type Choices, everyChoice } from '../../sim/model-check/choices.ts';
+import { enumerateChoices, type ScriptedRandom } from '../../sim/model-check/choices.ts';
 import { checkedProperties, Search } from '../../sim/model-check/search.ts';
-import { modelOf } from '../../sim/model-check/start.ts';
+import { buildModel } from '../../sim/model-check/start.ts';
 import { type ModelState, stateHash } from '../../sim/model-check/state.ts';
 import { ModelWorld } from '../../sim/model-check/world.ts';
 import { MAX_JOINS } from '../../sim/scenario/bounds.ts';
@@ -13,7 +13,7 @@ import { puppets } from './puppets.ts';
 const systems = new Map([...SYSTEMS, ['puppets', puppets]]);
 const planWith = (keys: string): Plan =>
   loadText(`{ system: puppets, duration: 9s, nodes: 2, ${keys} }`, { systems }).plan;
-const modelFor = (plan: Plan) => modelOf(plan, { rounds: 1, losses: 0, duplicates: 0, timeouts: 0, afterUs: 0 });
+const modelFor = (plan: Plan) => buildModel(plan, { rounds: 1, losses: 0, duplicates: 0, timeouts: 0, afterUs: 0 });
 
 function searchIn(plan: Plan, states = 100): Search {
   const { model, start } = modelFor(plan);
@@ -21,8 +21,8 @@ function searchIn(plan: Plan, states = 100): Search {
 }
 
 describe('a draw', () => {
-  const ways = (act: (random: Choices) => number) => {
-    const { results, truncated } = everyChoice(act, Number);
+  const ways = (act: (random: ScriptedRandom) => number) => {
+    const { results, truncated } = enumerateChoices(act, Number);
     return [results.length, truncated];
   };
 
@@ -52,7 +52,7 @@ describe('a draw', () => {
   });
 
   test('gives its results in a fixed order: the last draw changes first', () => {
-    const results = <T>(act: (random: Choices) => T) => everyChoice(act, () => 0).results;
+    const results = <T>(act: (random: ScriptedRandom) => T) => enumerateChoices(act, () => 0).results;
     expect(results((random) => `${random.int(2)}${random.int(2)}`)).toEqual(['00', '01', '10', '11']);
     expect(results((random) => random.chance(0.999))).toEqual([false, true]);
     expect(results((random) => [random.chance(-1), random.chance(2)])).toEqual([[false, true]]);
@@ -162,7 +162,7 @@ describe('a search', () => {
     const [entry] = plan.actions;
     const actsWith = (count: number) => {
       const action = { ...entry.action, who: [{ kind: 'any', count }] } as typeof entry.action;
-      return modelFor({ ...plan, actions: [{ ...entry, action }] }).model.acts;
+      return modelFor({ ...plan, actions: [{ ...entry, action }] }).model.actions;
     };
     expect(actsWith(MAX_JOINS)).toHaveLength(MAX_JOINS);
     expect(() => actsWith(MAX_JOINS + 1)).toThrow(

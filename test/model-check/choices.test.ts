@@ -1,10 +1,10 @@
 /** Each possible result of random draws, once. */
 import { describe, expect, test } from 'vitest';
-import { type Choices, everyChoice } from '../../sim/model-check/choices.ts';
+import { enumerateChoices, type ScriptedRandom } from '../../sim/model-check/choices.ts';
 
 const hashOf = (result: unknown): number =>
   [...JSON.stringify(result)].reduce((hash, letter) => (hash * 31 + letter.charCodeAt(0)) | 0, 7);
-const ways = <T>(act: (random: Choices) => T) => everyChoice(act, hashOf);
+const ways = <T>(act: (random: ScriptedRandom) => T) => enumerateChoices(act, hashOf);
 
 describe('every choice', () => {
   test('of several draws is tried once, also of draws that depend on others', () => {
@@ -23,7 +23,12 @@ describe('every choice', () => {
   });
 
   test('of what is certain has one result', () => {
-    const certain = (random: Choices) => [random.chance(0), random.chance(1), random.double(), random.uniform(2, 4)];
+    const certain = (random: ScriptedRandom) => [
+      random.chance(0),
+      random.chance(1),
+      random.double(),
+      random.uniform(2, 4),
+    ];
     expect(ways(certain).results).toEqual([[false, true, 0.5, 3]]);
     expect(ways((random) => [random.exponential(5), random.normal(6), random.sampleUs()]).results).toEqual([[5, 6, 1]]);
     expect(() => ways((random) => random.pick([]))).toThrow('nothing to pick from');

@@ -7,7 +7,7 @@ import { parse } from 'yaml';
 import { CheckError } from '../../sim/model-check/check-error.ts';
 import { moveText } from '../../sim/model-check/move-text.ts';
 import { Search } from '../../sim/model-check/search.ts';
-import { type ModelOptions, modelOf } from '../../sim/model-check/start.ts';
+import { buildModel, type ModelOptions } from '../../sim/model-check/start.ts';
 import { SetupError } from '../../sim/protocol.ts';
 import { inLine } from '../lines-of.ts';
 import { loadText } from '../load-text.ts';
@@ -20,7 +20,7 @@ testTranscripts('test/model-check/transcripts', (text) => {
   return (question) => {
     const { depth = 100, states = 3_000, ...options } = parse(`{ ${question} }`);
     try {
-      const { model, start } = modelOf(plan, { ...USUAL, ...options });
+      const { model, start } = buildModel(plan, { ...USUAL, ...options });
       const search = new Search(model, start, { depth, states });
       search.run(Infinity);
       const { found, ...size } = search.result();

@@ -1,11 +1,11 @@
 /** One step in the model: what it shares with the state before, and who is blamed if it throws. */
 import { describe, expect, test } from 'vitest';
 import type { Plan, System } from '../../sim/index.ts';
-import { Choices } from '../../sim/model-check/choices.ts';
-import { byKind, Draft } from '../../sim/model-check/machine.ts';
-import { after, movesFrom } from '../../sim/model-check/moves.ts';
+import { ScriptedRandom } from '../../sim/model-check/choices.ts';
+import { compareTimers, StateBuilder } from '../../sim/model-check/machine.ts';
+import { enabledMoves, successorStates } from '../../sim/model-check/moves.ts';
 import { Search } from '../../sim/model-check/search.ts';
-import { modelOf } from '../../sim/model-check/start.ts';
+import { buildModel } from '../../sim/model-check/start.ts';
 import { loadText } from '../load-text.ts';
 import { puppets } from './puppets.ts';
 
@@ -16,16 +16,16 @@ function modelWith(keys = '', changes: Partial<System> = {}) {
     systems: new Map([['puppets', puppets]]),
   });
   const changed: Plan = { ...plan, system: { ...puppets, ...changes } };
-  return modelOf(changed, { rounds: 1, losses: 0, duplicates: 0, timeouts: 0, afterUs: 0 });
+  return buildModel(changed, { rounds: 1, losses: 0, duplicates: 0, timeouts: 0, afterUs: 0 });
 }
 
-function draftWith(changes: Partial<System> = {}): Draft {
+function draftWith(changes: Partial<System> = {}): StateBuilder {
   const { model, start } = modelWith('', changes);
-  return new Draft(start, model, new Choices([]));
+  return new StateBuilder(start, model, new ScriptedRandom([]));
 }
 
-const tell = (draft: Draft, what: string, address = 1) =>
-  draft.hand(address, { kind: 'operation', id: -1, operation: { kind: 'do', what } as never });
+const tell = (draft: StateBuilder, what: string, address = 1) =>
+  draft.deliverInput(address, { kind: 'operation', id: -1, operation: { kind: 'do', what } as never });
 
 const withMachine = (parts: object) => ({ roles: { puppet: { ...puppet, machine: { ...puppet.machine, ...parts } } } });
 
@@ -80,7 +80,9 @@ describe('a step', () => {
     const { model, start } = modelWith(
       'script: [ { at: 1s, step: { do: poke, node: 0, what: remember } }, { at: 1s, step: { do: poke, node: 0, what: remember } } ]',
     );
-    const states = movesFrom(start, model).map((move) => after(start, move, model).results[0].processes[0].state);
+    const states = enabledMoves(start, model).map(
+      (move) => successorStates(start, move, model).results[0].processes[0].state,
+    );
     expect(states).toEqual([{ last: 'operation -1' }, { last: 'operation -2' }]);
   });
 });
@@ -103,7 +105,7 @@ test('a process that comes back while it is up ends first', () => {
 
 test('the judge sees nothing before it begins, and everything after', () => {
   const { model, start } = modelWith();
-  const draft = new Draft(start, model, new Choices([]), false);
+  const draft = new StateBuilder(start, model, new ScriptedRandom([]), false);
   tell(draft, 'note early');
   expect(draft.state.judged).toBe(start.judged);
   draft.begin();
@@ -113,7 +115,7 @@ test('the judge sees nothing before it begins, and everything after', () => {
 
 test('timers are in order of kind, then of number, whichever of two comes first', () => {
   const timers = ['a2', 'a3', 'b1'].map(([kind, id]) => ({ timer: { kind }, id: Number(id) }));
-  expect(timers.map((one) => timers.map((other) => Math.sign(byKind(one, other))))).toEqual([
+  expect(timers.map((one) => timers.map((other) => Math.sign(compareTimers(one, other))))).toEqual([
     [0, -1, -1],
     [1, 0, -1],
     [1, 1, 0],

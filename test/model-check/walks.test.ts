@@ -8,14 +8,14 @@
  *     > world               what a property sees
  */
 import { parse } from 'yaml';
-import { differences } from '../../sim/compare/differences.ts';
+import { findDifferences } from '../../sim/compare/differences.ts';
 import { SetupError } from '../../sim/index.ts';
 import { CheckError } from '../../sim/model-check/check-error.ts';
-import { Choices } from '../../sim/model-check/choices.ts';
-import { Draft } from '../../sim/model-check/machine.ts';
+import { ScriptedRandom } from '../../sim/model-check/choices.ts';
+import { StateBuilder } from '../../sim/model-check/machine.ts';
 import { moveText } from '../../sim/model-check/move-text.ts';
-import { after, type Model, movesFrom } from '../../sim/model-check/moves.ts';
-import { modelOf } from '../../sim/model-check/start.ts';
+import { enabledMoves, type Model, successorStates } from '../../sim/model-check/moves.ts';
+import { buildModel } from '../../sim/model-check/start.ts';
 import type { ModelState } from '../../sim/model-check/state.ts';
 import { ModelWorld } from '../../sim/model-check/world.ts';
 import { inLine, linesOf } from '../lines-of.ts';
@@ -27,7 +27,7 @@ const systems = new Map([...SYSTEMS, ['puppets', puppets]]);
 const USUAL = { rounds: 1, losses: 0, duplicates: 0, timeouts: 0, afterUs: 0 };
 
 function changes(before: ModelState, next: ModelState): readonly string[] {
-  const parts = differences(before, next, Infinity).map(({ path }) => {
+  const parts = findDifferences(before, next, Infinity).map(({ path }) => {
     const keys = path.split('.');
     return keys.slice(0, keys[0] === 'processes' ? 3 : 1).join('.');
   });
@@ -38,8 +38,11 @@ function changes(before: ModelState, next: ModelState): readonly string[] {
 }
 
 function stepsFrom(before: ModelState, model: Model) {
-  return movesFrom(before, model).flatMap((move) =>
-    after(before, move, model).results.map((next) => ({ next, text: moveText({ before, move, after: next }, model) })),
+  return enabledMoves(before, model).flatMap((move) =>
+    successorStates(before, move, model).results.map((next) => ({
+      next,
+      text: moveText({ before, move, after: next }, model),
+    })),
   );
 }
 
@@ -63,8 +66,8 @@ testTranscripts('test/model-check/walks', (text) => {
   };
   const answer = (word: string, rest: string): readonly string[] => {
     if (word === 'start') {
-      ({ model, start: state } = modelOf(plan, { ...USUAL, ...parse(`{ ${rest} }`) }));
-      return [inLine({ acts: model.acts.map(({ label }) => label).slice(0, 9), restarts: model.restarts })];
+      ({ model, start: state } = buildModel(plan, { ...USUAL, ...parse(`{ ${rest} }`) }));
+      return [inLine({ acts: model.actions.map(({ label }) => label).slice(0, 9), restarts: model.restarts })];
     }
     if (word === 'state') return Object.entries(state).flatMap(([key, part]) => linesOf(key, part));
     if (word === 'world') return worldLines(new ModelWorld(state, plan, model.nowUs));
@@ -74,8 +77,8 @@ testTranscripts('test/model-check/walks', (text) => {
       if (step === undefined) throw new Error(`no move has "${rest}"`);
       return [step.text, ...goTo(step.next)];
     }
-    const draft = new Draft(state, model, new Choices([]));
-    draft.hand(Number.parseInt(word, 10), {
+    const draft = new StateBuilder(state, model, new ScriptedRandom([]));
+    draft.deliverInput(Number.parseInt(word, 10), {
       kind: 'operation',
       id: -1,
       operation: { kind: 'do', what: rest } as never,

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { systems } from '../../protocols/registry.ts';
 import { Simulation } from '../../sim/index.ts';
-import { transcriptOf } from '../../sim/report/transcript.ts';
+import { buildTranscript } from '../../sim/report/transcript.ts';
 import { formatProblems, loadScenario } from '../../sim/scenario/load.ts';
 
 function load(text: string) {
@@ -64,7 +64,7 @@ describe('a deployment', () => {
   - { at: 10s, read: { node: luis, area: política } }
   - { at: 11s, deleteNews: { node: luis, text: Elections in May } }
 `);
-    const { lines } = transcriptOf(run, { answers: 'all', only: [] });
+    const { lines } = buildTranscript(run, { answers: 'all', only: [] });
     const conversation = lines.flatMap((line) =>
       line.kind === 'answer'
         ? [[`${line.at}: ${line.question}`, line.answer?.text, ...(line.answer?.table?.rows ?? [])]]
@@ -101,7 +101,7 @@ script:
   - { at: 9s, publish: { node: Ana María, area: Del, text: Not this one } }
   - { at: 10s, read: { node: Juan José, area: Del Mundo } }
 `);
-    const { lines } = transcriptOf(run, { answers: 'all', only: [] });
+    const { lines } = buildTranscript(run, { answers: 'all', only: [] });
     const last = lines.findLast((line) => line.kind === 'answer');
     expect(last).toMatchObject({ at: 'Juan José', answer: { table: { rows: [['Del Mundo', 'Ana María', 'Hello']] } } });
   });

@@ -7,12 +7,12 @@ import type { NewsTypes } from '../../protocols/news/types.ts';
 import {
   type Context,
   type Machine,
+  type MachineEnvironment,
   passOn,
   planOf,
   SECOND,
   Simulation,
   type Step,
-  type Surroundings,
   startOf,
   stepOf,
 } from '../../sim/index.ts';
@@ -35,7 +35,7 @@ function twice(machine: Machine<NewsTypes>, count: () => void): Machine<NewsType
   const compared = (
     ctx: Context<NewsTypes>,
     before: unknown,
-    step: (own: Surroundings<NewsTypes>) => Step<NewsTypes>,
+    step: (own: MachineEnvironment<NewsTypes>) => Step<NewsTypes>,
   ) => {
     const own = { self: ctx.self, nowUs: ctx.nowUs, config: ctx.config, random: FIRST };
     const first = step(own);

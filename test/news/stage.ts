@@ -8,11 +8,11 @@ import {
   formatDuration,
   type Input,
   type Machine,
+  type MachineEnvironment,
   messageText,
   type ProtocolTypes,
   type Random,
   type Step,
-  type Surroundings,
   startOf,
   stepOf,
 } from '../../sim/index.ts';
@@ -57,7 +57,7 @@ export class Stage<P extends ProtocolTypes> {
     this.started = this.restart();
   }
 
-  private get surroundings(): Surroundings<P> {
+  private get surroundings(): MachineEnvironment<P> {
     return { self: this.self, nowUs: this.nowUs, config: this.config, random: FIRST };
   }
 

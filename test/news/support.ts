@@ -8,13 +8,13 @@ import {
   type FaultRate,
   type OperationRecord,
   type PlanParts,
+  type PropertyMonitor,
   planOf,
   type Role,
   SECOND,
   Simulation,
   type System,
   type TimedAction,
-  type Watch,
   type WorkloadPlan,
 } from '../../sim/index.ts';
 
@@ -26,7 +26,7 @@ export interface Run {
   readonly simulation: Simulation<NewsTypes>;
   readonly judged: JudgeState;
   readonly summary: Readonly<Record<string, number>>;
-  watch(name: string): Watch;
+  watch(name: string): PropertyMonitor;
   /** Names of the properties that were ever false, those that are false for a moment at the start left out. */
   readonly broken: readonly string[];
 }
@@ -45,7 +45,7 @@ export function runNews(
   });
   const simulation = new Simulation<NewsTypes>(plan, { freeze });
   simulation.run();
-  const watch = (name: string): Watch => {
+  const watch = (name: string): PropertyMonitor => {
     const found = simulation.watches.find((one) => one.name === name);
     if (found === undefined) throw new Error(`no property ${name} is watched`);
     return found;

@@ -1,7 +1,7 @@
 /** The key `play:`, and the trials behind the figures. */
 import { describe, expect, it } from 'vitest';
 import { Player } from '../../session/player.ts';
-import { moved, restarted } from '../../sim/scenario/play.ts';
+import { moveControl, resetControls } from '../../sim/scenario/play.ts';
 import { loaded, tried } from './tried.ts';
 
 const PLAIN = `system: chord
@@ -38,27 +38,27 @@ describe('controls', () => {
   });
 
   it('set all their settings, as --set does', () => {
-    const overrides = moved(['seed=2'], play, checks, 0);
+    const overrides = moveControl(['seed=2'], play, checks, 0);
     expect(overrides).toEqual(['seed=2', 'config.stabilize=1s', 'config.fixFingers=1s']);
     expect(tried(TEXT, overrides).fingerprint).toBe(tried(PLAIN.replaceAll('5s', '1s'), ['seed=2']).fingerprint);
   });
 
   it('leave nothing of an earlier position', () => {
-    expect(moved(moved([], play, copies, 1), play, copies, 0)).toEqual(['config.replicas=1']);
-    expect(restarted(moved(['seed=2'], play, copies, 1), play)).toEqual(['seed=2']);
+    expect(moveControl(moveControl([], play, copies, 1), play, copies, 0)).toEqual(['config.replicas=1']);
+    expect(resetControls(moveControl(['seed=2'], play, copies, 1), play)).toEqual(['seed=2']);
   });
 
   it('stand where the overrides put them', () => {
     expect(positionsWith([])).toEqual([1, 0]);
-    expect(positionsWith(moved([], play, copies, 1))).toEqual([1, 1]);
+    expect(positionsWith(moveControl([], play, copies, 1))).toEqual([1, 1]);
     expect(positionsWith(['config.stabilize=1s'])).toEqual([null, 0]);
   });
 
   it('move together if they share a setting', () => {
     const text = TEXT.replace('  show:', '    Successors: { set: config.successors, values: [1, 2, 3] }\n  show:');
-    const three = moved([], loaded(text).play, copies, 1);
+    const three = moveControl([], loaded(text).play, copies, 1);
     expect(loaded(text, three).play.controls.map(({ at }) => at)).toEqual([1, 1, 1]);
-    expect(moved(three, loaded(text).play, copies, 0)).toEqual(['config.successors=2', 'config.replicas=1']);
+    expect(moveControl(three, loaded(text).play, copies, 0)).toEqual(['config.successors=2', 'config.replicas=1']);
   });
 
   it('do not stop a run whose overrides they would not fit', () => {

@@ -1,7 +1,7 @@
 /** Recordings at their very beginning, texts in quotes, and the first mistake of an exercise. */
 import { expect, test } from 'vitest';
 import { BranchRecorder } from '../../sim/recording/branch-recorder.ts';
-import { mistakeIn, tried } from '../../sim/recording/exercise-runs.ts';
+import { runAttemptToEnd, validateExercise } from '../../sim/recording/exercise-runs.ts';
 import { recordRun } from '../../sim/recording/recorder.ts';
 import { divergenceLines, Replay } from '../../sim/recording/replay.ts';
 import { recordingText } from '../../sim/recording/write.ts';
@@ -15,16 +15,16 @@ const recorded = () => recordRun(PLAN, ORIGIN, [], { event: 3, us: 0 }, 'stopped
 
 test('a recorder without an aim stays at the start', () => {
   const recorder = new BranchRecorder(PLAN, ORIGIN);
-  expect(recorder.isThere).toBe(true);
+  expect(recorder.isAtTarget).toBe(true);
   recorder.play(9);
   expect(recorder.recording('stopped').ended).toMatchObject({ event: 1, us: 0 });
 });
 
 test('a recorder takes an earlier time for its event, as long as no time has passed', () => {
   const recorder = new BranchRecorder(PLAN, ORIGIN);
-  recorder.aim([], { event: 2, us: 0 });
+  recorder.setTarget([], { event: 2, us: 0 });
   recorder.play(1);
-  expect([recorder.isThere, recorder.aim([], { event: 2, us: 0 })]).toEqual([true, true]);
+  expect([recorder.isAtTarget, recorder.setTarget([], { event: 2, us: 0 })]).toEqual([true, true]);
 });
 
 test.each([
@@ -54,7 +54,7 @@ const exercise = (lines: string, seeds: readonly number[]) => ({
 });
 
 test('a wrong first seed of an exercise stands at the start of its scenario', () => {
-  expect(mistakeIn(exercise('expect: { open: always }', [1.5, 2]), clerks)).toEqual({
+  expect(validateExercise(exercise('expect: { open: always }', [1.5, 2]), clerks)).toEqual({
     path: ['lesson', 'exercise', 'scenario'],
     what: 'seed: found 1.5, expected a whole number or a text',
     inside: { line: 1, column: 1 },
@@ -62,7 +62,7 @@ test('a wrong first seed of an exercise stands at the start of its scenario', ()
 });
 
 test('a run of an exercise with several mistakes tells the first', () => {
-  expect(tried(exercise('nodes: 0\nstrict: 0', [1]), {}, clerks).runs).toEqual([
+  expect(runAttemptToEnd(exercise('nodes: 0\nstrict: 0', [1]), {}, clerks).runs).toEqual([
     { seed: 1, passed: false, finding: 'nodes: found 0, expected a number of at least 1', messages: 0 },
   ]);
 });

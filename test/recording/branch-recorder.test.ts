@@ -15,36 +15,36 @@ const at = (event: number, cue: { inject: Action; label: string } | { remark: ty
 
 test('plays in parts, up to an event and a time after it', () => {
   const recorder = new BranchRecorder(planFrom(GOSSIP), originOf(GOSSIP));
-  expect(recorder.aim([], { event: 40, us: 0 })).toBe(true);
+  expect(recorder.setTarget([], { event: 40, us: 0 })).toBe(true);
   // The six starts at time 0 were events too.
   recorder.play(20);
-  expect([recorder.isThere, recorder.recording('stopped').ended.event]).toEqual([false, 26]);
+  expect([recorder.isAtTarget, recorder.recording('stopped').ended.event]).toEqual([false, 26]);
   recorder.play(20);
   const { event, us } = recorder.recording('stopped').ended;
-  expect([recorder.isThere, event]).toEqual([true, 40]);
+  expect([recorder.isAtTarget, event]).toEqual([true, 40]);
 
   // Time passes after the event, but not as far as the next one.
-  expect(recorder.aim([], { event: 40, us: us + 2 })).toBe(true);
-  expect(recorder.isThere).toBe(false);
+  expect(recorder.setTarget([], { event: 40, us: us + 2 })).toBe(true);
+  expect(recorder.isAtTarget).toBe(false);
   recorder.play(1);
-  expect([recorder.isThere, recorder.recording('stopped').ended.us]).toEqual([true, us + 2]);
-  expect(recorder.aim([], { event: 40, us: us + 1 })).toBe(false);
-  expect(recorder.aim([], { event: 39, us: 0 })).toBe(false);
-  expect(recorder.aim([], { event: 40, us: us + 2 })).toBe(true);
+  expect([recorder.isAtTarget, recorder.recording('stopped').ended.us]).toEqual([true, us + 2]);
+  expect(recorder.setTarget([], { event: 40, us: us + 1 })).toBe(false);
+  expect(recorder.setTarget([], { event: 39, us: 0 })).toBe(false);
+  expect(recorder.setTarget([], { event: 40, us: us + 2 })).toBe(true);
 
   // After another event, the time of an event counts again.
-  expect(recorder.aim([], { event: 41, us: 0 })).toBe(true);
+  expect(recorder.setTarget([], { event: 41, us: 0 })).toBe(true);
   recorder.play(1);
-  expect(recorder.aim([], { event: 41, us: 0 })).toBe(true);
+  expect(recorder.setTarget([], { event: 41, us: 0 })).toBe(true);
 });
 
 test('takes more cues, but no others in place of those that were played', () => {
   const recorder = new BranchRecorder(planFrom(GOSSIP), originOf(GOSSIP));
   const first = at(20, { inject: crash, label: 'crash n2' });
   const second = at(30, { remark });
-  recorder.aim([first], { event: 25, us: 0 });
+  recorder.setTarget([first], { event: 25, us: 0 });
   recorder.play(Infinity);
-  expect(recorder.aim([first, second], { event: 30, us: 0 })).toBe(true);
+  expect(recorder.setTarget([first, second], { event: 30, us: 0 })).toBe(true);
   recorder.play(Infinity);
   expect(recorder.recording('stopped').moments.map(({ kind, event }) => `${kind} ${event}`)).toEqual([
     'injection 20',
@@ -62,7 +62,7 @@ test('takes more cues, but no others in place of those that were played', () => 
     [first, { ...second, event: 29 }],
     [first, { ...second, us: 1 }],
   ];
-  expect(others.map((cues) => recorder.aim(cues, until))).toEqual([
+  expect(others.map((cues) => recorder.setTarget(cues, until))).toEqual([
     true,
     true,
     false,

@@ -5,14 +5,14 @@ import { answerCounts } from '../../session/figures.ts';
 import { Simulation } from '../../sim/index.ts';
 import { formatNumber } from '../../sim/report/format.ts';
 import { messagesReport } from '../../sim/report/messages.ts';
-import { numbersOf } from '../../sim/report/metrics.ts';
+import { collectStatistics } from '../../sim/report/metrics.ts';
 import { COURSE, fileOf, lessonNamed, recordingNamed } from './course.ts';
 import { planFrom } from './support.ts';
 
 function run(text: string, overrides: readonly string[], seed?: number) {
   const simulation = new Simulation(planFrom(text, overrides, seed?.toString()));
   simulation.runUntil(simulation.plan.durationUs);
-  const numbers = numbersOf(simulation);
+  const numbers = collectStatistics(simulation);
   const { right, wrong, unserved } = answerCounts(numbers);
   const { sent } = messagesReport(simulation);
   return {

@@ -1,11 +1,11 @@
 /** The course: its files are whole and lead to each other, and only the right repairs solve its exercises. */
 
 import { describe, expect, test } from 'vitest';
-import { givenValues, hasPassed } from '../../sim/recording/exercise.ts';
-import { tried } from '../../sim/recording/exercise-runs.ts';
-import { questionOf } from '../../sim/recording/question.ts';
+import { hasPassed, initialValues } from '../../sim/recording/exercise.ts';
+import { runAttemptToEnd } from '../../sim/recording/exercise-runs.ts';
+import { presentQuestion } from '../../sim/recording/question.ts';
 import { Replay } from '../../sim/recording/replay.ts';
-import type { Values } from '../../sim/recording/work.ts';
+import type { SettingValues } from '../../sim/recording/work.ts';
 import { eachNth } from '../long.ts';
 import { COURSE, lessonNamed, REPAIRS, recordingNamed } from './course.ts';
 import { planOfRecording } from './support.ts';
@@ -22,7 +22,7 @@ test('each lesson leads to the next, and each of the ten has one exercise', () =
 test('each stop is short and has three choices, and no letter is right too often', () => {
   const stops = lessons.flatMap((lesson) => lesson.stops);
   for (const { title, note, ask } of stops) expect(`${note} ${ask}`.split(/\s+/).length, title).toBeLessThanOrEqual(40);
-  const choices = stops.map((stop) => questionOf(stop, ['one', 'two'])?.choices ?? []);
+  const choices = stops.map((stop) => presentQuestion(stop, ['one', 'two'])?.choices ?? []);
   expect(new Set(choices.map(({ length }) => length))).toEqual(new Set([3]));
   for (const letter of 'ABC') {
     const right = choices.flat().filter((choice) => choice.letter === letter && choice.mark === 'right');
@@ -44,10 +44,10 @@ describe.each(eachNth(4, COURSE))('%s', (name) => {
   if (exercise === null) return;
   test('has an exercise that fails as given and with wrong repairs, and passes with the right ones', () => {
     const { right, wrong } = REPAIRS[details.number ?? 0];
-    const passes = (change: Values) => {
+    const passes = (change: SettingValues) => {
       for (const [key, value] of Object.entries(change))
         expect(exercise.change.find((setting) => setting.key === key)?.values).toContain(value);
-      const result = tried(exercise, { ...givenValues(exercise), ...change }, plan.system);
+      const result = runAttemptToEnd(exercise, { ...initialValues(exercise), ...change }, plan.system);
       // A scenario that is refused would fail too, but for the wrong reason.
       if (details.number !== 1) expect(result.runs[0].messages).toBeGreaterThan(0);
       return hasPassed(result);

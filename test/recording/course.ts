@@ -1,8 +1,8 @@
 /** The lessons of the course, and what repairs each exercise. */
 import { readdirSync, readFileSync } from 'node:fs';
-import { type Lesson, lessonOf } from '../../sim/recording/lesson.ts';
+import { createLesson, type Lesson } from '../../sim/recording/lesson.ts';
 import { readRecording } from '../../sim/recording/read.ts';
-import type { Values } from '../../sim/recording/work.ts';
+import type { SettingValues } from '../../sim/recording/work.ts';
 
 /** The names of its files, in order. */
 export const COURSE = readdirSync('scenarios/lessons')
@@ -12,13 +12,14 @@ export const COURSE = readdirSync('scenarios/lessons')
 
 export const fileOf = (name: string) => `scenarios/lessons/${name}.recording`;
 export const recordingNamed = (name: string) => readRecording(readFileSync(fileOf(name)), name);
-export const lessonNamed = (name: string): Lesson => lessonOf(recordingNamed(name), name);
+export const lessonNamed = (name: string): Lesson => createLesson(recordingNamed(name), name);
 
-const on = (...traits: readonly string[]): Values => Object.fromEntries(traits.map((name) => [`traits.${name}`, true]));
+const on = (...traits: readonly string[]): SettingValues =>
+  Object.fromEntries(traits.map((name) => [`traits.${name}`, true]));
 const each = (key: string, ...values: readonly (string | number)[]) => values.map((value) => ({ [key]: value }));
 
 /** By the number of the lesson: changes that solve its exercise, and changes that do not. */
-export const REPAIRS: Readonly<Record<number, { right: readonly Values[]; wrong: readonly Values[] }>> = {
+export const REPAIRS: Readonly<Record<number, { right: readonly SettingValues[]; wrong: readonly SettingValues[] }>> = {
   1: { right: each('script.lookup.node', 45), wrong: each('script.lookup.node', 11, 20, 28, 37, 52, 60) },
   2: { right: each('config.stabilize', '1s', '500ms'), wrong: each('config.stabilize', '2s', '10s', '20s') },
   3: { right: each('config.replicas', 3), wrong: [...each('config.replicas', 2), ...each('config.successors', 5)] },

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { digestStatus, withDigest, withoutDigest } from '../../sim/recording/digest.ts';
-import { mistakeText, placeIn } from '../../sim/recording/place.ts';
+import { formatRecordingProblem, locatePath } from '../../sim/recording/place.ts';
 import { RecordingError, readRecording } from '../../sim/recording/read.ts';
 import type { Recording } from '../../sim/recording/recording.ts';
 import { recordingText } from '../../sim/recording/write.ts';
@@ -48,7 +48,7 @@ function flawOf(text: string | Uint8Array, draft = false): string {
     return 'right';
   } catch (error) {
     if (!(error instanceof RecordingError)) throw error;
-    return `${error.flaw} ${error.message}`;
+    return `${error.kind} ${error.message}`;
   }
 }
 
@@ -262,9 +262,13 @@ describe('the place of a mistake', () => {
   const TEXT = '# A comment\na:\n  b: [ 1, 2 ]\n  block: |\n\n      first\n  line: text\n  last: |\n';
 
   test('is that of its value, of its key, or of the nearest value around it', () => {
-    const places = [placeIn(TEXT, ['a', 'b', 1]), placeIn(TEXT, ['a'], 'line'), placeIn(TEXT, ['a', 'b', 2, 'c'])];
+    const places = [
+      locatePath(TEXT, ['a', 'b', 1]),
+      locatePath(TEXT, ['a'], 'line'),
+      locatePath(TEXT, ['a', 'b', 2, 'c']),
+    ];
     expect(
-      [...places, placeIn(TEXT, ['z']), placeIn('', ['z'])].map(({ line, column }) => `${line}:${column}`),
+      [...places, locatePath(TEXT, ['z']), locatePath('', ['z'])].map(({ line, column }) => `${line}:${column}`),
     ).toEqual(['3:11', '7:3', '3:6', '2:1', '1:1']);
   });
 
@@ -274,6 +278,8 @@ describe('the place of a mistake', () => {
     ['line', { line: 2, column: 3 }, 'f:7:9: a.line: wrong'],
     ['last', { line: 1, column: 1 }, 'f:9:1: a.last: wrong'],
   ])('may be within a block: %s, %j', (key, inside, expected) => {
-    expect(mistakeText('f', TEXT, { path: ['a', key], what: 'wrong', ...(inside && { inside }) })).toBe(expected);
+    expect(formatRecordingProblem('f', TEXT, { path: ['a', key], what: 'wrong', ...(inside && { inside }) })).toBe(
+      expected,
+    );
   });
 });

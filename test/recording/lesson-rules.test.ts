@@ -2,20 +2,20 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { keepWork, keptWork } from '../../cli/replay/progress.ts';
+import { loadProgress, saveProgress } from '../../cli/replay/progress.ts';
 import { systems } from '../../protocols/registry.ts';
 import {
-  exerciseOf,
+  currentExercise,
+  initialLessonState,
   type LessonAction,
   type LessonState,
   lessonPanel,
   lessonReducer,
-  onwardOf,
-  paragraphsOf,
-  startOf,
-  whyNot,
+  nextActionFor,
+  refusalReason,
+  splitParagraphs,
 } from '../../sim/recording/lesson.ts';
-import { NO_WORK, workIn } from '../../sim/recording/work.ts';
+import { NO_PROGRESS, parseProgress } from '../../sim/recording/work.ts';
 import { sim, temporaryFolder } from '../cli/fake-shell.ts';
 import { lessonNamed } from './course.ts';
 
@@ -27,7 +27,7 @@ const NEXT = { kind: 'next' } as const;
 const folder = temporaryFolder();
 
 describe('a question', () => {
-  const asked = moved(startOf(lesson), { kind: 'goTo', stop: 1 });
+  const asked = moved(initialLessonState(lesson), { kind: 'goTo', stop: 1 });
   const question = (state: LessonState) => lessonPanel(lesson, state).question;
   const marks = (state: LessonState) => question(state)?.choices.map(({ text, mark }) => `${text} ${mark}`);
 
@@ -52,16 +52,16 @@ describe('a question', () => {
     const wrong = moved(asked, choose('26'), choose('34'));
     expect(question(wrong)?.feedback).toMatchObject({ kind: 'shown', answer: '42' });
     expect(marks(wrong)).toEqual(['26 wrong', '34 wrong', '42 right']);
-    expect(onwardOf(lesson, wrong)).toBe('next stop');
+    expect(nextActionFor(lesson, wrong)).toBe('next stop');
   });
 
   test('stands below a note, whose empty lines divide paragraphs', () => {
-    expect(paragraphsOf('a\n b\n\n\nc ')).toEqual(['a b', 'c']);
+    expect(splitParagraphs('a\n b\n\n\nc ')).toEqual(['a b', 'c']);
   });
 });
 
 describe('an exercise', () => {
-  const start = moved(startOf(lesson), { kind: 'goTo', stop: lesson.stops.length });
+  const start = moved(initialLessonState(lesson), { kind: 'goTo', stop: lesson.stops.length });
   const tried = (...passed: readonly boolean[]): LessonAction => ({
     kind: 'tried',
     result: {
@@ -73,17 +73,17 @@ describe('an exercise', () => {
 
   test('takes only its keys and values, and not too many of them', () => {
     expect(moved(start, set('replicas', 9), set('idBits', 3))).toBe(start);
-    expect(whyNot(lesson, moved(start, set('replicas', 3)), NEXT)).toBeNull();
-    expect(whyNot(lesson, moved(start, set('replicas', 3), set('successors', 4)), NEXT)).toBe(
+    expect(refusalReason(lesson, moved(start, set('replicas', 3)), NEXT)).toBeNull();
+    expect(refusalReason(lesson, moved(start, set('replicas', 3), set('successors', 4)), NEXT)).toBe(
       'Change at most 1 setting.',
     );
   });
 
   test('needs all seeds, and gives its hint after three tries', () => {
     const luck = tried(true, false);
-    expect(exerciseOf(lesson, moved(start, luck, luck))).toMatchObject({ hint: null, solved: null });
-    expect(exerciseOf(lesson, moved(start, luck, luck, luck))?.hint).toBe(lesson.exercise?.hint);
-    expect(onwardOf(lesson, moved(start, luck))).toBe('a try');
+    expect(currentExercise(lesson, moved(start, luck, luck))).toMatchObject({ hint: null, solved: null });
+    expect(currentExercise(lesson, moved(start, luck, luck, luck))?.hint).toBe(lesson.exercise?.hint);
+    expect(nextActionFor(lesson, moved(start, luck))).toBe('a try');
     expect(moved(start, tried(true, true), NEXT).leaves).toBe(1);
   });
 
@@ -91,16 +91,17 @@ describe('an exercise', () => {
     expect(moved(start, tried(true)).work.isDone).toBe(false);
     const answer = (state: LessonState) =>
       moved(state, ...(lessonPanel(lesson, state).question?.choices ?? []).map(({ text }) => choose(text)), NEXT);
-    const begun = answer(startOf(lesson));
-    expect(startOf(lesson, begun.work).stop).toBe(1);
-    const done = moved(lesson.stops.reduce(answer, startOf(lesson)), tried(true));
-    expect(moved(done, { kind: 'again' })).toEqual(startOf(lesson));
+    const begun = answer(initialLessonState(lesson));
+    expect(initialLessonState(lesson, begun.work).stop).toBe(1);
+    const done = moved(lesson.stops.reduce(answer, initialLessonState(lesson)), tried(true));
+    expect(moved(done, { kind: 'again' })).toEqual(initialLessonState(lesson));
 
     const env = { XDG_STATE_HOME: folder, INIT_CWD: process.cwd() };
-    keepWork(lesson, done.work, { env, err: { write: expect.unreachable, isTerminal: false, columns: 80 } });
-    expect(keptWork(lesson, env)).toEqual({ ...done.work, isDone: true });
+    saveProgress(lesson, done.work, { env, err: { write: expect.unreachable, isTerminal: false, columns: 80 } });
+    expect(loadProgress(lesson, env)).toEqual({ ...done.work, isDone: true });
     expect((await sim(['list'], { systems, env })).out.match(/\S+ ✓/g)).toEqual(['03-two-neighbours-crash ✓']);
-    for (const kept of [null, 'text', { [lesson.id]: { answers: 3 } }]) expect(workIn(kept, lesson.id)).toBe(NO_WORK);
+    for (const kept of [null, 'text', { [lesson.id]: { answers: 3 } }])
+      expect(parseProgress(kept, lesson.id)).toBe(NO_PROGRESS);
   });
 });
 

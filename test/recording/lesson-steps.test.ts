@@ -1,18 +1,18 @@
 /** The way of a reader through small lessons of each shape. */
 import { describe, expect, test } from 'vitest';
-import { courseOf } from '../../sim/recording/course.ts';
+import { arrangeCourse } from '../../sim/recording/course.ts';
 import {
-  actionOfLetter,
-  exerciseOf,
+  actionForLetter,
+  currentExercise,
   hiddenAt,
+  initialLessonState,
   type Lesson,
   type LessonAction,
   lessonPanel,
   lessonReducer,
-  onwardOf,
-  paragraphsOf,
-  startOf,
-  whyNot,
+  nextActionFor,
+  refusalReason,
+  splitParagraphs,
 } from '../../sim/recording/lesson.ts';
 import {
   feedbackLines,
@@ -21,8 +21,8 @@ import {
   settingLines,
   taskLines,
 } from '../../sim/recording/lesson-lines.ts';
-import { questionOf } from '../../sim/recording/question.ts';
-import { NO_WORK, type Work, workIn } from '../../sim/recording/work.ts';
+import { presentQuestion } from '../../sim/recording/question.ts';
+import { NO_PROGRESS, parseProgress, type StudentProgress } from '../../sim/recording/work.ts';
 import { EXERCISE, LIST, lessonWith, NOTE, PEERS, THINK, TWO, tryWith } from './small-lessons.ts';
 
 const NEXT = { kind: 'next' } as const;
@@ -35,7 +35,7 @@ const tried = (...passed: readonly boolean[]) => ({ kind: 'tried', result: tryWi
 const LINK = 'next: { name: other, title: Other }';
 
 const stateAfter = (lesson: Lesson, ...actions: readonly LessonAction[]) =>
-  actions.reduce((state, action) => lessonReducer(lesson, state, action), startOf(lesson));
+  actions.reduce((state, action) => lessonReducer(lesson, state, action), initialLessonState(lesson));
 
 describe('`next`', () => {
   /** What it does five times in a row, with how often the reader has left. */
@@ -44,7 +44,7 @@ describe('`next`', () => {
     return [0, 1, 2, 3].map((count) => {
       const state = stateAfter(lesson, ...new Array(count).fill(NEXT));
       const place = state.isOver ? `after ${state.stop}` : state.stop;
-      return `${place}${state.work.isDone ? ' done' : ''}, left ${state.leaves}: ${onwardOf(lesson, state)}`;
+      return `${place}${state.work.isDone ? ' done' : ''}, left ${state.leaves}: ${nextActionFor(lesson, state)}`;
     });
   }
 
@@ -63,8 +63,8 @@ describe('`next`', () => {
 
   test('leads from the solved exercise of a part to the next lesson, until a value changes', () => {
     const lesson = lessonWith([NOTE], `{ part: 2, ${LINK}, ${EXERCISE} }`);
-    expect(onwardOf(lesson, stateAfter(lesson, NEXT, tried(true, true)))).toBe('next lesson');
-    expect(onwardOf(lesson, stateAfter(lesson, NEXT, tried(true, true), set('on', true)))).toBe('a try');
+    expect(nextActionFor(lesson, stateAfter(lesson, NEXT, tried(true, true)))).toBe('next lesson');
+    expect(nextActionFor(lesson, stateAfter(lesson, NEXT, tried(true, true), set('on', true)))).toBe('a try');
   });
 
   test('changes nothing at an exercise that needs a try', () => {
@@ -93,21 +93,21 @@ describe('an action is refused', () => {
     [full, [goTo(2), set('size', 1)], NEXT, null],
     [full, [goTo(2), set('size', 1), set('on', true)], NEXT, 'Change at most 1 setting.'],
   ])('with a reason, or not: %#', (lesson, before, action, why) => {
-    expect(whyNot(lesson, stateAfter(lesson, ...before), action)).toBe(why);
+    expect(refusalReason(lesson, stateAfter(lesson, ...before), action)).toBe(why);
   });
 
   test('silently, if it is an answer or a value that is not offered', () => {
     const over = stateAfter(full, goTo(2));
     for (const action of [choose('red'), set('size', 4), set('other', 1)])
       expect(lessonReducer(full, over, action)).toBe(over);
-    expect(stateAfter(plain, choose('red'), set('size', 1))).toEqual(startOf(plain));
+    expect(stateAfter(plain, choose('red'), set('size', 1))).toEqual(initialLessonState(plain));
   });
 });
 
 describe('a lesson', () => {
   const lesson = lessonWith([LIST, PEERS, TWO], `{ ${EXERCISE} }`);
-  const start = (work: Partial<Work>, of = lesson) => {
-    const { stop, isOver } = startOf(of, { ...NO_WORK, ...work });
+  const start = (work: Partial<StudentProgress>, of = lesson) => {
+    const { stop, isOver } = initialLessonState(of, { ...NO_PROGRESS, ...work });
     return [stop, isOver];
   };
   const ALL = { 0: ['red'], 1: ['b'], 2: ['n'] };
@@ -123,7 +123,7 @@ describe('a lesson', () => {
 
   test('opens with the values of the last try', () => {
     const tries = [tryWith({ size: 1 }, false), tryWith({ size: 3 }, false)];
-    expect(startOf(lesson, { ...NO_WORK, tries }).values).toEqual({ size: 3, on: false });
+    expect(initialLessonState(lesson, { ...NO_PROGRESS, tries }).values).toEqual({ size: 3, on: false });
   });
 
   test('goes back from the exercise to the last stop, and then stop by stop', () => {
@@ -142,12 +142,15 @@ describe('a lesson', () => {
 
   test('begins again without the work, and without opening the next one', () => {
     const linked = lessonWith([TWO], `{ ${LINK} }`);
-    expect(stateAfter(linked, choose('y'), NEXT, NEXT, { kind: 'again' })).toEqual({ ...startOf(linked), leaves: 1 });
+    expect(stateAfter(linked, choose('y'), NEXT, NEXT, { kind: 'again' })).toEqual({
+      ...initialLessonState(linked),
+      leaves: 1,
+    });
   });
 
   test('has letters for choices, and at the exercise for the next value of a setting', () => {
     const letters = (of: Lesson, ...actions: readonly LessonAction[]) =>
-      ['a', 'B', 'e'].map((key) => actionOfLetter(of, stateAfter(of, ...actions), key));
+      ['a', 'B', 'e'].map((key) => actionForLetter(of, stateAfter(of, ...actions), key));
     expect(letters(lesson, goTo(1))).toEqual([choose('a'), choose('b'), null]);
     expect(letters(lesson, goTo(3))).toEqual([set('size', 3), set('on', true), null]);
     expect(letters(lesson, goTo(3), set('size', 3))[0]).toEqual(set('size', 1));
@@ -172,13 +175,13 @@ describe('a lesson', () => {
 
   test('shows a stop with its place and its paragraphs', () => {
     const noted = lessonWith(['{ bookmark: Here, event: 3, us: 1500000, note: "a\\nb\\n \\nc" }']);
-    expect(lessonPanel(noted, startOf(noted))).toEqual({
+    expect(lessonPanel(noted, initialLessonState(noted))).toEqual({
       title: 'Here',
       place: '00:00:01.500000, after event 3',
       paragraphs: ['a b', 'c'],
       question: null,
     });
-    expect(paragraphsOf('')).toEqual([]);
+    expect(splitParagraphs('')).toEqual([]);
   });
 });
 
@@ -195,9 +198,9 @@ test('the picture hides parts until the answer, and longer what the next stop hi
 describe('a question as lines', () => {
   const [list, peers, two, think] = lessonWith([LIST, PEERS, TWO, THINK]).stops;
   function lines(stop: typeof list, ...chosen: readonly string[]): readonly string[] {
-    const question = questionOf(stop, chosen)!;
+    const question = presentQuestion(stop, chosen)!;
     return [...questionLines(question), ...feedbackLines(question)].map(
-      ({ mark = '', text, tone }) => `${mark}${text} (${tone})`,
+      ({ prefix: mark = '', text, tone }) => `${mark}${text} (${tone})`,
     );
   }
 
@@ -223,18 +226,24 @@ describe('a question as lines', () => {
   });
 
   test('names the process of a choice that is one', () => {
-    const named = questionOf(list, [])?.choices.map(({ text, peer }) => [text, peer]);
+    const named = presentQuestion(list, [])?.choices.map(({ text, peer }) => [text, peer]);
     expect(Object.fromEntries(named ?? [])).toEqual({ red: null, green: null, n1: 'n1' });
   });
 
   test('without choices is never open', () => {
-    expect(questionOf(think, [])).toEqual({ text: 'Why?', choices: [], isOpen: false, waits: false, feedback: null });
+    expect(presentQuestion(think, [])).toEqual({
+      text: 'Why?',
+      choices: [],
+      isOpen: false,
+      waits: false,
+      feedback: null,
+    });
   });
 });
 
 describe('an exercise as lines', () => {
   const lesson = lessonWith([NOTE], `{ ${EXERCISE} }`);
-  const panel = (...actions: readonly LessonAction[]) => exerciseOf(lesson, stateAfter(lesson, NEXT, ...actions))!;
+  const panel = (...actions: readonly LessonAction[]) => currentExercise(lesson, stateAfter(lesson, NEXT, ...actions))!;
   const failed = tried(true, false);
 
   test('has its task, its goal and its settings', () => {
@@ -278,7 +287,7 @@ test('a course has its lessons and their parts in order, and the others that non
     'no part': { number: 3 },
     'part one too': { number: 3, part: 1 },
   };
-  const { course, extras } = courseOf(Object.entries(all).map(([name, details]) => ({ name, details })));
+  const { course, extras } = arrangeCourse(Object.entries(all).map(([name, details]) => ({ name, details })));
   expect([...course, extras].map((lessons) => lessons.map(({ name }) => name))).toEqual([
     ['first', 'second', 'third'],
     ['part one', 'no part', 'part one too'],
@@ -289,7 +298,7 @@ test('a course has its lessons and their parts in order, and the others that non
 
 test('work that a device has kept counts only if it is complete', () => {
   const work = { answers: { 0: ['a'] }, tries: [tryWith(GIVEN, true)], isDone: true };
-  expect(workIn({ id: work, other: 5 }, 'id')).toEqual(work);
+  expect(parseProgress({ id: work, other: 5 }, 'id')).toEqual(work);
   for (const kept of [null, { other: work }, { id: { ...work, tries: [tryWith(GIVEN)] } }])
-    expect(workIn(kept, 'id')).toBe(NO_WORK);
+    expect(parseProgress(kept, 'id')).toBe(NO_PROGRESS);
 });

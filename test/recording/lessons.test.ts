@@ -4,11 +4,11 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { playLesson } from '../../cli/replay/lesson.ts';
 import { systems } from '../../protocols/registry.ts';
-import { lessonOf } from '../../sim/recording/lesson.ts';
-import { listOf } from '../../sim/recording/question.ts';
+import { createLesson } from '../../sim/recording/lesson.ts';
+import { listChoices } from '../../sim/recording/question.ts';
 import { readRecording } from '../../sim/recording/read.ts';
 import { bookmarksOf } from '../../sim/recording/recording.ts';
-import { headOf } from '../../sim/scenario/head.ts';
+import { parseHeader } from '../../sim/scenario/head.ts';
 import { sim, temporaryFolder } from '../cli/fake-shell.ts';
 import { COURSE } from './course.ts';
 import { planOfRecording } from './support.ts';
@@ -34,13 +34,13 @@ function reader(answers: readonly (string | null)[] = []) {
 
 async function played(file: string, answers: readonly (string | null)[] = []) {
   const recording = recordingOf(file);
-  const { shows } = headOf(recording.scenario.text);
+  const { shows } = parseHeader(recording.scenario.text);
   const text: string[] = [];
   const plain = (each: string) => each;
   const palette = { heading: plain, good: plain, bad: plain, warning: plain, dim: plain };
   const keys = reader(answers);
   const page = { write: (each: string) => void text.push(each), palette, width: 80 };
-  const taught = { lesson: lessonOf(recording, shows ?? file), recording, plan: planOfRecording(recording) };
+  const taught = { lesson: createLesson(recording, shows ?? file), recording, plan: planOfRecording(recording) };
   const { replay } = await playLesson(taught, keys, page);
   return { replay, text: text.join(''), prompts: keys.prompts };
 }
@@ -78,7 +78,7 @@ describe('the lessons', () => {
     expect(prompts.length).toBe(stops.length);
     // The process that a stop looks at is shown.
     for (const { choices } of stops)
-      for (const { peer = '' } of listOf(choices)) expect(replay.simulation.world.named(peer)).toBeDefined();
+      for (const { peer = '' } of listChoices(choices)) expect(replay.simulation.world.named(peer)).toBeDefined();
     for (const { look } of stops)
       if (look !== null) expect(text).toMatch(new RegExp(`^ {2}${look}( \\(\\w+\\))?: \\{`, 'm'));
   });

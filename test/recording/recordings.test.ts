@@ -7,7 +7,7 @@ import { type Action, Simulation } from '../../sim/index.ts';
 import { withDigest, withoutDigest } from '../../sim/recording/digest.ts';
 import { RecordingError, readRecording } from '../../sim/recording/read.ts';
 import { Recorder, recordRun } from '../../sim/recording/recorder.ts';
-import { bookmarksOf, injectionsOf, type RecordedMoment, type Recording } from '../../sim/recording/recording.ts';
+import { bookmarksOf, injectionsOf, type RecordedEntry, type Recording } from '../../sim/recording/recording.ts';
 import { Replay } from '../../sim/recording/replay.ts';
 import { recordingText } from '../../sim/recording/write.ts';
 import { loadScenario } from '../../sim/scenario/load.ts';
@@ -185,7 +185,7 @@ describe('a difference', () => {
 
   test('in what was injected shows at that moment', () => {
     const moments = recording.moments.map(
-      (moment): RecordedMoment =>
+      (moment): RecordedEntry =>
         moment.kind === 'injection' && moment.label === 'crash n4' ? { ...moment, action: crash('n5') } : moment,
     );
     const { divergence } = replayed({ ...recording, moments });
@@ -222,7 +222,7 @@ describe('an invalid recording', () => {
     } catch (error) {
       if (!(error instanceof RecordingError)) throw error;
       expect(error.message).toMatch(/^a\.recording(:\d+:\d+)?: .{20,}/);
-      return error.flaw;
+      return error.kind;
     }
   };
 

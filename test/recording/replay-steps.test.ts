@@ -3,10 +3,10 @@ import { describe, expect, test } from 'vitest';
 import { type Action, Simulation } from '../../sim/index.ts';
 import { BranchRecorder } from '../../sim/recording/branch-recorder.ts';
 import { Highlights } from '../../sim/recording/highlights.ts';
-import { BY_TIME, type Cue, mayPass, Recorder, recordAgain, recordRun } from '../../sim/recording/recorder.ts';
+import { BY_TIME, type Cue, canAdvanceTo, Recorder, recordAgain, recordRun } from '../../sim/recording/recorder.ts';
 import type { Recording } from '../../sim/recording/recording.ts';
 import { divergenceLines, Replay } from '../../sim/recording/replay.ts';
-import { TrailRecorder } from '../../sim/recording/trail.ts';
+import { ChecksumRecorder } from '../../sim/recording/trail.ts';
 import { StepRecorder } from '../../sim/steps/recorder.ts';
 import { textContextOf } from '../../sim/steps/words.ts';
 import { ask, clerksPlan, does, script } from '../report/clerks.ts';
@@ -46,7 +46,7 @@ describe('a recorder', () => {
     const simulation = new Simulation(PLAN);
     simulation.runUntil(SECOND);
     const times = [SECOND, SECOND + 1, 2 * SECOND - 1, 2 * SECOND];
-    expect(times.map((us) => mayPass(simulation, us))).toEqual([false, true, true, false]);
+    expect(times.map((us) => canAdvanceTo(simulation, us))).toEqual([false, true, true, false]);
   });
 
   test('keeps all texts of a bookmark, and has defaults for them', () => {
@@ -84,18 +84,18 @@ describe('a recorder', () => {
 
   test('that follows a user refuses an event that the run does not have', () => {
     const recorder = new BranchRecorder(PLAN, ORIGIN);
-    recorder.aim([], { event: 11, us: 0 });
+    recorder.setTarget([], { event: 11, us: 0 });
     expect(() => recorder.play(99)).toThrow('the run has no event 11');
   });
 
   test('that follows a user counts the events on both sides of a cue, and lets no time pass before its event', () => {
     const recorder = new BranchRecorder(PLAN, ORIGIN);
     const cues = [mark(4)];
-    recorder.aim(cues, { event: 9, us: 3.5 * SECOND });
+    recorder.setTarget(cues, { event: 9, us: 3.5 * SECOND });
     recorder.play(3);
     expect(spots(recorder.recording('stopped'))).toEqual(['4 at 2', '5 at 3']);
-    expect(recorder.aim([{ event: 4, us: 0, inject: CRASH, label: '' }], { event: 9, us: 0 })).toBe(false);
-    expect(recorder.aim([...cues, mark(4)], { event: 9, us: 0 })).toBe(false);
+    expect(recorder.setTarget([{ event: 4, us: 0, inject: CRASH, label: '' }], { event: 9, us: 0 })).toBe(false);
+    expect(recorder.setTarget([...cues, mark(4)], { event: 9, us: 0 })).toBe(false);
   });
 });
 
@@ -121,10 +121,10 @@ describe('a run that is recorded again', () => {
 });
 
 test('a trail keeps every second check when it is full', () => {
-  const recorder = new TrailRecorder(4);
+  const recorder = new ChecksumRecorder(4);
   const trails = each(9, (events) => {
-    recorder.show({ events, fingerprint: `ffff00${events}` });
-    return `${recorder.trail.every}: ${recorder.trail.checks.join(' ')}`;
+    recorder.update({ events, fingerprint: `ffff00${events}` });
+    return `${recorder.checksums.every}: ${recorder.checksums.checks.join(' ')}`;
   });
   expect(trails).toEqual([
     ...['1: 001', '1: 001 002', '1: 001 002 003'],

@@ -1,10 +1,22 @@
 /** What a student hands in, how it is marked, and how the runs of an exercise are judged. */
 import { describe, expect, test } from 'vitest';
-import { type FullExercise, goalOf, mistakeIn, tried, tryOut } from '../../sim/recording/exercise-runs.ts';
-import { differencesOf, isAllowed, markedAnswers } from '../../sim/recording/marks.ts';
+import {
+  describeGoal,
+  type FullExercise,
+  runAttempt,
+  runAttemptToEnd,
+  validateExercise,
+} from '../../sim/recording/exercise-runs.ts';
+import { areValuesAllowed, compareLessons, gradeAnswers } from '../../sim/recording/marks.ts';
 import type { Recording } from '../../sim/recording/recording.ts';
-import { branchOf, hasTasks, ownMoments, withSheet, workOn } from '../../sim/recording/sheet.ts';
-import { NO_WORK } from '../../sim/recording/work.ts';
+import {
+  hasTasks,
+  openingProgress,
+  studentEntries,
+  submittedBranch,
+  withSubmission,
+} from '../../sim/recording/sheet.ts';
+import { NO_PROGRESS } from '../../sim/recording/work.ts';
 import { ask, clerks, does, script } from '../report/clerks.ts';
 import { draftOf, EXERCISE, LIST, lessonWith, NOTE, PEERS, THINK, TWO } from './small-lessons.ts';
 
@@ -20,7 +32,7 @@ describe('marks', () => {
     [['z', 'b'], 'none', []],
   ])('the answers %j are marked as %s', (given, mark, chosen) => {
     const lesson = lessonWith([NOTE, THINK, PEERS, PEERS.replace('ask: Who?,', ''), TWO]);
-    expect(markedAnswers(lesson, { ...NO_WORK, answers: { 2: given } })).toEqual([
+    expect(gradeAnswers(lesson, { ...NO_PROGRESS, answers: { 2: given } })).toEqual([
       { stop: 2, mark, chosen },
       { stop: 4, mark: 'none', chosen: [] },
     ]);
@@ -33,7 +45,7 @@ describe('marks', () => {
     [{ size: 2 }, false],
     [{ size: 2, on: false, other: 1 }, false],
   ])('the values %j are allowed: %s', (values, expected) => {
-    expect(isAllowed(lessonWith([NOTE], `{ ${EXERCISE} }`).exercise!, values)).toBe(expected);
+    expect(areValuesAllowed(lessonWith([NOTE], `{ ${EXERCISE} }`).exercise!, values)).toBe(expected);
   });
 
   test.each([
@@ -50,7 +62,7 @@ describe('marks', () => {
     ['Too cold.', 'No.', []],
   ])('a copy of the lesson with change %# differs in some parts', (from, to, parts) => {
     const copy = lessonWith([LIST.replace(from, to), PEERS.replace(from, to)], `{ ${EXERCISE.replace(from, to)} }`);
-    expect(differencesOf(lessonWith([LIST, PEERS], `{ ${EXERCISE} }`), copy)).toEqual(parts);
+    expect(compareLessons(lessonWith([LIST, PEERS], `{ ${EXERCISE} }`), copy)).toEqual(parts);
   });
 });
 
@@ -66,9 +78,9 @@ describe('a sheet', () => {
     trail: { every: 4, checks: ['abc'] },
   };
   const cover = { name: 'Ana', notes: 'Hard.', challenge: 'One' };
-  const work = { ...NO_WORK, isDone: true };
+  const work = { ...NO_PROGRESS, isDone: true };
   const branch = { ended: changed.ended, moments: changed.moments.toSpliced(1, 1), trail: changed.trail };
-  const sheet = withSheet(lesson, changed, cover, work);
+  const sheet = withSubmission(lesson, changed, cover, work);
 
   test('has tasks if there are choices or an exercise', () => {
     const exercise = draftOf(`lesson: { ${EXERCISE} }\nmoments: []`);
@@ -77,34 +89,38 @@ describe('a sheet', () => {
 
   test('without tasks is the run of the student, with a cover', () => {
     const plain = recording(NOTE);
-    expect(withSheet(plain, null, cover, work)).toEqual({ ...plain, sheet: cover });
-    expect(withSheet(plain, changed, cover, work)).toEqual({ ...changed, sheet: cover });
-    expect(ownMoments(plain)).toEqual(plain.moments);
+    expect(withSubmission(plain, null, cover, work)).toEqual({ ...plain, sheet: cover });
+    expect(withSubmission(plain, changed, cover, work)).toEqual({ ...changed, sheet: cover });
+    expect(studentEntries(plain)).toEqual(plain.moments);
   });
 
   test('of a lesson keeps the run of the lesson, and has the branch without the stops', () => {
     expect(sheet).toEqual({ ...lesson, sheet: { ...cover, work, branch } });
-    expect(withSheet(lesson, null, cover, work).sheet).toStrictEqual({ ...cover, work });
+    expect(withSubmission(lesson, null, cover, work).sheet).toStrictEqual({ ...cover, work });
   });
 
   test('keeps its branch when it is handed in again', () => {
-    expect(withSheet(sheet, null, cover, NO_WORK).sheet?.branch).toEqual(branch);
+    expect(withSubmission(sheet, null, cover, NO_PROGRESS).sheet?.branch).toEqual(branch);
   });
 
   test('gives its branch as a recording that is no lesson', () => {
     const { lesson: _, ...rest } = lesson;
-    expect(branchOf(sheet)).toEqual({ ...rest, ...branch, sheet: { name: 'Ana', notes: 'Hard.' } });
-    expect([branchOf(lesson), branchOf({ ...lesson, sheet: cover })]).toEqual([null, null]);
+    expect(submittedBranch(sheet)).toEqual({ ...rest, ...branch, sheet: { name: 'Ana', notes: 'Hard.' } });
+    expect([submittedBranch(lesson), submittedBranch({ ...lesson, sheet: cover })]).toEqual([null, null]);
   });
 
   test('tells the changes of the student from those of the teacher', () => {
-    expect(ownMoments(sheet)).toEqual(changed.moments.slice(2));
-    expect(ownMoments(lesson)).toEqual([]);
+    expect(studentEntries(sheet)).toEqual(changed.moments.slice(2));
+    expect(studentEntries(lesson)).toEqual([]);
   });
 
   test('shows the work of the student, never that of the reader', () => {
-    const own = { ...NO_WORK, answers: { 1: ['b'] } };
-    expect([lesson, sheet, { ...lesson, sheet: cover }].map((each) => workOn(each, own))).toEqual([own, work, NO_WORK]);
+    const own = { ...NO_PROGRESS, answers: { 1: ['b'] } };
+    expect([lesson, sheet, { ...lesson, sheet: cover }].map((each) => openingProgress(each, own))).toEqual([
+      own,
+      work,
+      NO_PROGRESS,
+    ]);
   });
 });
 
@@ -135,34 +151,37 @@ describe('the runs of an exercise', () => {
     ['fail if the system refuses to start', GOAL, { 'config.refuses': true }, false, 'the clerks stay at home', 0],
     ['fail if they break down', script(CALL, does('2s', 'faint')), {}, false, expect.stringContaining('faints'), 2],
   ])('%s', (_, lines, values, passed, finding, messages) => {
-    expect(tried(exercise(lines), values, clerks)).toEqual({ values, runs: [{ seed: 4, passed, finding, messages }] });
+    expect(runAttemptToEnd(exercise(lines), values, clerks)).toEqual({
+      values,
+      runs: [{ seed: 4, passed, finding, messages }],
+    });
   });
 
   test('pause after each 2,000 events, and after each run', () => {
     // Each question is two events.
     const busy = exercise('workload: { ask: { every: 8ms, takes: 1ms } }', { seeds: [1, 2] });
-    expect([...tryOut(busy, {}, clerks)]).toEqual([0, 1, 1, 2]);
+    expect([...runAttempt(busy, {}, clerks)]).toEqual([0, 1, 1, 2]);
   });
 
   test('have a goal in words, unless the scenario is wrong', () => {
-    expect(goalOf(exercise(GOAL), clerks)).toEqual(['asks: exactly 1', 'open: always']);
-    expect(goalOf(exercise(`${GOAL}check: 0`), clerks)).toEqual([]);
+    expect(describeGoal(exercise(GOAL), clerks)).toEqual(['asks: exactly 1', 'open: always']);
+    expect(describeGoal(exercise(`${GOAL}check: 0`), clerks)).toEqual([]);
   });
 
   test('have a mistake in the scenario, in a key, in a value, or in the missing goal', () => {
     const at = (...path: readonly PropertyKey[]) => ['lesson', 'exercise', ...path];
     const withSetting = (key: string, ...values: readonly number[]) =>
-      mistakeIn(exercise(GOAL, { change: [...exercise('').change, { key, values }] }), clerks);
+      validateExercise(exercise(GOAL, { change: [...exercise('').change, { key, values }] }), clerks);
     const what = 'found 0, expected a number of at least 1';
-    expect(mistakeIn(exercise(GOAL), clerks)).toBeNull();
-    expect(mistakeIn(exercise('nodes: 0'), clerks)).toEqual({
+    expect(validateExercise(exercise(GOAL), clerks)).toBeNull();
+    expect(validateExercise(exercise('nodes: 0'), clerks)).toEqual({
       path: at('scenario'),
       what: `nodes: ${what}`,
       inside: { line: 3, column: 8 },
     });
     expect(withSetting('nodes', 1, 0, -1)).toEqual({ path: at('change', 1, 'values', 1), what });
     expect(withSetting('nodes', 0, -1)).toEqual({ path: at('change', 1, 'key'), what });
-    expect(mistakeIn(exercise(''), clerks)).toEqual({
+    expect(validateExercise(exercise(''), clerks)).toEqual({
       path: at('scenario'),
       what: 'expected a scenario with `expect`, which is the goal',
     });

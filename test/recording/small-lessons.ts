@@ -1,7 +1,7 @@
 /** Small lessons, written as drafts. */
-import { lessonOf } from '../../sim/recording/lesson.ts';
+import { createLesson } from '../../sim/recording/lesson.ts';
 import { readRecording } from '../../sim/recording/read.ts';
-import type { Try, Values } from '../../sim/recording/work.ts';
+import type { Attempt, SettingValues } from '../../sim/recording/work.ts';
 
 export const draftText = (lines: string) => `peerscope-recording: 1\nfile: a.yaml\n${lines}\n`;
 
@@ -10,7 +10,7 @@ export const draftOf = (lines: string) =>
 
 /** @param details the value of `lesson:`. */
 export const lessonWith = (stops: readonly string[], details = '{}') =>
-  lessonOf(draftOf(`scenario: text\nlesson: ${details}\nmoments: [ ${stops.join(', ')} ]`), 'Of the scenario');
+  createLesson(draftOf(`scenario: text\nlesson: ${details}\nmoments: [ ${stops.join(', ')} ]`), 'Of the scenario');
 
 export const NOTE = '{ bookmark: Note }';
 export const THINK = '{ bookmark: Think, ask: Why? }';
@@ -24,7 +24,7 @@ export const EXERCISE = `exercise: { task: Repair it., atMost: 1, hint: Look., s
   { key: size, values: [ 1, 2, 3 ], given: 2 }, { key: on, label: switch, values: [ false, true ] } ] }`;
 
 /** A try in which the seeds 7, 8, … passed or not. */
-export const tryWith = (values: Values, ...passed: readonly boolean[]): Try => ({
+export const tryWith = (values: SettingValues, ...passed: readonly boolean[]): Attempt => ({
   values,
   runs: passed.map((each, index) => ({ seed: 7 + index, passed: each, finding: `run ${index}`, messages: 1_000 })),
 });

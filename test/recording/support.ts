@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { systems } from '../../protocols/registry.ts';
 import type { Plan } from '../../sim/index.ts';
-import type { Origin, Recording } from '../../sim/recording/recording.ts';
+import type { Recording, RecordingOrigin } from '../../sim/recording/recording.ts';
 import { formatProblems, loadScenario } from '../../sim/scenario/load.ts';
 
 /** The plan of a scenario's text. */
@@ -16,7 +16,7 @@ export function shipped(name: string): string {
   return readFileSync(`scenarios/${name}`, 'utf8');
 }
 
-export function originOf(text: string, overrides: readonly string[] = []): Origin {
+export function originOf(text: string, overrides: readonly string[] = []): RecordingOrigin {
   return { engine: '9.0.0-test', scenario: { file: 'test.yaml', text }, seed: null, overrides };
 }
 

@@ -2,9 +2,9 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { systems } from '../../protocols/registry.ts';
-import { givenValues, hasPassed } from '../../sim/recording/exercise.ts';
-import { tried } from '../../sim/recording/exercise-runs.ts';
-import { listOf, textOf } from '../../sim/recording/question.ts';
+import { hasPassed, initialValues } from '../../sim/recording/exercise.ts';
+import { runAttemptToEnd } from '../../sim/recording/exercise-runs.ts';
+import { choiceText, listChoices } from '../../sim/recording/question.ts';
 import { formatNumber } from '../../sim/report/format.ts';
 import { COURSE, lessonNamed } from './course.ts';
 
@@ -17,7 +17,11 @@ it('the lecture quotes stops, questions and right answers', () => {
   expect(rows).toHaveLength(5);
   for (const [number, stop, ...quoted] of rows) {
     const { title, ask, choices } = lessonAt(number).stops[Number(stop) - 1];
-    expect(quoted).toEqual([title, ask, ...listOf(choices).flatMap((each) => (each.right ? textOf(each) : []))]);
+    expect(quoted).toEqual([
+      title,
+      ask,
+      ...listChoices(choices).flatMap((each) => (each.right ? choiceText(each) : [])),
+    ]);
   }
 });
 
@@ -33,7 +37,9 @@ it('the repairs of the homework solve their exercises, at the given price', () =
     const system = systems.get(/^system: (\w+)/m.exec(exercise?.scenario ?? '')?.[1] ?? '');
     if (exercise === null || system === undefined) throw new Error(`lesson ${number} has no exercise`);
     const first = { ...exercise, seeds: exercise.seeds.slice(0, 1) };
-    const tries = [{}, { [key]: value }].map((change) => tried(first, { ...givenValues(exercise), ...change }, system));
+    const tries = [{}, { [key]: value }].map((change) =>
+      runAttemptToEnd(first, { ...initialValues(exercise), ...change }, system),
+    );
     expect(tries.map(hasPassed)).toEqual([false, true]);
     return [number, key, value, ...tries.map(({ runs }) => formatNumber(runs[0].messages))];
   });

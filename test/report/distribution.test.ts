@@ -1,6 +1,6 @@
 import { fc, test } from '@fast-check/vitest';
 import { describe, expect, it } from 'vitest';
-import { distributionOf, PERCENTILES, type Percentile } from '../../sim/report/distribution.ts';
+import { PERCENTILES, type Percentile, summarizeDistribution } from '../../sim/report/distribution.ts';
 import { runs } from '../long.ts';
 
 /** The obvious way: sort, and take the value of that rank. */
@@ -11,12 +11,12 @@ function twin(values: readonly number[], tenths: number): number {
 
 describe('a distribution', () => {
   it('of nothing is none', () => {
-    expect(distributionOf([])).toBeNull();
+    expect(summarizeDistribution([])).toBeNull();
   });
 
   it('of small whole numbers is exact', () => {
     const hops = [0, 1, 1, 2, 2, 2, 3, 3, 4, 7];
-    const distribution = distributionOf(hops);
+    const distribution = summarizeDistribution(hops);
     expect(distribution).toMatchObject({ count: 10, mean: 2.5, min: 0, p1: 0, p50: 2, p90: 4, p99: 7, max: 7 });
     expect(distribution?.deviation).toBeCloseTo(Math.sqrt(34.5 / 9), 12);
     expect(distribution?.histogram).toEqual({ from: 0, width: 1, counts: [1, 2, 3, 2, 1, 0, 0, 1] });
@@ -24,7 +24,7 @@ describe('a distribution', () => {
 
   it('keeps ratios apart that whole numbers would merge', () => {
     const ratios = [0.001, 0.25, 0.5, 0.75, 1];
-    const distribution = distributionOf(ratios);
+    const distribution = summarizeDistribution(ratios);
     expect(distribution).toMatchObject({ count: 5, min: 0.001, max: 1 });
     expect(distribution?.mean).toBeCloseTo(0.5002, 12);
     expect(distribution?.p1).toBeCloseTo(0.001, 6);
@@ -35,24 +35,24 @@ describe('a distribution', () => {
     for (const value of [0, 1, 0.3, -7, 123_456_789_012, -0.001]) {
       const all = { mean: value, min: value, p1: value, p50: value, p90: value, p99: value, max: value };
       const histogram = { from: value, width: 0, counts: [1] };
-      expect(distributionOf([value])).toMatchObject({ count: 1, deviation: 0, ...all, histogram });
+      expect(summarizeDistribution([value])).toMatchObject({ count: 1, deviation: 0, ...all, histogram });
     }
   });
 
   it('takes negative values: a clock may be early', () => {
-    const distribution = distributionOf([-5, -3, -1, 0, 2]);
+    const distribution = summarizeDistribution([-5, -3, -1, 0, 2]);
     expect(distribution).toMatchObject({ min: -5, p1: -5, p50: -1, max: 2, mean: -1.4 });
   });
 
   it('refuses what is no number, and says which', () => {
-    expect(() => distributionOf([Number.NaN], 'path length')).toThrow('"path length" was measured as NaN');
+    expect(() => summarizeDistribution([Number.NaN], 'path length')).toThrow('"path length" was measured as NaN');
   });
 
   // Adding 0 makes 0 of -0.
   const number = fc.double({ min: -1e12, max: 1e12, noNaN: true }).map((value) => value + 0);
   const numbers = fc.array(number, { minLength: 1, maxLength: 60 });
   test.prop([numbers], { numRuns: runs(200) })('has the values of a sorted list', (values) => {
-    const distribution = distributionOf(values);
+    const distribution = summarizeDistribution(values);
     for (const [name, tenths] of Object.entries(PERCENTILES))
       expect(distribution?.[name as Percentile]).toBe(twin(values, tenths));
     expect(distribution).toMatchObject({ min: Math.min(...values), max: Math.max(...values) });
@@ -60,7 +60,7 @@ describe('a distribution', () => {
   });
 
   test.prop([numbers], { numRuns: runs(200) })('has every value in one of at most 21 bins', (values) => {
-    const { histogram, min, max } = distributionOf(values)!;
+    const { histogram, min, max } = summarizeDistribution(values)!;
     const { from, width, counts } = histogram;
     expect(counts.reduce((a, b) => a + b, 0)).toBe(values.length);
     expect(counts.length).toBeLessThanOrEqual(21);

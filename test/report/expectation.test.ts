@@ -1,8 +1,8 @@
 import { fc, test } from '@fast-check/vitest';
 import { describe, expect, it } from 'vitest';
-import { type Evidence, evaluate, type Measured, type Result } from '../../sim/report/expectation.ts';
-import type { Standing } from '../../sim/report/requirement.ts';
-import type { Expectation, Requirement, Since } from '../../sim/scenario/plan.ts';
+import { type Evidence, type ExpectationOutcome, evaluate, type MetricValue } from '../../sim/report/expectation.ts';
+import type { RequirementStatus } from '../../sim/report/requirement.ts';
+import type { DeadlineStart, Expectation, Requirement } from '../../sim/scenario/plan.ts';
 import { runs } from '../long.ts';
 import { type Look, looks, watchOf } from './looks.ts';
 
@@ -34,18 +34,22 @@ function seen(text: string): readonly Look[] {
   return text.split(' ').map((look) => ({ timeUs: Number(look.slice(0, -1)), holds: look.endsWith('+') }));
 }
 
-const start: Since = { kind: 'instant', us: 0 };
-const instant = (us: number): Since => ({ kind: 'instant', us });
-const lastFault: Since = { kind: 'last fault' };
+const start: DeadlineStart = { kind: 'instant', us: 0 };
+const instant = (us: number): DeadlineStart => ({ kind: 'instant', us });
+const lastFault: DeadlineStart = { kind: 'last fault' };
 const always = (fromUs = 0, untilUs = END): Requirement => ({ kind: 'always', fromUs, untilUs });
-const eventually = (withinUs: number, since: Since = start): Requirement => ({ kind: 'eventually', withinUs, since });
-const stable = (withinUs: number, since: Since = start): Requirement => ({ kind: 'stable', withinUs, since });
+const eventually = (withinUs: number, since: DeadlineStart = start): Requirement => ({
+  kind: 'eventually',
+  withinUs,
+  since,
+});
+const stable = (withinUs: number, since: DeadlineStart = start): Requirement => ({ kind: 'stable', withinUs, since });
 const never: Requirement = { kind: 'never' };
 const sometimes: Requirement = { kind: 'sometimes' };
 const violated: Requirement = { kind: 'violated' };
 const forGood: Requirement = { kind: 'violated for good' };
 
-type Row = readonly [Requirement, string, Given, Result, string];
+type Row = readonly [Requirement, string, Given, ExpectationOutcome, string];
 
 describe('what becomes of an expectation on a property', () => {
   const rows: readonly Row[] = [
@@ -236,7 +240,7 @@ describe('what becomes of an expectation on a property', () => {
 
 describe('the screens say in a few words', () => {
   const until = (reachedUs: number): Given => ({ reachedUs, complete: false, lastFaultUs: 10 });
-  it.each<[Requirement, string, Given, Standing, string]>([
+  it.each<[Requirement, string, Given, RequirementStatus, string]>([
     [sometimes, '0-', until(60), 'open', 'not yet'],
     [sometimes, '0- 20+ 30-', until(60), 'met', 'at 20us'],
     [always(), '0+', until(60), 'holding', ''],
@@ -260,7 +264,7 @@ describe('the screens say in a few words', () => {
 });
 
 describe('what becomes of bounds on a metric', () => {
-  function ofMetric(min: number | null, max: number | null, measured: Measured, complete = true) {
+  function ofMetric(min: number | null, max: number | null, measured: MetricValue, complete = true) {
     const evidence: Evidence = {
       nowUs: END,
       finished: complete,
@@ -274,10 +278,10 @@ describe('what becomes of bounds on a metric', () => {
     const subject = { kind: 'metric', name: 'path length', statistic: 'p99' } as const;
     return evaluate({ text: '', place: null, subject, requirement: { kind: 'bounds', min, max } }, evidence);
   }
-  const hops = (value: number): Measured => ({ value, unit: 'hops' });
-  const ratio = (value: number): Measured => ({ value, unit: 'ratio' });
+  const hops = (value: number): MetricValue => ({ value, unit: 'hops' });
+  const ratio = (value: number): MetricValue => ({ value, unit: 'ratio' });
 
-  it.each<[number | null, number | null, Measured, Result, string, number | null]>([
+  it.each<[number | null, number | null, MetricValue, ExpectationOutcome, string, number | null]>([
     [3, null, hops(3), 'passed', '3 hops', 0],
     [3, null, hops(2.5), 'failed', '2.5 hops, too little', -0.5],
     [null, 5, hops(5), 'passed', '5 hops', 0],
@@ -296,7 +300,7 @@ describe('what becomes of bounds on a metric', () => {
   });
 
   it('fails if it bounds the time until something that never happened', () => {
-    const never: Measured = { value: null, unit: 'us', why: 'the ring is not ideal', isUnended: true };
+    const never: MetricValue = { value: null, unit: 'us', why: 'the ring is not ideal', isUnended: true };
     expect(ofMetric(null, END - 1, never)).toMatchObject({ result: 'failed', finding: 'the ring is not ideal' });
     // It may still become ideal in time.
     expect(ofMetric(null, END, never).result).toBe('undecided');
@@ -321,7 +325,7 @@ describe('what becomes of bounds on a metric', () => {
 // --- Against the obvious ---
 
 /** Goes through the looks one by one. The truth between two looks is that of the first; a look that finds the same again adds nothing. */
-function twin(requirement: Requirement, looked: readonly Look[], endUs: number): Result {
+function twin(requirement: Requirement, looked: readonly Look[], endUs: number): ExpectationOutcome {
   const all = looked.filter(({ holds }, index) => index === 0 || holds !== looked[index - 1].holds);
   /** Whether some look within the window, or the one that was in force as it began, found this. */
   const finds = (wanted: boolean, fromUs: number, untilUs: number) =>

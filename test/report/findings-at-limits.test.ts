@@ -1,12 +1,12 @@
 /** What is found of an expectation exactly at a deadline or a bound, and after a check gave up. */
 import { describe, expect, test } from 'vitest';
-import type { Watch } from '../../sim/engine/monitors.ts';
-import { evaluate, type Measured } from '../../sim/report/expectation.ts';
+import type { PropertyMonitor } from '../../sim/engine/monitors.ts';
+import { evaluate, type MetricValue } from '../../sim/report/expectation.ts';
 import {
+  classifyGap,
   decide,
-  gapsOf,
+  falseIntervals,
   isDecidedAtTheEnd,
-  meaningOf,
   type PropertyRequirement,
   truthInEachState,
 } from '../../sim/report/requirement.ts';
@@ -24,7 +24,7 @@ const watchIn = (story: string, nowUs = 10) =>
 
 const runAt = (nowUs: number) => ({ nowUs, finished: nowUs === 10, lastDisturbanceUs: nowUs >= 3 ? 3 : null });
 
-function found(requirement: PropertyRequirement, watch: Watch, nowUs = 10) {
+function found(requirement: PropertyRequirement, watch: PropertyMonitor, nowUs = 10) {
   const subject = { kind: 'property', name: 'it' } as const;
   const metric = () => ({ value: 0, unit: '' });
   return evaluate({ text: '', place: null, subject, requirement }, { ...runAt(nowUs), watch: () => watch, metric });
@@ -50,7 +50,7 @@ test('a window from 3us to 6us, with changes and looks at both of its ends', asy
       ...[2, 3, 6, 8, 10].map((nowUs) => {
         const watch = watchIn(story, nowUs);
         const { standing, brief, finding, measured, margin, firstViolatedUs } = found(requirement, watch, nowUs);
-        const gaps = gapsOf(watch).map((gap) => meaningOf(requirement, gap, runAt(nowUs)));
+        const gaps = falseIntervals(watch).map((gap) => classifyGap(requirement, gap, runAt(nowUs)));
         const numbers = inLine([measured, margin, firstViolatedUs]).replaceAll('null', '-');
         const sentence = finding.replace(`; the run ended early, at ${nowUs}us`, ' …');
         return `    ${nowUs} ${[standing, brief, sentence, numbers, gaps.join(' ')].join(' | ')}`.trimEnd();
@@ -111,7 +111,7 @@ test.each([
 });
 
 describe('bounds', () => {
-  function told(min: number | null, max: number | null, measured: Measured, nowUs = 10, fault: number | null = 3) {
+  function told(min: number | null, max: number | null, measured: MetricValue, nowUs = 10, fault: number | null = 3) {
     const subject = { kind: 'metric', name: 'it', statistic: null } as const;
     const { standing, brief, finding, margin } = evaluate(
       { text: '', place: null, subject, requirement: { kind: 'bounds', min, max } },

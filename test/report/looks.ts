@@ -1,6 +1,6 @@
 /** What a property was at each check, and the watch that the real monitors make of it. */
 import fc from 'fast-check';
-import { Monitors, type Watch } from '../../sim/engine/monitors.ts';
+import { Monitors, type PropertyMonitor } from '../../sim/engine/monitors.ts';
 import type { Property, ProtocolTypes, World } from '../../sim/protocol.ts';
 
 export interface Look {
@@ -23,7 +23,7 @@ export const looks: fc.Arbitrary<readonly Look[]> = fc
   });
 
 /** Has the monitors look at a property that holds when the looks say so. Its message tells when it was seen broken. */
-export function watchOf(seen: readonly Look[]): Watch {
+export function watchOf(seen: readonly Look[]): PropertyMonitor {
   let look: Look = { timeUs: 0, holds: true };
   const property: Property<ProtocolTypes> = {
     description: '',

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { distributionOf } from '../../sim/report/distribution.ts';
-import { metric, type Numbers } from '../../sim/report/metrics.ts';
+import { summarizeDistribution } from '../../sim/report/distribution.ts';
+import { lookUpMetric, type RunStatistics } from '../../sim/report/metrics.ts';
 import type { OperationsReport } from '../../sim/report/operations.ts';
 
 function operations(
@@ -27,14 +27,14 @@ function operations(
       share: count / ended,
       examples: [],
     })),
-    latency: distributionOf(latencies),
-    correctLatency: distributionOf(latencies.slice(1)),
+    latency: summarizeDistribution(latencies),
+    correctLatency: summarizeDistribution(latencies.slice(1)),
     timeToCorrectUs: latencies[1] ?? null,
     firstBadUs: plural === 'finds' ? 250 : null,
   };
 }
 
-const numbers: Numbers = {
+const numbers: RunStatistics = {
   measured: { fromUs: 100, untilUs: 900 },
   verdicts: new Set(['correct', 'stale', 'aborted']),
   operations: [
@@ -43,7 +43,7 @@ const numbers: Numbers = {
     operations('finds of many', { correct: 1 }, [99]),
     operations('lists', {}, []),
   ],
-  measures: [{ name: 'hops', unit: 'hops', description: '', distribution: distributionOf([1, 2, 6])! }],
+  measures: [{ name: 'hops', unit: 'hops', description: '', distribution: summarizeDistribution([1, 2, 6])! }],
   values: [
     { name: 'residue', kind: 'summary', value: 0.25, unit: 'ratio', description: '', fromUs: 0 },
     {
@@ -53,7 +53,7 @@ const numbers: Numbers = {
       unit: '',
       description: '',
       fromUs: 0,
-      readings: distributionOf([1, 2, 6])!,
+      readings: summarizeDistribution([1, 2, 6])!,
     },
     { name: 'repair time', kind: 'summary', value: null, unit: 'us', description: '', fromUs: 0 },
     { name: 'healing time', kind: 'summary', value: null, unended: true, unit: 'us', description: '', fromUs: 0 },
@@ -92,7 +92,7 @@ describe('the value of a metric that a scenario puts bounds on', () => {
     ['stale entries', 'min', 1, ''],
     ['stale entries', 'max', 6, ''],
   ] as const)('%s %s is %d %s', (name, statistic, value, unit) => {
-    expect(metric(numbers, name, statistic)).toEqual({ value, unit });
+    expect(lookUpMetric(numbers, name, statistic)).toEqual({ value, unit });
   });
 
   it.each([
@@ -103,7 +103,7 @@ describe('the value of a metric that a scenario puts bounds on', () => {
     ['something else', null, 'nothing was measured'],
     ['lists correct latency', 'p50', 'no lists had a good verdict'],
   ] as const)('%s %s: there is none, for %s', (name, statistic, why) => {
-    expect(metric(numbers, name, statistic)).toMatchObject({ value: null, why });
+    expect(lookUpMetric(numbers, name, statistic)).toMatchObject({ value: null, why });
   });
 
   it.each([
@@ -112,6 +112,6 @@ describe('the value of a metric that a scenario puts bounds on', () => {
     ['lists time to correct answer', null],
     ['healing time', null],
   ])('%s has not ended', (name, value) => {
-    expect(metric(numbers, name, null)).toMatchObject({ value, isUnended: true });
+    expect(lookUpMetric(numbers, name, null)).toMatchObject({ value, isUnended: true });
   });
 });

@@ -1,9 +1,9 @@
 /** Numbers as texts, in bins and in files, where their rules change. */
 import { describe, expect, test } from 'vitest';
 import { csvText } from '../../sim/report/csv.ts';
-import { distributionOf } from '../../sim/report/distribution.ts';
+import { summarizeDistribution } from '../../sim/report/distribution.ts';
 import { exactSeconds, formatNumber, formatShare, formatValue, headline } from '../../sim/report/format.ts';
-import { binsOf, histogramOf } from '../../sim/report/histogram.ts';
+import { binsOf, buildHistogram } from '../../sim/report/histogram.ts';
 
 test.each([
   [999_999_999_999_999, '999,999,999,999,999'],
@@ -63,7 +63,9 @@ test('a headline is a sentence without its full stop, or the name of the file as
 
 describe('a distribution', () => {
   test('has each percentile by its nearest rank', () => {
-    const { histogram, deviation, ...numbers } = distributionOf(Array.from({ length: 1_000 }, (_, i) => 1_000 - i))!;
+    const { histogram, deviation, ...numbers } = summarizeDistribution(
+      Array.from({ length: 1_000 }, (_, i) => 1_000 - i),
+    )!;
     expect(numbers).toEqual({
       ...{ count: 1_000, mean: 500.5, min: 1, max: 1_000 },
       ...{ p1: 10, p5: 50, p10: 100, p25: 250, p50: 500, p75: 750, p90: 900, p95: 950, p99: 990, 'p99.9': 999 },
@@ -71,17 +73,17 @@ describe('a distribution', () => {
   });
 
   test('has the deviation of a sample', () => {
-    expect([[5], [1, 3], [1, 3, 5]].map((list) => distributionOf(list)?.deviation)).toEqual([0, Math.SQRT2, 2]);
+    expect([[5], [1, 3], [1, 3, 5]].map((list) => summarizeDistribution(list)?.deviation)).toEqual([0, Math.SQRT2, 2]);
   });
 
   test('names the value that is no number, or the sum that is too large', () => {
-    expect(() => distributionOf([1, Infinity, -Infinity], 'hops')).toThrow('"hops" was measured as Infinity');
-    expect(() => distributionOf([-1e308, -1e308], 'hops')).toThrow('"hops" was measured as -Infinity');
+    expect(() => summarizeDistribution([1, Infinity, -Infinity], 'hops')).toThrow('"hops" was measured as Infinity');
+    expect(() => summarizeDistribution([-1e308, -1e308], 'hops')).toThrow('"hops" was measured as -Infinity');
   });
 });
 
 describe('a histogram', () => {
-  const of = (...values: readonly number[]) => histogramOf(Float64Array.from(values));
+  const of = (...values: readonly number[]) => buildHistogram(Float64Array.from(values));
 
   test.each([
     [[0, 3], 0, 1, 4],

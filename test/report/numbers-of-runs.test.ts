@@ -1,11 +1,11 @@
 /** The numbers of runs in which each question and each answer is given. */
 import { describe, expect, test } from 'vitest';
 import { Simulation } from '../../sim/index.ts';
-import { distributionsIn } from '../../sim/report/histogram-table.ts';
-import { metric, numbersOf } from '../../sim/report/metrics.ts';
-import { definition } from '../../sim/report/operations.ts';
+import { listDistributions } from '../../sim/report/histogram-table.ts';
+import { collectStatistics, lookUpMetric } from '../../sim/report/metrics.ts';
+import { describeMetric } from '../../sim/report/operations.ts';
 import { reportOf } from '../../sim/report/report.ts';
-import { measuredIn } from '../../sim/report/results.ts';
+import { measureMetric } from '../../sim/report/results.ts';
 import { gaugeRows, requestRows } from '../../sim/report/tables.ts';
 import type { Statistic } from '../../sim/scenario/plan.ts';
 import { ask, clerks, clerksPlan, clerksRun, does, script } from './clerks.ts';
@@ -88,7 +88,7 @@ describe('operations', () => {
     const { shout: _, ...listed } = operations as typeof clerks.operations;
     const simulation = new Simulation({ ...plan, system: { ...clerks, operations: listed } });
     simulation.run();
-    expect(numbersOf(simulation).operations.map(({ plural, begun }) => `${begun} ${plural}`)).toEqual([
+    expect(collectStatistics(simulation).operations.map(({ plural, begun }) => `${begun} ${plural}`)).toEqual([
       '0 asks',
       '0 calls',
       '1 shout',
@@ -102,8 +102,12 @@ describe('a metric', () => {
 
   function has(lines: string, rows: readonly Row[]): void {
     const simulation = clerksRun(lines);
-    const numbers = numbersOf(simulation);
-    const found = rows.map(([name, statistic]) => [name, statistic, measuredIn(simulation, numbers, name, statistic)]);
+    const numbers = collectStatistics(simulation);
+    const found = rows.map(([name, statistic]) => [
+      name,
+      statistic,
+      measureMetric(simulation, numbers, name, statistic),
+    ]);
     expect(found).toEqual(rows);
   }
 
@@ -174,13 +178,13 @@ describe('a metric', () => {
   });
 
   test('is never negative if the run ends in its warm-up', () => {
-    const numbers = numbersOf(clerksRun(script(ask('1s'))));
+    const numbers = collectStatistics(clerksRun(script(ask('1s'))));
     const early = { ...numbers, measured: { fromUs: 5, untilUs: 3 } };
-    expect(metric(early, 'asks first bad answer', null).value).toBe(0);
+    expect(lookUpMetric(early, 'asks first bad answer', null).value).toBe(0);
   });
 
   test('that the system does not define has no unit and no description', () => {
-    expect(definition(clerks, 'other')).toEqual({ unit: '', description: '' });
+    expect(describeMetric(clerks, 'other')).toEqual({ unit: '', description: '' });
   });
 });
 
@@ -205,7 +209,7 @@ describe('values', () => {
     const { timesUs } = simulation.series;
     const later = clerksRun(`sample: 1s\nmeasure: { from: ${timesUs.at(-3)}us }`);
     expect(later.series.timesUs).toEqual(timesUs);
-    expect(metric(numbersOf(later), 'doors', 'count').value).toBe(3);
+    expect(lookUpMetric(collectStatistics(later), 'doors', 'count').value).toBe(3);
   });
 
   test('that are no numbers are null in the series', () => {
@@ -214,7 +218,8 @@ describe('values', () => {
 });
 
 describe('distributions', () => {
-  const names = (...entries: readonly string[]) => distributionsIn(report(script(...entries))).map(({ name }) => name);
+  const names = (...entries: readonly string[]) =>
+    listDistributions(report(script(...entries))).map(({ name }) => name);
 
   test('have the latency of the good answers only if there are others too', () => {
     expect(names(ask('1s'))).toEqual(['asks latency', 'visits', 'wait']);

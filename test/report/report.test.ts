@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { type Expectation, planOf, Simulation } from '../../sim/index.ts';
-import { type About, reportOf } from '../../sim/report/report.ts';
+import { type RunMetadata, reportOf } from '../../sim/report/report.ts';
 import type { PlanParts } from '../../sim/scenario/plan-of.ts';
 import { greeters } from './greeters.ts';
 
 const SECOND = 1_000_000;
 
-const about: About = { title: 'They greet', file: 'scenarios/greet.yaml', overrides: [] };
+const about: RunMetadata = { title: 'They greet', file: 'scenarios/greet.yaml', overrides: [] };
 
 const named = (name: string) => [{ kind: 'name', name } as const];
 const place = (line: number) => ({ line, column: 5 });
@@ -303,7 +303,7 @@ describe('the expectations of a run', () => {
   it('quote arguments for the shell in the command', () => {
     const { simulation } = run({ expect: [expectation('all are up', always)] });
     const overrides = ["config.beat='2s'"];
-    const odd: About = { title: '', file: 'my scenarios/a.yaml', overrides, program: './peerscope' };
+    const odd: RunMetadata = { title: '', file: 'my scenarios/a.yaml', overrides, program: './peerscope' };
     expect(reportOf(simulation, odd).violations[0].command).toBe(
       "./peerscope 'my scenarios/a.yaml' --seed 7 --set 'config.beat='\\''2s'\\''' --until 5s",
     );

@@ -1,10 +1,10 @@
 import { fc, test } from '@fast-check/vitest';
 import { describe, expect, it } from 'vitest';
 import {
+  classifyGap,
   decide,
+  falseIntervals,
   firstWithin,
-  gapsOf,
-  meaningOf,
   type PropertyRequirement,
   trueSince,
 } from '../../sim/report/requirement.ts';
@@ -59,25 +59,25 @@ describe('a requirement', () => {
 
 describe('gaps', () => {
   it('are the times between the stretches', () => {
-    expect(gapsOf(at([0, true], [10, false], [15, true], [40, false]))).toEqual([
+    expect(falseIntervals(at([0, true], [10, false], [15, true], [40, false]))).toEqual([
       { fromUs: 10, untilUs: 15 },
       { fromUs: 40, untilUs: null },
     ]);
   });
 
   it('begin at time 0 where it was false then', () => {
-    expect(gapsOf(at([0, false], [3, true]))).toEqual([{ fromUs: 0, untilUs: 3 }]);
-    expect(gapsOf(at([0, false]))).toEqual([{ fromUs: 0, untilUs: null }]);
+    expect(falseIntervals(at([0, false], [3, true]))).toEqual([{ fromUs: 0, untilUs: 3 }]);
+    expect(falseIntervals(at([0, false]))).toEqual([{ fromUs: 0, untilUs: null }]);
   });
 
   it('may have length 0', () => {
-    expect(gapsOf(at([0, true], [5, false], [5, true]))).toEqual([{ fromUs: 5, untilUs: 5 }]);
-    expect(gapsOf(at([0, false], [0, true]))).toEqual([{ fromUs: 0, untilUs: 0 }]);
+    expect(falseIntervals(at([0, true], [5, false], [5, true]))).toEqual([{ fromUs: 5, untilUs: 5 }]);
+    expect(falseIntervals(at([0, false], [0, true]))).toEqual([{ fromUs: 0, untilUs: 0 }]);
   });
 
   it('do not exist if it was always true, or never checked', () => {
-    expect(gapsOf(at([0, true]))).toEqual([]);
-    expect(gapsOf({ holds: null, trueIntervals: [], firstViolation: null })).toEqual([]);
+    expect(falseIntervals(at([0, true]))).toEqual([]);
+    expect(falseIntervals({ holds: null, trueIntervals: [], firstViolation: null })).toEqual([]);
   });
 });
 
@@ -110,7 +110,7 @@ test.prop([looks], { numRuns: runs(300) })('stretches and gaps say what each loo
   const covers = (stretch: { fromUs: number; untilUs: number | null }, us: number) =>
     stretch.fromUs <= us && (stretch.untilUs === null || us <= stretch.untilUs);
   for (const { timeUs, holds } of seen) {
-    expect((holds ? watch.trueIntervals : gapsOf(watch)).some((stretch) => covers(stretch, timeUs))).toBe(true);
+    expect((holds ? watch.trueIntervals : falseIntervals(watch)).some((stretch) => covers(stretch, timeUs))).toBe(true);
   }
   const last = seen[seen.length - 1];
   expect(trueSince(watch) !== null).toBe(last.holds);
@@ -130,8 +130,8 @@ test.prop([requirements, looks], { numRuns: runs(5000) })(
   (requirement, seen) => {
     const watch = watchOf(seen);
     const run = { nowUs: 200, finished: true, lastDisturbanceUs: null };
-    const meanings = gapsOf(watch).map((gap) => meaningOf(requirement, gap, run));
-    const { standing } = decide(requirement, watch, run);
+    const meanings = falseIntervals(watch).map((gap) => classifyGap(requirement, gap, run));
+    const { status: standing } = decide(requirement, watch, run);
     if (requirement.kind === 'violated for good') {
       if (watch.lastBreak?.timeUs !== 0) expect(meanings.includes('shown')).toBe(standing === 'met');
       return;

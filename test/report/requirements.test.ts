@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import type { Expectation } from '../../sim/index.ts';
 import { evaluate } from '../../sim/report/expectation.ts';
-import { gapsOf, meaningOf } from '../../sim/report/requirement.ts';
+import { classifyGap, falseIntervals } from '../../sim/report/requirement.ts';
 import { inLine } from '../lines-of.ts';
 import { loadText } from '../load-text.ts';
 import { type Look, watchOf } from './looks.ts';
@@ -57,7 +57,7 @@ function said(expectation: Expectation, story: readonly Look[], second: number, 
     watch: () => watch,
     metric,
   });
-  const gaps = gapsOf(watch).map((gap) => meaningOf(expectation.requirement, gap, run));
+  const gaps = falseIntervals(watch).map((gap) => classifyGap(expectation.requirement, gap, run));
   const known = Object.entries(numbers).filter(([, value]) => value !== null && value !== '');
   const parts = [`${result} (${standing})`, brief, finding, inLine(Object.fromEntries(known)), gaps.join(', ')];
   return `    ${String(second).padStart(2)}s  ${parts.join(' | ')}`.trimEnd();

@@ -1,9 +1,9 @@
 /** What a report says where one microsecond, one name or one answer makes the difference. */
 import { describe, expect, test } from 'vitest';
 import { evaluate } from '../../sim/report/expectation.ts';
-import { distributionsIn } from '../../sim/report/histogram-table.ts';
+import { listDistributions } from '../../sim/report/histogram-table.ts';
 import { reportOf } from '../../sim/report/report.ts';
-import { gapsOf, meaningOf } from '../../sim/report/requirement.ts';
+import { classifyGap, falseIntervals } from '../../sim/report/requirement.ts';
 import { commandTo } from '../../sim/report/violations.ts';
 import { ask, clerksRun, does, script } from './clerks.ts';
 import { watchOf } from './looks.ts';
@@ -27,11 +27,14 @@ describe('a gap', () => {
       ],
     ],
   ])('at the start counts once: %s', (story, gaps) => {
-    expect(gapsOf(watchIn(story)).map(({ fromUs, untilUs }) => [fromUs, untilUs])).toEqual(gaps);
+    expect(falseIntervals(watchIn(story)).map(({ fromUs, untilUs }) => [fromUs, untilUs])).toEqual(gaps);
   });
 
   test.each(['violated', 'violated for good'] as const)('shows "%s" from the first microsecond on', (kind) => {
-    expect([0, 1].map((fromUs) => meaningOf({ kind }, { fromUs, untilUs: null }, ENDED))).toEqual(['allowed', 'shown']);
+    expect([0, 1].map((fromUs) => classifyGap({ kind }, { fromUs, untilUs: null }, ENDED))).toEqual([
+      'allowed',
+      'shown',
+    ]);
   });
 });
 
@@ -71,7 +74,7 @@ test('a command stops at the first microsecond, but not at the start', () => {
 });
 
 test('a latency of one microsecond has its distribution', () => {
-  expect(distributionsIn(report(script(ask('1s', '1us'))))[0].name).toBe('asks latency');
+  expect(listDistributions(report(script(ask('1s', '1us'))))[0].name).toBe('asks latency');
 });
 
 test.each([

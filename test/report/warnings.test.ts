@@ -1,9 +1,9 @@
 /** Each warning of a report, at its limit and next to it. */
 import { describe, expect, test } from 'vitest';
-import { warningsOf } from '../../sim/report/warnings.ts';
+import { collectWarnings } from '../../sim/report/warnings.ts';
 import { clerksRun, script } from './clerks.ts';
 
-const warnings = (lines: string, until?: string) => warningsOf(clerksRun(lines, until));
+const warnings = (lines: string, until?: string) => collectWarnings(clerksRun(lines, until));
 
 describe('processes that could not join', () => {
   test('are counted by role', () => {

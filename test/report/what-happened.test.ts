@@ -4,7 +4,7 @@ import { type Action, Simulation } from '../../sim/index.ts';
 import { defineMachine, type System } from '../../sim/protocol.ts';
 import { faultsReport } from '../../sim/report/faults.ts';
 import { reportOf } from '../../sim/report/report.ts';
-import { type TranscriptChoice, transcriptOf } from '../../sim/report/transcript.ts';
+import { buildTranscript, type TranscriptChoice } from '../../sim/report/transcript.ts';
 import { commandTo } from '../../sim/report/violations.ts';
 import { ask, clerks, clerksPlan, clerksRun, does, script } from './clerks.ts';
 
@@ -15,7 +15,7 @@ const CRASH: Action = { kind: 'crash', who: [{ kind: 'name', name: '1' }], resta
 describe('the transcript', () => {
   /** Each line in a few words, then the number of questions that are left out. */
   function told(lines: string, answers: TranscriptChoice['answers'] = 'some', only: readonly string[] = []) {
-    const transcript = transcriptOf(clerksRun(lines), { answers, only });
+    const transcript = buildTranscript(clerksRun(lines), { answers, only });
     const texts = transcript.lines.map((line) =>
       line.kind === 'answer'
         ? `${Math.floor(line.startUs / 1e6)}s ${line.verdict}`

@@ -1,7 +1,7 @@
 /** `play:` in a small system: what it becomes, and each mistake in it. */
 import { describe, expect, test } from 'vitest';
 import { type LoadOptions, loadScenario } from '../../sim/scenario/load.ts';
-import { moved, restarted } from '../../sim/scenario/play.ts';
+import { moveControl, resetControls } from '../../sim/scenario/play.ts';
 import { problemText } from '../../sim/scenario/problem.ts';
 import { systems } from './echo-system.ts';
 
@@ -81,9 +81,12 @@ test('a challenge has edits for its start, its goal and its solution', () => {
 test('a control that moves takes its own edits back, and leaves those of others', () => {
   const play = playOf(CONTROLS);
   const before = ['seed=4', 'title=a.b/c', 'nodes=2', 'variant =eager'];
-  expect(moved(before, play, 2, 0)).toEqual(['seed=4', 'title=a.b/c', 'nodes=3']);
-  expect(moved(before, play, 0, 1)).toEqual(['seed=4', 'title=a.b/c', 'variant =eager', 'nodes=3']);
-  expect([restarted(before, play), restarted(before, play, ['nodes=3'])]).toEqual([['seed=4'], ['seed=4', 'nodes=3']]);
+  expect(moveControl(before, play, 2, 0)).toEqual(['seed=4', 'title=a.b/c', 'nodes=3']);
+  expect(moveControl(before, play, 0, 1)).toEqual(['seed=4', 'title=a.b/c', 'variant =eager', 'nodes=3']);
+  expect([resetControls(before, play), resetControls(before, play, ['nodes=3'])]).toEqual([
+    ['seed=4'],
+    ['seed=4', 'nodes=3'],
+  ]);
 });
 
 describe('a mistake', () => {

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { z } from 'zod';
 import { defineMachine, defineSystem, type System, settings, zLinks } from '../../sim/protocol.ts';
-import { type LoadOptions, loadPlain, loadScenario, plainScenario } from '../../sim/scenario/load.ts';
+import { type LoadOptions, loadRawScenario, loadScenario, parseRawScenario } from '../../sim/scenario/load.ts';
 import { type Problem, problemText } from '../../sim/scenario/problem.ts';
 import { systems as echoes } from './echo-system.ts';
 
@@ -320,27 +320,27 @@ describe('options', () => {
     ['a.b=1', 'a: found "b", expected an index from 0 to 1 (which appends)'],
     ['a..b=1', 'found "a..b=1", expected path=value, such as config.stabilize=2s or workload.0.lookup.rate=10/s'],
   ])('a wrong edit has one problem: %s', (edit, expected) => {
-    const plain = plainScenario('a: [ { b: 1 } ]', { file: 'a.yaml', overrides: [edit] });
+    const plain = parseRawScenario('a: [ { b: 1 } ]', { file: 'a.yaml', overrides: [edit] });
     expect(plain.ok || plain.problems.map(textOf)).toEqual([expected]);
   });
 
   test('an edit may go below a key without a value, and have spaces', () => {
-    expect(plainScenario('a:', { file: 'a.yaml', overrides: [' a . b = x=y'] })).toEqual({
+    expect(parseRawScenario('a:', { file: 'a.yaml', overrides: [' a . b = x=y'] })).toEqual({
       ok: true,
       scenario: { a: { b: 'x=y' } },
     });
-    expect(plainScenario('a: [', { file: 'a.yaml' }).ok).toBe(false);
+    expect(parseRawScenario('a: [', { file: 'a.yaml' }).ok).toBe(false);
   });
 
   test('a seed does not make a scenario of a list', () => {
-    const loaded = loadPlain([1], { file: 'a', systems, seed: 1 });
+    const loaded = loadRawScenario([1], { file: 'a', systems, seed: 1 });
     expect(loaded.ok || loaded.problems.map(({ file, found }) => [file, found])).toEqual([['the scenario', 'a list']]);
   });
 
   test('a plain value with a contradiction has no plan', () => {
-    expect(loadPlain({ system: 'echo', duration: '1s', measure: { from: '2s' } }, { file: 'a', systems }).ok).toBe(
-      false,
-    );
+    expect(
+      loadRawScenario({ system: 'echo', duration: '1s', measure: { from: '2s' } }, { file: 'a', systems }).ok,
+    ).toBe(false);
   });
 
   test('a check of the size gets plans with other sizes, if they are valid', () => {

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { FAULTS } from '../../sim/faults/kinds.ts';
 import type { Distribution } from '../../sim/index.ts';
-import { entryOf, labelOf } from '../../sim/scenario/label.ts';
+import { actionLabel, toScriptEntry } from '../../sim/scenario/label.ts';
 import type { Action } from '../../sim/scenario/plan.ts';
 
 const n1 = [{ kind: 'name', name: 'n1' }] as const;
@@ -29,7 +29,7 @@ test.each<[Distribution, unknown]>([
   [{ kind: 'empirical', valuesUs: [5_000, 0] }, { empirical: ['5ms', '0s'] }],
 ])('a delay of %j', (extraLatency, latency) => {
   const entry = { between: ['n1', 'all'], latency, loss: 0, duplicate: 0 };
-  expect(entryOf({ ...degrade, extraLatency })).toEqual({ degrade: entry });
+  expect(toScriptEntry({ ...degrade, extraLatency })).toEqual({ degrade: entry });
   const { kind: _, ...args } = degrade;
   expect(FAULTS.degrade.schema.parse(entry)).toEqual({ ...args, extraLatency });
 });
@@ -68,11 +68,11 @@ test.each<[Action, unknown, string]>([
   ],
   [{ kind: 'lose', sequence: 7 }, { lose: 7 }, 'lose message 7'],
 ])('%j', (action, entry, label) => {
-  expect([entryOf(action), labelOf(action)]).toEqual([entry, label]);
+  expect([toScriptEntry(action), actionLabel(action)]).toEqual([entry, label]);
 });
 
 test('a step is written with its name', () => {
   const operations = { nudge: { step: true } } as never;
   const action: Action = { kind: 'operation', name: 'nudge', node: n1, arguments: { key: 3 } };
-  expect(entryOf(action, operations)).toEqual({ step: { node: 'n1', do: 'nudge', key: 3 } });
+  expect(toScriptEntry(action, operations)).toEqual({ step: { node: 'n1', do: 'nudge', key: 3 } });
 });

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { systems } from '../../protocols/registry.ts';
 import { withData } from '../../sim/scenario/data.ts';
-import { formatProblems, loadPlain, loadScenario, plainScenario } from '../../sim/scenario/load.ts';
+import { formatProblems, loadRawScenario, loadScenario, parseRawScenario } from '../../sim/scenario/load.ts';
 
 function told(lines: string, files: Readonly<Record<string, string>>): string {
   const text = withData(`system: gossip\nduration: 1m\n${lines}`, files);
@@ -86,14 +86,14 @@ test('files stand at the end of the text, and lines before them keep their numbe
 
 test('a plain value is a scenario without places', () => {
   const options = { file: 'a.yaml', systems };
-  const loaded = loadPlain({ system: 'chord', duration: '1m', title: undefined, nodes: 'x' }, options);
+  const loaded = loadRawScenario({ system: 'chord', duration: '1m', title: undefined, nodes: 'x' }, options);
   expect(loaded.ok ? '' : formatProblems(loaded.problems)).toBe('the scenario: nodes: found "x", expected a number');
-  expect(loadPlain({ system: 'chord', duration: '1m', nodes: 3 }, options).ok).toBe(true);
-  expect(plainScenario('a: 1', { file: 'a.yaml', overrides: ['b.c=2'] })).toEqual({
+  expect(loadRawScenario({ system: 'chord', duration: '1m', nodes: 3 }, options).ok).toBe(true);
+  expect(parseRawScenario('a: 1', { file: 'a.yaml', overrides: ['b.c=2'] })).toEqual({
     ok: true,
     scenario: { a: 1, b: { c: 2 } },
   });
-  expect(plainScenario('a: *b', { file: 'a.yaml', overrides: ['b.c'] })).toMatchObject({
+  expect(parseRawScenario('a: *b', { file: 'a.yaml', overrides: ['b.c'] })).toMatchObject({
     ok: false,
     problems: [{ expected: 'there is no &b before this' }],
   });

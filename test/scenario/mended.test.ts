@@ -7,7 +7,7 @@ import { describe, expect, test } from 'vitest';
 import { systems } from '../../protocols/registry.ts';
 import { Simulation } from '../../sim/index.ts';
 import { reportOf } from '../../sim/report/report.ts';
-import { isMeantToBreak } from '../../sim/report/requirement.ts';
+import { expectsViolation } from '../../sim/report/requirement.ts';
 import { formatProblems, loadScenario } from '../../sim/scenario/load.ts';
 
 function planOf(file: string, overrides: readonly string[]) {
@@ -28,7 +28,7 @@ const files = readdirSync('scenarios', { recursive: true, encoding: 'utf8' })
   .filter((file) => file.endsWith('.yaml') && !file.startsWith('studies/'))
   .sort();
 const flawed = files.filter((file) =>
-  planOf(file, []).expect.some(({ requirement }) => isMeantToBreak(requirement.kind)),
+  planOf(file, []).expect.some(({ requirement }) => expectsViolation(requirement.kind)),
 );
 const others = files.filter(
   (file) => !flawed.includes(file) && /`--set [^`]+`.*these expectations (then )?fail/.test(headOf(file)),
@@ -54,7 +54,7 @@ describe('with its flaw mended, no scenario shows the flaw', () => {
 
   test.each(flawed)('%s', (file) => {
     const still = expectationsWith(editOf(file), file).filter(
-      ({ requirement, result }) => isMeantToBreak(requirement) && result !== 'failed',
+      ({ requirement, result }) => expectsViolation(requirement) && result !== 'failed',
     );
     expect(still.map(({ text, finding }) => `${text}: ${finding}`)).toEqual([]);
   });

@@ -5,9 +5,9 @@ import { isTooLong } from '../../sim/scenario/data.ts';
 import { addIssues } from '../../sim/scenario/issues.ts';
 import { nearestName } from '../../sim/scenario/nearest.ts';
 import { scenarioYaml } from '../../sim/scenario/plain.ts';
-import { type Control, moved } from '../../sim/scenario/play.ts';
-import { Problems, problemText, shortText } from '../../sim/scenario/problem.ts';
-import { keySpotOf, plainTree } from '../../sim/scenario/tree.ts';
+import { type Control, moveControl } from '../../sim/scenario/play.ts';
+import { Problems, problemText, shortProblemText } from '../../sim/scenario/problem.ts';
+import { keySourceOf, treeFromRaw } from '../../sim/scenario/tree.ts';
 import { settings } from '../../sim/scenario/units.ts';
 import { isEarlier } from '../../sim/scenario/version.ts';
 import { treeFromYaml } from '../../sim/scenario/yaml.ts';
@@ -25,7 +25,7 @@ describe('YAML', () => {
     ['\n\n\n a: 1', 4, 2],
     ['b: 1\r\n\r\na: 1', 3, 1],
   ])('%j has its key in line %d, column %d', (text, line, column) => {
-    expect(keySpotOf(treeFromYaml(text, new Problems('a'))!, ['a'])).toEqual({ kind: 'file', line, column });
+    expect(keySourceOf(treeFromYaml(text, new Problems('a'))!, ['a'])).toEqual({ kind: 'file', line, column });
   });
 
   test('without content is nothing, at the start', () => {
@@ -59,7 +59,7 @@ test.each([
 ])('a problem with the hint %j is whole up to %d characters', (hint, length) => {
   const start = 'x'.repeat(length - 3);
   const short = (expected: string) =>
-    shortText({ file: 'a', line: 1, column: 1, path: '', found: null, expected, hint });
+    shortProblemText({ file: 'a', line: 1, column: 1, path: '', found: null, expected, hint });
   expect([short(`${start}, y`), short(`${start}, yz`)]).toEqual([`${start}, y`, `${start} and 1 more`]);
 });
 
@@ -94,7 +94,7 @@ describe('a value that fits no option of a union', () => {
     ],
   ])('%s', (_, schema, value, expected) => {
     const problems = new Problems('a');
-    addIssues(schema.safeParse(value).error?.issues ?? [], schema, plainTree(value), problems);
+    addIssues(schema.safeParse(value).error?.issues ?? [], schema, treeFromRaw(value), problems);
     expect(problems.sorted().map(problemText)).toEqual(expected);
   });
 });
@@ -117,5 +117,5 @@ test('a control that moves leaves a setting that it shares with the next one', (
     at: null,
   });
   const play = { controls: [control('a=1', 'b=1', 'c=1'), control('b=2', 'b=3')], show: [], challenges: [] };
-  expect(moved(['b=3', 'c=1'], play, 0, 0)).toEqual(['b=3', 'a=1']);
+  expect(moveControl(['b=3', 'c=1'], play, 0, 0)).toEqual(['b=3', 'a=1']);
 });

@@ -1,12 +1,12 @@
 /** Scenarios as plain values, which `hunt` and `shrink` change and write. */
 import { describe, expect, test } from 'vitest';
 import {
-  durationOf,
   entriesOf,
   isDistribution,
-  isPlainMap,
-  meanOf,
-  probabilityOf,
+  isRawMap,
+  readDuration,
+  readMeanUs,
+  readProbability,
   scenarioYaml,
   withEntries,
   withKey,
@@ -21,7 +21,7 @@ describe('a value', () => {
     [5, null],
     [null, null],
   ])('%j is a duration of %j', (value, us) => {
-    expect(durationOf(value)).toBe(us);
+    expect(readDuration(value)).toBe(us);
   });
 
   test.each([
@@ -30,7 +30,7 @@ describe('a value', () => {
     ['often', 0],
     [undefined, 0],
   ])('%j is a probability of %d', (value, probability) => {
-    expect(probabilityOf(value)).toBe(probability);
+    expect(readProbability(value)).toBe(probability);
   });
 
   test.each([
@@ -47,7 +47,7 @@ describe('a value', () => {
     [{ strange: {} }, 0],
     [{ strange: 'x' }, 0],
   ])('%j has a mean of %d us', (value, us) => {
-    expect(meanOf(value)).toBe(us);
+    expect(readMeanUs(value)).toBe(us);
   });
 
   test('a distribution is a map that the language knows', () => {
@@ -57,7 +57,7 @@ describe('a value', () => {
       false,
       false,
     ]);
-    expect([{}, null, [], 'x'].map(isPlainMap)).toEqual([true, false, false, false]);
+    expect([{}, null, [], 'x'].map(isRawMap)).toEqual([true, false, false, false]);
   });
 });
 

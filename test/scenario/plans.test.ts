@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { MINUTE, SECOND } from '../../sim/protocol.ts';
 import { QUIET_NETWORK } from '../../sim/scenario/defaults.ts';
-import { entryOf } from '../../sim/scenario/label.ts';
+import { toScriptEntry } from '../../sim/scenario/label.ts';
 import { formatProblems, type LoadOptions, loadScenario } from '../../sim/scenario/load.ts';
 import type { Action, Plan } from '../../sim/scenario/plan.ts';
 import { planOf } from '../../sim/scenario/plan-of.ts';
@@ -441,7 +441,7 @@ describe('faults', () => {
     expect(planned(`faults: [ { at: 4m, ${yaml} } ]`).actions).toEqual([
       { atUs: 4 * MINUTE, afterEvent: null, action, label, place: { line: 3, column: 11 } },
     ]);
-    const entry = JSON.stringify({ at: '4m', ...entryOf(action as Action) });
+    const entry = JSON.stringify({ at: '4m', ...toScriptEntry(action as Action) });
     expect(planned(`script: [ ${entry} ]`).actions.map((timed) => timed.action)).toEqual([action]);
   });
 

@@ -1,8 +1,8 @@
 /** How problems are cut, summed up and shown with their lines. */
 import { describe, expect, test } from 'vitest';
 import { nearest, nearestFew, nearestName } from '../../sim/scenario/nearest.ts';
-import { formatProblems, type Problem, Problems, shortText, shown } from '../../sim/scenario/problem.ts';
-import { visible, visibleIn, visibleText } from '../../sim/visible.ts';
+import { describeValue, formatProblems, type Problem, Problems, shortProblemText } from '../../sim/scenario/problem.ts';
+import { escapeDeep, escapeLine, escapeText } from '../../sim/visible.ts';
 
 const problem = (parts: Partial<Problem>): Problem => ({
   ...{ file: 'a.yaml', line: 1, column: 1, path: '', found: null, expected: 'a key', hint: null },
@@ -13,18 +13,18 @@ describe('a long text', () => {
   const keys = (count: number) => `one of: ${Array.from({ length: count }, () => 'twelve_signs').join(', ')}`;
 
   test('is cut at a comma, and sooner if there is a hint', () => {
-    const short = (count: number, hint: string | null) => shortText(problem({ expected: keys(count), hint }));
+    const short = (count: number, hint: string | null) => shortProblemText(problem({ expected: keys(count), hint }));
     expect(short(21, 'x')).toBe(keys(21));
     expect(short(22, 'x')).toBe(`${keys(21)} and 1 more`);
     expect(short(63, null)).toBe(keys(63));
     expect(short(64, null)).toBe(`${keys(63)} and 1 more`);
-    expect(shortText(problem({ expected: 'x'.repeat(999) }))).toBe('x'.repeat(999));
+    expect(shortProblemText(problem({ expected: 'x'.repeat(999) }))).toBe('x'.repeat(999));
   });
 
   test('of a value is cut too', () => {
-    expect(shown('x'.repeat(58))).toBe(`"${'x'.repeat(58)}"`);
-    expect(shown('x'.repeat(59))).toBe(`"${'x'.repeat(58)}…`);
-    expect(shown(Object.fromEntries(Array.from({ length: 30 }, (_, i) => [`k${i}`, i])))).toMatch(
+    expect(describeValue('x'.repeat(58))).toBe(`"${'x'.repeat(58)}"`);
+    expect(describeValue('x'.repeat(59))).toBe(`"${'x'.repeat(58)}…`);
+    expect(describeValue(Object.fromEntries(Array.from({ length: 30 }, (_, i) => [`k${i}`, i])))).toMatch(
       /^a map with k0, k1, .{51}…$/,
     );
   });
@@ -106,9 +106,9 @@ describe('a similar name', () => {
 });
 
 test('characters that control a terminal are written out', () => {
-  expect(visible('a\u001b[2Jb\nc\u202ed\u2066')).toBe('a\\u001b[2Jb\\u000ac\\u202ed\\u2066');
-  expect(visibleText('a\u0007\n\tb\u009f')).toBe('a\\u0007\n\tb\\u009f');
-  expect(visibleIn({ 'k\u0007': ['a\u0007\n', 3, null], deep: { b: 'c\u0007' } })).toEqual({
+  expect(escapeLine('a\u001b[2Jb\nc\u202ed\u2066')).toBe('a\\u001b[2Jb\\u000ac\\u202ed\\u2066');
+  expect(escapeText('a\u0007\n\tb\u009f')).toBe('a\\u0007\n\tb\\u009f');
+  expect(escapeDeep({ 'k\u0007': ['a\u0007\n', 3, null], deep: { b: 'c\u0007' } })).toEqual({
     'k\\u0007': ['a\\u0007\n', 3, null],
     deep: { b: 'c\\u0007' },
   });

@@ -1,7 +1,7 @@
 /** Keys of earlier versions, and what the error for them tells people to write. */
 import { expect, test } from 'vitest';
-import { successorOf } from '../../sim/scenario/renamed.ts';
-import { plainTree } from '../../sim/scenario/tree.ts';
+import { replacementHint } from '../../sim/scenario/renamed.ts';
+import { treeFromRaw } from '../../sim/scenario/tree.ts';
 
 test.each([
   [
@@ -23,9 +23,9 @@ test.each([
   ['superpeer', ['config', 'topology'], null],
   ['chord', ['config', 'files'], null],
 ])('%s: %j', (system, path, successor) => {
-  expect(successorOf(path, plainTree({ system }))).toBe(successor);
+  expect(replacementHint(path, treeFromRaw({ system }))).toBe(successor);
 });
 
 test('a scenario without a system has no such keys', () => {
-  expect(successorOf(['config', 'files'], plainTree({}))).toBeNull();
+  expect(replacementHint(['config', 'files'], treeFromRaw({}))).toBeNull();
 });

@@ -2,9 +2,9 @@
 import { describe, expect, test } from 'vitest';
 import { z } from 'zod';
 import { type OperationSpec, type ProtocolTypes, type System, settings } from '../../sim/protocol.ts';
-import { headOf } from '../../sim/scenario/head.ts';
+import { parseHeader } from '../../sim/scenario/head.ts';
 import { formatProblems, loadScenario } from '../../sim/scenario/load.ts';
-import { shown } from '../../sim/scenario/problem.ts';
+import { describeValue } from '../../sim/scenario/problem.ts';
 import { muteSystem, systems } from './echo-system.ts';
 
 describe('problems as text', () => {
@@ -43,7 +43,7 @@ describe('problems as text', () => {
     ['x'.repeat(100), `"${'x'.repeat(58)}…`],
     [true, 'true'],
   ])('%j is shown as %s', (value, text) => {
-    expect(shown(value)).toBe(text);
+    expect(describeValue(value)).toBe(text);
   });
 });
 
@@ -69,11 +69,11 @@ duration: 1m # a minute
   });
 
   test('indented lines continue the text after "Shows:"', () => {
-    const { shows } = headOf(
+    const { shows } = parseHeader(
       '# Shows: a ring\n#   that is cut.\n# Look at: the cut.\n#   And elsewhere.\nsystem: echo\n',
     );
     expect(shows).toBe('a ring that is cut.');
-    expect(headOf('# Nothing is said.\n').shows).toBeNull();
+    expect(parseHeader('# Nothing is said.\n').shows).toBeNull();
   });
 
   test('`title:` has priority; without both, the title is the file name', () => {
@@ -86,8 +86,8 @@ duration: 1m # a minute
   });
 
   test('survives a byte order mark, empty lines before it, and other line breaks', () => {
-    expect(headOf('\uFEFF\r\n# Shows: a.\r\n# b\r\nsystem: echo')).toEqual({ head: 'Shows: a.\nb', shows: 'a.' });
-    expect(headOf('')).toEqual({ head: '', shows: null });
+    expect(parseHeader('\uFEFF\r\n# Shows: a.\r\n# b\r\nsystem: echo')).toEqual({ head: 'Shows: a.\nb', shows: 'a.' });
+    expect(parseHeader('')).toEqual({ head: '', shows: null });
   });
 });
 

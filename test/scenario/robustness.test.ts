@@ -1,12 +1,12 @@
 /** Whatever stands in the file, loading ends soon, with a plan or with located problems, and never throws. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { formatProblems, type Loaded, loadScenario } from '../../sim/scenario/load.ts';
+import { formatProblems, type LoadResult, loadScenario } from '../../sim/scenario/load.ts';
 import { isLong } from '../long.ts';
 import { systems } from './echo-system.ts';
 import { wholeScenario, yamlOf } from './whole-scenario.ts';
 
-function load(text: string): Loaded {
+function load(text: string): LoadResult {
   const loaded = loadScenario(text, { file: 'a.yaml', systems });
   if (loaded.ok) return loaded;
   const lines = text.split(/\n/);

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { systems } from '../../protocols/registry.ts';
-import { headOf } from '../../sim/scenario/head.ts';
+import { parseHeader } from '../../sim/scenario/head.ts';
 import { scenarioJsonSchema } from '../../sim/scenario/json-schema.ts';
 import { formatProblems, loadScenario } from '../../sim/scenario/load.ts';
 import { complaints } from './json-schema-validator.ts';
@@ -44,6 +44,6 @@ describe('shipped scenarios', () => {
     const loaded = loadScenario(text, { file, systems });
     expect(loaded.ok ? 'ok' : formatProblems(loaded.problems, text)).toBe('ok');
     expect(complaints(parse(text), schema, schema)).toEqual([]);
-    expect(headOf(text).shows, 'a line "# Shows: …" in the head').not.toBeNull();
+    expect(parseHeader(text).shows, 'a line "# Shows: …" in the head').not.toBeNull();
   });
 });

@@ -1,15 +1,15 @@
 /** Small functions of the loader, at the edges of what they take. */
 import { describe, expect, test } from 'vitest';
-import { withCauses } from '../../sim/scenario/causes.ts';
+import { withSyntaxHints } from '../../sim/scenario/causes.ts';
 import { withData } from '../../sim/scenario/data.ts';
-import { headOf, partsOf } from '../../sim/scenario/head.ts';
-import { entryOf, labelOf } from '../../sim/scenario/label.ts';
+import { headerSections, parseHeader } from '../../sim/scenario/head.ts';
+import { actionLabel, toScriptEntry } from '../../sim/scenario/label.ts';
 import { nearest, nearestFew, nearestName } from '../../sim/scenario/nearest.ts';
-import { isRated, mapIn, meanOf, scenarioYaml, withKeys } from '../../sim/scenario/plain.ts';
-import { formatProblems, type Problem, Problems, shortText } from '../../sim/scenario/problem.ts';
+import { asRawMap, hasRate, readMeanUs, scenarioYaml, withKeys } from '../../sim/scenario/plain.ts';
+import { formatProblems, type Problem, Problems, shortProblemText } from '../../sim/scenario/problem.ts';
 import { durationText } from '../../sim/scenario/quantities.ts';
 import { ALL } from '../../sim/scenario/selector.ts';
-import { keySpotOf, plainOf, plainTree, scalarTree, withTree } from '../../sim/scenario/tree.ts';
+import { keySourceOf, scalarTree, toRawValue, treeFromRaw, withTree } from '../../sim/scenario/tree.ts';
 import { largestIn, parseSelectorTerm } from '../../sim/scenario/units.ts';
 import { isEarlier } from '../../sim/scenario/version.ts';
 import { treeFromYaml } from '../../sim/scenario/yaml.ts';
@@ -36,15 +36,15 @@ describe('the head of a scenario', () => {
   test('is the comment that has "Shows:", or the first one', () => {
     const text =
       '%YAML 1.2\n---\n# A licence.\n\n# Expect: peace.\n#Shows: a ring  \n#   that heals.\n# More.\na: 1\n# No.';
-    expect(headOf(text)).toEqual({
+    expect(parseHeader(text)).toEqual({
       head: 'Expect: peace.\nShows: a ring\n  that heals.\nMore.',
       shows: 'a ring that heals.',
     });
-    expect(headOf('\n# One.\n\n# Two.\na: 1\n# Shows: nothing.')).toEqual({ head: 'One.', shows: null });
+    expect(parseHeader('\n# One.\n\n# Two.\na: 1\n# Shows: nothing.')).toEqual({ head: 'One.', shows: null });
   });
 
   test('has parts that go on while their lines are indented further', () => {
-    expect(partsOf(' Look at: a\n  b\n   c\n d\nExpect: e\n  \n  f\nShows:\nShows: g\n h')).toEqual([
+    expect(headerSections(' Look at: a\n  b\n   c\n d\nExpect: e\n  \n  f\nShows:\nShows: g\n h')).toEqual([
       ['Look at', 'a b c'],
       ['Expect', 'e'],
       ['Shows', 'g h'],
@@ -90,7 +90,7 @@ test.each([
   ['a: "b c:d" # e:f', null],
 ])('the line %j has a cause: %s', (line, hint) => {
   const others = [{ line: null }, { line: 9 }, { excerpt: 'of another file' }].map((part) => ({ ...PROBLEM, ...part }));
-  expect(withCauses([PROBLEM, ...others], line)).toEqual([{ ...PROBLEM, hint }, ...others]);
+  expect(withSyntaxHints([PROBLEM, ...others], line)).toEqual([{ ...PROBLEM, hint }, ...others]);
 });
 
 describe('problems', () => {
@@ -108,27 +108,27 @@ describe('problems', () => {
 
   test('without a comma are not cut', () => {
     const expected = 'x'.repeat(1_000);
-    expect(shortText({ ...PROBLEM, expected })).toBe(expected);
+    expect(shortProblemText({ ...PROBLEM, expected })).toBe(expected);
   });
 });
 
 describe('a tree', () => {
   const spot = { kind: 'option', option: 'here' } as const;
-  const tree = plainTree({ a: [1, { b: 2 }], c: undefined });
+  const tree = treeFromRaw({ a: [1, { b: 2 }], c: undefined });
 
   test('knows its size and its height', () => {
-    expect([tree.size, tree.height, plainTree([]).height]).toEqual([5, 4, 1]);
+    expect([tree.size, tree.height, treeFromRaw([]).height]).toEqual([5, 4, 1]);
   });
 
   test('changes only at a path that it has', () => {
-    const changed = (...path: readonly PropertyKey[]) => plainOf(withTree(tree, path, scalarTree(spot, 9)));
+    const changed = (...path: readonly PropertyKey[]) => toRawValue(withTree(tree, path, scalarTree(spot, 9)));
     expect(changed('a', 1, 'b')).toStrictEqual({ a: [1, { b: 9 }] });
-    for (const path of [['c'], ['a', 2], ['a', 0, 'b']]) expect(changed(...path)).toStrictEqual(plainOf(tree));
+    for (const path of [['c'], ['a', 2], ['a', 0, 'b']]) expect(changed(...path)).toStrictEqual(toRawValue(tree));
   });
 
   test('of YAML has the place of each key, of an alias, and of a key without a value', () => {
     const root = treeFromYaml('a: &x [ 1 ]\nb:\n  - *x\n  - { c }', new Problems('a'))!;
-    const places = [['b'], ['b', 0], ['b', 1, 'c', 'd']].map((path) => keySpotOf(root, path));
+    const places = [['b'], ['b', 0], ['b', 1, 'c', 'd']].map((path) => keySourceOf(root, path));
     expect(places).toMatchObject([
       { line: 2, column: 1 },
       { line: 3, column: 5 },
@@ -148,11 +148,11 @@ test.each([
   [2, { via: 7 }, 'join 2 (via 7)', { count: 2, via: 7 }],
 ])('a join of %d with %j is %j', (count, args, label, entry) => {
   const action = { kind: 'join', count, arguments: args } as const;
-  expect([labelOf(action), entryOf(action)]).toEqual([label, { join: entry }]);
+  expect([actionLabel(action), toScriptEntry(action)]).toEqual([label, { join: entry }]);
 });
 
 test('an operation that the system does not know is no step', () => {
-  expect(entryOf({ kind: 'operation', name: 'ask', node: ALL, arguments: { a: 1 } })).toEqual({
+  expect(toScriptEntry({ kind: 'operation', name: 'ask', node: ALL, arguments: { a: 1 } })).toEqual({
     ask: { node: 'all', a: 1 },
   });
 });
@@ -179,12 +179,12 @@ test('a duration is short only if that is exact', () => {
 describe('a plain scenario', () => {
   test('takes several keys at once, and tells faults with a rate', () => {
     expect(withKeys({ a: 1, b: 2 }, { a: undefined, c: [3] })).toStrictEqual({ b: 2, c: [3] });
-    expect([{ rate: 0 }, { at: 0 }].map(isRated)).toEqual([true, false]);
-    expect([mapIn({ a: 1 }), mapIn([1])]).toEqual([{ a: 1 }, {}]);
+    expect([{ rate: 0 }, { at: 0 }].map(hasRate)).toEqual([true, false]);
+    expect([asRawMap({ a: 1 }), asRawMap([1])]).toEqual([{ a: 1 }, {}]);
   });
 
   test('counts a wrong duration in a list as 0', () => {
-    expect(meanOf({ uniform: ['soon', '4us'] })).toBe(2);
+    expect(readMeanUs({ uniform: ['soon', '4us'] })).toBe(2);
   });
 
   test('is written without aliases, with lines of up to 120 characters', () => {

@@ -1,7 +1,7 @@
 /** Clear values in other spellings, and mistakes that one cannot see. */
 import { expect, test } from 'vitest';
 import { systems } from '../../protocols/registry.ts';
-import { headOf } from '../../sim/scenario/head.ts';
+import { parseHeader } from '../../sim/scenario/head.ts';
 import { formatProblems, loadScenario } from '../../sim/scenario/load.ts';
 
 const CHORD = 'system: chord\nduration: 1m\n';
@@ -54,6 +54,6 @@ test.each([
   ['a licence', '# SPDX-License-Identifier: MIT\n# Copyright 2026\n\n# Shows: a ring.\n'],
 ])('the title is found after %s', (_, head) => {
   const text = `${head}${CHORD}`;
-  expect(headOf(text)).toEqual({ head: 'Shows: a ring.', shows: 'a ring.' });
+  expect(parseHeader(text)).toEqual({ head: 'Shows: a ring.', shows: 'a ring.' });
   expect(planOf(text).system.name).toBe('chord');
 });

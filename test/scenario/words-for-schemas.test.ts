@@ -3,12 +3,12 @@ import { expect, test } from 'vitest';
 import { z } from 'zod';
 import { addIssues } from '../../sim/scenario/issues.ts';
 import { Problems, problemText } from '../../sim/scenario/problem.ts';
-import { plainTree } from '../../sim/scenario/tree.ts';
+import { treeFromRaw } from '../../sim/scenario/tree.ts';
 import { settings, zDistribution, zSelector, zSelectors, zSignedDuration, zSize } from '../../sim/scenario/units.ts';
 
 function told(schema: z.ZodType, value: unknown): string {
   const problems = new Problems('a');
-  addIssues(schema.safeParse(value).error?.issues ?? [], schema, plainTree(value), problems);
+  addIssues(schema.safeParse(value).error?.issues ?? [], schema, treeFromRaw(value), problems);
   return problems
     .sorted()
     .map((problem) => `${problemText(problem)}${problem.hint === null ? '' : ` (${problem.hint})`}`)

@@ -3,8 +3,8 @@ import { describe, expect, test } from 'vitest';
 import { z } from 'zod';
 import { defineMachine, defineSystem, type System, settings } from '../../sim/protocol.ts';
 import { type LoadOptions, loadScenario } from '../../sim/scenario/load.ts';
-import { parsedWithSpellings } from '../../sim/scenario/spelling.ts';
-import { plainOf, plainTree } from '../../sim/scenario/tree.ts';
+import { parseLeniently } from '../../sim/scenario/spelling.ts';
+import { toRawValue, treeFromRaw } from '../../sim/scenario/tree.ts';
 
 /** A system of its own for each test, with what the loader has asked of it. */
 function counting() {
@@ -85,6 +85,6 @@ test.each([
     count++;
     return value;
   }, shape);
-  const { tree } = parsedWithSpellings(schema, plainTree(written));
-  expect([plainOf(tree), count]).toEqual([meant, times]);
+  const { tree } = parseLeniently(schema, treeFromRaw(written));
+  expect([toRawValue(tree), count]).toEqual([meant, times]);
 });

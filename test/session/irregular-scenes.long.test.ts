@@ -4,7 +4,7 @@ import { layOut } from '../../session/picture/layout.ts';
 import type { ShownMark, ShownScene } from '../../session/picture/scene.ts';
 import { CELLS, plainText } from '../../session/picture/signs.ts';
 import type { SceneCell } from '../../sim/index.ts';
-import { hashOf } from '../../sim/scenario/hash.ts';
+import { sha256Hex } from '../../sim/scenario/hash.ts';
 import { type Draws, drawsOf } from './support/draws.ts';
 import { arrowWith, markWith, sceneWith, times } from './support/parts.ts';
 import { sheetLines } from './support/scenes.ts';
@@ -80,7 +80,7 @@ test('each mark gets a place, texts stay on the sheet, and all places stay as th
           );
           return sheetLines(sheet).join('\n');
         });
-        return hashOf(sheets.join('\n')).slice(0, 6);
+        return sha256Hex(sheets.join('\n')).slice(0, 6);
       });
       return `${form} ${isGrid ? 'in a terminal' : 'on the page'}: ${digests.join(' ')}`;
     }),

@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { layOut } from '../../session/picture/layout.ts';
 import type { Sheet } from '../../session/picture/sheet.ts';
 import { plainText } from '../../session/picture/signs.ts';
-import { hashOf } from '../../sim/scenario/hash.ts';
+import { sha256Hex } from '../../sim/scenario/hash.ts';
 import { SCENES, sheetLines } from './support/scenes.ts';
 
 /** Forms change at 28 and 44 rows, and labels at 50 columns. */
@@ -54,7 +54,7 @@ test('no text covers another one, and all places stay as they are', async () => 
         const sheets = rooms.map((room) => layOut(sceneOf(count), room));
         expect(sheets.flatMap(flawsOf), `${name} of ${count}`).toEqual([]);
         const texts = sheets.map(({ texts }) => texts.length).join(' ');
-        return `${texts} texts, ${hashOf(sheets.flatMap(sheetLines).join('\n')).slice(0, 8)}`;
+        return `${texts} texts, ${sha256Hex(sheets.flatMap(sheetLines).join('\n')).slice(0, 8)}`;
       });
       lines.push(`${name} of ${count}: terminal ${digests[0]}; page ${digests[1]}`);
     }

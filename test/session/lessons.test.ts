@@ -5,8 +5,8 @@ import { answeredOnTheWay, beginningOf, explainsNext, hiddenIn, lessonStep } fro
 import { TRUNK } from '../../session/line.ts';
 import type { SessionState } from '../../session/state.ts';
 import { startTrial } from '../../session/trial.ts';
-import { type LessonAction, lessonOf } from '../../sim/recording/lesson.ts';
-import { NO_WORK, type Try } from '../../sim/recording/work.ts';
+import { createLesson, type LessonAction } from '../../sim/recording/lesson.ts';
+import { type Attempt, NO_PROGRESS } from '../../sim/recording/work.ts';
 import { TestClock } from './support/clock.ts';
 import { BEATS, bookmark, crashOf, GREETINGS, glance } from './support/open.ts';
 import { crashAt, learning, recordingOf, replaying, stopAt } from './support/recorded.ts';
@@ -40,7 +40,7 @@ describe('a lesson opens', () => {
     const { state, wait } = learning(STOPS, { autoplay: true });
     expect(state().pace).toEqual({ playing: true, direction: 1, speed: { kind: 'time', factor: 1.5 / 4 } });
     expect(wait(4_100)).toMatchObject({ pace: { playing: false, speed: { factor: 1 } }, moment: { nowUs: 1_500_000 } });
-    const begun = learning(STOPS, { autoplay: true }, { ...NO_WORK, answers: { 0: ['greeter-1'] } });
+    const begun = learning(STOPS, { autoplay: true }, { ...NO_PROGRESS, answers: { 0: ['greeter-1'] } });
     expect(where(begun.state())).toBe('trunk 13 at 2.5 | #1 | stop 1 from null');
   });
 
@@ -223,7 +223,7 @@ describe('an exercise', () => {
       const clock = new TestClock();
       const lines: string[] = [];
       const note = (what: unknown) => lines.push(`${Math.floor(clock.now())} ms: ${what}`);
-      function* steps(): Generator<number, Try> {
+      function* steps(): Generator<number, Attempt> {
         yield 7;
         if (fails) throw new Error('it broke');
         return { values: {}, runs: [] };
@@ -241,7 +241,7 @@ describe('an exercise', () => {
 });
 
 describe('the progress in a lesson', () => {
-  const start = beginningOf(lessonOf({ ...STOPS, lesson: { exercise } }, 'Greetings'));
+  const start = beginningOf(createLesson({ ...STOPS, lesson: { exercise } }, 'Greetings'));
   const at = (stop: number, from: number | null, isOver = false) => ({
     ...start,
     from,

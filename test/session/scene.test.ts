@@ -7,7 +7,7 @@ import { plainText } from '../../session/picture/signs.ts';
 import { Texts } from '../../session/texts.ts';
 import type { Sent } from '../../session/trail.ts';
 import { type Scene, type SceneFocus, Simulation, type System } from '../../sim/index.ts';
-import type { Hidden } from '../../sim/recording/recording.ts';
+import type { HiddenPart } from '../../sim/recording/recording.ts';
 import { loadText } from '../load-text.ts';
 import { arrowWith, markWith, recordWith, sceneWith } from './support/parts.ts';
 
@@ -198,8 +198,12 @@ describe('a lesson hides', () => {
     bars: [{ label: 'hops', value: 1, text: '1' }],
   });
   const open = { scene: shown, followed: recordWith({}), flights: [1], losses: [2], sentence: 'the question' };
-  const hide = (hidden: readonly Hidden[], parts = {}, viewer: number | null = null, system: Partial<System> = {}) =>
-    concealed({ ...open, ...parts } as unknown as Moment, hidden, runOf(system), viewer);
+  const hide = (
+    hidden: readonly HiddenPart[],
+    parts = {},
+    viewer: number | null = null,
+    system: Partial<System> = {},
+  ) => concealed({ ...open, ...parts } as unknown as Moment, hidden, runOf(system), viewer);
   const tones = ({ scene }: Moment) => scene.marks.map(({ tone }) => tone).join(' ');
 
   it('nothing, the links, or the owner of a key', () => {

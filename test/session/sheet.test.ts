@@ -13,7 +13,7 @@ import {
   type Text,
 } from '../../session/picture/sheet.ts';
 import { CELLS, clipped, legendOf, plainText, toneOf } from '../../session/picture/signs.ts';
-import type { Words } from '../../sim/index.ts';
+import type { RichText } from '../../sim/index.ts';
 import { markWith } from './support/parts.ts';
 
 const sheetOf = (isGrid: boolean) => new Sheet({ width: 40, height: 20, isGrid, widthOf: (text) => text.length });
@@ -149,7 +149,7 @@ test('points and curves', () => {
 });
 
 describe('signs and words', () => {
-  const WORDS: Words = ['abc', ['def', 'wrong'], 'g'];
+  const WORDS: RichText = ['abc', ['def', 'wrong'], 'g'];
 
   it.each([
     [7, 'abcdefg'],

@@ -4,7 +4,7 @@
  */
 import { expect, test } from 'vitest';
 import { Player } from '../../session/player.ts';
-import { hashOf } from '../../sim/scenario/hash.ts';
+import { sha256Hex } from '../../sim/scenario/hash.ts';
 import { type Draws, drawsOf } from './support/draws.ts';
 import { crashOf, loaded } from './support/open.ts';
 import { times } from './support/parts.ts';
@@ -80,6 +80,6 @@ function walk(seed: number): readonly string[] {
 
 test('any order of moves comes to the true run, with little work', async () => {
   const walks = times(10, (index) => walk(index + 1));
-  const digests = walks.map((lines, index) => `walk ${index + 1}: ${hashOf(lines.join('\n')).slice(0, 8)}`);
+  const digests = walks.map((lines, index) => `walk ${index + 1}: ${sha256Hex(lines.join('\n')).slice(0, 8)}`);
   await expect(`${[...walks[0], ...digests].join('\n')}\n`).toMatchFileSnapshot('walks-of-a-player.txt');
 });

@@ -6,7 +6,7 @@
 import { expect, test, vi } from 'vitest';
 import type { SessionAction } from '../../session/action.ts';
 import type { SessionState } from '../../session/state.ts';
-import { hashOf } from '../../sim/scenario/hash.ts';
+import { sha256Hex } from '../../sim/scenario/hash.ts';
 import { diskWith } from '../tui/support/disk.ts';
 import { type Draws, drawsOf } from './support/draws.ts';
 import { BEATS, bookmark, crashOf, GREETINGS, glance, loaded, open } from './support/open.ts';
@@ -96,7 +96,7 @@ function actionOf({ below, oneOf }: Draws, { moment, lesson }: SessionState): Se
   ]);
 }
 
-const digestOf = (value: unknown) => hashOf(JSON.stringify(value)).slice(0, 6);
+const digestOf = (value: unknown) => sha256Hex(JSON.stringify(value)).slice(0, 6);
 
 /** All else that a screen gets. */
 function restOf(state: SessionState): unknown {

@@ -1,7 +1,7 @@
 /** An operation is written into the script only with arguments that ask for exactly this one. */
 import { expect, test } from 'vitest';
 import { z } from 'zod';
-import { planFromPlain } from '../../sim/hunt/trial.ts';
+import { planFromRaw } from '../../sim/hunt/trial.ts';
 import {
   defineMachine,
   defineSystem,
@@ -12,7 +12,7 @@ import {
   settings,
 } from '../../sim/index.ts';
 import { entriesOf } from '../../sim/scenario/plain.ts';
-import { churnOf, withBeginningWritten, withOperationsWritten } from '../../sim/shrink/write-out.ts';
+import { materializeFrom, materializeOperations, recordChurn } from '../../sim/shrink/write-out.ts';
 import { plainOf, planOf } from '../hunt/support.ts';
 
 type Make = OperationSpec<ProtocolTypes>['make'];
@@ -30,8 +30,8 @@ function argumentsFor(make: Make): unknown {
     },
   }) as unknown as System;
   const scenario = { system: 'files', duration: '1s', nodes: 1, workload: { get: { every: '1s' } } };
-  const plan = planFromPlain(scenario, new Map([['files', system]]));
-  const written = withOperationsWritten(scenario, plan, SECOND, null, () => true);
+  const plan = planFromRaw(scenario, new Map([['files', system]]));
+  const written = materializeOperations(scenario, plan, SECOND, null, () => true);
   return written && entriesOf(written, 'script')[0].get;
 }
 
@@ -54,11 +54,9 @@ test.each<[string, Make, object | null]>([
 
 test('a run cannot begin later if a group changes its size', () => {
   const scenario = plainOf('{ system: chord, duration: 2s, nodes: 3, faults: [ { at: 1s, crash: n1 } ] }');
-  const churn = churnOf(planOf(scenario), 2 * SECOND, () => true);
+  const churn = recordChurn(planOf(scenario), 2 * SECOND, () => true);
   const faultsWith = (entry: object) =>
-    [...withBeginningWritten({ ...scenario, faults: [entry] }, churn, 0)].map(
-      (each) => entriesOf(each, 'faults').length,
-    );
+    [...materializeFrom({ ...scenario, faults: [entry] }, churn, 0)].map((each) => entriesOf(each, 'faults').length);
   expect(faultsWith({ at: '0s', scale: { peers: 2 } })).toEqual([]);
   expect(faultsWith({ at: '1s', heal: 'all' })).toEqual([2]);
   expect(faultsWith({ at: '1s', rate: '1/s', heal: 'all' })).toEqual([1]);
@@ -66,5 +64,5 @@ test('a run cannot begin later if a group changes its size', () => {
 
 test('writing out churn stops if there is no time', () => {
   const plan = planOf(plainOf('{ system: chord, duration: 5m, nodes: 8 }'));
-  expect(() => churnOf(plan, plan.durationUs, () => false)).toThrow(expect.objectContaining({ name: 'OutOfTime' }));
+  expect(() => recordChurn(plan, plan.durationUs, () => false)).toThrow(expect.objectContaining({ name: 'OutOfTime' }));
 });

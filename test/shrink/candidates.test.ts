@@ -2,8 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import { systems } from '../../protocols/registry.ts';
 import type { Failure } from '../../sim/hunt/failure.ts';
-import type { Plain } from '../../sim/scenario/plain.ts';
-import { churnWritten, fewerFaults, fewerMembers } from '../../sim/shrink/members.ts';
+import type { RawMap } from '../../sim/scenario/plain.ts';
+import { explicitChurn, fewerFaults, fewerMembers } from '../../sim/shrink/members.ts';
 import { smallRuns } from '../../sim/shrink/small-runs.ts';
 import { plainOf } from '../hunt/support.ts';
 
@@ -15,7 +15,7 @@ const failure = {
   event: 9_000,
 } as Failure;
 
-const shown = (scenarios: Iterable<Plain>, most = 40): string =>
+const shown = (scenarios: Iterable<RawMap>, most = 40): string =>
   [...scenarios]
     .slice(0, most)
     .map((scenario) => JSON.stringify(scenario))
@@ -43,7 +43,7 @@ describe('a search tries', () => {
   });
 
   test('single faults in place of churn', async () => {
-    const text = shown(churnWritten({ scenario: RING, failure, ...cost }, systems, () => true));
+    const text = shown(explicitChurn({ scenario: RING, failure, ...cost }, systems, () => true));
     await expect(`${text}\n`).toMatchFileSnapshot('candidates/churn-written.txt');
   });
 

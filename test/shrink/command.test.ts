@@ -2,10 +2,10 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { findingYaml } from '../../sim/hunt/findings.ts';
+import { counterexampleYaml } from '../../sim/hunt/findings.ts';
 import { scenarioForSeed } from '../../sim/hunt/swarm.ts';
 import { runScenario } from '../../sim/hunt/trial.ts';
-import { entriesOf, type Plain } from '../../sim/scenario/plain.ts';
+import { entriesOf, type RawMap } from '../../sim/scenario/plain.ts';
 import { temporaryFolder } from '../cli/fake-shell.ts';
 import { command, hunted, plainOf, scenario, systems } from '../hunt/support.ts';
 import { isLong } from '../long.ts';
@@ -15,7 +15,7 @@ const folder = temporaryFolder();
 interface Shrunk {
   readonly key: string;
   readonly events: { readonly before: number; readonly after: number };
-  readonly scenario: Plain;
+  readonly scenario: RawMap;
   readonly story: { readonly lines: readonly { readonly us: number }[] };
 }
 
@@ -50,7 +50,7 @@ describe('shrink', () => {
     const [failure] = runScenario(drawn, { systems }).failures.filter(
       ({ property }) => property === 'at most one ring',
     );
-    writeFileSync(file, findingYaml(drawn, failure, 'Found: by hunting.'));
+    writeFileSync(file, counterexampleYaml(drawn, failure, 'Found: by hunting.'));
     const out = join(folder, 'split-ring-small.yaml');
     const { code, out: text } = await command(['shrink', file, '--seconds', '60', '--quiet', '--json', '--out', out], {
       tickMs: 2,

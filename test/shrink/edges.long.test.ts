@@ -7,9 +7,9 @@
  * `failure`, `patience` and `original` are not keys of the scenario, but what the step knows besides it.
  */
 import { parse } from 'yaml';
-import { differences } from '../../sim/compare/differences.ts';
+import { findDifferences } from '../../sim/compare/differences.ts';
 import type { Failure } from '../../sim/hunt/failure.ts';
-import { durationOf, type Plain } from '../../sim/scenario/plain.ts';
+import { type RawMap, readDuration } from '../../sim/scenario/plain.ts';
 import { stepsFor } from '../../sim/shrink/steps.ts';
 import { inLine } from '../lines-of.ts';
 import { SYSTEMS } from '../load-text.ts';
@@ -19,10 +19,10 @@ import { testTranscripts } from '../transcripts.ts';
 const MOST = 32;
 
 testTranscripts('test/shrink/edges', (text) => (question) => {
-  const [[name, asked]] = Object.entries(parse(question) as Record<string, Plain>);
+  const [[name, asked]] = Object.entries(parse(question) as Record<string, RawMap>);
   const { failure: written, patience = 1, original, most = MOST, ...keys } = asked;
   const scenario = { ...parse(text), ...keys };
-  const failing = { scenario, failure: failureOf((written ?? {}) as Plain), events: 1, cost: 1 };
+  const failing = { scenario, failure: failureOf((written ?? {}) as RawMap), events: 1, cost: 1 };
   const setting = { systems: SYSTEMS, original: original ?? scenario, patience: Number(patience), hasTime: () => true };
   const step = stepsFor(failing, setting).find((each) => each.name === name);
   if (step === undefined) throw new Error(`there is no step "${name}"`);
@@ -34,8 +34,8 @@ testTranscripts('test/shrink/edges', (text) => (question) => {
     : [...lines, `${candidates.length} in all, the last with ${seeds.count} seeds from ${seeds.from}`];
 });
 
-function failureOf({ kind = 'safety', us = '10s', since = us, event = 3_000 }: Plain): Failure {
-  return { kind, us: durationOf(us), sinceUs: durationOf(since), event } as Failure;
+function failureOf({ kind = 'safety', us = '10s', since = us, event = 3_000 }: RawMap): Failure {
+  return { kind, us: readDuration(us), sinceUs: readDuration(since), event } as Failure;
 }
 
 /** Names that are numbers stay apart from texts. */
@@ -44,8 +44,8 @@ const valueText = (value: unknown) =>
     JSON.parse(JSON.stringify(value), (_, each) => (/^\d+$/.test(each) && each === `${each}` ? `'${each}'` : each)),
   );
 
-function changesText(before: Plain, after: Plain): string {
-  const keys = new Set(differences(before, after, Infinity).map(({ path }) => path.split('.')[0]));
+function changesText(before: RawMap, after: RawMap): string {
+  const keys = new Set(findDifferences(before, after, Infinity).map(({ path }) => path.split('.')[0]));
   const changes = [...keys].map((key) => (after[key] === undefined ? `no ${key}` : `${key}: ${valueText(after[key])}`));
   return changes.join('; ') || 'the same';
 }

@@ -1,8 +1,8 @@
 /** How much a search plays: it starts no run that cannot be better, and ends a run as soon as it cannot. */
 import { expect, test } from 'vitest';
-import { planFromPlain } from '../../sim/hunt/trial.ts';
+import { planFromRaw } from '../../sim/hunt/trial.ts';
 import type { System } from '../../sim/index.ts';
-import type { Failing } from '../../sim/shrink/candidate.ts';
+import type { FailingScenario } from '../../sim/shrink/candidate.ts';
 import { Limits } from '../../sim/shrink/limits.ts';
 import { firstFailure, Shrinker } from '../../sim/shrink/shrinker.ts';
 import { plainOf } from '../hunt/support.ts';
@@ -33,7 +33,7 @@ async function searched(keys: string, mostQuestions = Infinity): Promise<string>
     },
     { ...greeters, membership: { ...greeters.membership, populate } },
   );
-  const failing = firstFailure(scenarioOf(keys), { systems: SYSTEMS, hasTime: always }) as Failing;
+  const failing = firstFailure(scenarioOf(keys), { systems: SYSTEMS, hasTime: always }) as FailingScenario;
   const hasTime = () => ++count.questions <= mostQuestions;
   const shrinker = new Shrinker(failing, { systems, hasTime, turn: async () => void count.turns++ });
   const { scenario, cost } = await shrinker.run();
@@ -78,6 +78,6 @@ test('a first failure may be a rule that only a strict run checks, and its scena
 
 test('without churn that keeps members, no run is played to count them', () => {
   const scenario = scenarioOf('duration: 1m, nodes: 9');
-  const plan = planFromPlain(scenario, SYSTEMS);
+  const plan = planFromRaw(scenario, SYSTEMS);
   expect(new Limits(scenario, plan).allowsRun(plan, plan.durationUs, () => false)).toBe(true);
 });

@@ -1,11 +1,11 @@
 /** What a smaller scenario may not make worse, and what it costs to read. */
 import { describe, expect, test } from 'vitest';
 import { z } from 'zod';
-import { planFromPlain } from '../../sim/hunt/trial.ts';
+import { planFromRaw } from '../../sim/hunt/trial.ts';
 import { SECOND, type System } from '../../sim/index.ts';
-import { countsOf, Limits } from '../../sim/shrink/limits.ts';
-import { costOf } from '../../sim/shrink/shrinker.ts';
-import { fewer, roundedTo, smallerThan } from '../../sim/shrink/smaller.ts';
+import { integerSettings, Limits } from '../../sim/shrink/limits.ts';
+import { readingCost } from '../../sim/shrink/shrinker.ts';
+import { roundTo, smallerThan, sublists } from '../../sim/shrink/smaller.ts';
 import { plainOf } from '../hunt/support.ts';
 import { SYSTEMS } from '../load-text.ts';
 
@@ -13,7 +13,7 @@ const scenarioOf = (keys: string, system = 'chord') => plainOf(`{ system: ${syst
 
 function limitsOf(keys: string, system = 'chord'): Limits {
   const original = scenarioOf(keys, system);
-  return new Limits(original, planFromPlain(original, SYSTEMS));
+  return new Limits(original, planFromRaw(original, SYSTEMS));
 }
 
 describe('a smaller scenario', () => {
@@ -46,7 +46,7 @@ describe('a smaller scenario', () => {
   test('has the default of a margin that it leaves out', () => {
     const margins = ['copies', 'spares'];
     const settings = z.object({ copies: z.int().min(1).default(3), spares: z.int().min(0).optional() });
-    const plan = planFromPlain(scenarioOf('nodes: 2', 'greeters'), SYSTEMS);
+    const plan = planFromRaw(scenarioOf('nodes: 2', 'greeters'), SYSTEMS);
     const allows = (before: object, config: object) =>
       new Limits({ config: before }, { ...plan, system: { ...plan.system, margins, settings } }).allows({ config });
     expect([allows({}, { copies: 2 }), allows({}, { copies: 3 })]).toEqual([false, true]);
@@ -69,7 +69,7 @@ describe('a smaller scenario', () => {
     ['churn: { crashes: 1/s, keep: 1 }', 'nodes: 1, faults: { at: 1s, crash: any }', false],
     ['nodes: 3', 'nodes: 1, faults: { at: 1s, crash: any }', true],
   ])('of { %s } may run as { %s } for 2s: %s', (original, smaller, isAllowed) => {
-    const plan = planFromPlain(scenarioOf(smaller, 'greeters'), SYSTEMS);
+    const plan = planFromRaw(scenarioOf(smaller, 'greeters'), SYSTEMS);
     expect(limitsOf(original, 'greeters').allowsRun(plan, 2 * SECOND, () => true)).toBe(isAllowed);
   });
 });
@@ -82,11 +82,11 @@ test('the counts of a system are its whole numbers that cannot be negative', () 
     any: z.int().default(2),
     share: z.number().min(0).default(1),
   });
-  expect([...countsOf({ settings } as unknown as System)]).toEqual([
+  expect([...integerSettings({ settings } as unknown as System)]).toEqual([
     ['copies', { least: 1, usual: 3 }],
     ['spares', { least: 0, usual: null }],
   ]);
-  expect(countsOf({ settings: z.unknown() } as unknown as System).size).toBe(0);
+  expect(integerSettings({ settings: z.unknown() } as unknown as System).size).toBe(0);
 });
 
 test.each([
@@ -98,11 +98,11 @@ test.each([
   ['a distribution in the network', { network: { latency: { exponential: '1s' }, loss: 0 } }, 7 + 100 + 52],
   ['each one in the settings', { config: { a: { exponential: '1s' }, b: { c: { exponential: '1s' } } } }, 7 + 200 + 52],
 ])('the cost counts %s', (_, scenario, cost) => {
-  expect(costOf({ seed: [], ...scenario }, 7)).toBe(cost);
+  expect(readingCost({ seed: [], ...scenario }, 7)).toBe(cost);
 });
 
 test('a scenario without a seed costs as much as with the seed 1', () => {
-  expect([costOf({}, 0), costOf({ seed: '1' }, 0), costOf({ seed: '12' }, 0)]).toEqual([26, 26, 27]);
+  expect([readingCost({}, 0), readingCost({ seed: '1' }, 0), readingCost({ seed: '12' }, 0)]).toEqual([26, 26, 27]);
 });
 
 test.each([
@@ -112,12 +112,12 @@ test.each([
   ['abc', ['bc', 'ac', 'ab']],
   ['abcdef', ['def', 'abc', 'cdef', 'abef', 'abcd', 'bcdef', 'acdef', 'abdef', 'abcef', 'abcdf', 'abcde']],
 ])('"%s" loses large parts first', (letters, shorter) => {
-  expect([...fewer([...letters])].map((kept) => kept.join(''))).toEqual(shorter);
+  expect([...sublists([...letters])].map((kept) => kept.join(''))).toEqual(shorter);
 });
 
 test('smaller numbers are never below the least one', () => {
   expect(smallerThan(100, 3)).toEqual([3, 4, 5, 50, 75, 99]);
   expect(smallerThan(5, 4)).toEqual([4]);
   expect(smallerThan(4, 4)).toEqual([]);
-  expect([roundedTo(149, 100), roundedTo(150, 100)]).toEqual([100, 200]);
+  expect([roundTo(149, 100), roundTo(150, 100)]).toEqual([100, 200]);
 });

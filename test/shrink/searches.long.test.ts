@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { OutOfTime } from '../../sim/hunt/has-time.ts';
-import type { Failing } from '../../sim/shrink/candidate.ts';
+import type { FailingScenario } from '../../sim/shrink/candidate.ts';
 import { firstFailure, Shrinker } from '../../sim/shrink/shrinker.ts';
 import { plainOf } from '../hunt/support.ts';
 import { inLine } from '../lines-of.ts';
@@ -16,7 +16,7 @@ interface Asked {
   readonly enough?: number;
 }
 
-const failingText = ({ scenario, failure, events, cost }: Failing) =>
+const failingText = ({ scenario, failure, events, cost }: FailingScenario) =>
   `${inLine(scenario)}\n  "${failure.key}" at event ${failure.event} of ${events}, cost ${cost}`;
 
 async function searched(keys: string, { runs = 5_000, lengths, enough = 0 }: Asked): Promise<string> {
@@ -24,7 +24,7 @@ async function searched(keys: string, { runs = 5_000, lengths, enough = 0 }: Ask
   if (failing === null) throw new Error('it does not fail');
   const lines = [`from ${failingText(failing)}`];
   let [turns, stories] = [0, 0];
-  const measure = ({ cost }: Failing) => {
+  const measure = ({ cost }: FailingScenario) => {
     const length = lengths?.[stories++] ?? lengths?.at(-1) ?? 0;
     lines.push(`run ${shrinker.runs}: the story for cost ${cost} has length ${length}`);
     if (length === 'late') throw new OutOfTime();
@@ -104,7 +104,7 @@ test.each([
   ['no rates and many events', {}, 9_000, 1],
 ])('with %s, a story is asked for only if it can be read', async (_, keys, event, stories) => {
   const options = { systems: SYSTEMS, hasTime: () => true };
-  const first = firstFailure(plainOf(`{ system: greeters, ${CRASH} }`), options) as Failing;
+  const first = firstFailure(plainOf(`{ system: greeters, ${CRASH} }`), options) as FailingScenario;
   const failing = { ...first, scenario: { ...first.scenario, ...keys }, failure: { ...first.failure, event } };
   let [questions, asked] = [0, 0];
   const aim = { measure: () => ++asked, enough: 5 };
@@ -129,7 +129,7 @@ test('the first failure stays as it is if there is no time to run it again', () 
 
 test('an error of the caller is not taken for the end of the time', async () => {
   const options = { systems: SYSTEMS, hasTime: () => true };
-  const failing = firstFailure(plainOf(`{ system: greeters, ${CRASH} }`), options) as Failing;
+  const failing = firstFailure(plainOf(`{ system: greeters, ${CRASH} }`), options) as FailingScenario;
   const turn = () => Promise.reject(new Error('no turn'));
   await expect(new Shrinker(failing, { ...options, turn }).run()).rejects.toThrow('no turn');
 });

@@ -7,14 +7,14 @@
  *     > cost           how much there is to read
  *     > limits         the smaller numbers that would fail for another reason
  */
-import { differences } from '../../sim/compare/differences.ts';
+import { findDifferences } from '../../sim/compare/differences.ts';
 import type { Failure } from '../../sim/hunt/failure.ts';
-import { planFromPlain } from '../../sim/hunt/trial.ts';
+import { planFromRaw } from '../../sim/hunt/trial.ts';
 import { parseDuration } from '../../sim/protocol.ts';
-import type { Plain } from '../../sim/scenario/plain.ts';
-import type { Failing } from '../../sim/shrink/candidate.ts';
-import { countsOf, Limits } from '../../sim/shrink/limits.ts';
-import { costOf } from '../../sim/shrink/shrinker.ts';
+import type { RawMap } from '../../sim/scenario/plain.ts';
+import type { FailingScenario } from '../../sim/shrink/candidate.ts';
+import { integerSettings, Limits } from '../../sim/shrink/limits.ts';
+import { readingCost } from '../../sim/shrink/shrinker.ts';
 import { stepsFor } from '../../sim/shrink/steps.ts';
 import { plainOf } from '../hunt/support.ts';
 import { inLine } from '../lines-of.ts';
@@ -26,7 +26,7 @@ const MOST = 60;
 
 testTranscripts('test/shrink/transcripts', (text) => {
   const scenario = plainOf(text);
-  const plan = planFromPlain(scenario, SYSTEMS);
+  const plan = planFromRaw(scenario, SYSTEMS);
   const limits = new Limits(scenario, plan);
   let patience = 1;
   let failing = failingAt(scenario, 'safety', 12_000_000);
@@ -40,15 +40,15 @@ testTranscripts('test/shrink/transcripts', (text) => {
       failing = failingAt(scenario, word, parseDuration(value) ?? 0);
       return [];
     }
-    if (word === 'cost') return [String(costOf(scenario, 10))];
-    if (word === 'limits') return [inLine(Object.fromEntries(countsOf(plan.system)))];
+    if (word === 'cost') return [String(readingCost(scenario, 10))];
+    if (word === 'limits') return [inLine(Object.fromEntries(integerSettings(plan.system)))];
     const setting = { systems: SYSTEMS, original: scenario, patience, hasTime: () => true };
     const steps = stepsFor(failing, setting);
     const step = steps.find(({ name }) => name === question);
     if (step === undefined) return steps.map(({ name }) => name);
     const candidates = [...step.candidates(failing)];
     const lines = candidates.slice(0, MOST).map(({ scenario: smaller, seeds }) => {
-      const changes = differences(scenario, smaller).map(
+      const changes = findDifferences(scenario, smaller).map(
         ({ path, left, right }) => `${path}: ${inLine(left)} → ${inLine(right)}`,
       );
       const allowed = limits.allows(smaller) ? '' : ' (not allowed)';
@@ -58,7 +58,7 @@ testTranscripts('test/shrink/transcripts', (text) => {
   };
 });
 
-function failingAt(scenario: Plain, kind: Failure['kind'], us: number): Failing {
+function failingAt(scenario: RawMap, kind: Failure['kind'], us: number): FailingScenario {
   const failure = { key: '', property: '', message: '', text: '', us, event: 3_000, sinceUs: us - 2_000_000, kind };
   return { scenario, failure, events: 3_000, cost: 1e9 };
 }

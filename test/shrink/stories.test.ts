@@ -4,7 +4,7 @@
  */
 
 import { runPlan } from '../../sim/hunt/trial.ts';
-import { storyOf, storyText, storyWithin } from '../../sim/why/story.ts';
+import { buildCausalTrace, causalTraceWithin, formatCausalTrace } from '../../sim/why/story.ts';
 import { loadText } from '../load-text.ts';
 import { testTranscripts } from '../transcripts.ts';
 
@@ -13,8 +13,8 @@ testTranscripts('test/shrink/stories', (text) => {
   const [failure] = runPlan(plan, { strict: true }).failures;
   return (question) => {
     const [, runs] = question.split(' ');
-    if (runs === undefined) return storyText(storyOf(plan, failure, () => true));
+    if (runs === undefined) return formatCausalTrace(buildCausalTrace(plan, failure, () => true));
     let left = Number(runs);
-    return storyText(storyWithin(plan, failure, (events) => events !== undefined || left-- > 0));
+    return formatCausalTrace(causalTraceWithin(plan, failure, (events) => events !== undefined || left-- > 0));
   };
 });

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { type Plan, Simulation } from '../../sim/index.ts';
-import { churnOf, withChurnWritten } from '../../sim/shrink/write-out.ts';
+import { materializeChurn, recordChurn } from '../../sim/shrink/write-out.ts';
 import { plainOf, planOf } from '../hunt/support.ts';
 
 /** When each peer was last started, and how often. */
@@ -22,9 +22,9 @@ duration: 5m
 churn: { sessions: { length: { exponential: 1m }, downtime: 10s, crashes: 50% } }
 `);
   const plan = planOf(sessions);
-  const written = withChurnWritten(
+  const written = materializeChurn(
     sessions,
-    churnOf(plan, plan.durationUs, () => true),
+    recordChurn(plan, plan.durationUs, () => true),
   )!;
   expect(written.churn).toBeUndefined();
   expect(lives(planOf(written))).toEqual(lives(plan));

@@ -2,7 +2,7 @@
 import { Stream } from '../../sim/random/stream.ts';
 import { formatNumber } from '../../sim/report/format.ts';
 import { type Repeat, runsNeeded } from '../../sim/study/repeat.ts';
-import { estimateOf, type Outcome } from '../../sim/study/statistics.ts';
+import { computeEstimate, type RunObservation } from '../../sim/study/statistics.ts';
 import { ofShares, ofValues } from './outcomes.ts';
 
 export interface Kind {
@@ -10,7 +10,7 @@ export interface Kind {
   readonly truth: number;
   readonly isShare: boolean;
   readonly repeat: Repeat;
-  readonly run: (random: Stream) => Outcome;
+  readonly run: (random: Stream) => RunObservation;
 }
 
 export const fixed = (runs: number): Repeat => ({ atLeast: runs, atMost: runs, within: null });
@@ -22,7 +22,7 @@ export function coverageOf({ truth, isShare, repeat, run }: Kind, studies: numbe
   for (let study = 0; study < studies; study++) {
     const outcomes = Array.from({ length: repeat.atMost }, () => run(random));
     const first = (count: number) =>
-      estimateOf(outcomes.slice(0, count), { isShare, isSequential: repeat.within !== null });
+      computeEstimate(outcomes.slice(0, count), { isShare, isSequential: repeat.within !== null });
     const needed = runsNeeded(repeat, outcomes.length, (count) => [first(count)]);
     const { low, high } = first(needed) ?? {};
     if (low != null && high != null && low <= truth && truth <= high) covered++;

@@ -11,9 +11,9 @@ import { methodText, resultLines } from '../../cli/study/text.ts';
 import { indices } from '../../sim/collections.ts';
 import type { Comparison } from '../../sim/study/comparison.ts';
 import type { Level } from '../../sim/study/factors.ts';
-import { type Panel, panelsOf } from '../../sim/study/panels.ts';
+import { buildPanels, type Panel } from '../../sim/study/panels.ts';
 import { Results } from '../../sim/study/results.ts';
-import { estimateOf } from '../../sim/study/statistics.ts';
+import { computeEstimate } from '../../sim/study/statistics.ts';
 import { withColourNames } from '../cli/colours.ts';
 import { ofValues } from './outcomes.ts';
 import { studyWith } from './read.ts';
@@ -23,7 +23,7 @@ const terminal = { write: () => {}, isTerminal: true, columns: 80 };
 const [coloured, plain] = [true, false].map((color) => paletteFor(terminal, color, {}));
 const withValue = (value: number) => () => ({ values: { 'time-outs': value } });
 
-const [USUAL] = panelsOf(resultsOf('vary: { nodes: [8] }\nrepeat: 1\nmeasure: time-outs', withValue(1)));
+const [USUAL] = buildPanels(resultsOf('vary: { nodes: [8] }\nrepeat: 1\nmeasure: time-outs', withValue(1)));
 const levelOf = (x: number | string): Level => ({
   label: `at ${x}`,
   number: typeof x === 'number' ? x : null,
@@ -36,7 +36,7 @@ function panelOf(values: readonly number[], xs: readonly (number | string)[] = i
     ...USUAL.rows[0],
     cell,
     levels: [levelOf(xs[cell])],
-    estimate: estimateOf(ofValues([value])),
+    estimate: computeEstimate(ofValues([value])),
   }));
   return { ...USUAL, rows };
 }
@@ -137,13 +137,13 @@ describe('lines', () => {
 
   test('are named by their own factor first', () => {
     const text = 'vary: { nodes: [8], config.idBits: [9], config.successors: [2] }\nplot: { lines: config.successors }';
-    const [panel] = panelsOf(resultsOf(`${text}\nrepeat: 1`, withValue(1)));
+    const [panel] = buildPanels(resultsOf(`${text}\nrepeat: 1`, withValue(1)));
     expect(seriesName(panel.rows[0], panel)).toBe('config.successors 2, 9');
   });
 
   test('for a paper have six colours', () => {
     const text = 'vary: { nodes: [8], config.idBits: [4, 5, 6, 7, 8, 9] }\nrepeat: 1\nmeasure: time-outs';
-    const colours = new Set(plotFile(panelsOf(resultsOf(text, withValue(1)))[0]).match(/#\w{6}/g));
+    const colours = new Set(plotFile(buildPanels(resultsOf(text, withValue(1)))[0]).match(/#\w{6}/g));
     expect(colours.size).toBe(1 + 6);
   });
 });
@@ -169,7 +169,7 @@ describe('a published figure', () => {
   test('is outside of its band if no run has a value', () => {
     const results = resultsOf(PUBLISHED, () => ({ values: {} }));
     expect(estimateRows(results)[1].slice(-4)).toEqual([0, -1, 1, 'no']);
-    expect(withColourNames(panelLines(panelsOf(results)[0], plain, 40).join('\n'))).toMatch(/\n +0 +– +✗ 0 +○$/);
+    expect(withColourNames(panelLines(buildPanels(results)[0], plain, 40).join('\n'))).toMatch(/\n +0 +– +✗ 0 +○$/);
   });
 });
 

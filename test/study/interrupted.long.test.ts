@@ -6,7 +6,7 @@ import { codeHash } from '../../cli/cores/code-hash.ts';
 import type { JournalLine } from '../../cli/study/journal.ts';
 import { systems } from '../../protocols/registry.ts';
 import { Results } from '../../sim/study/results.ts';
-import { Plans, runOf } from '../../sim/study/run.ts';
+import { executeTask, PlanCache } from '../../sim/study/run.ts';
 import { decodeRun } from '../../web/link.ts';
 import { type Setting, sim, temporaryFolder } from '../cli/fake-shell.ts';
 import { HEAD, SCENARIO, studyWith } from './read.ts';
@@ -21,11 +21,11 @@ writeFileSync(pathOf('ring.yaml'), SCENARIO);
 writeFileSync(pathOf('small.yaml'), HEAD + KEYS);
 
 const code = await codeHash(null);
-const plans = new Plans(SCENARIO, systems);
+const plans = new PlanCache(SCENARIO, systems);
 /** By seed, then by cell. */
 const ALL: readonly JournalLine[] = new Results(studyWith(KEYS))
   .missing()
-  .map((task) => ({ code, ...runOf(task, plans) }));
+  .map((task) => ({ code, ...executeTask(task, plans) }));
 
 function writeFolder(folder: string, lines: readonly object[]): void {
   mkdirSync(pathOf(folder), { recursive: true });

@@ -1,16 +1,16 @@
 /** The levels of factors and panels, and what a study keeps of its runs. */
 import { describe, expect, test } from 'vitest';
 import { Problems } from '../../sim/scenario/problem.ts';
-import { factorOf } from '../../sim/study/factors.ts';
-import { panelsOf } from '../../sim/study/panels.ts';
+import { parseFactor } from '../../sim/study/factors.ts';
+import { buildPanels } from '../../sim/study/panels.ts';
 import { Results } from '../../sim/study/results.ts';
-import { estimateOf } from '../../sim/study/statistics.ts';
-import { finiteIn, shownOf } from '../../sim/study/words.ts';
+import { computeEstimate } from '../../sim/study/statistics.ts';
+import { displayEstimate, finiteValues } from '../../sim/study/words.ts';
 import { ofValues } from './outcomes.ts';
 import { HEAD, read, studyWith } from './read.ts';
 import { resultsOf } from './results.ts';
 
-const factorFor = (written: unknown) => factorOf('a', written, { kind: 'random', cells: 1 }, new Problems('a.yaml'));
+const factorFor = (written: unknown) => parseFactor('a', written, { kind: 'random', cells: 1 }, new Problems('a.yaml'));
 
 describe('a factor', () => {
   test.each([
@@ -51,7 +51,7 @@ describe('a factor', () => {
 
 test('the panel of a distribution has its values as one more factor, and the panel of the plot comes first', () => {
   const text = 'repeat: 1\nmeasure: [time-outs, path length = 1, path length = 2]\nplot: { y: path length = 2 }';
-  const [shares, other] = panelsOf(resultsOf(text, () => ({ values: {} })));
+  const [shares, other] = buildPanels(resultsOf(text, () => ({ values: {} })));
   const [{ name, levels, unit, levelAt }] = shares.factors;
   expect([shares.name, other.name, name, unit]).toEqual(['share of each path length', 'time-outs', 'path length', '']);
   expect([levels.map(({ number }) => number), levelAt(0)]).toEqual([[1, 2], { label: '1', number: 1, edits: [] }]);
@@ -69,9 +69,9 @@ test('the task of a run is made only once', () => {
 });
 
 test('a single run is shown without an interval, and an end that is infinite is not plotted', () => {
-  const single = estimateOf(ofValues([3]));
-  expect(single && finiteIn(shownOf(single, { isMedian: false }))).toEqual([3]);
-  expect(finiteIn({ value: 2, interval: [1, Infinity] })).toEqual([2, 1]);
+  const single = computeEstimate(ofValues([3]));
+  expect(single && finiteValues(displayEstimate(single, { isMedian: false }))).toEqual([3]);
+  expect(finiteValues({ value: 2, interval: [1, Infinity] })).toEqual([2, 1]);
 });
 
 test('an unknown measure gets all near names, and no hint if there is none', () => {

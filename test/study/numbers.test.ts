@@ -1,14 +1,14 @@
 /** The numbers and words of a study, at their edges. */
 import { describe, expect, test } from 'vitest';
-import { comparisonsIn, isWithin } from '../../sim/study/comparison.ts';
-import { differenceOf } from '../../sim/study/difference.ts';
+import { compareWithPublished, isWithin } from '../../sim/study/comparison.ts';
+import { estimateDifference } from '../../sim/study/difference.ts';
 import { differenceInterval, shareInterval, studentInterval } from '../../sim/study/intervals.ts';
-import { EXPECTATIONS_MET, outcomeOf, valueIn } from '../../sim/study/measures.ts';
+import { EXPECTATIONS_MET, measureValue, toObservation } from '../../sim/study/measures.ts';
 import { medianInterval } from '../../sim/study/median.ts';
-import { isRange, stepsOf, valueAt } from '../../sim/study/range.ts';
+import { expandRange, isRange, valueAt } from '../../sim/study/range.ts';
 import { runsNeeded } from '../../sim/study/repeat.ts';
 import { Results } from '../../sim/study/results.ts';
-import { type Estimate, estimateOf } from '../../sim/study/statistics.ts';
+import { computeEstimate, type Estimate } from '../../sim/study/statistics.ts';
 import { bandText, heading, intervalText, numberText, scaleFor } from '../../sim/study/words.ts';
 import { never, ofShares, ofValues } from './outcomes.ts';
 import { studyWith } from './read.ts';
@@ -24,9 +24,11 @@ describe('an interval', () => {
     const sequential = { isShare: false, isSequential: true };
     // t = 4.302653 for two degrees of freedom.
     const half = (1.05 * 4.302653) / Math.sqrt(3);
-    expect(endsOf(estimateOf(ofValues([1, 2, 3]), sequential))).toEqual(close(2 - half, 2 + half));
+    expect(endsOf(computeEstimate(ofValues([1, 2, 3]), sequential))).toEqual(close(2 - half, 2 + half));
     const c = (1.05 * 1.05 * 3.841459) / 20;
-    expect(endsOf(estimateOf(ofShares([0, 0], 10), { ...sequential, isShare: true }))).toEqual(close(0, c / (1 + c)));
+    expect(endsOf(computeEstimate(ofShares([0, 0], 10), { ...sequential, isShare: true }))).toEqual(
+      close(0, c / (1 + c)),
+    );
   });
 
   test('of a share without known trials has only the spread of its runs', () => {
@@ -43,11 +45,11 @@ describe('an interval', () => {
 
   test('of a ratio below 0 is that of Student, and a run without a value has no trials', () => {
     const sample = { runs: 2, mean: 0.25, deviation: Math.sqrt(0.245) };
-    expect(endsOf(estimateOf(ofShares([-0.1, 0.6], 9), SHARE))).toEqual(close(...studentInterval(sample)));
+    expect(endsOf(computeEstimate(ofShares([-0.1, 0.6], 9), SHARE))).toEqual(close(...studentInterval(sample)));
     const shares = ofShares([0.1, 0.2], 50);
-    expect(estimateOf([...shares, ...ofValues([null])], SHARE)).toEqual(estimateOf(shares, SHARE));
-    const unknown = estimateOf(ofValues([0.1, 0.2]), SHARE);
-    expect(estimateOf([shares[0], ...ofValues([0.2])], SHARE)).toEqual(unknown);
+    expect(computeEstimate([...shares, ...ofValues([null])], SHARE)).toEqual(computeEstimate(shares, SHARE));
+    const unknown = computeEstimate(ofValues([0.1, 0.2]), SHARE);
+    expect(computeEstimate([shares[0], ...ofValues([0.2])], SHARE)).toEqual(unknown);
   });
 
   test('of a difference of shares is narrower, the more both go together', () => {
@@ -64,15 +66,17 @@ describe('an interval', () => {
     [[0.2, 0.2], 0],
   ])('of a difference to %j has the correlation %i', (values, correlation) => {
     const [these, those] = [ofShares([0.5, 0.6], 100), ofShares(values, 100)];
-    const [one, other] = [these, those].map((each) => estimateOf(each, SHARE) as never);
-    expect(endsOf(differenceOf(these, those, SHARE))).toEqual(close(...differenceInterval(one, other, correlation)));
+    const [one, other] = [these, those].map((each) => computeEstimate(each, SHARE) as never);
+    expect(endsOf(estimateDifference(these, those, SHARE))).toEqual(
+      close(...differenceInterval(one, other, correlation)),
+    );
   });
 
   test('of a difference needs two pairs', () => {
     const [one, three] = [ofShares([0.5], 9), ofShares([0.25, 0.1, 0.1], 9)];
-    expect(differenceOf(one, three, SHARE)).toMatchObject({ runs: 1, mean: 0.25, low: null, unended: 0 });
-    expect(differenceOf(three, one, SHARE)).toMatchObject({ runs: 1, mean: -0.25, low: null });
-    expect(differenceOf(three, [], SHARE)).toBeNull();
+    expect(estimateDifference(one, three, SHARE)).toMatchObject({ runs: 1, mean: 0.25, low: null, unended: 0 });
+    expect(estimateDifference(three, one, SHARE)).toMatchObject({ runs: 1, mean: -0.25, low: null });
+    expect(estimateDifference(three, [], SHARE)).toBeNull();
     expect(medianInterval(new Float64Array())).toBeNull();
   });
 });
@@ -103,7 +107,7 @@ test('a band includes its ends, and a missing figure is outside of it', () => {
   expect([-1.1, -1, 2, 2.1, null].map((mean) => isWithin(mean, published))).toEqual([false, true, true, false, false]);
   expect(isWithin(1, { value: 1, band: null })).toBeNull();
   const results = resultsOf('repeat: 1\npublished: [[time-outs, within], [0, 1]]', () => ({ values: {} }));
-  expect(comparisonsIn(results).map(({ isSame }) => isSame)).toEqual([false]);
+  expect(compareWithPublished(results).map(({ isSame }) => isSame)).toEqual([false]);
 });
 
 describe('words', () => {
@@ -116,12 +120,12 @@ describe('words', () => {
     ['1/s', 5, 'per s', 1],
     ['B/s', 5, 'B/s', 1],
   ])('values in %s up to %i are shown in %s', (unit, mean, shown, factor) => {
-    const estimates = [null, estimateOf(ofValues([1])), estimateOf(ofValues([mean]))];
+    const estimates = [null, computeEstimate(ofValues([1])), computeEstimate(ofValues([mean]))];
     expect(scaleFor(unit, estimates)).toEqual({ unit: shown, factor, isMedian: false });
   });
 
   test('a time that did not end does not decide the unit', () => {
-    expect(scaleFor('us', [estimateOf([never()])])).toEqual({ unit: 'us', factor: 1, isMedian: true });
+    expect(scaleFor('us', [computeEstimate([never()])])).toEqual({ unit: 'us', factor: 1, isMedian: true });
   });
 
   const PLAIN = { unit: '', factor: 1, isMedian: false };
@@ -180,7 +184,7 @@ describe('a range', () => {
   });
 
   test('ends one step behind the most cells', () => {
-    expect(stepsOf({ low: 1, high: 1e6, unit: '', next: (value) => value + 1 }).at(-1)).toBe(10_001);
+    expect(expandRange({ low: 1, high: 1e6, unit: '', next: (value) => value + 1 }).at(-1)).toBe(10_001);
   });
 });
 
@@ -197,16 +201,16 @@ describe('the value of a measure', () => {
     ['b = 2', 0],
     ['c = 2', null],
   ])('"%s" is %s', (name, value) => {
-    expect(valueIn(values, name)).toBe(value);
+    expect(measureValue(values, name)).toBe(value);
   });
 
   test('has its trials, and a run that broke has none', () => {
     const share = { name: 'b = 1', unit: 'ratio', description: '', shareOf: 'b count' };
-    expect(outcomeOf({ values }, share)).toEqual({ value: 0.5, trials: 8, isUnended: false });
-    expect(outcomeOf({ values }, EXPECTATIONS_MET)).toEqual({ value: 1, trials: 1, isUnended: false });
+    expect(toObservation({ values }, share)).toEqual({ value: 0.5, trials: 8, isUnended: false });
+    expect(toObservation({ values }, EXPECTATIONS_MET)).toEqual({ value: 1, trials: 1, isUnended: false });
     const time = { name: 'a', unit: 'us', description: '' };
-    expect(outcomeOf({ values, unended: ['a'] }, time)).toEqual({ value: 1, trials: null, isUnended: true });
-    expect(outcomeOf({ values, unended: ['a'], broke: '' }, time)).toEqual({
+    expect(toObservation({ values, unended: ['a'] }, time)).toEqual({ value: 1, trials: null, isUnended: true });
+    expect(toObservation({ values, unended: ['a'], broke: '' }, time)).toEqual({
       value: null,
       trials: null,
       isUnended: false,

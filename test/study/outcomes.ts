@@ -1,15 +1,15 @@
 /** Outcomes of runs, and runs with a known answer. */
 import { Stream } from '../../sim/random/stream.ts';
-import type { Outcome } from '../../sim/study/statistics.ts';
+import type { RunObservation } from '../../sim/study/statistics.ts';
 
-export const ofValues = (values: readonly (number | null)[]): readonly Outcome[] =>
+export const ofValues = (values: readonly (number | null)[]): readonly RunObservation[] =>
   values.map((value) => ({ value, trials: null, isUnended: false }));
 
-export const ofShares = (values: readonly number[], trials: number): readonly Outcome[] =>
+export const ofShares = (values: readonly number[], trials: number): readonly RunObservation[] =>
   values.map((value) => ({ value, trials, isUnended: false }));
 
 /** A time that did not end. */
-export const never = (soFar: number | null = null): Outcome => ({ value: soFar, trials: null, isUnended: true });
+export const never = (soFar: number | null = null): RunObservation => ({ value: soFar, trials: null, isUnended: true });
 
 /** The mean waiting time in a queue with one server (M/M/1) that is half of the time busy: 1 on average. */
 export function waitsOf(seed: number, customers: number, serviceMean = 1): number {

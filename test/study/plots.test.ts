@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { plotFile, plotName } from '../../cli/study/plot-file.ts';
 import { estimateRows } from '../../cli/study/tables.ts';
-import { panelsOf } from '../../sim/study/panels.ts';
+import { buildPanels } from '../../sim/study/panels.ts';
 import { type Numbers, resultsOf } from './results.ts';
 
 const VARY = 'vary: { nodes: [8, 16], loss: { network.loss: [0%, 5%] } }\nrepeat: 8\n';
@@ -12,7 +12,7 @@ const shares = (set: string): Numbers => ({
 
 describe('a plot as a file', () => {
   const svgOf = (text: string, numbersOf: (set: string, seed: number) => Numbers) => {
-    const [panel] = panelsOf(resultsOf(text, numbersOf));
+    const [panel] = buildPanels(resultsOf(text, numbersOf));
     expect(plotName(panel)).toMatch(/^plot-[a-z-]+\.svg$/);
     return plotFile(panel);
   };
@@ -55,5 +55,5 @@ test('a study without factors has one cell, and one row for each measure', () =>
     ['lookups wrong', 'ratio', 4, 0.02],
     ['time-outs', 'contacts', 0, null],
   ]);
-  expect(plotFile(panelsOf(results)[0])).toContain('>lookups wrong (%)</text>');
+  expect(plotFile(buildPanels(results)[0])).toContain('>lookups wrong (%)</text>');
 });

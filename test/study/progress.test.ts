@@ -6,7 +6,7 @@ import { paletteFor } from '../../cli/shell/terminal.ts';
 import { panelLines } from '../../cli/study/panel.ts';
 import { studyProgress } from '../../cli/study/progress.ts';
 import { wholeStudy } from '../../cli/study/shard.ts';
-import { panelsOf } from '../../sim/study/panels.ts';
+import { buildPanels } from '../../sim/study/panels.ts';
 import { Results } from '../../sim/study/results.ts';
 import { LiveText } from '../../tui/live-text.tsx';
 import { studyWith } from './read.ts';
@@ -72,7 +72,7 @@ test('a terminal has the first table, as far as it has room, four times a second
     return show.mock.calls.length;
   });
   expect(counts).toEqual([1, 1, 2, 2, 3]);
-  const table = panelLines(panelsOf(results)[0], palette, 59);
+  const table = panelLines(buildPanels(results)[0], palette, 59);
   expect(show).toHaveBeenLastCalledWith([
     ...table.slice(0, 4),
     '',

@@ -9,7 +9,7 @@ import { estimateRows } from '../../cli/study/tables.ts';
 import { resultLines } from '../../cli/study/text.ts';
 import { systems } from '../../protocols/registry.ts';
 import { Results } from '../../sim/study/results.ts';
-import { Plans, runOf } from '../../sim/study/run.ts';
+import { executeTask, PlanCache } from '../../sim/study/run.ts';
 import { inShell } from '../cli/fake-shell.ts';
 import { SCENARIO, studyWith } from './read.ts';
 
@@ -17,8 +17,8 @@ import { SCENARIO, studyWith } from './read.ts';
 function resultsWith(published: string): Results {
   const ring = 'set: { config.idBits: 3, config.maintenance: off, config.successors: 1 }\nvary: { nodes: [8] }\n';
   const results = new Results(studyWith(`${ring}repeat: 2\nsource: A paper\npublished: ${published}`));
-  const plans = new Plans(SCENARIO, systems);
-  for (const task of results.missing()) results.add(runOf(task, plans));
+  const plans = new PlanCache(SCENARIO, systems);
+  for (const task of results.missing()) results.add(executeTask(task, plans));
   return results;
 }
 

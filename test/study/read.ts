@@ -3,7 +3,7 @@ import { systems } from '../../protocols/registry.ts';
 import { formatProblems, loadScenario } from '../../sim/scenario/load.ts';
 import { Problems } from '../../sim/scenario/problem.ts';
 import { treeFromYaml } from '../../sim/scenario/yaml.ts';
-import { type Study, settingsOf, studyOf } from '../../sim/study/study.ts';
+import { buildStudy, parseStudySettings, type Study } from '../../sim/study/study.ts';
 
 export const SCENARIO = 'system: chord\nduration: 10m\nnodes: 8\nworkload: { lookup: { rate: 1/s } }\n';
 
@@ -14,9 +14,9 @@ export function read(text: string): Study | string {
   if (!loaded.ok) throw new Error(formatProblems(loaded.problems, SCENARIO));
   const problems = new Problems(file);
   const root = treeFromYaml(text, problems);
-  const settings = root === null ? null : settingsOf(root, problems);
+  const settings = root === null ? null : parseStudySettings(root, problems);
   const base = { file: 'ring.yaml', text: SCENARIO, plan: loaded.plan };
-  return (settings === null ? null : studyOf(settings, base, problems)) ?? formatProblems(problems.sorted(), text);
+  return (settings === null ? null : buildStudy(settings, base, problems)) ?? formatProblems(problems.sorted(), text);
 }
 
 export const HEAD = 'study: Why?\nscenario: ring.yaml\n';

@@ -12,7 +12,7 @@ import { differenceRows, estimateRows, runColumns } from '../../cli/study/tables
 import { resultLines } from '../../cli/study/text.ts';
 import packageJson from '../../package.json' with { type: 'json' };
 import { csvText } from '../../sim/report/csv.ts';
-import { panelsOf } from '../../sim/study/panels.ts';
+import { buildPanels } from '../../sim/study/panels.ts';
 import { withColourNames } from '../cli/colours.ts';
 import { type NumbersOf, resultsOf } from './results.ts';
 
@@ -99,7 +99,7 @@ describe.each(Object.entries(CASES))('%s', (name, [text, numbersOf]) => {
   });
 
   test('as plots', async () => {
-    for (const panel of panelsOf(results))
+    for (const panel of buildPanels(results))
       await expect(inLines(plotFile(panel))).toMatchFileSnapshot(join(SHOWN, name, plotName(panel)));
   });
 });

@@ -6,9 +6,9 @@ import { formatProblems } from '../../sim/scenario/load.ts';
 import { Problems } from '../../sim/scenario/problem.ts';
 import { treeFromYaml } from '../../sim/scenario/yaml.ts';
 import { studySchema } from '../../sim/study/language.ts';
-import { measuresOf, shareNamed } from '../../sim/study/measures.ts';
-import { brokenResult, hashOfScenario, Plans, runOf, taskOf } from '../../sim/study/run.ts';
-import { settingsOf, studyOf } from '../../sim/study/study.ts';
+import { availableMeasures, shareNamed } from '../../sim/study/measures.ts';
+import { abortedResult, createTask, executeTask, hashOfScenario, PlanCache } from '../../sim/study/run.ts';
+import { buildStudy, parseStudySettings } from '../../sim/study/study.ts';
 import { inLine } from '../lines-of.ts';
 import { loadText, SYSTEMS } from '../load-text.ts';
 
@@ -16,7 +16,7 @@ const SCENARIO = 'system: greeters\nduration: 3s\nnodes: 2\nexpect: { all are up
 const greeters = SYSTEMS.get('greeters') as System;
 const only = (system: System) => new Map([['greeters', system]]);
 const runWith = (set: readonly string[], system = greeters) =>
-  runOf({ run: 'a', seed: '1', set }, new Plans(SCENARIO, only(system)));
+  executeTask({ run: 'a', seed: '1', set }, new PlanCache(SCENARIO, only(system)));
 
 describe('a run', () => {
   test('says whether the expectations hold, unless they were replaced', () => {
@@ -58,12 +58,12 @@ describe('a run', () => {
       },
     };
     let isLoaded = false;
-    const plans = new Plans(SCENARIO, only({ ...greeters, judge }));
+    const plans = new PlanCache(SCENARIO, only({ ...greeters, judge }));
     const task = { run: 'a', seed: '1', set: [] };
     plans.planOf(task);
     isLoaded = true;
-    expect(runOf(task, plans)).toEqual({ ...broken, events: runWith([]).events });
-    expect(brokenResult(task, 'no way')).toEqual({ ...broken, events: 0 });
+    expect(executeTask(task, plans)).toEqual({ ...broken, events: runWith([]).events });
+    expect(abortedResult(task, 'no way')).toEqual({ ...broken, events: 0 });
   });
 
   test('has a time that did not end by its name', () => {
@@ -95,12 +95,12 @@ describe('a run', () => {
     expect(others).toEqual([hash, hash]);
     expect(hashOfScenario(SCENARIO, ['nodes=3'])).not.toBe(hash);
     expect(hashOfScenario('{ system', [])).toBeNull();
-    expect(taskOf({ hash, set: [] }, '2').run).toMatch(/^[0-9a-f]{20}$/);
+    expect(createTask({ hash, set: [] }, '2').run).toMatch(/^[0-9a-f]{20}$/);
   });
 });
 
 test('plans are kept for 500 cells', () => {
-  const plans = new Plans('{ system: greeters, duration: 1s }', SYSTEMS);
+  const plans = new PlanCache('{ system: greeters, duration: 1s }', SYSTEMS);
   const configOf = (cell: number) => plans.planOf({ run: '', seed: '7', set: [`nodes=${cell}`] }).config;
   const first = configOf(1);
   for (let cell = 2; cell < 500; cell++) configOf(cell);
@@ -112,7 +112,7 @@ test('plans are kept for 500 cells', () => {
 });
 
 test('a measure has the unit and the words of its metric', () => {
-  const known = measuresOf(greeters);
+  const known = availableMeasures(greeters);
   const names = [
     'expectations met',
     'greetings correct',
@@ -144,9 +144,9 @@ function measuredBy(keys: string, scenario = SCENARIO, system = greeters): strin
   const text = `study: Why?\nscenario: a.yaml\n${keys}`;
   const problems = new Problems('study.yaml');
   const root = treeFromYaml(text, problems);
-  const settings = root && settingsOf(root, problems);
+  const settings = root && parseStudySettings(root, problems);
   const { plan } = loadText(scenario, { systems: only(system) });
-  const study = settings && studyOf(settings, { file: 'a.yaml', text: scenario, plan }, problems);
+  const study = settings && buildStudy(settings, { file: 'a.yaml', text: scenario, plan }, problems);
   return study?.measures.map(({ name }) => name).join(', ') ?? formatProblems(problems.sorted(), text);
 }
 

@@ -1,12 +1,20 @@
 /** A small study from its file to its figures. */
 import { expect, test } from 'vitest';
 import { systems } from '../../protocols/registry.ts';
-import { comparisonsIn } from '../../sim/study/comparison.ts';
-import { panelsOf } from '../../sim/study/panels.ts';
+import { compareWithPublished } from '../../sim/study/comparison.ts';
+import { buildPanels } from '../../sim/study/panels.ts';
 import { Results } from '../../sim/study/results.ts';
-import { Plans, runOf } from '../../sim/study/run.ts';
+import { executeTask, PlanCache } from '../../sim/study/run.ts';
 import type { Estimate } from '../../sim/study/statistics.ts';
-import { bandText, finiteIn, heading, intervalText, numberText, scalesOf, shownOf } from '../../sim/study/words.ts';
+import {
+  bandText,
+  chooseScales,
+  displayEstimate,
+  finiteValues,
+  heading,
+  intervalText,
+  numberText,
+} from '../../sim/study/words.ts';
 import { inLine } from '../lines-of.ts';
 import { SCENARIO, studyWith } from './read.ts';
 
@@ -31,8 +39,8 @@ published:
 
 function played(text: string): Results {
   const results = new Results(studyWith(text));
-  const plans = new Plans(SCENARIO, systems);
-  for (const task of results.missing()) results.add(runOf(task, plans));
+  const plans = new PlanCache(SCENARIO, systems);
+  for (const task of results.missing()) results.add(executeTask(task, plans));
   expect(results.missing()).toEqual([]);
   return results;
 }
@@ -48,7 +56,7 @@ function estimateText(estimate: Estimate | null): string {
 test('its runs, tables, differences and comparisons', async () => {
   const results = played(STUDY);
   const { study } = results;
-  const scales = scalesOf(results);
+  const scales = chooseScales(results);
   const [{ runs }] = results.cells();
   const cells = results
     .cells()
@@ -67,17 +75,19 @@ test('its runs, tables, differences and comparisons', async () => {
         ...estimates.map((estimate, index) => `  ${study.measures[index].name}: ${estimateText(estimate)}`),
       ]),
   );
-  const comparisons = comparisonsIn(results).map(({ result, measure, published, isSame }) => {
+  const comparisons = compareWithPublished(results).map(({ result, measure, published, isSame }) => {
     const figure = numberText(published.value, scales[measure]);
     return `${result.cell.name}, ${study.measures[measure].name}: ${figure} (${bandText(published, scales[measure])}) ${isSame}`;
   });
-  const panels = panelsOf(results).flatMap(({ name, description, scale, factors, x, lines, isLogarithmic, rows }) => [
-    `${name}: ${description} ${inLine({ scale, factors: factors.map((each) => each.name), x, lines, isLogarithmic })}`,
-    ...rows.map(({ cell, levels, estimate, published }) => {
-      const shown = estimate === null ? [] : finiteIn(shownOf(estimate, scale));
-      return `  ${cell}, ${levels.map(({ label }) => label).join(' ')}: ${shown.map(rounded).join(' ')} ${inLine(published)}`;
-    }),
-  ]);
+  const panels = buildPanels(results).flatMap(
+    ({ name, description, scale, factors, x, lines, isLogarithmic, rows }) => [
+      `${name}: ${description} ${inLine({ scale, factors: factors.map((each) => each.name), x, lines, isLogarithmic })}`,
+      ...rows.map(({ cell, levels, estimate, published }) => {
+        const shown = estimate === null ? [] : finiteValues(displayEstimate(estimate, scale));
+        return `  ${cell}, ${levels.map(({ label }) => label).join(' ')}: ${shown.map(rounded).join(' ')} ${inLine(published)}`;
+      }),
+    ],
+  );
   const values = Object.entries(runs[0].values).map(([name, value]) => `  ${name}: ${rounded(value)}`);
   const parts = [...cells, '', ...differences, '', ...comparisons, '', ...panels, '', 'The first run', ...values];
   await expect(`${parts.join('\n')}\n`).toMatchFileSnapshot('small-study.txt');

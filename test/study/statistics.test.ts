@@ -1,9 +1,9 @@
 /** What a study says of its runs: estimates with intervals, and how many runs they need. */
 import { describe, expect, test } from 'vitest';
-import { differenceOf } from '../../sim/study/difference.ts';
+import { estimateDifference } from '../../sim/study/difference.ts';
 import { differenceInterval, shareInterval, studentInterval } from '../../sim/study/intervals.ts';
 import { runsNeeded } from '../../sim/study/repeat.ts';
-import { estimateOf, type Outcome } from '../../sim/study/statistics.ts';
+import { computeEstimate, type RunObservation } from '../../sim/study/statistics.ts';
 import { intervalText, scaleFor } from '../../sim/study/words.ts';
 import { never, ofShares, ofValues, waitsOf } from './outcomes.ts';
 
@@ -26,7 +26,7 @@ describe('intervals are those of R 4.6', () => {
 
   // t.test(c(3, 1, 4, 1, 5, 9, 2, 6))$conf.int
   test('a mean', () => {
-    const estimate = estimateOf(ofValues([3, 1, 4, 1, 5, 9, 2, 6]));
+    const estimate = computeEstimate(ofValues([3, 1, 4, 1, 5, 9, 2, 6]));
     expect(estimate?.low).toBeCloseTo(1.577300043, 8);
     expect(estimate?.high).toBeCloseTo(6.172699957, 8);
   });
@@ -40,8 +40,8 @@ describe('intervals are those of R 4.6', () => {
     [1000, 469],
   ])('a median of %i', (runs, rank) => {
     const values = Array.from({ length: runs }, (_, index) => index + 1);
-    expect(estimateOf(ofValues(values))?.p50Interval).toEqual([rank, runs + 1 - rank]);
-    expect(estimateOf(ofValues(values.slice(0, 5)))?.p50Interval).toBeNull();
+    expect(computeEstimate(ofValues(values))?.p50Interval).toEqual([rank, runs + 1 - rank]);
+    expect(computeEstimate(ofValues(values.slice(0, 5)))?.p50Interval).toBeNull();
   });
 
   // The ends of prop.test(56, 70, correct = FALSE) and prop.test(48, 80, correct = FALSE), put together.
@@ -60,17 +60,17 @@ describe('intervals are those of R 4.6', () => {
 
 describe('a share', () => {
   test('that was 0 in each run may still be greater, by as much as its trials allow', () => {
-    const { mean, low, high } = estimateOf(ofShares([0, 0, 0, 0], 2_500), SHARE) ?? {};
+    const { mean, low, high } = computeEstimate(ofShares([0, 0, 0, 0], 2_500), SHARE) ?? {};
     expect([mean, low]).toEqual([0, 0]);
     expect(high).toBeCloseTo(3.84 / 10_000, 5);
-    const full = estimateOf(ofShares([1, 1, 1, 1], 2_500), SHARE);
+    const full = computeEstimate(ofShares([1, 1, 1, 1], 2_500), SHARE);
     expect([full?.high, 1 - (full?.low ?? 0)]).toEqual([1, expect.closeTo(3.84 / 10_000, 5)]);
   });
 
   test('has a wider interval if failures come in bursts, and never one beyond 0 or 1', () => {
     const width = (counts: readonly number[]) => {
       const shares = counts.map((count) => count / 1_000);
-      const estimate = estimateOf(ofShares(shares, 1_000), SHARE);
+      const estimate = computeEstimate(ofShares(shares, 1_000), SHARE);
       expect(estimate?.low).toBeGreaterThan(0);
       expect(estimate?.high).toBeLessThan(1);
       return estimate?.halfWidth ?? 0;
@@ -82,7 +82,7 @@ describe('a share', () => {
 
   test('counts a run with few trials as less precise', () => {
     const high = (trials: readonly number[]) =>
-      estimateOf(
+      computeEstimate(
         trials.map((count) => ({ value: 0, trials: count, isUnended: false })),
         SHARE,
       )?.high ?? 0;
@@ -90,20 +90,20 @@ describe('a share', () => {
   });
 
   test('of which no run says the trials has at least one in each run', () => {
-    const unknown = [0, 0, 0, 0].map((value): Outcome => ({ value, trials: null, isUnended: false }));
-    expect(estimateOf(unknown, SHARE)?.high).toBeCloseTo(3.8415 / (4 + 3.8415), 4);
+    const unknown = [0, 0, 0, 0].map((value): RunObservation => ({ value, trials: null, isUnended: false }));
+    expect(computeEstimate(unknown, SHARE)?.high).toBeCloseTo(3.8415 / (4 + 3.8415), 4);
   });
 
   test('is compared with another one, although neither has failures', () => {
     const none = ofShares([0, 0, 0], 1_000);
-    const difference = differenceOf(none, none, SHARE);
+    const difference = estimateDifference(none, none, SHARE);
     expect(difference?.mean).toBe(0);
     expect(difference?.low).toBeLessThan(-0.001);
     expect(difference?.high).toBeGreaterThan(0.001);
   });
 
   test('is no relative error, which may be above 1', () => {
-    expect(estimateOf(ofShares([0.5, 1.5], 10), SHARE)?.low).toBeLessThan(0);
+    expect(computeEstimate(ofShares([0.5, 1.5], 10), SHARE)?.low).toBeLessThan(0);
   });
 });
 
@@ -111,15 +111,15 @@ describe('a time that did not end', () => {
   const outcomes = [...ofValues([10, 20, 30, 40]), never(), never(), never(100)];
 
   test('is longer than all others, and has no part in the mean, unless its time so far is known', () => {
-    const estimate = estimateOf(outcomes);
+    const estimate = computeEstimate(outcomes);
     expect(estimate).toMatchObject({ runs: 5, all: 7, unended: 3, mean: 40, p50: 40, p90: Infinity, max: Infinity });
     expect(estimate?.p50Interval).toEqual([10, Infinity]);
-    expect(estimateOf([never(), never()])).toMatchObject({ runs: 0, all: 2, mean: null, p50: Infinity });
+    expect(computeEstimate([never(), never()])).toMatchObject({ runs: 0, all: 2, mean: null, p50: Infinity });
   });
 
   test('makes the text a median', () => {
-    const some = estimateOf(outcomes);
-    const all = estimateOf(ofValues([10, 20, 30, 40, 50, 60, 70]));
+    const some = computeEstimate(outcomes);
+    const all = computeEstimate(ofValues([10, 20, 30, 40, 50, 60, 70]));
     const scale = scaleFor('rounds', [some, all]);
     expect([some, all].map((each) => intervalText(each, scale))).toEqual(['40 [10, never]', '40 [10, 70]']);
     expect(intervalText(all, scaleFor('rounds', [all]))).toBe('40 ± 20');
@@ -129,16 +129,16 @@ describe('a time that did not end', () => {
 test('a difference is narrower than its parts, because both cells have the same seeds', () => {
   const slower = Array.from({ length: 10 }, (_, run) => waitsOf(run, 1_000, 1.05));
   const usual = Array.from({ length: 10 }, (_, run) => waitsOf(run, 1_000));
-  const paired = differenceOf(ofValues(slower), ofValues(usual));
+  const paired = estimateDifference(ofValues(slower), ofValues(usual));
   expect(paired?.low).toBeGreaterThan(0);
-  expect(paired?.halfWidth).toBeLessThan((estimateOf(ofValues(usual))?.halfWidth ?? 0) / 2);
+  expect(paired?.halfWidth).toBeLessThan((computeEstimate(ofValues(usual))?.halfWidth ?? 0) / 2);
 });
 
 test('an interval needs two runs, and a difference two values of one seed', () => {
-  expect(estimateOf([])).toBeNull();
-  expect(estimateOf(ofValues([3]))).toMatchObject({ runs: 1, mean: 3, halfWidth: null });
+  expect(computeEstimate([])).toBeNull();
+  expect(computeEstimate(ofValues([3]))).toMatchObject({ runs: 1, mean: 3, halfWidth: null });
   expect(studentInterval({ runs: 2, mean: 3, deviation: Math.SQRT2 })[1]).toBeCloseTo(3 + 12.706, 3);
-  expect(differenceOf(ofValues([1, null, 5]), ofValues([0, 7, 2]))).toMatchObject({ runs: 2, mean: 2 });
+  expect(estimateDifference(ofValues([1, null, 5]), ofValues([0, 7, 2]))).toMatchObject({ runs: 2, mean: 2 });
 });
 
 describe('the number of runs', () => {
@@ -157,6 +157,6 @@ describe('the number of runs', () => {
     ['grows to the most if nothing happens', repeat, ofValues(zeros), 20],
     ['grows while a time has not ended', repeat, [...ofValues([5, 5, 5]), never()], 6],
   ])('%s', (_, asked, outcomes, runs) => {
-    expect(runsNeeded(asked, outcomes.length, (first) => [estimateOf(outcomes.slice(0, first))])).toBe(runs);
+    expect(runsNeeded(asked, outcomes.length, (first) => [computeEstimate(outcomes.slice(0, first))])).toBe(runs);
   });
 });

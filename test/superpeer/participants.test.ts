@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { systems } from '../../protocols/registry.ts';
 import { Simulation } from '../../sim/index.ts';
-import { type AnswerLine, transcriptOf } from '../../sim/report/transcript.ts';
+import { type AnswerLine, buildTranscript } from '../../sim/report/transcript.ts';
 import { formatProblems, loadScenario } from '../../sim/scenario/load.ts';
 
 function load(text: string) {
@@ -20,7 +20,7 @@ function played(text: string): Simulation {
 
 /** The answers as lines: `ana: list superpeers → superpeer-2 alive`. */
 function answers(text: string): readonly string[] {
-  const { lines } = transcriptOf(played(text), { answers: 'all', only: [] });
+  const { lines } = buildTranscript(played(text), { answers: 'all', only: [] });
   return lines
     .filter((line): line is AnswerLine => line.kind === 'answer')
     .map(({ at, question, answer }) => {

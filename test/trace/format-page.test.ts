@@ -9,7 +9,7 @@ import { loadScenario } from '../../sim/scenario/load.ts';
 import { StepRecorder } from '../../sim/steps/recorder.ts';
 import { endLine, eventLine, manifestLine } from '../../sim/trace/lines.ts';
 import { readTrace } from '../../sim/trace/reader.ts';
-import { manifestOf, TraceWriter } from '../../sim/trace/writer.ts';
+import { createManifest, TraceWriter } from '../../sim/trace/writer.ts';
 
 const PAGE = new URL('../../docs/trace-format.md', import.meta.url);
 const page = readFileSync(PAGE, 'utf8');
@@ -27,7 +27,7 @@ function traceOf(text: string): readonly string[] {
   if (!loaded.ok) throw new Error(JSON.stringify(loaded.problems));
   const lines: string[] = [];
   const source = { plan: loaded.plan, file: 'tiny.yaml', text, overrides: [], engine: '0.1.0' };
-  const writer = new TraceWriter(manifestOf(source), (line) => lines.push(line));
+  const writer = new TraceWriter(createManifest(source), (line) => lines.push(line));
   const simulation = new Simulation(loaded.plan, { observer: new StepRecorder(writer) });
   simulation.run();
   writer.end(simulation);

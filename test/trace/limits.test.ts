@@ -3,9 +3,9 @@ import { describe, expect, test } from 'vitest';
 import { indices } from '../../sim/collections.ts';
 import { Simulation } from '../../sim/index.ts';
 import { StepRecorder } from '../../sim/steps/recorder.ts';
-import { applyPatch, patchOf } from '../../sim/trace/patch.ts';
+import { applyPatch, createPatch } from '../../sim/trace/patch.ts';
 import { readTrace, TraceValidator } from '../../sim/trace/reader.ts';
-import { manifestOf, TraceWriter } from '../../sim/trace/writer.ts';
+import { createManifest, TraceWriter } from '../../sim/trace/writer.ts';
 import { effect } from '../engine/support/effects.ts';
 import { alarm, ask, doing, echo, enter, remark, tell, tellGroup } from '../engine/support/puppet.ts';
 import { at, does, joins, MS, planFor, type Story, UDP } from '../engine/support/stories.ts';
@@ -13,7 +13,7 @@ import { at, does, joins, MS, planFor, type Story, UDP } from '../engine/support
 function traced(story: Story): readonly string[] {
   const plan = planFor(story);
   const lines: string[] = [];
-  const manifest = manifestOf({ plan, file: 'a.yaml', text: '', overrides: [], engine: '1.0.0' });
+  const manifest = createManifest({ plan, file: 'a.yaml', text: '', overrides: [], engine: '1.0.0' });
   const writer = new TraceWriter(manifest, (line) => lines.push(line));
   const run = new Simulation(plan, { observer: new StepRecorder(writer) });
   run.runUntil(Infinity);
@@ -146,7 +146,7 @@ describe('a patch', () => {
     [[1], [], 'remove /0'],
     [[1], { 0: 1 }, 'replace '],
   ])('from %j to %j copies the list if more than one item and more than half have changed', (before, after, text) => {
-    const patch = patchOf(before, after);
+    const patch = createPatch(before, after);
     expect(patch.map(({ op, path }) => `${op} ${path}`).join(', ')).toBe(text);
     expect(applyPatch(before, patch)).toEqual(after);
   });

@@ -1,6 +1,6 @@
 import { fc, test } from '@fast-check/vitest';
 import { describe, expect, it } from 'vitest';
-import { applyPatch, patchOf } from '../../sim/trace/patch.ts';
+import { applyPatch, createPatch } from '../../sim/trace/patch.ts';
 import { runs } from '../long.ts';
 
 describe('a patch', () => {
@@ -34,8 +34,8 @@ describe('a patch', () => {
       [{ op: 'replace', path: '/a~1b~0c', value: 2 }],
     ],
   ])('describes %s', (_what, before, after, patch) => {
-    expect(patchOf(before, after)).toEqual(patch);
-    expect(applyPatch(before, patchOf(before, after))).toEqual(after);
+    expect(createPatch(before, after)).toEqual(patch);
+    expect(applyPatch(before, createPatch(before, after))).toEqual(after);
   });
 
   it('does not compare shared parts: a long log costs only its new end', () => {
@@ -43,7 +43,9 @@ describe('a patch', () => {
       throw new Error('looked into');
     };
     const shared = new Proxy({}, { ownKeys: lookedInto, get: lookedInto });
-    expect(patchOf({ log: shared, n: 1 }, { log: shared, n: 2 })).toEqual([{ op: 'replace', path: '/n', value: 2 }]);
+    expect(createPatch({ log: shared, n: 1 }, { log: shared, n: 2 })).toEqual([
+      { op: 'replace', path: '/n', value: 2 },
+    ]);
   });
 
   it.each([
@@ -63,7 +65,7 @@ describe('a patch', () => {
     'makes the one value of the other, and changes neither',
     (before, after) => {
       const [beforeText, afterText] = [JSON.stringify(before), JSON.stringify(after)];
-      const patch = JSON.parse(JSON.stringify(patchOf(before, after)));
+      const patch = JSON.parse(JSON.stringify(createPatch(before, after)));
       expect(applyPatch(before, patch)).toEqual(after);
       expect([JSON.stringify(before), JSON.stringify(after)]).toEqual([beforeText, afterText]);
     },
@@ -78,6 +80,6 @@ describe('a patch', () => {
     ),
   })).value;
   test.prop([small, small], { numRuns: runs(500) })('also where the two have much in common', (before, after) => {
-    expect(applyPatch(before, patchOf(before, after))).toEqual(after);
+    expect(applyPatch(before, createPatch(before, after))).toEqual(after);
   });
 });

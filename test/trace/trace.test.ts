@@ -5,7 +5,7 @@ import type { PlanParts } from '../../sim/scenario/plan-of.ts';
 import { StepRecorder } from '../../sim/steps/recorder.ts';
 import type { Consequence, EndLine, EventLine, Manifest } from '../../sim/trace/lines.ts';
 import { readTrace, TraceError, TraceValidator } from '../../sim/trace/reader.ts';
-import { manifestOf, TraceWriter } from '../../sim/trace/writer.ts';
+import { createManifest, TraceWriter } from '../../sim/trace/writer.ts';
 import { runs } from '../long.ts';
 import { greeters } from '../report/greeters.ts';
 
@@ -38,7 +38,7 @@ function traced(parts: PlanParts, untilUs = Number.POSITIVE_INFINITY) {
   const plan = planOf(greeters, parts);
   const lines: string[] = [];
   const source = { plan, file: 'greet.yaml', text: 'system: greeters\n', overrides: ['nodes=4'], engine: '1.2.3' };
-  const writer = new TraceWriter(manifestOf(source), (line) => lines.push(line));
+  const writer = new TraceWriter(createManifest(source), (line) => lines.push(line));
   const simulation = new Simulation(plan, { observer: new StepRecorder(writer) });
   simulation.runUntil(untilUs);
   writer.end(simulation);

@@ -3,7 +3,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { beginningOf, type LessonProgress } from '../../session/lesson.ts';
-import { lessonOf } from '../../sim/recording/lesson.ts';
+import { createLesson } from '../../sim/recording/lesson.ts';
 import { readRecording } from '../../sim/recording/read.ts';
 import { recordAgain } from '../../sim/recording/recorder.ts';
 import { bookmarksOf } from '../../sim/recording/recording.ts';
@@ -295,7 +295,7 @@ describe('a stop before something is done at the same event', () => {
     clock.pass(200);
     press('right');
     expect(session.getSnapshot().moment.inspected?.peer.status).toBe('down');
-    expect(lessonOf(recording, '').stops).toHaveLength(3);
+    expect(createLesson(recording, '').stops).toHaveLength(3);
     // After another change there, the run stays behind that change.
     press('1');
     clock.pass(200);
@@ -309,7 +309,7 @@ describe('a stop before something is done at the same event', () => {
 });
 
 describe('the keys of a lesson', () => {
-  const lesson = lessonOf(recordingOf(RING), 'a lesson');
+  const lesson = createLesson(recordingOf(RING), 'a lesson');
   const at = (changes: Partial<LessonProgress> = {}): LessonProgress => ({
     ...beginningOf(lesson),
     from: null,

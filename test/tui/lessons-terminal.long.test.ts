@@ -1,6 +1,6 @@
 /** A lesson of the course in the dashboard on a real terminal. `lesson.test.ts` has all of them without a terminal. */
 import { describe, expect, it } from 'vitest';
-import { listOf, questionOf, textOf } from '../../sim/recording/question.ts';
+import { choiceText, listChoices, presentQuestion } from '../../sim/recording/question.ts';
 import { temporaryFolder } from '../cli/fake-shell.ts';
 import { fileOf, lessonNamed } from '../recording/course.ts';
 import { hasTmux, TmuxTerminal } from './support/tmux.ts';
@@ -23,12 +23,12 @@ describe.skipIf(!hasTmux)('a lesson on a terminal of 80 × 24', () => {
     try {
       for (const [index, stop] of stops.entries()) {
         await terminal.until(new RegExp(`▸Lesson stop ${index + 1} of`));
-        const [right, wrong] = listOf(stop.choices);
+        const [right, wrong] = listChoices(stop.choices);
         const letterOf = (text: string) =>
-          questionOf(stop, [])?.choices.find((each) => each.text === text)?.letter ?? '';
+          presentQuestion(stop, [])?.choices.find((each) => each.text === text)?.letter ?? '';
         await press('enter', 'Guess first.');
-        await press(letterOf(textOf(wrong)).toLowerCase(), `✗ No. ${wrong.because} Try again.`);
-        await press(letterOf(textOf(right)), '✓ Right.');
+        await press(letterOf(choiceText(wrong)).toLowerCase(), `✗ No. ${wrong.because} Try again.`);
+        await press(letterOf(choiceText(right)), '✓ Right.');
         terminal.press('enter');
       }
       await terminal.until(/▸Lesson the exercise/);

@@ -3,7 +3,7 @@ import { filterText, parseFilter } from '../../session/filter.ts';
 import type { Player } from '../../session/player.ts';
 import { nextSpeed, parseSpeed, SPEEDS, speedText } from '../../session/speed.ts';
 import { choices } from '../../session/what-if.ts';
-import { entryOf, labelOf } from '../../sim/scenario/label.ts';
+import { actionLabel, toScriptEntry } from '../../sim/scenario/label.ts';
 import type { ActionName } from '../../tui/keys/bindings.ts';
 import type { Command, Reduced, UiAction } from '../../tui/model/action.ts';
 import { edited, promptFor, typed } from '../../tui/model/prompt.ts';
@@ -206,7 +206,10 @@ describe('what if', () => {
     const { commands, ui: after } = reduce(ui, { type: 'choose', key }, around(player, ui));
     const [command] = commands;
     if (command.kind !== 'whatIf') throw new Error(`${command.kind} is no what if`);
-    expect([labelOf(command.action), entryOf(command.action, relay.operations as never)]).toEqual([label, entry]);
+    expect([actionLabel(command.action), toScriptEntry(command.action, relay.operations as never)]).toEqual([
+      label,
+      entry,
+    ]);
     expect(after.overlay).toBeNull();
   });
 

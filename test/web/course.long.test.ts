@@ -5,18 +5,18 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { serve } from '../../cli/site/serve.ts';
 import { executablePath, launch } from '../../scripts/browser.ts';
-import type { Exercise, Value } from '../../sim/recording/course.ts';
-import { givenValues } from '../../sim/recording/exercise.ts';
+import type { Exercise, SettingValue } from '../../sim/recording/course.ts';
+import { initialValues } from '../../sim/recording/exercise.ts';
 import type { Lesson } from '../../sim/recording/lesson.ts';
-import { listOf, questionOf, type ShownChoice, textOf } from '../../sim/recording/question.ts';
+import { type ChoiceView, choiceText, listChoices, presentQuestion } from '../../sim/recording/question.ts';
 import { LETTERS } from '../../sim/recording/recording.ts';
 import { COURSE, lessonNamed, REPAIRS } from '../recording/course.ts';
 import { LOCAL, newTab, site } from './browser.ts';
 
 interface Reader {
   begin(): Promise<void>;
-  choose(choice: ShownChoice): Promise<void>;
-  set(exercise: Exercise, key: string, value: Value): Promise<void>;
+  choose(choice: ChoiceView): Promise<void>;
+  set(exercise: Exercise, key: string, value: SettingValue): Promise<void>;
   /** The large button. */
   goOn(): Promise<void>;
 }
@@ -35,7 +35,7 @@ const byKeys = (page: Page): Reader => ({
   async set(exercise, key, value) {
     const row = exercise.change.findIndex((setting) => setting.key === key);
     const { values } = exercise.change[row];
-    for (let index = values.indexOf(givenValues(exercise)[key]); values[index] !== value; ) {
+    for (let index = values.indexOf(initialValues(exercise)[key]); values[index] !== value; ) {
       index = (index + 1) % values.length;
       await page.keyboard.press(LETTERS[row].toLowerCase());
       await checked(page, key, index);
@@ -73,9 +73,9 @@ async function answer({ stops }: Lesson, page: Page, reader: Reader): Promise<vo
     }
     await heading.waitFor();
     await page.getByRole('button', { name: 'Guess first', disabled: true }).waitFor();
-    const [right, wrong] = listOf(stop.choices);
+    const [right, wrong] = listChoices(stop.choices);
     for (const choice of index === 0 ? [wrong, right] : [right]) {
-      const [shown] = questionOf(stop, [])?.choices.filter(({ text }) => text === textOf(choice)) ?? [];
+      const [shown] = presentQuestion(stop, [])?.choices.filter(({ text }) => text === choiceText(choice)) ?? [];
       await reader.choose(shown);
       await page
         .getByText(choice === right ? 'Right.' : `No. ${wrong.because} Try again.`)

@@ -10,18 +10,18 @@
  *     > true 2s: {}            the first expected property at that time; also `not true`
  */
 import { parse } from 'yaml';
-import { planFromPlain, runPlan } from '../../sim/hunt/trial.ts';
+import { planFromRaw, runPlan } from '../../sim/hunt/trial.ts';
 import { type Plan, parseDuration, Simulation } from '../../sim/index.ts';
-import type { Plain } from '../../sim/scenario/plain.ts';
+import type { RawMap } from '../../sim/scenario/plain.ts';
 import { explain } from '../../sim/why/explain.ts';
-import { finished, type Question, questionOf } from '../../sim/why/question.ts';
-import { storyOf, storyText } from '../../sim/why/story.ts';
+import { failureQuestion, runToCompletion, type WhyQuestion } from '../../sim/why/question.ts';
+import { buildCausalTrace, formatCausalTrace } from '../../sim/why/story.ts';
 import { inLine } from '../lines-of.ts';
 import { testTranscripts } from '../transcripts.ts';
 import { systems } from './relays.ts';
 
-function questionAbout(asked: string, plan: Plan): Question {
-  if (asked === 'failure') return questionOf(runPlan(plan, {}).failures[0]);
+function questionAbout(asked: string, plan: Plan): WhyQuestion {
+  if (asked === 'failure') return failureQuestion(runPlan(plan, {}).failures[0]);
   const [, kind, value] = /^(.*) (\S+)$/.exec(asked) ?? [];
   const run = new Simulation(plan);
   if (kind === 'answer') {
@@ -35,13 +35,13 @@ function questionAbout(asked: string, plan: Plan): Question {
 }
 
 testTranscripts('test/why/cases', (text) => (line) => {
-  const [[asked, keys]] = Object.entries(parse(line) as Record<string, Plain>);
-  const plan = planFromPlain({ ...parse(text), ...keys }, systems);
+  const [[asked, keys]] = Object.entries(parse(line) as Record<string, RawMap>);
+  const plan = planFromRaw({ ...parse(text), ...keys }, systems);
   let effort = 0;
   const hasTime = () => ++effort > 0;
   if (asked === 'story')
-    return [...storyText(storyOf(plan, runPlan(plan, {}).failures[0], hasTime)), `effort ${effort}`];
-  const { question, sentences, steps } = finished(explain(plan, questionAbout(asked, plan), hasTime));
+    return [...formatCausalTrace(buildCausalTrace(plan, runPlan(plan, {}).failures[0], hasTime)), `effort ${effort}`];
+  const { question, sentences, steps } = runToCompletion(explain(plan, questionAbout(asked, plan), hasTime));
   return [
     question,
     ...sentences.flatMap(({ text, processes, without, set }) => [

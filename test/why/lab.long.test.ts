@@ -4,15 +4,16 @@ import { OutOfTime } from '../../sim/hunt/has-time.ts';
 import { type Plan, SECOND, Simulation } from '../../sim/index.ts';
 import { factText, nameOf } from '../../sim/steps/words.ts';
 import { CauseSearch } from '../../sim/why/causes.ts';
-import { Lab } from '../../sim/why/lab.ts';
-import { finished, type Question } from '../../sim/why/question.ts';
+import { CounterfactualRunner } from '../../sim/why/lab.ts';
+import { runToCompletion, type WhyQuestion } from '../../sim/why/question.ts';
 import { failureIn, labFor, planWith } from './timed-relays.ts';
 
 const FEW_DOWN = 'expect: { few are down: always }';
 const always = () => true;
 
 /** By hand, because a tape would choose the same processes and questions again. */
-const outcomeOf = (lab: Lab, plan: Plan) => finished(lab.byHand({ afterEvent: 0, actions: [] }, plan));
+const outcomeOf = (lab: CounterfactualRunner, plan: Plan) =>
+  runToCompletion(lab.rerunWithInjections({ afterEvent: 0, actions: [] }, plan));
 
 describe('a record', () => {
   const BUSY = `config: { beat: 10ms }, faults: { at: 4s, crash: 2 }, ${FEW_DOWN}`;
@@ -20,7 +21,11 @@ describe('a record', () => {
   test('pauses after each 250 events, and has a checkpoint after 250 and ten for each process', () => {
     const plan = planWith(BUSY);
     const asked: unknown[] = [];
-    const lab: Lab = new Lab(plan, failureIn(plan), (events) => asked.push([lab.run.events, events]) > 0);
+    const lab: CounterfactualRunner = new CounterfactualRunner(
+      plan,
+      failureIn(plan),
+      (events) => asked.push([lab.run.events, events]) > 0,
+    );
     const snapshot = vi.spyOn(lab.run, 'snapshot');
     expect([...lab.record()]).toHaveLength(3);
     expect(asked).toEqual([254, 504, 754].map((events) => [events, 250]));
@@ -36,17 +41,21 @@ describe('a record', () => {
   test('of a long run begins late, and pauses before that too', () => {
     const plan = planWith(BUSY);
     const asked: number[] = [];
-    const lab: Lab = new Lab(plan, { ...failureIn(plan), event: 399_999 }, () => asked.push(lab.run.events) > 0);
-    finished(lab.record());
-    expect([lab.fromUs, lab.tape.packets[0].us, lab.steps.at(-1)?.event.timeUs]).toEqual([3e6, 3_010_000, 4e6]);
+    const lab: CounterfactualRunner = new CounterfactualRunner(
+      plan,
+      { ...failureIn(plan), event: 399_999 },
+      () => asked.push(lab.run.events) > 0,
+    );
+    runToCompletion(lab.record());
+    expect([lab.fromUs, lab.draws.packets[0].us, lab.steps.at(-1)?.event.timeUs]).toEqual([3e6, 3_010_000, 4e6]);
     expect(asked).toEqual([254, 504]);
-    expect(lab.acts.size).toBe(1);
+    expect(lab.actions.size).toBe(1);
   });
 
   test('ends with the event of the failure, even if others have the same time', () => {
     const plan = planWith(`faults: [ { at: 1s, crash: 1 }, { at: 1s, crash: 2 } ], ${FEW_DOWN}`);
-    const lab = new Lab(plan, failureIn(plan), always);
-    finished(lab.record());
+    const lab = new CounterfactualRunner(plan, failureIn(plan), always);
+    runToCompletion(lab.record());
     expect([lab.failedEvent, lab.steps.map(({ event }) => event.number)]).toEqual([5, [1, 2, 3, 4, 5]]);
   });
 
@@ -60,7 +69,7 @@ describe('a record', () => {
       planWith(`script: { at: 2s, ask: { node: 1 } }, ${FEW_DOWN},
       faults: [ { at: 1s, restart: 2 }, { at: 3s, degrade: { loss: 1%, for: 1s } }, { at: 5s, crash: 1 } ]`),
     );
-    expect([...lab.acts].map(([{ us }, { fact }]) => [us / SECOND, fact.what])).toEqual([
+    expect([...lab.actions].map(([{ us }, { fact }]) => [us / SECOND, fact.what])).toEqual([
       [2, 'input'],
       [3, 'fault'],
       [5, 'fault'],
@@ -71,8 +80,8 @@ describe('a record', () => {
   test('does not grow in a re-run, and keeps the name of a process that the re-run lacks', () => {
     const lab = labFor(planWith(`faults: [ { at: 1s, join: 1 }, { at: 2s, crash: 1 } ], ${FEW_DOWN}`));
     const { length } = lab.steps;
-    const [join] = lab.acts.keys();
-    expect(finished(lab.rerun({ without: new Set([join]) }, 5))).toBe('fails');
+    const [join] = lab.actions.keys();
+    expect(runToCompletion(lab.rerun({ without: new Set([join]) }, 5))).toBe('fails');
     const { world } = lab.context;
     expect([lab.run.world.alive(4), world.size, lab.steps.length]).toEqual([false, 5, length]);
     expect([nameOf(4, lab.context), world.named('relay-4')?.address, world.named('x')]).toEqual([
@@ -89,22 +98,22 @@ describe('a re-run', () => {
     const restore = vi.spyOn(lab.run, 'restore');
     const beginning = (event: number) => {
       restore.mockClear();
-      expect(finished(lab.rerun({}, event))).toBe('fails');
+      expect(runToCompletion(lab.rerun({}, event))).toBe('fails');
       return restore.mock.calls[0]?.[0].events;
     };
     const second = beginning(lab.failedEvent) as number;
     expect([4, 5, second, second + 1].map(beginning)).toEqual([undefined, 4, 4, second]);
     restore.mockClear();
-    finished(lab.byHand({ afterEvent: second - 1, actions: [] }));
-    finished(lab.byHand({ afterEvent: second, actions: [] }));
+    runToCompletion(lab.rerunWithInjections({ afterEvent: second - 1, actions: [] }));
+    runToCompletion(lab.rerunWithInjections({ afterEvent: second, actions: [] }));
     expect(restore.mock.calls.map(([{ events }]) => events)).toEqual([4, second]);
   });
 
   test('by hand makes its change right after its event', () => {
     const lab = labFor(planWith(`config: { beat: 300ms }, faults: { at: 1s, crash: 2 }, ${FEW_DOWN}`));
-    const { step } = [...lab.acts.values()][0];
+    const { step } = [...lab.actions.values()][0];
     const actions = [{ kind: 'skip', sequence: step.event.sequence } as const];
-    const outcomeAfter = (afterEvent: number) => finished(lab.byHand({ afterEvent, actions }));
+    const outcomeAfter = (afterEvent: number) => runToCompletion(lab.rerunWithInjections({ afterEvent, actions }));
     expect([step.event.number - 1, step.event.number].map(outcomeAfter)).toEqual(['holds', 'fails']);
   });
 
@@ -114,7 +123,7 @@ describe('a re-run', () => {
     const lab = labFor(plan, failureIn(plan), () => ++asked > 0);
     asked = 0;
     const config = { ...(plan.config as object), careful: true, beat: 100 };
-    expect(finished(lab.rerun({}, 0, { ...lab.plan, config }))).toBe('other');
+    expect(runToCompletion(lab.rerun({}, 0, { ...lab.plan, config }))).toBe('other');
     expect(lab.steps.length).toBeGreaterThan(250);
     expect(asked).toBe(1 + Math.floor((4 * lab.steps.length + 10_000) / 250));
   });
@@ -124,7 +133,7 @@ describe('a re-run', () => {
     const plan = planWith(`config: { beat: 10ms }, faults: { at: 2s, crash: 2 }, ${FEW_DOWN}`);
     const lab = labFor(plan, failureIn(plan), () => left-- > 0);
     left = 1;
-    expect(() => finished(lab.rerun({}, 0))).toThrow(OutOfTime);
+    expect(() => runToCompletion(lab.rerun({}, 0))).toThrow(OutOfTime);
   });
 
   const crashes = (...all: readonly (readonly [string, number])[]) =>
@@ -156,7 +165,7 @@ describe('a re-run', () => {
 
   test('counts a violation at the start, if that is the one in question', () => {
     const lab = labFor(planWith(`${crashes(['0s', 1])}, ${FEW_DOWN}`));
-    expect(finished(lab.rerun({}, 0))).toBe('fails');
+    expect(runToCompletion(lab.rerun({}, 0))).toBe('fails');
   });
 
   test('counts an early violation of a property that always held', () => {
@@ -166,11 +175,11 @@ describe('a re-run', () => {
   });
 
   describe('of an answer', () => {
-    function labOf(keys: string): Lab {
+    function labOf(keys: string): CounterfactualRunner {
       const plan = planWith(keys);
       const run = new Simulation(plan);
       run.runUntil(3 * SECOND);
-      const question: Question = { kind: 'answer', record: run.history[0], event: run.events, us: run.nowUs };
+      const question: WhyQuestion = { kind: 'answer', record: run.history[0], event: run.events, us: run.nowUs };
       return labFor(plan, question);
     }
     const ask = (at = '1s', node = 1, kind = 'ask') => `script: { at: ${at}, ${kind}: { node: ${node} } }`;
@@ -217,7 +226,7 @@ test('a lost packet belongs to the step that sent it, and a lost connection has 
     planWith(`network: { loss: 99% }, config: { patience: 100ms }, faults: { at: 3s, crash: 3 }, ${FEW_DOWN},
     script: [ { at: 1s, call: { node: 1 } }, { at: 2s, ask: { node: 2 } } ]`),
   );
-  const losses = new CauseSearch(lab, []).things.filter(({ kind }) => kind === 'loss');
+  const losses = new CauseSearch(lab, []).candidates.filter(({ kind }) => kind === 'loss');
   const lines = losses.map(
     ({ step, fact, undo }) => `${step.event.timeUs}: ${factText(fact, lab.context)} ${JSON.stringify(undo)}`,
   );

@@ -5,9 +5,9 @@ import { expect, test } from 'vitest';
 import { lock } from '../../docs/examples/lock/lock.ts';
 import { simulate } from '../../lib/test.ts';
 import { defineMachine, defineSystem, SECOND, Simulation, type System, settings } from '../../sim/index.ts';
-import { fewest } from '../../sim/why/causes.ts';
+import { minimizeSubset } from '../../sim/why/causes.ts';
 import { explain } from '../../sim/why/explain.ts';
-import { finished } from '../../sim/why/question.ts';
+import { runToCompletion } from '../../sim/why/question.ts';
 import { sim, temporaryFolder } from '../cli/fake-shell.ts';
 import { explained, LOCK, planIn, questionIn, systems } from './support.ts';
 
@@ -123,11 +123,11 @@ test('the report ends with the command, and its JSON has the entries that take t
 test('three items among a thousand cost few tries', () => {
   let tries = 0;
   const all = Array.from({ length: 1000 }, (_, index) => index);
-  const found = fewest(all, function* (kept) {
+  const found = minimizeSubset(all, function* (kept) {
     tries++;
     yield;
     return [0, 500, 999].every((each) => kept.includes(each));
   });
-  expect(finished(found)).toEqual([0, 500, 999]);
+  expect(runToCompletion(found)).toEqual([0, 500, 999]);
   expect(tries).toBeLessThan(70);
 });

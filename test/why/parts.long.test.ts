@@ -1,31 +1,37 @@
 /** The parts of "why?", each alone. */
 import { describe, expect, test } from 'vitest';
-import { defectOf } from '../../sim/hunt/failure.ts';
-import { planFromPlain, runPlan } from '../../sim/hunt/trial.ts';
+import { engineBugFailure } from '../../sim/hunt/failure.ts';
+import { planFromRaw, runPlan } from '../../sim/hunt/trial.ts';
 import { type Plan, SECOND, Simulation } from '../../sim/index.ts';
 import type { Fact } from '../../sim/steps/recorder.ts';
-import { fewest } from '../../sim/why/causes.ts';
-import { cureOf } from '../../sim/why/cures.ts';
+import { minimizeSubset } from '../../sim/why/causes.ts';
+import { findFix } from '../../sim/why/cures.ts';
 import { explain } from '../../sim/why/explain.ts';
-import { Lab } from '../../sim/why/lab.ts';
-import { chainTo, mattering } from '../../sim/why/messages.ts';
-import { finished, planWithInjections, processesOf, type Question, questionOf } from '../../sim/why/question.ts';
-import { near, noCauseSentence, sentence } from '../../sim/why/sentences.ts';
-import { storyOf, storyText, storyWithin, whyFails } from '../../sim/why/story.ts';
+import { CounterfactualRunner } from '../../sim/why/lab.ts';
+import { causalChain, relevantMessages } from '../../sim/why/messages.ts';
+import {
+  failureQuestion,
+  planWithInjections,
+  processesOf,
+  runToCompletion,
+  type WhyQuestion,
+} from '../../sim/why/question.ts';
+import { formatRoughTime, noCauseSentence, sentence } from '../../sim/why/sentences.ts';
+import { buildCausalTrace, causalTraceWithin, explainFailure, formatCausalTrace } from '../../sim/why/story.ts';
 import { plainOf } from '../hunt/support.ts';
 import { systems } from './relays.ts';
 
 const planWith = (keys: string): Plan =>
-  planFromPlain(plainOf(`{ system: relays, duration: 9s, nodes: 3, ${keys} }`), systems);
+  planFromRaw(plainOf(`{ system: relays, duration: 9s, nodes: 3, ${keys} }`), systems);
 const failureIn = (plan: Plan) => runPlan(plan, {}).failures[0];
 const always = () => true;
 
 const CRASH = 'faults: { at: 1s, crash: 0 }, expect: { careful or quick: always }';
 
-function labFor(plan: Plan): Lab {
-  const lab = new Lab(plan, questionOf(failureIn(plan)), always);
-  finished(lab.record());
-  finished(lab.recordRest());
+function labFor(plan: Plan): CounterfactualRunner {
+  const lab = new CounterfactualRunner(plan, failureQuestion(failureIn(plan)), always);
+  runToCompletion(lab.record());
+  runToCompletion(lab.recordRest());
   return lab;
 }
 
@@ -50,15 +56,15 @@ describe('a lab', () => {
     [399_999, 2 * SECOND, 2 * SECOND - 1],
     [399_999, 0, 0],
   ])('at event %i, for a question asked at %d, records from %i', (event, startUs, fromUs) => {
-    const question = { kind: 'answer', record: { startUs }, event, us: 8 * SECOND } as Question;
-    expect(new Lab(planWith(CRASH), question, always).fromUs).toBe(fromUs);
+    const question = { kind: 'answer', record: { startUs }, event, us: 8 * SECOND } as WhyQuestion;
+    expect(new CounterfactualRunner(planWith(CRASH), question, always).fromUs).toBe(fromUs);
   });
 
   test('gives up a re-run that goes on and on', () => {
     const plan = planWith(`config: { beat: 1s }, ${CRASH}`);
     const lab = labFor(plan);
     const outcomeWith = (beat: number) =>
-      finished(lab.rerun({}, 0, { ...lab.plan, config: { ...(plan.config as object), careful: true, beat } }));
+      runToCompletion(lab.rerun({}, 0, { ...lab.plan, config: { ...(plan.config as object), careful: true, beat } }));
     expect([outcomeWith(600), outcomeWith(500)]).toEqual(['holds', 'other']);
   });
 
@@ -67,14 +73,14 @@ describe('a lab', () => {
     const throwing = withHandler(lab.plan, () => {
       throw new Error('no way');
     });
-    expect(finished(lab.rerun({}, 0, { ...lab.plan, actions: null } as never))).toBe('other');
-    expect(finished(lab.rerun({}, 0, throwing))).toBe('other');
-    expect(finished(lab.rerun({}, Infinity, throwing))).toBe('other');
+    expect(runToCompletion(lab.rerun({}, 0, { ...lab.plan, actions: null } as never))).toBe('other');
+    expect(runToCompletion(lab.rerun({}, 0, throwing))).toBe('other');
+    expect(runToCompletion(lab.rerun({}, Infinity, throwing))).toBe('other');
   });
 
   test('tries no traits if the plan does not say what it was made of', () => {
     const { made: _, ...plan } = planWith(CRASH);
-    expect(finished(cureOf(labFor(plan)))).toEqual([]);
+    expect(runToCompletion(findFix(labFor(plan)))).toEqual([]);
   });
 
   test('does not hide an error of `configure`', () => {
@@ -82,14 +88,14 @@ describe('a lab', () => {
     const configure = () => {
       throw new TypeError('a bug');
     };
-    const work = explain({ ...plan, system: { ...plan.system, configure } }, questionOf(failureIn(plan)), always);
-    expect(() => finished(work)).toThrow('a bug');
+    const work = explain({ ...plan, system: { ...plan.system, configure } }, failureQuestion(failureIn(plan)), always);
+    expect(() => runToCompletion(work)).toThrow('a bug');
   });
 });
 
 test('an explanation is final only at its end, and is given only if it has more sentences', () => {
   const plan = planWith(CRASH);
-  const given = [...explain(plan, questionOf(failureIn(plan)), always)].filter((each) => each !== undefined);
+  const given = [...explain(plan, failureQuestion(failureIn(plan)), always)].filter((each) => each !== undefined);
   expect(given.map(({ sentences, isFinal }) => [sentences.length, isFinal])).toEqual([
     [2, false],
     [3, false],
@@ -100,10 +106,10 @@ test('without time for the run itself, there is only the question', () => {
   const plan = planWith('config: { beat: 10ms }, faults: { at: 5s, crash: 0 }, expect: { few are down: always }');
   const failure = failureIn(plan);
   const sentences = [{ text: 'There was no time to try everything.', processes: [] }];
-  expect(finished(explain(plan, questionOf(failure), () => false))).toEqual({
+  expect(runToCompletion(explain(plan, failureQuestion(failure), () => false))).toEqual({
     ...{ question: 'Why?', sentences, steps: [], isFinal: true },
   });
-  expect(storyWithin(plan, failure, () => false)).toEqual({
+  expect(causalTraceWithin(plan, failure, () => false)).toEqual({
     fromUs: 0,
     lines: [{ us: 5 * SECOND, event: failure.event, text: 'there was no time to find out what led to it', times: 1 }],
     ending: 'few are down: too many are down',
@@ -115,9 +121,9 @@ test('a bug of the engine has no sentences, and its story ends before its event'
   const plan = planWith('script: [ { at: 1s, call: { node: 1 } }, { at: 1s, call: { node: 2 } } ]');
   const run = new Simulation(plan);
   run.runUntil(SECOND);
-  const defect = defectOf(new Error('it broke\nbadly'), run);
-  expect(whyFails(plan, defect, always)).toEqual([]);
-  expect(storyText(storyOf(plan, defect, always))).toEqual([
+  const defect = engineBugFailure(new Error('it broke\nbadly'), run);
+  expect(explainFailure(plan, defect, always)).toEqual([]);
+  expect(formatCausalTrace(buildCausalTrace(plan, defect, always))).toEqual([
     '1s  nothing relevant happened before',
     '1s  a client asks relay-1: call',
     '1s  no defect: it broke',
@@ -129,8 +135,8 @@ test('a broken rule is about its process, and `shrink` shows only the first line
     if (self === 0) throw new Error('one\ntwo');
   });
   const failure = failureIn(plan);
-  expect(finished(explain(plan, questionOf(failure), always)).sentences[0].processes).toEqual([0]);
-  expect(whyFails(plan, failure, always)).toMatchInlineSnapshot(`
+  expect(runToCompletion(explain(plan, failureQuestion(failure), always)).sentences[0].processes).toEqual([0]);
+  expect(explainFailure(plan, failure, always)).toMatchInlineSnapshot(`
     [
       "relay-0 threw on datagram: one",
       "Without "a client asks relay-2: call" at 1s, it would not have happened.",
@@ -141,12 +147,12 @@ test('a broken rule is about its process, and `shrink` shows only the first line
 test('a story counts equal lines, and its times end in one column', () => {
   const line = (us: number, times: number) => ({ us, event: 0, text: 'a beat', times });
   const lines = [line(1, 1), line(1_234_000, 2)];
-  expect(storyText({ fromUs: 0, lines, ending: 'the end\nand more', endUs: 2 * SECOND })).toEqual([
+  expect(formatCausalTrace({ fromUs: 0, lines, ending: 'the end\nand more', endUs: 2 * SECOND })).toEqual([
     '   1us  a beat',
     '1.234s  a beat (2 times)',
     '    2s  the end',
   ]);
-  expect(storyText({ fromUs: 1, lines: [], ending: 'the end', endUs: 61 * SECOND })).toEqual([
+  expect(formatCausalTrace({ fromUs: 1, lines: [], ending: 'the end', endUs: 61 * SECOND })).toEqual([
     ' 1us  nothing relevant happened before',
     '1m1s  the end',
   ]);
@@ -159,13 +165,13 @@ test('messages that matter are searched in the last 2,000 steps', () => {
   const reason = { sentences: [], processes: [], matters: () => true };
   const arrivals = steps.slice(-2_000).filter(({ event }) => event.kind === 'datagram');
   expect(steps.length).toBeGreaterThan(2_500);
-  expect(mattering(reason, steps, Infinity).map(({ step }) => step.event.number)).toEqual(
+  expect(relevantMessages(reason, steps, Infinity).map(({ step }) => step.event.number)).toEqual(
     arrivals.map(({ event }) => event.number),
   );
-  expect(mattering(reason, steps, 2).map(({ step }) => step)).toEqual(arrivals.slice(-2));
-  expect(chainTo(undefined, steps)).toEqual([]);
+  expect(relevantMessages(reason, steps, 2).map(({ step }) => step)).toEqual(arrivals.slice(-2));
+  expect(causalChain(undefined, steps)).toEqual([]);
   // A chain ends with the steps, also with the very first one.
-  expect(chainTo(arrivals[0], [arrivals[0]]).map(({ step }) => step)).toEqual([arrivals[0]]);
+  expect(causalChain(arrivals[0], [arrivals[0]]).map(({ step }) => step)).toEqual([arrivals[0]]);
 });
 
 test('changes by hand come behind the actions of the plan', () => {
@@ -189,16 +195,16 @@ test.each([
 
 test('the fewest items are searched from the end, and are never none', () => {
   const tried: string[] = [];
-  const found = fewest([...'abcde'], function* (kept) {
+  const found = minimizeSubset([...'abcde'], function* (kept) {
     tried.push(kept.join(''));
     yield;
     return kept.includes('b');
   });
-  expect([finished(found), tried]).toEqual([['b'], ['ab', 'a', 'b']]);
+  expect([runToCompletion(found), tried]).toEqual([['b'], ['ab', 'a', 'b']]);
 });
 
 test('words', () => {
-  expect([499, 500, 994_400, 1_049_999, 1_050_000].map(near)).toEqual(['0us', '1ms', '994ms', '1s', '1.1s']);
+  expect([499, 500, 994_400, 1_049_999, 1_050_000].map(formatRoughTime)).toEqual(['0us', '1ms', '994ms', '1s', '1.1s']);
   expect(['a', 'a.', 'a!', 'a?', 'a. b'].map((text) => sentence(text).text)).toEqual(['a.', 'a.', 'a!', 'a?', 'a. b.']);
   const needs = 'It needs no fault, no lost message and no other question.';
   expect([null, 2, 3].map((count) => noCauseSentence(count).text)).toEqual([

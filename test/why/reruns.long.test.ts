@@ -1,10 +1,10 @@
 /** Which re-runs "why?" makes, in which order, and what it concludes. Things are named by their time in milliseconds. */
 import { describe, expect, test } from 'vitest';
 import { type Plan, SECOND, Simulation } from '../../sim/index.ts';
-import { CauseSearch, changeFor } from '../../sim/why/causes.ts';
-import { cureOf } from '../../sim/why/cures.ts';
-import { neededMessages } from '../../sim/why/messages.ts';
-import { finished, type Question, type ToldStep } from '../../sim/why/question.ts';
+import { CauseSearch, undoInjection } from '../../sim/why/causes.ts';
+import { findFix } from '../../sim/why/cures.ts';
+import { findNecessaryMessages } from '../../sim/why/messages.ts';
+import { type ExplainedStep, runToCompletion, type WhyQuestion } from '../../sim/why/question.ts';
 import { inLine } from '../lines-of.ts';
 import { failureIn, labFor, type NotingLab, planWith } from './timed-relays.ts';
 
@@ -14,11 +14,11 @@ const skew = (at: string) => `{ at: ${at}, skew: { nodes: 3, by: 1s } }`;
 
 function causesIn(lab: NotingLab, concerned: readonly number[] = []): readonly (readonly number[])[] {
   const search = new CauseSearch(lab, concerned);
-  finished(search.search(function* () {}));
-  return search.causes.map((cause) => cause.map(({ mark }) => mark.us / 1000));
+  runToCompletion(search.search(function* () {}));
+  return search.causes.map((cause) => cause.map(({ recorded: mark }) => mark.us / 1000));
 }
 
-function answerIn(plan: Plan): Question {
+function answerIn(plan: Plan): WhyQuestion {
   const run = new Simulation(plan);
   while ((run.history.find(({ operation }) => operation.kind === 'ask')?.endUs ?? null) === null && run.step());
   const [record] = run.history.filter(({ operation }) => operation.kind === 'ask');
@@ -104,7 +104,7 @@ describe('luck', () => {
 
   test('is no cure: with the trait, it fails with other delays', () => {
     const lab = labFor(planWith(`script: ${call('1s')}, expect: { on time and careful: always }`));
-    expect(finished(cureOf(lab))).toEqual([]);
+    expect(runToCompletion(findFix(lab))).toEqual([]);
     expect(lab.notes).toMatchInlineSnapshot(`
       [
         "from event 0 {} with { careful: true, quick: false }: holds",
@@ -119,7 +119,7 @@ describe('luck', () => {
 
 test('a cure is tried as it is, with three sets of other delays, and by hand', () => {
   const lab = labFor(planWith(`faults: ${crash('1s', 0)}, expect: { careful or quick: always }`));
-  expect(finished(cureOf(lab))).toEqual([['careful', true]]);
+  expect(runToCompletion(findFix(lab))).toEqual([['careful', true]]);
   expect(lab.notes).toMatchInlineSnapshot(`
     [
       "from event 0 {} with { careful: true, quick: false }: holds",
@@ -132,7 +132,7 @@ test('a cure is tried as it is, with three sets of other delays, and by hand', (
 });
 
 describe('a failure by itself', () => {
-  const byItself = (lab: NotingLab) => finished(new CauseSearch(lab, []).failsByItself());
+  const byItself = (lab: NotingLab) => runToCompletion(new CauseSearch(lab, []).failsByItself());
 
   test('is tried without all things and idle faults, with three sets of other delays', () => {
     const lab = labFor(
@@ -161,7 +161,7 @@ describe('a failure by itself', () => {
   test('and a cure are not tried if the start of the run was not recorded', () => {
     const plan = planWith(`faults: ${crash('1s', 0)}, expect: { careful or quick: always }`);
     const lab = labFor(plan, { ...failureIn(plan), event: 100_000, us: 150_000 });
-    expect([lab.fromUs, byItself(lab), finished(cureOf(lab)), lab.notes]).toEqual([1, null, [], []]);
+    expect([lab.fromUs, byItself(lab), runToCompletion(findFix(lab)), lab.notes]).toEqual([1, null, [], []]);
   });
 });
 
@@ -171,9 +171,9 @@ test('the harmless length of a fault is halved six times, to two digits', () => 
     expect: { enough calls: eventually by 10s }`),
   );
   const search = new CauseSearch(lab, []);
-  const [fault, question] = search.things;
-  expect([finished(search.harmlessUs(question)), lab.notes.length]).toEqual([0, 0]);
-  expect([finished(search.harmlessUs(fault)), ...lab.notes]).toMatchInlineSnapshot(`
+  const [fault, question] = search.candidates;
+  expect([runToCompletion(search.harmlessUs(question)), lab.notes.length]).toEqual([0, 0]);
+  expect([runToCompletion(search.harmlessUs(fault)), ...lab.notes]).toMatchInlineSnapshot(`
     [
       2300000,
       "from event 5 { forUs: 3900000 }: fails",
@@ -192,9 +192,9 @@ test('a cause can be left out by hand only if each of its things can', () => {
       `faults: [ { after-event: 4, skew: { nodes: 3, by: 1s } }, ${skew('1s')}, ${crash('2s', 1)} ], ${FEW_DOWN}`,
     ),
   );
-  const [byHand, first, second] = new CauseSearch(lab, []).things;
-  expect([changeFor([byHand]), changeFor([byHand, first])]).toEqual([undefined, undefined]);
-  expect(changeFor([first, second])).toEqual({
+  const [byHand, first, second] = new CauseSearch(lab, []).candidates;
+  expect([undoInjection([byHand]), undoInjection([byHand, first])]).toEqual([undefined, undefined]);
+  expect(undoInjection([first, second])).toEqual({
     afterEvent: first.step.event.number - 1,
     actions: [first, second].map(({ step }) => ({ kind: 'skip', sequence: step.event.sequence })),
   });
@@ -205,8 +205,8 @@ describe('the messages that are tried', () => {
 
   function tried(keys: string, concerned: readonly number[], fromUs = 0, most = 99) {
     const lab = labFor(planWith(keys));
-    const found: ToldStep[] = [];
-    finished(neededMessages(lab, concerned, fromUs, most, found));
+    const found: ExplainedStep[] = [];
+    runToCompletion(findNecessaryMessages(lab, concerned, fromUs, most, found));
     const removed = lab.notes.map((note) => /removed: \[(.*)\]/.exec(note)?.[1]).join('; ');
     return [removed, found.map(({ step }) => step.event.timeUs / 1000)];
   }

@@ -3,9 +3,9 @@ import { describe, expect, test } from 'vitest';
 import { runPlan } from '../../sim/hunt/trial.ts';
 import { type Plan, SECOND, Simulation } from '../../sim/index.ts';
 import { CauseSearch } from '../../sim/why/causes.ts';
-import { chainTo, mattering } from '../../sim/why/messages.ts';
-import { causeSentence, opening, stepText } from '../../sim/why/sentences.ts';
-import { storyOf } from '../../sim/why/story.ts';
+import { causalChain, relevantMessages } from '../../sim/why/messages.ts';
+import { causeSentence, openingSentences, stepText } from '../../sim/why/sentences.ts';
+import { buildCausalTrace } from '../../sim/why/story.ts';
 import { inLine } from '../lines-of.ts';
 import { labFor, planWith } from './timed-relays.ts';
 
@@ -14,7 +14,7 @@ const FEW_DOWN = 'expect: { few are down: always }';
 test('a cause is about the processes that it struck, unless they are more than eight', () => {
   const sentenceFor = (count: number) => {
     const lab = labFor(planWith(`nodes: 9, faults: { at: 1s, crash: any ${count} }, ${FEW_DOWN}`));
-    const { text, processes } = causeSentence(new CauseSearch(lab, []).things, lab);
+    const { text, processes } = causeSentence(new CauseSearch(lab, []).candidates, lab);
     return [text.match(/relay-\d/g)?.length ?? 0, processes.length];
   };
   expect([1, 8, 9].map(sentenceFor)).toEqual([
@@ -30,7 +30,7 @@ test('each kind of cause has its sentence, its processes and its labels', async 
     faults: [ { at: 500ms, join: 1 }, { at: 700ms, isolate: 3 }, { at: 3s, crash: relay-3 } ],
     script: [ { at: 1s, call: { node: 1 } }, { at: 2s, ask: { node: 2 } } ]`),
   );
-  const { things } = new CauseSearch(lab, []);
+  const { candidates: things } = new CauseSearch(lab, []);
   const faults = things.filter(({ kind }) => kind === 'fault');
   const causes = [...things.map((thing) => [thing]), faults.slice(0, 2), faults];
   const lines = causes.map((cause) => `${inLine(causeSentence(cause, lab))}\n`);
@@ -41,7 +41,7 @@ describe('a chain', () => {
   function chainIn(keys: string, us: number): readonly string[] {
     const { steps, context } = labFor(planWith(`${keys}, ${FEW_DOWN}`));
     const last = steps.findLast(({ event }) => event.timeUs <= us);
-    return chainTo(last, steps).map((link) => stepText(link, context));
+    return causalChain(last, steps).map((link) => stepText(link, context));
   }
   const END = 'faults: { at: 9s, crash: 3 }';
 
@@ -76,17 +76,17 @@ test('a message that matters is asked about with its sender and receiver, also i
   );
   const found = (sender: number, receiver: number) => {
     const matters = (_: unknown, from: number, to: number) => from === sender && to === receiver;
-    return mattering({ sentences: [], processes: [], matters }, steps, 9).map(({ fact }) => fact.what);
+    return relevantMessages({ sentences: [], processes: [], matters }, steps, 9).map(({ fact }) => fact.what);
   };
   expect([found(1, 0), found(2, 0), found(0, 1)]).toEqual([['input', 'drop'], ['input'], []]);
-  expect(mattering({ sentences: [], processes: [] }, steps, 9)).toEqual([]);
+  expect(relevantMessages({ sentences: [], processes: [] }, steps, 9)).toEqual([]);
 });
 
 describe('the opening', () => {
   function openingAt(plan: Plan, us: number, name: string): readonly string[] {
     const run = new Simulation(plan);
     run.runUntil(us);
-    const { sentences } = opening({ kind: 'property', name, state: 'violated', event: run.events, us }, run);
+    const { sentences } = openingSentences({ kind: 'property', name, state: 'violated', event: run.events, us }, run);
     return sentences.map(({ text, processes }) => `${text} ${inLine(processes)}`);
   }
 
@@ -112,7 +112,7 @@ test('the lines of a story have the time and the event of their first step', () 
   const plan = planWith(
     'config: { beat: 1s, limit: 3 }, script: { at: 1500ms, call: { node: 2 } }, expect: { few calls: always }',
   );
-  expect(storyOf(plan, runPlan(plan, {}).failures[0], () => true)).toEqual({
+  expect(buildCausalTrace(plan, runPlan(plan, {}).failures[0], () => true)).toEqual({
     fromUs: 1_500_000,
     lines: [
       { us: 1_500_000, event: 7, text: 'a client asks relay-2: call', times: 1 },

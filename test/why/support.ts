@@ -11,7 +11,7 @@ import { eventBudget } from '../../sim/hunt/has-time.ts';
 import type { Plan, System } from '../../sim/index.ts';
 import { formatProblems, loadScenario } from '../../sim/scenario/load.ts';
 import { explain } from '../../sim/why/explain.ts';
-import { finished, type Question } from '../../sim/why/question.ts';
+import { runToCompletion, type WhyQuestion } from '../../sim/why/question.ts';
 
 const own = [kademlia, lock, ping, register] as unknown as System[];
 export const systems = new Map([...shipped, ...own.map((system) => [system.name, system] as const)]);
@@ -25,7 +25,7 @@ export function planIn(file: string, overrides: readonly string[] = []): Plan {
 }
 
 /** What `why` would explain. */
-export async function questionIn(plan: Plan, property?: string): Promise<Question> {
+export async function questionIn(plan: Plan, property?: string): Promise<WhyQuestion> {
   const player = new Player(plan);
   player.log.mute(true);
   const turn = async () => {};
@@ -33,8 +33,8 @@ export async function questionIn(plan: Plan, property?: string): Promise<Questio
     ? firstBreak(player, property, turn)
     : firstWrong(player, turn).then(({ failed, any }) => failed ?? any));
   if (marker === null) throw new Error('nothing goes wrong');
-  return questionAt(marker) as Question;
+  return questionAt(marker) as WhyQuestion;
 }
 
-export const explained = (plan: Plan, question: Question, events = 1_000_000) =>
-  finished(explain(plan, question, eventBudget(events)));
+export const explained = (plan: Plan, question: WhyQuestion, events = 1_000_000) =>
+  runToCompletion(explain(plan, question, eventBudget(events)));

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { type Otherwise, Tape } from '../../sim/engine/tape.ts';
+import { type Intervention, RecordedDraws } from '../../sim/engine/tape.ts';
 import { type Plan, SECOND, Simulation } from '../../sim/index.ts';
 import { planIn } from './support.ts';
 
-function played(plan: Plan, tape: Tape | null, otherwise?: Otherwise): Simulation {
-  if (otherwise !== undefined) tape?.repeat(otherwise);
+function played(plan: Plan, tape: RecordedDraws | null, otherwise?: Intervention): Simulation {
+  if (otherwise !== undefined) tape?.replayWith(otherwise);
   const run = new Simulation({ ...plan, expect: [] }, { tape, gauges: false });
   run.runUntil(70 * SECOND);
   return run;
@@ -19,7 +19,7 @@ test.each([
   'supernode-lost-query',
   'superpeer-partition',
 ])('%s is the same run while a tape records it, and while it repeats it', (name) => {
-  const [plan, tape] = [planIn(`scenarios/${name}.yaml`), new Tape()];
+  const [plan, tape] = [planIn(`scenarios/${name}.yaml`), new RecordedDraws()];
   const { fingerprint } = played(plan, null);
   expect([played(plan, tape).fingerprint, played(plan, tape, {}).fingerprint]).toEqual([fingerprint, fingerprint]);
 });
@@ -28,10 +28,10 @@ const lossy = planIn('test/why/scenarios/ping.yaml', ['network.latency={ exponen
 const latencies = ({ history }: Simulation) => history.map(({ startUs, endUs }) => (endUs ?? startUs) - startUs);
 
 test('without one question the later answers take another time, but not with a tape', () => {
-  const tape = new Tape();
+  const tape = new RecordedDraws();
   const first = new Simulation(lossy, { tape });
   while (!first.history.some(({ endUs, startUs }) => (endUs ?? 0) - startUs > 1_000)) first.step();
-  const { act } = tape;
+  const { currentAction: act } = tape;
   first.run();
   const action = { kind: 'skip', sequence: act?.sequence ?? -1 } as const;
   const byHand = played({ ...lossy, actions: [{ action, atUs: 0, afterEvent: 1, label: '', place: null }] }, null);
@@ -44,7 +44,7 @@ test('without one question the later answers take another time, but not with a t
 });
 
 test('a tape can end all losses, remove a packet, and change delays from a time on', () => {
-  const [plan, tape] = [planIn('test/why/scenarios/ping.yaml'), new Tape()];
+  const [plan, tape] = [planIn('test/why/scenarios/ping.yaml'), new RecordedDraws()];
   played(plan, tape);
   expect(played(plan, tape, { removed: new Set(tape.packets.slice(0, 1)) }).counters.droppedBy.removed).toBe(1);
   const run = played(plan, tape, { isLossless: true, delays: { fromUs: 30 * SECOND, seed: 1 } });

@@ -1,10 +1,16 @@
 /** The relays with properties that depend on when a call arrives, and a lab that notes each re-run. */
 import { indices } from '../../sim/collections.ts';
-import type { Otherwise } from '../../sim/engine/tape.ts';
-import { planFromPlain, runPlan } from '../../sim/hunt/trial.ts';
+import type { Intervention } from '../../sim/engine/tape.ts';
+import { planFromRaw, runPlan } from '../../sim/hunt/trial.ts';
 import type { Plan, System, World } from '../../sim/index.ts';
-import { Lab, type Outcome } from '../../sim/why/lab.ts';
-import { finished, type Question, questionOf, type Sentence, type Work } from '../../sim/why/question.ts';
+import { CounterfactualRunner, type RerunOutcome } from '../../sim/why/lab.ts';
+import {
+  failureQuestion,
+  type Pausable,
+  runToCompletion,
+  type Sentence,
+  type WhyQuestion,
+} from '../../sim/why/question.ts';
 import { plainOf } from '../hunt/support.ts';
 import { inLine } from '../lines-of.ts';
 import { relays } from './relays.ts';
@@ -42,17 +48,19 @@ const timed = {
 } as unknown as System;
 
 export const planWith = (keys: string): Plan =>
-  planFromPlain(
-    { system: 'relays', duration: '20s', nodes: 4, ...plainOf(`{ ${keys} }`) },
-    new Map([['relays', timed]]),
-  );
+  planFromRaw({ system: 'relays', duration: '20s', nodes: 4, ...plainOf(`{ ${keys} }`) }, new Map([['relays', timed]]));
 
-export const failureIn = (plan: Plan): Question => questionOf(runPlan(plan, {}).failures[0]);
+export const failureIn = (plan: Plan): WhyQuestion => failureQuestion(runPlan(plan, {}).failures[0]);
 
-export class NotingLab extends Lab {
+export class NotingLab extends CounterfactualRunner {
   readonly notes: string[] = [];
 
-  override *rerun(otherwise: Otherwise, event: number, plan = this.plan, isPunctual = false): Work<Outcome> {
+  override *rerun(
+    otherwise: Intervention,
+    event: number,
+    plan = this.plan,
+    isPunctual = false,
+  ): Pausable<RerunOutcome> {
     const outcome = yield* super.rerun(otherwise, event, plan, isPunctual);
     const times = (marks?: ReadonlySet<unknown>) =>
       marks && [...marks].map((mark) => (mark as { us: number }).us / 1000);
@@ -62,8 +70,8 @@ export class NotingLab extends Lab {
     return outcome;
   }
 
-  override *byHand(change: NonNullable<Sentence['without']>, plan = this.plan): Work<Outcome> {
-    const outcome = yield* super.byHand(change, plan);
+  override *rerunWithInjections(change: NonNullable<Sentence['without']>, plan = this.plan): Pausable<RerunOutcome> {
+    const outcome = yield* super.rerunWithInjections(change, plan);
     this.notes.push(`by hand ${inLine(change)}${this.traitsIn(plan)}: ${outcome}`);
     return outcome;
   }
@@ -77,7 +85,7 @@ export class NotingLab extends Lab {
 /** A lab that has recorded all that it needs. */
 export function labFor(plan: Plan, question = failureIn(plan), hasTime: () => boolean = () => true): NotingLab {
   const lab = new NotingLab(plan, question, hasTime);
-  finished(lab.record());
-  finished(lab.recordRest());
+  runToCompletion(lab.record());
+  runToCompletion(lab.recordRest());
   return lab;
 }

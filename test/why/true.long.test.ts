@@ -9,9 +9,9 @@ import { expect, test } from 'vitest';
 import { type Document, isMap, isSeq, parseDocument } from 'yaml';
 import { type ObservedEvent, type Plan, parseDuration, Simulation, type TimedAction } from '../../sim/index.ts';
 import type { Report } from '../../sim/report/report.ts';
-import { entryOf } from '../../sim/scenario/label.ts';
+import { toScriptEntry } from '../../sim/scenario/label.ts';
 import { textContextOf, valueText } from '../../sim/steps/words.ts';
-import type { Question, Sentence } from '../../sim/why/question.ts';
+import type { Sentence, WhyQuestion } from '../../sim/why/question.ts';
 import { simProcess } from '../cli/as-process.ts';
 import { sim, temporaryFolder } from '../cli/fake-shell.ts';
 import { explained, LOCK, planIn, questionIn, systems } from './support.ts';
@@ -68,13 +68,13 @@ function without(plan: Plan, text: string, { afterEvent, actions }: NonNullable<
   return actions.map((action) => {
     const gone = action.kind === 'skip' ? entries.get(action.sequence) : undefined;
     return gone === undefined
-      ? add({ 'after-event': afterEvent, ...entryOf(action) })
+      ? add({ 'after-event': afterEvent, ...toScriptEntry(action) })
       : keep(text, (lines) => !covers(lines, gone));
   });
 }
 
 /** Only the question itself stays. */
-function quiet(plan: Plan, text: string, question: Question): readonly Edit[] {
+function quiet(plan: Plan, text: string, question: WhyQuestion): readonly Edit[] {
   const asking = plan.actions.filter(({ atUs }) => question.kind === 'answer' && atUs === question.record.startUs);
   return [
     keep(text, (lines) => asking.some((action) => covers(lines, action))),
@@ -105,7 +105,7 @@ async function reportOn({ text, set, edits }: Trial, expected: readonly object[]
 }
 
 /** @param dueUs for a property that had time to become true. */
-async function goesWell(plan: Plan, question: Question, dueUs: number | null, trial: Trial): Promise<boolean> {
+async function goesWell(plan: Plan, question: WhyQuestion, dueUs: number | null, trial: Trial): Promise<boolean> {
   if (question.kind === 'message') throw new Error('a message does not fail');
   if (question.kind === 'property') {
     const untilUs = dueUs ?? Math.min(plan.durationUs, question.us + 1_000_000);

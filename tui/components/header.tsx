@@ -7,7 +7,7 @@ import { speedText } from '../../session/speed.ts';
 import type { ExpectationStanding } from '../../session/standing.ts';
 import type { Activity } from '../../session/state.ts';
 import { formatDuration } from '../../sim/index.ts';
-import { capitalized, formatNumber } from '../../sim/report/format.ts';
+import { capitalize, formatNumber } from '../../sim/report/format.ts';
 import type { Ui } from '../model/ui.ts';
 import { spansOf } from '../picture/signs.ts';
 import { ACCENT, BAD, bold, FAINT, GOOD, INFO, inverted, MUTED, PLAIN, STRONG, style, WARN } from '../screen/style.ts';
@@ -43,7 +43,7 @@ function Title({ moment, activity }: Pick<HeaderProps, 'moment' | 'activity'>) {
   const left: readonly Span[] = [
     [` ${system}`, bold(ACCENT)],
     [` ${variant}  `, ACCENT],
-    [capitalized(title), PLAIN],
+    [capitalize(title), PLAIN],
   ];
   return <Ends left={left} right={[...badgesOf(moment, activity), [`seed ${seed} `, MUTED]]} />;
 }

@@ -3,7 +3,7 @@ import { Box } from 'ink';
 import { answeredOnTheWay, type LessonProgress } from '../../session/lesson.ts';
 import type { Moment } from '../../session/moment.ts';
 import type { ExercisePanel } from '../../sim/recording/exercise.ts';
-import { exerciseOf, lessonPanel, onwardOf } from '../../sim/recording/lesson.ts';
+import { currentExercise, lessonPanel, nextActionFor } from '../../sim/recording/lesson.ts';
 import {
   feedbackLines,
   GAP,
@@ -74,7 +74,7 @@ const STYLES: Readonly<Record<LessonLine['tone'], Style>> = {
   bad: BAD,
 };
 
-function linesOf({ text, tone, mark = '' }: LessonLine, columns: number): readonly (readonly Span[])[] {
+function linesOf({ text, tone, prefix: mark = '' }: LessonLine, columns: number): readonly (readonly Span[])[] {
   const indent = ' '.repeat(widthOf(mark));
   return wrapped(text, Math.max(1, columns - indent.length)).map((line, index) => [
     [(index === 0 ? mark : indent) + line, STYLES[tone]],
@@ -89,7 +89,7 @@ interface Page {
 
 function pageOf(progress: LessonProgress, moment: Moment): Page {
   const { lesson, state, from } = progress;
-  const exercise = exerciseOf(lesson, state);
+  const exercise = currentExercise(lesson, state);
   if (exercise !== null) return exercisePage(exercise, progress);
   if (state.isOver) return endPage(progress);
   const answered = answeredOnTheWay(progress);
@@ -132,10 +132,10 @@ function keysNow(progress: LessonProgress): readonly (readonly [string, string])
   const { lesson, state } = progress;
   const back = [keyOf('lesson back'), 'back'] as const;
   if (answeredOnTheWay(progress) !== null) return [[keyOf('lesson on'), 'jump there'], back];
-  const onward = onwardOf(lesson, state);
+  const onward = nextActionFor(lesson, state);
   const { question } = lessonPanel(lesson, state);
   const choices = !state.isOver && question?.isOpen ? question.choices : [];
-  const letters = (exerciseOf(lesson, state)?.settings ?? choices).map(({ letter }) => letter.toLowerCase());
+  const letters = (currentExercise(lesson, state)?.settings ?? choices).map(({ letter }) => letter.toLowerCase());
   const keys = [
     letters.length > 0 && ([letters.join(' '), state.isOver ? 'next value' : 'choose'] as const),
     onward !== null && onward !== 'a guess' && ([keyOf('lesson on'), onward === 'a try' ? 'run it' : onward] as const),

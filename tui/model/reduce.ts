@@ -4,7 +4,7 @@ import { isFiltering, NO_FILTER } from '../../session/filter.ts';
 import type { Moment } from '../../session/moment.ts';
 import { nextSpeed } from '../../session/speed.ts';
 import { choices } from '../../session/what-if.ts';
-import { actionOfLetter } from '../../sim/recording/lesson.ts';
+import { actionForLetter } from '../../sim/recording/lesson.ts';
 import { type ActionName, withKey } from '../keys/bindings.ts';
 import type { Colours } from '../screen/theme.ts';
 import type { Command, Reduced, UiAction } from './action.ts';
@@ -36,7 +36,7 @@ export function reduce(ui: Ui, action: UiAction, around: Surroundings): Reduced 
     case 'stop':
       return and({ ...ui, notice: null }, { kind: 'lesson', step: { kind: 'goTo', stop: action.stop } });
     case 'letter': {
-      const step = ui.lesson && actionOfLetter(ui.lesson.lesson, ui.lesson.state, action.letter);
+      const step = ui.lesson && actionForLetter(ui.lesson.lesson, ui.lesson.state, action.letter);
       return step === null ? only(ui) : and({ ...ui, notice: null }, { kind: 'lesson', step });
     }
     case 'typed':

@@ -2,7 +2,7 @@
 import type { Moment } from '../../session/moment.ts';
 import { layOut } from '../../session/picture/layout.ts';
 import { legendOf } from '../../session/picture/signs.ts';
-import { formatDuration, type SceneCurve, type Words } from '../../sim/index.ts';
+import { formatDuration, type RichText, type SceneCurve } from '../../sim/index.ts';
 import type { Ui } from '../model/ui.ts';
 import { ACCENT, MUTED, type Span } from '../screen/style.ts';
 import { type Size, Surface } from '../screen/surface.ts';
@@ -28,7 +28,7 @@ export function pictureOf(moment: Moment, { selected, marked, message, large }: 
   const surface = new Surface(size);
   surface.lay(paint(sheet, moment, message), 0, 0);
   const names = Math.min(14, Math.max(0, ...card.map(([name]) => widthOf(name))));
-  const lines = [...list, ...card.map(([name, words]): Words => [[`${padded(name, names)} `, 'quiet'], ...words])];
+  const lines = [...list, ...card.map(([name, words]): RichText => [[`${padded(name, names)} `, 'quiet'], ...words])];
   const chart = curve === undefined ? 0 : Math.max(0, Math.min(12, rows - list.length));
   if (curve !== undefined) surface.lay(chartOf(curve, { columns: beside - 1, rows: chart }), columns - beside + 1, 0);
   surface.lay(listOf(lines, { columns: beside - 1, rows: rows - chart }), columns - beside + 1, chart);
@@ -49,10 +49,10 @@ function besideOf({ scene: { form, curve, list, card } }: Moment, columns: numbe
   return card === undefined || isLarge || columns < (form === 'lanes' ? 104 : 64) ? 0 : 30;
 }
 
-function listOf(lines: readonly Words[], size: Size): Surface {
+function listOf(lines: readonly RichText[], size: Size): Surface {
   const surface = new Surface(size);
   const hidden = lines.length - size.rows + 1;
-  const shown: readonly Words[] =
+  const shown: readonly RichText[] =
     hidden > 1 && size.rows > 4 ? [...lines.slice(0, -hidden), [[`+${hidden} more`, 'quiet']]] : lines;
   for (const [row, words] of shown.entries()) surface.spans(0, row, spansOf(words));
   return surface;

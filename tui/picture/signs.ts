@@ -1,6 +1,6 @@
 /** How the terminal shows the signs and tones of a scene. Without colours, the glyphs tell the same. */
 import { CELLS, type Sign, toneOf } from '../../session/picture/signs.ts';
-import type { SceneMark, Words } from '../../sim/index.ts';
+import type { RichText, SceneNode } from '../../sim/index.ts';
 import { ACCENT, BAD, FAINT, GOOD, MUTED, PLAIN, type Span, WARN } from '../screen/style.ts';
 
 export const LOOKS = {
@@ -24,11 +24,11 @@ export const CELL_GLYPHS = {
 const SHAPES = { dot: '●', hub: '◉', square: '■', diamond: '◆' };
 const STATES = { new: '◌', apart: '○', leaving: '◍', paused: '◐', stopped: '✕', gone: '∘', stale: '✗' };
 
-export function glyphOf({ shape = 'dot', state = 'up' }: SceneMark): string {
+export function glyphOf({ shape = 'dot', state = 'up' }: SceneNode): string {
   return state === 'up' ? SHAPES[shape] : STATES[state];
 }
 
-export function spansOf(words: Words): readonly Span[] {
+export function spansOf(words: RichText): readonly Span[] {
   return words.map((each) => (typeof each === 'string' ? [each, PLAIN] : [each[0], LOOKS[each[1]]]));
 }
 

@@ -1,7 +1,7 @@
 /** How many columns a text takes in a terminal, by the same rules that Ink uses. */
 import stringWidth from 'string-width';
 import wrapAnsi from 'wrap-ansi';
-import { visible } from '../../sim/visible.ts';
+import { escapeLine } from '../../sim/visible.ts';
 
 /** Everything printable in ASCII: the usual case, with one column for each character. */
 const ASCII = /^[\x20-\x7e]*$/;
@@ -32,7 +32,7 @@ export function charactersOf(text: string): readonly string[] {
 
 /** Names and messages come from files: their control characters are written out. */
 export function printable(text: string): string {
-  return ASCII.test(text) ? text : visible(text);
+  return ASCII.test(text) ? text : escapeLine(text);
 }
 
 /** Cut to that many columns, with `…` at the end if anything was cut. */

@@ -1,6 +1,6 @@
 /** What happens now, the request that the user holds, and what the scenario is about. */
 import { plainText } from '../../session/picture/signs.ts';
-import { capitalized } from '../../sim/report/format.ts';
+import { capitalize } from '../../sim/report/format.ts';
 import { t, tRun } from '../language/t.ts';
 import { Aside } from '../picture/aside.tsx';
 import { StyledText } from '../picture/shapes.tsx';
@@ -53,7 +53,7 @@ export function StatusPanel({ page, act, introduces }: StatusPanelProps) {
           <summary>{t('About this scenario')}</summary>
           {about.parts.map(([name, text]) => (
             <p key={name}>
-              <b>{tRun(name)}:</b> {capitalized(t(text))}
+              <b>{tRun(name)}:</b> {capitalize(t(text))}
             </p>
           ))}
         </details>

@@ -2,7 +2,7 @@
 
 import type { EditorView } from '@codemirror/view';
 import { type KeyboardEvent, useCallback, useEffect, useRef, useState } from 'react';
-import { textOf } from '../../sim/files/text.ts';
+import { decodeText } from '../../sim/files/text.ts';
 import { useDrop } from '../components/files.tsx';
 import { language, t } from '../language/t.ts';
 import type { RunData } from '../run-data.ts';
@@ -116,7 +116,7 @@ export function Editor({ initial, assistant }: EditorProps) {
 /** Null if the file has no text; then the user is told why. */
 async function readFileText(file: File): Promise<string | null> {
   try {
-    return textOf(new Uint8Array(await file.arrayBuffer()));
+    return decodeText(new Uint8Array(await file.arrayBuffer()));
   } catch (error) {
     alert(`${file.name}: ${(error as Error).message}`);
     return null;

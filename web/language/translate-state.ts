@@ -4,7 +4,7 @@
  */
 import type { ShownScene } from '../../session/picture/scene.ts';
 import { plainText } from '../../session/picture/signs.ts';
-import type { Words } from '../../sim/index.ts';
+import type { RichText } from '../../sim/index.ts';
 import type { PageState } from '../worker/page-state.ts';
 import { ENGLISH, language, t, tRun } from './t.ts';
 
@@ -49,16 +49,16 @@ function translateScene(scene: ShownScene): ShownScene {
  * Translates the whole sentence, and gives its coloured parts their colours again. A question with its
  * answer is no sentence: there, and in an unknown sentence, each part is translated by itself.
  */
-export function translateRichText(words: Words): Words {
+export function translateRichText(words: RichText): RichText {
   const parts = words.map((each) => (typeof each === 'string' ? tRun(each) : ([tRun(each[0]), each[1]] as const)));
   const english = plainText(words);
   const whole = tRun(english);
   if (whole === english || words.includes(' → ') || whole === plainText(parts)) return parts;
-  return parts.reduce<Words>((so, part) => (typeof part === 'string' ? so : applyColour(so, part)), [whole]);
+  return parts.reduce<RichText>((so, part) => (typeof part === 'string' ? so : applyColour(so, part)), [whole]);
 }
 
 /** Colours the first place where the part stands as whole words. */
-function applyColour(words: Words, part: Exclude<Words[number], string>): Words {
+function applyColour(words: RichText, part: Exclude<RichText[number], string>): RichText {
   const [text] = part;
   const alone = new RegExp(`(?<![\\p{L}\\d-])${text.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&')}(?![\\p{L}\\d-])`, 'u');
   const index = text === '' ? -1 : words.findIndex((each) => typeof each === 'string' && alone.test(each));

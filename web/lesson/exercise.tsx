@@ -1,5 +1,5 @@
 /** The exercise of a lesson: the task, and what the reader may change. */
-import { type ShownSetting, valueText } from '../../sim/recording/exercise.ts';
+import { formatSettingValue, type SettingView } from '../../sim/recording/exercise.ts';
 import { t } from '../language/t.ts';
 import type { Act } from '../remote.ts';
 import type { ExerciseView } from '../worker/lesson-view.ts';
@@ -20,7 +20,7 @@ export function Exercise({ exercise, act }: { readonly exercise: ExerciseView; r
   );
 }
 
-function Setting({ setting, act }: { readonly setting: ShownSetting; readonly act: Act }) {
+function Setting({ setting, act }: { readonly setting: SettingView; readonly act: Act }) {
   const { key, letter, label, values, value: chosen } = setting;
   return (
     <div className="setting" role="radiogroup" aria-label={t(label)} data-key={key}>
@@ -37,7 +37,7 @@ function Setting({ setting, act }: { readonly setting: ShownSetting; readonly ac
               checked={value === chosen}
               onChange={() => act({ kind: 'lesson', step: { kind: 'set', key, value } })}
             />
-            {value === true ? t('on') : value === false ? t('off') : valueText(value)}
+            {value === true ? t('on') : value === false ? t('off') : formatSettingValue(value)}
           </label>
         ))}
       </span>

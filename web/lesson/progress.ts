@@ -1,10 +1,10 @@
 /** Keeps the reader's work on all lessons in the browser, by the lessons' ids. It never leaves the device. */
-import type { Work } from '../../sim/recording/work.ts';
+import type { StudentProgress } from '../../sim/recording/work.ts';
 
 const KEY = 'peerscope.lessons';
 
-/** Anything may be stored there: `workIn` checks it. */
-export function loadWork(): Readonly<Record<string, Partial<Work> | undefined>> {
+/** Anything may be stored there: `parseProgress` checks it. */
+export function loadWork(): Readonly<Record<string, Partial<StudentProgress> | undefined>> {
   try {
     return { ...JSON.parse(localStorage.getItem(KEY) ?? '{}') };
   } catch {
@@ -12,7 +12,7 @@ export function loadWork(): Readonly<Record<string, Partial<Work> | undefined>> 
   }
 }
 
-export function saveWork(id: string, work: Work): void {
+export function saveWork(id: string, work: StudentProgress): void {
   try {
     localStorage.setItem(KEY, JSON.stringify({ ...loadWork(), [id]: work }));
   } catch {

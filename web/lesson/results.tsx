@@ -1,5 +1,5 @@
 /** In place of the picture: the goal of the exercise, and what the reader's tries gave. */
-import { overridesOf, type ShownTry } from '../../sim/recording/exercise.ts';
+import { type AttemptView, toOverrides } from '../../sim/recording/exercise.ts';
 import { site, siteUrl, version } from '../hosting.ts';
 import { t, tRun } from '../language/t.ts';
 import { encodeRun } from '../link.ts';
@@ -89,7 +89,7 @@ function WatchButton({
   attempt: { values, runs },
   scenario,
 }: {
-  readonly attempt: ShownTry;
+  readonly attempt: AttemptView;
   readonly scenario: string;
 }) {
   const watch = async () => {
@@ -98,7 +98,7 @@ function WatchButton({
       engine: version ?? '',
       scenario: { file: 'exercise.yaml', text: scenario },
       seed: String(seed),
-      overrides: overridesOf(values),
+      overrides: toOverrides(values),
       recording: null,
       event: null,
       fingerprint: null,

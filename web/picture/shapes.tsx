@@ -2,7 +2,7 @@
 
 import type { Point } from '../../session/picture/sheet.ts';
 import { CELLS, legendOf, toneOf } from '../../session/picture/signs.ts';
-import type { Scene, SceneCell, SceneMark, Words } from '../../sim/index.ts';
+import type { RichText, Scene, SceneCell, SceneNode } from '../../sim/index.ts';
 import { tRun } from '../language/t.ts';
 
 export const point = ({ x, y }: Point) => `${x.toFixed(1)},${y.toFixed(1)}`;
@@ -11,7 +11,7 @@ export const cross = ({ x, y }: Point, r: number) =>
 export const disc = ({ x, y }: Point, r: number) =>
   `M${point({ x: x - r, y })}a${r},${r} 0 1 0 ${2 * r},0a${r},${r} 0 1 0 ${-2 * r},0`;
 
-export function StyledText({ words, as: Tag = 'em' }: { readonly words: Words; readonly as?: 'em' | 'tspan' }) {
+export function StyledText({ words, as: Tag = 'em' }: { readonly words: RichText; readonly as?: 'em' | 'tspan' }) {
   return words.map((each, index) =>
     typeof each === 'string' ? (
       each
@@ -28,7 +28,7 @@ export function Shape({
   at,
   r,
 }: {
-  readonly mark: SceneMark;
+  readonly mark: SceneNode;
   readonly at: Point;
   readonly r: number;
 }) {

@@ -1,5 +1,5 @@
 /** The new run beside the old one: the share of right answers, and what it hides. */
-import { capitalized, formatNumber, formatShare, formatValue } from '../../sim/report/format.ts';
+import { capitalize, formatNumber, formatShare, formatValue } from '../../sim/report/format.ts';
 import type { Control } from '../../sim/scenario/play.ts';
 import { t, tRun } from '../language/t.ts';
 import type { FinishedRun, PlayState } from './state.ts';
@@ -33,7 +33,7 @@ export function Comparison({ state }: { readonly state: PlayState }) {
           {row(t('Live at the end'), ({ live }) => formatNumber(live))}
           {row(t('Messages'), ({ messages }) => formatNumber(messages))}
           {play.show.map((name, index) =>
-            row(capitalized(tRun(name)), ({ shown }) => formatMetric(shown[index].value, shown[index].unit)),
+            row(capitalize(tRun(name)), ({ shown }) => formatMetric(shown[index].value, shown[index].unit)),
           )}
         </tbody>
       </table>

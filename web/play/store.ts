@@ -4,7 +4,7 @@
  */
 import type { Injection } from '../../session/line.ts';
 import type { TrialResult } from '../../session/play/trial.ts';
-import { type Challenge, moved, type Play, restarted } from '../../sim/scenario/play.ts';
+import { type Challenge, moveControl, type Play, resetControls } from '../../sim/scenario/play.ts';
 import type { RemoteSession } from '../remote.ts';
 import type { RunData } from '../run-data.ts';
 import type { Playable, PreviewRequest, PreviewResponse } from '../worker/preview.ts';
@@ -61,7 +61,7 @@ export class PlayStore {
   move(index: number, position: number): void {
     const { play, positions } = this.state;
     this.change({ positions: positions.with(index, position) });
-    this.open(moved(this.run.overrides, play, index, position));
+    this.open(moveControl(this.run.overrides, play, index, position));
   }
 
   setGuess(guess: string): void {
@@ -76,7 +76,7 @@ export class PlayStore {
 
   /** Puts the controls as in the file, and then makes these edits. */
   restart(edits: readonly string[]): void {
-    this.open(restarted(this.run.overrides, this.state.play, edits));
+    this.open(resetControls(this.run.overrides, this.state.play, edits));
   }
 
   private open(overrides: readonly string[]): void {

@@ -1,6 +1,6 @@
 /** Small drawings of the five systems, with the signs of the large pictures. */
 import type { ReactNode } from 'react';
-import type { SceneMark, SceneTone } from '../../sim/index.ts';
+import type { SceneNode, SceneTone } from '../../sim/index.ts';
 import { ArrowMarkers } from '../components/stage.tsx';
 import { Shape } from '../picture/shapes.tsx';
 
@@ -21,7 +21,7 @@ interface ShapeProps {
   readonly at: Point;
   readonly tone?: SceneTone;
   readonly r?: number;
-  readonly mark?: Partial<SceneMark>;
+  readonly mark?: Partial<SceneNode>;
 }
 
 function Dot({ at: [x, y], tone = 'plain', r = 5, mark }: ShapeProps) {

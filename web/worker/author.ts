@@ -3,13 +3,13 @@ import { type Draft, type DraftStop, type Here, isPartOf, type Place } from '../
 import { draftOf, mistakesIn, written } from '../../session/author/written.ts';
 import type { Session } from '../../session/session.ts';
 import type { Plan } from '../../sim/index.ts';
-import type { Origin } from '../../sim/recording/recording.ts';
+import type { RecordingOrigin } from '../../sim/recording/recording.ts';
 
 interface Context {
   readonly session: Session;
   /** Of the run on the screen, with the version of this program. */
-  readonly origin: Origin;
-  readonly planOf: (origin: Origin) => Plan;
+  readonly origin: RecordingOrigin;
+  readonly planOf: (origin: RecordingOrigin) => Plan;
 }
 
 const QUESTIONS = {

@@ -1,6 +1,6 @@
 /** A lesson as plain data, which the worker sends to the page. */
 import { answeredOnTheWay, explainsNext, type LessonProgress } from '../../session/lesson.ts';
-import { actionOfLetter, exerciseOf, lessonPanel, onwardOf } from '../../sim/recording/lesson.ts';
+import { actionForLetter, currentExercise, lessonPanel, nextActionFor } from '../../sim/recording/lesson.ts';
 import { LETTERS } from '../../sim/recording/recording.ts';
 
 export function toLessonView(progress: LessonProgress) {
@@ -10,7 +10,7 @@ export function toLessonView(progress: LessonProgress) {
   // While the run shows the answer, the question stays on the page.
   const stop = answered ?? state.stop;
   const { title, paragraphs, question } = lessonPanel(lesson, { ...state, stop });
-  const panel = exerciseOf(lesson, state);
+  const panel = currentExercise(lesson, state);
   return {
     id,
     stop,
@@ -23,14 +23,14 @@ export function toLessonView(progress: LessonProgress) {
     /** Those that have their letters in the picture. */
     choices: state.isOver || answered !== null ? [] : (question?.choices ?? []),
     letters: [...LETTERS].flatMap((letter) => {
-      const step = actionOfLetter(lesson, state, letter);
+      const step = actionForLetter(lesson, state, letter);
       return step === null ? [] : { letter, step };
     }),
     inspects: stops[stop].panel === 'inspector' && from === null,
     isOnTheWay: answered !== null,
     isOver: state.isOver,
     explains: explainsNext(progress),
-    onward: onwardOf(lesson, state),
+    onward: nextActionFor(lesson, state),
     exercise: panel && exercise && { ...panel, scenario: exercise.scenario, goal, trying },
     next: details.next ?? null,
     leaves: state.leaves,

@@ -14,15 +14,15 @@ import type { Replayed } from '../../session/recording/recording-session.ts';
 import { Session } from '../../session/session.ts';
 import { Texts } from '../../session/texts.ts';
 import type { Plan } from '../../sim/index.ts';
-import { lessonOf } from '../../sim/recording/lesson.ts';
+import { createLesson } from '../../sim/recording/lesson.ts';
 import { readRecording } from '../../sim/recording/read.ts';
-import type { Cover, Origin } from '../../sim/recording/recording.ts';
-import { workOn } from '../../sim/recording/sheet.ts';
-import { workIn } from '../../sim/recording/work.ts';
+import type { RecordingOrigin, SubmissionDetails } from '../../sim/recording/recording.ts';
+import { openingProgress } from '../../sim/recording/sheet.ts';
+import { parseProgress } from '../../sim/recording/work.ts';
 import { recordingText } from '../../sim/recording/write.ts';
 import { csvText } from '../../sim/report/csv.ts';
 import { formatProblems, loadScenario, type Scenario } from '../../sim/scenario/load.ts';
-import { asItWas } from '../../sim/scenario/version.ts';
+import { pinVersion } from '../../sim/scenario/version.ts';
 import { fileName } from '../format.ts';
 import { draftRunData } from '../lesson/author/run.ts';
 import type { RunData } from '../run-data.ts';
@@ -42,7 +42,7 @@ export type Request =
   /** Chooses the events of the log and of the diagram. */
   | { readonly kind: 'filter'; readonly text: string }
   | { readonly kind: 'save'; readonly what: 'recording' | 'answers' }
-  | { readonly kind: 'handIn'; readonly cover: Cover }
+  | { readonly kind: 'handIn'; readonly cover: SubmissionDetails }
   /** The editor asks about a scenario. */
   | { readonly kind: 'assist'; readonly question: Question };
 
@@ -125,13 +125,13 @@ addEventListener('message', ({ data, ports }: MessageEvent<Request>) => {
 interface Opened {
   readonly plan: Plan;
   readonly scenario: Scenario;
-  readonly origin: Origin;
+  readonly origin: RecordingOrigin;
   readonly replay: Replayed | null;
 }
 
 function load({ engine, scenario: source, seed, overrides, recording: text }: RunData): Opened {
   const recording = text === null ? null : readRecording(new TextEncoder().encode(text), source.file);
-  const origin = recording ?? asItWas({ engine, scenario: source, seed, overrides });
+  const origin = recording ?? pinVersion({ engine, scenario: source, seed, overrides });
   const loaded = loadScenario(origin.scenario.text, {
     file: origin.scenario.file,
     systems,
@@ -143,7 +143,7 @@ function load({ engine, scenario: source, seed, overrides, recording: text }: Ru
   if (!loaded.ok) throw new Error(formatProblems(loaded.problems, origin.scenario.text));
   const { plan, scenario } = loaded;
   const replay =
-    recording === null ? null : { file: source.file, recording, lesson: lessonOf(recording, scenario.title) };
+    recording === null ? null : { file: source.file, recording, lesson: createLesson(recording, scenario.title) };
   return { plan, scenario, origin, replay };
 }
 
@@ -165,7 +165,9 @@ function open(run: RunData, kept: unknown): void {
       open: () => null,
       exists: () => false,
       record: null,
-      replay: replay?.lesson ? { ...replay, work: workOn(replay.recording, workIn(kept, replay.lesson.id)) } : replay,
+      replay: replay?.lesson
+        ? { ...replay, work: openingProgress(replay.recording, parseProgress(kept, replay.lesson.id)) }
+        : replay,
     },
     fail,
   });
@@ -179,7 +181,7 @@ function helpAuthor(request: AuthorRequest, port: MessagePort): void {
   if (session === null || session.recordings === null) return;
   const { scenario, seed, overrides } = session.recordings.files.origin;
   const engine = packageJson.version;
-  const planOf = (origin: Origin) => load(draftRunData(origin, null)).plan;
+  const planOf = (origin: RecordingOrigin) => load(draftRunData(origin, null)).plan;
   port.postMessage(answerAuthor(request, { session, origin: { engine, scenario, seed, overrides }, planOf }));
 }
 
@@ -194,7 +196,7 @@ function saveRecording(): void {
   send({ kind: 'file', name: `${fileName(session.getSnapshot().moment)}.recording`, text });
 }
 
-function handIn(cover: Cover): void {
+function handIn(cover: SubmissionDetails): void {
   if (session !== null)
     send({ kind: 'file', name: 'sheet.recording', text: recordingText(createSubmission(session, cover)) });
 }

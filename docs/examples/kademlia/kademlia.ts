@@ -17,7 +17,7 @@ import {
   type Random,
   type Scene,
   type SceneFocus,
-  type SceneMark,
+  type SceneNode,
   settings,
   type World,
   z,
@@ -110,7 +110,7 @@ function scene(
   { shown, selected, followed }: SceneFocus<KademliaTypes>,
 ): Scene {
   const key = followed?.operation.key;
-  const marks: SceneMark[] = shown.map(({ address, state }) => ({
+  const marks: SceneNode[] = shown.map(({ address, state }) => ({
     process: address,
     at: idOf(address) / 2 ** BITS,
     ...(key !== undefined && key in state.values && { shape: 'square', word: 'stores the value' }),

@@ -1,13 +1,13 @@
 /** Texts for timers, operations, outcomes, notes and states; those of messages are in messages.ts. */
 import {
-  type Answer,
-  type Asked,
   byAddress,
   counted,
   type Describe,
   messageText,
   type NameOf,
   type OfKind,
+  type ResponseContext,
+  type ResponseText,
 } from '../../../sim/protocol.ts';
 import { formatNames } from '../../common/incidents.ts';
 import { byKind } from '../../common/texts.ts';
@@ -99,7 +99,7 @@ function fileNames(files: readonly SharedFile[]): string {
 }
 
 /** The tables of a peer in full, and the full key of a file. The other answers say everything in one line. */
-function answer(ended: Outcome, { operation, config, nameOf }: Asked<ChordTypes>): Answer | string {
+function answer(ended: Outcome, { operation, config, nameOf }: ResponseContext<ChordTypes>): ResponseText | string {
   switch (ended.kind) {
     case 'stored':
       return outcome(ended, nameOf) + fullKeyText(ended.file.name, ended.route.key, config);
@@ -125,7 +125,7 @@ function fullKeyText(name: string, key: number, { idBits }: ChordConfig): string
 }
 
 /** As in the paper's table I: finger i is the first peer at or after its start, and serves its interval. */
-function fingerTable({ fingers }: OfKind<Outcome, 'fingerTable'>, ringSize: number, nameOf: NameOf): Answer {
+function fingerTable({ fingers }: OfKind<Outcome, 'fingerTable'>, ringSize: number, nameOf: NameOf): ResponseText {
   const rows = fingers.map(({ start, peer }, i) => {
     // The last interval ends before the peer itself.
     const end = fingers[i + 1]?.start ?? clockwise(fingers[0].start, ringSize - 1, ringSize);
@@ -134,7 +134,7 @@ function fingerTable({ fingers }: OfKind<Outcome, 'fingerTable'>, ringSize: numb
   return { text: '', table: { columns: ['start', 'interval', 'successor'], rows } };
 }
 
-function neighbours(info: OfKind<Outcome, 'info'>, { participants }: ChordConfig, nameOf: NameOf): Answer {
+function neighbours(info: OfKind<Outcome, 'info'>, { participants }: ChordConfig, nameOf: NameOf): ResponseText {
   const { me, predecessor, successors, files } = info;
   const address = participants[nameOf(me.address)]?.address ?? null;
   const row = (what: string, peer: Peer | null) => [what, peer === null ? 'not known' : peerText(peer, nameOf)];
@@ -147,7 +147,7 @@ function neighbours(info: OfKind<Outcome, 'info'>, { participants }: ChordConfig
   return { text: '', table: { columns: ['me', peerText(me, nameOf)], rows } };
 }
 
-function directory({ files, shared, downloaded, unshared = [] }: OfKind<Outcome, 'files'>): Answer | string {
+function directory({ files, shared, downloaded, unshared = [] }: OfKind<Outcome, 'files'>): ResponseText | string {
   const row = (why: string) => (file: SharedFile) => [file.name, String(file.key), why];
   const rows = [
     ...unshared.map(row('my own, not shared')),

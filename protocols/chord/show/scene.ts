@@ -2,11 +2,11 @@
 import {
   counted,
   formatNumber,
+  type RichText,
   type Scene,
   type SceneFocus,
   type SceneLink,
-  type SceneMark,
-  type Words,
+  type SceneNode,
   type World,
 } from '../../../sim/protocol.ts';
 import type { JudgeState } from '../judge/judge.ts';
@@ -23,7 +23,7 @@ export function scene(world: World<ChordTypes>, judged: JudgeState, focus: Focus
   const { ringSize, peers, members, selected } = ring;
   const byAddress = new Map(peers.map((peer) => [peer.address, peer]));
   const { outcome = null } = focus.followed ?? {};
-  const marks = focus.shown.map(({ address, name, boot: { me } }): SceneMark => {
+  const marks = focus.shown.map(({ address, name, boot: { me } }): SceneNode => {
     const [state, word] = peerStyle(byAddress.get(address));
     const isNamed = outcome?.kind === 'found' && outcome.owner.address === address;
     return {
@@ -38,7 +38,7 @@ export function scene(world: World<ChordTypes>, judged: JudgeState, focus: Focus
   const stored = peers.flatMap(({ keys }) => keys);
   const keys =
     Math.max(stored.length, members) <= MAX_FOR_ALL_KEYS ? stored : (byAddress.get(focus.selected ?? -1)?.keys ?? []);
-  const keyMark = (key: number): SceneMark => ({ at: key / ringSize, shape: 'diamond', word: 'key' });
+  const keyMark = (key: number): SceneNode => ({ at: key / ringSize, shape: 'diamond', word: 'key' });
   const sought = ring.followed?.key;
   if (sought !== undefined) marks.push({ ...keyMark(sought), label: `key ${sought}`, isNamed: true });
   const wrong = peers
@@ -75,7 +75,7 @@ function fingerLinks(world: World<ChordTypes>, { selected: from }: Focus): reado
   return [...known].map((to) => ({ from, to, kind: 'known', word: 'finger' }));
 }
 
-function ringFacts({ members, rings, peers }: ChordView, wrong: number): readonly Words[] {
+function ringFacts({ members, rings, peers }: ChordView, wrong: number): readonly RichText[] {
   const crashed = peers.filter(({ status }) => status === 'down').length;
   return [
     [counted(members, 'member')],
@@ -130,7 +130,7 @@ function buildCard(
   { peers }: ChordView,
 ): Scene['card'] {
   const nameOf = (to: PointerView) => peers.find((peer) => peer.id === to.id)?.name ?? String(to.id);
-  const named = (to: PointerView | null = null): Words => {
+  const named = (to: PointerView | null = null): RichText => {
     if (to === null) return ['–'];
     return to.state === 'right'
       ? [nameOf(to)]

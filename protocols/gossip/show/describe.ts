@@ -1,12 +1,12 @@
 /** Texts for log, trace, report and stories. */
 import {
-  type Answer,
   byAddress,
   counted,
   type Describe,
   formatDuration,
   formatNumber,
   type NameOf,
+  type ResponseText,
 } from '../../../sim/protocol.ts';
 import { byKind } from '../../common/texts.ts';
 import { estimateOf } from '../extensions/push-sum.ts';
@@ -71,7 +71,7 @@ export const describe: Describe<GossipTypes> = {
   }),
 };
 
-function membersAnswer(members: readonly Metadata[], nameOf: NameOf): Answer {
+function membersAnswer(members: readonly Metadata[], nameOf: NameOf): ResponseText {
   return {
     text: '',
     table: {

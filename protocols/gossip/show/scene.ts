@@ -4,11 +4,11 @@ import {
   counted,
   formatNumber,
   type OperationRecord,
+  type RichText,
   type Scene,
   type SceneCell,
   type SceneFocus,
   SECOND,
-  type Words,
   type World,
 } from '../../../sim/protocol.ts';
 import { estimateOf } from '../extensions/push-sum.ts';
@@ -143,7 +143,11 @@ function drawEstimates(world: Gossip, { shown }: Focus): Scene {
   const reach = peers.reduce((most, { value }) => Math.max(most, Math.abs(value - mean)), Math.abs(mean) || 1);
   const live = peers.filter(({ address }) => world.alive(address));
   const close = live.filter(({ value }) => relativeError(value, mean) < 0.01).length;
-  const now: Words = [`${close} of ${counted(live.length, 'peer')} know the `, ['mean', 'followed'], ' to within 1 %.'];
+  const now: RichText = [
+    `${close} of ${counted(live.length, 'peer')} know the `,
+    ['mean', 'followed'],
+    ' to within 1 %.',
+  ];
   return {
     form: 'plot',
     now,

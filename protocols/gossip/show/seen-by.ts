@@ -1,10 +1,10 @@
 /** What one peer knows about the others: how long each has been silent, and which of them it suspects. */
-import { type Address, type Scene, type SceneMark, SECOND, type World } from '../../../sim/protocol.ts';
+import { type Address, type Scene, type SceneNode, SECOND, type World } from '../../../sim/protocol.ts';
 import type { GossipTypes } from '../types.ts';
 
 export function seenBy(world: World<GossipTypes>, viewer: Address): Scene {
   const { name, state } = world.process(viewer);
-  const others = state.store.map((entry): SceneMark => {
+  const others = state.store.map((entry): SceneNode => {
     const isSuspect = state.suspects.some(({ origin }) => origin === entry.origin);
     const seconds = Math.floor((world.nowUs - entry.adoptedAtUs) / SECOND);
     return {

@@ -14,9 +14,9 @@ import {
   checkLinearizability,
   formatInstant,
   formatViolation,
+  type HistoryEntry,
   type Linearizability,
   type OfKind,
-  type Recorded,
 } from '../../../sim/protocol.ts';
 import { byKind } from '../../common/texts.ts';
 import type { Outcome } from '../database/statements.ts';
@@ -24,7 +24,7 @@ import { EMPTY_TABLE, get, keysOf, newsKey, newsOf, prefixOf, put, scan, type Ta
 import { type AreaEvent, type AreaOutcome, type AreaState, areaModel, NO_AREA } from './area-model.ts';
 import { type AreaRecord, clockUs, type JudgeState, numberKey, type OpenOperation, quoteNews } from './state.ts';
 
-type RecordedAreaEvent = Recorded<AreaEvent, AreaOutcome>;
+type RecordedAreaEvent = HistoryEntry<AreaEvent, AreaOutcome>;
 
 /** A history must grow by at least this many operations before the next check. */
 const MIN_GROWTH = 8;

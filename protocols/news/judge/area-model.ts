@@ -1,5 +1,5 @@
 /** The specification of an area, for checked histories. It shares no code with the database. */
-import type { History, OperationId, Recorded, SequentialModel } from '../../../sim/protocol.ts';
+import type { History, HistoryEntry, OperationId, SequentialModel } from '../../../sim/protocol.ts';
 
 /** An operation of one user on one area. A list of areas counts as one for each area. */
 export type AreaEvent = { readonly user: string; readonly id: OperationId } & (
@@ -161,7 +161,7 @@ function newsIn(history: AreaHistory): Set<number> {
   return found;
 }
 
-function concerns(news: number): (recorded: Recorded<AreaEvent, AreaOutcome>) => boolean {
+function concerns(news: number): (recorded: HistoryEntry<AreaEvent, AreaOutcome>) => boolean {
   return ({ operation, outcome }) => {
     if (operation.kind === 'deleteNews') return operation.news === news;
     if (operation.kind !== 'publish') return true;
@@ -172,7 +172,10 @@ function concerns(news: number): (recorded: Recorded<AreaEvent, AreaOutcome>) =>
   };
 }
 
-function restrictToNews(recorded: Recorded<AreaEvent, AreaOutcome>, news: number): Recorded<AreaEvent, AreaOutcome> {
+function restrictToNews(
+  recorded: HistoryEntry<AreaEvent, AreaOutcome>,
+  news: number,
+): HistoryEntry<AreaEvent, AreaOutcome> {
   const { outcome } = recorded;
   if (outcome?.kind !== 'news') return recorded;
   return { ...recorded, outcome: { kind: 'news', news: outcome.news.filter((other) => other === news) } };

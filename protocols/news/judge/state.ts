@@ -1,5 +1,5 @@
 /** What the judge remembers: an immutable value. */
-import type { Address, OperationId, Recorded } from '../../../sim/protocol.ts';
+import type { Address, HistoryEntry, OperationId } from '../../../sim/protocol.ts';
 import type { Position } from '../database/log.ts';
 import type { Operation } from '../database/statements.ts';
 import { EMPTY_TABLE, EMPTY_TABLES, get, type Table, type Tables } from '../database/tables.ts';
@@ -65,7 +65,7 @@ export interface Deliveries {
 /** The history of one area, and the result of its last check. */
 export interface AreaRecord {
   readonly initial: AreaState;
-  readonly history: Table<Recorded<AreaEvent, AreaOutcome>>;
+  readonly history: Table<HistoryEntry<AreaEvent, AreaOutcome>>;
   /** The length at which the next check is due. */
   readonly due: number;
   readonly found: 'linearizable' | 'violated' | 'undecided';

@@ -1,5 +1,12 @@
 /** Texts for log, trace and stories. */
-import { type Answer, type Asked, byAddress, counted, type Describe, type NameOf } from '../../../sim/protocol.ts';
+import {
+  byAddress,
+  counted,
+  type Describe,
+  type NameOf,
+  type ResponseContext,
+  type ResponseText,
+} from '../../../sim/protocol.ts';
 import { byKind } from '../../common/texts.ts';
 import type { Outcome } from '../database/statements.ts';
 import { scan } from '../database/tables.ts';
@@ -91,7 +98,7 @@ function outcome(outcome: Outcome): string {
 }
 
 /** An outcome in full, after the name of the service that answered. */
-function answer(given: Outcome, { operation, nameOf }: Asked<NewsTypes>): Answer | string {
+function answer(given: Outcome, { operation, nameOf }: ResponseContext<NewsTypes>): ResponseText | string {
   const by = given.by === null ? '' : `${nameOf(given.by)}: `;
   if (given.kind !== 'news' || operation.kind !== 'read') return by + outcome(given);
   const { news } = given;

@@ -1,5 +1,5 @@
 /** The service from left to right, as a request goes through it, and the latest news. */
-import type { Scene, SceneFocus, SceneLink, SceneMark, Words, World } from '../../../sim/protocol.ts';
+import type { RichText, Scene, SceneFocus, SceneLink, SceneNode, World } from '../../../sim/protocol.ts';
 import type { JudgeState } from '../judge/state.ts';
 import type { NewsTypes } from '../types.ts';
 import { type NewsView, type ServiceView, view } from './view.ts';
@@ -41,14 +41,14 @@ export function scene(world: World<NewsTypes>, judged: JudgeState, focus: SceneF
   };
 }
 
-function serviceMark({ address, name, status, areas, isOffered }: ServiceView, { agents }: NewsView): SceneMark {
+function serviceMark({ address, name, status, areas, isOffered }: ServiceView, { agents }: NewsView): SceneNode {
   const isDead = status === 'down' && areas.length > 0;
   const believed = new Set(
     agents.flatMap(({ differs }) => Object.keys(differs).filter((area) => differs[area] === name)),
   );
   const lines = [
-    ...[...believed].map((area): Words => [[`${area}?`, 'wrong']]),
-    ...areas.map((area): Words => [[area, isDead ? 'wrong' : 'quiet']]),
+    ...[...believed].map((area): RichText => [[`${area}?`, 'wrong']]),
+    ...areas.map((area): RichText => [[area, isDead ? 'wrong' : 'quiet']]),
   ];
   const sign = isDead ? ({ state: 'stale', word: 'dead, but has areas' } as const) : isOffered ? {} : UNUSED;
   return { process: address, at: 2, ...SERVER, lines, ...sign };
@@ -71,7 +71,7 @@ function buildLinks({ agents, commissions, databases }: NewsView): readonly Scen
 function listHeadlines(
   { news, publishedTwice, headlines }: NewsView,
   { followed }: SceneFocus<NewsTypes>,
-): readonly Words[] {
+): readonly RichText[] {
   const outcome = followed?.outcome as { readonly id?: number; readonly news?: readonly { id: number }[] } | null;
   const ids = new Set([outcome?.id, ...(outcome?.news ?? []).map(({ id }) => id)]);
   return [
@@ -79,7 +79,7 @@ function listHeadlines(
       news === 0 ? 'No news yet.' : `News: ${news}`,
       [publishedTwice === 0 ? '' : `, ${publishedTwice} published twice`, 'wrong'],
     ],
-    ...headlines.map(({ id, area, text, author, flaw }): Words => {
+    ...headlines.map(({ id, area, text, author, flaw }): RichText => {
       if (flaw !== null) return [[`✗ ${flaw}: ${text}`, 'wrong']];
       return [
         [text, ids.has(id) ? 'followed' : 'plain'],

@@ -1,5 +1,12 @@
 /** Texts for log, trace and stories. */
-import { type Answer, type Asked, byAddress, counted, type Describe, type NameOf } from '../../../sim/protocol.ts';
+import {
+  byAddress,
+  counted,
+  type Describe,
+  type NameOf,
+  type ResponseContext,
+  type ResponseText,
+} from '../../../sim/protocol.ts';
 import { byKind } from '../../common/texts.ts';
 import { addressesIn, byName } from '../../common/trie.ts';
 import { endpointAt } from '../locations.ts';
@@ -55,7 +62,10 @@ export const describe: Describe<SupernodeTypes> = {
 };
 
 /** Lists are tables, with the id of each file. */
-function answer(outcome: SupernodeOutcome, { operation, config, nameOf }: Asked<SupernodeTypes>): Answer | string {
+function answer(
+  outcome: SupernodeOutcome,
+  { operation, config, nameOf }: ResponseContext<SupernodeTypes>,
+): ResponseText | string {
   switch (outcome.kind) {
     case 'listed': {
       const rows = outcome.files.map(({ id, name }) => [name, id]);
@@ -82,7 +92,7 @@ function answer(outcome: SupernodeOutcome, { operation, config, nameOf }: Asked<
   }
 }
 
-function tabulate(what: string, columns: readonly string[], rows: readonly (readonly string[])[]): Answer {
+function tabulate(what: string, columns: readonly string[], rows: readonly (readonly string[])[]): ResponseText {
   return rows.length === 0 ? { text: `no ${what}s` } : { text: counted(rows.length, what), table: { columns, rows } };
 }
 

@@ -2,11 +2,11 @@
 import {
   type Arrow,
   counted,
+  type RichText,
   type Scene,
   type SceneFocus,
   type SceneLink,
-  type SceneMark,
-  type Words,
+  type SceneNode,
 } from '../../../sim/protocol.ts';
 import { nameOf } from '../../common/world.ts';
 import { resourceName, type SupernodeWorld } from '../judge/ground-truth.ts';
@@ -22,7 +22,7 @@ export function scene(world: SupernodeWorld, judged: JudgeState, focus: Focus): 
   const group = view(world, judged, focus);
   const { operation = {} } = focus.followed ?? {};
   const sought = 'name' in operation ? String(operation.name) : null;
-  const marks: SceneMark[] = [];
+  const marks: SceneNode[] = [];
   const links: SceneLink[] = [];
   group.supernodes.forEach((head, at) => {
     const { address: home } = head;
@@ -46,7 +46,7 @@ export function scene(world: SupernodeWorld, judged: JudgeState, focus: Focus): 
   };
 }
 
-function nodeStyle(entry: SupernodePicture['nodes'][number] | undefined): Partial<SceneMark> {
+function nodeStyle(entry: SupernodePicture['nodes'][number] | undefined): Partial<SceneNode> {
   if (entry === undefined) return { state: 'apart', word: 'not registered' };
   const note = entry.strikes === 0 ? '' : `missed ${entry.strikes}`;
   return entry.alive ? { note } : { note, state: 'stale', word: 'dead, but in the index' };
@@ -55,16 +55,16 @@ function nodeStyle(entry: SupernodePicture['nodes'][number] | undefined): Partia
 type IndexEntry = SupernodePicture['index'][number];
 
 /** The sought file first, then those with a dead location. */
-function indexLines({ index }: SupernodePicture, sought: string | null, world: SupernodeWorld): readonly Words[] {
+function indexLines({ index }: SupernodePicture, sought: string | null, world: SupernodeWorld): readonly RichText[] {
   const rank = ({ name, locations }: IndexEntry) =>
     name === sought ? 2 : locations.every(({ serves }) => serves) ? 0 : 1;
   const lines = index
     .toSorted((a, b) => rank(b) - rank(a))
-    .map((entry): Words => [[entry.name, entry.name === sought ? 'sought' : 'plain'], ...holders(entry, world)]);
+    .map((entry): RichText => [[entry.name, entry.name === sought ? 'sought' : 'plain'], ...holders(entry, world)]);
   return [[[counted(index.length, 'file'), 'quiet']], ...lines];
 }
 
-function holders({ locations }: IndexEntry, world: SupernodeWorld): Words {
+function holders({ locations }: IndexEntry, world: SupernodeWorld): RichText {
   return locations.map(({ node, serves }) => [
     ` ${serves ? '' : '✕'}${nameOf(node, world)}`,
     serves ? 'quiet' : 'wrong',
@@ -96,7 +96,7 @@ function describeSearch(
   { followed }: Focus,
   { nodes }: SupernodeView,
   world: SupernodeWorld,
-): Words | undefined {
+): RichText | undefined {
   if (followed?.operation.kind !== 'find') return undefined;
   const { issuer, outcome, judgement } = followed;
   const [asker, sought] = [

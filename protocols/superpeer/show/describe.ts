@@ -1,5 +1,5 @@
 /** Texts for log, trace and stories. */
-import { type Answer, byAddress, type Describe, type NameOf } from '../../../sim/protocol.ts';
+import { byAddress, type Describe, type NameOf, type ResponseText } from '../../../sim/protocol.ts';
 import { byKind } from '../../common/texts.ts';
 import { addressesIn, byName } from '../../common/trie.ts';
 import { namesText, notFoundText, resourcesText, superpeersText } from '../messages.ts';
@@ -57,7 +57,7 @@ export const describe: Describe<SuperpeerTypes> = {
 };
 
 /** An index and a list of superpeers are tables; the other answers are the same as in the log. */
-function answer(outcome: SuperpeerOutcome, nameOf: NameOf): Answer | string {
+function answer(outcome: SuperpeerOutcome, nameOf: NameOf): ResponseText | string {
   switch (outcome.kind) {
     case 'resources': {
       const { superpeer, entries } = outcome;

@@ -1,5 +1,5 @@
 /** Superpeers in a mesh, each with its peers in a fan. The peers that have the sought file are diamonds. */
-import { counted, type Scene, type SceneFocus, type SceneLink, type SceneMark } from '../../../sim/protocol.ts';
+import { counted, type Scene, type SceneFocus, type SceneLink, type SceneNode } from '../../../sim/protocol.ts';
 import { namesOf } from '../../common/world.ts';
 import type { SuperpeerWorld } from '../judge/ground-truth.ts';
 import type { JudgeState } from '../judge/state.ts';
@@ -19,7 +19,7 @@ export function scene(world: SuperpeerWorld, judged: JudgeState, focus: SceneFoc
   const registered = new Set(superpeers.flatMap(({ address, peers }) => (world.alive(address) ? peers : [])));
   const shown = new Set([...registered, ...focus.shown.map(({ address }) => address)]);
   const peers = mesh.peers.filter(({ address }) => shown.has(address));
-  const marks: SceneMark[] = balancer === null ? [] : [{ process: balancer.address, at: 0, out: 0, shape: 'square' }];
+  const marks: SceneNode[] = balancer === null ? [] : [{ process: balancer.address, at: 0, out: 0, shape: 'square' }];
   const links: SceneLink[] = [];
   superpeers.forEach(({ address: from, others, peers: own }, index) => {
     const at = (index + 0.5) / superpeers.length;
@@ -60,7 +60,7 @@ export function scene(world: SuperpeerWorld, judged: JudgeState, focus: SceneFoc
   };
 }
 
-function peerStyle(peer: PeerPicture, isRegistered: boolean, isAlive: boolean, sought: string): Partial<SceneMark> {
+function peerStyle(peer: PeerPicture, isRegistered: boolean, isAlive: boolean, sought: string): Partial<SceneNode> {
   if (!isAlive) return isRegistered ? { state: 'stale', word: 'dead, but in the index' } : { state: 'stopped' };
   if (peer.phase === 'leaving') return { state: 'leaving', word: 'leaving' };
   if (!isRegistered) return peer.orphaned ? { state: 'apart', word: 'orphan' } : { state: 'new', word: 'registering' };

@@ -1,13 +1,13 @@
 import type { AccessPlan, Selector } from '../../scenario/plan.ts';
-import type { Saved } from '../part.ts';
-import type { SharedLine } from './fair-shares.ts';
+import type { SnapshotOf } from '../part.ts';
+import type { SharedLink } from './fair-shares.ts';
 import type { PathModel } from './model.ts';
 
 /**
  * The line between a host and the Internet. All its links share it. Packets to and from the host wait
  * in two queues without a limit, one for each direction. Files pass beside them: see `transfers.ts`.
  */
-export class AccessLines implements PathModel {
+export class AccessLinks implements PathModel {
   private readonly plan: readonly AccessPlan[];
   private readonly up = new Direction();
   private readonly down = new Direction();
@@ -33,7 +33,7 @@ export class AccessLines implements PathModel {
   }
 
   /** The limits that a file meets. */
-  between(from: number, to: number): readonly SharedLine[] {
+  between(from: number, to: number): readonly SharedLink[] {
     const up = this.up.bandwidth[from];
     const down = this.down.bandwidth[to];
     return [
@@ -46,7 +46,7 @@ export class AccessLines implements PathModel {
     return { up: this.up.snapshot(), down: this.down.snapshot() };
   }
 
-  restore({ up, down }: Saved<AccessLines>): void {
+  restore({ up, down }: SnapshotOf<AccessLinks>): void {
     this.up.restore(up);
     this.down.restore(down);
   }
@@ -71,7 +71,7 @@ class Direction {
     return { bandwidth: this.bandwidth.slice(), freeAtUs: this.freeAtUs.slice() };
   }
 
-  restore({ bandwidth, freeAtUs }: Saved<Direction>): void {
+  restore({ bandwidth, freeAtUs }: SnapshotOf<Direction>): void {
     this.bandwidth = bandwidth.slice();
     this.freeAtUs = freeAtUs.slice();
   }

@@ -12,7 +12,7 @@ const PACKETS: ReadonlySet<number> = new Set([DATAGRAM, REQUEST, REPLY, CONNECT,
  */
 export function queueArrivals<P extends ProtocolTypes>(engine: Engine<P>): void {
   const { path } = engine.network;
-  if (path.lines === null) return;
+  if (path.accessLinks === null) return;
   const { queue, processes } = engine;
   for (let event = queue.first(); event !== null; event = queue.first()) {
     if (event instanceof ReceivedPacket || !PACKETS.has(event.kind)) return;

@@ -1,7 +1,7 @@
 import type { Stream } from '../../random/stream.ts';
 import type { BurstsPlan } from '../../scenario/plan.ts';
 import type { DropReason } from '../counters.ts';
-import type { Saved } from '../part.ts';
+import type { SnapshotOf } from '../part.ts';
 import { linkKey, type PathModel } from './model.ts';
 
 /**
@@ -34,7 +34,7 @@ export class Bursts implements PathModel {
     return { random: this.random.snapshot(), bad: [...this.bad] };
   }
 
-  restore({ random, bad }: Saved<Bursts>): void {
+  restore({ random, bad }: SnapshotOf<Bursts>): void {
     this.random.restore(random);
     this.bad = new Map(bad);
   }

@@ -1,6 +1,6 @@
 import type { StreamFamily } from '../../random/streams.ts';
 import type { MatrixPlan, PlanePlan, Selector } from '../../scenario/plan.ts';
-import type { Saved } from '../part.ts';
+import type { SnapshotOf } from '../part.ts';
 import type { PathModel } from './model.ts';
 
 /**
@@ -36,7 +36,7 @@ export class Plane implements PathModel {
     return this.points.slice();
   }
 
-  restore(points: Saved<Plane>): void {
+  restore(points: SnapshotOf<Plane>): void {
     this.points = points.slice();
   }
 }

@@ -1,7 +1,7 @@
 import { countEach } from '../../collections.ts';
 
 /** A limit that several transfers share: the access line of a host in one direction, or a link. */
-export interface SharedLine {
+export interface SharedLink {
   readonly name: string;
   readonly bitsPerSecond: number;
 }
@@ -12,7 +12,7 @@ export interface SharedLine {
  * @param ways the lines that each transfer passes.
  * @returns the bits per second of each transfer.
  */
-export function fairShares(ways: readonly (readonly SharedLine[])[]): readonly number[] {
+export function fairShares(ways: readonly (readonly SharedLink[])[]): readonly number[] {
   const shares = ways.map(() => 0);
   const left = new Map(ways.flat().map(({ name, bitsPerSecond }) => [name, bitsPerSecond]));
   for (let open = [...ways.keys()]; open.length > 0; open = open.filter((transfer) => shares[transfer] === 0)) {

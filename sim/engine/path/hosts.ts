@@ -1,5 +1,5 @@
 import type { Address } from '../../contract/protocol-types.ts';
-import type { Saved } from '../part.ts';
+import type { SnapshotOf } from '../part.ts';
 import type { ProcessRecord } from '../process-record.ts';
 
 /** Numbers the hosts from 0, in the order of their first processes. */
@@ -25,7 +25,7 @@ export class HostNumbers {
     return { numbers: this.numbers.slice(), counts: this.counts.slice() };
   }
 
-  restore({ numbers, counts }: Saved<HostNumbers>): void {
+  restore({ numbers, counts }: SnapshotOf<HostNumbers>): void {
     this.numbers = numbers.slice();
     this.counts = counts.slice();
   }

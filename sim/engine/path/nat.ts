@@ -1,7 +1,7 @@
 import type { StreamFamily } from '../../random/streams.ts';
 import type { NatPlan, Selector } from '../../scenario/plan.ts';
 import type { DropReason } from '../counters.ts';
-import type { Saved } from '../part.ts';
+import type { SnapshotOf } from '../part.ts';
 import { linkKey, type PathModel } from './model.ts';
 
 /**
@@ -37,7 +37,7 @@ export class Nat implements PathModel {
     return { isInside: this.isInside.slice(), openUntilUs: [...this.openUntilUs] };
   }
 
-  restore({ isInside, openUntilUs }: Saved<Nat>): void {
+  restore({ isInside, openUntilUs }: SnapshotOf<Nat>): void {
     this.isInside = isInside.slice();
     this.openUntilUs = new Map(openUntilUs);
   }

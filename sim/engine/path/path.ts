@@ -4,13 +4,13 @@ import type { Streams } from '../../random/streams.ts';
 import type { MatrixPlan, NetworkPlan, PlanePlan, Selector } from '../../scenario/plan.ts';
 import type { DropReason } from '../counters.ts';
 import type { Members } from '../members.ts';
-import type { Saved } from '../part.ts';
+import type { SnapshotOf } from '../part.ts';
 import type { ProcessRecord } from '../process-record.ts';
 import { matches } from '../selection.ts';
-import { AccessLines } from './access-lines.ts';
+import { AccessLinks } from './access-lines.ts';
 import { Bursts } from './bursts.ts';
 import { Matrix, Plane } from './distances.ts';
-import type { SharedLine } from './fair-shares.ts';
+import type { SharedLink } from './fair-shares.ts';
 import { HostNumbers } from './hosts.ts';
 import type { PathModel } from './model.ts';
 import { Nat } from './nat.ts';
@@ -18,7 +18,7 @@ import { Nat } from './nat.ts';
 /** The way of a packet through all models that the scenario asks for. Most runs have none. */
 export class Path {
   /** Null if no host has a limit. */
-  readonly lines: AccessLines | null;
+  readonly accessLinks: AccessLinks | null;
   /** The streams that packets draw from. */
   readonly randoms: Stream[];
   private readonly distances: Plane | Matrix | null;
@@ -36,8 +36,8 @@ export class Path {
         : new Plane({ ...part, at: part.at.map(withDrawn) }, streams.family('places'));
     const models: PathModel[] = [];
     // In lock-step rounds messages take no time.
-    this.lines = access.length === 0 || roundUs !== null ? null : new AccessLines(access.map(withDrawn));
-    if (this.lines !== null) models.push(this.lines);
+    this.accessLinks = access.length === 0 || roundUs !== null ? null : new AccessLinks(access.map(withDrawn));
+    if (this.accessLinks !== null) models.push(this.accessLinks);
     if (nat !== null) models.push(new Nat(withDrawn(nat), streams.family('nat')));
     this.randoms = bursts === null ? [streams.network] : [streams.network, streams.named('bursts')];
     if (bursts !== null) models.push(new Bursts(bursts, this.randoms[1]));
@@ -77,19 +77,19 @@ export class Path {
 
   /** When a packet has passed the access line of its receiver, which it reaches now. */
   receivedUs(to: Address, bytes: number, nowUs: number): number {
-    return this.lines?.receivedUs(this.hosts.of(to), bytes, nowUs) ?? nowUs;
+    return this.accessLinks?.receivedUs(this.hosts.of(to), bytes, nowUs) ?? nowUs;
   }
 
   /** The access lines between two hosts, for files. */
-  linesBetween(from: Address, to: Address): readonly SharedLine[] {
-    return this.lines?.between(this.hosts.of(from), this.hosts.of(to)) ?? [];
+  accessLinksBetween(from: Address, to: Address): readonly SharedLink[] {
+    return this.accessLinks?.between(this.hosts.of(from), this.hosts.of(to)) ?? [];
   }
 
   snapshot() {
     return { hosts: this.hosts.snapshot(), models: this.models.map((model) => model.snapshot?.()) };
   }
 
-  restore({ hosts, models }: Saved<Path>): void {
+  restore({ hosts, models }: SnapshotOf<Path>): void {
     this.hosts.restore(hosts);
     for (const [index, model] of this.models.entries()) model.restore?.(models[index]);
   }

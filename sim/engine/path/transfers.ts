@@ -1,9 +1,9 @@
 import type { Address, ProtocolTypes } from '../../contract/protocol-types.ts';
 import { TRANSMITTED } from '../event-kind.ts';
 import type { ScheduledEvent } from '../event-queue.ts';
-import type { Saved } from '../part.ts';
+import type { SnapshotOf } from '../part.ts';
 import { EnginePart } from '../part.ts';
-import { fairShares, type SharedLine } from './fair-shares.ts';
+import { fairShares, type SharedLink } from './fair-shares.ts';
 import { ReceivedPacket } from './received.ts';
 
 /** Larger messages than this are more than one packet (of Ethernet), so others can pass between them. */
@@ -16,7 +16,7 @@ interface Transfer {
   /** From the end of the transmission to the arrival. */
   readonly latencyUs: number;
   /** The limits on its way. */
-  readonly lines: readonly SharedLine[];
+  readonly links: readonly SharedLink[];
   /** What is left to send since the last change, and when this will be done. */
   readonly bits: number;
   readonly perSecond: number;
@@ -24,7 +24,7 @@ interface Transfer {
 }
 
 /**
- * Files and other large messages share the lines on their way fairly, as TCP connections do. Whenever one
+ * Files and other large messages share the links on their way fairly, as TCP connections do. Whenever one
  * begins or ends, the others get new shares, and so they arrive earlier or later.
  */
 export class Transfers<P extends ProtocolTypes> extends EnginePart<P> {
@@ -40,10 +40,10 @@ export class Transfers<P extends ProtocolTypes> extends EnginePart<P> {
   }
 
   /** @param packet its arrival, if sending it took no time. */
-  begin(packet: ScheduledEvent, bytes: number, lines: readonly SharedLine[]): void {
-    if (lines.length === 0) return;
+  begin(packet: ScheduledEvent, bytes: number, links: readonly SharedLink[]): void {
+    if (links.length === 0) return;
     const { timeUs, bornUs } = packet;
-    const transfer = { packet, latencyUs: timeUs - bornUs, lines, bits: 8 * bytes, perSecond: 0, endUs: Infinity };
+    const transfer = { packet, latencyUs: timeUs - bornUs, links, bits: 8 * bytes, perSecond: 0, endUs: Infinity };
     this.share([...this.unfinished(), transfer]);
   }
 
@@ -59,7 +59,7 @@ export class Transfers<P extends ProtocolTypes> extends EnginePart<P> {
     const leaving = this.current.filter(({ endUs, latencyUs }) => endUs === nowUs && latencyUs > 0);
     const cut = leaving.filter(({ packet }) => isCut(packet.peer, packet.target));
     this.share(this.unfinished());
-    return this.dropped(cut);
+    return this.dropAll(cut);
   }
 
   /** Ends the transfers to a process that ends, and those from it if it crashes. @returns the messages. */
@@ -68,7 +68,7 @@ export class Transfers<P extends ProtocolTypes> extends EnginePart<P> {
     const unfinished = this.unfinished();
     const stopped = unfinished.filter(isStopped);
     if (stopped.length > 0) this.share(unfinished.filter((each) => !isStopped(each)));
-    return this.dropped(stopped);
+    return this.dropAll(stopped);
   }
 
   /** Ends the transfer of a message that is taken off the wire. */
@@ -77,7 +77,7 @@ export class Transfers<P extends ProtocolTypes> extends EnginePart<P> {
       this.share(this.unfinished().filter((each) => each.packet !== packet));
   }
 
-  private dropped(transfers: readonly Transfer[]): readonly ScheduledEvent[] {
+  private dropAll(transfers: readonly Transfer[]): readonly ScheduledEvent[] {
     for (const { packet } of transfers) this.engine.queue.remove(packet);
     return transfers.map(({ packet }) => packet);
   }
@@ -94,12 +94,12 @@ export class Transfers<P extends ProtocolTypes> extends EnginePart<P> {
   /** Gives each transfer its new share. */
   private share(transfers: readonly Transfer[]): void {
     const { nowUs, queue } = this.engine;
-    const shares = fairShares(transfers.map(({ lines }) => lines));
+    const shares = fairShares(transfers.map(({ links }) => links));
     this.current = transfers.map((each, index) => {
       const perSecond = shares[index];
       if (perSecond === each.perSecond) return each;
       const endUs = nowUs + Math.ceil((each.bits * 1e6) / perSecond);
-      return { ...each, perSecond, endUs, packet: this.postponed(each.packet, endUs + each.latencyUs) };
+      return { ...each, perSecond, endUs, packet: this.reschedule(each.packet, endUs + each.latencyUs) };
     });
     this.lastChangeUs = nowUs;
     const firstUs = Math.min(...this.current.map(({ endUs }) => endUs));
@@ -108,7 +108,7 @@ export class Transfers<P extends ProtocolTypes> extends EnginePart<P> {
     this.nextEnd = firstUs === Infinity ? null : this.engine.schedule(firstUs - nowUs, TRANSMITTED, -1, -1, 0, null);
   }
 
-  private postponed(packet: ScheduledEvent, timeUs: number): ScheduledEvent {
+  private reschedule(packet: ScheduledEvent, timeUs: number): ScheduledEvent {
     const later = new ReceivedPacket(packet, timeUs);
     this.engine.queue.remove(packet);
     this.engine.queue.add(later);
@@ -119,7 +119,7 @@ export class Transfers<P extends ProtocolTypes> extends EnginePart<P> {
     return { current: this.current, lastChangeUs: this.lastChangeUs, nextEnd: this.nextEnd };
   }
 
-  restore({ current, lastChangeUs, nextEnd }: Saved<Transfers<P>>): void {
+  restore({ current, lastChangeUs, nextEnd }: SnapshotOf<Transfers<P>>): void {
     this.current = current;
     this.lastChangeUs = lastChangeUs;
     this.nextEnd = nextEnd;

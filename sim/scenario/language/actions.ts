@@ -91,13 +91,17 @@ export function timetableEntries(system: System) {
   const operations = operationShape(system);
   withoutClashes(operations, [...Object.keys(faults), ...WHEN_KEYS, 'step'], system.name, 'an operation');
   return {
-    fault: entryOf(`${system.name}-fault`, { ...whenShape, ...rateShape }, faults),
-    action: entryOf(`${system.name}-action`, whenShape, { ...faults, ...(step && { step }), ...operations }),
+    fault: entrySchema(`${system.name}-fault`, { ...whenShape, ...rateShape }, faults),
+    action: entrySchema(`${system.name}-action`, whenShape, { ...faults, ...(step && { step }), ...operations }),
   };
 }
 
 /** An entry with exactly one action, and keys for its time. */
-function entryOf(id: string, when: Readonly<Record<string, z.ZodType>>, actions: Readonly<Record<string, z.ZodType>>) {
+function entrySchema(
+  id: string,
+  when: Readonly<Record<string, z.ZodType>>,
+  actions: Readonly<Record<string, z.ZodType>>,
+) {
   const names = Object.keys(actions);
   return settings({ ...when, ...mapValues(actions, (schema) => schema.optional()) })
     .refine(

@@ -127,7 +127,7 @@ function argumentsShape(own: z.core.$ZodLooseShape): Record<string, z.ZodType> {
 }
 
 /** The arguments of the operation in a workload entry. */
-export function argumentsIn(load: WorkloadSettings): Readonly<Record<string, unknown>> {
+export function operationArguments(load: WorkloadSettings): Readonly<Record<string, unknown>> {
   const free = Object.entries(load).filter(([key]) => !WORKLOAD_KEYS.includes(key));
   return { ...Object.fromEntries(free), ...(load[WITH] as object | undefined) };
 }

@@ -123,7 +123,7 @@ function perUnit<T>(name: string, make: (unit: string) => z.ZodType<T>): (unit: 
 }
 
 /** A value, or bounds for it. */
-const boundsOf = perUnit('bounds', (unit) => {
+const boundsSchema = perUnit('bounds', (unit) => {
   const value = zValueIn(unit);
   const object = settings({
     'at least': value.optional().describe('The smallest value that passes.'),
@@ -151,12 +151,12 @@ function isOneForm(keys: readonly string[]): boolean {
 }
 
 const scalarBounds = perUnit('value', (unit) =>
-  boundsOf(unit).transform((bounds): MetricSettings => ({ parts: [{ statistic: null, bounds }] })),
+  boundsSchema(unit).transform((bounds): MetricSettings => ({ parts: [{ statistic: null, bounds }] })),
 );
 
 const distributionBounds = perUnit('statistics', (unit) => {
   const statistics = Object.entries(STATISTICS).map(([name, description]) => {
-    const bounds = boundsOf(name === 'count' ? '' : unit);
+    const bounds = boundsSchema(name === 'count' ? '' : unit);
     return [name, bounds.optional().describe(description)] as const;
   });
   return z

@@ -3,7 +3,7 @@ import { refuse } from '../expectation.ts';
 import type { LinkRule } from '../plan.ts';
 import { settings, zBandwidth, zDistribution, zPeriod, zProbability, zSelector } from '../units.ts';
 import { access, bursts, matrix, nat, plane } from './path.ts';
-import { ends, endsOf } from './selectors.ts';
+import { ends, resolveEnds } from './selectors.ts';
 import { oneOrMore } from './shapes.ts';
 
 const requests = settings({
@@ -38,7 +38,7 @@ const link = settings({
   bandwidth: zBandwidth.optional().describe('Bandwidth of these links.'),
 })
   .transform(({ between, from, to, ...different }, ctx): LinkRule => {
-    const where = endsOf({ between, from, to }, ctx);
+    const where = resolveEnds({ between, from, to }, ctx);
     if (Object.keys(different).length === 0) refuse(ctx, 'at least one of: latency, loss, duplicate, bandwidth');
     return { ...where, ...different };
   })

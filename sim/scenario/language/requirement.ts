@@ -1,14 +1,14 @@
 /** The texts for requirements of properties: `always`, `stable within 2m of the last fault`. */
 import { z } from 'zod';
 import { expecting, refuse } from '../expectation.ts';
-import type { Since } from '../plan.ts';
+import type { DeadlineStart } from '../plan.ts';
 import { DURATION_TEXT, parseDuration } from '../quantities.ts';
 
 /** Like `Requirement` in the plan, but with null for the end of the run, which is unknown here. */
 export type RequirementSettings =
   | { readonly kind: 'always'; readonly fromUs: number; readonly untilUs: number | null }
   | { readonly kind: (typeof WORDS)[number] }
-  | { readonly kind: 'eventually' | 'stable'; readonly withinUs: number; readonly since: Since };
+  | { readonly kind: 'eventually' | 'stable'; readonly withinUs: number; readonly since: DeadlineStart };
 
 const WORDS = ['never', 'sometimes', 'violated', 'violated for good'] as const;
 const D = DURATION_TEXT;
@@ -42,7 +42,7 @@ function always(from: string | undefined, until: string | undefined): Requiremen
   return fromUs === null || (until !== undefined && untilUs === null) ? null : { kind: 'always', fromUs, untilUs };
 }
 
-function instant(text = '0'): Since | null {
+function instant(text = '0'): DeadlineStart | null {
   const us = parseDuration(text);
   return us === null ? null : { kind: 'instant', us };
 }

@@ -25,7 +25,7 @@ export const ends = {
 };
 
 /** `between`, or `from` and `to`; one of these may be missing and is then `all`. */
-export function endsOf({ between, from, to }: z.output<z.ZodObject<typeof ends>>, ctx: z.RefinementCtx) {
+export function resolveEnds({ between, from, to }: z.output<z.ZodObject<typeof ends>>, ctx: z.RefinementCtx) {
   if (between !== undefined && (from !== undefined || to !== undefined))
     refuse(ctx, '`between` (both ways), or `from` and `to` (one way)');
   else if (between === undefined && from === undefined && to === undefined)

@@ -5,32 +5,32 @@
  * operations are the system's own matter, so it is asked (`rehearsal.ts`).
  */
 import type { ProcessSpec } from '../../contract/system.ts';
-import { foundersOf } from '../../engine/founders.ts';
+import { createInitialProcesses } from '../../engine/founders.ts';
 import type { ScenarioSettings } from '../language/scenario.ts';
 import type { Action, Plan, SelectorTerm } from '../plan.ts';
-import { actionsOf, timetableOf } from '../planning/actions.ts';
-import type { Draft } from '../planning/draft.ts';
+import { timedEntries, toActions } from '../planning/actions.ts';
+import type { ScenarioDraft } from '../planning/draft.ts';
 import { selectorText } from '../selector.ts';
-import { type Path, spotOf } from '../tree.ts';
+import { type Path, sourceOf } from '../tree.ts';
 import { parseSelectorTerm } from '../units.ts';
-import { Names } from './names.ts';
-import { placeOfWord } from './place.ts';
-import { type Objection, Rehearsal, wordsIn } from './rehearsal.ts';
+import { ProcessNames } from './names.ts';
+import { locateWord } from './place.ts';
+import { argumentTexts, DryRun, type ValidationError } from './rehearsal.ts';
 
-export function checkNames(plan: Plan, settings: ScenarioSettings, draft: Draft): void {
-  const terms = [...placesInPlane(settings), ...SECTIONS.flatMap((key) => termsIn(settings[key], [key]))];
-  const requests = requestsIn(plan, settings, draft);
-  const founders = terms.length + requests.length === 0 ? null : foundersIn(plan);
+export function checkNames(plan: Plan, settings: ScenarioSettings, draft: ScenarioDraft): void {
+  const terms = [...termsInPlane(settings), ...SECTIONS.flatMap((key) => findTerms(settings[key], [key]))];
+  const requests = findActionsWithArguments(plan, settings, draft);
+  const founders = terms.length + requests.length === 0 ? null : tryInitialProcesses(plan);
   if (founders === null) return;
-  const names = new Names(plan, founders);
+  const names = new ProcessNames(plan, founders);
   for (const { term, path } of terms) {
     if (!names.canMatch(term)) refuseTerm(term, path, names, draft);
     else if (names.dependsOnState(term) && isChosenOnce(path, plan)) refuseState(term, path, draft);
   }
-  const rehearsal = new Rehearsal(plan, founders, names);
-  const objections = requests.map(({ action }) => rehearsal.objection(action));
+  const rehearsal = new DryRun(plan, founders, names);
+  const objections = requests.map(({ action }) => rehearsal.validate(action));
   // A newcomer or another operation may bring what this one names, such as a new file.
-  const accepted = requests.filter((_, i) => objections[i] === null).flatMap(({ action }) => wordsIn(action));
+  const accepted = requests.filter((_, i) => objections[i] === null).flatMap(({ action }) => argumentTexts(action));
   const brought = new Set(accepted.filter((word) => names.addressOf(word) === undefined));
   for (const [i, objection] of objections.entries()) {
     if (objection !== null && !brought.has(objection.word ?? '')) refuse(requests[i], objection, draft);
@@ -38,9 +38,9 @@ export function checkNames(plan: Plan, settings: ScenarioSettings, draft: Draft)
 }
 
 /** Null if the system cannot describe them. The run then says why. */
-function foundersIn(plan: Plan): readonly ProcessSpec[] | null {
+function tryInitialProcesses(plan: Plan): readonly ProcessSpec[] | null {
   try {
-    return foundersOf(plan);
+    return createInitialProcesses(plan);
   } catch {
     return null;
   }
@@ -56,10 +56,10 @@ interface TermUse {
 }
 
 /** All parts of selectors in a section, wherever they are. */
-function termsIn(value: unknown, path: Path): readonly TermUse[] {
+function findTerms(value: unknown, path: Path): readonly TermUse[] {
   if (typeof value !== 'object' || value === null) return [];
   if (isTerm(value)) return [{ term: value, path }];
-  return Object.entries(value).flatMap(([key, below]) => termsIn(below, [...path, key]));
+  return Object.entries(value).flatMap(([key, below]) => findTerms(below, [...path, key]));
 }
 
 function isTerm(value: object): value is SelectorTerm {
@@ -68,21 +68,21 @@ function isTerm(value: object): value is SelectorTerm {
 }
 
 /** In a plane, processes are keys. */
-function placesInPlane({ network }: ScenarioSettings): readonly TermUse[] {
+function termsInPlane({ network }: ScenarioSettings): readonly TermUse[] {
   return Object.keys(network.plane?.at ?? {}).flatMap((key) => {
     const term = parseSelectorTerm(key);
     return term === null ? [] : [{ term, path: ['network', 'plane', 'at'] }];
   });
 }
 
-function refuseTerm(term: SelectorTerm, path: Path, names: Names, { root, problems }: Draft): void {
+function refuseTerm(term: SelectorTerm, path: Path, names: ProcessNames, { root, problems }: ScenarioDraft): void {
   const text = selectorText([term]);
-  const place = placeOfWord(root, path, text);
+  const place = locateWord(root, path, text);
   const { processes } = names;
   const expected = /^[\d-]+$/.test(text)
     ? `an address from 0 to ${processes.length - 1}, or a name`
     : `the name of a process, host or role of this run, such as ${processes[0]}`;
-  problems.at(place.spot, place.path, `"${text}"`, expected, names.hint(text));
+  problems.at(place.source, place.path, `"${text}"`, expected, names.hint(text));
 }
 
 /** These parts look at a process only when it starts or has ended. */
@@ -92,33 +92,41 @@ function isChosenOnce([section, index]: Path, { workload }: Plan): boolean {
   return workload[Number(index) || 0].perNode;
 }
 
-function refuseState(term: SelectorTerm, path: Path, { root, problems }: Draft): void {
+function refuseState(term: SelectorTerm, path: Path, { root, problems }: ScenarioDraft): void {
   const text = selectorText([term]);
-  const place = placeOfWord(root, path, text);
+  const place = locateWord(root, path, text);
   const hint = `"${text}" changes during the run; it works in faults, in the script, and in \`by\` without \`per: node\``;
-  problems.at(place.spot, place.path, `"${text}"`, 'processes that are known at the start', hint);
+  problems.at(place.source, place.path, `"${text}"`, 'processes that are known at the start', hint);
 }
 
 // --- Arguments ---
 
 /** An action with arguments. */
-interface Request {
+interface ActionUse {
   readonly action: Action;
   readonly path: Path;
 }
 
-function requestsIn({ system, workload }: Plan, settings: ScenarioSettings, draft: Draft): readonly Request[] {
-  const timed = timetableOf(settings, draft).flatMap(({ entry, path }) =>
-    actionsOf(entry, path, system, draft).map((action) => ({ action, path })),
+function findActionsWithArguments(
+  { system, workload }: Plan,
+  settings: ScenarioSettings,
+  draft: ScenarioDraft,
+): readonly ActionUse[] {
+  const timed = timedEntries(settings, draft).flatMap(({ entry, path }) =>
+    toActions(entry, path, system, draft).map((action) => ({ action, path })),
   );
-  const load = draft.entries('workload', settings.workload).map(({ path }, index): Request => {
+  const load = draft.entries('workload', settings.workload).map(({ path }, index): ActionUse => {
     const { operation: name, issuers: node, arguments: args } = workload[index];
     return { action: { kind: 'operation', name, node, arguments: args }, path };
   });
-  return [...timed, ...load].filter(({ action }) => wordsIn(action).length > 0);
+  return [...timed, ...load].filter(({ action }) => argumentTexts(action).length > 0);
 }
 
-function refuse({ path }: Request, { message, word, hint }: Objection, { root, problems }: Draft): void {
-  const place = word === null ? { path, spot: spotOf(root, path) } : placeOfWord(root, path, word);
-  problems.at(place.spot, place.path, null, message, hint);
+function refuse(
+  { path }: ActionUse,
+  { message, word, hint }: ValidationError,
+  { root, problems }: ScenarioDraft,
+): void {
+  const place = word === null ? { path, source: sourceOf(root, path) } : locateWord(root, path, word);
+  problems.at(place.source, place.path, null, message, hint);
 }

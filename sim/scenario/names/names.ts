@@ -3,11 +3,11 @@
  * may join later.
  */
 import type { ProcessSpec } from '../../contract/system.ts';
-import { freeName } from '../../engine/members.ts';
+import { unusedName } from '../../engine/members.ts';
 import { nearest, nearestName, withoutNumbers } from '../nearest.ts';
 import type { Action, Plan, SelectorTerm } from '../plan.ts';
 
-export class Names {
+export class ProcessNames {
   /** The names of processes, by address. */
   readonly processes: readonly string[];
   private readonly addresses = new Map<string, number>();
@@ -23,12 +23,12 @@ export class Names {
 
   constructor(plan: Plan, founders: readonly ProcessSpec[]) {
     this.plan = plan;
-    this.newcomers = newcomersIn(plan, () => true);
-    this.areNumbered = newcomersIn(plan, (action) => action.arguments.name === undefined) > 0;
-    this.given = new Set([...plan.actions, ...plan.faultRates].flatMap(({ action }) => givenBy(action)));
+    this.newcomers = countNewcomers(plan, () => true);
+    this.areNumbered = countNewcomers(plan, (action) => action.arguments.name === undefined) > 0;
+    this.given = new Set([...plan.actions, ...plan.faultRates].flatMap(({ action }) => namesGivenBy(action)));
     const others = { named: (name: string) => this.addresses.get(name) };
     this.processes = founders.map(({ role, name, host }, address) => {
-      const own = name ?? freeName(role, address, others);
+      const own = name ?? unusedName(role, address, others);
       this.addresses.set(own, address);
       this.groups.add(role);
       if (host !== null) this.groups.add(host);
@@ -94,7 +94,7 @@ export class Names {
   }
 }
 
-function givenBy(action: Action): readonly string[] {
+function namesGivenBy(action: Action): readonly string[] {
   if (action.kind !== 'join') return [];
   const { name, id, host, address } = action.arguments;
   // Without its port, an address is the name of a machine.
@@ -112,7 +112,7 @@ function numbersIn(name: string): readonly number[] {
 
 type Join = Extract<Action, { kind: 'join' }>;
 
-function newcomersIn({ actions, faultRates, churn, system }: Plan, isCounted: (action: Join) => boolean): number {
+function countNewcomers({ actions, faultRates, churn, system }: Plan, isCounted: (action: Join) => boolean): number {
   const isForever =
     faultRates.some(({ action }) => action.kind === 'join' || action.kind === 'scale') ||
     churn.some(({ joinsPerSecond, sessions }) => {

@@ -1,30 +1,30 @@
-import { type Path, type SourceSpot, type Tree, treeAt } from '../tree.ts';
+import { type Path, type Tree, treeAt, type ValueSource } from '../tree.ts';
 
-interface WordPlace {
+interface WordLocation {
   readonly path: Path;
-  readonly spot: SourceSpot;
+  readonly source: ValueSource;
 }
 
 /**
  * Where the word stands at or below this path, as a value or as a key; otherwise the path itself. The
  * path may have keys that are only in the parsed settings.
  */
-export function placeOfWord(root: Tree, path: Path, word: string): WordPlace {
+export function locateWord(root: Tree, path: Path, word: string): WordLocation {
   const tree = treeAt(root, path);
-  if (tree === undefined) return placeOfWord(root, path.slice(0, -1), word);
-  const [first = { path, spot: tree.spot }] = placesOf(word, tree, path);
+  if (tree === undefined) return locateWord(root, path.slice(0, -1), word);
+  const [first = { path, source: tree.source }] = findOccurrences(word, tree, path);
   return first;
 }
 
-function* placesOf(word: string, tree: Tree, path: Path): Generator<WordPlace> {
+function* findOccurrences(word: string, tree: Tree, path: Path): Generator<WordLocation> {
   if (tree.kind === 'list') {
-    for (const [index, item] of tree.items.entries()) yield* placesOf(word, item, [...path, index]);
+    for (const [index, item] of tree.items.entries()) yield* findOccurrences(word, item, [...path, index]);
   } else if (tree.kind === 'map') {
-    for (const [key, { keySpot, tree: below }] of tree.entries) {
-      if (key === word) yield { path: [...path, key], spot: keySpot };
-      yield* placesOf(word, below, [...path, key]);
+    for (const [key, { keySource, tree: below }] of tree.entries) {
+      if (key === word) yield { path: [...path, key], source: keySource };
+      yield* findOccurrences(word, below, [...path, key]);
     }
-  } else if (withoutSpaces(String(tree.value)) === withoutSpaces(word)) yield { path, spot: tree.spot };
+  } else if (withoutSpaces(String(tree.value)) === withoutSpaces(word)) yield { path, source: tree.source };
 }
 
 /** A range may be written with spaces: `0 - 9`. */

@@ -7,9 +7,9 @@ import type { ProcessStatus, ProcessView, World } from '../../contract/world.ts'
 import { Streams } from '../../random/streams.ts';
 import type { Action, Plan } from '../plan.ts';
 import { didYouMean } from '../problem.ts';
-import type { Names } from './names.ts';
+import type { ProcessNames } from './names.ts';
 
-export interface Objection {
+export interface ValidationError {
   readonly message: string;
   /** The argument that it is about; null if the message names none. */
   readonly word: string | null;
@@ -17,7 +17,7 @@ export interface Objection {
 }
 
 /** The words in which the system can find a mistake. */
-export function wordsIn(action: Action): readonly string[] {
+export function argumentTexts(action: Action): readonly string[] {
   if (action.kind === 'scale') return [action.group];
   return 'arguments' in action ? Object.values(action.arguments).flat().map(String) : [];
 }
@@ -25,36 +25,36 @@ export function wordsIn(action: Action): readonly string[] {
 /** With a space before and after each word, so that a part of a word is not found in it. */
 const wholeWords = (text: string): string => ` ${text.split(/[\s"',;:]+/).join(' ')} `;
 
-export class Rehearsal {
+export class DryRun {
   private readonly plan: Plan;
-  private readonly names: Names;
+  private readonly names: ProcessNames;
   private readonly world: World;
   /** Names that the system has looked for in vain. */
   private missed: string[] = [];
   /** Of all processes. Their states are not known. */
   private status: ProcessStatus = 'down';
   /** How often it may still look at a process. It could look for another status forever. */
-  private looks = 0;
+  private accessesLeft = 0;
 
-  constructor(plan: Plan, founders: readonly ProcessSpec[], names: Names) {
+  constructor(plan: Plan, founders: readonly ProcessSpec[], names: ProcessNames) {
     this.plan = plan;
     this.names = names;
     this.world = this.worldBefore(founders);
   }
 
   /** Why the system refuses the action; null if it accepts it, or if that depends on the run. */
-  objection(action: Action): Objection | null {
+  validate(action: Action): ValidationError | null {
     // Some systems refuse a process only because it is down.
-    if (this.errorOf(action, 'up') === null) return null;
-    const error = this.errorOf(action, 'down');
-    return error instanceof SetupError ? this.objectionIn(error, wordsIn(action)) : null;
+    if (this.tryAction(action, 'up') === null) return null;
+    const error = this.tryAction(action, 'down');
+    return error instanceof SetupError ? this.toValidationError(error, argumentTexts(action)) : null;
   }
 
   /** Null if the system accepts the action. */
-  private errorOf(action: Action, status: ProcessStatus): unknown {
+  private tryAction(action: Action, status: ProcessStatus): unknown {
     this.status = status;
     this.missed = [];
-    this.looks = 100 * (this.world.size + 100);
+    this.accessesLeft = 100 * (this.world.size + 100);
     try {
       this.carryOut(action);
       return null;
@@ -63,7 +63,7 @@ export class Rehearsal {
     }
   }
 
-  private objectionIn({ message, known = [] }: SetupError, words: readonly string[]): Objection | null {
+  private toValidationError({ message, known = [] }: SetupError, words: readonly string[]): ValidationError | null {
     const { missed, names } = this;
     const word = words.find((each) => wholeWords(message).includes(wholeWords(each))) ?? null;
     // A process that the system misses now may join before the action.
@@ -88,7 +88,7 @@ export class Rehearsal {
     const { config, seed } = this.plan;
     const { processes } = this.names;
     const look = () => {
-      if (this.looks-- === 0) throw new RangeError('the system looks for a process that is not there');
+      if (this.accessesLeft-- === 0) throw new RangeError('the system looks for a process that is not there');
     };
     const process = (address: number): ProcessView => {
       look();

@@ -4,7 +4,7 @@ import { WHEN_KEYS } from '../language/actions.ts';
 import type { ScenarioSettings } from '../language/scenario.ts';
 import type { Action, FaultRate, Selector, TimedAction } from '../plan.ts';
 import type { Path } from '../tree.ts';
-import type { Draft } from './draft.ts';
+import type { ScenarioDraft } from './draft.ts';
 
 /** An entry of `faults` or `script` after parsing: a time, and one action by its name. */
 interface ActionSettings extends Readonly<Record<string, unknown>> {
@@ -25,16 +25,16 @@ interface PlannedActions {
 }
 
 /** The entries of `faults`, then those of `script`. */
-export function timetableOf(settings: ScenarioSettings, draft: Draft) {
+export function timedEntries(settings: ScenarioSettings, draft: ScenarioDraft) {
   return (['faults', 'script'] as const).flatMap((key) =>
     draft.entries(key, settings[key] as ActionSettings | readonly ActionSettings[]),
   );
 }
 
 /** The actions of an entry: several for a `scale` of several groups. */
-export function plannedActions(entry: ActionSettings, path: Path, system: System, draft: Draft): PlannedActions {
-  const place = draft.place(path);
-  const described = actionsOf(entry, path, system, draft).map((action) => ({ action, place }));
+export function planActions(entry: ActionSettings, path: Path, system: System, draft: ScenarioDraft): PlannedActions {
+  const place = draft.locate(path);
+  const described = toActions(entry, path, system, draft).map((action) => ({ action, place }));
   const given = (['at', 'after-event', 'rate'] as const).filter((key) => entry[key] !== undefined);
   if (given.length !== 1) {
     const found = given.length === 0 ? `${kindOf(entry)} without a time` : given.join(' and ');
@@ -58,25 +58,25 @@ function kindOf(entry: ActionSettings): string {
   return Object.keys(entry).find((key) => !WHEN_KEYS.includes(key)) ?? '';
 }
 
-export function actionsOf(entry: ActionSettings, path: Path, system: System, draft: Draft): readonly Action[] {
+export function toActions(entry: ActionSettings, path: Path, system: System, draft: ScenarioDraft): readonly Action[] {
   const kind = kindOf(entry);
   if (entry.scale !== undefined) {
     if (system.membership.scale === undefined)
       draft.problems.key([...path, kind], 'scale', `an action of ${system.name}, which has no groups to scale`);
     return Object.entries(entry.scale).map(([group, size]) => ({ kind: 'scale', group, size }));
   }
-  if (entry.join !== undefined) return [joinOf(entry.join)];
+  if (entry.join !== undefined) return [toJoinAction(entry.join)];
   const action = { kind, ...(entry[kind] as object) };
-  return [isFault(action) ? action : operationOf(kind, entry, system)];
+  return [isFault(action) ? action : toOperationAction(kind, entry, system)];
 }
 
-function joinOf(given: JoinSettings): Action {
+function toJoinAction(given: JoinSettings): Action {
   if (typeof given === 'number') return { kind: 'join', arguments: {}, count: given };
   const { count, ...rest } = given;
   return { kind: 'join', arguments: rest, count };
 }
 
-function operationOf(kind: string, entry: Readonly<Record<string, unknown>>, system: System): Action {
+function toOperationAction(kind: string, entry: Readonly<Record<string, unknown>>, system: System): Action {
   const { node, ...given } = entry[kind] as { readonly node: Selector; readonly do?: unknown };
   // In a `step`, `do` names the operation, unless the system has an operation called `step`.
   if (kind !== 'step' || Object.hasOwn(system.operations, kind))
@@ -90,12 +90,12 @@ export function disturbanceEnds({ actions, faultRates }: PlannedActions): readon
   return [
     ...actions
       .filter((timed) => timed.action.kind !== 'operation' && timed.afterEvent === null)
-      .map((timed) => timed.atUs + lastsUs(timed.action)),
-    ...faultRates.filter((rate) => rate.perSecond > 0).map((rate) => rate.untilUs + lastsUs(rate.action)),
+      .map((timed) => timed.atUs + actionDurationUs(timed.action)),
+    ...faultRates.filter((rate) => rate.perSecond > 0).map((rate) => rate.untilUs + actionDurationUs(rate.action)),
   ];
 }
 
-function lastsUs(action: Action): number {
+function actionDurationUs(action: Action): number {
   if ('forUs' in action) return action.forUs ?? 0;
   return 'restartAfterUs' in action ? (action.restartAfterUs ?? 0) : 0;
 }

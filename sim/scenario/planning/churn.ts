@@ -1,19 +1,19 @@
-import { sessionsIn } from '../../files/sessions.ts';
-import { tableOf } from '../../files/table.ts';
+import { parseSessions } from '../../files/sessions.ts';
+import { parseTable } from '../../files/table.ts';
 import { meanUs } from '../../random/equilibrium.ts';
 import { formatDuration } from '../../time.ts';
 import type { ScenarioSettings } from '../language/scenario.ts';
 import type { ChurnPlan, TracedProcess } from '../plan.ts';
 import type { Path } from '../tree.ts';
-import type { Draft } from './draft.ts';
+import type { ScenarioDraft } from './draft.ts';
 
 type ChurnSettings = Exclude<ScenarioSettings['churn'], readonly unknown[]>;
 
 const KINDS = ['joins', 'leaves', 'crashes', 'sessions', 'trace'];
 
-export function churnPlan(settings: ChurnSettings, path: Path, draft: Draft): ChurnPlan {
+export function churnPlan(settings: ChurnSettings, path: Path, draft: ScenarioDraft): ChurnPlan {
   const { sessions, trace } = settings;
-  if (!KINDS.some((key) => draft.says([...path, key]))) {
+  if (!KINDS.some((key) => draft.has([...path, key]))) {
     draft.contradiction(path, `at least one of: ${KINDS.join(', ')}`);
   }
   if (sessions?.equilibrium === true) checkEquilibrium(settings, path, draft);
@@ -28,11 +28,11 @@ export function churnPlan(settings: ChurnSettings, path: Path, draft: Draft): Ch
     keep: settings.keep,
     ...(draft.isBefore('0.4.0') ? { countsLeaving: true } : {}),
     guard: settings.guard,
-    place: draft.place(path),
+    place: draft.locate(path),
   };
 }
 
-function checkEquilibrium({ sessions, from = 0 }: ChurnSettings, path: Path, draft: Draft): void {
+function checkEquilibrium({ sessions, from = 0 }: ChurnSettings, path: Path, draft: ScenarioDraft): void {
   if (from > 0) draft.contradiction([...path, 'from'], 'no `from` with `equilibrium`, which is the state at the start');
   for (const key of ['length', 'downtime'] as const) {
     const mean = sessions === undefined ? 0 : meanUs(sessions[key]);
@@ -44,13 +44,13 @@ function checkEquilibrium({ sessions, from = 0 }: ChurnSettings, path: Path, dra
 }
 
 /** The sessions of each participant in the file. */
-function tracedProcesses(file: string, path: Path, draft: Draft): readonly TracedProcess[] {
+function tracedProcesses(file: string, path: Path, draft: ScenarioDraft): readonly TracedProcess[] {
   const text = draft.content(path, file);
   if (text === null) return [];
   const { problems, durationUs } = draft;
-  const table = tableOf(file, text);
+  const table = parseTable(file, text);
   if (table.rows.length === 0) problems.value(path, null, `${file} has no rows`);
-  const { participants, form } = sessionsIn(table, durationUs, problems.cell.bind(problems));
+  const { participants, form } = parseSessions(table, durationUs, problems.cell.bind(problems));
   draft.files.push({ file, form });
   const isLate = participants.every(({ changesUs }) => changesUs[0] >= durationUs);
   if (isLate && problems.none && participants.length > 0)

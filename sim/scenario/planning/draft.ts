@@ -1,13 +1,13 @@
 import { formatDuration } from '../../time.ts';
-import { contentOf } from '../data.ts';
+import { readDataFile } from '../data.ts';
 import type { ScenarioSettings } from '../language/scenario.ts';
-import type { Place, ReadFile } from '../plan.ts';
-import { type Problems, shown } from '../problem.ts';
-import { type Path, plainAt, spotOf, type Tree, treeAt } from '../tree.ts';
+import type { ReadFile, SourceLocation } from '../plan.ts';
+import { describeValue, type Problems } from '../problem.ts';
+import { type Path, rawValueAt, sourceOf, type Tree, treeAt } from '../tree.ts';
 import { isEarlier } from '../version.ts';
 
 /** A scenario that fits the schema, while its parts are checked against each other. */
-export class Draft {
+export class ScenarioDraft {
   readonly root: Tree;
   readonly problems: Problems;
   readonly durationUs: number;
@@ -30,27 +30,27 @@ export class Draft {
 
   /** The content of the file that the scenario names at this path; null if it is missing. */
   content(path: Path, file: string): string | null {
-    return contentOf(this.settings.data, file, path, this.problems);
+    return readDataFile(this.settings.data, file, path, this.problems);
   }
 
   /** The place of an entry in the file; null if it comes from an override. */
-  place(path: Path): Place | null {
-    const spot = spotOf(this.root, path);
-    return spot.kind === 'file' ? { line: spot.line, column: spot.column } : null;
+  locate(path: Path): SourceLocation | null {
+    const source = sourceOf(this.root, path);
+    return source.kind === 'file' ? { line: source.line, column: source.column } : null;
   }
 
   /** The value at a path as the user wrote it; undefined if there is none. */
   written(path: Path): unknown {
-    return plainAt(this.root, path);
+    return rawValueAt(this.root, path);
   }
 
-  says(path: Path): boolean {
+  has(path: Path): boolean {
     return treeAt(this.root, path) !== undefined;
   }
 
   /** Reports that a value contradicts the rest of the scenario. */
   contradiction(path: Path, expected: string, hint: string | null = null): void {
-    this.problems.value(path, shown(this.written(path)), expected, hint);
+    this.problems.value(path, describeValue(this.written(path)), expected, hint);
   }
 
   /** The entries of a list, or the single entry in its place, each with its path. */

@@ -1,21 +1,21 @@
 import { formatDuration } from '../../time.ts';
 import type { ExpectSettings, MetricSettings } from '../language/expect.ts';
 import type { RequirementSettings } from '../language/requirement.ts';
-import type { Expectation, Requirement, Since } from '../plan.ts';
+import type { DeadlineStart, Expectation, Requirement } from '../plan.ts';
 import type { Path } from '../tree.ts';
-import type { Draft } from './draft.ts';
+import type { ScenarioDraft } from './draft.ts';
 
 /** @param lastFaultUs when the last planned fault or churn ends; null if there is none. */
-export function expectations(
+export function planExpectations(
   entry: ExpectSettings,
   path: Path,
   lastFaultUs: number | null,
-  draft: Draft,
+  draft: ScenarioDraft,
 ): readonly Expectation[] {
   const [name] = Object.keys(entry);
   const settings = entry[name];
   const here = [...path, name];
-  const place = draft.place(path);
+  const place = draft.locate(path);
   if ('kind' in settings) {
     const text = `${name}: ${String(draft.written(here)).trim()}`;
     const requirement = propertyRequirement(settings, here, lastFaultUs, draft);
@@ -24,12 +24,17 @@ export function expectations(
   return settings.parts.map((part) => metricExpectation(name, part, here, draft));
 }
 
-function metricExpectation(name: string, part: MetricSettings['parts'][number], path: Path, draft: Draft): Expectation {
+function metricExpectation(
+  name: string,
+  part: MetricSettings['parts'][number],
+  path: Path,
+  draft: ScenarioDraft,
+): Expectation {
   const { statistic, bounds } = part;
   const written = draft.written(statistic === null ? path : [...path, statistic]);
   return {
     text: `${statistic === null ? name : `${name} ${statistic}`}: ${boundsText(written)}`,
-    place: draft.place(path.slice(0, -1)),
+    place: draft.locate(path.slice(0, -1)),
     subject: { kind: 'metric', name, statistic },
     requirement: { kind: 'bounds', ...bounds },
   };
@@ -47,22 +52,22 @@ function propertyRequirement(
   settings: RequirementSettings,
   path: Path,
   lastFaultUs: number | null,
-  draft: Draft,
+  draft: ScenarioDraft,
 ): Requirement {
   switch (settings.kind) {
     case 'always': {
       const { fromUs } = settings;
       const untilUs = settings.untilUs ?? draft.durationUs;
-      if (untilUs > draft.durationUs) tooLate(untilUs, 'a window', path, draft);
+      if (untilUs > draft.durationUs) refuseLateTime(untilUs, 'a window', path, draft);
       else if (fromUs >= untilUs)
         draft.contradiction(path, `a window that ends (${formatDuration(untilUs)}) after it begins`);
       return { kind: 'always', fromUs, untilUs };
     }
     case 'eventually':
     case 'stable': {
-      const sinceUs = beginning(settings.since, path, lastFaultUs, draft);
+      const sinceUs = deadlineStartUs(settings.since, path, lastFaultUs, draft);
       if (sinceUs !== null && sinceUs + settings.withinUs > draft.durationUs)
-        tooLate(sinceUs + settings.withinUs, 'a deadline', path, draft);
+        refuseLateTime(sinceUs + settings.withinUs, 'a deadline', path, draft);
       return settings;
     }
     default:
@@ -70,7 +75,12 @@ function propertyRequirement(
   }
 }
 
-function beginning(since: Since, path: Path, lastFaultUs: number | null, draft: Draft): number | null {
+function deadlineStartUs(
+  since: DeadlineStart,
+  path: Path,
+  lastFaultUs: number | null,
+  draft: ScenarioDraft,
+): number | null {
   if (since.kind === 'instant') return since.us;
   if (lastFaultUs === null) {
     const expected = 'a deadline at a fixed time, because the scenario has no faults and no churn';
@@ -79,7 +89,7 @@ function beginning(since: Since, path: Path, lastFaultUs: number | null, draft: 
   return lastFaultUs;
 }
 
-function tooLate(us: number, what: string, path: Path, draft: Draft): void {
+function refuseLateTime(us: number, what: string, path: Path, draft: ScenarioDraft): void {
   draft.contradiction(
     path,
     `${what} no later than the end of the run, which is ${formatDuration(draft.durationUs)}; this one is ${formatDuration(us)}`,

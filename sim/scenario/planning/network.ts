@@ -1,23 +1,23 @@
 import { counted } from '../../report/format.ts';
-import { networkOf } from '../defaults.ts';
+import { baseNetworkPlan } from '../defaults.ts';
 import type { NetworkSettings } from '../language/network.ts';
 import type { NetworkPlan, RegionsPlan } from '../plan.ts';
 import { ALL, hasRest } from '../selector.ts';
 import { distancesPlan } from './distances.ts';
-import type { Draft } from './draft.ts';
+import type { ScenarioDraft } from './draft.ts';
 
-export function networkPlan(network: NetworkSettings, draft: Draft): NetworkPlan {
+export function networkPlan(network: NetworkSettings, draft: ScenarioDraft): NetworkPlan {
   const { latency, regions, rounds } = network;
   const distances = distancesPlan(network, draft);
   const former = draft.isBefore('0.4.0') ? 'queued' : 'shared';
   const path = ['network', 'latency'];
-  const saysLatency = draft.says(path);
+  const saysLatency = draft.has(path);
   if (rounds !== undefined && saysLatency && !(latency.kind === 'constant' && latency.us === 0))
     draft.contradiction(path, 'no latency together with `rounds`: in lock-step rounds messages take no time');
   if (regions !== undefined && saysLatency)
     draft.contradiction(path, 'no latency together with `regions`, which set it for every pair');
   return {
-    ...networkOf(network),
+    ...baseNetworkPlan(network),
     latency: distances === null || saysLatency ? latency : { kind: 'constant', us: 0 },
     distances,
     ...((network.transfers ?? former) === 'queued' ? { transfers: 'queued' } : {}),
@@ -25,7 +25,7 @@ export function networkPlan(network: NetworkSettings, draft: Draft): NetworkPlan
   };
 }
 
-function regionsPlan(regions: NonNullable<NetworkSettings['regions']>, draft: Draft): RegionsPlan {
+function regionsPlan(regions: NonNullable<NetworkSettings['regions']>, draft: ScenarioDraft): RegionsPlan {
   const { names, placement, latency } = regions;
   const path = ['network', 'regions'];
   names.forEach((name, index) => {

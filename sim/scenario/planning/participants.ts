@@ -2,16 +2,16 @@ import type { Participant } from '../../contract/system.ts';
 import { MAX_NODES } from '../bounds.ts';
 import type { ParticipantsSettings } from '../language/participants.ts';
 import { isName, NAME_EXPECTED } from '../units.ts';
-import type { Draft } from './draft.ts';
+import type { ScenarioDraft } from './draft.ts';
 
 /** Writes out the groups, and checks the names. */
-export function participantsOf(settings: ParticipantsSettings, draft: Draft): readonly Participant[] {
+export function expandParticipants(settings: ParticipantsSettings, draft: ScenarioDraft): readonly Participant[] {
   const { problems } = draft;
   const entries = Object.entries(settings);
-  if (entries.length > 0 && draft.says(['nodes']))
+  if (entries.length > 0 && draft.has(['nodes']))
     problems.key(['nodes'], '`nodes` and `participants`', 'only one of them');
   for (const [entry, { count }] of entries) {
-    const name = count === undefined ? entry : memberOf(entry, 1);
+    const name = count === undefined ? entry : memberName(entry, 1);
     const group = count === undefined ? groupWith(name, settings) : null;
     if (!isName(name)) problems.key(['participants', entry], `"${name}"`, NAME_EXPECTED);
     else if (group !== null)
@@ -25,11 +25,11 @@ export function participantsOf(settings: ParticipantsSettings, draft: Draft): re
   return entries.flatMap(([entry, { role, host = null, count, ...own }]): readonly Participant[] => {
     const same = { role, host, settings: own, entry };
     if (count === undefined) return [{ name: entry, ...same }];
-    return Array.from({ length: count }, (_, index) => ({ name: memberOf(entry, index + 1), ...same }));
+    return Array.from({ length: count }, (_, index) => ({ name: memberName(entry, index + 1), ...same }));
   });
 }
 
-function memberOf(group: string, number: number): string {
+function memberName(group: string, number: number): string {
   return `${group}-${number}`;
 }
 

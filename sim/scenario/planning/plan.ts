@@ -1,22 +1,22 @@
 import type { Traits } from '../../contract/system.ts';
 import { SetupError, type System } from '../../contract/system.ts';
 import { formatDuration } from '../../time.ts';
-import { MAX_LOOKS } from '../bounds.ts';
-import { argumentsIn, type WorkloadSettings } from '../language/activity.ts';
+import { MAX_SAMPLES } from '../bounds.ts';
+import { operationArguments, type WorkloadSettings } from '../language/activity.ts';
 import type { ScenarioSettings } from '../language/scenario.ts';
 import type { Plan, WorkloadPlan } from '../plan.ts';
-import { type Configuration, configured, type PlanParts, planWith } from '../plan-of.ts';
+import { type Configuration, completePlan, configureSystem, type PlanParts } from '../plan-of.ts';
 import type { Path } from '../tree.ts';
-import { disturbanceEnds, plannedActions, timetableOf } from './actions.ts';
+import { disturbanceEnds, planActions, timedEntries } from './actions.ts';
 import { churnPlan } from './churn.ts';
-import type { Draft } from './draft.ts';
-import { expectations } from './expect.ts';
+import type { ScenarioDraft } from './draft.ts';
+import { planExpectations } from './expect.ts';
 import { networkPlan } from './network.ts';
-import { participantsOf } from './participants.ts';
+import { expandParticipants } from './participants.ts';
 
 /** Makes a plan from the parsed scenario. Contradictions are added to the draft's problems. */
-export function planFromSettings(system: System, settings: ScenarioSettings, draft: Draft): Plan {
-  const timed = timetableOf(settings, draft).map(({ entry, path }) => plannedActions(entry, path, system, draft));
+export function planFromSettings(system: System, settings: ScenarioSettings, draft: ScenarioDraft): Plan {
+  const timed = timedEntries(settings, draft).map(({ entry, path }) => planActions(entry, path, system, draft));
   const actions = timed.flatMap((each) => each.actions);
   const faultRates = timed.flatMap((each) => each.faultRates);
   const churn = draft.entries('churn', settings.churn).map(({ entry, path }) => churnPlan(entry, path, draft));
@@ -24,15 +24,15 @@ export function planFromSettings(system: System, settings: ScenarioSettings, dra
   // A hunt draws the times of its faults, and leaves room for the deadlines.
   if (settings.hunt?.faults?.length) ends.push(0);
   const lastFaultUs = ends.length === 0 ? null : Math.max(...ends);
-  checkLooks('sample', settings.sample, draft);
-  checkLooks('check', settings.check, draft);
+  checkPeriod('sample', settings.sample, draft);
+  checkPeriod('check', settings.check, draft);
   const setup = {
     variant: settings.variant,
     traits: settings.traits as Traits,
     nodes: settings.nodes ?? null,
-    participants: participantsOf(settings.participants ?? {}, draft),
+    participants: expandParticipants(settings.participants ?? {}, draft),
   };
-  const plan = planWith(system, configurationOf(system, settings, setup, draft), {
+  const plan = completePlan(system, buildConfiguration(system, settings, setup, draft), {
     ...setup,
     seed: settings.seed,
     durationUs: settings.duration,
@@ -46,7 +46,7 @@ export function planFromSettings(system: System, settings: ScenarioSettings, dra
     supervise: [settings.supervise].flat().map(({ nodes, after }) => ({ who: nodes, afterUs: after })),
     expect: draft
       .entries('expect', settings.expect)
-      .flatMap(({ entry, path }) => expectations(entry, path, lastFaultUs, draft)),
+      .flatMap(({ entry, path }) => planExpectations(entry, path, lastFaultUs, draft)),
     check: settings.check,
     strict: settings.strict,
     ...(settings.sample === undefined ? {} : { sampleUs: settings.sample }),
@@ -55,12 +55,17 @@ export function planFromSettings(system: System, settings: ScenarioSettings, dra
   return draft.files.length === 0 ? plan : { ...plan, files: draft.files };
 }
 
-function configurationOf(system: System, settings: ScenarioSettings, setup: PlanParts, draft: Draft): Configuration {
+function buildConfiguration(
+  system: System,
+  settings: ScenarioSettings,
+  setup: PlanParts,
+  draft: ScenarioDraft,
+): Configuration {
   const corrected = (system.corrections ?? []).filter(({ since }) => draft.isBefore(since));
   const former = Object.entries(Object.assign({}, ...corrected.map(({ formerly }) => formerly)));
-  const unsaid = Object.fromEntries(former.filter(([key]) => !draft.says(['config', key])));
+  const unsaid = Object.fromEntries(former.filter(([key]) => !draft.has(['config', key])));
   try {
-    return configured(system, { ...(settings.config as object), ...unsaid }, setup);
+    return configureSystem(system, { ...(settings.config as object), ...unsaid }, setup);
   } catch (error) {
     if (!(error instanceof SetupError)) throw error;
     refuse(error, settings, draft);
@@ -69,17 +74,17 @@ function configurationOf(system: System, settings: ScenarioSettings, setup: Plan
 }
 
 /** Refuses periods that are too short: too many samples between two events would block Ctrl-C. */
-function checkLooks(key: 'sample' | 'check', period: number | string | undefined, draft: Draft): void {
-  const leastUs = Math.ceil(draft.durationUs / MAX_LOOKS);
+function checkPeriod(key: 'sample' | 'check', period: number | string | undefined, draft: ScenarioDraft): void {
+  const leastUs = Math.ceil(draft.durationUs / MAX_SAMPLES);
   if (typeof period === 'number' && period < leastUs)
     draft.contradiction(
       [key],
-      `a period of at least ${formatDuration(leastUs)}, so that it happens at most ${MAX_LOOKS} times in this run`,
+      `a period of at least ${formatDuration(leastUs)}, so that it happens at most ${MAX_SAMPLES} times in this run`,
     );
 }
 
 /** Reports the problem at the participant, at the setting that the message begins with, or at `config`. */
-function refuse({ message, participant }: SetupError, { config }: ScenarioSettings, { problems }: Draft): void {
+function refuse({ message, participant }: SetupError, { config }: ScenarioSettings, { problems }: ScenarioDraft): void {
   if (participant !== null) {
     const { entry, key } = participant;
     problems.value(['participants', entry, ...(key === null ? [] : [key])], null, message);
@@ -93,7 +98,7 @@ function refuse({ message, participant }: SetupError, { config }: ScenarioSettin
 
 type LoadByOperation = Readonly<Record<string, WorkloadSettings>>;
 
-function workloadPlan(entry: LoadByOperation, path: Path, draft: Draft): WorkloadPlan {
+function workloadPlan(entry: LoadByOperation, path: Path, draft: ScenarioDraft): WorkloadPlan {
   const [operation] = Object.keys(entry);
   const settings = entry[operation];
   const here = [...path, operation];
@@ -105,12 +110,12 @@ function workloadPlan(entry: LoadByOperation, path: Path, draft: Draft): Workloa
     keys: settings.keys === 'uniform' ? { kind: 'uniform' } : { kind: 'zipf', exponent: settings.keys.zipf },
     ...draft.window(here, settings.from, settings.until),
     count: settings.count ?? null,
-    arguments: argumentsIn(settings),
-    place: draft.place(path),
+    arguments: operationArguments(settings),
+    place: draft.locate(path),
   };
 }
 
-function arrivals({ rate, every }: WorkloadSettings, path: Path, draft: Draft): WorkloadPlan['arrivals'] {
+function arrivals({ rate, every }: WorkloadSettings, path: Path, draft: ScenarioDraft): WorkloadPlan['arrivals'] {
   if (rate !== undefined && every !== undefined)
     draft.contradiction(path, '`rate` (at random) or `every` (regular), not both');
   if (every !== undefined) return { kind: 'every', us: every };

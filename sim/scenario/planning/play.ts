@@ -1,28 +1,28 @@
 /** Makes the controls and challenges of `play:`, and checks their names against each other. */
 import type { System } from '../../contract/system.ts';
-import { measuresOf } from '../../study/measures.ts';
+import { availableMeasures } from '../../study/measures.ts';
 import type { PlaySettings } from '../language/play.ts';
 import type { Challenge, Control, Play } from '../play.ts';
-import { shown } from '../problem.ts';
+import { describeValue } from '../problem.ts';
 import type { Path } from '../tree.ts';
-import type { Draft } from './draft.ts';
+import type { ScenarioDraft } from './draft.ts';
 
 type ControlSettings = PlaySettings['controls'][string];
 type ChallengeSettings = PlaySettings['challenges'][string];
 
-export function playOf(settings: PlaySettings, system: System, draft: Draft): Play {
-  const controls = Object.entries(settings.controls).map(([name, control]) => controlOf(name, control, draft));
-  const measures = measuresOf(system);
+export function planPlay(settings: PlaySettings, system: System, draft: ScenarioDraft): Play {
+  const controls = Object.entries(settings.controls).map(([name, control]) => planControl(name, control, draft));
+  const measures = availableMeasures(system);
   for (const [index, name] of settings.show.entries()) {
     if (!measures.has(name)) draft.problems.unknown(['play', 'show', index], 'metric', name, [...measures.keys()]);
   }
   const challenges = Object.entries(settings.challenges).map(([title, challenge]) =>
-    challengeOf(title, challenge, controls, draft),
+    planChallenge(title, challenge, controls, draft),
   );
   return { controls, show: settings.show, challenges };
 }
 
-function controlOf(name: string, { set = [], values }: ControlSettings, draft: Draft): Control {
+function planControl(name: string, { set = [], values }: ControlSettings, draft: ScenarioDraft): Control {
   const path = ['play', 'controls', name];
   const paths = [set].flat();
   if (paths.length === 0 && values.some((value) => typeof value !== 'object'))
@@ -34,10 +34,10 @@ function controlOf(name: string, { set = [], values }: ControlSettings, draft: D
   );
   for (const [index, { label }] of all.entries()) {
     if (all.findIndex((other) => other.label === label) < index)
-      draft.problems.value([...path, 'values', index], shown(label), 'each value only once');
+      draft.problems.value([...path, 'values', index], describeValue(label), 'each value only once');
   }
   const isWritten = ([key, value]: readonly [string, unknown]) =>
-    yamlOf(draft.written(key.split('.')) ?? null) === yamlOf(value);
+    toYamlValue(draft.written(key.split('.')) ?? null) === toYamlValue(value);
   // A position may say more than another one, such as a variant and one of its settings.
   const [fitting] = all
     .filter(({ changes }) => changes.every(isWritten))
@@ -46,23 +46,23 @@ function controlOf(name: string, { set = [], values }: ControlSettings, draft: D
     name,
     positions: all.map(({ label, changes }) => ({
       label,
-      edits: changes.map(([key, value]) => `${key}=${yamlOf(value)}`),
+      edits: changes.map(([key, value]) => `${key}=${toYamlValue(value)}`),
     })),
     at: fitting === undefined ? null : all.indexOf(fitting),
   };
 }
 
 /** Without quotes where none are needed, because people read overrides in addresses and reports. */
-function yamlOf(value: unknown): string {
+function toYamlValue(value: unknown): string {
   const isBare = typeof value === 'string' && /^\w[\w./%]*$/.test(value);
   return isBare ? value : JSON.stringify(value);
 }
 
-function challengeOf(
+function planChallenge(
   title: string,
   settings: ChallengeSettings,
   controls: readonly Control[],
-  draft: Draft,
+  draft: ScenarioDraft,
 ): Challenge {
   const path = ['play', 'challenges', title];
   const names = controls.map(({ name }) => name);
@@ -73,7 +73,11 @@ function challengeOf(
   }
   for (const name of Object.keys(settings.solution)) {
     if (names.includes(name) && !move.includes(name))
-      draft.problems.key([...path, 'solution', name], shown(name), `a control that may move: ${move.join(', ')}`);
+      draft.problems.key(
+        [...path, 'solution', name],
+        describeValue(name),
+        `a control that may move: ${move.join(', ')}`,
+      );
   }
   if ([settings.goal].flat().length === 0) draft.contradiction([...path, 'goal'], 'at least one expectation');
   return {
@@ -87,7 +91,12 @@ function challengeOf(
 }
 
 /** The edits that put controls at these values. */
-function editsFor(values: ChallengeSettings['start'], controls: readonly Control[], path: Path, { problems }: Draft) {
+function editsFor(
+  values: ChallengeSettings['start'],
+  controls: readonly Control[],
+  path: Path,
+  { problems }: ScenarioDraft,
+) {
   const names = controls.map(({ name }) => name);
   return Object.entries(values).flatMap(([name, value]) => {
     const { positions } = controls[names.indexOf(name)] ?? {};

@@ -1,11 +1,11 @@
 /** The tests of odd plans. A difference in their files means that runs of earlier versions have changed. */
 import { expect, test } from 'vitest';
-import { type Otherwise, Tape } from '../../../sim/engine/tape.ts';
+import { type Intervention, RecordedDraws } from '../../../sim/engine/tape.ts';
 import { type Plan, Simulation } from '../../../sim/index.ts';
 import { Streams } from '../../../sim/random/streams.ts';
 import { type Fact, StepRecorder } from '../../../sim/steps/recorder.ts';
 import { factText, textContextOf } from '../../../sim/steps/words.ts';
-import { manifestOf, TraceWriter } from '../../../sim/trace/writer.ts';
+import { createManifest, TraceWriter } from '../../../sim/trace/writer.ts';
 import { hashed } from './hash.ts';
 import { actionOf, oddPlan } from './odd-plans.ts';
 import { totalsOf } from './totals.ts';
@@ -41,19 +41,19 @@ export function testOddRuns(numbers: readonly number[], file: string): void {
 
 function lineOf(number: number): string {
   const plan = oddPlan(number);
-  const [trace, words, tape] = [[] as string[], [] as unknown[], new Tape()];
-  const manifest = manifestOf({ plan, file: 'odd.yaml', text: '', overrides: [], engine: '1.0.0' });
+  const [trace, words, tape] = [[] as string[], [] as unknown[], new RecordedDraws()];
+  const manifest = createManifest({ plan, file: 'odd.yaml', text: '', overrides: [], engine: '1.0.0' });
   const writer = new TraceWriter(manifest, (line) => trace.push(line));
   const acts = new Set<unknown>();
   const read = (fact: Fact, _: unknown, run: Simulation) => {
     words.push(factText(fact, textContextOf(run)), fact.what === 'event' ? fact.event.operation : null);
-    if (tape.act !== undefined) acts.add(tape.act);
+    if (tape.currentAction !== undefined) acts.add(tape.currentAction);
   };
   const run = new Simulation(plan, { observer: new StepRecorder(writer, { read }), tape });
   run.run();
   writer.end(run);
   const third = <T>(all: readonly T[]) => all.filter((_, index) => index % 3 === 1);
-  const otherwise: readonly Otherwise[] = [
+  const otherwise: readonly Intervention[] = [
     { without: new Set([...third([...acts]), ...third(tape.packets)]) },
     { removed: new Set(third(tape.packets)), isLossless: true },
     { delays: { fromUs: plan.durationUs / 4, seed: number } },
@@ -62,8 +62,8 @@ function lineOf(number: number): string {
   return [number, run.events, run.fingerprint, ...[totalsOf(run), trace, words, again].map(hashed)].join(' ');
 }
 
-function repeated(plan: Plan, tape: Tape, otherwise: Otherwise): unknown {
-  tape.repeat(otherwise);
+function repeated(plan: Plan, tape: RecordedDraws, otherwise: Intervention): unknown {
+  tape.replayWith(otherwise);
   const run = new Simulation(plan, { tape });
   run.run();
   return totalsOf(run);

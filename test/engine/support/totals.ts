@@ -1,4 +1,4 @@
-import { numbersIn } from '../../../sim/engine/columns.ts';
+import { concatValues } from '../../../sim/engine/columns.ts';
 import type { ProtocolTypes, Simulation } from '../../../sim/index.ts';
 
 /** All that a report or a screen can read of a run at this moment, as a copy. */
@@ -16,7 +16,7 @@ export function totalsOf<P extends ProtocolTypes>(run: Simulation<P>): unknown {
     }),
     operations: [run.history, { ...run.skipped }, run.unserved, ended.firstBadUs, ended.corrected, run.judged],
     columns: [ended.latencies, ended.warmUp, ended.measures].map(({ all }) =>
-      all.map((column) => [column.operation, column.name, ...numbersIn([column])]),
+      all.map((column) => [column.operation, column.name, ...concatValues([column])]),
     ),
     tallies: [...run.faults, ...run.churn].map((tally) => ({ ...tally })),
     watches: [...run.watches],

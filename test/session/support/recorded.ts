@@ -1,9 +1,9 @@
 /** Recordings of small runs, and sessions that play them. */
 import type { LessonDetails } from '../../../sim/recording/course.ts';
-import { lessonOf } from '../../../sim/recording/lesson.ts';
+import { createLesson } from '../../../sim/recording/lesson.ts';
 import { type BookmarkText, type Cue, recordRun } from '../../../sim/recording/recorder.ts';
-import type { Recording, Spot } from '../../../sim/recording/recording.ts';
-import type { Work } from '../../../sim/recording/work.ts';
+import type { Recording, RunPosition } from '../../../sim/recording/recording.ts';
+import type { StudentProgress } from '../../../sim/recording/work.ts';
 import { diskWith } from '../../tui/support/disk.ts';
 import { crashOf, GREETINGS, loaded, open } from './open.ts';
 
@@ -20,7 +20,11 @@ export const crashAt = (event: number, seconds: number, name: string): Cue => ({
   label: `crash ${name}`,
 });
 
-export function recordingOf(cues: readonly Cue[], until: Spot = { event: 24, us: 8e6 }, text = GREETINGS): Recording {
+export function recordingOf(
+  cues: readonly Cue[],
+  until: RunPosition = { event: 24, us: 8e6 },
+  text = GREETINGS,
+): Recording {
   const { plan, scenario } = loaded(text);
   return recordRun(plan, diskWith({ scenario }).origin, cues, until, 'stopped');
 }
@@ -34,9 +38,9 @@ export function replaying(recording: Recording, text = recording.scenario.text) 
   return { disk, ...open(text, { recordings: disk }) };
 }
 
-export function learning(recorded: Recording, details: LessonDetails = {}, work?: Work) {
+export function learning(recorded: Recording, details: LessonDetails = {}, work?: StudentProgress) {
   const recording = { ...recorded, lesson: details };
-  const replay = { file: 'a.recording', recording, lesson: lessonOf(recording, 'Greetings'), work };
+  const replay = { file: 'a.recording', recording, lesson: createLesson(recording, 'Greetings'), work };
   const { text } = recording.scenario;
   const opened = open(text, { recordings: diskWith({ scenario: loaded(text).scenario, replay }) });
   opened.wait(100);

@@ -2,12 +2,12 @@
 import type { ShownMark, ShownScene } from '../../../session/picture/scene.ts';
 import type { Point, Sheet } from '../../../session/picture/sheet.ts';
 import { CELLS } from '../../../session/picture/signs.ts';
-import type { Arrow, SceneCell, SceneLink, Words } from '../../../sim/index.ts';
+import type { Arrow, RichText, SceneCell, SceneLink } from '../../../sim/index.ts';
 import { arrowWith, markWith, sceneWith, times } from './parts.ts';
 
 const KINDS = Object.keys(CELLS) as SceneCell['kind'][];
 const pick = <T>(list: readonly T[], index: number): T => list[index % list.length];
-const held = (count: number): Words[] => times(count, (row) => [`file-${row} of this peer`]);
+const held = (count: number): RichText[] => times(count, (row) => [`file-${row} of this peer`]);
 
 /** Marks of all weights. Some have a note or a queue, and some are faded. */
 function peer(process: number, parts: Partial<ShownMark>): ShownMark {
@@ -34,7 +34,7 @@ function arrows(count: number, ends: number): Arrow[] {
 const links = (count: number): SceneLink[] =>
   times(Math.min(count, 3), (from) => ({ from, to: 2 * from + 1, kind: pick(['normal', 'known', 'wrong'], from) }));
 
-const FACTS: Words[] = [['8 peers'], [], [['all is well', 'right']]];
+const FACTS: RichText[] = [['8 peers'], [], [['all is well', 'right']]];
 
 export const SCENES: Readonly<Record<string, (count: number) => ShownScene>> = {
   ring: (count) =>
@@ -115,7 +115,7 @@ export const SCENES: Readonly<Record<string, (count: number) => ShownScene>> = {
 
 const short = (value: number) => Math.round(value * 100 + 1e-6) / 100;
 const place = ({ x, y }: Point) => `${short(x)},${short(y)}`;
-const said = (words: Words) => words.map((each) => (typeof each === 'string' ? each : `${each[0]}<${each[1]}>`));
+const said = (words: RichText) => words.map((each) => (typeof each === 'string' ? each : `${each[0]}<${each[1]}>`));
 
 /** All that a painter draws. */
 export function sheetLines({ ring, spots, strokes, texts, cells }: Sheet): readonly string[] {

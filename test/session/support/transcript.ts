@@ -20,7 +20,7 @@ import { parse } from 'yaml';
 import { Session } from '../../../session/session.ts';
 import { parseSpeed } from '../../../session/speed.ts';
 import { choices } from '../../../session/what-if.ts';
-import { lessonOf } from '../../../sim/recording/lesson.ts';
+import { createLesson } from '../../../sim/recording/lesson.ts';
 import { inLine } from '../../lines-of.ts';
 import { loadText } from '../../load-text.ts';
 import { diskWith, type TestDisk } from '../../tui/support/disk.ts';
@@ -108,7 +108,7 @@ class TranscriptPlayer {
   private replay(file: string, isLesson: boolean, seed?: string): void {
     const recording = this.disk.read(file);
     const { scenario } = loadText(this.text);
-    const lesson = isLesson ? lessonOf(recording, scenario.title) : null;
+    const lesson = isLesson ? createLesson(recording, scenario.title) : null;
     this.session = this.open(diskWith({ scenario, replay: { file, recording, lesson } }), seed);
     this.shown = [];
     this.clock.pass(100);

@@ -1,7 +1,7 @@
 /** Recordings in memory, for sessions without a terminal: what is written is read again, as a file is. */
 
 import type { RecordingFiles } from '../../../session/recording/recording-session.ts';
-import { type Lesson, lessonOf } from '../../../sim/recording/lesson.ts';
+import { createLesson, type Lesson } from '../../../sim/recording/lesson.ts';
 import { readRecording } from '../../../sim/recording/read.ts';
 import type { Recording } from '../../../sim/recording/recording.ts';
 import { recordingText } from '../../../sim/recording/write.ts';
@@ -57,5 +57,5 @@ export function playing(
 
 /** For a session that goes through it as a lesson. */
 export function teaching(recording: Recording, scenario: Scenario): TestDisk {
-  return playing(recording, scenario, lessonOf(recording, scenario.title));
+  return playing(recording, scenario, createLesson(recording, scenario.title));
 }

@@ -2,7 +2,7 @@
 import { type ReactNode, useEffect, useRef } from 'react';
 import type { Draft, DraftStop } from '../../../session/author/draft.ts';
 import type { Rule } from '../../../session/author/written.ts';
-import type { Hidden } from '../../../sim/recording/recording.ts';
+import type { HiddenPart } from '../../../sim/recording/recording.ts';
 import { formatClock } from '../../format.ts';
 import { t } from '../../language/t.ts';
 import type { PageState } from '../../worker/page-state.ts';
@@ -19,7 +19,7 @@ interface FormProps {
 }
 
 /** The parts of the picture that give an answer away. */
-const SPOILERS: readonly Hidden[] = ['owner', 'way'];
+const SPOILERS: readonly HiddenPart[] = ['owner', 'way'];
 
 export function StopForm({ page, draft, stop, children }: FormProps) {
   const [{ mistakes: all, isBusy }, author] = useAuthor();

@@ -1,7 +1,10 @@
-import type { Origin } from '../../../sim/recording/recording.ts';
+import type { RecordingOrigin } from '../../../sim/recording/recording.ts';
 import type { RunData } from '../../run-data.ts';
 
 /** The run of a draft from its start. @param recording null for the scenario without changes. */
-export function draftRunData({ engine, scenario, seed, overrides }: Origin, recording: string | null): RunData {
+export function draftRunData(
+  { engine, scenario, seed, overrides }: RecordingOrigin,
+  recording: string | null,
+): RunData {
   return { engine, scenario, seed, overrides, recording, event: null, fingerprint: null };
 }

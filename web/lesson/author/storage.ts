@@ -1,11 +1,11 @@
 /** The browser keeps one draft for each run. The tab remembers whether its panel was open, for a reload. */
 import type { Draft } from '../../../session/author/draft.ts';
-import { hashOf } from '../../../sim/scenario/hash.ts';
+import { sha256Hex } from '../../../sim/scenario/hash.ts';
 import type { RunData } from '../../run-data.ts';
 import { readStorage, writeStorage } from '../../storage.ts';
 
 export const draftKey = ({ recording, scenario }: RunData) =>
-  `draft.${hashOf(recording ?? scenario.text).slice(0, 16)}`;
+  `draft.${sha256Hex(recording ?? scenario.text).slice(0, 16)}`;
 
 export function loadDraft(key: string): Draft | null {
   try {

@@ -1,6 +1,6 @@
 /** Asks for a name and notes, and gives the answer sheet as a file or a link. */
 import { useState } from 'react';
-import { LONGEST_NAME, LONGEST_NOTES } from '../../../sim/recording/sheet.ts';
+import { MAX_NAME_LENGTH, MAX_NOTES_LENGTH } from '../../../sim/recording/sheet.ts';
 import { CopyLinkButton, type SharedRun } from '../../components/copy-link.tsx';
 import { Dialog } from '../../components/dialog.tsx';
 import { download } from '../../download.ts';
@@ -73,14 +73,14 @@ export function SubmissionForm({ page, session, play, onClose }: SubmissionFormP
       <div className="sheet">
         <label>
           {t('Your name')}
-          <input value={name} maxLength={LONGEST_NAME} onChange={({ target }) => setName(target.value)} />
+          <input value={name} maxLength={MAX_NAME_LENGTH} onChange={({ target }) => setName(target.value)} />
         </label>
         <label>
           {t('Notes for your teacher')}
           <textarea
             rows={4}
             value={notes}
-            maxLength={LONGEST_NOTES}
+            maxLength={MAX_NOTES_LENGTH}
             onChange={({ target }) => setNotes(target.value)}
           />
         </label>

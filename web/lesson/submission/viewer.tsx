@@ -1,5 +1,5 @@
 /** Shows a sheet that was handed in, as its file has it. */
-import type { AnswerMark } from '../../../sim/recording/marks.ts';
+import type { AnswerGrade } from '../../../sim/recording/marks.ts';
 import { Dialog } from '../../components/dialog.tsx';
 import { formatClock } from '../../format.ts';
 import { t } from '../../language/t.ts';
@@ -40,7 +40,7 @@ export function SubmissionViewer({ sheet, session, onAgain, onClose }: Submissio
         {notes !== '' && <blockquote>{notes}</blockquote>}
         {answers.length > 0 && (
           <ol>
-            {answers.map(({ stop, ask, mark, chosen }) => (
+            {answers.map(({ stop, ask, grade: mark, chosen }) => (
               <li key={stop}>
                 <span>
                   {t(ask)}
@@ -64,7 +64,7 @@ export function SubmissionViewer({ sheet, session, onAgain, onClose }: Submissio
   );
 }
 
-function gradeText(mark: AnswerMark): string {
+function gradeText(mark: AnswerGrade): string {
   switch (mark) {
     case 'first try':
       return t('first try');

@@ -2,7 +2,7 @@
 import type { System } from '../../../sim/index.ts';
 import { scenarioJsonSchema } from '../../../sim/scenario/json-schema.ts';
 import { loadScenario } from '../../../sim/scenario/load.ts';
-import { shortText } from '../../../sim/scenario/problem.ts';
+import { shortProblemText } from '../../../sim/scenario/problem.ts';
 import type { RunData } from '../../run-data.ts';
 import { type Completions, completionsAt, type Hover, hoverAt } from './complete.ts';
 import type { Schema } from './schema.ts';
@@ -47,7 +47,12 @@ function diagnose({ scenario, seed, overrides }: RunData, systems: Systems): rea
   if (loaded.ok) return [];
   return loaded.problems.map((problem) => {
     const { line, column, hint, file } = problem;
-    return { line, column, text: line === null ? `${file}: ${shortText(problem)}` : shortText(problem), hint };
+    return {
+      line,
+      column,
+      text: line === null ? `${file}: ${shortProblemText(problem)}` : shortProblemText(problem),
+      hint,
+    };
   });
 }
 

@@ -14,9 +14,9 @@ import {
   type OperationId,
   type ProtocolTypes,
   type Reason,
+  type RichText,
   SECOND,
   settings,
-  type Words,
   type World,
   withAddresses,
   z,
@@ -137,13 +137,13 @@ export const payments = defineSystem<PaymentTypes>({
   scene: lanes(({ role, state }) => {
     const total = state.reduce((sum, { amount }) => sum + amount, 0);
     const repeats = repeatsIn(state);
-    const lineOf = (each: Payment, index: number): Words => [
+    const lineOf = (each: Payment, index: number): RichText => [
       [
         `order ${each.order}: €${each.amount}`,
         state.findIndex(({ order }) => order === each.order) < index ? 'wrong' : 'quiet',
       ],
     ];
-    const sum: Words = [
+    const sum: RichText = [
       [`${role === 'bank' ? 'booked' : 'asked for'} €${total}`, repeats.length > 0 ? 'wrong' : 'plain'],
     ];
     return [sum, ...state.map(lineOf).slice(-3)];

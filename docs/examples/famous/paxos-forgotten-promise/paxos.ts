@@ -15,11 +15,11 @@ import {
   majorityOf,
   type OperationId,
   type ProtocolTypes,
+  type RichText,
   type Scene,
-  type SceneMark,
+  type SceneNode,
   SECOND,
   settings,
-  type Words,
   type World,
   withAddresses,
   z,
@@ -121,7 +121,7 @@ function chosenIn(votes: Votes, { config }: World<PaxosTypes>): Votes {
   return chosen.filter(({ value }, index) => chosen.findIndex((each) => each.value === value) === index);
 }
 
-function linesOf(state: Acceptor | Proposer): readonly Words[] {
+function linesOf(state: Acceptor | Proposer): readonly RichText[] {
   if (state.role === 'proposer') return state.attempt ? [[`"${state.attempt.latest.value}", no. ${state.number}`]] : [];
   const { promised, accepted } = state;
   return [
@@ -132,12 +132,12 @@ function linesOf(state: Acceptor | Proposer): readonly Words[] {
 
 /** The acceptors stand in the middle, and the proposers on both sides. */
 function scene(world: World<PaxosTypes>, votes: Votes): Scene {
-  const marks = allProcesses(world).map(({ address, state }): SceneMark => {
+  const marks = allProcesses(world).map(({ address, state }): SceneNode => {
     const at = state.role === 'acceptor' ? 1 : 2 * (world.config.proposers.indexOf(address) % 2);
     return { process: address, at, shape: at === 1 ? 'square' : 'dot', isNamed: true, lines: linesOf(state) };
   });
   const values = chosenIn(votes, world).map(({ value }) => `"${value}"`);
-  const fact: Words = [[`chosen: ${values.join(' and ') || 'nothing yet'}`, values.length > 1 ? 'wrong' : 'plain']];
+  const fact: RichText = [[`chosen: ${values.join(' and ') || 'nothing yet'}`, values.length > 1 ? 'wrong' : 'plain']];
   // The arrows of one request would hide the race between two.
   const links = world.inFlight().map(({ from, to }) => ({ from, to, kind: 'known', word: 'on its way' }) as const);
   return { form: 'columns', marks, links, arrows: [], facts: [fact] };

@@ -6,7 +6,7 @@ import {
   type Describe,
   type MessageTable,
   type NameOf,
-  type Words,
+  type RichText,
 } from 'peerscope/protocol';
 import type { Entry, Message, RaftTypes, State } from './types.ts';
 
@@ -56,8 +56,8 @@ export const describe: Describe<RaftTypes> = {
 };
 
 /** The last entries. Those that the server knows to be committed have a tick. */
-function logLines({ log, commit }: State, nameOf: NameOf): readonly Words[] {
-  const lines = log.map((entry, index): Words => {
+function logLines({ log, commit }: State, nameOf: NameOf): readonly RichText[] {
+  const lines = log.map((entry, index): RichText => {
     const text = `${entryText(entry, nameOf)} (term ${entry.term})`;
     return [index < commit ? [`${text} ✓`, 'right'] : text];
   });

@@ -18,7 +18,7 @@ import {
   type OperationId,
   type ProtocolTypes,
   type Scene,
-  type SceneMark,
+  type SceneNode,
   SECOND,
   settings,
   type World,
@@ -159,7 +159,7 @@ function scene(world: World<FailoverTypes>): Scene {
   const all = allProcesses(world);
   const mains = liveProcesses(world).filter(({ state }) => state.duty === 'main');
   const newest = new Set(all.map(({ state }) => state.copy).reduce(newer).writes);
-  const marks = all.map(({ address, state: { duty, copy } }): SceneMark => {
+  const marks = all.map(({ address, state: { duty, copy } }): SceneNode => {
     const alone = copy.writes.filter((id) => !newest.has(id)).length;
     return {
       process: address,
