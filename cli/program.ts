@@ -1,7 +1,7 @@
 /** The command line: its commands, its help, and its error messages. */
 import { Command, CommanderError, type CommandUnknownOpts } from '@commander-js/extra-typings';
 import packageJson from '../package.json' with { type: 'json' };
-import { escapeText } from '../sim/visible.ts';
+import { escapeText } from '../sim/base/escape.ts';
 import { commandFactory, examples } from './commands/command.ts';
 import { diffCommand, verifyCommand } from './commands/comparing.ts';
 import { checkCommand, type HuntOptions, huntCommand, shrinkCommand, whyCommand } from './commands/failures.ts';

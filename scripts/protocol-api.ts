@@ -7,11 +7,11 @@ const GROUPS: readonly (readonly [title: string, files: RegExp])[] = [
   ['Systems', /contract\/(define-)?system\.ts/],
   ['The world, for judges and properties', /contract\/(world|violation)\.ts/],
   ['Small helpers', /contract\/helpers\.ts/],
-  ['Checks', /sim\/check\//],
+  ['Checks', /sim\/linearizability\//],
   ['Messages', /contract\/messages\.ts/],
   ['Pictures', /contract\/scene\.ts/],
   ['Settings', /sim\/scenario\/|lib\/protocol\.ts/],
-  ['Times and texts', /sim\/time\.ts|sim\/report\//],
+  ['Times and texts', /sim\/base\//],
   ['Other parts', /./],
 ];
 

@@ -1,8 +1,8 @@
 /** Finds where two lines of a run first differ. */
 
+import { formatNumber, formatValue } from '../sim/base/format.ts';
 import type { ObservedEvent } from '../sim/index.ts';
-import { formatNumber, formatValue } from '../sim/report/format.ts';
-import { factText } from '../sim/steps/words.ts';
+import { factText } from '../sim/steps/text.ts';
 import { figuresOf } from './figures.ts';
 import { lastCommon, type RunLine } from './line.ts';
 import type { Player } from './player.ts';

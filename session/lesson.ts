@@ -1,4 +1,4 @@
-/** The user's progress in a lesson. Its rules are in `sim/recording/lesson.ts`; this adds the way between two stops. */
+/** The user's progress in a lesson. Its rules are in `sim/lesson/lesson.ts`; this adds the way between two stops. */
 import {
   hiddenAt,
   initialLessonState,
@@ -8,9 +8,9 @@ import {
   lessonReducer,
   nextActionFor,
   refusalReason,
-} from '../sim/recording/lesson.ts';
+} from '../sim/lesson/lesson.ts';
+import type { StudentProgress } from '../sim/lesson/progress.ts';
 import type { HiddenPart } from '../sim/recording/recording.ts';
-import type { StudentProgress } from '../sim/recording/work.ts';
 
 export interface LessonProgress {
   readonly lesson: Lesson;

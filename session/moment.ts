@@ -11,7 +11,7 @@ import {
   type Simulation,
   type World,
 } from '../sim/index.ts';
-import { headerSections } from '../sim/scenario/head.ts';
+import { headerSections } from '../sim/scenario/header.ts';
 import type { Scenario } from '../sim/scenario/load.ts';
 import { isLostOnTheWay, type LogEntry } from './event-log.ts';
 import type { Figures } from './figures.ts';

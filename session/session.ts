@@ -8,8 +8,8 @@
  */
 
 import { type Address, formatContractViolation, type Plan, SetupError, type Simulation } from '../sim/index.ts';
-import { describeGoal, runAttempt } from '../sim/recording/exercise-runs.ts';
-import type { LessonAction } from '../sim/recording/lesson.ts';
+import { describeGoal, runAttempt } from '../sim/lesson/exercise-runs.ts';
+import type { LessonAction } from '../sim/lesson/lesson.ts';
 import type { EndReason } from '../sim/recording/recording.ts';
 import { actionLabel, toScriptEntry } from '../sim/scenario/label.ts';
 import type { Scenario } from '../sim/scenario/load.ts';

@@ -1,7 +1,7 @@
 /** Texts for what happens in a run: the system's own texts, or JSON where it has none. */
 
 import { type Address, formatDuration, type Kinded, type System, type World } from '../sim/index.ts';
-import { DROP_TEXTS, readableState, valueText } from '../sim/steps/words.ts';
+import { DROP_TEXTS, readableState, valueText } from '../sim/steps/text.ts';
 import { type LogEntry, notTrue } from './event-log.ts';
 import type { Marker } from './markers.ts';
 

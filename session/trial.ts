@@ -1,5 +1,5 @@
 /** Runs a try at an exercise in short slices, so that the screen handles keys meanwhile. */
-import type { Attempt } from '../sim/recording/work.ts';
+import type { Attempt } from '../sim/lesson/progress.ts';
 import type { Clock } from './clock.ts';
 
 export interface TrialOptions {

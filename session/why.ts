@@ -1,6 +1,6 @@
 /** "Why?" in a session: which question a marker asks, and an explanation that grows while the user reads it. */
 
-import { eventBudget } from '../sim/hunt/has-time.ts';
+import { eventBudget } from '../sim/hunt/time-limit.ts';
 import type { Address } from '../sim/index.ts';
 import { explain } from '../sim/why/explain.ts';
 import {

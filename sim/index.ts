@@ -5,19 +5,19 @@
  */
 
 export { passOn, type Step, startOf, stepOf } from './contract/context.ts';
-export type { FaultTally } from './engine/actions.ts';
+export type { Checkpoint } from './engine/checkpoint.ts';
 export {
   CONTRACT_RULES,
   type ContractRule,
   type ContractViolation,
   formatContractViolation,
-} from './engine/breakdown.ts';
-export type { Checkpoint } from './engine/checkpoint.ts';
-export { DROP_REASONS, type DropReason } from './engine/counters.ts';
+} from './engine/contract-violation.ts';
 export type { SimulationOptions } from './engine/engine.ts';
-export type { Interval, ObservedViolation, PropertyMonitor } from './engine/monitors.ts';
+export type { FaultTally } from './engine/environment/actions.ts';
+export { DROP_REASONS, type DropReason } from './engine/measure/counters.ts';
+export type { Interval, ObservedViolation, PropertyMonitor } from './engine/measure/monitors.ts';
+export type { Series } from './engine/measure/series.ts';
 export type { ObservedDrop, ObservedEvent, Observer } from './engine/observer.ts';
-export type { Series } from './engine/series.ts';
 export { Simulation, SimulationError } from './engine/simulation.ts';
 export * from './protocol.ts';
 export type * from './scenario/plan.ts';

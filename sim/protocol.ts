@@ -1,7 +1,7 @@
 /** Everything in `sim/` that protocols may import: the contract and some pure helpers. */
-export * from './check/linearizability.ts';
-export * from './check/linearizable.ts';
-export type * from './check/model.ts';
+
+export { counted, formatNumber } from './base/format.ts';
+export * from './base/time.ts';
 export * from './contract/define-system.ts';
 export type * from './contract/effect.ts';
 export * from './contract/helpers.ts';
@@ -13,8 +13,9 @@ export * from './contract/scene.ts';
 export * from './contract/system.ts';
 export type { CheckResult, Violation } from './contract/violation.ts';
 export type * from './contract/world.ts';
+export * from './linearizability/linearizability.ts';
+export * from './linearizability/linearizable.ts';
+export type * from './linearizability/model.ts';
 export type { Distribution } from './random/distributions.ts';
 export type { Random } from './random/random.ts';
-export { counted, formatNumber } from './report/format.ts';
 export * from './scenario/units.ts';
-export * from './time.ts';

@@ -13,7 +13,7 @@ import type { Session, SessionOptions } from '../session/session.ts';
 import { parseSpeed, REAL_TIME, type Speed } from '../session/speed.ts';
 import type { SessionResult } from '../session/state.ts';
 import { parseDuration } from '../sim/index.ts';
-import { headerSections } from '../sim/scenario/head.ts';
+import { headerSections } from '../sim/scenario/header.ts';
 import { nearest } from '../sim/scenario/nearest.ts';
 import { CastClock, castLines, settle } from './cast.ts';
 import { PANELS } from './components/panels.ts';

@@ -1,6 +1,8 @@
 /** Explores a small scenario exhaustively, and prints the shortest path to a violation. */
 
-import { ContractViolationError, formatContractViolation, systemFrames } from '../../sim/engine/breakdown.ts';
+import { escapeLine, escapeText } from '../../sim/base/escape.ts';
+import { counted, formatNumber } from '../../sim/base/format.ts';
+import { ContractViolationError, formatContractViolation, systemFrames } from '../../sim/engine/contract-violation.ts';
 import { formatDuration, parseDuration, SetupError } from '../../sim/index.ts';
 import { CheckError } from '../../sim/model-check/check-error.ts';
 import { moveText } from '../../sim/model-check/move-text.ts';
@@ -8,9 +10,7 @@ import type { Model } from '../../sim/model-check/moves.ts';
 import { checkedProperties, Search, type SearchResult } from '../../sim/model-check/search.ts';
 import { buildModel, type ModelOptions } from '../../sim/model-check/start.ts';
 import { ModelWorld } from '../../sim/model-check/world.ts';
-import { counted, formatNumber } from '../../sim/report/format.ts';
-import { readableState } from '../../sim/steps/words.ts';
-import { escapeLine, escapeText } from '../../sim/visible.ts';
+import { readableState } from '../../sim/steps/text.ts';
 import type { CheckOptions } from '../commands/failures.ts';
 import { parseInteger } from '../commands/options.ts';
 import { loadSource } from '../load/load.ts';

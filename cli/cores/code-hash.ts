@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { writeAtomically } from '../files/write.ts';
 import { BUNDLE, PROJECT } from '../shell/modules.ts';
 
-const USED = ['sim/study/run', 'sim/hunt/swarm', 'sim/hunt/trial', 'protocols/registry'];
+const USED = ['sim/study/run', 'sim/hunt/swarm', 'sim/hunt/run', 'protocols/registry'];
 
 let made: Promise<string> | undefined;
 

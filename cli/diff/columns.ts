@@ -1,7 +1,8 @@
 /** Two runs in two columns. */
+
+import { escapeText } from '../../sim/base/escape.ts';
+import { counted } from '../../sim/base/format.ts';
 import type { Difference } from '../../sim/compare/differences.ts';
-import { counted } from '../../sim/report/format.ts';
-import { escapeText } from '../../sim/visible.ts';
 import type { Shell } from '../shell/shell.ts';
 import { formatFlow } from '../text/flow-style.ts';
 import { type Layout, layoutFor, widthOf, wrapText } from '../text/layout.ts';

@@ -1,8 +1,10 @@
 /** Plays two runs up to the first event that differs, and shows events, effects and states. */
+
+import { escapeLine } from '../../sim/base/escape.ts';
+import { counted, formatNumber } from '../../sim/base/format.ts';
 import { findDifferences } from '../../sim/compare/differences.ts';
 import { Lockstep, type Side } from '../../sim/compare/lockstep.ts';
 import { type Effect, formatContractViolation, formatDuration, type Kinded } from '../../sim/index.ts';
-import { counted, formatNumber } from '../../sim/report/format.ts';
 import {
   datedEventText,
   nameOf,
@@ -10,8 +12,7 @@ import {
   type TextContext,
   textContextOf,
   valueText,
-} from '../../sim/steps/words.ts';
-import { escapeLine } from '../../sim/visible.ts';
+} from '../../sim/steps/text.ts';
 import type { DiffOptions } from '../commands/comparing.ts';
 import { loadRun } from '../load/run.ts';
 import { playAll, withRunErrors } from '../run/drive.ts';

@@ -1,12 +1,12 @@
 /** What differs between two versions of the code: as data, and as text. */
 
+import { escapeLine } from '../../sim/base/escape.ts';
+import { counted } from '../../sim/base/format.ts';
 import { type Difference, findDifferences } from '../../sim/compare/differences.ts';
 import type { ProcessActivity, StateComparison } from '../../sim/compare/states.ts';
 import { formatDuration } from '../../sim/index.ts';
-import { counted } from '../../sim/report/format.ts';
 import type { Report } from '../../sim/report/report.ts';
-import { factText, nameOf, readableState, type TextContext, textContextOf } from '../../sim/steps/words.ts';
-import { escapeLine } from '../../sim/visible.ts';
+import { factText, nameOf, readableState, type TextContext, textContextOf } from '../../sim/steps/text.ts';
 import type { Shell } from '../shell/shell.ts';
 import { columnLayout, leafLines, pairs, sideBySide } from './columns.ts';
 

@@ -1,13 +1,13 @@
 /** `export`: writes a run for other tools. */
 
+import { escapeLine } from '../../sim/base/escape.ts';
+import { counted } from '../../sim/base/format.ts';
 import { mermaidDiagram } from '../../sim/export/mermaid.ts';
 import { perfettoLines } from '../../sim/export/perfetto.ts';
 import { shivizLines } from '../../sim/export/shiviz.ts';
 import { filterTimeline, type Timeline, TimelineWriter } from '../../sim/export/timeline.ts';
 import { formatDuration, parseDuration, type Simulation } from '../../sim/index.ts';
-import { counted } from '../../sim/report/format.ts';
-import { textContextOf } from '../../sim/steps/words.ts';
-import { escapeLine } from '../../sim/visible.ts';
+import { textContextOf } from '../../sim/steps/text.ts';
 import type { ExportOptions } from '../commands/tools.ts';
 import { LineFile } from '../files/line-file.ts';
 import { Outputs, type OutputTarget } from '../files/outputs.ts';

@@ -1,6 +1,7 @@
 /** Output files that could not be written completely. The run continues, and its report says so. */
+
+import { formatNumber } from '../../sim/base/format.ts';
 import { formatDuration } from '../../sim/index.ts';
-import { formatNumber } from '../../sim/report/format.ts';
 
 export interface IncompleteFile {
   /** The file with the part that was written. */

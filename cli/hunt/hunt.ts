@@ -1,13 +1,13 @@
 /** Runs a scenario with many seeds, and saves the first failure of each kind as a scenario. */
 
+import { escapeLine } from '../../sim/base/escape.ts';
+import type { SeedResult } from '../../sim/hunt/counterexamples.ts';
 import { ENGINE_BUG } from '../../sim/hunt/failure.ts';
-import type { SeedResult } from '../../sim/hunt/findings.ts';
+import { planFromRaw, runScenario } from '../../sim/hunt/run.ts';
 import { createHuntBase, type HuntBase, scenarioForSeed } from '../../sim/hunt/swarm.ts';
 import { validateFaultTemplates } from '../../sim/hunt/templates.ts';
-import { planFromRaw, runScenario } from '../../sim/hunt/trial.ts';
 import type { System } from '../../sim/index.ts';
 import { formatProblems } from '../../sim/scenario/load.ts';
-import { escapeLine } from '../../sim/visible.ts';
 import type { HuntOptions } from '../commands/failures.ts';
 import { parseInteger } from '../commands/options.ts';
 import { codeHash } from '../cores/code-hash.ts';

@@ -2,7 +2,7 @@
 import { mkdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import packageJson from '../../package.json' with { type: 'json' };
-import type { SeedResult } from '../../sim/hunt/findings.ts';
+import type { SeedResult } from '../../sim/hunt/counterexamples.ts';
 import { Journal, readJournal, toJsonLine } from '../cores/journal.ts';
 import { listFolder } from '../files/read.ts';
 import { writeNew } from '../files/write.ts';

@@ -1,9 +1,10 @@
 /** A hunt in words: its progress, and what it found or tried. */
+
+import { escapeDeep, escapeLine } from '../../sim/base/escape.ts';
+import { counted, formatNumber } from '../../sim/base/format.ts';
 import type { HuntBase } from '../../sim/hunt/swarm.ts';
-import { suggestFaults, summarizeVariation, type VariationSummary } from '../../sim/hunt/varied.ts';
+import { suggestFaults, summarizeVariation, type VariationSummary } from '../../sim/hunt/variation-summary.ts';
 import { formatDuration, type System } from '../../sim/index.ts';
-import { counted, formatNumber } from '../../sim/report/format.ts';
-import { escapeDeep, escapeLine } from '../../sim/visible.ts';
 import type { HuntOptions } from '../commands/failures.ts';
 import { barLine } from '../shell/progress.ts';
 import { printJson, printLines, type Shell } from '../shell/shell.ts';

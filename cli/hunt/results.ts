@@ -5,14 +5,14 @@
  * order of seeds, so that the first finding of a kind and its file name do not depend on threads.
  */
 import { join } from 'node:path';
-import type { Failure } from '../../sim/hunt/failure.ts';
 import {
   type Counterexample,
   counterexampleName,
   counterexampleYaml,
   HuntTally,
   type SeedResult,
-} from '../../sim/hunt/findings.ts';
+} from '../../sim/hunt/counterexamples.ts';
+import type { Failure } from '../../sim/hunt/failure.ts';
 import { type HuntBase, scenarioForSeed } from '../../sim/hunt/swarm.ts';
 import type { System } from '../../sim/index.ts';
 import { writeNew } from '../files/write.ts';

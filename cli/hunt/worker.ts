@@ -1,9 +1,9 @@
 /** One seed of a hunt, in a thread of its own. */
 import { Piscina } from 'piscina';
 import { systems as known } from '../../protocols/registry.ts';
-import type { SeedResult } from '../../sim/hunt/findings.ts';
+import type { SeedResult } from '../../sim/hunt/counterexamples.ts';
+import { runScenario } from '../../sim/hunt/run.ts';
 import { type HuntBase, scenarioForSeed } from '../../sim/hunt/swarm.ts';
-import { runScenario } from '../../sim/hunt/trial.ts';
 import { addOwnSystems } from '../load/own-systems.ts';
 
 export interface WorkerData {

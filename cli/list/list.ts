@@ -1,12 +1,13 @@
 /** The scenarios in a directory, and what each one shows. */
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { escapeDeep } from '../../sim/base/escape.ts';
+import { capitalize } from '../../sim/base/format.ts';
 import type { System } from '../../sim/index.ts';
-import { capitalize } from '../../sim/report/format.ts';
 import { loadScenario } from '../../sim/scenario/load.ts';
-import { escapeDeep } from '../../sim/visible.ts';
 import type { ListOptions } from '../commands/tools.ts';
 import { findStudyQuestion, isFolder, readTextAt } from '../files/read.ts';
+import { lessonLines, listLessons } from '../lesson/list.ts';
 import { withDataFiles } from '../load/data-files.ts';
 import { shippedScenarioPath } from '../load/find.ts';
 import { describeError, InputError } from '../shell/errors.ts';
@@ -14,7 +15,6 @@ import { EXIT, type ExitCode } from '../shell/exit-code.ts';
 import { printJson, type Shell } from '../shell/shell.ts';
 import { commandName, resolveUserPath } from '../shell/user.ts';
 import { type Layout, layoutFor, paragraph } from '../text/layout.ts';
-import { lessonLines, listLessons } from './lessons.ts';
 
 export async function list(named: string | undefined, { json, color }: ListOptions, shell: Shell): Promise<ExitCode> {
   const { out, env } = shell;

@@ -1,17 +1,17 @@
 /** What the command shows without arguments: the systems, and where to start. */
 
 import { existsSync, statSync } from 'node:fs';
-import { capitalize } from '../../sim/report/format.ts';
-import { parseHeader } from '../../sim/scenario/head.ts';
+import { escapeLine, escapeText } from '../../sim/base/escape.ts';
+import { capitalize } from '../../sim/base/format.ts';
+import { parseHeader } from '../../sim/scenario/header.ts';
 import { nearest } from '../../sim/scenario/nearest.ts';
-import { escapeLine, escapeText } from '../../sim/visible.ts';
 import { readTextAt } from '../files/read.ts';
+import { listLessons, orderLessons } from '../lesson/list.ts';
 import { resolveScenario, shippedScenarioPath, similarNames } from '../load/find.ts';
 import { InputError, orNull } from '../shell/errors.ts';
 import { printLines, type Shell } from '../shell/shell.ts';
 import { ask, type Palette, paletteFor } from '../shell/terminal.ts';
 import { commandName, resolveUserPath } from '../shell/user.ts';
-import { listLessons, orderLessons } from './lessons.ts';
 
 /** After a system's own demonstration, `originals/<system>`. */
 const SECOND_SCENARIO: Readonly<Record<string, string>> = {

@@ -3,7 +3,7 @@ import { decodeText } from '../../sim/files/text.ts';
 import { MAX_DATA_LENGTH } from '../../sim/scenario/bounds.ts';
 import { withData } from '../../sim/scenario/data.ts';
 import { parseRawScenario } from '../../sim/scenario/load.ts';
-import { isRawMap } from '../../sim/scenario/plain.ts';
+import { isRawMap } from '../../sim/scenario/raw.ts';
 import { readBytes } from '../files/read.ts';
 import { describeError, InputError } from '../shell/errors.ts';
 import type { Shell } from '../shell/shell.ts';

@@ -1,8 +1,8 @@
 /** The scenario that the draft of a lesson names by `file`. */
 import { existsSync } from 'node:fs';
 import { dirname, isAbsolute, join } from 'node:path';
+import { escapeLine } from '../../sim/base/escape.ts';
 import type { Recording } from '../../sim/recording/recording.ts';
-import { escapeLine } from '../../sim/visible.ts';
 import { readScenario } from '../files/read.ts';
 import type { Shell } from '../shell/shell.ts';
 import { resolveUserPath } from '../shell/user.ts';

@@ -99,7 +99,7 @@ async function describeLoadError(module: string, error: Error): Promise<string> 
   if (/ES Module|outside a module/.test(error.message)) return 'its package.json needs "type": "module"';
   const wrong = await findSyntaxError(module);
   if (wrong !== null) return wrong;
-  const { systemFrames } = await import('../../sim/engine/breakdown.ts');
+  const { systemFrames } = await import('../../sim/engine/contract-violation.ts');
   const place = systemFrames(error)[0];
   return place === undefined ? error.message : `${error.message}\n  at ${place}`;
 }

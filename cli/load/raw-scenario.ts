@@ -1,7 +1,7 @@
 /** For `hunt` and `shrink`, which vary a scenario as plain data. Mistakes keep their places in the file. */
-import { runPlan, ScenarioError } from '../../sim/hunt/trial.ts';
+import { runPlan, ScenarioError } from '../../sim/hunt/run.ts';
 import { formatProblems, parseRawScenario } from '../../sim/scenario/load.ts';
-import type { RawMap } from '../../sim/scenario/plain.ts';
+import type { RawMap } from '../../sim/scenario/raw.ts';
 import { InputError } from '../shell/errors.ts';
 import type { Source } from './load.ts';
 

@@ -1,5 +1,5 @@
 /** What a new project is for, and what it then begins with. */
-import { escapeLine } from '../../sim/visible.ts';
+import { escapeLine } from '../../sim/base/escape.ts';
 import type { NewOptions } from '../commands/tools.ts';
 import { InputError } from '../shell/errors.ts';
 import { printLines, type Shell } from '../shell/shell.ts';

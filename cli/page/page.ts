@@ -2,9 +2,9 @@
 
 import { firstWrong } from '../../session/first-wrong.ts';
 import { Player } from '../../session/player.ts';
-import { createLesson } from '../../sim/recording/lesson.ts';
+import { escapeLine } from '../../sim/base/escape.ts';
+import { createLesson } from '../../sim/lesson/lesson.ts';
 import { recordingText } from '../../sim/recording/write.ts';
-import { escapeLine } from '../../sim/visible.ts';
 import type { RunData } from '../../web/run-data.ts';
 import type { PageOptions } from '../commands/tools.ts';
 import { Outputs, type OutputTarget } from '../files/outputs.ts';

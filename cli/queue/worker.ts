@@ -1,7 +1,7 @@
 /** `worker`: makes runs for the studies of a queue, until it is stopped. */
 import { setTimeout } from 'node:timers/promises';
 import type { Job } from 'bullmq';
-import { counted } from '../../sim/report/format.ts';
+import { counted } from '../../sim/base/format.ts';
 import { abortedResult } from '../../sim/study/run.ts';
 import type { WorkerOptions } from '../commands/studies.ts';
 import { codeHash } from '../cores/code-hash.ts';

@@ -1,16 +1,16 @@
 /** Runs exercises and challenges again with a student's values. What a sheet says about their results does not count. */
 import { trial } from '../../session/play/trial.ts';
 import type { System } from '../../sim/index.ts';
-import { exercisePanel, hasPassed } from '../../sim/recording/exercise.ts';
-import { type FullExercise, runAttempt } from '../../sim/recording/exercise-runs.ts';
-import { areValuesAllowed } from '../../sim/recording/marks.ts';
+import { exercisePanel, hasPassed } from '../../sim/lesson/exercise.ts';
+import { type FullExercise, runAttempt } from '../../sim/lesson/exercise-runs.ts';
+import { areValuesAllowed } from '../../sim/lesson/grade-answers.ts';
+import type { Attempt } from '../../sim/lesson/progress.ts';
 import { injectionsOf } from '../../sim/recording/recording.ts';
-import type { Attempt } from '../../sim/recording/work.ts';
 import { moveControl, resetControls } from '../../sim/scenario/play.ts';
+import type { AssignedScenario } from '../lesson/assignments.ts';
 import { type LoadedRecording, loadPlayableRecording } from '../load/recording.ts';
 import { InputError } from '../shell/errors.ts';
 import type { Shell } from '../shell/shell.ts';
-import type { AssignedScenario } from './originals.ts';
 
 export interface GoalGrade {
   readonly result: 'reached' | 'missed' | 'not tried';

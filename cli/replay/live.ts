@@ -1,7 +1,7 @@
 /** Shows a recording or lesson in the dashboard, and prints the result at the end. */
 
 import type { Replayed } from '../../session/recording/recording-session.ts';
-import type { LessonState } from '../../sim/recording/lesson.ts';
+import type { LessonState } from '../../sim/lesson/lesson.ts';
 import type { ReplayOptions, RunOptions } from '../commands/running.ts';
 import { incompleteLines } from '../files/incomplete.ts';
 import type { LoadedRecording } from '../load/recording.ts';

@@ -1,16 +1,16 @@
 /** Marks one answer sheet: its answers, its goal, its run, and whether it can be trusted. */
 import { formatDuration } from '../../sim/index.ts';
-import { createLesson } from '../../sim/recording/lesson.ts';
-import { compareLessons, type GradedAnswer, gradeAnswers } from '../../sim/recording/marks.ts';
+import { compareLessons, type GradedAnswer, gradeAnswers } from '../../sim/lesson/grade-answers.ts';
+import { createLesson } from '../../sim/lesson/lesson.ts';
+import { NO_PROGRESS } from '../../sim/lesson/progress.ts';
+import { hasTasks, studentEntries, submittedBranch } from '../../sim/lesson/submission.ts';
 import type { Recording, Submission } from '../../sim/recording/recording.ts';
 import { Replay } from '../../sim/recording/replay.ts';
-import { hasTasks, studentEntries, submittedBranch } from '../../sim/recording/sheet.ts';
-import { NO_PROGRESS } from '../../sim/recording/work.ts';
+import { type Assignments, findAssignedLesson, findAssignedScenario, titleOf } from '../lesson/assignments.ts';
+import type { SubmittedFile } from '../lesson/read-submission.ts';
 import { type LoadedRecording, loadPlayableRecording } from '../load/recording.ts';
 import type { Shell } from '../shell/shell.ts';
 import { type AttemptCache, type GoalGrade, gradeChallenge, gradeExercise, toItsEnd } from './goals.ts';
-import type { SubmittedFile } from './handed-in.ts';
-import { type Assignments, findAssignedLesson, findAssignedScenario, titleOf } from './originals.ts';
 
 export interface GradedSubmission {
   readonly submission: Submission;

@@ -1,11 +1,11 @@
 /** The result of a replay in words. */
 import packageJson from '../../package.json' with { type: 'json' };
+import { escapeLine, escapeText } from '../../sim/base/escape.ts';
+import { capitalize, counted, formatNumber } from '../../sim/base/format.ts';
 import { formatDuration } from '../../sim/index.ts';
 import { bookmarksOf, injectionsOf } from '../../sim/recording/recording.ts';
 import { divergenceLines, type Replay } from '../../sim/recording/replay.ts';
-import { capitalize, counted, formatNumber } from '../../sim/report/format.ts';
-import { textContextOf } from '../../sim/steps/words.ts';
-import { escapeLine, escapeText } from '../../sim/visible.ts';
+import { textContextOf } from '../../sim/steps/text.ts';
 import type { ReplayOptions } from '../commands/running.ts';
 import type { LoadedRecording } from '../load/recording.ts';
 import { EXIT, type ExitCode } from '../shell/exit-code.ts';

@@ -19,12 +19,12 @@ export async function replay(file: string, options: ReplayOptions, shell: Shell)
     return rewrite(file, shell);
   }
   if (isFolder(file, shell.env)) {
-    const { replayFolder } = await import('./folder.ts');
+    const { replayFolder } = await import('../lesson/grade-folder.ts');
     return replayFolder(file, options, shell);
   }
   const recorded = await loadPlayableRecording(file, shell);
   if (options.handIn !== undefined) {
-    const { submit } = await import('./hand-in.ts');
+    const { submit } = await import('../lesson/submit.ts');
     return submit(recorded, options, shell);
   }
   const isLive = wantsDashboard(options, shell);
@@ -32,7 +32,7 @@ export async function replay(file: string, options: ReplayOptions, shell: Shell)
     throw new InputError('--record works only with the dashboard: without it, a replay adds nothing to the recording');
   }
   if (options.lesson === true) {
-    const { runCourse } = await import('./course.ts');
+    const { runCourse } = await import('../lesson/course.ts');
     return runCourse(recorded, options, shell);
   }
   if (!isLive) return verifyReplay(recorded, options, shell);

@@ -1,15 +1,15 @@
 /** `replay --rewrite`: plays a file as it is now, and replaces it with a new recording of that run. */
 import packageJson from '../../package.json' with { type: 'json' };
+import { escapeLine } from '../../sim/base/escape.ts';
 import { decodeTextLossy } from '../../sim/files/text.ts';
 import type { Plan } from '../../sim/index.ts';
-import { validateExercise } from '../../sim/recording/exercise-runs.ts';
-import { createLesson } from '../../sim/recording/lesson.ts';
-import { formatRecordingProblem, type RecordingProblem } from '../../sim/recording/place.ts';
-import { listChoices } from '../../sim/recording/question.ts';
+import { validateExercise } from '../../sim/lesson/exercise-runs.ts';
+import { createLesson } from '../../sim/lesson/lesson.ts';
+import { listChoices } from '../../sim/lesson/question.ts';
 import { recordAgain, UnknownProcess } from '../../sim/recording/recorder.ts';
 import type { Recording } from '../../sim/recording/recording.ts';
 import { Replay } from '../../sim/recording/replay.ts';
-import { escapeLine } from '../../sim/visible.ts';
+import { formatRecordingProblem, type RecordingProblem } from '../../sim/recording/source-location.ts';
 import { resolveTarget } from '../files/outputs.ts';
 import { loadRecording, readRecordingBytes, replaceRecording } from '../files/recording-file.ts';
 import { readDraftScenario } from '../load/draft-scenario.ts';

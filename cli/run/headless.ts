@@ -179,7 +179,7 @@ export async function print(
   if (json === true) return printJson(shell, reportToJson(report, incomplete));
   const [{ reportText }, { escapeDeep }] = await Promise.all([
     import('../text/report.ts'),
-    import('../../sim/visible.ts'),
+    import('../../sim/base/escape.ts'),
   ]);
   const page = {
     ...layoutFor(shell, color),

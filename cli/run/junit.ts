@@ -1,7 +1,8 @@
 /** Results in the XML of JUnit, which most CI systems show: a test case for each expectation. */
+
+import { escapeText } from '../../sim/base/escape.ts';
 import type { Report } from '../../sim/report/report.ts';
 import type { ExpectationResult } from '../../sim/report/results.ts';
-import { escapeText } from '../../sim/visible.ts';
 import { escapeHtml } from '../page/html.ts';
 
 /** A scenario that has run, or why it could not. */

@@ -1,10 +1,10 @@
 /** `--log`: prints what processes note, as the run goes on. */
 
+import { escapeLine } from '../../sim/base/escape.ts';
 import type { Kinded } from '../../sim/contract/protocol-types.ts';
 import { formatDuration, type Simulation } from '../../sim/index.ts';
 import type { Fact, StepReader } from '../../sim/steps/recorder.ts';
-import { nameOf, textContextOf, valueText } from '../../sim/steps/words.ts';
-import { escapeLine } from '../../sim/visible.ts';
+import { nameOf, textContextOf, valueText } from '../../sim/steps/text.ts';
 import type { Shell } from '../shell/shell.ts';
 
 /** `1m12.5s  W  sending own data to Z`. */

@@ -1,8 +1,9 @@
 /** `run` with several scenarios, or with `--junit`: one after the other, with a line for each and a total. */
+
+import { escapeDeep, escapeLine, escapeText } from '../../sim/base/escape.ts';
+import { counted } from '../../sim/base/format.ts';
 import { Simulation } from '../../sim/index.ts';
-import { counted } from '../../sim/report/format.ts';
 import { reportOf } from '../../sim/report/report.ts';
-import { escapeDeep, escapeLine, escapeText } from '../../sim/visible.ts';
 import type { RunOptions } from '../commands/running.ts';
 import { Outputs } from '../files/outputs.ts';
 import { writeOutput } from '../files/write.ts';

@@ -1,6 +1,7 @@
 /** Progress of a run, and how long it took. */
+
+import { counted, formatNumber } from '../../sim/base/format.ts';
 import { formatDuration } from '../../sim/index.ts';
-import { counted, formatNumber } from '../../sim/report/format.ts';
 import type { Shell } from './shell.ts';
 import { bar, StatusLine } from './status-line.ts';
 

@@ -1,5 +1,5 @@
+import { escapeText } from '../../sim/base/escape.ts';
 import type { Plan, System } from '../../sim/index.ts';
-import { escapeText } from '../../sim/visible.ts';
 import { describeError } from './errors.ts';
 import { EXIT } from './exit-code.ts';
 

@@ -1,7 +1,7 @@
 /** Settings of V8 that make the command faster. They change no run. */
 import { setFlagsFromString } from 'node:v8';
+import { SECOND } from '../../sim/base/time.ts';
 import type { Plan } from '../../sim/index.ts';
-import { SECOND } from '../../sim/time.ts';
 
 /** Early in a run all operations are still under way, so V8 would take such objects for long-lived for ever. */
 export function tuneCollector(): void {

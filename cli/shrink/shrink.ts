@@ -1,23 +1,23 @@
 /** Makes a failing scenario small, and explains how it fails. */
 import { rmSync } from 'node:fs';
-import { counterexampleYaml } from '../../sim/hunt/findings.ts';
-import { type HasTime, unlessOutOfTime } from '../../sim/hunt/has-time.ts';
+import { escapeLine, escapeText } from '../../sim/base/escape.ts';
+import { counted, formatNumber } from '../../sim/base/format.ts';
+import { counterexampleYaml } from '../../sim/hunt/counterexamples.ts';
+import { planFromRaw, runPlan, ScenarioError } from '../../sim/hunt/run.ts';
 import { shrinkRanges } from '../../sim/hunt/swarm.ts';
-import { planFromRaw, runPlan, ScenarioError } from '../../sim/hunt/trial.ts';
+import { type HasTime, unlessOutOfTime } from '../../sim/hunt/time-limit.ts';
 import { formatDuration, type System } from '../../sim/index.ts';
-import { counted, formatNumber } from '../../sim/report/format.ts';
 import { hunt } from '../../sim/scenario/language/hunt.ts';
-import { entriesOf, type RawMap, withKey } from '../../sim/scenario/plain.ts';
+import { entriesOf, type RawMap, withKey } from '../../sim/scenario/raw.ts';
 import type { FailingScenario } from '../../sim/shrink/candidate.ts';
 import { firstFailure, Shrinker } from '../../sim/shrink/shrinker.ts';
-import { escapeLine, escapeText } from '../../sim/visible.ts';
 import {
   buildCausalTrace,
   type CausalTrace,
   causalTraceWithin,
   explainFailure,
   formatCausalTrace,
-} from '../../sim/why/story.ts';
+} from '../../sim/why/causal-trace.ts';
 import type { ShrinkOptions } from '../commands/failures.ts';
 import { parseInteger } from '../commands/options.ts';
 import { Outputs, type OutputTarget, resolveTarget } from '../files/outputs.ts';

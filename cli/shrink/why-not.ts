@@ -1,4 +1,4 @@
-import { type HasTime, runWithin } from '../../sim/hunt/has-time.ts';
+import { type HasTime, runWithin } from '../../sim/hunt/time-limit.ts';
 import { Simulation } from '../../sim/index.ts';
 import { collectStatistics } from '../../sim/report/metrics.ts';
 import { evaluateExpectations } from '../../sim/report/results.ts';

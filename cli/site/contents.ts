@@ -2,11 +2,11 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import { headline } from '../../sim/base/format.ts';
 import type { System } from '../../sim/index.ts';
-import { arrangeCourse } from '../../sim/recording/course.ts';
-import { createLesson, type Lesson } from '../../sim/recording/lesson.ts';
+import { arrangeCourse } from '../../sim/lesson/course.ts';
+import { createLesson, type Lesson } from '../../sim/lesson/lesson.ts';
 import { RecordingError, readRecording } from '../../sim/recording/read.ts';
-import { headline } from '../../sim/report/format.ts';
 import { formatProblems, loadScenario } from '../../sim/scenario/load.ts';
 import type { RunData } from '../../web/run-data.ts';
 import type { Contents, LessonEntry } from '../../web/site/contents.ts';

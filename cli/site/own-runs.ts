@@ -2,8 +2,8 @@
 import { posix } from 'node:path';
 import { decodeTextLossy } from '../../sim/files/text.ts';
 import type { System } from '../../sim/index.ts';
-import { formatRecordingProblem, locatePath } from '../../sim/recording/place.ts';
 import { RecordingError, readRecording } from '../../sim/recording/read.ts';
+import { formatRecordingProblem, locatePath } from '../../sim/recording/source-location.ts';
 import { findStudyQuestion, readText } from '../files/read.ts';
 import { readRecordingBytes } from '../files/recording-file.ts';
 import { listDataFiles, withDataFiles } from '../load/data-files.ts';

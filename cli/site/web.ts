@@ -3,8 +3,8 @@
 import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import type { AddressInfo } from 'node:net';
 import { dirname, join } from 'node:path';
-import { counted } from '../../sim/report/format.ts';
-import { escapeLine, escapeText } from '../../sim/visible.ts';
+import { escapeLine, escapeText } from '../../sim/base/escape.ts';
+import { counted } from '../../sim/base/format.ts';
 import { parseInteger } from '../commands/options.ts';
 import type { WebOptions } from '../commands/tools.ts';
 import { ownModule } from '../load/own-systems.ts';

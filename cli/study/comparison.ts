@@ -1,7 +1,7 @@
 /** What a study says of its figures and the published ones. */
 import { type Comparison, compareWithPublished } from '../../sim/study/comparison.ts';
+import { bandText, chooseScales, intervalText, numberText, type Scale } from '../../sim/study/format.ts';
 import type { Results } from '../../sim/study/results.ts';
-import { bandText, chooseScales, intervalText, numberText, type Scale } from '../../sim/study/words.ts';
 import type { Palette } from '../shell/terminal.ts';
 import { hangingIndent, paragraph } from '../text/layout.ts';
 

@@ -4,10 +4,10 @@
  */
 import * as Plot from '@observablehq/plot';
 import { parseHTML } from 'linkedom';
-import { counted, formatNumber } from '../../sim/report/format.ts';
+import { counted, formatNumber } from '../../sim/base/format.ts';
 import type { Factor, Level } from '../../sim/study/factors.ts';
+import { displayEstimate, heading, intervalText, numberText, withUnit } from '../../sim/study/format.ts';
 import type { Panel, PanelRow } from '../../sim/study/panels.ts';
-import { displayEstimate, heading, intervalText, numberText, withUnit } from '../../sim/study/words.ts';
 
 /** NaN stands for what is not there. Plot leaves it out. */
 interface Point {

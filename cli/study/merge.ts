@@ -1,8 +1,8 @@
 /** `study merge`: joins the journals of shards, and writes the results if no run is missing. */
 import { join } from 'node:path';
-import { counted } from '../../sim/report/format.ts';
+import { escapeLine } from '../../sim/base/escape.ts';
+import { counted } from '../../sim/base/format.ts';
 import { Results } from '../../sim/study/results.ts';
-import { escapeLine } from '../../sim/visible.ts';
 import type { MergeOptions } from '../commands/studies.ts';
 import { codeHash } from '../cores/code-hash.ts';
 import { ownModule } from '../load/own-systems.ts';

@@ -1,8 +1,15 @@
 /** A table of intervals for a terminal, which are also drawn on one axis. */
 import { isWithin } from '../../sim/study/comparison.ts';
+import {
+  displayEstimate,
+  finiteValues,
+  heading,
+  intervalText,
+  numberText,
+  type Scale,
+} from '../../sim/study/format.ts';
 import type { Panel, PanelRow } from '../../sim/study/panels.ts';
 import type { Estimate } from '../../sim/study/statistics.ts';
-import { displayEstimate, finiteValues, heading, intervalText, numberText, type Scale } from '../../sim/study/words.ts';
 import type { Palette } from '../shell/terminal.ts';
 import { type Align, table, widthOf } from '../text/layout.ts';
 

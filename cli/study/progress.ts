@@ -1,5 +1,5 @@
 /** Progress of a study: on a terminal the plot so far, elsewhere a line from time to time. */
-import { counted } from '../../sim/report/format.ts';
+import { counted } from '../../sim/base/format.ts';
 import { buildPanels } from '../../sim/study/panels.ts';
 import type { Results } from '../../sim/study/results.ts';
 import { barLine, timeLeft } from '../shell/progress.ts';

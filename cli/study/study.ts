@@ -1,9 +1,9 @@
 /** `study`: runs a scenario with many settings and seeds, and writes a folder with the results. */
 
+import { escapeLine } from '../../sim/base/escape.ts';
 import { compareWithPublished } from '../../sim/study/comparison.ts';
 import { Results } from '../../sim/study/results.ts';
 import type { RunResult } from '../../sim/study/run.ts';
-import { escapeLine } from '../../sim/visible.ts';
 import type { StudyOptions } from '../commands/studies.ts';
 import { codeHash } from '../cores/code-hash.ts';
 import { threadCount } from '../cores/pool.ts';

@@ -1,6 +1,7 @@
 /** The results of a study for a terminal. */
+
+import { counted, formatNumber } from '../../sim/base/format.ts';
 import { formatDuration } from '../../sim/index.ts';
-import { counted, formatNumber } from '../../sim/report/format.ts';
 import { buildPanels } from '../../sim/study/panels.ts';
 import type { CellResult, Results } from '../../sim/study/results.ts';
 import type { Palette } from '../shell/terminal.ts';

@@ -4,7 +4,7 @@
  */
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { counted } from '../../sim/report/format.ts';
+import { counted } from '../../sim/base/format.ts';
 import { createTask, hashOfScenario, type RunResult } from '../../sim/study/run.ts';
 import { codeHash } from '../cores/code-hash.ts';
 import { threadCount } from '../cores/pool.ts';

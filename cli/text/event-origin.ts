@@ -1,5 +1,5 @@
 import type { ObservedEvent } from '../../sim/engine/observer.ts';
-import { datedEventText, type TextContext } from '../../sim/steps/words.ts';
+import { datedEventText, type TextContext } from '../../sim/steps/text.ts';
 
 /** For events that differ although their texts are the same: they have another order or another cause. */
 export function eventWithOrigin(event: ObservedEvent, context: TextContext): string {

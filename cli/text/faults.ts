@@ -1,7 +1,7 @@
+import { escapeLine } from '../../sim/base/escape.ts';
+import { formatNumber } from '../../sim/base/format.ts';
 import type { FaultReport } from '../../sim/report/faults.ts';
-import { formatNumber } from '../../sim/report/format.ts';
 import type { Report } from '../../sim/report/report.ts';
-import { escapeLine } from '../../sim/visible.ts';
 import { hangingIndent, type ReportLayout, table } from './layout.ts';
 
 /** The faults and what they changed, and all other actions that changed nothing. */

@@ -1,4 +1,4 @@
-import { escapeLine } from '../../sim/visible.ts';
+import { escapeLine } from '../../sim/base/escape.ts';
 
 /** A plain value in YAML's flow style: easier to read and to wrap than JSON. */
 export function formatFlow(value: unknown): string {

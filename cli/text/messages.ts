@@ -1,4 +1,4 @@
-import { counted, formatNumber } from '../../sim/report/format.ts';
+import { counted, formatNumber } from '../../sim/base/format.ts';
 import type { Report } from '../../sim/report/report.ts';
 import { hangingIndent, type ReportLayout } from './layout.ts';
 import { countIfAny } from './quantities.ts';

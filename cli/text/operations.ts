@@ -1,6 +1,6 @@
 import { sparkline } from '../../session/sparkline.ts';
+import { formatNumber, formatShare } from '../../sim/base/format.ts';
 import { formatDuration } from '../../sim/index.ts';
-import { formatNumber, formatShare } from '../../sim/report/format.ts';
 import { listDistributions, type NamedDistribution } from '../../sim/report/histogram-table.ts';
 import type { OperationsReport, VerdictReport } from '../../sim/report/operations.ts';
 import type { Report } from '../../sim/report/report.ts';

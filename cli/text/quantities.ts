@@ -1,6 +1,7 @@
 /** Numbers for table columns: short, and of similar width. */
+
+import { formatNumber, formatShare, formatValue } from '../../sim/base/format.ts';
 import { formatDuration, HOUR, MINUTE, SECOND } from '../../sim/index.ts';
-import { formatNumber, formatShare, formatValue } from '../../sim/report/format.ts';
 
 /** A value with three digits, like percentiles. Only time and percent show their unit. */
 export function formatBrief(value: number, unit: string): string {

@@ -1,7 +1,8 @@
 /** The report as text, in order of interest. The result comes last, where people look when a run ends. */
+
+import { capitalize, counted } from '../../sim/base/format.ts';
 import { formatDuration } from '../../sim/index.ts';
 import type { ExpectationOutcome } from '../../sim/report/expectation.ts';
-import { capitalize, counted } from '../../sim/report/format.ts';
 import type { Report } from '../../sim/report/report.ts';
 import type { ExpectationResult } from '../../sim/report/results.ts';
 import { churnLines } from './churn.ts';

@@ -1,5 +1,5 @@
 /** A run in a few sentences and numbers, for readers who do not want the details. */
-import { counted, formatNumber } from '../../sim/report/format.ts';
+import { counted, formatNumber } from '../../sim/base/format.ts';
 import type { VerdictReport } from '../../sim/report/operations.ts';
 import type { Report } from '../../sim/report/report.ts';
 import { hangingIndent, paragraph, type ReportLayout, table } from './layout.ts';

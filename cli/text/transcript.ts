@@ -1,7 +1,8 @@
 /** What happened: each question with its answer in full, and the faults between them. */
+
+import { counted } from '../../sim/base/format.ts';
 import type { ResponseText } from '../../sim/contract/system.ts';
 import { formatDuration } from '../../sim/index.ts';
-import { counted } from '../../sim/report/format.ts';
 import type { Report } from '../../sim/report/report.ts';
 import type { ActionLine, AnswerLine, TranscriptLine } from '../../sim/report/transcript.ts';
 import { hangingIndent, paragraph, type ReportLayout, table, widthOf } from './layout.ts';

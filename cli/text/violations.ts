@@ -1,9 +1,10 @@
 /** The rule or the properties that broke, with a command that shows each one again. */
+
+import { escapeLine } from '../../sim/base/escape.ts';
+import { formatNumber } from '../../sim/base/format.ts';
 import { formatDuration } from '../../sim/index.ts';
-import { formatNumber } from '../../sim/report/format.ts';
 import type { Report } from '../../sim/report/report.ts';
 import type { ViolationReport } from '../../sim/report/violations.ts';
-import { escapeLine } from '../../sim/visible.ts';
 import { formatFlowWithin } from './flow-style.ts';
 import { hangingIndent, paragraph, type ReportLayout } from './layout.ts';
 

@@ -1,5 +1,5 @@
 import { type ChildProcess, fork } from 'node:child_process';
-import type { RunDigest } from '../../sim/compare/track.ts';
+import type { RunDigest } from '../../sim/compare/run-digest.ts';
 import { InternalError } from '../shell/errors.ts';
 import { EXIT } from '../shell/exit-code.ts';
 import { outOfMemory } from '../shell/memory.ts';

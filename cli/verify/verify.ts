@@ -1,11 +1,11 @@
 /** Tests that a scenario and a seed always give the same run, in this process and in a new one. */
 
+import { escapeLine } from '../../sim/base/escape.ts';
+import { counted } from '../../sim/base/format.ts';
 import { Lockstep, playableFromPlan } from '../../sim/compare/lockstep.ts';
-import { eventsBetween, firstDifference, type RunDigest } from '../../sim/compare/track.ts';
+import { eventsBetween, firstDifference, type RunDigest } from '../../sim/compare/run-digest.ts';
 import { type ContractViolation, formatContractViolation, formatDuration, type Plan } from '../../sim/index.ts';
-import { counted } from '../../sim/report/format.ts';
-import { datedEventText, textContextOf } from '../../sim/steps/words.ts';
-import { escapeLine } from '../../sim/visible.ts';
+import { datedEventText, textContextOf } from '../../sim/steps/text.ts';
 import type { VerifyOptions } from '../commands/comparing.ts';
 import { parseInteger } from '../commands/options.ts';
 import { loadSource, type Source } from '../load/load.ts';

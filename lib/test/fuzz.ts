@@ -1,8 +1,8 @@
-import { counterexampleYaml } from '../../sim/hunt/findings.ts';
+import { counted, formatNumber } from '../../sim/base/format.ts';
+import { counterexampleYaml } from '../../sim/hunt/counterexamples.ts';
 import type { ProtocolTypes } from '../../sim/protocol.ts';
-import { counted, formatNumber } from '../../sim/report/format.ts';
-import { entriesOf, type RawMap, withKey } from '../../sim/scenario/plain.ts';
-import { formatCausalTrace } from '../../sim/why/story.ts';
+import { entriesOf, type RawMap, withKey } from '../../sim/scenario/raw.ts';
+import { formatCausalTrace } from '../../sim/why/causal-trace.ts';
 import { errorAtCallSite } from './caller.ts';
 import { withChecks } from './checks.ts';
 import { FailureFiles } from './failure-files.ts';

@@ -1,13 +1,13 @@
 /** Looks for a run that fails, and makes it small. The same seed gives the same result on any machine. */
 
-import { eventBudget, type HasTime, unlessOutOfTime } from '../../sim/hunt/has-time.ts';
+import { planFromRaw, runScenario } from '../../sim/hunt/run.ts';
 import { type HuntBase, scenarioForSeed } from '../../sim/hunt/swarm.ts';
-import { planFromRaw, runScenario } from '../../sim/hunt/trial.ts';
+import { eventBudget, type HasTime, unlessOutOfTime } from '../../sim/hunt/time-limit.ts';
 import type { System } from '../../sim/protocol.ts';
-import type { RawMap } from '../../sim/scenario/plain.ts';
+import type { RawMap } from '../../sim/scenario/raw.ts';
 import type { FailingScenario } from '../../sim/shrink/candidate.ts';
 import { firstFailure, Shrinker } from '../../sim/shrink/shrinker.ts';
-import { type CausalTrace, causalTraceWithin, explainFailure } from '../../sim/why/story.ts';
+import { type CausalTrace, causalTraceWithin, explainFailure } from '../../sim/why/causal-trace.ts';
 
 type Systems = ReadonlyMap<string, System>;
 

@@ -1,17 +1,17 @@
-import { indices } from '../../sim/collections.ts';
+import { indices } from '../../sim/base/collections.ts';
 import { checkProperty } from '../../sim/contract/violation.ts';
-import { formatContractViolation } from '../../sim/engine/breakdown.ts';
+import { formatContractViolation } from '../../sim/engine/contract-violation.ts';
 import { Simulation } from '../../sim/engine/simulation.ts';
 import { findFailures } from '../../sim/hunt/failure.ts';
-import { eventBudget } from '../../sim/hunt/has-time.ts';
+import { eventBudget } from '../../sim/hunt/time-limit.ts';
 import { type OperationRecord, type ProcessView, type ProtocolTypes, parseDuration } from '../../sim/protocol.ts';
 import { type MessagesReport, messagesReport } from '../../sim/report/messages.ts';
 import { collectStatistics, lookUpMetric } from '../../sim/report/metrics.ts';
 import { type Report, reportOf } from '../../sim/report/report.ts';
 import type { Statistic } from '../../sim/scenario/plan.ts';
 import { didYouMean } from '../../sim/scenario/problem.ts';
+import { explainFailure } from '../../sim/why/causal-trace.ts';
 import { planWithInjections } from '../../sim/why/question.ts';
-import { explainFailure } from '../../sim/why/story.ts';
 import { errorAtCallSite } from './caller.ts';
 import { type AnySystem, type Duration, loadPlan, type Scenario } from './scenario.ts';
 

@@ -2,8 +2,8 @@
 import { createHuntBase, type HuntBase } from '../../sim/hunt/swarm.ts';
 import type { ProtocolTypes } from '../../sim/protocol.ts';
 import { formatProblems, loadRawScenario, type Problem } from '../../sim/scenario/load.ts';
-import type { RawMap } from '../../sim/scenario/plain.ts';
 import { didYouMean } from '../../sim/scenario/problem.ts';
+import type { RawMap } from '../../sim/scenario/raw.ts';
 import type { ErrorFactory } from './caller.ts';
 import { type Checks, propertyNames } from './checks.ts';
 import {

@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { parseArgs } from 'node:util';
 import { EMPTY_TRANSLATIONS, LANGUAGE_FOLDER, readTranslationFiles } from '../../cli/page/languages.ts';
-import { counted } from '../../sim/report/format.ts';
+import { counted } from '../../sim/base/format.ts';
 import { leftInPictures } from './pictures.ts';
 import { completed, type Finding, keysOf, review } from './review.ts';
 import { englishTexts, listedLessons, shippedRuns, sourcesOfRuns } from './texts.ts';

@@ -3,7 +3,7 @@ import { parse } from 'yaml';
 import { systems } from '../../protocols/registry.ts';
 import { plainText } from '../../session/picture/signs.ts';
 import { Session } from '../../session/session.ts';
-import { createLesson } from '../../sim/recording/lesson.ts';
+import { createLesson } from '../../sim/lesson/lesson.ts';
 import { readRecording } from '../../sim/recording/read.ts';
 import { formatProblems, loadScenario } from '../../sim/scenario/load.ts';
 import { ENGLISH, setLanguage, tRun } from '../../web/language/t.ts';

@@ -2,7 +2,7 @@
  * A lesson while its author writes it, as plain data. It has one run: a scenario, and the author's
  * changes. A lesson plays forward, so its stops are always in the order of their moments.
  */
-import type { LessonDetails } from '../../sim/recording/course.ts';
+import type { LessonDetails } from '../../sim/lesson/course.ts';
 import type { HiddenPart, RecordingEnd, RecordingOrigin } from '../../sim/recording/recording.ts';
 import { comparePositions, type Injection, type Position } from '../line.ts';
 

@@ -1,7 +1,7 @@
 /** From a recording to a draft, and back. The rules and the writer are those of every recording. */
 import type { Plan } from '../../sim/index.ts';
-import { zChoices } from '../../sim/recording/lesson-schema.ts';
-import { choiceText, listChoices } from '../../sim/recording/question.ts';
+import { choiceText, listChoices } from '../../sim/lesson/question.ts';
+import { zChoices } from '../../sim/lesson/schema.ts';
 import { readRecording } from '../../sim/recording/read.ts';
 import { type BookmarkText, recordRun, UnknownProcess } from '../../sim/recording/recorder.ts';
 import { type Choices, lacksQuestion, type Recording } from '../../sim/recording/recording.ts';

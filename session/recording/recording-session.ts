@@ -4,11 +4,11 @@
  * once.
  */
 import type { Plan } from '../../sim/index.ts';
+import type { Lesson } from '../../sim/lesson/lesson.ts';
+import type { StudentProgress } from '../../sim/lesson/progress.ts';
 import { BranchRecorder } from '../../sim/recording/branch-recorder.ts';
-import type { Lesson } from '../../sim/recording/lesson.ts';
 import type { Cue } from '../../sim/recording/recorder.ts';
 import type { EndReason, Recording, RecordingOrigin } from '../../sim/recording/recording.ts';
-import type { StudentProgress } from '../../sim/recording/work.ts';
 import { toScriptEntry } from '../../sim/scenario/label.ts';
 import { existingFile, type Refusal, refusalOf } from '../action.ts';
 import type { Clock } from '../clock.ts';

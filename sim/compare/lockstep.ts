@@ -1,8 +1,8 @@
 import type { ObservedEvent } from '../engine/observer.ts';
 import { Simulation } from '../engine/simulation.ts';
+import { ChecksumRecorder, type Checksums } from '../recording/checksums.ts';
 import type { Recording } from '../recording/recording.ts';
 import { Replay } from '../recording/replay.ts';
-import { ChecksumRecorder, type Checksums } from '../recording/trail.ts';
 import type { Plan } from '../scenario/plan.ts';
 import type { FactOf } from '../steps/recorder.ts';
 import { type StepReader, StepRecorder } from '../steps/recorder.ts';

@@ -4,7 +4,7 @@
  * it compares the runs whenever time advances, not after each event.
  */
 
-import { indices } from '../collections.ts';
+import { indices } from '../base/collections.ts';
 import type { Address } from '../contract/protocol-types.ts';
 import type { Observer } from '../engine/observer.ts';
 import type { Simulation } from '../engine/simulation.ts';

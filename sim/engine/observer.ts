@@ -2,11 +2,11 @@ import type { Effect } from '../contract/effect.ts';
 import type { Input } from '../contract/input.ts';
 import type { Address, Kinded, OperationId, ProtocolTypes } from '../contract/protocol-types.ts';
 import type { OperationRecord, ProcessView } from '../contract/world.ts';
-import type { ContractViolation } from './breakdown.ts';
-import type { DropReason } from './counters.ts';
+import type { ContractViolation } from './contract-violation.ts';
 import type { Engine } from './engine.ts';
 import { EVENTS, isMessage, TIMER } from './event-kind.ts';
 import type { ScheduledEvent } from './event-queue.ts';
+import type { DropReason } from './measure/counters.ts';
 
 /**
  * Receives everything that happens in a run: `StepRecorder` does, or a user's own program. It

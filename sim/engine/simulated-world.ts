@@ -2,7 +2,7 @@ import type { Address, Kinded, ProtocolTypes } from '../contract/protocol-types.
 import type { InFlight, OperationRecord, World } from '../contract/world.ts';
 import { DATAGRAM, isMessage, REQUEST } from './event-kind.ts';
 import { EnginePart } from './part.ts';
-import type { ProcessRecord } from './process-record.ts';
+import type { ProcessRecord } from './processes/process-record.ts';
 
 /** The public view of the run, always of the present moment. */
 export class SimulatedWorld<P extends ProtocolTypes> extends EnginePart<P> implements World<P> {

@@ -2,18 +2,18 @@ import type { Address, Kinded, ProtocolTypes } from '../contract/protocol-types.
 import type { RunSummary } from '../contract/system.ts';
 import type { OperationRecord, World } from '../contract/world.ts';
 import type { Plan, TimedAction } from '../scenario/plan.ts';
-import type { FaultTally } from './actions.ts';
-import { type ContractViolation, formatContractViolation } from './breakdown.ts';
 import { type Checkpoint, restoreCheckpoint, takeCheckpoint } from './checkpoint.ts';
-import type { ChurnTally } from './churn.ts';
-import type { Counters } from './counters.ts';
+import { type ContractViolation, formatContractViolation } from './contract-violation.ts';
 import { Engine, type SimulationOptions } from './engine.ts';
-import type { History } from './history.ts';
-import type { PropertyMonitor } from './monitors.ts';
-import type { Series } from './series.ts';
-import type { ShortTimeout } from './short-timeouts.ts';
-import type { RecordedDraws } from './tape.ts';
-import type { PendingTimer } from './timers.ts';
+import type { FaultTally } from './environment/actions.ts';
+import type { ChurnTally } from './environment/churn.ts';
+import type { Counters } from './measure/counters.ts';
+import type { History } from './measure/history.ts';
+import type { PropertyMonitor } from './measure/monitors.ts';
+import type { Series } from './measure/series.ts';
+import type { ShortTimeout } from './network/short-timeouts.ts';
+import type { PendingTimer } from './processes/timers.ts';
+import type { RecordedDraws } from './recorded-draws.ts';
 
 /** An error of the engine, or a breakdown in `Simulation.run`, with its place in the run. */
 export class SimulationError extends Error {

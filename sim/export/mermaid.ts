@@ -1,10 +1,10 @@
 /** A sequence diagram for Mermaid (https://mermaid.js.org), which GitHub and many editors draw. */
 
-import { countEach } from '../collections.ts';
+import { countEach } from '../base/collections.ts';
+import { formatDuration } from '../base/time.ts';
 import type { Address } from '../contract/protocol-types.ts';
 import type { Simulation } from '../engine/simulation.ts';
-import { describeResponse, factText, nameOf, type TextContext, textContextOf, valueText } from '../steps/words.ts';
-import { formatDuration } from '../time.ts';
+import { describeResponse, factText, nameOf, type TextContext, textContextOf, valueText } from '../steps/text.ts';
 import type { Timeline, TimelineStep } from './timeline.ts';
 
 /** More is hard to read. */

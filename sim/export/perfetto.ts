@@ -8,7 +8,7 @@ import type { Address, Kinded } from '../contract/protocol-types.ts';
 import type { OperationRecord } from '../contract/world.ts';
 import type { Simulation } from '../engine/simulation.ts';
 import type { FactOf } from '../steps/recorder.ts';
-import { describeResponse, factText, nameOf, type TextContext, textContextOf, valueText } from '../steps/words.ts';
+import { describeResponse, factText, nameOf, type TextContext, textContextOf, valueText } from '../steps/text.ts';
 import type { Timeline, TimelineStep } from './timeline.ts';
 
 /** An event of the format: https://docs.google.com/document/d/1CvAClvFfyA5R-PhYUmn5OOQtYMH4h6I0nSsKchNAySU. */

@@ -4,10 +4,10 @@
  * present one can know of (Mattern 1989).
  */
 
+import { escapeLine } from '../base/escape.ts';
+import { formatDuration } from '../base/time.ts';
 import type { Address } from '../contract/protocol-types.ts';
-import { factText, nameOf, type TextContext } from '../steps/words.ts';
-import { formatDuration } from '../time.ts';
-import { escapeLine } from '../visible.ts';
+import { factText, nameOf, type TextContext } from '../steps/text.ts';
 import type { Timeline, TimelineStep } from './timeline.ts';
 
 /** ShiViz takes the regular expression from the first line, and the second line separates runs. */

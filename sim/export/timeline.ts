@@ -8,7 +8,7 @@ import type { OperationRecord } from '../contract/world.ts';
 import type { ObservedDrop } from '../engine/observer.ts';
 import type { Simulation } from '../engine/simulation.ts';
 import { actorOf, type Fact, type RunStep, type StepReader } from '../steps/recorder.ts';
-import { factText, textContextOf } from '../steps/words.ts';
+import { factText, textContextOf } from '../steps/text.ts';
 
 /** A process handled an input, or did what an event says, such as to start. */
 export interface TimelineStep {

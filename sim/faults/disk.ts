@@ -1,9 +1,9 @@
 import { z } from 'zod';
+import { formatDuration } from '../base/time.ts';
 import { refuse } from '../scenario/expectation.ts';
 import { durationText } from '../scenario/quantities.ts';
 import { selectorText } from '../scenario/selector.ts';
 import { settings, zPeriod } from '../scenario/units.ts';
-import { formatDuration } from '../time.ts';
 import { defineFault } from './fault.ts';
 import { forText, nodeFaultEntry, nodes, processDuration } from './parts.ts';
 

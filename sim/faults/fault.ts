@@ -4,11 +4,11 @@
  * object, so adding a fault changes none of them.
  */
 import type { z } from 'zod';
-import type { AddressSet } from '../engine/address-set.ts';
-import type { DiskFault } from '../engine/disk.ts';
-import type { ProcessRecord } from '../engine/process-record.ts';
+import type { ProcessRecord } from '../engine/processes/process-record.ts';
 import type { Distribution } from '../random/distributions.ts';
+import type { AddressSet } from '../scenario/address-set.ts';
 import type { Selector } from '../scenario/selector.ts';
+import type { DiskFault } from './disk-model.ts';
 
 /** @typeParam Args the arguments. Plans and recordings store them with the fault's name. */
 export interface Fault<Args> {

@@ -12,4 +12,4 @@ export { lose } from './lose.ts';
 export { partition } from './partition.ts';
 export { pause, resume } from './pause.ts';
 export { skew } from './skew.ts';
-export { deliver, skip } from './spare.ts';
+export { deliver, skip } from './suppress.ts';

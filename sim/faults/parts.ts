@@ -1,11 +1,11 @@
 /** Parts of entries that several faults share, read and written. */
 import { z } from 'zod';
+import { formatDuration } from '../base/time.ts';
 import { expecting, refuse } from '../scenario/expectation.ts';
 import { refuseRest, zNodes } from '../scenario/language/selectors.ts';
 import { durationText } from '../scenario/quantities.ts';
 import { type Selector, selectorEntry } from '../scenario/selector.ts';
 import { parseDuration, SELECTOR_EXPECTED, settings, zPeriod, zSelector } from '../scenario/units.ts';
-import { formatDuration } from '../time.ts';
 
 /** `for: 20s`; null without it. */
 export const duration = zPeriod

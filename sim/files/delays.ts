@@ -7,7 +7,7 @@
  *
  * A list that has each pair is a measurement. With fewer, the delays add up along the shortest path.
  */
-import { counted } from '../report/format.ts';
+import { counted } from '../base/format.ts';
 import { type Graph, parseGraph } from './graph.ts';
 import { isEmpty, parseNumber, parseTable, type TableRow } from './table.ts';
 

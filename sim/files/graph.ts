@@ -2,7 +2,7 @@
  * Graphs in the forms in which people share them: lists of links (SNAP), GML and GraphML (Topology Zoo),
  * BRITE, and the relations of autonomous systems (CAIDA). Directions are ignored: a link joins two nodes.
  */
-import { counted } from '../report/format.ts';
+import { counted } from '../base/format.ts';
 import type { Edge, Edges } from './edges.ts';
 import { parseGml } from './gml.ts';
 import { parseGraphml } from './graphml.ts';

@@ -6,8 +6,8 @@
  *     # … node_name event_type event_start_time event_end_time    events of an archive, some of them sessions
  */
 
-import { groupBy, indices } from '../collections.ts';
-import { counted } from '../report/format.ts';
+import { groupBy, indices } from '../base/collections.ts';
+import { counted } from '../base/format.ts';
 import { parseDuration } from '../scenario/quantities.ts';
 import { dateText, parseDate, parseUnixTime } from './dates.ts';
 import { isEmpty, normalizeColumnName, parseNumber, type Table, type TableRow } from './table.ts';

@@ -2,7 +2,7 @@
  * The text in a file, as people's programs save it: UTF-8 or UTF-16, with or without a byte order mark,
  * with the line ends of any system. All files that people bring are read here.
  */
-import { firstIndex } from '../collections.ts';
+import { firstIndex } from '../base/collections.ts';
 
 /** The file has no text that can be read for certain. The message says what it has instead. */
 export class NotTextError extends Error {

@@ -7,10 +7,10 @@
  * shrinker keeps the key.
  */
 
-import { leavesOf } from '../collections.ts';
+import { leavesOf } from '../base/collections.ts';
 import type { OperationRecord, World } from '../contract/world.ts';
-import { type ContractViolation, errorText, formatContractViolation } from '../engine/breakdown.ts';
-import { violationAt } from '../engine/monitors.ts';
+import { type ContractViolation, errorText, formatContractViolation } from '../engine/contract-violation.ts';
+import { violationAt } from '../engine/measure/monitors.ts';
 import type { Simulation } from '../engine/simulation.ts';
 import { type Deadline, decide, expectsViolation, isDecidedAtTheEnd } from '../report/requirement.ts';
 import type { Expectation } from '../scenario/plan.ts';

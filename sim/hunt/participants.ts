@@ -1,8 +1,8 @@
 /** Runs with only some of the scenario's participants, because one of them may hide a flaw. */
 
-import { leavesOf } from '../collections.ts';
+import { leavesOf } from '../base/collections.ts';
 import type { Random } from '../random/random.ts';
-import { asRawMap, isRawMap, type RawMap } from '../scenario/plain.ts';
+import { asRawMap, isRawMap, type RawMap } from '../scenario/raw.ts';
 
 /**
  * Leaves out participants of the ordinary role, and makes their groups smaller. One stays, and

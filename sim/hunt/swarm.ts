@@ -12,13 +12,16 @@
  * that a system must tolerate. Faults end early enough for deadlines that count from the last one.
  */
 
-import { mapValues } from '../collections.ts';
+import { mapValues } from '../base/collections.ts';
+import { MILLISECOND } from '../base/time.ts';
 import type { System } from '../contract/system.ts';
 import type { Random } from '../random/random.ts';
 import { Stream } from '../random/stream.ts';
 import { seedOf } from '../random/streams.ts';
 import { WHEN_KEYS } from '../scenario/language/actions.ts';
 import { type HuntSettings, hunt } from '../scenario/language/hunt.ts';
+import type { Plan } from '../scenario/plan.ts';
+import { parseRate } from '../scenario/quantities.ts';
 import {
   asRawMap,
   durationText,
@@ -31,12 +34,9 @@ import {
   withKey,
   withKeys,
   withPath,
-} from '../scenario/plain.ts';
-import type { Plan } from '../scenario/plan.ts';
-import { parseRate } from '../scenario/quantities.ts';
-import { MILLISECOND } from '../time.ts';
-import { pruneDanglingEntries } from './fitting.ts';
+} from '../scenario/raw.ts';
 import { withFewerParticipants } from './participants.ts';
+import { pruneDanglingEntries } from './prune.ts';
 
 /** A scenario to vary. */
 export interface HuntBase {

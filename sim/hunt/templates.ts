@@ -1,8 +1,8 @@
 /** Finds mistakes in the faults of `hunt:` before any of them is drawn. */
 import { type LoadOptions, loadRawScenario } from '../scenario/load.ts';
 import { withOverrides } from '../scenario/overrides.ts';
-import { type RawMap, withKey } from '../scenario/plain.ts';
 import { type Problem, Problems } from '../scenario/problem.ts';
+import { type RawMap, withKey } from '../scenario/raw.ts';
 import { treeFromYaml } from '../scenario/yaml.ts';
 import type { HuntBase } from './swarm.ts';
 

@@ -3,7 +3,7 @@
  * ones as in the engine, but without time. The changes go into a draft of the next state.
  */
 
-import { mapValues } from '../collections.ts';
+import { mapValues } from '../base/collections.ts';
 import { asyncHandlerMessage } from '../contract/async-handler.ts';
 import type { Mutable } from '../contract/context.ts';
 import { startOf, stepOf } from '../contract/context.ts';
@@ -13,8 +13,8 @@ import type { MachineEnvironment } from '../contract/machine.ts';
 import type { Address, Kinded, ProtocolTypes, RequestId } from '../contract/protocol-types.ts';
 import type { OperationSpec, ProcessSpec } from '../contract/system.ts';
 import type { Observation, OperationRecord } from '../contract/world.ts';
-import { callSystem } from '../engine/breakdown.ts';
-import { unusedName } from '../engine/members.ts';
+import { callSystem } from '../engine/contract-violation.ts';
+import { unusedName } from '../engine/processes/members.ts';
 import type { Random } from '../random/random.ts';
 import type { Plan } from '../scenario/plan.ts';
 import { CheckError } from './check-error.ts';

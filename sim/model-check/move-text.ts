@@ -1,7 +1,7 @@
 /** Texts for the moves of a path. */
 import type { Kinded } from '../contract/protocol-types.ts';
 import { FAULTS } from '../faults/kinds.ts';
-import { messageLine, nameOf, type TextContext, valueText } from '../steps/words.ts';
+import { messageLine, nameOf, type TextContext, valueText } from '../steps/text.ts';
 import type { Model, Move } from './moves.ts';
 import type { PathStep } from './search.ts';
 import { ModelWorld } from './world.ts';

@@ -1,5 +1,6 @@
 /** Makes the first state of a search from a scenario: its state at time 0, or at a later time. */
 
+import { formatDuration } from '../base/time.ts';
 import { checkProperty } from '../contract/violation.ts';
 import { Simulation } from '../engine/simulation.ts';
 import { FAULTS } from '../faults/kinds.ts';
@@ -7,7 +8,6 @@ import { Streams } from '../random/streams.ts';
 import { MAX_JOINS } from '../scenario/bounds.ts';
 import { actionLabel } from '../scenario/label.ts';
 import type { Plan } from '../scenario/plan.ts';
-import { formatDuration } from '../time.ts';
 import { CheckError } from './check-error.ts';
 import { compareTimers, type ModelContext, StateBuilder } from './machine.ts';
 import type { Bounds, Model, ModelAction } from './moves.ts';

@@ -6,7 +6,7 @@
  * also has no latency, bandwidth or partitions. Every process has its own host.
  */
 
-import { memoize } from '../collections.ts';
+import { memoize } from '../base/collections.ts';
 import type { Address, Kinded, RequestId } from '../contract/protocol-types.ts';
 import type { OperationRecord, ProcessStatus } from '../contract/world.ts';
 

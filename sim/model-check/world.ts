@@ -1,4 +1,4 @@
-import { memoize } from '../collections.ts';
+import { memoize } from '../base/collections.ts';
 import type { Address, ProtocolTypes } from '../contract/protocol-types.ts';
 import type { InFlight, OperationRecord, ProcessView, World } from '../contract/world.ts';
 import type { Plan } from '../scenario/plan.ts';

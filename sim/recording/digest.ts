@@ -1,4 +1,4 @@
-import { sha256Hex } from '../scenario/hash.ts';
+import { sha256Hex } from '../base/hash.ts';
 
 const KEY = 'sha256: ';
 

@@ -4,16 +4,17 @@
  */
 import { parse, YAMLError } from 'yaml';
 import { z } from 'zod';
-import { errorText } from '../engine/breakdown.ts';
+import { errorText } from '../engine/contract-violation.ts';
 import { isFault } from '../faults/kinds.ts';
 import { decodeText, decodeTextLossy } from '../files/text.ts';
+import { forwardIssue, zChoices, zDetails, zHide } from '../lesson/schema.ts';
+import { zSubmission } from '../lesson/submission.ts';
 import { MAX_GROUP, MAX_JOINS } from '../scenario/bounds.ts';
 import type { Action } from '../scenario/plan.ts';
 import { zDuration } from '../scenario/units.ts';
 import { pinVersion } from '../scenario/version.ts';
+import { MAX_CHECKSUMS } from './checksums.ts';
 import { digestStatus, withoutDigest } from './digest.ts';
-import { forwardIssue, zChoices, zDetails, zHide } from './lesson-schema.ts';
-import { locatePath, type Place, type RecordingProblem } from './place.ts';
 import { BY_TIME } from './recorder.ts';
 import {
   END_REASONS,
@@ -24,8 +25,7 @@ import {
   type RecordedEntry,
   type Recording,
 } from './recording.ts';
-import { zSubmission } from './sheet.ts';
-import { MAX_CHECKSUMS } from './trail.ts';
+import { locatePath, type Place, type RecordingProblem } from './source-location.ts';
 
 export type RecordingErrorKind = 'foreign' | 'future' | 'cut' | 'changed' | 'malformed';
 

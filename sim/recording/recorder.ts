@@ -1,10 +1,10 @@
 import { SetupError } from '../contract/system.ts';
-import type { FaultTally } from '../engine/actions.ts';
+import type { FaultTally } from '../engine/environment/actions.ts';
 import { Simulation } from '../engine/simulation.ts';
+import { listChoices } from '../lesson/question.ts';
 import type { Action, Plan } from '../scenario/plan.ts';
-import { listChoices } from './question.ts';
+import { ChecksumRecorder } from './checksums.ts';
 import type { Bookmark, EndReason, RecordedEntry, Recording, RecordingOrigin, RunPosition } from './recording.ts';
-import { ChecksumRecorder } from './trail.ts';
 
 /** The texts of a bookmark. */
 export type BookmarkText = Pick<Bookmark, 'title'> &

@@ -6,10 +6,11 @@
  * A recording with notes at its bookmarks is a lesson (`lesson.ts`). docs/recordings.md describes
  * the file.
  */
+
+import type { LessonDetails } from '../lesson/course.ts';
+import type { StudentProgress } from '../lesson/progress.ts';
 import type { Action } from '../scenario/plan.ts';
-import type { LessonDetails } from './course.ts';
-import type { Checksums } from './trail.ts';
-import type { StudentProgress } from './work.ts';
+import type { Checksums } from './checksums.ts';
 
 export const RECORDING_FORMAT = 1;
 /** Every recording begins with this, and the number of its format. */

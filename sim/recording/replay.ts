@@ -4,16 +4,16 @@
  * on.
  */
 
-import { errorText, formatContractViolation } from '../engine/breakdown.ts';
+import { errorText, formatContractViolation } from '../engine/contract-violation.ts';
 import type { ObservedEvent } from '../engine/observer.ts';
 import { Simulation } from '../engine/simulation.ts';
 import type { Plan } from '../scenario/plan.ts';
 import { isEarlier } from '../scenario/version.ts';
 import { type Fact, type StepReader, StepRecorder } from '../steps/recorder.ts';
-import { datedEventText, type TextContext } from '../steps/words.ts';
+import { datedEventText, type TextContext } from '../steps/text.ts';
+import { checksumOf } from './checksums.ts';
 import { canAdvanceTo } from './recorder.ts';
 import type { Injection, RecordedEntry, Recording, RunPosition } from './recording.ts';
-import { checksumOf } from './trail.ts';
 
 /** Where a replay differs from its recording. */
 export interface Divergence {

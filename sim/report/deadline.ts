@@ -3,9 +3,10 @@
  * the end of the run, so deadlines that count from it are undecided before. They stay undecided if no
  * fault changed anything, because such a run has tested nothing.
  */
-import type { PropertyMonitor } from '../engine/monitors.ts';
-import { formatDuration as at } from '../time.ts';
-import { type Assessment, currentViolationSuffix, provisional } from './finding.ts';
+
+import { formatDuration as at } from '../base/time.ts';
+import type { PropertyMonitor } from '../engine/measure/monitors.ts';
+import { type Assessment, currentViolationSuffix, provisional } from './assessment.ts';
 import {
   type Deadline,
   type Decision,

@@ -1,6 +1,6 @@
 /** Distributions of what was measured. */
 
-import { mapValues } from '../collections.ts';
+import { mapValues } from '../base/collections.ts';
 import { buildHistogram, type Histogram } from './histogram.ts';
 
 /** The percentiles of a report, in tenths of a percent. */

@@ -4,18 +4,19 @@
  * `requirement.ts` decides the requirements of properties. This file and `deadline.ts` put them into
  * words.
  */
-import type { PropertyMonitor } from '../engine/monitors.ts';
+
+import { formatNumber, formatValue } from '../base/format.ts';
+import { formatDuration as at } from '../base/time.ts';
+import type { PropertyMonitor } from '../engine/measure/monitors.ts';
 import type { Expectation, Requirement, Statistic } from '../scenario/plan.ts';
-import { formatDuration as at } from '../time.ts';
-import { assessDeadline } from './deadline.ts';
 import {
   type Assessment,
   type AssessmentNumbers,
   currentViolationSuffix,
   provisional,
   type ResultText,
-} from './finding.ts';
-import { formatNumber, formatValue } from './format.ts';
+} from './assessment.ts';
+import { assessDeadline } from './deadline.ts';
 import {
   type Deadline,
   type Decision,

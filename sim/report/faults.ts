@@ -1,8 +1,8 @@
-import type { FaultTally } from '../engine/actions.ts';
+import { formatNumber } from '../base/format.ts';
+import { formatDuration } from '../base/time.ts';
+import type { FaultTally } from '../engine/environment/actions.ts';
 import type { Simulation } from '../engine/simulation.ts';
 import type { FaultRate, Plan } from '../scenario/plan.ts';
-import { formatDuration } from '../time.ts';
-import { formatNumber } from './format.ts';
 
 export interface FaultReport {
   readonly label: string;

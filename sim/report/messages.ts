@@ -1,4 +1,4 @@
-import type { DropReason } from '../engine/counters.ts';
+import type { DropReason } from '../engine/measure/counters.ts';
 import type { Simulation } from '../engine/simulation.ts';
 
 /** Always: sent + duplicated = delivered + dropped + in flight. */

@@ -1,11 +1,11 @@
 /** The results of the clients' operations, by kind. */
 
-import { groupBy } from '../collections.ts';
+import { groupBy } from '../base/collections.ts';
 import { ENGINE_VERDICTS, UNSERVED } from '../contract/engine-verdicts.ts';
 import type { Kinded } from '../contract/protocol-types.ts';
 import type { System } from '../contract/system.ts';
 import type { OperationRecord } from '../contract/world.ts';
-import { type Column, concatValues, countValues } from '../engine/columns.ts';
+import { type Column, concatValues, countValues } from '../engine/measure/columns.ts';
 import type { Simulation } from '../engine/simulation.ts';
 import { type DistributionReport, summarizeDistribution } from './distribution.ts';
 

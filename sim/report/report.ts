@@ -3,14 +3,14 @@
  * scenario and seed give the same report. The command prints it as text, or as JSON with `--json`.
  */
 
-import { mapValues } from '../collections.ts';
+import { mapValues } from '../base/collections.ts';
+import { sha256Hex } from '../base/hash.ts';
 import type { ProtocolTypes } from '../contract/protocol-types.ts';
 import type { ProcessStatus } from '../contract/world.ts';
-import type { ChurnTally } from '../engine/churn.ts';
+import type { ChurnTally } from '../engine/environment/churn.ts';
 import type { Simulation } from '../engine/simulation.ts';
-import { sha256Hex } from '../scenario/hash.ts';
 import type { ReadFile } from '../scenario/plan.ts';
-import { type ContractViolationReport, contractViolationReport } from './breakdown.ts';
+import { type ContractViolationReport, contractViolationReport } from './contract-violation.ts';
 import type { ExpectationOutcome } from './expectation.ts';
 import { type FaultReport, faultsReport } from './faults.ts';
 import { type MessagesReport, messagesReport } from './messages.ts';

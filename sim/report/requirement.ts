@@ -5,7 +5,7 @@
  * The monitors record the stretches of time in which the property was true. A stretch or a gap can
  * have length 0: two events at the same time can change the property and change it back.
  */
-import type { Interval, PropertyMonitor } from '../engine/monitors.ts';
+import type { Interval, PropertyMonitor } from '../engine/measure/monitors.ts';
 import type { Requirement } from '../scenario/plan.ts';
 
 export type PropertyRequirement = Exclude<Requirement, { kind: 'bounds' }>;

@@ -1,9 +1,9 @@
+import { formatDuration } from '../base/time.ts';
 import type { Simulation } from '../engine/simulation.ts';
 import type { Statistic } from '../scenario/plan.ts';
-import { formatDuration } from '../time.ts';
-import { whyItCouldNotFail } from './could-not-fail.ts';
 import { type Evaluation, type ExpectationOutcome, evaluate, type MetricValue } from './expectation.ts';
 import { lookUpMetric, type RunStatistics } from './metrics.ts';
+import { whyItCouldNotFail } from './vacuity.ts';
 
 export interface ExpectationResult extends Evaluation {
   /** Why nothing in this run could have broken the expectation; null if something could. */

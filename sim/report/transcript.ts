@@ -2,9 +2,9 @@
 import type { Kinded, ProtocolTypes } from '../contract/protocol-types.ts';
 import type { ResponseText, System } from '../contract/system.ts';
 import type { OperationRecord } from '../contract/world.ts';
-import { countValues } from '../engine/columns.ts';
+import { countValues } from '../engine/measure/columns.ts';
 import type { Simulation } from '../engine/simulation.ts';
-import { describeResponse, nameOf, textContextOf, valueText } from '../steps/words.ts';
+import { describeResponse, nameOf, textContextOf, valueText } from '../steps/text.ts';
 
 export interface TranscriptReport extends TranscriptChoice {
   /** In order of time. */

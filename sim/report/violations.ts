@@ -1,7 +1,7 @@
-import { type PropertyMonitor, violationAt } from '../engine/monitors.ts';
+import { type PropertyMonitor, violationAt } from '../engine/measure/monitors.ts';
 import type { Simulation } from '../engine/simulation.ts';
 import { durationText } from '../scenario/quantities.ts';
-import { readableState, textContextOf } from '../steps/words.ts';
+import { readableState, textContextOf } from '../steps/text.ts';
 import { expectsViolation, falseIntervals } from './requirement.ts';
 import type { ExpectationResult } from './results.ts';
 

@@ -1,8 +1,8 @@
-import { countEach, groupBy, indices, sumOf } from '../collections.ts';
+import { countEach, groupBy, indices, sumOf } from '../base/collections.ts';
+import { counted, formatNumber } from '../base/format.ts';
+import { formatDuration } from '../base/time.ts';
 import type { Simulation } from '../engine/simulation.ts';
 import type { Plan } from '../scenario/plan.ts';
-import { formatDuration } from '../time.ts';
-import { counted, formatNumber } from './format.ts';
 
 const NAMES_SHOWN = 5;
 /** A process that started less than this share of the run ago may still be about to join. */

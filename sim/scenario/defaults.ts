@@ -1,4 +1,4 @@
-import { MILLISECOND } from '../time.ts';
+import { MILLISECOND } from '../base/time.ts';
 import { type NetworkSettings, network } from './language/network.ts';
 import type { NetworkPlan } from './plan.ts';
 

@@ -7,11 +7,10 @@
  * none.
  */
 import type { z } from 'zod';
-import { memoize } from '../collections.ts';
+import { memoize } from '../base/collections.ts';
+import { formatDuration } from '../base/time.ts';
 import type { System } from '../contract/system.ts';
-import { formatDuration } from '../time.ts';
-import { withSyntaxHints } from './causes.ts';
-import { parseHeader } from './head.ts';
+import { parseHeader } from './header.ts';
 import { addIssues } from './issues.ts';
 import { type ScenarioSettings, scenarioSchema } from './language/scenario.ts';
 import { withLinks } from './links.ts';
@@ -26,6 +25,7 @@ import { checkPlay } from './play-check.ts';
 import { describeValue, type Problem, Problems } from './problem.ts';
 import { parseDuration } from './quantities.ts';
 import { parseLeniently } from './spelling.ts';
+import { withSyntaxHints } from './syntax-hints.ts';
 import {
   type MapTree,
   mapTree,

@@ -1,7 +1,8 @@
 /** Where every plan is put together: those of programs, and those that the loader makes of a scenario. */
+
+import { MINUTE } from '../base/time.ts';
 import type { ProtocolTypes } from '../contract/protocol-types.ts';
 import type { ConfigureSetup, Participant, System, Traits } from '../contract/system.ts';
-import { MINUTE } from '../time.ts';
 import { defaultSampleUs, QUIET_NETWORK } from './defaults.ts';
 import { actionLabel } from './label.ts';
 import type {

@@ -1,8 +1,8 @@
 /** The problems of a scenario: one entry for each mistake that the user must correct. */
 
-import { groupBy } from '../collections.ts';
+import { groupBy } from '../base/collections.ts';
+import { escapeLine } from '../base/escape.ts';
 import { columnOf, type TableRow } from '../files/table.ts';
-import { escapeLine } from '../visible.ts';
 import { nearest } from './nearest.ts';
 import { keySourceOf, type Path, pathText, sourceOf, type Tree, type ValueSource } from './tree.ts';
 

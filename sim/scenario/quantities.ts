@@ -2,8 +2,8 @@
  * Parses the quantities of scenario files. Each function returns null for an invalid text; the
  * schemas in `units.ts` report that as an error with a place.
  */
-import { exactSeconds } from '../report/format.ts';
-import { formatDuration } from '../time.ts';
+import { exactSeconds } from '../base/format.ts';
+import { formatDuration } from '../base/time.ts';
 
 const MICROSECONDS: Readonly<Record<string, number>> = {
   us: 1,

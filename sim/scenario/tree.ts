@@ -2,7 +2,7 @@
  * The tree of a parsed scenario. Each value has its place in the file. Trees are immutable; an
  * alias shares the tree of its anchor.
  */
-import { sumOf } from '../collections.ts';
+import { sumOf } from '../base/collections.ts';
 
 /** A place in the file (from 1), or an option of the command (`--set config.stabilize`). */
 export type ValueSource =

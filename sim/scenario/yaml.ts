@@ -3,7 +3,7 @@
  * and limits on size, depth and expanded aliases, so that no file can use up the memory.
  */
 import { isAlias, isMap, isScalar, isSeq, type Pair, parseDocument, type YAMLError, type YAMLMap } from 'yaml';
-import { firstIndex } from '../collections.ts';
+import { firstIndex } from '../base/collections.ts';
 import { isTooLong } from './data.ts';
 import type { Problems } from './problem.ts';
 import { listTree, type MapEntry, mapTree, type Path, scalarTree, type Tree, type ValueSource } from './tree.ts';

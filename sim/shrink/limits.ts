@@ -4,14 +4,14 @@
  * would fail for another reason. The ranges in `hunt:` say what the user wants to know about.
  */
 import { z } from 'zod';
-import { memoize } from '../collections.ts';
+import { memoize } from '../base/collections.ts';
 import type { System } from '../contract/system.ts';
-import type { HasTime } from '../hunt/has-time.ts';
 import { DEFAULT_LATENCY } from '../hunt/swarm.ts';
+import type { HasTime } from '../hunt/time-limit.ts';
 import { hunt } from '../scenario/language/hunt.ts';
-import { asRawMap, entriesOf, type RawMap, readMeanUs } from '../scenario/plain.ts';
 import type { Plan } from '../scenario/plan.ts';
-import { recordChurn } from './write-out.ts';
+import { asRawMap, entriesOf, type RawMap, readMeanUs } from '../scenario/raw.ts';
+import { recordChurn } from './materialize.ts';
 
 export class Limits {
   private readonly system: System;

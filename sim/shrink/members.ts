@@ -1,13 +1,13 @@
 /** Steps that replace churn with single faults, and steps that remove members and their faults. */
 
-import { leavesOf } from '../collections.ts';
+import { leavesOf } from '../base/collections.ts';
 import type { System } from '../contract/system.ts';
-import type { HasTime } from '../hunt/has-time.ts';
-import { planFromRaw } from '../hunt/trial.ts';
-import { entriesOf, isRawMap, type RawMap, withEntries, withKey } from '../scenario/plain.ts';
+import { planFromRaw } from '../hunt/run.ts';
+import type { HasTime } from '../hunt/time-limit.ts';
+import { entriesOf, isRawMap, type RawMap, withEntries, withKey } from '../scenario/raw.ts';
 import type { FailingScenario } from './candidate.ts';
+import { materializeChurn, materializeFrom, recordChurn, withoutUnknownMembers } from './materialize.ts';
 import { sublists } from './smaller.ts';
-import { materializeChurn, materializeFrom, recordChurn, withoutUnknownMembers } from './write-out.ts';
 
 /**
  * Writes churn as single faults. First tries short ends of the run, without the churn after the

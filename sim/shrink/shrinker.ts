@@ -14,13 +14,13 @@
  * durations, names and numbers of nodes).
  */
 
-import { leavesOf, mapValues, sumOf } from '../collections.ts';
+import { leavesOf, mapValues, sumOf } from '../base/collections.ts';
 import type { System } from '../contract/system.ts';
+import { onlyFailing } from '../hunt/counterexamples.ts';
 import type { Failure } from '../hunt/failure.ts';
-import { onlyFailing } from '../hunt/findings.ts';
-import { type HasTime, OutOfTime, unlessOutOfTime } from '../hunt/has-time.ts';
-import { planFromRaw, runScenario, ScenarioError } from '../hunt/trial.ts';
-import { entriesOf, hasRate, isDistribution, isRawMap, type RawMap, withEntries, withKey } from '../scenario/plain.ts';
+import { planFromRaw, runScenario, ScenarioError } from '../hunt/run.ts';
+import { type HasTime, OutOfTime, unlessOutOfTime } from '../hunt/time-limit.ts';
+import { entriesOf, hasRate, isDistribution, isRawMap, type RawMap, withEntries, withKey } from '../scenario/raw.ts';
 import type { Candidate, FailingScenario } from './candidate.ts';
 import { Limits } from './limits.ts';
 import { stepsFor } from './steps.ts';

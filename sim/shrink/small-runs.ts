@@ -4,7 +4,7 @@
  * are tried. This is for scenarios with churn and rates, whose single events cannot be removed.
  */
 
-import { mapValues } from '../collections.ts';
+import { mapValues } from '../base/collections.ts';
 import {
   durationText,
   entriesOf,
@@ -14,7 +14,7 @@ import {
   readDuration,
   withEntries,
   withKey,
-} from '../scenario/plain.ts';
+} from '../scenario/raw.ts';
 import type { Candidate, FailingScenario } from './candidate.ts';
 import { roundTo } from './smaller.ts';
 

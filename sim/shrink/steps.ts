@@ -3,12 +3,14 @@
  * candidates from the best scenario so far; invalid candidates are skipped.
  */
 
-import { mapValues } from '../collections.ts';
+import { mapValues } from '../base/collections.ts';
+import { MILLISECOND, MINUTE, SECOND } from '../base/time.ts';
 import type { System } from '../contract/system.ts';
 import { FAULTS } from '../faults/kinds.ts';
-import type { HasTime } from '../hunt/has-time.ts';
+import { planFromRaw } from '../hunt/run.ts';
 import { DEFAULT_LATENCY } from '../hunt/swarm.ts';
-import { planFromRaw } from '../hunt/trial.ts';
+import type { HasTime } from '../hunt/time-limit.ts';
+import { parseRate } from '../scenario/quantities.ts';
 import {
   asRawMap,
   durationText,
@@ -23,16 +25,14 @@ import {
   withKey,
   withKeys,
   withPath,
-} from '../scenario/plain.ts';
-import { parseRate } from '../scenario/quantities.ts';
-import { MILLISECOND, MINUTE, SECOND } from '../time.ts';
+} from '../scenario/raw.ts';
 import type { Candidate, FailingScenario } from './candidate.ts';
 import { integerSettings } from './limits.ts';
+import { materializeOperations, namesAtStart } from './materialize.ts';
 import { explicitChurn, fewerFaults, fewerMembers } from './members.ts';
 import { fewerParticipants, simplerParticipants } from './participants.ts';
 import { smallRuns } from './small-runs.ts';
 import { roundTo, smallerThan, sublists } from './smaller.ts';
-import { materializeOperations, namesAtStart } from './write-out.ts';
 
 export interface ShrinkStep {
   readonly name: string;

@@ -6,7 +6,7 @@ import type { Effect } from '../contract/effect.ts';
 import type { Input } from '../contract/input.ts';
 import type { Address, ProtocolTypes } from '../contract/protocol-types.ts';
 import type { OperationRecord } from '../contract/world.ts';
-import type { ContractViolation } from '../engine/breakdown.ts';
+import type { ContractViolation } from '../engine/contract-violation.ts';
 import type { ObservedDrop, ObservedEvent, Observer } from '../engine/observer.ts';
 import type { Simulation } from '../engine/simulation.ts';
 

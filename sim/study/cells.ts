@@ -1,6 +1,6 @@
 /** The cells of a study: combinations of levels, each of which is run many times. */
 
-import { indices } from '../collections.ts';
+import { indices } from '../base/collections.ts';
 import { Stream } from '../random/stream.ts';
 import type { Factor, Level } from './factors.ts';
 import type { Design } from './language.ts';

@@ -10,11 +10,12 @@
  *         low: { churn.joins: 0.02/s, churn.crashes: 0.02/s }
  *         high: { churn.joins: 0.2/s, churn.crashes: 0.2/s }
  */
-import { isRawMap, type RawMap } from '../scenario/plain.ts';
+
+import { escapeLine } from '../base/escape.ts';
 import { describeValue, type Problems } from '../scenario/problem.ts';
 import { parseDuration, parsePercentage, parseRate, parseSize } from '../scenario/quantities.ts';
+import { isRawMap, type RawMap } from '../scenario/raw.ts';
 import type { Path } from '../scenario/tree.ts';
-import { escapeLine } from '../visible.ts';
 import type { Design } from './language.ts';
 import { expandRange, isRange, parseRange, valueAt } from './range.ts';
 

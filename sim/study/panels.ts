@@ -1,13 +1,13 @@
 /** What one table and one plot show: a measure, or a distribution with all its shares. */
 
-import { groupBy } from '../collections.ts';
+import { groupBy } from '../base/collections.ts';
 import type { Factor, Level } from './factors.ts';
+import { type Scale, scaleFor } from './format.ts';
 import type { Measure } from './measures.ts';
 import type { PublishedValue } from './published.ts';
 import type { CellResult, Results } from './results.ts';
 import { parseShareName } from './shares.ts';
 import type { Estimate } from './statistics.ts';
-import { type Scale, scaleFor } from './words.ts';
 
 export interface Panel {
   readonly name: string;

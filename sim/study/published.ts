@@ -12,7 +12,7 @@
  *       - [failed,      0%,   within, 50%,  within]
  *       - [path length, 3.84, 0.15,   5.09, 0.15]
  */
-import { counted } from '../report/format.ts';
+import { counted } from '../base/format.ts';
 import { parseExpectation } from '../scenario/expectation.ts';
 import { zValueIn } from '../scenario/language/expect.ts';
 import { describeValue, type Problems } from '../scenario/problem.ts';

@@ -1,6 +1,7 @@
 /** Ranges of quantities, whatever their unit: `{ from: 1s, to: 9s, step: 2s }`. */
-import { isRawMap, type RawMap } from '../scenario/plain.ts';
+
 import { describeValue, type Problems } from '../scenario/problem.ts';
+import { isRawMap, type RawMap } from '../scenario/raw.ts';
 import type { Path } from '../scenario/tree.ts';
 
 export interface Range {

@@ -1,6 +1,6 @@
 /** The runs of a study so far, what they say, and which are missing. */
 
-import { indices } from '../collections.ts';
+import { indices } from '../base/collections.ts';
 import { estimateDifference } from './difference.ts';
 import { type Measure, toObservation } from './measures.ts';
 import { runsNeeded } from './repeat.ts';

@@ -1,8 +1,9 @@
 /** One run of a study: what a worker is asked for, and what it answers. */
+
+import { sha256Hex } from '../base/hash.ts';
 import type { System } from '../contract/system.ts';
-import { formatContractViolation } from '../engine/breakdown.ts';
+import { formatContractViolation } from '../engine/contract-violation.ts';
 import { Simulation } from '../engine/simulation.ts';
-import { sha256Hex } from '../scenario/hash.ts';
 import { formatProblems, loadScenario, parseRawScenario } from '../scenario/load.ts';
 import type { Plan } from '../scenario/plan.ts';
 import { measureRun, type RunMeasures } from './measures.ts';

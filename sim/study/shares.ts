@@ -3,8 +3,8 @@
  * share of the lookups whose path has the length 5.
  */
 
-import { countEach, groupBy } from '../collections.ts';
-import { concatValues } from '../engine/columns.ts';
+import { countEach, groupBy } from '../base/collections.ts';
+import { concatValues } from '../engine/measure/columns.ts';
 import type { Simulation } from '../engine/simulation.ts';
 
 const SHARE = /^(.+) = (\d+)$/;

@@ -1,6 +1,7 @@
 /** A study: one scenario with many combinations of settings, each run with the same seeds. */
 import { stringify } from 'yaml';
-import { counted, formatNumber } from '../report/format.ts';
+import { escapeLine } from '../base/escape.ts';
+import { counted, formatNumber } from '../base/format.ts';
 import { addIssues } from '../scenario/issues.ts';
 import { loadScenario, type SizeCheck } from '../scenario/load.ts';
 import { nearestFew } from '../scenario/nearest.ts';
@@ -8,7 +9,6 @@ import type { Plan } from '../scenario/plan.ts';
 import type { Problem, Problems } from '../scenario/problem.ts';
 import { durationText } from '../scenario/quantities.ts';
 import { keySourceOf, type Tree, toRawValue } from '../scenario/tree.ts';
-import { escapeLine } from '../visible.ts';
 import { type Cell, cellName, designCells } from './cells.ts';
 import { type Edit, type Factor, parseFactor } from './factors.ts';
 import { type StudySettings, studySchema } from './language.ts';

@@ -1,4 +1,4 @@
-import { mapValues } from '../collections.ts';
+import { mapValues } from '../base/collections.ts';
 import type { EndLine, EventLine } from './lines.ts';
 
 const NO_EFFECT: ReadonlySet<string> = new Set(['input', 'drop', 'verdict', 'action', 'property', 'breakdown']);

@@ -7,12 +7,12 @@
  * line.
  */
 
+import { sha256Hex } from '../base/hash.ts';
 import type { Effect } from '../contract/effect.ts';
 import type { Input } from '../contract/input.ts';
 import type { Address, Kinded, ProtocolTypes } from '../contract/protocol-types.ts';
 import type { ObservedEvent } from '../engine/observer.ts';
 import type { Simulation } from '../engine/simulation.ts';
-import { sha256Hex } from '../scenario/hash.ts';
 import type { Plan } from '../scenario/plan.ts';
 import { kindedNote } from '../steps/note.ts';
 import type { Fact, RunStep, StepReader } from '../steps/recorder.ts';

@@ -3,10 +3,11 @@
  * questions and losses of a ring that it can. What is left is told only if the real run, without
  * just that, does not fail: with the same chance, with other delays, and when a user tries it by hand.
  */
-import type { RecordedAction, RecordedPacket } from '../engine/tape.ts';
+
+import { SECOND } from '../base/time.ts';
+import type { RecordedAction, RecordedPacket } from '../engine/recorded-draws.ts';
 import type { Action } from '../scenario/plan.ts';
-import { SECOND } from '../time.ts';
-import type { CounterfactualRunner, RerunOutcome } from './lab.ts';
+import type { CounterfactualRunner, RerunOutcome } from './counterfactual-runner.ts';
 import { type ExplainedStep, type Pausable, processesOf, type Sentence } from './question.ts';
 
 /** Something that a re-run can do without. */

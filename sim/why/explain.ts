@@ -3,12 +3,13 @@
  * otherwise. With it, `causes.ts` finds what the failure cannot do without, `cures.ts` the trait that
  * prevents it, and `messages.ts` the steps between. Each sentence that they add was seen in a re-run.
  */
-import { type HasTime, OutOfTime } from '../hunt/has-time.ts';
+
+import { formatDuration } from '../base/time.ts';
+import { type HasTime, OutOfTime } from '../hunt/time-limit.ts';
 import type { Plan } from '../scenario/plan.ts';
-import { formatDuration } from '../time.ts';
 import { byTime, CauseSearch } from './causes.ts';
-import { findFix } from './cures.ts';
-import { CounterfactualRunner } from './lab.ts';
+import { CounterfactualRunner } from './counterfactual-runner.ts';
+import { findFix } from './fixes.ts';
 import { causalChain, findNecessaryMessages, relevantMessages } from './messages.ts';
 import {
   type ExplainedStep,

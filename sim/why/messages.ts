@@ -1,8 +1,8 @@
 /** Which steps led to a failure: its chain of causes, and the messages that it cannot do without. */
 import type { Reason } from '../contract/system.ts';
-import type { RecordedPacket } from '../engine/tape.ts';
+import type { RecordedPacket } from '../engine/recorded-draws.ts';
 import { actorOf, type RunStep } from '../steps/recorder.ts';
-import type { CounterfactualRunner } from './lab.ts';
+import type { CounterfactualRunner } from './counterfactual-runner.ts';
 import type { ExplainedStep, Pausable } from './question.ts';
 
 /** What a step is about: an input, or else a fault. Null for the work of the network. */

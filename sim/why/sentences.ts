@@ -1,12 +1,13 @@
 /** The words of an explanation. */
+
+import { formatDuration, SECOND } from '../base/time.ts';
 import type { Reason } from '../contract/system.ts';
-import { formatContractViolation } from '../engine/breakdown.ts';
+import { formatContractViolation } from '../engine/contract-violation.ts';
 import type { Simulation } from '../engine/simulation.ts';
-import { factText, nameOf, type TextContext, textContextOf, valueText } from '../steps/words.ts';
-import { formatDuration, SECOND } from '../time.ts';
+import { factText, nameOf, type TextContext, textContextOf, valueText } from '../steps/text.ts';
 import { type CandidateCause, type Cause, DELAY_SEEDS, undoInjection } from './causes.ts';
-import type { Trait } from './cures.ts';
-import type { CounterfactualRunner } from './lab.ts';
+import type { CounterfactualRunner } from './counterfactual-runner.ts';
+import type { Trait } from './fixes.ts';
 import { type ExplainedStep, processesOf, type Sentence, type WhyQuestion } from './question.ts';
 
 /** A fault that strikes more processes is told without their names. */

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { escapeControls } from '../../cli/shell/shell.ts';
 import { systems } from '../../protocols/registry.ts';
-import { escapeLine, escapeText } from '../../sim/visible.ts';
+import { escapeLine, escapeText } from '../../sim/base/escape.ts';
 import { hasTmux, TmuxTerminal } from '../tui/support/tmux.ts';
 import { sim } from './fake-shell.ts';
 

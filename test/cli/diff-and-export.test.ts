@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { describeStateDifference } from '../../cli/diff/version-difference.ts';
 import { type MakeRun, StateComparison } from '../../sim/compare/states.ts';
-import { planFromRaw } from '../../sim/hunt/trial.ts';
+import { planFromRaw } from '../../sim/hunt/run.ts';
 import { Simulation } from '../../sim/index.ts';
 import { greeter, greeters } from '../report/greeters.ts';
 import { sim, temporaryFolder } from './fake-shell.ts';

@@ -1,16 +1,16 @@
 /** All that `replay` says when students hand in, and when their teacher marks a folder. */
 import { deflateRawSync } from 'node:zlib';
 import { expect, test, vi } from 'vitest';
+import { findAssignedLesson, titleOf } from '../../cli/lesson/assignments.ts';
+import { saveProgress } from '../../cli/lesson/progress.ts';
 import { gradeExercise, toItsEnd } from '../../cli/replay/goals.ts';
-import { findAssignedLesson, titleOf } from '../../cli/replay/originals.ts';
-import { saveProgress } from '../../cli/replay/progress.ts';
 import type { Shell } from '../../cli/shell/shell.ts';
 import packageJson from '../../package.json' with { type: 'json' };
 import type { System } from '../../sim/index.ts';
-import type { FullExercise } from '../../sim/recording/exercise-runs.ts';
-import { createLesson } from '../../sim/recording/lesson.ts';
+import type { FullExercise } from '../../sim/lesson/exercise-runs.ts';
+import { createLesson } from '../../sim/lesson/lesson.ts';
+import { NO_PROGRESS, type StudentProgress } from '../../sim/lesson/progress.ts';
 import type { Recording, Submission } from '../../sim/recording/recording.ts';
-import { NO_PROGRESS, type StudentProgress } from '../../sim/recording/work.ts';
 import { recordingText } from '../../sim/recording/write.ts';
 import { systems } from '../report/greeters.ts';
 import { sim, temporaryFolder } from './fake-shell.ts';

@@ -4,10 +4,10 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { it } from 'vitest';
 import { createJournal } from '../../cli/hunt/journal.ts';
+import { runScenario } from '../../sim/hunt/run.ts';
 import { createHuntBase, scenarioForSeed } from '../../sim/hunt/swarm.ts';
-import { runScenario } from '../../sim/hunt/trial.ts';
 import { formatProblems, loadScenario, parseRawScenario } from '../../sim/scenario/load.ts';
-import type { RawMap } from '../../sim/scenario/plain.ts';
+import type { RawMap } from '../../sim/scenario/raw.ts';
 import { systems } from '../report/greeters.ts';
 import { compareTranscript, copiedFolder } from './transcript.ts';
 

@@ -259,7 +259,7 @@ describe('the hash of the code', () => {
   const sources = (run: string) => ({
     'sim/study/run.ts': run,
     'sim/hunt/swarm.ts': '',
-    'sim/hunt/trial.ts': '',
+    'sim/hunt/run.ts': '',
     'protocols/registry.ts': '',
   });
 

@@ -1,7 +1,7 @@
 /** What `list` says of each scenario and lesson in a folder, and what `new` asks. */
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { type ListedLesson, lessonLines, listLessons, orderLessons } from '../../cli/list/lessons.ts';
+import { type ListedLesson, lessonLines, listLessons, orderLessons } from '../../cli/lesson/list.ts';
 import { templateFor } from '../../cli/new/purpose.ts';
 import { paletteFor } from '../../cli/shell/terminal.ts';
 import { answering } from './answering.ts';

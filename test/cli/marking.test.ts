@@ -2,12 +2,12 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, it } from 'vitest';
-import { saveProgress } from '../../cli/replay/progress.ts';
+import { saveProgress } from '../../cli/lesson/progress.ts';
 import { systems } from '../../protocols/registry.ts';
+import { gradeAnswers } from '../../sim/lesson/grade-answers.ts';
+import { NO_PROGRESS, type SettingValues, type StudentProgress } from '../../sim/lesson/progress.ts';
 import { withDigest, withoutDigest } from '../../sim/recording/digest.ts';
-import { gradeAnswers } from '../../sim/recording/marks.ts';
 import { BY_TIME, recordRun } from '../../sim/recording/recorder.ts';
-import { NO_PROGRESS, type SettingValues, type StudentProgress } from '../../sim/recording/work.ts';
 import { recordingText } from '../../sim/recording/write.ts';
 import { loadScenario } from '../../sim/scenario/load.ts';
 import { fileOf, lessonNamed, recordingNamed } from '../recording/course.ts';

@@ -1,6 +1,6 @@
 /** The menu on terminals of several sizes, and what a user may answer. */
 import { expect, test } from 'vitest';
-import { lessonLines } from '../../cli/list/lessons.ts';
+import { lessonLines } from '../../cli/lesson/list.ts';
 import { menu } from '../../cli/list/menu.ts';
 import { paletteFor } from '../../cli/shell/terminal.ts';
 import { systems as shipped } from '../../protocols/registry.ts';

@@ -2,10 +2,10 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { playLesson } from '../../cli/lesson/line-mode.ts';
 import { loadPlayableRecording } from '../../cli/load/recording.ts';
-import { playLesson } from '../../cli/replay/lesson.ts';
 import { paletteFor } from '../../cli/shell/terminal.ts';
-import { createLesson } from '../../sim/recording/lesson.ts';
+import { createLesson } from '../../sim/lesson/lesson.ts';
 import { recordingText } from '../../sim/recording/write.ts';
 import { sim, temporaryFolder } from './fake-shell.ts';
 import { withShell, writeFiles } from './outside.ts';

@@ -1,15 +1,15 @@
 /** The marks of a folder from their parts: tables, links, the teacher's files, and the work that marking takes. */
 import { deflateRawSync } from 'node:zlib';
 import { describe, expect, test, vi } from 'vitest';
+import { findAssignedScenario, loadAssignments } from '../../cli/lesson/assignments.ts';
+import { gradeLines, gradesCsv, type SubmissionRow } from '../../cli/lesson/grades-table.ts';
+import { readSubmittedFile } from '../../cli/lesson/read-submission.ts';
 import { runProgram } from '../../cli/program.ts';
 import { gradeExercise } from '../../cli/replay/goals.ts';
-import { readSubmittedFile } from '../../cli/replay/handed-in.ts';
-import { gradeLines, gradesCsv, type SubmissionRow } from '../../cli/replay/marks-table.ts';
-import { findAssignedScenario, loadAssignments } from '../../cli/replay/originals.ts';
 import { paletteFor } from '../../cli/shell/terminal.ts';
 import type { System } from '../../sim/index.ts';
-import type { FullExercise } from '../../sim/recording/exercise-runs.ts';
-import { createLesson } from '../../sim/recording/lesson.ts';
+import type { FullExercise } from '../../sim/lesson/exercise-runs.ts';
+import { createLesson } from '../../sim/lesson/lesson.ts';
 import type { Recording, Submission } from '../../sim/recording/recording.ts';
 import { recordingText } from '../../sim/recording/write.ts';
 import { systems } from '../report/greeters.ts';

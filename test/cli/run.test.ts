@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { SimulationError, type System } from '../../sim/index.ts';
 import type { Report } from '../../sim/report/report.ts';
-import { readTrace } from '../../sim/trace/reader.ts';
 import { systems } from '../report/greeters.ts';
+import { readTrace } from '../trace/reader.ts';
 import { sim } from './fake-shell.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'peerscope-'));

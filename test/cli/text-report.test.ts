@@ -10,9 +10,9 @@ import { formatBrief, unitSuffix, valueAndUnit } from '../../cli/text/quantities
 import { reportText } from '../../cli/text/report.ts';
 import { overviewLines } from '../../cli/text/summary.ts';
 import { transcriptLines } from '../../cli/text/transcript.ts';
-import { eventsBetween } from '../../sim/compare/track.ts';
+import { eventsBetween } from '../../sim/compare/run-digest.ts';
 import type { Report } from '../../sim/report/report.ts';
-import { textContextOf } from '../../sim/steps/words.ts';
+import { textContextOf } from '../../sim/steps/text.ts';
 import { GOSSIP, planFrom } from '../recording/support.ts';
 import { withColourNames } from './colours.ts';
 import { sim } from './fake-shell.ts';

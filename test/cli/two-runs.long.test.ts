@@ -6,7 +6,7 @@ import { describe, expect, test, vi } from 'vitest';
 import { diffAgainst } from '../../cli/diff/against.ts';
 import { loadRevision } from '../../cli/diff/revision.ts';
 import type { TrackRequest } from '../../cli/verify/child.ts';
-import { digestRun } from '../../sim/compare/track.ts';
+import { digestRun } from '../../sim/compare/run-digest.ts';
 import { SetupError, Simulation, type System } from '../../sim/index.ts';
 import { reportOf } from '../../sim/report/report.ts';
 import { formatProblems, loadScenario } from '../../sim/scenario/load.ts';

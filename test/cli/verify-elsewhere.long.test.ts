@@ -5,7 +5,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { codeHash } from '../../cli/cores/code-hash.ts';
 import { FreshProcess } from '../../cli/verify/fresh-process.ts';
 import { systems } from '../../protocols/registry.ts';
-import { digestRun } from '../../sim/compare/track.ts';
+import { digestRun } from '../../sim/compare/run-digest.ts';
 import { Results } from '../../sim/study/results.ts';
 import { executeTask, PlanCache } from '../../sim/study/run.ts';
 import { planFrom } from '../recording/support.ts';

@@ -7,7 +7,7 @@ import { InternalError } from '../../cli/shell/errors.ts';
 import { outOfMemory } from '../../cli/shell/memory.ts';
 import type { TrackRequest } from '../../cli/verify/child.ts';
 import { FreshProcess } from '../../cli/verify/fresh-process.ts';
-import { digestRun, type RunDigest } from '../../sim/compare/track.ts';
+import { digestRun, type RunDigest } from '../../sim/compare/run-digest.ts';
 import type { System } from '../../sim/index.ts';
 import { formatProblems, loadScenario } from '../../sim/scenario/load.ts';
 import { systems as greeters } from '../report/greeters.ts';

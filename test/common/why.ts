@@ -3,7 +3,7 @@
 import { Player } from '../../session/player.ts';
 import { Texts } from '../../session/texts.ts';
 import { type Explanation, forScreens, questionAt } from '../../session/why.ts';
-import { eventBudget } from '../../sim/hunt/has-time.ts';
+import { eventBudget } from '../../sim/hunt/time-limit.ts';
 import { type Plan, type ProtocolTypes, planOf, type Simulation } from '../../sim/index.ts';
 import { explain } from '../../sim/why/explain.ts';
 import { runToCompletion } from '../../sim/why/question.ts';

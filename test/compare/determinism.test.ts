@@ -6,7 +6,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { afterAll, describe, expect, test } from 'vitest';
 import { FreshProcess } from '../../cli/verify/fresh-process.ts';
 import { Lockstep, playableFromPlan } from '../../sim/compare/lockstep.ts';
-import { firstDifference } from '../../sim/compare/track.ts';
+import { firstDifference } from '../../sim/compare/run-digest.ts';
 import { isLong } from '../long.ts';
 import { planFrom } from '../recording/support.ts';
 

@@ -1,10 +1,10 @@
 /** The tools of `diff` and `verify`, with runs that differ at a known moment. */
 import { expect, test } from 'vitest';
 import { Lockstep, playableFromPlan } from '../../sim/compare/lockstep.ts';
+import { digestRun, eventsBetween, firstDifference, type RunDigest } from '../../sim/compare/run-digest.ts';
 import { StateComparison } from '../../sim/compare/states.ts';
-import { digestRun, eventsBetween, firstDifference, type RunDigest } from '../../sim/compare/track.ts';
 import { type Plan, Simulation } from '../../sim/index.ts';
-import { factText, textContextOf } from '../../sim/steps/words.ts';
+import { factText, textContextOf } from '../../sim/steps/text.ts';
 import { inLine } from '../lines-of.ts';
 import { loadText } from '../load-text.ts';
 

@@ -7,7 +7,7 @@ import { describe, expect, test } from 'vitest';
 import type { Shell } from '../../cli/shell/shell.ts';
 import { verify } from '../../cli/verify/verify.ts';
 import { Lockstep, playableFromPlan } from '../../sim/compare/lockstep.ts';
-import { digestRun, firstDifference } from '../../sim/compare/track.ts';
+import { digestRun, firstDifference } from '../../sim/compare/run-digest.ts';
 import type { System } from '../../sim/index.ts';
 import { inShell, temporaryFolder } from '../cli/fake-shell.ts';
 import { isLong } from '../long.ts';

@@ -2,8 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import { findDifferences } from '../../sim/compare/differences.ts';
 import { Lockstep, MAX_LOCKSTEP_CHECKSUMS, playableFromPlan } from '../../sim/compare/lockstep.ts';
+import { digestRun, eventsBetween, firstDifference, type RunDigest } from '../../sim/compare/run-digest.ts';
 import { StateComparison } from '../../sim/compare/states.ts';
-import { digestRun, eventsBetween, firstDifference, type RunDigest } from '../../sim/compare/track.ts';
 import { defineSystem, type Plan, planOf, SECOND, Simulation } from '../../sim/index.ts';
 
 /** One process, whose state is a function of the seconds so far. */

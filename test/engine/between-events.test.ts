@@ -1,8 +1,7 @@
 /** What the engine does before the first event, around a change by hand, and when it returns to another branch. */
 import { describe, expect, test } from 'vitest';
 import { Engine } from '../../sim/engine/engine.ts';
-import { createInitialProcesses } from '../../sim/engine/founders.ts';
-import { Host } from '../../sim/engine/process-record.ts';
+import { Host } from '../../sim/engine/processes/process-record.ts';
 import {
   type Context,
   type NetworkPlan,
@@ -12,6 +11,7 @@ import {
   Simulation,
   type World,
 } from '../../sim/index.ts';
+import { createInitialProcesses } from '../../sim/scenario/initial-processes.ts';
 import { who } from './support/names.ts';
 import { echo, puppets, tell } from './support/puppet.ts';
 import { at, constant, does, fault, joins, MS, planFor, type Story } from './support/stories.ts';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { IdMap } from '../../sim/engine/by-id.ts';
+import { IdMap } from '../../sim/engine/measure/id-map.ts';
 
 test('a map by id has what a Map has, however long its items stay', () => {
   const ages = fc.array(fc.oneof(fc.nat(3), fc.nat(200)), { minLength: 300, maxLength: 600 });

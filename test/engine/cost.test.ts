@@ -4,7 +4,7 @@
  */
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { ScheduledEvent } from '../../sim/engine/event-queue.ts';
-import { ProcessRecord } from '../../sim/engine/process-record.ts';
+import { ProcessRecord } from '../../sim/engine/processes/process-record.ts';
 import { defineMachine, type Expectation, type ProtocolTypes, planOf, Simulation } from '../../sim/index.ts';
 import type { PlanParts } from '../../sim/scenario/plan-of.ts';
 import { any, who } from './support/names.ts';

@@ -1,9 +1,9 @@
 /** Random numbers and exact functions decide each run, so their bits are pinned, also at the limits of their formulas. */
 import { describe, expect, test } from 'vitest';
-import { indices } from '../../sim/collections.ts';
-import { pickAmong } from '../../sim/engine/draws.ts';
+import { indices } from '../../sim/base/collections.ts';
+import { pickAmong } from '../../sim/engine/environment/sampling.ts';
+import { Zipf } from '../../sim/engine/environment/zipf.ts';
 import { Fingerprint, hashText } from '../../sim/engine/fingerprint.ts';
-import { Zipf } from '../../sim/engine/zipf.ts';
 import type { Distribution } from '../../sim/index.ts';
 import { meanUs, residualUs } from '../../sim/random/equilibrium.ts';
 import { erfc, exp, gamma, ln, studentT95 } from '../../sim/random/exact.ts';

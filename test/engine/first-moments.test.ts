@@ -1,7 +1,7 @@
 /** What a run shows before anything has happened, and at the first moment at which something counts. */
 import { describe, expect, test } from 'vitest';
-import { pickAmong } from '../../sim/engine/draws.ts';
 import { Engine } from '../../sim/engine/engine.ts';
+import { pickAmong } from '../../sim/engine/environment/sampling.ts';
 import { type Context, type ProcessView, type ProtocolTypes, Simulation } from '../../sim/index.ts';
 import { Stream } from '../../sim/random/stream.ts';
 import { effect } from './support/effects.ts';

@@ -1,8 +1,8 @@
 /** The loader describes the first processes, and a run takes them over if its plan is still the same. */
 import { expect, test } from 'vitest';
-import { createInitialProcesses, takeInitialProcesses } from '../../sim/engine/founders.ts';
 import { defineMachine, defineSystem, type Plan, planOf, Simulation } from '../../sim/index.ts';
 import { Streams } from '../../sim/random/streams.ts';
+import { createInitialProcesses, takeInitialProcesses } from '../../sim/scenario/initial-processes.ts';
 
 const peer = defineMachine({ start: (boot) => boot });
 /** Each peer starts with a number that is drawn. */

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { deepFreeze } from '../../sim/engine/freeze.ts';
+import { deepFreeze } from '../../sim/engine/processes/freeze.ts';
 import { type Machine, planOf, Simulation, type System, type TimedAction } from '../../sim/index.ts';
 import { who } from './support/names.ts';
 import { ask, doing, echo, type PuppetTypes, puppets, remark, tell } from './support/puppet.ts';

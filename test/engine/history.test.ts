@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Kinded } from '../../sim/contract/protocol-types.ts';
-import { Columns, type ColumnsState, concatValues } from '../../sim/engine/columns.ts';
-import { History } from '../../sim/engine/history.ts';
+import { Columns, type ColumnsState, concatValues } from '../../sim/engine/measure/columns.ts';
+import { History } from '../../sim/engine/measure/history.ts';
 import type { Judge, ProtocolTypes, World } from '../../sim/index.ts';
 
 interface ShopTypes extends ProtocolTypes {

@@ -1,7 +1,7 @@
 /** What a run measures: gauges at random instants, and everything from the end of the warm-up on. */
 import { describe, expect, test } from 'vitest';
 import { systems } from '../../protocols/registry.ts';
-import { concatValues } from '../../sim/engine/columns.ts';
+import { concatValues } from '../../sim/engine/measure/columns.ts';
 import { type PlanParts, planOf, type Selector, Simulation, type System } from '../../sim/index.ts';
 import { mean } from './support/statistics.ts';
 

@@ -1,7 +1,7 @@
 /** When packets leave and arrive, to the microsecond. At 8 Mbit/s a byte takes a microsecond. */
 import { describe, expect, test } from 'vitest';
-import { Bursts } from '../../sim/engine/path/bursts.ts';
-import { Plane } from '../../sim/engine/path/distances.ts';
+import { Bursts } from '../../sim/engine/network/path/bursts.ts';
+import { Plane } from '../../sim/engine/network/path/distances.ts';
 import { type ObservedDrop, type ObservedEvent, Simulation } from '../../sim/index.ts';
 import { Stream } from '../../sim/random/stream.ts';
 import { Streams } from '../../sim/random/streams.ts';

@@ -1,21 +1,21 @@
 /** The small parts that the engine is made of, each at its limits. */
 import { describe, expect, test } from 'vitest';
-import { indices } from '../../sim/collections.ts';
-import { Columns, concatValues, countValues } from '../../sim/engine/columns.ts';
-import { Counters } from '../../sim/engine/counters.ts';
-import { afterWrite } from '../../sim/engine/disk.ts';
+import { indices } from '../../sim/base/collections.ts';
 import { Engine } from '../../sim/engine/engine.ts';
 import { DATAGRAM, TIMEOUT, TIMER } from '../../sim/engine/event-kind.ts';
 import { EventQueue, ScheduledEvent } from '../../sim/engine/event-queue.ts';
-import { createInitialProcesses, takeInitialProcesses } from '../../sim/engine/founders.ts';
-import { freezeAndCheck } from '../../sim/engine/freeze.ts';
-import { AppendLog } from '../../sim/engine/log.ts';
-import { fairShares } from '../../sim/engine/path/fair-shares.ts';
-import { linkKey } from '../../sim/engine/path/model.ts';
-import type { PendingRequest } from '../../sim/engine/request-table.ts';
-import { Series } from '../../sim/engine/series.ts';
-import { checkTimeAdvances } from '../../sim/engine/standstill.ts';
+import { checkTimeAdvances } from '../../sim/engine/livelock.ts';
+import { AppendLog } from '../../sim/engine/measure/append-log.ts';
+import { Columns, concatValues, countValues } from '../../sim/engine/measure/columns.ts';
+import { Counters } from '../../sim/engine/measure/counters.ts';
+import { Series } from '../../sim/engine/measure/series.ts';
+import { fairShares } from '../../sim/engine/network/path/fair-shares.ts';
+import { linkKey } from '../../sim/engine/network/path/model.ts';
+import type { PendingRequest } from '../../sim/engine/network/request-table.ts';
+import { freezeAndCheck } from '../../sim/engine/processes/freeze.ts';
+import { afterWrite } from '../../sim/faults/disk-model.ts';
 import { Stream } from '../../sim/random/stream.ts';
+import { createInitialProcesses, takeInitialProcesses } from '../../sim/scenario/initial-processes.ts';
 import { planFor } from './support/stories.ts';
 
 const eventAt = (timeUs: number, sequence: number, bornUs = 0, kind = TIMER) =>

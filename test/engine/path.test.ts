@@ -1,6 +1,6 @@
 /** Models of hosts and of the way between them: distances, access lines, NAT, and losses in bursts. */
 import { describe, expect, test } from 'vitest';
-import { Bursts } from '../../sim/engine/path/bursts.ts';
+import { Bursts } from '../../sim/engine/network/path/bursts.ts';
 import { type NetworkPlan, planOf, Simulation, type TimedAction } from '../../sim/index.ts';
 import { Streams } from '../../sim/random/streams.ts';
 import { who } from './support/names.ts';

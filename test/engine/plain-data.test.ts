@@ -1,6 +1,6 @@
 /** What `--strict` accepts from a machine, and how it names what it does not accept. */
 import { expect, test } from 'vitest';
-import { freezeAndCheck } from '../../sim/engine/freeze.ts';
+import { freezeAndCheck } from '../../sim/engine/processes/freeze.ts';
 
 class Ring {}
 const withoutConstructor = Object.create(Object.create(null));

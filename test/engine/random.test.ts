@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import seedrandom from 'seedrandom';
 import { describe, expect, test } from 'vitest';
-import { Zipf } from '../../sim/engine/zipf.ts';
+import { Zipf } from '../../sim/engine/environment/zipf.ts';
 import type { Distribution } from '../../sim/random/distributions.ts';
 import { Stream } from '../../sim/random/stream.ts';
 import { Streams, seedOf } from '../../sim/random/streams.ts';

@@ -1,9 +1,9 @@
 /** What a whole run takes from a tape when its system or its processes are not quite those of the first run. */
 import { expect, test } from 'vitest';
-import { scheduleArrival } from '../../sim/engine/draws.ts';
 import { Engine } from '../../sim/engine/engine.ts';
+import { scheduleArrival } from '../../sim/engine/environment/sampling.ts';
 import { FAULT_RATE } from '../../sim/engine/event-kind.ts';
-import { RecordedDraws } from '../../sim/engine/tape.ts';
+import { RecordedDraws } from '../../sim/engine/recorded-draws.ts';
 import { type OperationDraw, type ProcessView, type ProtocolTypes, Simulation, type World } from '../../sim/index.ts';
 import { who } from './support/names.ts';
 import { ask, echo, puppets, tell } from './support/puppet.ts';

@@ -1,7 +1,7 @@
 /** A restore brings back all that a checkpoint holds, also what no later event happens to read. */
 import { expect, test } from 'vitest';
-import { indices } from '../../sim/collections.ts';
-import { ProcessRecord } from '../../sim/engine/process-record.ts';
+import { indices } from '../../sim/base/collections.ts';
+import { ProcessRecord } from '../../sim/engine/processes/process-record.ts';
 import { type Checkpoint, Simulation } from '../../sim/index.ts';
 import { oddPlan } from './support/odd-plans.ts';
 import { fault, joins, planFor } from './support/stories.ts';

@@ -1,6 +1,6 @@
 /** What a run says when a system breaks a rule of the contract, and what it keeps from being changed. */
 import { describe, expect, test, vi } from 'vitest';
-import { errorText, systemFrames } from '../../sim/engine/breakdown.ts';
+import { errorText, systemFrames } from '../../sim/engine/contract-violation.ts';
 import { Engine } from '../../sim/engine/engine.ts';
 import { type Context, type ProtocolTypes, SetupError, Simulation, SimulationError } from '../../sim/index.ts';
 import { puppets } from './support/puppet.ts';

@@ -1,7 +1,7 @@
 /** Which processes a selector means, at a moment and for the whole run. */
 import { expect, test } from 'vitest';
 import type { Engine } from '../../sim/engine/engine.ts';
-import { drawAny, matches, resolve, resolveSides } from '../../sim/engine/selection.ts';
+import { drawAny, matches, resolve, resolveSides } from '../../sim/engine/processes/selection.ts';
 import { planOf, type Selector, Simulation } from '../../sim/index.ts';
 import { Streams } from '../../sim/random/streams.ts';
 import { any, who } from './support/names.ts';

@@ -1,8 +1,8 @@
 /** Durations as texts, safe texts, and the helpers for lists. */
 import { expect, test } from 'vitest';
-import { countEach, firstIndex, groupBy, leavesOf, mapValues, memoize, sumOf } from '../../sim/collections.ts';
-import { formatDuration, formatInstant } from '../../sim/time.ts';
-import { escapeDeep, escapeLine, escapeText } from '../../sim/visible.ts';
+import { countEach, firstIndex, groupBy, leavesOf, mapValues, memoize, sumOf } from '../../sim/base/collections.ts';
+import { escapeDeep, escapeLine, escapeText } from '../../sim/base/escape.ts';
+import { formatDuration, formatInstant } from '../../sim/base/time.ts';
 
 test.each([
   [119_999_499, '1m59.999s'],

@@ -3,9 +3,9 @@
  * it again; a difference means that runs of earlier versions have changed.
  */
 import { expect, test } from 'vitest';
-import { concatValues } from '../../sim/engine/columns.ts';
+import { formatDuration } from '../../sim/base/time.ts';
+import { concatValues } from '../../sim/engine/measure/columns.ts';
 import { type Plan, Simulation } from '../../sim/index.ts';
-import { formatDuration } from '../../sim/time.ts';
 import type { BabbleTypes } from './support/babble.ts';
 import { digest } from './support/digest.ts';
 import { SMALL_PLANS } from './support/small-plans.ts';

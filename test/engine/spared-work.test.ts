@@ -1,12 +1,12 @@
 /** Work that the engine must not do. It is counted, never timed. */
 import { describe, expect, test, vi } from 'vitest';
-import { indices } from '../../sim/collections.ts';
-import { IdMap } from '../../sim/engine/by-id.ts';
-import { Column } from '../../sim/engine/columns.ts';
-import { Counters } from '../../sim/engine/counters.ts';
+import { indices } from '../../sim/base/collections.ts';
 import { Engine } from '../../sim/engine/engine.ts';
-import { AppendLog } from '../../sim/engine/log.ts';
-import { Zipf } from '../../sim/engine/zipf.ts';
+import { Zipf } from '../../sim/engine/environment/zipf.ts';
+import { AppendLog } from '../../sim/engine/measure/append-log.ts';
+import { Column } from '../../sim/engine/measure/columns.ts';
+import { Counters } from '../../sim/engine/measure/counters.ts';
+import { IdMap } from '../../sim/engine/measure/id-map.ts';
 import { type OperationDraw, type ProtocolTypes, Simulation } from '../../sim/index.ts';
 import { Stream } from '../../sim/random/stream.ts';
 import { ask, echo, puppets, tell } from './support/puppet.ts';

@@ -1,6 +1,6 @@
 /** What is kept of an exception: the rule that it broke, and the lines of the system's own code. */
 import { expect, test } from 'vitest';
-import { formatContractViolation, ruleViolatedBy, systemFrames } from '../../sim/engine/breakdown.ts';
+import { formatContractViolation, ruleViolatedBy, systemFrames } from '../../sim/engine/contract-violation.ts';
 
 /** An exception as another engine, or another place of the project, would write it. */
 function thrown(...lines: readonly string[]): Error {

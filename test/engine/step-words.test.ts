@@ -10,7 +10,7 @@ import {
   readableState,
   textContextOf,
   valueText,
-} from '../../sim/steps/words.ts';
+} from '../../sim/steps/text.ts';
 import { effect } from './support/effects.ts';
 import { alarm, doing, remark } from './support/puppet.ts';
 import { at, joins, MS, planFor, type Story } from './support/stories.ts';

@@ -1,8 +1,8 @@
 /** Which packet or act of a re-run is which one on the tape, and what it then draws. */
 import { describe, expect, test } from 'vitest';
-import { indices } from '../../sim/collections.ts';
+import { indices } from '../../sim/base/collections.ts';
 import { Engine } from '../../sim/engine/engine.ts';
-import { RecordedDraws } from '../../sim/engine/tape.ts';
+import { RecordedDraws } from '../../sim/engine/recorded-draws.ts';
 import { Simulation } from '../../sim/index.ts';
 import { hashed } from './support/hash.ts';
 import { at, does, fault, joins, MS, planFor, type Story } from './support/stories.ts';

@@ -3,7 +3,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { systems } from '../../protocols/registry.ts';
-import { fairShares } from '../../sim/engine/path/fair-shares.ts';
+import { fairShares } from '../../sim/engine/network/path/fair-shares.ts';
 import { type NetworkPlan, planOf, Simulation, type TimedAction } from '../../sim/index.ts';
 import { loadScenario } from '../../sim/scenario/load.ts';
 import { runs } from '../long.ts';

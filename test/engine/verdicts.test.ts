@@ -1,6 +1,6 @@
 /** What the history of a run keeps of verdicts: corrected ones, first bad answers, and how long answers took. */
 import { expect, test } from 'vitest';
-import { concatValues } from '../../sim/engine/columns.ts';
+import { concatValues } from '../../sim/engine/measure/columns.ts';
 import { type Judgement, type PlanParts, planOf, Simulation, type System } from '../../sim/index.ts';
 import { who } from './support/names.ts';
 import { doing, type PuppetTypes, puppets } from './support/puppet.ts';

@@ -1,10 +1,10 @@
 /** What a run watches and keeps: properties, gauges, records of operations, and what it tells an observer. */
 import { describe, expect, test } from 'vitest';
-import { concatValues } from '../../sim/engine/columns.ts';
 import { Engine } from '../../sim/engine/engine.ts';
-import { History } from '../../sim/engine/history.ts';
-import { violationAt } from '../../sim/engine/monitors.ts';
-import { RecordedDraws } from '../../sim/engine/tape.ts';
+import { concatValues } from '../../sim/engine/measure/columns.ts';
+import { History } from '../../sim/engine/measure/history.ts';
+import { violationAt } from '../../sim/engine/measure/monitors.ts';
+import { RecordedDraws } from '../../sim/engine/recorded-draws.ts';
 import { type Observer, Simulation, type SimulationOptions, type World } from '../../sim/index.ts';
 import { who } from './support/names.ts';
 import { alarm, ask, doing, echo, remark, tell } from './support/puppet.ts';

@@ -1,13 +1,13 @@
 /** Exports of timelines with unusual parts: operations without an answer, pauses, long texts, many processes. */
 import { describe, expect, test } from 'vitest';
-import { indices } from '../../sim/collections.ts';
+import { indices } from '../../sim/base/collections.ts';
 import { mermaidDiagram } from '../../sim/export/mermaid.ts';
 import { perfettoLines } from '../../sim/export/perfetto.ts';
 import { shivizLines } from '../../sim/export/shiviz.ts';
 import { filterTimeline, type Timeline, TimelineWriter } from '../../sim/export/timeline.ts';
 import { type OperationRecord, SECOND, Simulation } from '../../sim/index.ts';
 import { StepRecorder } from '../../sim/steps/recorder.ts';
-import { textContextOf } from '../../sim/steps/words.ts';
+import { textContextOf } from '../../sim/steps/text.ts';
 import { loadText } from '../load-text.ts';
 
 function played(keys: string, fromUs = 0) {

@@ -4,7 +4,7 @@ import { shivizLines } from '../../sim/export/shiviz.ts';
 import { type TimelineStep, TimelineWriter } from '../../sim/export/timeline.ts';
 import { Simulation } from '../../sim/index.ts';
 import type { Fact, RunStep } from '../../sim/steps/recorder.ts';
-import { textContextOf } from '../../sim/steps/words.ts';
+import { textContextOf } from '../../sim/steps/text.ts';
 import { loadText } from '../load-text.ts';
 
 const run = new Simulation(loadText('{ system: greeters, duration: 1s, nodes: 3 }').plan);

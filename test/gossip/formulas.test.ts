@@ -15,7 +15,7 @@ import { MESSAGES } from '../../protocols/gossip/messages.ts';
 import { isNewer, isSame, sameNames } from '../../protocols/gossip/metadata.ts';
 import { drawOtherPeer, drawOtherPeers } from '../../protocols/gossip/partners.ts';
 import { ceilLog2, lnAtMost, spreadByCyclesUs, spreadByForwardingUs } from '../../protocols/gossip/setup/bounds.ts';
-import { deepFreeze } from '../../sim/engine/freeze.ts';
+import { deepFreeze } from '../../sim/engine/processes/freeze.ts';
 import { bytesOf, NO_PROCESS, SECOND } from '../../sim/protocol.ts';
 import { Stream } from '../../sim/random/stream.ts';
 import { configOf, contextOf } from './setting.ts';

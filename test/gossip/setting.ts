@@ -6,7 +6,7 @@ import { peer } from '../../protocols/gossip/peer.ts';
 import type { GossipConfig } from '../../protocols/gossip/setup/config.ts';
 import type { PeerState } from '../../protocols/gossip/state.ts';
 import type { GossipTypes } from '../../protocols/gossip/types.ts';
-import { deepFreeze } from '../../sim/engine/freeze.ts';
+import { deepFreeze } from '../../sim/engine/processes/freeze.ts';
 import {
   type Address,
   type Context,

@@ -6,7 +6,7 @@ import { describe, expect, test, vi } from 'vitest';
 import type { HuntOptions } from '../../cli/commands/failures.ts';
 import { type HuntOverrides, hunt } from '../../cli/hunt/hunt.ts';
 import { systems } from '../../protocols/registry.ts';
-import { runScenario } from '../../sim/hunt/trial.ts';
+import { runScenario } from '../../sim/hunt/run.ts';
 import { simProcess } from '../cli/as-process.ts';
 import { inShell, type Setting, temporaryFolder } from '../cli/fake-shell.ts';
 import { eventually } from '../eventually.ts';

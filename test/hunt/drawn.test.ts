@@ -6,10 +6,10 @@
  *     > run         the failures of the scenario itself
  *     > finding     the first of them as a scenario
  */
-import { counterexampleName, counterexampleYaml } from '../../sim/hunt/findings.ts';
+import { counterexampleName, counterexampleYaml } from '../../sim/hunt/counterexamples.ts';
+import { planFromRaw, runPlan } from '../../sim/hunt/run.ts';
 import { createHuntBase, scenarioForSeed } from '../../sim/hunt/swarm.ts';
-import { planFromRaw, runPlan } from '../../sim/hunt/trial.ts';
-import { suggestFaults, summarizeVariation } from '../../sim/hunt/varied.ts';
+import { suggestFaults, summarizeVariation } from '../../sim/hunt/variation-summary.ts';
 import { inLine, linesOf } from '../lines-of.ts';
 import { SYSTEMS } from '../load-text.ts';
 import { testTranscripts } from '../transcripts.ts';

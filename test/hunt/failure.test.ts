@@ -1,8 +1,8 @@
 /** When two failures are one. */
 import { describe, expect, test } from 'vitest';
+import { HuntTally } from '../../sim/hunt/counterexamples.ts';
 import { type NameSource, normalizeMessage } from '../../sim/hunt/failure.ts';
-import { HuntTally } from '../../sim/hunt/findings.ts';
-import { runScenario } from '../../sim/hunt/trial.ts';
+import { runScenario } from '../../sim/hunt/run.ts';
 import { plainOf, systems } from './support.ts';
 
 const names: NameSource = {

@@ -2,8 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import { scenarioForSeed } from '../../sim/hunt/swarm.ts';
 import { validateFaultTemplates } from '../../sim/hunt/templates.ts';
-import { entriesOf } from '../../sim/scenario/plain.ts';
 import { formatProblems } from '../../sim/scenario/problem.ts';
+import { entriesOf } from '../../sim/scenario/raw.ts';
 import { hunted, planOf, systems } from './support.ts';
 
 const SEEDS = Array.from({ length: 40 }, (_, i) => String(i));

@@ -4,7 +4,7 @@ import { existsSync, readdirSync, readFileSync, truncateSync, writeFileSync } fr
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { systems } from '../../protocols/registry.ts';
-import { runScenario } from '../../sim/hunt/trial.ts';
+import { runScenario } from '../../sim/hunt/run.ts';
 import { simProcess } from '../cli/as-process.ts';
 import { temporaryFolder } from '../cli/fake-shell.ts';
 import { plainOf, ROOT } from './support.ts';

@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { createJournal, type OpenJournal, resumeJournal } from '../../cli/hunt/journal.ts';
 import { HuntResults } from '../../cli/hunt/results.ts';
+import { runScenario } from '../../sim/hunt/run.ts';
 import { scenarioForSeed } from '../../sim/hunt/swarm.ts';
-import { runScenario } from '../../sim/hunt/trial.ts';
 import { temporaryFolder } from '../cli/fake-shell.ts';
 import { hunted, planOf, scenario, systems } from './support.ts';
 

@@ -1,9 +1,9 @@
 /** A hunt leaves participants out, but none that the scenario needs. */
 import { describe, expect, test } from 'vitest';
+import { planFromRaw } from '../../sim/hunt/run.ts';
 import { createHuntBase, scenarioForSeed } from '../../sim/hunt/swarm.ts';
-import { planFromRaw } from '../../sim/hunt/trial.ts';
 import { SetupError, type System } from '../../sim/protocol.ts';
-import type { RawMap } from '../../sim/scenario/plain.ts';
+import type { RawMap } from '../../sim/scenario/raw.ts';
 import { indexSystem, systems } from '../scenario/index-system.ts';
 import { plainOf } from './support.ts';
 

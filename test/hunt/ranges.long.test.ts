@@ -7,11 +7,11 @@
  *     > varied: {}       what the report says
  */
 import { parse } from 'yaml';
-import { countEach, indices } from '../../sim/collections.ts';
+import { countEach, indices } from '../../sim/base/collections.ts';
+import { planFromRaw } from '../../sim/hunt/run.ts';
 import { createHuntBase, scenarioForSeed } from '../../sim/hunt/swarm.ts';
-import { planFromRaw } from '../../sim/hunt/trial.ts';
-import { suggestFaults, summarizeVariation } from '../../sim/hunt/varied.ts';
-import type { RawMap } from '../../sim/scenario/plain.ts';
+import { suggestFaults, summarizeVariation } from '../../sim/hunt/variation-summary.ts';
+import type { RawMap } from '../../sim/scenario/raw.ts';
 import { inLine } from '../lines-of.ts';
 import { SYSTEMS } from '../load-text.ts';
 import { systems as index } from '../scenario/index-system.ts';

@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { systems } from '../../protocols/registry.ts';
+import { planFromRaw } from '../../sim/hunt/run.ts';
 import { createHuntBase, type HuntBase } from '../../sim/hunt/swarm.ts';
-import { planFromRaw } from '../../sim/hunt/trial.ts';
 import type { Plan } from '../../sim/index.ts';
 import { parseRawScenario } from '../../sim/scenario/load.ts';
-import type { RawMap } from '../../sim/scenario/plain.ts';
+import type { RawMap } from '../../sim/scenario/raw.ts';
 import { type Setting, sim } from '../cli/fake-shell.ts';
 
 export { systems };

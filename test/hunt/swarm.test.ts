@@ -1,17 +1,10 @@
 /** A swarm's scenarios: right, within what the scenario allows, and one for each seed. */
 import { readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import { runScenario } from '../../sim/hunt/run.ts';
 import { scenarioForSeed } from '../../sim/hunt/swarm.ts';
-import { runScenario } from '../../sim/hunt/trial.ts';
 import { loadScenario } from '../../sim/scenario/load.ts';
-import {
-  durationText,
-  entriesOf,
-  isRawMap,
-  type RawMap,
-  readDuration,
-  scenarioYaml,
-} from '../../sim/scenario/plain.ts';
+import { durationText, entriesOf, isRawMap, type RawMap, readDuration, scenarioYaml } from '../../sim/scenario/raw.ts';
 import { hunted, plainOf, planOf, scenario, systems } from './support.ts';
 
 const files = readdirSync(new URL('../../scenarios/hunt', import.meta.url)).map((name) => `hunt/${name}`);

@@ -1,11 +1,11 @@
 /** One run of a hunt: when it ends, what counts as a failure, and how a finding is written. */
 import { describe, expect, test } from 'vitest';
+import { counterexampleName, counterexampleYaml, HuntTally, onlyFailing } from '../../sim/hunt/counterexamples.ts';
 import { engineBugFailure, type Failure, type NameSource, normalizeMessage } from '../../sim/hunt/failure.ts';
-import { counterexampleName, counterexampleYaml, HuntTally, onlyFailing } from '../../sim/hunt/findings.ts';
-import { checkTime, eventBudget, OutOfTime, runWithin, unlessOutOfTime } from '../../sim/hunt/has-time.ts';
+import { planFromRaw, runPlan, runScenario, ScenarioError, type ScenarioRunOptions } from '../../sim/hunt/run.ts';
 import { createHuntBase, latencyRange } from '../../sim/hunt/swarm.ts';
 import { validateFaultTemplates } from '../../sim/hunt/templates.ts';
-import { planFromRaw, runPlan, runScenario, ScenarioError, type ScenarioRunOptions } from '../../sim/hunt/trial.ts';
+import { checkTime, eventBudget, OutOfTime, runWithin, unlessOutOfTime } from '../../sim/hunt/time-limit.ts';
 import { type Plan, SECOND, SetupError, Simulation } from '../../sim/index.ts';
 import { inLine } from '../lines-of.ts';
 import { loadText, SYSTEMS } from '../load-text.ts';

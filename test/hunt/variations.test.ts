@@ -1,12 +1,12 @@
 /** All that one variation can be, and what stays of it if it lacks a process. */
 import { describe, expect, test } from 'vitest';
-import { pruneDanglingEntries } from '../../sim/hunt/fitting.ts';
 import { withFewerParticipants } from '../../sim/hunt/participants.ts';
+import { pruneDanglingEntries } from '../../sim/hunt/prune.ts';
+import { planFromRaw, runPlan } from '../../sim/hunt/run.ts';
 import { createHuntBase, scenarioForSeed } from '../../sim/hunt/swarm.ts';
-import { planFromRaw, runPlan } from '../../sim/hunt/trial.ts';
 import { type Plan, SECOND, Simulation } from '../../sim/index.ts';
 import { enumerateChoices } from '../../sim/model-check/choices.ts';
-import { entriesOf, type RawMap } from '../../sim/scenario/plain.ts';
+import { entriesOf, type RawMap } from '../../sim/scenario/raw.ts';
 import { SYSTEMS } from '../load-text.ts';
 import { plainOf } from './support.ts';
 

@@ -8,7 +8,7 @@ import { parse } from 'yaml';
 import { isFault } from '../../sim/faults/kinds.ts';
 import { scenarioForSeed } from '../../sim/hunt/swarm.ts';
 import { validateFaultTemplates } from '../../sim/hunt/templates.ts';
-import { suggestFaults, summarizeVariation } from '../../sim/hunt/varied.ts';
+import { suggestFaults, summarizeVariation } from '../../sim/hunt/variation-summary.ts';
 import { isLong } from '../long.ts';
 import { command, hunted, planOf, scenario, systems } from './support.ts';
 

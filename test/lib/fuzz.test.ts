@@ -6,7 +6,7 @@ import { ping } from '../../docs/examples/ping.ts';
 import { type RegisterTypes, register } from '../../docs/examples/register.ts';
 import type { TestFunction } from '../../lib/test/runner.ts';
 import { type FuzzOptions, fuzz, simulate } from '../../lib/test.ts';
-import { readMeanUs } from '../../sim/scenario/plain.ts';
+import { readMeanUs } from '../../sim/scenario/raw.ts';
 import { temporaryFolder } from '../cli/fake-shell.ts';
 
 const folder = temporaryFolder();

@@ -1,4 +1,4 @@
-import type { HistoryEntry, SequentialModel } from '../../sim/check/model.ts';
+import type { HistoryEntry, SequentialModel } from '../../sim/linearizability/model.ts';
 
 /**
  * The obvious checker: every choice of optional operations, in every order, by the definition and nothing else.

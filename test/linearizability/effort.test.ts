@@ -1,10 +1,10 @@
 /** How much the checker searches, and what exactly it finds. A budget makes sense only if the steps stay the same. */
 import { describe, expect, test } from 'vitest';
-import { extendOrder, type IdentifiedEntry, type Order } from '../../sim/check/growing-order.ts';
-import { checkLinearizability, DEFAULT_BUDGET, formatViolation } from '../../sim/check/linearizability.ts';
-import { linearizable } from '../../sim/check/linearizable.ts';
-import type { History, SequentialModel } from '../../sim/check/model.ts';
-import { indices } from '../../sim/collections.ts';
+import { indices } from '../../sim/base/collections.ts';
+import { extendOrder, type IdentifiedEntry, type Order } from '../../sim/linearizability/incremental.ts';
+import { checkLinearizability, DEFAULT_BUDGET, formatViolation } from '../../sim/linearizability/linearizability.ts';
+import { linearizable } from '../../sim/linearizability/linearizable.ts';
+import type { History, SequentialModel } from '../../sim/linearizability/model.ts';
 import { Stream } from '../../sim/random/stream.ts';
 import { hashed } from '../engine/support/hash.ts';
 

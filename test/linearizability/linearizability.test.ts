@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { extendOrder, type IdentifiedEntry, type Order } from '../../sim/check/growing-order.ts';
-import { checkLinearizability, formatViolation } from '../../sim/check/linearizability.ts';
-import type { HistoryEntry, SequentialModel } from '../../sim/check/model.ts';
+import { extendOrder, type IdentifiedEntry, type Order } from '../../sim/linearizability/incremental.ts';
+import { checkLinearizability, formatViolation } from '../../sim/linearizability/linearizability.ts';
+import type { HistoryEntry, SequentialModel } from '../../sim/linearizability/model.ts';
 import { runs } from '../long.ts';
 import { isLinearizable } from './brute-force.ts';
 

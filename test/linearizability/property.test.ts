@@ -1,7 +1,7 @@
 /** The property `linearizable` of a system of your own: what it tells, and how it goes on after a rewind. */
 import { describe, expect, test } from 'vitest';
-import { linearizable } from '../../sim/check/linearizable.ts';
 import type { OperationRecord, SequentialModel, World } from '../../sim/index.ts';
+import { linearizable } from '../../sim/linearizability/linearizable.ts';
 import { isLong } from '../long.ts';
 
 type Operation = { readonly kind: 'read' | 'write'; readonly key?: string; readonly value?: number };

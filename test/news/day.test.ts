@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { systems } from '../../protocols/registry.ts';
+import { MINUTE } from '../../sim/base/time.ts';
 import { Simulation } from '../../sim/index.ts';
 import { formatProblems, loadScenario } from '../../sim/scenario/load.ts';
-import { MINUTE } from '../../sim/time.ts';
 
 test('in news-day, users publish in the minute before each fault, and after it', () => {
   const file = 'scenarios/news-day.yaml';

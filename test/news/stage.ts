@@ -1,7 +1,7 @@
 /** A stage on which one machine acts: inputs as literals, steps as lines to read. */
 import { news } from '../../protocols/news/index.ts';
 import type { Message } from '../../protocols/news/messages.ts';
-import { deepFreeze } from '../../sim/engine/freeze.ts';
+import { deepFreeze } from '../../sim/engine/processes/freeze.ts';
 import {
   byAddress,
   type Effect,

@@ -14,7 +14,7 @@ import { initialTables, scan, type Tables } from '../../protocols/news/database/
 import { execute } from '../../protocols/news/database/transactions.ts';
 import { news } from '../../protocols/news/index.ts';
 import { type AreaEvent, type AreaOutcome, areaModel, NO_AREA } from '../../protocols/news/judge/area-model.ts';
-import { deepFreeze } from '../../sim/engine/freeze.ts';
+import { deepFreeze } from '../../sim/engine/processes/freeze.ts';
 import { runs } from '../long.ts';
 import { DatabaseTwin } from './database-twin.ts';
 

@@ -1,7 +1,7 @@
 /** The scenarios in the pages about play and teaching do what the pages say. */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { formatNumber, formatShare } from '../../sim/report/format.ts';
+import { formatNumber, formatShare } from '../../sim/base/format.ts';
 import { loaded, tried } from './tried.ts';
 
 const read = (file: string) => readFileSync(file, 'utf8');

@@ -1,11 +1,11 @@
 /** Recordings at their very beginning, texts in quotes, and the first mistake of an exercise. */
 import { expect, test } from 'vitest';
+import { runAttemptToEnd, validateExercise } from '../../sim/lesson/exercise-runs.ts';
 import { BranchRecorder } from '../../sim/recording/branch-recorder.ts';
-import { runAttemptToEnd, validateExercise } from '../../sim/recording/exercise-runs.ts';
 import { recordRun } from '../../sim/recording/recorder.ts';
 import { divergenceLines, Replay } from '../../sim/recording/replay.ts';
 import { recordingText } from '../../sim/recording/write.ts';
-import { textContextOf } from '../../sim/steps/words.ts';
+import { textContextOf } from '../../sim/steps/text.ts';
 import { clerks, clerksPlan, does, script } from '../report/clerks.ts';
 import { originOf } from './support.ts';
 

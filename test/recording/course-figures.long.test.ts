@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { answerCounts } from '../../session/figures.ts';
+import { formatNumber } from '../../sim/base/format.ts';
 import { Simulation } from '../../sim/index.ts';
-import { formatNumber } from '../../sim/report/format.ts';
 import { messagesReport } from '../../sim/report/messages.ts';
 import { collectStatistics } from '../../sim/report/metrics.ts';
 import { COURSE, fileOf, lessonNamed, recordingNamed } from './course.ts';

@@ -1,11 +1,11 @@
 /** The course: its files are whole and lead to each other, and only the right repairs solve its exercises. */
 
 import { describe, expect, test } from 'vitest';
-import { hasPassed, initialValues } from '../../sim/recording/exercise.ts';
-import { runAttemptToEnd } from '../../sim/recording/exercise-runs.ts';
-import { presentQuestion } from '../../sim/recording/question.ts';
+import { hasPassed, initialValues } from '../../sim/lesson/exercise.ts';
+import { runAttemptToEnd } from '../../sim/lesson/exercise-runs.ts';
+import type { SettingValues } from '../../sim/lesson/progress.ts';
+import { presentQuestion } from '../../sim/lesson/question.ts';
 import { Replay } from '../../sim/recording/replay.ts';
-import type { SettingValues } from '../../sim/recording/work.ts';
 import { eachNth } from '../long.ts';
 import { COURSE, lessonNamed, REPAIRS, recordingNamed } from './course.ts';
 import { planOfRecording } from './support.ts';

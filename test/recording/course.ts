@@ -1,8 +1,8 @@
 /** The lessons of the course, and what repairs each exercise. */
 import { readdirSync, readFileSync } from 'node:fs';
-import { createLesson, type Lesson } from '../../sim/recording/lesson.ts';
+import { createLesson, type Lesson } from '../../sim/lesson/lesson.ts';
+import type { SettingValues } from '../../sim/lesson/progress.ts';
 import { readRecording } from '../../sim/recording/read.ts';
-import type { SettingValues } from '../../sim/recording/work.ts';
 
 /** The names of its files, in order. */
 export const COURSE = readdirSync('scenarios/lessons')

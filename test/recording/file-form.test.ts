@@ -2,9 +2,9 @@
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { digestStatus, withDigest, withoutDigest } from '../../sim/recording/digest.ts';
-import { formatRecordingProblem, locatePath } from '../../sim/recording/place.ts';
 import { RecordingError, readRecording } from '../../sim/recording/read.ts';
 import type { Recording } from '../../sim/recording/recording.ts';
+import { formatRecordingProblem, locatePath } from '../../sim/recording/source-location.ts';
 import { recordingText } from '../../sim/recording/write.ts';
 import { draftOf, draftText } from './small-lessons.ts';
 

@@ -2,7 +2,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { loadProgress, saveProgress } from '../../cli/replay/progress.ts';
+import { loadProgress, saveProgress } from '../../cli/lesson/progress.ts';
 import { systems } from '../../protocols/registry.ts';
 import {
   currentExercise,
@@ -14,8 +14,8 @@ import {
   nextActionFor,
   refusalReason,
   splitParagraphs,
-} from '../../sim/recording/lesson.ts';
-import { NO_PROGRESS, parseProgress } from '../../sim/recording/work.ts';
+} from '../../sim/lesson/lesson.ts';
+import { NO_PROGRESS, parseProgress } from '../../sim/lesson/progress.ts';
 import { sim, temporaryFolder } from '../cli/fake-shell.ts';
 import { lessonNamed } from './course.ts';
 

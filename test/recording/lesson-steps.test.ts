@@ -1,6 +1,6 @@
 /** The way of a reader through small lessons of each shape. */
 import { describe, expect, test } from 'vitest';
-import { arrangeCourse } from '../../sim/recording/course.ts';
+import { arrangeCourse } from '../../sim/lesson/course.ts';
 import {
   actionForLetter,
   currentExercise,
@@ -13,16 +13,10 @@ import {
   nextActionFor,
   refusalReason,
   splitParagraphs,
-} from '../../sim/recording/lesson.ts';
-import {
-  feedbackLines,
-  questionLines,
-  resultLines,
-  settingLines,
-  taskLines,
-} from '../../sim/recording/lesson-lines.ts';
-import { presentQuestion } from '../../sim/recording/question.ts';
-import { NO_PROGRESS, parseProgress, type StudentProgress } from '../../sim/recording/work.ts';
+} from '../../sim/lesson/lesson.ts';
+import { NO_PROGRESS, parseProgress, type StudentProgress } from '../../sim/lesson/progress.ts';
+import { presentQuestion } from '../../sim/lesson/question.ts';
+import { feedbackLines, questionLines, resultLines, settingLines, taskLines } from '../../sim/lesson/text-lines.ts';
 import { EXERCISE, LIST, lessonWith, NOTE, PEERS, THINK, TWO, tryWith } from './small-lessons.ts';
 
 const NEXT = { kind: 'next' } as const;

@@ -2,13 +2,13 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { playLesson } from '../../cli/replay/lesson.ts';
+import { playLesson } from '../../cli/lesson/line-mode.ts';
 import { systems } from '../../protocols/registry.ts';
-import { createLesson } from '../../sim/recording/lesson.ts';
-import { listChoices } from '../../sim/recording/question.ts';
+import { createLesson } from '../../sim/lesson/lesson.ts';
+import { listChoices } from '../../sim/lesson/question.ts';
 import { readRecording } from '../../sim/recording/read.ts';
 import { bookmarksOf } from '../../sim/recording/recording.ts';
-import { parseHeader } from '../../sim/scenario/head.ts';
+import { parseHeader } from '../../sim/scenario/header.ts';
 import { sim, temporaryFolder } from '../cli/fake-shell.ts';
 import { COURSE } from './course.ts';
 import { planOfRecording } from './support.ts';

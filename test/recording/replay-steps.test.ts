@@ -1,14 +1,14 @@
 /** Recording and replay, event by event, of a run with one step in each second. */
 import { describe, expect, test } from 'vitest';
 import { type Action, Simulation } from '../../sim/index.ts';
+import { Highlights } from '../../sim/lesson/highlights.ts';
 import { BranchRecorder } from '../../sim/recording/branch-recorder.ts';
-import { Highlights } from '../../sim/recording/highlights.ts';
+import { ChecksumRecorder } from '../../sim/recording/checksums.ts';
 import { BY_TIME, type Cue, canAdvanceTo, Recorder, recordAgain, recordRun } from '../../sim/recording/recorder.ts';
 import type { Recording } from '../../sim/recording/recording.ts';
 import { divergenceLines, Replay } from '../../sim/recording/replay.ts';
-import { ChecksumRecorder } from '../../sim/recording/trail.ts';
 import { StepRecorder } from '../../sim/steps/recorder.ts';
-import { textContextOf } from '../../sim/steps/words.ts';
+import { textContextOf } from '../../sim/steps/text.ts';
 import { ask, clerksPlan, does, script } from '../report/clerks.ts';
 import { originOf } from './support.ts';
 

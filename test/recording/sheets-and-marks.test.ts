@@ -6,17 +6,17 @@ import {
   runAttempt,
   runAttemptToEnd,
   validateExercise,
-} from '../../sim/recording/exercise-runs.ts';
-import { areValuesAllowed, compareLessons, gradeAnswers } from '../../sim/recording/marks.ts';
-import type { Recording } from '../../sim/recording/recording.ts';
+} from '../../sim/lesson/exercise-runs.ts';
+import { areValuesAllowed, compareLessons, gradeAnswers } from '../../sim/lesson/grade-answers.ts';
+import { NO_PROGRESS } from '../../sim/lesson/progress.ts';
 import {
   hasTasks,
   openingProgress,
   studentEntries,
   submittedBranch,
   withSubmission,
-} from '../../sim/recording/sheet.ts';
-import { NO_PROGRESS } from '../../sim/recording/work.ts';
+} from '../../sim/lesson/submission.ts';
+import type { Recording } from '../../sim/recording/recording.ts';
 import { ask, clerks, does, script } from '../report/clerks.ts';
 import { draftOf, EXERCISE, LIST, lessonWith, NOTE, PEERS, THINK, TWO } from './small-lessons.ts';
 

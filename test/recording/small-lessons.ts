@@ -1,7 +1,7 @@
 /** Small lessons, written as drafts. */
-import { createLesson } from '../../sim/recording/lesson.ts';
+import { createLesson } from '../../sim/lesson/lesson.ts';
+import type { Attempt, SettingValues } from '../../sim/lesson/progress.ts';
 import { readRecording } from '../../sim/recording/read.ts';
-import type { Attempt, SettingValues } from '../../sim/recording/work.ts';
 
 export const draftText = (lines: string) => `peerscope-recording: 1\nfile: a.yaml\n${lines}\n`;
 

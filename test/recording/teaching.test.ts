@@ -2,10 +2,10 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { systems } from '../../protocols/registry.ts';
-import { hasPassed, initialValues } from '../../sim/recording/exercise.ts';
-import { runAttemptToEnd } from '../../sim/recording/exercise-runs.ts';
-import { choiceText, listChoices } from '../../sim/recording/question.ts';
-import { formatNumber } from '../../sim/report/format.ts';
+import { formatNumber } from '../../sim/base/format.ts';
+import { hasPassed, initialValues } from '../../sim/lesson/exercise.ts';
+import { runAttemptToEnd } from '../../sim/lesson/exercise-runs.ts';
+import { choiceText, listChoices } from '../../sim/lesson/question.ts';
 import { COURSE, lessonNamed } from './course.ts';
 
 const page = readFileSync('docs/teaching.md', 'utf8');

@@ -1,6 +1,6 @@
 /** What is found of an expectation exactly at a deadline or a bound, and after a check gave up. */
 import { describe, expect, test } from 'vitest';
-import type { PropertyMonitor } from '../../sim/engine/monitors.ts';
+import type { PropertyMonitor } from '../../sim/engine/measure/monitors.ts';
 import { evaluate, type MetricValue } from '../../sim/report/expectation.ts';
 import {
   classifyGap,

@@ -1,7 +1,7 @@
 import { fc, test } from '@fast-check/vitest';
 import { describe, expect, it } from 'vitest';
+import { counted, exactSeconds, formatNumber, formatShare, formatValue } from '../../sim/base/format.ts';
 import { parseDuration } from '../../sim/protocol.ts';
-import { counted, exactSeconds, formatNumber, formatShare, formatValue } from '../../sim/report/format.ts';
 
 describe('numbers for people', () => {
   it.each([

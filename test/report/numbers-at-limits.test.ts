@@ -1,8 +1,8 @@
 /** Numbers as texts, in bins and in files, where their rules change. */
 import { describe, expect, test } from 'vitest';
+import { exactSeconds, formatNumber, formatShare, formatValue, headline } from '../../sim/base/format.ts';
 import { csvText } from '../../sim/report/csv.ts';
 import { summarizeDistribution } from '../../sim/report/distribution.ts';
-import { exactSeconds, formatNumber, formatShare, formatValue, headline } from '../../sim/report/format.ts';
 import { binsOf, buildHistogram } from '../../sim/report/histogram.ts';
 
 test.each([

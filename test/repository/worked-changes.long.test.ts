@@ -83,7 +83,7 @@ describe('the worked changes', () => {
 
   test('touch as many files as the page says', () => {
     expect(Object.keys(fault)).toEqual(['sim/faults/reboot.ts', 'sim/faults/index.ts']);
-    expect(Object.keys(event)).toEqual(['sim/engine/event-kind.ts', 'sim/engine/machines.ts']);
+    expect(Object.keys(event)).toEqual(['sim/engine/event-kind.ts', 'sim/engine/processes/machines.ts']);
     expect(Object.keys(message)).toEqual(['protocols/chord/messages.ts', 'protocols/chord/storage/repair.ts']);
     expect(Object.keys(panel)).toEqual(['tui/components/traffic.tsx', 'tui/components/panels.ts']);
   });

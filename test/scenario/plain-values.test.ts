@@ -11,7 +11,7 @@ import {
   withEntries,
   withKey,
   withPath,
-} from '../../sim/scenario/plain.ts';
+} from '../../sim/scenario/raw.ts';
 
 describe('a value', () => {
   test.each([

@@ -1,8 +1,8 @@
 /** How problems are cut, summed up and shown with their lines. */
 import { describe, expect, test } from 'vitest';
+import { escapeDeep, escapeLine, escapeText } from '../../sim/base/escape.ts';
 import { nearest, nearestFew, nearestName } from '../../sim/scenario/nearest.ts';
 import { describeValue, formatProblems, type Problem, Problems, shortProblemText } from '../../sim/scenario/problem.ts';
-import { escapeDeep, escapeLine, escapeText } from '../../sim/visible.ts';
 
 const problem = (parts: Partial<Problem>): Problem => ({
   ...{ file: 'a.yaml', line: 1, column: 1, path: '', found: null, expected: 'a key', hint: null },

@@ -1,5 +1,6 @@
 /** Each unit and each spelling that a scenario may use, and how durations are written for people. */
 import { describe, expect, test } from 'vitest';
+import { formatDuration, formatInstant, HOUR, MILLISECOND, MINUTE, SECOND } from '../../sim/base/time.ts';
 import {
   durationText,
   parseBandwidth,
@@ -8,7 +9,6 @@ import {
   parseSignedDuration,
   parseSize,
 } from '../../sim/scenario/quantities.ts';
-import { formatDuration, formatInstant, HOUR, MILLISECOND, MINUTE, SECOND } from '../../sim/time.ts';
 
 type Case = readonly [text: string, value: number | null];
 

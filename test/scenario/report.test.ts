@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { z } from 'zod';
 import { type OperationSpec, type ProtocolTypes, type System, settings } from '../../sim/protocol.ts';
-import { parseHeader } from '../../sim/scenario/head.ts';
+import { parseHeader } from '../../sim/scenario/header.ts';
 import { formatProblems, loadScenario } from '../../sim/scenario/load.ts';
 import { describeValue } from '../../sim/scenario/problem.ts';
 import { muteSystem, systems } from './echo-system.ts';

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { systems } from '../../protocols/registry.ts';
-import { parseHeader } from '../../sim/scenario/head.ts';
+import { parseHeader } from '../../sim/scenario/header.ts';
 import { scenarioJsonSchema } from '../../sim/scenario/json-schema.ts';
 import { formatProblems, loadScenario } from '../../sim/scenario/load.ts';
 import { complaints } from './json-schema-validator.ts';

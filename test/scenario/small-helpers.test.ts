@@ -1,14 +1,14 @@
 /** Small functions of the loader, at the edges of what they take. */
 import { describe, expect, test } from 'vitest';
-import { withSyntaxHints } from '../../sim/scenario/causes.ts';
 import { withData } from '../../sim/scenario/data.ts';
-import { headerSections, parseHeader } from '../../sim/scenario/head.ts';
+import { headerSections, parseHeader } from '../../sim/scenario/header.ts';
 import { actionLabel, toScriptEntry } from '../../sim/scenario/label.ts';
 import { nearest, nearestFew, nearestName } from '../../sim/scenario/nearest.ts';
-import { asRawMap, hasRate, readMeanUs, scenarioYaml, withKeys } from '../../sim/scenario/plain.ts';
 import { formatProblems, type Problem, Problems, shortProblemText } from '../../sim/scenario/problem.ts';
 import { durationText } from '../../sim/scenario/quantities.ts';
+import { asRawMap, hasRate, readMeanUs, scenarioYaml, withKeys } from '../../sim/scenario/raw.ts';
 import { ALL } from '../../sim/scenario/selector.ts';
+import { withSyntaxHints } from '../../sim/scenario/syntax-hints.ts';
 import { keySourceOf, scalarTree, toRawValue, treeFromRaw, withTree } from '../../sim/scenario/tree.ts';
 import { largestIn, parseSelectorTerm } from '../../sim/scenario/units.ts';
 import { isEarlier } from '../../sim/scenario/version.ts';

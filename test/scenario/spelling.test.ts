@@ -1,7 +1,7 @@
 /** Clear values in other spellings, and mistakes that one cannot see. */
 import { expect, test } from 'vitest';
 import { systems } from '../../protocols/registry.ts';
-import { parseHeader } from '../../sim/scenario/head.ts';
+import { parseHeader } from '../../sim/scenario/header.ts';
 import { formatProblems, loadScenario } from '../../sim/scenario/load.ts';
 
 const CHORD = 'system: chord\nduration: 1m\n';

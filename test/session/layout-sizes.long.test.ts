@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { layOut } from '../../session/picture/layout.ts';
 import type { Sheet } from '../../session/picture/sheet.ts';
 import { plainText } from '../../session/picture/signs.ts';
-import { sha256Hex } from '../../sim/scenario/hash.ts';
+import { sha256Hex } from '../../sim/base/hash.ts';
 import { SCENES, sheetLines } from './support/scenes.ts';
 
 /** Forms change at 28 and 44 rows, and labels at 50 columns. */

@@ -5,8 +5,8 @@ import { answeredOnTheWay, beginningOf, explainsNext, hiddenIn, lessonStep } fro
 import { TRUNK } from '../../session/line.ts';
 import type { SessionState } from '../../session/state.ts';
 import { startTrial } from '../../session/trial.ts';
-import { createLesson, type LessonAction } from '../../sim/recording/lesson.ts';
-import { type Attempt, NO_PROGRESS } from '../../sim/recording/work.ts';
+import { createLesson, type LessonAction } from '../../sim/lesson/lesson.ts';
+import { type Attempt, NO_PROGRESS } from '../../sim/lesson/progress.ts';
 import { TestClock } from './support/clock.ts';
 import { BEATS, bookmark, crashOf, GREETINGS, glance } from './support/open.ts';
 import { crashAt, learning, recordingOf, replaying, stopAt } from './support/recorded.ts';

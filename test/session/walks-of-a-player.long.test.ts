@@ -4,7 +4,7 @@
  */
 import { expect, test } from 'vitest';
 import { Player } from '../../session/player.ts';
-import { sha256Hex } from '../../sim/scenario/hash.ts';
+import { sha256Hex } from '../../sim/base/hash.ts';
 import { type Draws, drawsOf } from './support/draws.ts';
 import { crashOf, loaded } from './support/open.ts';
 import { times } from './support/parts.ts';

@@ -1,7 +1,7 @@
 /** An operation is written into the script only with arguments that ask for exactly this one. */
 import { expect, test } from 'vitest';
 import { z } from 'zod';
-import { planFromRaw } from '../../sim/hunt/trial.ts';
+import { planFromRaw } from '../../sim/hunt/run.ts';
 import {
   defineMachine,
   defineSystem,
@@ -11,8 +11,8 @@ import {
   type System,
   settings,
 } from '../../sim/index.ts';
-import { entriesOf } from '../../sim/scenario/plain.ts';
-import { materializeFrom, materializeOperations, recordChurn } from '../../sim/shrink/write-out.ts';
+import { entriesOf } from '../../sim/scenario/raw.ts';
+import { materializeFrom, materializeOperations, recordChurn } from '../../sim/shrink/materialize.ts';
 import { plainOf, planOf } from '../hunt/support.ts';
 
 type Make = OperationSpec<ProtocolTypes>['make'];

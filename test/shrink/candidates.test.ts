@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { systems } from '../../protocols/registry.ts';
 import type { Failure } from '../../sim/hunt/failure.ts';
-import type { RawMap } from '../../sim/scenario/plain.ts';
+import type { RawMap } from '../../sim/scenario/raw.ts';
 import { explicitChurn, fewerFaults, fewerMembers } from '../../sim/shrink/members.ts';
 import { smallRuns } from '../../sim/shrink/small-runs.ts';
 import { plainOf } from '../hunt/support.ts';

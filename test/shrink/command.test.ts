@@ -2,10 +2,10 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { counterexampleYaml } from '../../sim/hunt/findings.ts';
+import { counterexampleYaml } from '../../sim/hunt/counterexamples.ts';
+import { runScenario } from '../../sim/hunt/run.ts';
 import { scenarioForSeed } from '../../sim/hunt/swarm.ts';
-import { runScenario } from '../../sim/hunt/trial.ts';
-import { entriesOf, type RawMap } from '../../sim/scenario/plain.ts';
+import { entriesOf, type RawMap } from '../../sim/scenario/raw.ts';
 import { temporaryFolder } from '../cli/fake-shell.ts';
 import { command, hunted, plainOf, scenario, systems } from '../hunt/support.ts';
 import { isLong } from '../long.ts';

@@ -1,6 +1,6 @@
 /** How much a search plays: it starts no run that cannot be better, and ends a run as soon as it cannot. */
 import { expect, test } from 'vitest';
-import { planFromRaw } from '../../sim/hunt/trial.ts';
+import { planFromRaw } from '../../sim/hunt/run.ts';
 import type { System } from '../../sim/index.ts';
 import type { FailingScenario } from '../../sim/shrink/candidate.ts';
 import { Limits } from '../../sim/shrink/limits.ts';

@@ -1,8 +1,8 @@
 /** The shrinker stops soon after its limit: in the middle of a run, and between runs. */
 import { expect, test } from 'vitest';
-import { onlyFailing } from '../../sim/hunt/findings.ts';
+import { onlyFailing } from '../../sim/hunt/counterexamples.ts';
+import { runScenario } from '../../sim/hunt/run.ts';
 import { scenarioForSeed } from '../../sim/hunt/swarm.ts';
-import { runScenario } from '../../sim/hunt/trial.ts';
 import type { System } from '../../sim/index.ts';
 import { firstFailure, Shrinker } from '../../sim/shrink/shrinker.ts';
 import { hunted, scenario, systems } from '../hunt/support.ts';

@@ -1,7 +1,7 @@
 /** What a smaller scenario may not make worse, and what it costs to read. */
 import { describe, expect, test } from 'vitest';
 import { z } from 'zod';
-import { planFromRaw } from '../../sim/hunt/trial.ts';
+import { planFromRaw } from '../../sim/hunt/run.ts';
 import { SECOND, type System } from '../../sim/index.ts';
 import { integerSettings, Limits } from '../../sim/shrink/limits.ts';
 import { readingCost } from '../../sim/shrink/shrinker.ts';

@@ -1,7 +1,7 @@
 /** Whole searches for a smaller scenario: each improvement with the number of runs so far, and the result. */
 
 import { expect, test } from 'vitest';
-import { OutOfTime } from '../../sim/hunt/has-time.ts';
+import { OutOfTime } from '../../sim/hunt/time-limit.ts';
 import type { FailingScenario } from '../../sim/shrink/candidate.ts';
 import { firstFailure, Shrinker } from '../../sim/shrink/shrinker.ts';
 import { plainOf } from '../hunt/support.ts';

@@ -9,9 +9,9 @@
  */
 import { findDifferences } from '../../sim/compare/differences.ts';
 import type { Failure } from '../../sim/hunt/failure.ts';
-import { planFromRaw } from '../../sim/hunt/trial.ts';
+import { planFromRaw } from '../../sim/hunt/run.ts';
 import { parseDuration } from '../../sim/protocol.ts';
-import type { RawMap } from '../../sim/scenario/plain.ts';
+import type { RawMap } from '../../sim/scenario/raw.ts';
 import type { FailingScenario } from '../../sim/shrink/candidate.ts';
 import { integerSettings, Limits } from '../../sim/shrink/limits.ts';
 import { readingCost } from '../../sim/shrink/shrinker.ts';

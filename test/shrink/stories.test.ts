@@ -3,8 +3,8 @@
  * nine runs can find out.
  */
 
-import { runPlan } from '../../sim/hunt/trial.ts';
-import { buildCausalTrace, causalTraceWithin, formatCausalTrace } from '../../sim/why/story.ts';
+import { runPlan } from '../../sim/hunt/run.ts';
+import { buildCausalTrace, causalTraceWithin, formatCausalTrace } from '../../sim/why/causal-trace.ts';
 import { loadText } from '../load-text.ts';
 import { testTranscripts } from '../transcripts.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { type Plan, Simulation } from '../../sim/index.ts';
-import { materializeChurn, recordChurn } from '../../sim/shrink/write-out.ts';
+import { materializeChurn, recordChurn } from '../../sim/shrink/materialize.ts';
 import { plainOf, planOf } from '../hunt/support.ts';
 
 /** When each peer was last started, and how often. */

@@ -1,6 +1,7 @@
 /** Synthetic studies with a known answer, to see how often their intervals cover it. */
+
+import { formatNumber } from '../../sim/base/format.ts';
 import { Stream } from '../../sim/random/stream.ts';
-import { formatNumber } from '../../sim/report/format.ts';
 import { type Repeat, runsNeeded } from '../../sim/study/repeat.ts';
 import { computeEstimate, type RunObservation } from '../../sim/study/statistics.ts';
 import { ofShares, ofValues } from './outcomes.ts';

@@ -8,7 +8,7 @@ import { plotFile } from '../../cli/study/plot-file.ts';
 import { reportHtml } from '../../cli/study/report.ts';
 import { estimateRows, runColumns } from '../../cli/study/tables.ts';
 import { methodText, resultLines } from '../../cli/study/text.ts';
-import { indices } from '../../sim/collections.ts';
+import { indices } from '../../sim/base/collections.ts';
 import type { Comparison } from '../../sim/study/comparison.ts';
 import type { Level } from '../../sim/study/factors.ts';
 import { buildPanels, type Panel } from '../../sim/study/panels.ts';

@@ -2,10 +2,10 @@
 import { describe, expect, test } from 'vitest';
 import { Problems } from '../../sim/scenario/problem.ts';
 import { parseFactor } from '../../sim/study/factors.ts';
+import { displayEstimate, finiteValues } from '../../sim/study/format.ts';
 import { buildPanels } from '../../sim/study/panels.ts';
 import { Results } from '../../sim/study/results.ts';
 import { computeEstimate } from '../../sim/study/statistics.ts';
-import { displayEstimate, finiteValues } from '../../sim/study/words.ts';
 import { ofValues } from './outcomes.ts';
 import { HEAD, read, studyWith } from './read.ts';
 import { resultsOf } from './results.ts';

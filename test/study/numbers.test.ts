@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { compareWithPublished, isWithin } from '../../sim/study/comparison.ts';
 import { estimateDifference } from '../../sim/study/difference.ts';
+import { bandText, heading, intervalText, numberText, scaleFor } from '../../sim/study/format.ts';
 import { differenceInterval, shareInterval, studentInterval } from '../../sim/study/intervals.ts';
 import { EXPECTATIONS_MET, measureValue, toObservation } from '../../sim/study/measures.ts';
 import { medianInterval } from '../../sim/study/median.ts';
@@ -9,7 +10,6 @@ import { expandRange, isRange, valueAt } from '../../sim/study/range.ts';
 import { runsNeeded } from '../../sim/study/repeat.ts';
 import { Results } from '../../sim/study/results.ts';
 import { computeEstimate, type Estimate } from '../../sim/study/statistics.ts';
-import { bandText, heading, intervalText, numberText, scaleFor } from '../../sim/study/words.ts';
 import { never, ofShares, ofValues } from './outcomes.ts';
 import { studyWith } from './read.ts';
 import { resultsOf } from './results.ts';

@@ -2,10 +2,6 @@
 import { expect, test } from 'vitest';
 import { systems } from '../../protocols/registry.ts';
 import { compareWithPublished } from '../../sim/study/comparison.ts';
-import { buildPanels } from '../../sim/study/panels.ts';
-import { Results } from '../../sim/study/results.ts';
-import { executeTask, PlanCache } from '../../sim/study/run.ts';
-import type { Estimate } from '../../sim/study/statistics.ts';
 import {
   bandText,
   chooseScales,
@@ -14,7 +10,11 @@ import {
   heading,
   intervalText,
   numberText,
-} from '../../sim/study/words.ts';
+} from '../../sim/study/format.ts';
+import { buildPanels } from '../../sim/study/panels.ts';
+import { Results } from '../../sim/study/results.ts';
+import { executeTask, PlanCache } from '../../sim/study/run.ts';
+import type { Estimate } from '../../sim/study/statistics.ts';
 import { inLine } from '../lines-of.ts';
 import { SCENARIO, studyWith } from './read.ts';
 

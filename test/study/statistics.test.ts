@@ -1,10 +1,10 @@
 /** What a study says of its runs: estimates with intervals, and how many runs they need. */
 import { describe, expect, test } from 'vitest';
 import { estimateDifference } from '../../sim/study/difference.ts';
+import { intervalText, scaleFor } from '../../sim/study/format.ts';
 import { differenceInterval, shareInterval, studentInterval } from '../../sim/study/intervals.ts';
 import { runsNeeded } from '../../sim/study/repeat.ts';
 import { computeEstimate, type RunObservation } from '../../sim/study/statistics.ts';
-import { intervalText, scaleFor } from '../../sim/study/words.ts';
 import { never, ofShares, ofValues, waitsOf } from './outcomes.ts';
 
 const SHARE = { isShare: true, isSequential: false };

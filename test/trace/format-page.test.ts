@@ -8,8 +8,8 @@ import { Simulation } from '../../sim/index.ts';
 import { loadScenario } from '../../sim/scenario/load.ts';
 import { StepRecorder } from '../../sim/steps/recorder.ts';
 import { endLine, eventLine, manifestLine } from '../../sim/trace/lines.ts';
-import { readTrace } from '../../sim/trace/reader.ts';
 import { createManifest, TraceWriter } from '../../sim/trace/writer.ts';
+import { readTrace } from './reader.ts';
 
 const PAGE = new URL('../../docs/trace-format.md', import.meta.url);
 const page = readFileSync(PAGE, 'utf8');

@@ -1,14 +1,14 @@
 /** Traces at the limits of their format: what the writer writes for each effect, and what the reader refuses. */
 import { describe, expect, test } from 'vitest';
-import { indices } from '../../sim/collections.ts';
+import { indices } from '../../sim/base/collections.ts';
 import { Simulation } from '../../sim/index.ts';
 import { StepRecorder } from '../../sim/steps/recorder.ts';
 import { applyPatch, createPatch } from '../../sim/trace/patch.ts';
-import { readTrace, TraceValidator } from '../../sim/trace/reader.ts';
 import { createManifest, TraceWriter } from '../../sim/trace/writer.ts';
 import { effect } from '../engine/support/effects.ts';
 import { alarm, ask, doing, echo, enter, remark, tell, tellGroup } from '../engine/support/puppet.ts';
 import { at, does, joins, MS, planFor, type Story, UDP } from '../engine/support/stories.ts';
+import { readTrace, TraceValidator } from './reader.ts';
 
 function traced(story: Story): readonly string[] {
   const plan = planFor(story);

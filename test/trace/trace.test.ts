@@ -4,10 +4,10 @@ import { planOf, Simulation } from '../../sim/index.ts';
 import type { PlanParts } from '../../sim/scenario/plan-of.ts';
 import { StepRecorder } from '../../sim/steps/recorder.ts';
 import type { Consequence, EndLine, EventLine, Manifest } from '../../sim/trace/lines.ts';
-import { readTrace, TraceError, TraceValidator } from '../../sim/trace/reader.ts';
 import { createManifest, TraceWriter } from '../../sim/trace/writer.ts';
 import { runs } from '../long.ts';
 import { greeters } from '../report/greeters.ts';
+import { readTrace, TraceError, TraceValidator } from './reader.ts';
 
 const SECOND = 1_000_000;
 const named = (name: string) => [{ kind: 'name', name } as const];

@@ -1,6 +1,6 @@
 /** A lesson of the course in the dashboard on a real terminal. `lesson.test.ts` has all of them without a terminal. */
 import { describe, expect, it } from 'vitest';
-import { choiceText, listChoices, presentQuestion } from '../../sim/recording/question.ts';
+import { choiceText, listChoices, presentQuestion } from '../../sim/lesson/question.ts';
 import { temporaryFolder } from '../cli/fake-shell.ts';
 import { fileOf, lessonNamed } from '../recording/course.ts';
 import { hasTmux, TmuxTerminal } from './support/tmux.ts';

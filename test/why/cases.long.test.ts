@@ -10,12 +10,12 @@
  *     > true 2s: {}            the first expected property at that time; also `not true`
  */
 import { parse } from 'yaml';
-import { planFromRaw, runPlan } from '../../sim/hunt/trial.ts';
+import { planFromRaw, runPlan } from '../../sim/hunt/run.ts';
 import { type Plan, parseDuration, Simulation } from '../../sim/index.ts';
-import type { RawMap } from '../../sim/scenario/plain.ts';
+import type { RawMap } from '../../sim/scenario/raw.ts';
+import { buildCausalTrace, formatCausalTrace } from '../../sim/why/causal-trace.ts';
 import { explain } from '../../sim/why/explain.ts';
 import { failureQuestion, runToCompletion, type WhyQuestion } from '../../sim/why/question.ts';
-import { buildCausalTrace, formatCausalTrace } from '../../sim/why/story.ts';
 import { inLine } from '../lines-of.ts';
 import { testTranscripts } from '../transcripts.ts';
 import { systems } from './relays.ts';

@@ -1,10 +1,10 @@
 /** What a lab records, how much it plays again, and how it judges a re-run. */
 import { describe, expect, test, vi } from 'vitest';
-import { OutOfTime } from '../../sim/hunt/has-time.ts';
+import { OutOfTime } from '../../sim/hunt/time-limit.ts';
 import { type Plan, SECOND, Simulation } from '../../sim/index.ts';
-import { factText, nameOf } from '../../sim/steps/words.ts';
+import { factText, nameOf } from '../../sim/steps/text.ts';
 import { CauseSearch } from '../../sim/why/causes.ts';
-import { CounterfactualRunner } from '../../sim/why/lab.ts';
+import { CounterfactualRunner } from '../../sim/why/counterfactual-runner.ts';
 import { runToCompletion, type WhyQuestion } from '../../sim/why/question.ts';
 import { failureIn, labFor, planWith } from './timed-relays.ts';
 

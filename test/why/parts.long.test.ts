@@ -1,13 +1,14 @@
 /** The parts of "why?", each alone. */
 import { describe, expect, test } from 'vitest';
 import { engineBugFailure } from '../../sim/hunt/failure.ts';
-import { planFromRaw, runPlan } from '../../sim/hunt/trial.ts';
+import { planFromRaw, runPlan } from '../../sim/hunt/run.ts';
 import { type Plan, SECOND, Simulation } from '../../sim/index.ts';
 import type { Fact } from '../../sim/steps/recorder.ts';
+import { buildCausalTrace, causalTraceWithin, explainFailure, formatCausalTrace } from '../../sim/why/causal-trace.ts';
 import { minimizeSubset } from '../../sim/why/causes.ts';
-import { findFix } from '../../sim/why/cures.ts';
+import { CounterfactualRunner } from '../../sim/why/counterfactual-runner.ts';
 import { explain } from '../../sim/why/explain.ts';
-import { CounterfactualRunner } from '../../sim/why/lab.ts';
+import { findFix } from '../../sim/why/fixes.ts';
 import { causalChain, relevantMessages } from '../../sim/why/messages.ts';
 import {
   failureQuestion,
@@ -17,7 +18,6 @@ import {
   type WhyQuestion,
 } from '../../sim/why/question.ts';
 import { formatRoughTime, noCauseSentence, sentence } from '../../sim/why/sentences.ts';
-import { buildCausalTrace, causalTraceWithin, explainFailure, formatCausalTrace } from '../../sim/why/story.ts';
 import { plainOf } from '../hunt/support.ts';
 import { systems } from './relays.ts';
 

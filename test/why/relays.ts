@@ -3,7 +3,7 @@
  * first process, and compare them with the setting `limit`.
  */
 import { z } from 'zod';
-import { indices } from '../../sim/collections.ts';
+import { indices } from '../../sim/base/collections.ts';
 import {
   defineMachine,
   defineSystem,

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { type Plan, SECOND, Simulation } from '../../sim/index.ts';
 import { CauseSearch, undoInjection } from '../../sim/why/causes.ts';
-import { findFix } from '../../sim/why/cures.ts';
+import { findFix } from '../../sim/why/fixes.ts';
 import { findNecessaryMessages } from '../../sim/why/messages.ts';
 import { type ExplainedStep, runToCompletion, type WhyQuestion } from '../../sim/why/question.ts';
 import { inLine } from '../lines-of.ts';

@@ -1,11 +1,11 @@
 /** The words for one step, one cause and one cure. */
 import { describe, expect, test } from 'vitest';
-import { runPlan } from '../../sim/hunt/trial.ts';
+import { runPlan } from '../../sim/hunt/run.ts';
 import { type Plan, SECOND, Simulation } from '../../sim/index.ts';
+import { buildCausalTrace } from '../../sim/why/causal-trace.ts';
 import { CauseSearch } from '../../sim/why/causes.ts';
 import { causalChain, relevantMessages } from '../../sim/why/messages.ts';
 import { causeSentence, openingSentences, stepText } from '../../sim/why/sentences.ts';
-import { buildCausalTrace } from '../../sim/why/story.ts';
 import { inLine } from '../lines-of.ts';
 import { labFor, planWith } from './timed-relays.ts';
 

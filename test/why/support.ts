@@ -7,7 +7,7 @@ import { systems as shipped } from '../../protocols/registry.ts';
 import { firstBreak, firstWrong } from '../../session/first-wrong.ts';
 import { Player } from '../../session/player.ts';
 import { questionAt } from '../../session/why.ts';
-import { eventBudget } from '../../sim/hunt/has-time.ts';
+import { eventBudget } from '../../sim/hunt/time-limit.ts';
 import type { Plan, System } from '../../sim/index.ts';
 import { formatProblems, loadScenario } from '../../sim/scenario/load.ts';
 import { explain } from '../../sim/why/explain.ts';

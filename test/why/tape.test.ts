@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { type Intervention, RecordedDraws } from '../../sim/engine/tape.ts';
+import { type Intervention, RecordedDraws } from '../../sim/engine/recorded-draws.ts';
 import { type Plan, SECOND, Simulation } from '../../sim/index.ts';
 import { planIn } from './support.ts';
 

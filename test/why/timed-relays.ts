@@ -1,9 +1,9 @@
 /** The relays with properties that depend on when a call arrives, and a lab that notes each re-run. */
-import { indices } from '../../sim/collections.ts';
-import type { Intervention } from '../../sim/engine/tape.ts';
-import { planFromRaw, runPlan } from '../../sim/hunt/trial.ts';
+import { indices } from '../../sim/base/collections.ts';
+import type { Intervention } from '../../sim/engine/recorded-draws.ts';
+import { planFromRaw, runPlan } from '../../sim/hunt/run.ts';
 import type { Plan, System, World } from '../../sim/index.ts';
-import { CounterfactualRunner, type RerunOutcome } from '../../sim/why/lab.ts';
+import { CounterfactualRunner, type RerunOutcome } from '../../sim/why/counterfactual-runner.ts';
 import {
   failureQuestion,
   type Pausable,

@@ -10,7 +10,7 @@ import { type Document, isMap, isSeq, parseDocument } from 'yaml';
 import { type ObservedEvent, type Plan, parseDuration, Simulation, type TimedAction } from '../../sim/index.ts';
 import type { Report } from '../../sim/report/report.ts';
 import { toScriptEntry } from '../../sim/scenario/label.ts';
-import { textContextOf, valueText } from '../../sim/steps/words.ts';
+import { textContextOf, valueText } from '../../sim/steps/text.ts';
 import type { Sentence, WhyQuestion } from '../../sim/why/question.ts';
 import { simProcess } from '../cli/as-process.ts';
 import { sim, temporaryFolder } from '../cli/fake-shell.ts';

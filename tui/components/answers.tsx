@@ -1,8 +1,8 @@
 /** What clients asked, and the answers, the latest first. Wrong ones say why. */
 import { answerCounts } from '../../session/figures.ts';
 import { shortDuration } from '../../session/moment.ts';
+import { formatNumber } from '../../sim/base/format.ts';
 import type { OperationRecord } from '../../sim/index.ts';
-import { formatNumber } from '../../sim/report/format.ts';
 import { keyOf } from '../keys/bindings.ts';
 import { scrollOf } from '../model/ui.ts';
 import { ACCENT, BAD, bold, MUTED, PLAIN } from '../screen/style.ts';

@@ -1,6 +1,6 @@
 /** The trunk and its branches. */
 import { Box } from 'ink';
-import { formatNumber } from '../../sim/report/format.ts';
+import { formatNumber } from '../../sim/base/format.ts';
 import { keyOf } from '../keys/bindings.ts';
 import { ACCENT, bold, FAINT, MUTED, PLAIN, STRONG, WARN } from '../screen/style.ts';
 import type { Span } from '../screen/surface.ts';

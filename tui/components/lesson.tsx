@@ -2,8 +2,8 @@
 import { Box } from 'ink';
 import { answeredOnTheWay, type LessonProgress } from '../../session/lesson.ts';
 import type { Moment } from '../../session/moment.ts';
-import type { ExercisePanel } from '../../sim/recording/exercise.ts';
-import { currentExercise, lessonPanel, nextActionFor } from '../../sim/recording/lesson.ts';
+import type { ExercisePanel } from '../../sim/lesson/exercise.ts';
+import { currentExercise, lessonPanel, nextActionFor } from '../../sim/lesson/lesson.ts';
 import {
   feedbackLines,
   GAP,
@@ -12,7 +12,7 @@ import {
   resultLines,
   settingLines,
   taskLines,
-} from '../../sim/recording/lesson-lines.ts';
+} from '../../sim/lesson/text-lines.ts';
 import { keyOf } from '../keys/bindings.ts';
 import { scrollOf } from '../model/ui.ts';
 import { ACCENT, BAD, bold, GOOD, MUTED, PLAIN, type Style, WARN } from '../screen/style.ts';

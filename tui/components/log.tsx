@@ -2,7 +2,7 @@
 import type { EntryKind, LogEntry } from '../../session/event-log.ts';
 import { filterText, isFiltering, lastPassing } from '../../session/filter.ts';
 import { clockText } from '../../session/moment.ts';
-import { counted, formatNumber } from '../../sim/report/format.ts';
+import { counted, formatNumber } from '../../sim/base/format.ts';
 import { keyOf } from '../keys/bindings.ts';
 import { scrollOf } from '../model/ui.ts';
 import { ACCENT, FAINT, GOOD, INFO, MESSAGE, MUTED, PLAIN, WARN } from '../screen/style.ts';

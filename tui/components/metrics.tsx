@@ -1,9 +1,9 @@
 /** The numbers of the run: operations with their verdicts, what the judge measured, and gauges. */
 import { type Gauge, type Moment, shortDuration } from '../../session/moment.ts';
 import { sparkline } from '../../session/sparkline.ts';
-import { formatShare, formatValue } from '../../sim/report/format.ts';
+import { formatShare, formatValue } from '../../sim/base/format.ts';
+import { formatDuration } from '../../sim/base/time.ts';
 import type { MeasureReport, OperationsReport } from '../../sim/report/operations.ts';
-import { formatDuration } from '../../sim/time.ts';
 import { keyOf } from '../keys/bindings.ts';
 import { scrollOf } from '../model/ui.ts';
 import { FAINT, INFO, MUTED, PLAIN, STRONG, WARN } from '../screen/style.ts';

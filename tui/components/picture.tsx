@@ -1,6 +1,6 @@
 /** The system's own picture. */
 
-import { counted } from '../../sim/report/format.ts';
+import { counted } from '../../sim/base/format.ts';
 import { pictureOf } from '../picture/picture.ts';
 import { MUTED } from '../screen/style.ts';
 import { Panel, type PanelProps } from './panel.tsx';

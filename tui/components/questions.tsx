@@ -2,7 +2,7 @@
 import type { Difference } from '../../session/compare.ts';
 import { clockText, type Moment } from '../../session/moment.ts';
 import { choices } from '../../session/what-if.ts';
-import { formatNumber } from '../../sim/report/format.ts';
+import { formatNumber } from '../../sim/base/format.ts';
 import { withKey } from '../keys/bindings.ts';
 import { promptWords } from '../model/prompt.ts';
 import type { Prompt, Ui } from '../model/ui.ts';

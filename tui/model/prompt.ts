@@ -5,8 +5,8 @@ import { filterText, parseFilter } from '../../session/filter.ts';
 import { lineText } from '../../session/line.ts';
 import type { Moment } from '../../session/moment.ts';
 import { cutLink, selectedPeer } from '../../session/what-if.ts';
+import { counted } from '../../sim/base/format.ts';
 import { formatDuration, parseDuration } from '../../sim/index.ts';
-import { counted } from '../../sim/report/format.ts';
 import type { Command, Edit } from './action.ts';
 import type { Prompt, PromptPurpose, Screen, Ui } from './ui.ts';
 

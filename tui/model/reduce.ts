@@ -4,7 +4,7 @@ import { isFiltering, NO_FILTER } from '../../session/filter.ts';
 import type { Moment } from '../../session/moment.ts';
 import { nextSpeed } from '../../session/speed.ts';
 import { choices } from '../../session/what-if.ts';
-import { actionForLetter } from '../../sim/recording/lesson.ts';
+import { actionForLetter } from '../../sim/lesson/lesson.ts';
 import { type ActionName, withKey } from '../keys/bindings.ts';
 import type { Colours } from '../screen/theme.ts';
 import type { Command, Reduced, UiAction } from './action.ts';

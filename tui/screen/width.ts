@@ -1,7 +1,7 @@
 /** How many columns a text takes in a terminal, by the same rules that Ink uses. */
 import stringWidth from 'string-width';
 import wrapAnsi from 'wrap-ansi';
-import { escapeLine } from '../../sim/visible.ts';
+import { escapeLine } from '../../sim/base/escape.ts';
 
 /** Everything printable in ASCII: the usual case, with one column for each character. */
 const ASCII = /^[\x20-\x7e]*$/;

@@ -2,7 +2,7 @@
 
 import { type PointerEvent, useState } from 'react';
 import type { Gauge } from '../../session/moment.ts';
-import { formatValue } from '../../sim/report/format.ts';
+import { formatValue } from '../../sim/base/format.ts';
 import { formatClock } from '../format.ts';
 import { t } from '../language/t.ts';
 import type { Act } from '../remote.ts';

@@ -1,5 +1,5 @@
 /** The exercise of a lesson: the task, and what the reader may change. */
-import { formatSettingValue, type SettingView } from '../../sim/recording/exercise.ts';
+import { formatSettingValue, type SettingView } from '../../sim/lesson/exercise.ts';
 import { t } from '../language/t.ts';
 import type { Act } from '../remote.ts';
 import type { ExerciseView } from '../worker/lesson-view.ts';

@@ -1,5 +1,5 @@
 /** Keeps the reader's work on all lessons in the browser, by the lessons' ids. It never leaves the device. */
-import type { StudentProgress } from '../../sim/recording/work.ts';
+import type { StudentProgress } from '../../sim/lesson/progress.ts';
 
 const KEY = 'peerscope.lessons';
 

@@ -1,6 +1,6 @@
 /** A question, its choices, and what the lesson says to the reader's choice. */
 import { useEffect, useRef } from 'react';
-import type { QuestionView as Asked, Feedback } from '../../sim/recording/question.ts';
+import type { QuestionView as Asked, Feedback } from '../../sim/lesson/question.ts';
 import { t } from '../language/t.ts';
 import type { Act } from '../remote.ts';
 

@@ -1,5 +1,5 @@
 /** In place of the picture: the goal of the exercise, and what the reader's tries gave. */
-import { type AttemptView, toOverrides } from '../../sim/recording/exercise.ts';
+import { type AttemptView, toOverrides } from '../../sim/lesson/exercise.ts';
 import { site, siteUrl, version } from '../hosting.ts';
 import { t, tRun } from '../language/t.ts';
 import { encodeRun } from '../link.ts';

@@ -1,6 +1,6 @@
 /** The row of buttons below a lesson. */
 import { useEffect, useRef } from 'react';
-import type { LessonAction } from '../../sim/recording/lesson.ts';
+import type { LessonAction } from '../../sim/lesson/lesson.ts';
 import { t } from '../language/t.ts';
 import type { Act } from '../remote.ts';
 import type { LessonView } from '../worker/lesson-view.ts';

@@ -1,6 +1,7 @@
 /** The parts of a scene that stand beside its picture. */
+
+import { formatDuration } from '../../sim/base/time.ts';
 import type { Scene, SceneCurve } from '../../sim/index.ts';
-import { formatDuration } from '../../sim/time.ts';
 import { StyledText } from './shapes.tsx';
 
 export function Aside({ scene: { bars = [], curve, list = [], hint, card } }: { readonly scene: Scene }) {

@@ -1,5 +1,5 @@
 /** The new run beside the old one: the share of right answers, and what it hides. */
-import { capitalize, formatNumber, formatShare, formatValue } from '../../sim/report/format.ts';
+import { capitalize, formatNumber, formatShare, formatValue } from '../../sim/base/format.ts';
 import type { Control } from '../../sim/scenario/play.ts';
 import { t, tRun } from '../language/t.ts';
 import type { FinishedRun, PlayState } from './state.ts';

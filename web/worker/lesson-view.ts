@@ -1,6 +1,6 @@
 /** A lesson as plain data, which the worker sends to the page. */
 import { answeredOnTheWay, explainsNext, type LessonProgress } from '../../session/lesson.ts';
-import { actionForLetter, currentExercise, lessonPanel, nextActionFor } from '../../sim/recording/lesson.ts';
+import { actionForLetter, currentExercise, lessonPanel, nextActionFor } from '../../sim/lesson/lesson.ts';
 import { LETTERS } from '../../sim/recording/recording.ts';
 
 export function toLessonView(progress: LessonProgress) {

@@ -13,9 +13,9 @@ import type { SessionState } from '../../session/state.ts';
 import type { Texts } from '../../session/texts.ts';
 import { choices } from '../../session/what-if.ts';
 import type { Explanation } from '../../session/why.ts';
+import { headline } from '../../sim/base/format.ts';
 import { ENGINE_VERDICTS } from '../../sim/contract/engine-verdicts.ts';
 import type { OperationRecord } from '../../sim/index.ts';
-import { headline } from '../../sim/report/format.ts';
 import { toLessonView } from './lesson-view.ts';
 
 export type PageState = ReturnType<typeof toPageState>;

@@ -1,10 +1,10 @@
 /** The part of handing in that runs in the worker: it makes a sheet, and says what an opened one has in it. */
 import type { Replayed } from '../../session/recording/recording-session.ts';
 import type { Session } from '../../session/session.ts';
-import { gradeAnswers } from '../../sim/recording/marks.ts';
+import { gradeAnswers } from '../../sim/lesson/grade-answers.ts';
+import { NO_PROGRESS } from '../../sim/lesson/progress.ts';
+import { studentEntries, submittedBranch, withSubmission } from '../../sim/lesson/submission.ts';
 import type { Recording, SubmissionDetails } from '../../sim/recording/recording.ts';
-import { studentEntries, submittedBranch, withSubmission } from '../../sim/recording/sheet.ts';
-import { NO_PROGRESS } from '../../sim/recording/work.ts';
 import { recordingText } from '../../sim/recording/write.ts';
 
 /** It has the branch on the screen. */

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { mapValues } from '../../collections.ts';
+import { mapValues } from '../../base/collections.ts';
 import type { System } from '../../contract/system.ts';
 import { FAULTS } from '../../faults/kinds.ts';
 import { MAX_GROUP, MAX_JOINS } from '../bounds.ts';

@@ -5,7 +5,7 @@
  * operations are the system's own matter, so it is asked (`rehearsal.ts`).
  */
 import type { ProcessSpec } from '../../contract/system.ts';
-import { createInitialProcesses } from '../../engine/founders.ts';
+import { createInitialProcesses } from '../initial-processes.ts';
 import type { ScenarioSettings } from '../language/scenario.ts';
 import type { Action, Plan, SelectorTerm } from '../plan.ts';
 import { timedEntries, toActions } from '../planning/actions.ts';
@@ -13,9 +13,9 @@ import type { ScenarioDraft } from '../planning/draft.ts';
 import { selectorText } from '../selector.ts';
 import { type Path, sourceOf } from '../tree.ts';
 import { parseSelectorTerm } from '../units.ts';
+import { argumentTexts, DryRun, type ValidationError } from './dry-run.ts';
+import { locateWord } from './locate.ts';
 import { ProcessNames } from './names.ts';
-import { locateWord } from './place.ts';
-import { argumentTexts, DryRun, type ValidationError } from './rehearsal.ts';
 
 export function checkNames(plan: Plan, settings: ScenarioSettings, draft: ScenarioDraft): void {
   const terms = [...termsInPlane(settings), ...SECTIONS.flatMap((key) => findTerms(settings[key], [key]))];

@@ -3,7 +3,7 @@
  * may join later.
  */
 import type { ProcessSpec } from '../../contract/system.ts';
-import { unusedName } from '../../engine/members.ts';
+import { unusedName } from '../../engine/processes/members.ts';
 import { nearest, nearestName, withoutNumbers } from '../nearest.ts';
 import type { Action, Plan, SelectorTerm } from '../plan.ts';
 

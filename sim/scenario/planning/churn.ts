@@ -1,7 +1,7 @@
+import { formatDuration } from '../../base/time.ts';
 import { parseSessions } from '../../files/sessions.ts';
 import { parseTable } from '../../files/table.ts';
 import { meanUs } from '../../random/equilibrium.ts';
-import { formatDuration } from '../../time.ts';
 import type { ScenarioSettings } from '../language/scenario.ts';
 import type { ChurnPlan, TracedProcess } from '../plan.ts';
 import type { Path } from '../tree.ts';

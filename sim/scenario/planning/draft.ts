@@ -1,4 +1,4 @@
-import { formatDuration } from '../../time.ts';
+import { formatDuration } from '../../base/time.ts';
 import { readDataFile } from '../data.ts';
 import type { ScenarioSettings } from '../language/scenario.ts';
 import type { ReadFile, SourceLocation } from '../plan.ts';

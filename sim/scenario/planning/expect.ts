@@ -1,4 +1,4 @@
-import { formatDuration } from '../../time.ts';
+import { formatDuration } from '../../base/time.ts';
 import type { ExpectSettings, MetricSettings } from '../language/expect.ts';
 import type { RequirementSettings } from '../language/requirement.ts';
 import type { DeadlineStart, Expectation, Requirement } from '../plan.ts';

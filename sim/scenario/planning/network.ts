@@ -1,4 +1,4 @@
-import { counted } from '../../report/format.ts';
+import { counted } from '../../base/format.ts';
 import { baseNetworkPlan } from '../defaults.ts';
 import type { NetworkSettings } from '../language/network.ts';
 import type { NetworkPlan, RegionsPlan } from '../plan.ts';

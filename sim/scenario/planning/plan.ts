@@ -1,6 +1,6 @@
+import { formatDuration } from '../../base/time.ts';
 import type { Traits } from '../../contract/system.ts';
 import { SetupError, type System } from '../../contract/system.ts';
-import { formatDuration } from '../../time.ts';
 import { MAX_SAMPLES } from '../bounds.ts';
 import { operationArguments, type WorkloadSettings } from '../language/activity.ts';
 import type { ScenarioSettings } from '../language/scenario.ts';

@@ -1,10 +1,10 @@
 /** The tests of odd plans. A difference in their files means that runs of earlier versions have changed. */
 import { expect, test } from 'vitest';
-import { type Intervention, RecordedDraws } from '../../../sim/engine/tape.ts';
+import { type Intervention, RecordedDraws } from '../../../sim/engine/recorded-draws.ts';
 import { type Plan, Simulation } from '../../../sim/index.ts';
 import { Streams } from '../../../sim/random/streams.ts';
 import { type Fact, StepRecorder } from '../../../sim/steps/recorder.ts';
-import { factText, textContextOf } from '../../../sim/steps/words.ts';
+import { factText, textContextOf } from '../../../sim/steps/text.ts';
 import { createManifest, TraceWriter } from '../../../sim/trace/writer.ts';
 import { hashed } from './hash.ts';
 import { actionOf, oddPlan } from './odd-plans.ts';

@@ -1,10 +1,10 @@
 /** Short runs of puppets, told step by step: what happened, and what the run has counted in the end. */
 import { expect, test } from 'vitest';
+import { formatDuration } from '../../../sim/base/time.ts';
 import { FAULTS } from '../../../sim/faults/kinds.ts';
 import { type Action, type PlanParts, planOf, Simulation, type System } from '../../../sim/index.ts';
 import { type Fact, type RunStep, StepRecorder } from '../../../sim/steps/recorder.ts';
-import { factText, type TextContext, textContextOf } from '../../../sim/steps/words.ts';
-import { formatDuration } from '../../../sim/time.ts';
+import { factText, type TextContext, textContextOf } from '../../../sim/steps/text.ts';
 import { eachNth } from '../../long.ts';
 import { doing, puppets } from './puppet.ts';
 import { totalsOf } from './totals.ts';

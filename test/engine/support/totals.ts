@@ -1,4 +1,4 @@
-import { concatValues } from '../../../sim/engine/columns.ts';
+import { concatValues } from '../../../sim/engine/measure/columns.ts';
 import type { ProtocolTypes, Simulation } from '../../../sim/index.ts';
 
 /** All that a report or a screen can read of a run at this moment, as a copy. */

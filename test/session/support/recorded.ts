@@ -1,9 +1,9 @@
 /** Recordings of small runs, and sessions that play them. */
-import type { LessonDetails } from '../../../sim/recording/course.ts';
-import { createLesson } from '../../../sim/recording/lesson.ts';
+import type { LessonDetails } from '../../../sim/lesson/course.ts';
+import { createLesson } from '../../../sim/lesson/lesson.ts';
+import type { StudentProgress } from '../../../sim/lesson/progress.ts';
 import { type BookmarkText, type Cue, recordRun } from '../../../sim/recording/recorder.ts';
 import type { Recording, RunPosition } from '../../../sim/recording/recording.ts';
-import type { StudentProgress } from '../../../sim/recording/work.ts';
 import { diskWith } from '../../tui/support/disk.ts';
 import { crashOf, GREETINGS, loaded, open } from './open.ts';
 

@@ -20,7 +20,7 @@ import { parse } from 'yaml';
 import { Session } from '../../../session/session.ts';
 import { parseSpeed } from '../../../session/speed.ts';
 import { choices } from '../../../session/what-if.ts';
-import { createLesson } from '../../../sim/recording/lesson.ts';
+import { createLesson } from '../../../sim/lesson/lesson.ts';
 import { inLine } from '../../lines-of.ts';
 import { loadText } from '../../load-text.ts';
 import { diskWith, type TestDisk } from '../../tui/support/disk.ts';

@@ -1,7 +1,7 @@
 /** Recordings in memory, for sessions without a terminal: what is written is read again, as a file is. */
 
 import type { RecordingFiles } from '../../../session/recording/recording-session.ts';
-import { createLesson, type Lesson } from '../../../sim/recording/lesson.ts';
+import { createLesson, type Lesson } from '../../../sim/lesson/lesson.ts';
 import { readRecording } from '../../../sim/recording/read.ts';
 import type { Recording } from '../../../sim/recording/recording.ts';
 import { recordingText } from '../../../sim/recording/write.ts';

@@ -1,5 +1,5 @@
 /** Shows a sheet that was handed in, as its file has it. */
-import type { AnswerGrade } from '../../../sim/recording/marks.ts';
+import type { AnswerGrade } from '../../../sim/lesson/grade-answers.ts';
 import { Dialog } from '../../components/dialog.tsx';
 import { formatClock } from '../../format.ts';
 import { t } from '../../language/t.ts';

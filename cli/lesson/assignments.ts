@@ -1,0 +1,78 @@
+/** The teacher's lessons and scenarios, with which sheets are compared. */
+import { readdirSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { parse } from 'yaml';
+import { createLesson } from '../../sim/lesson/lesson.ts';
+import { hasTasks } from '../../sim/lesson/submission.ts';
+import type { Recording, RecordingOrigin } from '../../sim/recording/recording.ts';
+import { isFolder, readScenario } from '../files/read.ts';
+import { loadRecording } from '../files/recording-file.ts';
+import { withDataFiles } from '../load/data-files.ts';
+import { shippedScenarioPath } from '../load/find.ts';
+import { InputError, orNull } from '../shell/errors.ts';
+import type { Shell } from '../shell/shell.ts';
+import { resolveUserPath } from '../shell/user.ts';
+
+export interface Assignments {
+  /** Whether the teacher has named them. Otherwise they are those that come with Peerscope. */
+  readonly areNamed: boolean;
+  readonly lessons: readonly Recording[];
+  readonly scenarios: readonly AssignedScenario[];
+}
+
+export type AssignedScenario = Omit<RecordingOrigin, 'engine'>;
+
+const SCENARIO = /\.ya?ml$/;
+
+/** @param against a file or a folder. @throws InputError if it has no lesson and no scenario. */
+export function loadAssignments(against: string | undefined, env: Shell['env']): Assignments {
+  const path = against ?? shippedScenarioPath('.', env);
+  const all =
+    against === undefined || isFolder(path, env)
+      ? (orNull(() => readdirSync(resolveUserPath(path, env), { recursive: true, encoding: 'utf8' })) ?? [])
+          .filter((name) => /\.(recording|rec|ya?ml)$/.test(name))
+          .sort()
+          .flatMap((name) => orNull(() => readAssignment(join(path, name), env)) ?? [])
+      : [readAssignment(path, env)];
+  // The homework may lie in the teacher's folder, and a sheet must not vouch for itself.
+  const own = all.filter((each) => !('sheet' in each));
+  if (against !== undefined && own.length === 0)
+    throw new InputError(`--against: ${against}: expected your own lesson or scenario, or a folder with some`);
+  const isLesson = (each: AssignedScenario | Recording): each is Recording => 'moments' in each && hasTasks(each);
+  return {
+    areNamed: against !== undefined,
+    lessons: own.filter(isLesson),
+    // The same for a student's plain recording: in a folder, only scenarios count.
+    scenarios: own.filter((each) => !isLesson(each) && (own.length === 1 || !('moments' in each))),
+  };
+}
+
+function readAssignment(file: string, env: Shell['env']): AssignedScenario | Recording {
+  if (!SCENARIO.test(file)) return loadRecording(file, env);
+  const text = withDataFiles(readScenario(file, env, []), file, [], env);
+  return { scenario: { file, text }, seed: null, overrides: [] };
+}
+
+/** Without loading the scenario: its system may be unknown here. */
+export const titleOf = ({ scenario, lesson }: AssignedScenario & Partial<Recording>): string =>
+  lesson?.title ??
+  String(orNull(() => parse(/^title:.*/m.exec(scenario.text)?.[0] ?? '').title) ?? basename(scenario.file));
+
+/** The same lesson, or else the one that the sheet's lesson was made from. */
+export function findAssignedLesson(sheet: Recording, { lessons }: Assignments): Recording | undefined {
+  const stopsOf = (each: Recording) => JSON.stringify(createLesson(each, '').stops.map(({ title }) => title));
+  return findMatch(sheet, lessons, [(each) => createLesson(each, '').id, stopsOf, titleOf]);
+}
+
+export function findAssignedScenario(sheet: Recording, { scenarios }: Assignments): AssignedScenario | undefined {
+  return findMatch<AssignedScenario>(sheet, scenarios, [({ scenario }) => scenario.text, titleOf]);
+}
+
+function findMatch<T>(one: T, all: readonly T[], traits: readonly ((each: T) => string)[]): T | undefined {
+  for (const trait of traits) {
+    const wanted = trait(one);
+    const found = all.find((each) => trait(each) === wanted);
+    if (found !== undefined) return found;
+  }
+  return undefined;
+}

@@ -1,0 +1,68 @@
+/** Leads through a lesson, and through those that follow it, in the dashboard or in a plain terminal. */
+import { dirname, join } from 'node:path';
+import { escapeLine } from '../../sim/base/escape.ts';
+import { createLesson, type Lesson, type LessonState } from '../../sim/lesson/lesson.ts';
+import { NO_PROGRESS, type StudentProgress } from '../../sim/lesson/progress.ts';
+import { openingProgress } from '../../sim/lesson/submission.ts';
+import type { ReplayOptions } from '../commands/running.ts';
+import { type LoadedRecording, loadPlayableRecording } from '../load/recording.ts';
+import { reportDivergence } from '../replay/outcome.ts';
+import { wantsDashboard } from '../run/dashboard.ts';
+import { InputError } from '../shell/errors.ts';
+import { EXIT, type ExitCode } from '../shell/exit-code.ts';
+import type { Shell } from '../shell/shell.ts';
+import { commandName } from '../shell/user.ts';
+import { layoutFor, widthFor } from '../text/layout.ts';
+import { openLineReader, playLesson } from './line-mode.ts';
+import { loadProgress, saveProgress } from './progress.ts';
+
+export async function runCourse(recorded: LoadedRecording, options: ReplayOptions, shell: Shell): Promise<ExitCode> {
+  const lesson = requireLesson(recorded, shell);
+  // A script of keys must do the same each time, and without a terminal there is no reader.
+  const hasReader = shell.terminal !== null && options.keys === undefined;
+  const work = openingProgress(recorded.recording, hasReader ? loadProgress(lesson, shell.env) : NO_PROGRESS);
+  const show = wantsDashboard(options, shell) ? showInDashboard : showInLineMode;
+  const { code, state } = await show(recorded, lesson, work, options, shell);
+  // A sheet has a student's work, which is not kept. The next lesson is not beside it.
+  if (recorded.recording.sheet !== undefined) return code;
+  if (hasReader && state !== undefined) saveProgress(lesson, state.work, shell);
+  const { next } = lesson.details;
+  if (code !== EXIT.ok || next === undefined || !state?.isOver) return code;
+  const file = join(dirname(recorded.file), `${next.name}.recording`);
+  // A recording and a time belong to one run.
+  if (hasReader && state.leaves > 0 && (options.record ?? options.at) === undefined)
+    return runCourse(await loadPlayableRecording(file, shell), options, shell);
+  shell.out.write(`Next: ${escapeLine(next.title)}\n  ${commandName(shell.env)} replay --lesson ${escapeLine(file)}\n`);
+  return code;
+}
+
+function requireLesson({ file, recording, scenario }: LoadedRecording, { env }: Shell): Lesson {
+  const lesson = createLesson(recording, scenario.title);
+  if (lesson.stops.length > 0) return lesson;
+  throw new InputError(
+    `${file}: the recording has no bookmarks, so it is not a lesson\n  hint: ${commandName(env)} replay ${file}`,
+  );
+}
+
+type LessonUi = (
+  recorded: LoadedRecording,
+  lesson: Lesson,
+  work: StudentProgress,
+  options: ReplayOptions,
+  shell: Shell,
+) => Promise<{ readonly code: ExitCode; readonly state: LessonState | undefined }>;
+
+const showInDashboard: LessonUi = async (recorded, lesson, work, options, shell) => {
+  const { replayLive } = await import('../replay/live.ts');
+  return replayLive(recorded, { lesson, work }, options, shell);
+};
+
+const showInLineMode: LessonUi = async ({ file, recording, plan }, lesson, work, { color }, shell) => {
+  const keys = openLineReader(shell);
+  const layout = layoutFor(shell, color, Math.min(widthFor(shell.out), 100));
+  const page = { ...layout, write: (text: string) => shell.out.write(text) };
+  const { replay, state } = await playLesson({ lesson, recording, plan, work }, keys, page).finally(() =>
+    keys?.close(),
+  );
+  return { code: reportDivergence(file, replay, shell), state };
+};

@@ -1,0 +1,106 @@
+/**
+ * `replay <folder>`: checks all recordings, pages and links in a folder, such as what a class has handed in.
+ * Answer sheets are marked. Each other file gets a line: whether it is the same run, what was changed in
+ * it, and what was noted.
+ */
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { escapeLine } from '../../sim/base/escape.ts';
+import { errorText } from '../../sim/engine/contract-violation.ts';
+import { formatDuration } from '../../sim/index.ts';
+import { bookmarksOf, injectionsOf, type Recording } from '../../sim/recording/recording.ts';
+import { Replay } from '../../sim/recording/replay.ts';
+import { csvText } from '../../sim/report/csv.ts';
+import type { ReplayOptions } from '../commands/running.ts';
+import { Outputs } from '../files/outputs.ts';
+import { writeOutput } from '../files/write.ts';
+import { loadPlayableRecording } from '../load/recording.ts';
+import { type GradedSubmission, type Grader, gradeSubmission } from '../replay/marking.ts';
+import { withRunErrors } from '../run/drive.ts';
+import { InputError } from '../shell/errors.ts';
+import { EXIT, type ExitCode } from '../shell/exit-code.ts';
+import { printLines, type Shell } from '../shell/shell.ts';
+import { resolveUserPath } from '../shell/user.ts';
+import { layoutFor } from '../text/layout.ts';
+import { type Assignments, loadAssignments } from './assignments.ts';
+import { gradeLines, gradesCsv, type OtherRow, type SubmissionRow } from './grades-table.ts';
+import { LINK_FILE, readSubmittedFile } from './read-submission.ts';
+
+const SLICE = 20_000;
+const RUN_FILE = /\.(recording|rec|html)$/;
+
+type FileResult = { readonly code: ExitCode } & (GradedSubmission | { readonly text: string });
+type Row = { readonly code: ExitCode } & (SubmissionRow | OtherRow);
+
+export async function replayFolder(folder: string, options: ReplayOptions, shell: Shell): Promise<ExitCode> {
+  const names = readdirSync(resolveUserPath(folder, shell.env)).filter(
+    (name) => RUN_FILE.test(name) || LINK_FILE.test(name),
+  );
+  const inputs = Object.fromEntries(names.map((name) => [`the homework ${name}`, join(folder, name)]));
+  const outputs = new Outputs({ ...inputs, 'your lesson': options.against }, options, shell);
+  const csv = await outputs.reserve('--marks', options.marks, 'table');
+  const rows = await checkFiles(folder, names.sort(), options.against, shell);
+  if (rows.length === 0) throw new InputError(`${folder}: there is no recording or page in this folder`);
+  const sheets = rows.filter((row) => 'submission' in row);
+  const others = rows.flatMap((row) => ('text' in row ? escapeLine(`${row.file}: ${row.text}`) : []));
+  const gap = sheets.length > 0 && others.length > 0 ? [''] : [];
+  printLines(shell, [...gradeLines(sheets, layoutFor(shell, options.color)), ...gap, ...others]);
+  if (csv !== null) writeOutput('--marks', csv, csvText(gradesCsv(rows)));
+  return rows.find(({ code }) => code !== EXIT.ok)?.code ?? EXIT.ok;
+}
+
+async function checkFiles(folder: string, names: readonly string[], against: string | undefined, shell: Shell) {
+  // These two are the teacher's mistakes, so they must not look like those of a file.
+  await shell.systems();
+  let originals: Assignments | null = against === undefined ? null : loadAssignments(against, shell.env);
+  const known: Grader['known'] = new Map();
+  const marker = () => {
+    originals ??= loadAssignments(undefined, shell.env);
+    return { originals, known, shell };
+  };
+  const rows: Row[] = [];
+  for (const file of names) {
+    const result = await checkFile(join(folder, file), marker, shell);
+    if (result !== null) rows.push({ file, ...result });
+  }
+  // Beside plain recordings, a text with a link is only a note.
+  const isPlain = !rows.some((row) => 'submission' in row) && names.some((name) => RUN_FILE.test(name));
+  return isPlain ? rows.filter(({ file }) => RUN_FILE.test(file)) : rows;
+}
+
+/** Null for a text without a link. Whatever is wrong with one file, the others are checked. */
+async function checkFile(file: string, marker: () => Grader, shell: Shell): Promise<FileResult | null> {
+  try {
+    const handed = readSubmittedFile(file, shell.env);
+    if (handed === null) return null;
+    const { recording } = handed;
+    if (recording.sheet === undefined) return await replayFile(file, recording, shell);
+    const marks = await gradeSubmission(file, handed, recording.sheet, marker());
+    const isWrong = marks.check === 'edited' || marks.check === 'other task';
+    return { ...marks, code: isWrong ? EXIT.wrongInput : marks.run === 'differs' ? EXIT.diverged : EXIT.ok };
+  } catch (error) {
+    const text = error instanceof Error ? error.message : errorText(error);
+    return { code: EXIT.wrongInput, text: text.split('\n')[0].replace(`${file}: `, '') };
+  }
+}
+
+async function replayFile(file: string, recording: Recording, shell: Shell): Promise<FileResult> {
+  const { plan } = await loadPlayableRecording(file, shell, recording);
+  const replay = withRunErrors({ seed: plan.seed }, file, () => new Replay(recording, plan));
+  while (!replay.finished) {
+    replay.play(SLICE);
+    await shell.turn();
+  }
+  const { divergence } = replay;
+  if (divergence === null) return { code: EXIT.ok, text: `the same run, ${describeChanges(recording)}` };
+  return { code: EXIT.diverged, text: `differs from event ${divergence.differs} on; ${describeChanges(recording)}` };
+}
+
+function describeChanges(recording: Recording): string {
+  const changed = injectionsOf(recording).map(({ label, us }) => `${label} at ${formatDuration(us)}`);
+  const noted = bookmarksOf(recording).map(({ title }) => title);
+  return [
+    changed.length === 0 ? 'nothing changed' : `changed: ${changed.join(', ')}`,
+    ...(noted.length === 0 ? [] : [`noted: ${noted.join(', ')}`]),
+  ].join('; ');
+}

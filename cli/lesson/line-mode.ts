@@ -1,0 +1,210 @@
+/** A lesson in a plain terminal: it prints each stop, and reads the reader's answers line by line. */
+import { createInterface } from 'node:readline';
+import { escapeDeep, escapeText } from '../../sim/base/escape.ts';
+import { capitalize } from '../../sim/base/format.ts';
+import type { Plan } from '../../sim/index.ts';
+import { formatSettingValue } from '../../sim/lesson/exercise.ts';
+import { describeGoal, runAttemptToEnd } from '../../sim/lesson/exercise-runs.ts';
+import {
+  actionForLetter,
+  currentExercise,
+  hiddenAt,
+  initialLessonState,
+  type Lesson,
+  type LessonAction,
+  type LessonState,
+  lessonPanel,
+  lessonReducer,
+  nextActionFor,
+  refusalReason,
+} from '../../sim/lesson/lesson.ts';
+import type { StudentProgress } from '../../sim/lesson/progress.ts';
+import { choiceText, listChoices } from '../../sim/lesson/question.ts';
+import {
+  feedbackLines,
+  GAP,
+  type LessonLine,
+  questionLines,
+  resultLines,
+  settingLines,
+  taskLines,
+} from '../../sim/lesson/text-lines.ts';
+import type { Recording } from '../../sim/recording/recording.ts';
+import type { Replay } from '../../sim/recording/replay.ts';
+import type { Shell } from '../shell/shell.ts';
+import { hangingIndent, type Layout } from '../text/layout.ts';
+import { LessonRun, processStateLines } from './lesson-run.ts';
+
+export interface LineReader {
+  /** Shows the prompt and waits for a line; null at the end of the input. */
+  ask(prompt: string): Promise<string | null>;
+}
+
+export interface LessonOutput extends Layout {
+  readonly write: (text: string) => void;
+}
+
+export interface LoadedLesson {
+  readonly lesson: Lesson;
+  readonly recording: Recording;
+  readonly plan: Plan;
+  readonly work?: StudentProgress;
+}
+
+/**
+ * @param keys null without a reader: the lesson is then printed with its right answers.
+ * @returns where the lesson ended: at its end, a divergence, or a quit.
+ */
+export async function playLesson(
+  taught: LoadedLesson,
+  keys: LineReader | null,
+  page: LessonOutput,
+): Promise<{ readonly replay: Replay; readonly state: LessonState }> {
+  const { lesson, recording, plan, work } = taught;
+  let run = new LessonRun(recording, plan);
+  let state = initialLessonState(lesson, work);
+  page.write(`${page.palette.heading(escapeText(capitalize(lesson.title)))}\n`);
+  for (let before: LessonState | null = null; state.leaves === 0; ) {
+    if (before !== null && stepIndexOf(state) < stepIndexOf(before)) run = new LessonRun(recording, plan);
+    if (before !== null && stepIndexOf(state) === stepIndexOf(before)) print(changeLines(lesson, before, state), page);
+    else if (!showStep(taught, state, run, page)) break;
+    const isAtEnd =
+      state.isOver && (keys === null || (lesson.exercise === null && nextActionFor(lesson, state) === null));
+    if (isAtEnd) break;
+    const action = keys === null ? automaticAction(lesson, state) : await readAction(lesson, state, keys, page);
+    if (action === null) break;
+    before = state;
+    state = applyAction(taught, state, action, page);
+  }
+  return { replay: run.replay, state };
+}
+
+const stepIndexOf = ({ stop, isOver }: LessonState) => stop + Number(isOver);
+
+function applyAction(
+  { lesson, plan }: LoadedLesson,
+  state: LessonState,
+  action: LessonAction,
+  page: LessonOutput,
+): LessonState {
+  const refusal = refusalReason(lesson, state, action);
+  if (refusal !== null) print([{ text: refusal, tone: 'warning' }], page);
+  else if (action.kind === 'next' && nextActionFor(lesson, state) === 'a try' && lesson.exercise !== null)
+    return lessonReducer(lesson, state, {
+      kind: 'tried',
+      result: runAttemptToEnd(lesson.exercise, state.values, plan.system),
+    });
+  return lessonReducer(lesson, state, action);
+}
+
+/** Plays to a stop or to the end, and prints it. @returns false if the run differs from the recording. */
+function showStep({ lesson, plan }: LoadedLesson, state: LessonState, run: LessonRun, page: LessonOutput): boolean {
+  const { stops, exercise } = lesson;
+  if (state.isOver) run.playToEnd();
+  else if (!run.playTo(state.stop)) return false;
+  page.write(run.lines(page).join('\n'));
+  const panel = currentExercise(lesson, state);
+  if (panel !== null && exercise !== null) {
+    page.write(`\n${page.palette.heading('The exercise')}\n\n`);
+    print([...taskLines(panel, describeGoal(exercise, plan.system)), GAP, ...settingLines(panel.settings)], page);
+  } else if (state.isOver) {
+    page.write(page.palette.heading('The end of the lesson.\n'));
+  } else {
+    const { title, place, paragraphs, question } = escapeDeep(lessonPanel(lesson, state));
+    page.write(`\n${page.palette.heading(`Stop ${state.stop + 1} of ${stops.length}: ${title}`)}\n`);
+    page.write(`${page.palette.dim(place)}\n`);
+    print(
+      paragraphs.flatMap((text) => [GAP, { text, tone: 'plain' }]),
+      page,
+    );
+    // The state of a process has its fingers, and the way of its request.
+    const look = hiddenAt(lesson, state).length === 0 ? stops[state.stop].look : null;
+    page.write(processStateLines(look, run.replay.simulation, page).join('\n'));
+    if (question !== null) print([GAP, ...questionLines(question)], page);
+  }
+  return true;
+}
+
+/** What an action has changed at the same stop. */
+function changeLines(lesson: Lesson, before: LessonState, state: LessonState): readonly LessonLine[] {
+  const exercise = currentExercise(lesson, state);
+  const { question } = lessonPanel(lesson, state);
+  if (state === before) return [];
+  if (exercise !== null) return state.work === before.work ? settingLines(exercise.settings) : resultLines(exercise);
+  if (question === null) return [];
+  return question.feedback === null ? questionLines(question) : feedbackLines(question);
+}
+
+function print(lines: readonly LessonLine[], { write, palette, width }: LessonOutput): void {
+  for (const { text, tone, prefix: mark = '' } of escapeDeep(lines)) {
+    const rows = text === '' ? [''] : hangingIndent(mark, text, 2, width);
+    for (const row of rows) write(`${tone === 'plain' ? row : palette[tone](row)}\n`);
+  }
+}
+
+function automaticAction(lesson: Lesson, state: LessonState): LessonAction {
+  const right = listChoices(lesson.stops[state.stop].choices).find((choice) => choice.right);
+  const waits = nextActionFor(lesson, state) === 'a guess';
+  return waits && right !== undefined ? { kind: 'choose', text: choiceText(right) } : { kind: 'next' };
+}
+
+/** Null to quit. */
+async function readAction(
+  lesson: Lesson,
+  state: LessonState,
+  keys: LineReader,
+  page: LessonOutput,
+): Promise<LessonAction | null> {
+  for (;;) {
+    const line = await keys.ask(page.palette.dim(prompt(lesson, state)));
+    const text = line?.trim().toLowerCase() ?? 'q';
+    if (text === 'q' || text === 'quit') return null;
+    const action = parseAction(text, lesson, state);
+    if (action !== null) return action;
+    print([{ text: `There is no "${text}" here.`, tone: 'warning' }], page);
+  }
+}
+
+function prompt(lesson: Lesson, state: LessonState): string {
+  const onward = nextActionFor(lesson, state);
+  const { question } = lessonPanel(lesson, state);
+  const [setting] = currentExercise(lesson, state)?.settings ?? [];
+  const letters = !state.isOver && question?.isOpen ? question.choices.map(({ letter }) => letter.toLowerCase()) : [];
+  const parts = [
+    setting !== undefined && `[a ${formatSettingValue(setting.following)}] set a value`,
+    letters.length > 0 && `[${letters.join(' ')}] choose`,
+    onward !== null && onward !== 'a guess' && `[enter] ${onward === 'a try' ? 'run it' : onward}`,
+  ];
+  return `${[...parts.filter(Boolean), '[p] previous', '[q] quit'].join('  ')} > `;
+}
+
+function parseAction(text: string, lesson: Lesson, state: LessonState): LessonAction | null {
+  if (text === 'p' || text === 'previous' || text === 'back') return { kind: 'back' };
+  if (text === '0') return { kind: 'again' };
+  if (/^\d{1,3}$/.test(text)) return { kind: 'goTo', stop: Number(text) - 1 };
+  const [, letter, wanted] = /^([a-z])(?:[ =]+(.+))?$/.exec(text) ?? [];
+  const setting = currentExercise(lesson, state)?.settings.find((each) => each.letter.toLowerCase() === letter);
+  const value = setting?.values.find((each) => formatSettingValue(each).toLowerCase() === wanted);
+  if (setting !== undefined && value !== undefined) return { kind: 'set', key: setting.key, value };
+  if (letter !== undefined && wanted === undefined) return actionForLetter(lesson, state, letter);
+  // Any other text is an answer in the reader's own words.
+  return text === '' || !state.isOver ? { kind: 'next' } : null;
+}
+
+/** Reads from the terminal; null without one. */
+export function openLineReader({ out }: Pick<Shell, 'out'>): (LineReader & { close(): void }) | null {
+  if (process.stdin.isTTY !== true || !out.isTerminal) return null;
+  const lines = createInterface({ input: process.stdin, output: process.stdout });
+  return {
+    ask: (prompt) =>
+      new Promise((resolve) => {
+        const onClose = () => resolve(null);
+        lines.once('close', onClose);
+        lines.question(prompt, (answer) => {
+          lines.off('close', onClose);
+          resolve(answer);
+        });
+      }),
+    close: () => lines.close(),
+  };
+}

@@ -1,0 +1,67 @@
+/** The lessons in a folder, for a list: the command that starts one, and a line for each. */
+
+import { basename, join } from 'node:path';
+import { escapeLine } from '../../sim/base/escape.ts';
+import { capitalize } from '../../sim/base/format.ts';
+import { arrangeCourse, type LessonDetails } from '../../sim/lesson/course.ts';
+import { createLesson } from '../../sim/lesson/lesson.ts';
+import { parseHeader } from '../../sim/scenario/header.ts';
+import { listFolder } from '../files/read.ts';
+import { loadRecording } from '../files/recording-file.ts';
+import { orNull } from '../shell/errors.ts';
+import type { Shell } from '../shell/shell.ts';
+import { resolveUserPath } from '../shell/user.ts';
+import { type Layout, table } from '../text/layout.ts';
+import { loadProgress } from './progress.ts';
+
+export interface ListedLesson {
+  readonly file: string;
+  /** That of the file, without its ending. */
+  readonly name: string;
+  readonly shows: string;
+  readonly details: LessonDetails;
+  /** Whether the user has finished it on this machine. */
+  readonly isDone: boolean;
+}
+
+/** @param dir has the folder `lessons`. */
+export function listLessons(dir: string, env: Shell['env']): readonly ListedLesson[] {
+  const folder = join(dir, 'lessons');
+  return listFolder(resolveUserPath(folder, env), /\.recording$/).flatMap((name) => {
+    const file = join(folder, name);
+    const recording = orNull(() => loadRecording(file, env));
+    if (recording === null) return [];
+    const lesson = createLesson(recording, '');
+    if (lesson.stops.length === 0) return [];
+    const shows = capitalize(parseHeader(recording.scenario.text).shows ?? '');
+    const { isDone } = loadProgress(lesson, env);
+    return [{ file, name: basename(name, '.recording'), shows, details: lesson.details, isDone }];
+  });
+}
+
+/** The course in its order, then the other lessons. A lesson with parts has the name of the first one that is not done. */
+export function orderLessons(lessons: readonly ListedLesson[]): { course: ListedLesson[]; extras: ListedLesson[] } {
+  const { course, extras } = arrangeCourse(lessons);
+  return { course: course.map((parts) => parts.find(({ isDone }) => !isDone) ?? parts[0]), extras };
+}
+
+export function lessonLines(
+  lessons: readonly ListedLesson[],
+  { palette, width }: Layout,
+  program: string,
+): readonly string[] {
+  const { course, extras } = orderLessons(lessons);
+  const all = [...course, ...extras];
+  if (all.length === 0) return [];
+  const rows = (some: readonly ListedLesson[]) =>
+    some.map(({ name, shows, isDone }) => [`${escapeLine(name)}${isDone ? ' ✓' : ''}`, escapeLine(shows)]);
+  const lines = (some: readonly ListedLesson[]) => table(rows(some), ['left', 'left'], 2, width);
+  const next = all.find(({ isDone }) => !isDone) ?? all[0];
+  const hasBoth = course.length > 0 && extras.length > 0;
+  return [
+    palette.heading('Lessons'),
+    palette.dim(`  ${program} replay --lesson ${escapeLine(next.file)}`),
+    ...(hasBoth ? [...lines(course), '', palette.heading('Extra lessons'), ...lines(extras)] : lines(all)),
+    '',
+  ];
+}

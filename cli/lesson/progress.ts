@@ -1,0 +1,36 @@
+/** Keeps the user's work on lessons in one file on this machine. */
+import { mkdirSync, readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import type { Lesson } from '../../sim/lesson/lesson.ts';
+import { parseProgress, type StudentProgress } from '../../sim/lesson/progress.ts';
+import { writeAtomically } from '../files/write.ts';
+import { describeError, orNull } from '../shell/errors.ts';
+import type { Shell } from '../shell/shell.ts';
+
+/** Null if the user has no home folder. */
+function progressFile({ XDG_STATE_HOME, LOCALAPPDATA, HOME }: Shell['env']): string | null {
+  const folder = XDG_STATE_HOME || LOCALAPPDATA || (HOME && join(HOME, '.local', 'state'));
+  return folder ? join(folder, 'peerscope', 'lessons.json') : null;
+}
+
+function loadAllProgress(env: Shell['env']): object {
+  const file = progressFile(env);
+  const kept: unknown = file === null ? null : orNull(() => JSON.parse(readFileSync(file, 'utf8')));
+  return typeof kept === 'object' && kept !== null ? kept : {};
+}
+
+export function loadProgress({ id }: Lesson, env: Shell['env']): StudentProgress {
+  return parseProgress(loadAllProgress(env), id);
+}
+
+/** A lesson goes on even if the file cannot be written. */
+export function saveProgress(lesson: Lesson, work: StudentProgress, { env, err }: Pick<Shell, 'env' | 'err'>): void {
+  const file = progressFile(env);
+  if (file === null || JSON.stringify(work) === JSON.stringify(loadProgress(lesson, env))) return;
+  try {
+    mkdirSync(dirname(file), { recursive: true });
+    writeAtomically(file, `${JSON.stringify({ ...loadAllProgress(env), [lesson.id]: work })}\n`);
+  } catch (error) {
+    err.write(`${file}: your answers are not kept: ${describeError(error)}\n`);
+  }
+}

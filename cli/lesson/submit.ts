@@ -1,0 +1,64 @@
+/** `replay --hand-in`: writes a recording as an answer sheet, with the user's work on it. It plays nothing. */
+
+import { escapeLine } from '../../sim/base/escape.ts';
+import { counted } from '../../sim/base/format.ts';
+import { gradeAnswers } from '../../sim/lesson/grade-answers.ts';
+import { createLesson } from '../../sim/lesson/lesson.ts';
+import {
+  hasTasks,
+  MAX_NAME_LENGTH,
+  MAX_NOTES_LENGTH,
+  openingProgress,
+  withSubmission,
+} from '../../sim/lesson/submission.ts';
+import { injectionsOf, type Recording } from '../../sim/recording/recording.ts';
+import { recordingText } from '../../sim/recording/write.ts';
+import type { ReplayOptions } from '../commands/running.ts';
+import { Outputs } from '../files/outputs.ts';
+import { loadRecording } from '../files/recording-file.ts';
+import { writeOutput } from '../files/write.ts';
+import type { LoadedRecording } from '../load/recording.ts';
+import { InputError, invalidOption } from '../shell/errors.ts';
+import { EXIT, type ExitCode } from '../shell/exit-code.ts';
+import type { Shell } from '../shell/shell.ts';
+import { loadProgress } from './progress.ts';
+
+export async function submit(recorded: LoadedRecording, options: ReplayOptions, shell: Shell): Promise<ExitCode> {
+  const { file, recording, scenario } = recorded;
+  const { handIn: path = '', notes = '', challenge } = options;
+  const name = options.name?.trim() ?? '';
+  if (name === '' || name.length > MAX_NAME_LENGTH)
+    throw new InputError(`--hand-in: expected --name with your name, of at most ${MAX_NAME_LENGTH} characters`);
+  if (notes.length > MAX_NOTES_LENGTH) throw new InputError(`--notes: expected at most ${MAX_NOTES_LENGTH} characters`);
+  if (!path.endsWith('.recording')) throw invalidOption('--hand-in', path, 'a name that ends in .recording');
+  const titles = hasTasks(recording) ? [] : (scenario.play?.challenges.map(({ title }) => title) ?? []);
+  if (challenge !== undefined && !titles.includes(challenge))
+    throw invalidOption('--challenge', challenge, escapeLine(titles.join(', ')) || 'none: this run has no challenges');
+  const changed = options.branch === undefined ? null : loadBranch(options.branch, recording, shell);
+  const outputs = new Outputs({ 'the recording itself': file, 'your branch': options.branch }, options, shell);
+  const place = await outputs.reserve('--hand-in', path, 'sheet');
+  const lesson = createLesson(recording, scenario.title);
+  const work = openingProgress(recording, loadProgress(lesson, shell.env));
+  const sheet = withSubmission(recording, changed, { name, notes, challenge }, work);
+  if (place !== null) writeOutput('--hand-in', place, recordingText(sheet));
+  const answers = gradeAnswers(lesson, work);
+  const answered = answers.filter(({ grade: mark }) => mark !== 'none').length;
+  const parts = [
+    `the sheet of ${name}`,
+    ...(answers.length === 0 ? [] : [`${answered} of ${counted(answers.length, 'question')} answered`]),
+    ...(lesson.exercise === null ? [] : [`${work.tries.length} ${work.tries.length === 1 ? 'try' : 'tries'}`]),
+  ];
+  shell.out.write(`${escapeLine(`${path}: ${parts.join(', ')}`)}\n`);
+  return EXIT.ok;
+}
+
+function loadBranch(file: string, lesson: Recording, { env }: Shell): Recording {
+  const changed = loadRecording(file, env);
+  const runOf = ({ scenario, seed, overrides }: Recording) =>
+    JSON.stringify([scenario.text, seed, [...new Set(overrides)]]);
+  if (runOf(changed) !== runOf(lesson))
+    throw new InputError(`--branch: ${file} is another run; expected a file that --record wrote in this lesson`);
+  if (injectionsOf(changed).length === 0)
+    throw new InputError(`--branch: ${file} has no change; quit while your branch is on the screen`);
+  return changed;
+}

@@ -1,0 +1,144 @@
+/**
+ * A run ends early if the system under test breaks a rule of the contract. That is a finding about
+ * the system, so the run keeps it as a value. Errors of the engine itself are thrown.
+ */
+import type { Input } from '../contract/input.ts';
+import type { Address, ProtocolTypes } from '../contract/protocol-types.ts';
+import { SetupError } from '../contract/system.ts';
+
+/** The rules that a run can check, each with its text. */
+export const CONTRACT_RULES = {
+  'no exception': 'machines, judges, properties and gauges do not throw',
+  'no mutation': 'a machine returns a new state, and never changes its arguments or earlier results',
+  'plain data':
+    'states, messages and saved data consist of texts, finite numbers, booleans, null, lists and plain objects',
+  'step returns a state': 'start and handle return a state',
+  'valid effects': 'messages have a kind, and times make sense',
+  'valid members': 'a new process has a role of the system and a unique name',
+  'declared verdicts': "every verdict that the judge gives is among the system's verdicts",
+  'declared gauges': "every gauge is among the system's metrics",
+  'time advances': 'no timer fires forever at one time',
+} as const;
+
+export type ContractRule = keyof typeof CONTRACT_RULES;
+
+export interface ContractViolation {
+  readonly rule: ContractRule;
+  /** One sentence, with the name of the process if a machine broke the rule. */
+  readonly message: string;
+  /** The process whose machine broke the rule, or null. */
+  readonly process: Address | null;
+  /** The input of that process; null at its start. */
+  readonly input: Input<ProtocolTypes> | null;
+  /**
+   * The stack of the exception in the system's own code, innermost first: `onTimer
+   * (protocols/chord/peer.ts:88:13)`. Empty without an exception.
+   */
+  readonly stack: readonly string[];
+  readonly timeUs: number;
+  /** The number of the event. */
+  readonly event: number;
+}
+
+/** Leaves the event in which a rule was broken. The engine's loop catches it. */
+export class ContractViolationError extends Error {
+  readonly rule: ContractRule;
+  readonly isMachine: boolean;
+
+  /** @param isMachine whether a machine broke the rule. @param cause the exception, if any. */
+  constructor(rule: ContractRule, message: string, isMachine = false, cause?: unknown) {
+    super(message, { cause });
+    this.rule = rule;
+    this.isMachine = isMachine;
+  }
+}
+
+/** Calls a part of the system other than a machine. Exceptions end the run, except SetupErrors. */
+export function callSystem<T>(part: string, call: () => T): T {
+  try {
+    return call();
+  } catch (error) {
+    throw wrapSystemError(part, error);
+  }
+}
+
+export function wrapSystemError(part: string, error: unknown): Error {
+  if (error instanceof SetupError) return error;
+  return new ContractViolationError(ruleViolatedBy(error), `${part} threw: ${errorText(error)}`, false, error);
+}
+
+/** Checks that the system declares a verdict or gauge that it returned. */
+export function checkDeclared(what: 'verdict' | 'gauge', name: string, known: Readonly<Record<string, unknown>>): void {
+  if (known[name] !== undefined) return;
+  const names = Object.keys(known).join(', ');
+  throw new ContractViolationError(
+    `declared ${what}s`,
+    `there is a ${what} "${name}", but the system declares only: ${names}`,
+  );
+}
+
+export function errorText(thrown: unknown): string {
+  return thrown instanceof Error ? thrown.message : String(thrown);
+}
+
+/** The message with the source line of the exception, on one line. */
+export function formatContractViolation({ message, stack }: Pick<ContractViolation, 'message' | 'stack'>): string {
+  return stack.length === 0 ? message : `${message} (${stack[0].replace(/[()]/g, '')})`;
+}
+
+/** How JavaScript engines report a change of a frozen object. */
+const FROZEN = /read.?only|not extensible|non-extensible|can(?:'|no)t (?:add|delete|define|redefine)|unable to delete/i;
+
+/** The rule that a machine broke by throwing this. */
+export function ruleViolatedBy(thrown: unknown): ContractRule {
+  return thrown instanceof TypeError && FROZEN.test(thrown.message) ? 'no mutation' : 'no exception';
+}
+
+/** The stack frames of the system's own code: those called by the simulator. */
+export function systemFrames(thrown: unknown): readonly string[] {
+  if (!(thrown instanceof Error)) return [];
+  // This line's own frame shows the path of the project's folder. In the npm package, files end in `.js`.
+  const [root, here] = (parseStack(new Error())[0]?.location ?? '').split(/sim\/engine\/contract-violation\.[jt]s/);
+  const frames = parseStack(thrown);
+  if (here === undefined) {
+    // A bundle without a source map. In the npm package, the simulator and its systems lie in one folder.
+    const folder = root.slice(0, root.lastIndexOf('/') + 1);
+    return formatFramesBefore(frames, ({ location }) => location.startsWith(folder), /^node:/);
+  }
+  const inProject = frames.map(({ name, location }) => ({ name, location: location.replace(root, '') }));
+  return formatFramesBefore(
+    inProject,
+    ({ location }) => /^sim\/engine\/simulation\.[jt]s:/.test(location),
+    /^(?:sim\/|node:)/,
+  );
+}
+
+/** @param hidden the places that are left out. */
+function formatFramesBefore(
+  frames: readonly Frame[],
+  isEnd: (frame: Frame) => boolean,
+  hidden: RegExp,
+): readonly string[] {
+  const end = frames.findIndex(isEnd);
+  return frames
+    .slice(0, end < 0 ? frames.length : end)
+    .filter(({ location }) => !hidden.test(location))
+    .map(({ name, location }) => (name === '' ? location : `${name} (${location})`));
+}
+
+interface Frame {
+  readonly name: string;
+  readonly location: string;
+}
+
+function parseStack({ stack = '' }: Error): readonly Frame[] {
+  return stack.split('\n').flatMap(parseFrame);
+}
+
+/** Parses a line of V8 (`at name (location)`, `at location`), SpiderMonkey or JavaScriptCore. */
+function parseFrame(line: string): readonly Frame[] {
+  const found = /^\s+at (?:async )?(?:(.*) \()?(.*?:\d+:\d+)\)?$/.exec(line) ?? /^([^@\s]*)@(.*:\d+:\d+)$/.exec(line);
+  return found === null
+    ? []
+    : [{ name: (found[1] ?? '').replace(/^Object\./, ''), location: found[2].replace(/^file:\/\//, '') }];
+}

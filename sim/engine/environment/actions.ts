@@ -1,0 +1,328 @@
+import type { Address, Kinded, ProtocolTypes } from '../../contract/protocol-types.ts';
+import type { Cut, Degradation, FaultRun, ProcessControl, Unnumbered } from '../../faults/fault.ts';
+import { FAULTS } from '../../faults/kinds.ts';
+import type { AddressSet } from '../../scenario/address-set.ts';
+import type { Action, FaultRate, Selector, TimedAction } from '../../scenario/plan.ts';
+import { callSystem } from '../contract-violation.ts';
+import { ACTION, ACTION_END, FAULT_RATE, isMessage, RESTART } from '../event-kind.ts';
+import type { ScheduledEvent } from '../event-queue.ts';
+import type { SnapshotOf } from '../part.ts';
+import { EnginePart } from '../part.ts';
+import type { ProcessRecord } from '../processes/process-record.ts';
+import { drawAny, matches, resolve, resolveSides } from '../processes/selection.ts';
+import { scheduleArrival } from './sampling.ts';
+
+/** How often a fault was applied, and what it changed: without a change it tested nothing. */
+export interface FaultTally {
+  readonly label: string;
+  readonly line: number | null;
+  /** False for operations and steps. */
+  readonly isFault: boolean;
+  struck: number;
+  /** Processes, hosts or messages that it changed. */
+  changed: number;
+  /** The last strike cut or degraded links. That counts only when it affects a message. */
+  lasts: boolean;
+  /** Why the last strike changed nothing, or null. */
+  why: string | null;
+}
+
+/** The payload of the event that ends a fault. */
+interface FaultEnd {
+  readonly id: number;
+  readonly kind: string;
+  /** The process or host of the fault; null for a fault of the network. */
+  readonly target: string | null;
+}
+
+/**
+ * Carries out the scenario's actions (faults, membership changes, operations and steps) and counts
+ * what they change. The faults themselves are in `sim/faults`; this class is their `FaultRun`.
+ */
+export class Actions<P extends ProtocolTypes> extends EnginePart<P> implements FaultRun {
+  readonly control: ProcessControl = this.engine.lifecycle;
+  private readonly plan = this.engine.plan;
+  /** One for each action, then one for each fault rate, then one for each injection. */
+  readonly tallies = [...this.plan.actions, ...this.plan.faultRates].map(createTally);
+  /** The current strike: its kind, its tally, and the tally's index. */
+  private kind = '';
+  private tally!: FaultTally;
+  private fault = -1;
+  private nextId = 1;
+  /** The id of the next fault to end, by kind and by process or host. */
+  private endings = new Map<string, number>();
+  /** The processes of each service manager; `any` is already drawn. */
+  private supervised: readonly Selector[] = [];
+
+  begin(): void {
+    const { engine, plan } = this;
+    this.supervised = plan.supervise.map(({ who }) => drawAny(who, engine.members, engine.streams.faults));
+    plan.actions.forEach((timed, index) => {
+      if (timed.afterEvent === null) engine.schedule(timed.atUs, ACTION, index, -1, 0, null);
+    });
+    plan.faultRates.forEach((rate, index) => {
+      this.scheduleFaultRate(index, rate, rate.fromUs);
+    });
+  }
+
+  /** Schedules a restart if the crashed process has a service manager. */
+  crashed(process: ProcessRecord<P>): void {
+    const manager = this.supervised.findIndex((who) => matches(process, who, this.engine.members));
+    if (manager >= 0) this.restartAfter(process, this.plan.supervise[manager].afterUs);
+  }
+
+  /** Carries out one of the plan's actions, by its index. */
+  injectPlanned(index: number): void {
+    this.inject(this.plan.actions[index].action, this.tallies[index], index);
+  }
+
+  /** Carries out an action that is not in the scenario. */
+  injectNow(timed: TimedAction): FaultTally {
+    const tally = createTally(timed);
+    this.tallies.push(tally);
+    this.inject(timed.action, tally, this.tallies.length - 1);
+    return tally;
+  }
+
+  private inject(action: Action, tally: FaultTally, fault: number): void {
+    this.kind = action.kind;
+    this.tally = tally;
+    this.fault = fault;
+    if (this.engine.environment.isSkipping) {
+      if (action.kind === 'join') this.apply(action);
+      return;
+    }
+    tally.struck++;
+    tally.lasts = false;
+    tally.why = null;
+    const changed = this.apply(this.engine.draws?.action(action) ?? action);
+    tally.changed += changed;
+    if (changed > 0) {
+      tally.why = null;
+      if (tally.isFault) this.engine.recordDisturbance();
+    }
+    this.engine.observer?.action?.(tally.label, changed, tally.lasts, tally.isFault);
+  }
+
+  /** Returns how many processes, hosts or messages it changed at once. */
+  private apply(action: Action): number {
+    switch (action.kind) {
+      case 'join':
+        return this.joinMany(action.arguments, action.count);
+      case 'scale':
+        return this.scale(action.group, action.size);
+      case 'operation':
+        return this.issueOperations(action.name, action.arguments, action.node);
+      default:
+        return FAULTS[action.kind].inject(action, this);
+    }
+  }
+
+  // --- For faults ---
+
+  eachProcess(who: Selector, act: (process: ProcessRecord) => boolean, forUs: number | null = null): number {
+    const hasChanged = (process: ProcessRecord) =>
+      act(process) && this.scheduleEnd(forUs, process, String(process.address));
+    return this.select(who).filter(hasChanged).length;
+  }
+
+  eachHost(who: Selector, act: (process: ProcessRecord) => boolean, forUs: number | null = null): number {
+    const hosts = new Set<string>();
+    const processes = this.select(who).filter(({ host }) => !hosts.has(host) && hosts.add(host));
+    return processes.filter((process) => act(process) && this.scheduleEnd(forUs, process, process.host)).length;
+  }
+
+  private select(who: Selector): readonly ProcessRecord[] {
+    const addresses = this.engine.chosenProcesses(resolve(who, this.engine.members, this.engine.streams.faults));
+    if (addresses.length === 0) this.noChange('no process matches');
+    return addresses.map((address) => this.engine.processes[address]);
+  }
+
+  noChange(why: string): false {
+    this.tally.why = why;
+    return false;
+  }
+
+  mayFail(process: ProcessRecord): boolean {
+    return this.engine.lifecycle.mayFail(process);
+  }
+
+  restartAfter(process: ProcessRecord, delayUs: number): void {
+    this.engine.schedule(delayUs, RESTART, process.address, -1, process.incarnation, null);
+  }
+
+  sides(selectors: readonly Selector[]): readonly AddressSet[] {
+    return this.engine.choice('sides', resolveSides(selectors, this.engine.members, this.engine.streams.faults));
+  }
+
+  cut(cut: Unnumbered<Cut>, forUs: number | null, why: string): number {
+    this.engine.network.addCut({ ...cut, id: this.nextId, fault: this.fault });
+    return this.startNetworkFault(forUs, why);
+  }
+
+  degrade(links: Unnumbered<Degradation>, forUs: number | null, why: string): number {
+    this.engine.network.addDegradation({ ...links, id: this.nextId, fault: this.fault });
+    return this.startNetworkFault(forUs, why);
+  }
+
+  /** Counts no change yet: only affected messages count. */
+  private startNetworkFault(forUs: number | null, why: string): number {
+    const ending: FaultEnd = { id: this.nextId++, kind: this.kind, target: null };
+    this.tally.lasts = true;
+    this.tally.why ??= why;
+    if (forUs !== null) this.engine.schedule(forUs, ACTION_END, -1, -1, 0, ending);
+    this.engine.recordDisturbance();
+    return 0;
+  }
+
+  heal(): number {
+    return this.engine.network.heal();
+  }
+
+  lose(sequence: number): boolean {
+    const { queue, transfers, transport } = this.engine;
+    const event = queue.inOrder().find((each) => each.sequence === sequence);
+    if (event === undefined || !isMessage(event)) return false;
+    transfers.forget(event);
+    queue.remove(event);
+    transport.drop('removed', event.peer, event.target, event.payload as Kinded);
+    return true;
+  }
+
+  suppress(kind: 'deliver' | 'skip', number: number): boolean {
+    const { engine } = this;
+    const isToCome =
+      kind === 'deliver'
+        ? number > engine.losses
+        : number >= engine.scheduled || engine.queue.snapshot().some(({ sequence }) => sequence === number);
+    if (isToCome) engine.suppressions = [...engine.suppressions, `${kind} ${number}`];
+    return isToCome;
+  }
+
+  // --- Later events ---
+
+  /** The network calls this for each message that the fault affects. */
+  onAffected(fault: number): void {
+    const tally = this.tallies[fault];
+    tally.changed++;
+    tally.why = null;
+  }
+
+  /** Ends the fault after this time, unless the same kind starts again at the same place. */
+  private scheduleEnd(forUs: number | null, { address }: ProcessRecord, where: string): true {
+    const place = `${this.kind} ${where}`;
+    this.endings.delete(place);
+    if (forUs !== null) {
+      const ending: FaultEnd = { id: this.nextId++, kind: this.kind, target: place };
+      this.endings.set(place, ending.id);
+      this.engine.schedule(forUs, ACTION_END, address, -1, 0, ending);
+    }
+    return true;
+  }
+
+  onEnd({ target, payload }: Pick<ScheduledEvent, 'target' | 'payload'>): void {
+    const { id, kind, target: place } = payload as FaultEnd;
+    const { engine, endings } = this;
+    const changes =
+      place === null
+        ? engine.network.end(id)
+        : endings.get(place) === id &&
+          endings.delete(place) &&
+          FAULTS[kind].end?.(engine.processes[target], this.control);
+    if (changes) engine.recordDisturbance();
+  }
+
+  onRestart(address: Address, incarnation: number): void {
+    const process = this.engine.processes[address];
+    if (process.incarnation === incarnation && this.engine.lifecycle.restart(process)) this.engine.recordDisturbance();
+  }
+
+  private joinMany(args: Readonly<Record<string, unknown>>, count: number): number {
+    const { engine } = this;
+    let joined = 0;
+    for (let i = 0; i < count; i++) {
+      const { membership } = this.plan.system;
+      const drawn = callSystem('the membership', () => membership.join(engine.world, args, engine.streams.faults));
+      const spec = engine.choice(`join ${engine.world.size}`, drawn);
+      if (spec === null) {
+        this.noChange('no process can join now');
+        break;
+      }
+      if (spec.again !== undefined && !engine.processes[spec.again].hostRecord.up) {
+        this.noChange(`host ${engine.processes[spec.again].host} is down`);
+        break;
+      }
+      engine.lifecycle.spawn(spec);
+      joined++;
+    }
+    return joined;
+  }
+
+  private scale(group: string, size: number): number {
+    const { engine } = this;
+    const change = this.plan.system.membership.scale?.(engine.world, group, size, engine.streams.faults);
+    if (change === undefined)
+      return Number(this.noChange(`the system ${this.plan.system.name} has no groups to scale`));
+    for (const spec of change.join) engine.lifecycle.spawn(spec);
+    let left = 0;
+    for (const address of change.leave) if (engine.lifecycle.askToLeave(engine.processes[address])) left++;
+    if (change.join.length + left === 0) this.noChange(`${group} already had that size`);
+    return change.join.length + left;
+  }
+
+  private issueOperations(name: string, args: Readonly<Record<string, unknown>>, node: Selector): number {
+    const { engine } = this;
+    const spec = this.plan.system.operations[name];
+    let issued = 0;
+    for (const address of engine.chosenProcesses(resolve(node, engine.members, engine.streams.faults))) {
+      const issuer = engine.processes[address];
+      if (!issuer.live || spec.issuable?.(issuer) === false) {
+        this.noChange(issuer.live ? `${issuer.name} cannot do that now` : `${issuer.name} was not running`);
+        if (spec.step !== true) engine.environment.workloads.unserved.add(name, 1);
+        continue;
+      }
+      const index = (n: number) => engine.streams.faults.int(n);
+      const { world, judgeState: judged, streams } = engine;
+      const draw = { world, judged, issuer: address, random: streams.faults, index };
+      const made = callSystem(`the operation ${name}`, () => spec.make(args, draw));
+      const operation = engine.choice(`question ${address}`, made);
+      if (operation === null) {
+        this.noChange('no operation was possible');
+        continue;
+      }
+      engine.operations.issue(spec, operation, address, true);
+      issued++;
+    }
+    if (issued === 0) this.tally.why ??= 'no process matches';
+    return issued;
+  }
+
+  private scheduleFaultRate(index: number, rate: FaultRate, fromUs: number): void {
+    const what = { kind: FAULT_RATE, target: index, extra: 0 };
+    scheduleArrival(this.engine, what, rate.perSecond, fromUs, rate.untilUs, this.engine.streams.faults);
+  }
+
+  onFaultRate(index: number): void {
+    const rate = this.plan.faultRates[index];
+    const fault = this.plan.actions.length + index;
+    this.inject(rate.action, this.tallies[fault], fault);
+    this.scheduleFaultRate(index, rate, this.engine.nowUs);
+  }
+
+  snapshot() {
+    const { tallies, nextId, endings } = this;
+    return { tallies: tallies.map((tally) => ({ ...tally })), nextId, endings: new Map(endings) };
+  }
+
+  restore(state: SnapshotOf<Actions<P>>): void {
+    this.tallies.length = 0;
+    for (const tally of state.tallies) this.tallies.push({ ...tally });
+    this.nextId = state.nextId;
+    this.endings = new Map(state.endings);
+  }
+}
+
+function createTally({ label, place, action }: TimedAction | FaultRate): FaultTally {
+  const isFault = action.kind !== 'operation';
+  return { label, line: place?.line ?? null, isFault, struck: 0, changed: 0, lasts: false, why: null };
+}

@@ -1,0 +1,252 @@
+import { SECOND } from '../../base/time.ts';
+import type { Address, ProtocolTypes } from '../../contract/protocol-types.ts';
+import { residualUs } from '../../random/equilibrium.ts';
+import type { ChurnPlan } from '../../scenario/plan.ts';
+import { callSystem } from '../contract-violation.ts';
+import { CHURN, SESSION } from '../event-kind.ts';
+import type { ScheduledEvent } from '../event-queue.ts';
+import { EnginePart } from '../part.ts';
+import type { ProcessRecord } from '../processes/process-record.ts';
+import { drawAbsentInEquilibrium, resolveSessionTrace, type SessionChanges } from './presence.ts';
+import { pickAmong, scheduleArrival } from './sampling.ts';
+
+const JOIN = 0;
+const LEAVE = 1;
+const CRASH = 2;
+/** A process joins or returns after another one's session. */
+const REPLACE = 3;
+/** The first change of a process in a trace; the next ones have the next numbers. */
+const TRACED = 4;
+
+/** A process whose session ended. */
+export interface EndedSession {
+  readonly address: Address;
+  readonly incarnation: number;
+}
+
+/** The counts for one entry of the scenario's churn. */
+export interface ChurnTally {
+  /** Line of the scenario, or null. */
+  readonly line: number | null;
+  /** New processes. */
+  joins: number;
+  /** Returned processes, in systems where processes return. */
+  returns: number;
+  leaves: number;
+  crashes: number;
+  /** Processes that should have joined but could not. */
+  notJoined: number;
+}
+
+/** Lets processes join and leave: by total rates, or each after its own session time. */
+export class Churn<P extends ProtocolTypes> extends EnginePart<P> {
+  private readonly plan = this.engine.plan;
+  tallies: readonly ChurnTally[] = this.plan.churn.map(({ place }) => {
+    return { line: place?.line ?? null, joins: 0, returns: 0, leaves: 0, crashes: 0, notJoined: 0 };
+  });
+  /** For each entry, the processes that are not there at time 0, and when they come. */
+  private away: readonly ReadonlyMap<Address, number>[] = [];
+  /** For each entry, the changes in its trace. */
+  private traced: readonly SessionChanges[] = [];
+
+  /** Called once, when the processes of time 0 exist. @returns those that arrive later. */
+  chooseAbsent(): ReadonlySet<Address> {
+    const { engine, plan } = this;
+    const members = engine.processes.filter((process) => this.churns(process));
+    this.traced = plan.churn.map((churn) => resolveSessionTrace(churn, members, engine));
+    this.away = plan.churn.map(({ sessions, keep }) =>
+      sessions?.equilibrium === true ? drawAbsentInEquilibrium(sessions, keep, members, engine) : new Map(),
+    );
+    const later = this.traced.flatMap((changes) => [...changes].filter(([, [firstUs]]) => firstUs > 0));
+    return new Set([...later, ...this.away.flatMap((away) => [...away])].map(([address]) => address));
+  }
+
+  begin(): void {
+    this.plan.churn.forEach((churn, index) => {
+      for (const [address, afterUs] of this.away[index])
+        this.scheduleReplacement(index, { address, incarnation: 0 }, afterUs);
+      for (const [address, [firstUs]] of this.traced[index])
+        this.scheduleTraced(index, firstUs > 0 ? 0 : 1, { address, incarnation: 0 });
+      for (const what of [JOIN, LEAVE, CRASH]) this.scheduleChurn(index, churn, what, churn.fromUs);
+    });
+  }
+
+  /** Schedules the end of a started process's sessions. */
+  started(process: ProcessRecord<P>): void {
+    const { engine, plan } = this;
+    for (let index = 0; index < plan.churn.length; index++) {
+      const { sessions, fromUs } = plan.churn[index];
+      if (sessions !== null && this.churns(process))
+        this.scheduleSession(index, process, Math.max(engine.nowUs, fromUs));
+    }
+  }
+
+  private scheduleChurn(index: number, churn: ChurnPlan, what: number, fromUs: number): void {
+    const perSecond =
+      what === JOIN ? churn.joinsPerSecond : what === LEAVE ? churn.leavesPerSecond : churn.crashesPerSecond;
+    const arrival = { kind: CHURN, target: index, extra: what };
+    scheduleArrival(this.engine, arrival, perSecond, fromUs, churn.untilUs, this.engine.streams.churn);
+  }
+
+  /** The payload is the session to replace; null for churn by rates. */
+  onChurn({ target: index, extra: what, payload }: Pick<ScheduledEvent, 'target' | 'extra' | 'payload'>): void {
+    const ended = payload as EndedSession | null;
+    const { engine } = this;
+    if (ended !== null) {
+      if (what >= TRACED) this.onTraced(index, what - TRACED, ended);
+      else this.replace(index, ended);
+      return;
+    }
+    this.scheduleChurn(index, this.plan.churn[index], what, engine.nowUs);
+    if (what === JOIN) {
+      this.join(index);
+      return;
+    }
+    const { live, processes } = engine.members;
+    const drawn = pickAmong(live, engine.streams.churn, (each) => this.isMember(processes[each], index));
+    for (const address of engine.chosenProcesses(drawn === null ? [] : [drawn]))
+      this.remove(index, processes[address], what === CRASH);
+  }
+
+  /** @param replaced the process whose session has ended. */
+  private join(index: number, replaced?: ProcessRecord<P>): void {
+    const { engine } = this;
+    const { membership } = this.plan.system;
+    const newcomer = () =>
+      replaced !== undefined && membership.replace !== undefined
+        ? (membership.replace(engine.world, replaced, engine.streams.churn) ?? null)
+        : membership.join(engine.world, {}, engine.streams.churn);
+    const spec = engine.choice(`join ${engine.world.size}`, callSystem('the membership', newcomer));
+    if (spec === null) {
+      this.tallies[index].notJoined++;
+      return;
+    }
+    const process = engine.lifecycle.spawn(spec);
+    if (!engine.environment.isSkipping) this.recordChange(index, 'joins', process);
+  }
+
+  private replace(index: number, ended: EndedSession): void {
+    const { engine } = this;
+    const { system, churn } = this.plan;
+    const { membership } = system;
+    const process = engine.processes[ended.address];
+    const { sessions, trace } = churn[index];
+    const returns = sessions?.return ?? (trace !== null || membership.returns === true);
+    // A process that was never there is a newcomer.
+    if (returns || ended.incarnation === 0) this.restart(index, process, ended);
+    else this.join(index, process);
+  }
+
+  private restart(index: number, process: ProcessRecord<P>, ended: EndedSession): void {
+    const { engine } = this;
+    // Another action has already restarted it.
+    if (process.incarnation !== ended.incarnation || engine.environment.isSkipping) return;
+    if (process.live) {
+      // It was asked to leave while it was paused, and leaves when it is resumed.
+      this.scheduleReplacement(index, ended, SECOND);
+    } else if (engine.lifecycle.restart(process, true)) {
+      this.recordChange(index, ended.incarnation === 0 ? 'joins' : 'returns', process);
+    } else {
+      this.tallies[index].notJoined++;
+    }
+  }
+
+  private scheduleReplacement(index: number, ended: EndedSession, afterUs: number): void {
+    this.engine.schedule(afterUs, CHURN, index, -1, REPLACE, ended);
+  }
+
+  /** @param change its number in the trace: processes come at even ones, and go at odd ones. */
+  private scheduleTraced(index: number, change: number, last: EndedSession): void {
+    const { engine } = this;
+    const atUs = this.traced[index].get(last.address)?.[change];
+    if (atUs === undefined || atUs > this.plan.churn[index].untilUs) return;
+    engine.schedule(atUs - engine.nowUs, CHURN, index, -1, TRACED + change, last);
+  }
+
+  private onTraced(index: number, change: number, last: EndedSession): void {
+    const { engine } = this;
+    const process = engine.processes[last.address];
+    const { address, incarnation } = process;
+    const isArrival = change % 2 === 0;
+    if (isArrival) this.restart(index, process, last);
+    const crashes = !isArrival && engine.streams.churn.chance(this.plan.churn[index].trace?.crashes ?? 0);
+    // The minimum size or the failure guard may keep it until the end of its next session.
+    const stays = !isArrival && process.live && !this.remove(index, process, crashes);
+    this.scheduleTraced(index, change + (stays ? 2 : 1), { address, incarnation });
+  }
+
+  private scheduleSession(index: number, process: ProcessRecord<P>, fromUs: number): void {
+    const { engine } = this;
+    const { sessions, untilUs } = this.plan.churn[index];
+    if (sessions === null) return;
+    const { churn } = engine.streams;
+    const isUnderWay = sessions.equilibrium === true && engine.nowUs === 0;
+    const endUs = fromUs + (isUnderWay ? residualUs(sessions.length, churn) : churn.sampleUs(sessions.length));
+    if (endUs > untilUs) return;
+    const { address, incarnation } = process;
+    engine.schedule(endUs - engine.nowUs, SESSION, address, index, incarnation, null);
+  }
+
+  onSession(address: Address, index: number, incarnation: number): void {
+    const { engine } = this;
+    const process = engine.processes[address];
+    const churn = this.plan.churn[index];
+    if (!process.live || process.incarnation !== incarnation || churn.sessions === null) return;
+    if (this.isLeaving(process, index)) return;
+    const crashes = engine.streams.churn.chance(churn.sessions.crashes);
+    const downUs = engine.streams.churn.sampleUs(churn.sessions.downtime);
+    if (!this.remove(index, process, crashes)) {
+      // The minimum size or the failure guard keeps it for another session.
+      this.scheduleSession(index, process, engine.nowUs + 1);
+      return;
+    }
+    this.scheduleReplacement(index, { address, incarnation }, downUs);
+  }
+
+  private remove(index: number, process: ProcessRecord<P>, crashes: boolean): boolean {
+    const { engine } = this;
+    const churn = this.plan.churn[index];
+    if (engine.environment.isSkipping || this.countMembers(index) <= churn.keep) return false;
+    if (churn.guard && !engine.lifecycle.mayFail(process)) return false;
+    const removed = crashes ? engine.lifecycle.crash(process) : engine.lifecycle.askToLeave(process);
+    if (removed) this.recordChange(index, crashes ? 'crashes' : 'leaves', process);
+    return removed;
+  }
+
+  private recordChange(
+    index: number,
+    what: 'joins' | 'returns' | 'leaves' | 'crashes',
+    { name }: ProcessRecord<P>,
+  ): void {
+    this.tallies[index][what]++;
+    this.engine.recordDisturbance();
+    this.engine.observer?.action?.(`churn: ${name} ${what === 'returns' ? 'comes back' : what}`, 1);
+  }
+
+  private countMembers(index: number): number {
+    const { engine } = this;
+    return engine.members.live.filter((address) => this.isMember(engine.processes[address], index)).length;
+  }
+
+  private isMember(process: ProcessRecord<P>, index: number): boolean {
+    if (this.isLeaving(process, index)) return false;
+    return this.churns(process) && (this.plan.system.membership.hasJoined?.(process) ?? true);
+  }
+
+  /** A process that says goodbye is no member any more. */
+  private isLeaving(process: ProcessRecord<P>, index: number): boolean {
+    return process.isLeaving && this.plan.churn[index].countsLeaving !== true;
+  }
+
+  private churns(process: ProcessRecord<P>): boolean {
+    return this.plan.system.membership.churns?.(process) ?? true;
+  }
+
+  snapshot(): readonly ChurnTally[] {
+    return this.tallies.map((tally) => ({ ...tally }));
+  }
+
+  restore(state: readonly ChurnTally[]): void {
+    this.tallies = state.map((tally) => ({ ...tally }));
+  }
+}

@@ -1,0 +1,86 @@
+import type { ProtocolTypes } from '../../contract/protocol-types.ts';
+import { SetupError } from '../../contract/system.ts';
+import type { SourceLocation } from '../../scenario/plan.ts';
+import { ACTION, FAULT_RATE, WORKLOAD } from '../event-kind.ts';
+import type { ScheduledEvent } from '../event-queue.ts';
+import type { SnapshotOf } from '../part.ts';
+import { EnginePart } from '../part.ts';
+import type { ProcessRecord } from '../processes/process-record.ts';
+import { Actions } from './actions.ts';
+import { Churn, type EndedSession } from './churn.ts';
+import { Workloads } from './workloads.ts';
+
+type ScenarioEvent = Pick<ScheduledEvent, 'sequence' | 'kind' | 'target' | 'peer' | 'extra' | 'payload'>;
+
+/**
+ * Everything in a run that is not the protocol: actions, churn, workload and faults by rate. It
+ * uses the same event queue, and its own random streams.
+ */
+export class Environment<P extends ProtocolTypes> extends EnginePart<P> {
+  /** The current event schedules the next of its kind, and does nothing else. */
+  isSkipping = false;
+  readonly actions: Actions<P> = new Actions(this.engine);
+  readonly churn: Churn<P> = new Churn(this.engine);
+  readonly workloads: Workloads<P> = new Workloads(this.engine);
+
+  /** Questions of the workload that no process took, by operation. */
+  get unserved(): Readonly<Record<string, number>> {
+    return this.workloads.unserved.total(this.workloads.issuers);
+  }
+
+  begin(): void {
+    this.actions.begin();
+    this.churn.begin();
+    this.workloads.begin();
+  }
+
+  started(process: ProcessRecord<P>): void {
+    this.workloads.started(process);
+    this.churn.started(process);
+  }
+
+  /** Carries out an event of the scenario, as the tape allows. @throws SetupError with the place of its entry. */
+  handle(event: ScenarioEvent, carryOut: (event: ScenarioEvent, environment: this) => void): void {
+    const { sequence, kind, target } = event;
+    const { draws: tape, suppressions: exceptions } = this.engine;
+    this.isSkipping =
+      tape?.begin(scenarioEventKey(event), sequence, this.engine) === false ||
+      (exceptions.length > 0 && exceptions.includes(`skip ${sequence}`));
+    try {
+      carryOut(event, this);
+    } catch (error) {
+      if (error instanceof SetupError) error.place = this.locationOf(kind, target);
+      throw error;
+    } finally {
+      this.isSkipping = false;
+    }
+  }
+
+  private locationOf(kind: number, target: number): SourceLocation | null {
+    const { actions, faultRates, workload } = this.engine.plan;
+    if (kind === ACTION) return actions[target].place;
+    if (kind === FAULT_RATE) return faultRates[target].place;
+    return kind === WORKLOAD ? workload[target].place : null;
+  }
+
+  snapshot() {
+    return {
+      actions: this.actions.snapshot(),
+      churn: this.churn.snapshot(),
+      workloads: this.workloads.snapshot(),
+      unserved: this.workloads.unserved.snapshot(),
+    };
+  }
+
+  restore(state: SnapshotOf<Environment<P>>): void {
+    this.actions.restore(state.actions);
+    this.churn.restore(state.churn);
+    this.workloads.restore(state.workloads);
+    this.workloads.unserved.restore(state.unserved);
+  }
+}
+
+function scenarioEventKey({ sequence, kind, target, peer, extra, payload }: ScenarioEvent): string {
+  if (sequence < 0) return String(target);
+  return `${kind} ${target} ${peer} ${extra} ${(payload as EndedSession | null)?.address}`;
+}

@@ -1,0 +1,91 @@
+import type { ProtocolTypes } from '../../contract/protocol-types.ts';
+import type { Action, TimedAction } from '../../scenario/plan.ts';
+import { ACTION } from '../event-kind.ts';
+import { hashText } from '../fingerprint.ts';
+import { queueArrivals } from '../network/path/arrivals.ts';
+import type { SnapshotOf } from '../part.ts';
+import { EnginePart } from '../part.ts';
+import type { FaultTally } from './actions.ts';
+
+/**
+ * Actions that happen after a given event. A user injects them by hand. A plan that contains the
+ * same actions gives the same run.
+ */
+export class Injections<P extends ProtocolTypes> extends EnginePart<P> {
+  /** Injected by hand, in order. */
+  manual: readonly TimedAction[] = [];
+  /** Indices of the plan's injections, in order. */
+  private readonly planned = this.engine.plan.actions
+    .flatMap(({ afterEvent }, index) => (afterEvent === null ? [] : [{ afterEvent, index }]))
+    .sort((a, b) => a.afterEvent - b.afterEvent)
+    .map(({ index }) => index);
+  private nextIndex = 0;
+
+  /** The time of the next planned injection; Infinity if its event is still to come. */
+  get nextUs(): number {
+    if (this.nextIndex === this.planned.length) return Infinity;
+    const { afterEvent, atUs } = this.engine.plan.actions[this.planned[this.nextIndex]];
+    const { events, draws: tape } = this.engine;
+    const isDue = (afterEvent ?? 0) <= events;
+    // A re-run may have fewer or more events, so the time counts.
+    if (tape?.intervention) return tape.timeOf(String(this.planned[this.nextIndex])) + (isDue ? 0 : 1);
+    return isDue ? atUs : Infinity;
+  }
+
+  /** Carries out the planned injections that are due. */
+  injectDue(): void {
+    const { engine } = this;
+    while (this.nextUs <= engine.nowUs) {
+      const index = this.planned[this.nextIndex++];
+      this.prepare(engine.plan.actions[index].action);
+      const event = { sequence: -1, kind: ACTION, target: index, peer: -1, extra: 0, payload: null };
+      engine.environment.handle(event, (_, { actions }) => actions.injectPlanned(index));
+      queueArrivals(engine);
+      if (engine.measurements.checkEachEvent) engine.measurements.check();
+    }
+  }
+
+  inject(action: Action, label: string): FaultTally {
+    const { engine } = this;
+    const { environment, measurements } = engine;
+    const timed: TimedAction = { atUs: engine.nowUs, afterEvent: engine.events, action, label, place: null };
+    this.manual = [...this.manual, timed];
+    this.prepare(action);
+    try {
+      const tally = environment.actions.injectNow(timed);
+      queueArrivals(engine);
+      if (measurements.checkEachEvent) measurements.check();
+      return tally;
+    } catch (error) {
+      engine.recordViolation(error);
+      // The action changed at least one thing.
+      return { ...environment.actions.tallies[environment.actions.tallies.length - 1], changed: 1 };
+    }
+  }
+
+  /**
+   * First takes all measurements that are due, so the result does not depend on how the run came
+   * here. An injection at the end of the run continues the run for that instant.
+   */
+  private prepare(action: Action): void {
+    const { engine } = this;
+    const { nowUs, measurements, plan, fingerprint } = engine;
+    const firstUs = engine.queue.first()?.timeUs ?? Infinity;
+    while (measurements.nextUs <= nowUs && firstUs > nowUs) measurements.measure();
+    if (nowUs >= plan.durationUs) {
+      if (firstUs > plan.durationUs) engine.finish();
+      engine.finished = false;
+    }
+    fingerprint.mix(hashText(action.kind));
+    fingerprint.mixNumber(nowUs);
+  }
+
+  snapshot() {
+    return { manual: this.manual, nextIndex: this.nextIndex };
+  }
+
+  restore({ manual, nextIndex }: SnapshotOf<Injections<P>>): void {
+    this.manual = manual;
+    this.nextIndex = nextIndex;
+  }
+}

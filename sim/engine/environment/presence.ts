@@ -1,0 +1,48 @@
+/** Which processes are there at time 0, and when the others arrive. */
+import type { Address, ProtocolTypes } from '../../contract/protocol-types.ts';
+import { SetupError } from '../../contract/system.ts';
+import { meanUs, residualUs } from '../../random/equilibrium.ts';
+import type { ChurnPlan, SessionsPlan } from '../../scenario/plan.ts';
+import type { Engine } from '../engine.ts';
+import type { ProcessRecord } from '../processes/process-record.ts';
+
+/** A share E[length] / (E[length] + E[downtime]) is up. The others come after the rest of their down time. */
+export function drawAbsentInEquilibrium<P extends ProtocolTypes>(
+  { length, downtime }: SessionsPlan,
+  keep: number,
+  members: readonly ProcessRecord<P>[],
+  { streams }: Engine<P>,
+): ReadonlyMap<Address, number> {
+  const share = meanUs(length) / (meanUs(length) + meanUs(downtime));
+  const isAway = members.map(() => !streams.churn.chance(share));
+  const away = members.filter((_, i) => isAway[i]);
+  const most = Math.max(0, members.length - keep);
+  return new Map(away.slice(0, most).map(({ address }) => [address, residualUs(downtime, streams.churn)]));
+}
+
+/** When processes come and go, by their addresses. */
+export type SessionChanges = ReadonlyMap<Address, readonly number[]>;
+
+/**
+ * Finds the processes of a trace. If the trace has the names of processes, it is about those.
+ * Otherwise its first participant is the first process, and so on.
+ * @throws SetupError if only some of its names are those of processes.
+ */
+export function resolveSessionTrace<P extends ProtocolTypes>(
+  { trace, place }: ChurnPlan,
+  members: readonly ProcessRecord<P>[],
+  engine: Engine<P>,
+): SessionChanges {
+  if (trace === null) return new Map();
+  const { file, processes } = trace;
+  const unknown = processes.filter(({ name }) => engine.members.named(name) === undefined);
+  if (unknown.length === processes.length) {
+    return new Map(members.slice(0, processes.length).map(({ address }, i) => [address, processes[i].changesUs]));
+  }
+  if (unknown.length > 0) {
+    const error = new SetupError(`${file} names processes of this run, but also "${unknown[0].name}", which is none`);
+    error.place = place;
+    throw error;
+  }
+  return new Map(processes.map(({ name, changesUs }) => [engine.members.named(name)?.address ?? -1, changesUs]));
+}

@@ -1,0 +1,91 @@
+import type { Address, ProtocolTypes } from '../../contract/protocol-types.ts';
+import type { OperationSpec } from '../../contract/system.ts';
+import type { Selector, WorkloadPlan } from '../../scenario/plan.ts';
+import type { SnapshotOf } from '../part.ts';
+import { EnginePart } from '../part.ts';
+import { CLOSED, ProcessCursor, type ProcessRecord } from '../processes/process-record.ts';
+import { matches } from '../processes/selection.ts';
+import { pickAmong } from './sampling.ts';
+
+/**
+ * Counts questions that no process took.
+ *
+ * A workload asks processes that can answer. But its clients belong to all participants, also to
+ * those whose process has not joined yet, or has given up by itself. So each question begins with a
+ * random participant: if its process cannot answer, the question is unserved, and the client of the
+ * next one asks, until one can. These draws have a stream of their own, so they do not change the run.
+ */
+export class Unserved<P extends ProtocolTypes> extends EnginePart<P> {
+  private readonly plan = this.engine.plan;
+  private readonly random = this.engine.streams.named('unserved');
+  private readonly cursor = new ProcessCursor(this.engine.table);
+  private counts: Record<string, number> = {};
+
+  /** A process takes a question of this workload. Counts those that were asked in vain before it. */
+  beforeTaken(workload: WorkloadPlan, issuers: Selector): void {
+    const { users, issuable } = this.plan.system.operations[workload.operation];
+    if (users === undefined || workload.perNode) return;
+    const { members } = this.engine;
+    const isClient = (address: Address) => users(this.cursor.at(address)) && matches(this.cursor, issuers, members);
+    for (;;) {
+      const address = pickAmong(members.live, this.random, isClient, members.selfExited);
+      if (address === null) return;
+      if (members.table.gates[address] !== CLOSED && issuable?.(this.cursor.at(address)) !== false) return;
+      this.add(workload.operation, 1);
+    }
+  }
+
+  /** No process can take a question. @returns false if no client had one. */
+  noneTakes(workload: WorkloadPlan, issuers: Selector, asked: ProcessRecord<P> | null): boolean {
+    const spec = this.plan.system.operations[workload.operation];
+    if (!(asked === null ? this.hasUsers(spec, issuers) : spec.users?.(asked))) return false;
+    this.add(workload.operation, 1);
+    return true;
+  }
+
+  /** Without `users`, processes that cannot be asked now may just be busy. */
+  private hasUsers(spec: OperationSpec<P>, issuers: Selector): boolean {
+    const { live, processes } = this.engine.members;
+    return (
+      spec.users !== undefined || !live.some((address) => matches(processes[address], issuers, this.engine.members))
+    );
+  }
+
+  add(operation: string, count: number): void {
+    if (this.engine.nowUs >= this.plan.measureFromUs) {
+      this.counts[operation] = (this.counts[operation] ?? 0) + count;
+    }
+  }
+
+  /** By operation. */
+  total(selectors: readonly Selector[]): Readonly<Record<string, number>> {
+    const total = { ...this.counts };
+    this.plan.workload.forEach((workload, index) => {
+      const count = workload.perNode ? this.countForSelfExited(workload, selectors[index]) : 0;
+      if (count > 0) total[workload.operation] = (total[workload.operation] ?? 0) + count;
+    });
+    return total;
+  }
+
+  /** What the clients of processes that gave up would have asked since, one by one. */
+  private countForSelfExited(workload: WorkloadPlan, issuers: Selector): number {
+    const { members, processes, nowUs } = this.engine;
+    const { arrivals, fromUs, untilUs, operation } = workload;
+    const { users } = this.plan.system.operations[operation];
+    const everyUs = arrivals.kind === 'rate' ? 1e6 / arrivals.perSecond : arrivals.us;
+    return members.selfExited
+      .map((address) => processes[address])
+      .filter((process) => users?.(process) && matches(process, issuers, this.engine.members))
+      .map(({ stoppedAtUs }) => Math.max(stoppedAtUs ?? 0, fromUs, this.plan.measureFromUs))
+      .reduce((count, sinceUs) => count + Math.max(0, Math.floor((Math.min(nowUs, untilUs) - sinceUs) / everyUs)), 0);
+  }
+
+  snapshot() {
+    return { counts: { ...this.counts }, random: this.random.snapshot() };
+  }
+
+  restore({ counts, random }: SnapshotOf<Unserved<P>>): void {
+    this.counts = { ...counts };
+    this.random.restore(random);
+  }
+}

@@ -1,0 +1,104 @@
+import { hashText } from '../fingerprint.ts';
+import type { SnapshotOf } from '../part.ts';
+
+/** Why a message did not reach a process: a count for each reason. */
+const NO_DROPS = {
+  /** The network lost it. */
+  lost: 0,
+  /** A partition or an isolation blocked it. */
+  cut: 0,
+  /** The NAT of its receiver dropped it. */
+  nat: 0,
+  /** Its receiver was not running, or ended before it handled the message. */
+  dead: 0,
+  /** A second answer, or an answer to a request that has ended. */
+  late: 0,
+  /** No process ever had this address. */
+  unknown: 0,
+  /** Removed by the fault `lose`. */
+  removed: 0,
+  /** Its connection ended before the message was sent. */
+  abandoned: 0,
+};
+
+export type DropReason = keyof typeof NO_DROPS;
+export const DROP_REASONS = Object.keys(NO_DROPS) as readonly DropReason[];
+
+/** The hash and count of one kind of message, timer or verdict; a text is hashed once per run. */
+export interface KindTally {
+  readonly kind: string;
+  readonly hash: number;
+  sent: number;
+}
+
+/**
+ * Counts messages. After every event: sent + duplicated = delivered + dropped + in flight. Requests
+ * and replies count as messages; connection segments and retransmissions do not.
+ */
+export class Counters {
+  sent = 0;
+  duplicated = 0;
+  delivered = 0;
+  dropped = 0;
+  retransmitted = 0;
+  /** Bytes sent on links or access lines with a bandwidth, including lost and repeated messages. */
+  bytes = 0;
+  readonly droppedBy: Record<DropReason, number> = { ...NO_DROPS };
+  private readonly tallies: KindTally[] = [];
+
+  get inFlight(): number {
+    return this.sent + this.duplicated - this.delivered - this.dropped;
+  }
+
+  tally(kind: string): KindTally {
+    // A run has about a dozen kinds, and most events are of the first few.
+    const { tallies } = this;
+    for (let i = 0; i < tallies.length; i++) if (tallies[i].kind === kind) return this.moveForward(i);
+    const tally = { kind, hash: hashText(kind), sent: 0 };
+    tallies.push(tally);
+    return tally;
+  }
+
+  /** Moves a used kind one place forward, so that frequent kinds come first. */
+  private moveForward(at: number): KindTally {
+    const { tallies } = this;
+    const tally = tallies[at];
+    if (at > 2) {
+      tallies[at] = tallies[at - 1];
+      tallies[at - 1] = tally;
+    }
+    return tally;
+  }
+
+  countSent(kind: string): void {
+    this.sent++;
+    this.tally(kind).sent++;
+  }
+
+  drop(reason: DropReason): void {
+    this.dropped++;
+    this.droppedBy[reason]++;
+  }
+
+  /** Messages sent, by kind, in alphabetical order. */
+  sentByKind(): Record<string, number> {
+    const sent: Record<string, number> = {};
+    const byName = this.tallies.toSorted((a, b) => (a.kind < b.kind ? -1 : 1));
+    for (const tally of byName) if (tally.sent > 0) sent[tally.kind] = tally.sent;
+    return sent;
+  }
+
+  snapshot() {
+    return {
+      figures: [this.sent, this.duplicated, this.delivered, this.dropped, this.retransmitted, this.bytes],
+      droppedBy: { ...this.droppedBy },
+      sentByKind: this.sentByKind(),
+    };
+  }
+
+  restore(state: SnapshotOf<Counters>): void {
+    [this.sent, this.duplicated, this.delivered, this.dropped, this.retransmitted, this.bytes] = state.figures;
+    Object.assign(this.droppedBy, state.droppedBy);
+    for (const tally of this.tallies) tally.sent = state.sentByKind[tally.kind] ?? 0;
+  }
+}

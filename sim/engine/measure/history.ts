@@ -1,0 +1,226 @@
+import type { Address, Kinded, OperationId, ProtocolTypes } from '../../contract/protocol-types.ts';
+import type { Judge } from '../../contract/system.ts';
+import type { Judgement, OperationRecord, World } from '../../contract/world.ts';
+import { wrapSystemError } from '../contract-violation.ts';
+import type { SnapshotOf } from '../part.ts';
+import { AppendLog } from './append-log.ts';
+import { Columns, countValues } from './columns.ts';
+import { IdMap } from './id-map.ts';
+
+export interface EndedRecord<P extends ProtocolTypes> extends OperationRecord<P> {
+  readonly endUs: number;
+  readonly judgement: Judgement;
+}
+
+const KEEP_FIRST = 100_000;
+const SAMPLE = 100;
+const ABORTED: Judgement = { verdict: 'aborted' };
+
+/**
+ * The operations of a run, with the judge's verdicts. Columns keep the numbers of all ended
+ * operations, for counts and distributions. If a check reads the operations, all full records are
+ * kept. Otherwise a long run keeps those of the first operations, of those that the script asks for,
+ * of bad verdicts, and of a sample.
+ */
+export class History<P extends ProtocolTypes> {
+  length = 0;
+  /** How many steps of the protocol a script asked for. They have no client, and ids from −1 downwards. */
+  steps = 0;
+  /** Workload arrivals without a possible operation, by operation name. */
+  skipped: Record<string, number> = {};
+  /** Microseconds from invocation to return, by verdict. A column's length counts operations. */
+  readonly latencies = new Columns();
+  /** The same for operations that began in the warm-up. */
+  readonly warmUp = new Columns();
+  /** The judge's measures after the warm-up, by name. */
+  readonly measures = new Columns();
+  /** When the first bad answer came after the warm-up, by operation. */
+  firstBadUs: Readonly<Record<string, number>> = {};
+  /** Verdicts that earlier versions gave otherwise, by both names: `correct → unserved`. */
+  corrected: Readonly<Record<string, number>> = {};
+  private readonly judge: Judge<P, unknown>;
+  private readonly measureFromUs: number;
+  private readonly keepFirst: number;
+  private readonly running = new IdMap<Running<P>>();
+  /** In order of their ends. */
+  private readonly kept = new AppendLog<EndedRecord<P>>();
+  /** A cache of `records`. */
+  private sorted: readonly OperationRecord<P>[] | null = null;
+  /** Whether a check has read the operations. */
+  private isRead = false;
+  /** How many ended operations have no full record. */
+  forgotten = 0;
+
+  /**
+   * @param measureFromUs operations that began earlier belong to the warm-up.
+   * @param keepFirst the number of first operations whose full records are kept.
+   */
+  constructor(judge: Judge<P, unknown>, measureFromUs = 0, keepFirst = KEEP_FIRST) {
+    this.judge = judge;
+    this.measureFromUs = measureFromUs;
+    this.keepFirst = keepFirst;
+  }
+
+  /** Full records by id: pending and kept ones. */
+  get records(): readonly OperationRecord<P>[] {
+    this.sorted ??= [...this.kept.items, ...this.pending()].sort((a, b) => a.id - b.id);
+    return this.sorted;
+  }
+
+  /** For checks: the ended operations, in order of their ends. From now on, all are kept. */
+  readEnded(): readonly OperationRecord<P>[] {
+    this.isRead = true;
+    return this.kept.items;
+  }
+
+  /** Pending operations, in order of id. */
+  pending(): OperationRecord<P>[] {
+    return this.running.values().map(({ record }) => record);
+  }
+
+  begin(
+    operation: P['Operation'],
+    issuer: Address,
+    startUs: number,
+    startSequence: number,
+    judged: unknown,
+    scripted = false,
+  ): OperationRecord<P> {
+    const record: OperationRecord<P> = {
+      id: this.length++,
+      issuer,
+      operation,
+      startUs,
+      endUs: null,
+      status: 'pending',
+      outcome: null,
+      judgement: null,
+      startSequence,
+      scripted,
+    };
+    this.running.add({ id: record.id, record, judged });
+    this.sorted = null;
+    return record;
+  }
+
+  skip(operation: string): void {
+    this.skipped[operation] = (this.skipped[operation] ?? 0) + 1;
+  }
+
+  /** The process of a pending operation; −1 if it has ended or never began. */
+  issuerOfPending(id: OperationId): Address {
+    return this.running.get(id)?.record.issuer ?? -1;
+  }
+
+  complete(id: OperationId, outcome: P['Outcome'], endUs: number, judged: unknown, world: World<P>): EndedRecord<P> {
+    const running = this.running.get(id);
+    if (running === undefined) throw new RangeError(`operation ${id} is not pending`);
+    const { issuer, operation, startUs, startSequence, scripted } = running.record;
+    const status = 'completed' as const;
+    const unjudged = {
+      id,
+      issuer,
+      operation,
+      startUs,
+      endUs,
+      status,
+      outcome,
+      judgement: null,
+      startSequence,
+      scripted,
+    };
+    let judgement: Judgement;
+    try {
+      judgement = this.judge.verdict(judged, running.judged, unjudged, world);
+    } catch (error) {
+      throw wrapSystemError('the judge', error);
+    }
+    return this.end({ id, issuer, operation, startUs, endUs, status, outcome, judgement, startSequence, scripted });
+  }
+
+  /** Adds a number to the judge's measures. */
+  measure({ operation, startUs }: OperationRecord<P>, name: string, value: number): void {
+    if (startUs >= this.measureFromUs) this.measures.push((operation as Kinded).kind, name, value);
+  }
+
+  /** Aborts the pending operations of a process that ended. */
+  abort(issuer: Address, endUs: number): EndedRecord<P>[] {
+    const own = this.running.values(({ record }) => record.issuer === issuer);
+    return own.map(({ record }) => this.end({ ...record, endUs, status: 'aborted', judgement: ABORTED }));
+  }
+
+  /** Counts measured operations with this verdict; without one, all except aborted ones. */
+  countEnded(operation: string, verdict?: string): number {
+    const isCounted = (name: string) => (verdict === undefined ? name !== ABORTED.verdict : name === verdict);
+    return countValues(this.latencies.all.filter((column) => column.operation === operation && isCounted(column.name)));
+  }
+
+  private end(record: EndedRecord<P>): EndedRecord<P> {
+    const { id, operation, startUs, endUs, judgement } = record;
+    const { kind } = operation as Kinded;
+    const { verdict, formerly, measures } = judgement;
+    if (formerly !== undefined) {
+      const change = `${formerly} → ${verdict}`;
+      this.corrected = { ...this.corrected, [change]: (this.corrected[change] ?? 0) + 1 };
+    }
+    this.running.delete(id);
+    this.sorted = null;
+    if (this.isRead || record.scripted || this.isKept(id, verdict)) this.kept.push(record);
+    else this.forgotten++;
+    const isMeasured = startUs >= this.measureFromUs;
+    (isMeasured ? this.latencies : this.warmUp).push(kind, verdict, endUs - startUs);
+    if (isMeasured && this.firstBadUs[kind] === undefined && this.isBad(verdict))
+      this.firstBadUs = { ...this.firstBadUs, [kind]: endUs };
+    if (isMeasured && measures !== undefined) {
+      for (const name in measures) this.measures.push(kind, name, measures[name]);
+    }
+    return record;
+  }
+
+  /** Depends only on the operation, so a rewound run keeps the same records. */
+  private isKept(id: OperationId, verdict: string): boolean {
+    return id < this.keepFirst || id % SAMPLE === 0 || this.isBad(verdict);
+  }
+
+  private isBad(verdict: string): boolean {
+    return verdict !== ABORTED.verdict && this.judge.verdicts[verdict]?.good !== true;
+  }
+
+  snapshot() {
+    return {
+      length: this.length,
+      steps: this.steps,
+      skipped: { ...this.skipped },
+      running: this.running.values(),
+      kept: this.kept.snapshot(),
+      forgotten: this.forgotten,
+      latencies: this.latencies.snapshot(),
+      warmUp: this.warmUp.snapshot(),
+      measures: this.measures.snapshot(),
+      firstBadUs: this.firstBadUs,
+      corrected: this.corrected,
+    };
+  }
+
+  restore(saved: SnapshotOf<History<P>>): void {
+    this.length = saved.length;
+    this.steps = saved.steps;
+    this.skipped = { ...saved.skipped };
+    this.running.replace(saved.running);
+    this.kept.restore(saved.kept);
+    this.forgotten = saved.forgotten;
+    this.latencies.restore(saved.latencies);
+    this.warmUp.restore(saved.warmUp);
+    this.measures.restore(saved.measures);
+    this.firstBadUs = saved.firstBadUs;
+    this.corrected = saved.corrected;
+    this.sorted = null;
+  }
+}
+
+interface Running<P extends ProtocolTypes> {
+  readonly id: OperationId;
+  readonly record: OperationRecord<P>;
+  /** The judge's state when the operation began. */
+  readonly judged: unknown;
+}

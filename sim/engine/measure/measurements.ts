@@ -1,0 +1,162 @@
+import type { ProtocolTypes } from '../../contract/protocol-types.ts';
+import type { RunSummary, RunTotals } from '../../contract/system.ts';
+import { callSystem, checkDeclared } from '../contract-violation.ts';
+import type { Engine } from '../engine.ts';
+import type { SnapshotOf } from '../part.ts';
+import { EnginePart } from '../part.ts';
+import { Monitors, type PropertyMonitor } from './monitors.ts';
+import { Series } from './series.ts';
+
+/**
+ * Samples gauges, checks properties and measures the run. This happens between events, so it does
+ * not change the fingerprint.
+ */
+export class Measurements<P extends ProtocolTypes> extends EnginePart<P> {
+  readonly monitors: Monitors<P>;
+  readonly series: Series;
+  /** Whether to check properties after each event, or every `checkUs`. */
+  readonly checkEachEvent: boolean;
+  /** The time of the next measurement. */
+  nextUs = 0;
+  private readonly samplesGauges: boolean;
+  private readonly checkUs: number;
+  private nextCheckUs: number;
+  private nextSampleUs: number;
+  /** The totals at the start of the measured time; null before. */
+  private before: RunTotals | null = null;
+
+  /** @param gauges see `SimulationOptions`. */
+  constructor(engine: Engine<P>, gauges: boolean) {
+    super(engine);
+    const { check, durationUs, expect, sampleUs, system } = engine.plan;
+    const watched = new Set(
+      expect.flatMap(({ subject: { kind, name } }) =>
+        kind === 'property' ? name : (system.metrics[name]?.watches ?? []),
+      ),
+    );
+    this.monitors = new Monitors([...watched].map((name) => [name, system.properties[name]] as const));
+    this.samplesGauges = gauges || expect.some(({ subject }) => Object.hasOwn(system.metrics, subject.name));
+    this.series = new Series(sampleUs);
+    this.checkEachEvent = check === 'event' || (check === 'auto' && engine.processes.length <= 128);
+    this.checkUs = typeof check === 'number' ? check : Math.max(1, Math.round(durationUs / 100));
+    this.nextCheckUs = this.checkEachEvent || watched.size === 0 ? Infinity : this.checkUs;
+    this.nextSampleUs = this.sampleTime(0);
+    this.updateNext();
+  }
+
+  /** Called after the first processes have started. */
+  begin(): void {
+    const { judgeState: judged, plan } = this.engine;
+    if (plan.measureFromUs === 0) this.before = { judged, gauges: {}, sentByKind: {}, processUpUs: 0 };
+    this.monitors.touchAll();
+    this.check();
+    this.updateNext();
+  }
+
+  /** Takes the measurements that are due. */
+  measure(): void {
+    const { nowUs, plan } = this.engine;
+    if (this.before === null && nowUs >= plan.measureFromUs) this.before = this.totalsNow();
+    if (nowUs >= this.nextSampleUs) {
+      this.sample();
+      this.nextSampleUs = this.sampleTime((Math.floor(this.nextSampleUs / plan.sampleUs) + 1) * plan.sampleUs);
+    }
+    if (nowUs >= this.nextCheckUs) {
+      this.check();
+      this.nextCheckUs += this.checkUs;
+    }
+    this.updateNext();
+  }
+
+  check(): void {
+    this.monitors.check(this.engine, this.report);
+  }
+
+  /** The last check of the run. */
+  checkAtEnd(): void {
+    this.monitors.checkAtEnd(this.engine, this.report);
+  }
+
+  private readonly report = ({ name, holds, lastViolation }: PropertyMonitor): void => {
+    const message = holds === true ? null : (lastViolation?.message ?? null);
+    this.engine.observer?.property?.(name, holds === true, message);
+  };
+
+  private updateNext(): void {
+    const measureFromUs = this.before === null ? this.engine.plan.measureFromUs : Infinity;
+    this.nextUs = Math.min(this.nextSampleUs, this.nextCheckUs, measureFromUs);
+  }
+
+  /**
+   * A random time in the sample period that starts at `fromUs`. Regular samples would always see
+   * the protocol's timers in the same phase.
+   */
+  private sampleTime(fromUs: number): number {
+    const { plan, streams } = this.engine;
+    return fromUs + streams.samples.int(plan.sampleUs);
+  }
+
+  private sample(): void {
+    const { nowUs, members, counters, history } = this.engine;
+    this.series.add(nowUs, {
+      'live processes': members.live.length,
+      'messages sent': counters.sent,
+      'operations begun': history.length,
+      ...(this.samplesGauges ? this.gauges() : {}),
+    });
+  }
+
+  private totalsNow(): RunTotals {
+    const { judgeState: judged, counters, members, nowUs } = this.engine;
+    return { judged, gauges: this.gauges(), sentByKind: counters.sentByKind(), processUpUs: members.upUs(nowUs) };
+  }
+
+  private gauges(): Readonly<Record<string, number>> {
+    const { plan, world, judgeState: judged } = this.engine;
+    const gauges = callSystem('a gauge', () => plan.system.gauges?.(world, judged) ?? {});
+    for (const name of Object.keys(gauges)) checkDeclared('gauge', name, plan.system.metrics);
+    return gauges;
+  }
+
+  /** The summary of the run so far. */
+  summary(): RunSummary<P, unknown> {
+    const { world, judgeState: judged, plan, counters, history, lastDisturbanceUs, members, nowUs } = this.engine;
+    const holdsSinceUs: Record<string, number | null> = {};
+    for (const watch of this.monitors.all) holdsSinceUs[watch.name] = watch.holds === true ? watch.sinceUs : null;
+    // The measured time has not begun, so there is nothing to measure.
+    const before = this.before ?? this.totalsNow();
+    const sentByKind = counters.sentByKind();
+    for (const kind of Object.keys(before.sentByKind)) sentByKind[kind] -= before.sentByKind[kind];
+    return {
+      world,
+      judged,
+      measuredFromUs: plan.measureFromUs,
+      before,
+      countEnded: (operation, verdict) => history.countEnded(operation, verdict),
+      sentByKind,
+      holdsSinceUs,
+      lastDisturbanceUs,
+      processUpUs: members.upUs(nowUs) - before.processUpUs,
+    };
+  }
+
+  snapshot() {
+    const { nextCheckUs, nextSampleUs, before } = this;
+    return {
+      monitors: this.monitors.snapshot(),
+      series: this.series.snapshot(),
+      nextCheckUs,
+      nextSampleUs,
+      before,
+    };
+  }
+
+  restore(state: SnapshotOf<Measurements<P>>): void {
+    this.monitors.restore(state.monitors);
+    this.series.restore(state.series);
+    this.nextCheckUs = state.nextCheckUs;
+    this.nextSampleUs = state.nextSampleUs;
+    this.before = state.before;
+    this.updateNext();
+  }
+}

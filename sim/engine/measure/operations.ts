@@ -1,0 +1,67 @@
+import type { Address, OperationId, ProtocolTypes } from '../../contract/protocol-types.ts';
+import type { OperationSpec } from '../../contract/system.ts';
+import type { OperationRecord } from '../../contract/world.ts';
+import { checkDeclared } from '../contract-violation.ts';
+import { EnginePart } from '../part.ts';
+import { deepFreeze } from '../processes/freeze.ts';
+import type { EndedRecord } from './history.ts';
+
+/** The operations of clients, from the question to the judge's verdict. `History` keeps their records. */
+export class Operations<P extends ProtocolTypes> extends EnginePart<P> {
+  /** @param scripted true if the scenario's script asks for it. */
+  issue(spec: OperationSpec<P>, operation: P['Operation'], issuer: Address, scripted = false): void {
+    const { engine } = this;
+    if (engine.freeze) deepFreeze(operation);
+    const id = spec.step === true ? -1 - engine.history.steps++ : this.begin(operation, issuer, scripted);
+    engine.operation = id;
+    engine.machines.arrive(issuer, { kind: 'operation', id, operation });
+    engine.operation = -1;
+  }
+
+  private begin(operation: P['Operation'], issuer: Address, scripted: boolean): OperationId {
+    const { engine } = this;
+    const record = engine.history.begin(operation, issuer, engine.nowUs, engine.current, engine.judgeState, scripted);
+    engine.measurements.monitors.touchOperations();
+    if (engine.plan.system.judge.begins?.(operation) ?? true) engine.observe({ kind: 'began', record });
+    engine.observer?.began?.(record as OperationRecord);
+    return record.id;
+  }
+
+  complete(address: Address, id: OperationId, outcome: P['Outcome']): void {
+    const { history, machines, measurements, plan, nowUs, judgeState: judged, world } = this.engine;
+    const issuer = history.issuerOfPending(id);
+    // Scripted steps have no client, and second answers are ignored.
+    if (issuer < 0) return;
+    if (issuer !== address)
+      throw machines.violationError('valid effects', `completed operation ${id}, which was issued at another process`);
+    const record = history.complete(id, outcome, nowUs, judged, world);
+    measurements.monitors.touchOperations();
+    checkDeclared('verdict', record.judgement.verdict, plan.system.judge.verdicts);
+    this.measureStretch(record, outcome);
+    this.ended(record);
+  }
+
+  /** Aborts those of a process that has ended. */
+  abort(address: Address): void {
+    for (const record of this.engine.history.abort(address, this.engine.nowUs)) this.ended(record);
+  }
+
+  private ended(record: EndedRecord<P>): void {
+    const { fingerprint, counters, observer } = this.engine;
+    const { verdict, formerly, measures } = record.judgement;
+    fingerprint.mix(counters.tally(formerly ?? verdict).hash);
+    if (measures !== undefined) for (const name in measures) fingerprint.mixNumber(measures[name]);
+    observer?.ended?.(record as OperationRecord);
+  }
+
+  /** It follows from the run, so it is not part of the fingerprint. */
+  private measureStretch(record: EndedRecord<P>, outcome: P['Outcome']): void {
+    const { plan, members, network, history } = this.engine;
+    const { stretch } = plan.system.judge;
+    const found = stretch?.found(outcome) ?? null;
+    const { issuer, startUs, endUs } = record;
+    if (stretch === undefined || found === null || members.shareHost(issuer, found)) return;
+    const directUs = network.meanDelayUs(issuer, found) + network.meanDelayUs(found, issuer);
+    if (directUs > 0 && directUs < Infinity) history.measure(record, stretch.metric, (endUs - startUs) / directUs);
+  }
+}

@@ -1,0 +1,291 @@
+import type { Address } from '../../contract/protocol-types.ts';
+import type { Cut, Degradation } from '../../faults/fault.ts';
+import type { Distribution } from '../../random/distributions.ts';
+import { meanUs } from '../../random/equilibrium.ts';
+import type { Random } from '../../random/random.ts';
+import type { Stream } from '../../random/stream.ts';
+import type { Streams } from '../../random/streams.ts';
+import { contains } from '../../scenario/address-set.ts';
+import type { LinkRule, NetworkPlan, Selector } from '../../scenario/plan.ts';
+import type { SnapshotOf } from '../part.ts';
+import type { Members } from '../processes/members.ts';
+import type { ProcessRecord } from '../processes/process-record.ts';
+import { drawAny, matches } from '../processes/selection.ts';
+import { transmissionUs } from './path/access-links.ts';
+import type { SharedLink } from './path/fair-shares.ts';
+import { linkKey } from './path/model.ts';
+import { Path } from './path/path.ts';
+
+/** The current behaviour of a link. */
+export interface Link {
+  latency: Distribution;
+  loss: number;
+  duplicate: number;
+  /** Bits per second, null for no limit. */
+  bandwidth: number | null;
+}
+
+/** A link rule of the scenario, with the processes at each end by address. */
+interface ResolvedLinkRule {
+  readonly rule: LinkRule;
+  readonly from: boolean[];
+  readonly to: boolean[];
+}
+
+/**
+ * The current state of all links: latency, loss, duplication, bandwidth, and partitions. What belongs
+ * to hosts, or to a pair of hosts, is in `path`. In
+ * lock-step rounds messages take no time, whatever regions and link rules say; only faults can
+ * delay them.
+ */
+export class Network {
+  private readonly plan: NetworkPlan;
+  private readonly streams: Streams;
+  private readonly random: Stream;
+  /** Called for each fault that affects a message. */
+  private readonly onAffected: (fault: number) => void;
+  private cuts: readonly Cut[] = [];
+  private degradations: readonly Degradation[] = [];
+  private readonly defaultLink: Link;
+  /** `byRegion[from][to]`, or null without regions. */
+  private readonly byRegion: readonly (readonly Link[])[] | null;
+  private regionOf: number[] = [];
+  private rules: readonly ResolvedLinkRule[] = [];
+  /** The selectors of the regions, with `any` already drawn. */
+  private placement: readonly { readonly region: number; readonly who: Selector }[] = [];
+  private busyUntilUs = new Map<number, number>();
+  private readonly scratch: Link;
+  path: Path;
+  /** The delay of all messages if links are equal, constant and lossless, else −1. For speed. */
+  uniformDelayUs = -1;
+
+  constructor(plan: NetworkPlan, streams: Streams, onAffected: (fault: number) => void) {
+    this.plan = plan;
+    this.streams = streams;
+    this.random = streams.network;
+    this.onAffected = onAffected;
+    this.defaultLink = {
+      latency: plan.roundUs === null ? plan.latency : { kind: 'constant', us: 0 },
+      loss: plan.loss,
+      duplicate: plan.duplicate,
+      bandwidth: plan.roundUs === null ? plan.bandwidth : null,
+    };
+    this.scratch = { ...this.defaultLink };
+    this.byRegion =
+      plan.regions === null || plan.roundUs !== null
+        ? null
+        : plan.regions.latency.map((row) => row.map((latency) => ({ ...this.defaultLink, latency })));
+    this.path = new Path(plan, streams, (selector) => selector);
+    this.updateUniformDelay();
+  }
+
+  /** Draws `any` in all selectors of the network, and applies them to all processes of time 0. */
+  resolveSelectors(members: Members, random: Random): void {
+    const { regions, links } = this.plan;
+    const drawAnyIn = (selector: Selector) => drawAny(selector, members, random);
+    this.placement = (regions?.placement ?? []).map(({ region, who }) => ({ region, who: drawAnyIn(who) }));
+    this.rules = links.map((rule) => ({
+      rule: { ...rule, from: drawAnyIn(rule.from), to: drawAnyIn(rule.to) },
+      from: [],
+      to: [],
+    }));
+    this.path = new Path(this.plan, this.streams, drawAnyIn);
+    this.updateUniformDelay();
+    for (const process of members.processes) this.place(process, members);
+  }
+
+  /** Finds the region and link rules of a process. Also called for each newcomer. */
+  place(process: ProcessRecord, members: Members): void {
+    this.path.place(process, members);
+    const { address } = process;
+    const { placement } = this;
+    if (placement.length > 0) {
+      const everywhere = placement.map(({ who }) => who);
+      const place = placement.findLast(({ who }) => matches(process, who, members, everywhere));
+      this.regionOf[address] = place?.region ?? 0;
+    }
+    for (const { rule, from, to } of this.rules) {
+      from[address] = matches(process, rule.from, members, [rule.to]);
+      to[address] = matches(process, rule.to, members, [rule.from]);
+    }
+  }
+
+  /** The link between processes on different hosts. Valid until the next call. */
+  link(from: Address, to: Address): Link {
+    const base = this.baseLink(from, to);
+    if (this.rules.length === 0 && this.degradations.length === 0) return base;
+    const link = this.scratch;
+    link.latency = base.latency;
+    link.loss = base.loss;
+    link.duplicate = base.duplicate;
+    link.bandwidth = base.bandwidth;
+    const inRounds = this.plan.roundUs !== null;
+    for (const each of this.rules) {
+      if (!appliesTo(each, from, to)) continue;
+      const { rule } = each;
+      if (rule.loss !== undefined) link.loss = rule.loss;
+      if (rule.duplicate !== undefined) link.duplicate = rule.duplicate;
+      if (inRounds) continue;
+      if (rule.latency !== undefined) link.latency = rule.latency;
+      if (rule.bandwidth !== undefined) link.bandwidth = rule.bandwidth;
+    }
+    for (const worse of this.degradations) {
+      if (!affects(worse, from, to)) continue;
+      link.loss = 1 - (1 - link.loss) * (1 - worse.loss);
+      link.duplicate = 1 - (1 - link.duplicate) * (1 - worse.duplicate);
+      this.onAffected(worse.fault);
+    }
+    return link;
+  }
+
+  /** Without link rules and faults. */
+  private baseLink(from: Address, to: Address): Link {
+    const { byRegion, regionOf } = this;
+    return byRegion === null ? this.defaultLink : byRegion[regionOf[from] ?? 0][regionOf[to] ?? 0];
+  }
+
+  /** Whether the size of a packet on this link matters. */
+  limitsBandwidth(link: Link): boolean {
+    return link.bandwidth !== null || this.path.accessLinks !== null;
+  }
+
+  /** All limits that a file meets on this link. */
+  bottlenecks({ bandwidth }: Link, from: Address, to: Address): readonly SharedLink[] {
+    const lines = this.path.accessLinksBetween(from, to);
+    return bandwidth === null ? lines : [...lines, { name: `${from} to ${to}`, bitsPerSecond: bandwidth }];
+  }
+
+  /** The mean delay between processes on different hosts, without faults and queues. */
+  meanDelayUs(from: Address, to: Address): number {
+    if (this.plan.roundUs !== null) return 0;
+    let { latency } = this.baseLink(from, to);
+    for (const each of this.rules) if (appliesTo(each, from, to)) latency = each.rule.latency ?? latency;
+    return this.path.distanceUs(from, to) + meanUs(latency);
+  }
+
+  /** Draws the delay of a packet, including the wait for bandwidth. */
+  delayUs(link: Link, from: Address, to: Address, bytes: number, nowUs: number): number {
+    let delayUs = this.random.sampleUs(link.latency);
+    for (const worse of this.degradations) {
+      if (worse.extraLatency !== null && affects(worse, from, to)) {
+        delayUs += this.random.sampleUs(worse.extraLatency);
+      }
+    }
+    if (link.bandwidth === null) return delayUs;
+    const key = linkKey(from, to);
+    const freeAtUs = Math.max(nowUs, this.busyUntilUs.get(key) ?? 0);
+    const sentAtUs = freeAtUs + transmissionUs(bytes, link.bandwidth);
+    this.busyUntilUs.set(key, sentAtUs);
+    return sentAtUs - nowUs + delayUs;
+  }
+
+  /** Draws the delay between two processes on one host. */
+  localDelayUs(): number {
+    return this.plan.roundUs === null ? this.random.sampleUs(this.plan.localLatency) : 0;
+  }
+
+  chance(probability: number): boolean {
+    return this.random.chance(probability);
+  }
+
+  /** The cut between the two, or null. Counts as an effect of its fault. */
+  cutBetween(from: Address, to: Address): Cut | null {
+    for (const cut of this.cuts) {
+      if (separates(cut, from, to)) {
+        this.onAffected(cut.fault);
+        return cut;
+      }
+    }
+    return null;
+  }
+
+  /** Like `cutBetween`, but does not count as an effect. */
+  isCut(from: Address, to: Address): boolean {
+    return this.cuts.some((cut) => separates(cut, from, to));
+  }
+
+  addCut(cut: Cut): void {
+    this.cuts = [...this.cuts, cut];
+    this.updateUniformDelay();
+  }
+
+  addDegradation(worse: Degradation): void {
+    this.degradations = [...this.degradations, worse];
+    this.updateUniformDelay();
+  }
+
+  /** Ends a cut or degradation; false if it had already ended. */
+  end(id: number): boolean {
+    const before = this.cuts.length + this.degradations.length;
+    this.cuts = this.cuts.filter((cut) => cut.id !== id);
+    this.degradations = this.degradations.filter((worse) => worse.id !== id);
+    this.updateUniformDelay();
+    return this.cuts.length + this.degradations.length < before;
+  }
+
+  /** Ends all cuts and degradations, and returns their number. */
+  heal(): number {
+    const ended = this.cuts.length + this.degradations.length;
+    this.cuts = [];
+    this.degradations = [];
+    this.updateUniformDelay();
+    return ended;
+  }
+
+  private updateUniformDelay(): void {
+    const { defaultLink } = this;
+    const plain =
+      this.cuts.length === 0 &&
+      this.degradations.length === 0 &&
+      this.rules.length === 0 &&
+      this.byRegion === null &&
+      this.path.isEmpty &&
+      defaultLink.loss === 0 &&
+      defaultLink.duplicate === 0 &&
+      defaultLink.bandwidth === null;
+    this.uniformDelayUs = plain && defaultLink.latency.kind === 'constant' ? defaultLink.latency.us : -1;
+  }
+
+  snapshot() {
+    return {
+      cuts: this.cuts,
+      degradations: this.degradations,
+      regionOf: this.regionOf.slice(),
+      rules: this.rules.map(copyRule),
+      busyUntilUs: [...this.busyUntilUs],
+      path: this.path.snapshot(),
+    };
+  }
+
+  restore(state: SnapshotOf<Network>): void {
+    this.cuts = state.cuts;
+    this.degradations = state.degradations;
+    this.regionOf = state.regionOf.slice();
+    this.rules = state.rules.map(copyRule);
+    this.busyUntilUs = new Map(state.busyUntilUs);
+    this.path.restore(state.path);
+    this.updateUniformDelay();
+  }
+}
+
+function copyRule({ rule, from, to }: ResolvedLinkRule): ResolvedLinkRule {
+  return { rule, from: from.slice(), to: to.slice() };
+}
+
+/** Whether the rule is about packets from one to the other. */
+function appliesTo({ rule, from: senders, to: receivers }: ResolvedLinkRule, from: Address, to: Address): boolean {
+  return (senders[from] && receivers[to]) || (rule.bothWays && senders[to] && receivers[from]);
+}
+
+function affects({ from: first, to: second, bothWays }: Degradation, from: Address, to: Address): boolean {
+  if (contains(first, from) && contains(second, to)) return true;
+  return bothWays && contains(first, to) && contains(second, from);
+}
+
+function separates(cut: Cut, from: Address, to: Address): boolean {
+  const fromSide = cut.sides.findIndex((side) => contains(side, from));
+  if (fromSide < 0) return false;
+  const toSide = cut.sides.findIndex((side) => contains(side, to));
+  if (toSide < 0 || toSide === fromSide) return false;
+  return cut.oneWay ? fromSide === 0 : true;
+}

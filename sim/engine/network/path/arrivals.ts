@@ -1,0 +1,27 @@
+import { bytesOf } from '../../../contract/messages.ts';
+import type { ProtocolTypes } from '../../../contract/protocol-types.ts';
+import type { Engine } from '../../engine.ts';
+import { ACCEPT, CONNECT, DATAGRAM, FAILURE, isMessage, REPLY, REQUEST } from '../../event-kind.ts';
+import { ReceivedPacket } from './received.ts';
+
+const PACKETS: ReadonlySet<number> = new Set([DATAGRAM, REQUEST, REPLY, CONNECT, ACCEPT, FAILURE]);
+
+/**
+ * Lets packets wait for the access lines of their receivers. A packet takes its place in the queue
+ * when it is the next event: only then have all earlier packets been sent.
+ */
+export function queueArrivals<P extends ProtocolTypes>(engine: Engine<P>): void {
+  const { path } = engine.network;
+  if (path.accessLinks === null) return;
+  const { queue, processes } = engine;
+  for (let event = queue.first(); event !== null; event = queue.first()) {
+    if (event instanceof ReceivedPacket || !PACKETS.has(event.kind)) return;
+    const { timeUs, target, peer, payload } = event;
+    // A host finds out by itself that another one is unreachable.
+    const isLocal = payload === 'unreachable' || processes[target].hostRecord === processes[peer].hostRecord;
+    const bytes = isMessage(event) ? bytesOf(engine.plan.system.messages, payload as never) : 0;
+    const receivedUs = isLocal ? timeUs : path.receivedUs(target, bytes, timeUs);
+    queue.remove(event);
+    queue.add(new ReceivedPacket(event, receivedUs));
+  }
+}

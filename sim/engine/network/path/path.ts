@@ -1,0 +1,96 @@
+import type { Address } from '../../../contract/protocol-types.ts';
+import type { Stream } from '../../../random/stream.ts';
+import type { Streams } from '../../../random/streams.ts';
+import type { MatrixPlan, NetworkPlan, PlanePlan, Selector } from '../../../scenario/plan.ts';
+import type { DropReason } from '../../measure/counters.ts';
+import type { SnapshotOf } from '../../part.ts';
+import type { Members } from '../../processes/members.ts';
+import type { ProcessRecord } from '../../processes/process-record.ts';
+import { matches } from '../../processes/selection.ts';
+import { AccessLinks } from './access-links.ts';
+import { Bursts } from './bursts.ts';
+import { Matrix, Plane } from './distances.ts';
+import type { SharedLink } from './fair-shares.ts';
+import { HostNumbers } from './hosts.ts';
+import type { PathModel } from './model.ts';
+import { Nat } from './nat.ts';
+
+/** The way of a packet through all models that the scenario asks for. Most runs have none. */
+export class Path {
+  /** Null if no host has a limit. */
+  readonly accessLinks: AccessLinks | null;
+  /** The streams that packets draw from. */
+  readonly randoms: Stream[];
+  private readonly distances: Plane | Matrix | null;
+  /** In the order in which a packet meets them. */
+  private readonly models: readonly PathModel[];
+  private readonly hosts = new HostNumbers();
+
+  /** @param drawn replaces `any` in a selector by a draw. */
+  constructor(plan: NetworkPlan, streams: Streams, drawn: (selector: Selector) => Selector) {
+    const { access, nat, bursts, distances, roundUs } = plan;
+    const withDrawn = <T extends { readonly who: Selector }>(part: T): T => ({ ...part, who: drawn(part.who) });
+    const distancesOf = (part: PlanePlan | MatrixPlan) =>
+      part.kind === 'matrix'
+        ? new Matrix(part)
+        : new Plane({ ...part, at: part.at.map(withDrawn) }, streams.family('places'));
+    const models: PathModel[] = [];
+    // In lock-step rounds messages take no time.
+    this.accessLinks = access.length === 0 || roundUs !== null ? null : new AccessLinks(access.map(withDrawn));
+    if (this.accessLinks !== null) models.push(this.accessLinks);
+    if (nat !== null) models.push(new Nat(withDrawn(nat), streams.family('nat')));
+    this.randoms = bursts === null ? [streams.network] : [streams.network, streams.named('bursts')];
+    if (bursts !== null) models.push(new Bursts(bursts, this.randoms[1]));
+    this.distances = distances === null || roundUs !== null ? null : distancesOf(distances);
+    if (this.distances !== null) models.push(this.distances);
+    this.models = models;
+  }
+
+  get isEmpty(): boolean {
+    return this.models.length === 0;
+  }
+
+  /** Called for each process, in the order of addresses. */
+  place(process: ProcessRecord, members: Members): void {
+    if (this.isEmpty) return;
+    const host = this.hosts.add(process);
+    const onHost = process.hostRecord.processes.map((address) => members.processes[address]);
+    const isIn = (who: Selector) => onHost.some((each) => matches(each, who, members));
+    for (const model of this.models) model.place?.(host, isIn);
+  }
+
+  /** The extra delay of a packet that is sent now, or why it is dropped. */
+  send(from: Address, to: Address, bytes: number, nowUs: number): number | DropReason {
+    let delayUs = 0;
+    for (const model of this.models) {
+      const verdict = model.send(this.hosts.of(from), this.hosts.of(to), bytes, nowUs + delayUs);
+      if (typeof verdict === 'string') return verdict;
+      delayUs += verdict;
+    }
+    return delayUs;
+  }
+
+  /** The part of the delay that belongs to the two hosts. */
+  distanceUs(from: Address, to: Address): number {
+    return this.distances?.send(this.hosts.of(from), this.hosts.of(to)) ?? 0;
+  }
+
+  /** When a packet has passed the access line of its receiver, which it reaches now. */
+  receivedUs(to: Address, bytes: number, nowUs: number): number {
+    return this.accessLinks?.receivedUs(this.hosts.of(to), bytes, nowUs) ?? nowUs;
+  }
+
+  /** The access lines between two hosts, for files. */
+  accessLinksBetween(from: Address, to: Address): readonly SharedLink[] {
+    return this.accessLinks?.between(this.hosts.of(from), this.hosts.of(to)) ?? [];
+  }
+
+  snapshot() {
+    return { hosts: this.hosts.snapshot(), models: this.models.map((model) => model.snapshot?.()) };
+  }
+
+  restore({ hosts, models }: SnapshotOf<Path>): void {
+    this.hosts.restore(hosts);
+    for (const [index, model] of this.models.entries()) model.restore?.(models[index]);
+  }
+}

@@ -1,0 +1,243 @@
+import type { Effect } from '../../contract/effect.ts';
+import type { Address, ProtocolTypes } from '../../contract/protocol-types.ts';
+import type { ProcessSpec } from '../../contract/system.ts';
+import { afterWrite, type DiskFault } from '../../faults/disk-model.ts';
+import type { ProcessControl } from '../../faults/fault.ts';
+import { takeInitialProcesses } from '../../scenario/initial-processes.ts';
+import type { Plan } from '../../scenario/plan.ts';
+import { ContractViolationError, callSystem } from '../contract-violation.ts';
+import { HELD, SAVED, START } from '../event-kind.ts';
+import { ScheduledEvent } from '../event-queue.ts';
+import { toObservedEvent } from '../observer.ts';
+import { EnginePart } from '../part.ts';
+import { deepFreeze } from './freeze.ts';
+import { carriesMessage } from './machines.ts';
+import type { ProcessRecord } from './process-record.ts';
+
+/** What happens to processes and hosts: they start, pause, crash, leave, and start again. */
+export class Lifecycle<P extends ProtocolTypes> extends EnginePart<P> implements ProcessControl {
+  /** The processes of time 0 that arrive later. */
+  private absent: ReadonlySet<Address> = new Set();
+
+  populate(): void {
+    const { engine } = this;
+    const { config, nodes, participants, seed, system } = engine.plan;
+    const atStart = engine.streams.setup.snapshot();
+    const specs = (absent: ReadonlySet<Address>) => {
+      const setup = { nodes, participants, seed, random: engine.streams.setup, absent };
+      return callSystem('the membership', () => system.membership.populate(config, setup));
+    };
+    const known = engine.freeze ? null : takeInitialProcesses(engine.plan as unknown as Plan, engine.streams.setup);
+    for (const spec of known ?? specs(new Set())) this.create(spec as ProcessSpec<P>);
+    this.absent = engine.environment.churn.chooseAbsent();
+    if (this.absent.size === 0) return;
+    // The same processes, but the others do not know those that arrive later.
+    engine.streams.setup.restore(atStart);
+    specs(this.absent).forEach(({ boot }, address) => {
+      engine.processes[address].boot = boot;
+    });
+  }
+
+  startInitialProcesses(): void {
+    for (const process of this.engine.processes.slice()) {
+      if (this.absent.has(process.address)) this.postpone(process);
+      else this.start(process);
+    }
+  }
+
+  private create(spec: ProcessSpec<P>): ProcessRecord<P> {
+    const { engine } = this;
+    const role = engine.plan.system.roles[spec.role];
+    if (role === undefined)
+      throw new ContractViolationError(
+        'valid members',
+        `the system ${engine.plan.system.name} has no role ${spec.role}`,
+      );
+    if (engine.freeze) deepFreeze(spec.boot);
+    return engine.members.create(spec, role.machine);
+  }
+
+  spawn(spec: ProcessSpec<P>): ProcessRecord<P> {
+    const { engine } = this;
+    const { isSkipping } = engine.environment;
+    if (spec.again !== undefined)
+      return isSkipping ? engine.processes[spec.again] : this.startAgain(engine.processes[spec.again], spec.boot);
+    const process = this.create(spec);
+    engine.network.place(process, engine.members);
+    try {
+      // One that never comes keeps its address, so that later ones keep theirs.
+      if (isSkipping) this.postpone(process);
+      else this.start(process);
+    } catch (error) {
+      if (!process.live) engine.members.forget(process);
+      throw error;
+    }
+    if (process.live) engine.environment.started(process);
+    return process;
+  }
+
+  private start(process: ProcessRecord<P>): void {
+    const { engine } = this;
+    const { address } = process;
+    engine.events++;
+    engine.fingerprint.mix(engine.nowUs | 0);
+    engine.fingerprint.mix((START << 24) ^ address);
+    if (engine.observer?.event !== undefined && engine.observer.isMuted !== true) {
+      const { nowUs, current } = engine;
+      const event = new ScheduledEvent(nowUs, -1, START, address, -1, 0, null, current, nowUs);
+      const { name, role, host } = process;
+      engine.observer.event({ ...toObservedEvent(event, engine), started: { name, role, host } });
+    }
+    const state = engine.machines.start(process);
+    engine.members.started(process, engine.nowUs);
+    process.state = state;
+    engine.observe({ kind: 'started', address });
+    engine.machines.carryOut(address);
+  }
+
+  /** Gives a process that arrives later a state that others can read. It does nothing yet. */
+  private postpone(process: ProcessRecord<P>): void {
+    process.status = 'gone';
+    process.state = this.engine.machines.start(process);
+  }
+
+  /** @param returns whether it starts even if it left. */
+  restart(process: ProcessRecord<P>, returns = this.engine.plan.system.membership.returns === true): boolean {
+    const { engine } = this;
+    const { membership } = engine.plan.system;
+    const canStart = process.status === 'down' || (process.status === 'gone' && returns);
+    if (!canStart || !process.hostRecord.up) return false;
+    this.startAgain(process, membership.reboot?.(engine.world, process, engine.streams.faults) ?? process.boot);
+    return true;
+  }
+
+  private startAgain(process: ProcessRecord<P>, boot: P['Boot']): ProcessRecord<P> {
+    this.end(process, 'gone');
+    process.boot = boot;
+    if (this.engine.freeze) deepFreeze(boot);
+    this.start(process);
+    if (process.live) this.engine.environment.started(process);
+    return process;
+  }
+
+  crash(process: ProcessRecord<P>): boolean {
+    if (!process.live) return false;
+    this.end(process, 'down');
+    this.engine.environment.actions.crashed(process);
+    return true;
+  }
+
+  exit(process: ProcessRecord<P>): void {
+    if (process.live && !process.isLeaving) this.engine.members.selfExited.push(process.address);
+    this.end(process, 'gone');
+  }
+
+  /** Whether the system's failure guard allows this process to crash or leave. */
+  mayFail(process: ProcessRecord): boolean {
+    return this.engine.plan.system.membership.mayFail?.(this.engine.world, process.address) ?? true;
+  }
+
+  private end(process: ProcessRecord<P>, status: 'down' | 'gone'): void {
+    const { engine } = this;
+    // An earlier effect of the same step may have ended it.
+    if (!process.live) return;
+    engine.members.ended(process, status, engine.nowUs);
+    engine.timers.clear(process.address);
+    this.dropHeld(process);
+    engine.transport.ended(process);
+    engine.operations.abort(process.address);
+    engine.observer?.stopped?.(process.address, status);
+    engine.observe({ kind: 'stopped', address: process.address, status });
+  }
+
+  askToLeave(process: ProcessRecord<P>): boolean {
+    if (!process.live) return false;
+    process.isLeaving = true;
+    this.engine.machines.arrive(process.address, { kind: 'leave' });
+    return true;
+  }
+
+  pause(process: ProcessRecord<P>): boolean {
+    if (process.status !== 'up') return false;
+    process.status = 'paused';
+    // Inputs from the last pause may still be waiting.
+    process.held ??= [];
+    return true;
+  }
+
+  resume(process: ProcessRecord<P>): boolean {
+    if (process.status !== 'paused') return false;
+    process.status = 'up';
+    if (process.held?.length === 0) process.held = null;
+    else this.scheduleHeld(process);
+    return true;
+  }
+
+  /** Schedules the next waiting input, as an event of its own. */
+  private scheduleHeld(process: ProcessRecord<P>): void {
+    this.engine.schedule(0, HELD, process.address, -1, process.incarnation, null);
+  }
+
+  /** Gives the next waiting input to the process, if it is still the same incarnation. */
+  releaseHeld({ target, extra: incarnation }: ScheduledEvent): void {
+    const process = this.engine.processes[target];
+    const { held } = process;
+    if (held === null || process.status !== 'up' || process.isWriting || process.incarnation !== incarnation) return;
+    const next = held.shift();
+    if (held.length === 0) process.held = null;
+    else this.scheduleHeld(process);
+    if (next?.input.kind === 'rest') this.engine.machines.carryOut(target, next.input.effects);
+    else if (next !== undefined) this.engine.machines.step(target, next.input);
+  }
+
+  /** The process waits for a slow disk, and carries out the rest of its effects afterwards. */
+  waitForDisk(process: ProcessRecord<P>, latencyUs: number, data: unknown, effects: readonly Effect<P>[]): void {
+    process.isWriting = true;
+    process.held = [{ input: { kind: 'rest', effects }, timerId: -1 }, ...(process.held ?? [])];
+    const result = afterWrite(process.disk, process.durable, data);
+    this.engine.schedule(latencyUs, SAVED, process.address, -1, process.incarnation, result);
+  }
+
+  /** After a crash, the write has never happened. */
+  onSaved(event: ScheduledEvent): void {
+    const process = this.engine.processes[event.target];
+    if (!process.isWriting || process.incarnation !== event.extra) return;
+    process.durable = event.payload;
+    process.isWriting = false;
+    this.releaseHeld(event);
+  }
+
+  private dropHeld(process: ProcessRecord<P>): void {
+    for (const { input } of process.held ?? []) {
+      if (input.kind !== 'rest' && carriesMessage(input))
+        this.engine.transport.drop('dead', input.from, process.address, input.message);
+    }
+    process.held = null;
+    process.isWriting = false;
+  }
+
+  crashHost(process: ProcessRecord<P>): boolean {
+    const host = process.hostRecord;
+    if (!host.up) return false;
+    host.up = false;
+    for (const address of host.processes) this.end(this.engine.processes[address], 'down');
+    return true;
+  }
+
+  restartHost(process: ProcessRecord<P>): boolean {
+    const host = process.hostRecord;
+    if (host.up) return false;
+    host.up = true;
+    for (const address of host.processes) this.restart(this.engine.processes[address], false);
+    return true;
+  }
+
+  setClock(process: ProcessRecord<P>, offsetUs: number, rate: number): void {
+    this.engine.members.setClock(process, this.engine.nowUs, offsetUs, rate);
+  }
+
+  setDisk(process: ProcessRecord<P>, fault: DiskFault | null): boolean {
+    process.disk = fault;
+    return true;
+  }
+}

@@ -1,0 +1,205 @@
+import { asyncHandlerMessage } from '../../contract/async-handler.ts';
+import { EffectList } from '../../contract/context.ts';
+import type { Effect } from '../../contract/effect.ts';
+import type { Input } from '../../contract/input.ts';
+import type { Context } from '../../contract/machine.ts';
+import type { Address, Kinded, ProtocolTypes } from '../../contract/protocol-types.ts';
+import { afterWrite } from '../../faults/disk-model.ts';
+import type { Random } from '../../random/random.ts';
+import { type ContractRule, ContractViolationError, errorText, ruleViolatedBy } from '../contract-violation.ts';
+import type { Engine } from '../engine.ts';
+import { EnginePart } from '../part.ts';
+import { deepFreeze, freezeAndCheck } from './freeze.ts';
+import { HOLDING, type ProcessRecord } from './process-record.ts';
+
+/** Gives inputs to machines, checks their results against the contract, and carries out their effects. */
+export class Machines<P extends ProtocolTypes> extends EnginePart<P> {
+  /** Has the process of the current or last step, and its effects. */
+  readonly context: EngineContext<P> = new EngineContext(this.engine);
+  /** The input of that step; null at a start. */
+  input: Input<P> | null = null;
+
+  /** The first state of a process. Its effects wait for `carryOut`. */
+  start({ address, machine, boot, durable }: ProcessRecord<P>): P['State'] {
+    this.enter(address, null);
+    let state: P['State'];
+    try {
+      state = machine.start(boot, durable, this.context);
+    } catch (error) {
+      throw this.violationError(ruleViolatedBy(error), `threw on start: ${errorText(error)}`, error);
+    }
+    this.checkState(state, 'start');
+    return state;
+  }
+
+  /** Gives an input to a live process. During a pause it waits, and after one behind those that waited. */
+  arrive(address: Address, input: Input<P>, timerId = -1): void {
+    const { table, processes } = this.engine;
+    if (table.gates[address] === HOLDING) processes[address].held?.push({ input, timerId });
+    else this.step(address, input);
+  }
+
+  step(address: Address, input: Input<P>): void {
+    const { engine } = this;
+    const { table, observer } = engine;
+    if (carriesMessage(input)) engine.counters.delivered++;
+    if (observer !== null && observer.isMuted !== true) observer.input?.(address, input as Input<never>);
+    // Its contents are already frozen.
+    if (engine.freeze) Object.freeze(input);
+    this.enter(address, input);
+    const before = table.states[address];
+    let after: P['State'];
+    try {
+      after = table.machines[address].handle(before, input, this.context);
+    } catch (error) {
+      throw this.violationError(ruleViolatedBy(error), `threw on ${input.kind}: ${errorText(error)}`, error);
+    }
+    if (after !== before) {
+      this.checkState(after, input.kind);
+      table.states[address] = after;
+      if (engine.plan.system.judge.watches?.(before, after))
+        engine.observe({ kind: 'changed', address, before, after });
+      engine.measurements.monitors.touch(before, after);
+    }
+    this.carryOut(address);
+  }
+
+  private enter(address: Address, input: Input<P> | null): void {
+    const { context, engine } = this;
+    context.self = address;
+    context.nowUs = engine.members.localUs(address, engine.nowUs);
+    context.count = 0;
+    this.input = input;
+  }
+
+  /** Carries out the effects of the last step, in order. Only an exit comes last. */
+  carryOut(address: Address, rest?: readonly Effect<P>[]): void {
+    const { observer, freeze, transport, lifecycle, processes } = this.engine;
+    const rows = rest ?? this.context.rows;
+    const count = rest?.length ?? this.context.count;
+    let exits = false;
+    for (let i = 0; i < count; i++) {
+      const effect = rows[i];
+      if (freeze) {
+        deepFreeze(effect.tag);
+        this.checkPlain(effect.value, effect.kind);
+      }
+      if (observer !== null && observer.isMuted !== true) observer.effect?.(address, { ...effect } as Effect);
+      // The most frequent effect comes first.
+      if (effect.kind === 'send') transport.datagram(address, effect.target, this.messageOf(effect));
+      else if (effect.kind === 'exit') exits = true;
+      else if (effect.kind !== 'save') this.carryOutOther(address, effect);
+      else if (!this.save(processes[address], rows, i, count)) return;
+    }
+    if (exits) lifecycle.exit(processes[address]);
+  }
+
+  /** @returns false if the disk is slow: then the later effects wait for it, and so does an exit. */
+  private save(process: ProcessRecord<P>, rows: readonly Effect<P>[], index: number, count: number): boolean {
+    const { disk, durable } = process;
+    const { value } = rows[index];
+    if (disk === null || disk.latencyUs === null) {
+      process.durable = afterWrite(disk, durable, value);
+      return true;
+    }
+    const later = rows.slice(0, count).filter(({ kind }, i) => i > index || kind === 'exit');
+    // The next step uses the same rows.
+    const rest = later.map((effect) => ({ ...effect }));
+    this.engine.lifecycle.waitForDisk(process, disk.latencyUs, value, rest);
+    return false;
+  }
+
+  private carryOutOther(address: Address, effect: Effect<P>): void {
+    const { engine } = this;
+    const { transport, timers, members } = engine;
+    const { kind, target, value, tag, us, name } = effect;
+    switch (kind) {
+      case 'request': {
+        if (!(us > 0 && us < Infinity))
+          throw this.violationError('valid effects', `sent a request with a time-out of ${us} us`);
+        const timeoutUs = Math.max(1, members.realUs(address, Math.round(us)));
+        transport.request(address, target, this.messageOf(effect), tag, timeoutUs);
+        break;
+      }
+      case 'reply':
+        transport.reply(address, target, this.messageOf(effect));
+        break;
+      case 'setTimer':
+        if (!(us >= 0 && us < Infinity))
+          throw this.violationError('valid effects', `set the timer ${name} to ${us} us`);
+        timers.set(address, value as Kinded, target, members.realUs(address, Math.round(us)));
+        break;
+      case 'cancelTimer':
+        timers.cancel(address, name, target);
+        break;
+      case 'complete':
+        engine.operations.complete(address, target, value as P['Outcome']);
+        break;
+      case 'multicast':
+        transport.multicast(address, name, this.messageOf(effect));
+        break;
+      case 'joinGroup':
+        transport.joinGroup(address, name);
+        break;
+      case 'leaveGroup':
+        transport.leaveGroup(address, name);
+        break;
+      case 'note':
+        engine.observe({ kind: 'noted', address, note: value as P['Note'] });
+        break;
+    }
+  }
+
+  /** An error for a rule that the current process broke. @param what the text after its name. */
+  violationError(rule: ContractRule, what: string, cause?: unknown): ContractViolationError {
+    return new ContractViolationError(rule, `${this.engine.processes[this.context.self].name} ${what}`, true, cause);
+  }
+
+  private messageOf({ kind, value }: Effect<P>): Kinded {
+    if ((value as Kinded | null)?.kind !== undefined) return value as Kinded;
+    throw this.violationError('valid effects', `tried to ${kind} a message without a kind`);
+  }
+
+  private checkState(state: P['State'], on: string): void {
+    if (state === undefined) throw this.violationError('step returns a state', `returned no state on ${on}`);
+    if (state instanceof Promise) throw this.violationError('step returns a state', asyncHandlerMessage(state, on));
+    if (this.engine.freeze) this.checkPlain(state, 'state');
+  }
+
+  private checkPlain(value: unknown, what: string): void {
+    const found = freezeAndCheck(value);
+    if (found !== null)
+      throw this.violationError('plain data', `returned a ${what} that is not plain data: ${what}${found}`);
+  }
+}
+
+/** The one context of a run. It is set to a process before each step. */
+class EngineContext<P extends ProtocolTypes> extends EffectList<P> implements Context<P> {
+  readonly config: P['Config'];
+  self: Address = -1;
+  nowUs = 0;
+  private readonly engine: Engine<P>;
+
+  constructor(engine: Engine<P>) {
+    super();
+    this.config = engine.plan.config;
+    this.engine = engine;
+  }
+
+  override save(durable: P['Durable']): boolean {
+    return this.engine.processes[this.self].disk?.writes !== 'refused' && super.save(durable);
+  }
+
+  get random(): Random {
+    const { processes, streams } = this.engine;
+    const process = processes[this.self];
+    process.stream ??= streams.ofProcess(this.self);
+    return process.stream;
+  }
+}
+
+export function carriesMessage<P extends ProtocolTypes>(
+  input: Input<P>,
+): input is Extract<Input<P>, { kind: 'datagram' | 'request' | 'reply' }> {
+  return input.kind === 'datagram' || input.kind === 'request' || input.kind === 'reply';
+}

@@ -1,0 +1,281 @@
+import type { Effect } from '../../contract/effect.ts';
+import type { Input } from '../../contract/input.ts';
+import type { Machine } from '../../contract/machine.ts';
+import type { Address, ProtocolTypes } from '../../contract/protocol-types.ts';
+import type { ProcessStatus, ProcessView } from '../../contract/world.ts';
+import type { DiskFault } from '../../faults/disk-model.ts';
+import type { Stream } from '../../random/stream.ts';
+import type { SnapshotOf } from '../part.ts';
+
+/** A computer with its own clock, on which processes run. */
+export class Host {
+  readonly name: string;
+  /** Replaced, not changed: `push` reserves memory for 17 items, and most hosts need one. */
+  processes: readonly Address[];
+  up = true;
+  /** Whether its clock differs from virtual time. */
+  skewed = false;
+  /** Its clock showed `anchorLocalUs` at virtual time `anchorUs`, and runs at `rate` since. */
+  anchorUs = 0;
+  anchorLocalUs = 0;
+  rate = 1;
+
+  constructor(name: string, first: Address) {
+    this.name = name;
+    this.processes = [first];
+  }
+
+  /** The time on its clock. */
+  localUs(nowUs: number): number {
+    return this.skewed ? Math.floor(this.anchorLocalUs + (nowUs - this.anchorUs) * this.rate) : nowUs;
+  }
+
+  /** Converts a duration on its clock to virtual time. */
+  realUs(localUs: number): number {
+    return this.skewed ? Math.round(localUs / this.rate) : localUs;
+  }
+
+  /** Changes the offset and rate of its clock, from now on. */
+  setClock(nowUs: number, offsetUs: number, rate: number): void {
+    this.skewed = offsetUs !== 0 || rate !== 1;
+    this.anchorUs = nowUs;
+    this.anchorLocalUs = nowUs + offsetUs;
+    this.rate = rate;
+  }
+}
+
+/** A waiting input. A timer's id allows it to be cancelled. */
+export interface HeldInput<P extends ProtocolTypes> {
+  readonly input: Input<P> | RestOfStep<P>;
+  readonly timerId: number;
+}
+
+/** The effects that come after a write to a slow disk. */
+interface RestOfStep<P extends ProtocolTypes> {
+  readonly kind: 'rest';
+  readonly effects: readonly Effect<P>[];
+}
+
+/** The process is not live and receives nothing. */
+export const CLOSED = 0;
+/** The process is live and receives inputs at once. */
+export const OPEN = 1;
+/** The process is live, but inputs wait: it is paused, or still handles inputs from a pause. */
+export const HOLDING = 2;
+
+/**
+ * The data that every event needs, in arrays by address. Large runs spend most of their time
+ * waiting for memory, and process records are far apart in memory.
+ */
+export class ProcessTable<P extends ProtocolTypes> {
+  readonly records: ProcessRecord<P>[] = [];
+  readonly states: P['State'][] = [];
+  readonly machines: Machine<P>[] = [];
+  /** CLOSED, OPEN or HOLDING. */
+  gates = new Uint8Array(64);
+  /** How many times each process was started. */
+  incarnations = new Int32Array(64);
+  /** The first sent and accepted request of each process, as slots of the request table; or −1. */
+  firstRequest = new Int32Array(64);
+  firstAccepted = new Int32Array(64);
+
+  add(record: ProcessRecord<P>): void {
+    const { address, machine } = record;
+    if (address >= this.gates.length) this.grow();
+    this.records[address] = record;
+    this.states[address] = null;
+    this.machines[address] = machine;
+    this.gates[address] = CLOSED;
+    this.incarnations[address] = 0;
+    this.firstRequest[address] = -1;
+    this.firstAccepted[address] = -1;
+  }
+
+  private grow(): void {
+    const gates = new Uint8Array(2 * this.gates.length);
+    gates.set(this.gates);
+    this.gates = gates;
+    this.incarnations = doubleCapacity(this.incarnations);
+    this.firstRequest = doubleCapacity(this.firstRequest);
+    this.firstAccepted = doubleCapacity(this.firstAccepted);
+  }
+}
+
+function doubleCapacity(column: Int32Array<ArrayBuffer>): Int32Array<ArrayBuffer> {
+  const wider = new Int32Array(2 * column.length);
+  wider.set(column);
+  return wider;
+}
+
+/** The engine's record of a process. Its fields change; the states in it do not. */
+export class ProcessRecord<P extends ProtocolTypes = ProtocolTypes> implements ProcessView<P> {
+  readonly address: Address;
+  private readonly table: ProcessTable<P>;
+  private index = -1;
+  private waiting: HeldInput<P>[] | null = null;
+  readonly hostRecord: Host;
+  status: ProcessStatus = 'down';
+  durable: P['Durable'] | null = null;
+  /** Null if its disk works. It stays after a crash. */
+  disk: DiskFault | null = null;
+  /** Whether it waits for a slow disk. Its inputs wait too. */
+  isWriting = false;
+  boot: P['Boot'];
+  startedAtUs = 0;
+  stoppedAtUs: number | null = null;
+  /** Whether the environment has asked it to leave. */
+  isLeaving = false;
+  /** Created at the first draw: most processes of a large run never draw. */
+  stream: Stream | null = null;
+  readonly machine: Machine<P>;
+  readonly role: string;
+  readonly name: string;
+
+  constructor(
+    table: ProcessTable<P>,
+    address: Address,
+    role: string,
+    name: string,
+    host: Host,
+    machine: Machine<P>,
+    boot: P['Boot'],
+  ) {
+    this.table = table;
+    this.address = address;
+    this.role = role;
+    this.name = name;
+    this.hostRecord = host;
+    this.machine = machine;
+    this.boot = boot;
+    table.add(this);
+  }
+
+  get state(): P['State'] {
+    return this.table.states[this.address];
+  }
+
+  set state(state: P['State']) {
+    this.table.states[this.address] = state;
+  }
+
+  get incarnation(): number {
+    return this.table.incarnations[this.address];
+  }
+
+  set incarnation(incarnation: number) {
+    this.table.incarnations[this.address] = incarnation;
+  }
+
+  /** Its index in the list of live processes, −1 if it is not live. */
+  get liveIndex(): number {
+    return this.index;
+  }
+
+  set liveIndex(index: number) {
+    this.index = index;
+    this.setGate();
+  }
+
+  /** Inputs that wait because of a pause or a slow disk. Null if none can wait; not null during a pause. */
+  get held(): HeldInput<P>[] | null {
+    return this.waiting;
+  }
+
+  set held(held: HeldInput<P>[] | null) {
+    this.waiting = held;
+    this.setGate();
+  }
+
+  private setGate(): void {
+    const open = this.waiting === null ? OPEN : HOLDING;
+    this.table.gates[this.address] = this.index < 0 ? CLOSED : open;
+  }
+
+  get host(): string {
+    return this.hostRecord.name;
+  }
+
+  get live(): boolean {
+    return this.table.gates[this.address] !== CLOSED;
+  }
+
+  forgetHeldTimer(kind: string, id: number): void {
+    const isOther = ({ input, timerId }: HeldInput<P>) =>
+      input.kind !== 'timer' || timerId !== id || input.timer.kind !== kind;
+    this.waiting &&= this.waiting.filter(isOther);
+  }
+
+  snapshot() {
+    const { status, incarnation, state, durable, boot, startedAtUs, stoppedAtUs, isLeaving, liveIndex, stream } = this;
+    return {
+      fields: { status, incarnation, state, durable, boot, startedAtUs, stoppedAtUs, isLeaving, liveIndex, stream },
+      stream: stream?.snapshot() ?? null,
+      held: this.held?.slice() ?? null,
+      disk: this.disk,
+      isWriting: this.isWriting,
+    };
+  }
+
+  restore({ fields, stream, held, disk, isWriting }: SnapshotOf<ProcessRecord<P>>): void {
+    // On another branch, this address may have belonged to another process.
+    this.table.add(this);
+    Object.assign(this, fields, { disk, isWriting });
+    this.held = held?.slice() ?? null;
+    if (stream !== null) this.stream?.restore(stream);
+  }
+}
+
+/** A view of one process at a time. Faster, because it reads the state without the record. */
+export class ProcessCursor<P extends ProtocolTypes> implements ProcessView<P> {
+  address: Address = -1;
+  private readonly table: ProcessTable<P>;
+
+  constructor(table: ProcessTable<P>) {
+    this.table = table;
+  }
+
+  at(address: Address): this {
+    this.address = address;
+    return this;
+  }
+
+  get state(): P['State'] {
+    return this.table.states[this.address];
+  }
+
+  get incarnation(): number {
+    return this.table.incarnations[this.address];
+  }
+
+  get name(): string {
+    return this.record.name;
+  }
+
+  get role(): string {
+    return this.record.role;
+  }
+
+  get host(): string {
+    return this.record.host;
+  }
+
+  get status(): ProcessStatus {
+    return this.record.status;
+  }
+
+  get boot(): P['Boot'] {
+    return this.record.boot;
+  }
+
+  get startedAtUs(): number {
+    return this.record.startedAtUs;
+  }
+
+  get stoppedAtUs(): number | null {
+    return this.record.stoppedAtUs;
+  }
+
+  private get record(): ProcessRecord<P> {
+    return this.table.records[this.address];
+  }
+}

@@ -1,0 +1,88 @@
+import type { Address, Kinded, ProtocolTypes } from '../../contract/protocol-types.ts';
+import { TIMER } from '../event-kind.ts';
+import type { ScheduledEvent } from '../event-queue.ts';
+import { EnginePart } from '../part.ts';
+import { HOLDING } from './process-record.ts';
+
+export interface PendingTimer {
+  readonly timer: Kinded;
+  readonly id: number;
+  readonly firesAtUs: number;
+}
+
+/** For each process, the first of its timers of one kind. `nextTimer` leads to the others. */
+type TimerColumn = (ScheduledEvent | null)[];
+
+/** The timers of all processes. Each kind has a column, so setting one timer reads none of the others. */
+export class Timers<P extends ProtocolTypes> extends EnginePart<P> {
+  private readonly columns = new Map<string, TimerColumn>();
+
+  /** Sets a timer, or moves it. @param delayUs in virtual time. */
+  set(process: Address, timer: Kinded, id: number, delayUs: number): void {
+    const { engine } = this;
+    const { roundUs } = engine.plan.network;
+    // In lock-step, timers fire at the end of a round.
+    const waitUs = roundUs === null ? delayUs : Math.ceil((engine.nowUs + delayUs) / roundUs) * roundUs - engine.nowUs;
+    const column = this.columnOf(timer.kind);
+    this.cancel(process, timer.kind, id, column);
+    link(engine.schedule(waitUs, TIMER, process, -1, id, timer), column);
+  }
+
+  /** Cancels a timer if it is set, or if it fired during a pause and still waits. */
+  cancel(process: Address, kind: string, id: number, column = this.columnOf(kind)): void {
+    const event = unlink(process, id, column);
+    if (event !== null) this.engine.queue.remove(event);
+    if (this.engine.table.gates[process] === HOLDING) this.engine.processes[process].forgetHeldTimer(kind, id);
+  }
+
+  fire({ target, extra: id, payload }: ScheduledEvent): void {
+    const timer = payload as P['Timer'];
+    unlink(target, id, this.columnOf(timer.kind));
+    this.engine.machines.arrive(target, { kind: 'timer', timer }, id);
+  }
+
+  /** Cancels all timers of a process. */
+  clear(process: Address): void {
+    for (const { timer, id } of this.of(process)) this.cancel(process, timer.kind, id);
+  }
+
+  /** Soonest first. */
+  of(process: Address): PendingTimer[] {
+    const events: ScheduledEvent[] = [];
+    for (const column of this.columns.values())
+      for (let event = column[process] ?? null; event !== null; event = event.nextTimer) events.push(event);
+    return events
+      .sort((a, b) => (a.isBefore(b) ? -1 : 1))
+      .map(({ payload, extra, timeUs }) => ({ timer: payload as Kinded, id: extra, firesAtUs: timeUs }));
+  }
+
+  restore(pending: readonly ScheduledEvent[]): void {
+    this.columns.clear();
+    for (const event of pending) if (event.kind === TIMER) link(event, this.columnOf((event.payload as Kinded).kind));
+  }
+
+  private columnOf(kind: string): TimerColumn {
+    const column = this.columns.get(kind) ?? [];
+    if (column.length === 0) this.columns.set(kind, column);
+    while (column.length < this.engine.processes.length) column.push(null);
+    return column;
+  }
+}
+
+function link(event: ScheduledEvent, column: TimerColumn): void {
+  event.nextTimer = column[event.target];
+  column[event.target] = event;
+}
+
+/** Takes the timer out of its list; null if it is not set. */
+function unlink(process: Address, id: number, column: TimerColumn): ScheduledEvent | null {
+  let before: ScheduledEvent | null = null;
+  for (let event = column[process]; event !== null; before = event, event = event.nextTimer) {
+    if (event.extra !== id && !Object.is(event.extra, id)) continue;
+    if (before === null) column[process] = event.nextTimer;
+    else before.nextTimer = event.nextTimer;
+    event.nextTimer = null;
+    return event;
+  }
+  return null;
+}

@@ -1,0 +1,94 @@
+/** Counts the failures of a hunt by key. The order of the seeds does not change the result. */
+import type { System } from '../contract/system.ts';
+import { CONTRACT_RULES } from '../engine/contract-violation.ts';
+import { entriesOf, type RawMap, scenarioYaml, withKey } from '../scenario/raw.ts';
+import type { Failure } from './failure.ts';
+
+/** The result of one seed. */
+export interface SeedResult {
+  readonly seed: number;
+  readonly failures: readonly Failure[];
+  readonly events: number;
+  readonly cutShort: boolean;
+  /** The fingerprint of the run; empty if it threw. */
+  readonly fingerprint: string;
+  /** Whether a property could have failed. Old journals do not say. */
+  readonly couldFail?: boolean;
+}
+
+export interface Counterexample {
+  readonly key: string;
+  /** The failure with the first seed. */
+  readonly failure: Failure;
+  readonly firstSeed: number;
+  readonly times: number;
+}
+
+export class HuntTally {
+  seeds = 0;
+  events = 0;
+  cutShort = 0;
+  /** Runs in which a property could have failed. */
+  couldFail = 0;
+  private readonly byKey = new Map<string, Counterexample>();
+
+  add({ seed, failures, events, cutShort, couldFail = true }: SeedResult): void {
+    this.seeds++;
+    this.events += events;
+    if (cutShort) this.cutShort++;
+    if (couldFail) this.couldFail++;
+    for (const failure of failures) {
+      const known = this.byKey.get(failure.key);
+      const first =
+        known === undefined || seed < known.firstSeed ? { key: failure.key, failure, firstSeed: seed } : known;
+      this.byKey.set(failure.key, { ...first, times: (known?.times ?? 0) + 1 });
+    }
+  }
+
+  /** Sorted by first seed. */
+  get counterexamples(): readonly Counterexample[] {
+    return [...this.byKey.values()].sort((a, b) => a.firstSeed - b.firstSeed || (a.key < b.key ? -1 : 1));
+  }
+
+  get times(): number {
+    return this.counterexamples.reduce((sum, finding) => sum + finding.times, 0);
+  }
+}
+
+/** The scenario with only the expectation that failed. A broken rule needs no expectation. */
+export function onlyFailing(scenario: RawMap, { property }: Pick<Failure, 'property'>): RawMap {
+  // Some rules are checked only with `strict`.
+  if (Object.hasOwn(CONTRACT_RULES, property)) return withKey(scenario, 'strict', true);
+  const expected = entriesOf(scenario, 'expect').filter((entry) => Object.hasOwn(entry, property));
+  return expected.length === 0 ? scenario : withKey(scenario, 'expect', expected);
+}
+
+/** @param origin a sentence that says how it was found. */
+export function counterexampleYaml(scenario: RawMap, failure: Failure, origin: string): string {
+  const { property, message } = failure;
+  const lines = wrapComment(`Shows: ${property} fails: ${message.split('\n')[0]}`);
+  return scenarioYaml(onlyFailing(scenario, failure), [...lines, ...wrapComment(origin), 'Expect: it fails.']);
+}
+
+/** The file name of a finding: `gossip-no-zombie`. */
+export function counterexampleName(system: Pick<System, 'name'>, { property }: Failure): string {
+  return `${system.name}-${property}`
+    .toLowerCase()
+    .replace(/[^a-z0-9]+/g, '-')
+    .replace(/-$/, '');
+}
+
+const WIDTH = 116;
+
+/** Lines of a comment, indented after the first. */
+function wrapComment(text: string): readonly string[] {
+  const lines: string[] = [];
+  let line = '';
+  for (const word of text.split(/\s+/)) {
+    if (line !== '' && line.length + 1 + word.length > WIDTH) {
+      lines.push(line);
+      line = `  ${word}`;
+    } else line = line === '' ? word : `${line} ${word}`;
+  }
+  return [...lines, line];
+}

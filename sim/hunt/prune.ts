@@ -1,0 +1,22 @@
+/** A variation may lack a process that the rest of the scenario names, because it has fewer nodes or participants. */
+import type { System } from '../contract/system.ts';
+import { loadRawScenario } from '../scenario/load.ts';
+import { type RawMap, withEntries } from '../scenario/raw.ts';
+
+/** The scenario without the entries that lack their process; null if it is still wrong. */
+export function pruneDanglingEntries(scenario: RawMap, systems: ReadonlyMap<string, System>): RawMap | null {
+  const options = { file: 'scenario', systems };
+  const loaded = loadRawScenario(scenario, options);
+  if (loaded.ok) return scenario;
+  // Any other mistake is the user's own.
+  if (!loadRawScenario(scenario, { ...options, stored: true }).ok) return null;
+  const lacking = new Set(loaded.problems.map(({ path }) => entryAt(scenario, path)));
+  const rest = withEntries(scenario, ['workload', 'faults', 'script'], (entry) => (lacking.has(entry) ? null : entry));
+  return loadRawScenario(rest, options).ok ? rest : null;
+}
+
+function entryAt(scenario: RawMap, path: string): unknown {
+  const [key, index] = path.split('.');
+  const section = scenario[key];
+  return Array.isArray(section) ? section[Number(index)] : section;
+}

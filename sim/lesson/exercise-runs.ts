@@ -1,0 +1,99 @@
+/** Runs an exercise with the reader's values, once for each seed. */
+import { SetupError, type System } from '../contract/system.ts';
+import { formatContractViolation } from '../engine/contract-violation.ts';
+import { Simulation } from '../engine/simulation.ts';
+import type { RecordingProblem } from '../recording/source-location.ts';
+import { messagesReport } from '../report/messages.ts';
+import { collectStatistics } from '../report/metrics.ts';
+import { evaluateExpectations } from '../report/results.ts';
+import { type LoadResult, loadScenario } from '../scenario/load.ts';
+import { shortProblemText } from '../scenario/problem.ts';
+import type { Exercise } from './course.ts';
+import { initialValues, toOverrides } from './exercise.ts';
+import type { Attempt, SeedRun, SettingValues } from './progress.ts';
+
+/** An exercise with its scenario. */
+export type FullExercise = Exercise & { readonly scenario: string };
+
+/** Events between two pauses. */
+const SLICE = 2_000;
+
+/** It pauses often, so that a screen can handle keys meanwhile. It yields the number of finished runs. */
+export function* runAttempt(exercise: FullExercise, values: SettingValues, system: System): Generator<number, Attempt> {
+  const runs: SeedRun[] = [];
+  for (const seed of exercise.seeds) {
+    const simulation = startSimulation(load(exercise, values, system, seed));
+    if (typeof simulation === 'string') {
+      runs.push({ seed, passed: false, finding: simulation, messages: 0 });
+      continue;
+    }
+    while (simulation.runUntil(simulation.plan.durationUs, SLICE) === SLICE) yield runs.length;
+    runs.push(evaluateRun(simulation, seed));
+    yield runs.length;
+  }
+  return { values, runs };
+}
+
+/** The same without pauses. */
+export function runAttemptToEnd(exercise: FullExercise, values: SettingValues, system: System): Attempt {
+  const steps = runAttempt(exercise, values, system);
+  for (let step = steps.next(); ; step = steps.next()) if (step.done) return step.value;
+}
+
+function load({ scenario }: FullExercise, values: SettingValues, system: System, seed: number): LoadResult {
+  const systems = new Map([[system.name, system]]);
+  return loadScenario(scenario, { file: 'the exercise', systems, overrides: toOverrides(values), seed });
+}
+
+/** A simulation, or why there is none: some values do not fit together. */
+function startSimulation(loaded: LoadResult): Simulation | string {
+  if (!loaded.ok) return shortProblemText(loaded.problems[0]);
+  try {
+    return new Simulation(loaded.plan);
+  } catch (error) {
+    if (error instanceof SetupError) return error.message;
+    throw error;
+  }
+}
+
+function evaluateRun(simulation: Simulation, seed: number): SeedRun {
+  const { breakdown } = simulation;
+  const messages = messagesReport(simulation).sent;
+  if (breakdown !== null) return { seed, passed: false, finding: formatContractViolation(breakdown), messages };
+  const results = evaluateExpectations(simulation, collectStatistics(simulation));
+  const missed = results.find(({ result }) => result !== 'passed');
+  const told = missed ?? results.at(0);
+  return { seed, passed: missed === undefined, finding: told ? `${told.subject}: ${told.finding}` : '', messages };
+}
+
+/** The expectations of the exercise's scenario, in words. */
+export function describeGoal(exercise: FullExercise, system: System): readonly string[] {
+  const loaded = load(exercise, initialValues(exercise), system, exercise.seeds[0]);
+  return loaded.ok ? loaded.plan.expect.map(({ text }) => text) : [];
+}
+
+/** The first mistake of an exercise: in its scenario, in one of its values, or no goal. Null if it has none. */
+export function validateExercise(exercise: FullExercise, system: System): RecordingProblem | null {
+  const at = (...path: readonly PropertyKey[]) => ['lesson', 'exercise', ...path];
+  const problemWith = (values: SettingValues) => {
+    const loaded = load(exercise, values, system, exercise.seeds[0]);
+    return loaded.ok ? null : loaded.problems[0];
+  };
+  const own = problemWith({});
+  if (own !== null) {
+    return {
+      path: at('scenario'),
+      what: shortProblemText(own),
+      inside: { line: own.line ?? 1, column: own.column ?? 1 },
+    };
+  }
+  for (const [index, { key, values }] of exercise.change.entries()) {
+    const problems = values.map((value) => problemWith({ [key]: value }));
+    const first = problems.find((problem) => problem !== null);
+    if (first === undefined) continue;
+    const place = problems.includes(null) ? ['values', problems.indexOf(first)] : ['key'];
+    return { path: at('change', index, ...place), what: shortProblemText(first) };
+  }
+  const what = 'expected a scenario with `expect`, which is the goal';
+  return describeGoal(exercise, system).length === 0 ? { path: at('scenario'), what } : null;
+}

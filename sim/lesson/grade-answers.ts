@@ -1,0 +1,62 @@
+/** Marks a student's work by the rules of a lesson. The lesson is the teacher's, not the copy in the sheet. */
+
+import type { Bookmark } from '../recording/recording.ts';
+import type { Exercise } from './course.ts';
+import { exercisePanel } from './exercise.ts';
+import type { Lesson } from './lesson.ts';
+import type { SettingValues, StudentProgress } from './progress.ts';
+import { choiceText, listChoices, presentQuestion } from './question.ts';
+
+export type AnswerGrade = 'first try' | 'second try' | 'wrong' | 'none';
+
+export interface GradedAnswer {
+  /** The index of the stop. */
+  readonly stop: number;
+  readonly grade: AnswerGrade;
+  /** The choices that count, in order. */
+  readonly chosen: readonly string[];
+}
+
+/** One for each question that has choices. */
+export function gradeAnswers({ stops }: Lesson, { answers }: StudentProgress): readonly GradedAnswer[] {
+  return stops.flatMap((bookmark, stop) => {
+    if (bookmark.ask === null || bookmark.choices === null) return [];
+    const chosen = possibleChoices(bookmark, answers[stop] ?? []);
+    const isRight = presentQuestion(bookmark, chosen)?.feedback?.kind === 'right';
+    const grade = chosen.length === 0 ? 'none' : !isRight ? 'wrong' : chosen.length === 1 ? 'first try' : 'second try';
+    return { stop, grade, chosen };
+  });
+}
+
+/** Up to the first choice that no screen would have taken. */
+function possibleChoices(bookmark: Bookmark, given: readonly string[]): readonly string[] {
+  const end = given.findIndex((choice, index) => {
+    const question = presentQuestion(bookmark, given.slice(0, index));
+    return !question?.isOpen || !question.choices.some(({ text, mark }) => text === choice && mark === null);
+  });
+  return end < 0 ? given : given.slice(0, end);
+}
+
+/** Whether a screen would have run the exercise with these values. */
+export function areValuesAllowed(exercise: Exercise, values: SettingValues): boolean {
+  const { change } = exercise;
+  return (
+    Object.keys(values).length === change.length &&
+    change.every((setting) => setting.values.includes(values[setting.key])) &&
+    exercisePanel(exercise, values, []).exceeds === null
+  );
+}
+
+const GRADED_PARTS: Readonly<Record<string, (lesson: Lesson) => unknown>> = {
+  questions: ({ stops }) => stops.map(({ ask, choices }) => [ask, listChoices(choices).map(choiceText).sort()]),
+  'right answers': ({ stops }) =>
+    stops.map(({ choices }) => listChoices(choices).flatMap((c) => (c.right ? choiceText(c) : []))),
+  exercise: ({ exercise: e }) => e && [e.scenario, e.seeds, e.atMost, e.change.map(({ label, ...rest }) => rest)],
+};
+
+/** The parts that count for marks and differ between two lessons. */
+export function compareLessons(a: Lesson, b: Lesson): readonly string[] {
+  return Object.keys(GRADED_PARTS).filter(
+    (part) => JSON.stringify(GRADED_PARTS[part](a)) !== JSON.stringify(GRADED_PARTS[part](b)),
+  );
+}

@@ -1,0 +1,207 @@
+/**
+ * A lesson is a recording whose bookmarks have notes. Each bookmark is a stop: the reader reads its
+ * note, looks at the run, and guesses the answer to a question. Then the run goes on. After the last
+ * stop come an exercise and the next lesson, if it has them.
+ *
+ * This file has a reducer for the state of a lesson, and says what there is to show. The page, the
+ * dashboard and a plain terminal have no rules of their own.
+ */
+import { counted } from '../base/format.ts';
+import { sha256Hex } from '../base/hash.ts';
+import { formatInstant } from '../base/time.ts';
+import { type Bookmark, bookmarksOf, type HiddenPart, type Recording } from '../recording/recording.ts';
+import type { LessonDetails, SettingValue } from './course.ts';
+import { type ExercisePanel, exercisePanel, hasPassed, initialValues } from './exercise.ts';
+import type { FullExercise } from './exercise-runs.ts';
+import { type Attempt, NO_PROGRESS, type SettingValues, type StudentProgress } from './progress.ts';
+import { listChoices, presentQuestion, type QuestionView } from './question.ts';
+
+export interface Lesson {
+  /** A reader's work is kept under it. It changes with the questions and the exercise, so old answers never meet new questions. */
+  readonly id: string;
+  readonly title: string;
+  readonly stops: readonly Bookmark[];
+  readonly details: LessonDetails;
+  readonly exercise: FullExercise | null;
+}
+
+export interface LessonState {
+  /** Index of the stop. */
+  readonly stop: number;
+  /** The reader is past the last stop: at the exercise, or at the end. */
+  readonly isOver: boolean;
+  /** What the reader has chosen for the next try at the exercise. */
+  readonly values: SettingValues;
+  readonly work: StudentProgress;
+  /** How often the reader has asked for the next lesson. A screen opens it when this grows. */
+  readonly leaves: number;
+}
+
+export type LessonAction =
+  /** Does what `nextActionFor` says. */
+  | { readonly kind: 'next' }
+  | { readonly kind: 'back' }
+  /** The number after the last stop is the exercise. */
+  | { readonly kind: 'goTo'; readonly stop: number }
+  /** The reader answers with the choice that has this text. */
+  | { readonly kind: 'choose'; readonly text: string }
+  | { readonly kind: 'set'; readonly key: string; readonly value: SettingValue }
+  /** The runs of a try have ended. */
+  | { readonly kind: 'tried'; readonly result: Attempt }
+  /** Forgets the reader's work, and goes to the first stop. */
+  | { readonly kind: 'again' };
+
+/** What `next` does now. It waits for `a guess`, and the caller must run `a try`. */
+export type NextAction =
+  | 'a guess'
+  | 'next stop'
+  | 'the exercise'
+  | 'the end'
+  | 'a try'
+  | 'next part'
+  | 'next lesson'
+  | null;
+
+/** The text for one stop. */
+export interface LessonPanel {
+  readonly title: string;
+  /** `00:02:00.000000, after event 300`. */
+  readonly place: string;
+  readonly paragraphs: readonly string[];
+  readonly question: QuestionView | null;
+}
+
+/** @param title of the scenario. */
+export function createLesson(recording: Recording, title: string): Lesson {
+  const { lesson: details = {}, scenario } = recording;
+  const stops = bookmarksOf(recording);
+  const given = details.exercise;
+  const exercise = given === undefined ? null : { ...given, scenario: given.scenario ?? scenario.text };
+  const asked = stops.map((stop) => [
+    stop.title,
+    stop.ask,
+    listChoices(stop.choices).map(({ because, ...rest }) => rest),
+  ]);
+  const id = sha256Hex(JSON.stringify([asked, exercise?.scenario, exercise?.change, exercise?.seeds])).slice(0, 16);
+  return { id, title: details.title ?? title, stops, details, exercise };
+}
+
+/** A reader who has begun goes on at the first open question, or at the exercise. */
+export function initialLessonState(lesson: Lesson, work = NO_PROGRESS): LessonState {
+  const { stops, exercise } = lesson;
+  const values = exercise === null ? {} : { ...initialValues(exercise), ...work.tries.at(-1)?.values };
+  const start = { stop: 0, isOver: false, values, work, leaves: 0 };
+  if (work.isDone || Object.keys(work.answers).length === 0) return start;
+  const open = stops.findIndex((_, stop) => questionAt(lesson, work, stop)?.isOpen);
+  return open >= 0 ? { ...start, stop: open } : { ...start, stop: stops.length - 1, isOver: exercise !== null };
+}
+
+export function nextActionFor(lesson: Lesson, state: LessonState): NextAction {
+  const { stops, exercise, details } = lesson;
+  const next = details.next === undefined ? null : details.part && exercise === null ? 'next part' : 'next lesson';
+  if (state.isOver) return currentExercise(lesson, state)?.passes === false ? 'a try' : next;
+  if (questionAt(lesson, state.work, state.stop)?.waits) return 'a guess';
+  if (state.stop + 1 < stops.length) return 'next stop';
+  if (exercise !== null) return 'the exercise';
+  return next === 'next part' ? next : 'the end';
+}
+
+/** Why the action is not possible now; null if it is. */
+export function refusalReason(lesson: Lesson, state: LessonState, action: LessonAction): string | null {
+  const { stops, exercise } = lesson;
+  if (action.kind === 'back') return state.stop === 0 && !state.isOver ? 'This is the first stop.' : null;
+  if (action.kind === 'goTo') {
+    const isThere = action.stop >= 0 && action.stop < stops.length + Number(exercise !== null);
+    return isThere ? null : `The lesson has ${counted(stops.length, 'stop')}.`;
+  }
+  if (action.kind !== 'next') return null;
+  const onward = nextActionFor(lesson, state);
+  const most = currentExercise(lesson, state)?.exceeds ?? null;
+  if (onward === 'a guess') return 'Guess first. Then the run goes on.';
+  if (onward === 'a try' && most !== null) return `Change at most ${counted(most, 'setting')}.`;
+  return onward === null ? 'The lesson is over. Go back to a stop, or quit.' : null;
+}
+
+/** @returns the same state if the action changes nothing. */
+export function lessonReducer(lesson: Lesson, state: LessonState, action: LessonAction): LessonState {
+  if (refusalReason(lesson, state, action) !== null) return state;
+  const next = applyAction(lesson, state, action);
+  return next.work.isDone || !isDone(lesson, next) ? next : { ...next, work: { ...next.work, isDone: true } };
+}
+
+function applyAction(lesson: Lesson, state: LessonState, action: LessonAction): LessonState {
+  const { stop, isOver, values, work, leaves } = state;
+  const last = lesson.stops.length - 1;
+  const at = (index: number) => ({ ...state, stop: Math.min(index, last), isOver: index > last });
+  switch (action.kind) {
+    case 'next': {
+      const onward = nextActionFor(lesson, state);
+      if (onward === 'next lesson' || onward === 'next part') return { ...state, isOver: true, leaves: leaves + 1 };
+      return isOver ? state : at(stop + 1);
+    }
+    case 'back':
+      return at(isOver ? stop : stop - 1);
+    case 'goTo':
+      return at(action.stop);
+    case 'choose': {
+      const question = isOver ? null : questionAt(lesson, work, stop);
+      if (!question?.isOpen || !question.choices.some(({ text, mark }) => text === action.text && !mark)) return state;
+      const answers = { ...work.answers, [stop]: [...(work.answers[stop] ?? []), action.text] };
+      return { ...state, work: { ...work, answers } };
+    }
+    case 'set': {
+      const isAllowed = lesson.exercise?.change.find(({ key }) => key === action.key)?.values.includes(action.value);
+      return isAllowed ? { ...state, values: { ...values, [action.key]: action.value } } : state;
+    }
+    case 'tried':
+      return { ...state, work: { ...work, tries: [...work.tries, action.result] } };
+    case 'again':
+      return { ...initialLessonState(lesson), leaves };
+  }
+}
+
+function isDone(lesson: Lesson, { isOver, work }: LessonState): boolean {
+  const waits = lesson.stops.some((_, stop) => questionAt(lesson, work, stop)?.waits);
+  return isOver && !waits && (lesson.exercise === null || work.tries.some(hasPassed));
+}
+
+/** What a letter means now: an answer, or the next value of a setting. Null if nothing has this letter. */
+export function actionForLetter(lesson: Lesson, state: LessonState, key: string): LessonAction | null {
+  const hasIt = ({ letter }: { readonly letter: string }) => letter === key.toUpperCase();
+  const setting = currentExercise(lesson, state)?.settings.find(hasIt);
+  if (setting !== undefined) return { kind: 'set', key: setting.key, value: setting.following };
+  const choice = state.isOver ? undefined : questionAt(lesson, state.work, state.stop)?.choices.find(hasIt);
+  return choice === undefined ? null : { kind: 'choose', text: choice.text };
+}
+
+function questionAt({ stops }: Lesson, { answers }: StudentProgress, stop: number): QuestionView | null {
+  return presentQuestion(stops[stop], answers[stop] ?? []);
+}
+
+export function lessonPanel(lesson: Lesson, { stop, work }: Pick<LessonState, 'stop' | 'work'>): LessonPanel {
+  const { title, event, us, note } = lesson.stops[stop];
+  const place = `${formatInstant(us)}, after event ${event}`;
+  return { title, place, paragraphs: splitParagraphs(note), question: questionAt(lesson, work, stop) };
+}
+
+/** Null unless the reader is at the exercise. */
+export function currentExercise({ exercise }: Lesson, { isOver, values, work }: LessonState): ExercisePanel | null {
+  return isOver && exercise !== null ? exercisePanel(exercise, values, work.tries) : null;
+}
+
+/** What the picture must leave out now. An answer shows it, unless the next stop hides it too. A point of view stays. */
+export function hiddenAt(lesson: Lesson, { stop, isOver, work }: LessonState): readonly HiddenPart[] {
+  const { hide = [] } = lesson.stops[stop];
+  const question = questionAt(lesson, work, stop);
+  if (isOver) return [];
+  if (question === null || question.isOpen || question.choices.length === 0) return hide;
+  return hide.filter((part) => part === 'unknown' || lesson.stops[stop + 1]?.hide?.includes(part));
+}
+
+/** Paragraphs are separated by empty lines. */
+export function splitParagraphs(note: string): readonly string[] {
+  return note
+    .split(/\n\s*\n/)
+    .map((paragraph) => paragraph.replace(/\s+/g, ' ').trim())
+    .filter((paragraph) => paragraph !== '');
+}

@@ -1,0 +1,94 @@
+/** The rules of a question with choices: their order, the second try, and the reasons. */
+import { sha256Hex } from '../base/hash.ts';
+import { type Bookmark, type Choice, type Choices, LETTERS } from '../recording/recording.ts';
+
+/** After this many wrong choices, the right one is shown. */
+const MAX_GUESSES = 2;
+
+export interface QuestionView {
+  readonly text: string;
+  /** Empty if the reader only thinks of an answer. */
+  readonly choices: readonly ChoiceView[];
+  /** Whether the reader can choose now. */
+  readonly isOpen: boolean;
+  /** Whether the run waits for the reader's guess. */
+  readonly waits: boolean;
+  /** About the reader's last choice; null before the first. */
+  readonly feedback: Feedback | null;
+}
+
+export interface ChoiceView {
+  readonly letter: string;
+  readonly text: string;
+  /** The name of the process, if the choice is one. The picture then has its letter. */
+  readonly peer: string | null;
+  /** Null until it is chosen. The right one is also marked when the reader has no try left. */
+  readonly mark: 'right' | 'wrong' | null;
+}
+
+export interface Feedback {
+  /** `again`: wrong, and there is a second try. `shown`: wrong, and the right choice is marked. */
+  readonly kind: 'right' | 'again' | 'shown';
+  /** The reason for the choice; empty if the lesson has none. */
+  readonly because: string;
+  /** The text of the right choice; empty while the question is open. */
+  readonly answer: string;
+}
+
+/** @param chosen the texts of the reader's choices so far, in order. @returns null if the stop has no question. */
+export function presentQuestion({ ask, choices }: Bookmark, chosen: readonly string[]): QuestionView | null {
+  if (ask === null) return null;
+  const all = choices === null ? [] : shuffleChoices(choices, ask);
+  const right = all.find((choice) => choice.right);
+  const last = all.find((choice) => choiceText(choice) === chosen.at(-1));
+  // With one choice left, a second try would be no guess.
+  const isOpen = right !== undefined && last !== right && chosen.length < Math.min(MAX_GUESSES, all.length - 1);
+  const markOf = (choice: Choice) => {
+    if (choice === right) return isOpen ? null : 'right';
+    return chosen.includes(choiceText(choice)) ? 'wrong' : null;
+  };
+  return {
+    text: ask,
+    choices: all.map((choice, index) => ({
+      letter: LETTERS[index],
+      text: choiceText(choice),
+      peer: choice.peer ?? null,
+      mark: markOf(choice),
+    })),
+    isOpen,
+    waits: isOpen && Array.isArray(choices),
+    feedback:
+      last === undefined || right === undefined
+        ? null
+        : {
+            kind: last === right ? 'right' : isOpen ? 'again' : 'shown',
+            because: last.because ?? '',
+            answer: isOpen ? '' : choiceText(right),
+          },
+  };
+}
+
+export const choiceText = ({ text, peer }: Choice): string => text ?? peer ?? '';
+
+/** The choices as they are written. */
+export function listChoices(choices: Choices | null): readonly Choice[] {
+  if (choices === null) return [];
+  return 'peers' in choices ? choices.peers.map((peer) => ({ peer, right: peer === choices.right })) : choices;
+}
+
+/** Authors write the right choice first. So a list is mixed, in the same way for every reader. */
+function shuffleChoices(choices: Choices, ask: string): readonly Choice[] {
+  if ('peers' in choices) return listChoices(choices);
+  const rank = (choice: Choice) => sha256Hex(`${ask}\n${choiceText(choice)}`);
+  return choices.toSorted((a, b) => (rank(a) < rank(b) ? -1 : 1));
+}
+
+/** For terminals. The page has the same sentences in the reader's language. */
+export function feedbackText({ kind, because, answer }: Feedback): string {
+  const parts = {
+    right: ['✓ Right.', because],
+    again: ['✗ No.', because, 'Try again.'],
+    shown: ['✗ No.', because, `The answer is: ${answer}`],
+  }[kind];
+  return parts.filter((part) => part !== '').join(' ');
+}

@@ -1,0 +1,102 @@
+/** What the parts of a lesson must look like in a file. `read.ts` has the rest of a recording. */
+import { z } from 'zod';
+import { type Choices, HIDDEN_PARTS, LETTERS } from '../recording/recording.ts';
+import type { LessonDetails } from './course.ts';
+
+/** YAML reads `52` as a number, and people do not expect that. */
+const text = z.union([z.string().min(1), z.number().transform(String)], { error: 'expected a text' });
+const positive = z.int().min(1);
+
+const peerChoices = z
+  .strictObject({ peers: z.array(z.string()).min(2).max(LETTERS.length), right: z.string() })
+  .refine(({ peers, right }) => peers.includes(right), { error: 'expected `right` to be one of `peers`' });
+
+const choice = z
+  .strictObject({
+    text: text.optional(),
+    peer: text.optional(),
+    right: z.boolean().optional(),
+    because: text.optional(),
+  })
+  .refine(({ text, peer }) => (text === undefined) !== (peer === undefined), {
+    error: 'expected either `text`, or `peer` with the name of a process',
+  })
+  .refine(({ right, because }) => right === true || because !== undefined, {
+    error: 'expected `because`, the reason why this choice is wrong, or `right: true`',
+  });
+
+const isUnique = (list: readonly unknown[]) => new Set(list).size === list.length;
+
+const choiceList = z
+  .array(choice)
+  .min(2, { error: 'expected at least two choices' })
+  .max(LETTERS.length, { error: `expected at most ${LETTERS.length} choices` })
+  .refine((all) => all.filter(({ right }) => right).length === 1, {
+    error: 'expected exactly one choice with `right: true`',
+  })
+  .refine((all) => isUnique(all.map(({ text, peer }) => text ?? peer)), { error: 'expected different choices' });
+
+/** No union: its issues would not say what is wrong with the form that was meant. */
+export const zChoices = z.unknown().transform((given, context): Choices => {
+  const parsed = (Array.isArray(given) ? choiceList : peerChoices).safeParse(given);
+  if (parsed.success) return parsed.data;
+  for (const issue of parsed.error.issues) context.addIssue({ code: 'custom', ...forwardIssue(issue) });
+  return z.NEVER;
+});
+
+/** For an issue that is passed on. The parameter keeps an unknown key, so that the error can point at it. */
+export function forwardIssue(issue: z.core.$ZodIssue) {
+  const given = issue.code === 'custom' ? issue.params?.key : undefined;
+  const key: unknown = issue.code === 'unrecognized_keys' ? issue.keys[0] : given;
+  return { message: issue.message, path: issue.path, params: { key } };
+}
+
+export const zHide = z.array(z.enum(HIDDEN_PARTS));
+
+const value = z.union([z.string(), z.number(), z.boolean()], { error: 'expected a text, a number, true or false' });
+
+const setting = z
+  .strictObject({
+    key: z.string().regex(/^[^=]+$/, { error: 'expected a path in the scenario, such as config.stabilize' }),
+    label: text.optional(),
+    values: z
+      .array(value)
+      .min(2, { error: 'expected at least two values' })
+      .refine(isUnique, { error: 'expected different values' }),
+    given: value.optional(),
+  })
+  .refine(({ values, given }) => given === undefined || values.includes(given), {
+    error: 'expected one of `values`',
+    path: ['given'],
+  });
+
+const MAX_SEEDS = 20;
+
+const exercise = z.strictObject({
+  task: text,
+  change: z
+    .array(setting)
+    .min(1, { error: 'expected at least one key' })
+    .max(LETTERS.length, { error: `expected at most ${LETTERS.length} keys` })
+    .refine((all) => isUnique(all.map(({ key }) => key)), { error: 'expected different keys' }),
+  atMost: positive.optional(),
+  seeds: z.array(z.int().min(0)).min(1).max(MAX_SEEDS).default([1, 2, 3, 4, 5]),
+  hint: text.optional(),
+  solved: text.optional(),
+  scenario: z.string().optional(),
+});
+
+const name = z.string().regex(/^[\p{L}\p{N}_][\p{L}\p{N}_ .-]*$/u, {
+  error: 'expected the name of a lesson in the same folder, without ".recording"',
+});
+
+export const zDetails: z.ZodType<LessonDetails> = z.strictObject({
+  title: text.optional(),
+  number: positive.optional(),
+  part: positive.optional(),
+  minutes: positive.optional(),
+  autoplay: z.boolean().optional(),
+  replaces: name.optional(),
+  next: z.strictObject({ name, title: text }).optional(),
+  exercise: exercise.optional(),
+});

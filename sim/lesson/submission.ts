@@ -1,0 +1,60 @@
+/**
+ * An answer sheet is a recording with the key `sheet`: a student's name, notes and work. All of it is
+ * what the student says. `marks.ts` checks it.
+ */
+import { z } from 'zod';
+import { bookmarksOf, type RecordedEntry, type Recording, type SubmissionDetails } from '../recording/recording.ts';
+import { NO_PROGRESS, type StudentProgress, zProgress } from './progress.ts';
+
+export const MAX_NAME_LENGTH = 80;
+export const MAX_NOTES_LENGTH = 10_000;
+
+/** Without the branch, which `read.ts` adds. */
+export const zSubmission = z.strictObject({
+  name: z.string().min(1).max(MAX_NAME_LENGTH),
+  notes: z.string().max(MAX_NOTES_LENGTH).default(''),
+  challenge: z.string().optional(),
+  work: zProgress.optional(),
+});
+
+/** Whether there is something to answer or to solve. Other bookmarks are notes, and may be a student's. */
+export function hasTasks(recording: Recording): boolean {
+  return recording.lesson?.exercise !== undefined || bookmarksOf(recording).some(({ choices }) => choices !== null);
+}
+
+/** @param changed a recording of the student's own branch of the one that was opened. */
+export function withSubmission(
+  opened: Recording,
+  changed: Recording | null,
+  cover: SubmissionDetails,
+  work: StudentProgress,
+): Recording {
+  if (!hasTasks(opened)) return { ...(changed ?? opened), sheet: cover };
+  const stops = bookmarksOf(opened).map(({ title }) => title);
+  const isStop = (moment: RecordedEntry) => moment.kind === 'bookmark' && stops.includes(moment.title);
+  const branch =
+    changed === null
+      ? opened.sheet?.branch
+      : { ended: changed.ended, moments: changed.moments.filter((moment) => !isStop(moment)), trail: changed.trail };
+  return { ...opened, sheet: { ...cover, work, ...(branch && { branch }) } };
+}
+
+/** The work that a lesson opens with: a sheet shows the student's, not the reader's own. */
+export function openingProgress({ sheet }: Recording, own: StudentProgress): StudentProgress {
+  return sheet === undefined ? own : (sheet.work ?? NO_PROGRESS);
+}
+
+/** The sheet's branch as a recording of its own; null without one. */
+export function submittedBranch({ sheet, lesson: _, ...recording }: Recording): Recording | null {
+  if (sheet?.branch === undefined) return null;
+  return { ...recording, ...sheet.branch, sheet: { name: sheet.name, notes: sheet.notes } };
+}
+
+/** The changes and bookmarks that the student made. Those of a lesson are the teacher's. */
+export function studentEntries(recording: Recording): readonly RecordedEntry[] {
+  const { sheet, moments } = recording;
+  if (!hasTasks(recording)) return moments;
+  const isGiven = ({ kind, fingerprint }: RecordedEntry) =>
+    kind === 'injection' && moments.some((given) => given.fingerprint === fingerprint);
+  return sheet?.branch?.moments.filter((moment) => !isGiven(moment)) ?? [];
+}

@@ -1,0 +1,66 @@
+/** A question and an exercise as lines of text, for the dashboard and for a plain terminal. */
+import { counted, formatNumber } from '../base/format.ts';
+import { type AttemptView, type ExercisePanel, formatSettingValue, type SettingView } from './exercise.ts';
+import { feedbackText, type QuestionView } from './question.ts';
+
+export interface LessonLine {
+  readonly text: string;
+  readonly tone: 'plain' | 'dim' | 'heading' | 'warning' | 'good' | 'bad';
+  /** Stands before the text, such as the letter of a choice. */
+  readonly prefix?: string;
+}
+
+export const GAP: LessonLine = { text: '', tone: 'plain' };
+
+export function questionLines({ text, choices }: QuestionView): readonly LessonLine[] {
+  return [
+    { text, tone: 'warning' },
+    ...choices.map(({ letter, text, mark }): LessonLine => {
+      if (mark === null) return { prefix: `${letter}  `, text, tone: 'plain' };
+      return mark === 'right'
+        ? { prefix: `${letter}✓ `, text, tone: 'good' }
+        : { prefix: `${letter}✗ `, text, tone: 'dim' };
+    }),
+  ];
+}
+
+export function feedbackLines({ feedback }: QuestionView): readonly LessonLine[] {
+  return feedback === null ? [] : [{ text: feedbackText(feedback), tone: feedback.kind === 'right' ? 'good' : 'bad' }];
+}
+
+export function taskLines({ task, seeds }: ExercisePanel, goal: readonly string[]): readonly LessonLine[] {
+  return [
+    { text: task, tone: 'plain' },
+    { prefix: 'Goal: ', text: `${goal.join('; ')} (with ${counted(seeds.length, 'seed')})`, tone: 'warning' },
+  ];
+}
+
+/** `A  config.stabilize   1s [5s] 10s` */
+export function settingLines(settings: readonly SettingView[]): readonly LessonLine[] {
+  const width = Math.max(...settings.map(({ label }) => label.length));
+  return settings.map(({ letter, label, values, value }) => ({
+    mark: `${letter}  ${label.padEnd(width)}  `,
+    text: values.map((each) => (each === value ? `[${formatSettingValue(each)}]` : formatSettingValue(each))).join(' '),
+    tone: 'plain',
+  }));
+}
+
+/** The last try, and what it brings: the hint, or the words for a solution. */
+export function resultLines({ tries, hint, solved }: ExercisePanel): readonly LessonLine[] {
+  const last = tries.at(-1);
+  if (last === undefined) return [];
+  const missed = last.runs.find(({ passed }) => !passed);
+  const lines: readonly (LessonLine | null)[] = [
+    { text: `Try ${tries.length}: ${attemptText(last)}`, tone: missed === undefined ? 'good' : 'bad' },
+    missed === undefined ? null : { text: `With seed ${missed.seed}, ${missed.finding}`, tone: 'dim' },
+    hint === null ? null : { text: `Hint: ${hint}`, tone: 'warning' },
+    solved === null ? null : { text: `✓ Solved. ${solved}`, tone: 'good' },
+  ];
+  return lines.filter((line) => line !== null);
+}
+
+function attemptText({ passed, runs }: AttemptView): string {
+  const [{ seed, messages }] = runs;
+  const price = `${formatNumber(messages)} message${messages === 1 ? '' : 's'} with seed ${seed}`;
+  return `the goal holds in ${passed} of ${counted(runs.length, 'run')}; ${price}.`;
+}

@@ -1,0 +1,164 @@
+/**
+ * Checks whether a recorded history of concurrent operations is linearizable: is there an order of
+ * the operations that respects real time (an operation that ended before another began comes first)
+ * and in which a sequential model gives every observed outcome?
+ *
+ * The search follows Wing and Gong ("Testing and verifying concurrent objects", JPDC 1993): take
+ * any operation that may come first, step the model, continue with the rest, and go back when
+ * stuck. As in Lowe ("Testing for linearizability", CCPE 2017), it remembers failed situations: the
+ * operations taken and the model's state. As in Horn and Kroening ("Faster linearizability checking
+ * via P-compositionality", FORTE 2015), it checks independent parts of a history separately.
+ *
+ * An operation without an outcome may have taken effect at any time after its start, or never. So
+ * it is optional in the order, and the search tries it last. The problem is NP-complete, so the
+ * search (`search.ts`) has a budget; beyond it the answer is `undecided`.
+ */
+
+import { firstIndex, groupBy } from '../base/collections.ts';
+import type { History, HistoryEntry, SequentialModel } from './model.ts';
+import { findOrder } from './search.ts';
+
+/** The result of the check of a history. */
+export type Linearizability<Operation, Outcome> =
+  /**
+   * An order that explains every outcome, as indices into the history, without unused operations.
+   */
+  | { readonly kind: 'linearizable'; readonly order: readonly number[]; readonly steps: number }
+  /** No order explains the outcomes. */
+  | {
+      readonly kind: 'violated';
+      readonly part: string;
+      /** Operations that no order explains, whatever the others did. Each one is necessary. */
+      readonly core: History<Operation, Outcome>;
+      /** Operations that do not matter: with any effect, or none, they cannot explain the core. */
+      readonly others: History<Operation, Outcome>;
+      /** The number of operations in this part of the history. */
+      readonly of: number;
+      readonly steps: number;
+    }
+  /** The budget ended before an answer was found. */
+  | { readonly kind: 'undecided'; readonly part: string; readonly steps: number };
+
+/** The maximum number of model steps in one search. */
+export const DEFAULT_BUDGET = 1_000_000;
+
+/** Checks a history against a model, part by part. Returns the first violated one, else the first undecided one. */
+export function checkLinearizability<State, Operation, Outcome>(
+  model: SequentialModel<State, Operation, Outcome>,
+  history: History<Operation, Outcome>,
+  { budget = DEFAULT_BUDGET }: { readonly budget?: number } = {},
+): Linearizability<Operation, Outcome> {
+  const order: number[] = [];
+  let steps = 0;
+  let undecided: Linearizability<Operation, Outcome> | null = null;
+  for (const [part, indices] of groupBy(history.keys(), (index) => model.part?.(history[index].operation) ?? '')) {
+    const operations = indices.map((index) => history[index]);
+    const found = findOrder(model, operations, budget);
+    steps += found.steps;
+    if (found.kind === 'violated') {
+      return { kind: 'violated', part, ...shortestViolation(model, operations, budget), of: operations.length, steps };
+    }
+    if (found.kind === 'undecided') undecided ??= { kind: 'undecided', part, steps: found.steps };
+    else order.push(...found.order.map((index) => indices[index]));
+  }
+  return undecided ?? { kind: 'linearizable', order, steps };
+}
+
+interface Core<Operation, Outcome> {
+  readonly core: History<Operation, Outcome>;
+  readonly others: History<Operation, Outcome>;
+}
+
+/** The budget's share for each search while shrinking: a slow refutation explains little. */
+const SHRINKING_SHARE = 0.02;
+
+/**
+ * Finds the few operations that show the violation. First the shortest violated prefix (a violation
+ * never disappears later, so binary search works); operations that had not ended by then become
+ * optional. Then the model's narrowings are applied, and reads are removed one by one. At last,
+ * `splitCore` separates the operations that do not matter.
+ */
+function shortestViolation<State, Operation, Outcome>(
+  model: SequentialModel<State, Operation, Outcome>,
+  history: History<Operation, Outcome>,
+  budget: number,
+): Core<Operation, Outcome> {
+  const quick = Math.max(2_000, Math.floor(budget * SHRINKING_SHARE));
+  const violated = (candidate: History<Operation, Outcome>) => findOrder(model, candidate, quick).kind === 'violated';
+
+  let core = shortestPrefix(history, violated);
+  for (const narrow of model.narrowings?.(core) ?? []) {
+    const narrowed = narrow(core);
+    if (narrowed.length < core.length && violated(narrowed)) core = narrowed;
+  }
+  for (let i = core.length - 1; i >= 0; i--) {
+    if (model.reads?.(core[i].operation, core[i].outcome) !== true) continue;
+    const without = core.filter((_, index) => index !== i);
+    if (violated(without)) core = without;
+  }
+  return splitCore(core, violated);
+}
+
+function shortestPrefix<Operation, Outcome>(
+  history: History<Operation, Outcome>,
+  violated: (candidate: History<Operation, Outcome>) => boolean,
+): History<Operation, Outcome> {
+  const ends = history.flatMap(({ end }) => (end === null ? [] : [end])).sort((a, b) => a - b);
+  const first = firstIndex(ends.length - 1, (index) => violated(prefixUntil(history, ends[index])));
+  const shortest = prefixUntil(history, ends[first]);
+  return violated(shortest) ? shortest : history;
+}
+
+/** The history as it was known at that time. */
+function prefixUntil<Operation, Outcome>(
+  history: History<Operation, Outcome>,
+  until: number,
+): History<Operation, Outcome> {
+  return history
+    .filter(({ start }) => start <= until)
+    .map((recorded) => (recorded.end !== null && recorded.end > until ? withoutOutcome(recorded) : recorded));
+}
+
+function withoutOutcome<Operation, Outcome>(
+  recorded: HistoryEntry<Operation, Outcome>,
+): HistoryEntry<Operation, Outcome> {
+  return { ...recorded, outcome: null, end: null };
+}
+
+/**
+ * Separates the operations that do not matter: no order explains the rest, with or without them.
+ */
+function splitCore<Operation, Outcome>(
+  history: History<Operation, Outcome>,
+  violated: (candidate: History<Operation, Outcome>) => boolean,
+): Core<Operation, Outcome> {
+  let weakened = history;
+  const irrelevant = new Set<number>();
+  for (const [i, recorded] of history.entries()) {
+    const candidate = weakened.map((other, index) => (index === i ? withoutOutcome(other) : other));
+    if (recorded.end !== null && !violated(candidate)) continue;
+    weakened = candidate;
+    irrelevant.add(i);
+  }
+  return {
+    core: weakened.filter((_, index) => !irrelevant.has(index)),
+    others: weakened.filter((_, index) => irrelevant.has(index)),
+  };
+}
+
+/** Formats a violation for people: one operation per line, in order of their starts. */
+export function formatViolation<Operation, Outcome>(
+  violation: Extract<Linearizability<Operation, Outcome>, { kind: 'violated' }>,
+  text: (recorded: HistoryEntry<Operation, Outcome>) => string,
+  time: (instant: number) => string,
+): string {
+  const { core, of, part } = violation;
+  const lines = [...core]
+    .sort((a, b) => a.start - b.start)
+    .map(
+      (recorded) =>
+        `  ${time(recorded.start)} … ${recorded.end === null ? 'open' : time(recorded.end)}  ${text(recorded)}`,
+    );
+  const head = `no order explains ${core.length} of ${of} operations${part === '' ? '' : ` on ${part}`}:`;
+  return [head, ...lines].join('\n');
+}

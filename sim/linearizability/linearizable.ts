@@ -1,0 +1,111 @@
+import { formatDuration } from '../base/time.ts';
+import { plainText } from '../contract/messages.ts';
+import type { Kinded, ProtocolTypes } from '../contract/protocol-types.ts';
+import type { Describe, Property } from '../contract/system.ts';
+import type { Violation } from '../contract/violation.ts';
+import type { OperationRecord, World } from '../contract/world.ts';
+import { extendOrder, type IdentifiedEntry, type Order } from './incremental.ts';
+import { checkLinearizability, formatViolation } from './linearizability.ts';
+import type { HistoryEntry, SequentialModel } from './model.ts';
+
+interface ClientTypes<Operation extends Kinded, Outcome extends Kinded> extends ProtocolTypes {
+  Operation: Operation;
+  Outcome: Outcome;
+}
+
+/** What is known about the operations that have ended, up to one of them. */
+interface CheckedPrefix<State, Operation, Outcome> {
+  /** For each independent part of the object, an order that explains its operations. */
+  readonly orders: ReadonlyMap<string, Order<State, Operation, Outcome>>;
+  /** Operations that will never have an outcome: their process ended first. */
+  readonly lost: readonly IdentifiedEntry<Operation, Outcome>[];
+  /** Later operations cannot repair a violation. */
+  readonly problem: Violation | null;
+}
+
+/**
+ * A property: to its clients, the system looks like one object that answers one operation after the
+ * other. An operation that has not ended, or whose process crashed, may have taken effect or not. If
+ * the search for an order is too long, the property gives up and says so.
+ * @param describe the system's own words for operations and outcomes. Default: their JSON.
+ */
+export function linearizable<State, Operation extends Kinded, Outcome extends Kinded>(
+  model: SequentialModel<State, Operation, Outcome>,
+  describe: Describe<ClientTypes<Operation, Outcome>> = {},
+): Property<ClientTypes<Operation, Outcome>> {
+  type Types = ClientTypes<Operation, Outcome>;
+  // A check continues where the last one ended. After a rewind, the records of the new branch are
+  // others, so it continues from the last record that both branches have.
+  const known = new WeakMap<OperationRecord<Types>, CheckedPrefix<State, Operation, Outcome>>();
+  return {
+    description: 'Clients see one object that answers one operation after the other.',
+    aboutAnswers: true,
+    check(world) {
+      const ended = world.ended();
+      const last = ended.findLastIndex((record) => known.has(record));
+      const before = known.get(ended[last]) ?? { orders: new Map(), lost: [], problem: null };
+      if (last === ended.length - 1) return before.problem;
+      const now = before.problem === null ? extendCheck(model, before, ended.slice(last + 1), world, describe) : before;
+      known.set(ended[ended.length - 1], now);
+      return now.problem;
+    },
+  };
+}
+
+function extendCheck<State, Operation extends Kinded, Outcome extends Kinded>(
+  model: SequentialModel<State, Operation, Outcome>,
+  before: CheckedPrefix<State, Operation, Outcome>,
+  ended: readonly OperationRecord<ClientTypes<Operation, Outcome>>[],
+  world: World<ClientTypes<Operation, Outcome>>,
+  describe: Describe<ClientTypes<Operation, Outcome>>,
+): CheckedPrefix<State, Operation, Outcome> {
+  const partOf = ({ operation }: { readonly operation: Operation }) => model.part?.(operation) ?? '';
+  const isLost = ({ outcome }: { readonly outcome: Outcome | null }) => outcome === null;
+  const lost = [...before.lost, ...ended.filter(isLost).map(toHistoryEntry)];
+  const running = [...lost, ...world.pending().map(toHistoryEntry)];
+  const completed = ended.filter((record) => !isLost(record)).map(toHistoryEntry);
+  const orders = new Map(before.orders);
+  for (const part of new Set(completed.map(partOf))) {
+    const isIn = (recorded: IdentifiedEntry<Operation, Outcome>) => partOf(recorded) === part;
+    const found = extendOrder(model, orders.get(part) ?? null, completed.filter(isIn), running.filter(isIn));
+    if (found === 'undecided') return { orders, lost, problem: GAVE_UP };
+    if (found === 'violated')
+      return { orders, lost, problem: { message: describeViolation(world, model, describe), processes: [] } };
+    orders.set(part, found.order);
+  }
+  return { orders, lost, problem: null };
+}
+
+const GAVE_UP: Violation = {
+  message: 'the search for an order gave up: too many operations ran at the same time',
+  processes: [],
+  gaveUp: true,
+};
+
+function toHistoryEntry<Operation extends Kinded, Outcome extends Kinded>(
+  record: OperationRecord<ClientTypes<Operation, Outcome>>,
+): IdentifiedEntry<Operation, Outcome> {
+  const { id, operation, outcome, startUs, endUs } = record;
+  return { id, operation, outcome, start: startUs, end: outcome === null ? null : endUs };
+}
+
+/** The few operations of the run that no order explains. */
+function describeViolation<State, Operation extends Kinded, Outcome extends Kinded>(
+  world: World<ClientTypes<Operation, Outcome>>,
+  model: SequentialModel<State, Operation, Outcome>,
+  describe: Describe<ClientTypes<Operation, Outcome>>,
+): string {
+  const nameOf = (address: number) => world.process(address).name;
+  const records = [...world.ended(), ...world.pending()];
+  const history = records.map((record) => ({ ...toHistoryEntry(record), by: world.process(record.issuer).name }));
+  const found = checkLinearizability(model, history);
+  if (found.kind !== 'violated') return 'no order explains the operations';
+  const text = (recorded: HistoryEntry<Operation, Outcome>) => {
+    // The checker returns the records that it was given.
+    const { by, operation, outcome } = recorded as (typeof history)[number];
+    const asked = `${by}: ${describe.operation?.(operation, nameOf) ?? plainText(operation)}`;
+    return outcome === null ? asked : `${asked} → ${describe.outcome?.(outcome, nameOf) ?? plainText(outcome)}`;
+  };
+  // The first line is also shown alone.
+  return formatViolation(found, text, formatDuration).replace(':\n', '\n');
+}

@@ -1,0 +1,49 @@
+import { CONTRACT_RULES, type ContractRule, type ContractViolation } from '../engine/contract-violation.ts';
+import type { Simulation } from '../engine/simulation.ts';
+import { factText } from '../steps/text.ts';
+import { commandTo, type RunArguments } from './violations.ts';
+
+export interface ContractViolationReport {
+  readonly rule: ContractRule;
+  /** What the rule requires. */
+  readonly description: string;
+  readonly message: string;
+  /** The process that broke the rule; null if it was not a machine. */
+  readonly process: string | null;
+  /** The input of that process: `n7 asks n3: getNeighbours`; null at its start. */
+  readonly input: string | null;
+  /** The stack frames in the system's code, innermost first; empty if nothing was thrown. */
+  readonly stack: readonly string[];
+  readonly timeUs: number;
+  readonly event: number;
+  /** Runs the scenario up to that time again. */
+  readonly command: string;
+}
+
+export function contractViolationReport(simulation: Simulation, origin: RunArguments): ContractViolationReport | null {
+  const { breakdown, world } = simulation;
+  if (breakdown === null) return null;
+  const { rule, message, process, stack, timeUs, event } = breakdown;
+  return {
+    rule,
+    description: CONTRACT_RULES[rule],
+    message,
+    // A process that broke the rule at its start was not added.
+    process: process === null || process >= world.size ? null : world.process(process).name,
+    input: describeInput(breakdown, simulation),
+    stack,
+    timeUs,
+    event,
+    command: commandTo(timeUs, origin),
+  };
+}
+
+function describeInput({ process, input }: ContractViolation, { plan, world }: Simulation): string | null {
+  if (process === null || input === null) return null;
+  try {
+    return factText({ what: 'input', process, input }, { system: plan.system, world });
+  } catch {
+    // The system's description may throw too if the input is invalid.
+    return input.kind;
+  }
+}

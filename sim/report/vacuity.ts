@@ -1,0 +1,45 @@
+import { formatDuration } from '../base/time.ts';
+import type { System } from '../contract/system.ts';
+import type { PropertyMonitor } from '../engine/measure/monitors.ts';
+import type { Simulation } from '../engine/simulation.ts';
+import { derivedMetrics } from '../scenario/language/expect.ts';
+import type { Expectation, Requirement } from '../scenario/plan.ts';
+import { lookUpMetric, type RunStatistics } from './metrics.ts';
+import type { PropertyRequirement } from './requirement.ts';
+
+/** @returns why an expectation that did not fail could not fail; null if it could. */
+export function whyItCouldNotFail(
+  { subject, requirement }: Expectation,
+  { plan, watches }: Simulation,
+  numbers: RunStatistics,
+): string | null {
+  if (requirement.kind === 'bounds') {
+    if (subject.kind !== 'metric') return null;
+    const measured = lookUpMetric(numbers, subject.name, subject.statistic);
+    if (measured.value === null) return measured.why;
+    return isWithinAnyway(subject.name, requirement, plan.system) ? 'every possible value is within the bounds' : null;
+  }
+  const watch = watches.find(({ name }) => name === subject.name);
+  if (watch === undefined || !FORBIDS.has(requirement.kind)) return null;
+  const hasAnswers = numbers.operations.some(({ completed, warmUp }) => completed > 0 || warmUp !== undefined);
+  const isAboutAnswers = plan.system.properties[subject.name]?.aboutAnswers === true;
+  return isAboutAnswers && !hasAnswers ? 'no client got an answer' : whyUntouched(requirement, watch);
+}
+
+/** Requirements that hold if nothing happens. The others need an event. */
+const FORBIDS: ReadonlySet<Requirement['kind']> = new Set(['always', 'never', 'eventually', 'stable']);
+
+/** Properties are checked after each change that can affect them. */
+function whyUntouched(requirement: PropertyRequirement, { checks, checkedUs }: PropertyMonitor): string | null {
+  const fromUs = requirement.kind === 'always' ? requirement.fromUs : 0;
+  if (checks > 1 && checkedUs >= fromUs) return null;
+  return `nothing that matters for it changed after ${fromUs === 0 ? 'the start' : formatDuration(fromUs)}`;
+}
+
+/** Counts, times and shares of operations have natural limits. Other metrics may have any value. */
+function isWithinAnyway(name: string, { min, max }: Requirement & { kind: 'bounds' }, system: System): boolean {
+  const derived = derivedMetrics(system).find(([known]) => known === name);
+  if (derived === undefined) return false;
+  const most = derived[1].unit === 'ratio' ? 1 : Infinity;
+  return (min === null || min <= 0) && (max === null || max >= most);
+}

@@ -1,0 +1,44 @@
+/**
+ * The processes at the start, as the system describes them. The loader asks first, to check the
+ * names in a scenario. A million take seconds, so the run then uses the same ones.
+ */
+import type { ProcessSpec } from '../contract/system.ts';
+import type { Stream, StreamState } from '../random/stream.ts';
+import { Streams } from '../random/streams.ts';
+import type { Plan } from './plan.ts';
+
+interface InitialProcesses {
+  readonly plan: Plan;
+  readonly specs: readonly ProcessSpec[];
+  /** The `setup` stream after their draws. */
+  readonly random: StreamState;
+}
+
+let last: InitialProcesses | null = null;
+
+export function createInitialProcesses(plan: Plan): readonly ProcessSpec[] {
+  const { config, nodes, participants, seed, system } = plan;
+  const random = new Streams(seed).setup;
+  const specs = system.membership.populate(config, { nodes, participants, seed, random, absent: new Set() });
+  last = { plan, specs, random: random.snapshot() };
+  return specs;
+}
+
+/** Those of the last call, once and only for the same plan; otherwise null. @param random continues after them. */
+export function takeInitialProcesses(plan: Plan, random: Stream): readonly ProcessSpec[] | null {
+  const found = last;
+  if (found === null || !hasSameSetup(found.plan, plan)) return null;
+  last = null;
+  random.restore(found.random);
+  return found.specs;
+}
+
+/** A copy of a plan may have another seed, or end earlier. Each loaded plan has its own list of participants. */
+function hasSameSetup(one: Plan, other: Plan): boolean {
+  return (
+    one.participants === other.participants &&
+    one.config === other.config &&
+    one.nodes === other.nodes &&
+    one.seed === other.seed
+  );
+}

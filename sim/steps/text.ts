@@ -1,0 +1,161 @@
+/** Texts for events and messages, so that all commands describe them in the same words. */
+
+import { formatDuration } from '../base/time.ts';
+import type { Input } from '../contract/input.ts';
+import { messageText, type NameOf, plainText } from '../contract/messages.ts';
+import type { Address, Kinded, ProtocolTypes } from '../contract/protocol-types.ts';
+import type { ResponseText, System } from '../contract/system.ts';
+import type { OperationRecord, World } from '../contract/world.ts';
+import type { ObservedEvent } from '../engine/observer.ts';
+import type { Simulation } from '../engine/simulation.ts';
+import { kindedNote } from './note.ts';
+import type { Fact } from './recorder.ts';
+
+/** The system and the processes that a text needs for its names. */
+export interface TextContext {
+  readonly system: Pick<System, 'describe' | 'messages' | 'corrections'>;
+  readonly world: Pick<World, 'size' | 'process' | 'named'>;
+}
+
+export function textContextOf({ plan, world }: Pick<Simulation, 'plan' | 'world'>): TextContext {
+  return { system: plan.system, world };
+}
+
+/** The name of a process; its address if it does not exist (yet). */
+export function nameOf(address: Address, { world }: Pick<TextContext, 'world'>): string {
+  if (address < 0) return 'no process';
+  return address < world.size ? world.process(address).name : `process ${address}`;
+}
+
+/** A state as the system describes it. @param state null or undefined if there is none. */
+export function readableState(state: unknown, context: TextContext): unknown {
+  const show = context.system.describe?.state;
+  if (show === undefined || state === null || state === undefined) return state;
+  return show(state, (address) => nameOf(address, context));
+}
+
+type Described = 'message' | 'timer' | 'operation' | 'outcome' | 'note';
+
+/** A message, timer, operation, outcome or note as the system describes it, or as JSON. */
+export function valueText(what: Described, value: Kinded, context: TextContext): string {
+  const { messages, describe } = context.system;
+  const named: NameOf = (address) => nameOf(address, context);
+  if (what === 'message') return messageText(messages, value, named);
+  // A system describes only the notes that have one of its kinds.
+  if (what === 'note' && kindedNote(value) !== value) return plainText(kindedNote(value));
+  return describe?.[what]?.(value, named) ?? plainText(value);
+}
+
+/** The answer to an operation in full. */
+export function describeResponse(
+  { operation, outcome }: Pick<OperationRecord, 'operation' | 'outcome'>,
+  simulation: Pick<Simulation, 'plan' | 'world'>,
+): ResponseText {
+  const context = textContextOf(simulation);
+  const { config } = simulation.plan;
+  const asked = { operation, config, nameOf: (address: Address) => nameOf(address, context) };
+  const answer =
+    context.system.describe?.answer?.(outcome as Kinded, asked) ?? valueText('outcome', outcome as Kinded, context);
+  return typeof answer === 'string' ? { text: answer } : answer;
+}
+
+/** A fact of a step in words: `n7 asks n3: getNeighbours`. */
+export function factText(fact: Fact, context: TextContext): string {
+  const name = (address: Address) => nameOf(address, context);
+  const because = (why: string | null | undefined) => (typeof why === 'string' ? `: ${why}` : '');
+  switch (fact.what) {
+    case 'event':
+      return eventText(fact.event, context);
+    case 'input':
+      return inputText(fact.process, fact.input, context);
+    case 'effect': {
+      const { kind, value } = fact.effect;
+      return `${name(fact.process)}: ${kind === 'note' ? valueText(kind, value as Kinded, context) : kind}`;
+    }
+    case 'drop': {
+      const { from, to, message, reason } = fact.drop;
+      return `${messageLine('datagram', from, to, message, context)}, ${DROP_TEXTS[reason]}`;
+    }
+    case 'began':
+    case 'ended': {
+      const { issuer, operation, judgement } = fact.record;
+      const verdict = judgement === null ? '' : `, ${judgement.verdict}${because(judgement.why)}`;
+      return `${name(issuer)}: ${valueText('operation', operation, context)}${verdict}`;
+    }
+    case 'stopped':
+      return `${name(fact.process)} ${fact.status === 'down' ? 'crashes' : 'leaves'}`;
+    case 'fault':
+    case 'script':
+      return fact.label;
+    case 'property':
+      return fact.holds ? `${fact.name} holds` : `${fact.name} is violated${because(fact.message)}`;
+    case 'breakdown':
+      return `${fact.breakdown.rule} is violated: ${fact.breakdown.message}`;
+  }
+}
+
+/** An event with its number and time, on one line. */
+export function datedEventText(event: ObservedEvent, context: TextContext): string {
+  return `event ${event.number}, at ${formatDuration(event.timeUs)} (${event.timeUs} us): ${eventText(event, context)}`;
+}
+
+function eventText({ kind, process, peer, subject, says, bornUs }: ObservedEvent, context: TextContext): string {
+  const [at, from] = [process, peer].map((address) => (address < 0 ? '' : nameOf(address, context)));
+  switch (kind) {
+    case 'datagram':
+    case 'request':
+    case 'reply':
+      return messageLine(kind, peer, process, subject as Kinded, context);
+    case 'timer':
+      return inputText(process, { kind, timer: subject as Kinded }, context);
+    case 'timeout':
+      return `${at} stops waiting for ${from}`;
+    case 'action-end':
+      return `the fault that began at ${formatDuration(bornUs)} ends`;
+    case 'connect':
+      return `a connection from ${from} reaches ${at}`;
+    case 'accept':
+      return `${from} accepts the connection of ${at}`;
+    default:
+      return says ? `${at} ${says}` : `${kind} ${at} ${from && `(${from})`}`.trimEnd();
+  }
+}
+
+function inputText(process: Address, input: Input<ProtocolTypes>, context: TextContext): string {
+  const name = nameOf(process, context);
+  switch (input.kind) {
+    case 'failure':
+      return `${name} gets no answer from ${nameOf(input.to, context)} (${input.reason})`;
+    case 'timer':
+      return `timer of ${name}: ${valueText('timer', input.timer, context)}`;
+    case 'operation':
+      return `a client asks ${name}: ${valueText('operation', input.operation, context)}`;
+    case 'leave':
+      return `${name} is asked to leave`;
+    default:
+      return messageLine(input.kind, input.from, process, input.message, context);
+  }
+}
+
+const VERBS = { datagram: 'tells', request: 'asks', reply: 'answers' };
+
+export function messageLine(
+  kind: keyof typeof VERBS,
+  from: Address,
+  to: Address,
+  message: Kinded,
+  context: TextContext,
+) {
+  return `${nameOf(from, context)} ${VERBS[kind]} ${nameOf(to, context)}: ${valueText('message', message, context)}`;
+}
+
+export const DROP_TEXTS: Readonly<Record<string, string>> = {
+  lost: 'lost on the way',
+  cut: 'cut off',
+  nat: 'stopped by the NAT of the receiver',
+  dead: 'the receiver is down',
+  late: 'too late',
+  unknown: 'no such process',
+  removed: 'dropped by hand',
+  abandoned: 'never sent',
+};

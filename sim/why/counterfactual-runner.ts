@@ -1,0 +1,222 @@
+/** Makes a run once more with a tape, and then again and again with something otherwise. */
+
+import { SECOND } from '../base/time.ts';
+import type { OperationRecord } from '../contract/world.ts';
+import type { Checkpoint } from '../engine/checkpoint.ts';
+import { type Intervention, type RecordedAction, RecordedDraws } from '../engine/recorded-draws.ts';
+import { Simulation } from '../engine/simulation.ts';
+import { normalizeMessage } from '../hunt/failure.ts';
+import { type HasTime, OutOfTime } from '../hunt/time-limit.ts';
+import type { Plan } from '../scenario/plan.ts';
+import { type Fact, type RunStep, StepRecorder } from '../steps/recorder.ts';
+import { type TextContext, textContextOf } from '../steps/text.ts';
+import type { ExplainedStep, Pausable, Sentence, WhyQuestion } from './question.ts';
+
+/**
+ * How a re-run ends. `later`: not this failure, but soon one of its kind. `other`: neither the
+ * failure nor its opposite, for example because the question was never asked.
+ */
+export type RerunOutcome = 'fails' | 'later' | 'holds' | 'other';
+
+/** About this many events before a failure are recorded. What is older is taken as given. */
+const MAX_RECORDED_EVENTS = 100_000;
+/** Events between two pauses, and at least between two checkpoints. */
+const SLICE = 250;
+
+export class CounterfactualRunner {
+  readonly question: WhyQuestion;
+  readonly plan: Plan;
+  /** It is at the moment of the question after `record`, and anywhere after a re-run. */
+  readonly run: Simulation;
+  readonly draws = new RecordedDraws();
+  readonly steps: RunStep[] = [];
+  /** What the scenario did, where that changed something. */
+  readonly actions = new Map<RecordedAction, ExplainedStep>();
+  /** Faults that changed nothing. In a re-run without another fault they might. */
+  readonly idleFaults: RecordedAction[] = [];
+  /** When the tape begins. */
+  readonly fromUs: number;
+  /** For a property that had time to become true: when it was still false. Otherwise null. */
+  deadlineUs: number | null = null;
+  /** The number of the last event before the moment of the question. */
+  failedEvent = 0;
+  /** For texts. It keeps the names that a re-run may not have. */
+  context: TextContext;
+  private readonly hasTime: HasTime;
+  private readonly recorder = new StepRecorder(this);
+  private readonly checkpoints: Checkpoint[] = [];
+  private isRecording = true;
+  private outcome: RerunOutcome | null = null;
+  /** What was wrong, and since when the property had been true before. */
+  private message = '';
+  private heldSinceUs = 0;
+  private untilUs = 0;
+
+  constructor(plan: Plan, question: WhyQuestion, hasTime: HasTime) {
+    const name = question.kind === 'property' ? question.name : null;
+    const startUs = question.kind === 'answer' ? question.record.startUs - 1 : Infinity;
+    this.question = question;
+    this.hasTime = hasTime;
+    this.plan = { ...plan, expect: plan.expect.filter(({ subject }) => subject.name === name) };
+    this.fromUs = Math.max(
+      0,
+      Math.min(startUs, Math.floor(question.us * (1 - MAX_RECORDED_EVENTS / (question.event + 1)))),
+    );
+    this.recorder.interrupt(this.fromUs > 0);
+    this.run = this.start(this.plan, this.fromUs > 0 ? null : this.draws);
+    this.context = textContextOf(this.run);
+  }
+
+  private start(plan: Plan, tape: RecordedDraws | null): Simulation {
+    return new Simulation(plan, { observer: this.recorder, gauges: false, tape });
+  }
+
+  /** Plays up to the moment of the question. */
+  *record(): Pausable<void> {
+    const { run, question, fromUs } = this;
+    if (fromUs > 0) {
+      while (run.runUntil(fromUs, SLICE) === SLICE) yield* this.pause();
+      run.setTape(this.draws);
+      this.recorder.interrupt(false);
+    }
+    yield* this.recordUntil(question.us, () => run.events >= question.event && run.nextEventUs <= question.us);
+    this.failedEvent = run.events;
+    const [watch] = run.watches;
+    this.message = run.breakdown?.message ?? watch?.lastViolation?.message ?? '';
+    this.heldSinceUs = watch?.trueIntervals.at(-1)?.fromUs ?? 0;
+  }
+
+  /** Plays on, since a re-run may fail a little later, and a property may have time to become true. */
+  *recordRest(): Pausable<void> {
+    const { run, question, plan } = this;
+    const requirements = plan.expect.map(({ requirement }) => requirement);
+    const patient = requirements.find((each) => 'withinUs' in each || each.kind === 'violated for good');
+    if (
+      run.watches[0]?.everHeld === false ||
+      (patient !== undefined && requirements.every(({ kind }) => kind !== 'always'))
+    ) {
+      yield* this.recordUntil(plan.durationUs, () => run.watches[0].holds === true);
+      const falseUntilUs = run.watches[0].holds ? run.watches[0].sinceUs - 1 : run.nowUs;
+      const dueUs =
+        patient !== undefined && 'withinUs' in patient
+          ? patient.withinUs + ('us' in patient.since ? patient.since.us : (run.lastDisturbanceUs ?? 0))
+          : falseUntilUs;
+      if (dueUs > question.us && dueUs <= falseUntilUs) this.deadlineUs = dueUs;
+    }
+    this.untilUs =
+      this.deadlineUs ?? question.us + Math.min(Math.max(Math.floor(question.us / 20), 2 * SECOND), 15 * SECOND);
+    yield* this.recordUntil(this.untilUs, () => false);
+    const all = Array.from({ length: run.world.size }, (_, address) => run.world.process(address));
+    const named = (name: string) => all.find((process) => process.name === name);
+    this.context = { ...this.context, world: { size: all.length, process: (address) => all[address], named } };
+    this.isRecording = false;
+    this.recorder.interrupt(true);
+  }
+
+  private *recordUntil(untilUs: number, isOver: () => boolean): Pausable<void> {
+    const { run, checkpoints } = this;
+    for (let count = 1; !isOver(); count++) {
+      const isDue = run.events - (checkpoints.at(-1)?.events ?? -Infinity) > SLICE + 10 * run.world.size;
+      if (isDue && run.nextEventUs > run.nowUs) checkpoints.push(run.snapshot());
+      if (run.runUntil(untilUs, 1) === 0) return;
+      if (count % SLICE === 0) yield* this.pause();
+    }
+  }
+
+  /** The run again. @param event the first one that is otherwise. @param isPunctual it ends at the time of the failure. */
+  *rerun(otherwise: Intervention, event: number, plan = this.plan, isPunctual = false): Pausable<RerunOutcome> {
+    this.draws.replayWith(otherwise);
+    return yield* this.play(
+      () => this.restoreBefore(event, plan, this.draws),
+      isPunctual ? (this.deadlineUs ?? this.question.us) : this.untilUs,
+    );
+  }
+
+  /** The same as a user would try it: without the tape, so chance is another from the change on. */
+  *rerunWithInjections(
+    { afterEvent, actions }: NonNullable<Sentence['without']>,
+    plan = this.plan,
+  ): Pausable<RerunOutcome> {
+    return yield* this.play(() => {
+      const run = this.restoreBefore(afterEvent + 1, plan, null);
+      while (run.events < afterEvent && run.step());
+      for (const action of actions) run.inject(action, '');
+      return run;
+    });
+  }
+
+  private restoreBefore(event: number, plan: Plan, tape: RecordedDraws | null): Simulation {
+    const checkpoint = this.checkpoints.findLast(({ events }) => events < event);
+    if (checkpoint === undefined || plan !== this.plan) return this.start(plan, tape);
+    // The recorder may have served another run since.
+    this.recorder.created(this.run);
+    this.run.restore(checkpoint);
+    this.run.setTape(tape);
+    return this.run;
+  }
+
+  private *play(begin: () => Simulation, untilUs = this.untilUs): Pausable<RerunOutcome> {
+    yield* this.pause();
+    const { question } = this;
+    this.outcome = null;
+    try {
+      const run = begin();
+      // Without an answer, a protocol may ask for ever.
+      const most = run.events + 4 * this.steps.length + 10_000;
+      while (this.outcome === null && run.runUntil(untilUs, SLICE) === SLICE) {
+        if (run.events > most) return 'other';
+        yield* this.pause();
+      }
+      if (this.outcome !== null) return this.outcome;
+      if (question.kind !== 'answer') return this.deadlineUs === null || run.watches[0].holds ? 'holds' : 'fails';
+      const waits = run.world.pending().some((record) => isSameOperation(record, question.record));
+      return waits && question.record.endUs === null ? 'fails' : 'other';
+    } catch (error) {
+      if (error instanceof OutOfTime) throw error;
+      // The scenario may name a process that never came.
+      return 'other';
+    }
+  }
+
+  private *pause(): Pausable<void> {
+    if (!this.hasTime(SLICE)) throw new OutOfTime();
+    yield;
+  }
+
+  read(fact: Fact, step: RunStep | null, run: Simulation): void {
+    if (!this.isRecording) this.outcome ??= this.classify(fact, run);
+    if (step === null) return;
+    if (step.facts.length === 1) this.steps.push(step);
+    const isAct =
+      fact.what === 'fault' ? fact.changed > 0 || fact.lasts : fact.what === 'input' && fact.input.kind === 'operation';
+    const { currentAction: act } = this.draws;
+    if (act === undefined || this.actions.has(act)) return;
+    if (isAct) this.actions.set(act, { step, fact });
+    else if (fact.what === 'fault') this.idleFaults.push(act);
+  }
+
+  private classify(fact: Fact, run: Simulation): RerunOutcome | null {
+    const { question } = this;
+    if (question.kind === 'answer' && fact.what === 'ended' && isSameOperation(fact.record, question.record)) {
+      const verdict = fact.record.judgement?.verdict ?? '';
+      if (verdict === question.record.judgement?.verdict) return 'fails';
+      return this.plan.system.judge.verdicts[verdict]?.good ? 'holds' : 'other';
+    }
+    const isViolation = fact.what === 'property' && run.watches[0].everHeld && this.deadlineUs === null;
+    const message = fact.what === 'breakdown' ? fact.breakdown.message : isViolation ? fact.message : null;
+    if (message === null || (isViolation && run.nowUs <= this.heldSinceUs && run.nowUs < question.us)) return null;
+    if (withoutTimes(message) === withoutTimes(this.message)) return 'fails';
+    if (normalizeMessage(message, run) !== normalizeMessage(this.message, run)) return 'other';
+    return run.nowUs > question.us ? 'later' : 'fails';
+  }
+}
+
+/** Numbers of operations change when one is left out. */
+function isSameOperation(one: OperationRecord, other: OperationRecord): boolean {
+  if (one.startUs !== other.startUs || one.issuer !== other.issuer) return false;
+  return JSON.stringify(one.operation) === JSON.stringify(other.operation);
+}
+
+function withoutTimes(message: string): string {
+  return message.split('\n')[0].replace(/\d[\d.]*(?:us|ms|s|m|h)(?![a-z])/g, '#');
+}
