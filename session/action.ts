@@ -1,8 +1,8 @@
 /** What a user can do in a session, as data. A screen turns keys and clicks into these actions. */
 import type { Action, Address, OperationId } from '../sim/index.ts';
 import type { LessonAction } from '../sim/lesson/lesson.ts';
-import type { Which } from './markers.ts';
-import type { Speed } from './speed.ts';
+import type { Which } from './playback/event-markers.ts';
+import type { Speed } from './playback/speed.ts';
 
 export type SessionAction =
   // Time

@@ -3,11 +3,11 @@ import type { Address, Simulation } from '../sim/index.ts';
 import type { Recording } from '../sim/recording/recording.ts';
 import type { Replay } from '../sim/recording/replay.ts';
 import type { SessionAction } from './action.ts';
-import type { Difference } from './compare.ts';
-import type { Pace } from './driver.ts';
-import type { LessonProgress } from './lesson.ts';
-import type { Moment } from './moment.ts';
-import type { Explanation } from './why.ts';
+import type { LessonProgress } from './lesson/progress.ts';
+import type { Pace } from './playback/driver.ts';
+import type { Difference } from './view/compare.ts';
+import type { Explanation } from './view/explainer.ts';
+import type { Moment } from './view/view-model.ts';
 
 /** One line of text about the last action or event. */
 export interface Notice {

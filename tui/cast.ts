@@ -5,7 +5,7 @@
  */
 
 import type { Clock } from '../session/clock.ts';
-import { isChapter } from '../session/markers.ts';
+import { isChapter } from '../session/playback/event-markers.ts';
 import type { Session } from '../session/session.ts';
 import { Controls, type ControlsOptions } from './controls.ts';
 import { frameOf } from './frame.tsx';

@@ -3,7 +3,7 @@
  * state and commands for the session. `<Dashboard>` shows the state. Without a
  * terminal, tests and casts use the same class.
  */
-import type { RunLine } from '../session/line.ts';
+import type { RunLine } from '../session/playback/timeline.ts';
 import { Session, type SessionOptions } from '../session/session.ts';
 import type { Notice, SessionState } from '../session/state.ts';
 import { pathAtCursor } from './components/inspector.tsx';

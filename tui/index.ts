@@ -7,10 +7,10 @@
  */
 
 import { stripVTControlCharacters } from 'node:util';
-import type { RunLine } from '../session/line.ts';
+import { parseSpeed, REAL_TIME, type Speed } from '../session/playback/speed.ts';
+import type { RunLine } from '../session/playback/timeline.ts';
 import type { RecordingTarget } from '../session/recording/writer.ts';
 import type { Session, SessionOptions } from '../session/session.ts';
-import { parseSpeed, REAL_TIME, type Speed } from '../session/speed.ts';
 import type { SessionResult } from '../session/state.ts';
 import { parseDuration } from '../sim/index.ts';
 import { headerSections } from '../sim/scenario/header.ts';
@@ -26,7 +26,7 @@ import type { Colours } from './screen/theme.ts';
 import { type Ending, onTerminal, type Terminal } from './terminal.tsx';
 import { wallClock } from './wall-clock.ts';
 
-export { BrokenStart } from '../session/player.ts';
+export { BrokenStart } from '../session/playback/player.ts';
 export type { Ending, Terminal } from './terminal.tsx';
 
 /** What the flags say, as text; all may be left out. */

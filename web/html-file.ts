@@ -1,5 +1,5 @@
 /** Saves a run as one HTML file with the simulator in it, as the command `page` does. */
-import { narrowCatalogues } from '../session/narrow-catalogues.ts';
+import { narrowCatalogues } from '../session/recording/prune-translations.ts';
 import { download } from './download.ts';
 import { site } from './hosting.ts';
 import type { RunData } from './run-data.ts';

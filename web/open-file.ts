@@ -1,6 +1,6 @@
 /** Files that the user brings: a scenario, a recording, or a page with another run. */
 
-import { runInPage } from '../session/recording/in-page.ts';
+import { runInPage } from '../session/recording/html-file.ts';
 import { decodeText, decodeTextLossy } from '../sim/files/text.ts';
 import { RECORDING_HEADER } from '../sim/recording/recording.ts';
 import { t } from './language/t.ts';

@@ -1,6 +1,6 @@
 /** Recordings on the disk. Each write replaces the whole file at once, so it is always valid. */
 import { rmSync } from 'node:fs';
-import { runInPage } from '../../session/recording/in-page.ts';
+import { runInPage } from '../../session/recording/html-file.ts';
 import { decodeTextLossy } from '../../sim/files/text.ts';
 import { looksLikeRecording, type ReadOptions, RecordingError, readRecording } from '../../sim/recording/read.ts';
 import type { Recording, RecordingEnd } from '../../sim/recording/recording.ts';

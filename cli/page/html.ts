@@ -6,7 +6,7 @@
 
 import { createHash } from 'node:crypto';
 import packageJson from '../../package.json' with { type: 'json' };
-import { narrowCatalogues } from '../../session/narrow-catalogues.ts';
+import { narrowCatalogues } from '../../session/recording/prune-translations.ts';
 import type { RunData } from '../../web/run-data.ts';
 import type { Bundle } from './bundle.ts';
 import { languagesAttribute, readTranslationFiles } from './languages.ts';

@@ -1,7 +1,7 @@
 /** `page`: writes a run and the simulator as one HTML file. */
 
-import { firstWrong } from '../../session/first-wrong.ts';
-import { Player } from '../../session/player.ts';
+import { firstWrong } from '../../session/playback/first-failure.ts';
+import { Player } from '../../session/playback/player.ts';
 import { escapeLine } from '../../sim/base/escape.ts';
 import { createLesson } from '../../sim/lesson/lesson.ts';
 import { recordingText } from '../../sim/recording/write.ts';

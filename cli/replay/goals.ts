@@ -1,5 +1,5 @@
 /** Runs exercises and challenges again with a student's values. What a sheet says about their results does not count. */
-import { trial } from '../../session/play/trial.ts';
+import { trial } from '../../session/lesson/preview.ts';
 import type { System } from '../../sim/index.ts';
 import { exercisePanel, hasPassed } from '../../sim/lesson/exercise.ts';
 import { type FullExercise, runAttempt } from '../../sim/lesson/exercise-runs.ts';

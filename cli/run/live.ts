@@ -1,5 +1,5 @@
 /** Shows a run in the dashboard. When the user quits, prints the report of the run so far. */
-import { lineText, type RunLine } from '../../session/line.ts';
+import { lineText, type RunLine } from '../../session/playback/timeline.ts';
 import { escapeLine } from '../../sim/base/escape.ts';
 import type { RunOptions } from '../commands/running.ts';
 import type { Source } from '../load/load.ts';

@@ -1,4 +1,4 @@
-import { sparkline } from '../../session/sparkline.ts';
+import { sparkline } from '../../session/view/sparkline.ts';
 import { formatNumber, formatShare } from '../../sim/base/format.ts';
 import { formatDuration } from '../../sim/index.ts';
 import { listDistributions, type NamedDistribution } from '../../sim/report/histogram-table.ts';

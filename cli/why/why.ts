@@ -1,9 +1,9 @@
 /** `why`: the reason for a wrong answer or a broken property, and the events that led there. */
 
-import { firstBreak, firstWrong } from '../../session/first-wrong.ts';
-import type { Marker, PropertyMarker } from '../../session/markers.ts';
-import { Player } from '../../session/player.ts';
-import { questionAt } from '../../session/why.ts';
+import type { Marker, PropertyMarker } from '../../session/playback/event-markers.ts';
+import { firstBreak, firstWrong } from '../../session/playback/first-failure.ts';
+import { Player } from '../../session/playback/player.ts';
+import { questionAt } from '../../session/view/explainer.ts';
 import { escapeLine } from '../../sim/base/escape.ts';
 import { capitalize } from '../../sim/base/format.ts';
 import { CONTRACT_RULES, formatDuration, MINUTE, type Plan } from '../../sim/index.ts';

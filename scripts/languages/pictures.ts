@@ -1,7 +1,7 @@
 /** Goes through a lesson, and finds the words in and around its picture for which a catalogue has no key in `run`. */
 import { parse } from 'yaml';
 import { systems } from '../../protocols/registry.ts';
-import { plainText } from '../../session/picture/signs.ts';
+import { plainText } from '../../session/picture/legend.ts';
 import { Session } from '../../session/session.ts';
 import { createLesson } from '../../sim/lesson/lesson.ts';
 import { readRecording } from '../../sim/recording/read.ts';

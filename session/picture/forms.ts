@@ -1,8 +1,8 @@
 /** Where each form puts the marks of a scene. */
 import type { Arrow } from '../../sim/index.ts';
+import { clipped } from './legend.ts';
 import type { ShownMark, ShownScene } from './scene.ts';
-import { between, distance, heading, type Point, type Sheet, straight } from './sheet.ts';
-import { clipped } from './signs.ts';
+import { between, distance, heading, type Point, type Sheet, straight } from './scene-layout.ts';
 
 const [UP, RIGHT, DOWN] = [0, 0.25, 0.5].map(heading);
 

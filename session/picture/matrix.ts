@@ -1,8 +1,8 @@
 /** A row of cells for each mark. Where there is no room for all, a cell stands for several. */
 import type { Arrow, SceneCell } from '../../sim/index.ts';
+import { CELLS } from './legend.ts';
 import type { ShownScene } from './scene.ts';
-import { heading, type Sheet } from './sheet.ts';
-import { CELLS } from './signs.ts';
+import { heading, type Sheet } from './scene-layout.ts';
 
 /** Below the facts and the names of the columns. */
 const TOP = 4;

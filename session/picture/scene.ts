@@ -14,9 +14,9 @@ import {
   type SceneTone,
   type Simulation,
 } from '../../sim/index.ts';
-import type { Texts } from '../texts.ts';
-import { arrowsOf, type Sent } from '../trail.ts';
-import { clipped, toneOf } from './signs.ts';
+import { arrowsOf, type Sent } from '../view/request-trace.ts';
+import type { Texts } from '../view/texts.ts';
+import { clipped, toneOf } from './legend.ts';
 
 export interface ShownMark extends SceneNode {
   readonly shape: NonNullable<SceneNode['shape']>;

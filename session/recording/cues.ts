@@ -1,7 +1,7 @@
 /** What a recording keeps of a line: the user's changes and bookmarks, in order. */
 import type { BookmarkText, Cue } from '../../sim/recording/recorder.ts';
-import { comparePositions, lastCommon, type Position, type RunLine } from '../line.ts';
-import type { Marker } from '../markers.ts';
+import type { Marker } from '../playback/event-markers.ts';
+import { comparePositions, lastCommon, type Position, type RunLine } from '../playback/timeline.ts';
 
 /** A moment that the user has marked. */
 export type Bookmark = Marker & {

@@ -12,8 +12,8 @@ import type { EndReason, Recording, RecordingOrigin } from '../../sim/recording/
 import { toScriptEntry } from '../../sim/scenario/label.ts';
 import { existingFile, type Refusal, refusalOf } from '../action.ts';
 import type { Clock } from '../clock.ts';
-import type { Injection, RunLine } from '../line.ts';
-import type { Player } from '../player.ts';
+import type { Player } from '../playback/player.ts';
+import type { Injection, RunLine } from '../playback/timeline.ts';
 import { Checker } from './checker.ts';
 import { type Bookmark, bookmarksOn, cuesOf, type PlacedBookmark } from './cues.ts';
 import { type RecordingTarget, RecordingWriter } from './writer.ts';

@@ -1,6 +1,6 @@
 // A small run as a text: what was asked and answered, the numbers, and the pictures of some moments.
 
-import { Texts } from '../../session/texts.ts';
+import { Texts } from '../../session/view/texts.ts';
 import {
   formatDuration,
   formatNumber,

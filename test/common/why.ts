@@ -1,8 +1,8 @@
 // What a screen says about the bad answers and the broken properties of a run.
 
-import { Player } from '../../session/player.ts';
-import { Texts } from '../../session/texts.ts';
-import { type Explanation, forScreens, questionAt } from '../../session/why.ts';
+import { Player } from '../../session/playback/player.ts';
+import { type Explanation, forScreens, questionAt } from '../../session/view/explainer.ts';
+import { Texts } from '../../session/view/texts.ts';
 import { eventBudget } from '../../sim/hunt/time-limit.ts';
 import { type Plan, type ProtocolTypes, planOf, type Simulation } from '../../sim/index.ts';
 import { explain } from '../../sim/why/explain.ts';

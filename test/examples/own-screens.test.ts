@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { payments } from '../../docs/examples/famous/paid-twice/payments.ts';
 import { fencing } from '../../docs/examples/famous/two-holders/fencing.ts';
 import { systemsWith } from '../../lib/test/scenario.ts';
-import { layOut } from '../../session/picture/layout.ts';
+import { layOut } from '../../session/picture/arrange.ts';
 import { Session } from '../../session/session.ts';
 import { readRecording } from '../../sim/recording/read.ts';
 import { formatProblems, loadScenario } from '../../sim/scenario/load.ts';

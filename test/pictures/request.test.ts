@@ -1,6 +1,6 @@
 /** Holding a request, the first screen, and the last one. */
 import { describe, expect, it } from 'vitest';
-import { plainText } from '../../session/picture/signs.ts';
+import { plainText } from '../../session/picture/legend.ts';
 import { frameText } from '../../tui/index.ts';
 import { expectStyledFrame } from '../tui/support/golden.ts';
 import { shipped } from '../tui/support/scenarios.ts';

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { register } from '../../docs/examples/register.ts';
 import type { System } from '../../sim/index.ts';
-import { CELL_GLYPHS, glyphOf } from '../../tui/picture/signs.ts';
+import { CELL_GLYPHS, glyphOf } from '../../tui/picture/glyphs.ts';
 import { widthOf } from '../../tui/screen/width.ts';
 import { runs } from '../long.ts';
 import { expectFrame, expectStyledFrame } from '../tui/support/golden.ts';

@@ -1,9 +1,9 @@
 /** In every shipped scenario, a picture tells what happened: its arrows are messages, and people have names. */
 import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { layOut } from '../../session/picture/layout.ts';
+import { layOut } from '../../session/picture/arrange.ts';
+import { plainText } from '../../session/picture/legend.ts';
 import type { ShownScene } from '../../session/picture/scene.ts';
-import { plainText } from '../../session/picture/signs.ts';
 import { type Plan, Simulation } from '../../sim/index.ts';
 import { layoutOf } from '../../tui/screen/layout.ts';
 import { eachNth, isLong } from '../long.ts';

@@ -1,6 +1,6 @@
 /** The key `play:`, and the trials behind the figures. */
 import { describe, expect, it } from 'vitest';
-import { Player } from '../../session/player.ts';
+import { Player } from '../../session/playback/player.ts';
 import { moveControl, resetControls } from '../../sim/scenario/play.ts';
 import { loaded, tried } from './tried.ts';
 

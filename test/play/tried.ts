@@ -1,6 +1,6 @@
 import { systems } from '../../protocols/registry.ts';
-import type { Injection } from '../../session/line.ts';
-import { type TrialResult, trial } from '../../session/play/trial.ts';
+import { type TrialResult, trial } from '../../session/lesson/preview.ts';
+import type { Injection } from '../../session/playback/timeline.ts';
 import { formatProblems, loadScenario } from '../../sim/scenario/load.ts';
 
 export function loaded(text: string, overrides: readonly string[] = []) {

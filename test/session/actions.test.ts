@@ -1,7 +1,7 @@
 /** What each action of a user does to a session. `support/open.ts` lists the events of the run. */
 import { describe, expect, it } from 'vitest';
 import { refusalOf, type SessionAction } from '../../session/action.ts';
-import { TRUNK } from '../../session/line.ts';
+import { TRUNK } from '../../session/playback/timeline.ts';
 import { SetupError } from '../../sim/index.ts';
 import { loadText } from '../load-text.ts';
 import { diskWith } from '../tui/support/disk.ts';

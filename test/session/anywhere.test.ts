@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { Player } from '../../session/player.ts';
+import { Player } from '../../session/playback/player.ts';
 import { type Plan, Simulation } from '../../sim/index.ts';
 import type { PlanParts } from '../../sim/scenario/plan-of.ts';
 import { digest } from '../engine/support/digest.ts';

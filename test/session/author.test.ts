@@ -2,9 +2,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { systems } from '../../protocols/registry.ts';
-import { type Draft, type DraftStop, emptyStop, type Here, placed, swapped } from '../../session/author/draft.ts';
-import { draftOf, mistakesIn, written } from '../../session/author/written.ts';
-import type { Injection } from '../../session/line.ts';
+import { type Draft, type DraftStop, emptyStop, type Here, placed, swapped } from '../../session/lesson/draft.ts';
+import { draftOf, mistakesIn, written } from '../../session/lesson/draft-file.ts';
+import type { Injection } from '../../session/playback/timeline.ts';
 import { readRecording } from '../../sim/recording/read.ts';
 import type { Recording } from '../../sim/recording/recording.ts';
 import { loadScenario } from '../../sim/scenario/load.ts';

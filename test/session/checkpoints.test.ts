@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { Checkpoints } from '../../session/checkpoints.ts';
+import { Checkpoints } from '../../session/playback/checkpoints.ts';
 import type { Checkpoint } from '../../sim/index.ts';
 
 /** Only where it is matters here. */

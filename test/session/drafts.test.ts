@@ -12,9 +12,9 @@ import {
   sharesMoment,
   withoutStop,
   withStop,
-} from '../../session/author/draft.ts';
-import { draftOf, mistakesIn, written } from '../../session/author/written.ts';
-import type { Injection } from '../../session/line.ts';
+} from '../../session/lesson/draft.ts';
+import { draftOf, mistakesIn, written } from '../../session/lesson/draft-file.ts';
+import type { Injection } from '../../session/playback/timeline.ts';
 import { readRecording } from '../../sim/recording/read.ts';
 import { loadText } from '../load-text.ts';
 import { crashOf, GREETINGS } from './support/open.ts';

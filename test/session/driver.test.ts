@@ -1,8 +1,8 @@
 /** The loop that plays a run: its pace, its frames, its slices of work, and its end. */
 import { describe, expect, it } from 'vitest';
-import { Driver, type Pace } from '../../session/driver.ts';
-import type { Marker } from '../../session/markers.ts';
-import type { Speed } from '../../session/speed.ts';
+import { Driver, type Pace } from '../../session/playback/driver.ts';
+import type { Marker } from '../../session/playback/event-markers.ts';
+import type { Speed } from '../../session/playback/speed.ts';
 import { TestClock } from './support/clock.ts';
 import { BEATS, GREETINGS, playerOf } from './support/open.ts';
 

@@ -1,10 +1,10 @@
 /** The log of a run: an entry for each thing that happens, its text, and what the log forgets. */
 import { describe, expect, it, test } from 'vitest';
-import { EventLog, entryFor, isLostOnTheWay, type LogEntry } from '../../session/event-log.ts';
-import { filterText, isFiltering, lastPassing, NO_FILTER, parseFilter } from '../../session/filter.ts';
-import { earliest, latest, type Marker, Markers } from '../../session/markers.ts';
-import { busiest, lanesOf, latestRows, senderRows } from '../../session/space-time.ts';
-import { Texts } from '../../session/texts.ts';
+import { EventLog, entryFor, isLostOnTheWay, type LogEntry } from '../../session/playback/event-log.ts';
+import { earliest, latest, type Marker, Markers } from '../../session/playback/event-markers.ts';
+import { filterText, isFiltering, lastPassing, NO_FILTER, parseFilter } from '../../session/view/log-filter.ts';
+import { busiest, lanesOf, latestRows, senderRows } from '../../session/view/space-time.ts';
+import { Texts } from '../../session/view/texts.ts';
 import type { ObservedEvent } from '../../sim/index.ts';
 import type { Fact } from '../../sim/steps/recorder.ts';
 import { inLine } from '../lines-of.ts';

@@ -1,12 +1,12 @@
 /** What holds at the very beginning, and exactly at a limit. `support/open.ts` lists the events of the run. */
 import { describe, expect, it, test } from 'vitest';
-import { Driver, type Pace } from '../../session/driver.ts';
-import { EventLog } from '../../session/event-log.ts';
-import { firstBreak, firstWrong } from '../../session/first-wrong.ts';
-import { TRUNK } from '../../session/line.ts';
-import { earliest, isWrong, latest, type Marker } from '../../session/markers.ts';
-import { sparkline, thinned } from '../../session/sparkline.ts';
-import { nextSpeed, parseSpeed } from '../../session/speed.ts';
+import { Driver, type Pace } from '../../session/playback/driver.ts';
+import { EventLog } from '../../session/playback/event-log.ts';
+import { earliest, isWrong, latest, type Marker } from '../../session/playback/event-markers.ts';
+import { firstBreak, firstWrong } from '../../session/playback/first-failure.ts';
+import { nextSpeed, parseSpeed } from '../../session/playback/speed.ts';
+import { TRUNK } from '../../session/playback/timeline.ts';
+import { sparkline, thinned } from '../../session/view/sparkline.ts';
 import type { Fact } from '../../sim/steps/recorder.ts';
 import { TestClock } from './support/clock.ts';
 import { BEATS, crashOf, GREETINGS, loaded, open, playerOf, QUIET } from './support/open.ts';

@@ -1,8 +1,8 @@
 /** Where `why` goes: to what failed, or else to the first flaw that the scenario expects. */
 import { expect, test } from 'vitest';
-import { firstBreak, firstWrong } from '../../session/first-wrong.ts';
-import { Player } from '../../session/player.ts';
-import { Texts } from '../../session/texts.ts';
+import { firstBreak, firstWrong } from '../../session/playback/first-failure.ts';
+import { Player } from '../../session/playback/player.ts';
+import { Texts } from '../../session/view/texts.ts';
 import { loadText } from '../load-text.ts';
 
 const turn = async () => {};

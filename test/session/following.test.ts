@@ -1,10 +1,10 @@
 /** The request that the picture follows, holds or explains. `support/open.ts` lists the events of the run. */
 import { describe, expect, it } from 'vitest';
 import type { SessionAction } from '../../session/action.ts';
-import { Follow } from '../../session/follow.ts';
-import type { Marker } from '../../session/markers.ts';
-import { Texts } from '../../session/texts.ts';
-import { forScreens, questionAt } from '../../session/why.ts';
+import type { Marker } from '../../session/playback/event-markers.ts';
+import { forScreens, questionAt } from '../../session/view/explainer.ts';
+import { Follow } from '../../session/view/follower.ts';
+import { Texts } from '../../session/view/texts.ts';
 import { TestClock } from './support/clock.ts';
 import { crashOf, GREETINGS, glance, open, playerOf, QUIET } from './support/open.ts';
 

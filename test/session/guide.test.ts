@@ -1,8 +1,8 @@
 /** The guide through a recording, with a player and a driver but no session. `support/open.ts` lists the events. */
 import { describe, expect, it } from 'vitest';
-import { Driver } from '../../session/driver.ts';
-import { Guide } from '../../session/guide.ts';
-import { TRUNK } from '../../session/line.ts';
+import { Guide } from '../../session/lesson/guide.ts';
+import { Driver } from '../../session/playback/driver.ts';
+import { TRUNK } from '../../session/playback/timeline.ts';
 import type { Bookmark } from '../../session/recording/cues.ts';
 import { TestClock } from './support/clock.ts';
 import { BEATS, crashOf, GREETINGS, playerOf } from './support/open.ts';

@@ -1,8 +1,8 @@
 /** Scenes whose marks are drawn by lot, in rooms of any size: marks collide, and labels must look for other places. */
 import { expect, test } from 'vitest';
-import { layOut } from '../../session/picture/layout.ts';
+import { layOut } from '../../session/picture/arrange.ts';
+import { CELLS, plainText } from '../../session/picture/legend.ts';
 import type { ShownMark, ShownScene } from '../../session/picture/scene.ts';
-import { CELLS, plainText } from '../../session/picture/signs.ts';
 import { sha256Hex } from '../../sim/base/hash.ts';
 import type { SceneCell } from '../../sim/index.ts';
 import { type Draws, drawsOf } from './support/draws.ts';

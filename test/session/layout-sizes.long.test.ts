@@ -3,9 +3,9 @@
  * all rooms; `layout-of-forms.txt` shows one room in full.
  */
 import { expect, test } from 'vitest';
-import { layOut } from '../../session/picture/layout.ts';
-import type { Sheet } from '../../session/picture/sheet.ts';
-import { plainText } from '../../session/picture/signs.ts';
+import { layOut } from '../../session/picture/arrange.ts';
+import { plainText } from '../../session/picture/legend.ts';
+import type { Sheet } from '../../session/picture/scene-layout.ts';
 import { sha256Hex } from '../../sim/base/hash.ts';
 import { SCENES, sheetLines } from './support/scenes.ts';
 

@@ -1,9 +1,9 @@
 /** Where the marks, lines and words of a scene stand, in a terminal and on the page. */
 import { describe, expect, it, test } from 'vitest';
-import { layOut } from '../../session/picture/layout.ts';
+import { layOut } from '../../session/picture/arrange.ts';
+import { plainText } from '../../session/picture/legend.ts';
 import type { ShownMark, ShownScene } from '../../session/picture/scene.ts';
-import type { Room, Sheet } from '../../session/picture/sheet.ts';
-import { plainText } from '../../session/picture/signs.ts';
+import type { Room, Sheet } from '../../session/picture/scene-layout.ts';
 import type { SceneCell } from '../../sim/index.ts';
 import { arrowWith, markWith, sceneWith, times } from './support/parts.ts';
 import { SCENES, sheetLines } from './support/scenes.ts';

@@ -1,10 +1,10 @@
 /** A session that leads through a lesson or a recording. `support/open.ts` lists the events of the run. */
 import { describe, expect, it } from 'vitest';
 import type { SessionAction } from '../../session/action.ts';
-import { answeredOnTheWay, beginningOf, explainsNext, hiddenIn, lessonStep } from '../../session/lesson.ts';
-import { TRUNK } from '../../session/line.ts';
+import { startTrial } from '../../session/lesson/attempt.ts';
+import { answeredOnTheWay, beginningOf, explainsNext, hiddenIn, lessonStep } from '../../session/lesson/progress.ts';
+import { TRUNK } from '../../session/playback/timeline.ts';
 import type { SessionState } from '../../session/state.ts';
-import { startTrial } from '../../session/trial.ts';
 import { createLesson, type LessonAction } from '../../sim/lesson/lesson.ts';
 import { type Attempt, NO_PROGRESS } from '../../sim/lesson/progress.ts';
 import { TestClock } from './support/clock.ts';

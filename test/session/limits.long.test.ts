@@ -1,9 +1,9 @@
 /** What takes many events: limits that only long runs reach, several causes, and the work of moves on branches. */
 import { expect, test, vi } from 'vitest';
-import { compare } from '../../session/compare.ts';
-import { Driver } from '../../session/driver.ts';
-import { TRUNK } from '../../session/line.ts';
-import { Texts } from '../../session/texts.ts';
+import { Driver } from '../../session/playback/driver.ts';
+import { TRUNK } from '../../session/playback/timeline.ts';
+import { compare } from '../../session/view/compare.ts';
+import { Texts } from '../../session/view/texts.ts';
 import { TestClock } from './support/clock.ts';
 import { BEATS, crashOf, open, playerOf } from './support/open.ts';
 

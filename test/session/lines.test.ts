@@ -1,9 +1,9 @@
 /** The player on the lines of a small run: exact moments, changes by hand, and comparisons. */
 import { describe, expect, it, test } from 'vitest';
-import { compare } from '../../session/compare.ts';
-import { earlier, type Injection, lastCommon, lineText, TRUNK } from '../../session/line.ts';
-import { BrokenStart, Player } from '../../session/player.ts';
-import { Texts } from '../../session/texts.ts';
+import { BrokenStart, Player } from '../../session/playback/player.ts';
+import { earlier, type Injection, lastCommon, lineText, TRUNK } from '../../session/playback/timeline.ts';
+import { compare } from '../../session/view/compare.ts';
+import { Texts } from '../../session/view/texts.ts';
 import { type Action, Simulation } from '../../sim/index.ts';
 import { loadText } from '../load-text.ts';
 import { BEATS, crashOf, GREETINGS, playerOf, QUIET } from './support/open.ts';

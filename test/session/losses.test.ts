@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { systems } from '../../protocols/registry.ts';
-import type { LogEntry } from '../../session/event-log.ts';
-import { Texts } from '../../session/texts.ts';
+import type { LogEntry } from '../../session/playback/event-log.ts';
+import { Texts } from '../../session/view/texts.ts';
 import { DROP_REASONS } from '../../sim/engine/measure/counters.ts';
 
 test('each way to lose a message has its words in the log', () => {

@@ -1,8 +1,8 @@
 /** Whether a property that became false is wrong, a flaw that the scenario shows, or allowed for a while. */
 import { describe, expect, it } from 'vitest';
-import { isOfProperty } from '../../session/markers.ts';
-import { Player } from '../../session/player.ts';
-import { Texts } from '../../session/texts.ts';
+import { isOfProperty } from '../../session/playback/event-markers.ts';
+import { Player } from '../../session/playback/player.ts';
+import { Texts } from '../../session/view/texts.ts';
 import type { Selector } from '../../sim/index.ts';
 import { planFromText, shipped } from '../tui/support/scenarios.ts';
 

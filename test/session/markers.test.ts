@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { type Marker, Markers } from '../../session/markers.ts';
+import { type Marker, Markers } from '../../session/playback/event-markers.ts';
 import type { OperationRecord } from '../../sim/index.ts';
 import { runs } from '../long.ts';
 

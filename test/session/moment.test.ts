@@ -1,10 +1,10 @@
 /** The moment that a screen shows: messages, losses, gauges, the selected process, and their limits. */
 import { describe, expect, it, test } from 'vitest';
 import { z } from 'zod';
-import { answerCounts, CurrentFigures } from '../../session/figures.ts';
-import { clockText, gaugesOf, shortDuration } from '../../session/moment.ts';
-import type { Speed } from '../../session/speed.ts';
-import { choices, cutLink, selectedPeer } from '../../session/what-if.ts';
+import type { Speed } from '../../session/playback/speed.ts';
+import { answerCounts, CurrentFigures } from '../../session/view/statistics.ts';
+import { clockText, gaugesOf, shortDuration } from '../../session/view/view-model.ts';
+import { choices, cutLink, selectedPeer } from '../../session/view/what-if-menu.ts';
 import { UNSERVED } from '../../sim/contract/engine-verdicts.ts';
 import { type Plan, planOf, type Scene, type SceneFocus, type Simulation, type System } from '../../sim/index.ts';
 import { alarm, doing, puppets } from '../engine/support/puppet.ts';

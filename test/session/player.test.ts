@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
-import { Player } from '../../session/player.ts';
+import { Player } from '../../session/playback/player.ts';
 import { type Action, planOf, Simulation } from '../../sim/index.ts';
 import { runs } from '../long.ts';
 import { livelyPlan, quietPlan } from '../tui/support/plans.ts';

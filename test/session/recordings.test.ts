@@ -1,6 +1,6 @@
 /** The recordings of a session: what they keep of a line, when they are written, and how a replay is checked. */
 import { describe, expect, it } from 'vitest';
-import { type Injection, TRUNK } from '../../session/line.ts';
+import { type Injection, TRUNK } from '../../session/playback/timeline.ts';
 import { Checker } from '../../session/recording/checker.ts';
 import { type Bookmark, bookmarksOn, cuesOf } from '../../session/recording/cues.ts';
 import {

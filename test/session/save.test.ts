@@ -1,7 +1,7 @@
 /** A branch as a scenario: its text gives the run that was on the screen. */
 import { expect, test } from 'vitest';
 import { systems } from '../../protocols/registry.ts';
-import { branchScenario } from '../../session/save.ts';
+import { branchScenario } from '../../session/recording/branch-scenario.ts';
 import { loadScenario } from '../../sim/scenario/load.ts';
 
 const TEXT = `# Shows: pairs of links with the same latency.

@@ -1,10 +1,10 @@
 /** Work that a session leaves undone because no user would see it. All of it is counted. */
 import { describe, expect, it, vi } from 'vitest';
-import { Checkpoints } from '../../session/checkpoints.ts';
-import { compare } from '../../session/compare.ts';
-import { Follow } from '../../session/follow.ts';
-import { TRUNK } from '../../session/line.ts';
-import { Texts } from '../../session/texts.ts';
+import { Checkpoints } from '../../session/playback/checkpoints.ts';
+import { TRUNK } from '../../session/playback/timeline.ts';
+import { compare } from '../../session/view/compare.ts';
+import { Follow } from '../../session/view/follower.ts';
+import { Texts } from '../../session/view/texts.ts';
 import type { Checkpoint } from '../../sim/index.ts';
 import { diskWith } from '../tui/support/disk.ts';
 import { TestClock } from './support/clock.ts';

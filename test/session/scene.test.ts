@@ -1,11 +1,11 @@
 /** The scene of a moment: what the session adds to the scene of a system, and what a lesson hides. */
 import { describe, expect, it } from 'vitest';
-import { concealed } from '../../session/conceal.ts';
-import type { Moment } from '../../session/moment.ts';
+import { concealed } from '../../session/lesson/conceal.ts';
+import { plainText } from '../../session/picture/legend.ts';
 import { type Looking, sceneOf } from '../../session/picture/scene.ts';
-import { plainText } from '../../session/picture/signs.ts';
-import { Texts } from '../../session/texts.ts';
-import type { Sent } from '../../session/trail.ts';
+import type { Sent } from '../../session/view/request-trace.ts';
+import { Texts } from '../../session/view/texts.ts';
+import type { Moment } from '../../session/view/view-model.ts';
 import { type Scene, type SceneFocus, Simulation, type System } from '../../sim/index.ts';
 import type { HiddenPart } from '../../sim/recording/recording.ts';
 import { loadText } from '../load-text.ts';

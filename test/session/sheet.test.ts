@@ -1,5 +1,6 @@
 /** The sheet that a picture is laid out on: places, sizes, and texts that cover nothing. */
 import { describe, expect, it, test } from 'vitest';
+import { CELLS, clipped, legendOf, plainText, toneOf } from '../../session/picture/legend.ts';
 import type { ShownMark } from '../../session/picture/scene.ts';
 import {
   along,
@@ -11,8 +12,7 @@ import {
   Sheet,
   straight,
   type Text,
-} from '../../session/picture/sheet.ts';
-import { CELLS, clipped, legendOf, plainText, toneOf } from '../../session/picture/signs.ts';
+} from '../../session/picture/scene-layout.ts';
 import type { RichText } from '../../sim/index.ts';
 import { markWith } from './support/parts.ts';
 

@@ -1,15 +1,15 @@
 /** The small functions of a session: speeds, the filter of the log, rows of bars, clocks, lanes. */
 import { describe, expect, it, test } from 'vitest';
-import type { LogEntry } from '../../session/event-log.ts';
-import { filterText, isFiltering, lastPassing, parseFilter } from '../../session/filter.ts';
-import { Follow } from '../../session/follow.ts';
-import { clockText, shortDuration } from '../../session/moment.ts';
-import { Player } from '../../session/player.ts';
-import { runInPage } from '../../session/recording/in-page.ts';
-import { busiest, lanesOf, latestRows, senderRows } from '../../session/space-time.ts';
-import { sparkline, thinned } from '../../session/sparkline.ts';
-import { nextSpeed, parseSpeed, type Speed, speedText } from '../../session/speed.ts';
-import { Texts } from '../../session/texts.ts';
+import type { LogEntry } from '../../session/playback/event-log.ts';
+import { Player } from '../../session/playback/player.ts';
+import { nextSpeed, parseSpeed, type Speed, speedText } from '../../session/playback/speed.ts';
+import { runInPage } from '../../session/recording/html-file.ts';
+import { Follow } from '../../session/view/follower.ts';
+import { filterText, isFiltering, lastPassing, parseFilter } from '../../session/view/log-filter.ts';
+import { busiest, lanesOf, latestRows, senderRows } from '../../session/view/space-time.ts';
+import { sparkline, thinned } from '../../session/view/sparkline.ts';
+import { Texts } from '../../session/view/texts.ts';
+import { clockText, shortDuration } from '../../session/view/view-model.ts';
 import { loadText } from '../load-text.ts';
 import { TestClock } from './support/clock.ts';
 

@@ -1,7 +1,7 @@
 /** Which messages of a log belong to a request, and the arrows that they become. */
 import { describe, expect, it } from 'vitest';
-import type { EntryKind, LogEntry } from '../../session/event-log.ts';
-import { arrowsOf, type Sent, trailOf, trailThrough } from '../../session/trail.ts';
+import type { EntryKind, LogEntry } from '../../session/playback/event-log.ts';
+import { arrowsOf, type Sent, trailOf, trailThrough } from '../../session/view/request-trace.ts';
 import type { InFlight } from '../../sim/index.ts';
 import { arrowWith, entryWith, recordWith } from './support/parts.ts';
 

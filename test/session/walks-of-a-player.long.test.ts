@@ -3,7 +3,7 @@
  * each move is pinned: step by step for the first walk, and by a digest for the others.
  */
 import { expect, test } from 'vitest';
-import { Player } from '../../session/player.ts';
+import { Player } from '../../session/playback/player.ts';
 import { sha256Hex } from '../../sim/base/hash.ts';
 import { type Draws, drawsOf } from './support/draws.ts';
 import { crashOf, loaded } from './support/open.ts';

@@ -1,12 +1,12 @@
 /** What is made of a whole run: a trial with its figures, a saved branch, and a page with its catalogues. */
 import { describe, expect, it, test } from 'vitest';
-import { Checkpoints } from '../../session/checkpoints.ts';
-import { firstWrong } from '../../session/first-wrong.ts';
-import { type Injection, TRUNK } from '../../session/line.ts';
-import { narrowCatalogues } from '../../session/narrow-catalogues.ts';
-import { type TrialResult, trial } from '../../session/play/trial.ts';
-import { branchScenario } from '../../session/save.ts';
-import { parseSpeed, REAL_TIME } from '../../session/speed.ts';
+import { type TrialResult, trial } from '../../session/lesson/preview.ts';
+import { Checkpoints } from '../../session/playback/checkpoints.ts';
+import { firstWrong } from '../../session/playback/first-failure.ts';
+import { parseSpeed, REAL_TIME } from '../../session/playback/speed.ts';
+import { type Injection, TRUNK } from '../../session/playback/timeline.ts';
+import { branchScenario } from '../../session/recording/branch-scenario.ts';
+import { narrowCatalogues } from '../../session/recording/prune-translations.ts';
 import type { Checkpoint } from '../../sim/index.ts';
 import { loadText } from '../load-text.ts';
 import { BEATS, crashOf, GREETINGS, playerOf, QUIET } from './support/open.ts';

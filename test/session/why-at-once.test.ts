@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { Session } from '../../session/session.ts';
-import type { Explanation } from '../../session/why.ts';
+import type { Explanation } from '../../session/view/explainer.ts';
 import { planFromText } from '../tui/support/scenarios.ts';
 import { TestClock } from './support/clock.ts';
 

@@ -4,9 +4,9 @@
  * the same on every machine. After a wanted change: `npx vitest run test/session/work.test.ts -u`.
  */
 import { expect, test, vi } from 'vitest';
-import { Driver, type Pace } from '../../session/driver.ts';
-import { Player } from '../../session/player.ts';
-import { parseSpeed, speedText } from '../../session/speed.ts';
+import { Driver, type Pace } from '../../session/playback/driver.ts';
+import { Player } from '../../session/playback/player.ts';
+import { parseSpeed, speedText } from '../../session/playback/speed.ts';
 import type { Plan } from '../../sim/index.ts';
 import { quietPlan } from '../tui/support/plans.ts';
 import { TestClock } from './support/clock.ts';

@@ -1,7 +1,7 @@
 /** A lesson of the course in the terminal: guesses, reasons, the exercise, and the way to the next lesson. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import type { LessonProgress } from '../../session/lesson.ts';
+import type { LessonProgress } from '../../session/lesson/progress.ts';
 import { readRecording } from '../../sim/recording/read.ts';
 import { Lesson } from '../../tui/components/lesson.tsx';
 import type { Ui } from '../../tui/model/ui.ts';

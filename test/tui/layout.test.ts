@@ -1,6 +1,6 @@
 /** Which panels a screen has, and at which sizes that changes. */
 import { expect, test } from 'vitest';
-import type { Moment } from '../../session/moment.ts';
+import type { Moment } from '../../session/view/view-model.ts';
 import type { Ui } from '../../tui/model/ui.ts';
 import { layoutOf } from '../../tui/screen/layout.ts';
 import { gallery, sweep } from './support/drawn.ts';

@@ -2,7 +2,7 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { beginningOf, type LessonProgress } from '../../session/lesson.ts';
+import { beginningOf, type LessonProgress } from '../../session/lesson/progress.ts';
 import { createLesson } from '../../sim/lesson/lesson.ts';
 import { readRecording } from '../../sim/recording/read.ts';
 import { recordAgain } from '../../sim/recording/recorder.ts';

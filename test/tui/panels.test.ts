@@ -1,14 +1,14 @@
 /** Each part of the screen in its rare states, and on both sides of the sizes at which it changes. */
 import { expect, test } from 'vitest';
-import type { Difference } from '../../session/compare.ts';
-import type { Moment } from '../../session/moment.ts';
 import type { Activity } from '../../session/state.ts';
-import type { Explanation } from '../../session/why.ts';
+import type { Difference } from '../../session/view/compare.ts';
+import type { Explanation } from '../../session/view/explainer.ts';
+import type { Moment } from '../../session/view/view-model.ts';
+import { Comparison, Message, Question, WhatIf } from '../../tui/components/dialogs.tsx';
 import { Footer } from '../../tui/components/footer.tsx';
 import { Header } from '../../tui/components/header.tsx';
 import { Definitions, Help } from '../../tui/components/help.tsx';
 import { PANELS } from '../../tui/components/panels.ts';
-import { Comparison, Message, Question, WhatIf } from '../../tui/components/questions.tsx';
 import { promptFor } from '../../tui/model/prompt.ts';
 import type { Ui } from '../../tui/model/ui.ts';
 import { at, BUSY, finishExplaining, opened } from '../pictures/support.ts';

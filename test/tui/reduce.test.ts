@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { filterText, parseFilter } from '../../session/filter.ts';
-import type { Player } from '../../session/player.ts';
-import { nextSpeed, parseSpeed, SPEEDS, speedText } from '../../session/speed.ts';
-import { choices } from '../../session/what-if.ts';
+import type { Player } from '../../session/playback/player.ts';
+import { nextSpeed, parseSpeed, SPEEDS, speedText } from '../../session/playback/speed.ts';
+import { filterText, parseFilter } from '../../session/view/log-filter.ts';
+import { choices } from '../../session/view/what-if-menu.ts';
 import { actionLabel, toScriptEntry } from '../../sim/scenario/label.ts';
 import type { ActionName } from '../../tui/keys/bindings.ts';
 import type { Command, Reduced, UiAction } from '../../tui/model/action.ts';

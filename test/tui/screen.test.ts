@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { renderToString, Text } from 'ink';
 import { createElement } from 'react';
 import { describe, expect, it } from 'vitest';
-import { sparkline, thinned } from '../../session/sparkline.ts';
+import { sparkline, thinned } from '../../session/view/sparkline.ts';
 import { Canvas } from '../../tui/screen/canvas.ts';
 import { bold, inverted, MUTED, PLAIN, style } from '../../tui/screen/style.ts';
 import { Surface } from '../../tui/screen/surface.ts';

@@ -1,14 +1,14 @@
 /** What clients asked, and the answers, the latest first. Wrong ones say why. */
-import { answerCounts } from '../../session/figures.ts';
-import { shortDuration } from '../../session/moment.ts';
+import { answerCounts } from '../../session/view/statistics.ts';
+import { shortDuration } from '../../session/view/view-model.ts';
 import { formatNumber } from '../../sim/base/format.ts';
 import type { OperationRecord } from '../../sim/index.ts';
 import { keyOf } from '../keys/bindings.ts';
 import { scrollOf } from '../model/ui.ts';
 import { ACCENT, BAD, bold, MUTED, PLAIN } from '../screen/style.ts';
 import type { Span } from '../screen/surface.ts';
-import { MARKS, NO_ANSWER } from './marks.ts';
 import { Panel, type PanelProps } from './panel.tsx';
+import { MARKS, NO_ANSWER } from './symbols.ts';
 import { Lines, TextRow } from './text.tsx';
 
 export function Answers(props: PanelProps) {

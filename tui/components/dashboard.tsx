@@ -7,12 +7,12 @@ import { layoutOf, SMALLEST } from '../screen/layout.ts';
 import { MUTED, STRONG, WARN } from '../screen/style.ts';
 import type { Size } from '../screen/surface.ts';
 import type { Theme } from '../screen/theme.ts';
+import { Comparison, Message, Question, WhatIf } from './dialogs.tsx';
 import { Footer } from './footer.tsx';
 import { Header } from './header.tsx';
 import { Definitions, Help } from './help.tsx';
 import type { PanelProps } from './panel.tsx';
 import { PANELS } from './panels.ts';
-import { Comparison, Message, Question, WhatIf } from './questions.tsx';
 import { TextRow, ThemeContext } from './text.tsx';
 
 export interface DashboardProps {

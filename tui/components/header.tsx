@@ -1,19 +1,19 @@
 /** The top of the screen: the scenario, what happens now, the time, and how the expectations stand. */
 
 import { Box } from 'ink';
-import type { Marker } from '../../session/markers.ts';
-import { clockText, type Moment } from '../../session/moment.ts';
-import { speedText } from '../../session/speed.ts';
-import type { ExpectationStanding } from '../../session/standing.ts';
+import type { Marker } from '../../session/playback/event-markers.ts';
+import { speedText } from '../../session/playback/speed.ts';
 import type { Activity } from '../../session/state.ts';
+import type { ExpectationStanding } from '../../session/view/expectations.ts';
+import { clockText, type Moment } from '../../session/view/view-model.ts';
 import { capitalize, formatNumber } from '../../sim/base/format.ts';
 import { formatDuration } from '../../sim/index.ts';
 import type { Ui } from '../model/ui.ts';
-import { spansOf } from '../picture/signs.ts';
+import { spansOf } from '../picture/glyphs.ts';
 import { ACCENT, BAD, bold, FAINT, GOOD, INFO, inverted, MUTED, PLAIN, STRONG, style, WARN } from '../screen/style.ts';
 import type { Span } from '../screen/surface.ts';
 import { widthOf } from '../screen/width.ts';
-import { FALSE_FOR_NOW, MARKS } from './marks.ts';
+import { FALSE_FOR_NOW, MARKS } from './symbols.ts';
 import { Ends, Lines, lengthOf, TextRow } from './text.tsx';
 
 export interface HeaderProps {

@@ -1,9 +1,10 @@
 /** Pages over the whole screen: all keys with the signs of the picture, and what the numbers mean. */
-import type { Moment } from '../../session/moment.ts';
-import { legendOf } from '../../session/picture/signs.ts';
+
+import { legendOf } from '../../session/picture/legend.ts';
+import type { Moment } from '../../session/view/view-model.ts';
 import { BINDINGS, type BindingGroup, keyText, LESSON_BINDINGS } from '../keys/bindings.ts';
 import type { Ui } from '../model/ui.ts';
-import { spanOf } from '../picture/signs.ts';
+import { spanOf } from '../picture/glyphs.ts';
 import { ACCENT, bold, MUTED, PLAIN, STRONG } from '../screen/style.ts';
 import type { Size, Span } from '../screen/surface.ts';
 import { padded, wrapped } from '../screen/width.ts';

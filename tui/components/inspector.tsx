@@ -1,5 +1,5 @@
 /** The selected node: what its last event changed, its state, its timers, and what it waits for. */
-import { clockText, type Inspected, type Moment, shortDuration } from '../../session/moment.ts';
+import { clockText, type Inspected, type Moment, shortDuration } from '../../session/view/view-model.ts';
 import { keyOf } from '../keys/bindings.ts';
 import { scrollOf, type Ui } from '../model/ui.ts';
 import { ACCENT, BAD, FAINT, GOOD, MESSAGE, MUTED, PLAIN, STRONG, WARN } from '../screen/style.ts';

@@ -1,7 +1,7 @@
 /** The notes of a lesson: what to look at here, then a question. Its keys are at its foot. */
 import { Box } from 'ink';
-import { answeredOnTheWay, type LessonProgress } from '../../session/lesson.ts';
-import type { Moment } from '../../session/moment.ts';
+import { answeredOnTheWay, type LessonProgress } from '../../session/lesson/progress.ts';
+import type { Moment } from '../../session/view/view-model.ts';
 import type { ExercisePanel } from '../../sim/lesson/exercise.ts';
 import { currentExercise, lessonPanel, nextActionFor } from '../../sim/lesson/lesson.ts';
 import {

@@ -1,15 +1,15 @@
 /** The log of events that pass the filter, the newest at the bottom. */
-import type { EntryKind, LogEntry } from '../../session/event-log.ts';
-import { filterText, isFiltering, lastPassing } from '../../session/filter.ts';
-import { clockText } from '../../session/moment.ts';
+import type { EntryKind, LogEntry } from '../../session/playback/event-log.ts';
+import { filterText, isFiltering, lastPassing } from '../../session/view/log-filter.ts';
+import { clockText } from '../../session/view/view-model.ts';
 import { counted, formatNumber } from '../../sim/base/format.ts';
 import { keyOf } from '../keys/bindings.ts';
 import { scrollOf } from '../model/ui.ts';
 import { ACCENT, FAINT, GOOD, INFO, MESSAGE, MUTED, PLAIN, WARN } from '../screen/style.ts';
 import type { Span } from '../screen/surface.ts';
 import { padded, widthOf } from '../screen/width.ts';
-import { FALSE_FOR_NOW, MARKS, type Sign } from './marks.ts';
 import { Panel, type PanelProps } from './panel.tsx';
+import { FALSE_FOR_NOW, MARKS, type Sign } from './symbols.ts';
 import { Lines, TextRow } from './text.tsx';
 
 const KIND_LOOKS: Readonly<Record<EntryKind, Sign>> = {

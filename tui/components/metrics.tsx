@@ -1,6 +1,7 @@
 /** The numbers of the run: operations with their verdicts, what the judge measured, and gauges. */
-import { type Gauge, type Moment, shortDuration } from '../../session/moment.ts';
-import { sparkline } from '../../session/sparkline.ts';
+
+import { sparkline } from '../../session/view/sparkline.ts';
+import { type Gauge, type Moment, shortDuration } from '../../session/view/view-model.ts';
 import { formatShare, formatValue } from '../../sim/base/format.ts';
 import { formatDuration } from '../../sim/base/time.ts';
 import type { MeasureReport, OperationsReport } from '../../sim/report/operations.ts';
@@ -9,8 +10,8 @@ import { scrollOf } from '../model/ui.ts';
 import { FAINT, INFO, MUTED, PLAIN, STRONG, WARN } from '../screen/style.ts';
 import type { Span } from '../screen/surface.ts';
 import { padded } from '../screen/width.ts';
-import { MARKS, NO_ANSWER } from './marks.ts';
 import { Panel, type PanelProps, Scrolled } from './panel.tsx';
+import { MARKS, NO_ANSWER } from './symbols.ts';
 
 type Spans = readonly Span[];
 

@@ -1,7 +1,7 @@
 /** A panel: a heading with its keys, and below it whatever the panel shows. */
 import { Box } from 'ink';
 import type { ReactNode } from 'react';
-import type { Moment } from '../../session/moment.ts';
+import type { Moment } from '../../session/view/view-model.ts';
 import type { PanelName, Ui } from '../model/ui.ts';
 import { ACCENT, bold, FAINT, MUTED, STRONG } from '../screen/style.ts';
 import type { Size, Span } from '../screen/surface.ts';

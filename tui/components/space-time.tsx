@@ -1,5 +1,5 @@
 /** The last events of the processes concerned, as a space-time diagram. */
-import { lanesOf, latestRows } from '../../session/space-time.ts';
+import { lanesOf, latestRows } from '../../session/view/space-time.ts';
 import { keyOf } from '../keys/bindings.ts';
 import { FAINT, MUTED } from '../screen/style.ts';
 import { Surface } from '../screen/surface.ts';

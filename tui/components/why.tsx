@@ -1,6 +1,6 @@
 /** An explanation: the reason, and the events that led there as a diagram of those concerned. */
 import { Box } from 'ink';
-import { busiest } from '../../session/space-time.ts';
+import { busiest } from '../../session/view/space-time.ts';
 import { ACCENT, bold, PLAIN, STRONG } from '../screen/style.ts';
 import { type Span, Surface } from '../screen/surface.ts';
 import { wrapped } from '../screen/width.ts';

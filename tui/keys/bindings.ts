@@ -1,5 +1,5 @@
 /** Which key is which action. The help page, the footer and the tests are made from this table. */
-import { SELECT_MESSAGE, SELECT_NODE } from '../../session/what-if.ts';
+import { SELECT_MESSAGE, SELECT_NODE } from '../../session/view/what-if-menu.ts';
 
 /** The table below defines the actions. The compiler checks that the reducer knows each one. */
 export type ActionName = ((typeof GROUPS)[number] | typeof LESSON_BINDINGS)['bindings'][number]['action'];

@@ -1,10 +1,10 @@
 /** One line of text that the user types: editing it, and what an answer means. */
 import { parse } from 'yaml';
 import type { Refusal } from '../../session/action.ts';
-import { filterText, parseFilter } from '../../session/filter.ts';
-import { lineText } from '../../session/line.ts';
-import type { Moment } from '../../session/moment.ts';
-import { cutLink, selectedPeer } from '../../session/what-if.ts';
+import { lineText } from '../../session/playback/timeline.ts';
+import { filterText, parseFilter } from '../../session/view/log-filter.ts';
+import type { Moment } from '../../session/view/view-model.ts';
+import { cutLink, selectedPeer } from '../../session/view/what-if-menu.ts';
 import { counted } from '../../sim/base/format.ts';
 import { formatDuration, parseDuration } from '../../sim/index.ts';
 import type { Command, Edit } from './action.ts';

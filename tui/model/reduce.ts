@@ -1,9 +1,9 @@
 /** The terminal's reducer. A state and an action give the next state and some commands. */
 
-import { isFiltering, NO_FILTER } from '../../session/filter.ts';
-import type { Moment } from '../../session/moment.ts';
-import { nextSpeed } from '../../session/speed.ts';
-import { choices } from '../../session/what-if.ts';
+import { nextSpeed } from '../../session/playback/speed.ts';
+import { isFiltering, NO_FILTER } from '../../session/view/log-filter.ts';
+import type { Moment } from '../../session/view/view-model.ts';
+import { choices } from '../../session/view/what-if-menu.ts';
 import { actionForLetter } from '../../sim/lesson/lesson.ts';
 import { type ActionName, withKey } from '../keys/bindings.ts';
 import type { Colours } from '../screen/theme.ts';

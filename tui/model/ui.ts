@@ -1,7 +1,7 @@
 /** The terminal's own state: open panels, cursors and scroll positions. The session has the rest. */
 
-import { type Filter, NO_FILTER } from '../../session/filter.ts';
 import type { Finding, Notice, SessionState } from '../../session/state.ts';
+import { type Filter, NO_FILTER } from '../../session/view/log-filter.ts';
 import type { Address } from '../../sim/index.ts';
 import type { Size } from '../screen/surface.ts';
 import type { Colours } from '../screen/theme.ts';

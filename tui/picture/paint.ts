@@ -1,12 +1,13 @@
 /** Paints a sheet with characters and Braille dots. */
-import type { Moment } from '../../session/moment.ts';
-import { along, type Curve, distance, heading, type Point, type Sheet } from '../../session/picture/sheet.ts';
-import { plainText } from '../../session/picture/signs.ts';
+
+import { plainText } from '../../session/picture/legend.ts';
+import { along, type Curve, distance, heading, type Point, type Sheet } from '../../session/picture/scene-layout.ts';
+import type { Moment } from '../../session/view/view-model.ts';
 import { Canvas } from '../screen/canvas.ts';
 import { ACCENT, BAD, bold, FAINT, MESSAGE, MUTED, type Style, WARN } from '../screen/style.ts';
 import { Surface } from '../screen/surface.ts';
 import { widthOf } from '../screen/width.ts';
-import { CELL_GLYPHS, glyphOf, LOOKS, spansOf } from './signs.ts';
+import { CELL_GLYPHS, glyphOf, LOOKS, spansOf } from './glyphs.ts';
 
 /** One dot in `every` is drawn. In a cell that lines share, the highest rank gives the colour. */
 const STROKES = {

@@ -1,14 +1,15 @@
 /** The picture of any system: its scene, what stands beside it, the way of the request, and the legend. */
-import type { Moment } from '../../session/moment.ts';
-import { layOut } from '../../session/picture/layout.ts';
-import { legendOf } from '../../session/picture/signs.ts';
+
+import { layOut } from '../../session/picture/arrange.ts';
+import { legendOf } from '../../session/picture/legend.ts';
+import type { Moment } from '../../session/view/view-model.ts';
 import { formatDuration, type RichText, type SceneCurve } from '../../sim/index.ts';
 import type { Ui } from '../model/ui.ts';
 import { ACCENT, MUTED, type Span } from '../screen/style.ts';
 import { type Size, Surface } from '../screen/surface.ts';
 import { padded, widthOf } from '../screen/width.ts';
+import { spanOf, spansOf } from './glyphs.ts';
 import { paint } from './paint.ts';
-import { spanOf, spansOf } from './signs.ts';
 
 export function pictureOf(moment: Moment, { selected, marked, message, large }: Ui, size: Size): Surface {
   const { scene } = moment;

@@ -1,5 +1,5 @@
 /** Which panels are shown, and how large: the more room, the more panels. */
-import type { Moment } from '../../session/moment.ts';
+import type { Moment } from '../../session/view/view-model.ts';
 import type { PanelName, Ui } from '../model/ui.ts';
 import type { Size } from './surface.ts';
 import { widthOf } from './width.ts';

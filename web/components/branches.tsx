@@ -1,6 +1,6 @@
 /** The run and its branches as a tree, and what two of them have different. */
 
-import type { Difference } from '../../session/compare.ts';
+import type { Difference } from '../../session/view/compare.ts';
 import { formatClock } from '../format.ts';
 import { language, t, tRun } from '../language/t.ts';
 import type { Act } from '../remote.ts';

@@ -3,7 +3,7 @@
  * they were sent to where they arrived. Lost ones end in a cross.
  */
 
-import type { Flight } from '../../session/moment.ts';
+import type { Flight } from '../../session/view/view-model.ts';
 import { formatClock } from '../format.ts';
 import { t } from '../language/t.ts';
 import type { DiagramRow, DiagramView } from '../worker/page-state.ts';

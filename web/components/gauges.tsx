@@ -1,7 +1,7 @@
 /** Each gauge over time. What the first run has beyond this moment, or beside a branch, is grey. */
 
 import { type PointerEvent, useState } from 'react';
-import type { Gauge } from '../../session/moment.ts';
+import type { Gauge } from '../../session/view/view-model.ts';
 import { formatValue } from '../../sim/base/format.ts';
 import { formatClock } from '../format.ts';
 import { t } from '../language/t.ts';

@@ -1,7 +1,7 @@
 /** The messages that travel over the picture, on a canvas: they move in each frame. */
 import { useEffect, useRef } from 'react';
-import type { Flight } from '../../session/moment.ts';
-import { along, distance, type Point } from '../../session/picture/sheet.ts';
+import { along, distance, type Point } from '../../session/picture/scene-layout.ts';
+import type { Flight } from '../../session/view/view-model.ts';
 import { cross } from '../picture/shapes.tsx';
 import type { PictureView } from '../picture/viewport.ts';
 import type { RemoteState } from '../remote.ts';

@@ -1,7 +1,7 @@
 /** Beside the picture: the sentence of the moment, tabs, expectations, the legend. */
 
 import { useState } from 'react';
-import type { ExpectationStanding } from '../../session/standing.ts';
+import type { ExpectationStanding } from '../../session/view/expectations.ts';
 import { ENGLISH, language, t, tRun, tVerdict } from '../language/t.ts';
 import type { Act, RemoteSession } from '../remote.ts';
 import type { Outline } from '../worker/main.ts';

@@ -9,7 +9,7 @@ import {
   useRef,
   useState,
 } from 'react';
-import { plainText } from '../../session/picture/signs.ts';
+import { plainText } from '../../session/picture/legend.ts';
 import { t, tRun } from '../language/t.ts';
 import { isOpenChoice } from '../lesson/lesson.tsx';
 import { GestureOverlay } from '../picture/gesture-overlay.tsx';

@@ -1,5 +1,5 @@
 /** What happens now, the request that the user holds, and what the scenario is about. */
-import { plainText } from '../../session/picture/signs.ts';
+import { plainText } from '../../session/picture/legend.ts';
 import { capitalize } from '../../sim/base/format.ts';
 import { t, tRun } from '../language/t.ts';
 import { Aside } from '../picture/aside.tsx';

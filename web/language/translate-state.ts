@@ -2,8 +2,9 @@
  * A frame of the run in the reader's language. The worker knows no language: it sends English, and the
  * page translates that before it lays out the picture. Names of processes and files stay.
  */
+
+import { plainText } from '../../session/picture/legend.ts';
 import type { ShownScene } from '../../session/picture/scene.ts';
-import { plainText } from '../../session/picture/signs.ts';
 import type { RichText } from '../../sim/index.ts';
 import type { PageState } from '../worker/page-state.ts';
 import { ENGLISH, language, t, tRun } from './t.ts';

@@ -1,6 +1,6 @@
 /** Hands on the picture: shows what a gesture will do, and the lines that were cut. */
 import { type CSSProperties, useEffect, useEffectEvent, useRef } from 'react';
-import { along, type Curve, distance, type Point } from '../../session/picture/sheet.ts';
+import { along, type Curve, distance, type Point } from '../../session/picture/scene-layout.ts';
 import { t } from '../language/t.ts';
 import { type GestureProps, isCrashDrag, useGestures } from './gestures.ts';
 import { cross, point } from './shapes.tsx';

@@ -3,9 +3,9 @@
  * is a click, and in a zoomed picture every drag pans.
  */
 import { type RefObject, useEffect, useEffectEvent, useRef, useState } from 'react';
-import type { Peer } from '../../session/moment.ts';
-import { distance, type Point } from '../../session/picture/sheet.ts';
-import { crash, cutLink } from '../../session/what-if.ts';
+import { distance, type Point } from '../../session/picture/scene-layout.ts';
+import type { Peer } from '../../session/view/view-model.ts';
+import { crash, cutLink } from '../../session/view/what-if-menu.ts';
 import type { Act } from '../remote.ts';
 import type { PageState } from '../worker/page-state.ts';
 import { type Target, targetAt } from './targets.ts';

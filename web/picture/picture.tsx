@@ -1,6 +1,6 @@
 /** Paints a sheet as SVG. */
 
-import { heading, type Point, type Spot } from '../../session/picture/sheet.ts';
+import { heading, type Point, type Spot } from '../../session/picture/scene-layout.ts';
 import { tRun } from '../language/t.ts';
 import type { PageState } from '../worker/page-state.ts';
 import { cellPath, cross, disc, point, Shape, StyledText } from './shapes.tsx';

@@ -1,7 +1,7 @@
 /** How the page shows the signs and tones of a scene. `picture.css` has their colours. */
 
-import type { Point } from '../../session/picture/sheet.ts';
-import { CELLS, legendOf, toneOf } from '../../session/picture/signs.ts';
+import { CELLS, legendOf, toneOf } from '../../session/picture/legend.ts';
+import type { Point } from '../../session/picture/scene-layout.ts';
 import type { RichText, Scene, SceneCell, SceneNode } from '../../sim/index.ts';
 import { tRun } from '../language/t.ts';
 

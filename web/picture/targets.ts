@@ -1,6 +1,7 @@
 /** What a hand can change at a point of the picture. */
-import type { Peer } from '../../session/moment.ts';
-import { along, type Curve, distance, heading, type Point } from '../../session/picture/sheet.ts';
+
+import { along, type Curve, distance, heading, type Point } from '../../session/picture/scene-layout.ts';
+import type { Peer } from '../../session/view/view-model.ts';
 import type { PageState } from '../worker/page-state.ts';
 import type { PictureView } from './viewport.ts';
 

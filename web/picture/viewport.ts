@@ -1,6 +1,6 @@
 /** From the places of a sheet to pixels. Zoom moves places apart; signs and words keep their size. */
-import { layOut } from '../../session/picture/layout.ts';
-import type { Point, Sheet } from '../../session/picture/sheet.ts';
+import { layOut } from '../../session/picture/arrange.ts';
+import type { Point, Sheet } from '../../session/picture/scene-layout.ts';
 import type { PageState } from '../worker/page-state.ts';
 
 export interface ZoomState {

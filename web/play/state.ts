@@ -1,5 +1,5 @@
 /** What the panel of play shows. */
-import type { TrialResult } from '../../session/play/trial.ts';
+import type { TrialResult } from '../../session/lesson/preview.ts';
 import type { Challenge, Play } from '../../sim/scenario/play.ts';
 
 /** A run that has been played to its end. */

@@ -2,8 +2,9 @@
  * The state of play on a page. A control opens another run in the picture. A worker of its own plays
  * the same run to its end for the figures, so the page never waits.
  */
-import type { Injection } from '../../session/line.ts';
-import type { TrialResult } from '../../session/play/trial.ts';
+
+import type { TrialResult } from '../../session/lesson/preview.ts';
+import type { Injection } from '../../session/playback/timeline.ts';
 import { type Challenge, moveControl, type Play, resetControls } from '../../sim/scenario/play.ts';
 import type { RemoteSession } from '../remote.ts';
 import type { RunData } from '../run-data.ts';

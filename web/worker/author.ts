@@ -1,6 +1,6 @@
 /** What the worker does for the author of a lesson. Each question has one answer. */
-import { type Draft, type DraftStop, type Here, isPartOf, type Place } from '../../session/author/draft.ts';
-import { draftOf, mistakesIn, written } from '../../session/author/written.ts';
+import { type Draft, type DraftStop, type Here, isPartOf, type Place } from '../../session/lesson/draft.ts';
+import { draftOf, mistakesIn, written } from '../../session/lesson/draft-file.ts';
 import type { Session } from '../../session/session.ts';
 import type { Plan } from '../../sim/index.ts';
 import type { RecordingOrigin } from '../../sim/recording/recording.ts';

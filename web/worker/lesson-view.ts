@@ -1,5 +1,5 @@
 /** A lesson as plain data, which the worker sends to the page. */
-import { answeredOnTheWay, explainsNext, type LessonProgress } from '../../session/lesson.ts';
+import { answeredOnTheWay, explainsNext, type LessonProgress } from '../../session/lesson/progress.ts';
 import { actionForLetter, currentExercise, lessonPanel, nextActionFor } from '../../sim/lesson/lesson.ts';
 import { LETTERS } from '../../sim/recording/recording.ts';
 

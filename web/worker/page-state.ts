@@ -3,16 +3,16 @@
  * frame. It is made from the same state that the terminal shows.
  */
 
-import { type EntryKind, isLostOnTheWay, type LogEntry } from '../../session/event-log.ts';
-import { answerCounts } from '../../session/figures.ts';
-import { type Filter, lastPassing, NO_FILTER, parseFilter } from '../../session/filter.ts';
-import type { Marker } from '../../session/markers.ts';
-import type { LineFacts, Moment } from '../../session/moment.ts';
-import { busiest, lanesOf, latestRows, senderRows } from '../../session/space-time.ts';
+import { type EntryKind, isLostOnTheWay, type LogEntry } from '../../session/playback/event-log.ts';
+import type { Marker } from '../../session/playback/event-markers.ts';
 import type { SessionState } from '../../session/state.ts';
-import type { Texts } from '../../session/texts.ts';
-import { choices } from '../../session/what-if.ts';
-import type { Explanation } from '../../session/why.ts';
+import type { Explanation } from '../../session/view/explainer.ts';
+import { type Filter, lastPassing, NO_FILTER, parseFilter } from '../../session/view/log-filter.ts';
+import { busiest, lanesOf, latestRows, senderRows } from '../../session/view/space-time.ts';
+import { answerCounts } from '../../session/view/statistics.ts';
+import type { Texts } from '../../session/view/texts.ts';
+import type { LineFacts, Moment } from '../../session/view/view-model.ts';
+import { choices } from '../../session/view/what-if-menu.ts';
 import { headline } from '../../sim/base/format.ts';
 import { ENGINE_VERDICTS } from '../../sim/contract/engine-verdicts.ts';
 import type { OperationRecord } from '../../sim/index.ts';

@@ -1,7 +1,7 @@
 /** The part of play that runs in a worker: one trial at a time. A newer one ends the one before. */
 import type { Clock } from '../../session/clock.ts';
-import type { Injection } from '../../session/line.ts';
-import { type TrialResult, trial } from '../../session/play/trial.ts';
+import { type TrialResult, trial } from '../../session/lesson/preview.ts';
+import type { Injection } from '../../session/playback/timeline.ts';
 import type { Plan } from '../../sim/index.ts';
 import type { Scenario } from '../../sim/scenario/load.ts';
 import type { Play } from '../../sim/scenario/play.ts';

@@ -1,6 +1,6 @@
 /** Sessions on a clock that the test moves, and runs so small that each event can be counted. */
 import type { SessionAction } from '../../../session/action.ts';
-import { Player } from '../../../session/player.ts';
+import { Player } from '../../../session/playback/player.ts';
 import { Session, type SessionOptions } from '../../../session/session.ts';
 import type { SessionState } from '../../../session/state.ts';
 import type { Action } from '../../../sim/index.ts';

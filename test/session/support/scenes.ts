@@ -1,7 +1,8 @@
 /** Scenes of each form, with any number of marks, and a sheet as text. */
+
+import { CELLS } from '../../../session/picture/legend.ts';
 import type { ShownMark, ShownScene } from '../../../session/picture/scene.ts';
-import type { Point, Sheet } from '../../../session/picture/sheet.ts';
-import { CELLS } from '../../../session/picture/signs.ts';
+import type { Point, Sheet } from '../../../session/picture/scene-layout.ts';
 import type { Arrow, RichText, SceneCell, SceneLink } from '../../../sim/index.ts';
 import { arrowWith, markWith, sceneWith, times } from './parts.ts';
 

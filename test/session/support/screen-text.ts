@@ -1,9 +1,10 @@
 /** The state of a session as lines of text: everything that a screen shows. */
-import type { Moment } from '../../../session/moment.ts';
-import { speedText } from '../../../session/speed.ts';
+
+import { speedText } from '../../../session/playback/speed.ts';
 import type { SessionState } from '../../../session/state.ts';
-import { choices } from '../../../session/what-if.ts';
-import type { Explanation } from '../../../session/why.ts';
+import type { Explanation } from '../../../session/view/explainer.ts';
+import type { Moment } from '../../../session/view/view-model.ts';
+import { choices } from '../../../session/view/what-if-menu.ts';
 import { formatDuration } from '../../../sim/index.ts';
 import { inLine, linesOf } from '../../lines-of.ts';
 

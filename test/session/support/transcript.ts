@@ -17,9 +17,9 @@
  * After each step come the lines of the screen that it changed.
  */
 import { parse } from 'yaml';
+import { parseSpeed } from '../../../session/playback/speed.ts';
 import { Session } from '../../../session/session.ts';
-import { parseSpeed } from '../../../session/speed.ts';
-import { choices } from '../../../session/what-if.ts';
+import { choices } from '../../../session/view/what-if-menu.ts';
 import { createLesson } from '../../../sim/lesson/lesson.ts';
 import { inLine } from '../../lines-of.ts';
 import { loadText } from '../../load-text.ts';

@@ -1,5 +1,5 @@
 import { vi } from 'vitest';
-import type { Player } from '../../../session/player.ts';
+import type { Player } from '../../../session/playback/player.ts';
 
 /** Counts what a player executes from now on. Its working time passes with that count, on every machine. */
 export function workOf({ simulation }: Player, eventsInAMs = 20) {

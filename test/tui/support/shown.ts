@@ -1,10 +1,10 @@
 /** What panels and pictures are given, from a real run that has come so far. */
 
-import { figuresOf } from '../../../session/figures.ts';
-import { type Moment, momentOf } from '../../../session/moment.ts';
-import { Player } from '../../../session/player.ts';
-import { REAL_TIME } from '../../../session/speed.ts';
-import { Texts } from '../../../session/texts.ts';
+import { Player } from '../../../session/playback/player.ts';
+import { REAL_TIME } from '../../../session/playback/speed.ts';
+import { figuresOf } from '../../../session/view/statistics.ts';
+import { Texts } from '../../../session/view/texts.ts';
+import { type Moment, momentOf } from '../../../session/view/view-model.ts';
 import type { OperationRecord, Plan } from '../../../sim/index.ts';
 import type { Scenario } from '../../../sim/scenario/load.ts';
 import { initialScreen, type Ui } from '../../../tui/model/ui.ts';

@@ -1,8 +1,8 @@
 /** The choices of a question, each with its reason. */
 import { useRef } from 'react';
 import { flushSync } from 'react-dom';
-import type { DraftChoice } from '../../../session/author/draft.ts';
-import type { Mistake, Rule } from '../../../session/author/written.ts';
+import type { DraftChoice } from '../../../session/lesson/draft.ts';
+import type { Mistake, Rule } from '../../../session/lesson/draft-file.ts';
 import { LETTERS } from '../../../sim/recording/recording.ts';
 import { t } from '../../language/t.ts';
 import type { PageState } from '../../worker/page-state.ts';

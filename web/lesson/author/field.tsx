@@ -1,6 +1,6 @@
 /** A text field with its label, and its mistake under it. */
 import { type ChangeEvent, useId } from 'react';
-import type { Rule } from '../../../session/author/written.ts';
+import type { Rule } from '../../../session/lesson/draft-file.ts';
 import { t } from '../../language/t.ts';
 
 interface FieldProps {

@@ -1,7 +1,7 @@
 /** The form of one stop. The run beside it stays in the author's hands. */
 import { type ReactNode, useEffect, useRef } from 'react';
-import type { Draft, DraftStop } from '../../../session/author/draft.ts';
-import type { Rule } from '../../../session/author/written.ts';
+import type { Draft, DraftStop } from '../../../session/lesson/draft.ts';
+import type { Rule } from '../../../session/lesson/draft-file.ts';
 import type { HiddenPart } from '../../../sim/recording/recording.ts';
 import { formatClock } from '../../format.ts';
 import { t } from '../../language/t.ts';

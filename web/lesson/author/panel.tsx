@@ -1,6 +1,6 @@
 /** The author's panel beside the picture: the list of stops, or the form of one. */
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
-import { type Draft, type DraftStop, sharesMoment, swapped } from '../../../session/author/draft.ts';
+import { type Draft, type DraftStop, sharesMoment, swapped } from '../../../session/lesson/draft.ts';
 import { Dialog } from '../../components/dialog.tsx';
 import { formatClock } from '../../format.ts';
 import { t } from '../../language/t.ts';

@@ -1,6 +1,6 @@
 /** What the page knows about the lesson that is being written. */
-import type { Draft, DraftStop } from '../../../session/author/draft.ts';
-import type { Mistake } from '../../../session/author/written.ts';
+import type { Draft, DraftStop } from '../../../session/lesson/draft.ts';
+import type { Mistake } from '../../../session/lesson/draft-file.ts';
 import type { RunData } from '../../run-data.ts';
 
 export interface AuthorState {

@@ -1,5 +1,5 @@
 /** The browser keeps one draft for each run. The tab remembers whether its panel was open, for a reload. */
-import type { Draft } from '../../../session/author/draft.ts';
+import type { Draft } from '../../../session/lesson/draft.ts';
 import { sha256Hex } from '../../../sim/base/hash.ts';
 import type { RunData } from '../../run-data.ts';
 import { readStorage, writeStorage } from '../../storage.ts';

@@ -8,7 +8,7 @@ import {
   placed,
   withoutStop,
   withStop,
-} from '../../../session/author/draft.ts';
+} from '../../../session/lesson/draft.ts';
 import { isEmbedded } from '../../hosting.ts';
 import type { RemoteSession } from '../../remote.ts';
 import type { RunData } from '../../run-data.ts';

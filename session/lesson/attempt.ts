@@ -1,0 +1,30 @@
+/** Runs a try at an exercise in short slices, so that the screen handles keys meanwhile. */
+import type { Attempt } from '../../sim/lesson/progress.ts';
+import type { Clock } from '../clock.ts';
+
+export interface TrialOptions {
+  readonly clock: Clock;
+  /** Gets the number of seeds that are done. */
+  readonly advanced: (runs: number) => void;
+  readonly ended: (result: Attempt) => void;
+  readonly fail: (error: unknown) => void;
+}
+
+/** @returns a function that cancels it. */
+export function startTrial(
+  steps: Generator<number, Attempt>,
+  { clock, advanced, ended, fail }: TrialOptions,
+): () => void {
+  const slice = () => {
+    try {
+      const step = steps.next();
+      if (step.done) return ended(step.value);
+      advanced(step.value);
+      cancel = clock.after(1, slice);
+    } catch (error) {
+      fail(error);
+    }
+  };
+  let cancel = clock.after(1, slice);
+  return () => cancel();
+}

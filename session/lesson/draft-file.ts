@@ -1,0 +1,128 @@
+/** From a recording to a draft, and back. The rules and the writer are those of every recording. */
+import type { Plan } from '../../sim/index.ts';
+import { choiceText, listChoices } from '../../sim/lesson/question.ts';
+import { zChoices } from '../../sim/lesson/schema.ts';
+import { readRecording } from '../../sim/recording/read.ts';
+import { type BookmarkText, recordRun, UnknownProcess } from '../../sim/recording/recorder.ts';
+import { type Choices, lacksQuestion, type Recording } from '../../sim/recording/recording.ts';
+import { recordingText } from '../../sim/recording/write.ts';
+import { TRUNK } from '../playback/timeline.ts';
+import { type Bookmark, cuesOf } from '../recording/cues.ts';
+import { momentsOf } from '../recording/recording-session.ts';
+import type { Draft, DraftStop } from './draft.ts';
+
+export interface Mistake {
+  /** The id of the stop. */
+  readonly stop: number;
+  readonly rule: Rule;
+  /** The index of the choice; null if it is not about one. */
+  readonly choice: number | null;
+}
+
+/** A screen has its own words for each rule: the file's words name keys that the author never sees. */
+export type Rule = keyof typeof CHOICE_RULES | 'count' | 'title' | 'question' | 'process';
+
+/** A part of each message of `zChoices`. */
+const CHOICE_RULES = {
+  text: 'either `text`',
+  reason: '`because`',
+  'one right': '`right',
+  different: 'different',
+};
+
+/** @param engine the version of this program, which will record it. */
+export function draftOf(recording: Recording, plan: Plan, engine: string): Draft {
+  const { scenario, seed, overrides, ended, lesson = {} } = recording;
+  const { injections, bookmarks } = momentsOf(recording, plan);
+  const origin = { engine, scenario, seed, overrides };
+  return { origin, changes: injections, ended, details: lesson, stops: bookmarks.map(stopOf) };
+}
+
+function stopOf({ event, injections, timeUs, text }: Bookmark, index: number): DraftStop {
+  const { title, note = '', ask, choices = null, look = null, panel = null, hide = [] } = text;
+  return {
+    id: index + 1,
+    place: { event, injections, timeUs, look },
+    title,
+    note: note.trim(),
+    ask: ask ?? '',
+    choices: listChoices(choices).map((choice) => ({
+      text: choiceText(choice),
+      isPeer: choice.peer !== undefined,
+      right: choice.right === true,
+      because: choice.because ?? '',
+    })),
+    isShort: choices !== null && 'peers' in choices,
+    panel,
+    hide,
+  };
+}
+
+function remarkOf(stop: DraftStop): BookmarkText {
+  const { title, note, ask, place, panel, hide } = stop;
+  const texts = { title: title.trim(), note: note.trim(), ask: ask.trim() || null, choices: choicesOf(stop) };
+  return { ...texts, look: place.look, panel, ...(hide.length > 0 && { hide }) };
+}
+
+function choicesOf({ choices, isShort }: DraftStop): Choices | null {
+  const all = choices.map((choice) => ({ ...choice, text: choice.text.trim(), because: choice.because.trim() }));
+  if (all.length === 0) return null;
+  if (isShort && all.every(({ isPeer, because }) => isPeer && because === ''))
+    return { peers: all.map(({ text }) => text), right: all.find(({ right }) => right)?.text ?? '' };
+  return all.map(({ text, isPeer, right, because }) => ({
+    ...(text !== '' && (isPeer ? { peer: text } : { text })),
+    ...(right && { right }),
+    ...(because !== '' && { because }),
+  }));
+}
+
+/** The mistakes that show without a run. */
+export function mistakesIn(stop: DraftStop): readonly Mistake[] {
+  const { title, ask = null, choices = null } = remarkOf(stop);
+  const at = (rule: Rule, choice: unknown = null): Mistake => ({
+    stop: stop.id,
+    rule,
+    choice: typeof choice === 'number' ? choice : null,
+  });
+  const issues = choices === null ? [] : (zChoices.safeParse(choices).error?.issues ?? []);
+  return [
+    ...(title === '' ? [at('title')] : []),
+    ...(lacksQuestion({ ask, choices }) ? [at('question')] : []),
+    ...issues.map(({ message, path }) => at(ruleOf(message), path[0])),
+  ];
+}
+
+function ruleOf(message: string): Rule {
+  const found = Object.entries(CHOICE_RULES).find(([, words]) => message.includes(words));
+  // All other messages are about the number of choices.
+  return (found?.[0] ?? 'count') as Rule;
+}
+
+/** Plays the draft's run and records it. @returns the text of the file, or what is wrong. */
+export function written(draft: Draft, plan: Plan): string | readonly Mistake[] {
+  const mistakes = draft.stops.flatMap(mistakesIn);
+  if (mistakes.length > 0) return mistakes;
+  const remarks = draft.stops.map(remarkOf);
+  try {
+    const text = recordingText(recorded(draft, remarks, plan));
+    // Throws if a reader could not open it.
+    readRecording(new TextEncoder().encode(text), draft.origin.scenario.file);
+    return text;
+  } catch (error) {
+    if (!(error instanceof UnknownProcess)) throw error;
+    const { id, choices } = draft.stops[remarks.indexOf(error.bookmark)];
+    const choice = choices.findIndex(({ text, isPeer }) => isPeer && text.trim() === error.process);
+    return [{ stop: id, rule: 'process', choice: choice < 0 ? null : choice }];
+  }
+}
+
+function recorded({ origin, changes, ended, details, stops }: Draft, remarks: readonly BookmarkText[], plan: Plan) {
+  const bookmarks = stops.map(
+    ({ place, title }, index): Bookmark => ({ kind: 'bookmark', ...place, label: title, text: remarks[index] }),
+  );
+  const cues = cuesOf({ ...TRUNK, injections: changes }, bookmarks, { event: Infinity, injections: Infinity });
+  // An end before the last cue is passed already, and changes nothing.
+  const recording = recordRun(plan, origin, cues, ended ?? { event: 0, us: 0 }, ended?.how ?? 'stopped');
+  const lesson = { ...details, title: details.title?.trim() || undefined };
+  return Object.values(lesson).some((value) => value !== undefined) ? { ...recording, lesson } : recording;
+}

@@ -1,0 +1,109 @@
+/**
+ * A lesson while its author writes it, as plain data. It has one run: a scenario, and the author's
+ * changes. A lesson plays forward, so its stops are always in the order of their moments.
+ */
+import type { LessonDetails } from '../../sim/lesson/course.ts';
+import type { HiddenPart, RecordingEnd, RecordingOrigin } from '../../sim/recording/recording.ts';
+import { comparePositions, type Injection, type Position } from '../playback/timeline.ts';
+
+export interface Draft {
+  readonly origin: RecordingOrigin;
+  /** The "what if" changes of its run, in order. */
+  readonly changes: readonly Injection[];
+  /** Where the recording ended that it was made from. Null: it ends with its last stop or change. */
+  readonly ended: RecordingEnd | null;
+  /** The title, and what a lesson had besides, such as its exercise. */
+  readonly details: LessonDetails;
+  readonly stops: readonly DraftStop[];
+}
+
+export interface Place extends Position {
+  readonly timeUs: number;
+  /** The name of the selected process. */
+  readonly look: string | null;
+}
+
+/** Its texts are as the author typed them, so they may be empty. */
+export interface DraftStop {
+  /** Stays the same when the order changes. */
+  readonly id: number;
+  readonly place: Place;
+  readonly title: string;
+  readonly note: string;
+  readonly ask: string;
+  readonly choices: readonly DraftChoice[];
+  /** The file had choices in the short form. They need no reasons until the author gives one. */
+  readonly isShort: boolean;
+  readonly panel: string | null;
+  readonly hide: readonly HiddenPart[];
+}
+
+export interface DraftChoice {
+  readonly text: string;
+  /** The text is the name of a process, which gets the choice's letter in the picture. */
+  readonly isPeer: boolean;
+  readonly right: boolean;
+  readonly because: string;
+}
+
+/** The moment on the screen, and the run that it belongs to. */
+export interface Here extends Pick<Draft, 'origin' | 'changes'> {
+  readonly place: Place;
+}
+
+export const emptyDraft = ({ origin }: Here): Draft => ({ origin, changes: [], ended: null, details: {}, stops: [] });
+
+export function emptyStop({ stops }: Draft, place: Place): DraftStop {
+  const id = Math.max(0, ...stops.map((stop) => stop.id)) + 1;
+  return { id, place, title: '', note: '', ask: '', choices: [], isShort: false, panel: null, hide: [] };
+}
+
+export const comparePlaces = (a: Place, b: Place): number => comparePositions(a, b) || a.timeUs - b.timeUs;
+
+/** The draft with a new or changed stop. It comes after others of the same moment, unless it was among them. */
+export function withStop(draft: Draft, stop: DraftStop): Draft {
+  const stays = draft.stops.some(({ id, place }) => id === stop.id && comparePlaces(place, stop.place) === 0);
+  const stops = stays
+    ? draft.stops.map((each) => (each.id === stop.id ? stop : each))
+    : [...withoutStop(draft, stop.id).stops, stop].toSorted((a, b) => comparePlaces(a.place, b.place));
+  return { ...draft, stops };
+}
+
+export const withoutStop = (draft: Draft, id: number): Draft => ({
+  ...draft,
+  stops: draft.stops.filter((stop) => stop.id !== id),
+});
+
+/** Whether the stop has the moment of the one before it. Only then can the two change places. */
+export const sharesMoment = ({ stops }: Draft, index: number): boolean =>
+  index > 0 && comparePlaces(stops[index - 1].place, stops[index].place) === 0;
+
+export function swapped(draft: Draft, index: number): Draft {
+  if (!sharesMoment(draft, index)) return draft;
+  const { stops } = draft;
+  return { ...draft, stops: stops.with(index - 1, stops[index]).with(index, stops[index - 1]) };
+}
+
+/**
+ * Puts a stop at the moment on the screen. If that is on a branch, the lesson takes the branch's changes.
+ * @returns a stop that is `inTheWay`, if no single run has both.
+ */
+export function placed(draft: Draft, stop: DraftStop, here: Here): Draft | { readonly inTheWay: DraftStop } {
+  const moved = { ...stop, place: here.place };
+  if (isPartOf(here, here.place, draft)) return withStop(draft, moved);
+  const inTheWay = draft.stops.find(({ id, place }) => id !== stop.id && !isPartOf(draft, place, here));
+  if (inTheWay !== undefined) return { inTheWay };
+  return withStop({ ...draft, origin: here.origin, changes: here.changes, ended: null }, moved);
+}
+
+type Run = Pick<Draft, 'origin' | 'changes'>;
+
+/** Whether a moment of one run is in the other one too: up to there, both have the same changes. */
+export function isPartOf(own: Run, { event, injections }: Position, other: Run): boolean {
+  const upToThere = ({ origin: { scenario, seed, overrides }, changes }: Run) =>
+    JSON.stringify([scenario.text, seed, overrides, changes.slice(0, injections).map(keyOf)]);
+  return upToThere(own) === upToThere(other) && (other.changes[injections]?.afterEvent ?? event) >= event;
+}
+
+/** A change that was read from a recording is another object, and has a time too. */
+const keyOf = ({ afterEvent, label }: Injection) => [afterEvent, label];

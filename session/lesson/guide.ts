@@ -1,0 +1,136 @@
+/**
+ * Leads the run through a recording. In a lesson it goes from stop to stop, and plays the part in
+ * between in a few seconds. Otherwise it stops the run at the end of the recording.
+ */
+import type { Driver, Pace } from '../playback/driver.ts';
+import type { Player } from '../playback/player.ts';
+import { comparePositions, type RunLine } from '../playback/timeline.ts';
+import type { Bookmark } from '../recording/cues.ts';
+
+export interface GuideOptions {
+  readonly player: Player;
+  readonly driver: Driver;
+  /** The line of the recording. */
+  readonly line: RunLine;
+  readonly arrived: (stop: Bookmark) => void;
+  readonly ended: () => void;
+}
+
+interface Trip {
+  readonly stop: Bookmark;
+  /** Whether the run jumps to the stop. Otherwise the part in between is played. */
+  readonly jumps: boolean;
+  /** The user's speed, which is restored at the stop. */
+  readonly speed: Pace['speed'];
+}
+
+/** Where a recording ends. */
+interface End {
+  readonly event: number;
+  readonly us: number;
+}
+
+/** How long the part between two stops plays, on the user's clock. */
+const TRIP_US = 4_000_000;
+
+export class Guide {
+  private readonly options: GuideOptions;
+  private trip: Trip | null = null;
+  /** Where the recording ends; null after the run has been there. */
+  private end: End | null = null;
+
+  constructor(options: GuideOptions) {
+    this.options = options;
+  }
+
+  /** Pauses the run there, if it is playing. */
+  stopAt(end: End): void {
+    this.end = end;
+    this.options.player.bound = { line: this.options.line.id, us: end.us };
+  }
+
+  /** Goes to a stop. @param plays whether to play the part in between, if the stop lies ahead. */
+  goTo(stop: Bookmark, plays: boolean): void {
+    const { player, driver, line } = this.options;
+    const speed = this.trip?.speed ?? driver.pace.speed;
+    const { nowUs } = player.simulation;
+    const isAhead =
+      player.line === line &&
+      comparePositions(player.position, stop) <= 0 &&
+      nowUs < stop.timeUs &&
+      !player.isTravelling;
+    this.trip = { stop, jumps: !(plays && isAhead), speed };
+    driver.halt();
+    if (this.trip.jumps) {
+      player.bound = null;
+      driver.setPace({ ...driver.pace, playing: false });
+      player.goToMoment(line, stop, stop.timeUs);
+    } else {
+      player.bound = { line: line.id, us: stop.timeUs };
+      const factor = (stop.timeUs - nowUs) / TRIP_US;
+      driver.setPace({ playing: true, direction: 1, speed: { kind: 'time', factor } });
+    }
+    driver.redraw();
+  }
+
+  /** The user goes somewhere else. @returns whether the run was on its way to a stop. */
+  leave(): boolean {
+    if (this.trip === null) return false;
+    this.endTrip(this.trip);
+    return true;
+  }
+
+  /** The run differs from the recording, so there is nothing to follow. */
+  giveUp(): void {
+    this.leave();
+    this.end = null;
+    this.options.player.bound = null;
+  }
+
+  /** Called when the run has moved. */
+  update(): void {
+    if (this.options.player.isTravelling) return;
+    if (this.trip !== null) this.arriveAtStop(this.trip);
+    else if (this.end !== null) this.arriveAtEnd(this.end);
+  }
+
+  private endTrip({ speed }: Trip): void {
+    const { player, driver } = this.options;
+    this.trip = null;
+    player.bound = null;
+    driver.setPace({ ...driver.pace, playing: false, speed });
+  }
+
+  private arriveAtStop(trip: Trip): void {
+    const { player, arrived } = this.options;
+    const { stop, jumps } = trip;
+    if (jumps || this.isAt(stop)) {
+      this.endTrip(trip);
+      arrived(stop);
+    } else if (player.simulation.nowUs >= stop.timeUs) {
+      // The run has already handled more events of the same instant than the stop allows.
+      this.goTo(stop, false);
+    }
+  }
+
+  private isAt(stop: Bookmark): boolean {
+    const { player, line } = this.options;
+    const hasArrived = player.line === line && comparePositions(player.position, stop) === 0;
+    return hasArrived && player.simulation.nowUs === stop.timeUs;
+  }
+
+  private arriveAtEnd({ event, us }: End): void {
+    const { player, driver, line, ended } = this.options;
+    const { simulation } = player;
+    if (player.line !== line || simulation.nowUs < us || simulation.events < event) return;
+    this.end = null;
+    player.bound = null;
+    // A user who went there by hand needs no notice.
+    if (driver.pace.playing) ended();
+    driver.setPace({ ...driver.pace, playing: false });
+    if (simulation.events > event) {
+      player.goTo({ line, event, timeUs: null, thenUs: us });
+      driver.redraw();
+    }
+  }
+}

@@ -1,0 +1,68 @@
+/** A trial: one run from its start to its end, for the figures beside the controls and for a challenge. */
+import { formatContractViolation, type Plan, Simulation } from '../../sim/index.ts';
+import { collectStatistics } from '../../sim/report/metrics.ts';
+import { type ExpectationResult, evaluateExpectations, overallOutcome } from '../../sim/report/results.ts';
+import { availableMeasures, measureRun, measureValue } from '../../sim/study/measures.ts';
+import type { Injection } from '../playback/timeline.ts';
+import { answerCounts } from '../view/statistics.ts';
+
+export interface TrialResult {
+  readonly fingerprint: string;
+  /** The share of right answers, of all that were given; null without any. */
+  readonly right: number | null;
+  /** Questions that no process could answer. The share hides them. */
+  readonly unserved: number;
+  /** Processes that run at the end. */
+  readonly live: number;
+  readonly messages: number;
+  /** The measures that were asked for. A value is null if the run has none. */
+  readonly shown: readonly { readonly name: string; readonly value: number | null; readonly unit: string }[];
+  /** The plan's expectations. For a challenge, these are its goal. */
+  readonly expectations: readonly Pick<ExpectationResult, 'text' | 'result' | 'finding'>[];
+  readonly hasPassed: boolean;
+}
+
+/** Events between two pauses. */
+const SLICE = 5_000;
+
+/**
+ * Yields the share of the run that is done, so that the caller can show it or give up.
+ * @param injections changes by hand. @param show names of measures.
+ * @throws Error if the system breaks a rule.
+ */
+export function* trial(
+  plan: Plan,
+  injections: readonly Injection[],
+  show: readonly string[],
+): Generator<number, TrialResult> {
+  const byHand = injections.map(({ action, label, afterEvent, atUs = 0 }) => ({
+    action,
+    label,
+    afterEvent,
+    atUs,
+    place: null,
+  }));
+  const simulation = new Simulation({ ...plan, actions: [...plan.actions, ...byHand] });
+  while (simulation.runUntil(plan.durationUs, SLICE) === SLICE) yield simulation.nowUs / plan.durationUs;
+  if (simulation.breakdown !== null) throw new Error(formatContractViolation(simulation.breakdown));
+  return resultOf(simulation, show);
+}
+
+function resultOf(simulation: Simulation, show: readonly string[]): TrialResult {
+  const { world, plan, fingerprint, counters } = simulation;
+  const numbers = collectStatistics(simulation);
+  const { right, wrong, unserved } = answerCounts(numbers);
+  const { values } = measureRun(simulation, true);
+  const measures = availableMeasures(plan.system);
+  const results = evaluateExpectations(simulation, numbers);
+  return {
+    fingerprint,
+    right: right + wrong === 0 ? null : right / (right + wrong),
+    unserved,
+    live: Array.from({ length: world.size }, (_, address) => world.alive(address)).filter(Boolean).length,
+    messages: counters.sent,
+    shown: show.map((name) => ({ name, value: measureValue(values, name), unit: measures.get(name)?.unit ?? '' })),
+    expectations: results.map(({ text, result, finding }) => ({ text, result, finding })),
+    hasPassed: overallOutcome(results) === 'passed',
+  };
+}

@@ -1,0 +1,86 @@
+/** The user's progress in a lesson. Its rules are in `sim/lesson/lesson.ts`; this adds the way between two stops. */
+import {
+  hiddenAt,
+  initialLessonState,
+  type Lesson,
+  type LessonAction,
+  type LessonState,
+  lessonReducer,
+  nextActionFor,
+  refusalReason,
+} from '../../sim/lesson/lesson.ts';
+import type { StudentProgress } from '../../sim/lesson/progress.ts';
+import type { HiddenPart } from '../../sim/recording/recording.ts';
+
+export interface LessonProgress {
+  readonly lesson: Lesson;
+  readonly state: LessonState;
+  /** While the run is on its way: the stop that it comes from. When the lesson opens, the one that it goes to. */
+  readonly from: number | null;
+  /** What the last stop opened: a new object at each arrival. Null before the first. */
+  readonly opened: Opened | null;
+  /** The number of fingerprints, once all were checked and agree; null before. */
+  readonly agreed: number | null;
+  /** The expectations that the exercise must meet, in words. */
+  readonly goal: readonly string[];
+  /** While a try at the exercise runs: the number of seeds that are done. */
+  readonly trying: number | null;
+}
+
+export interface Opened {
+  /** The name of a panel, or null for the picture. */
+  readonly panel: string | null;
+}
+
+/** The result of a user's step in the lesson. */
+export interface LessonStep {
+  readonly progress: LessonProgress;
+  /** The run goes to this stop; `plays` if the part in between is played. */
+  readonly target?: { readonly stop: number; readonly plays: boolean };
+  /** The exercise must be run with the values of the state. */
+  readonly tries?: true;
+  /** "Why?" opens. */
+  readonly explains?: true;
+  readonly notice?: string;
+}
+
+/** The run is on its way to the first stop, or to the one at which the user has left. */
+export function beginningOf(lesson: Lesson, work?: StudentProgress, goal: readonly string[] = []): LessonProgress {
+  const state = initialLessonState(lesson, work);
+  return { lesson, state, from: state.stop, opened: null, agreed: null, goal, trying: null };
+}
+
+/** The stop whose question the run answers on its way; null if the screen shows the present stop. */
+export function answeredOnTheWay({ from, state }: LessonProgress): number | null {
+  return from === state.stop - 1 && !state.isOver ? from : null;
+}
+
+/** An explanation takes the place of the note, so it opens when the reader goes on from that stop. */
+export const explainsNext = ({ from, opened, state }: LessonProgress): boolean =>
+  from === null && opened?.panel === 'why' && !state.isOver;
+
+/** What the picture leaves out now. On the way to a stop the run shows what happens, but keeps the point of view. */
+export function hiddenIn(progress: LessonProgress): readonly HiddenPart[] {
+  const hidden = hiddenAt(progress.lesson, progress.state);
+  return answeredOnTheWay(progress) === null ? hidden : hidden.filter((part) => part === 'unknown');
+}
+
+export function lessonStep(at: LessonProgress, action: LessonAction): LessonStep {
+  const { lesson, state: before } = at;
+  const { kind } = action;
+  const isOnTheWay = answeredOnTheWay(at) !== null;
+  // If the user goes on while the run is on its way, it jumps to the stop.
+  if (kind === 'next' && isOnTheWay) return { progress: at, target: { stop: before.stop, plays: false } };
+  if (kind === 'choose' && isOnTheWay) return { progress: at };
+  if (at.trying !== null && (kind === 'next' || kind === 'set' || kind === 'again')) return { progress: at };
+  const notice = refusalReason(lesson, before, action);
+  if (notice !== null) return { progress: at, notice };
+  if (kind === 'next' && explainsNext(at)) return { progress: { ...at, opened: { panel: null } }, explains: true };
+  if (kind === 'next' && nextActionFor(lesson, before) === 'a try')
+    return { progress: { ...at, trying: 0 }, tries: true };
+  const state = lessonReducer(lesson, before, action);
+  const progress = { ...at, state, trying: kind === 'tried' ? null : at.trying };
+  if (state.stop === before.stop && kind !== 'goTo') return { progress };
+  const plays = kind === 'next';
+  return { progress: { ...progress, from: plays ? before.stop : state.stop }, target: { stop: state.stop, plays } };
+}

@@ -1,0 +1,150 @@
+/** A scene with places: what a painter draws. A letter is 1 wide and 2 high, on both screens. */
+import type { Address, RichText, SceneCell, SceneTone } from '../../sim/index.ts';
+import { plainText } from './legend.ts';
+import type { ShownMark } from './scene.ts';
+
+export interface Point {
+  readonly x: number;
+  readonly y: number;
+}
+
+export interface Room {
+  readonly width: number;
+  readonly height: number;
+  /** A terminal: signs and letters fill whole cells. */
+  readonly isGrid: boolean;
+  readonly widthOf: (text: string) => number;
+}
+
+export interface Spot extends Point {
+  readonly mark: ShownMark;
+  /** Its radius. */
+  readonly size: number;
+  /** The distance to its neighbours. */
+  readonly space: number;
+  /** The direction in which its label stands. */
+  readonly side: Point;
+}
+
+/** A quadratic Bézier curve. */
+export type Curve = readonly [from: Point, towards: Point, to: Point];
+
+export interface Stroke {
+  readonly curve: Curve;
+  /** Three kinds of links, and four of arrows. */
+  readonly kind: 'normal' | 'known' | 'wrong' | 'sent' | 'arrived' | 'lost' | 'misleading';
+  /** The two processes that it connects, if it does. */
+  readonly ends?: readonly [Address, Address];
+}
+
+/** `align`: the share of its width that lies left of its place. */
+export interface Text extends Point {
+  readonly words: RichText;
+  readonly align: number;
+  readonly isLabel?: boolean;
+}
+
+export class Sheet {
+  readonly room: Room;
+  readonly spots: Spot[] = [];
+  readonly strokes: Stroke[] = [];
+  readonly texts: Text[] = [];
+  readonly cells: (Point & SceneCell & { readonly size: number; readonly tone: SceneTone })[] = [];
+  ring: (Point & { readonly radius: number }) | null = null;
+  /** Where a line between two marks bends. */
+  bend = (from: Spot, to: Spot): Point => between(from, to, 0.5);
+  private readonly byProcess = new Map<Address | undefined, Spot>();
+  private readonly taken = new Set<number>();
+
+  constructor(room: Room) {
+    this.room = room;
+  }
+
+  /** The middle of its cell, in a terminal. */
+  snap({ x, y }: Point): Point {
+    return this.room.isGrid ? { x: Math.floor(x) + 0.5, y: 2 * Math.floor(y / 2) + 1 } : { x, y };
+  }
+
+  put(mark: ShownMark, at: Point, side: Point, space: number): void {
+    const full = mark.label === '' ? 0.55 : { dot: 1, diamond: 1, square: 1.4, hub: 1.8 }[mark.shape];
+    const wanted = Math.min(full, Math.max(mark.weight > 0 ? 0.75 : 0, 0.28 * space));
+    const size = this.room.isGrid ? Math.min(0.5, wanted) : Math.max(wanted, mark.least ?? 0);
+    const { x, y } = size < 0.5 ? at : this.snap(at);
+    const spot = { x, y, mark, side, size, space };
+    this.spots.push(spot);
+    this.byProcess.set(mark.process, spot);
+    this.reserve(this.snap(at), Math.max(0.5, size));
+  }
+
+  /** The same with all places further apart. Signs and words keep their size. */
+  zoomed(scale: number): Sheet {
+    const { room, ring } = this;
+    const sheet = new Sheet({ ...room, width: room.width * scale, height: room.height * scale });
+    const far = <T extends Point>(place: T): T => ({ ...place, x: place.x * scale, y: place.y * scale });
+    const near = (spot: Spot): Spot => ({ ...spot, x: spot.x / scale, y: spot.y / scale });
+    for (const spot of this.spots) sheet.put(spot.mark, far(spot), spot.side, spot.space * scale);
+    for (const text of this.texts) sheet.write(far(text));
+    for (const cell of this.cells) sheet.cells.push({ ...far(cell), size: Math.min(3, cell.size * scale) });
+    for (const stroke of this.strokes) {
+      const [a, b, c] = stroke.curve;
+      sheet.strokes.push({ ...stroke, curve: [far(a), far(b), far(c)] });
+    }
+    sheet.ring = ring && { ...far(ring), radius: ring.radius * scale };
+    sheet.bend = (a, b) => far(this.bend(near(a), near(b)));
+    return sheet;
+  }
+
+  spotOf(process: Address): Spot | undefined {
+    return this.byProcess.get(process);
+  }
+
+  /** The way of a message; null if one of the two is not drawn. */
+  route(from: Address, to: Address): Curve | null {
+    const [a, b] = [this.spotOf(from), this.spotOf(to)];
+    return a === undefined || b === undefined || a === b ? null : [a, this.bend(a, b), b];
+  }
+
+  /** No text will cover this place. */
+  reserve({ x, y }: Point, radius: number): void {
+    for (const key of keysOf(x - radius, x + radius, y - radius, y + radius)) this.taken.add(key);
+  }
+
+  /** Writes it if its place is free. @returns where it stands, or null. */
+  write(text: Text): Text | null {
+    const { width, height, isGrid, widthOf } = this.room;
+    // The page writes all but labels in smaller type.
+    const length = widthOf(plainText(text.words)) * (isGrid || text.isLabel ? 1 : 0.9);
+    const wanted = Math.max(0, Math.min(width - length, text.x - text.align * length));
+    const left = isGrid ? Math.round(wanted) : wanted;
+    const { y } = this.snap(text);
+    if (y < 1 || y > height - 1 || keysOf(left, left + length, y - 1, y + 1).some((key) => this.taken.has(key)))
+      return null;
+    for (const key of keysOf(left - 1, left + length + 1, y - 1, y + 1)) this.taken.add(key);
+    const placed = { ...text, x: left + text.align * length, y };
+    this.texts.push(placed);
+    return placed;
+  }
+}
+
+function keysOf(left: number, right: number, top: number, bottom: number): readonly number[] {
+  const keys = [];
+  for (let x = Math.round(left); x < Math.round(right); x++)
+    for (let y = Math.round(top); y < Math.round(bottom); y++) keys.push(y * 65_536 + x);
+  return keys;
+}
+
+export const between = (a: Point, b: Point, share: number): Point => ({
+  x: a.x + (b.x - a.x) * share,
+  y: a.y + (b.y - a.y) * share,
+});
+export const distance = (a: Point, b: Point) => Math.hypot(a.x - b.x, a.y - b.y);
+export const straight = (a: Point, b: Point): Curve => [a, between(a, b, 0.5), b];
+export const along = ([a, b, c]: Curve, share: number) => between(between(a, b, share), between(b, c, share), share);
+/** The direction of a share of a turn, clockwise from the top. */
+export const heading = (turn: number): Point => ({ x: Math.sin(2 * Math.PI * turn), y: -Math.cos(2 * Math.PI * turn) });
+
+/** The part of a curve between two shares of it. */
+export function partOf(curve: Curve, from: number, to: number): Curve {
+  const [a, b, c] = curve;
+  return [along(curve, from), between(between(a, b, from), between(b, c, from), to), along(curve, to)];
+}

@@ -1,0 +1,82 @@
+/**
+ * The checkpoints of one line. There are few enough to cost only a few percent of a run at full
+ * speed, and enough for quick steps back. Some are spread over the whole line; when there are too
+ * many, every second one of these is dropped. The most recent ones are kept as well, wherever they
+ * are.
+ */
+import type { Checkpoint } from '../../sim/index.ts';
+import { comparePositions, type Position } from './timeline.ts';
+
+/** How many of the most recent ones are kept. */
+const RECENT = 24;
+/** Working time between two checkpoints, at least. */
+const FIRST_INTERVAL_MS = 25;
+/** The cost limit: one part in 30 of the time, unless that would put checkpoints too far apart. */
+const WORK_FOR_COST = 30;
+const LONGEST_FOR_COST_MS = 200;
+
+export class Checkpoints {
+  /** Spread over the whole line. */
+  private kept: Checkpoint[] = [];
+  /** The most recently made ones, at any moment of the line. */
+  private recent: Checkpoint[] = [];
+  /** Working time between two checkpoints that are spread over the line. */
+  private intervalMs = FIRST_INTERVAL_MS;
+  private readonly most: number;
+  /** Working time since the last checkpoint, and since the last in `kept`. */
+  private sinceMadeMs = 0;
+  private sinceKeptMs = 0;
+  /** How long the last checkpoint took. */
+  private costMs = 0;
+
+  /** @param weight processes and pending events. If there are many, fewer checkpoints are kept. */
+  constructor(weight: number) {
+    this.most = Math.min(200, Math.max(24, Math.floor(200_000 / weight)));
+  }
+
+  /** Adds working time. @returns whether another checkpoint is due. */
+  isDue(workedMs: number): boolean {
+    this.sinceMadeMs += workedMs;
+    this.sinceKeptMs += workedMs;
+    const longest = Math.min(Math.max(LONGEST_FOR_COST_MS, this.intervalMs), WORK_FOR_COST * this.costMs);
+    return this.sinceMadeMs >= Math.max(FIRST_INTERVAL_MS, longest);
+  }
+
+  /** @param costMs how long it took to make the checkpoint. */
+  keep(checkpoint: Checkpoint, costMs = 0): void {
+    this.sinceMadeMs = 0;
+    // If one took unusually long, something else used the processor.
+    this.costMs = this.costMs === 0 ? costMs : Math.min(costMs, 1.5 * this.costMs);
+    this.keepRecent(checkpoint);
+    const last = this.kept.at(-1);
+    // This part of the line was executed before, and has its checkpoints.
+    if (last !== undefined && comparePositions(positionOf(checkpoint), positionOf(last)) <= 0) return;
+    if (last !== undefined && this.sinceKeptMs < this.intervalMs) return;
+    this.sinceKeptMs = 0;
+    this.kept.push(checkpoint);
+    if (this.kept.length <= this.most) return;
+    this.intervalMs *= 2;
+    this.kept = this.kept.filter((_, index) => index % 2 === 0);
+  }
+
+  /** Keeps a checkpoint only among the recent ones, for the next steps back. */
+  keepRecent(checkpoint: Checkpoint): void {
+    this.recent.push(checkpoint);
+    if (this.recent.length > RECENT) this.recent.shift();
+  }
+
+  /** The latest checkpoint that `accepts` takes, at or before a position. */
+  before(position: Position, accepts: (checkpoint: Checkpoint) => boolean = () => true): Checkpoint | null {
+    const fits = (checkpoint: Checkpoint) =>
+      comparePositions(positionOf(checkpoint), position) <= 0 && accepts(checkpoint);
+    let best = this.kept.findLast(fits) ?? null;
+    for (const each of this.recent) {
+      if (fits(each) && (best === null || comparePositions(positionOf(each), positionOf(best)) > 0)) best = each;
+    }
+    return best;
+  }
+}
+
+export function positionOf(at: Checkpoint): Position {
+  return { event: at.events, injections: at.injections.manual.length };
+}

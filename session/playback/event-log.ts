@@ -1,0 +1,326 @@
+/**
+ * The latest events of a run, for the log, the space-time diagram and the inspector, and the
+ * markers of the whole line. It observes the run and changes nothing. When the run goes back, later
+ * entries go.
+ */
+
+import {
+  type Address,
+  type ContractViolation,
+  formatContractViolation,
+  type Kinded,
+  type ObservedDrop,
+  type ObservedEvent,
+  type OperationRecord,
+  type Plan,
+  type Simulation,
+} from '../../sim/index.ts';
+import { type Fact, type FactOf, type StepReader, StepRecorder } from '../../sim/steps/recorder.ts';
+import { Markers } from './event-markers.ts';
+import { comparePositions, type Position } from './timeline.ts';
+
+/** What an entry is about. The filter chooses among these. */
+export const ENTRY_KINDS = [
+  'message',
+  'request',
+  'reply',
+  'failure',
+  'timer',
+  'operation',
+  'outcome',
+  'note',
+  'loss',
+  'fault',
+  'property',
+  'start',
+  'leave',
+  'network',
+  'schedule',
+] as const;
+
+export type EntryKind = (typeof ENTRY_KINDS)[number];
+
+/** `shown`: a flaw that the scenario expects. */
+export type Mark = 'right' | 'wrong' | 'shown';
+
+/** One thing that happened. An event may add several entries. */
+export interface LogEntry extends Position {
+  readonly timeUs: number;
+  readonly kind: EntryKind;
+  /** The process concerned, or −1. */
+  readonly process: Address;
+  /** The sender of a message; the intended receiver of a lost one; or −1. */
+  readonly peer: Address;
+  /** Message, timer, operation, outcome or note. */
+  readonly subject: Kinded | null;
+  /** Text from the engine or the judge. */
+  readonly detail: string;
+  readonly bad: boolean;
+  /** For answers and properties: ✓ or ✗; null if there is nothing to say for or against it. */
+  readonly mark: Mark | null;
+  readonly sequence: number;
+  /** Sequence number of the event that caused it, −1 for the scenario. */
+  readonly cause: number;
+  /** The client's operation that led to it, or null. */
+  readonly operation: number | null;
+  /** When the message was sent or the timer was set. */
+  readonly bornUs: number;
+  /** The state of the process before this step; null if no process took a step. */
+  readonly step: { readonly before: unknown } | null;
+}
+
+/** Whether the network lost the message. Otherwise it arrived, but no process took it. */
+export function isLostOnTheWay({ detail }: LogEntry): boolean {
+  return detail === 'lost' || detail === 'cut' || detail === 'removed';
+}
+
+type Parts = Partial<LogEntry> & Pick<LogEntry, 'kind'>;
+
+const WINDOW = 4000;
+
+/** Said of a property that may be false for a while. */
+export function notTrue({ timeUs }: { readonly timeUs: number }): string {
+  return timeUs === 0 ? 'is not true yet' : 'is not true for now';
+}
+
+const NETWORK_EVENTS = new Set(['connect', 'accept', 'retransmit', 'timeout', 'held', 'failure']);
+
+export class EventLog implements StepReader {
+  /** The markers of the current line. */
+  markers: Markers;
+  /** For the engine. */
+  readonly recorder = new StepRecorder(this);
+  private kept: LogEntry[] = [];
+  /** All entries from this event on are kept. */
+  private from = 0;
+  private simulation: Simulation | null = null;
+  private at: ObservedEvent | null = null;
+  private listener: ((event: ObservedEvent) => void) | null = null;
+  readonly plan: Plan;
+
+  constructor(plan: Plan) {
+    this.plan = plan;
+    this.markers = new Markers(plan.expect);
+  }
+
+  /** Called when the simulation is ready. The starts at time 0 were logged before. */
+  attach(simulation: Simulation): void {
+    this.simulation = simulation;
+  }
+
+  /** Also passes each event to a listener; null removes it. */
+  listen(listener: ((event: ObservedEvent) => void) | null): void {
+    this.listener = listener;
+  }
+
+  /** The latest entries, oldest first. */
+  get entries(): readonly LogEntry[] {
+    return this.kept;
+  }
+
+  /** The entry of a property that the latest event broke, if that is wrong or a flaw to be shown. */
+  get justBroken(): LogEntry | undefined {
+    const { event } = this.position();
+    const latest = this.kept.slice(this.kept.findLastIndex((entry) => entry.event !== event) + 1);
+    return latest.find(({ kind, mark }) => kind === 'property' && (mark === 'wrong' || mark === 'shown'));
+  }
+
+  /** Whether the log is complete from that event on. */
+  coversFrom(event: number): boolean {
+    return this.from <= event;
+  }
+
+  get isMuted(): boolean {
+    return this.recorder.isMuted;
+  }
+
+  /** While muted, the log adds only markers. Afterwards it starts again, because it has a gap. */
+  mute(muted: boolean): void {
+    if (muted === this.isMuted) return;
+    this.recorder.interrupt(muted);
+    this.at = null;
+    if (!muted) {
+      this.kept = [];
+      this.from = this.position().event;
+    }
+  }
+
+  /**
+   * Called when the run goes to another moment.
+   * @param shared up to here, the entries belong to the past of the new moment too.
+   */
+  moveTo(position: Position, shared: Position): void {
+    const { kept } = this;
+    if (comparePositions(position, shared) > 0) {
+      this.kept = [];
+      this.from = position.event;
+    } else {
+      while (kept.length > 0 && comparePositions(kept[kept.length - 1], position) > 0) kept.pop();
+      if (this.from > position.event) {
+        this.kept = [];
+        this.from = position.event;
+      }
+    }
+    this.at = null;
+    this.recorder.interrupt();
+  }
+
+  read(fact: Fact): void {
+    if (fact.what === 'event') this.event(fact.event);
+    else if (fact.what === 'input') this.input(fact);
+    else if (fact.what === 'effect') this.effect(fact);
+    else if (fact.what === 'drop') this.add(lossParts(fact.drop));
+    else if (fact.what === 'began') this.began(fact.record);
+    else if (fact.what === 'ended') this.ended(fact.record);
+    else if (fact.what === 'fault') this.fault(fact);
+    else if (fact.what === 'property') this.property(fact);
+    else if (fact.what === 'breakdown') this.brokeDown(fact.breakdown);
+  }
+
+  private event(event: ObservedEvent): void {
+    this.at = event;
+    this.listener?.(event);
+    const { process, peer, subject, kind, says } = event;
+    this.add({ kind: kindOfEvent(event), process, peer, subject, detail: says ?? (subject === null ? kind : '') });
+  }
+
+  private input({ process, input }: FactOf<'input'>): void {
+    const step = { before: this.simulation?.world.process(process).state ?? null };
+    this.fill({ ...inputParts(input), process, step }, (last) => last.process === process || last.process < 0);
+  }
+
+  private began({ issuer, operation }: OperationRecord): void {
+    this.markers.add({ ...this.now(), kind: 'begun', process: issuer, operation });
+  }
+
+  private effect({ process, effect }: FactOf<'effect'>): void {
+    if (effect.kind === 'note') this.add({ kind: 'note', process, subject: effect.value as Kinded });
+    else if (effect.kind === 'exit') this.add({ kind: 'leave', process, detail: 'leaves' });
+  }
+
+  private ended(record: OperationRecord): void {
+    const verdict = record.judgement?.verdict ?? 'aborted';
+    const good = this.plan.system.judge.verdicts[verdict]?.good ?? false;
+    this.markers.add({ ...this.now(), kind: 'ended', record, good });
+    const { issuer: process, outcome: subject, startUs: bornUs, id: operation } = record;
+    const mark = good ? 'right' : verdict === 'aborted' ? null : 'wrong';
+    this.add({ kind: 'outcome', process, subject, detail: verdict, bad: mark === 'wrong', mark, bornUs, operation });
+  }
+
+  private fault({ label, changed }: FactOf<'fault'>): void {
+    this.markers.add({ ...this.now(), kind: 'fault', label, changed });
+    this.fill({ kind: 'fault', detail: label, bad: true }, (last) => last.kind === 'schedule');
+  }
+
+  private property({ name, holds, message }: FactOf<'property'>): void {
+    // A property that holds at its first check is no news.
+    const isFirst = this.simulation === null || this.simulation.events === 0;
+    const now = this.now();
+    if (!(isFirst && holds)) {
+      const kind = holds ? 'restored' : 'violated';
+      this.markers.add({ ...now, kind, label: name, why: message, meaning: 'allowed' });
+    }
+    if (this.isMuted) return;
+    if (this.simulation !== null) this.markers.see(this.simulation);
+    const meaning = this.markers.meaningAt(now.event, name);
+    const mark = meaning !== 'allowed' ? meaning : holds ? 'right' : null;
+    const because = message === null ? '' : `: ${message}`;
+    const detail = holds ? `${name} holds` : `${name} ${mark === null ? notTrue(now) : 'is violated'}${because}`;
+    this.add({ kind: 'property', detail, bad: mark === 'wrong', mark });
+  }
+
+  private brokeDown(breakdown: ContractViolation): void {
+    const { rule, process } = breakdown;
+    const why = formatContractViolation(breakdown);
+    this.markers.add({ ...this.now(), kind: 'violated', label: rule, why, meaning: 'wrong' });
+    const detail = `${rule} is violated: ${why}`;
+    this.add({ kind: 'property', process: process ?? -1, detail, bad: true, mark: 'wrong' });
+  }
+
+  /** These parts say more than the entry of their event, so they replace it if they fit. */
+  private fill(parts: Parts, fits: (last: LogEntry) => boolean): void {
+    const last = this.kept.at(-1);
+    if (last !== undefined && isPlaceholder(last, this.at) && fits(last))
+      this.kept[this.kept.length - 1] = { ...last, ...parts };
+    else this.add(parts);
+  }
+
+  private add(parts: Parts): void {
+    if (this.isMuted) return;
+    const { sequence = -1, cause = -1, bornUs = 0, operation = null } = this.at ?? {};
+    this.kept.push({ ...this.now(), ...NOTHING, sequence, cause, bornUs, operation, ...parts });
+    if (this.kept.length <= 2 * WINDOW) return;
+    this.kept.splice(0, this.kept.length - WINDOW);
+    this.from = this.kept[0].event + 1;
+  }
+
+  private now(): Position & { readonly timeUs: number } {
+    const timeUs = this.simulation?.nowUs ?? this.at?.timeUs ?? 0;
+    return { ...this.position(), timeUs };
+  }
+
+  private position(): Position {
+    const event = this.simulation?.events ?? this.at?.number ?? 0;
+    return { event, injections: this.simulation?.injections.length ?? 0 };
+  }
+}
+
+const NOTHING = { process: -1, peer: -1, subject: null, detail: '', bad: false, mark: null, step: null };
+
+/** The entry for one fact of an explanation. */
+export function entryFor(
+  fact: Fact,
+  { number: event, timeUs, sequence, cause, bornUs, process, says, operation }: ObservedEvent,
+): LogEntry {
+  const entry = { ...NOTHING, event, injections: 0, timeUs, sequence, cause, bornUs, operation };
+  if (fact.what === 'input') return { ...entry, ...inputParts(fact.input), process: fact.process };
+  if (fact.what === 'drop') return { ...entry, ...lossParts(fact.drop), cause: sequence, bornUs: timeUs };
+  return fact.what === 'fault'
+    ? { ...entry, kind: 'fault', detail: fact.label, bad: true }
+    : { ...entry, kind: 'start', process, detail: says ?? 'starts' };
+}
+
+function lossParts({ reason, from, to, message }: ObservedDrop): Parts {
+  return { kind: 'loss', process: to, peer: from, subject: message, detail: reason, bad: true };
+}
+
+/** Whether the entry only says that there was an event, and not yet what it was about. */
+function isPlaceholder(entry: LogEntry, at: ObservedEvent | null): boolean {
+  return (
+    at !== null && entry.event === at.number && entry.step === null && entry.kind !== 'note' && entry.kind !== 'loss'
+  );
+}
+
+function kindOfEvent({ kind, says }: ObservedEvent): EntryKind {
+  switch (kind) {
+    case 'datagram':
+      return 'message';
+    case 'timer':
+    case 'request':
+    case 'reply':
+    case 'start':
+      return kind;
+    default:
+      if (says !== null) return 'note';
+      return NETWORK_EVENTS.has(kind) ? 'network' : 'schedule';
+  }
+}
+
+function inputParts(input: FactOf<'input'>['input']): Parts {
+  // The machine has its own types. For the log, everything with a kind can be a subject.
+  const given = input as FactOf<'input'>['input'] & { message?: Kinded; timer?: Kinded; operation?: Kinded };
+  const parts = { subject: given.message ?? given.timer ?? given.operation ?? null, detail: '', bad: false };
+  switch (given.kind) {
+    case 'datagram':
+      return { ...parts, kind: 'message', peer: given.from, detail: given.group ?? '' };
+    case 'request':
+    case 'reply':
+      return { ...parts, kind: given.kind, peer: given.from };
+    case 'failure':
+      return { ...parts, kind: 'failure', peer: given.to, detail: given.reason, bad: true };
+    case 'leave':
+      return { ...parts, kind: 'leave', detail: 'is asked to leave' };
+    default:
+      return { ...parts, kind: given.kind };
+  }
+}

@@ -1,0 +1,172 @@
+/** The moments that a user may want to go to: faults, violations, bookmarks, operations. */
+import type { Expectation, OperationRecord } from '../../sim/index.ts';
+import { classifyGap, type GapMeaning, type RunSoFar } from '../../sim/report/requirement.ts';
+import { comparePositions, type Position } from './timeline.ts';
+
+type At<Kind> = Position & { readonly timeUs: number; readonly kind: Kind };
+
+export type Marker =
+  | (At<'fault'> & { readonly label: string; readonly changed: number })
+  | PropertyMarker
+  | (At<'bookmark'> & { readonly label: string })
+  | (At<'begun'> & { readonly process: number; readonly operation: unknown })
+  | (At<'ended'> & { readonly record: OperationRecord; readonly good: boolean });
+
+/** A property has become false or true, or the system broke a rule. */
+export type PropertyMarker = At<'violated' | 'restored'> & {
+  readonly label: string;
+  readonly why: string | null;
+  readonly meaning: GapMeaning;
+};
+
+export function isOfProperty(marker: Marker, property: string): marker is PropertyMarker {
+  return 'meaning' in marker && marker.label === property;
+}
+
+/** All markers except operations, because there are too many of those. */
+export function isChapter({ kind }: Marker): boolean {
+  return kind !== 'begun' && kind !== 'ended';
+}
+
+/** At least this many chapters and this many operations are kept. The oldest are dropped first. */
+const KEPT = 4096;
+
+const START: RunSoFar = { nowUs: 0, finished: false, lastDisturbanceUs: null };
+
+/**
+ * The markers of a line, in order, up to the furthest event that was executed. Events that are
+ * executed again add none. Chapters and operations are kept apart, so that many operations drop no
+ * fault.
+ *
+ * Whether it was wrong that a property was false can be known much later, for example when a
+ * deadline has passed. So this is decided when the markers are read.
+ */
+export class Markers {
+  private readonly expect: readonly Expectation[];
+  private readonly added: Marker[] = [];
+  private readonly operations: Marker[] = [];
+  private completeUpTo: Position = { event: -1, injections: 0 };
+  /** The line as far as it was executed. */
+  private run = START;
+
+  constructor(expect: readonly Expectation[] = []) {
+    this.expect = expect;
+  }
+
+  /** Call this when all markers up to that position were added. */
+  setComplete(upTo: Position): void {
+    if (comparePositions(upTo, this.completeUpTo) > 0) this.completeUpTo = upTo;
+  }
+
+  /** Call this when the run has come to a moment, which the line may already know. */
+  see({ nowUs, finished, lastDisturbanceUs }: RunSoFar): void {
+    if (!this.run.finished && nowUs >= this.run.nowUs) this.run = { nowUs, finished, lastDisturbanceUs };
+  }
+
+  /** The end of the operation with this number, if it is kept. */
+  answerTo(id: number | undefined): Marker | undefined {
+    return this.operations.find((marker) => marker.kind === 'ended' && marker.record.id === id);
+  }
+
+  add(marker: Marker): void {
+    if (comparePositions(marker, this.completeUpTo) <= 0) return;
+    const list = isChapter(marker) ? this.added : this.operations;
+    list.push(marker);
+    if (list.length > 2 * KEPT) list.splice(0, KEPT);
+  }
+
+  /** All markers except operations. */
+  get chapters(): readonly Marker[] {
+    const trueAgainUs = new Map<string, number>();
+    return this.added
+      .toReversed()
+      .map((marker) => {
+        if (marker.kind === 'restored') trueAgainUs.set(marker.label, marker.timeUs);
+        return 'meaning' in marker ? this.withMeaning(marker, trueAgainUs.get(marker.label) ?? null) : marker;
+      })
+      .reverse();
+  }
+
+  /** Of several expectations on the property, the one that objects counts. */
+  private withMeaning(marker: PropertyMarker, untilUs: number | null): PropertyMarker {
+    const { kind, label, timeUs: fromUs } = marker;
+    const meanings = this.expect
+      .filter(({ subject }) => subject.kind === 'property' && subject.name === label)
+      .map(({ requirement }) => {
+        if (kind === 'violated') return classifyGap(requirement, { fromUs, untilUs }, this.run);
+        return requirement.kind === 'never' ? 'wrong' : 'allowed';
+      });
+    const meaning = (['wrong', 'shown'] as const).find((each) => meanings.includes(each));
+    return meaning === undefined ? marker : { ...marker, meaning };
+  }
+
+  /** What it means that this property changed at that event. */
+  meaningAt(event: number, property: string): GapMeaning {
+    const found = this.chapters.findLast((marker) => marker.event === event && isOfProperty(marker, property));
+    return (found as PropertyMarker | undefined)?.meaning ?? 'allowed';
+  }
+
+  /** A copy up to a position, for a branch that starts there. */
+  upTo(position: Position): Markers {
+    const copy = new Markers(this.expect);
+    const all = [...this.added, ...this.operations].sort(comparePositions);
+    for (const marker of all) if (comparePositions(marker, position) <= 0) copy.add(marker);
+    copy.setComplete(position);
+    return copy;
+  }
+
+  all(): readonly Marker[] {
+    return [...this.chapters, ...this.operations].sort(comparePositions);
+  }
+
+  /** The last operations that had ended after that event, the latest first. */
+  answers(event: number, atMost: number): readonly OperationRecord[] {
+    const found: OperationRecord[] = [];
+    for (let i = this.operations.length - 1; i >= 0 && found.length < atMost; i--) {
+      const marker = this.operations[i];
+      if (marker.kind === 'ended' && marker.event <= event) found.push(marker.record);
+    }
+    return found;
+  }
+
+  /** All markers of an event. A wrong answer comes before the property that it breaks: it says more. */
+  at(event: number, which: Which): readonly Marker[] {
+    return [...this.operations, ...this.chapters].filter((marker) => marker.event === event && isOf(marker, which));
+  }
+
+  before(event: number, which: Which): Marker | null {
+    const last = (list: readonly Marker[]) => list.findLast((marker) => marker.event < event && isOf(marker, which));
+    return latest(last(this.operations), last(this.chapters));
+  }
+
+  after(event: number, which: Which): Marker | null {
+    const first = (list: readonly Marker[]) => list.find((marker) => marker.event > event && isOf(marker, which));
+    return earliest(first(this.operations), first(this.chapters));
+  }
+}
+
+/** `failed`: as `wrong`, without the flaws that the scenario expects. */
+export type Which = 'all' | 'chapters' | 'faults' | 'wrong' | 'failed';
+
+function isOf(marker: Marker, which: Which): boolean {
+  if (which === 'all') return true;
+  if (which === 'chapters') return isChapter(marker);
+  if (which === 'faults') return marker.kind === 'fault' && marker.changed > 0;
+  return isWrong(marker) && (which === 'wrong' || !('meaning' in marker) || marker.meaning === 'wrong');
+}
+
+/** Whether it is a wrong answer, or a property that should not break, or that breaks as expected. */
+export function isWrong(marker: Marker): boolean {
+  if (marker.kind === 'ended') return !marker.good && marker.record.judgement?.verdict !== 'aborted';
+  return 'meaning' in marker && marker.meaning !== 'allowed';
+}
+
+/** The earlier of two markers; the first one if both are at the same moment. */
+export function earliest(a: Marker | null | undefined, b: Marker | null | undefined): Marker | null {
+  return a && b ? (comparePositions(b, a) < 0 ? b : a) : (a ?? b ?? null);
+}
+
+/** The later of two markers; the first one if both are at the same moment. */
+export function latest(a: Marker | null | undefined, b: Marker | null | undefined): Marker | null {
+  return a && b ? (comparePositions(b, a) > 0 ? b : a) : (a ?? b ?? null);
+}

@@ -1,0 +1,71 @@
+/** Saves a branch as a scenario file: the original text, with the injections in its script. */
+import { type Document, isMap, isSeq, type Node, parse, parseDocument, visit } from 'yaml';
+import type { Injection, RunLine } from '../playback/timeline.ts';
+
+/** How the run differs from the scenario's file. */
+export interface Edits {
+  /** For example `config.stabilize=2s`, in order. */
+  readonly overrides: readonly string[];
+  readonly seed: string | number | undefined;
+}
+
+/**
+ * The text of a scenario that gives this line of the run. Comments and order of the file are kept.
+ * @param edits the run's changes to the file; they become part of the text.
+ * @param between injections that struck between two events.
+ * @throws Error for an injection that a scenario cannot express.
+ */
+export function branchScenario(
+  text: string,
+  line: RunLine,
+  edits: Edits,
+  between: ReadonlySet<Injection> = new Set(),
+): string {
+  const document = parseDocument(text);
+  writeOutAliases(document);
+  for (const override of edits.overrides) {
+    const equals = override.indexOf('=');
+    const path = override
+      .slice(0, equals)
+      .split('.')
+      .map((key) => key.trim());
+    const value: unknown = parse(override.slice(equals + 1));
+    if (value === null) document.deleteIn(path);
+    else document.setIn(withIndices(document, path), value);
+  }
+  if (edits.seed !== undefined) document.set('seed', edits.seed);
+  const script = document.get('script');
+  const added = line.injections.map((injection) => {
+    const { afterEvent, entry, label } = injection;
+    if (between.has(injection)) throw new Error(`"${label}" struck between two events, which a script cannot say`);
+    return document.createNode({ 'after-event': afterEvent, ...entry }, { flow: true });
+  });
+  if (isSeq(script)) script.items.push(...added);
+  else if (added.length > 0) document.set('script', document.createNode(isMap(script) ? [script, ...added] : added));
+  return document.toString({ lineWidth: 0 });
+}
+
+/** An edit of a text that an alias repeats must not change the other places. */
+function writeOutAliases(document: Document): void {
+  visit(document, {
+    Alias: (_, alias) => alias.resolve(document)?.clone() as Node | undefined,
+  });
+  visit(document, {
+    Node: (_, node) => {
+      if ('anchor' in node) delete node.anchor;
+    },
+  });
+}
+
+/** The keys of a list are numbers. */
+function withIndices(
+  document: ReturnType<typeof parseDocument>,
+  path: readonly string[],
+): readonly (string | number)[] {
+  const keys: (string | number)[] = [];
+  for (const key of path) {
+    const parent = keys.length === 0 ? document.contents : document.getIn(keys, true);
+    keys.push(isSeq(parent) && /^\d+$/.test(key) ? Number(key) : key);
+  }
+  return keys;
+}

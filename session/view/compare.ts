@@ -1,0 +1,116 @@
+/** Finds where two lines of a run first differ. */
+
+import { formatNumber, formatValue } from '../../sim/base/format.ts';
+import type { ObservedEvent } from '../../sim/index.ts';
+import { factText } from '../../sim/steps/text.ts';
+import type { Player } from '../playback/player.ts';
+import { lastCommon, type RunLine } from '../playback/timeline.ts';
+import { figuresOf } from './statistics.ts';
+import type { Texts } from './texts.ts';
+
+export interface Difference {
+  readonly lines: readonly [string, string];
+  /** The last event that both lines have. */
+  readonly lastCommonEvent: number;
+  readonly lastCommonUs: number;
+  /** For each line, the user's changes after that event. */
+  readonly injected: readonly [readonly string[], readonly string[]];
+  /** How many events after it are the same in both lines, as a sentence. */
+  readonly same: string;
+  /** The first event that differs, on each line; null if all compared events are the same. */
+  readonly first: readonly [EventText | null, EventText | null] | null;
+  /** The numbers that differ at the end of the compared part. */
+  readonly numbers: readonly { readonly name: string; readonly values: readonly [string, string] }[];
+  readonly numbersAtUs: number;
+}
+
+export interface EventText {
+  readonly event: number;
+  readonly timeUs: number;
+  readonly text: string;
+}
+
+/** The comparison stops after this many events, so that the user hardly has to wait. */
+const MOST_EVENTS = 20_000;
+
+/** Executes both lines from their last common event. The player then returns to where it was. */
+export function compare(player: Player, a: RunLine, b: RunLine, texts: Texts): Difference {
+  const here = player.here();
+  const shared = lastCommon(a, b);
+  const [first, second] = [eventsAfter(player, a, shared.event), eventsAfter(player, b, shared.event)];
+  const length = Math.max(first.length, second.length);
+  let same = 0;
+  while (same < length && isSame(first[same], second[same])) same++;
+  const text = (event: ObservedEvent | undefined) => (event === undefined ? null : eventText(event, texts));
+  const injectedInto = (line: RunLine) => line.injections.slice(shared.injections).map(({ label }) => label);
+  player.goTo({ line: a, event: shared.event, timeUs: null });
+  player.arrive();
+  const lastCommonUs = player.simulation.nowUs;
+  const numbersAtUs = Math.min(...[first, second].map((events) => events.at(-1)?.timeUs ?? lastCommonUs));
+  const [ours, theirs] = [numbersAt(player, a, numbersAtUs), numbersAt(player, b, numbersAtUs)];
+  const numbers = [...new Set([...ours.keys(), ...theirs.keys()])].map((name) => ({
+    name,
+    values: [ours.get(name) ?? '–', theirs.get(name) ?? '–'] as const,
+  }));
+  player.goTo(here);
+  player.arrive();
+  return {
+    lines: [a.name, b.name],
+    lastCommonEvent: shared.event,
+    lastCommonUs,
+    injected: [injectedInto(a), injectedInto(b)],
+    same: sameText(same, length),
+    first: same === length ? null : [text(first[same]), text(second[same])],
+    numbers: numbers.filter(({ values }) => values[0] !== values[1]),
+    numbersAtUs,
+  };
+}
+
+function sameText(same: number, compared: number): string {
+  const events = (count: number) =>
+    `After it, ${count === 1 ? '1 event is' : `${formatNumber(count)} events are`} the same`;
+  if (same === compared) return `${events(compared)} in both.`;
+  return `${same === 0 ? '' : `${events(same)}. `}The first event that differs:`;
+}
+
+function eventsAfter(player: Player, line: RunLine, event: number): readonly ObservedEvent[] {
+  player.goTo({ line, event, timeUs: null });
+  player.arrive();
+  const events: ObservedEvent[] = [];
+  player.log.listen((each) => events.push(each));
+  player.forward(Infinity, MOST_EVENTS);
+  player.log.listen(null);
+  return events;
+}
+
+/** Verdicts, measures and values at that time, as text. */
+function numbersAt(player: Player, line: RunLine, timeUs: number): ReadonlyMap<string, string> {
+  player.goTo({ line, event: null, timeUs });
+  player.arrive();
+  const { operations, measures, values } = figuresOf(player.simulation);
+  return new Map([
+    ...operations.flatMap(({ plural, verdicts }) =>
+      verdicts.map(({ verdict, count }) => [`${plural} ${verdict}`, formatNumber(count)] as const),
+    ),
+    ...measures.map(({ name, unit, distribution }) => [name, formatValue(distribution.mean, unit, 3)] as const),
+    ...values.flatMap(({ name, unit, value }) =>
+      value === null ? [] : [[name, formatValue(value, unit, 3)] as const],
+    ),
+  ]);
+}
+
+/** Compares what happened and when. Sequence numbers and request ids differ after any injection. */
+function isSame(a: ObservedEvent | undefined, b: ObservedEvent | undefined): boolean {
+  if (a === undefined || b === undefined) return a === b;
+  return (
+    a.timeUs === b.timeUs &&
+    a.kind === b.kind &&
+    a.process === b.process &&
+    a.peer === b.peer &&
+    JSON.stringify(a.subject) === JSON.stringify(b.subject)
+  );
+}
+
+function eventText(event: ObservedEvent, texts: Texts): EventText {
+  return { event: event.number, timeUs: event.timeUs, text: factText({ what: 'event', event }, texts) };
+}

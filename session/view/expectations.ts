@@ -1,0 +1,60 @@
+/** What the screens show of the expectations: the results of the report, as they are now. */
+import { type Expectation, formatDuration, type Simulation } from '../../sim/index.ts';
+import type { RunStatistics } from '../../sim/report/metrics.ts';
+import { expectsViolation, type RequirementStatus } from '../../sim/report/requirement.ts';
+import { evaluateExpectations } from '../../sim/report/results.ts';
+import type { Mark } from '../playback/event-log.ts';
+
+export interface ExpectationStanding {
+  readonly text: string;
+  /** `shown`: a flaw that the scenario expects. Null while it is open. */
+  readonly mark: Mark | null;
+  /** A few words: since when it holds, or what is missing. */
+  readonly note: string;
+  /** The property or rule whose break "why?" can explain, if it is about one. */
+  readonly property: string | null;
+}
+
+export function standingsOf(simulation: Simulation, numbers: RunStatistics): readonly ExpectationStanding[] {
+  const { breakdown } = simulation;
+  const expected = evaluateExpectations(simulation, numbers).map(
+    ({ text, subject, requirement, standing, brief, couldNotFail }, index) => {
+      const isShown = expectsViolation(requirement);
+      return {
+        // "no zombie: violated" would read like a mistake.
+        text: isShown ? text.replace(/: .*$/, '') : inWords(simulation.plan.expect[index]),
+        mark: isShown && MARKS[standing] === 'right' ? 'shown' : MARKS[standing],
+        property: requirement === 'bounds' || requirement === 'sometimes' ? null : subject,
+        note: couldNotFail === null ? brief : `could not have failed: ${couldNotFail}`,
+      };
+    },
+  );
+  if (breakdown === null) return expected;
+  return [
+    {
+      text: `${breakdown.rule} at ${formatDuration(breakdown.timeUs)}`,
+      mark: 'wrong',
+      note: '',
+      property: breakdown.rule,
+    },
+    ...expected,
+  ];
+}
+
+/** A deadline as a time of the run: "stable within 1m30s of 1m10s" is for those who write scenarios. */
+function inWords({ text, subject, requirement }: Expectation): string {
+  if (!('since' in requirement)) return text;
+  const { kind, since, withinUs } = requirement;
+  const due =
+    since.kind === 'instant'
+      ? `by ${formatDuration(since.us + withinUs)}`
+      : `within ${formatDuration(withinUs)} of the last fault`;
+  return `${subject.name}: true ${due}${kind === 'stable' ? ', and stays true' : ''}`;
+}
+
+const MARKS: Readonly<Record<RequirementStatus, Mark | null>> = {
+  met: 'right',
+  holding: 'right',
+  open: null,
+  broken: 'wrong',
+};

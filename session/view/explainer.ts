@@ -1,0 +1,104 @@
+/** "Why?" in a session: which question a marker asks, and an explanation that grows while the user reads it. */
+
+import { eventBudget } from '../../sim/hunt/time-limit.ts';
+import type { Address } from '../../sim/index.ts';
+import { explain } from '../../sim/why/explain.ts';
+import {
+  type Explanation as Found,
+  planWithInjections,
+  processesOf,
+  type Sentence,
+  type WhyQuestion,
+} from '../../sim/why/question.ts';
+import { openingSentences } from '../../sim/why/sentences.ts';
+import type { Driver } from '../playback/driver.ts';
+import { entryFor, type LogEntry } from '../playback/event-log.ts';
+import type { Marker } from '../playback/event-markers.ts';
+import type { Player } from '../playback/player.ts';
+
+export interface Explanation extends Omit<Found, 'steps'> {
+  readonly steps: readonly { readonly entry: LogEntry; readonly text: string }[];
+  /** Those concerned; a screen can hide the others. Those of the sentences come first. */
+  readonly processes: readonly Address[];
+}
+
+/** Null for a marker that is neither an answer nor a property. */
+export function questionAt(marker: Marker): WhyQuestion | null {
+  const { event, timeUs: us } = marker;
+  if (marker.kind === 'ended') return { kind: 'answer', record: marker.record, event, us };
+  if (!('meaning' in marker)) return null;
+  const state = marker.kind === 'restored' ? 'true' : marker.meaning === 'allowed' ? 'not true' : 'violated';
+  return { kind: 'property', name: marker.label, state, event, us };
+}
+
+/** Events for all re-runs together. */
+const BUDGET = 1_500_000;
+/** Pauses of the work, a millisecond or two apart, before the screen gets its turn. */
+const SLICE = 20;
+
+export class Explainer {
+  /** Shown until it is dismissed. */
+  explanation: Explanation | null = null;
+  private readonly player: Player;
+  private readonly driver: Driver;
+  private asked: { readonly question: WhyQuestion; readonly line: number } | null = null;
+  private stop = () => {};
+  /** How many of its causes were tried in turn. */
+  private tried = 0;
+
+  constructor(player: Player, driver: Driver) {
+    this.player = player;
+    this.driver = driver;
+  }
+
+  /** Explains the player's moment. The opening needs no re-run, so it is there at once; the rest comes meanwhile. */
+  ask(question: WhyQuestion): void {
+    const { simulation, line } = this.player;
+    this.dismiss();
+    this.asked = { question, line: line.id };
+    this.explanation = forScreens({ ...openingSentences(question, simulation), steps: [], isFinal: false });
+    const work = explain(planWithInjections(simulation), question, eventBudget(question.event + BUDGET));
+    const turn = () => {
+      let found: Found | undefined;
+      for (let left = SLICE; left > 0 && found === undefined; left--) found = work.next().value;
+      if (found !== undefined) this.explanation = forScreens(found);
+      if (found !== undefined) this.driver.wake();
+      if (found?.isFinal !== true) this.stop = this.driver.meanwhile(turn);
+    };
+    // The session asks for its frame after this call. So the work lets one turn pass, and the frame comes first.
+    this.stop = this.driver.meanwhile(() => {
+      this.stop = this.driver.meanwhile(turn);
+    });
+  }
+
+  dismiss(): void {
+    this.stop();
+    this.explanation = null;
+    this.asked = null;
+    this.tried = 0;
+  }
+
+  /** Whether the run stands at the moment that is explained. */
+  get isHere(): boolean {
+    return this.asked?.line === this.player.line.id && this.asked.question.event === this.player.simulation.events;
+  }
+
+  /** Goes to the moment before a cause, by default the next one. @returns the change that leaves it out. */
+  goBefore(cause: number | undefined): Sentence['without'] {
+    const { player } = this;
+    const changes = this.explanation?.sentences.flatMap(({ without }) => without ?? []) ?? [];
+    const change = changes[cause ?? this.tried++ % changes.length];
+    if (change === undefined) return undefined;
+    this.driver.halt();
+    const line = player.lines.find(({ id }) => id === this.asked?.line) ?? player.line;
+    player.goTo({ line, event: Math.max(change.afterEvent, player.firstEvent), timeUs: null });
+    player.arrive();
+    return change;
+  }
+}
+
+export function forScreens({ question, sentences, steps, isFinal }: Found): Explanation {
+  const named = [...sentences.flatMap(({ processes }) => processes), ...steps.flatMap(({ fact }) => processesOf(fact))];
+  const entries = steps.map(({ step, fact, text }) => ({ entry: entryFor(fact, step.event), text }));
+  return { question, sentences, isFinal, steps: entries, processes: [...new Set(named)].filter((each) => each >= 0) };
+}

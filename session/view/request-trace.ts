@@ -1,0 +1,141 @@
+/** The messages of one request. They come from the log, so each arrow of a picture is a message of the run. */
+import type { Address, Arrow, InFlight, Kinded, OperationRecord } from '../../sim/index.ts';
+import type { LogEntry } from '../playback/event-log.ts';
+
+export interface Sent {
+  readonly from: Address;
+  readonly to: Address;
+  readonly message: Kinded;
+  readonly kind: 'message' | 'request' | 'reply' | 'loss';
+  /** The event in which it arrived or was lost; Infinity while it is in flight. */
+  readonly event: number;
+  readonly sequence: number;
+  /** The step of its sender, by its sequence number and its place in the run. */
+  readonly cause: number;
+  readonly sentIn: number;
+  /** It belongs to another request, but the answer came from it. */
+  readonly isStray: boolean;
+}
+
+const isMessage = ({ kind }: LogEntry) => kind === 'message' || kind === 'request' || kind === 'reply';
+
+/** In order of arrival. */
+export function trailOf(
+  record: OperationRecord,
+  log: readonly LogEntry[],
+  flying: readonly InFlight[] = [],
+): readonly Sent[] {
+  const end = log.findLastIndex(({ kind, operation }) => kind === 'outcome' && operation === record.id);
+  const entries = log.slice(
+    log.findLastIndex(({ timeUs }) => timeUs < record.startUs) + 1,
+    end < 0 ? undefined : end + 1,
+  );
+  const events = new Map(entries.toReversed().map((entry) => [entry.sequence, entry]));
+  const own = causedBy(record, entries);
+  const strays = end < 0 ? [] : wayBack(log[end], events, own, record.issuer);
+  // A request over TCP leaves when its connection is open, but its sender acted before that.
+  const origin = (cause: number): Pick<Sent, 'cause' | 'sentIn'> => {
+    const entry = events.get(cause);
+    return entry?.kind === 'network' ? origin(entry.cause) : { cause, sentIn: entry?.event ?? 0 };
+  };
+  const isOwn = (cause: number, from: Address) =>
+    own.has(cause) || (cause === record.startSequence && from === record.issuer);
+  const arrived = entries.flatMap((entry): Sent[] => {
+    const { kind, peer: from, process: to, subject: message, event, sequence, cause, step } = entry;
+    const isStray = strays.includes(entry);
+    const isPart =
+      kind === 'loss' ? isOwn(sequence, from) : isMessage(entry) && step !== null && (own.has(sequence) || isStray);
+    if (!isPart || message === null) return [];
+    // A message is lost when it is sent, or when no process takes it.
+    const sender = kind === 'loss' && events.get(sequence)?.step !== null ? sequence : cause;
+    return [{ from, to, message, kind: kind as Sent['kind'], event, sequence, isStray, ...origin(sender) }];
+  });
+  const onTheWay = (record.endUs === null ? flying : [])
+    .filter(({ cause, from }) => isOwn(cause, from))
+    .map(({ from, to, message, transport, sequence, cause }): Sent => {
+      const kind = transport === 'datagram' ? 'message' : transport;
+      return { from, to, message, kind, event: Infinity, sequence, isStray: false, ...origin(cause) };
+    });
+  return [...arrived, ...onTheWay].filter(({ from, to }) => from !== to);
+}
+
+/** The messages among the steps of an explanation. */
+export function trailThrough(steps: readonly { readonly entry: LogEntry }[]): readonly Sent[] {
+  return steps.flatMap(({ entry }) => {
+    const { kind, peer: from, process: to, subject: message, event, sequence, cause } = entry;
+    if (message === null || from === to || !(isMessage(entry) || kind === 'loss')) return [];
+    return { from, to, message, kind: kind as Sent['kind'], event, sequence, cause, sentIn: event, isStray: false };
+  });
+}
+
+/** The events that the request caused, directly or through others, by their sequence numbers. */
+function causedBy(
+  { id, startSequence, startUs }: OperationRecord,
+  entries: readonly LogEntry[],
+): ReadonlyMap<number, LogEntry> {
+  const own = new Map<number, LogEntry>();
+  const hasGap = entries[0]?.timeUs > startUs;
+  for (const entry of entries) {
+    const { kind, cause, sequence, operation } = entry;
+    // The first event may also set periodic timers. And a timer that another timer set is about the next in a queue.
+    const isTimer = kind === 'timer' && own.has(cause) && own.get(cause)?.kind !== 'timer';
+    const isCaused = own.has(cause) || (operation === id && (cause === startSequence || hasGap));
+    if (isTimer || (isCaused && (isMessage(entry) || kind === 'network' || kind === 'failure')))
+      own.set(sequence, entry);
+  }
+  return own;
+}
+
+/** Messages that led to the answer although the request did not cause them: it waited in a queue, or answers were crossed. */
+function wayBack(
+  end: LogEntry,
+  events: ReadonlyMap<number, LogEntry>,
+  own: ReadonlyMap<number, LogEntry>,
+  issuer: Address,
+): readonly LogEntry[] {
+  const chain: LogEntry[] = [];
+  for (let at = events.get(end.sequence); at !== undefined && !own.has(at.sequence); at = events.get(at.cause)) {
+    // What the scenario does has no earlier cause.
+    if (at.cause >= at.sequence) break;
+    if (isMessage(at)) chain.push(at);
+    if (isMessage(at) && at.kind !== 'reply' && at.peer === issuer && own.size === 0) return chain;
+  }
+  const first = chain.findIndex(({ kind }) => kind !== 'reply');
+  if (first < 0) return chain;
+  // After a pause, the issuer's own last request has the end of the pause as its cause.
+  return chain.slice(0, first + (chain[first].kind === 'message' || chain[first].peer === issuer ? 1 : 0));
+}
+
+/** The arrows of a trail, in order. A message that was sent again has one arrow. */
+export function arrowsOf(
+  trail: readonly Sent[],
+  isWrong: boolean,
+  textOf: (message: Kinded) => string,
+): readonly Arrow[] {
+  const arrows: Arrow[] = [];
+  const steps = new Map<number, number>();
+  const replies = new Set(trail.filter(({ kind }) => kind === 'reply').map(({ message }) => message));
+  for (const { from, to, message, kind, event, cause, isStray } of trail.toSorted((a, b) => a.sentIn - b.sentIn)) {
+    const fate = kind === 'loss' ? 'lost' : event === Infinity ? 'sent' : 'arrived';
+    const asked = replies.has(message) ? arrows.findLastIndex((each) => each.from === to && each.to === from) : -1;
+    if (asked >= 0) {
+      if (fate === 'arrived') arrows[asked] = { ...arrows[asked], reply: message };
+      continue;
+    }
+    const step = steps.get(cause) ?? steps.size + 1;
+    steps.set(cause, step);
+    const same = arrows.findIndex((each) => each.step === step && each.to === to && each.message === message);
+    const words = [textOf(message), message.kind];
+    arrows[same < 0 ? arrows.length : same] = {
+      from,
+      to,
+      message,
+      reply: null,
+      step,
+      fate,
+      isWrong: isWrong && isStray && kind === 'message',
+      words,
+    };
+  }
+  return arrows;
+}

@@ -1,0 +1,67 @@
+/** The numbers of a run so far, computed by the functions that the report uses. */
+
+import { UNSERVED } from '../../sim/contract/engine-verdicts.ts';
+import type { Simulation } from '../../sim/index.ts';
+import { collectStatistics, type RunStatistics } from '../../sim/report/metrics.ts';
+import type { Clock } from '../clock.ts';
+import type { Player } from '../playback/player.ts';
+
+/** The numbers of the report, at a moment of the run. */
+export interface Figures extends RunStatistics {
+  /** The number of events at which they were computed. */
+  readonly event: number;
+}
+
+export function figuresOf(simulation: Simulation): Figures {
+  return { event: simulation.events, ...collectStatistics(simulation) };
+}
+
+export interface AnswerCounts {
+  readonly right: number;
+  readonly wrong: number;
+  /** No process could answer, or none could know. */
+  readonly unserved: number;
+}
+
+/** How many answers were right. Those whose process ended first do not count. */
+export function answerCounts({ operations }: Pick<Figures, 'operations'>): AnswerCounts {
+  const counts = { right: 0, wrong: 0, unserved: 0 };
+  for (const { verdict, good, count } of operations.flatMap((each) => each.verdicts)) {
+    if (verdict === UNSERVED) counts.unserved += count;
+    else if (verdict !== 'aborted') counts[good ? 'right' : 'wrong'] += count;
+  }
+  return counts;
+}
+
+/** While the run plays: how often figures are computed, and for what share of time. */
+const REFRESH_MS = 400;
+const REFRESH_SHARE = 0.004;
+
+export class CurrentFigures {
+  private readonly player: Player;
+  private readonly clock: Clock;
+  private figures: Figures;
+  private line: Player['line'];
+  private atMs = -Infinity;
+  private costMs = 0;
+
+  constructor(player: Player, clock: Clock) {
+    this.player = player;
+    this.clock = clock;
+    this.figures = figuresOf(player.simulation);
+    this.line = player.line;
+  }
+
+  /** @param isMoving whether the run plays: then figures that are a little old are good enough. */
+  read(isMoving: boolean): Figures {
+    const { simulation, line } = this.player;
+    if (this.figures.event === simulation.events && this.line === line) return this.figures;
+    const now = this.clock.now();
+    if (isMoving && now - this.atMs < Math.max(REFRESH_MS, this.costMs / REFRESH_SHARE)) return this.figures;
+    this.figures = figuresOf(simulation);
+    this.line = line;
+    this.atMs = now;
+    this.costMs = this.clock.now() - now;
+    return this.figures;
+  }
+}

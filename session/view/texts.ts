@@ -1,0 +1,104 @@
+/** Texts for what happens in a run: the system's own texts, or JSON where it has none. */
+
+import { type Address, formatDuration, type Kinded, type System, type World } from '../../sim/index.ts';
+import { DROP_TEXTS, readableState, valueText } from '../../sim/steps/text.ts';
+import { type LogEntry, notTrue } from '../playback/event-log.ts';
+import type { Marker } from '../playback/event-markers.ts';
+
+export class Texts {
+  readonly system: System;
+  readonly world: World;
+  private readonly cache = new WeakMap<LogEntry, string>();
+
+  constructor(system: System, world: World) {
+    this.system = system;
+    this.world = world;
+  }
+
+  name(address: Address): string {
+    return address >= 0 && address < this.world.size
+      ? this.world.process(address).name
+      : address < 0
+        ? ''
+        : `#${address}`;
+  }
+
+  message(message: unknown): string {
+    return this.textOf('message', message);
+  }
+
+  timer(timer: unknown): string {
+    return this.textOf('timer', timer);
+  }
+
+  operation(operation: unknown): string {
+    return this.textOf('operation', operation);
+  }
+
+  outcome(outcome: unknown): string {
+    return this.textOf('outcome', outcome);
+  }
+
+  /** What happened, without its time and place. */
+  entry(entry: LogEntry): string {
+    let text = this.cache.get(entry);
+    if (text === undefined) {
+      text = this.entryText(entry);
+      this.cache.set(entry, text);
+    }
+    return text;
+  }
+
+  marker(marker: Marker): string {
+    switch (marker.kind) {
+      case 'fault':
+        return marker.label;
+      case 'violated':
+        return marker.meaning === 'allowed' ? `${marker.label} ${notTrue(marker)}` : `${marker.label} violated`;
+      case 'restored':
+        return `${marker.label} holds`;
+      case 'begun':
+        return `${this.name(marker.process)}: ${this.operation(marker.operation)}`;
+      case 'ended':
+        return `${this.name(marker.record.issuer)}: ${this.operation(marker.record.operation)} is ${
+          marker.record.judgement?.verdict ?? 'aborted'
+        }`;
+      case 'bookmark':
+        return marker.label;
+    }
+  }
+
+  private entryText(entry: LogEntry): string {
+    const { kind, subject, detail, peer } = entry;
+    switch (kind) {
+      case 'message':
+      case 'request':
+      case 'reply':
+        return this.message(subject);
+      case 'timer':
+        return this.timer(subject);
+      case 'operation':
+        return this.operation(subject);
+      case 'outcome': {
+        const outcome = subject === null ? '' : ` ${this.outcome(subject)}`;
+        return `${detail}${outcome} (${formatDuration(entry.timeUs - entry.bornUs)})`;
+      }
+      case 'note':
+        return this.textOf('note', subject) + detail;
+      case 'loss':
+        return `${this.message(subject)}, ${DROP_TEXTS[detail] ?? detail}`;
+      case 'failure':
+        return `${this.name(peer)} did not answer (${detail})`;
+      default:
+        return detail;
+    }
+  }
+
+  state(state: unknown): unknown {
+    return readableState(state, this);
+  }
+
+  private textOf(what: 'message' | 'timer' | 'operation' | 'outcome' | 'note', value: unknown): string {
+    return value === null || value === undefined ? '' : valueText(what, value as Kinded, this);
+  }
+}

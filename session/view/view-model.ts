@@ -1,0 +1,375 @@
+/** Everything that a screen shows of the run, collected at one moment. */
+import {
+  type Address,
+  formatDuration,
+  type InFlight,
+  type Kinded,
+  type MetricDefinition,
+  type OperationRecord,
+  type ProcessStatus,
+  type RichText,
+  type Simulation,
+  type World,
+} from '../../sim/index.ts';
+import { headerSections } from '../../sim/scenario/header.ts';
+import type { Scenario } from '../../sim/scenario/load.ts';
+import { clipped, plainText } from '../picture/legend.ts';
+import { type Looking, type ShownScene, sceneOf } from '../picture/scene.ts';
+import { isLostOnTheWay, type LogEntry } from '../playback/event-log.ts';
+import type { Marker } from '../playback/event-markers.ts';
+import type { Player } from '../playback/player.ts';
+import type { RunLine } from '../playback/timeline.ts';
+import { type ExpectationStanding, standingsOf } from './expectations.ts';
+import type { Figures } from './statistics.ts';
+import type { Texts } from './texts.ts';
+
+export interface Moment {
+  readonly about: About;
+  readonly nowUs: number;
+  readonly events: number;
+  /** The first event that the user can go to. */
+  readonly firstEvent: number;
+  readonly fingerprint: string;
+  readonly finished: boolean;
+  readonly line: RunLine;
+  readonly lines: readonly LineFacts[];
+  /** By address. */
+  readonly peers: readonly Peer[];
+  /** Messages in flight, in order of arrival. */
+  readonly flights: readonly Flight[];
+  /** Messages that were lost recently, the latest last. */
+  readonly losses: readonly Loss[];
+  readonly scene: ShownScene;
+  /** The latest answers, the last one first. */
+  readonly answers: readonly OperationRecord[];
+  /** The operation that the screen follows. */
+  readonly followed: OperationRecord | null;
+  /** If the user holds it: which of its messages this is. */
+  readonly held: string | null;
+  /** What happens now, in one sentence. */
+  readonly sentence: string;
+  /** The latest events, oldest first. */
+  readonly entries: readonly LogEntry[];
+  /** Faults, violations and bookmarks so far, in order. */
+  readonly chapters: readonly Marker[];
+  readonly bookmarks: readonly Marker[];
+  readonly standings: readonly ExpectationStanding[];
+  readonly figures: Figures;
+  readonly gauges: readonly Gauge[];
+  readonly counts: Counts;
+  /** Details of the selected process. */
+  readonly inspected: Inspected | null;
+  readonly operations: readonly OperationFacts[];
+  readonly texts: Texts;
+  isGood(verdict: string): boolean;
+}
+
+export interface About {
+  readonly title: string;
+  /** What it shows, what to look at, and what to expect. */
+  readonly parts: ReturnType<typeof headerSections>;
+  readonly file: string;
+  readonly system: string;
+  readonly variant: string;
+  readonly seed: string;
+  readonly durationUs: number;
+  /** The end of the warm-up. */
+  readonly measuredFromUs: number;
+}
+
+export interface LineFacts {
+  readonly line: RunLine;
+  readonly parent: string | null;
+  readonly frontier: number;
+  readonly isCurrent: boolean;
+}
+
+/** What every picture shows of a process. */
+export interface Peer {
+  readonly address: Address;
+  readonly name: string;
+  readonly role: string;
+  readonly status: ProcessStatus;
+}
+
+export interface Flight {
+  /** Identifies the message while it is in flight. */
+  readonly sequence: number;
+  readonly transport: InFlight['transport'];
+  readonly from: Address;
+  readonly to: Address;
+  readonly kind: string;
+  readonly sentAtUs: number;
+  /** Whether the followed operation caused it. */
+  readonly isFollowed: boolean;
+  readonly arrivesAtUs: number;
+  /** From 0 (sent) to 1 (arrives). */
+  readonly progress: number;
+  readonly text: string;
+}
+
+export interface Loss {
+  readonly from: Address;
+  readonly to: Address;
+  readonly timeUs: number;
+  readonly event: number;
+  /** True if the network lost it. False if it arrived, but no process took it. */
+  readonly isOnTheWay: boolean;
+  readonly text: string;
+}
+
+export interface Gauge {
+  readonly name: string;
+  readonly definition: MetricDefinition;
+  readonly timesUs: readonly number[];
+  /** One value for each of these times; NaN if there was none. */
+  readonly values: readonly number[];
+}
+
+export interface Counts {
+  readonly live: number;
+  readonly sent: number;
+  readonly lost: number;
+  readonly flying: number;
+}
+
+export interface Inspected {
+  readonly peer: Peer;
+  readonly host: string;
+  readonly incarnation: number;
+  readonly state: unknown;
+  /** Its last step in the log, and the state before that step; null if the log has none. */
+  readonly lastStep: { readonly entry: LogEntry; readonly before: unknown } | null;
+  readonly timers: readonly { readonly text: string; readonly leftUs: number }[];
+  readonly waits: readonly { readonly to: Address; readonly text: string }[];
+  readonly operations: readonly { readonly text: string; readonly sinceUs: number }[];
+}
+
+export interface OperationFacts {
+  readonly name: string;
+  readonly description: string;
+  readonly arguments: readonly { readonly name: string; readonly description: string }[];
+}
+
+export interface Focus extends Omit<Looking, 'answers' | 'isHeld' | 'broken'>, Pick<Moment, 'held'> {
+  /** Losses are shown for this long, in virtual time. */
+  readonly lossesForUs: number;
+  /** The list of answers ends with this event. */
+  readonly listedUpTo: number;
+}
+
+/** More messages than this are counted, but not shown: no screen has room for them. */
+const MOST_FLIGHTS = 600;
+const MOST_ANSWERS = 60;
+
+export function momentOf(
+  player: Player,
+  scenario: Scenario,
+  texts: Texts,
+  figures: Figures,
+  bookmarks: readonly Marker[],
+  focus: Focus,
+): Moment {
+  const { simulation, log, line } = player;
+  const { world, plan } = simulation;
+  // A copy, because the log changes.
+  const entries = log.entries.slice();
+  const peers = Array.from({ length: world.size }, (_, address) => peerOf(world, address));
+  const { followed, trail, held } = focus;
+  const answers = log.markers.answers(focus.listedUpTo, MOST_ANSWERS);
+  // An answer that lies ahead may name processes that do not exist yet.
+  const past = answers.filter(({ endUs }) => (endUs ?? 0) <= simulation.nowUs);
+  const { detail } = log.justBroken ?? {};
+  const broken: RichText =
+    detail === undefined ? [] : clipped([['✗ ', 'wrong'], detail.replace(/^.*?(?= is violated)/, '"$&"')], 100);
+  const scene = sceneOf(simulation, { ...focus, answers: past, broken, isHeld: held !== null }, texts);
+  return {
+    about: {
+      title: scenario.title,
+      parts: headerSections(scenario.head),
+      file: scenario.file,
+      system: plan.system.name,
+      variant: plan.variant,
+      seed: plan.seed,
+      durationUs: player.limitUs,
+      measuredFromUs: plan.measureFromUs,
+    },
+    nowUs: simulation.nowUs,
+    events: simulation.events,
+    firstEvent: player.firstEvent,
+    fingerprint: simulation.fingerprint,
+    finished: player.isAtEnd,
+    line,
+    lines: player.lines.map((each) => ({
+      line: each,
+      parent: player.lines.find(({ id }) => id === each.parent)?.name ?? null,
+      frontier: player.frontierOf(each),
+      isCurrent: each === line,
+    })),
+    peers,
+    flights: flightsOf(world, texts, new Set(trail.map(({ sequence }) => sequence))),
+    losses: lossesOf(entries, simulation.nowUs, simulation.events, focus.lossesForUs, texts),
+    scene,
+    answers,
+    followed,
+    held,
+    sentence: plainText(scene.now) || eventText(entries.at(-1), texts),
+    entries,
+    chapters: [...log.markers.chapters, ...bookmarks].sort((a, b) => a.event - b.event),
+    bookmarks,
+    standings: standingsOf(simulation, figures),
+    figures,
+    gauges: gaugesOf(simulation),
+    counts: {
+      live: peers.filter(({ address }) => world.alive(address)).length,
+      sent: simulation.counters.sent,
+      lost: simulation.counters.dropped,
+      flying: simulation.counters.inFlight,
+    },
+    inspected: focus.selected === null || focus.selected >= world.size ? null : inspect(player, focus.selected, texts),
+    operations: operationsOf(player),
+    texts,
+    isGood: (verdict) => plan.system.judge.verdicts[verdict]?.good === true,
+  };
+}
+
+function eventText(last: LogEntry | undefined, texts: Texts): string {
+  if (last === undefined || last.timeUs === 0) return 'Nothing has happened yet.';
+  const name = texts.name(last.process);
+  return name === '' ? texts.entry(last) : `${name}: ${texts.entry(last)}`;
+}
+
+/** The system's gauges, then the engine's. Counters of the engine are shown as rates. */
+export function gaugesOf({ series, plan }: Simulation): readonly Gauge[] {
+  const { timesUs } = series;
+  const gauges: Gauge[] = [];
+  for (const [name, values] of series.values) {
+    const own = plan.system.metrics[name];
+    if (own !== undefined) gauges.push({ name, definition: own, timesUs, values });
+  }
+  for (const [counter, name, description] of RATES) {
+    const values = series.values.get(counter);
+    if (values === undefined) continue;
+    gauges.push({ name, definition: { unit: '1/s', description }, timesUs, values: ratesOf(values, timesUs) });
+  }
+  const values = series.values.get('live processes');
+  const definition = { unit: '', description: 'Processes that run or are paused.' };
+  if (values !== undefined) gauges.push({ name: 'live processes', definition, timesUs, values });
+  return gauges;
+}
+
+/** Growth per second. It spans two periods, because two neighbouring samples may be very close. */
+function ratesOf(values: readonly number[], timesUs: readonly number[]): readonly number[] {
+  return values.map((value, i) =>
+    i === 0 ? Number.NaN : ((value - (values[i - 2] ?? 0)) * 1e6) / (timesUs[i] - (timesUs[i - 2] ?? 0)),
+  );
+}
+
+/** Counters of the engine that are shown as rates: counter, name, description. */
+const RATES = [
+  ['messages sent', 'messages', 'Messages sent in a second of virtual time, requests and replies among them.'],
+  ['operations begun', 'operations', "Clients' operations begun in a second of virtual time."],
+] as const;
+
+function peerOf(world: World, address: Address): Peer {
+  const { name, role, status } = world.process(address);
+  return { address, name, role, status };
+}
+
+function flightsOf(world: World, texts: Texts, followed: ReadonlySet<number>): Flight[] {
+  const flying = world.inFlight();
+  return flying
+    .filter(({ sequence }, index) => index < MOST_FLIGHTS || followed.has(sequence))
+    .map((sent) => {
+      const { sequence, transport, from, to, sentAtUs, arrivesAtUs, message } = sent;
+      const way = arrivesAtUs - sentAtUs;
+      return {
+        sequence,
+        transport,
+        from,
+        to,
+        kind: (message as Kinded).kind,
+        sentAtUs,
+        isFollowed: followed.has(sequence),
+        arrivesAtUs,
+        progress: way === 0 ? 1 : (world.nowUs - sentAtUs) / way,
+        get text() {
+          return texts.message(message);
+        },
+      };
+    });
+}
+
+function lossesOf(entries: readonly LogEntry[], nowUs: number, event: number, forUs: number, texts: Texts): Loss[] {
+  const losses: Loss[] = [];
+  for (let i = entries.length - 1; i >= 0 && losses.length < 60; i--) {
+    const entry = entries[i];
+    if (entry.timeUs < nowUs - forUs && entry.event < event) break;
+    if (entry.kind !== 'loss') continue;
+    losses.push({
+      from: entry.peer,
+      to: entry.process,
+      timeUs: entry.timeUs,
+      event: entry.event,
+      isOnTheWay: isLostOnTheWay(entry),
+      get text() {
+        return texts.entry(entry);
+      },
+    });
+  }
+  return losses.reverse();
+}
+
+function inspect(player: Player, address: Address, texts: Texts): Inspected {
+  const { simulation, log } = player;
+  const { world } = simulation;
+  const process = world.process(address);
+  const entry = log.entries.findLast((candidate) => candidate.step !== null && candidate.process === address);
+  return {
+    peer: peerOf(world, address),
+    host: process.host,
+    incarnation: process.incarnation,
+    state: texts.state(process.state),
+    lastStep: entry?.step ? { entry, before: texts.state(entry.step.before) } : null,
+    timers: simulation.timersOf(address).map(({ timer, id, firesAtUs }) => ({
+      text: id === 0 ? texts.timer(timer) : `${texts.timer(timer)} (${id})`,
+      leftUs: firesAtUs - simulation.nowUs,
+    })),
+    waits: simulation.requestsOf(address).map(({ to, message }) => ({ to, text: texts.message(message) })),
+    operations: world
+      .pending()
+      .filter(({ issuer }) => issuer === address)
+      .map(({ operation, startUs }) => ({ text: texts.operation(operation), sinceUs: simulation.nowUs - startUs })),
+  };
+}
+
+function operationsOf({ simulation }: Player): OperationFacts[] {
+  return Object.entries(simulation.plan.system.operations).map(([name, spec]) => ({
+    name,
+    description: spec.description,
+    arguments: Object.entries(spec.arguments.shape).map(([key, schema]) => ({
+      name: key,
+      description: (schema as { description?: string }).description ?? '',
+    })),
+  }));
+}
+
+/** Virtual time with the digits that the run needs: `3:20.123456` in a run of minutes. */
+export function clockText(us: number, durationUs: number): string {
+  const seconds = Math.floor(us / 1e6);
+  const fraction = String(us % 1e6).padStart(6, '0');
+  const two = (n: number) => String(n).padStart(2, '0');
+  if (durationUs < 60e6) return `${two(seconds)}.${fraction}`;
+  const minutes = `${two(Math.floor(seconds / 60) % 60)}:${two(seconds % 60)}.${fraction}`;
+  return durationUs < 3600e6 ? minutes : `${Math.floor(seconds / 3600)}:${minutes}`;
+}
+
+/** A short duration: at most three digits and a unit. */
+export function shortDuration(us: number): string {
+  if (us < 0) return `-${shortDuration(-us)}`;
+  // Each limit is where rounding reaches the next unit.
+  if (us < 999.5) return `${Math.round(us)}us`;
+  if (us < 999_500) return `${(us / 1e3).toPrecision(3)}ms`;
+  if (us < 59_950_000) return `${(us / 1e6).toPrecision(3)}s`;
+  return formatDuration(Math.round(us / 1e6) * 1e6);
+}

@@ -1,0 +1,98 @@
+/** "What if …?": the changes that a user can make to the world now, as actions of the engine. */
+import type { Action, Address, Selector } from '../../sim/index.ts';
+import type { Flight, Moment, Peer } from './view-model.ts';
+
+/** What the user has selected in the picture. */
+export interface Selection {
+  readonly selected: Address | null;
+  /** Several peers: one side of a partition. */
+  readonly marked: readonly Address[];
+  /** The sequence number of a message in flight. */
+  readonly message: number | null;
+}
+
+export interface Choice {
+  /** The key that chooses it. */
+  readonly key: string;
+  readonly text: string;
+  /** Why it is not possible now; null if it is. */
+  readonly obstacle: string | null;
+  /** What it does, or what to ask first: the other end of a link, or an operation. */
+  readonly does: Action | 'cut' | 'operate';
+}
+
+/** Obstacles that a selection removes. Each screen can add how to select. */
+export const SELECT_NODE = 'select a node first';
+export const SELECT_MESSAGE = 'select a message first';
+
+/** The menu for the current selection. */
+export function choices(selection: Selection, moment: Moment): readonly Choice[] {
+  const peer = selectedPeer(selection, moment);
+  const flight = selectedFlight(selection, moment);
+  const { marked } = selection;
+  const side = marked.length > 0 ? marked.map((address) => moment.peers[address]) : peer === null ? [] : [peer];
+  const who = named(peer === null ? [] : [peer]);
+  const name = peer?.name ?? 'the node';
+  const apart = side[0]?.name ?? name;
+  const noNode = peer === null ? SELECT_NODE : null;
+  const unless = (isFine: boolean, why: string) => noNode ?? (isFine ? null : why);
+  const isUp = peer?.status === 'up';
+  const isPaused = peer?.status === 'paused';
+  const ifUp = unless(isUp, `${name} is not running`);
+  const ifLive = unless(isUp || isPaused, `${name} is not running`);
+  const choice = (key: string, text: string, obstacle: string | null, does: Choice['does']): Choice => ({
+    key,
+    text,
+    obstacle,
+    does,
+  });
+  return [
+    choice('c', `crash ${name}`, ifLive, crash(peer === null ? [] : [peer])),
+    choice('r', `restart ${name}`, unless(peer?.status === 'down', `${name} is not down`), { kind: 'restart', who }),
+    isPaused
+      ? choice('z', `resume ${name}`, null, { kind: 'resume', who })
+      : choice('z', `pause ${name}`, ifUp, { kind: 'pause', who, forUs: null }),
+    choice('i', `isolate ${name}`, noNode, { kind: 'isolate', who, answers: false, forUs: null }),
+    choice('k', `cut the link from ${name} to …`, noNode, 'cut'),
+    choice(
+      'g',
+      side.length > 1 ? `partition ${side.length} marked nodes from the rest` : `partition ${apart} from the rest`,
+      side.length === 0 ? noNode : null,
+      partition(named(side), [{ kind: 'rest' }]),
+    ),
+    choice(
+      'm',
+      flight === null ? 'drop the message' : `drop the message ${flight.kind}`,
+      flight === null ? SELECT_MESSAGE : null,
+      { kind: 'lose', sequence: flight?.sequence ?? -1 },
+    ),
+    choice('o', `start an operation at ${name} …`, ifLive, 'operate'),
+    choice('j', 'let a new node join', null, { kind: 'join', arguments: {}, count: 1 }),
+    choice('l', `let ${name} leave`, ifUp, { kind: 'leave', who, guard: false }),
+    choice('h', 'end all partitions and isolations', null, { kind: 'heal' }),
+  ];
+}
+
+export function crash(peers: readonly Peer[]): Action {
+  return { kind: 'crash', who: named(peers), restartAfterUs: null, guard: false };
+}
+
+export function cutLink(a: Peer, b: Peer): Action {
+  return partition(named([a]), named([b]));
+}
+
+function partition(...sides: readonly Selector[]): Action {
+  return { kind: 'partition', sides, oneWay: false, answers: false, forUs: null };
+}
+
+function named(peers: readonly Peer[]): Selector {
+  return peers.map(({ name }) => ({ kind: 'name', name }));
+}
+
+export function selectedPeer({ selected }: Pick<Selection, 'selected'>, { peers }: Moment): Peer | null {
+  return selected === null ? null : (peers[selected] ?? null);
+}
+
+function selectedFlight({ message }: Selection, { flights }: Moment): Flight | null {
+  return flights.find(({ sequence }) => sequence === message) ?? null;
+}

@@ -1,0 +1,145 @@
+/** Dialogs in which the user answers or reads: a line of text, "what if?", a comparison, a message. */
+import type { Difference } from '../../session/view/compare.ts';
+import { clockText, type Moment } from '../../session/view/view-model.ts';
+import { choices } from '../../session/view/what-if-menu.ts';
+import { formatNumber } from '../../sim/base/format.ts';
+import { withKey } from '../keys/bindings.ts';
+import { promptWords } from '../model/prompt.ts';
+import type { Prompt, Ui } from '../model/ui.ts';
+import { ACCENT, BAD, bold, FAINT, inverted, MUTED, PLAIN, STRONG, WARN } from '../screen/style.ts';
+import type { Size, Span } from '../screen/surface.ts';
+import { padded, wrapped } from '../screen/width.ts';
+import { Dialog } from './dialog.tsx';
+import { Lines, lengthOf } from './text.tsx';
+
+type Spans = readonly Span[];
+
+interface Told {
+  readonly title: string;
+  readonly lines: readonly Spans[];
+  readonly keys: readonly (readonly [string, string])[];
+  readonly size: Size;
+}
+
+/** As large as its text, and never larger than the screen. */
+function Text({ title, lines, keys, size }: Told) {
+  const widest = Math.max(title.length + 4, ...lines.map(lengthOf));
+  const columns = Math.min(size.columns, widest + 4);
+  const rows = Math.min(lines.length, size.rows - 2);
+  return (
+    <Dialog title={title} keys={keys} size={{ columns, rows: rows + 2 }}>
+      <Lines lines={lines.slice(0, rows)} columns={columns - 4} />
+    </Dialog>
+  );
+}
+
+interface QuestionProps {
+  readonly ui: Ui;
+  readonly moment: Moment;
+  readonly size: Size;
+}
+
+export function Question({ prompt, ui, moment, size }: QuestionProps & { readonly prompt: Prompt }) {
+  const { title, hint } = promptWords(prompt.purpose, ui, moment);
+  const columns = Math.max(20, Math.min(76, size.columns - 4));
+  const below = wrapped(prompt.error ?? hint, columns).slice(0, 3);
+  return (
+    <Dialog
+      title={title}
+      keys={[
+        ['⏎', 'ok'],
+        ['esc', 'cancel'],
+      ]}
+      size={{ columns: columns + 4, rows: below.length + 3 }}
+    >
+      <Lines
+        lines={[fieldOf(prompt, columns), ...below.map((line): Spans => [[line, prompt.error === null ? FAINT : BAD]])]}
+        columns={columns}
+      />
+    </Dialog>
+  );
+}
+
+/** The text with the cursor in it; of a long text, the part around the cursor. */
+function fieldOf({ text, cursor }: Prompt, columns: number): Spans {
+  const characters = [...text];
+  const first = Math.max(0, cursor - (columns - 4));
+  return [
+    ['› ', bold(ACCENT)],
+    [characters.slice(first, cursor).join(''), STRONG],
+    // Without colours, an underscore shows the cursor at the end.
+    [characters[cursor] ?? '_', inverted(STRONG)],
+    [characters.slice(cursor + 1).join(''), STRONG],
+  ];
+}
+
+export function WhatIf({ ui, moment, size }: QuestionProps) {
+  const lines = choices(ui, moment).map(({ key, text, obstacle }): Spans => {
+    const isPossible = obstacle === null;
+    return [
+      [key, isPossible ? bold(ACCENT) : FAINT],
+      [`  ${text}`, isPossible ? PLAIN : FAINT],
+      [isPossible ? '' : `  ${withKey(obstacle)}`, FAINT],
+    ];
+  });
+  const title = `What if, after #${formatNumber(moment.events)}, …`;
+  return <Text title={title} lines={lines} keys={[['esc', 'cancel']]} size={size} />;
+}
+
+const CLOSE = [['esc', 'close']] as const;
+
+export function Comparison({ difference, moment, size }: QuestionProps & { readonly difference: Difference }) {
+  const { durationUs } = moment.about;
+  const { lines: names, injected, first, same, numbers, numbersAtUs } = difference;
+  const width = Math.max(...names.map((name) => name.length));
+  const nameWidth = Math.max(0, ...numbers.map(({ name }) => name.length));
+  const lines: readonly Spans[] = [
+    [
+      ['The last common event is ', MUTED],
+      [`#${formatNumber(difference.lastCommonEvent)}`, STRONG],
+      [` at ${clockText(difference.lastCommonUs, durationUs)}.`, MUTED],
+    ],
+    ...names.flatMap((name, index) =>
+      injected[index].map(
+        (label): Spans => [
+          [`  ${name}: `, MUTED],
+          ['▾ ', WARN],
+          [label, PLAIN],
+        ],
+      ),
+    ),
+    [],
+    [[same, PLAIN]],
+    ...(first === null
+      ? []
+      : names.map((name, index): Spans => {
+          const event = first[index];
+          const when = event === null ? '' : `#${formatNumber(event.event)} ${clockText(event.timeUs, durationUs)}  `;
+          return [
+            [`  ${name.padEnd(width)}  `, ACCENT],
+            [when, MUTED],
+            [event?.text ?? 'no more events', STRONG],
+          ];
+        })),
+    ...(numbers.length === 0
+      ? []
+      : [[], [[`At ${clockText(numbersAtUs, durationUs)}, these numbers differ:`, PLAIN]] satisfies Spans]),
+    ...numbers.map(
+      ({ name, values }): Spans => [
+        [`  ${padded(name, nameWidth)}`, MUTED],
+        ...values.map((value): Span => [`  ${padded(value, Math.max(width, 12), 'right')}`, STRONG]),
+      ],
+    ),
+  ];
+  return <Text title={names.join(' and ')} lines={lines} keys={CLOSE} size={size} />;
+}
+
+/** Why the run stopped: it differs from its recording, or the system broke a rule. */
+export function Message({ title, lines, size }: { title: string; lines: readonly string[]; size: Size }) {
+  const columns = Math.max(30, Math.min(96, size.columns - 4));
+  const spans = lines.flatMap((line) => {
+    const indent = ' '.repeat(Math.max(0, line.length - line.trimStart().length - 2));
+    return wrapped(line.trimStart(), columns - indent.length).map((part): Spans => [[indent + part, PLAIN]]);
+  });
+  return <Text title={title} lines={spans} keys={CLOSE} size={size} />;
+}

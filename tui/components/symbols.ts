@@ -1,0 +1,18 @@
+/** Signs for what is right or wrong. Red is only for what is wrong. */
+import type { Mark } from '../../session/playback/event-log.ts';
+import { BAD, GOOD, MUTED, type Style, WARN } from '../screen/style.ts';
+
+export type Sign = readonly [glyph: string, style: Style];
+
+export const MARKS: Readonly<Record<Mark, Sign>> = {
+  right: ['✓', GOOD],
+  wrong: ['✗', BAD],
+  // A flaw that the scenario shows is no success.
+  shown: ['✗', WARN],
+};
+
+/** The process ended before it could answer, which is no wrong answer. */
+export const NO_ANSWER: Sign = ['–', MUTED];
+
+/** A property that may be false for a while. */
+export const FALSE_FOR_NOW: Sign = ['◇', MUTED];
