@@ -112,7 +112,7 @@ function stepBack(): Outcome {
     run(71_000);
     return costMs(() => {
       player.goToEvent(player.simulation.events - 1);
-      player.arrive();
+      player.finishSeek();
     });
   });
   return rateTimes('worst', costs, 100);

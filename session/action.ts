@@ -1,7 +1,7 @@
 /** What a user can do in a session, as data. A screen turns keys and clicks into these actions. */
 import type { Action, Address, OperationId } from '../sim/index.ts';
 import type { LessonAction } from '../sim/lesson/lesson.ts';
-import type { Which } from './playback/event-markers.ts';
+import type { MarkerFilter } from './playback/event-markers.ts';
 import type { Speed } from './playback/speed.ts';
 
 export type SessionAction =
@@ -15,7 +15,7 @@ export type SessionAction =
   | { readonly kind: 'goTo'; readonly timeUs: number }
   | { readonly kind: 'goToEvent'; readonly event: number }
   /** To the next (1) or previous (−1) marker. `which` chooses among them. */
-  | { readonly kind: 'goToMarker'; readonly direction: 1 | -1; readonly which: Which }
+  | { readonly kind: 'goToMarker'; readonly direction: 1 | -1; readonly which: MarkerFilter }
   /** Stops a search or a jump at the moment that it has reached. */
   | { readonly kind: 'halt' }
   // View
@@ -48,9 +48,9 @@ export type SessionAction =
       readonly follows?: boolean;
     }
   /** `line` is the id of a line: 0 is the trunk. */
-  | { readonly kind: 'switchTo'; readonly line: number }
+  | { readonly kind: 'switchTo'; readonly timeline: number }
   /** Compares the current line with another one, or with its parent if `line` is its own id. */
-  | { readonly kind: 'compare'; readonly line: number }
+  | { readonly kind: 'compare'; readonly timeline: number }
   /** Saves the current branch as a scenario. */
   | { readonly kind: 'save'; readonly path: string; readonly mayReplace: boolean }
   // Recordings and lessons
@@ -72,10 +72,10 @@ export interface Refusal {
   readonly fileExists?: boolean;
 }
 
-export function existingFile(path: string): Refusal {
+export function refuseExistingFile(path: string): Refusal {
   return { why: `${path} exists already`, fileExists: true };
 }
 
-export function refusalOf(error: unknown): Refusal {
+export function toRefusal(error: unknown): Refusal {
   return { why: error instanceof Error ? error.message : String(error) };
 }

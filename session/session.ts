@@ -14,28 +14,35 @@ import type { EndReason } from '../sim/recording/recording.ts';
 import { actionLabel, toScriptEntry } from '../sim/scenario/label.ts';
 import type { Scenario } from '../sim/scenario/load.ts';
 import type { WhyQuestion } from '../sim/why/question.ts';
-import { existingFile, type Refusal, refusalOf, type SessionAction } from './action.ts';
+import { type Refusal, refuseExistingFile, type SessionAction, toRefusal } from './action.ts';
 import type { Clock } from './clock.ts';
-import { startTrial } from './lesson/attempt.ts';
-import { concealed } from './lesson/conceal.ts';
+import { startAttempt } from './lesson/attempt.ts';
+import { concealAnswer } from './lesson/conceal.ts';
 import { Guide } from './lesson/guide.ts';
-import { beginningOf, hiddenIn, type LessonProgress, lessonStep } from './lesson/progress.ts';
-import { Driver, type Report } from './playback/driver.ts';
-import { isOfProperty, isWrong, type Marker, type Which } from './playback/event-markers.ts';
+import { advanceLesson, hiddenParts, initialProgress, type LessonProgress } from './lesson/progress.ts';
+import { Driver, type DriverReport } from './playback/driver.ts';
+import { type EventMarker, isOfProperty, isWrong, type MarkerFilter } from './playback/event-markers.ts';
 import { Player } from './playback/player.ts';
 import { type Speed, speedText } from './playback/speed.ts';
-import { comparePositions, type Injection, lineText, type Position, type RunLine, TRUNK } from './playback/timeline.ts';
+import {
+  comparePositions,
+  type Injection,
+  type Position,
+  type Timeline,
+  TRUNK,
+  timelineText,
+} from './playback/timeline.ts';
 import { branchScenario, type Edits } from './recording/branch-scenario.ts';
 import { type Bookmark, bookmarksOn, type PlacedBookmark } from './recording/cues.ts';
-import { type RecordingFiles, type RecordingNews, RecordingSession } from './recording/recording-session.ts';
-import type { Finding, Notice, SessionResult, SessionState } from './state.ts';
-import { compare } from './view/compare.ts';
+import { type RecordingEvent, type RecordingFiles, RecordingSession } from './recording/recording-session.ts';
+import type { Alert, Notice, SessionResult, SessionState } from './state.ts';
+import { compareTimelines } from './view/compare.ts';
 import { Explainer, questionAt } from './view/explainer.ts';
-import { Follow } from './view/follower.ts';
-import { trailThrough } from './view/request-trace.ts';
-import { CurrentFigures } from './view/statistics.ts';
+import { Follower } from './view/follower.ts';
+import { traceExplanation } from './view/request-trace.ts';
+import { StatisticsCache } from './view/statistics.ts';
 import { Texts } from './view/texts.ts';
-import { type Moment, momentOf } from './view/view-model.ts';
+import { buildViewModel, type ViewModel } from './view/view-model.ts';
 
 export interface SessionOptions {
   readonly plan: Plan;
@@ -70,8 +77,8 @@ export class Session {
   private readonly guide: Guide | null;
   private readonly options: SessionOptions;
   private readonly texts: Texts;
-  private readonly figures: CurrentFigures;
-  private readonly follow: Follow;
+  private readonly statistics: StatisticsCache;
+  private readonly follow: Follower;
   private readonly why: Explainer;
   private readonly listeners = new Set<() => void>();
   private bookmarks: readonly PlacedBookmark[] = [];
@@ -79,9 +86,9 @@ export class Session {
   private lesson: LessonProgress | null;
   private cancelTrial: (() => void) | null = null;
   private notice: Notice | null = null;
-  private finding: Finding | null = null;
+  private alert: Alert | null = null;
   private state: SessionState | null = null;
-  private last: { readonly moment: Moment; readonly key: string } | null = null;
+  private last: { readonly moment: ViewModel; readonly key: string } | null = null;
   /** The broken rule that the user was told about. */
   private breakdown: Simulation['breakdown'] = null;
   private isExplained = false;
@@ -91,11 +98,11 @@ export class Session {
     const { plan, limitUs, clock, speed, playing, fail, recordings } = options;
     this.player = new Player(plan, limitUs);
     this.texts = new Texts(plan.system, this.player.simulation.world);
-    this.figures = new CurrentFigures(this.player, clock);
-    this.follow = new Follow(this.player, clock);
+    this.statistics = new StatisticsCache(this.player, clock);
+    this.follow = new Follower(this.player, clock);
     const { lesson = null, work } = recordings?.replay ?? {};
     const goal = lesson?.exercise ? describeGoal(lesson.exercise, plan.system) : [];
-    this.lesson = lesson !== null && lesson.stops.length > 0 ? beginningOf(lesson, work, goal) : null;
+    this.lesson = lesson !== null && lesson.stops.length > 0 ? initialProgress(lesson, work, goal) : null;
     this.driver = new Driver({
       player: this.player,
       clock,
@@ -117,7 +124,7 @@ export class Session {
             clock,
             bookmarks: () => this.bookmarks,
             isBusy: () => this.driver.isBusy,
-            news: (news) => this.onRecordingNews(news),
+            onEvent: (event) => this.onRecordingNews(event),
             fail,
           });
     this.guide = this.guideOf();
@@ -127,15 +134,15 @@ export class Session {
   private guideOf(): Guide | null {
     const { recordings, player, driver } = this;
     const replay = recordings?.files.replay ?? null;
-    if (replay === null || recordings === null || recordings.line === null) return null;
-    const { line, stops } = recordings;
-    this.bookmarks = stops.map((marker) => ({ line, marker }));
+    if (replay === null || recordings === null || recordings.timeline === null) return null;
+    const { timeline, stops } = recordings;
+    this.bookmarks = stops.map((marker) => ({ timeline, marker }));
     const guide = new Guide({
       player,
       driver,
-      line,
-      arrived: (stop) => this.arrive(stop),
-      ended: () => this.notify(ENDS_HERE, 'info'),
+      timeline,
+      onArrival: (stop) => this.arrive(stop),
+      onEnd: () => this.notify(ENDS_HERE, 'info'),
     });
     if (this.lesson === null) guide.stopAt(replay.recording.ended);
     else {
@@ -156,17 +163,17 @@ export class Session {
   };
 
   readonly getSnapshot = (): SessionState => {
-    const { player, driver, recordings, selected, lesson, notice, finding } = this;
+    const { player, driver, recordings, selected, lesson, notice, alert } = this;
     const { pace } = driver;
     const next: SessionState = {
-      moment: this.moment(),
+      view: this.moment(),
       pace,
       selected,
       lesson,
       notice,
-      finding,
+      alert,
       explanation: this.why.explanation,
-      travelling: player.isTravelling && pace.direction === 1 ? player.progress : null,
+      seekProgress: player.isSeeking && pace.direction === 1 ? player.progress : null,
       searching: driver.isSearching,
       lagging: driver.isLagging,
       recording: recordings?.isRecording ?? null,
@@ -180,70 +187,70 @@ export class Session {
   /** Does an action of the user. @returns why not, if the user can correct that; otherwise null. */
   act(action: SessionAction): Refusal | null {
     this.notice = null;
-    this.finding = null;
-    if (this.cancelsTrip(action) && this.guide?.leave() === true) this.returnInLesson();
+    this.alert = null;
+    if (this.cancelsTrip(action) && this.guide?.cancelTrip() === true) this.returnInLesson();
     const refusal = this.perform(action);
     this.changed();
     return refusal;
   }
 
   /** For the author of a lesson: goes to an exact moment at once. The end of a recording holds the run no longer. */
-  visit(line: RunLine, position: Position, timeUs: number): void {
-    this.guide?.giveUp();
+  visit(timeline: Timeline, position: Position, timeUs: number): void {
+    this.guide?.detach();
     this.leave();
     this.driver.halt();
-    this.player.goToMoment(line, position, timeUs);
-    this.player.arrive();
+    this.player.goToPosition(timeline, position, timeUs);
+    this.player.finishSeek();
     this.changed();
   }
 
   /** Ends the session and completes the recording. The run returns to the trunk, for the report. */
   finish(how: EndReason): SessionResult {
     const { player, driver, recordings } = this;
-    const line = player.line.name;
+    const line = player.timeline.name;
     let made: SessionResult['made'] = null;
     let problem: unknown = null;
     try {
       const recording = recordings?.finish(how) ?? null;
-      made = recording === null ? null : { path: recordings?.path ?? '', line, recording };
+      made = recording === null ? null : { path: recordings?.path ?? '', timeline: line, recording };
     } catch (error) {
       problem = error;
     }
     this.cancelTrial?.();
     driver.stop();
     player.log.mute(true);
-    player.goToFrontier(player.lines[0]);
-    player.arrive();
+    player.goToFrontier(player.timelines[0]);
+    player.finishSeek();
     return { simulation: player.simulation, made, problem, replay: recordings?.replay ?? null, lesson: this.lesson };
   }
 
   // --- The state ---
 
   /** The run as a screen shows it. It is made again only when something has changed. */
-  private moment(): Moment {
+  private moment(): ViewModel {
     const { player, driver, selected } = this;
-    const { simulation, line } = player;
+    const { simulation, timeline } = player;
     const { playing, speed } = driver.pace;
-    const figures = this.figures.read(driver.isBusy);
+    const statistics = this.statistics.read(driver.isBusy);
     const { explanation, isHere } = this.why;
-    const current = this.follow.current(playing, player.isTravelling || driver.isSearching);
+    const current = this.follow.current(playing, player.isSeeking || driver.isSearching);
     // A request that has nothing to do with the explanation would only distract.
     const followed = isHere && this.follow.heldAt === null && current?.endUs !== simulation.nowUs ? null : current;
-    const hidden = this.lesson === null ? [] : hiddenIn(this.lesson);
+    const hidden = this.lesson === null ? [] : hiddenParts(this.lesson);
     const key = () =>
       [
         simulation.events,
         simulation.nowUs,
         simulation.injections.length,
-        line.id,
-        player.lines.length,
-        line.injections.length,
+        timeline.id,
+        player.timelines.length,
+        timeline.injections.length,
         this.bookmarks.length,
         player.log.markers.chapters.length,
         player.log.entries.length,
         selected,
         playing,
-        figures.event,
+        statistics.event,
         followed?.id,
         this.follow.heldAt,
         driver.isBusy,
@@ -255,22 +262,22 @@ export class Session {
       // Losses stay long enough to be seen, however fast the run plays.
       const factor = speed.kind === 'time' ? speed.factor : 1;
       const lossesForUs = playing && speed.kind === 'time' ? 700_000 * factor : 0;
-      const bookmarks = bookmarksOn(line, this.bookmarks);
+      const bookmarks = bookmarksOn(timeline, this.bookmarks);
       const focus = {
         selected,
         followed,
         lossesForUs,
         recentUs: player.isAtEnd ? 0 : 3_000_000 * (playing ? Math.min(factor, 10) : 1),
-        trail:
+        trace:
           followed === null
-            ? trailThrough((isHere && explanation?.steps) || [])
-            : this.follow.trail(followed, !driver.isBusy),
+            ? traceExplanation((isHere && explanation?.steps) || [])
+            : this.follow.messagesSoFar(followed, !driver.isBusy),
         held: this.follow.heldText(this.texts),
         listedUpTo: this.follow.heldAt ?? simulation.events,
         explained: explanation?.processes ?? null,
       };
-      const moment = momentOf(player, this.options.scenario, this.texts, figures, bookmarks, focus);
-      this.last = { key: key(), moment: concealed(moment, hidden, simulation, this.lookedAt()) };
+      const view = buildViewModel(player, this.options.scenario, this.texts, statistics, bookmarks, focus);
+      this.last = { key: key(), moment: concealAnswer(view, hidden, simulation, this.lookedAt()) };
     }
     return this.last.moment;
   }
@@ -303,10 +310,10 @@ export class Session {
     if (this.isExplained) return;
     this.isExplained = true;
     const lines = [breakdown.message, ...breakdown.stack.map((frame) => `    at ${frame}`)];
-    this.finding = { kind: 'breakdown', lines };
+    this.alert = { kind: 'breakdown', lines };
   }
 
-  private onReport(report: Report): void {
+  private onReport(report: DriverReport): void {
     switch (report.kind) {
       case 'stopped':
         this.notify(`This is the ${report.at} of the run.`, 'info');
@@ -322,34 +329,34 @@ export class Session {
   }
 
   /** A fault and the properties that it breaks are one event, so they are told together. */
-  private tellFound(marker: Marker, which: Which): void {
-    const all = marker.kind === 'bookmark' ? [marker] : this.player.log.markers.at(marker.event, which);
+  private tellFound(marker: EventMarker, filter: MarkerFilter): void {
+    const all = marker.kind === 'bookmark' ? [marker] : this.player.log.markers.at(marker.event, filter);
     this.notify(all.map((each) => this.texts.marker(each)).join(', '), all.some(isWrong) ? 'bad' : 'info');
   }
 
-  private onRecordingNews(news: RecordingNews): void {
+  private onRecordingNews(event: RecordingEvent): void {
     const { driver, player, lesson } = this;
-    switch (news.kind) {
+    switch (event.kind) {
       case 'not written':
-        this.notify(`Not recorded: ${news.why}`, 'bad');
+        this.notify(`Not recorded: ${event.why}`, 'bad');
         break;
       case 'agreed': {
         if (lesson !== null) {
-          this.lesson = { ...lesson, agreed: news.checks };
+          this.lesson = { ...lesson, agreed: event.checks };
           break;
         }
         // Keeps another notice, and adds this one to it.
         const other = this.notice === null || this.notice.text === ENDS_HERE ? null : this.notice.text;
-        const all = `all ${news.checks} fingerprints agree`;
+        const all = `all ${event.checks} fingerprints agree`;
         this.notify(other === null ? `This is the recorded run: ${all}.` : `${other} ✓ ${all}`, 'good');
         break;
       }
       case 'diverged':
-        this.guide?.giveUp();
+        this.guide?.detach();
         driver.halt();
-        if (player.line === this.recordings?.line) driver.seekEvent(news.event);
+        if (player.timeline === this.recordings?.timeline) driver.seekEvent(event.event);
         this.pause();
-        this.finding = { kind: 'divergence', lines: news.lines };
+        this.alert = { kind: 'divergence', lines: event.lines };
     }
     this.changed();
   }
@@ -426,10 +433,10 @@ export class Session {
         return refusal;
       }
       case 'switchTo':
-        this.switchTo(action.line);
+        this.switchTo(action.timeline);
         return null;
       case 'compare':
-        this.compare(action.line);
+        this.compare(action.timeline);
         return null;
       case 'save':
         return this.save(action.path, action.mayReplace);
@@ -440,7 +447,7 @@ export class Session {
         const { recordings } = this;
         if (recordings === null) return { why: 'recording is not possible here' };
         const refusal = recordings.record(action.path, action.mayReplace);
-        if (refusal === null) this.notify(`Recording ${lineText(player.line)} into ${action.path}.`, 'good');
+        if (refusal === null) this.notify(`Recording ${timelineText(player.timeline)} into ${action.path}.`, 'good');
         return refusal;
       }
       case 'lesson':
@@ -457,7 +464,7 @@ export class Session {
 
   private hold(answer: number | null): void {
     const { player, driver, follow } = this;
-    const marker = player.log.markers.answerTo(answer ?? undefined);
+    const marker = player.log.markers.findAnswer(answer ?? undefined);
     if (marker?.kind !== 'ended') {
       follow.heldAt = null;
       return;
@@ -477,7 +484,7 @@ export class Session {
       if (followed !== null) follow.hold(followed, player.simulation.events);
     }
     if (follow.heldAt === null) this.notify('No operation has begun yet.', 'info');
-    else driver.seekEvent(follow.stop(direction));
+    else driver.seekEvent(follow.adjacentEvent(direction));
   }
 
   private pause(): void {
@@ -486,21 +493,21 @@ export class Session {
   }
 
   /** First looks for bookmarks at the same event, then lets the driver search. */
-  private goToMarker(direction: 1 | -1, which: Which): void {
+  private goToMarker(direction: 1 | -1, filter: MarkerFilter): void {
     const { driver, player } = this;
     const here = { ...player.position, timeUs: player.simulation.nowUs };
     // A search for faults, or for what went wrong, skips bookmarks.
-    const bookmarks = which === 'all' || which === 'chapters' ? bookmarksOn(player.line, this.bookmarks) : [];
+    const bookmarks = filter === 'all' || filter === 'chapters' ? bookmarksOn(player.timeline, this.bookmarks) : [];
     const order = (marker: Bookmark) => comparePositions(marker, here) || marker.timeUs - here.timeUs;
     const near = bookmarks.filter((marker) => marker.event === here.event && Math.sign(order(marker)) === direction);
     const found = direction === 1 ? near[0] : near.at(-1);
-    if (found === undefined || player.isTravelling) {
-      driver.seekMarker(direction, which, bookmarks);
+    if (found === undefined || player.isSeeking) {
+      driver.seekMarker(direction, filter, bookmarks);
       return;
     }
     driver.halt();
-    player.goToMoment(player.line, found, found.timeUs);
-    this.onReport({ kind: 'found', marker: found, which });
+    player.goToPosition(player.timeline, found, found.timeUs);
+    this.onReport({ kind: 'found', marker: found, which: filter });
   }
 
   private explain({ answer, message, property }: Extract<SessionAction, { kind: 'why' }>): void {
@@ -513,7 +520,7 @@ export class Session {
       (each) => isOfProperty(each, property ?? '') && each.meaning !== 'allowed',
     );
     const held = this.follow.heldAt === null ? undefined : this.follow.current(false, false)?.id;
-    const marker = broken ?? log.markers.answerTo(answer ?? held) ?? log.markers.before(event + 1, 'wrong');
+    const marker = broken ?? log.markers.findAnswer(answer ?? held) ?? log.markers.before(event + 1, 'wrong');
     const sequence = world.inFlight().find((each) => each.sequence === message)?.sequence;
     const question =
       sequence === undefined ? marker && questionAt(marker) : ({ kind: 'message', sequence, event, us } as const);
@@ -533,8 +540,8 @@ export class Session {
     if (record === null) this.follow.release();
     else if (holds) this.follow.hold(record, player.simulation.events);
     else this.follow.show(record);
-    player.goToMoment(player.line, { event: question.event, injections: Infinity }, question.us);
-    player.arrive();
+    player.goToPosition(player.timeline, { event: question.event, injections: Infinity }, question.us);
+    player.finishSeek();
   }
 
   /** Starts a branch just before a cause of the explanation, without it. */
@@ -553,13 +560,13 @@ export class Session {
       return;
     }
     this.follow.heldAt = null;
-    const lines = player.lines.length;
+    const lines = player.timelines.length;
     const { isKept, tally } = player.inject(action, label, entry);
     if (!isKept) this.notify(`Nothing changed: ${tally.why ?? label}.`, 'warn');
-    else if (player.lines.length > lines) {
-      const text = `Started ${player.line.name}: ${label}.`;
-      this.notice = { text, tone: 'good', next: { kind: 'switchTo', line: TRUNK.id } };
-    } else this.notify(`Added to ${player.line.name}: ${label}.`, 'good');
+    else if (player.timelines.length > lines) {
+      const text = `Started ${player.timeline.name}: ${label}.`;
+      this.notice = { text, tone: 'good', next: { kind: 'switchTo', timeline: TRUNK.id } };
+    } else this.notify(`Added to ${player.timeline.name}: ${label}.`, 'good');
   }
 
   private operate({ peer, operation: name, arguments: given }: SessionAction & { kind: 'operate' }): Refusal | null {
@@ -579,56 +586,56 @@ export class Session {
       return null;
     } catch (error) {
       if (!(error instanceof SetupError)) throw error;
-      return refusalOf(error);
+      return toRefusal(error);
     }
   }
 
   private switchTo(id: number): void {
     const { driver, player } = this;
-    const target = player.lines.find((line) => line.id === id);
-    if (target === undefined || target === player.line) {
-      this.notify(`You are already on ${lineText(player.line)}.`, 'info');
+    const target = player.timelines.find((timeline) => timeline.id === id);
+    if (target === undefined || target === player.timeline) {
+      this.notify(`You are already on ${timelineText(player.timeline)}.`, 'info');
       return;
     }
     this.pause();
     this.follow.heldAt = null;
     driver.switchTo(target);
-    this.notify(`Now on ${lineText(target)}.`, 'info');
+    this.notify(`Now on ${timelineText(target)}.`, 'info');
   }
 
   private compare(id: number): void {
     const { driver, player } = this;
-    const { line, lines } = player;
-    const other = lines.find((each) => each.id === (id === line.id ? line.parent : id));
+    const { timeline, timelines } = player;
+    const other = timelines.find((each) => each.id === (id === timeline.id ? timeline.parent : id));
     if (other === undefined) {
       this.notify('There is no branch to compare with.', 'info');
       return;
     }
     this.pause();
     driver.halt();
-    this.finding = { kind: 'difference', difference: compare(player, other, line, this.texts) };
+    this.alert = { kind: 'difference', difference: compareTimelines(player, other, timeline, this.texts) };
   }
 
   private save(path: string, mayReplace: boolean): Refusal | null {
     const { scenario, edits, save } = this.options;
     if (save === undefined) return { why: 'saving is not possible here' };
     try {
-      const text = branchScenario(scenario.text, this.player.line, edits, this.player.betweenEvents);
-      if (!save(path, text, mayReplace)) return existingFile(path);
+      const text = branchScenario(scenario.text, this.player.timeline, edits, this.player.betweenEvents);
+      if (!save(path, text, mayReplace)) return refuseExistingFile(path);
     } catch (error) {
-      return refusalOf(error);
+      return toRefusal(error);
     }
     this.notify(`Saved as ${path}.`, 'good');
     return null;
   }
 
   private bookmark({ title, note, ask, panel }: SessionAction & { kind: 'bookmark' }): void {
-    const { position, simulation, line } = this.player;
+    const { position, simulation, timeline } = this.player;
     const label = title === '' ? 'bookmark' : title;
     const look = this.selected === null ? null : simulation.world.process(this.selected).name;
     const text = { title: label, note, ask, look, panel };
     const marker: Bookmark = { kind: 'bookmark', ...position, timeUs: simulation.nowUs, label, text };
-    this.bookmarks = [...this.bookmarks, { line, marker }];
+    this.bookmarks = [...this.bookmarks, { timeline, marker }];
     this.notify(`Bookmark: ${label}`, 'good');
   }
 
@@ -636,7 +643,7 @@ export class Session {
 
   private continueLesson(step: LessonAction): void {
     if (this.lesson === null) return;
-    const { progress, target, tries, explains, notice } = lessonStep(this.lesson, step);
+    const { progress, target, tries, explains, notice } = advanceLesson(this.lesson, step);
     if (explains) this.explain({ kind: 'why' });
     else this.why.dismiss();
     this.lesson = progress;
@@ -650,15 +657,15 @@ export class Session {
   private tryExercise({ lesson: { exercise }, state }: LessonProgress): void {
     if (exercise === null) return;
     const { plan, clock, fail } = this.options;
-    this.cancelTrial = startTrial(runAttempt(exercise, state.values, plan.system), {
+    this.cancelTrial = startAttempt(runAttempt(exercise, state.values, plan.system), {
       clock,
       fail,
-      advanced: (trying) => {
+      onProgress: (trying) => {
         if (this.lesson === null || this.lesson.trying === trying) return;
         this.lesson = { ...this.lesson, trying };
         this.changed();
       },
-      ended: (result) => this.act({ kind: 'lesson', step: { kind: 'tried', result } }),
+      onEnd: (result) => this.act({ kind: 'lesson', step: { kind: 'tried', result } }),
     });
   }
 
@@ -686,7 +693,7 @@ export class Session {
 
   /** Whether the action cancels a trip to a stop. Steps forward do not, unless the run jumps. */
   private cancelsTrip(action: SessionAction): boolean {
-    if (action.kind === 'step') return action.events < 0 || this.player.isTravelling;
+    if (action.kind === 'step') return action.events < 0 || this.player.isSeeking;
     return TRIP_ENDERS.has(action.kind);
   }
 }

@@ -6,8 +6,8 @@ import type { SessionAction } from './action.ts';
 import type { LessonProgress } from './lesson/progress.ts';
 import type { Pace } from './playback/driver.ts';
 import type { Difference } from './view/compare.ts';
-import type { Explanation } from './view/explainer.ts';
-import type { Moment } from './view/view-model.ts';
+import type { ExplanationView } from './view/explainer.ts';
+import type { ViewModel } from './view/view-model.ts';
 
 /** One line of text about the last action or event. */
 export interface Notice {
@@ -18,7 +18,7 @@ export interface Notice {
 }
 
 /** Something for the user to read before going on. */
-export type Finding =
+export type Alert =
   | { readonly kind: 'difference'; readonly difference: Difference }
   /** The run differs from its recording, or the system broke a rule. */
   | { readonly kind: 'divergence' | 'breakdown'; readonly lines: readonly string[] };
@@ -26,7 +26,7 @@ export type Finding =
 /** Work in progress. */
 export interface Activity {
   /** How much of a long jump is done, from 0 to 1; null if there is none. */
-  readonly travelling: number | null;
+  readonly seekProgress: number | null;
   readonly searching: boolean;
   /** The run is slower than the chosen speed. */
   readonly lagging: boolean;
@@ -38,15 +38,15 @@ export interface Activity {
 
 /** Everything that a screen shows. It is the same object until something changes. */
 export interface SessionState extends Activity {
-  readonly moment: Moment;
+  readonly view: ViewModel;
   readonly pace: Pace;
   readonly selected: Address | null;
   readonly lesson: LessonProgress | null;
   /** The result of the last action, or what has happened since. The next action removes both. */
   readonly notice: Notice | null;
-  readonly finding: Finding | null;
+  readonly alert: Alert | null;
   /** Shown until it is dismissed. */
-  readonly explanation: Explanation | null;
+  readonly explanation: ExplanationView | null;
 }
 
 /** What remains after a session. */
@@ -54,7 +54,7 @@ export interface SessionResult {
   /** The trunk, up to the furthest event that was executed. The caller can play it to its end. */
   readonly simulation: Simulation;
   /** The recording that was made, and the name of its line, such as `branch 1`. */
-  readonly made: { readonly path: string; readonly line: string; readonly recording: Recording } | null;
+  readonly made: { readonly path: string; readonly timeline: string; readonly recording: Recording } | null;
   /** The error if the recording could not be completed; otherwise null. */
   readonly problem: unknown;
   /** The recording that was played, checked up to the furthest event that was shown; or null. */

@@ -8,14 +8,14 @@ import type { Clock } from '../session/clock.ts';
 import { isChapter } from '../session/playback/event-markers.ts';
 import type { Session } from '../session/session.ts';
 import { Controls, type ControlsOptions } from './controls.ts';
-import { frameOf } from './frame.tsx';
+import { renderFrame } from './frame.tsx';
 import type { ScriptStep } from './keys/script.ts';
 import { changedRows } from './screen/changed-rows.ts';
 import { ScriptRunner } from './script-runner.ts';
 
 const FRAMES_PER_SECOND = 12;
 /** How long the last picture stays. */
-const AFTERMATH_S = 2;
+const FINAL_PAUSE_S = 2;
 /** A run at full speed takes this many seconds in a cast. */
 const FULL_SPEED_S = 20;
 
@@ -72,17 +72,17 @@ export function* castLines({ screen: options, steps, title }: CastOptions): Gene
     runner.go(clock.ms);
     settle(session);
     if (failure !== null) throw failure;
-    const rows = frameOf(dashboard);
+    const rows = renderFrame(dashboard);
     const output = changedRows(before, rows);
     before = rows;
     if (output !== '') yield line([seconds, 'o', frame === 0 ? HIDE_CURSOR + output : output]);
-    const { chapters: all, events, texts } = session.getSnapshot().moment;
+    const { chapters: all, events, texts } = session.getSnapshot().view;
     const known = all.filter((marker) => isChapter(marker) && marker.event <= events);
     for (const marker of known.slice(chapters)) yield line([seconds, 'm', texts.marker(marker)]);
     chapters = Math.max(chapters, known.length);
     const isIdle = !session.driver.isBusy && runner.isOver;
     if (dashboard.ui.isQuitting || isIdle) {
-      yield line([seconds + AFTERMATH_S, 'o', LEAVE]);
+      yield line([seconds + FINAL_PAUSE_S, 'o', LEAVE]);
       return session;
     }
   }
@@ -105,13 +105,13 @@ function advance(dashboard: Controls, runner: ScriptRunner): void {
   const awaited = runner.awaitedUs;
   if (awaited !== null && before < awaited && simulation.nowUs > awaited && pace.direction === 1) {
     player.goToTime(awaited);
-    player.arrive();
+    player.finishSeek();
   }
 }
 
 /** Finishes the work of a key before the next frame, so that a cast shows no waiting. */
 export function settle({ player, driver }: Session): void {
-  while (player.isTravelling || driver.isSearching) driver.elapse(0, () => false);
+  while (player.isSeeking || driver.isSearching) driver.elapse(0, () => false);
 }
 
 const HIDE_CURSOR = '\u001b[?25l';

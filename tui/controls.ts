@@ -3,19 +3,19 @@
  * state and commands for the session. `<Dashboard>` shows the state. Without a
  * terminal, tests and casts use the same class.
  */
-import type { RunLine } from '../session/playback/timeline.ts';
+import type { Timeline } from '../session/playback/timeline.ts';
 import { Session, type SessionOptions } from '../session/session.ts';
 import type { Notice, SessionState } from '../session/state.ts';
 import { pathAtCursor } from './components/inspector.tsx';
 import { PANELS } from './components/panels.ts';
-import { pressed } from './keys/press.ts';
+import { interpretKey } from './keys/press.ts';
 import type { Command, UiAction } from './model/action.ts';
-import { refusedPrompt } from './model/prompt.ts';
-import { reduce, type Surroundings } from './model/reduce.ts';
+import { withRefusal } from './model/prompt.ts';
+import { type Environment, reduce } from './model/reduce.ts';
 import { initialScreen, type PanelName, type Screen, type Ui } from './model/ui.ts';
-import { layoutOf } from './screen/layout.ts';
+import { arrangePanels } from './screen/layout.ts';
 import type { Size } from './screen/surface.ts';
-import { type Colours, type Theme, themeOf } from './screen/theme.ts';
+import { type Colours, getTheme, type Theme } from './screen/theme.ts';
 
 export interface ControlsOptions extends SessionOptions {
   readonly size: Size;
@@ -48,15 +48,15 @@ export class Controls {
   private last: Snapshot & { readonly screen: Screen };
   private readonly listeners = new Set<() => void>();
   /** The branches that a file has. A further change makes another line of one. */
-  private readonly saved = new Set<RunLine | null | undefined>();
+  private readonly saved = new Set<Timeline | null | undefined>();
 
   constructor(options: ControlsOptions) {
     this.options = options;
     this.session = new Session(options);
     const state = this.session.getSnapshot();
     this.screen = initialScreen({ ...options, hasLesson: state.lesson !== null });
-    this.last = { screen: this.screen, ui: uiOf(this.screen, state), state };
-    this.saved.add(this.session.recordings?.line);
+    this.last = { screen: this.screen, ui: mergeUi(this.screen, state), state };
+    this.saved.add(this.session.recordings?.timeline);
     this.session.subscribe(this.notify);
   }
 
@@ -76,9 +76,9 @@ export class Controls {
   readonly getSnapshot = (): Snapshot => {
     const { last } = this;
     const state = this.session.getSnapshot();
-    if (state !== last.state) this.screen = withNews(this.screen, last.state, state);
+    if (state !== last.state) this.screen = applySessionChanges(this.screen, last.state, state);
     if (state !== last.state || this.screen !== last.screen) {
-      this.last = { screen: this.screen, ui: uiOf(this.screen, state), state };
+      this.last = { screen: this.screen, ui: mergeUi(this.screen, state), state };
     }
     return this.last;
   };
@@ -89,13 +89,13 @@ export class Controls {
 
   get theme(): Theme {
     const { colours, large } = this.screen;
-    return themeOf(colours, large);
+    return getTheme(colours, large);
   }
 
   /** A key was pressed. @param key its name or character. */
   press(key: string): void {
     this.screen = { ...this.screen, introduces: false };
-    const action = pressed(key, this.ui);
+    const action = interpretKey(key, this.ui);
     const quits = key === 'q' && action?.type === 'named' && action.name === 'quit';
     if (quits && this.mustWarn()) this.warn();
     else if (action !== null) this.dispatch(action);
@@ -103,7 +103,7 @@ export class Controls {
 
   private mustWarn(): boolean {
     const { player, recordings } = this.session;
-    const isKept = player.line.id === 0 || this.saved.has(player.line) || recordings?.isRecording != null;
+    const isKept = player.timeline.id === 0 || this.saved.has(player.timeline) || recordings?.isRecording != null;
     return this.options.warns === true && !isKept && this.screen.notice !== NOT_SAVED;
   }
 
@@ -119,7 +119,7 @@ export class Controls {
 
   private dispatch(action: UiAction): void {
     const before = this.ui;
-    const { ui, commands } = reduce(before, action, this.surroundings());
+    const { ui, commands } = reduce(before, action, this.environment());
     this.screen = ui;
     for (const command of commands) this.perform(command, before.overlay);
     this.session.driver.redraw();
@@ -135,45 +135,45 @@ export class Controls {
       this.options.quit();
     } else {
       const refusal = this.session.act(command);
-      if (refusal === null && command.kind === 'save') this.saved.add(this.session.player.line);
+      if (refusal === null && command.kind === 'save') this.saved.add(this.session.player.timeline);
       // The command opens the next lesson.
       if (command.kind === 'lesson' && this.ui.lesson?.state.leaves) this.perform({ kind: 'quit' }, null);
       if (refusal !== null && overlay?.kind === 'prompt') {
-        this.screen = { ...this.screen, overlay: { kind: 'prompt', prompt: refusedPrompt(overlay.prompt, refusal) } };
+        this.screen = { ...this.screen, overlay: { kind: 'prompt', prompt: withRefusal(overlay.prompt, refusal) } };
       }
     }
   }
 
-  private surroundings(): Surroundings {
+  private environment(): Environment {
     const { session } = this;
     const { ui, state } = this.getSnapshot();
-    const { moment } = state;
+    const { view } = state;
     const { size } = ui;
-    const { form, marks } = moment.scene;
+    const { form, marks: nodes } = view.scene;
     const onRing =
       form === 'ring'
-        ? marks.flatMap(({ process, state }) => (state === 'stopped' || state === 'gone' ? [] : (process ?? [])))
+        ? nodes.flatMap(({ process, state }) => (state === 'stopped' || state === 'gone' ? [] : (process ?? [])))
         : [];
     return {
-      moment,
-      order: [...new Set([...onRing, ...moment.peers.map(({ address }) => address)])],
-      panels: layoutOf(size, ui, moment).columns.flatMap(({ panels }) => panels.map(({ name }) => name)),
+      view,
+      order: [...new Set([...onRing, ...view.peers.map(({ address }) => address)])],
+      panels: arrangePanels(size, ui, view).columns.flatMap(({ panels }) => panels.map(({ name }) => name)),
       page: Math.max(1, Math.floor(size.rows / 3)),
-      pathAtCursor: pathAtCursor(ui, moment),
-      isUnderWay: session.player.isTravelling || state.searching,
+      pathAtCursor: pathAtCursor(ui, view),
+      isSeeking: session.player.isSeeking || state.searching,
       colours: this.options.colours,
-      recordingName: () => session.recordings?.freeName(moment.about.file) ?? '',
+      recordingName: () => session.recordings?.freeName(view.about.file) ?? '',
     };
   }
 }
 
-function uiOf(screen: Screen, { pace, selected, lesson, explanation }: SessionState): Ui {
+function mergeUi(screen: Screen, { pace, selected, lesson, explanation }: SessionState): Ui {
   return { ...screen, pace, selected, lesson, explanation };
 }
 
 /** The screen, with the session's latest notice or finding. */
-function withNews(screen: Screen, before: SessionState, now: SessionState): Screen {
-  const { notice, finding, lesson } = now;
+function applySessionChanges(screen: Screen, before: SessionState, now: SessionState): Screen {
+  const { notice, alert, lesson } = now;
   const isElsewhere =
     lesson?.state.stop !== before.lesson?.state.stop ||
     lesson?.from !== before.lesson?.from ||
@@ -183,7 +183,7 @@ function withNews(screen: Screen, before: SessionState, now: SessionState): Scre
     ...screen,
     ...(opened !== null && opened !== before.lesson?.opened ? { main: mainPanel(opened.panel), focus: 'lesson' } : {}),
     ...(notice !== null && notice !== before.notice ? { notice } : {}),
-    ...(finding !== null && finding !== before.finding ? { overlay: finding } : {}),
+    ...(alert !== null && alert !== before.alert ? { overlay: alert } : {}),
     ...(isElsewhere ? { scroll: { ...screen.scroll, lesson: 0 } } : {}),
   };
 }

@@ -8,7 +8,7 @@
 
 import { stripVTControlCharacters } from 'node:util';
 import { parseSpeed, REAL_TIME, type Speed } from '../session/playback/speed.ts';
-import type { RunLine } from '../session/playback/timeline.ts';
+import type { Timeline } from '../session/playback/timeline.ts';
 import type { RecordingTarget } from '../session/recording/writer.ts';
 import type { Session, SessionOptions } from '../session/session.ts';
 import type { SessionResult } from '../session/state.ts';
@@ -18,15 +18,15 @@ import { nearest } from '../sim/scenario/nearest.ts';
 import { CastClock, castLines, settle } from './cast.ts';
 import { PANELS } from './components/panels.ts';
 import { Controls } from './controls.ts';
-import { frameOf } from './frame.tsx';
+import { renderFrame } from './frame.tsx';
 import { parseScript, type ScriptStep } from './keys/script.ts';
 import type { PanelName } from './model/ui.ts';
 import type { Size } from './screen/surface.ts';
 import type { Colours } from './screen/theme.ts';
-import { type Ending, onTerminal, type Terminal } from './terminal.tsx';
+import { type Ending, runOnTerminal, type Terminal } from './terminal.tsx';
 import { wallClock } from './wall-clock.ts';
 
-export { BrokenStart } from '../session/playback/player.ts';
+export { StartupError } from '../session/playback/player.ts';
 export type { Ending, Terminal } from './terminal.tsx';
 
 /** What the flags say, as text; all may be left out. */
@@ -62,7 +62,7 @@ export interface DashboardOptions extends Pick<SessionOptions, 'plan' | 'scenari
 export interface DashboardResult extends SessionResult {
   readonly ending: Ending;
   /** The line that was on the screen at the end. */
-  readonly line: RunLine;
+  readonly timeline: Timeline;
 }
 
 /** An invalid flag. The message says what was expected. */
@@ -72,35 +72,35 @@ export class DashboardError extends Error {
 
 /** Shows the dashboard until the user quits. It always restores the screen. @throws DashboardError */
 export async function dashboard(options: DashboardOptions): Promise<DashboardResult> {
-  const settings = settingsOf(options);
+  const settings = parseFlags(options);
   const { terminal } = options;
   const isInteractive = terminal.stdin.isTTY === true && terminal.stdout.isTTY === true;
   if (!isInteractive) {
     if (options.cast === undefined) throw new DashboardError('the dashboard needs a terminal for input and output');
-    const session = writeCast(options, settings, options.cast, sizeOf(terminal), settings.steps ?? []);
-    return finished(session, 'quit');
+    const session = writeCast(options, settings, options.cast, terminalSize(terminal), settings.steps ?? []);
+    return finishSession(session, 'quit');
   }
-  const size = sizeOf(terminal);
-  const files = filesOf(options);
-  const colours = coloursOf(options);
-  const { session, ending, keys } = await onTerminal(
+  const size = terminalSize(terminal);
+  const files = captureFileAccess(options);
+  const colours = detectColours(options);
+  const { session, ending, keys } = await runOnTerminal(
     { ...screenOptions({ ...options, ...files.now }, settings), size, colours, clock: wallClock },
     settings,
     terminal,
   );
-  const result = finished(session, ending);
+  const result = finishSession(session, ending);
   if (options.cast !== undefined) writeCast({ ...options, ...files.again }, settings, options.cast, size, keys);
   return result;
 }
 
-function finished(session: Session, ending: Ending): DashboardResult {
-  const { line } = session.player;
-  return { ...session.finish(ending === 'quit' ? 'stopped' : 'interrupted'), ending, line };
+function finishSession(session: Session, ending: Ending): DashboardResult {
+  const { timeline } = session.player;
+  return { ...session.finish(ending === 'quit' ? 'stopped' : 'interrupted'), ending, timeline };
 }
 
 /** One frame as text, without a terminal: what the screen shows at `flags.at`, after the keys of `flags.script`. For documents. */
 export function frameText(options: Omit<DashboardOptions, 'terminal' | 'colour'>, size: Size): string {
-  const settings = settingsOf(options);
+  const settings = parseFlags(options);
   const clock = new CastClock();
   const shown = new Controls({
     ...screenOptions(options, settings),
@@ -121,7 +121,7 @@ export function frameText(options: Omit<DashboardOptions, 'terminal' | 'colour'>
     else if (step.kind === 'at') session.driver.seekTime(step.timeUs);
     settle(session);
   }
-  return frameOf(shown)
+  return renderFrame(shown)
     .map((row) => stripVTControlCharacters(row).trimEnd())
     .join('\n');
 }
@@ -135,7 +135,7 @@ interface Settings {
   readonly steps: readonly ScriptStep[] | null;
 }
 
-function settingsOf({
+function parseFlags({
   flags,
   plan,
   scenario,
@@ -155,8 +155,8 @@ function settingsOf({
     speed,
     playing: flags.paused !== true && atUs === null,
     atUs: atUs ?? (isPlain ? openingUs(plan, limitUs) : null),
-    main: mainOf(flags.view),
-    steps: stepsOf(flags.script),
+    main: parseMainPanel(flags.view),
+    steps: parseKeyScript(flags.script),
   };
 }
 
@@ -167,7 +167,7 @@ function openingUs({ actions, churn }: DashboardOptions['plan'], limitUs: number
   return isQuiet ? firstUs - 2e6 : null;
 }
 
-function mainOf(view: string | undefined): PanelName {
+function parseMainPanel(view: string | undefined): PanelName {
   if (view === undefined) return 'picture';
   const names = Object.keys(PANELS).filter((name) => name !== 'lesson');
   if (names.includes(view)) return view;
@@ -177,7 +177,7 @@ function mainOf(view: string | undefined): PanelName {
   );
 }
 
-function stepsOf(script: DashboardFlags['script']): readonly ScriptStep[] | null {
+function parseKeyScript(script: DashboardFlags['script']): readonly ScriptStep[] | null {
   if (script === undefined) return null;
   const parsed = parseScript(script.text, script.file);
   if (!parsed.ok) throw new DashboardError(parsed.problems.join('\n'));
@@ -191,12 +191,12 @@ function screenOptions(options: Omit<DashboardOptions, 'terminal' | 'colour'>, s
 /** Where there is no terminal, a cast has this size. */
 const CAST_SIZE: Size = { columns: 120, rows: 40 };
 
-function sizeOf({ stdout }: Terminal): Size {
+function terminalSize({ stdout }: Terminal): Size {
   if (stdout.isTTY !== true) return CAST_SIZE;
   return { columns: stdout.columns ?? 80, rows: stdout.rows ?? 24 };
 }
 
-function coloursOf({ terminal, colour, flags }: DashboardOptions): Colours {
+function detectColours({ terminal, colour, flags }: DashboardOptions): Colours {
   if (!colour) return 'none';
   const { stdout, env } = terminal;
   const depth = stdout.isTTY === true ? (stdout.getColorDepth?.(env) ?? 4) : 8;
@@ -214,7 +214,7 @@ function writeCast(
 ): Session {
   const started: readonly ScriptStep[] = settings.atUs === null ? [] : [{ kind: 'at', timeUs: settings.atUs }];
   const cast = castLines({
-    screen: { ...screenOptions(options, settings), size, colours: coloursOf(options) },
+    screen: { ...screenOptions(options, settings), size, colours: detectColours(options) },
     steps: [...started, ...steps],
     title: options.scenario.title,
   });
@@ -226,11 +226,11 @@ function writeCast(
 type Files = Pick<DashboardOptions, 'save' | 'recordings'>;
 
 /** The files of a session, and stand-ins for its cast, which give the same results but write nothing. */
-function filesOf({ save, recordings }: Files): { readonly now: Files; readonly again: Files } {
-  const saved = save && remembered(save, true);
+function captureFileAccess({ save, recordings }: Files): { readonly now: Files; readonly again: Files } {
+  const saved = save && captureResults(save, true);
   if (recordings === undefined) return { now: { save: saved?.now }, again: { save: saved?.again } };
-  const opened = remembered(recordings.open, NO_FILE);
-  const existed = remembered(recordings.exists, false);
+  const opened = captureResults(recordings.open, NO_FILE);
+  const existed = captureResults(recordings.exists, false);
   return {
     now: { save: saved?.now, recordings: { ...recordings, open: opened.now, exists: existed.now } },
     again: {
@@ -247,7 +247,7 @@ function filesOf({ save, recordings }: Files): { readonly now: Files; readonly a
 const NO_FILE: RecordingTarget = { write: () => {} };
 
 /** Records the results of a function, to repeat them later. @param otherwise the result when none is left. */
-function remembered<Given extends readonly unknown[], Answer>(
+function captureResults<Given extends readonly unknown[], Answer>(
   act: (...given: Given) => Answer,
   otherwise: Answer,
 ): { readonly now: (...given: Given) => Answer; readonly again: (...given: Given) => Answer } {

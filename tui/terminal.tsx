@@ -23,7 +23,7 @@ export interface Terminal {
 /** How the session ended: by a key, or by a signal. */
 export type Ending = 'quit' | 'SIGINT' | 'SIGTERM' | 'SIGHUP';
 
-export interface Sitting {
+export interface TerminalResult {
   readonly session: Session;
   readonly ending: Ending;
   /** The keys that were pressed, as a script that repeats the session. */
@@ -49,11 +49,11 @@ export const INK: RenderOptions = {
   patchConsole: false,
 };
 
-export async function onTerminal(
+export async function runOnTerminal(
   options: Omit<ControlsOptions, 'quit' | 'fail'>,
   start: Start,
   terminal: Terminal,
-): Promise<Sitting> {
+): Promise<TerminalResult> {
   const { stdin, stdout } = terminal;
   const frames = new FrameTerminal(stdout);
   let leave: (ending: Ending) => void = () => {};
@@ -74,14 +74,14 @@ export async function onTerminal(
     fail: breakOff,
   });
   const { session } = controls;
-  const diary = new Diary(session, () => options.clock.now());
+  const keyRecorder = new KeyRecorder(session, () => options.clock.now());
   const onKey = (key: string) => {
-    diary.note(key);
+    keyRecorder.record(key);
     controls.press(key);
   };
   const onResize = () => {
     frames.forget();
-    controls.resize(sizeOf(stdout));
+    controls.resize(terminalSize(stdout));
   };
   // The window was closed. This handler stays: the last writes may fail after the end.
   const onHangUp = () => leave('SIGHUP');
@@ -91,7 +91,7 @@ export async function onTerminal(
     finishQuietly(session);
     ink?.unmount();
   };
-  const screen = <Screen controls={controls} onKey={guarded(onKey, breakOff)} handOver={handOver} />;
+  const screen = <Screen controls={controls} onKey={catchErrors(onKey, breakOff)} handOver={handOver} />;
   let ink: Instance | null = null;
   let stopScript = () => {};
   try {
@@ -107,7 +107,7 @@ export async function onTerminal(
     if (start.steps !== null) stopScript = runScript(new ScriptRunner(start.steps, controls), options, breakOff);
     session.driver.redraw();
     const ending = await left;
-    return { session, ending, keys: start.steps ?? diary.steps };
+    return { session, ending, keys: start.steps ?? keyRecorder.steps };
   } catch (error) {
     finishQuietly(session);
     throw error;
@@ -151,7 +151,7 @@ function finishQuietly({ recordings }: Session): void {
 }
 
 /** An error in a key's handler would vanish in the stream's event; it ends the session like any other. */
-function guarded<T extends readonly unknown[]>(
+function catchErrors<T extends readonly unknown[]>(
   act: (...args: T) => void,
   fail: (error: unknown) => void,
 ): (...args: T) => void {
@@ -172,13 +172,13 @@ function runScript(
   let stop = () => {};
   const go = () => {
     runner.go(clock.now());
-    if (!runner.isOver) stop = clock.after(SCRIPT_MS, guarded(go, fail));
+    if (!runner.isOver) stop = clock.after(SCRIPT_MS, catchErrors(go, fail));
   };
-  stop = clock.after(SCRIPT_MS, guarded(go, fail));
+  stop = clock.after(SCRIPT_MS, catchErrors(go, fail));
   return () => stop();
 }
 
-function sizeOf({ columns, rows }: NodeJS.WriteStream): Size {
+function terminalSize({ columns, rows }: NodeJS.WriteStream): Size {
   return { columns: columns ?? 80, rows: rows ?? 24 };
 }
 
@@ -186,7 +186,7 @@ function sizeOf({ columns, rows }: NodeJS.WriteStream): Size {
 const LONGEST_WAIT_MS = 2000;
 
 /** Records keys with their times: virtual time while the run plays, real time while it is paused. */
-class Diary {
+class KeyRecorder {
   readonly steps: ScriptStep[] = [];
   private readonly session: Session;
   private readonly now: () => number;
@@ -198,7 +198,7 @@ class Diary {
     this.lastMs = now();
   }
 
-  readonly note = (key: string): void => {
+  readonly record = (key: string): void => {
     const { pace } = this.session.driver;
     const nowMs = this.now();
     if (pace.playing && pace.direction === 1) {

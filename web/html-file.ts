@@ -1,5 +1,5 @@
 /** Saves a run as one HTML file with the simulator in it, as the command `page` does. */
-import { narrowCatalogues } from '../session/recording/prune-translations.ts';
+import { pruneTranslations } from '../session/recording/prune-translations.ts';
 import { download } from './download.ts';
 import { site } from './hosting.ts';
 import type { RunData } from './run-data.ts';
@@ -8,7 +8,7 @@ import type { RunData } from './run-data.ts';
 export async function saveHtmlFile(run: RunData, name: string): Promise<void> {
   const data = JSON.stringify(run).replaceAll('<', '\\u003c');
   const empty = site === undefined ? templateFromDocument() : await fetchTemplate(site);
-  const html = narrowCatalogues(empty, run).replace(
+  const html = pruneTranslations(empty, run).replace(
     '</noscript>',
     (end) => `${end}\n<script type="application/json" id="run">${data}</script>`,
   );

@@ -1,6 +1,6 @@
 /** Files that the user brings: a scenario, a recording, or a page with another run. */
 
-import { runInPage } from '../session/recording/html-file.ts';
+import { extractEmbeddedRun } from '../session/recording/html-file.ts';
 import { decodeText, decodeTextLossy } from '../sim/files/text.ts';
 import { RECORDING_HEADER } from '../sim/recording/recording.ts';
 import { t } from './language/t.ts';
@@ -11,7 +11,7 @@ export async function readRunFile(file: File, engine: string): Promise<RunData> 
   const bytes = new Uint8Array(await file.arrayBuffer());
   const isScenario = /\.ya?ml$/i.test(file.name);
   const text = isScenario ? decodeText(bytes) : decodeTextLossy(bytes);
-  const inPage = runInPage(text) as RunData | null;
+  const inPage = extractEmbeddedRun(text) as RunData | null;
   if (inPage !== null) return inPage;
   const isRecording = text.startsWith(RECORDING_HEADER);
   if (!isRecording && !isScenario) {

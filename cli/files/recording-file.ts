@@ -1,6 +1,6 @@
 /** Recordings on the disk. Each write replaces the whole file at once, so it is always valid. */
 import { rmSync } from 'node:fs';
-import { runInPage } from '../../session/recording/html-file.ts';
+import { extractEmbeddedRun } from '../../session/recording/html-file.ts';
 import { decodeTextLossy } from '../../sim/files/text.ts';
 import { looksLikeRecording, type ReadOptions, RecordingError, readRecording } from '../../sim/recording/read.ts';
 import type { Recording, RecordingEnd } from '../../sim/recording/recording.ts';
@@ -114,7 +114,7 @@ export function isRecording(file: string, env: Shell['env']): boolean {
 export function extractRecording(bytes: Uint8Array, file: string): Uint8Array | null {
   const run = tryOrExplain(
     `${file}: the run in this page cannot be read`,
-    () => runInPage(decodeTextLossy(bytes)) as RunData | null,
+    () => extractEmbeddedRun(decodeTextLossy(bytes)) as RunData | null,
   );
   if (run === null) return null;
   if (run.recording === null) throw new InputError(`${file}: this page has no recording in it`);

@@ -6,7 +6,7 @@
 
 import { createHash } from 'node:crypto';
 import packageJson from '../../package.json' with { type: 'json' };
-import { narrowCatalogues } from '../../session/recording/prune-translations.ts';
+import { pruneTranslations } from '../../session/recording/prune-translations.ts';
 import type { RunData } from '../../web/run-data.ts';
 import type { Bundle } from './bundle.ts';
 import { languagesAttribute, readTranslationFiles } from './languages.ts';
@@ -33,7 +33,7 @@ export function renderHtmlFile(title: string, run: RunData | null, { page, engin
 ${run === null ? '' : jsonScriptTag(run)}
 <script type="text/plain" id="engine">${escapeScript(engine)}</script>
 <script>${script}</script>
-${run === null ? languages : narrowCatalogues(languages, run)}`,
+${run === null ? languages : pruneTranslations(languages, run)}`,
   });
 }
 

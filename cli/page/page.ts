@@ -1,6 +1,6 @@
 /** `page`: writes a run and the simulator as one HTML file. */
 
-import { firstWrong } from '../../session/playback/first-failure.ts';
+import { findFirstFailure } from '../../session/playback/first-failure.ts';
 import { Player } from '../../session/playback/player.ts';
 import { escapeLine } from '../../sim/base/escape.ts';
 import { createLesson } from '../../sim/lesson/lesson.ts';
@@ -49,7 +49,7 @@ interface TitledRun {
 const MAX_EVENTS = 1_000_000;
 
 async function scenarioRun({ plan, title, file, text, seed, overrides }: Source, shell: Shell): Promise<TitledRun> {
-  const event = (await firstWrong(new Player(plan), shell.turn, MAX_EVENTS)).any?.event ?? null;
+  const event = (await findFirstFailure(new Player(plan), shell.turn, MAX_EVENTS)).any?.event ?? null;
   return { title, run: runData({ file, text }, { seed: seed ?? null, overrides, event }) };
 }
 

@@ -1,5 +1,5 @@
 /** Runs exercises and challenges again with a student's values. What a sheet says about their results does not count. */
-import { trial } from '../../session/lesson/preview.ts';
+import { runPreview } from '../../session/lesson/preview.ts';
 import type { System } from '../../sim/index.ts';
 import { exercisePanel, hasPassed } from '../../sim/lesson/exercise.ts';
 import { type FullExercise, runAttempt } from '../../sim/lesson/exercise-runs.ts';
@@ -89,7 +89,7 @@ export async function gradeChallenge(
     others.every((edit) => given.overrides.includes(edit));
   if (!isFair) return { ...missed, values, remark: 'it changes more than the challenge allows' };
   if (injectionsOf(recording).length > 0) return { ...missed, values, remark: 'changes by hand do not count' };
-  const result = await toItsEnd(trial(allowed.plan, [], []), shell);
+  const result = await toItsEnd(runPreview(allowed.plan, [], []), shell);
   return { ...missed, values, result: result.hasPassed ? 'reached' : 'missed' };
 }
 

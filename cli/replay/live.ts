@@ -1,6 +1,6 @@
 /** Shows a recording or lesson in the dashboard, and prints the result at the end. */
 
-import type { Replayed } from '../../session/recording/recording-session.ts';
+import type { ReplayedFile } from '../../session/recording/recording-session.ts';
 import type { LessonState } from '../../sim/lesson/lesson.ts';
 import type { ReplayOptions, RunOptions } from '../commands/running.ts';
 import { incompleteLines } from '../files/incomplete.ts';
@@ -13,7 +13,7 @@ import { replaySummaryLines, reportDivergence, stoppedLine } from './outcome.ts'
 
 export async function replayLive(
   recorded: LoadedRecording,
-  taught: Pick<Replayed, 'lesson' | 'work'>,
+  taught: Pick<ReplayedFile, 'lesson' | 'work'>,
   options: ReplayOptions,
   shell: Shell,
 ): Promise<{ readonly code: ExitCode; readonly state: LessonState | undefined }> {

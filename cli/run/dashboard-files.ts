@@ -52,7 +52,7 @@ export function dashboardFiles(
 export function reportRecorded({ made, problem }: SessionResult, { out, env }: Pick<Shell, 'out' | 'env'>): void {
   if (problem !== null && !(problem instanceof InputError)) throw problem;
   if (made === null) return;
-  const { path, line, recording } = made;
+  const { path, timeline: line, recording } = made;
   const injections = counted(injectionsOf(recording).length, 'injection');
   const bookmarks = counted(bookmarksOf(recording).length, 'bookmark');
   const { event, us, fingerprint } = recording.ended;

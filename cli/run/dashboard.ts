@@ -45,7 +45,7 @@ interface DashboardRun extends Pick<DashboardOptions, 'plan' | 'scenario' | 'edi
   readonly replay: RecordingFiles['replay'];
 }
 
-/** Returns when the user quits, also with the files that are incomplete. @throws BrokenStart */
+/** Returns when the user quits, also with the files that are incomplete. @throws StartupError */
 export async function showDashboard({ origin, replay, ...shown }: DashboardRun, options: RunOptions, shell: Shell) {
   const { dashboard, DashboardError } = await import('../../tui/index.ts');
   const { speed, paused, at, view, large, light, keys, record } = options;

@@ -1,5 +1,5 @@
 /** Shows a run in the dashboard. When the user quits, prints the report of the run so far. */
-import { lineText, type RunLine } from '../../session/playback/timeline.ts';
+import { type Timeline, timelineText } from '../../session/playback/timeline.ts';
 import { escapeLine } from '../../sim/base/escape.ts';
 import type { RunOptions } from '../commands/running.ts';
 import type { Source } from '../load/load.ts';
@@ -10,7 +10,7 @@ import { reportRecorded } from './dashboard-files.ts';
 import { headless, print } from './headless.ts';
 
 export async function live(source: Source, options: RunOptions, shell: Shell): Promise<ExitCode> {
-  const { BrokenStart } = await import('../../tui/index.ts');
+  const { StartupError } = await import('../../tui/index.ts');
   const { plan, title, shows, head, file, text, overrides, seed, limitUs } = source;
   const scenario = { title, shows, head, file, text };
   const origin = { scenario: { file, text }, seed: plan.seed, overrides };
@@ -22,20 +22,20 @@ export async function live(source: Source, options: RunOptions, shell: Shell): P
     const cutShort = ending === 'quit' ? 'stopped' : 'interrupted';
     const report = reportOf(simulation, { ...source, title: shows, cutShort });
     await print(report, incomplete, options, shell);
-    if (result.line.id !== 0) printLines(shell, leftOutLines(result.line));
+    if (result.timeline.id !== 0) printLines(shell, leftOutLines(result.timeline));
     reportRecorded(result, shell);
     if (incomplete.length > 0) return EXIT.wrongInput;
     return ending === 'quit' ? exitFor(report.result, simulation.nowUs < limitUs) : exitAfter(ending);
   } catch (error) {
-    if (error instanceof BrokenStart) return headless(source, options, shell);
+    if (error instanceof StartupError) return headless(source, options, shell);
     throw error;
   }
 }
 
-function leftOutLines(line: RunLine): readonly string[] {
+function leftOutLines(timeline: Timeline): readonly string[] {
   return [
     '',
-    `This report is of the trunk. It leaves out your changes in ${lineText(line)}:`,
-    ...line.injections.map(({ label }) => `  ${escapeLine(label)}`),
+    `This report is of the trunk. It leaves out your changes in ${timelineText(timeline)}:`,
+    ...timeline.injections.map(({ label }) => `  ${escapeLine(label)}`),
   ];
 }

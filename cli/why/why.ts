@@ -1,7 +1,7 @@
 /** `why`: the reason for a wrong answer or a broken property, and the events that led there. */
 
-import type { Marker, PropertyMarker } from '../../session/playback/event-markers.ts';
-import { firstBreak, firstWrong } from '../../session/playback/first-failure.ts';
+import type { EventMarker, PropertyMarker } from '../../session/playback/event-markers.ts';
+import { findFirstFailure, findFirstViolation } from '../../session/playback/first-failure.ts';
 import { Player } from '../../session/playback/player.ts';
 import { questionAt } from '../../session/view/explainer.ts';
 import { escapeLine } from '../../sim/base/escape.ts';
@@ -76,7 +76,8 @@ async function resolveQuestion(given: Plan, what: string | undefined, { turn }: 
   const plan = isProperty ? withPropertyCheck(what, given) : given;
   const player = new Player(plan);
   player.log.mute(true);
-  const marker = what === undefined ? await findFirstProblem(player, turn) : await firstBreak(player, what, turn);
+  const marker =
+    what === undefined ? await findFirstProblem(player, turn) : await findFirstViolation(player, what, turn);
   const results = evaluateExpectations(player.simulation, collectStatistics(player.simulation)).slice(
     0,
     given.expect.length,
@@ -92,8 +93,8 @@ async function resolveQuestion(given: Plan, what: string | undefined, { turn }: 
 }
 
 /** What failed comes before a flaw that the scenario expects. */
-async function findFirstProblem(player: Player, turn: Shell['turn']): Promise<Marker | null> {
-  const { failed, any } = await firstWrong(player, turn);
+async function findFirstProblem(player: Player, turn: Shell['turn']): Promise<EventMarker | null> {
+  const { failed, any } = await findFirstFailure(player, turn);
   return failed ?? any;
 }
 
@@ -118,7 +119,7 @@ function withPropertyCheck(name: string, plan: Plan): Plan {
 /** Whether the property became true again, and what the scenario says to that. */
 function describeAftermath(
   { label, timeUs, kind }: PropertyMarker,
-  after: Marker | undefined,
+  after: EventMarker | undefined,
   results: readonly ExpectationResult[],
 ): readonly string[] {
   const again =
@@ -151,7 +152,7 @@ function findOperation(plan: Plan, number: number): WhyQuestion {
   const player = new Player(plan);
   player.log.mute(true);
   do {
-    const found = player.log.markers.answerTo(number);
+    const found = player.log.markers.findAnswer(number);
     if (found !== undefined) return questionAt(found) as WhyQuestion;
   } while (player.forward(Infinity, STEP) > 0);
   const { world, events, nowUs } = player.simulation;

@@ -86,7 +86,7 @@ function played(text: string): { frames: readonly PageState[]; config: unknown }
   });
   const frames = lesson.stops.map((_, stop) => {
     session.act({ kind: 'lesson', step: { kind: 'goTo', stop } });
-    while (session.player.isTravelling || session.driver.pace.playing) session.driver.elapse(100, () => false);
+    while (session.player.isSeeking || session.driver.pace.playing) session.driver.elapse(100, () => false);
     session.driver.redraw();
     return toPageState(session.getSnapshot(), '');
   });

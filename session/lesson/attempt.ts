@@ -2,18 +2,18 @@
 import type { Attempt } from '../../sim/lesson/progress.ts';
 import type { Clock } from '../clock.ts';
 
-export interface TrialOptions {
+export interface AttemptOptions {
   readonly clock: Clock;
   /** Gets the number of seeds that are done. */
-  readonly advanced: (runs: number) => void;
-  readonly ended: (result: Attempt) => void;
+  readonly onProgress: (runs: number) => void;
+  readonly onEnd: (result: Attempt) => void;
   readonly fail: (error: unknown) => void;
 }
 
 /** @returns a function that cancels it. */
-export function startTrial(
+export function startAttempt(
   steps: Generator<number, Attempt>,
-  { clock, advanced, ended, fail }: TrialOptions,
+  { clock, onProgress: advanced, onEnd: ended, fail }: AttemptOptions,
 ): () => void {
   const slice = () => {
     try {

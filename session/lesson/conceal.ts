@@ -2,36 +2,36 @@
 import type { Address, OperationRecord, Simulation } from '../../sim/index.ts';
 import type { HiddenPart } from '../../sim/recording/recording.ts';
 import { plainText, toneOf } from '../picture/legend.ts';
-import type { ShownMark, ShownScene } from '../picture/scene.ts';
-import type { Moment } from '../view/view-model.ts';
+import type { ShownNode, ShownScene } from '../picture/scene.ts';
+import type { ViewModel } from '../view/view-model.ts';
 
 /** @param viewer the process that the stop looks at. */
-export function concealed(
-  moment: Moment,
+export function concealAnswer(
+  view: ViewModel,
   hidden: readonly HiddenPart[],
   simulation: Simulation,
   viewer: Address | null,
-): Moment {
-  if (hidden.length === 0) return moment;
-  let { scene } = moment;
+): ViewModel {
+  if (hidden.length === 0) return view;
+  let { scene } = view;
   if (hidden.includes('links')) scene = { ...scene, links: [] };
   if (hidden.includes('owner')) scene = { ...scene, marks: scene.marks.map(withoutOwner) };
-  if (hidden.includes('way')) scene = withoutWay(scene, moment.followed);
-  if (hidden.includes('unknown') && viewer !== null) scene = seenBy(viewer, simulation) ?? scene;
+  if (hidden.includes('way')) scene = withoutRoute(scene, view.followed);
+  if (hidden.includes('unknown') && viewer !== null) scene = sceneSeenBy(viewer, simulation) ?? scene;
   const messages = hidden.includes('way') || hidden.includes('unknown') ? { flights: [], losses: [] } : {};
-  return { ...moment, ...messages, scene, sentence: plainText(scene.now) };
+  return { ...view, ...messages, scene, sentence: plainText(scene.now) };
 }
 
 /** A ring shows who keeps a key only if the key is named. It keeps its label, which depends on its weight. */
-function withoutOwner(mark: ShownMark): ShownMark {
-  return mark.process === undefined ? { ...mark, isNamed: false } : mark;
+function withoutOwner(node: ShownNode): ShownNode {
+  return node.process === undefined ? { ...node, isNamed: false } : node;
 }
 
 /** An open request keeps its question, and the process that asks. */
-function withoutWay(scene: ShownScene, followed: OperationRecord | null): ShownScene {
+function withoutRoute(scene: ShownScene, followed: OperationRecord | null): ShownScene {
   const issuer = followed?.endUs === null ? followed.issuer : null;
-  const plain = (mark: ShownMark) =>
-    mark.tone === 'followed' && mark.process !== issuer ? { ...mark, tone: toneOf(mark) } : mark;
+  const plain = (node: ShownNode) =>
+    node.tone === 'followed' && node.process !== issuer ? { ...node, tone: toneOf(node) } : node;
   return {
     ...scene,
     marks: scene.marks.map(plain),
@@ -43,12 +43,12 @@ function withoutWay(scene: ShownScene, followed: OperationRecord | null): ShownS
 }
 
 /** Null if the system has no such scene. */
-function seenBy(viewer: Address, { plan, world }: Simulation): ShownScene | null {
+function sceneSeenBy(viewer: Address, { plan, world }: Simulation): ShownScene | null {
   const scene = plan.system.seenBy?.(world, viewer);
   if (scene === undefined) return null;
-  const marks = scene.marks.map((given): ShownMark => {
-    const mark = { shape: 'dot', state: 'up', word: '', label: '', tone: 'plain', weight: 3, ...given } as const;
-    return { ...mark, tone: given.process === viewer ? 'followed' : toneOf(mark) };
+  const nodes = scene.marks.map((given): ShownNode => {
+    const node = { shape: 'dot', state: 'up', word: '', label: '', tone: 'plain', weight: 3, ...given } as const;
+    return { ...node, tone: given.process === viewer ? 'followed' : toneOf(node) };
   });
-  return { ...scene, marks, arrows: [], stepsBack: false, now: scene.now ?? [], detail: scene.detail ?? [] };
+  return { ...scene, marks: nodes, arrows: [], stepsBack: false, now: scene.now ?? [], detail: scene.detail ?? [] };
 }

@@ -7,20 +7,20 @@ import { type BookmarkText, recordRun, UnknownProcess } from '../../sim/recordin
 import { type Choices, lacksQuestion, type Recording } from '../../sim/recording/recording.ts';
 import { recordingText } from '../../sim/recording/write.ts';
 import { TRUNK } from '../playback/timeline.ts';
-import { type Bookmark, cuesOf } from '../recording/cues.ts';
-import { momentsOf } from '../recording/recording-session.ts';
+import { type Bookmark, collectCues } from '../recording/cues.ts';
+import { readCues } from '../recording/recording-session.ts';
 import type { Draft, DraftStop } from './draft.ts';
 
-export interface Mistake {
+export interface DraftError {
   /** The id of the stop. */
   readonly stop: number;
-  readonly rule: Rule;
+  readonly rule: DraftRule;
   /** The index of the choice; null if it is not about one. */
   readonly choice: number | null;
 }
 
 /** A screen has its own words for each rule: the file's words name keys that the author never sees. */
-export type Rule = keyof typeof CHOICE_RULES | 'count' | 'title' | 'question' | 'process';
+export type DraftRule = keyof typeof CHOICE_RULES | 'count' | 'title' | 'question' | 'process';
 
 /** A part of each message of `zChoices`. */
 const CHOICE_RULES = {
@@ -31,14 +31,14 @@ const CHOICE_RULES = {
 };
 
 /** @param engine the version of this program, which will record it. */
-export function draftOf(recording: Recording, plan: Plan, engine: string): Draft {
+export function parseDraft(recording: Recording, plan: Plan, engine: string): Draft {
   const { scenario, seed, overrides, ended, lesson = {} } = recording;
-  const { injections, bookmarks } = momentsOf(recording, plan);
+  const { injections, bookmarks } = readCues(recording, plan);
   const origin = { engine, scenario, seed, overrides };
-  return { origin, changes: injections, ended, details: lesson, stops: bookmarks.map(stopOf) };
+  return { origin, changes: injections, ended, details: lesson, stops: bookmarks.map(toDraftStop) };
 }
 
-function stopOf({ event, injections, timeUs, text }: Bookmark, index: number): DraftStop {
+function toDraftStop({ event, injections, timeUs, text }: Bookmark, index: number): DraftStop {
   const { title, note = '', ask, choices = null, look = null, panel = null, hide = [] } = text;
   return {
     id: index + 1,
@@ -58,13 +58,13 @@ function stopOf({ event, injections, timeUs, text }: Bookmark, index: number): D
   };
 }
 
-function remarkOf(stop: DraftStop): BookmarkText {
+function toBookmarkText(stop: DraftStop): BookmarkText {
   const { title, note, ask, place, panel, hide } = stop;
-  const texts = { title: title.trim(), note: note.trim(), ask: ask.trim() || null, choices: choicesOf(stop) };
+  const texts = { title: title.trim(), note: note.trim(), ask: ask.trim() || null, choices: toChoices(stop) };
   return { ...texts, look: place.look, panel, ...(hide.length > 0 && { hide }) };
 }
 
-function choicesOf({ choices, isShort }: DraftStop): Choices | null {
+function toChoices({ choices, isShort }: DraftStop): Choices | null {
   const all = choices.map((choice) => ({ ...choice, text: choice.text.trim(), because: choice.because.trim() }));
   if (all.length === 0) return null;
   if (isShort && all.every(({ isPeer, because }) => isPeer && because === ''))
@@ -77,9 +77,9 @@ function choicesOf({ choices, isShort }: DraftStop): Choices | null {
 }
 
 /** The mistakes that show without a run. */
-export function mistakesIn(stop: DraftStop): readonly Mistake[] {
-  const { title, ask = null, choices = null } = remarkOf(stop);
-  const at = (rule: Rule, choice: unknown = null): Mistake => ({
+export function validateStop(stop: DraftStop): readonly DraftError[] {
+  const { title, ask = null, choices = null } = toBookmarkText(stop);
+  const at = (rule: DraftRule, choice: unknown = null): DraftError => ({
     stop: stop.id,
     rule,
     choice: typeof choice === 'number' ? choice : null,
@@ -88,23 +88,23 @@ export function mistakesIn(stop: DraftStop): readonly Mistake[] {
   return [
     ...(title === '' ? [at('title')] : []),
     ...(lacksQuestion({ ask, choices }) ? [at('question')] : []),
-    ...issues.map(({ message, path }) => at(ruleOf(message), path[0])),
+    ...issues.map(({ message, path }) => at(findRule(message), path[0])),
   ];
 }
 
-function ruleOf(message: string): Rule {
+function findRule(message: string): DraftRule {
   const found = Object.entries(CHOICE_RULES).find(([, words]) => message.includes(words));
   // All other messages are about the number of choices.
-  return (found?.[0] ?? 'count') as Rule;
+  return (found?.[0] ?? 'count') as DraftRule;
 }
 
 /** Plays the draft's run and records it. @returns the text of the file, or what is wrong. */
-export function written(draft: Draft, plan: Plan): string | readonly Mistake[] {
-  const mistakes = draft.stops.flatMap(mistakesIn);
-  if (mistakes.length > 0) return mistakes;
-  const remarks = draft.stops.map(remarkOf);
+export function serializeDraft(draft: Draft, plan: Plan): string | readonly DraftError[] {
+  const errors = draft.stops.flatMap(validateStop);
+  if (errors.length > 0) return errors;
+  const remarks = draft.stops.map(toBookmarkText);
   try {
-    const text = recordingText(recorded(draft, remarks, plan));
+    const text = recordingText(recordDraft(draft, remarks, plan));
     // Throws if a reader could not open it.
     readRecording(new TextEncoder().encode(text), draft.origin.scenario.file);
     return text;
@@ -116,11 +116,11 @@ export function written(draft: Draft, plan: Plan): string | readonly Mistake[] {
   }
 }
 
-function recorded({ origin, changes, ended, details, stops }: Draft, remarks: readonly BookmarkText[], plan: Plan) {
+function recordDraft({ origin, changes, ended, details, stops }: Draft, remarks: readonly BookmarkText[], plan: Plan) {
   const bookmarks = stops.map(
     ({ place, title }, index): Bookmark => ({ kind: 'bookmark', ...place, label: title, text: remarks[index] }),
   );
-  const cues = cuesOf({ ...TRUNK, injections: changes }, bookmarks, { event: Infinity, injections: Infinity });
+  const cues = collectCues({ ...TRUNK, injections: changes }, bookmarks, { event: Infinity, injections: Infinity });
   // An end before the last cue is passed already, and changes nothing.
   const recording = recordRun(plan, origin, cues, ended ?? { event: 0, us: 0 }, ended?.how ?? 'stopped');
   const lesson = { ...details, title: details.title?.trim() || undefined };

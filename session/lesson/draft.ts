@@ -17,7 +17,7 @@ export interface Draft {
   readonly stops: readonly DraftStop[];
 }
 
-export interface Place extends Position {
+export interface StopLocation extends Position {
   readonly timeUs: number;
   /** The name of the selected process. */
   readonly look: string | null;
@@ -27,7 +27,7 @@ export interface Place extends Position {
 export interface DraftStop {
   /** Stays the same when the order changes. */
   readonly id: number;
-  readonly place: Place;
+  readonly place: StopLocation;
   readonly title: string;
   readonly note: string;
   readonly ask: string;
@@ -47,25 +47,32 @@ export interface DraftChoice {
 }
 
 /** The moment on the screen, and the run that it belongs to. */
-export interface Here extends Pick<Draft, 'origin' | 'changes'> {
-  readonly place: Place;
+export interface CurrentLocation extends Pick<Draft, 'origin' | 'changes'> {
+  readonly place: StopLocation;
 }
 
-export const emptyDraft = ({ origin }: Here): Draft => ({ origin, changes: [], ended: null, details: {}, stops: [] });
+export const emptyDraft = ({ origin }: CurrentLocation): Draft => ({
+  origin,
+  changes: [],
+  ended: null,
+  details: {},
+  stops: [],
+});
 
-export function emptyStop({ stops }: Draft, place: Place): DraftStop {
+export function emptyStop({ stops }: Draft, place: StopLocation): DraftStop {
   const id = Math.max(0, ...stops.map((stop) => stop.id)) + 1;
   return { id, place, title: '', note: '', ask: '', choices: [], isShort: false, panel: null, hide: [] };
 }
 
-export const comparePlaces = (a: Place, b: Place): number => comparePositions(a, b) || a.timeUs - b.timeUs;
+export const compareLocations = (a: StopLocation, b: StopLocation): number =>
+  comparePositions(a, b) || a.timeUs - b.timeUs;
 
 /** The draft with a new or changed stop. It comes after others of the same moment, unless it was among them. */
 export function withStop(draft: Draft, stop: DraftStop): Draft {
-  const stays = draft.stops.some(({ id, place }) => id === stop.id && comparePlaces(place, stop.place) === 0);
+  const stays = draft.stops.some(({ id, place }) => id === stop.id && compareLocations(place, stop.place) === 0);
   const stops = stays
     ? draft.stops.map((each) => (each.id === stop.id ? stop : each))
-    : [...withoutStop(draft, stop.id).stops, stop].toSorted((a, b) => comparePlaces(a.place, b.place));
+    : [...withoutStop(draft, stop.id).stops, stop].toSorted((a, b) => compareLocations(a.place, b.place));
   return { ...draft, stops };
 }
 
@@ -75,11 +82,11 @@ export const withoutStop = (draft: Draft, id: number): Draft => ({
 });
 
 /** Whether the stop has the moment of the one before it. Only then can the two change places. */
-export const sharesMoment = ({ stops }: Draft, index: number): boolean =>
-  index > 0 && comparePlaces(stops[index - 1].place, stops[index].place) === 0;
+export const canSwapWithPrevious = ({ stops }: Draft, index: number): boolean =>
+  index > 0 && compareLocations(stops[index - 1].place, stops[index].place) === 0;
 
-export function swapped(draft: Draft, index: number): Draft {
-  if (!sharesMoment(draft, index)) return draft;
+export function swapWithPrevious(draft: Draft, index: number): Draft {
+  if (!canSwapWithPrevious(draft, index)) return draft;
   const { stops } = draft;
   return { ...draft, stops: stops.with(index - 1, stops[index]).with(index, stops[index - 1]) };
 }
@@ -88,22 +95,26 @@ export function swapped(draft: Draft, index: number): Draft {
  * Puts a stop at the moment on the screen. If that is on a branch, the lesson takes the branch's changes.
  * @returns a stop that is `inTheWay`, if no single run has both.
  */
-export function placed(draft: Draft, stop: DraftStop, here: Here): Draft | { readonly inTheWay: DraftStop } {
-  const moved = { ...stop, place: here.place };
-  if (isPartOf(here, here.place, draft)) return withStop(draft, moved);
-  const inTheWay = draft.stops.find(({ id, place }) => id !== stop.id && !isPartOf(draft, place, here));
+export function placeStop(
+  draft: Draft,
+  stop: DraftStop,
+  current: CurrentLocation,
+): Draft | { readonly inTheWay: DraftStop } {
+  const moved = { ...stop, place: current.place };
+  if (isOnCommonPrefix(current, current.place, draft)) return withStop(draft, moved);
+  const inTheWay = draft.stops.find(({ id, place }) => id !== stop.id && !isOnCommonPrefix(draft, place, current));
   if (inTheWay !== undefined) return { inTheWay };
-  return withStop({ ...draft, origin: here.origin, changes: here.changes, ended: null }, moved);
+  return withStop({ ...draft, origin: current.origin, changes: current.changes, ended: null }, moved);
 }
 
 type Run = Pick<Draft, 'origin' | 'changes'>;
 
 /** Whether a moment of one run is in the other one too: up to there, both have the same changes. */
-export function isPartOf(own: Run, { event, injections }: Position, other: Run): boolean {
+export function isOnCommonPrefix(own: Run, { event, injections }: Position, other: Run): boolean {
   const upToThere = ({ origin: { scenario, seed, overrides }, changes }: Run) =>
-    JSON.stringify([scenario.text, seed, overrides, changes.slice(0, injections).map(keyOf)]);
+    JSON.stringify([scenario.text, seed, overrides, changes.slice(0, injections).map(injectionKey)]);
   return upToThere(own) === upToThere(other) && (other.changes[injections]?.afterEvent ?? event) >= event;
 }
 
 /** A change that was read from a recording is another object, and has a time too. */
-const keyOf = ({ afterEvent, label }: Injection) => [afterEvent, label];
+const injectionKey = ({ afterEvent, label }: Injection) => [afterEvent, label];

@@ -4,16 +4,16 @@
  */
 import type { Driver, Pace } from '../playback/driver.ts';
 import type { Player } from '../playback/player.ts';
-import { comparePositions, type RunLine } from '../playback/timeline.ts';
+import { comparePositions, type Timeline } from '../playback/timeline.ts';
 import type { Bookmark } from '../recording/cues.ts';
 
 export interface GuideOptions {
   readonly player: Player;
   readonly driver: Driver;
   /** The line of the recording. */
-  readonly line: RunLine;
-  readonly arrived: (stop: Bookmark) => void;
-  readonly ended: () => void;
+  readonly timeline: Timeline;
+  readonly onArrival: (stop: Bookmark) => void;
+  readonly onEnd: () => void;
 }
 
 interface Trip {
@@ -25,7 +25,7 @@ interface Trip {
 }
 
 /** Where a recording ends. */
-interface End {
+interface RecordingEnd {
   readonly event: number;
   readonly us: number;
 }
@@ -37,36 +37,36 @@ export class Guide {
   private readonly options: GuideOptions;
   private trip: Trip | null = null;
   /** Where the recording ends; null after the run has been there. */
-  private end: End | null = null;
+  private end: RecordingEnd | null = null;
 
   constructor(options: GuideOptions) {
     this.options = options;
   }
 
   /** Pauses the run there, if it is playing. */
-  stopAt(end: End): void {
+  stopAt(end: RecordingEnd): void {
     this.end = end;
-    this.options.player.bound = { line: this.options.line.id, us: end.us };
+    this.options.player.bound = { timeline: this.options.timeline.id, us: end.us };
   }
 
   /** Goes to a stop. @param plays whether to play the part in between, if the stop lies ahead. */
   goTo(stop: Bookmark, plays: boolean): void {
-    const { player, driver, line } = this.options;
+    const { player, driver, timeline } = this.options;
     const speed = this.trip?.speed ?? driver.pace.speed;
     const { nowUs } = player.simulation;
     const isAhead =
-      player.line === line &&
+      player.timeline === timeline &&
       comparePositions(player.position, stop) <= 0 &&
       nowUs < stop.timeUs &&
-      !player.isTravelling;
+      !player.isSeeking;
     this.trip = { stop, jumps: !(plays && isAhead), speed };
     driver.halt();
     if (this.trip.jumps) {
       player.bound = null;
       driver.setPace({ ...driver.pace, playing: false });
-      player.goToMoment(line, stop, stop.timeUs);
+      player.goToPosition(timeline, stop, stop.timeUs);
     } else {
-      player.bound = { line: line.id, us: stop.timeUs };
+      player.bound = { timeline: timeline.id, us: stop.timeUs };
       const factor = (stop.timeUs - nowUs) / TRIP_US;
       driver.setPace({ playing: true, direction: 1, speed: { kind: 'time', factor } });
     }
@@ -74,22 +74,22 @@ export class Guide {
   }
 
   /** The user goes somewhere else. @returns whether the run was on its way to a stop. */
-  leave(): boolean {
+  cancelTrip(): boolean {
     if (this.trip === null) return false;
     this.endTrip(this.trip);
     return true;
   }
 
   /** The run differs from the recording, so there is nothing to follow. */
-  giveUp(): void {
-    this.leave();
+  detach(): void {
+    this.cancelTrip();
     this.end = null;
     this.options.player.bound = null;
   }
 
   /** Called when the run has moved. */
   update(): void {
-    if (this.options.player.isTravelling) return;
+    if (this.options.player.isSeeking) return;
     if (this.trip !== null) this.arriveAtStop(this.trip);
     else if (this.end !== null) this.arriveAtEnd(this.end);
   }
@@ -102,7 +102,7 @@ export class Guide {
   }
 
   private arriveAtStop(trip: Trip): void {
-    const { player, arrived } = this.options;
+    const { player, onArrival: arrived } = this.options;
     const { stop, jumps } = trip;
     if (jumps || this.isAt(stop)) {
       this.endTrip(trip);
@@ -114,22 +114,22 @@ export class Guide {
   }
 
   private isAt(stop: Bookmark): boolean {
-    const { player, line } = this.options;
-    const hasArrived = player.line === line && comparePositions(player.position, stop) === 0;
+    const { player, timeline } = this.options;
+    const hasArrived = player.timeline === timeline && comparePositions(player.position, stop) === 0;
     return hasArrived && player.simulation.nowUs === stop.timeUs;
   }
 
-  private arriveAtEnd({ event, us }: End): void {
-    const { player, driver, line, ended } = this.options;
+  private arriveAtEnd({ event, us }: RecordingEnd): void {
+    const { player, driver, timeline, onEnd: ended } = this.options;
     const { simulation } = player;
-    if (player.line !== line || simulation.nowUs < us || simulation.events < event) return;
+    if (player.timeline !== timeline || simulation.nowUs < us || simulation.events < event) return;
     this.end = null;
     player.bound = null;
     // A user who went there by hand needs no notice.
     if (driver.pace.playing) ended();
     driver.setPace({ ...driver.pace, playing: false });
     if (simulation.events > event) {
-      player.goTo({ line, event, timeUs: null, thenUs: us });
+      player.goTo({ timeline, event, timeUs: null, thenUs: us });
       driver.redraw();
     }
   }

@@ -4,9 +4,9 @@ import { collectStatistics } from '../../sim/report/metrics.ts';
 import { type ExpectationResult, evaluateExpectations, overallOutcome } from '../../sim/report/results.ts';
 import { availableMeasures, measureRun, measureValue } from '../../sim/study/measures.ts';
 import type { Injection } from '../playback/timeline.ts';
-import { answerCounts } from '../view/statistics.ts';
+import { countAnswers } from '../view/statistics.ts';
 
-export interface TrialResult {
+export interface PreviewResult {
   readonly fingerprint: string;
   /** The share of right answers, of all that were given; null without any. */
   readonly right: number | null;
@@ -30,11 +30,11 @@ const SLICE = 5_000;
  * @param injections changes by hand. @param show names of measures.
  * @throws Error if the system breaks a rule.
  */
-export function* trial(
+export function* runPreview(
   plan: Plan,
   injections: readonly Injection[],
   show: readonly string[],
-): Generator<number, TrialResult> {
+): Generator<number, PreviewResult> {
   const byHand = injections.map(({ action, label, afterEvent, atUs = 0 }) => ({
     action,
     label,
@@ -45,13 +45,13 @@ export function* trial(
   const simulation = new Simulation({ ...plan, actions: [...plan.actions, ...byHand] });
   while (simulation.runUntil(plan.durationUs, SLICE) === SLICE) yield simulation.nowUs / plan.durationUs;
   if (simulation.breakdown !== null) throw new Error(formatContractViolation(simulation.breakdown));
-  return resultOf(simulation, show);
+  return summarize(simulation, show);
 }
 
-function resultOf(simulation: Simulation, show: readonly string[]): TrialResult {
+function summarize(simulation: Simulation, show: readonly string[]): PreviewResult {
   const { world, plan, fingerprint, counters } = simulation;
   const numbers = collectStatistics(simulation);
-  const { right, wrong, unserved } = answerCounts(numbers);
+  const { right, wrong, unserved } = countAnswers(numbers);
   const { values } = measureRun(simulation, true);
   const measures = availableMeasures(plan.system);
   const results = evaluateExpectations(simulation, numbers);

@@ -18,7 +18,7 @@ export interface LessonProgress {
   /** While the run is on its way: the stop that it comes from. When the lesson opens, the one that it goes to. */
   readonly from: number | null;
   /** What the last stop opened: a new object at each arrival. Null before the first. */
-  readonly opened: Opened | null;
+  readonly opened: OpenedPanel | null;
   /** The number of fingerprints, once all were checked and agree; null before. */
   readonly agreed: number | null;
   /** The expectations that the exercise must meet, in words. */
@@ -27,13 +27,13 @@ export interface LessonProgress {
   readonly trying: number | null;
 }
 
-export interface Opened {
+export interface OpenedPanel {
   /** The name of a panel, or null for the picture. */
   readonly panel: string | null;
 }
 
 /** The result of a user's step in the lesson. */
-export interface LessonStep {
+export interface LessonTransition {
   readonly progress: LessonProgress;
   /** The run goes to this stop; `plays` if the part in between is played. */
   readonly target?: { readonly stop: number; readonly plays: boolean };
@@ -45,13 +45,13 @@ export interface LessonStep {
 }
 
 /** The run is on its way to the first stop, or to the one at which the user has left. */
-export function beginningOf(lesson: Lesson, work?: StudentProgress, goal: readonly string[] = []): LessonProgress {
+export function initialProgress(lesson: Lesson, work?: StudentProgress, goal: readonly string[] = []): LessonProgress {
   const state = initialLessonState(lesson, work);
   return { lesson, state, from: state.stop, opened: null, agreed: null, goal, trying: null };
 }
 
 /** The stop whose question the run answers on its way; null if the screen shows the present stop. */
-export function answeredOnTheWay({ from, state }: LessonProgress): number | null {
+export function stopBeingAnswered({ from, state }: LessonProgress): number | null {
   return from === state.stop - 1 && !state.isOver ? from : null;
 }
 
@@ -60,15 +60,15 @@ export const explainsNext = ({ from, opened, state }: LessonProgress): boolean =
   from === null && opened?.panel === 'why' && !state.isOver;
 
 /** What the picture leaves out now. On the way to a stop the run shows what happens, but keeps the point of view. */
-export function hiddenIn(progress: LessonProgress): readonly HiddenPart[] {
+export function hiddenParts(progress: LessonProgress): readonly HiddenPart[] {
   const hidden = hiddenAt(progress.lesson, progress.state);
-  return answeredOnTheWay(progress) === null ? hidden : hidden.filter((part) => part === 'unknown');
+  return stopBeingAnswered(progress) === null ? hidden : hidden.filter((part) => part === 'unknown');
 }
 
-export function lessonStep(at: LessonProgress, action: LessonAction): LessonStep {
+export function advanceLesson(at: LessonProgress, action: LessonAction): LessonTransition {
   const { lesson, state: before } = at;
   const { kind } = action;
-  const isOnTheWay = answeredOnTheWay(at) !== null;
+  const isOnTheWay = stopBeingAnswered(at) !== null;
   // If the user goes on while the run is on its way, it jumps to the stop.
   if (kind === 'next' && isOnTheWay) return { progress: at, target: { stop: before.stop, plays: false } };
   if (kind === 'choose' && isOnTheWay) return { progress: at };

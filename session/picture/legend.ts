@@ -3,7 +3,7 @@ import type { RichText, Scene, SceneCell, SceneLink, SceneNode, SceneTone } from
 
 export const plainText = (words: RichText) => words.map((each) => (typeof each === 'string' ? each : each[0])).join('');
 
-export function clipped(words: RichText, length: number): RichText {
+export function clipText(words: RichText, length: number): RichText {
   if (plainText(words).length <= length) return words;
   let left = Math.floor(length) - 1;
   const kept = words.map((each): RichText[number] => {
@@ -39,25 +39,25 @@ export const CELLS: Readonly<Record<SceneCell['kind'], { readonly word: string; 
   unknown: { word: 'empty: unknown', tone: 'faded' },
 };
 
-export type Sign = { readonly word: string } & (
-  | { readonly mark: SceneNode }
+export type LegendEntry = { readonly word: string } & (
+  | { readonly node: SceneNode }
   | { readonly link: SceneLink['kind'] }
   | { readonly cell: SceneCell['kind'] }
   | { readonly text: string }
 );
 
 /** The signs that the scene has now. Unusual ones come first, because a narrow screen cuts the list. */
-export function legendOf({ marks, links = [] }: Scene): readonly Sign[] {
-  const kinds = new Set(marks.flatMap(({ cells = [] }) => cells.map(({ kind }) => kind)));
-  const different = [...new Map(marks.map((mark) => [mark.word ?? '', mark]))].map(([word, mark]) => ({ word, mark }));
+export function buildLegend({ marks: nodes, links = [] }: Scene): readonly LegendEntry[] {
+  const kinds = new Set(nodes.flatMap(({ cells = [] }) => cells.map(({ kind }) => kind)));
+  const different = [...new Map(nodes.map((node) => [node.word ?? '', node]))].map(([word, node]) => ({ word, node }));
   return [
     ...(Object.keys(CELLS) as SceneCell['kind'][])
       .filter((cell) => kinds.has(cell))
       .map((cell) => ({ ...CELLS[cell], cell })),
-    ...different.filter(({ mark }) => mark.state !== 'up'),
+    ...different.filter(({ node }) => node.state !== 'up'),
     ...new Map(links.map(({ word = '', kind }) => [word, { word, link: kind }])).values(),
-    ...different.filter(({ mark }) => mark.state === 'up'),
-    { word: marks.some(({ queue }) => queue) ? 'a request waits' : '', text: '▮' },
-    { word: marks.some(({ waits }) => waits) ? 'waits for answers' : '', text: '◕' },
+    ...different.filter(({ node }) => node.state === 'up'),
+    { word: nodes.some(({ queue }) => queue) ? 'a request waits' : '', text: '▮' },
+    { word: nodes.some(({ waits }) => waits) ? 'waits for answers' : '', text: '◕' },
   ].filter(({ word }) => word !== '');
 }

@@ -2,24 +2,24 @@
 import type { Arrow, SceneCell } from '../../sim/index.ts';
 import { CELLS } from './legend.ts';
 import type { ShownScene } from './scene.ts';
-import { heading, type Sheet } from './scene-layout.ts';
+import { heading, type SceneLayout } from './scene-layout.ts';
 
 /** Below the facts and the names of the columns. */
 const TOP = 4;
 
-export function matrix({ marks, axis = [], arrows }: ShownScene, sheet: Sheet): readonly Arrow[] {
-  const { width, height, isGrid, widthOf } = sheet.room;
-  const names = Math.min(width / 3, Math.max(3, ...marks.map(({ label }) => widthOf(label)))) + (isGrid ? 1.5 : 4);
+export function matrix({ marks: nodes, axis = [], arrows }: ShownScene, layout: SceneLayout): readonly Arrow[] {
+  const { width, height, isGrid, widthOf } = layout.viewport;
+  const names = Math.min(width / 3, Math.max(3, ...nodes.map(({ label }) => widthOf(label)))) + (isGrid ? 1.5 : 4);
   const room = { x: width - names - 4, y: height - TOP - 2 };
-  const rows = grouped(marks, room.y / (isGrid ? 2 : 0.8), ({ weight }) => weight >= 2);
-  const columns = grouped(axis, room.x / (isGrid ? 1 : 0.8), ({ isFollowed }) => isFollowed === true);
+  const rows = groupNeighbours(nodes, room.y / (isGrid ? 2 : 0.8), ({ weight }) => weight >= 2);
+  const columns = groupNeighbours(axis, room.x / (isGrid ? 1 : 0.8), ({ isFollowed }) => isFollowed === true);
   const fitting = { x: Math.min(7, room.x / Math.max(1, columns.length)), y: Math.min(5, room.y / rows.length) };
   const cell = isGrid ? { x: Math.max(1, Math.floor(fitting.x)), y: fitting.y < 4 ? 2 : 4 } : fitting;
   const xOf = (column: number) => names + 3.5 + cell.x * (column + (isGrid ? 0 : 0.5));
   for (const isFirst of [true, false]) {
     for (const [column, [{ label, isFollowed = false }]] of columns.entries())
       if (isFollowed === isFirst)
-        sheet.write({
+        layout.write({
           words: [[label, isFirst ? 'followed' : 'quiet']],
           x: xOf(column),
           y: 3,
@@ -29,34 +29,38 @@ export function matrix({ marks, axis = [], arrows }: ShownScene, sheet: Sheet): 
   rows.forEach((group, row) => {
     const [first] = group;
     const y = TOP + cell.y * (row + 0.5);
-    for (const mark of group.toReversed())
-      sheet.put(mark === first ? mark : { ...mark, label: '' }, { x: names, y }, heading(0.75), Math.max(1.5, cell.y));
+    for (const node of group.toReversed())
+      layout.put(node === first ? node : { ...node, label: '' }, { x: names, y }, heading(0.75), Math.max(1.5, cell.y));
     columns.forEach((folders, column) => {
-      const { kind, text } = merged(group.flatMap(({ cells = [] }) => folders.map(({ at }) => cells[at])));
+      const { kind, text } = mergeCells(group.flatMap(({ cells = [] }) => folders.map(({ at }) => cells[at])));
       const isFollowed = folders[0].isFollowed && LEVELS.includes(kind);
       const tone =
         first.tone === 'faded' && !folders[0].isFollowed ? 'faded' : isFollowed ? 'followed' : CELLS[kind].tone;
-      sheet.cells.push({ kind, tone, x: xOf(column), y, size: Math.min(cell.x, cell.y, 3) });
+      layout.cells.push({ kind, tone, x: xOf(column), y, size: Math.min(cell.x, cell.y, 3) });
       if (text !== undefined && cell.x >= text.length + 4)
-        sheet.write({ words: [[text, 'quiet']], x: xOf(column) + 1.6, y, align: 0 });
+        layout.write({ words: [[text, 'quiet']], x: xOf(column) + 1.6, y, align: 0 });
     });
   });
   const [down, across] = [rows, columns].map((groups) => Math.max(1, ...groups.map(({ length }) => length)));
   if (down * across > 1)
-    sheet.write({
+    layout.write({
       words: [[`a cell is the mean of up to ${down} × ${across}`, 'quiet']],
       x: 1,
       y: height - 1,
       align: 0,
     });
-  sheet.bend = (a, b) => ({ x: a.x + 5, y: (a.y + b.y) / 2 });
+  layout.bend = (a, b) => ({ x: a.x + 5, y: (a.y + b.y) / 2 });
   return arrows;
 }
 
 /** Groups of neighbours, at most `most`. Important items stay alone. */
-function grouped<T>(items: readonly T[], most: number, isAlone: (item: T) => boolean): readonly (readonly T[])[] {
-  const alone = items.filter(isAlone).slice(0, Math.max(0, most - 1));
-  const size = Math.ceil((items.length - alone.length) / Math.max(1, Math.floor(most) - alone.length));
+function groupNeighbours<T>(
+  items: readonly T[],
+  limit: number,
+  isAlone: (item: T) => boolean,
+): readonly (readonly T[])[] {
+  const alone = items.filter(isAlone).slice(0, Math.max(0, limit - 1));
+  const size = Math.ceil((items.length - alone.length) / Math.max(1, Math.floor(limit) - alone.length));
   const groups: T[][] = [];
   let open: T[] = [];
   for (const item of items) {
@@ -70,7 +74,7 @@ function grouped<T>(items: readonly T[], most: number, isAlone: (item: T) => boo
 const LEVELS: readonly SceneCell['kind'][] = ['unknown', 'older', 'behind', 'newest'];
 
 /** What is wrong in one of them, or else their mean. */
-function merged(cells: readonly SceneCell[]): SceneCell {
+function mergeCells(cells: readonly SceneCell[]): SceneCell {
   if (cells.length === 1) return cells[0];
   const wrong = cells.find(({ kind }) => kind === 'overdue' || kind === 'suspected');
   const sum = cells.reduce((total, { kind }) => total + Math.max(0, LEVELS.indexOf(kind)), 0);

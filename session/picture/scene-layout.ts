@@ -1,14 +1,14 @@
 /** A scene with places: what a painter draws. A letter is 1 wide and 2 high, on both screens. */
 import type { Address, RichText, SceneCell, SceneTone } from '../../sim/index.ts';
 import { plainText } from './legend.ts';
-import type { ShownMark } from './scene.ts';
+import type { ShownNode } from './scene.ts';
 
 export interface Point {
   readonly x: number;
   readonly y: number;
 }
 
-export interface Room {
+export interface Viewport {
   readonly width: number;
   readonly height: number;
   /** A terminal: signs and letters fill whole cells. */
@@ -16,8 +16,8 @@ export interface Room {
   readonly widthOf: (text: string) => number;
 }
 
-export interface Spot extends Point {
-  readonly mark: ShownMark;
+export interface PlacedNode extends Point {
+  readonly node: ShownNode;
   /** Its radius. */
   readonly size: number;
   /** The distance to its neighbours. */
@@ -38,95 +38,95 @@ export interface Stroke {
 }
 
 /** `align`: the share of its width that lies left of its place. */
-export interface Text extends Point {
+export interface PlacedText extends Point {
   readonly words: RichText;
   readonly align: number;
   readonly isLabel?: boolean;
 }
 
-export class Sheet {
-  readonly room: Room;
-  readonly spots: Spot[] = [];
+export class SceneLayout {
+  readonly viewport: Viewport;
+  readonly nodes: PlacedNode[] = [];
   readonly strokes: Stroke[] = [];
-  readonly texts: Text[] = [];
+  readonly texts: PlacedText[] = [];
   readonly cells: (Point & SceneCell & { readonly size: number; readonly tone: SceneTone })[] = [];
   ring: (Point & { readonly radius: number }) | null = null;
   /** Where a line between two marks bends. */
-  bend = (from: Spot, to: Spot): Point => between(from, to, 0.5);
-  private readonly byProcess = new Map<Address | undefined, Spot>();
+  bend = (from: PlacedNode, to: PlacedNode): Point => between(from, to, 0.5);
+  private readonly byProcess = new Map<Address | undefined, PlacedNode>();
   private readonly taken = new Set<number>();
 
-  constructor(room: Room) {
-    this.room = room;
+  constructor(viewport: Viewport) {
+    this.viewport = viewport;
   }
 
   /** The middle of its cell, in a terminal. */
   snap({ x, y }: Point): Point {
-    return this.room.isGrid ? { x: Math.floor(x) + 0.5, y: 2 * Math.floor(y / 2) + 1 } : { x, y };
+    return this.viewport.isGrid ? { x: Math.floor(x) + 0.5, y: 2 * Math.floor(y / 2) + 1 } : { x, y };
   }
 
-  put(mark: ShownMark, at: Point, side: Point, space: number): void {
-    const full = mark.label === '' ? 0.55 : { dot: 1, diamond: 1, square: 1.4, hub: 1.8 }[mark.shape];
-    const wanted = Math.min(full, Math.max(mark.weight > 0 ? 0.75 : 0, 0.28 * space));
-    const size = this.room.isGrid ? Math.min(0.5, wanted) : Math.max(wanted, mark.least ?? 0);
+  put(node: ShownNode, at: Point, side: Point, space: number): void {
+    const full = node.label === '' ? 0.55 : { dot: 1, diamond: 1, square: 1.4, hub: 1.8 }[node.shape];
+    const wanted = Math.min(full, Math.max(node.weight > 0 ? 0.75 : 0, 0.28 * space));
+    const size = this.viewport.isGrid ? Math.min(0.5, wanted) : Math.max(wanted, node.least ?? 0);
     const { x, y } = size < 0.5 ? at : this.snap(at);
-    const spot = { x, y, mark, side, size, space };
-    this.spots.push(spot);
-    this.byProcess.set(mark.process, spot);
+    const placed = { x, y, node, side, size, space };
+    this.nodes.push(placed);
+    this.byProcess.set(node.process, placed);
     this.reserve(this.snap(at), Math.max(0.5, size));
   }
 
   /** The same with all places further apart. Signs and words keep their size. */
-  zoomed(scale: number): Sheet {
-    const { room, ring } = this;
-    const sheet = new Sheet({ ...room, width: room.width * scale, height: room.height * scale });
+  zoom(scale: number): SceneLayout {
+    const { viewport, ring } = this;
+    const layout = new SceneLayout({ ...viewport, width: viewport.width * scale, height: viewport.height * scale });
     const far = <T extends Point>(place: T): T => ({ ...place, x: place.x * scale, y: place.y * scale });
-    const near = (spot: Spot): Spot => ({ ...spot, x: spot.x / scale, y: spot.y / scale });
-    for (const spot of this.spots) sheet.put(spot.mark, far(spot), spot.side, spot.space * scale);
-    for (const text of this.texts) sheet.write(far(text));
-    for (const cell of this.cells) sheet.cells.push({ ...far(cell), size: Math.min(3, cell.size * scale) });
+    const near = (placed: PlacedNode): PlacedNode => ({ ...placed, x: placed.x / scale, y: placed.y / scale });
+    for (const placed of this.nodes) layout.put(placed.node, far(placed), placed.side, placed.space * scale);
+    for (const text of this.texts) layout.write(far(text));
+    for (const cell of this.cells) layout.cells.push({ ...far(cell), size: Math.min(3, cell.size * scale) });
     for (const stroke of this.strokes) {
       const [a, b, c] = stroke.curve;
-      sheet.strokes.push({ ...stroke, curve: [far(a), far(b), far(c)] });
+      layout.strokes.push({ ...stroke, curve: [far(a), far(b), far(c)] });
     }
-    sheet.ring = ring && { ...far(ring), radius: ring.radius * scale };
-    sheet.bend = (a, b) => far(this.bend(near(a), near(b)));
-    return sheet;
+    layout.ring = ring && { ...far(ring), radius: ring.radius * scale };
+    layout.bend = (a, b) => far(this.bend(near(a), near(b)));
+    return layout;
   }
 
-  spotOf(process: Address): Spot | undefined {
+  findNode(process: Address): PlacedNode | undefined {
     return this.byProcess.get(process);
   }
 
   /** The way of a message; null if one of the two is not drawn. */
   route(from: Address, to: Address): Curve | null {
-    const [a, b] = [this.spotOf(from), this.spotOf(to)];
+    const [a, b] = [this.findNode(from), this.findNode(to)];
     return a === undefined || b === undefined || a === b ? null : [a, this.bend(a, b), b];
   }
 
   /** No text will cover this place. */
   reserve({ x, y }: Point, radius: number): void {
-    for (const key of keysOf(x - radius, x + radius, y - radius, y + radius)) this.taken.add(key);
+    for (const key of coveredCells(x - radius, x + radius, y - radius, y + radius)) this.taken.add(key);
   }
 
   /** Writes it if its place is free. @returns where it stands, or null. */
-  write(text: Text): Text | null {
-    const { width, height, isGrid, widthOf } = this.room;
+  write(text: PlacedText): PlacedText | null {
+    const { width, height, isGrid, widthOf } = this.viewport;
     // The page writes all but labels in smaller type.
     const length = widthOf(plainText(text.words)) * (isGrid || text.isLabel ? 1 : 0.9);
     const wanted = Math.max(0, Math.min(width - length, text.x - text.align * length));
     const left = isGrid ? Math.round(wanted) : wanted;
     const { y } = this.snap(text);
-    if (y < 1 || y > height - 1 || keysOf(left, left + length, y - 1, y + 1).some((key) => this.taken.has(key)))
+    if (y < 1 || y > height - 1 || coveredCells(left, left + length, y - 1, y + 1).some((key) => this.taken.has(key)))
       return null;
-    for (const key of keysOf(left - 1, left + length + 1, y - 1, y + 1)) this.taken.add(key);
+    for (const key of coveredCells(left - 1, left + length + 1, y - 1, y + 1)) this.taken.add(key);
     const placed = { ...text, x: left + text.align * length, y };
     this.texts.push(placed);
     return placed;
   }
 }
 
-function keysOf(left: number, right: number, top: number, bottom: number): readonly number[] {
+function coveredCells(left: number, right: number, top: number, bottom: number): readonly number[] {
   const keys = [];
   for (let x = Math.round(left); x < Math.round(right); x++)
     for (let y = Math.round(top); y < Math.round(bottom); y++) keys.push(y * 65_536 + x);
@@ -144,7 +144,7 @@ export const along = ([a, b, c]: Curve, share: number) => between(between(a, b, 
 export const heading = (turn: number): Point => ({ x: Math.sin(2 * Math.PI * turn), y: -Math.cos(2 * Math.PI * turn) });
 
 /** The part of a curve between two shares of it. */
-export function partOf(curve: Curve, from: number, to: number): Curve {
+export function subcurve(curve: Curve, from: number, to: number): Curve {
   const [a, b, c] = curve;
   return [along(curve, from), between(between(a, b, from), between(b, c, from), to), along(curve, to)];
 }

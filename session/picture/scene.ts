@@ -14,11 +14,11 @@ import {
   type SceneTone,
   type Simulation,
 } from '../../sim/index.ts';
-import { arrowsOf, type Sent } from '../view/request-trace.ts';
+import { type TracedMessage, toArrows } from '../view/request-trace.ts';
 import type { Texts } from '../view/texts.ts';
-import { clipped, toneOf } from './legend.ts';
+import { clipText, toneOf } from './legend.ts';
 
-export interface ShownMark extends SceneNode {
+export interface ShownNode extends SceneNode {
   readonly shape: NonNullable<SceneNode['shape']>;
   readonly state: NonNullable<SceneNode['state']>;
   readonly word: string;
@@ -31,7 +31,7 @@ export interface ShownMark extends SceneNode {
 }
 
 export interface ShownScene extends Scene {
-  readonly marks: readonly ShownMark[];
+  readonly marks: readonly ShownNode[];
   readonly arrows: readonly Arrow[];
   /** Empty before the first question. */
   readonly now: RichText;
@@ -40,46 +40,54 @@ export interface ShownScene extends Scene {
   readonly stepsBack: boolean;
 }
 
-export interface Looking extends Pick<SceneFocus, 'selected' | 'followed' | 'isHeld' | 'answers'> {
-  readonly trail: readonly Sent[];
+export interface SceneOptions extends Pick<SceneFocus, 'selected' | 'followed' | 'isHeld' | 'answers'> {
+  readonly trace: readonly TracedMessage[];
   /** About the property that has just broken; or empty. */
-  readonly broken: RichText;
+  readonly violation: RichText;
   /** The processes in an open explanation; null without one. */
   readonly explained: readonly Address[] | null;
   /** Processes that stopped are shown for this long. */
   readonly recentUs: number;
 }
 
-export function sceneOf(simulation: Simulation, looking: Looking, texts: Texts): ShownScene {
+export function buildScene(simulation: Simulation, options: SceneOptions, texts: Texts): ShownScene {
   const { world, plan, judged } = simulation;
-  const { selected, followed, explained, recentUs } = looking;
+  const { selected, followed, explained, recentUs } = options;
   const isWrong = followed?.judgement != null && plan.system.judge.verdicts[followed.judgement.verdict]?.good !== true;
-  const sent = arrowsOf(looking.trail, isWrong, (message) => texts.message(message));
+  const sent = toArrows(options.trace, isWrong, (message) => texts.message(message));
   const way = new Set(followed === null ? [] : [followed.issuer, ...sent.flatMap(({ from, to }) => [from, to])]);
   const first = new Set([...(explained ?? []), ...(selected === null ? [] : [selected])]);
   const named = new Set([...first, ...way].filter((address) => address < world.size));
   const isShown = ({ address, stoppedAtUs }: ProcessView) =>
     world.alive(address) || named.has(address) || (stoppedAtUs !== null && world.nowUs - stoppedAtUs < recentUs);
   const shown = Array.from({ length: world.size }, (_, address) => world.process(address)).filter(isShown);
-  const focus = { ...looking, selected: named.has(selected ?? -1) ? selected : null, arrows: sent, named, shown };
-  const scene = plan.system.scene?.(world, judged, focus) ?? fromView(simulation, focus, looking.trail);
+  const focus = { ...options, selected: named.has(selected ?? -1) ? selected : null, arrows: sent, named, shown };
+  const scene = plan.system.scene?.(world, judged, focus) ?? defaultScene(simulation, focus, options.trace);
   const {
     arrows = sent,
-    now = followed === null ? looking.broken : sentenceOf(followed, isWrong, texts),
-    detail = wayOf(arrows, texts),
+    now = followed === null ? options.violation : describeOperation(followed, isWrong, texts),
+    detail = describeRoute(arrows, texts),
   } = scene;
-  const stepsBack = explained !== null || looking.isHeld;
-  const marks = scene.marks.flatMap((given): ShownMark[] => {
+  const stepsBack = explained !== null || options.isHeld;
+  const nodes = scene.marks.flatMap((given): ShownNode[] => {
     const { process: address = -1, isNamed = false } = given;
     const process = address < 0 ? null : world.process(address);
     if (process !== null && !isShown(process) && !isNamed && given.state !== 'stale') return [];
-    const mark = completed(given, process);
-    mark.weight = first.has(address) ? 3 : way.has(address) || isNamed ? 2 : mark.state === 'up' ? 0 : 1;
-    const isFollowed = address === selected || (way.has(address) && mark.state === 'up');
-    mark.tone = stepsBack && mark.weight < 2 ? 'faded' : isFollowed ? 'followed' : toneOf(mark);
-    return [mark];
+    const node = withDefaults(given, process);
+    node.weight = first.has(address) ? 3 : way.has(address) || isNamed ? 2 : node.state === 'up' ? 0 : 1;
+    const isFollowed = address === selected || (way.has(address) && node.state === 'up');
+    node.tone = stepsBack && node.weight < 2 ? 'faded' : isFollowed ? 'followed' : toneOf(node);
+    return [node];
   });
-  return { ...scene, marks, arrows, stepsBack, now, detail, card: scene.card?.filter(([, words]) => words.length > 0) };
+  return {
+    ...scene,
+    marks: nodes,
+    arrows,
+    stepsBack,
+    now,
+    detail,
+    card: scene.card?.filter(([, words]) => words.length > 0),
+  };
 }
 
 const STATUS = {
@@ -89,19 +97,19 @@ const STATUS = {
   gone: { state: 'gone', word: 'has left', queue: 0 },
 } as const;
 
-function completed(
-  mark: SceneNode,
+function withDefaults(
+  node: SceneNode,
   process: ProcessView | null,
-): { -readonly [Key in keyof ShownMark]: ShownMark[Key] } {
+): { -readonly [Key in keyof ShownNode]: ShownNode[Key] } {
   const { name = '', role = '', status = 'up' } = process ?? {};
-  const usual = { shape: 'dot', state: 'up', word: role, label: name, tone: 'plain', weight: 0 } as const;
+  const defaults = { shape: 'dot', state: 'up', word: role, label: name, tone: 'plain', weight: 0 } as const;
   // For a thousand marks in each frame, this is much faster than spreading.
-  return Object.assign(usual, mark, mark.state === 'stale' ? null : STATUS[status]);
+  return Object.assign(defaults, node, node.state === 'stale' ? null : STATUS[status]);
 }
 
 /** The scene of a system without one. If its `view` is a `CircleView`, that gives the order and the links. */
-function fromView({ world, plan, judged }: Simulation, focus: SceneFocus, trail: readonly Sent[]): Scene {
-  const legs = trail.flatMap(({ from, to, kind, message: subject, event }) =>
+function defaultScene({ world, plan, judged }: Simulation, focus: SceneFocus, trace: readonly TracedMessage[]): Scene {
+  const legs = trace.flatMap(({ from, to, kind, message: subject, event }) =>
     kind === 'loss' || event === Infinity ? [] : { from, to, kind, message: subject.kind, subject },
   );
   const { order, links } = (plan.system.view(world, judged, { ...focus, legs }) ?? {}) as Partial<CircleView>;
@@ -116,7 +124,7 @@ function fromView({ world, plan, judged }: Simulation, focus: SceneFocus, trail:
   };
 }
 
-function sentenceOf(followed: OperationRecord, isWrong: boolean, texts: Texts): RichText {
+function describeOperation(followed: OperationRecord, isWrong: boolean, texts: Texts): RichText {
   const { issuer, operation, outcome, judgement } = followed;
   const asked: RichText = [[texts.name(issuer), 'followed'], `: ${texts.operation(operation)}`];
   if (judgement === null) return asked;
@@ -124,14 +132,14 @@ function sentenceOf(followed: OperationRecord, isWrong: boolean, texts: Texts): 
   return [
     ...asked,
     ' → ',
-    ...clipped([texts.outcome(outcome)], 48),
+    ...clipText([texts.outcome(outcome)], 48),
     ' ',
     [`(${judgement.verdict})`, isWrong ? 'wrong' : 'right'],
   ];
 }
 
 /** `ana → agent, gateway ×2; gateway → node`: ana asked the agent, and twice the gateway, which asked a node. */
-function wayOf(arrows: readonly Arrow[], texts: Texts): RichText {
+function describeRoute(arrows: readonly Arrow[], texts: Texts): RichText {
   const parts: { readonly from: Address; readonly text: string; readonly isBad: boolean; times: number }[] = [];
   for (const { from, to, fate, isWrong } of arrows) {
     const text = texts.name(to) + { sent: ' …', lost: ' (lost)', arrived: isWrong ? ' ✗' : '' }[fate];

@@ -8,21 +8,21 @@ import type { Checkpoint } from '../../sim/index.ts';
 import { comparePositions, type Position } from './timeline.ts';
 
 /** How many of the most recent ones are kept. */
-const RECENT = 24;
+const MAX_RECENT = 24;
 /** Working time between two checkpoints, at least. */
 const FIRST_INTERVAL_MS = 25;
 /** The cost limit: one part in 30 of the time, unless that would put checkpoints too far apart. */
-const WORK_FOR_COST = 30;
-const LONGEST_FOR_COST_MS = 200;
+const WORK_PER_COST = 30;
+const MAX_COST_INTERVAL_MS = 200;
 
 export class Checkpoints {
   /** Spread over the whole line. */
-  private kept: Checkpoint[] = [];
+  private spread: Checkpoint[] = [];
   /** The most recently made ones, at any moment of the line. */
   private recent: Checkpoint[] = [];
   /** Working time between two checkpoints that are spread over the line. */
   private intervalMs = FIRST_INTERVAL_MS;
-  private readonly most: number;
+  private readonly capacity: number;
   /** Working time since the last checkpoint, and since the last in `kept`. */
   private sinceMadeMs = 0;
   private sinceKeptMs = 0;
@@ -31,14 +31,14 @@ export class Checkpoints {
 
   /** @param weight processes and pending events. If there are many, fewer checkpoints are kept. */
   constructor(weight: number) {
-    this.most = Math.min(200, Math.max(24, Math.floor(200_000 / weight)));
+    this.capacity = Math.min(200, Math.max(24, Math.floor(200_000 / weight)));
   }
 
   /** Adds working time. @returns whether another checkpoint is due. */
   isDue(workedMs: number): boolean {
     this.sinceMadeMs += workedMs;
     this.sinceKeptMs += workedMs;
-    const longest = Math.min(Math.max(LONGEST_FOR_COST_MS, this.intervalMs), WORK_FOR_COST * this.costMs);
+    const longest = Math.min(Math.max(MAX_COST_INTERVAL_MS, this.intervalMs), WORK_PER_COST * this.costMs);
     return this.sinceMadeMs >= Math.max(FIRST_INTERVAL_MS, longest);
   }
 
@@ -48,28 +48,28 @@ export class Checkpoints {
     // If one took unusually long, something else used the processor.
     this.costMs = this.costMs === 0 ? costMs : Math.min(costMs, 1.5 * this.costMs);
     this.keepRecent(checkpoint);
-    const last = this.kept.at(-1);
+    const last = this.spread.at(-1);
     // This part of the line was executed before, and has its checkpoints.
     if (last !== undefined && comparePositions(positionOf(checkpoint), positionOf(last)) <= 0) return;
     if (last !== undefined && this.sinceKeptMs < this.intervalMs) return;
     this.sinceKeptMs = 0;
-    this.kept.push(checkpoint);
-    if (this.kept.length <= this.most) return;
+    this.spread.push(checkpoint);
+    if (this.spread.length <= this.capacity) return;
     this.intervalMs *= 2;
-    this.kept = this.kept.filter((_, index) => index % 2 === 0);
+    this.spread = this.spread.filter((_, index) => index % 2 === 0);
   }
 
   /** Keeps a checkpoint only among the recent ones, for the next steps back. */
   keepRecent(checkpoint: Checkpoint): void {
     this.recent.push(checkpoint);
-    if (this.recent.length > RECENT) this.recent.shift();
+    if (this.recent.length > MAX_RECENT) this.recent.shift();
   }
 
   /** The latest checkpoint that `accepts` takes, at or before a position. */
   before(position: Position, accepts: (checkpoint: Checkpoint) => boolean = () => true): Checkpoint | null {
     const fits = (checkpoint: Checkpoint) =>
       comparePositions(positionOf(checkpoint), position) <= 0 && accepts(checkpoint);
-    let best = this.kept.findLast(fits) ?? null;
+    let best = this.spread.findLast(fits) ?? null;
     for (const each of this.recent) {
       if (fits(each) && (best === null || comparePositions(positionOf(each), positionOf(best)) > 0)) best = each;
     }

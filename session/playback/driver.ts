@@ -4,10 +4,10 @@
  * work.
  */
 import type { Clock } from '../clock.ts';
-import { earliest, latest, type Marker, type Which } from './event-markers.ts';
+import { type EventMarker, earliest, latest, type MarkerFilter } from './event-markers.ts';
 import type { Player } from './player.ts';
 import type { Speed } from './speed.ts';
-import type { RunLine } from './timeline.ts';
+import type { Timeline } from './timeline.ts';
 
 export interface Pace {
   readonly playing: boolean;
@@ -17,11 +17,11 @@ export interface Pace {
 }
 
 /** What the driver reports on its own. */
-export type Report =
+export type DriverReport =
   /** The run reached its end (or its beginning, when it was played backwards), and was paused. */
   | { readonly kind: 'stopped'; readonly at: 'end' | 'beginning' }
   /** Other markers of the same event may be such as the user looks for, too. */
-  | { readonly kind: 'found'; readonly marker: Marker; readonly which: Which }
+  | { readonly kind: 'found'; readonly marker: EventMarker; readonly which: MarkerFilter }
   | { readonly kind: 'nothing found'; readonly direction: 1 | -1 };
 
 export interface DriverOptions {
@@ -30,27 +30,27 @@ export interface DriverOptions {
   readonly pace: Pace;
   /** Draws a frame. The driver measures how long this takes, and draws less often if it is slow. */
   readonly draw: () => void;
-  readonly report: (report: Report) => void;
+  readonly report: (report: DriverReport) => void;
   /** Called when the engine throws: the run cannot continue. */
   readonly fail: (error: unknown) => void;
 }
 
 interface Search {
   readonly direction: 1 | -1;
-  readonly which: Which;
+  readonly which: MarkerFilter;
   readonly from: number;
   /** Bookmarks are moments to stop at too; in order. */
-  readonly bookmarks: readonly Marker[];
+  readonly bookmarks: readonly EventMarker[];
 }
 
 /** A slice of work. Waiting keys are handled after it. */
 const SLICE_MS = 8;
 const FRAME_MS = 66;
-const LONGEST_FRAME_MS = 400;
+const MAX_FRAME_MS = 400;
 /** The share of the time that drawing may take at full speed. */
 const DRAWING_SHARE = 0.01;
 /** If the whole process was suspended for longer than this, the run does not catch up. */
-const LONGEST_STEP_MS = 200;
+const MAX_STEP_MS = 200;
 /** At full speed, only this many events before each frame are logged. */
 const LOGGED_BEFORE_FRAME = 250;
 
@@ -68,7 +68,7 @@ export class Driver {
   /** The next frame answers a key: it is drawn soon, whatever it costs. */
   private isFrameAwaited = false;
   /** The part of a microsecond, or of an event, that is left over for the next slice. */
-  private due = 0;
+  private remainder = 0;
   /** The number of events that take about two milliseconds. */
   private chunk = 256;
   private stopped = false;
@@ -92,7 +92,7 @@ export class Driver {
   }
 
   get isBusy(): boolean {
-    return this.pace.playing || this.player.isTravelling || this.search !== null;
+    return this.pace.playing || this.player.isSeeking || this.search !== null;
   }
 
   /** The event to which the keys so far lead. The next step counts from there. */
@@ -103,13 +103,13 @@ export class Driver {
   /** Whether there is more work than time. */
   private get needsAllTime(): boolean {
     const isOutrun = this.pace.playing && (this.pace.speed.kind === 'max' || this.isLagging);
-    return this.search !== null || this.player.isTravelling || isOutrun;
+    return this.search !== null || this.player.isSeeking || isOutrun;
   }
 
   /** Whether the run is so fast that only the last events before each frame are logged. */
   private get isAtFullSpeed(): boolean {
     const { playing, direction, speed } = this.pace;
-    const isElsewhere = this.player.isTravelling || this.search !== null || this.player.isAtEnd;
+    const isElsewhere = this.player.isSeeking || this.search !== null || this.player.isAtEnd;
     return playing && direction === 1 && speed.kind === 'max' && !isElsewhere;
   }
 
@@ -121,7 +121,7 @@ export class Driver {
     // At full speed the exact event does not matter, so the run plays on until the log has entries.
     if (wasAtFullSpeed && !pace.playing) this.player.playUntilLogged();
     this.pace = pace;
-    this.due = 0;
+    this.remainder = 0;
     this.lag = 0;
     if (!pace.playing || (wasAtFullSpeed && !this.isAtFullSpeed)) this.player.refillLog();
     this.wake();
@@ -147,29 +147,29 @@ export class Driver {
     this.wake();
   }
 
-  switchTo(line: RunLine): void {
+  switchTo(timeline: Timeline): void {
     this.halt();
-    this.player.switchTo(line);
+    this.player.switchTo(timeline);
     this.wake();
   }
 
-  seekMarker(direction: 1 | -1, which: Which, bookmarks: readonly Marker[]): void {
+  seekMarker(direction: 1 | -1, filter: MarkerFilter, bookmarks: readonly EventMarker[]): void {
     const events = this.destinationEvent;
     this.halt();
     if (direction === 1) {
-      this.search = { direction, which, from: events, bookmarks };
+      this.search = { direction, which: filter, from: events, bookmarks };
       // All markers up to the frontier are known, so the search starts there.
-      const isKnown = this.nextKnown(this.search) !== null;
-      const frontier = this.player.frontierOf(this.player.line);
+      const isKnown = this.nextKnownMarker(this.search) !== null;
+      const frontier = this.player.frontierOf(this.player.timeline);
       if (!isKnown && frontier > events) this.player.goToEvent(frontier);
     } else {
       const bookmark = bookmarks.findLast((each) => each.event < events);
-      const marker = latest(bookmark, this.player.log.markers.before(events, which));
+      const marker = latest(bookmark, this.player.log.markers.before(events, filter));
       if (marker === null) {
         this.options.report({ kind: 'nothing found', direction });
       } else {
         this.player.goToMarker(marker);
-        this.options.report({ kind: 'found', marker, which });
+        this.options.report({ kind: 'found', marker, which: filter });
       }
     }
     this.wake();
@@ -178,7 +178,7 @@ export class Driver {
   /** Stops a search or a jump at the moment that it has reached. */
   halt(): void {
     this.search = null;
-    this.player.stop();
+    this.player.cancelSeek();
   }
 
   /** Asks for a frame soon: the user waits for the answer to a key. */
@@ -188,7 +188,7 @@ export class Driver {
   }
 
   /** Does other work after waiting keys, unless the session has ended by then. @returns what cancels it. */
-  meanwhile(work: () => void): () => void {
+  defer(work: () => void): () => void {
     return this.options.clock.soon(() => {
       try {
         if (!this.stopped) work();
@@ -217,7 +217,7 @@ export class Driver {
   private readonly tick = (): void => {
     this.pending = null;
     const now = this.clock.now();
-    const elapsedMs = Math.min(now - this.lastMs, LONGEST_STEP_MS);
+    const elapsedMs = Math.min(now - this.lastMs, MAX_STEP_MS);
     this.lastMs = now;
     const end = now + SLICE_MS;
     // After the last change, one more frame is drawn.
@@ -235,7 +235,7 @@ export class Driver {
 
   /** Plays what is due after a time on the user's clock, or until `isTimeUp`. */
   elapse(elapsedMs: number, isTimeUp: () => boolean): void {
-    if (this.player.isTravelling) this.travel(isTimeUp);
+    if (this.player.isSeeking) this.continueSeek(isTimeUp);
     else if (this.search !== null) this.continueSearch(this.search, isTimeUp);
     else if (this.pace.playing) this.play(elapsedMs, isTimeUp);
   }
@@ -256,7 +256,7 @@ export class Driver {
   private frameInterval(): number {
     if (!this.isBusy || this.isFrameAwaited) return FRAME_MS / 2;
     if (!this.needsAllTime) return FRAME_MS;
-    return Math.min(LONGEST_FRAME_MS, Math.max(FRAME_MS, this.frameCostMs / DRAWING_SHARE));
+    return Math.min(MAX_FRAME_MS, Math.max(FRAME_MS, this.frameCostMs / DRAWING_SHARE));
   }
 
   private schedule(): void {
@@ -270,9 +270,9 @@ export class Driver {
 
   // --- Moving ---
 
-  private travel(isTimeUp: () => boolean): void {
+  private continueSeek(isTimeUp: () => boolean): void {
     do {
-      if (this.timed(() => this.player.travel(this.chunk))) return;
+      if (this.runChunk(() => this.player.continueSeek(this.chunk))) return;
     } while (!isTimeUp());
   }
 
@@ -281,16 +281,16 @@ export class Driver {
     if (direction === -1) this.playBack(elapsedMs, isTimeUp);
     else if (speed.kind === 'max') this.playAtFullSpeed(isTimeUp);
     else if (speed.kind === 'events')
-      this.player.forward(Infinity, this.wholeDue((elapsedMs / 1000) * speed.perSecond));
+      this.player.forward(Infinity, this.takeWholeUnits((elapsedMs / 1000) * speed.perSecond));
     else this.playTime(elapsedMs * 1000 * speed.factor, isTimeUp);
-    if (direction === 1 && this.player.isAtEnd && !this.player.isTravelling) this.stopAt('end');
+    if (direction === 1 && this.player.isAtEnd && !this.player.isSeeking) this.stopAt('end');
   }
 
   private playTime(elapsedUs: number, isTimeUp: () => boolean): void {
     const { simulation } = this.player;
-    const untilUs = simulation.nowUs + this.wholeDue(elapsedUs);
+    const untilUs = simulation.nowUs + this.takeWholeUnits(elapsedUs);
     do {
-      const hasArrived = this.timed(() => this.player.forward(untilUs, this.chunk) < this.chunk);
+      const hasArrived = this.runChunk(() => this.player.forward(untilUs, this.chunk) < this.chunk);
       if (hasArrived) {
         this.lag = Math.max(0, this.lag - 1);
         return;
@@ -301,17 +301,17 @@ export class Driver {
   }
 
   /** What is due now, in whole microseconds or events. The fraction is kept for the next call. */
-  private wholeDue(more: number): number {
-    this.due += more;
-    const whole = Math.floor(this.due);
-    this.due -= whole;
+  private takeWholeUnits(more: number): number {
+    this.remainder += more;
+    const whole = Math.floor(this.remainder);
+    this.remainder -= whole;
     return whole;
   }
 
   private playAtFullSpeed(isTimeUp: () => boolean): void {
     this.player.log.mute(true);
     do {
-      if (this.timed(() => this.player.forward(Infinity, this.chunk) < this.chunk)) return;
+      if (this.runChunk(() => this.player.forward(Infinity, this.chunk) < this.chunk)) return;
     } while (!isTimeUp());
   }
 
@@ -323,29 +323,29 @@ export class Driver {
       return;
     }
     if (speed.kind === 'events') {
-      const events = this.wholeDue((elapsedMs / 1000) * speed.perSecond);
+      const events = this.takeWholeUnits((elapsedMs / 1000) * speed.perSecond);
       if (events === 0) return;
       this.player.goToEvent(simulation.events - events);
     } else {
-      const factor = speed.kind === 'time' ? speed.factor : this.player.limitUs / BACK_AT_MOST_US;
-      this.player.goToTime(simulation.nowUs - this.wholeDue(elapsedMs * 1000 * factor));
+      const factor = speed.kind === 'time' ? speed.factor : this.player.limitUs / FULL_REWIND_US;
+      this.player.goToTime(simulation.nowUs - this.takeWholeUnits(elapsedMs * 1000 * factor));
     }
-    this.travel(isTimeUp);
+    this.continueSeek(isTimeUp);
   }
 
   private continueSearch(search: Search, isTimeUp: () => boolean): void {
     const { player } = this;
     do {
-      const marker = this.nextKnown(search);
+      const marker = this.nextKnownMarker(search);
       if (marker !== null) {
         this.search = null;
         player.goToMarker(marker);
         this.options.report({ kind: 'found', marker, which: search.which });
-        this.travel(isTimeUp);
+        this.continueSeek(isTimeUp);
         return;
       }
-      const isOver = this.timed(() => player.forward(Infinity, this.chunk) < this.chunk);
-      if (isOver && this.nextKnown(search) === null) {
+      const isOver = this.runChunk(() => player.forward(Infinity, this.chunk) < this.chunk);
+      if (isOver && this.nextKnownMarker(search) === null) {
         this.search = null;
         this.options.report({ kind: 'nothing found', direction: 1 });
         return;
@@ -354,10 +354,10 @@ export class Driver {
   }
 
   /** The first marker after the start of the search, among the events that were executed before. */
-  private nextKnown({ from, which, bookmarks }: Search): Marker | null {
-    const frontier = this.player.frontierOf(this.player.line);
+  private nextKnownMarker({ from, which: filter, bookmarks }: Search): EventMarker | null {
+    const frontier = this.player.frontierOf(this.player.timeline);
     const bookmark = bookmarks.find(({ event }) => event > from && event <= frontier);
-    return earliest(bookmark, this.player.log.markers.after(from, which));
+    return earliest(bookmark, this.player.log.markers.after(from, filter));
   }
 
   private stopAt(at: 'end' | 'beginning'): void {
@@ -373,7 +373,7 @@ export class Driver {
   }
 
   /** Does a chunk of work, and adapts the size of the next chunk to the time that it took. */
-  private timed<T>(work: () => T): T {
+  private runChunk<T>(work: () => T): T {
     const started = this.clock.now();
     const result = work();
     const tookMs = this.clock.now() - started;
@@ -384,4 +384,4 @@ export class Driver {
 }
 
 /** Played backwards at full speed, the whole run takes this time. */
-const BACK_AT_MOST_US = 20_000_000;
+const FULL_REWIND_US = 20_000_000;

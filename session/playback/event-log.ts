@@ -16,7 +16,7 @@ import {
   type Simulation,
 } from '../../sim/index.ts';
 import { type Fact, type FactOf, type StepReader, StepRecorder } from '../../sim/steps/recorder.ts';
-import { Markers } from './event-markers.ts';
+import { EventMarkers } from './event-markers.ts';
 import { comparePositions, type Position } from './timeline.ts';
 
 /** What an entry is about. The filter chooses among these. */
@@ -41,7 +41,7 @@ export const ENTRY_KINDS = [
 export type EntryKind = (typeof ENTRY_KINDS)[number];
 
 /** `shown`: a flaw that the scenario expects. */
-export type Mark = 'right' | 'wrong' | 'shown';
+export type Rating = 'right' | 'wrong' | 'shown';
 
 /** One thing that happened. An event may add several entries. */
 export interface LogEntry extends Position {
@@ -57,7 +57,7 @@ export interface LogEntry extends Position {
   readonly detail: string;
   readonly bad: boolean;
   /** For answers and properties: ✓ or ✗; null if there is nothing to say for or against it. */
-  readonly mark: Mark | null;
+  readonly rating: Rating | null;
   readonly sequence: number;
   /** Sequence number of the event that caused it, −1 for the scenario. */
   readonly cause: number;
@@ -70,16 +70,16 @@ export interface LogEntry extends Position {
 }
 
 /** Whether the network lost the message. Otherwise it arrived, but no process took it. */
-export function isLostOnTheWay({ detail }: LogEntry): boolean {
+export function isLostInTransit({ detail }: LogEntry): boolean {
   return detail === 'lost' || detail === 'cut' || detail === 'removed';
 }
 
-type Parts = Partial<LogEntry> & Pick<LogEntry, 'kind'>;
+type EntryFields = Partial<LogEntry> & Pick<LogEntry, 'kind'>;
 
 const WINDOW = 4000;
 
 /** Said of a property that may be false for a while. */
-export function notTrue({ timeUs }: { readonly timeUs: number }): string {
+export function notTrueText({ timeUs }: { readonly timeUs: number }): string {
   return timeUs === 0 ? 'is not true yet' : 'is not true for now';
 }
 
@@ -87,20 +87,20 @@ const NETWORK_EVENTS = new Set(['connect', 'accept', 'retransmit', 'timeout', 'h
 
 export class EventLog implements StepReader {
   /** The markers of the current line. */
-  markers: Markers;
+  markers: EventMarkers;
   /** For the engine. */
   readonly recorder = new StepRecorder(this);
   private kept: LogEntry[] = [];
   /** All entries from this event on are kept. */
   private from = 0;
   private simulation: Simulation | null = null;
-  private at: ObservedEvent | null = null;
+  private currentEvent: ObservedEvent | null = null;
   private listener: ((event: ObservedEvent) => void) | null = null;
   readonly plan: Plan;
 
   constructor(plan: Plan) {
     this.plan = plan;
-    this.markers = new Markers(plan.expect);
+    this.markers = new EventMarkers(plan.expect);
   }
 
   /** Called when the simulation is ready. The starts at time 0 were logged before. */
@@ -119,10 +119,10 @@ export class EventLog implements StepReader {
   }
 
   /** The entry of a property that the latest event broke, if that is wrong or a flaw to be shown. */
-  get justBroken(): LogEntry | undefined {
+  get justViolated(): LogEntry | undefined {
     const { event } = this.position();
     const latest = this.kept.slice(this.kept.findLastIndex((entry) => entry.event !== event) + 1);
-    return latest.find(({ kind, mark }) => kind === 'property' && (mark === 'wrong' || mark === 'shown'));
+    return latest.find(({ kind, rating }) => kind === 'property' && (rating === 'wrong' || rating === 'shown'));
   }
 
   /** Whether the log is complete from that event on. */
@@ -138,7 +138,7 @@ export class EventLog implements StepReader {
   mute(muted: boolean): void {
     if (muted === this.isMuted) return;
     this.recorder.interrupt(muted);
-    this.at = null;
+    this.currentEvent = null;
     if (!muted) {
       this.kept = [];
       this.from = this.position().event;
@@ -161,58 +161,67 @@ export class EventLog implements StepReader {
         this.from = position.event;
       }
     }
-    this.at = null;
+    this.currentEvent = null;
     this.recorder.interrupt();
   }
 
   read(fact: Fact): void {
-    if (fact.what === 'event') this.event(fact.event);
-    else if (fact.what === 'input') this.input(fact);
-    else if (fact.what === 'effect') this.effect(fact);
-    else if (fact.what === 'drop') this.add(lossParts(fact.drop));
-    else if (fact.what === 'began') this.began(fact.record);
-    else if (fact.what === 'ended') this.ended(fact.record);
-    else if (fact.what === 'fault') this.fault(fact);
-    else if (fact.what === 'property') this.property(fact);
-    else if (fact.what === 'breakdown') this.brokeDown(fact.breakdown);
+    if (fact.what === 'event') this.onEvent(fact.event);
+    else if (fact.what === 'input') this.onInput(fact);
+    else if (fact.what === 'effect') this.onEffect(fact);
+    else if (fact.what === 'drop') this.add(lossFields(fact.drop));
+    else if (fact.what === 'began') this.onOperationBegin(fact.record);
+    else if (fact.what === 'ended') this.onOperationEnd(fact.record);
+    else if (fact.what === 'fault') this.onFault(fact);
+    else if (fact.what === 'property') this.onProperty(fact);
+    else if (fact.what === 'breakdown') this.onContractViolation(fact.breakdown);
   }
 
-  private event(event: ObservedEvent): void {
-    this.at = event;
+  private onEvent(event: ObservedEvent): void {
+    this.currentEvent = event;
     this.listener?.(event);
     const { process, peer, subject, kind, says } = event;
     this.add({ kind: kindOfEvent(event), process, peer, subject, detail: says ?? (subject === null ? kind : '') });
   }
 
-  private input({ process, input }: FactOf<'input'>): void {
+  private onInput({ process, input }: FactOf<'input'>): void {
     const step = { before: this.simulation?.world.process(process).state ?? null };
-    this.fill({ ...inputParts(input), process, step }, (last) => last.process === process || last.process < 0);
+    this.refineOrAdd({ ...inputFields(input), process, step }, (last) => last.process === process || last.process < 0);
   }
 
-  private began({ issuer, operation }: OperationRecord): void {
+  private onOperationBegin({ issuer, operation }: OperationRecord): void {
     this.markers.add({ ...this.now(), kind: 'begun', process: issuer, operation });
   }
 
-  private effect({ process, effect }: FactOf<'effect'>): void {
+  private onEffect({ process, effect }: FactOf<'effect'>): void {
     if (effect.kind === 'note') this.add({ kind: 'note', process, subject: effect.value as Kinded });
     else if (effect.kind === 'exit') this.add({ kind: 'leave', process, detail: 'leaves' });
   }
 
-  private ended(record: OperationRecord): void {
+  private onOperationEnd(record: OperationRecord): void {
     const verdict = record.judgement?.verdict ?? 'aborted';
     const good = this.plan.system.judge.verdicts[verdict]?.good ?? false;
     this.markers.add({ ...this.now(), kind: 'ended', record, good });
     const { issuer: process, outcome: subject, startUs: bornUs, id: operation } = record;
-    const mark = good ? 'right' : verdict === 'aborted' ? null : 'wrong';
-    this.add({ kind: 'outcome', process, subject, detail: verdict, bad: mark === 'wrong', mark, bornUs, operation });
+    const rating = good ? 'right' : verdict === 'aborted' ? null : 'wrong';
+    this.add({
+      kind: 'outcome',
+      process,
+      subject,
+      detail: verdict,
+      bad: rating === 'wrong',
+      rating,
+      bornUs,
+      operation,
+    });
   }
 
-  private fault({ label, changed }: FactOf<'fault'>): void {
+  private onFault({ label, changed }: FactOf<'fault'>): void {
     this.markers.add({ ...this.now(), kind: 'fault', label, changed });
-    this.fill({ kind: 'fault', detail: label, bad: true }, (last) => last.kind === 'schedule');
+    this.refineOrAdd({ kind: 'fault', detail: label, bad: true }, (last) => last.kind === 'schedule');
   }
 
-  private property({ name, holds, message }: FactOf<'property'>): void {
+  private onProperty({ name, holds, message }: FactOf<'property'>): void {
     // A property that holds at its first check is no news.
     const isFirst = this.simulation === null || this.simulation.events === 0;
     const now = this.now();
@@ -221,66 +230,66 @@ export class EventLog implements StepReader {
       this.markers.add({ ...now, kind, label: name, why: message, meaning: 'allowed' });
     }
     if (this.isMuted) return;
-    if (this.simulation !== null) this.markers.see(this.simulation);
+    if (this.simulation !== null) this.markers.observe(this.simulation);
     const meaning = this.markers.meaningAt(now.event, name);
-    const mark = meaning !== 'allowed' ? meaning : holds ? 'right' : null;
+    const rating = meaning !== 'allowed' ? meaning : holds ? 'right' : null;
     const because = message === null ? '' : `: ${message}`;
-    const detail = holds ? `${name} holds` : `${name} ${mark === null ? notTrue(now) : 'is violated'}${because}`;
-    this.add({ kind: 'property', detail, bad: mark === 'wrong', mark });
+    const detail = holds ? `${name} holds` : `${name} ${rating === null ? notTrueText(now) : 'is violated'}${because}`;
+    this.add({ kind: 'property', detail, bad: rating === 'wrong', rating });
   }
 
-  private brokeDown(breakdown: ContractViolation): void {
+  private onContractViolation(breakdown: ContractViolation): void {
     const { rule, process } = breakdown;
     const why = formatContractViolation(breakdown);
     this.markers.add({ ...this.now(), kind: 'violated', label: rule, why, meaning: 'wrong' });
     const detail = `${rule} is violated: ${why}`;
-    this.add({ kind: 'property', process: process ?? -1, detail, bad: true, mark: 'wrong' });
+    this.add({ kind: 'property', process: process ?? -1, detail, bad: true, rating: 'wrong' });
   }
 
   /** These parts say more than the entry of their event, so they replace it if they fit. */
-  private fill(parts: Parts, fits: (last: LogEntry) => boolean): void {
+  private refineOrAdd(parts: EntryFields, fits: (last: LogEntry) => boolean): void {
     const last = this.kept.at(-1);
-    if (last !== undefined && isPlaceholder(last, this.at) && fits(last))
+    if (last !== undefined && isPlaceholder(last, this.currentEvent) && fits(last))
       this.kept[this.kept.length - 1] = { ...last, ...parts };
     else this.add(parts);
   }
 
-  private add(parts: Parts): void {
+  private add(parts: EntryFields): void {
     if (this.isMuted) return;
-    const { sequence = -1, cause = -1, bornUs = 0, operation = null } = this.at ?? {};
-    this.kept.push({ ...this.now(), ...NOTHING, sequence, cause, bornUs, operation, ...parts });
+    const { sequence = -1, cause = -1, bornUs = 0, operation = null } = this.currentEvent ?? {};
+    this.kept.push({ ...this.now(), ...EMPTY_FIELDS, sequence, cause, bornUs, operation, ...parts });
     if (this.kept.length <= 2 * WINDOW) return;
     this.kept.splice(0, this.kept.length - WINDOW);
     this.from = this.kept[0].event + 1;
   }
 
   private now(): Position & { readonly timeUs: number } {
-    const timeUs = this.simulation?.nowUs ?? this.at?.timeUs ?? 0;
+    const timeUs = this.simulation?.nowUs ?? this.currentEvent?.timeUs ?? 0;
     return { ...this.position(), timeUs };
   }
 
   private position(): Position {
-    const event = this.simulation?.events ?? this.at?.number ?? 0;
+    const event = this.simulation?.events ?? this.currentEvent?.number ?? 0;
     return { event, injections: this.simulation?.injections.length ?? 0 };
   }
 }
 
-const NOTHING = { process: -1, peer: -1, subject: null, detail: '', bad: false, mark: null, step: null };
+const EMPTY_FIELDS = { process: -1, peer: -1, subject: null, detail: '', bad: false, rating: null, step: null };
 
 /** The entry for one fact of an explanation. */
-export function entryFor(
+export function createEntry(
   fact: Fact,
   { number: event, timeUs, sequence, cause, bornUs, process, says, operation }: ObservedEvent,
 ): LogEntry {
-  const entry = { ...NOTHING, event, injections: 0, timeUs, sequence, cause, bornUs, operation };
-  if (fact.what === 'input') return { ...entry, ...inputParts(fact.input), process: fact.process };
-  if (fact.what === 'drop') return { ...entry, ...lossParts(fact.drop), cause: sequence, bornUs: timeUs };
+  const entry = { ...EMPTY_FIELDS, event, injections: 0, timeUs, sequence, cause, bornUs, operation };
+  if (fact.what === 'input') return { ...entry, ...inputFields(fact.input), process: fact.process };
+  if (fact.what === 'drop') return { ...entry, ...lossFields(fact.drop), cause: sequence, bornUs: timeUs };
   return fact.what === 'fault'
     ? { ...entry, kind: 'fault', detail: fact.label, bad: true }
     : { ...entry, kind: 'start', process, detail: says ?? 'starts' };
 }
 
-function lossParts({ reason, from, to, message }: ObservedDrop): Parts {
+function lossFields({ reason, from, to, message }: ObservedDrop): EntryFields {
   return { kind: 'loss', process: to, peer: from, subject: message, detail: reason, bad: true };
 }
 
@@ -306,7 +315,7 @@ function kindOfEvent({ kind, says }: ObservedEvent): EntryKind {
   }
 }
 
-function inputParts(input: FactOf<'input'>['input']): Parts {
+function inputFields(input: FactOf<'input'>['input']): EntryFields {
   // The machine has its own types. For the log, everything with a kind can be a subject.
   const given = input as FactOf<'input'>['input'] & { message?: Kinded; timer?: Kinded; operation?: Kinded };
   const parts = { subject: given.message ?? given.timer ?? given.operation ?? null, detail: '', bad: false };

@@ -5,7 +5,7 @@ import { comparePositions, type Position } from './timeline.ts';
 
 type At<Kind> = Position & { readonly timeUs: number; readonly kind: Kind };
 
-export type Marker =
+export type EventMarker =
   | (At<'fault'> & { readonly label: string; readonly changed: number })
   | PropertyMarker
   | (At<'bookmark'> & { readonly label: string })
@@ -19,17 +19,17 @@ export type PropertyMarker = At<'violated' | 'restored'> & {
   readonly meaning: GapMeaning;
 };
 
-export function isOfProperty(marker: Marker, property: string): marker is PropertyMarker {
+export function isOfProperty(marker: EventMarker, property: string): marker is PropertyMarker {
   return 'meaning' in marker && marker.label === property;
 }
 
 /** All markers except operations, because there are too many of those. */
-export function isChapter({ kind }: Marker): boolean {
+export function isChapter({ kind }: EventMarker): boolean {
   return kind !== 'begun' && kind !== 'ended';
 }
 
 /** At least this many chapters and this many operations are kept. The oldest are dropped first. */
-const KEPT = 4096;
+const MIN_KEPT = 4096;
 
 const START: RunSoFar = { nowUs: 0, finished: false, lastDisturbanceUs: null };
 
@@ -41,10 +41,10 @@ const START: RunSoFar = { nowUs: 0, finished: false, lastDisturbanceUs: null };
  * Whether it was wrong that a property was false can be known much later, for example when a
  * deadline has passed. So this is decided when the markers are read.
  */
-export class Markers {
+export class EventMarkers {
   private readonly expect: readonly Expectation[];
-  private readonly added: Marker[] = [];
-  private readonly operations: Marker[] = [];
+  private readonly added: EventMarker[] = [];
+  private readonly operations: EventMarker[] = [];
   private completeUpTo: Position = { event: -1, injections: 0 };
   /** The line as far as it was executed. */
   private run = START;
@@ -59,24 +59,24 @@ export class Markers {
   }
 
   /** Call this when the run has come to a moment, which the line may already know. */
-  see({ nowUs, finished, lastDisturbanceUs }: RunSoFar): void {
+  observe({ nowUs, finished, lastDisturbanceUs }: RunSoFar): void {
     if (!this.run.finished && nowUs >= this.run.nowUs) this.run = { nowUs, finished, lastDisturbanceUs };
   }
 
   /** The end of the operation with this number, if it is kept. */
-  answerTo(id: number | undefined): Marker | undefined {
+  findAnswer(id: number | undefined): EventMarker | undefined {
     return this.operations.find((marker) => marker.kind === 'ended' && marker.record.id === id);
   }
 
-  add(marker: Marker): void {
+  add(marker: EventMarker): void {
     if (comparePositions(marker, this.completeUpTo) <= 0) return;
     const list = isChapter(marker) ? this.added : this.operations;
     list.push(marker);
-    if (list.length > 2 * KEPT) list.splice(0, KEPT);
+    if (list.length > 2 * MIN_KEPT) list.splice(0, MIN_KEPT);
   }
 
   /** All markers except operations. */
-  get chapters(): readonly Marker[] {
+  get chapters(): readonly EventMarker[] {
     const trueAgainUs = new Map<string, number>();
     return this.added
       .toReversed()
@@ -107,22 +107,22 @@ export class Markers {
   }
 
   /** A copy up to a position, for a branch that starts there. */
-  upTo(position: Position): Markers {
-    const copy = new Markers(this.expect);
+  upTo(position: Position): EventMarkers {
+    const copy = new EventMarkers(this.expect);
     const all = [...this.added, ...this.operations].sort(comparePositions);
     for (const marker of all) if (comparePositions(marker, position) <= 0) copy.add(marker);
     copy.setComplete(position);
     return copy;
   }
 
-  all(): readonly Marker[] {
+  all(): readonly EventMarker[] {
     return [...this.chapters, ...this.operations].sort(comparePositions);
   }
 
   /** The last operations that had ended after that event, the latest first. */
-  answers(event: number, atMost: number): readonly OperationRecord[] {
+  answers(event: number, limit: number): readonly OperationRecord[] {
     const found: OperationRecord[] = [];
-    for (let i = this.operations.length - 1; i >= 0 && found.length < atMost; i--) {
+    for (let i = this.operations.length - 1; i >= 0 && found.length < limit; i--) {
       const marker = this.operations[i];
       if (marker.kind === 'ended' && marker.event <= event) found.push(marker.record);
     }
@@ -130,43 +130,47 @@ export class Markers {
   }
 
   /** All markers of an event. A wrong answer comes before the property that it breaks: it says more. */
-  at(event: number, which: Which): readonly Marker[] {
-    return [...this.operations, ...this.chapters].filter((marker) => marker.event === event && isOf(marker, which));
+  at(event: number, filter: MarkerFilter): readonly EventMarker[] {
+    return [...this.operations, ...this.chapters].filter(
+      (marker) => marker.event === event && matchesFilter(marker, filter),
+    );
   }
 
-  before(event: number, which: Which): Marker | null {
-    const last = (list: readonly Marker[]) => list.findLast((marker) => marker.event < event && isOf(marker, which));
+  before(event: number, filter: MarkerFilter): EventMarker | null {
+    const last = (list: readonly EventMarker[]) =>
+      list.findLast((marker) => marker.event < event && matchesFilter(marker, filter));
     return latest(last(this.operations), last(this.chapters));
   }
 
-  after(event: number, which: Which): Marker | null {
-    const first = (list: readonly Marker[]) => list.find((marker) => marker.event > event && isOf(marker, which));
+  after(event: number, filter: MarkerFilter): EventMarker | null {
+    const first = (list: readonly EventMarker[]) =>
+      list.find((marker) => marker.event > event && matchesFilter(marker, filter));
     return earliest(first(this.operations), first(this.chapters));
   }
 }
 
 /** `failed`: as `wrong`, without the flaws that the scenario expects. */
-export type Which = 'all' | 'chapters' | 'faults' | 'wrong' | 'failed';
+export type MarkerFilter = 'all' | 'chapters' | 'faults' | 'wrong' | 'failed';
 
-function isOf(marker: Marker, which: Which): boolean {
-  if (which === 'all') return true;
-  if (which === 'chapters') return isChapter(marker);
-  if (which === 'faults') return marker.kind === 'fault' && marker.changed > 0;
-  return isWrong(marker) && (which === 'wrong' || !('meaning' in marker) || marker.meaning === 'wrong');
+function matchesFilter(marker: EventMarker, filter: MarkerFilter): boolean {
+  if (filter === 'all') return true;
+  if (filter === 'chapters') return isChapter(marker);
+  if (filter === 'faults') return marker.kind === 'fault' && marker.changed > 0;
+  return isWrong(marker) && (filter === 'wrong' || !('meaning' in marker) || marker.meaning === 'wrong');
 }
 
 /** Whether it is a wrong answer, or a property that should not break, or that breaks as expected. */
-export function isWrong(marker: Marker): boolean {
+export function isWrong(marker: EventMarker): boolean {
   if (marker.kind === 'ended') return !marker.good && marker.record.judgement?.verdict !== 'aborted';
   return 'meaning' in marker && marker.meaning !== 'allowed';
 }
 
 /** The earlier of two markers; the first one if both are at the same moment. */
-export function earliest(a: Marker | null | undefined, b: Marker | null | undefined): Marker | null {
+export function earliest(a: EventMarker | null | undefined, b: EventMarker | null | undefined): EventMarker | null {
   return a && b ? (comparePositions(b, a) < 0 ? b : a) : (a ?? b ?? null);
 }
 
 /** The later of two markers; the first one if both are at the same moment. */
-export function latest(a: Marker | null | undefined, b: Marker | null | undefined): Marker | null {
+export function latest(a: EventMarker | null | undefined, b: EventMarker | null | undefined): EventMarker | null {
   return a && b ? (comparePositions(b, a) > 0 ? b : a) : (a ?? b ?? null);
 }

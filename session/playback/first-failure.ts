@@ -2,29 +2,33 @@
  * Finds what went wrong in a run. Some failures are known only at the end, such as a deadline that
  * counts from the last fault, so the run is played to its end.
  */
-import { earliest, isOfProperty, type Marker, type PropertyMarker } from './event-markers.ts';
+import { type EventMarker, earliest, isOfProperty, type PropertyMarker } from './event-markers.ts';
 import type { Player } from './player.ts';
 
 const SLICE = 10_000;
 
 /** Other work can be done after each slice. */
-type Turn = () => Promise<void>;
+type YieldControl = () => Promise<void>;
 
-export interface FirstWrong {
+export interface FirstFailure {
   /** A wrong answer, or a property that made an expectation fail. */
-  readonly failed: Marker | null;
+  readonly failed: EventMarker | null;
   /** The same, or an earlier flaw that the scenario expects. */
-  readonly any: Marker | null;
+  readonly any: EventMarker | null;
 }
 
 /** It stops at a wrong answer, which so comes before deadlines that are missed later. */
-export async function firstWrong(player: Player, turn: Turn, mostEvents = Infinity): Promise<FirstWrong> {
-  let found: FirstWrong = { failed: null, any: null };
+export async function findFirstFailure(
+  player: Player,
+  turn: YieldControl,
+  maxEvents = Infinity,
+): Promise<FirstFailure> {
+  let found: FirstFailure = { failed: null, any: null };
   await playToEnd(player, turn, () => {
     const { markers } = player.log;
     const failed = earliest(found.failed, markers.after(-1, 'failed'));
     found = { failed, any: earliest(found.any, markers.after(-1, 'wrong')) };
-    return failed?.kind === 'ended' || player.simulation.events >= mostEvents;
+    return failed?.kind === 'ended' || player.simulation.events >= maxEvents;
   });
   return found;
 }
@@ -33,7 +37,11 @@ export async function firstWrong(player: Player, turn: Turn, mostEvents = Infini
  * Where a property broke: where an expectation failed because of it, or else where it first became
  * false. A property that has not become true yet has not broken, but it may stay so.
  */
-export async function firstBreak(player: Player, property: string, turn: Turn): Promise<PropertyMarker | null> {
+export async function findFirstViolation(
+  player: Player,
+  property: string,
+  turn: YieldControl,
+): Promise<PropertyMarker | null> {
   let first: PropertyMarker | null = null;
   let objected: PropertyMarker | null = null;
   await playToEnd(player, turn, () => {
@@ -48,7 +56,7 @@ export async function firstBreak(player: Player, property: string, turn: Turn): 
 }
 
 /** @param look says whether that is enough. */
-async function playToEnd(player: Player, turn: Turn, look: () => boolean): Promise<void> {
+async function playToEnd(player: Player, turn: YieldControl, look: () => boolean): Promise<void> {
   for (let isOver = false; !isOver; await turn()) {
     const isAtEnd = player.forward(Infinity, SLICE) < SLICE;
     isOver = look() || isAtEnd;

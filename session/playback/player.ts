@@ -15,21 +15,21 @@ import {
 } from '../../sim/index.ts';
 import { Checkpoints, positionOf } from './checkpoints.ts';
 import { EventLog } from './event-log.ts';
-import type { Marker, Markers } from './event-markers.ts';
+import type { EventMarker, EventMarkers } from './event-markers.ts';
 import {
   comparePositions,
   earlier,
   type Injection,
-  lastCommon,
+  lastCommonPosition,
   type Position,
-  type RunLine,
+  type Timeline,
   TRUNK,
 } from './timeline.ts';
 
 /** Where to go: right after an event, or to a virtual time, after all events of that time. */
-export type Target =
+export type SeekTarget =
   | {
-      readonly line: RunLine;
+      readonly timeline: Timeline;
       readonly event: number;
       readonly timeUs: null;
       /** After this many of the line's injections. Default: after all injections at this event. */
@@ -37,11 +37,11 @@ export type Target =
       /** The clock then goes on to this time, unless there is an event before it. */
       readonly thenUs?: number;
     }
-  | { readonly line: RunLine; readonly event: null; readonly timeUs: number };
+  | { readonly timeline: Timeline; readonly event: null; readonly timeUs: number };
 
 /** The run does not play beyond this time of a line until the bound is removed. */
 export interface Bound {
-  readonly line: number;
+  readonly timeline: number;
   readonly us: number;
 }
 
@@ -49,7 +49,7 @@ export interface Bound {
 const BACKFILL = 400;
 
 /** Jumps over fewer events than this are logged completely. */
-const LOGGED_ALL = 3000;
+const MAX_FULLY_LOGGED = 3000;
 
 const BATCH = 4096;
 
@@ -60,7 +60,7 @@ const AFTER_EVERYTHING: Position = { event: Infinity, injections: Infinity };
 const ONE_BY_ONE = 16;
 
 /** The system broke a rule at the start of the run, so there is no state to look at. */
-export class BrokenStart extends Error {
+export class StartupError extends Error {
   override readonly name = 'BrokenStart';
 }
 
@@ -69,24 +69,24 @@ export class Player {
   readonly log: EventLog;
   readonly limitUs: number;
   /** In the order in which they were made; the trunk is first. */
-  lines: readonly RunLine[] = [TRUNK];
-  line: RunLine = TRUNK;
+  timelines: readonly Timeline[] = [TRUNK];
+  timeline: Timeline = TRUNK;
   bound: Bound | null = null;
   /** Injections that struck between two events. A scenario cannot express these. */
   readonly betweenEvents = new Set<Injection>();
   private readonly checkpoints = new Map<number, Checkpoints>();
   /** The furthest position that was executed on each line. */
   private readonly furthest = new Map<number, Position>();
-  private readonly markers = new Map<number, Markers>();
+  private readonly markers = new Map<number, EventMarkers>();
   /** Lines that were executed to the end of the run. */
   private readonly ended = new Set<number>();
   /** Where the run was when the user left a line. */
-  private readonly leftAt = new Map<number, Target>();
-  private target: Target | null = null;
+  private readonly leftAt = new Map<number, SeekTarget>();
+  private target: SeekTarget | null = null;
   /** Injections after this position wait until the run continues. */
   private holdAfter: Position | null = null;
   /** The line of a recording. It is complete, so it never becomes longer. */
-  private recordedLine: RunLine | null = null;
+  private recordedLine: Timeline | null = null;
   /** The run after the starts at time 0. */
   private readonly origin: Checkpoint;
   /** The event at which the current jump started, to show its progress. */
@@ -100,7 +100,7 @@ export class Player {
     this.limitUs = Math.min(limitUs, plan.durationUs);
     this.log = new EventLog(plan);
     this.simulation = new Simulation(this.log.plan, { observer: this.log.recorder });
-    if (this.simulation.breakdown !== null) throw new BrokenStart(formatContractViolation(this.simulation.breakdown));
+    if (this.simulation.breakdown !== null) throw new StartupError(formatContractViolation(this.simulation.breakdown));
     this.log.attach(this.simulation);
     this.markers.set(TRUNK.id, this.log.markers);
     this.origin = this.simulation.snapshot();
@@ -124,20 +124,20 @@ export class Player {
   }
 
   /** The furthest event that was executed on a line. */
-  frontierOf(line: RunLine): number {
-    return this.furthest.get(line.id)?.event ?? 0;
+  frontierOf(timeline: Timeline): number {
+    return this.furthest.get(timeline.id)?.event ?? 0;
   }
 
   // --- Forward ---
 
   /** Handles events up to a time, at most `atMost`. @returns how many. */
-  forward(untilUs: number, atMost = Infinity): number {
+  forward(untilUs: number, limit = Infinity): number {
     let handled = 0;
     this.releaseHeld();
     const endUs = Math.min(untilUs, this.limitUs, this.boundUs);
-    while (handled < atMost) {
+    while (handled < limit) {
       const started = performance.now();
-      handled += this.runBatch(endUs, Math.min(atMost - handled, BATCH));
+      handled += this.runBatch(endUs, Math.min(limit - handled, BATCH));
       const workedMs = performance.now() - started;
       if (this.isAtEvent) this.replayInjections();
       this.keepCheckpoint(workedMs);
@@ -163,7 +163,7 @@ export class Player {
   }
 
   private get boundUs(): number {
-    return this.bound?.line === this.line.id ? this.bound.us : Infinity;
+    return this.bound?.timeline === this.timeline.id ? this.bound.us : Infinity;
   }
 
   /** Applies the injections that waited, when the run continues from their position. */
@@ -175,9 +175,9 @@ export class Player {
 
   private keepCheckpoint(workedMs: number): void {
     // Before the last injection, the line has its checkpoints from the first time.
-    const isRemembered = this.nextInjection() !== undefined && this.line !== this.recordedLine;
+    const isRemembered = this.nextInjection() !== undefined && this.timeline !== this.recordedLine;
     if (!this.isAtEvent || isRemembered) return;
-    const store = this.checkpointsOf(this.line);
+    const store = this.checkpointsOf(this.timeline);
     if (!store.isDue(workedMs)) return;
     const started = performance.now();
     const checkpoint = this.simulation.snapshot();
@@ -206,69 +206,69 @@ export class Player {
   }
 
   private nextInjection(): Injection | undefined {
-    return this.line.injections[this.simulation.injections.length];
+    return this.timeline.injections[this.simulation.injections.length];
   }
 
   private noteProgress(): void {
     const now = this.position;
-    const furthest = this.furthest.get(this.line.id);
-    if (furthest === undefined || comparePositions(now, furthest) > 0) this.furthest.set(this.line.id, now);
+    const furthest = this.furthest.get(this.timeline.id);
+    if (furthest === undefined || comparePositions(now, furthest) > 0) this.furthest.set(this.timeline.id, now);
     this.log.markers.setComplete(now);
-    this.log.markers.see(this.simulation);
-    if (this.isAtEnd && this.simulation.breakdown === null) this.ended.add(this.line.id);
+    this.log.markers.observe(this.simulation);
+    if (this.isAtEnd && this.simulation.breakdown === null) this.ended.add(this.timeline.id);
   }
 
   // --- Jumps ---
 
   goToEvent(event: number): void {
-    this.goTo({ line: this.line, event: Math.max(event, this.firstEvent), timeUs: null });
+    this.goTo({ timeline: this.timeline, event: Math.max(event, this.firstEvent), timeUs: null });
   }
 
   /** Starts a jump to a virtual time of the current line, after all events of that time. */
   goToTime(timeUs: number): void {
     const within = Math.min(Math.max(timeUs, 0), this.limitUs);
-    this.goTo({ line: this.line, event: null, timeUs: Math.floor(within) });
+    this.goTo({ timeline: this.timeline, event: null, timeUs: Math.floor(within) });
   }
 
   /** Starts a jump to an exact position of a line, which may be between two events. */
-  goToMoment(line: RunLine, { event, injections }: Position, timeUs: number): void {
-    if (line !== this.line) this.leftAt.set(this.line.id, this.here());
-    this.goTo({ line, event: Math.max(event, this.firstEvent), timeUs: null, injections, thenUs: timeUs });
+  goToPosition(timeline: Timeline, { event, injections }: Position, timeUs: number): void {
+    if (timeline !== this.timeline) this.leftAt.set(this.timeline.id, this.currentTarget());
+    this.goTo({ timeline, event: Math.max(event, this.firstEvent), timeUs: null, injections, thenUs: timeUs });
   }
 
   /** Starts a jump to a bookmark's exact position, or to the end of another marker's event. */
-  goToMarker(marker: Marker): void {
-    if (marker.kind === 'bookmark') this.goToMoment(this.line, marker, marker.timeUs);
+  goToMarker(marker: EventMarker): void {
+    if (marker.kind === 'bookmark') this.goToPosition(this.timeline, marker, marker.timeUs);
     else this.goToEvent(marker.event);
   }
 
   /** Starts a jump to another line: to where the user left it, or to where it branched off. */
-  switchTo(line: RunLine): void {
-    if (line === this.line) return;
-    this.leftAt.set(this.line.id, this.here());
-    const common = lastCommon(this.line, line);
-    const start: Target = { line, event: Math.min(common.event, this.frontierOf(line)), timeUs: null };
+  switchTo(timeline: Timeline): void {
+    if (timeline === this.timeline) return;
+    this.leftAt.set(this.timeline.id, this.currentTarget());
+    const common = lastCommonPosition(this.timeline, timeline);
+    const start: SeekTarget = { timeline, event: Math.min(common.event, this.frontierOf(timeline)), timeUs: null };
     // The line may have become longer since then.
-    this.goTo({ ...(this.leftAt.get(line.id) ?? start), line });
+    this.goTo({ ...(this.leftAt.get(timeline.id) ?? start), timeline });
   }
 
-  here(): Target {
-    const { simulation, line, holdAfter } = this;
+  currentTarget(): SeekTarget {
+    const { simulation, timeline, holdAfter } = this;
     const { events, nowUs } = simulation;
     if (holdAfter?.event === events)
-      return { line, event: events, timeUs: null, injections: holdAfter.injections, thenUs: nowUs };
-    return this.isAtEvent ? { line, event: events, timeUs: null } : { line, event: null, timeUs: nowUs };
+      return { timeline, event: events, timeUs: null, injections: holdAfter.injections, thenUs: nowUs };
+    return this.isAtEvent ? { timeline, event: events, timeUs: null } : { timeline, event: null, timeUs: nowUs };
   }
 
-  goTo(target: Target): void {
+  goTo(target: SeekTarget): void {
     this.holdAfter =
       target.timeUs === null && target.injections !== undefined
         ? { event: target.event, injections: target.injections }
         : null;
     const now = this.position;
-    const shared = earlier(lastCommon(this.line, target.line), now);
-    this.line = target.line;
-    this.log.markers = this.markersOf(target.line);
+    const shared = earlier(lastCommonPosition(this.timeline, target.timeline), now);
+    this.timeline = target.timeline;
+    this.log.markers = this.markersOf(target.timeline);
     this.target = target;
     const isOnTheWay = comparePositions(now, shared) === 0 && !this.hasMissedInjection() && !this.isBehind(target);
     const from = this.startFor(target, shared);
@@ -282,7 +282,7 @@ export class Player {
     if (this.isAtEvent) this.replayInjections();
   }
 
-  get isTravelling(): boolean {
+  get isSeeking(): boolean {
     return this.target !== null;
   }
 
@@ -301,11 +301,11 @@ export class Player {
   }
 
   /** Continues the jump, for at most `atMost` events. @returns whether it is complete. */
-  travel(atMost: number): boolean {
+  continueSeek(limit: number): boolean {
     const { target } = this;
     if (target === null) return true;
     const hasArrived =
-      target.timeUs !== null ? this.travelToTime(target.timeUs, atMost) : this.travelToEvent(target.event, atMost);
+      target.timeUs !== null ? this.travelToTime(target.timeUs, limit) : this.travelToEvent(target.event, limit);
     if (hasArrived) {
       this.target = null;
       if (target.timeUs === null && this.simulation.events === target.event) this.advanceClock(target.thenUs ?? 0);
@@ -315,27 +315,27 @@ export class Player {
     return hasArrived;
   }
 
-  arrive(): void {
-    while (!this.travel(100_000)) {
+  finishSeek(): void {
+    while (!this.continueSeek(100_000)) {
       // Continue.
     }
   }
 
   /** Cancels the jump. The run stays where it is. */
-  stop(): void {
+  cancelSeek(): void {
     this.target = null;
     this.log.mute(false);
   }
 
-  private travelToTime(timeUs: number, atMost: number): boolean {
-    return this.forward(timeUs, atMost) < atMost;
+  private travelToTime(timeUs: number, limit: number): boolean {
+    return this.forward(timeUs, limit) < limit;
   }
 
-  private travelToEvent(event: number, atMost: number): boolean {
+  private travelToEvent(event: number, limit: number): boolean {
     let handled = 0;
     while (this.simulation.events < event) {
-      if (handled >= atMost) return false;
-      const count = Math.min(atMost - handled, this.batchOnTheWayTo(event));
+      if (handled >= limit) return false;
+      const count = Math.min(limit - handled, this.batchOnTheWayTo(event));
       const done = this.forward(Infinity, count);
       handled += done;
       if (done < count) return true;
@@ -348,7 +348,7 @@ export class Player {
   private batchOnTheWayTo(event: number): number {
     const distance = event - this.simulation.events;
     const unlogged = distance - 2 * BACKFILL;
-    if (unlogged > LOGGED_ALL) this.log.mute(true);
+    if (unlogged > MAX_FULLY_LOGGED) this.log.mute(true);
     else if (unlogged <= 0) this.log.mute(false);
     const batch = batchTowards(this.simulation.events, event);
     return this.log.isMuted && unlogged > 0 ? Math.min(batch, unlogged) : batch;
@@ -357,7 +357,7 @@ export class Player {
   /** When several processes joined at once and the run passed the event: goes back to it. */
   private stepExactlyTo(event: number): void {
     this.noteProgress();
-    this.restore(this.checkpointBefore(this.line, { event, injections: this.position.injections }));
+    this.restore(this.checkpointBefore(this.timeline, { event, injections: this.position.injections }));
     while (this.simulation.events < event && this.forward(Infinity, 1) === 1) {
       // Continue.
     }
@@ -369,7 +369,7 @@ export class Player {
     return !this.isAtEvent && next !== undefined && next.afterEvent <= this.simulation.events;
   }
 
-  private isBehind(target: Target): boolean {
+  private isBehind(target: SeekTarget): boolean {
     const { events, nowUs, injections } = this.simulation;
     if (target.timeUs !== null) return target.timeUs < nowUs;
     if (target.event !== events) return target.event < events;
@@ -381,7 +381,7 @@ export class Player {
    * target.
    * @param shared up to here, the current log is valid for the target's line too.
    */
-  private startFor(target: Target, shared: Position): Checkpoint {
+  private startFor(target: SeekTarget, shared: Position): Checkpoint {
     const accepts = (checkpoint: Checkpoint) =>
       target.timeUs === null
         ? comparePositions(positionOf(checkpoint), {
@@ -389,18 +389,18 @@ export class Player {
             injections: target.injections ?? Infinity,
           }) <= 0
         : checkpoint.nowUs <= target.timeUs;
-    const near = this.checkpointBefore(target.line, AFTER_EVERYTHING, accepts);
+    const near = this.checkpointBefore(target.timeline, AFTER_EVERYTHING, accepts);
     const reach = Math.max(this.firstEvent, (target.event ?? near.events) - BACKFILL);
     const isLogged = comparePositions(positionOf(near), shared) <= 0 && this.log.coversFrom(reach);
     return isLogged || near.events <= reach
       ? near
-      : this.checkpointBefore(target.line, { event: reach, injections: Infinity }, accepts);
+      : this.checkpointBefore(target.timeline, { event: reach, injections: Infinity }, accepts);
   }
 
   /** Keeps checkpoints on the way to a target in the past, closer together near the target. */
-  private keepSomeRecent(distance: number, { event, timeUs }: Target): void {
+  private keepSomeRecent(distance: number, { event, timeUs }: SeekTarget): void {
     if (distance < 64) return;
-    const store = this.checkpointsOf(this.line);
+    const store = this.checkpointsOf(this.timeline);
     const end = event ?? this.simulation.events + distance;
     for (let rest = end - this.simulation.events; rest > 32; rest = end - this.simulation.events) {
       if (event !== null) this.batchOnTheWayTo(event);
@@ -411,20 +411,20 @@ export class Player {
   }
 
   private checkpointBefore(
-    line: RunLine,
+    timeline: Timeline,
     position: Position,
     accepts: (checkpoint: Checkpoint) => boolean = () => true,
   ): Checkpoint {
-    for (let owner: RunLine | undefined = line; owner !== undefined; owner = this.parentOf(owner)) {
-      const limit = owner === line ? position : earlier(position, lastCommon(owner, line));
+    for (let owner: Timeline | undefined = timeline; owner !== undefined; owner = this.parentOf(owner)) {
+      const limit = owner === timeline ? position : earlier(position, lastCommonPosition(owner, timeline));
       const found = this.checkpointsOf(owner).before(limit, accepts);
       if (found !== null) return found;
     }
     return this.origin;
   }
 
-  private parentOf(line: RunLine): RunLine | undefined {
-    return this.lines.find((candidate) => candidate.id === line.parent);
+  private parentOf(timeline: Timeline): Timeline | undefined {
+    return this.timelines.find((candidate) => candidate.id === timeline.parent);
   }
 
   /** @param shared up to here, the log is valid for the checkpoint's line too. */
@@ -434,17 +434,17 @@ export class Player {
     this.isAtEvent = true;
   }
 
-  private markersOf(line: RunLine): Markers {
-    const known = this.markers.get(line.id);
-    if (known === undefined) throw new RangeError(`the line ${line.name} has no markers`);
+  private markersOf(timeline: Timeline): EventMarkers {
+    const known = this.markers.get(timeline.id);
+    if (known === undefined) throw new RangeError(`the line ${timeline.name} has no markers`);
     return known;
   }
 
-  private checkpointsOf(line: RunLine): Checkpoints {
-    let store = this.checkpoints.get(line.id);
+  private checkpointsOf(timeline: Timeline): Checkpoints {
+    let store = this.checkpoints.get(timeline.id);
     if (store === undefined) {
       store = new Checkpoints(this.simulation.world.size + this.simulation.pendingEvents);
-      this.checkpoints.set(line.id, store);
+      this.checkpoints.set(timeline.id, store);
     }
     return store;
   }
@@ -452,7 +452,7 @@ export class Player {
   /** After a muted run: keeps a checkpoint, and plays on until the log has entries. */
   playUntilLogged(): void {
     if (!this.log.isMuted) return;
-    if (this.isAtEvent) this.checkpointsOf(this.line).keepRecent(this.simulation.snapshot());
+    if (this.isAtEvent) this.checkpointsOf(this.timeline).keepRecent(this.simulation.snapshot());
     this.log.mute(false);
     this.forward(Infinity, 2 * BACKFILL);
   }
@@ -460,41 +460,41 @@ export class Player {
   /** Executes the last events again if they were too fast to be logged. */
   refillLog(): void {
     this.log.mute(false);
-    if (this.isTravelling || this.log.coversFrom(Math.max(this.firstEvent, this.position.event - BACKFILL))) return;
-    const here = this.here();
+    if (this.isSeeking || this.log.coversFrom(Math.max(this.firstEvent, this.position.event - BACKFILL))) return;
+    const here = this.currentTarget();
     const { event } = this.position;
     this.restore(this.startFor(here, this.position));
     this.replayInjections();
     this.travelToEvent(event, Infinity);
     this.target = here;
-    this.arrive();
+    this.finishSeek();
   }
 
   // --- Recordings ---
 
   /** Adds the line of a recording, before anything was played, and goes to its start. */
-  addRecording(name: string, injections: readonly Injection[]): RunLine {
-    const line: RunLine = { id: this.nextLine++, name, parent: TRUNK.id, injections };
-    this.recordedLine = line;
-    this.lines = [...this.lines, line];
-    this.markers.set(line.id, this.log.markers.upTo(positionOf(this.origin)));
-    this.switchTo(line);
-    this.arrive();
+  addRecording(name: string, injections: readonly Injection[]): Timeline {
+    const timeline: Timeline = { id: this.nextLine++, name, parent: TRUNK.id, injections };
+    this.recordedLine = timeline;
+    this.timelines = [...this.timelines, timeline];
+    this.markers.set(timeline.id, this.log.markers.upTo(positionOf(this.origin)));
+    this.switchTo(timeline);
+    this.finishSeek();
     this.noteProgress();
-    return line;
+    return timeline;
   }
 
   /** The furthest position that was executed on a line, and the time that has passed there. */
-  lastSeen(line: RunLine): Position & { readonly us: number } {
-    const seen = this.furthest.get(line.id) ?? { event: 0, injections: 0 };
-    if (this.ended.has(line.id)) return { ...seen, us: this.limitUs };
-    const isHere = line.id === this.line.id && comparePositions(seen, this.position) === 0;
+  furthestPosition(timeline: Timeline): Position & { readonly us: number } {
+    const seen = this.furthest.get(timeline.id) ?? { event: 0, injections: 0 };
+    if (this.ended.has(timeline.id)) return { ...seen, us: this.limitUs };
+    const isHere = timeline.id === this.timeline.id && comparePositions(seen, this.position) === 0;
     return { ...seen, us: isHere ? this.simulation.nowUs : 0 };
   }
 
   /** Whether a line was executed to the end of the scenario's duration. */
-  isSeenToTheEnd(line: RunLine): boolean {
-    return this.ended.has(line.id) && this.limitUs === this.simulation.plan.durationUs;
+  hasRunToEnd(timeline: Timeline): boolean {
+    return this.ended.has(timeline.id) && this.limitUs === this.simulation.plan.durationUs;
   }
 
   // --- What if ---
@@ -510,31 +510,32 @@ export class Player {
     entry: Injection['entry'],
   ): { readonly tally: FaultTally; readonly isKept: boolean } {
     this.settle();
-    const { simulation, line } = this;
+    const { simulation, timeline } = this;
     const before = simulation.snapshot();
     const injection: Injection = { afterEvent: simulation.events, action, label, entry };
-    const injections = [...line.injections.slice(0, simulation.injections.length), injection];
-    const isLonger = line !== TRUNK && line !== this.recordedLine && simulation.events >= this.frontierOf(line);
-    const made: RunLine = isLonger
-      ? { ...line, injections }
-      : { id: this.nextLine, name: `branch ${this.nextLine}`, parent: line.id, injections };
+    const injections = [...timeline.injections.slice(0, simulation.injections.length), injection];
+    const isLonger =
+      timeline !== TRUNK && timeline !== this.recordedLine && simulation.events >= this.frontierOf(timeline);
+    const made: Timeline = isLonger
+      ? { ...timeline, injections }
+      : { id: this.nextLine, name: `branch ${this.nextLine}`, parent: timeline.id, injections };
     const tally = this.injected(action, label, before);
     if (tally.changed === 0 && !tally.lasts) {
       this.undo(before);
       return { tally, isKept: false };
     }
     this.holdAfter = null;
-    this.checkpointsOf(line).keepRecent(before);
+    this.checkpointsOf(timeline).keepRecent(before);
     this.markers.set(made.id, this.log.markers);
     if (isLonger) {
-      this.lines = this.lines.map((each) => (each === line ? made : each));
-      this.ended.delete(line.id);
+      this.timelines = this.timelines.map((each) => (each === timeline ? made : each));
+      this.ended.delete(timeline.id);
     } else {
-      this.leftAt.set(line.id, { line, event: before.events, timeUs: null });
+      this.leftAt.set(timeline.id, { timeline, event: before.events, timeUs: null });
       this.nextLine++;
-      this.lines = [...this.lines, made];
+      this.timelines = [...this.timelines, made];
     }
-    this.line = made;
+    this.timeline = made;
     this.checkpointsOf(made).keep(simulation.snapshot());
     this.noteProgress();
     return { tally, isKept: true };
@@ -551,21 +552,21 @@ export class Player {
   }
 
   private undo(before: Checkpoint): void {
-    this.log.markers = this.markersOf(this.line);
+    this.log.markers = this.markersOf(this.timeline);
     this.restore(before);
   }
 
   /** Goes to the furthest position that was executed on a line. */
-  goToFrontier(line: RunLine): void {
-    if (this.ended.has(line.id)) this.goTo({ line, event: null, timeUs: this.limitUs });
-    else this.goTo({ line, event: this.frontierOf(line), timeUs: null });
+  goToFrontier(timeline: Timeline): void {
+    if (this.ended.has(timeline.id)) this.goTo({ timeline, event: null, timeUs: this.limitUs });
+    else this.goTo({ timeline, event: this.frontierOf(timeline), timeUs: null });
   }
 
   /** Goes back to the time of the last event, because a script can only say "after event 17". */
   private settle(): void {
     if (this.isAtEvent) return;
     this.goToEvent(this.simulation.events);
-    this.arrive();
+    this.finishSeek();
   }
 }
 

@@ -17,7 +17,7 @@ export interface Injection {
   readonly atUs?: number;
 }
 
-export interface RunLine {
+export interface Timeline {
   /** 0 is the trunk. */
   readonly id: number;
   readonly name: string;
@@ -27,11 +27,11 @@ export interface RunLine {
 }
 
 /** The line's name in a sentence: `the trunk`, `branch 1`. */
-export function lineText({ name }: RunLine): string {
+export function timelineText({ name }: Timeline): string {
   return /\d$/.test(name) ? name : `the ${name}`;
 }
 
-export const TRUNK: RunLine = { id: 0, name: 'trunk', parent: null, injections: [] };
+export const TRUNK: Timeline = { id: 0, name: 'trunk', parent: null, injections: [] };
 
 /** A moment of a line. Several injections can follow the same event. */
 export interface Position {
@@ -48,9 +48,9 @@ export function earlier(a: Position, b: Position): Position {
 }
 
 /** The last moment that two lines share. For a line and itself, a position after all moments. */
-export function lastCommon(a: RunLine, b: RunLine): Position {
+export function lastCommonPosition(a: Timeline, b: Timeline): Position {
   let shared = 0;
   while (shared < a.injections.length && a.injections[shared] === b.injections[shared]) shared++;
-  const next = (line: RunLine) => line.injections[shared]?.afterEvent ?? Infinity;
+  const next = (timeline: Timeline) => timeline.injections[shared]?.afterEvent ?? Infinity;
   return { event: Math.min(next(a), next(b)), injections: shared };
 }

@@ -1,6 +1,6 @@
 /** Saves a branch as a scenario file: the original text, with the injections in its script. */
 import { type Document, isMap, isSeq, type Node, parse, parseDocument, visit } from 'yaml';
-import type { Injection, RunLine } from '../playback/timeline.ts';
+import type { Injection, Timeline } from '../playback/timeline.ts';
 
 /** How the run differs from the scenario's file. */
 export interface Edits {
@@ -17,7 +17,7 @@ export interface Edits {
  */
 export function branchScenario(
   text: string,
-  line: RunLine,
+  timeline: Timeline,
   edits: Edits,
   between: ReadonlySet<Injection> = new Set(),
 ): string {
@@ -35,7 +35,7 @@ export function branchScenario(
   }
   if (edits.seed !== undefined) document.set('seed', edits.seed);
   const script = document.get('script');
-  const added = line.injections.map((injection) => {
+  const added = timeline.injections.map((injection) => {
     const { afterEvent, entry, label } = injection;
     if (between.has(injection)) throw new Error(`"${label}" struck between two events, which a script cannot say`);
     return document.createNode({ 'after-event': afterEvent, ...entry }, { flow: true });

@@ -4,9 +4,9 @@ import type { Recording } from '../../sim/recording/recording.ts';
 import { type Divergence, divergenceLines, Replay } from '../../sim/recording/replay.ts';
 
 /** Events between two looks at the clock. */
-const PIECE = 64;
+const BATCH = 64;
 
-export class Checker {
+export class ReplayChecker {
   readonly replay: Replay;
   private seen = 0;
   /** Whether everything that was seen so far is checked. */
@@ -17,7 +17,7 @@ export class Checker {
   }
 
   /** Checks up to an event; Infinity for the end. */
-  aim(event: number): void {
+  setTarget(event: number): void {
     if (event <= this.seen) return;
     this.seen = event;
     this.isDone = false;
@@ -33,12 +33,12 @@ export class Checker {
 
   work(isTimeUp: () => boolean): void {
     while (this.isBehind && !isTimeUp()) {
-      if (this.replay.play(PIECE, false, this.seen) < PIECE) this.isDone = true;
+      if (this.replay.play(BATCH, false, this.seen) < BATCH) this.isDone = true;
     }
   }
 
   /** Describes where the run first differs. @param engine the version of this program. */
-  lines(engine: string): readonly string[] {
+  describeDivergence(engine: string): readonly string[] {
     const { divergence, recording, simulation } = this.replay;
     if (divergence === null) return [];
     const { plan, world } = simulation;

@@ -1,5 +1,5 @@
 /** The data of the run in a page that `page` wrote; null for any other text. */
-export function runInPage(text: string): unknown {
+export function extractEmbeddedRun(text: string): unknown {
   if (!text.startsWith('<!doctype html>')) return null;
   const [, run] = /<script type="application\/json" id="run">(.*?)<\/script>/s.exec(text) ?? [];
   return run === undefined ? null : JSON.parse(run);

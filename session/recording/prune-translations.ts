@@ -8,18 +8,18 @@ interface Run {
   readonly recording: string | null;
 }
 
-const CATALOGUE = /(<script type="application\/json" id="language-[\w-]+">)(.*?)(?=<\/script>)/g;
+const TRANSLATION_SCRIPT = /(<script type="application\/json" id="language-[\w-]+">)(.*?)(?=<\/script>)/g;
 
 /** @param html a page, or the part of it with the catalogues. */
-export function narrowCatalogues(html: string, { scenario, recording }: Run): string {
-  const source = lettersOf(`${scenario.text} ${recording ?? ''}`);
+export function pruneTranslations(html: string, { scenario, recording }: Run): string {
+  const source = normalize(`${scenario.text} ${recording ?? ''}`);
   const used = (section: object) =>
-    Object.fromEntries(Object.entries(section).filter(([key]) => source.includes(lettersOf(key))));
-  return html.replace(CATALOGUE, (_, tag: string, json: string) => {
+    Object.fromEntries(Object.entries(section).filter(([key]) => source.includes(normalize(key))));
+  return html.replace(TRANSLATION_SCRIPT, (_, tag: string, json: string) => {
     const { titles, lessons, ...rest } = JSON.parse(json);
     return tag + JSON.stringify({ ...rest, titles: used(titles), lessons: used(lessons) }).replaceAll('<', '\\u003c');
   });
 }
 
 /** YAML may quote a text and break its lines, but the letters and digits stay. */
-const lettersOf = (text: string) => text.toLowerCase().replace(/\\[nt]|[^\p{L}\d]/gu, '');
+const normalize = (text: string) => text.toLowerCase().replace(/\\[nt]|[^\p{L}\d]/gu, '');

@@ -10,12 +10,12 @@ import { BranchRecorder } from '../../sim/recording/branch-recorder.ts';
 import type { Cue } from '../../sim/recording/recorder.ts';
 import type { EndReason, Recording, RecordingOrigin } from '../../sim/recording/recording.ts';
 import { toScriptEntry } from '../../sim/scenario/label.ts';
-import { existingFile, type Refusal, refusalOf } from '../action.ts';
+import { type Refusal, refuseExistingFile, toRefusal } from '../action.ts';
 import type { Clock } from '../clock.ts';
 import type { Player } from '../playback/player.ts';
-import type { Injection, RunLine } from '../playback/timeline.ts';
-import { Checker } from './checker.ts';
-import { type Bookmark, bookmarksOn, cuesOf, type PlacedBookmark } from './cues.ts';
+import type { Injection, Timeline } from '../playback/timeline.ts';
+import { ReplayChecker } from './checker.ts';
+import { type Bookmark, bookmarksOn, collectCues, type PlacedBookmark } from './cues.ts';
 import { type RecordingTarget, RecordingWriter } from './writer.ts';
 
 /** Where a session writes its recordings, and which recording it plays. */
@@ -31,10 +31,10 @@ export interface RecordingFiles {
   /** The file for a recording of the whole session, or null. */
   readonly record: string | null;
   /** The recording that is played, or null. */
-  readonly replay: Replayed | null;
+  readonly replay: ReplayedFile | null;
 }
 
-export interface Replayed {
+export interface ReplayedFile {
   /** The name of the file, as the user wrote it. */
   readonly file: string;
   readonly recording: Recording;
@@ -44,7 +44,7 @@ export interface Replayed {
   readonly work?: StudentProgress | undefined;
 }
 
-export type RecordingNews =
+export type RecordingEvent =
   | { readonly kind: 'diverged'; readonly lines: readonly string[]; readonly event: number }
   /** All fingerprints of the recording agree. */
   | { readonly kind: 'agreed'; readonly checks: number }
@@ -57,7 +57,7 @@ export interface RecordingSessionOptions {
   readonly bookmarks: () => readonly PlacedBookmark[];
   /** Whether the run on the screen needs all the time it can get. */
   readonly isBusy: () => boolean;
-  readonly news: (news: RecordingNews) => void;
+  readonly onEvent: (event: RecordingEvent) => void;
   readonly fail: (error: unknown) => void;
 }
 
@@ -68,11 +68,11 @@ const BUSY_GAP_MS = 12;
 export class RecordingSession {
   readonly files: RecordingFiles;
   /** The line of the recording that is played, or null. */
-  readonly line: RunLine | null;
+  readonly timeline: Timeline | null;
   /** The bookmarks of the recording that is played, in order. */
   readonly stops: readonly Bookmark[];
   private readonly options: RecordingSessionOptions;
-  private readonly checker: Checker | null;
+  private readonly checker: ReplayChecker | null;
   private writer: RecordingWriter | null = null;
   /** Whether the user was told the result of the checks. */
   private isReported = false;
@@ -85,13 +85,13 @@ export class RecordingSession {
     this.files = files;
     this.options = options;
     const recording = files.replay?.recording ?? null;
-    this.checker = recording === null ? null : new Checker(recording, plan);
-    const { injections, bookmarks } = recording === null ? NOTHING : momentsOf(recording, plan);
-    const [trunk] = player.lines;
+    this.checker = recording === null ? null : new ReplayChecker(recording, plan);
+    const { injections, bookmarks } = recording === null ? NO_CUES : readCues(recording, plan);
+    const [trunk] = player.timelines;
     this.stops = bookmarks;
-    this.line =
+    this.timeline =
       recording === null ? null : injections.length === 0 ? trunk : player.addRecording('recording', injections);
-    if (files.record !== null) this.writer = this.writerOf(files.record, true);
+    if (files.record !== null) this.writer = this.openWriter(files.record, true);
   }
 
   get isRecording(): 'kept' | 'failing' | null {
@@ -112,9 +112,9 @@ export class RecordingSession {
   /** A file for a recording of the current line: the one that is written now, or a free name. */
   freeName(scenarioFile: string): string {
     if (this.writer !== null) return this.writer.path;
-    const { line } = this.options.player;
+    const { timeline } = this.options.player;
     const base = scenarioFile.replace(/^.*[\\/]/, '').replace(/\.ya?ml$/, '');
-    const name = line.id === 0 ? base : `${base}-${line.name.replaceAll(' ', '-')}`;
+    const name = timeline.id === 0 ? base : `${base}-${timeline.name.replaceAll(' ', '-')}`;
     for (let n = 1; ; n++) {
       const path = `${name}${n === 1 ? '' : `-${n}`}.recording`;
       if (!this.files.exists(path)) return path;
@@ -125,8 +125,8 @@ export class RecordingSession {
   record(path: string, mayReplace: boolean): Refusal | null {
     if (this.writer?.path === path) return null;
     try {
-      const writer = this.writerOf(path, mayReplace);
-      if (writer === null) return existingFile(path);
+      const writer = this.openWriter(path, mayReplace);
+      if (writer === null) return refuseExistingFile(path);
       try {
         this.finishRecording('stopped');
       } finally {
@@ -134,14 +134,14 @@ export class RecordingSession {
         this.writer = writer;
       }
     } catch (error) {
-      return refusalOf(error);
+      return toRefusal(error);
     }
     return null;
   }
 
   /** A recording of the current line, as far as it was shown. */
   recordingSoFar(): Recording {
-    const { cues, seen } = this.seen();
+    const { cues, seen } = this.executedPart();
     const recorder = new BranchRecorder(this.options.plan, this.files.origin);
     recorder.setTarget(cues, seen);
     recorder.play(Number.POSITIVE_INFINITY);
@@ -151,17 +151,17 @@ export class RecordingSession {
   /** Called when the run has moved, or the user did something. */
   update(): void {
     if (this.isOver) return;
-    if (this.line !== null) this.checker?.aim(this.options.player.frontierOf(this.line));
+    if (this.timeline !== null) this.checker?.setTarget(this.options.player.frontierOf(this.timeline));
     if (this.writer !== null) {
-      const { cues, seen } = this.seen();
-      this.writer.aim(cues, seen.event);
+      const { cues, seen } = this.executedPart();
+      this.writer.setTarget(cues, seen.event);
     }
     this.schedule();
   }
 
   /** Checks the rest of the recording, although the run is paused. */
   checkToTheEnd(): void {
-    this.checker?.aim(Infinity);
+    this.checker?.setTarget(Infinity);
     this.schedule();
   }
 
@@ -182,11 +182,12 @@ export class RecordingSession {
 
   private finishRecording(how: EndReason): Recording | null {
     if (this.writer === null) return null;
-    const { line, simulation } = this.options.player;
-    const { cues, seen } = this.seen();
+    const { timeline, simulation } = this.options.player;
+    const { cues, seen } = this.executedPart();
     const recording = this.writer.finish(cues, seen, this.howEnded(how));
     const { ended } = recording;
-    const isSameMoment = ended.event === simulation.events && line.injections.length === simulation.injections.length;
+    const isSameMoment =
+      ended.event === simulation.events && timeline.injections.length === simulation.injections.length;
     if (isSameMoment && ended.fingerprint !== simulation.fingerprint) {
       throw new Error(
         `the recording differs from the run that was shown: fingerprint ${ended.fingerprint} after event ${ended.event}, expected ${simulation.fingerprint}`,
@@ -197,19 +198,19 @@ export class RecordingSession {
 
   private howEnded(how: EndReason): EndReason {
     const { player } = this.options;
-    return how === 'stopped' && player.isSeenToTheEnd(player.line) ? 'complete' : how;
+    return how === 'stopped' && player.hasRunToEnd(player.timeline) ? 'complete' : how;
   }
 
   /** The furthest position on the current line, and what the user did up to there. */
-  private seen(): { readonly cues: readonly Cue[]; readonly seen: ReturnType<Player['lastSeen']> } {
+  private executedPart(): { readonly cues: readonly Cue[]; readonly seen: ReturnType<Player['furthestPosition']> } {
     const { player, bookmarks } = this.options;
-    const { line } = player;
-    const seen = player.lastSeen(line);
-    return { seen, cues: cuesOf(line, bookmarksOn(line, bookmarks()), seen) };
+    const { timeline } = player;
+    const seen = player.furthestPosition(timeline);
+    return { seen, cues: collectCues(timeline, bookmarksOn(timeline, bookmarks()), seen) };
   }
 
   /** Null if the file exists and may not be replaced. */
-  private writerOf(path: string, mayReplace: boolean): RecordingWriter | null {
+  private openWriter(path: string, mayReplace: boolean): RecordingWriter | null {
     const { plan, clock } = this.options;
     const target = this.files.open(path, mayReplace);
     return target && new RecordingWriter({ plan, origin: this.files.origin, path, target }, clock.now());
@@ -246,24 +247,29 @@ export class RecordingSession {
   };
 
   private writeAndReport(nowMs: number): void {
-    const { news } = this.options;
+    const { onEvent: event } = this.options;
     const { writer, checker } = this;
     const before = writer?.problem ?? null;
     writer?.writeIfDue(nowMs);
     const why = writer?.problem ?? null;
-    if (why !== null && why !== before) news({ kind: 'not written', why });
+    if (why !== null && why !== before) event({ kind: 'not written', why });
     if (checker === null || this.isReported || !checker.replay.finished) return;
     this.isReported = true;
     const { divergence } = checker;
-    if (divergence === null) news({ kind: 'agreed', checks: checker.checks });
-    else news({ kind: 'diverged', lines: checker.lines(this.files.origin.engine), event: divergence.differs });
+    if (divergence === null) event({ kind: 'agreed', checks: checker.checks });
+    else
+      event({
+        kind: 'diverged',
+        lines: checker.describeDivergence(this.files.origin.engine),
+        event: divergence.differs,
+      });
   }
 }
 
-const NOTHING = { injections: [], bookmarks: [] };
+const NO_CUES = { injections: [], bookmarks: [] };
 
 /** Converts the injections and bookmarks of a recording to those of a line. */
-export function momentsOf(
+export function readCues(
   { moments }: Recording,
   plan: Plan,
 ): { readonly injections: readonly Injection[]; readonly bookmarks: readonly Bookmark[] } {

@@ -24,47 +24,47 @@ export interface RecordingWriterOptions {
 /** If the process is killed, at most the last two seconds are lost. */
 const FLUSH_MS = 2_000;
 /** Events between two looks at the clock. */
-const PIECE = 64;
+const BATCH = 64;
 
 export class RecordingWriter {
   readonly path: string;
   /** Why the last write failed; null if it did not. */
   problem: string | null = null;
   private readonly options: RecordingWriterOptions;
-  private retake: BranchRecorder;
+  private recorder: BranchRecorder;
   /** The retake has reached at least the end of the file, so writing it loses nothing. */
   private isAhead = true;
   private isChanged = false;
   /** The user did something that is not in the file yet. */
   private isUrgent = false;
-  private aimed: { readonly cues: readonly Cue[]; readonly event: number } = { cues: [], event: 0 };
+  private target: { readonly cues: readonly Cue[]; readonly event: number } = { cues: [], event: 0 };
   private nextMs: number;
 
   /** Writes the file, to know at once whether this works. @throws Error if it does not. */
   constructor(options: RecordingWriterOptions, nowMs: number) {
     this.options = options;
     this.path = options.path;
-    this.retake = new BranchRecorder(options.plan, options.origin);
+    this.recorder = new BranchRecorder(options.plan, options.origin);
     this.nextMs = nowMs + FLUSH_MS;
-    options.target.write(this.retake.recording('unfinished'));
+    options.target.write(this.recorder.recording('unfinished'));
   }
 
   /** Sets what the recording must contain: a line, up to the last event that was shown. */
-  aim(cues: readonly Cue[], event: number): void {
-    if (event === this.aimed.event && isSameList(cues, this.aimed.cues)) return;
-    if (!isSameList(cues, this.aimed.cues)) this.isUrgent = true;
+  setTarget(cues: readonly Cue[], event: number): void {
+    if (event === this.target.event && isSameList(cues, this.target.cues)) return;
+    if (!isSameList(cues, this.target.cues)) this.isUrgent = true;
     this.isChanged = true;
-    this.aimed = { cues, event };
-    this.take(cues, { event, us: 0 });
+    this.target = { cues, event };
+    this.retarget(cues, { event, us: 0 });
   }
 
   get isBehind(): boolean {
-    return !this.retake.isAtTarget;
+    return !this.recorder.isAtTarget;
   }
 
   /** Follows the run until the time is up. */
   work(isTimeUp: () => boolean): void {
-    while (this.isBehind && !isTimeUp()) this.retake.play(PIECE);
+    while (this.isBehind && !isTimeUp()) this.recorder.play(BATCH);
     if (!this.isBehind) this.isAhead = true;
   }
 
@@ -80,23 +80,23 @@ export class RecordingWriter {
     this.nextMs = nowMs + FLUSH_MS;
     // A failed write is tried again at the usual time.
     this.isUrgent &&= this.isBehind;
-    this.write(this.retake.recording('unfinished'));
+    this.write(this.recorder.recording('unfinished'));
     this.isChanged = this.isBehind || this.problem !== null;
   }
 
   /** Completes the recording up to a position. @throws Error if the file cannot be written. */
   finish(cues: readonly Cue[], until: RunPosition, how: EndReason): Recording {
-    this.take(cues, until);
-    this.retake.play(Number.POSITIVE_INFINITY);
-    const recording = this.retake.recording(how);
+    this.retarget(cues, until);
+    this.recorder.play(Number.POSITIVE_INFINITY);
+    const recording = this.recorder.recording(how);
     this.options.target.write(recording);
     return recording;
   }
 
-  private take(cues: readonly Cue[], until: RunPosition): void {
-    if (this.retake.setTarget(cues, until)) return;
-    this.retake = new BranchRecorder(this.options.plan, this.options.origin);
-    this.retake.setTarget(cues, until);
+  private retarget(cues: readonly Cue[], until: RunPosition): void {
+    if (this.recorder.setTarget(cues, until)) return;
+    this.recorder = new BranchRecorder(this.options.plan, this.options.origin);
+    this.recorder.setTarget(cues, until);
     this.isAhead = false;
   }
 

@@ -4,8 +4,8 @@ import { formatNumber, formatValue } from '../../sim/base/format.ts';
 import type { ObservedEvent } from '../../sim/index.ts';
 import { factText } from '../../sim/steps/text.ts';
 import type { Player } from '../playback/player.ts';
-import { lastCommon, type RunLine } from '../playback/timeline.ts';
-import { figuresOf } from './statistics.ts';
+import { lastCommonPosition, type Timeline } from '../playback/timeline.ts';
+import { computeStatistics } from './statistics.ts';
 import type { Texts } from './texts.ts';
 
 export interface Difference {
@@ -31,20 +31,20 @@ export interface EventText {
 }
 
 /** The comparison stops after this many events, so that the user hardly has to wait. */
-const MOST_EVENTS = 20_000;
+const MAX_EVENTS = 20_000;
 
 /** Executes both lines from their last common event. The player then returns to where it was. */
-export function compare(player: Player, a: RunLine, b: RunLine, texts: Texts): Difference {
-  const here = player.here();
-  const shared = lastCommon(a, b);
+export function compareTimelines(player: Player, a: Timeline, b: Timeline, texts: Texts): Difference {
+  const here = player.currentTarget();
+  const shared = lastCommonPosition(a, b);
   const [first, second] = [eventsAfter(player, a, shared.event), eventsAfter(player, b, shared.event)];
   const length = Math.max(first.length, second.length);
   let same = 0;
   while (same < length && isSame(first[same], second[same])) same++;
   const text = (event: ObservedEvent | undefined) => (event === undefined ? null : eventText(event, texts));
-  const injectedInto = (line: RunLine) => line.injections.slice(shared.injections).map(({ label }) => label);
-  player.goTo({ line: a, event: shared.event, timeUs: null });
-  player.arrive();
+  const injectedInto = (timeline: Timeline) => timeline.injections.slice(shared.injections).map(({ label }) => label);
+  player.goTo({ timeline: a, event: shared.event, timeUs: null });
+  player.finishSeek();
   const lastCommonUs = player.simulation.nowUs;
   const numbersAtUs = Math.min(...[first, second].map((events) => events.at(-1)?.timeUs ?? lastCommonUs));
   const [ours, theirs] = [numbersAt(player, a, numbersAtUs), numbersAt(player, b, numbersAtUs)];
@@ -53,7 +53,7 @@ export function compare(player: Player, a: RunLine, b: RunLine, texts: Texts): D
     values: [ours.get(name) ?? '–', theirs.get(name) ?? '–'] as const,
   }));
   player.goTo(here);
-  player.arrive();
+  player.finishSeek();
   return {
     lines: [a.name, b.name],
     lastCommonEvent: shared.event,
@@ -73,21 +73,21 @@ function sameText(same: number, compared: number): string {
   return `${same === 0 ? '' : `${events(same)}. `}The first event that differs:`;
 }
 
-function eventsAfter(player: Player, line: RunLine, event: number): readonly ObservedEvent[] {
-  player.goTo({ line, event, timeUs: null });
-  player.arrive();
+function eventsAfter(player: Player, timeline: Timeline, event: number): readonly ObservedEvent[] {
+  player.goTo({ timeline, event, timeUs: null });
+  player.finishSeek();
   const events: ObservedEvent[] = [];
   player.log.listen((each) => events.push(each));
-  player.forward(Infinity, MOST_EVENTS);
+  player.forward(Infinity, MAX_EVENTS);
   player.log.listen(null);
   return events;
 }
 
 /** Verdicts, measures and values at that time, as text. */
-function numbersAt(player: Player, line: RunLine, timeUs: number): ReadonlyMap<string, string> {
-  player.goTo({ line, event: null, timeUs });
-  player.arrive();
-  const { operations, measures, values } = figuresOf(player.simulation);
+function numbersAt(player: Player, timeline: Timeline, timeUs: number): ReadonlyMap<string, string> {
+  player.goTo({ timeline, event: null, timeUs });
+  player.finishSeek();
+  const { operations, measures, values } = computeStatistics(player.simulation);
   return new Map([
     ...operations.flatMap(({ plural, verdicts }) =>
       verdicts.map(({ verdict, count }) => [`${plural} ${verdict}`, formatNumber(count)] as const),

@@ -3,27 +3,27 @@ import { type Expectation, formatDuration, type Simulation } from '../../sim/ind
 import type { RunStatistics } from '../../sim/report/metrics.ts';
 import { expectsViolation, type RequirementStatus } from '../../sim/report/requirement.ts';
 import { evaluateExpectations } from '../../sim/report/results.ts';
-import type { Mark } from '../playback/event-log.ts';
+import type { Rating } from '../playback/event-log.ts';
 
-export interface ExpectationStanding {
+export interface ExpectationStatus {
   readonly text: string;
   /** `shown`: a flaw that the scenario expects. Null while it is open. */
-  readonly mark: Mark | null;
+  readonly rating: Rating | null;
   /** A few words: since when it holds, or what is missing. */
   readonly note: string;
   /** The property or rule whose break "why?" can explain, if it is about one. */
   readonly property: string | null;
 }
 
-export function standingsOf(simulation: Simulation, numbers: RunStatistics): readonly ExpectationStanding[] {
+export function listExpectationStatuses(simulation: Simulation, numbers: RunStatistics): readonly ExpectationStatus[] {
   const { breakdown } = simulation;
   const expected = evaluateExpectations(simulation, numbers).map(
     ({ text, subject, requirement, standing, brief, couldNotFail }, index) => {
       const isShown = expectsViolation(requirement);
       return {
         // "no zombie: violated" would read like a mistake.
-        text: isShown ? text.replace(/: .*$/, '') : inWords(simulation.plan.expect[index]),
-        mark: isShown && MARKS[standing] === 'right' ? 'shown' : MARKS[standing],
+        text: isShown ? text.replace(/: .*$/, '') : describeExpectation(simulation.plan.expect[index]),
+        rating: isShown && RATINGS[standing] === 'right' ? 'shown' : RATINGS[standing],
         property: requirement === 'bounds' || requirement === 'sometimes' ? null : subject,
         note: couldNotFail === null ? brief : `could not have failed: ${couldNotFail}`,
       };
@@ -33,7 +33,7 @@ export function standingsOf(simulation: Simulation, numbers: RunStatistics): rea
   return [
     {
       text: `${breakdown.rule} at ${formatDuration(breakdown.timeUs)}`,
-      mark: 'wrong',
+      rating: 'wrong',
       note: '',
       property: breakdown.rule,
     },
@@ -42,7 +42,7 @@ export function standingsOf(simulation: Simulation, numbers: RunStatistics): rea
 }
 
 /** A deadline as a time of the run: "stable within 1m30s of 1m10s" is for those who write scenarios. */
-function inWords({ text, subject, requirement }: Expectation): string {
+function describeExpectation({ text, subject, requirement }: Expectation): string {
   if (!('since' in requirement)) return text;
   const { kind, since, withinUs } = requirement;
   const due =
@@ -52,7 +52,7 @@ function inWords({ text, subject, requirement }: Expectation): string {
   return `${subject.name}: true ${due}${kind === 'stable' ? ', and stays true' : ''}`;
 }
 
-const MARKS: Readonly<Record<RequirementStatus, Mark | null>> = {
+const RATINGS: Readonly<Record<RequirementStatus, Rating | null>> = {
   met: 'right',
   holding: 'right',
   open: null,

@@ -12,18 +12,18 @@ import {
 } from '../../sim/why/question.ts';
 import { openingSentences } from '../../sim/why/sentences.ts';
 import type { Driver } from '../playback/driver.ts';
-import { entryFor, type LogEntry } from '../playback/event-log.ts';
-import type { Marker } from '../playback/event-markers.ts';
+import { createEntry, type LogEntry } from '../playback/event-log.ts';
+import type { EventMarker } from '../playback/event-markers.ts';
 import type { Player } from '../playback/player.ts';
 
-export interface Explanation extends Omit<Found, 'steps'> {
+export interface ExplanationView extends Omit<Found, 'steps'> {
   readonly steps: readonly { readonly entry: LogEntry; readonly text: string }[];
   /** Those concerned; a screen can hide the others. Those of the sentences come first. */
   readonly processes: readonly Address[];
 }
 
 /** Null for a marker that is neither an answer nor a property. */
-export function questionAt(marker: Marker): WhyQuestion | null {
+export function questionAt(marker: EventMarker): WhyQuestion | null {
   const { event, timeUs: us } = marker;
   if (marker.kind === 'ended') return { kind: 'answer', record: marker.record, event, us };
   if (!('meaning' in marker)) return null;
@@ -38,10 +38,10 @@ const SLICE = 20;
 
 export class Explainer {
   /** Shown until it is dismissed. */
-  explanation: Explanation | null = null;
+  explanation: ExplanationView | null = null;
   private readonly player: Player;
   private readonly driver: Driver;
-  private asked: { readonly question: WhyQuestion; readonly line: number } | null = null;
+  private asked: { readonly question: WhyQuestion; readonly timeline: number } | null = null;
   private stop = () => {};
   /** How many of its causes were tried in turn. */
   private tried = 0;
@@ -53,21 +53,21 @@ export class Explainer {
 
   /** Explains the player's moment. The opening needs no re-run, so it is there at once; the rest comes meanwhile. */
   ask(question: WhyQuestion): void {
-    const { simulation, line } = this.player;
+    const { simulation, timeline } = this.player;
     this.dismiss();
-    this.asked = { question, line: line.id };
-    this.explanation = forScreens({ ...openingSentences(question, simulation), steps: [], isFinal: false });
+    this.asked = { question, timeline: timeline.id };
+    this.explanation = toExplanationView({ ...openingSentences(question, simulation), steps: [], isFinal: false });
     const work = explain(planWithInjections(simulation), question, eventBudget(question.event + BUDGET));
     const turn = () => {
       let found: Found | undefined;
       for (let left = SLICE; left > 0 && found === undefined; left--) found = work.next().value;
-      if (found !== undefined) this.explanation = forScreens(found);
+      if (found !== undefined) this.explanation = toExplanationView(found);
       if (found !== undefined) this.driver.wake();
-      if (found?.isFinal !== true) this.stop = this.driver.meanwhile(turn);
+      if (found?.isFinal !== true) this.stop = this.driver.defer(turn);
     };
     // The session asks for its frame after this call. So the work lets one turn pass, and the frame comes first.
-    this.stop = this.driver.meanwhile(() => {
-      this.stop = this.driver.meanwhile(turn);
+    this.stop = this.driver.defer(() => {
+      this.stop = this.driver.defer(turn);
     });
   }
 
@@ -80,7 +80,9 @@ export class Explainer {
 
   /** Whether the run stands at the moment that is explained. */
   get isHere(): boolean {
-    return this.asked?.line === this.player.line.id && this.asked.question.event === this.player.simulation.events;
+    return (
+      this.asked?.timeline === this.player.timeline.id && this.asked.question.event === this.player.simulation.events
+    );
   }
 
   /** Goes to the moment before a cause, by default the next one. @returns the change that leaves it out. */
@@ -90,15 +92,15 @@ export class Explainer {
     const change = changes[cause ?? this.tried++ % changes.length];
     if (change === undefined) return undefined;
     this.driver.halt();
-    const line = player.lines.find(({ id }) => id === this.asked?.line) ?? player.line;
-    player.goTo({ line, event: Math.max(change.afterEvent, player.firstEvent), timeUs: null });
-    player.arrive();
+    const timeline = player.timelines.find(({ id }) => id === this.asked?.timeline) ?? player.timeline;
+    player.goTo({ timeline, event: Math.max(change.afterEvent, player.firstEvent), timeUs: null });
+    player.finishSeek();
     return change;
   }
 }
 
-export function forScreens({ question, sentences, steps, isFinal }: Found): Explanation {
+export function toExplanationView({ question, sentences, steps, isFinal }: Found): ExplanationView {
   const named = [...sentences.flatMap(({ processes }) => processes), ...steps.flatMap(({ fact }) => processesOf(fact))];
-  const entries = steps.map(({ step, fact, text }) => ({ entry: entryFor(fact, step.event), text }));
+  const entries = steps.map(({ step, fact, text }) => ({ entry: createEntry(fact, step.event), text }));
   return { question, sentences, isFinal, steps: entries, processes: [...new Set(named)].filter((each) => each >= 0) };
 }

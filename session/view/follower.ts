@@ -7,7 +7,7 @@ import type { OperationId, OperationRecord } from '../../sim/index.ts';
 import type { Clock } from '../clock.ts';
 import type { LogEntry } from '../playback/event-log.ts';
 import type { Player } from '../playback/player.ts';
-import { type Sent, trailOf } from './request-trace.ts';
+import { type TracedMessage, traceRequest } from './request-trace.ts';
 import type { Texts } from './texts.ts';
 
 /** An answer stays at least this long while the run plays. */
@@ -16,21 +16,21 @@ const ANSWER_MS = 1500;
 const KNOWN_ANSWERS = 500;
 
 /** A request is traced through at most this many entries of the log. */
-const MOST_ENTRIES = 200_000;
+const MAX_ENTRIES = 200_000;
 
 /** A request with all its messages, those that lie ahead too. */
-interface Traced {
+interface TracedRequest {
   readonly record: OperationRecord;
-  readonly line: Player['line'];
-  readonly trail: readonly Sent[];
+  readonly timeline: Player['timeline'];
+  readonly messages: readonly TracedMessage[];
   /** The events of its question, of each message, and of its answer. */
-  readonly stops: readonly number[];
+  readonly events: readonly number[];
 }
 
-export class Follow {
+export class Follower {
   /** The user holds the request. The list of answers stays as it was after this event, so that the cursor stays on it. */
   heldAt: number | null = null;
-  private traced: Traced | null = null;
+  private traced: TracedRequest | null = null;
   private readonly player: Player;
   private readonly clock: Clock;
   private id: OperationId | null = null;
@@ -53,9 +53,10 @@ export class Follow {
     const known = this.find(pending);
     if (this.heldAt !== null && (isOnTheWay || (known === null && !isPlaying))) return known;
     // Another request would only distract from a property that has just broken.
-    if (known === null && !isPlaying && this.player.log.justBroken !== undefined) return this.take(this.justAnswered());
+    if (known === null && !isPlaying && this.player.log.justViolated !== undefined)
+      return this.setFollowed(this.justAnswered());
     if (known === null || isOnTheWay) {
-      const found = this.take(this.justAnswered() ?? pending.at(-1) ?? this.lastAnswered());
+      const found = this.setFollowed(this.justAnswered() ?? pending.at(-1) ?? this.lastAnswered());
       if (isOnTheWay) this.release();
       return found;
     }
@@ -68,7 +69,7 @@ export class Follow {
     if (!isOver) return known;
     // A fast answer can come between two frames, so the next operation may have ended already.
     const next = pending.at(-1) ?? this.lastAnswered();
-    return next === null || next.id === known.id ? known : this.take(next);
+    return next === null || next.id === known.id ? known : this.setFollowed(next);
   }
 
   /** The run jumps to another moment, so the next call of `current` looks for another operation. */
@@ -81,34 +82,34 @@ export class Follow {
   next(): OperationRecord | null {
     const pending = this.player.simulation.world.pending();
     const next = pending.find(({ id }) => this.id !== null && id > this.id) ?? pending[0] ?? this.lastAnswered();
-    this.take(next);
+    this.setFollowed(next);
     this.isChosen = next !== null;
     return next;
   }
 
   /** Shows this one. While the run plays, others follow. */
   show(record: OperationRecord): void {
-    this.take(record);
+    this.setFollowed(record);
   }
 
   /** Shows the operation that began last. It may have its answer already. */
   showNewest(): void {
     const [pending, answered] = [this.player.simulation.world.pending().at(-1), this.lastAnswered()];
-    this.take(pending !== undefined && pending.id > (answered?.id ?? -1) ? pending : answered);
+    this.setFollowed(pending !== undefined && pending.id > (answered?.id ?? -1) ? pending : answered);
   }
 
   /** Shows this one until the user lets go, or plays beyond its answer. */
   hold(record: OperationRecord, listedUpTo: number): void {
     const heldAt = this.heldAt ?? listedUpTo;
-    this.take(record);
+    this.setFollowed(record);
     this.heldAt = heldAt;
     this.trace(record);
   }
 
   /** The event of the held request's next or previous message. After the answer comes the first message again. */
-  stop(direction: 1 | -1): number {
+  adjacentEvent(direction: 1 | -1): number {
     const now = this.player.destination ?? this.player.simulation.events;
-    const { stops = [now] } = this.traced ?? {};
+    const { events: stops = [now] } = this.traced ?? {};
     return (
       (direction === 1 ? (stops.find((event) => event > now) ?? stops[1]) : stops.findLast((event) => event < now)) ??
       stops[0]
@@ -118,56 +119,61 @@ export class Follow {
   /** Which message of the held request this is; null if none is held. */
   heldText(texts: Texts): string | null {
     if (this.heldAt === null || this.traced === null) return null;
-    const { trail } = this.traced;
-    const index = trail.findLastIndex(({ event }) => event <= this.player.simulation.events);
+    const { messages: trace } = this.traced;
+    const index = trace.findLastIndex(({ event }) => event <= this.player.simulation.events);
     if (index < 0)
-      return trail.length === 0 ? 'This request needs no message.' : `The question. Messages: ${trail.length}`;
-    const { from, to, message, kind } = trail[index];
-    return `${index + 1} of ${trail.length}: ${texts.name(from)} → ${texts.name(to)}${kind === 'loss' ? ', lost' : ''}: ${texts.message(message)}`;
+      return trace.length === 0 ? 'This request needs no message.' : `The question. Messages: ${trace.length}`;
+    const { from, to, message, kind } = trace[index];
+    return `${index + 1} of ${trace.length}: ${texts.name(from)} → ${texts.name(to)}${kind === 'loss' ? ', lost' : ''}: ${texts.message(message)}`;
   }
 
   /** Its messages so far. @param mayTravel whether the run may go back for those that the log does not have any more. */
-  trail(record: OperationRecord, mayTravel: boolean): readonly Sent[] {
+  messagesSoFar(record: OperationRecord, mayTravel: boolean): readonly TracedMessage[] {
     const { log, simulation } = this.player;
     if (mayTravel && record.endUs !== null && !(log.entries[0]?.timeUs < record.startUs)) this.trace(record);
     const flying = record.endUs === null ? simulation.world.inFlight() : [];
-    if (this.traced === null || !this.isTraced(record)) return trailOf(record, log.entries, flying);
-    return this.traced.trail.flatMap((sent) => {
+    if (this.traced === null || !this.isTraced(record)) return traceRequest(record, log.entries, flying);
+    return this.traced.messages.flatMap((sent) => {
       if (sent.event <= simulation.events) return sent;
       return sent.sentIn <= simulation.events && sent.kind !== 'loss' ? { ...sent, event: Infinity } : [];
     });
   }
 
   private isTraced({ id }: OperationRecord): boolean {
-    return this.traced?.record.id === id && this.traced.line === this.player.line;
+    return this.traced?.record.id === id && this.traced.timeline === this.player.timeline;
   }
 
   /** Plays the request from its question to its answer, and comes back. */
   private trace(record: OperationRecord): void {
     const { player } = this;
     if (this.isTraced(record)) return;
-    const here = player.here();
+    const here = player.currentTarget();
     player.goToTime(record.startUs - 1);
     if (record.startUs === 0) player.goToEvent(0);
-    player.arrive();
+    player.finishSeek();
     const entries: LogEntry[] = [];
     const isEnd = ({ kind, operation }: LogEntry) => kind === 'outcome' && operation === record.id;
-    for (let isOver = false; !isOver && entries.length < MOST_ENTRIES; ) {
+    for (let isOver = false; !isOver && entries.length < MAX_ENTRIES; ) {
       const last = player.log.entries.at(-1);
       isOver = player.forward(record.endUs ?? Infinity, 1) === 0;
       const added = player.log.entries.slice(player.log.entries.lastIndexOf(last as LogEntry) + 1);
       entries.push(...added);
       isOver ||= added.some(isEnd);
     }
-    const trail = trailOf(record, entries);
+    const trace = traceRequest(record, entries);
     const question = entries.find(({ sequence }) => sequence === record.startSequence);
-    const stops = [question, ...trail, entries.find(isEnd)].flatMap((each) => each?.event ?? []);
-    this.traced = { record, line: player.line, trail, stops: stops.length > 0 ? stops : [player.simulation.events] };
+    const stops = [question, ...trace, entries.find(isEnd)].flatMap((each) => each?.event ?? []);
+    this.traced = {
+      record,
+      timeline: player.timeline,
+      messages: trace,
+      events: stops.length > 0 ? stops : [player.simulation.events],
+    };
     player.goTo(here);
-    player.arrive();
+    player.finishSeek();
   }
 
-  private take(record: OperationRecord | null): OperationRecord | null {
+  private setFollowed(record: OperationRecord | null): OperationRecord | null {
     this.isChosen = false;
     this.heldAt = null;
     this.answeredMs = null;
@@ -190,8 +196,8 @@ export class Follow {
     return this.answers(1)[0] ?? null;
   }
 
-  private answers(atMost: number): readonly OperationRecord[] {
+  private answers(limit: number): readonly OperationRecord[] {
     const { log, simulation } = this.player;
-    return log.markers.answers(simulation.events, atMost);
+    return log.markers.answers(simulation.events, limit);
   }
 }

@@ -32,9 +32,9 @@ export function parseFilter(text: string): Filter | { readonly error: string } {
   const kinds: EntryKind[] = [];
   const words: string[] = [];
   for (const word of text.match(/(?:"[^"]*"|\S)+/g) ?? []) {
-    if (word.startsWith('node:')) nodes.push(...listed(word.slice(5).replaceAll('"', '')));
+    if (word.startsWith('node:')) nodes.push(...splitList(word.slice(5).replaceAll('"', '')));
     else if (word.startsWith('kind:')) {
-      for (const kind of listed(word.slice(5))) {
+      for (const kind of splitList(word.slice(5))) {
         const meant =
           ENTRY_KINDS.find((known) => known === kind) ?? ENTRY_KINDS.find((known) => known.startsWith(kind));
         if (meant === undefined)
@@ -46,11 +46,11 @@ export function parseFilter(text: string): Filter | { readonly error: string } {
   return { nodes, kinds, words };
 }
 
-function listed(text: string): readonly string[] {
+function splitList(text: string): readonly string[] {
   return text.split(',').filter((each) => each !== '');
 }
 
-export function passes(filter: Filter, entry: LogEntry, texts: Texts): boolean {
+export function matchesFilter(filter: Filter, entry: LogEntry, texts: Texts): boolean {
   const { nodes, kinds, words } = filter;
   if (kinds.length > 0 && !kinds.includes(entry.kind)) return false;
   if (nodes.length > 0) {
@@ -64,7 +64,7 @@ export function passes(filter: Filter, entry: LogEntry, texts: Texts): boolean {
 }
 
 /** The last `count` entries that pass the filter, oldest first. */
-export function lastPassing(
+export function lastMatching(
   filter: Filter,
   entries: readonly LogEntry[],
   texts: Texts,
@@ -73,7 +73,7 @@ export function lastPassing(
   if (!isFiltering(filter)) return count >= entries.length ? entries : entries.slice(entries.length - count);
   const found: LogEntry[] = [];
   for (let i = entries.length - 1; i >= 0 && found.length < count; i--) {
-    if (passes(filter, entries[i], texts)) found.push(entries[i]);
+    if (matchesFilter(filter, entries[i], texts)) found.push(entries[i]);
   }
   return found.reverse();
 }

@@ -2,7 +2,7 @@
 import type { Address, Arrow, InFlight, Kinded, OperationRecord } from '../../sim/index.ts';
 import type { LogEntry } from '../playback/event-log.ts';
 
-export interface Sent {
+export interface TracedMessage {
   readonly from: Address;
   readonly to: Address;
   readonly message: Kinded;
@@ -20,11 +20,11 @@ export interface Sent {
 const isMessage = ({ kind }: LogEntry) => kind === 'message' || kind === 'request' || kind === 'reply';
 
 /** In order of arrival. */
-export function trailOf(
+export function traceRequest(
   record: OperationRecord,
   log: readonly LogEntry[],
   flying: readonly InFlight[] = [],
-): readonly Sent[] {
+): readonly TracedMessage[] {
   const end = log.findLastIndex(({ kind, operation }) => kind === 'outcome' && operation === record.id);
   const entries = log.slice(
     log.findLastIndex(({ timeUs }) => timeUs < record.startUs) + 1,
@@ -32,15 +32,15 @@ export function trailOf(
   );
   const events = new Map(entries.toReversed().map((entry) => [entry.sequence, entry]));
   const own = causedBy(record, entries);
-  const strays = end < 0 ? [] : wayBack(log[end], events, own, record.issuer);
+  const strays = end < 0 ? [] : findStrays(log[end], events, own, record.issuer);
   // A request over TCP leaves when its connection is open, but its sender acted before that.
-  const origin = (cause: number): Pick<Sent, 'cause' | 'sentIn'> => {
+  const origin = (cause: number): Pick<TracedMessage, 'cause' | 'sentIn'> => {
     const entry = events.get(cause);
     return entry?.kind === 'network' ? origin(entry.cause) : { cause, sentIn: entry?.event ?? 0 };
   };
   const isOwn = (cause: number, from: Address) =>
     own.has(cause) || (cause === record.startSequence && from === record.issuer);
-  const arrived = entries.flatMap((entry): Sent[] => {
+  const arrived = entries.flatMap((entry): TracedMessage[] => {
     const { kind, peer: from, process: to, subject: message, event, sequence, cause, step } = entry;
     const isStray = strays.includes(entry);
     const isPart =
@@ -48,11 +48,11 @@ export function trailOf(
     if (!isPart || message === null) return [];
     // A message is lost when it is sent, or when no process takes it.
     const sender = kind === 'loss' && events.get(sequence)?.step !== null ? sequence : cause;
-    return [{ from, to, message, kind: kind as Sent['kind'], event, sequence, isStray, ...origin(sender) }];
+    return [{ from, to, message, kind: kind as TracedMessage['kind'], event, sequence, isStray, ...origin(sender) }];
   });
   const onTheWay = (record.endUs === null ? flying : [])
     .filter(({ cause, from }) => isOwn(cause, from))
-    .map(({ from, to, message, transport, sequence, cause }): Sent => {
+    .map(({ from, to, message, transport, sequence, cause }): TracedMessage => {
       const kind = transport === 'datagram' ? 'message' : transport;
       return { from, to, message, kind, event: Infinity, sequence, isStray: false, ...origin(cause) };
     });
@@ -60,11 +60,21 @@ export function trailOf(
 }
 
 /** The messages among the steps of an explanation. */
-export function trailThrough(steps: readonly { readonly entry: LogEntry }[]): readonly Sent[] {
+export function traceExplanation(steps: readonly { readonly entry: LogEntry }[]): readonly TracedMessage[] {
   return steps.flatMap(({ entry }) => {
     const { kind, peer: from, process: to, subject: message, event, sequence, cause } = entry;
     if (message === null || from === to || !(isMessage(entry) || kind === 'loss')) return [];
-    return { from, to, message, kind: kind as Sent['kind'], event, sequence, cause, sentIn: event, isStray: false };
+    return {
+      from,
+      to,
+      message,
+      kind: kind as TracedMessage['kind'],
+      event,
+      sequence,
+      cause,
+      sentIn: event,
+      isStray: false,
+    };
   });
 }
 
@@ -87,7 +97,7 @@ function causedBy(
 }
 
 /** Messages that led to the answer although the request did not cause them: it waited in a queue, or answers were crossed. */
-function wayBack(
+function findStrays(
   end: LogEntry,
   events: ReadonlyMap<number, LogEntry>,
   own: ReadonlyMap<number, LogEntry>,
@@ -107,15 +117,15 @@ function wayBack(
 }
 
 /** The arrows of a trail, in order. A message that was sent again has one arrow. */
-export function arrowsOf(
-  trail: readonly Sent[],
+export function toArrows(
+  trace: readonly TracedMessage[],
   isWrong: boolean,
   textOf: (message: Kinded) => string,
 ): readonly Arrow[] {
   const arrows: Arrow[] = [];
   const steps = new Map<number, number>();
-  const replies = new Set(trail.filter(({ kind }) => kind === 'reply').map(({ message }) => message));
-  for (const { from, to, message, kind, event, cause, isStray } of trail.toSorted((a, b) => a.sentIn - b.sentIn)) {
+  const replies = new Set(trace.filter(({ kind }) => kind === 'reply').map(({ message }) => message));
+  for (const { from, to, message, kind, event, cause, isStray } of trace.toSorted((a, b) => a.sentIn - b.sentIn)) {
     const fate = kind === 'loss' ? 'lost' : event === Infinity ? 'sent' : 'arrived';
     const asked = replies.has(message) ? arrows.findLastIndex((each) => each.from === to && each.to === from) : -1;
     if (asked >= 0) {

@@ -1,33 +1,37 @@
 /** What a space-time diagram shows: a lane for each process, and a row for each event, the latest last. */
 import type { Address } from '../../sim/index.ts';
 import type { LogEntry } from '../playback/event-log.ts';
-import { type Filter, lastPassing } from './log-filter.ts';
-import type { Moment } from './view-model.ts';
+import { type Filter, lastMatching } from './log-filter.ts';
+import type { ViewModel } from './view-model.ts';
 
 /** The latest events. Messages have a row where they arrive; events of no process have none. */
-export function latestRows(filter: Filter, { entries, texts }: Moment, count: number): readonly LogEntry[] {
-  const candidates = lastPassing(filter, entries, texts, count * 4);
+export function latestRows(filter: Filter, { entries, texts }: ViewModel, count: number): readonly LogEntry[] {
+  const candidates = lastMatching(filter, entries, texts, count * 4);
   return candidates.filter(({ process, kind }) => process >= 0 && kind !== 'network').slice(-count);
 }
 
 /** The chosen processes, then those that they talk with, then those of the latest rows. In order of address. */
-export function lanesOf(rows: readonly LogEntry[], chosen: readonly Address[], most: number): readonly Address[] {
+export function chooseLanes(rows: readonly LogEntry[], chosen: readonly Address[], limit: number): readonly Address[] {
   const lanes = new Set(chosen);
   const latest = rows.toReversed();
   const theirs = latest.filter(({ process, peer }) => chosen.includes(process) || chosen.includes(peer));
   for (const { process, peer } of [...theirs, ...latest]) {
-    for (const address of [process, peer]) if (address >= 0 && lanes.size < most) lanes.add(address);
+    for (const address of [process, peer]) if (address >= 0 && lanes.size < limit) lanes.add(address);
   }
   return [...lanes].sort((a, b) => a - b);
 }
 
 /** The processes with the most rows, if there is no room for all. In order of address. */
-export function busiest(rows: readonly LogEntry[], processes: readonly Address[], most: number): readonly Address[] {
+export function busiestProcesses(
+  rows: readonly LogEntry[],
+  processes: readonly Address[],
+  limit: number,
+): readonly Address[] {
   const count = (address: Address) =>
     rows.filter(({ process, peer }) => process === address || peer === address).length;
   return processes
     .toSorted((a, b) => count(b) - count(a))
-    .slice(0, most)
+    .slice(0, limit)
     .sort((a, b) => a - b);
 }
 

@@ -4,7 +4,7 @@ const BARS = '▁▂▃▄▅▆▇█';
 
 /** The last values as one row of bars, scaled from the least to the greatest of them; a gap where there is no number. */
 export function sparkline(values: readonly number[], columns: number): string {
-  const shown = thinned(values, columns);
+  const shown = downsample(values, columns);
   const known = shown.filter((value) => !Number.isNaN(value));
   const min = Math.min(...known);
   const max = Math.max(...known);
@@ -18,7 +18,7 @@ export function sparkline(values: readonly number[], columns: number): string {
 }
 
 /** Fewer values that stand for all: the mean of each stretch. */
-export function thinned(values: readonly number[], count: number): readonly number[] {
+export function downsample(values: readonly number[], count: number): readonly number[] {
   if (values.length <= count) return values;
   return Array.from({ length: count }, (_, i) => {
     const stretch = values.slice(

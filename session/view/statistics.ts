@@ -7,12 +7,12 @@ import type { Clock } from '../clock.ts';
 import type { Player } from '../playback/player.ts';
 
 /** The numbers of the report, at a moment of the run. */
-export interface Figures extends RunStatistics {
+export interface Statistics extends RunStatistics {
   /** The number of events at which they were computed. */
   readonly event: number;
 }
 
-export function figuresOf(simulation: Simulation): Figures {
+export function computeStatistics(simulation: Simulation): Statistics {
   return { event: simulation.events, ...collectStatistics(simulation) };
 }
 
@@ -24,7 +24,7 @@ export interface AnswerCounts {
 }
 
 /** How many answers were right. Those whose process ended first do not count. */
-export function answerCounts({ operations }: Pick<Figures, 'operations'>): AnswerCounts {
+export function countAnswers({ operations }: Pick<Statistics, 'operations'>): AnswerCounts {
   const counts = { right: 0, wrong: 0, unserved: 0 };
   for (const { verdict, good, count } of operations.flatMap((each) => each.verdicts)) {
     if (verdict === UNSERVED) counts.unserved += count;
@@ -37,31 +37,31 @@ export function answerCounts({ operations }: Pick<Figures, 'operations'>): Answe
 const REFRESH_MS = 400;
 const REFRESH_SHARE = 0.004;
 
-export class CurrentFigures {
+export class StatisticsCache {
   private readonly player: Player;
   private readonly clock: Clock;
-  private figures: Figures;
-  private line: Player['line'];
+  private statistics: Statistics;
+  private timeline: Player['timeline'];
   private atMs = -Infinity;
   private costMs = 0;
 
   constructor(player: Player, clock: Clock) {
     this.player = player;
     this.clock = clock;
-    this.figures = figuresOf(player.simulation);
-    this.line = player.line;
+    this.statistics = computeStatistics(player.simulation);
+    this.timeline = player.timeline;
   }
 
   /** @param isMoving whether the run plays: then figures that are a little old are good enough. */
-  read(isMoving: boolean): Figures {
-    const { simulation, line } = this.player;
-    if (this.figures.event === simulation.events && this.line === line) return this.figures;
+  read(isMoving: boolean): Statistics {
+    const { simulation, timeline } = this.player;
+    if (this.statistics.event === simulation.events && this.timeline === timeline) return this.statistics;
     const now = this.clock.now();
-    if (isMoving && now - this.atMs < Math.max(REFRESH_MS, this.costMs / REFRESH_SHARE)) return this.figures;
-    this.figures = figuresOf(simulation);
-    this.line = line;
+    if (isMoving && now - this.atMs < Math.max(REFRESH_MS, this.costMs / REFRESH_SHARE)) return this.statistics;
+    this.statistics = computeStatistics(simulation);
+    this.timeline = timeline;
     this.atMs = now;
     this.costMs = this.clock.now() - now;
-    return this.figures;
+    return this.statistics;
   }
 }

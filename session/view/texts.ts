@@ -2,8 +2,8 @@
 
 import { type Address, formatDuration, type Kinded, type System, type World } from '../../sim/index.ts';
 import { DROP_TEXTS, readableState, valueText } from '../../sim/steps/text.ts';
-import { type LogEntry, notTrue } from '../playback/event-log.ts';
-import type { Marker } from '../playback/event-markers.ts';
+import { type LogEntry, notTrueText } from '../playback/event-log.ts';
+import type { EventMarker } from '../playback/event-markers.ts';
 
 export class Texts {
   readonly system: System;
@@ -24,19 +24,19 @@ export class Texts {
   }
 
   message(message: unknown): string {
-    return this.textOf('message', message);
+    return this.format('message', message);
   }
 
   timer(timer: unknown): string {
-    return this.textOf('timer', timer);
+    return this.format('timer', timer);
   }
 
   operation(operation: unknown): string {
-    return this.textOf('operation', operation);
+    return this.format('operation', operation);
   }
 
   outcome(outcome: unknown): string {
-    return this.textOf('outcome', outcome);
+    return this.format('outcome', outcome);
   }
 
   /** What happened, without its time and place. */
@@ -49,12 +49,12 @@ export class Texts {
     return text;
   }
 
-  marker(marker: Marker): string {
+  marker(marker: EventMarker): string {
     switch (marker.kind) {
       case 'fault':
         return marker.label;
       case 'violated':
-        return marker.meaning === 'allowed' ? `${marker.label} ${notTrue(marker)}` : `${marker.label} violated`;
+        return marker.meaning === 'allowed' ? `${marker.label} ${notTrueText(marker)}` : `${marker.label} violated`;
       case 'restored':
         return `${marker.label} holds`;
       case 'begun':
@@ -84,7 +84,7 @@ export class Texts {
         return `${detail}${outcome} (${formatDuration(entry.timeUs - entry.bornUs)})`;
       }
       case 'note':
-        return this.textOf('note', subject) + detail;
+        return this.format('note', subject) + detail;
       case 'loss':
         return `${this.message(subject)}, ${DROP_TEXTS[detail] ?? detail}`;
       case 'failure':
@@ -98,7 +98,7 @@ export class Texts {
     return readableState(state, this);
   }
 
-  private textOf(what: 'message' | 'timer' | 'operation' | 'outcome' | 'note', value: unknown): string {
+  private format(what: 'message' | 'timer' | 'operation' | 'outcome' | 'note', value: unknown): string {
     return value === null || value === undefined ? '' : valueText(what, value as Kinded, this);
   }
 }

@@ -13,26 +13,26 @@ import {
 } from '../../sim/index.ts';
 import { headerSections } from '../../sim/scenario/header.ts';
 import type { Scenario } from '../../sim/scenario/load.ts';
-import { clipped, plainText } from '../picture/legend.ts';
-import { type Looking, type ShownScene, sceneOf } from '../picture/scene.ts';
-import { isLostOnTheWay, type LogEntry } from '../playback/event-log.ts';
-import type { Marker } from '../playback/event-markers.ts';
+import { clipText, plainText } from '../picture/legend.ts';
+import { buildScene, type SceneOptions, type ShownScene } from '../picture/scene.ts';
+import { isLostInTransit, type LogEntry } from '../playback/event-log.ts';
+import type { EventMarker } from '../playback/event-markers.ts';
 import type { Player } from '../playback/player.ts';
-import type { RunLine } from '../playback/timeline.ts';
-import { type ExpectationStanding, standingsOf } from './expectations.ts';
-import type { Figures } from './statistics.ts';
+import type { Timeline } from '../playback/timeline.ts';
+import { type ExpectationStatus, listExpectationStatuses } from './expectations.ts';
+import type { Statistics } from './statistics.ts';
 import type { Texts } from './texts.ts';
 
-export interface Moment {
-  readonly about: About;
+export interface ViewModel {
+  readonly about: RunInfo;
   readonly nowUs: number;
   readonly events: number;
   /** The first event that the user can go to. */
   readonly firstEvent: number;
   readonly fingerprint: string;
   readonly finished: boolean;
-  readonly line: RunLine;
-  readonly lines: readonly LineFacts[];
+  readonly timeline: Timeline;
+  readonly timelines: readonly TimelineInfo[];
   /** By address. */
   readonly peers: readonly Peer[];
   /** Messages in flight, in order of arrival. */
@@ -51,20 +51,20 @@ export interface Moment {
   /** The latest events, oldest first. */
   readonly entries: readonly LogEntry[];
   /** Faults, violations and bookmarks so far, in order. */
-  readonly chapters: readonly Marker[];
-  readonly bookmarks: readonly Marker[];
-  readonly standings: readonly ExpectationStanding[];
-  readonly figures: Figures;
+  readonly chapters: readonly EventMarker[];
+  readonly bookmarks: readonly EventMarker[];
+  readonly expectations: readonly ExpectationStatus[];
+  readonly statistics: Statistics;
   readonly gauges: readonly Gauge[];
   readonly counts: Counts;
   /** Details of the selected process. */
-  readonly inspected: Inspected | null;
-  readonly operations: readonly OperationFacts[];
+  readonly inspected: ProcessDetails | null;
+  readonly operations: readonly OperationInfo[];
   readonly texts: Texts;
   isGood(verdict: string): boolean;
 }
 
-export interface About {
+export interface RunInfo {
   readonly title: string;
   /** What it shows, what to look at, and what to expect. */
   readonly parts: ReturnType<typeof headerSections>;
@@ -77,8 +77,8 @@ export interface About {
   readonly measuredFromUs: number;
 }
 
-export interface LineFacts {
-  readonly line: RunLine;
+export interface TimelineInfo {
+  readonly timeline: Timeline;
   readonly parent: string | null;
   readonly frontier: number;
   readonly isCurrent: boolean;
@@ -133,7 +133,7 @@ export interface Counts {
   readonly flying: number;
 }
 
-export interface Inspected {
+export interface ProcessDetails {
   readonly peer: Peer;
   readonly host: string;
   readonly incarnation: number;
@@ -145,13 +145,13 @@ export interface Inspected {
   readonly operations: readonly { readonly text: string; readonly sinceUs: number }[];
 }
 
-export interface OperationFacts {
+export interface OperationInfo {
   readonly name: string;
   readonly description: string;
   readonly arguments: readonly { readonly name: string; readonly description: string }[];
 }
 
-export interface Focus extends Omit<Looking, 'answers' | 'isHeld' | 'broken'>, Pick<Moment, 'held'> {
+export interface Focus extends Omit<SceneOptions, 'answers' | 'isHeld' | 'violation'>, Pick<ViewModel, 'held'> {
   /** Losses are shown for this long, in virtual time. */
   readonly lossesForUs: number;
   /** The list of answers ends with this event. */
@@ -159,30 +159,30 @@ export interface Focus extends Omit<Looking, 'answers' | 'isHeld' | 'broken'>, P
 }
 
 /** More messages than this are counted, but not shown: no screen has room for them. */
-const MOST_FLIGHTS = 600;
-const MOST_ANSWERS = 60;
+const MAX_FLIGHTS = 600;
+const MAX_ANSWERS = 60;
 
-export function momentOf(
+export function buildViewModel(
   player: Player,
   scenario: Scenario,
   texts: Texts,
-  figures: Figures,
-  bookmarks: readonly Marker[],
+  statistics: Statistics,
+  bookmarks: readonly EventMarker[],
   focus: Focus,
-): Moment {
-  const { simulation, log, line } = player;
+): ViewModel {
+  const { simulation, log, timeline } = player;
   const { world, plan } = simulation;
   // A copy, because the log changes.
   const entries = log.entries.slice();
-  const peers = Array.from({ length: world.size }, (_, address) => peerOf(world, address));
-  const { followed, trail, held } = focus;
-  const answers = log.markers.answers(focus.listedUpTo, MOST_ANSWERS);
+  const peers = Array.from({ length: world.size }, (_, address) => describePeer(world, address));
+  const { followed, trace, held } = focus;
+  const answers = log.markers.answers(focus.listedUpTo, MAX_ANSWERS);
   // An answer that lies ahead may name processes that do not exist yet.
   const past = answers.filter(({ endUs }) => (endUs ?? 0) <= simulation.nowUs);
-  const { detail } = log.justBroken ?? {};
+  const { detail } = log.justViolated ?? {};
   const broken: RichText =
-    detail === undefined ? [] : clipped([['✗ ', 'wrong'], detail.replace(/^.*?(?= is violated)/, '"$&"')], 100);
-  const scene = sceneOf(simulation, { ...focus, answers: past, broken, isHeld: held !== null }, texts);
+    detail === undefined ? [] : clipText([['✗ ', 'wrong'], detail.replace(/^.*?(?= is violated)/, '"$&"')], 100);
+  const scene = buildScene(simulation, { ...focus, answers: past, violation: broken, isHeld: held !== null }, texts);
   return {
     about: {
       title: scenario.title,
@@ -199,16 +199,16 @@ export function momentOf(
     firstEvent: player.firstEvent,
     fingerprint: simulation.fingerprint,
     finished: player.isAtEnd,
-    line,
-    lines: player.lines.map((each) => ({
-      line: each,
-      parent: player.lines.find(({ id }) => id === each.parent)?.name ?? null,
+    timeline,
+    timelines: player.timelines.map((each) => ({
+      timeline: each,
+      parent: player.timelines.find(({ id }) => id === each.parent)?.name ?? null,
       frontier: player.frontierOf(each),
-      isCurrent: each === line,
+      isCurrent: each === timeline,
     })),
     peers,
-    flights: flightsOf(world, texts, new Set(trail.map(({ sequence }) => sequence))),
-    losses: lossesOf(entries, simulation.nowUs, simulation.events, focus.lossesForUs, texts),
+    flights: collectFlights(world, texts, new Set(trace.map(({ sequence }) => sequence))),
+    losses: collectLosses(entries, simulation.nowUs, simulation.events, focus.lossesForUs, texts),
     scene,
     answers,
     followed,
@@ -217,9 +217,9 @@ export function momentOf(
     entries,
     chapters: [...log.markers.chapters, ...bookmarks].sort((a, b) => a.event - b.event),
     bookmarks,
-    standings: standingsOf(simulation, figures),
-    figures,
-    gauges: gaugesOf(simulation),
+    expectations: listExpectationStatuses(simulation, statistics),
+    statistics,
+    gauges: collectGauges(simulation),
     counts: {
       live: peers.filter(({ address }) => world.alive(address)).length,
       sent: simulation.counters.sent,
@@ -227,7 +227,7 @@ export function momentOf(
       flying: simulation.counters.inFlight,
     },
     inspected: focus.selected === null || focus.selected >= world.size ? null : inspect(player, focus.selected, texts),
-    operations: operationsOf(player),
+    operations: listOperations(player),
     texts,
     isGood: (verdict) => plan.system.judge.verdicts[verdict]?.good === true,
   };
@@ -240,7 +240,7 @@ function eventText(last: LogEntry | undefined, texts: Texts): string {
 }
 
 /** The system's gauges, then the engine's. Counters of the engine are shown as rates. */
-export function gaugesOf({ series, plan }: Simulation): readonly Gauge[] {
+export function collectGauges({ series, plan }: Simulation): readonly Gauge[] {
   const { timesUs } = series;
   const gauges: Gauge[] = [];
   for (const [name, values] of series.values) {
@@ -250,7 +250,7 @@ export function gaugesOf({ series, plan }: Simulation): readonly Gauge[] {
   for (const [counter, name, description] of RATES) {
     const values = series.values.get(counter);
     if (values === undefined) continue;
-    gauges.push({ name, definition: { unit: '1/s', description }, timesUs, values: ratesOf(values, timesUs) });
+    gauges.push({ name, definition: { unit: '1/s', description }, timesUs, values: computeRates(values, timesUs) });
   }
   const values = series.values.get('live processes');
   const definition = { unit: '', description: 'Processes that run or are paused.' };
@@ -259,7 +259,7 @@ export function gaugesOf({ series, plan }: Simulation): readonly Gauge[] {
 }
 
 /** Growth per second. It spans two periods, because two neighbouring samples may be very close. */
-function ratesOf(values: readonly number[], timesUs: readonly number[]): readonly number[] {
+function computeRates(values: readonly number[], timesUs: readonly number[]): readonly number[] {
   return values.map((value, i) =>
     i === 0 ? Number.NaN : ((value - (values[i - 2] ?? 0)) * 1e6) / (timesUs[i] - (timesUs[i - 2] ?? 0)),
   );
@@ -271,15 +271,15 @@ const RATES = [
   ['operations begun', 'operations', "Clients' operations begun in a second of virtual time."],
 ] as const;
 
-function peerOf(world: World, address: Address): Peer {
+function describePeer(world: World, address: Address): Peer {
   const { name, role, status } = world.process(address);
   return { address, name, role, status };
 }
 
-function flightsOf(world: World, texts: Texts, followed: ReadonlySet<number>): Flight[] {
+function collectFlights(world: World, texts: Texts, followed: ReadonlySet<number>): Flight[] {
   const flying = world.inFlight();
   return flying
-    .filter(({ sequence }, index) => index < MOST_FLIGHTS || followed.has(sequence))
+    .filter(({ sequence }, index) => index < MAX_FLIGHTS || followed.has(sequence))
     .map((sent) => {
       const { sequence, transport, from, to, sentAtUs, arrivesAtUs, message } = sent;
       const way = arrivesAtUs - sentAtUs;
@@ -300,7 +300,13 @@ function flightsOf(world: World, texts: Texts, followed: ReadonlySet<number>): F
     });
 }
 
-function lossesOf(entries: readonly LogEntry[], nowUs: number, event: number, forUs: number, texts: Texts): Loss[] {
+function collectLosses(
+  entries: readonly LogEntry[],
+  nowUs: number,
+  event: number,
+  forUs: number,
+  texts: Texts,
+): Loss[] {
   const losses: Loss[] = [];
   for (let i = entries.length - 1; i >= 0 && losses.length < 60; i--) {
     const entry = entries[i];
@@ -311,7 +317,7 @@ function lossesOf(entries: readonly LogEntry[], nowUs: number, event: number, fo
       to: entry.process,
       timeUs: entry.timeUs,
       event: entry.event,
-      isOnTheWay: isLostOnTheWay(entry),
+      isOnTheWay: isLostInTransit(entry),
       get text() {
         return texts.entry(entry);
       },
@@ -320,13 +326,13 @@ function lossesOf(entries: readonly LogEntry[], nowUs: number, event: number, fo
   return losses.reverse();
 }
 
-function inspect(player: Player, address: Address, texts: Texts): Inspected {
+function inspect(player: Player, address: Address, texts: Texts): ProcessDetails {
   const { simulation, log } = player;
   const { world } = simulation;
   const process = world.process(address);
   const entry = log.entries.findLast((candidate) => candidate.step !== null && candidate.process === address);
   return {
-    peer: peerOf(world, address),
+    peer: describePeer(world, address),
     host: process.host,
     incarnation: process.incarnation,
     state: texts.state(process.state),
@@ -343,7 +349,7 @@ function inspect(player: Player, address: Address, texts: Texts): Inspected {
   };
 }
 
-function operationsOf({ simulation }: Player): OperationFacts[] {
+function listOperations({ simulation }: Player): OperationInfo[] {
   return Object.entries(simulation.plan.system.operations).map(([name, spec]) => ({
     name,
     description: spec.description,

@@ -1,6 +1,6 @@
 /** "What if …?": the changes that a user can make to the world now, as actions of the engine. */
 import type { Action, Address, Selector } from '../../sim/index.ts';
-import type { Flight, Moment, Peer } from './view-model.ts';
+import type { Flight, Peer, ViewModel } from './view-model.ts';
 
 /** What the user has selected in the picture. */
 export interface Selection {
@@ -11,7 +11,7 @@ export interface Selection {
   readonly message: number | null;
 }
 
-export interface Choice {
+export interface WhatIfChoice {
   /** The key that chooses it. */
   readonly key: string;
   readonly text: string;
@@ -26,12 +26,12 @@ export const SELECT_NODE = 'select a node first';
 export const SELECT_MESSAGE = 'select a message first';
 
 /** The menu for the current selection. */
-export function choices(selection: Selection, moment: Moment): readonly Choice[] {
-  const peer = selectedPeer(selection, moment);
-  const flight = selectedFlight(selection, moment);
+export function whatIfChoices(selection: Selection, view: ViewModel): readonly WhatIfChoice[] {
+  const peer = selectedPeer(selection, view);
+  const flight = selectedFlight(selection, view);
   const { marked } = selection;
-  const side = marked.length > 0 ? marked.map((address) => moment.peers[address]) : peer === null ? [] : [peer];
-  const who = named(peer === null ? [] : [peer]);
+  const side = marked.length > 0 ? marked.map((address) => view.peers[address]) : peer === null ? [] : [peer];
+  const who = selectorFor(peer === null ? [] : [peer]);
   const name = peer?.name ?? 'the node';
   const apart = side[0]?.name ?? name;
   const noNode = peer === null ? SELECT_NODE : null;
@@ -40,7 +40,7 @@ export function choices(selection: Selection, moment: Moment): readonly Choice[]
   const isPaused = peer?.status === 'paused';
   const ifUp = unless(isUp, `${name} is not running`);
   const ifLive = unless(isUp || isPaused, `${name} is not running`);
-  const choice = (key: string, text: string, obstacle: string | null, does: Choice['does']): Choice => ({
+  const choice = (key: string, text: string, obstacle: string | null, does: WhatIfChoice['does']): WhatIfChoice => ({
     key,
     text,
     obstacle,
@@ -58,7 +58,7 @@ export function choices(selection: Selection, moment: Moment): readonly Choice[]
       'g',
       side.length > 1 ? `partition ${side.length} marked nodes from the rest` : `partition ${apart} from the rest`,
       side.length === 0 ? noNode : null,
-      partition(named(side), [{ kind: 'rest' }]),
+      partition(selectorFor(side), [{ kind: 'rest' }]),
     ),
     choice(
       'm',
@@ -74,25 +74,25 @@ export function choices(selection: Selection, moment: Moment): readonly Choice[]
 }
 
 export function crash(peers: readonly Peer[]): Action {
-  return { kind: 'crash', who: named(peers), restartAfterUs: null, guard: false };
+  return { kind: 'crash', who: selectorFor(peers), restartAfterUs: null, guard: false };
 }
 
 export function cutLink(a: Peer, b: Peer): Action {
-  return partition(named([a]), named([b]));
+  return partition(selectorFor([a]), selectorFor([b]));
 }
 
 function partition(...sides: readonly Selector[]): Action {
   return { kind: 'partition', sides, oneWay: false, answers: false, forUs: null };
 }
 
-function named(peers: readonly Peer[]): Selector {
+function selectorFor(peers: readonly Peer[]): Selector {
   return peers.map(({ name }) => ({ kind: 'name', name }));
 }
 
-export function selectedPeer({ selected }: Pick<Selection, 'selected'>, { peers }: Moment): Peer | null {
+export function selectedPeer({ selected }: Pick<Selection, 'selected'>, { peers }: ViewModel): Peer | null {
   return selected === null ? null : (peers[selected] ?? null);
 }
 
-function selectedFlight({ message }: Selection, { flights }: Moment): Flight | null {
+function selectedFlight({ message }: Selection, { flights }: ViewModel): Flight | null {
   return flights.find(({ sequence }) => sequence === message) ?? null;
 }

@@ -206,6 +206,6 @@ describe('the dashboard', () => {
     const { session, press, screen } = sit(plan);
     press('end', 'escape', ...keysOf('xj'));
     expect(screen()).toContain('Step back first');
-    expect(session.player.lines).toHaveLength(1);
+    expect(session.player.timelines).toHaveLength(1);
   });
 });

@@ -1,7 +1,7 @@
 // What a screen says about the bad answers and the broken properties of a run.
 
 import { Player } from '../../session/playback/player.ts';
-import { type Explanation, forScreens, questionAt } from '../../session/view/explainer.ts';
+import { type ExplanationView, questionAt, toExplanationView } from '../../session/view/explainer.ts';
 import { Texts } from '../../session/view/texts.ts';
 import { eventBudget } from '../../sim/hunt/time-limit.ts';
 import { type Plan, type ProtocolTypes, planOf, type Simulation } from '../../sim/index.ts';
@@ -39,14 +39,17 @@ function whyIn<P extends ProtocolTypes, J>(system: AnySystem<P, J>, { properties
   const broken = properties.flatMap(
     (name) => markers.chapters.findLast((each) => each.kind === 'violated' && each.label === name) ?? [],
   );
-  const explained = [...answers.flatMap(({ id }) => markers.answerTo(id) ?? []), ...broken]
+  const explained = [...answers.flatMap(({ id }) => markers.findAnswer(id) ?? []), ...broken]
     .flatMap((marker) => questionAt(marker) ?? [])
-    .map((question) => forScreens(runToCompletion(explain(plan, question, eventBudget(100_000)))));
+    .map((question) => toExplanationView(runToCompletion(explain(plan, question, eventBudget(100_000)))));
   return explained.map((one) => textOf(one, (address) => texts.name(address))).join('\n\n');
 }
 
 /** With the last steps: the messages that matter are among them. */
-function textOf({ question, sentences, processes, steps }: Explanation, nameOf: (address: number) => string): string {
+function textOf(
+  { question, sentences, processes, steps }: ExplanationView,
+  nameOf: (address: number) => string,
+): string {
   const last = steps.slice(-3).map(({ text }) => `  ${text}`);
   return [question, ...sentences.map(({ text }) => text), `about ${processes.map(nameOf).join(', ')}:`, ...last].join(
     '\n',

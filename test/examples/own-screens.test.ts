@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { payments } from '../../docs/examples/famous/paid-twice/payments.ts';
 import { fencing } from '../../docs/examples/famous/two-holders/fencing.ts';
 import { systemsWith } from '../../lib/test/scenario.ts';
-import { layOut } from '../../session/picture/arrange.ts';
+import { arrangeScene } from '../../session/picture/arrange.ts';
 import { Session } from '../../session/session.ts';
 import { readRecording } from '../../sim/recording/read.ts';
 import { formatProblems, loadScenario } from '../../sim/scenario/load.ts';
@@ -60,15 +60,20 @@ test('an explanation tells a request before its lost answer', () => {
 
 test('a stop shows its own request, with what that sent after a pause', () => {
   const go = lesson('two-holders');
-  const wordsAt = (stop: number) => go(stop).moment.scene.arrows.map(({ words }) => words[0]);
+  const wordsAt = (stop: number) => go(stop).view.scene.arrows.map(({ words }) => words[0]);
   expect(wordsAt(0)).toEqual(['lock, please', 'read (lock 1)']);
   expect(wordsAt(1)).toEqual(['lock, please', 'read (lock 2)']);
   expect(wordsAt(2)).toEqual(['lock, please', 'read (lock 1)', 'write 1 (lock 1)']);
 });
 
 test('on the page, lanes without members use the height, and have their labels above them', () => {
-  const { scene } = lesson('two-holders')(1).moment;
-  const { spots, texts } = layOut(scene, { width: 46, height: 42, isGrid: false, widthOf: ({ length }) => length });
+  const { scene } = lesson('two-holders')(1).view;
+  const { nodes: spots, texts } = arrangeScene(scene, {
+    width: 46,
+    height: 42,
+    isGrid: false,
+    widthOf: ({ length }) => length,
+  });
   const labels = texts.filter(({ isLabel }) => isLabel);
   expect(labels.map(({ x }) => x).sort()).toEqual(spots.map(({ x }) => x).sort());
   expect(Math.max(...labels.map(({ y }) => y))).toBeLessThan(spots[0].y);

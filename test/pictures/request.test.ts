@@ -47,29 +47,29 @@ describe('an answer that is chosen in the list', () => {
   };
 
   it('keeps the cursor, and is the one that "why?" explains', async () => {
-    const { moment, press, session, dashboard, id } = chosen();
+    const { moment: view, press, session, dashboard, id } = chosen();
     press('(');
-    expect([moment().followed?.id, moment().answers[3].id]).toEqual([id, id]);
+    expect([view().followed?.id, view().answers[3].id]).toEqual([id, id]);
     await expectStyledFrame(dashboard, 'held');
     press('y');
     expect(session.getSnapshot().explanation?.question).toMatch(new RegExp(`^#${id}, `));
   });
 
   it('names its people, and lets all others step back until Escape', () => {
-    const { moment, press } = chosen();
-    const people = new Set(moment().scene.arrows.flatMap(({ from, to }) => [from, to]));
-    const faded = () => moment().scene.marks.filter(({ tone }) => tone === 'faded');
+    const { moment: view, press } = chosen();
+    const people = new Set(view().scene.arrows.flatMap(({ from, to }) => [from, to]));
+    const faded = () => view().scene.marks.filter(({ tone }) => tone === 'faded');
     expect(people.size).toBeGreaterThan(1);
     expect(faded().length).toBeGreaterThan(5);
     expect(faded().filter(({ process = -1 }) => people.has(process))).toEqual([]);
     press('escape');
-    expect([moment().held, faded()]).toEqual([null, []]);
+    expect([view().held, faded()]).toEqual([null, []]);
   });
 
   it('is let go when the user goes to another time', () => {
-    const { moment, press } = chosen();
+    const { moment: view, press } = chosen();
     press(...at('50s'));
-    expect(moment().held).toBeNull();
+    expect(view().held).toBeNull();
   });
 });
 
@@ -87,12 +87,16 @@ it('follows no other request when a property has just broken', () => {
 });
 
 it.each([1, 100, Infinity])('shows the ring as it is at the end, at the speed %d', (factor) => {
-  const { session, clock, moment } = opened(
+  const {
+    session,
+    clock,
+    moment: view,
+  } = opened(
     'system: chord\nnodes: 12\nduration: 20s\nfaults: [ { at: 2s, crash: any 3 }, { at: 19.5s, crash: any } ]',
   );
   session.act({ kind: 'play', speed: factor === Infinity ? { kind: 'max' } : { kind: 'time', factor } });
-  clock.passUntil(() => moment().finished);
-  expect(moment().scene.marks.flatMap(({ process, state }) => (process === undefined ? [] : state))).toEqual(
+  clock.passUntil(() => view().finished);
+  expect(view().scene.marks.flatMap(({ process, state }) => (process === undefined ? [] : state))).toEqual(
     Array(8).fill('up'),
   );
 });

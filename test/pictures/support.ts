@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { formatProblems, loadScenario } from '../../sim/scenario/load.ts';
-import { pictureOf } from '../../tui/picture/picture.ts';
+import { drawPicture } from '../../tui/picture/picture.ts';
 import type { Size } from '../../tui/screen/surface.ts';
 import { keysOf, type Sitting, sit } from '../tui/support/sitting.ts';
 import { systems } from '../why/support.ts';
@@ -17,14 +17,14 @@ export function opened(source: string, size: Size = MIDDLE, others = systems) {
   const loaded = loadScenario(isText ? source : readFileSync(file, 'utf8'), { file, systems: others });
   if (!loaded.ok) throw new Error(formatProblems(loaded.problems));
   const sitting = sit(loaded.plan, { scenario: loaded.scenario, size, colours: 'dark' });
-  const moment = () => sitting.session.getSnapshot().moment;
+  const view = () => sitting.session.getSnapshot().view;
   return {
     ...sitting,
     plan: loaded.plan,
-    moment,
-    picture: (room: Size = { columns: 110, rows: 30 }) => pictureOf(moment(), sitting.dashboard.getSnapshot().ui, room),
+    moment: view,
+    picture: (room: Size = { columns: 110, rows: 30 }) => drawPicture(view(), sitting.dashboard.getSnapshot().ui, room),
     select(name: string) {
-      const peer = moment().peers.find((each) => each.name === name);
+      const peer = view().peers.find((each) => each.name === name);
       if (peer === undefined) throw new Error(`there is no ${name}`);
       sitting.session.act({ kind: 'select', peer: peer.address });
     },

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { register } from '../../docs/examples/register.ts';
 import type { System } from '../../sim/index.ts';
-import { CELL_GLYPHS, glyphOf } from '../../tui/picture/glyphs.ts';
+import { CELL_GLYPHS, nodeGlyph } from '../../tui/picture/glyphs.ts';
 import { widthOf } from '../../tui/screen/width.ts';
 import { runs } from '../long.ts';
 import { expectFrame, expectStyledFrame } from '../tui/support/golden.ts';
@@ -74,13 +74,13 @@ describe.each(Object.keys(BUSY))('%s', (system) => {
     const sizes = fc.record({ columns: fc.integer({ min: 1, max: 200 }), rows: fc.integer({ min: 1, max: 60 }) });
     fc.assert(
       fc.property(fc.constantFrom(0, 1, 2), fc.nat(400), sizes, fc.nat(2), (which, steps, size, peer) => {
-        const { session, picture, moment } = all[which];
+        const { session, picture, moment: view } = all[which];
         session.player.forward(Infinity, steps);
         session.act({ kind: 'select', peer });
         const frame = picture(size);
         expect([frame.columns, frame.rows]).toEqual([size.columns, size.rows]);
         for (let y = 0; y < size.rows; y++) expect(widthOf(frame.plainRow(y))).toBe(size.columns);
-        if (size.columns >= 40 && size.rows >= 12) expect(frame.plain()).toContain(`▸${moment().peers[peer].name}`);
+        if (size.columns >= 40 && size.rows >= 12) expect(frame.plain()).toContain(`▸${view().peers[peer].name}`);
       }),
       { numRuns: runs(60) },
     );
@@ -89,9 +89,9 @@ describe.each(Object.keys(BUSY))('%s', (system) => {
 
 it('has glyphs of one column, all different where they mean different things', () => {
   const states = (['up', 'new', 'apart', 'leaving', 'paused', 'stopped', 'gone', 'stale'] as const).map((state) =>
-    glyphOf({ at: 0, state }),
+    nodeGlyph({ at: 0, state }),
   );
-  const shapes = (['hub', 'square', 'diamond'] as const).map((shape) => glyphOf({ at: 0, shape }));
+  const shapes = (['hub', 'square', 'diamond'] as const).map((shape) => nodeGlyph({ at: 0, shape }));
   for (const glyphs of [[...states, ...shapes], Object.values(CELL_GLYPHS)]) {
     expect(new Set(glyphs.map(widthOf))).toEqual(new Set([1]));
     expect(new Set(glyphs).size).toBe(glyphs.length);

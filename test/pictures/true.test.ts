@@ -1,11 +1,11 @@
 /** In every shipped scenario, a picture tells what happened: its arrows are messages, and people have names. */
 import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { layOut } from '../../session/picture/arrange.ts';
+import { arrangeScene } from '../../session/picture/arrange.ts';
 import { plainText } from '../../session/picture/legend.ts';
 import type { ShownScene } from '../../session/picture/scene.ts';
 import { type Plan, Simulation } from '../../sim/index.ts';
-import { layoutOf } from '../../tui/screen/layout.ts';
+import { arrangePanels } from '../../tui/screen/layout.ts';
 import { eachNth, isLong } from '../long.ts';
 import { finishExplaining, MIDDLE, opened, SMALL } from './support.ts';
 
@@ -49,7 +49,7 @@ const counts = { arrows: 0, names: 0 };
 
 describe.each(eachNth(5, SCENARIOS))('%s', (file) => {
   it('draws only messages as arrows', () => {
-    const { plan, session, moment } = opened(file);
+    const { plan, session, moment: view } = opened(file);
     const invented = witness(plan);
     const { player } = session;
     // While a run plays, its figures are not made again for each moment.
@@ -57,9 +57,9 @@ describe.each(eachNth(5, SCENARIOS))('%s', (file) => {
     const step = player.simulation.world.size > 200 ? 5003 : 53;
     while (player.simulation.events < MOST_EVENTS / 4 && player.forward(Infinity, step) > 0) {
       session.act({ kind: 'follow' });
-      const { scene, events, followed } = moment();
+      const { scene, events, followed } = view();
       // A message that misled may be older than the question.
-      const isCrossed = followed?.judgement != null && !moment().isGood(followed.judgement.verdict);
+      const isCrossed = followed?.judgement != null && !view().isGood(followed.judgement.verdict);
       expect(invented(events, isCrossed ? 0 : (followed?.startUs ?? 0), scene)).toEqual([]);
       counts.arrows += scene.arrows.length;
     }
@@ -67,20 +67,20 @@ describe.each(eachNth(5, SCENARIOS))('%s', (file) => {
 
   it('labels each process that the explanation of its first failure names', () => {
     const run = opened(file);
-    const { session, moment, dashboard } = run;
+    const { session, moment: view, dashboard } = run;
     const { player } = session;
     player.log.mute(true);
     const first = () => player.log.markers.after(-1, 'wrong');
     while (first() === null && player.simulation.events < MOST_EVENTS && player.forward(Infinity, 1000) > 0);
     player.log.mute(false);
     player.goToEvent(first()?.event ?? 0);
-    player.arrive();
+    player.finishSeek();
     run.press('y');
     finishExplaining(run);
     const { explanation } = session.getSnapshot();
     expect(explanation === null).toBe(first() === null);
     if (explanation === null) return;
-    const { scene, peers, events } = moment();
+    const { scene, peers, events } = view();
     expect(witness(run.plan)(events, 0, scene)).toEqual([]);
     const words = new Set(explanation.sentences.flatMap(({ text }) => text.match(/[\p{L}\d]+(-[\p{L}\d]+)*/gu) ?? []));
     // A peer that is called by its number cannot be told from a key.
@@ -90,7 +90,7 @@ describe.each(eachNth(5, SCENARIOS))('%s', (file) => {
     const lacking = (text: string) =>
       named.map(({ name }) => name).filter((name) => !new RegExp(`\\b${name}(?![\\w-])`).test(text));
     for (const size of [SMALL, MIDDLE]) {
-      const [{ width: columns, panels }] = layoutOf(size, dashboard.getSnapshot().ui, moment()).columns;
+      const [{ width: columns, panels }] = arrangePanels(size, dashboard.getSnapshot().ui, view()).columns;
       const rows = run
         .picture({ columns, rows: panels[0].rows - 1 })
         .plain()
@@ -99,7 +99,7 @@ describe.each(eachNth(5, SCENARIOS))('%s', (file) => {
       expect(lacking(rows.slice(0, panels[0].rows - 3).join('\n')), `${size.columns} columns`).toEqual([]);
     }
     for (const room of PAGES) {
-      const { texts } = layOut(scene, { ...room, isGrid: false, widthOf: ({ length }) => length });
+      const { texts } = arrangeScene(scene, { ...room, isGrid: false, widthOf: ({ length }) => length });
       expect(lacking(texts.flatMap(({ words, isLabel }) => (isLabel ? plainText(words) : [])).join(' '))).toEqual([]);
     }
     counts.names += named.length;

@@ -76,7 +76,7 @@ it('a trial with changes by hand is the run of their branch', () => {
     {},
   );
   player.forward(Infinity, 100_000);
-  const { fingerprint, live } = tried(TEXT, [], player.line.injections);
+  const { fingerprint, live } = tried(TEXT, [], player.timeline.injections);
   expect([fingerprint, live]).toEqual([player.simulation.fingerprint, 7]);
 });
 

@@ -1,5 +1,5 @@
 import { systems } from '../../protocols/registry.ts';
-import { type TrialResult, trial } from '../../session/lesson/preview.ts';
+import { type PreviewResult, runPreview } from '../../session/lesson/preview.ts';
 import type { Injection } from '../../session/playback/timeline.ts';
 import { formatProblems, loadScenario } from '../../sim/scenario/load.ts';
 
@@ -10,8 +10,12 @@ export function loaded(text: string, overrides: readonly string[] = []) {
   return { plan, scenario, play: scenario.play ?? { controls: [], show: [], challenges: [] } };
 }
 
-export function tried(text: string, overrides: readonly string[], injections: readonly Injection[] = []): TrialResult {
+export function tried(
+  text: string,
+  overrides: readonly string[],
+  injections: readonly Injection[] = [],
+): PreviewResult {
   const { plan, play } = loaded(text, overrides);
-  const steps = trial(plan, injections, play.show);
+  const steps = runPreview(plan, injections, play.show);
   for (let step = steps.next(); ; step = steps.next()) if (step.done) return step.value;
 }

@@ -1,7 +1,7 @@
 /** Each figure that the course names comes from a run. A test here makes the run, and looks for its figure in the lesson. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { answerCounts } from '../../session/view/statistics.ts';
+import { countAnswers } from '../../session/view/statistics.ts';
 import { formatNumber } from '../../sim/base/format.ts';
 import { Simulation } from '../../sim/index.ts';
 import { messagesReport } from '../../sim/report/messages.ts';
@@ -13,7 +13,7 @@ function run(text: string, overrides: readonly string[], seed?: number) {
   const simulation = new Simulation(planFrom(text, overrides, seed?.toString()));
   simulation.runUntil(simulation.plan.durationUs);
   const numbers = collectStatistics(simulation);
-  const { right, wrong, unserved } = answerCounts(numbers);
+  const { right, wrong, unserved } = countAnswers(numbers);
   const { sent } = messagesReport(simulation);
   return {
     simulation,

@@ -1,6 +1,6 @@
 /** What each action of a user does to a session. `support/open.ts` lists the events of the run. */
 import { describe, expect, it } from 'vitest';
-import { refusalOf, type SessionAction } from '../../session/action.ts';
+import { type SessionAction, toRefusal } from '../../session/action.ts';
 import { TRUNK } from '../../session/playback/timeline.ts';
 import { SetupError } from '../../sim/index.ts';
 import { loadText } from '../load-text.ts';
@@ -29,8 +29,8 @@ describe('a run that plays', () => {
     { kind: 'hold', answer: 0 },
     { kind: 'stepRequest', direction: 1 },
     { kind: 'why' },
-    { kind: 'switchTo', line: 0 },
-    { kind: 'compare', line: 0 },
+    { kind: 'switchTo', timeline: 0 },
+    { kind: 'compare', timeline: 0 },
   ];
   const GOING_ON: readonly SessionAction[] = [
     { kind: 'setSpeed', speed: { kind: 'time', factor: 2 } },
@@ -42,8 +42,8 @@ describe('a run that plays', () => {
     { kind: 'without' },
     { kind: 'whatIf', action: crashOf('greeter-0') },
     greet('greeter-0'),
-    { kind: 'switchTo', line: 1 },
-    { kind: 'compare', line: 9 },
+    { kind: 'switchTo', timeline: 1 },
+    { kind: 'compare', timeline: 9 },
     bookmark('Here'),
     { kind: 'lesson', step: { kind: 'next' } },
   ];
@@ -70,8 +70,8 @@ describe('a search that has not ended', () => {
     [{ kind: 'stepRequest', direction: 1 }, false],
     [{ kind: 'why' }, false],
     [{ kind: 'whatIf', action: crashOf('greeter-0') }, false],
-    [{ kind: 'switchTo', line: 0 }, false],
-    [{ kind: 'compare', line: 0 }, false],
+    [{ kind: 'switchTo', timeline: 0 }, false],
+    [{ kind: 'compare', timeline: 0 }, false],
     [marker(-1, 'faults'), false],
     [{ kind: 'select', peer: 0 }, true],
   ])('after %j goes on: %s', (action, searching) => {
@@ -139,13 +139,13 @@ describe('bookmarks', () => {
     goTo(3.5);
     act(bookmark(''));
     goTo(1.5);
-    const { moment } = act({ kind: 'select', peer: 1 }, bookmark('Early', 'log'));
+    const { view } = act({ kind: 'select', peer: 1 }, bookmark('Early', 'log'));
     const text = { title: 'Early', note: 'A note.', ask: null, look: 'greeter-1', panel: 'log' };
-    expect(moment.bookmarks).toMatchObject([
+    expect(view.bookmarks).toMatchObject([
       { kind: 'bookmark', event: 8, injections: 0, timeUs: 1_500_000, label: 'Early', text },
       { label: 'bookmark', text: { title: 'bookmark', look: null } },
     ]);
-    expect(moment.chapters.map((each) => 'label' in each && each.label)).toEqual([
+    expect(view.chapters.map((each) => 'label' in each && each.label)).toEqual([
       'Early',
       'crash greeter-2',
       'bookmark',
@@ -176,7 +176,7 @@ describe('an operation by hand', () => {
       follows: true,
     });
     expect(refusal?.why).toMatch(/^target: /);
-    expect(state().moment.held).not.toBeNull();
+    expect(state().view.held).not.toBeNull();
   });
 
   function failing(error: Error) {
@@ -191,7 +191,7 @@ describe('an operation by hand', () => {
   it('that the system cannot make is refused, and starts no branch', () => {
     const { session, state } = failing(new SetupError('target: it has no such peer'));
     expect(session.act(greet('greeter-0'))).toEqual({ why: 'target: it has no such peer' });
-    expect([glance(state()), state().moment.lines.length, session.player.position]).toEqual([
+    expect([glance(state()), state().view.timelines.length, session.player.position]).toEqual([
       'trunk 3 at 0',
       1,
       { event: 3, injections: 0 },
@@ -212,7 +212,7 @@ describe('saving', () => {
     };
     const { session, state } = open(QUIET, { save });
     expect([session.act(SAVE), state().notice]).toEqual([{ why: 'the disk is full' }, null]);
-    expect(refusalOf('a plain text')).toEqual({ why: 'a plain text' });
+    expect(toRefusal('a plain text')).toEqual({ why: 'a plain text' });
   });
 });
 
@@ -229,25 +229,25 @@ describe('a screen', () => {
 
   it('gets the same moment until the run or the view changes', () => {
     const { act, goTo } = open(GREETINGS);
-    const { moment } = goTo(1.5);
-    expect(act({ kind: 'setSpeed', speed: { kind: 'max' } }).moment).toBe(moment);
+    const { view } = goTo(1.5);
+    expect(act({ kind: 'setSpeed', speed: { kind: 'max' } }).view).toBe(view);
   });
 
   it('is told of a jump forward, but not of one while the run is set to play back', () => {
     const { session, state, act } = open(GREETINGS);
     session.act({ kind: 'goTo', timeUs: 5e6 });
-    expect(state().travelling).toBe(0);
+    expect(state().seekProgress).toBe(0);
     act({ kind: 'play', direction: -1 });
     session.act({ kind: 'goTo', timeUs: 9e6 });
-    expect(state().travelling).toBeNull();
+    expect(state().seekProgress).toBeNull();
   });
 
   it('has a log again after a long jump was stopped', () => {
     const { session, state } = open(BEATS);
     session.act({ kind: 'goToEvent', event: 6_000 });
-    session.player.travel(100);
+    session.player.continueSeek(100);
     session.act({ kind: 'halt' });
-    expect(state().moment.entries.at(-1)?.event).toBe(103);
+    expect(state().view.entries.at(-1)?.event).toBe(103);
   });
 
   it('is told when a search has found an answer, and follows that one', () => {
@@ -261,7 +261,7 @@ describe('a screen', () => {
 script: [ { at: 1s, greet: { node: greeter-0, target: 1 } }, { at: 1s, greet: { node: greeter-0, target: 2 } } ]`;
     const { act, goTo } = open(text);
     goTo(1.025);
-    expect(act(marker(1, 'all')).moment.followed?.id).toBe(0);
+    expect(act(marker(1, 'all')).view.followed?.id).toBe(0);
   });
 
   it.each<SessionAction>([{ kind: 'goTo', timeUs: 3e6 }, marker(1, 'faults')])(
@@ -270,7 +270,7 @@ script: [ { at: 1s, greet: { node: greeter-0, target: 1 } }, { at: 1s, greet: { 
       const { session, state, wait } = open(GREETINGS);
       session.act(action);
       session.player.forward(1.5e6);
-      expect([state().moment.followed?.id, wait(100).moment.followed?.id]).toEqual([0, 1]);
+      expect([state().view.followed?.id, wait(100).view.followed?.id]).toEqual([0, 1]);
     },
   );
 
@@ -287,16 +287,16 @@ script: [ { at: 1s, greet: { node: greeter-0, target: 1 } }, { at: 1s, greet: { 
     };
     const roles = { greeter: { ...greeter, machine: { ...greeter.machine, handle } } };
     const { act, goTo } = open(GREETINGS, { plan: { ...plan, system: { ...plan.system, roles } } });
-    const { finding, notice } = goTo(2);
-    expect(finding).toHaveProperty('lines.0', expect.stringContaining('it broke'));
-    expect(finding).toHaveProperty('lines.1', expect.stringMatching(/^ {4}at \S/));
+    const { alert, notice } = goTo(2);
+    expect(alert).toHaveProperty('lines.0', expect.stringContaining('it broke'));
+    expect(alert).toHaveProperty('lines.1', expect.stringMatching(/^ {4}at \S/));
     expect(act({ kind: 'dismiss' })).toMatchObject({ finding: null, notice: null });
     expect(goTo(0).notice).toBeNull();
     expect(goTo(2)).toMatchObject({ finding: null, notice });
   });
 
   it('stays where it is for a line that does not exist', () => {
-    expect(glance(open(QUIET).act({ kind: 'switchTo', line: 4 }))).toBe(
+    expect(glance(open(QUIET).act({ kind: 'switchTo', timeline: 4 }))).toBe(
       'trunk 3 at 0 | info: You are already on the trunk.',
     );
   });
@@ -310,7 +310,7 @@ describe('a visit of an author', () => {
     let frames = 0;
     session.subscribe(() => frames++);
     session.visit(TRUNK, { event: 8, injections: 0 }, 1_500_000);
-    expect([glance(state()), state().travelling]).toEqual(['trunk 8 at 1.5 | #0', null]);
+    expect([glance(state()), state().seekProgress]).toEqual(['trunk 8 at 1.5 | #0', null]);
     wait(100);
     expect(frames).toBe(1);
     session.act(marker(1));

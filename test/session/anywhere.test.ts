@@ -28,12 +28,12 @@ function atTime(parts: PlanParts, timeUs: number): Simulation {
 
 function toEvent(player: Player, event: number): void {
   player.goToEvent(event);
-  player.arrive();
+  player.finishSeek();
 }
 
 function toTime(player: Player, timeUs: number): void {
   player.goToTime(timeUs);
-  player.arrive();
+  player.finishSeek();
 }
 
 type Move =

@@ -2,8 +2,15 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { systems } from '../../protocols/registry.ts';
-import { type Draft, type DraftStop, emptyStop, type Here, placed, swapped } from '../../session/lesson/draft.ts';
-import { draftOf, mistakesIn, written } from '../../session/lesson/draft-file.ts';
+import {
+  type CurrentLocation,
+  type Draft,
+  type DraftStop,
+  emptyStop,
+  placeStop,
+  swapWithPrevious,
+} from '../../session/lesson/draft.ts';
+import { parseDraft, serializeDraft, validateStop } from '../../session/lesson/draft-file.ts';
 import type { Injection } from '../../session/playback/timeline.ts';
 import { readRecording } from '../../sim/recording/read.ts';
 import type { Recording } from '../../sim/recording/recording.ts';
@@ -14,11 +21,11 @@ function opened(file: string) {
   const { scenario, overrides, seed } = recording;
   const loaded = loadScenario(scenario.text, { file, systems, overrides, stored: true, ...(seed && { seed }) });
   if (!loaded.ok) throw new Error(`${file} cannot be read`);
-  return { recording, plan: loaded.plan, draft: draftOf(recording, loaded.plan, '0.4.0') };
+  return { recording, plan: loaded.plan, draft: parseDraft(recording, loaded.plan, '0.4.0') };
 }
 
 const { draft, plan } = opened('docs/examples/course/lookup.recording');
-const titles = (result: ReturnType<typeof placed>) =>
+const titles = (result: ReturnType<typeof placeStop>) =>
   'inTheWay' in result ? `not with ${result.inTheWay.title}` : result.stops.map(({ title }) => title[0]).join('');
 
 const crashAfter = (afterEvent: number): Injection => ({
@@ -31,8 +38,8 @@ const crashAfter = (afterEvent: number): Injection => ({
 function added(to: Draft, event: number, ...changes: readonly Injection[]) {
   const injections = changes.filter(({ afterEvent }) => afterEvent <= event).length;
   const timeUs = to.stops.find(({ place }) => place.event === event)?.place.timeUs ?? 0;
-  const here: Here = { origin: to.origin, changes, place: { event, injections, timeUs, look: null } };
-  return placed(to, { ...emptyStop(to, here.place), title: 'New' }, here);
+  const here: CurrentLocation = { origin: to.origin, changes, place: { event, injections, timeUs, look: null } };
+  return placeStop(to, { ...emptyStop(to, here.place), title: 'New' }, here);
 }
 
 const LESSONS = readdirSync('scenarios/lessons').filter((name) => /^(0[158]|chord-broken).*\.recording$/.test(name));
@@ -40,7 +47,7 @@ const LESSONS = readdirSync('scenarios/lessons').filter((name) => /^(0[158]|chor
 test.each(LESSONS)('%s stays the same lesson if its author changes nothing', (name) => {
   const { recording, plan, draft } = opened(`scenarios/lessons/${name}`);
   // The browser keeps a draft as JSON.
-  const text = String(written(JSON.parse(JSON.stringify(draft)), plan));
+  const text = String(serializeDraft(JSON.parse(JSON.stringify(draft)), plan));
   const trimmed = (value: Recording) =>
     JSON.parse(JSON.stringify(value, (_, each) => (typeof each === 'string' ? each.trim() : each)));
   expect(trimmed(readRecording(new TextEncoder().encode(text), name))).toEqual(
@@ -51,7 +58,11 @@ test.each(LESSONS)('%s stays the same lesson if its author changes nothing', (na
 test('time orders the stops, and only those of one moment change places', () => {
   expect(titles(added(draft, 200))).toBe('AN5T');
   const together = added(draft, 263) as Draft;
-  expect([together, swapped(together, 2), swapped(together, 1)].map(titles)).toEqual(['A5NT', 'AN5T', 'A5NT']);
+  expect([together, swapWithPrevious(together, 2), swapWithPrevious(together, 1)].map(titles)).toEqual([
+    'A5NT',
+    'AN5T',
+    'A5NT',
+  ]);
 });
 
 test('a stop takes a change into the lesson, unless a later stop was made without it', () => {
@@ -76,11 +87,11 @@ test.each<[Partial<DraftStop>, string, number | null]>([
   [{ choices: [choice('Yes', 'So.'), choice('No', 'So.')] }, 'one right', null],
 ])('a mistake has its field: %j', (changes, rule, choice) => {
   const good = { ...draft.stops[0], choices: [RIGHT, { ...RIGHT, text: 'No', right: false, because: 'So.' }] };
-  expect(mistakesIn(good)).toEqual([]);
-  expect(mistakesIn({ ...good, ...changes })).toEqual([{ stop: 1, rule, choice }]);
+  expect(validateStop(good)).toEqual([]);
+  expect(validateStop({ ...good, ...changes })).toEqual([{ stop: 1, rule, choice }]);
 });
 
 test('a process that does not exist is found by the run', () => {
   const stop = { ...draft.stops[1], choices: [RIGHT, { ...choice('99', 'So.'), isPeer: true }] };
-  expect(written({ ...draft, stops: [stop] }, plan)).toEqual([{ stop: 2, rule: 'process', choice: 1 }]);
+  expect(serializeDraft({ ...draft, stops: [stop] }, plan)).toEqual([{ stop: 2, rule: 'process', choice: 1 }]);
 });

@@ -11,9 +11,9 @@ function withSystem(text: string, changes: Partial<System>) {
 
 function differenceAfterCrash({ act, goTo }: ReturnType<typeof open>, seconds: number, name: string) {
   goTo(seconds);
-  const { finding } = act({ kind: 'whatIf', action: crashOf(name) }, { kind: 'compare', line: 0 });
-  if (finding?.kind !== 'difference') throw new Error('nothing was compared');
-  return finding.difference;
+  const { alert } = act({ kind: 'whatIf', action: crashOf(name) }, { kind: 'compare', timeline: 0 });
+  if (alert?.kind !== 'difference') throw new Error('nothing was compared');
+  return alert.difference;
 }
 
 describe('a comparison', () => {
@@ -72,8 +72,8 @@ describe('an operation by hand', () => {
   });
 
   it('is saved with the arguments that the user gave', () => {
-    const { moment } = open(QUIET).act(operate('greet', { target: 2 }));
-    expect(moment.line.injections[0].entry).toEqual({ greet: { node: 'greeter-0', target: 2 } });
+    const { view } = open(QUIET).act(operate('greet', { target: 2 }));
+    expect(view.timeline.injections[0].entry).toEqual({ greet: { node: 'greeter-0', target: 2 } });
   });
 });
 
@@ -88,9 +88,5 @@ test('a defect of the engine in an operation by hand is no refusal, and leaves t
   };
   const action = { kind: 'operate', peer: 'greeter-0', operation: 'greet', arguments: {} } as const;
   expect(() => session.act(action)).toThrow('it broke');
-  expect([simulation.injections, simulation.world.pending(), state().moment.fingerprint]).toEqual([
-    [],
-    [],
-    fingerprint,
-  ]);
+  expect([simulation.injections, simulation.world.pending(), state().view.fingerprint]).toEqual([[], [], fingerprint]);
 });

@@ -1,19 +1,19 @@
 /** A lesson that an author begins from nothing: its stops, its choices, and the file that it becomes. */
 import { describe, expect, it } from 'vitest';
 import {
+  canSwapWithPrevious,
   type Draft,
   type DraftChoice,
   type DraftStop,
   emptyDraft,
   emptyStop,
-  isPartOf,
-  type Place,
-  placed,
-  sharesMoment,
+  isOnCommonPrefix,
+  placeStop,
+  type StopLocation,
   withoutStop,
   withStop,
 } from '../../session/lesson/draft.ts';
-import { draftOf, mistakesIn, written } from '../../session/lesson/draft-file.ts';
+import { parseDraft, serializeDraft, validateStop } from '../../session/lesson/draft-file.ts';
 import type { Injection } from '../../session/playback/timeline.ts';
 import { readRecording } from '../../sim/recording/read.ts';
 import { loadText } from '../load-text.ts';
@@ -21,7 +21,12 @@ import { crashOf, GREETINGS } from './support/open.ts';
 
 const { plan } = loadText(GREETINGS);
 const origin = { engine: '1.0.0', scenario: { file: 'test.yaml', text: GREETINGS }, seed: null, overrides: [] };
-const place = (event: number, timeUs: number, injections = 0): Place => ({ event, injections, timeUs, look: null });
+const place = (event: number, timeUs: number, injections = 0): StopLocation => ({
+  event,
+  injections,
+  timeUs,
+  look: null,
+});
 const FIRST = place(8, 1_500_000);
 const EMPTY = emptyDraft({ origin, changes: [], place: FIRST });
 
@@ -31,7 +36,7 @@ const crash = (afterEvent: number, label = 'crash'): Injection => ({
   action: crashOf('greeter-0'),
   entry: {},
 });
-const add = (draft: Draft, title: string, at: Place, parts: Partial<DraftStop> = {}) =>
+const add = (draft: Draft, title: string, at: StopLocation, parts: Partial<DraftStop> = {}) =>
   withStop(draft, { ...emptyStop(draft, at), title, ...parts });
 const titles = ({ stops }: Draft) => stops.map(({ id, title }) => `${title}${id}`).join(' ');
 const choice = (text: string, parts: Partial<DraftChoice> = {}) => ({
@@ -63,7 +68,7 @@ describe('stops', () => {
 
   it('are ordered by time, also between two events', () => {
     expect(titles(three)).toBe('B2 C3 A1');
-    expect([0, 1, 2].map((index) => sharesMoment(three, index))).toEqual([false, true, false]);
+    expect([0, 1, 2].map((index) => canSwapWithPrevious(three, index))).toEqual([false, true, false]);
   });
 
   it('keep their place when their text changes, and move with their moment', () => {
@@ -79,13 +84,16 @@ describe('stops', () => {
       ended: { event: 24, us: 0, how: 'stopped', fingerprint: '' },
     } as const;
     const here = { origin, changes: [crash(8)], place: place(9, 0, 1) };
-    expect(placed(draft, draft.stops[0], here)).toEqual({
+    expect(placeStop(draft, draft.stops[0], here)).toEqual({
       ...EMPTY,
       changes: here.changes,
       stops: [{ ...draft.stops[0], place: here.place }],
     });
-    expect(placed(draft, emptyStop(draft, FIRST), here)).toEqual({ inTheWay: draft.stops[0] });
-    expect(placed(draft, draft.stops[0], { ...here, place: FIRST })).toMatchObject({ changes: [], ended: draft.ended });
+    expect(placeStop(draft, emptyStop(draft, FIRST), here)).toEqual({ inTheWay: draft.stops[0] });
+    expect(placeStop(draft, draft.stops[0], { ...here, place: FIRST })).toMatchObject({
+      changes: [],
+      ended: draft.ended,
+    });
   });
 
   it.each<[string, Partial<Draft>, boolean]>([
@@ -97,12 +105,13 @@ describe('stops', () => {
     ['another seed', { origin: { ...origin, seed: '7' } }, false],
   ])('of one run are part of a run or not: %s', (_, other, expected) => {
     const own = { origin, changes: [crash(5)] };
-    expect(isPartOf(own, { event: 8, injections: 1 }, { ...own, ...other })).toBe(expected);
+    expect(isOnCommonPrefix(own, { event: 8, injections: 1 }, { ...own, ...other })).toBe(expected);
   });
 });
 
 describe('the file', () => {
-  const fileOf = (draft: Draft) => readRecording(new TextEncoder().encode(String(written(draft, plan))), 'a.recording');
+  const fileOf = (draft: Draft) =>
+    readRecording(new TextEncoder().encode(String(serializeDraft(draft, plan))), 'a.recording');
   const asking = (choices: readonly DraftChoice[], isShort = false) =>
     add(EMPTY, 'A', FIRST, { ask: 'Who?', choices, isShort });
 
@@ -125,7 +134,10 @@ describe('the file', () => {
         panel: null,
       },
     ]);
-    expect(draftOf(file, plan, '1.0.0')).toEqual({ ...add(EMPTY, 'A', FIRST, { note: 'Look.' }), ended: file.ended });
+    expect(parseDraft(file, plan, '1.0.0')).toEqual({
+      ...add(EMPTY, 'A', FIRST, { note: 'Look.' }),
+      ended: file.ended,
+    });
     expect(fileOf({ ...draft, details: { title: ' Greetings ' } }).lesson).toEqual({ title: 'Greetings' });
     expect(fileOf(EMPTY).ended).toMatchObject({ event: 3, us: 0 });
   });
@@ -173,12 +185,12 @@ describe('the file', () => {
     ],
     ['an unknown process to look at', add(EMPTY, 'A', { ...FIRST, look: 'ghost' }), 'process', null],
   ])('is not written with %s', (_, draft, rule, choice) => {
-    expect(written(draft, plan)).toEqual([{ stop: 1, rule, choice }]);
+    expect(serializeDraft(draft, plan)).toEqual([{ stop: 1, rule, choice }]);
   });
 
   it('is not written if a reader could not open it', () => {
     const draft = { ...add(EMPTY, 'A', FIRST), details: { number: -1 } };
-    expect(draft.stops.flatMap(mistakesIn)).toEqual([]);
-    expect(() => written(draft, plan)).toThrow(/number/);
+    expect(draft.stops.flatMap(validateStop)).toEqual([]);
+    expect(() => serializeDraft(draft, plan)).toThrow(/number/);
   });
 });

@@ -1,7 +1,7 @@
 /** The loop that plays a run: its pace, its frames, its slices of work, and its end. */
 import { describe, expect, it } from 'vitest';
 import { Driver, type Pace } from '../../session/playback/driver.ts';
-import type { Marker } from '../../session/playback/event-markers.ts';
+import type { EventMarker } from '../../session/playback/event-markers.ts';
 import type { Speed } from '../../session/playback/speed.ts';
 import { TestClock } from './support/clock.ts';
 import { BEATS, GREETINGS, playerOf } from './support/open.ts';
@@ -220,17 +220,17 @@ describe('frames', () => {
 });
 
 describe('a search', () => {
-  const bookmarkAt = (event: number): Marker => ({ kind: 'bookmark', event, injections: 0, timeUs: 0, label: '' });
+  const bookmarkAt = (event: number): EventMarker => ({ kind: 'bookmark', event, injections: 0, timeUs: 0, label: '' });
 
   it('starts at the furthest event if nothing is known before it', () => {
     const { driver, player } = driving(GREETINGS, undefined, 3.5e6);
     driver.seekEvent(5);
-    player.arrive();
+    player.finishSeek();
     driver.seekMarker(1, 'faults', []);
     expect(player.destination).toBeNull();
     driver.seekMarker(1, 'wrong', []);
     expect(player.destination).toBe(14);
-    player.arrive();
+    player.finishSeek();
     driver.seekMarker(1, 'wrong', []);
     expect(player.destination).toBeNull();
   });
@@ -245,7 +245,7 @@ describe('a search', () => {
   ] as const)('from event 8 in direction %i, with a bookmark at %i: %s', (direction, event, report) => {
     const { driver, player, told } = driving(GREETINGS, undefined, 2.5e6);
     driver.seekEvent(8);
-    player.arrive();
+    player.finishSeek();
     driver.seekMarker(direction, 'chapters', [bookmarkAt(event)]);
     while (driver.isBusy) driver.elapse(0, never);
     expect(told).toEqual([report]);
@@ -264,7 +264,7 @@ describe('the driver stops', () => {
     const { driver, clock, frames, told } = driving(GREETINGS);
     driver.setPace(forward(REAL_TIME));
     driver.wake();
-    driver.meanwhile(() => told.push('work'));
+    driver.defer(() => told.push('work'));
     driver.stop();
     driver.redraw();
     clock.pass(100);
@@ -305,7 +305,7 @@ describe('the driver stops', () => {
 
   it('not for other work that throws', () => {
     const { driver, clock, frames, told } = driving(GREETINGS);
-    driver.meanwhile(() => {
+    driver.defer(() => {
       throw new Error('it broke');
     });
     driver.redraw();

@@ -1,9 +1,9 @@
 /** The log of a run: an entry for each thing that happens, its text, and what the log forgets. */
 import { describe, expect, it, test } from 'vitest';
-import { EventLog, entryFor, isLostOnTheWay, type LogEntry } from '../../session/playback/event-log.ts';
-import { earliest, latest, type Marker, Markers } from '../../session/playback/event-markers.ts';
-import { filterText, isFiltering, lastPassing, NO_FILTER, parseFilter } from '../../session/view/log-filter.ts';
-import { busiest, lanesOf, latestRows, senderRows } from '../../session/view/space-time.ts';
+import { createEntry, EventLog, isLostInTransit, type LogEntry } from '../../session/playback/event-log.ts';
+import { type EventMarker, EventMarkers, earliest, latest } from '../../session/playback/event-markers.ts';
+import { filterText, isFiltering, lastMatching, NO_FILTER, parseFilter } from '../../session/view/log-filter.ts';
+import { busiestProcesses, chooseLanes, latestRows, senderRows } from '../../session/view/space-time.ts';
 import { Texts } from '../../session/view/texts.ts';
 import type { ObservedEvent } from '../../sim/index.ts';
 import type { Fact } from '../../sim/steps/recorder.ts';
@@ -53,8 +53,18 @@ test('each thing that happens has an entry, and the important ones a marker', as
   const lines = Object.entries(RUNS).flatMap(([name, text]) => {
     const { log } = playerOf(text, 10e6);
     const entries = log.entries.map((entry) => {
-      const { event, timeUs, kind, process, peer, bad, mark, sequence, cause, bornUs, operation, step } = entry;
-      const more = inLine({ process, peer, bad, mark, sequence, cause, bornUs, operation, step: step !== null });
+      const { event, timeUs, kind, process, peer, bad, rating, sequence, cause, bornUs, operation, step } = entry;
+      const more = inLine({
+        process,
+        peer,
+        bad,
+        mark: rating,
+        sequence,
+        cause,
+        bornUs,
+        operation,
+        step: step !== null,
+      });
       return `${event} at ${timeUs} ${kind}: ${texts.entry(entry)} ${more}`;
     });
     const markers = log.markers.all().map((marker) => `marker ${marker.event}: ${texts.marker(marker)}`);
@@ -65,7 +75,7 @@ test('each thing that happens has an entry, and the important ones a marker', as
 
 test.each(['always', 'violated'])('a property that is expected as %s has just broken only in its event', (expected) => {
   const text = `${GREETINGS}expect: [ all are up: ${expected} ]`;
-  expect([2, 3, 4].map((seconds) => playerOf(text, seconds * 1e6).log.justBroken?.event)).toEqual([
+  expect([2, 3, 4].map((seconds) => playerOf(text, seconds * 1e6).log.justViolated?.event)).toEqual([
     undefined,
     14,
     undefined,
@@ -172,11 +182,14 @@ test('each step of an explanation has an entry', () => {
   const usual = { event: 9, timeUs: 500, sequence: 20, cause: 10, bornUs: 400, operation: 3 };
   const message = { kind: 'hello' };
   const entries = [
-    entryFor({ what: 'input', process: 1, input: { kind: 'datagram', from: 0, message, group: null } as never }, event),
-    entryFor({ what: 'drop', drop: { reason: 'cut', from: 0, to: 1, message } as never }, event),
-    entryFor({ what: 'fault', label: 'crash' } as Fact, event),
-    entryFor({ what: 'event', event }, event),
-    entryFor({ what: 'event', event }, { ...event, says: 'has saved' }),
+    createEntry(
+      { what: 'input', process: 1, input: { kind: 'datagram', from: 0, message, group: null } as never },
+      event,
+    ),
+    createEntry({ what: 'drop', drop: { reason: 'cut', from: 0, to: 1, message } as never }, event),
+    createEntry({ what: 'fault', label: 'crash' } as Fact, event),
+    createEntry({ what: 'event', event }, event),
+    createEntry({ what: 'event', event }, { ...event, says: 'has saved' }),
   ];
   const expected: readonly Partial<LogEntry>[] = [
     { kind: 'message', process: 1, peer: 0, subject: message },
@@ -194,7 +207,7 @@ test('texts have a name for any address, and words for any loss', () => {
   const losses = ['lost', 'cut', 'removed', 'dead', 'eaten'].map((detail) =>
     entryWith({ kind: 'loss', subject: { kind: 'beat' }, detail }),
   );
-  expect(losses.map((entry) => [texts.entry(entry), isLostOnTheWay(entry)])).toEqual([
+  expect(losses.map((entry) => [texts.entry(entry), isLostInTransit(entry)])).toEqual([
     ['beat, lost on the way', true],
     ['beat, cut off', true],
     ['beat, dropped by hand', true],
@@ -225,7 +238,7 @@ describe('a filter', () => {
   it('looks at the first entry too', () => {
     const entries = times(3, (event) => entryWith({ event }));
     for (const filter of [NO_FILTER, { ...NO_FILTER, words: ['message'] }]) {
-      const found = [0, 2, 3, 4].map((count) => lastPassing(filter, entries, texts, count).map(({ event }) => event));
+      const found = [0, 2, 3, 4].map((count) => lastMatching(filter, entries, texts, count).map(({ event }) => event));
       expect(found).toEqual([[], [1, 2], [0, 1, 2], [0, 1, 2]]);
     }
   });
@@ -242,13 +255,13 @@ describe('a space-time diagram', () => {
 
   it('has lanes for the partners of a chosen process before the latest others', () => {
     const rows = [row(1, 5), row(5, 2), row(0), row(3, 4)];
-    expect([2, 3, 4, 9].map((most) => lanesOf(rows, [5], most))).toEqual([
+    expect([2, 3, 4, 9].map((most) => chooseLanes(rows, [5], most))).toEqual([
       [2, 5],
       [1, 2, 5],
       [1, 2, 3, 5],
       [0, 1, 2, 3, 4, 5],
     ]);
-    expect(busiest([row(1, 5), row(2, 5), row(2), row(0)], [5, 0, 1, 2], 2)).toEqual([2, 5]);
+    expect(busiestProcesses([row(1, 5), row(2, 5), row(2), row(0)], [5, 0, 1, 2], 2)).toEqual([2, 5]);
   });
 
   it('draws a message from the first row of the event that sent it', () => {
@@ -259,10 +272,10 @@ describe('a space-time diagram', () => {
 
 describe('markers', () => {
   const at = (event: number, parts: object = {}) =>
-    ({ event, injections: 0, timeUs: event, kind: 'fault', label: 'f', changed: 1, ...parts }) as Marker;
+    ({ event, injections: 0, timeUs: event, kind: 'fault', label: 'f', changed: 1, ...parts }) as EventMarker;
 
   it('keep the last 4096 when they are more than twice as many', () => {
-    const markers = new Markers();
+    const markers = new EventMarkers();
     for (let event = 0; event < 8_192; event++) markers.add(at(event));
     expect(markers.chapters).toHaveLength(8_192);
     markers.add(at(8_192));
@@ -270,13 +283,13 @@ describe('markers', () => {
   });
 
   it('of faults are only those that changed something', () => {
-    const markers = new Markers();
+    const markers = new EventMarkers();
     for (const changed of [0, 1]) markers.add(at(changed, { changed }));
     expect([markers.after(-1, 'faults')?.event, markers.after(-1, 'chapters')?.event]).toEqual([1, 0]);
   });
 
   it('of a branch take no second marker for the past', () => {
-    const copy = new Markers().upTo({ event: 5, injections: 0 });
+    const copy = new EventMarkers().upTo({ event: 5, injections: 0 });
     copy.setComplete({ event: 2, injections: 0 });
     for (const event of [5, 6]) copy.add(at(event));
     expect(copy.all()).toEqual([at(6)]);

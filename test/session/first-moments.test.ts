@@ -2,11 +2,11 @@
 import { describe, expect, it, test } from 'vitest';
 import { Driver, type Pace } from '../../session/playback/driver.ts';
 import { EventLog } from '../../session/playback/event-log.ts';
-import { earliest, isWrong, latest, type Marker } from '../../session/playback/event-markers.ts';
-import { firstBreak, firstWrong } from '../../session/playback/first-failure.ts';
+import { type EventMarker, earliest, isWrong, latest } from '../../session/playback/event-markers.ts';
+import { findFirstFailure, findFirstViolation } from '../../session/playback/first-failure.ts';
 import { nextSpeed, parseSpeed } from '../../session/playback/speed.ts';
 import { TRUNK } from '../../session/playback/timeline.ts';
-import { sparkline, thinned } from '../../session/view/sparkline.ts';
+import { downsample, sparkline } from '../../session/view/sparkline.ts';
 import type { Fact } from '../../sim/steps/recorder.ts';
 import { TestClock } from './support/clock.ts';
 import { BEATS, crashOf, GREETINGS, loaded, open, playerOf, QUIET } from './support/open.ts';
@@ -82,7 +82,8 @@ describe('a driver that plays from its beginning', () => {
 
 describe('the first break of a property', () => {
   const turn = async () => {};
-  const timeOf = async (text: string, property: string) => (await firstBreak(playerOf(text), property, turn))?.timeUs;
+  const timeOf = async (text: string, property: string) =>
+    (await findFirstViolation(playerOf(text), property, turn))?.timeUs;
   const HEARD = 'greeter-0 has heard a beat';
 
   it('is at the start if it never becomes true', async () => {
@@ -94,7 +95,7 @@ describe('the first break of a property', () => {
 expect: [ ${HEARD}: sometimes ]`;
     const player = playerOf(text);
     player.log.mute(true);
-    expect((await firstBreak(player, HEARD, turn))?.timeUs).toBe(841_500_000);
+    expect((await findFirstViolation(player, HEARD, turn))?.timeUs).toBe(841_500_000);
   });
 
   it('may be in the first microsecond', async () => {
@@ -105,7 +106,7 @@ expect: [ all are up: sometimes ]`;
 
   it('leaves a turn to other work', async () => {
     let turns = 0;
-    await firstWrong(playerOf(QUIET), async () => void turns++);
+    await findFirstFailure(playerOf(QUIET), async () => void turns++);
     expect(turns).toBe(1);
   });
 });
@@ -137,13 +138,13 @@ describe('a log', () => {
   });
 
   it('tells what happens in the first microsecond', () => {
-    const { moment } = open(`${QUIET}faults: [ { at: 1us, crash: greeter-0 } ]`).goTo(1);
-    expect(moment.sentence).toBe('crash greeter-0');
+    const { view } = open(`${QUIET}faults: [ { at: 1us, crash: greeter-0 } ]`).goTo(1);
+    expect(view.sentence).toBe('crash greeter-0');
   });
 });
 
 describe('markers', () => {
-  const at = (event: number, parts: object = {}) => ({ event, injections: 0, timeUs: 0, ...parts }) as Marker;
+  const at = (event: number, parts: object = {}) => ({ event, injections: 0, timeUs: 0, ...parts }) as EventMarker;
 
   it('of neighbouring events have an order', () => {
     expect([earliest(at(2), at(1)), latest(at(2), at(1)), latest(at(1), null)]).toEqual([at(1), at(2), at(1)]);
@@ -161,7 +162,7 @@ describe('markers', () => {
 test('what was seen of another line has no time', () => {
   const player = playerOf(GREETINGS, 2.5e6);
   player.inject(crashOf('greeter-0'), 'crash', {});
-  expect([player.lastSeen(TRUNK), player.lastSeen(player.line)]).toEqual([
+  expect([player.furthestPosition(TRUNK), player.furthestPosition(player.timeline)]).toEqual([
     { event: 13, injections: 0, us: 0 },
     { event: 13, injections: 1, us: 2_080_000 },
   ]);
@@ -177,5 +178,5 @@ test('a speed may be less than one, and one outside the table finds its neighbou
 
 test('bars are scaled from the least value', () => {
   expect([sparkline([10, 14, 18], 3), sparkline([1, 1], 2), sparkline([-1, -1], 2)]).toEqual(['▁▅█', '▄▄', '▄▄']);
-  expect(thinned([2, 4, 9], 1)).toEqual([5]);
+  expect(downsample([2, 4, 9], 1)).toEqual([5]);
 });

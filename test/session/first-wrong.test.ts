@@ -1,6 +1,6 @@
 /** Where `why` goes: to what failed, or else to the first flaw that the scenario expects. */
 import { expect, test } from 'vitest';
-import { firstBreak, firstWrong } from '../../session/playback/first-failure.ts';
+import { findFirstFailure, findFirstViolation } from '../../session/playback/first-failure.ts';
 import { Player } from '../../session/playback/player.ts';
 import { Texts } from '../../session/view/texts.ts';
 import { loadText } from '../load-text.ts';
@@ -17,10 +17,10 @@ ${rest}
 `);
   const player = new Player(plan);
   const texts = new Texts(plan.system, player.simulation.world);
-  const { failed, any } = await firstWrong(player, turn);
-  const broken = await firstBreak(new Player(plan), 'all are up', turn);
-  const deaf = await firstBreak(new Player(plan), 'greeter-0 has heard a beat', turn);
-  const never = await firstBreak(new Player(plan), 'greeter-0 has heard a million beats', turn);
+  const { failed, any } = await findFirstFailure(player, turn);
+  const broken = await findFirstViolation(new Player(plan), 'all are up', turn);
+  const deaf = await findFirstViolation(new Player(plan), 'greeter-0 has heard a beat', turn);
+  const never = await findFirstViolation(new Player(plan), 'greeter-0 has heard a million beats', turn);
   return [failed, any, broken, deaf, never].map((marker) =>
     marker === null ? 'none' : `${texts.marker(marker)} at ${marker.timeUs / 1e6} s`,
   );
@@ -35,7 +35,7 @@ test('plays no further than a wrong answer, or than it may', async () => {
     ['', 15_000],
   ] as const) {
     const player = new Player(loadText(text + more).plan);
-    await firstWrong(player, turn, most);
+    await findFirstFailure(player, turn, most);
     expect(player.simulation.events).toBeLessThan(21_000);
     expect(player.isAtEnd).toBe(false);
   }

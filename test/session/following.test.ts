@@ -1,9 +1,9 @@
 /** The request that the picture follows, holds or explains. `support/open.ts` lists the events of the run. */
 import { describe, expect, it } from 'vitest';
 import type { SessionAction } from '../../session/action.ts';
-import type { Marker } from '../../session/playback/event-markers.ts';
-import { forScreens, questionAt } from '../../session/view/explainer.ts';
-import { Follow } from '../../session/view/follower.ts';
+import type { EventMarker } from '../../session/playback/event-markers.ts';
+import { questionAt, toExplanationView } from '../../session/view/explainer.ts';
+import { Follower } from '../../session/view/follower.ts';
 import { Texts } from '../../session/view/texts.ts';
 import { TestClock } from './support/clock.ts';
 import { crashOf, GREETINGS, glance, open, playerOf, QUIET } from './support/open.ts';
@@ -20,10 +20,10 @@ const hold = (answer: number | null) => ({ kind: 'hold', answer }) as const;
 function following(text: string, seconds: number) {
   const player = playerOf(text);
   const clock = new TestClock();
-  const follow = new Follow(player, clock);
+  const follow = new Follower(player, clock);
   const goTo = (to: number) => {
     player.goToTime(Math.round(to * 1e6));
-    player.arrive();
+    player.finishSeek();
   };
   goTo(seconds);
   const answer = (id: number) => player.log.markers.answers(Infinity, 999).filter((each) => each.id === id)[0];
@@ -157,14 +157,14 @@ describe('a held request', () => {
 
   it('shows the messages that have left so far', () => {
     const { act } = held();
-    const arrows = [step(-1), step(-1)].map((action) => act(action).moment.scene.arrows);
+    const arrows = [step(-1), step(-1)].map((action) => act(action).view.scene.arrows);
     expect(arrows).toMatchObject([[{ fate: 'arrived', reply: null }], [{ fate: 'sent' }]]);
     expect(glance(act({ kind: 'step', events: -1 }))).toBe('trunk 3 at 0 | held: The question. Messages: 2');
   });
 
   it('keeps the list of answers as it was, also for another one', () => {
     const { act } = held();
-    const listed = (action: SessionAction) => act(action).moment.answers.map(({ id }) => id);
+    const listed = (action: SessionAction) => act(action).view.answers.map(({ id }) => id);
     expect([listed(hold(1)), listed(step(-1)), listed(hold(null))]).toEqual([[3, 2, 1, 0], [3, 2, 1, 0], [0]]);
   });
 
@@ -176,12 +176,12 @@ describe('a held request', () => {
     { kind: 'goToMarker', direction: 1, which: 'faults' },
     { kind: 'follow' },
     { kind: 'whatIf', action: crashOf('greeter-1') },
-    { kind: 'switchTo', line: 0 },
+    { kind: 'switchTo', timeline: 0 },
   ])('is let go after %j', (action) => {
     const { act, goTo } = open(GREETINGS);
     goTo(7);
     act({ kind: 'whatIf', action: crashOf('greeter-0') }, hold(0));
-    expect(act(action).moment.held).toBeNull();
+    expect(act(action).view.held).toBeNull();
   });
 
   it('can be one that is under way, with the messages that lie ahead', () => {
@@ -195,20 +195,20 @@ describe('a held request', () => {
     const { act, goTo } = open(GREETINGS);
     goTo(7);
     expect(glance(act(hold(2)))).toBe('trunk 17 at 4.04 | #2 | held: 1 of 1: greeter-0 → greeter-2, lost: hello');
-    expect(act(step(-1)).moment).toMatchObject({ events: 15, scene: { arrows: [] } });
+    expect(act(step(-1)).view).toMatchObject({ events: 15, scene: { arrows: [] } });
   });
 
   it('may need no message, and may begin at time 0', () => {
     const { act, goTo } = open(greetings(['0s', 1, 1]));
     goTo(1);
-    expect(act(hold(0)).moment.held).toBe('This request needs no message.');
-    expect(act(step(-1)).moment).toMatchObject({ events: 4, nowUs: 0 });
+    expect(act(hold(0)).view.held).toBe('This request needs no message.');
+    expect(act(step(-1)).view).toMatchObject({ events: 4, nowUs: 0 });
   });
 
   it('begins with its own question, if two come at once', () => {
     const { act, goTo } = open(greetings(['1s', 0, 1], ['1s', 1, 2]));
     goTo(2);
-    expect(act(hold(1), step(-1), step(-1)).moment.events).toBe(5);
+    expect(act(hold(1), step(-1), step(-1)).view.events).toBe(5);
   });
 
   it('stays on the way to another moment, but not if the run plays before its question', () => {
@@ -228,7 +228,7 @@ describe('a held request', () => {
     follow.hold(answer(0), 8);
     const texts = new Texts(player.simulation.plan.system, player.simulation.world);
     expect(follow.heldText(texts)).toBe('1 of 1: greeter-0 → greeter-1, lost: hello');
-    expect([player.simulation.nowUs, player.isTravelling]).toEqual([1_500_000, false]);
+    expect([player.simulation.nowUs, player.isSeeking]).toEqual([1_500_000, false]);
   });
 });
 
@@ -236,7 +236,7 @@ it('an answer whose messages have left the log is traced, unless the run is busy
   const { player, follow, answer } = following(GREETINGS, 1.5);
   player.log.mute(true);
   player.log.mute(false);
-  expect([false, true].map((mayTravel) => follow.trail(answer(0), mayTravel).length)).toEqual([0, 2]);
+  expect([false, true].map((mayTravel) => follow.messagesSoFar(answer(0), mayTravel).length)).toEqual([0, 2]);
 });
 
 it('an answer is traced if the log begins in the instant of its question', () => {
@@ -245,7 +245,7 @@ it('an answer is traced if the log begins in the instant of its question', () =>
   player.log.mute(true);
   player.log.mute(false);
   player.forward(2e6);
-  expect(follow.trail(answer(0), true)[0].sentIn).toBe(4);
+  expect(follow.messagesSoFar(answer(0), true)[0].sentIn).toBe(4);
 });
 
 describe('why', () => {
@@ -279,7 +279,7 @@ describe('why', () => {
   it('explains a property without a request that has nothing to do with it', () => {
     const { told, act } = asked(EXPECTING, 7, hold(0), { kind: 'why', property: 'all are up' });
     expect(told).toEqual(['trunk 14 at 3', VIOLATED]);
-    expect(act({ kind: 'follow' }).moment.followed).toBeNull();
+    expect(act({ kind: 'follow' }).view.followed).toBeNull();
     expect(act({ kind: 'dismiss' })).toMatchObject({ explanation: null, moment: { followed: { id: 1 } } });
   });
 
@@ -295,7 +295,7 @@ describe('why', () => {
 
   it('explains a message in flight where the run is, with the arrows that led to it', () => {
     const { state, act } = asked(GREETINGS, 2.07);
-    const [{ sequence }] = state().moment.flights;
+    const [{ sequence }] = state().view.flights;
     const explained = act({ kind: 'why', message: sequence });
     expect([glance(explained), explained.explanation?.question]).toMatchInlineSnapshot(`
       [
@@ -303,8 +303,8 @@ describe('why', () => {
         "Why did greeter-2 send this to greeter-1: welcome?",
       ]
     `);
-    expect(explained.moment.scene).toMatchObject({ stepsBack: true, arrows: [{ from: 1, to: 2 }] });
-    expect(act({ kind: 'step', events: 1 }).moment.followed?.id).toBe(1);
+    expect(explained.view.scene).toMatchObject({ stepsBack: true, arrows: [{ from: 1, to: 2 }] });
+    expect(act({ kind: 'step', events: 1 }).view.followed?.id).toBe(1);
     expect(act({ kind: 'why', message: sequence }).notice?.text).toBe('Nothing has gone wrong yet.');
   });
 
@@ -312,7 +312,7 @@ describe('why', () => {
     const { session, state, wait } = asked(GREETINGS, 7);
     session.act({ kind: 'why' });
     expect(state().explanation).toMatchObject({ question: IN_VAIN, steps: [], isFinal: false });
-    expect(state().moment.events).toBe(17);
+    expect(state().view.events).toBe(17);
     session.act({ kind: 'dismiss' });
     expect(wait(100).explanation).toBeNull();
   });
@@ -327,10 +327,10 @@ describe('why', () => {
   it('tries a cause on the line that was explained', () => {
     const { act, goTo } = asked(GREETINGS, 2.5, { kind: 'whatIf', action: crashOf('greeter-1') });
     goTo(4.5);
-    act({ kind: 'why' }, { kind: 'switchTo', line: 0 });
-    const { line, events } = act({ kind: 'without' }).moment;
-    const labels = line.injections.map(({ label }) => label);
-    expect([line.parent, events, labels]).toEqual([1, 13, ['crash greeter-1', 'without "crash greeter-2" at 3s']]);
+    act({ kind: 'why' }, { kind: 'switchTo', timeline: 0 });
+    const { timeline, events } = act({ kind: 'without' }).view;
+    const labels = timeline.injections.map(({ label }) => label);
+    expect([timeline.parent, events, labels]).toEqual([1, 13, ['crash greeter-1', 'without "crash greeter-2" at 3s']]);
   });
 
   it.each([
@@ -340,12 +340,12 @@ describe('why', () => {
     [{ kind: 'restored', meaning: 'wrong' }, 'true'],
     [{ kind: 'fault' }, null],
   ])('asks about the marker %j why it is %s', (parts, state) => {
-    const marker = { event: 5, injections: 0, timeUs: 7, label: 'p', ...parts } as Marker;
+    const marker = { event: 5, injections: 0, timeUs: 7, label: 'p', ...parts } as EventMarker;
     expect(questionAt(marker)).toEqual(state && { kind: 'property', name: 'p', state, event: 5, us: 7 });
   });
 
   it('names each process once', () => {
     const sentences = [{ text: 'a', processes: [2, -1, 0, 2] }];
-    expect(forScreens({ question: 'Why?', sentences, steps: [], isFinal: true }).processes).toEqual([2, 0]);
+    expect(toExplanationView({ question: 'Why?', sentences, steps: [], isFinal: true }).processes).toEqual([2, 0]);
   });
 });

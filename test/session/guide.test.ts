@@ -32,9 +32,9 @@ function guiding(untilUs?: number, text = GREETINGS) {
   const guide = new Guide({
     player,
     driver,
-    line: TRUNK,
-    arrived: ({ event }) => told.push(`at ${event}`),
-    ended: () => told.push('ended'),
+    timeline: TRUNK,
+    onArrival: ({ event }) => told.push(`at ${event}`),
+    onEnd: () => told.push('ended'),
   });
   const play = () => driver.setPace({ ...driver.pace, playing: true });
   return { player, clock, driver, guide, told, frames, play };
@@ -49,7 +49,7 @@ describe('the way to a stop', () => {
   ])('is played only if the stop lies ahead: %s', (_, event, timeUs, plays) => {
     const { guide, driver, player } = guiding(1.5e6);
     guide.goTo(stopAt(event, timeUs), true);
-    expect([driver.pace.playing, player.isTravelling, player.bound]).toEqual([
+    expect([driver.pace.playing, player.isSeeking, player.bound]).toEqual([
       plays,
       !plays,
       plays ? { line: 0, us: timeUs } : null,
@@ -83,12 +83,12 @@ describe('the way to a stop', () => {
       { afterEvent: 20, action: crashOf('greeter-0'), label: '', entry: {} },
     ]);
     player.switchTo(TRUNK);
-    player.arrive();
+    player.finishSeek();
     guide.goTo(stopAt(8, 1.5e6), true);
-    player.goToMoment(other, { event: 8, injections: 0 }, 1.5e6);
-    player.arrive();
+    player.goToPosition(other, { event: 8, injections: 0 }, 1.5e6);
+    player.finishSeek();
     guide.update();
-    expect([told, player.line]).toEqual([[], TRUNK]);
+    expect([told, player.timeline]).toEqual([[], TRUNK]);
   });
 
   it('ends after a jump, even if the run does not have that moment', () => {
@@ -96,7 +96,7 @@ describe('the way to a stop', () => {
     guide.goTo(stopAt(8, 5e6), false);
     guide.update();
     expect(told).toEqual([]);
-    player.arrive();
+    player.finishSeek();
     guide.update();
     expect([told, player.simulation.nowUs]).toEqual([['at 8'], 1_080_000]);
   });
@@ -104,10 +104,10 @@ describe('the way to a stop', () => {
   it('can be left once, and is left when the guide gives up', () => {
     const { guide, driver } = guiding();
     guide.goTo(stopAt(8, 1.5e6), true);
-    expect([guide.leave(), guide.leave()]).toEqual([true, false]);
+    expect([guide.cancelTrip(), guide.cancelTrip()]).toEqual([true, false]);
     guide.goTo(stopAt(8, 1.5e6), true);
-    guide.giveUp();
-    expect([driver.pace, guide.leave()]).toEqual([
+    guide.detach();
+    expect([driver.pace, guide.cancelTrip()]).toEqual([
       { playing: false, direction: 1, speed: { kind: 'time', factor: 1 } },
       false,
     ]);
@@ -122,7 +122,7 @@ describe('the end of a recording', () => {
       play();
       player.forward(us);
       guide.update();
-      return [player.simulation.nowUs, driver.pace.playing, player.isTravelling, told.join()];
+      return [player.simulation.nowUs, driver.pace.playing, player.isSeeking, told.join()];
     };
     expect([1_499_999, 2e6, 3e6].map(after)).toEqual([
       [1_499_999, true, false, ''],

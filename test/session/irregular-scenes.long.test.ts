@@ -1,8 +1,8 @@
 /** Scenes whose marks are drawn by lot, in rooms of any size: marks collide, and labels must look for other places. */
 import { expect, test } from 'vitest';
-import { layOut } from '../../session/picture/arrange.ts';
+import { arrangeScene } from '../../session/picture/arrange.ts';
 import { CELLS, plainText } from '../../session/picture/legend.ts';
-import type { ShownMark, ShownScene } from '../../session/picture/scene.ts';
+import type { ShownNode, ShownScene } from '../../session/picture/scene.ts';
 import { sha256Hex } from '../../sim/base/hash.ts';
 import type { SceneCell } from '../../sim/index.ts';
 import { type Draws, drawsOf } from './support/draws.ts';
@@ -18,7 +18,7 @@ function sceneOf(form: ShownScene['form'], { below, oneOf }: Draws): ShownScene 
   const folders = oneOf([0, 1, 2, 5, 20]);
   const [hasOut, hasLines, longest] = [below(2) === 0, below(2) === 0, oneOf([2, 4, 6, 16])];
   const text = (most: number) => 'abcdefghijklmnopqrstuvwxyz'.slice(0, below(most + 1));
-  const placeOf = (index: number): Partial<ShownMark> => {
+  const placeOf = (index: number): Partial<ShownNode> => {
     if (form === 'lanes') return index < groups ? { at: index, shape: 'square' } : { at: below(groups), shape: 'dot' };
     if (form === 'columns') return { at: below(Math.min(groups, 4)) };
     if (form === 'matrix') return { cells: times(folders, () => ({ kind: oneOf(KINDS), text: text(4) })) };
@@ -68,17 +68,17 @@ test('each mark gets a place, texts stay on the sheet, and all places stay as th
         const sheets = times(15, () => {
           const scene = sceneOf(form, draws);
           const [width, height] = [4 + draws.below(draws.oneOf([30, 120])), 4 + draws.below(draws.oneOf([24, 70]))];
-          const sheet = layOut(
+          const layout = arrangeScene(
             scene,
             { width, height, isGrid, widthOf: (text) => text.length },
             draws.oneOf([1, 1, 1, 2]),
           );
-          const { spots, texts, room } = sheet;
+          const { nodes: spots, texts, viewport } = layout;
           expect(spots.filter(({ x, y }) => Number.isFinite(x + y))).toHaveLength(scene.marks.length);
-          expect(texts.filter(({ y }) => !(y >= 1 && y < room.height)).map(({ words }) => plainText(words))).toEqual(
-            [],
-          );
-          return sheetLines(sheet).join('\n');
+          expect(
+            texts.filter(({ y }) => !(y >= 1 && y < viewport.height)).map(({ words }) => plainText(words)),
+          ).toEqual([]);
+          return sheetLines(layout).join('\n');
         });
         return sha256Hex(sheets.join('\n')).slice(0, 6);
       });

@@ -3,9 +3,9 @@
  * all rooms; `layout-of-forms.txt` shows one room in full.
  */
 import { expect, test } from 'vitest';
-import { layOut } from '../../session/picture/arrange.ts';
+import { arrangeScene } from '../../session/picture/arrange.ts';
 import { plainText } from '../../session/picture/legend.ts';
-import type { Sheet } from '../../session/picture/scene-layout.ts';
+import type { SceneLayout } from '../../session/picture/scene-layout.ts';
 import { sha256Hex } from '../../sim/base/hash.ts';
 import { SCENES, sheetLines } from './support/scenes.ts';
 
@@ -24,12 +24,12 @@ const ROOMS = [
 const COUNTS = [2, 3, 4, 6, 7, 8, 9, 12, 13, 24, 25, 60];
 
 /** Places that are no numbers, and letters of a terminal that are written twice. */
-function flawsOf({ spots, texts, cells, room }: Sheet): readonly string[] {
+function flawsOf({ nodes: spots, texts, cells, viewport }: SceneLayout): readonly string[] {
   const flaws: string[] = [...spots, ...texts, ...cells].flatMap(({ x, y }) =>
     Number.isFinite(x + y) ? [] : 'no number',
   );
   const used = new Set<string>();
-  for (const { words, x, y, align } of room.isGrid ? texts : []) {
+  for (const { words, x, y, align } of viewport.isGrid ? texts : []) {
     const text = plainText(words);
     for (let letter = 0; letter < text.length; letter++) {
       const cell = `${Math.round(x - align * text.length) + letter} ${y}`;
@@ -51,7 +51,7 @@ test('no text covers another one, and all places stay as they are', async () => 
           isGrid,
           widthOf: (text: string) => text.length,
         }));
-        const sheets = rooms.map((room) => layOut(sceneOf(count), room));
+        const sheets = rooms.map((room) => arrangeScene(sceneOf(count), room));
         expect(sheets.flatMap(flawsOf), `${name} of ${count}`).toEqual([]);
         const texts = sheets.map(({ texts }) => texts.length).join(' ');
         return `${texts} texts, ${sha256Hex(sheets.flatMap(sheetLines).join('\n')).slice(0, 8)}`;

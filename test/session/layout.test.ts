@@ -1,28 +1,28 @@
 /** Where the marks, lines and words of a scene stand, in a terminal and on the page. */
 import { describe, expect, it, test } from 'vitest';
-import { layOut } from '../../session/picture/arrange.ts';
+import { arrangeScene } from '../../session/picture/arrange.ts';
 import { plainText } from '../../session/picture/legend.ts';
-import type { ShownMark, ShownScene } from '../../session/picture/scene.ts';
-import type { Room, Sheet } from '../../session/picture/scene-layout.ts';
+import type { ShownNode, ShownScene } from '../../session/picture/scene.ts';
+import type { SceneLayout, Viewport } from '../../session/picture/scene-layout.ts';
 import type { SceneCell } from '../../sim/index.ts';
 import { arrowWith, markWith, sceneWith, times } from './support/parts.ts';
 import { SCENES, sheetLines } from './support/scenes.ts';
 
-const room = (width: number, height: number, isGrid = true): Room => ({
+const room = (width: number, height: number, isGrid = true): Viewport => ({
   width,
   height,
   isGrid,
   widthOf: (text) => text.length,
 });
-const written = ({ texts }: Sheet) => texts.map(({ words }) => plainText(words));
-const around = (count: number, parts: Partial<ShownMark> = {}) =>
+const written = ({ texts }: SceneLayout) => texts.map(({ words }) => plainText(words));
+const around = (count: number, parts: Partial<ShownNode> = {}) =>
   times(count, (process) => markWith({ process, at: process / count, ...parts }));
 
 test('each form has its places', async () => {
   const lines = Object.entries(SCENES).flatMap(([name, sceneOf]) =>
     [true, false].flatMap((isGrid) => [
       `# ${name}, ${isGrid ? 'in a terminal' : 'on the page'}, 80 × 44`,
-      ...sheetLines(layOut(sceneOf(name === 'matrix' ? 3 : 6), room(80, 44, isGrid))),
+      ...sheetLines(arrangeScene(sceneOf(name === 'matrix' ? 3 : 6), room(80, 44, isGrid))),
       '',
     ]),
   );
@@ -30,7 +30,7 @@ test('each form has its places', async () => {
 });
 
 describe('arrows', () => {
-  const lines = (scene: Partial<ShownScene>) => layOut(sceneWith(scene), room(200, 160, false));
+  const lines = (scene: Partial<ShownScene>) => arrangeScene(sceneWith(scene), room(200, 160, false));
 
   it('are at most the last 40', () => {
     const arrows = times(41, (index) => arrowWith(0, index + 1));
@@ -39,9 +39,9 @@ describe('arrows', () => {
 
   it('between the same two share a line, with the last three steps', () => {
     const arrows = [1, 2, 3, 3, 4].map((step) => arrowWith(0, 1, { step, isWrong: step === 1 }));
-    const sheet = lines({ marks: around(2, { label: '' }), arrows });
-    expect(sheet.strokes.map(({ kind }) => kind)).toEqual(['misleading']);
-    expect(sheet.texts.map(({ words }) => words)).toEqual([[['2,3,4 ask for a file', 'wrong']]]);
+    const layout = lines({ marks: around(2, { label: '' }), arrows });
+    expect(layout.strokes.map(({ kind }) => kind)).toEqual(['misleading']);
+    expect(layout.texts.map(({ words }) => words)).toEqual([[['2,3,4 ask for a file', 'wrong']]]);
   });
 
   it.each([
@@ -64,14 +64,16 @@ test.each([
   [21, false, ['normal', 'wrong']],
 ])('%i marks in 20 rows (terminal: %s) leave room for the links %j', (count, isGrid, kinds) => {
   const links = (['normal', 'wrong'] as const).map((kind) => ({ from: 0, to: 5, kind }));
-  const { strokes } = layOut(sceneWith({ marks: around(count), links }), room(80, 20, isGrid));
+  const { strokes } = arrangeScene(sceneWith({ marks: around(count), links }), room(80, 20, isGrid));
   expect(strokes.map(({ kind }) => kind)).toEqual(kinds);
 });
 
 describe('labels and notes', () => {
-  const first = (parts: Partial<ShownMark>, count: number, width = 200) => {
+  const first = (parts: Partial<ShownNode>, count: number, width = 200) => {
     const marks = around(count).with(0, markWith({ process: 0, note: 'note', ...parts }));
-    return written(layOut(sceneWith({ marks }), room(width, 160))).filter((text) => ['n0', 'note'].includes(text));
+    return written(arrangeScene(sceneWith({ marks }), room(width, 160))).filter((text) =>
+      ['n0', 'note'].includes(text),
+    );
   };
 
   it('of a faded mark need a wide screen and few marks', () => {
@@ -95,7 +97,7 @@ describe('labels and notes', () => {
   it('need a mark with a radius of 0.4', () => {
     const labels = (least: number) => {
       const marks = times(90, (process) => markWith({ process, at: process / 90, least }));
-      return layOut(sceneWith({ form: 'plot', marks }), room(40, 20, false)).texts.length > 0;
+      return arrangeScene(sceneWith({ form: 'plot', marks }), room(40, 20, false)).texts.length > 0;
     };
     expect([0.39, 0.4].map(labels)).toEqual([false, true]);
   });
@@ -104,8 +106,8 @@ describe('labels and notes', () => {
     const marks = times(46, (process) =>
       markWith({ process, at: 0.5, out: 0.5, weight: 2, label: `peer number ${process}` }),
     );
-    const sheet = layOut(sceneWith({ form: 'plot', marks }), room(30, 140));
-    const lines = sheetLines(sheet).filter((line) => !line.startsWith('mark'));
+    const layout = arrangeScene(sceneWith({ form: 'plot', marks }), room(30, 140));
+    const lines = sheetLines(layout).filter((line) => !line.startsWith('mark'));
     await expect(`${lines.join('\n')}\n`).toMatchFileSnapshot('layout-of-a-crowd.txt');
   });
 
@@ -116,7 +118,7 @@ describe('labels and notes', () => {
     [4, ['4▮']],
   ])('a queue of %i is %j', (queue, texts) => {
     const marks = [markWith({ process: 0, queue })];
-    expect(written(layOut(sceneWith({ marks }), room(80, 40)))).toEqual(['n0', ...texts]);
+    expect(written(arrangeScene(sceneWith({ marks }), room(80, 40)))).toEqual(['n0', ...texts]);
   });
 });
 
@@ -124,8 +126,8 @@ describe('a cell of a matrix that stands for several', () => {
   /** The room has one row, and one column. */
   function cellOf(...kinds: readonly SceneCell['kind'][]) {
     const marks = kinds.map((kind, process) => markWith({ process, cells: [{ kind }] }));
-    const sheet = layOut(sceneWith({ form: 'matrix', marks, axis: [{ label: 'f', at: 0 }] }), room(60, 8));
-    return [...sheet.cells.map(({ kind }) => kind), ...written(sheet).filter((text) => text.startsWith('a cell'))];
+    const layout = arrangeScene(sceneWith({ form: 'matrix', marks, axis: [{ label: 'f', at: 0 }] }), room(60, 8));
+    return [...layout.cells.map(({ kind }) => kind), ...written(layout).filter((text) => text.startsWith('a cell'))];
   }
 
   it.each<[SceneCell['kind'][], string]>([
@@ -146,7 +148,7 @@ describe('a cell of a matrix that stands for several', () => {
 
 test('a zoom moves the marks apart before the labels are written', () => {
   const scene = sceneWith({ marks: around(4) });
-  const [near, far] = [1, 3].map((zoom) => layOut(scene, room(80, 40, false), zoom));
-  expect(far.spots.map(({ x, y }) => [x, y])).toEqual(near.spots.map(({ x, y }) => [3 * x, 3 * y]));
-  expect(far.texts[1].x - far.spots[1].x).toBeCloseTo(near.texts[1].x - near.spots[1].x);
+  const [near, far] = [1, 3].map((zoom) => arrangeScene(scene, room(80, 40, false), zoom));
+  expect(far.nodes.map(({ x, y }) => [x, y])).toEqual(near.nodes.map(({ x, y }) => [3 * x, 3 * y]));
+  expect(far.texts[1].x - far.nodes[1].x).toBeCloseTo(near.texts[1].x - near.nodes[1].x);
 });

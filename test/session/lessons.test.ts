@@ -1,8 +1,14 @@
 /** A session that leads through a lesson or a recording. `support/open.ts` lists the events of the run. */
 import { describe, expect, it } from 'vitest';
 import type { SessionAction } from '../../session/action.ts';
-import { startTrial } from '../../session/lesson/attempt.ts';
-import { answeredOnTheWay, beginningOf, explainsNext, hiddenIn, lessonStep } from '../../session/lesson/progress.ts';
+import { startAttempt } from '../../session/lesson/attempt.ts';
+import {
+  advanceLesson,
+  explainsNext,
+  hiddenParts,
+  initialProgress,
+  stopBeingAnswered,
+} from '../../session/lesson/progress.ts';
 import { TRUNK } from '../../session/playback/timeline.ts';
 import type { SessionState } from '../../session/state.ts';
 import { createLesson, type LessonAction } from '../../sim/lesson/lesson.ts';
@@ -114,7 +120,7 @@ describe('the way to the next stop', () => {
   it('that was cancelled holds the run no longer', () => {
     const { act, goTo } = onTheWay();
     expect(act({ kind: 'halt' }).pace).toEqual({ playing: false, direction: 1, speed: { kind: 'time', factor: 1 } });
-    expect(goTo(7).moment.nowUs).toBe(7e6);
+    expect(goTo(7).view.nowUs).toBe(7e6);
   });
 
   it('stops playing as soon as it becomes a jump', () => {
@@ -129,7 +135,7 @@ describe('the way to the next stop', () => {
     session.act(NEXT);
     expect(state().searching).toBe(false);
     session.visit(TRUNK, { event: 24, injections: 0 }, 7e6);
-    expect(wait(100).moment.nowUs).toBe(7e6);
+    expect(wait(100).view.nowUs).toBe(7e6);
   });
 
   it('can turn to a later stop', () => {
@@ -159,8 +165,8 @@ describe('the way to the next stop', () => {
 describe('at a stop', () => {
   it('the picture hides what the question asks, until it is answered', () => {
     const { act } = learning(STOPS);
-    expect(act(toStop(1)).moment.scene.arrows).toEqual([]);
-    expect(act(lesson({ kind: 'choose', text: 'greeter-1' })).moment.scene.arrows).toHaveLength(1);
+    expect(act(toStop(1)).view.scene.arrows).toEqual([]);
+    expect(act(lesson({ kind: 'choose', text: 'greeter-1' })).view.scene.arrows).toHaveLength(1);
   });
 
   it('an explanation opens when the reader goes on, and closes with the next step', () => {
@@ -228,7 +234,7 @@ describe('an exercise', () => {
         if (fails) throw new Error('it broke');
         return { values: {}, runs: [] };
       }
-      const cancel = startTrial(steps(), { clock, advanced: note, ended: () => note('ended'), fail: note });
+      const cancel = startAttempt(steps(), { clock, onProgress: note, onEnd: () => note('ended'), fail: note });
       clock.pass(cancelAtMs);
       cancel();
       clock.pass(10);
@@ -241,7 +247,7 @@ describe('an exercise', () => {
 });
 
 describe('the progress in a lesson', () => {
-  const start = beginningOf(createLesson({ ...STOPS, lesson: { exercise } }, 'Greetings'));
+  const start = initialProgress(createLesson({ ...STOPS, lesson: { exercise } }, 'Greetings'));
   const at = (stop: number, from: number | null, isOver = false) => ({
     ...start,
     from,
@@ -249,21 +255,21 @@ describe('the progress in a lesson', () => {
   });
 
   it('knows which question the run answers on its way', () => {
-    expect([start, at(1, 0), at(2, 1), at(1, null), at(2, 1, true)].map(answeredOnTheWay)).toEqual([
+    expect([start, at(1, 0), at(2, 1), at(1, null), at(2, 1, true)].map(stopBeingAnswered)).toEqual([
       null,
       0,
       1,
       null,
       null,
     ]);
-    expect([hiddenIn(at(1, 0)), hiddenIn(at(1, null))]).toEqual([['unknown'], ['way', 'unknown']]);
+    expect([hiddenParts(at(1, 0)), hiddenParts(at(1, null))]).toEqual([['unknown'], ['way', 'unknown']]);
     expect([null, 1].map((from) => explainsNext({ ...at(2, from), opened: { panel: 'why' } }))).toEqual([true, false]);
   });
 
   it('takes no answer on the way to its question', () => {
     const choose = { kind: 'choose', text: 'greeter-1' } as const;
-    expect(lessonStep(at(1, 0), choose)).toEqual({ progress: at(1, 0) });
-    expect(lessonStep(at(1, null), choose).progress.state.work.answers).toEqual({ 1: ['greeter-1'] });
+    expect(advanceLesson(at(1, 0), choose)).toEqual({ progress: at(1, 0) });
+    expect(advanceLesson(at(1, null), choose).progress.state.work.answers).toEqual({ 1: ['greeter-1'] });
   });
 
   it('lets the reader go back during a try, but change nothing', () => {
@@ -273,12 +279,12 @@ describe('the progress in a lesson', () => {
       { kind: 'again' },
       { kind: 'set', key: 'config.patience', value: '1s' },
     ] as const;
-    for (const action of actions) expect(lessonStep(trying, action)).toEqual({ progress: trying });
-    expect(lessonStep(trying, { kind: 'back' })).toEqual({ progress: { ...at(2, null), trying: 1 } });
+    for (const action of actions) expect(advanceLesson(trying, action)).toEqual({ progress: trying });
+    expect(advanceLesson(trying, { kind: 'back' })).toEqual({ progress: { ...at(2, null), trying: 1 } });
   });
 
   it('goes to the stop that the reader names, even the present one', () => {
-    expect(lessonStep(at(1, null), { kind: 'goTo', stop: 1 })).toEqual({
+    expect(advanceLesson(at(1, null), { kind: 'goTo', stop: 1 })).toEqual({
       progress: at(1, 1),
       target: { stop: 1, plays: false },
     });
@@ -362,7 +368,7 @@ describe('a recording that is played', () => {
       moment: { events: 9 },
       finding: { kind: 'divergence' },
     });
-    expect(state().finding).toHaveProperty('lines.1', expect.stringContaining('event 9 is the first that differs'));
+    expect(state().alert).toHaveProperty('lines.1', expect.stringContaining('event 9 is the first that differs'));
     expect(goTo(9)).toMatchObject({ moment: { nowUs: 9e6 }, finding: null });
   });
 

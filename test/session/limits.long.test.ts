@@ -2,7 +2,7 @@
 import { expect, test, vi } from 'vitest';
 import { Driver } from '../../session/playback/driver.ts';
 import { TRUNK } from '../../session/playback/timeline.ts';
-import { compare } from '../../session/view/compare.ts';
+import { compareTimelines } from '../../session/view/compare.ts';
 import { Texts } from '../../session/view/texts.ts';
 import { TestClock } from './support/clock.ts';
 import { BEATS, crashOf, open, playerOf } from './support/open.ts';
@@ -11,12 +11,12 @@ test('a comparison looks at 20,000 events', () => {
   const player = playerOf(BEATS.replace('1000s', '5000s'));
   const branches = ['one', 'two'].map((label) => {
     player.switchTo(TRUNK);
-    player.arrive();
+    player.finishSeek();
     player.inject(crashOf('greeter-0'), label, {});
-    return player.line;
+    return player.timeline;
   });
   const { plan, world } = player.simulation;
-  const { same } = compare(player, branches[0], branches[1], new Texts(plan.system, world));
+  const { same } = compareTimelines(player, branches[0], branches[1], new Texts(plan.system, world));
   expect(same).toBe('After it, 20,000 events are the same in both.');
 });
 
@@ -39,9 +39,9 @@ faults: [ { at: 10s, crash: 60 }, { at: 10.1s, crash: 100 } ]
 expect: { one live successor: always }`;
   const { act } = open(text);
   act({ kind: 'goTo', timeUs: 11e6 }, { kind: 'why' });
-  const next = () => act({ kind: 'without' }).moment.line.injections[0].label.match(/\d+/)?.[0];
+  const next = () => act({ kind: 'without' }).view.timeline.injections[0].label.match(/\d+/)?.[0];
   expect([next(), next(), next()]).toEqual(['60', '100', '60']);
-  act({ kind: 'switchTo', line: 0 }, { kind: 'goTo', timeUs: 11e6 }, { kind: 'why' });
+  act({ kind: 'switchTo', timeline: 0 }, { kind: 'goTo', timeUs: 11e6 }, { kind: 'why' });
   expect(next()).toBe('60');
 });
 
@@ -62,12 +62,12 @@ test('moves on branches and recordings execute few events', async () => {
     const before = events;
     snapshot.mockClear();
     move();
-    player.arrive();
+    player.finishSeek();
     const work = `${events - before} events, ${snapshot.mock.calls.length} checkpoints`;
-    return `${name}: ${player.line.name} at ${simulation.events}, ${work}, log from ${log.entries[0]?.event}`;
+    return `${name}: ${player.timeline.name} at ${simulation.events}, ${work}, log from ${log.entries[0]?.event}`;
   };
   const to = (event: number) => moved(`to ${event}`, () => player.goToEvent(event));
-  const toLine = (id: number) => moved(`to line ${id}`, () => player.switchTo(player.lines[id]));
+  const toLine = (id: number) => moved(`to line ${id}`, () => player.switchTo(player.timelines[id]));
   const crash = (name: string) => moved('crash', () => player.inject(crashOf(name), 'crash', {}));
   const late = { afterEvent: 14_000, action: crashOf('greeter-0'), label: 'crash', entry: {} };
   const lines = [

@@ -1,8 +1,8 @@
 /** The player on the lines of a small run: exact moments, changes by hand, and comparisons. */
 import { describe, expect, it, test } from 'vitest';
-import { BrokenStart, Player } from '../../session/playback/player.ts';
-import { earlier, type Injection, lastCommon, lineText, TRUNK } from '../../session/playback/timeline.ts';
-import { compare } from '../../session/view/compare.ts';
+import { Player, StartupError } from '../../session/playback/player.ts';
+import { earlier, type Injection, lastCommonPosition, TRUNK, timelineText } from '../../session/playback/timeline.ts';
+import { compareTimelines } from '../../session/view/compare.ts';
 import { Texts } from '../../session/view/texts.ts';
 import { type Action, Simulation } from '../../sim/index.ts';
 import { loadText } from '../load-text.ts';
@@ -18,9 +18,9 @@ const crash = (afterEvent: number, name: string, atUs?: number): Injection => ({
 
 /** After the jump that is under way: line, event, injections and time. */
 function arrived(player: Player): string {
-  player.arrive();
-  const { line, position, simulation } = player;
-  return `${line.name} ${position.event}+${position.injections} at ${simulation.nowUs / 1e6}`;
+  player.finishSeek();
+  const { timeline, position, simulation } = player;
+  return `${timeline.name} ${position.event}+${position.injections} at ${simulation.nowUs / 1e6}`;
 }
 
 const inject = (player: Player, name: string) => player.inject(crashOf(name), `crash ${name}`, {});
@@ -28,7 +28,7 @@ const inject = (player: Player, name: string) => player.inject(crashOf(name), `c
 test('a system that breaks a rule at its start cannot be played', () => {
   const { plan } = loadText(QUIET);
   const broken = { ...plan, config: { ...(plan.config as object), beatUs: -1 } };
-  expect(() => new Player(broken)).toThrow(BrokenStart);
+  expect(() => new Player(broken)).toThrow(StartupError);
 });
 
 test('a run is at its end only after the last event of that instant', () => {
@@ -40,13 +40,17 @@ test('a run is at its end only after the last event of that instant', () => {
 test('lines share their moments up to the first change that differs', () => {
   const [a, b, c] = [crash(5, 'a'), crash(9, 'b'), crash(7, 'c')];
   const line = (...injections: Injection[]) => ({ ...TRUNK, injections });
-  expect([lastCommon(line(a, b), line(a, c)), lastCommon(TRUNK, line(a)), lastCommon(line(a), line(a))]).toEqual([
+  expect([
+    lastCommonPosition(line(a, b), line(a, c)),
+    lastCommonPosition(TRUNK, line(a)),
+    lastCommonPosition(line(a), line(a)),
+  ]).toEqual([
     { event: 7, injections: 1 },
     { event: 5, injections: 0 },
     { event: Infinity, injections: 1 },
   ]);
   expect(earlier({ event: 5, injections: 1 }, { event: 5, injections: 0 })).toEqual({ event: 5, injections: 0 });
-  expect(['branch 12', 'recording'].map((name) => lineText({ ...TRUNK, name }))).toEqual([
+  expect(['branch 12', 'recording'].map((name) => timelineText({ ...TRUNK, name }))).toEqual([
     'branch 12',
     'the recording',
   ]);
@@ -58,7 +62,7 @@ describe('a jump', () => {
     const progress = (jump: () => void, events: number) => {
       jump();
       const before = player.progress;
-      player.travel(events);
+      player.continueSeek(events);
       return [before, player.progress];
     };
     expect(player.progress).toBe(1);
@@ -74,7 +78,7 @@ describe('a jump', () => {
     [1_000_000, 'trunk 8+0 at 1.08'],
   ])('to event 8 and then to %i us passes no other event', (us, expected) => {
     const player = playerOf(GREETINGS);
-    player.goToMoment(TRUNK, { event: 8, injections: 0 }, us);
+    player.goToPosition(TRUNK, { event: 8, injections: 0 }, us);
     expect(arrived(player)).toBe(expected);
   });
 
@@ -84,7 +88,7 @@ describe('a jump', () => {
     [0, 0.5e6, 'trunk 3+0 at 0.5'],
   ])('to event %i and then to %i us stays within the run', (event, us, expected) => {
     const player = playerOf(GREETINGS);
-    player.goToMoment(TRUNK, { event, injections: 0 }, us);
+    player.goToPosition(TRUNK, { event, injections: 0 }, us);
     expect(arrived(player)).toBe(expected);
   });
 
@@ -97,10 +101,10 @@ describe('a jump', () => {
   it('beyond the end has a log there, and one that is stopped logs again', () => {
     const player = playerOf(GREETINGS);
     player.goToEvent(9_000);
-    player.travel(1);
+    player.continueSeek(1);
     expect(player.log.isMuted).toBe(true);
-    player.stop();
-    expect([player.log.isMuted, player.isTravelling]).toEqual([false, false]);
+    player.cancelSeek();
+    expect([player.log.isMuted, player.isSeeking]).toEqual([false, false]);
     player.goToEvent(9_000);
     expect([arrived(player), player.log.entries.at(-1)?.event]).toEqual(['trunk 24+0 at 10', 24]);
   });
@@ -111,7 +115,7 @@ describe('a jump', () => {
   ])('to event %i mutes the log: %s', (event, isMuted) => {
     const player = playerOf(BEATS);
     player.goToEvent(event);
-    player.travel(1);
+    player.continueSeek(1);
     expect(player.log.isMuted).toBe(isMuted);
   });
 
@@ -130,10 +134,10 @@ describe('the line of a recording', () => {
   }
 
   it('has a moment before, between and after its changes', () => {
-    const { player, line, injections } = recorded();
-    expect([arrived(player), player.frontierOf(line), line.id]).toEqual(['recording 3+0 at 0', 3, 1]);
+    const { player, line: timeline, injections } = recorded();
+    expect([arrived(player), player.frontierOf(timeline), timeline.id]).toEqual(['recording 3+0 at 0', 3, 1]);
     const visit = (count: number) => {
-      player.goToMoment(line, { event: 8, injections: count }, 1_200_000);
+      player.goToPosition(timeline, { event: 8, injections: count }, 1_200_000);
       return arrived(player);
     };
     expect([0, 1, 2, 1, 0].map(visit)).toEqual([
@@ -147,24 +151,24 @@ describe('the line of a recording', () => {
   });
 
   it('applies changes that waited when the run goes on', () => {
-    const { player, line } = recorded();
-    player.goToMoment(line, { event: 8, injections: 0 }, 0);
-    player.arrive();
+    const { player, line: timeline } = recorded();
+    player.goToPosition(timeline, { event: 8, injections: 0 }, 0);
+    player.finishSeek();
     player.forward(1_600_000);
     expect(arrived(player)).toBe('recording 8+2 at 1.6');
   });
 
   it('is found again where the user left it', () => {
-    const { player, line } = recorded();
-    player.goToMoment(line, { event: 8, injections: 1 }, 1_200_000);
-    player.arrive();
-    player.goToMoment(TRUNK, { event: 13, injections: 0 }, 2_500_000);
-    player.arrive();
-    const visit = (other: typeof line) => {
+    const { player, line: timeline } = recorded();
+    player.goToPosition(timeline, { event: 8, injections: 1 }, 1_200_000);
+    player.finishSeek();
+    player.goToPosition(TRUNK, { event: 13, injections: 0 }, 2_500_000);
+    player.finishSeek();
+    const visit = (other: typeof timeline) => {
       player.switchTo(other);
       return arrived(player);
     };
-    expect([line, line, TRUNK].map(visit)).toEqual([
+    expect([timeline, timeline, TRUNK].map(visit)).toEqual([
       'recording 8+1 at 1.2',
       'recording 8+1 at 1.2',
       'trunk 13+0 at 2.5',
@@ -172,13 +176,13 @@ describe('the line of a recording', () => {
   });
 
   it('has its change at its time, although the trunk has passed that time', () => {
-    const { player, line } = recorded();
+    const { player, line: timeline } = recorded();
     const straight = recorded().player;
     straight.forward(3e6);
-    player.goTo({ line: TRUNK, event: null, timeUs: 1_900_000 });
-    player.arrive();
-    player.goTo({ line, event: null, timeUs: 3e6 });
-    player.arrive();
+    player.goTo({ timeline: TRUNK, event: null, timeUs: 1_900_000 });
+    player.finishSeek();
+    player.goTo({ timeline, event: null, timeUs: 3e6 });
+    player.finishSeek();
     expect(player.simulation.injections).toEqual(straight.simulation.injections);
     expect(player.simulation.fingerprint).toBe(straight.simulation.fingerprint);
   });
@@ -187,7 +191,7 @@ describe('the line of a recording', () => {
     const { player } = recorded();
     player.forward(2.5e6);
     inject(player, 'greeter-1');
-    expect(player.lines.map(({ name, parent }) => `${name} of ${parent}`)).toEqual([
+    expect(player.timelines.map(({ name, parent }) => `${name} of ${parent}`)).toEqual([
       'trunk of null',
       'recording of 0',
       'branch 2 of 1',
@@ -211,33 +215,36 @@ describe('the line of a recording', () => {
 describe('what was seen of a line', () => {
   it('has a time only where the run is, or at the end', () => {
     const player = playerOf(GREETINGS, 1.5e6);
-    expect(player.lastSeen(TRUNK)).toEqual({ event: 8, injections: 0, us: 1.5e6 });
+    expect(player.furthestPosition(TRUNK)).toEqual({ event: 8, injections: 0, us: 1.5e6 });
     player.goToEvent(5);
-    player.arrive();
-    expect([player.lastSeen(TRUNK).us, player.isSeenToTheEnd(TRUNK)]).toEqual([0, false]);
+    player.finishSeek();
+    expect([player.furthestPosition(TRUNK).us, player.hasRunToEnd(TRUNK)]).toEqual([0, false]);
     player.forward(Infinity);
     player.goToEvent(5);
-    player.arrive();
-    expect([player.lastSeen(TRUNK), player.isSeenToTheEnd(TRUNK)]).toEqual([
+    player.finishSeek();
+    expect([player.furthestPosition(TRUNK), player.hasRunToEnd(TRUNK)]).toEqual([
       { event: 24, injections: 0, us: 10e6 },
       true,
     ]);
     player.goToFrontier(TRUNK);
     expect(arrived(player)).toBe('trunk 24+0 at 10');
     const unknown = { ...TRUNK, id: 9 };
-    expect([player.frontierOf(unknown), player.lastSeen(unknown)]).toEqual([0, { event: 0, injections: 0, us: 0 }]);
+    expect([player.frontierOf(unknown), player.furthestPosition(unknown)]).toEqual([
+      0,
+      { event: 0, injections: 0, us: 0 },
+    ]);
   });
 
   it('is not the whole run if the session ends earlier, or the branch has become longer', () => {
     const short = new Player(loadText(GREETINGS).plan, 5e6);
     short.forward(Infinity);
-    expect([short.isAtEnd, short.isSeenToTheEnd(TRUNK)]).toEqual([true, false]);
+    expect([short.isAtEnd, short.hasRunToEnd(TRUNK)]).toEqual([true, false]);
     const player = playerOf(GREETINGS, 7e6);
     inject(player, 'greeter-0');
     player.forward(Infinity);
-    expect(player.isSeenToTheEnd(player.line)).toBe(true);
+    expect(player.hasRunToEnd(player.timeline)).toBe(true);
     inject(player, 'greeter-1');
-    expect([arrived(player), player.isSeenToTheEnd(player.line)]).toEqual(['branch 1 24+2 at 6.08', false]);
+    expect([arrived(player), player.hasRunToEnd(player.timeline)]).toEqual(['branch 1 24+2 at 6.08', false]);
   });
 });
 
@@ -245,8 +252,8 @@ describe('a new branch', () => {
   it('leaves its parent where it branched off', () => {
     const player = playerOf(GREETINGS, 2.5e6);
     inject(player, 'greeter-0');
-    player.goToMoment(TRUNK, { event: 8, injections: 0 }, 0);
-    player.arrive();
+    player.goToPosition(TRUNK, { event: 8, injections: 0 }, 0);
+    player.finishSeek();
     inject(player, 'greeter-1');
     player.switchTo(TRUNK);
     expect(arrived(player)).toBe('trunk 8+0 at 1.08');
@@ -256,10 +263,10 @@ describe('a new branch', () => {
     const player = playerOf(GREETINGS, 1.5e6);
     inject(player, 'greeter-0');
     player.forward(2.5e6);
-    player.goToMoment(player.line, { event: 8, injections: 0 }, 0);
-    player.arrive();
+    player.goToPosition(player.timeline, { event: 8, injections: 0 }, 0);
+    player.finishSeek();
     inject(player, 'greeter-1');
-    player.goTo(player.here());
+    player.goTo(player.currentTarget());
     expect(arrived(player)).toBe('branch 2 8+1 at 1.08');
   });
 
@@ -274,7 +281,7 @@ it('a missed deadline stays known when the run goes back', () => {
   const player = playerOf(`${GREETINGS}expect: [ all are up: eventually within 500ms of 3s ]`, 3.2e6);
   const wrong = (seconds: number) => {
     player.goToTime(seconds * 1e6);
-    player.arrive();
+    player.finishSeek();
     return player.log.markers.chapters.flatMap((marker) => ('meaning' in marker ? marker.meaning : []));
   };
   expect([3.3, 3.6, 3.3].map(wrong)).toEqual([['allowed'], ['wrong'], ['wrong']]);
@@ -294,18 +301,18 @@ describe('a comparison', () => {
     if (other !== undefined) {
       player.inject(other, 'other', {});
       player.switchTo(TRUNK);
-      player.arrive();
+      player.finishSeek();
     }
-    const first = player.line === TRUNK ? player.lines[player.lines.length - 1] : TRUNK;
+    const first = player.timeline === TRUNK ? player.timelines[player.timelines.length - 1] : TRUNK;
     player.inject(action, 'change', {});
     const before = arrived(player);
-    const difference = compare(
+    const difference = compareTimelines(
       player,
       first,
-      player.line,
+      player.timeline,
       new Texts(player.simulation.plan.system, player.simulation.world),
     );
-    expect([player.isTravelling, arrived(player)]).toEqual([false, before]);
+    expect([player.isSeeking, arrived(player)]).toEqual([false, before]);
     return difference;
   }
   const greet = (peer: string, target: number): Action => ({
@@ -367,9 +374,9 @@ describe('a comparison', () => {
 test('a run that is played in pieces is the run itself', () => {
   const { plan } = loadText(GREETINGS);
   const player = new Player(plan);
-  player.bound = { line: 0, us: 2e6 };
+  player.bound = { timeline: 0, us: 2e6 };
   expect([player.forward(Infinity, 2), player.forward(Infinity), player.simulation.nowUs]).toEqual([2, 4, 2e6]);
-  player.bound = { line: 1, us: 2e6 };
+  player.bound = { timeline: 1, us: 2e6 };
   expect(player.forward(Infinity)).toBe(14);
   const alone = new Simulation(plan);
   alone.run();

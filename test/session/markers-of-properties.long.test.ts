@@ -47,7 +47,7 @@ describe('a ring that is broken for 15.5 s', () => {
     player.forward(Infinity);
     expect(meanings(player)).toEqual(['wrong']);
     player.goToTime(80_000_000);
-    player.arrive();
+    player.finishSeek();
     expect(meanings(player)).toEqual(['wrong']);
     const n5: Selector = [{ kind: 'name', name: 'n5' }];
     player.inject({ kind: 'crash', who: n5, restartAfterUs: null, guard: false }, 'crash n5', { crash: 'n5' });

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { type Marker, Markers } from '../../session/playback/event-markers.ts';
+import { type EventMarker, EventMarkers } from '../../session/playback/event-markers.ts';
 import type { OperationRecord } from '../../sim/index.ts';
 import { runs } from '../long.ts';
 
@@ -24,9 +24,9 @@ interface Said {
 }
 
 /** Markers, and the same as a plain list. */
-function both(all: readonly Said[]): { markers: Markers; plain: Marker[] } {
-  const markers = new Markers();
-  const plain: Marker[] = [];
+function both(all: readonly Said[]): { markers: EventMarkers; plain: EventMarker[] } {
+  const markers = new EventMarkers();
+  const plain: EventMarker[] = [];
   let event = 0;
   all.forEach(({ gap, kind, good }, i) => {
     event += gap;
@@ -46,7 +46,7 @@ const said: fc.Arbitrary<Said> = fc.record({
 });
 
 /** Within one event the order is of no importance. */
-const unordered = (list: readonly Marker[]) => list.map((marker) => JSON.stringify(marker)).sort();
+const unordered = (list: readonly EventMarker[]) => list.map((marker) => JSON.stringify(marker)).sort();
 
 describe('markers', () => {
   it('are found before and after any event, as in a plain list', () => {

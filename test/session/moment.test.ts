@@ -2,9 +2,9 @@
 import { describe, expect, it, test } from 'vitest';
 import { z } from 'zod';
 import type { Speed } from '../../session/playback/speed.ts';
-import { answerCounts, CurrentFigures } from '../../session/view/statistics.ts';
-import { clockText, gaugesOf, shortDuration } from '../../session/view/view-model.ts';
-import { choices, cutLink, selectedPeer } from '../../session/view/what-if-menu.ts';
+import { countAnswers, StatisticsCache } from '../../session/view/statistics.ts';
+import { clockText, collectGauges, shortDuration } from '../../session/view/view-model.ts';
+import { cutLink, selectedPeer, whatIfChoices } from '../../session/view/what-if-menu.ts';
 import { UNSERVED } from '../../sim/contract/engine-verdicts.ts';
 import { type Plan, planOf, type Scene, type SceneFocus, type Simulation, type System } from '../../sim/index.ts';
 import { alarm, doing, puppets } from '../engine/support/puppet.ts';
@@ -12,7 +12,7 @@ import { loadText } from '../load-text.ts';
 import { TestClock } from './support/clock.ts';
 import { BEATS, crashOf, GREETINGS, open, playerOf, QUIET } from './support/open.ts';
 
-const at = (text: string, seconds: number) => open(text).goTo(seconds).moment;
+const at = (text: string, seconds: number) => open(text).goTo(seconds).view;
 
 function withSystem(text: string, changes: Partial<System>) {
   const { plan } = loadText(text);
@@ -41,8 +41,8 @@ describe('messages in flight', () => {
     ['0us', 1],
     ['1us', 0],
   ])('that take %s begin with a progress of %i', (latency, progress) => {
-    const { moment } = open(BEATS.replace('20ms', latency)).act({ kind: 'goToEvent', event: 4 });
-    expect(moment.flights[0]).toMatchObject({ to: 1, progress, isFollowed: false });
+    const { view } = open(BEATS.replace('20ms', latency)).act({ kind: 'goToEvent', event: 4 });
+    expect(view.flights[0]).toMatchObject({ to: 1, progress, isFollowed: false });
   });
 
   it('are the first 600, and those of the followed request', () => {
@@ -61,15 +61,15 @@ describe('losses', () => {
     const { session, state, goTo } = open(text);
     goTo(seconds);
     session.act({ kind: 'play', speed });
-    return state().moment;
+    return state().view;
   }
   const time = (factor: number): Speed => ({ kind: 'time', factor });
 
   it('of the last event are shown while the run is paused', () => {
     const loss = { from: 2, timeUs: 1e6, event: 6, isOnTheWay: true, text: 'beat, lost on the way' };
     const { act, goTo } = open(LOSSY);
-    expect(goTo(1.00005).moment.losses).toEqual([0, 1].map((to) => ({ ...loss, to })));
-    expect(act({ kind: 'step', events: 1 }).moment.losses).toEqual([]);
+    expect(goTo(1.00005).view.losses).toEqual([0, 1].map((to) => ({ ...loss, to })));
+    expect(act({ kind: 'step', events: 1 }).view.losses).toEqual([]);
     expect(at(LOSSY, 1).losses).toHaveLength(6);
     expect(at(GREETINGS, 4.5).losses).toMatchObject([{ from: 0, to: 2, isOnTheWay: false }]);
   });
@@ -101,7 +101,7 @@ describe('losses', () => {
   });
 
   it('a paused run shows a crash for 3 s whatever its speed, and not at its end', () => {
-    expect(open(CRASHED, { speed: time(10) }).goTo(4).moment.scene.marks).toHaveLength(2);
+    expect(open(CRASHED, { speed: time(10) }).goTo(4).view.scene.marks).toHaveLength(2);
     expect(at(`${QUIET}faults: [ { at: 9.999999s, crash: greeter-2 } ]`, 10).scene.marks).toHaveLength(2);
   });
 });
@@ -119,8 +119,8 @@ describe('answers', () => {
     };
     const { act, goTo } = withSystem(GREETINGS, { scene });
     goTo(7);
-    const { moment } = act({ kind: 'hold', answer: 1 });
-    expect([moment.answers.length, shown, moment.scene.stepsBack]).toEqual([4, [1, 0], true]);
+    const { view } = act({ kind: 'hold', answer: 1 });
+    expect([view.answers.length, shown, view.scene.stepsBack]).toEqual([4, [1, 0], true]);
   });
 
   it('are good only if the judge says so', () => {
@@ -134,7 +134,7 @@ describe('answers', () => {
       { verdict: UNSERVED, good: false, count: 4 },
       { verdict: 'aborted', good: false, count: 8 },
     ];
-    expect(answerCounts({ operations: [{ verdicts }, { verdicts }] as never })).toEqual({
+    expect(countAnswers({ operations: [{ verdicts }, { verdicts }] as never })).toEqual({
       right: 2,
       wrong: 4,
       unserved: 8,
@@ -158,7 +158,7 @@ describe('the sentence', () => {
     const property = loadText(text).plan.system.properties['all are up'];
     const check: typeof property.check = (world) =>
       world.alive(2) ? null : { message: 'x'.repeat(99), processes: [] };
-    const { sentence } = withSystem(text, { properties: { 'all are up': { ...property, check } } }).goTo(3).moment;
+    const { sentence } = withSystem(text, { properties: { 'all are up': { ...property, check } } }).goTo(3).view;
     expect(sentence).toBe(`✗ "all are up" is violated: ${'x'.repeat(71)}…`);
   });
 });
@@ -167,7 +167,7 @@ describe('the selected process', () => {
   const inspected = (peer: number, seconds: number) => {
     const { act, goTo } = open(GREETINGS);
     goTo(seconds);
-    return act({ kind: 'select', peer }).moment.inspected;
+    return act({ kind: 'select', peer }).view.inspected;
   };
 
   it('shows what it waits for', () => {
@@ -188,8 +188,8 @@ describe('the selected process', () => {
   it('has the numbers of its timers', () => {
     const plan = planOf(puppets, { durationUs: 1e6, actions: [doing(10, 'puppet-0', [alarm(0, 50), alarm(7, 60)])] });
     const { act } = open(QUIET, { plan: plan as unknown as Plan });
-    const { moment } = act({ kind: 'goTo', timeUs: 20 }, { kind: 'select', peer: 0 });
-    expect(moment.inspected?.timers).toEqual([
+    const { view } = act({ kind: 'goTo', timeUs: 20 }, { kind: 'select', peer: 0 });
+    expect(view.inspected?.timers).toEqual([
       { text: 'alarm {"n":0}', leftUs: 40 },
       { text: 'alarm {"n":7} (7)', leftUs: 50 },
     ]);
@@ -199,14 +199,14 @@ describe('the selected process', () => {
 test('an argument of an operation may have no description', () => {
   const { greet } = loadText(QUIET).plan.system.operations;
   const operations = { greet: { ...greet, arguments: z.object({ target: z.int() }) } };
-  expect(withSystem(QUIET, { operations }).state().moment.operations).toEqual([
+  expect(withSystem(QUIET, { operations }).state().view.operations).toEqual([
     { name: 'greet', description: 'Say hello to another process.', arguments: [{ name: 'target', description: '' }] },
   ]);
 });
 
 test('a session can end before the run does', () => {
-  const { moment } = open(GREETINGS, { limitUs: 2e6 }).goTo(5);
-  expect(moment).toMatchObject({ nowUs: 2e6, finished: true, firstEvent: 3, about: { durationUs: 2e6 } });
+  const { view } = open(GREETINGS, { limitUs: 2e6 }).goTo(5);
+  expect(view).toMatchObject({ nowUs: 2e6, finished: true, firstEvent: 3, about: { durationUs: 2e6 } });
 });
 
 test('counters become rates over two periods', () => {
@@ -215,7 +215,7 @@ test('counters become rates over two periods', () => {
     ['messages sent', [2, 10, 22, 110]],
     ['unknown', [1, 1, 1, 1]],
   ]);
-  const gauges = gaugesOf({ series: { timesUs, values }, plan: loadText(QUIET).plan } as unknown as Simulation);
+  const gauges = collectGauges({ series: { timesUs, values }, plan: loadText(QUIET).plan } as unknown as Simulation);
   expect(gauges.map(({ name, values }) => [name, values])).toEqual([['messages', [Number.NaN, 5, 10, 25]]]);
 });
 
@@ -246,15 +246,15 @@ describe('figures', () => {
   function isFreshAfter(ms: number, isMoving: boolean, lookMs = 0): boolean {
     const player = playerOf(GREETINGS);
     const clock = new TestClock();
-    const figures = new CurrentFigures(player, clock);
+    const statistics = new StatisticsCache(player, clock);
     clock.pass(10_000);
     clock.costMs = lookMs;
     player.forward(1e6);
-    figures.read(true);
+    statistics.read(true);
     clock.costMs = 0;
     clock.pass(ms - lookMs);
     player.forward(2e6);
-    return figures.read(isMoving).event === 9;
+    return statistics.read(isMoving).event === 9;
   }
 
   it('are computed every 400 ms while the run plays, or less often if that is slow', () => {
@@ -264,13 +264,13 @@ describe('figures', () => {
 
   it('are computed once for an event of a line', () => {
     const player = playerOf(GREETINGS, 1_010_000);
-    const figures = new CurrentFigures(player, new TestClock());
-    const first = figures.read(false);
-    expect(figures.read(false)).toBe(first);
+    const statistics = new StatisticsCache(player, new TestClock());
+    const first = statistics.read(false);
+    expect(statistics.read(false)).toBe(first);
     player.inject(crashOf('greeter-0'), 'crash', {});
-    const second = figures.read(false);
+    const second = statistics.read(false);
     expect([first, second].map(({ operations }) => operations[0].aborted)).toEqual([0, 1]);
-    expect(figures.read(false)).toBe(second);
+    expect(statistics.read(false)).toBe(second);
   });
 });
 
@@ -285,7 +285,7 @@ test('expectations are shown in plain words, with what "why?" can explain', () =
   - greetings correct: 50%
 `;
   const rows = (seconds: number) =>
-    at(text, seconds).standings.map((each) => Object.values(each).map(String).join(' | '));
+    at(text, seconds).expectations.map((each) => Object.values(each).map(String).join(' | '));
   expect({ early: rows(1.5), late: rows(10) }).toMatchInlineSnapshot(`
     {
       "early": [
@@ -313,10 +313,10 @@ test('expectations are shown in plain words, with what "why?" can explain', () =
 describe('the menu "What if …?"', () => {
   const text = `${QUIET}script: [ { at: 2s, greet: { node: greeter-0, target: 1 } } ]
 faults: [ { at: 1s, pause: greeter-1 }, { at: 1s, crash: greeter-2 } ]`;
-  const moment = at(text, 2.05);
+  const view = at(text, 2.05);
   const named = (...names: readonly string[]) => names.map((name) => ({ kind: 'name', name }));
   const menu = (selected: number | null, marked: readonly number[] = [], message: number | null = null) =>
-    choices({ selected, marked, message }, moment);
+    whatIfChoices({ selected, marked, message }, view);
   const partition = (...sides: readonly unknown[]) => ({
     kind: 'partition',
     sides,
@@ -327,7 +327,7 @@ faults: [ { at: 1s, pause: greeter-1 }, { at: 1s, crash: greeter-2 } ]`;
 
   it('has an action for each choice', () => {
     const who = named('greeter-0');
-    const [{ sequence }] = moment.flights;
+    const [{ sequence }] = view.flights;
     expect(menu(0, [], sequence).map(({ text, obstacle, does }) => [text, obstacle, does])).toEqual([
       ['crash greeter-0', null, crashOf('greeter-0')],
       ['restart greeter-0', 'greeter-0 is not down', { kind: 'restart', who }],
@@ -341,7 +341,7 @@ faults: [ { at: 1s, pause: greeter-1 }, { at: 1s, crash: greeter-2 } ]`;
       ['let greeter-0 leave', null, { kind: 'leave', who, guard: false }],
       ['end all partitions and isolations', null, { kind: 'heal' }],
     ]);
-    expect(cutLink(moment.peers[0], moment.peers[1])).toEqual(partition(who, named('greeter-1')));
+    expect(cutLink(view.peers[0], view.peers[1])).toEqual(partition(who, named('greeter-1')));
   });
 
   it('allows what fits a paused or crashed node, or none', () => {

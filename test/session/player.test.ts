@@ -51,7 +51,7 @@ describe('moving about in a run', () => {
             if (move.to === 'forward') player.forward(Infinity, move.count);
             else if (move.to === 'event') player.goToEvent(move.event);
             else player.goToTime(move.timeUs);
-            player.arrive();
+            player.finishSeek();
             if (move.to === 'event') expect(player.simulation.events).toBe(move.event);
             if (move.to === 'time') expect(player.simulation.nowUs).toBe(move.timeUs);
             expect(player.simulation.fingerprint).toBe(known.get(player.simulation.events));
@@ -65,11 +65,11 @@ describe('moving about in a run', () => {
   it('shows the same history, series and log after going back and forth as after going straight on', () => {
     const straight = new Player(livelyPlan());
     straight.goToTime(6_000_000);
-    straight.arrive();
+    straight.finishSeek();
     const wandering = new Player(livelyPlan());
     for (const timeUs of [9_000_000, 2_500_000, 7_000_000, 10_000, 6_000_000]) {
       wandering.goToTime(timeUs);
-      wandering.arrive();
+      wandering.finishSeek();
     }
     expect(wandering.simulation.history).toEqual(straight.simulation.history);
     expect(wandering.simulation.series).toEqual(straight.simulation.series);
@@ -77,25 +77,25 @@ describe('moving about in a run', () => {
     expect(lastOf(wandering)).toEqual(lastOf(straight));
     // Markers are kept of all that was ever seen, each once.
     straight.goToTime(9_000_000);
-    straight.arrive();
+    straight.finishSeek();
     expect(wandering.log.markers.all()).toEqual(straight.log.markers.all());
   });
 
   it('lands on the nearest event where a crowd joins in one', () => {
     const player = new Player(livelyPlan());
     player.goToTime(2_999_999);
-    player.arrive();
+    player.finishSeek();
     const before = player.simulation.events;
     while (player.simulation.nowUs < 3_000_000 && player.forward(Infinity, 1) > 0);
     const after = player.simulation.events;
     expect(after - before).toBeGreaterThan(40);
     player.goToEvent(after - 20);
-    player.arrive();
+    player.finishSeek();
     expect(player.simulation.events).toBe(after);
     player.goToEvent(1);
-    player.arrive();
+    player.finishSeek();
     player.goToEvent(after + 5);
-    player.arrive();
+    player.finishSeek();
     expect(player.simulation.events).toBe(after + 5);
   });
 });
@@ -105,27 +105,27 @@ describe('what if', () => {
     const known = fingerprints();
     const player = new Player(livelyPlan());
     player.goToTime(1_500_000);
-    player.arrive();
-    const trunk = player.line;
+    player.finishSeek();
+    const trunk = player.timeline;
     const { isKept } = player.inject(crash('n2'), 'crash n2', { crash: 'n2' });
     expect(isKept).toBe(true);
-    expect(player.line.name).toBe('branch 1');
+    expect(player.timeline.name).toBe('branch 1');
     expect(player.simulation.world.process(2).status).toBe('down');
     const forkedAt = player.simulation.events;
     player.goToTime(9_000_000);
-    player.arrive();
-    const branch = player.line;
+    player.finishSeek();
+    const branch = player.timeline;
     const [onBranch, fingerprint] = [player.simulation.events, player.simulation.fingerprint];
     player.switchTo(trunk);
-    player.arrive();
+    player.finishSeek();
     expect(player.simulation.events).toBe(forkedAt);
     expect(player.simulation.fingerprint).toBe(known.get(forkedAt));
     expect(player.simulation.world.process(2).status).toBe('up');
     player.goToTime(9_500_000);
-    player.arrive();
+    player.finishSeek();
     expect(player.simulation.fingerprint).toBe(known.get(player.simulation.events));
     player.switchTo(branch);
-    player.arrive();
+    player.finishSeek();
     expect(player.simulation.events).toBe(onBranch);
     expect(player.simulation.fingerprint).toBe(fingerprint);
   });
@@ -133,19 +133,19 @@ describe('what if', () => {
   it('is done again wherever the branch passes that moment', () => {
     const player = new Player(livelyPlan());
     player.goToTime(1_500_000);
-    player.arrive();
+    player.finishSeek();
     player.inject(crash('n2'), 'crash n2', { crash: 'n2' });
     const forkedAt = player.simulation.events;
     player.forward(Infinity, 500);
     const [event, fingerprint] = [player.simulation.events, player.simulation.fingerprint];
     player.goToEvent(forkedAt - 50);
-    player.arrive();
+    player.finishSeek();
     expect(player.simulation.world.process(2).status).toBe('up');
-    expect(player.line.name).toBe('branch 1');
+    expect(player.timeline.name).toBe('branch 1');
     player.goToTime(1_499_000);
-    player.arrive();
+    player.finishSeek();
     player.goToEvent(event);
-    player.arrive();
+    player.finishSeek();
     expect(player.simulation.world.process(2).status).toBe('down');
     expect(player.simulation.fingerprint).toBe(fingerprint);
   });
@@ -156,20 +156,20 @@ describe('what if', () => {
     player.inject(crash('n1'), 'crash n1', { crash: 'n1' });
     player.forward(Infinity, 100);
     player.inject(crash('n2'), 'crash n2', { crash: 'n2' });
-    expect(player.lines.map((line) => line.injections.map(({ label }) => label))).toEqual([
+    expect(player.timelines.map((timeline) => timeline.injections.map(({ label }) => label))).toEqual([
       [],
       ['crash n1', 'crash n2'],
     ]);
     player.forward(Infinity, 100);
     player.goToEvent(player.simulation.events - 50);
-    player.arrive();
+    player.finishSeek();
     player.inject(crash('n3'), 'crash n3', { crash: 'n3' });
-    expect(player.lines.map((line) => line.injections.map(({ label }) => label))).toEqual([
+    expect(player.timelines.map((timeline) => timeline.injections.map(({ label }) => label))).toEqual([
       [],
       ['crash n1', 'crash n2'],
       ['crash n1', 'crash n2', 'crash n3'],
     ]);
-    expect(player.line).toBe(player.lines[2]);
+    expect(player.timeline).toBe(player.timelines[2]);
   });
 
   it('is taken back where it changes nothing', () => {
@@ -181,18 +181,18 @@ describe('what if', () => {
     expect(isKept).toBe(false);
     expect(tally.why).toBe('n1 was not running');
     expect(player.simulation.fingerprint).toBe(fingerprint);
-    expect(player.lines).toHaveLength(2);
+    expect(player.timelines).toHaveLength(2);
   });
 
   it('is, from between two events too, what a scenario with the action after that event is', () => {
     const player = new Player(quietPlan());
     player.goToTime(1_234_567);
-    player.arrive();
+    player.finishSeek();
     player.inject(join(3), 'join 3', { join: 3 });
     player.forward(Infinity, 40);
     player.inject(crash('n6'), 'crash n6', { crash: 'n6' });
     player.forward(Infinity);
-    const actions = player.line.injections.map(({ action, afterEvent, label }) => ({ action, afterEvent, label }));
+    const actions = player.timeline.injections.map(({ action, afterEvent, label }) => ({ action, afterEvent, label }));
     const plan = quietPlan();
     const headless = new Simulation({ ...plan, actions: actions.map((each) => ({ ...each, atUs: 0, place: null })) });
     headless.run();
@@ -226,11 +226,14 @@ describe('what if', () => {
           else if (move.do === 'forward') player.forward(Infinity, move.count);
           else if (move.do === 'crash') player.inject(crash(`n${move.node}`), `crash n${move.node}`, {});
           else if (move.do === 'join') player.inject(join(7), 'join 7', {});
-          else player.switchTo(player.lines[move.to % player.lines.length]);
-          player.arrive();
+          else player.switchTo(player.timelines[move.to % player.timelines.length]);
+          player.finishSeek();
           const reference = new Simulation({
             ...plan,
-            actions: [...plan.actions, ...player.line.injections.map((each) => ({ ...each, atUs: 0, place: null }))],
+            actions: [
+              ...plan.actions,
+              ...player.timeline.injections.map((each) => ({ ...each, atUs: 0, place: null })),
+            ],
           });
           while (reference.events < player.simulation.events && reference.step());
           expect([player.simulation.events, player.simulation.fingerprint]).toEqual([
@@ -263,7 +266,7 @@ it('plays few events again for a step back, a million events on', () => {
   for (let i = 0; i < 50; i++) {
     const before = inputs;
     player.goToEvent(player.simulation.events - 1);
-    player.arrive();
+    player.finishSeek();
     worst = Math.max(worst, inputs - before);
   }
   expect(worst).toBeGreaterThan(0);

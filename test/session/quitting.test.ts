@@ -10,6 +10,6 @@ test('a jump is checked against the recording, also if the session ends before i
   const { plan, scenario } = planFromText(recording.scenario.text, recording.scenario.file);
   const { session } = sit(plan, { scenario, recordings: teaching(recording, scenario) });
   session.act({ kind: 'goToEvent', event: 500 });
-  session.player.arrive();
+  session.player.finishSeek();
   expect(session.finish('stopped').replay?.simulation.events).toBe(500);
 });

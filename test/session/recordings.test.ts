@@ -1,11 +1,11 @@
 /** The recordings of a session: what they keep of a line, when they are written, and how a replay is checked. */
 import { describe, expect, it } from 'vitest';
 import { type Injection, TRUNK } from '../../session/playback/timeline.ts';
-import { Checker } from '../../session/recording/checker.ts';
-import { type Bookmark, bookmarksOn, cuesOf } from '../../session/recording/cues.ts';
+import { ReplayChecker } from '../../session/recording/checker.ts';
+import { type Bookmark, bookmarksOn, collectCues } from '../../session/recording/cues.ts';
 import {
+  type RecordingEvent,
   type RecordingFiles,
-  type RecordingNews,
   RecordingSession,
 } from '../../session/recording/recording-session.ts';
 import { RecordingWriter } from '../../session/recording/writer.ts';
@@ -28,14 +28,14 @@ function recording(text: string, files: Partial<RecordingFiles> = {}, isBusy = f
   const player = playerOf(text);
   const clock = new TestClock();
   const disk = diskWith({ scenario, ...files });
-  const news: (RecordingNews | string)[] = [];
+  const news: (RecordingEvent | string)[] = [];
   const recordings = new RecordingSession(disk, {
     plan,
     player,
     clock,
     bookmarks: () => [],
     isBusy: () => isBusy,
-    news: (each) => news.push(each),
+    onEvent: (each) => news.push(each),
     fail: (error) => news.push(String(error)),
   });
   const play = (seconds: number) => {
@@ -68,7 +68,7 @@ describe('cues', () => {
       bookmark(8, 1, 81),
       bookmark(9, 2, 91),
     ];
-    expect(told(cuesOf(line, bookmarks, { event: 9, injections: 2 }))).toEqual([
+    expect(told(collectCues(line, bookmarks, { event: 9, injections: 2 }))).toEqual([
       '4+0 at 41',
       '5+0 at 0',
       'crash after 5 at 0',
@@ -77,13 +77,13 @@ describe('cues', () => {
       'crash after 8 at 85',
       '9+2 at 0',
     ]);
-    expect(told(cuesOf(line, [], { event: 5, injections: 1 }))).toEqual(['crash after 5 at 0']);
+    expect(told(collectCues(line, [], { event: 5, injections: 1 }))).toEqual(['crash after 5 at 0']);
   });
 
   it('have the bookmarks from before the line branched off', () => {
     const branch = { ...TRUNK, id: 1, injections: [crash(5)] };
     const placed = [bookmark(6, 0, 60), bookmark(5, 0, 52), bookmark(5, 0, 51)].map((marker) => ({
-      line: TRUNK,
+      timeline: TRUNK,
       marker,
     }));
     expect(bookmarksOn(branch, placed).map(({ timeUs }) => timeUs)).toEqual([51, 52]);
@@ -94,7 +94,7 @@ describe('a session that records', () => {
   it('offers a free name for the file, or the one that it writes', () => {
     const { recordings, player, disk } = recording(GREETINGS);
     const name = () => recordings.freeName('C:\\runs/ring.yml');
-    expect([name(), recordings.path, recordings.isRecording, recordings.line]).toEqual([
+    expect([name(), recordings.path, recordings.isRecording, recordings.timeline]).toEqual([
       'ring.recording',
       null,
       null,
@@ -190,7 +190,7 @@ describe('a session that records', () => {
         clock: new TestClock(),
         bookmarks: () => [],
         isBusy: never,
-        news: ignore,
+        onEvent: ignore,
         fail: ignore,
       };
       return new RecordingSession(diskWith({ scenario, ...RECORD }), options).finish('stopped');
@@ -205,8 +205,8 @@ describe('a session that records', () => {
     const { recordings, player, play } = recording(GREETINGS, RECORD);
     play(1.5);
     player.inject(crashOf('greeter-0'), 'crash', {});
-    player.goToMoment(player.line, { event: 8, injections: 0 }, 0);
-    player.arrive();
+    player.goToPosition(player.timeline, { event: 8, injections: 0 }, 0);
+    player.finishSeek();
     expect(recordings.finish('stopped')?.moments).toHaveLength(1);
   });
 
@@ -214,7 +214,14 @@ describe('a session that records', () => {
     const { plan, scenario } = loaded(BEATS.replace('1000s', '1s'));
     const clock = new TestClock();
     const failures: unknown[] = [];
-    const options = { plan, player: playerOf(BEATS, 5e6), clock, bookmarks: () => [], isBusy: never, news: () => {} };
+    const options = {
+      plan,
+      player: playerOf(BEATS, 5e6),
+      clock,
+      bookmarks: () => [],
+      isBusy: never,
+      onEvent: () => {},
+    };
     const recordings = new RecordingSession(diskWith({ scenario, ...RECORD }), {
       ...options,
       fail: (error) => failures.push(error),
@@ -258,7 +265,9 @@ describe('a replay', () => {
       { event: 13, us: 0 },
     );
     const { recordings, clock, news, play } = recording(GREETINGS, { ...replayOf(recorded), ...RECORD });
-    expect(recordings.line?.injections).toMatchObject([{ afterEvent: 8, atUs: 1.5e6, entry: { crash: 'greeter-0' } }]);
+    expect(recordings.timeline?.injections).toMatchObject([
+      { afterEvent: 8, atUs: 1.5e6, entry: { crash: 'greeter-0' } },
+    ]);
     expect(recordings.stops).toMatchObject([
       { label: 'A', event: 8, injections: 0, timeUs: 1.5e6 },
       { label: 'B', event: 8, injections: 1, timeUs: 1.6e6 },
@@ -272,16 +281,16 @@ describe('a replay', () => {
   });
 
   it('has no work and no complaint until more was shown', () => {
-    const checker = new Checker(LONG, loaded(BEATS).plan);
-    checker.aim(20);
+    const checker = new ReplayChecker(LONG, loaded(BEATS).plan);
+    checker.setTarget(20);
     checker.work(never);
     const isBehindAt = (event: number) => {
-      checker.aim(event);
+      checker.setTarget(event);
       return checker.isBehind;
     };
     expect([19, 20, 21].map(isBehindAt)).toEqual([false, false, true]);
-    expect(checker.lines('1.0.0')).toEqual([]);
-    checker.aim(200);
+    expect(checker.describeDivergence('1.0.0')).toEqual([]);
+    checker.setTarget(200);
     checker.work(never);
     expect(checker.replay.simulation.events).toBe(200);
   });
@@ -298,7 +307,7 @@ describe('the writer', () => {
 
   it('writes what it has while it is behind, and the rest of a change as soon as it can', () => {
     const { writer, written } = writing();
-    writer.aim([crashAt(300, 0, 'greeter-0')], 300);
+    writer.setTarget([crashAt(300, 0, 'greeter-0')], 300);
     writer.work(afterLooks(2));
     writer.writeIfDue(2_099);
     writer.writeIfDue(2_100);
@@ -311,9 +320,9 @@ describe('the writer', () => {
 
   it('keeps the file while it plays another line from the start', () => {
     const { writer, written } = writing();
-    writer.aim([], 300);
+    writer.setTarget([], 300);
     writer.work(never);
-    writer.aim([crashAt(5, 0, 'greeter-0')], 300);
+    writer.setTarget([crashAt(5, 0, 'greeter-0')], 300);
     writer.work(afterLooks(1));
     writer.writeIfDue(9_000);
     expect([written, writer.dueInMs(9_000)]).toEqual([['3 with 0'], null]);
@@ -334,7 +343,7 @@ describe('the writer', () => {
     const { writer } = writing();
     const due = [before, after].map((cue) => {
       writer.writeIfDue(200);
-      writer.aim([cue], 20);
+      writer.setTarget([cue], 20);
       writer.work(never);
       return writer.dueInMs(200);
     });

@@ -2,8 +2,8 @@
 import { describe, expect, it, vi } from 'vitest';
 import { Checkpoints } from '../../session/playback/checkpoints.ts';
 import { TRUNK } from '../../session/playback/timeline.ts';
-import { compare } from '../../session/view/compare.ts';
-import { Follow } from '../../session/view/follower.ts';
+import { compareTimelines } from '../../session/view/compare.ts';
+import { Follower } from '../../session/view/follower.ts';
 import { Texts } from '../../session/view/texts.ts';
 import type { Checkpoint } from '../../sim/index.ts';
 import { diskWith } from '../tui/support/disk.ts';
@@ -16,7 +16,7 @@ import { workOf } from './support/work.ts';
 describe('a request', () => {
   function following(untilUs: number) {
     const player = playerOf(GREETINGS, untilUs);
-    const follow = new Follow(player, new TestClock());
+    const follow = new Follower(player, new TestClock());
     const record = follow.current(false, false);
     if (record === null) throw new Error('no request is followed');
     return { player, follow, record, work: workOf(player) };
@@ -38,26 +38,26 @@ describe('a request', () => {
 
   it('is not played again while the log has all of it', () => {
     const { follow, record, work } = following(2.5e6);
-    expect([follow.trail(record, true).length, work.events]).toEqual([2, 0]);
+    expect([follow.messagesSoFar(record, true).length, work.events]).toEqual([2, 0]);
   });
 
   it('is not played ahead for its picture, even if the log has lost its beginning', () => {
     const { player, follow, record, work } = following(1_030_000);
     player.log.mute(true);
     player.log.mute(false);
-    follow.trail(record, true);
+    follow.messagesSoFar(record, true);
     expect([work.events, player.frontierOf(TRUNK)]).toEqual([0, 5]);
   });
 
   it('that is not held has no other stop than the present event', () => {
     const { follow } = following(2.5e6);
-    expect([follow.stop(1), follow.stop(-1)]).toEqual([13, 13]);
+    expect([follow.adjacentEvent(1), follow.adjacentEvent(-1)]).toEqual([13, 13]);
   });
 
   it('that has its answer needs no list of the messages in flight', () => {
     const { player, follow, record } = following(2.5e6);
     const inFlight = vi.spyOn(player.simulation.world, 'inFlight');
-    follow.trail(record, false);
+    follow.messagesSoFar(record, false);
     expect(inFlight).not.toHaveBeenCalled();
   });
 });
@@ -85,7 +85,7 @@ it('a comparison listens to the log no longer when it is done', () => {
   const player = playerOf(GREETINGS, 1.5e6);
   player.inject(crashOf('greeter-2'), 'crash', {});
   const listen = vi.spyOn(player.log, 'listen');
-  compare(player, TRUNK, player.line, new Texts(player.simulation.plan.system, player.simulation.world));
+  compareTimelines(player, TRUNK, player.timeline, new Texts(player.simulation.plan.system, player.simulation.world));
   expect(listen.mock.calls.map(([listener]) => listener !== null)).toEqual([true, false, true, false]);
 });
 

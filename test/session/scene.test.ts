@@ -1,11 +1,11 @@
 /** The scene of a moment: what the session adds to the scene of a system, and what a lesson hides. */
 import { describe, expect, it } from 'vitest';
-import { concealed } from '../../session/lesson/conceal.ts';
+import { concealAnswer } from '../../session/lesson/conceal.ts';
 import { plainText } from '../../session/picture/legend.ts';
-import { type Looking, sceneOf } from '../../session/picture/scene.ts';
-import type { Sent } from '../../session/view/request-trace.ts';
+import { buildScene, type SceneOptions } from '../../session/picture/scene.ts';
+import type { TracedMessage } from '../../session/view/request-trace.ts';
 import { Texts } from '../../session/view/texts.ts';
-import type { Moment } from '../../session/view/view-model.ts';
+import type { ViewModel } from '../../session/view/view-model.ts';
 import { type Scene, type SceneFocus, Simulation, type System } from '../../sim/index.ts';
 import type { HiddenPart } from '../../sim/recording/recording.ts';
 import { loadText } from '../load-text.ts';
@@ -25,17 +25,25 @@ function runOf(system: Partial<System> = {}) {
   return simulation;
 }
 
-function scene(looking: Partial<Looking>, system: Partial<System> = {}) {
+function scene(looking: Partial<SceneOptions>, system: Partial<System> = {}) {
   const simulation = runOf(system);
-  const usual = { selected: null, followed: null, isHeld: false, answers: [], trail: [], broken: [], explained: null };
+  const usual = {
+    selected: null,
+    followed: null,
+    isHeld: false,
+    answers: [],
+    trace: [],
+    violation: [],
+    explained: null,
+  };
   const texts = new Texts(simulation.plan.system, simulation.world);
-  return sceneOf(simulation, { ...usual, recentUs: 0, ...looking }, texts);
+  return buildScene(simulation, { ...usual, recentUs: 0, ...looking }, texts);
 }
 
 const marksOf = (...given: Parameters<typeof scene>) =>
   scene(...given).marks.map(({ label, state, weight, tone }) => `${label.slice(-1)} ${state} ${weight} ${tone}`);
 
-function sent(from: number, to: number, parts: Partial<Sent> = {}): Sent {
+function sent(from: number, to: number, parts: Partial<TracedMessage> = {}): TracedMessage {
   const message = { kind: 'hello' };
   return { from, to, message, kind: 'message', event: 1, sequence: 1, cause: 0, sentIn: 0, isStray: false, ...parts };
 }
@@ -51,12 +59,12 @@ describe('marks', () => {
     ]);
   });
 
-  it.each<[string, Partial<Looking>, string[]]>([
+  it.each<[string, Partial<SceneOptions>, string[]]>([
     ['stopped long ago', { recentUs: 1_000_000 }, ['0 up 0 plain', '1 up 0 plain', '3 paused 1 sought']],
     ['selected', { selected: 2 }, ['0 up 0 plain', '1 up 0 plain', '2 stopped 3 followed', '3 paused 1 sought']],
     [
       'on the way of a request',
-      { followed: recordWith({}), trail: [sent(0, 2)] },
+      { followed: recordWith({}), trace: [sent(0, 2)] },
       ['0 up 2 followed', '1 up 0 plain', '2 stopped 2 quiet', '3 paused 1 sought'],
     ],
     [
@@ -116,8 +124,8 @@ describe('a system', () => {
       heard.push(legs);
       return { order: [3, 2, 0], links: [[0, 3]] };
     };
-    const trail = [sent(0, 1), sent(0, 1, { kind: 'loss' }), sent(0, 1, { event: Infinity })];
-    const { marks, links } = scene({ trail }, { view });
+    const trace = [sent(0, 1), sent(0, 1, { kind: 'loss' }), sent(0, 1, { event: Infinity })];
+    const { marks, links } = scene({ trace }, { view });
     expect(marks.map(({ process, at }) => [process, at])).toEqual([
       [3, 0],
       [0, 1 / 3],
@@ -134,7 +142,7 @@ describe('words', () => {
     recordWith({ judgement: { verdict }, outcome: outcome as never });
 
   it('tell the question and its answer, or else what has broken', () => {
-    const now = (followed: Looking['followed']) => scene({ followed, broken: ['broken'] }).now;
+    const now = (followed: SceneOptions['followed']) => scene({ followed, violation: ['broken'] }).now;
     expect(now(null)).toEqual(['broken']);
     expect(now(recordWith({}))).toEqual(asked);
     expect(now(ended('aborted', null))).toEqual([...asked, ' → no answer (the process ended)']);
@@ -175,8 +183,8 @@ describe('words', () => {
   });
 
   it('blame a stray message only for a wrong answer', () => {
-    const arrows = (followed: Looking['followed']) =>
-      scene({ followed, trail: [sent(1, 0, { isStray: true })] }).arrows;
+    const arrows = (followed: SceneOptions['followed']) =>
+      scene({ followed, trace: [sent(1, 0, { isStray: true })] }).arrows;
     const records = [recordWith({}), ended('correct', null), ended('in vain', null)];
     expect(records.map((each) => arrows(each)[0].isWrong)).toEqual([false, false, true]);
     expect(arrows(null)[0].words).toEqual(['hello', 'hello']);
@@ -203,8 +211,8 @@ describe('a lesson hides', () => {
     parts = {},
     viewer: number | null = null,
     system: Partial<System> = {},
-  ) => concealed({ ...open, ...parts } as unknown as Moment, hidden, runOf(system), viewer);
-  const tones = ({ scene }: Moment) => scene.marks.map(({ tone }) => tone).join(' ');
+  ) => concealAnswer({ ...open, ...parts } as unknown as ViewModel, hidden, runOf(system), viewer);
+  const tones = ({ scene }: ViewModel) => scene.marks.map(({ tone }) => tone).join(' ');
 
   it('nothing, the links, or the owner of a key', () => {
     expect(hide([], { sentence: 'an event' })).toEqual({ ...open, sentence: 'an event' });

@@ -58,7 +58,7 @@ describe('a session', () => {
     const followed = new Set<number | undefined>();
     for (let second = 0; second < 15; second++) {
       act({ kind: 'dismiss' }, 1000);
-      followed.add(state().moment.followed?.id);
+      followed.add(state().view.followed?.id);
     }
     expect(followed.size).toBeGreaterThan(3);
   });
@@ -69,37 +69,37 @@ describe('a session', () => {
     // The run plays at the pace of the clock, some fifteen frames a second.
     act({ kind: 'play' }, 3000);
     expect(state().pace.playing).toBe(true);
-    expect(state().moment.nowUs).toBeGreaterThan(2_900_000);
+    expect(state().view.nowUs).toBeGreaterThan(2_900_000);
     expect(frames()).toBeGreaterThan(35);
 
     // A step back stands, exactly one event earlier; a step forward comes to the same moment again.
     act({ kind: 'step', events: -1 });
     expect(state().pace.playing).toBe(false);
-    const { events, fingerprint } = state().moment;
+    const { events, fingerprint } = state().view;
     act({ kind: 'step', events: -1 });
-    expect(state().moment.events).toBe(events - 1);
+    expect(state().view.events).toBe(events - 1);
     act({ kind: 'step', events: 1 });
-    expect(state().moment).toMatchObject({ events, fingerprint });
+    expect(state().view).toMatchObject({ events, fingerprint });
 
     // What if n1 crashed? That makes a branch, on which the run goes on without it.
     const crash = { kind: 'crash', who: [{ kind: 'name', name: 'n1' }], restartAfterUs: null, guard: false } as const;
     act({ kind: 'whatIf', action: crash });
     expect(state().notice?.text).toContain('branch 1: crash n1');
     act({ kind: 'select', peer: 1 });
-    expect(state().moment.inspected?.peer).toMatchObject({ name: 'n1', status: 'down' });
+    expect(state().view.inspected?.peer).toMatchObject({ name: 'n1', status: 'down' });
     act({ kind: 'goTo', timeUs: 10_000_000 });
-    expect(state().moment).toMatchObject({ nowUs: 10_000_000, line: { name: 'branch 1' } });
+    expect(state().view).toMatchObject({ nowUs: 10_000_000, line: { name: 'branch 1' } });
 
     // Where does it differ from the trunk?
-    act({ kind: 'compare', line: 0 });
-    const { finding } = state();
-    expect(finding).toMatchObject({ difference: { lines: ['trunk', 'branch 1'], injected: [[], ['crash n1']] } });
+    act({ kind: 'compare', timeline: 0 });
+    const { alert } = state();
+    expect(alert).toMatchObject({ difference: { lines: ['trunk', 'branch 1'], injected: [[], ['crash n1']] } });
     act({ kind: 'dismiss' });
-    expect(state().finding).toBeNull();
+    expect(state().alert).toBeNull();
 
     // On the trunk nothing has happened, and the session leaves the run as it is without one.
-    act({ kind: 'switchTo', line: 0 });
-    expect(state().moment).toMatchObject({ events, fingerprint, inspected: { peer: { status: 'up' } } });
+    act({ kind: 'switchTo', timeline: 0 });
+    expect(state().view).toMatchObject({ events, fingerprint, inspected: { peer: { status: 'up' } } });
     act({ kind: 'goTo', timeUs: plan.durationUs });
     const alone = new Simulation(plan);
     alone.run();
@@ -116,7 +116,7 @@ describe('a session', () => {
 
     // It begins at the first stop, with its note and its question.
     act({ kind: 'dismiss' });
-    expect(state().moment).toMatchObject({ events: first.event, inspected: { peer: { name: first.look } } });
+    expect(state().view).toMatchObject({ events: first.event, inspected: { peer: { name: first.look } } });
 
     // The answer is the run itself. On the way there the user goes elsewhere, and is still at the question.
     act(next, 1000);
@@ -126,7 +126,7 @@ describe('a session', () => {
 
     // From there the lesson goes on.
     act(next, 6000);
-    expect(state().moment).toMatchObject({ events: second.event, nowUs: second.us });
+    expect(state().view).toMatchObject({ events: second.event, nowUs: second.us });
     expect(state().lesson).toMatchObject({ state: { stop: 1 }, from: null });
   });
 

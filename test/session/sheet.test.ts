@@ -1,27 +1,27 @@
 /** The sheet that a picture is laid out on: places, sizes, and texts that cover nothing. */
 import { describe, expect, it, test } from 'vitest';
-import { CELLS, clipped, legendOf, plainText, toneOf } from '../../session/picture/legend.ts';
-import type { ShownMark } from '../../session/picture/scene.ts';
+import { buildLegend, CELLS, clipText, plainText, toneOf } from '../../session/picture/legend.ts';
+import type { ShownNode } from '../../session/picture/scene.ts';
 import {
   along,
   between,
   type Curve,
   distance,
   heading,
-  partOf,
-  Sheet,
+  type PlacedText,
+  SceneLayout,
   straight,
-  type Text,
+  subcurve,
 } from '../../session/picture/scene-layout.ts';
 import type { RichText } from '../../sim/index.ts';
 import { markWith } from './support/parts.ts';
 
-const sheetOf = (isGrid: boolean) => new Sheet({ width: 40, height: 20, isGrid, widthOf: (text) => text.length });
+const sheetOf = (isGrid: boolean) => new SceneLayout({ width: 40, height: 20, isGrid, widthOf: (text) => text.length });
 const at = (x: number, y: number) => ({ x, y });
 const RIGHT = at(1, 0);
 
 describe('a mark', () => {
-  it.each<[Partial<ShownMark>, space: number, page: number, terminal: number]>([
+  it.each<[Partial<ShownNode>, space: number, page: number, terminal: number]>([
     [{ label: '' }, 100, 0.55, 0.5],
     [{ shape: 'dot' }, 100, 1, 0.5],
     [{ shape: 'diamond' }, 100, 1, 0.5],
@@ -33,40 +33,46 @@ describe('a mark', () => {
     [{ least: 3 }, 1, 3, 0.28],
   ])('%j with %i of space has a radius of %d, and %d in a terminal', (parts, space, ...expected) => {
     const sizes = [false, true].map((isGrid) => {
-      const sheet = sheetOf(isGrid);
-      sheet.put(markWith({ process: 0, ...parts }), at(5, 5), RIGHT, space);
-      return sheet.spots[0].size;
+      const layout = sheetOf(isGrid);
+      layout.put(markWith({ process: 0, ...parts }), at(5, 5), RIGHT, space);
+      return layout.nodes[0].size;
     });
     expect(sizes).toEqual(expected);
   });
 
   it('stands in the middle of its cell, unless it is smaller than the cell', () => {
-    const sheet = sheetOf(true);
+    const layout = sheetOf(true);
     const [large, small] = [markWith({ process: 0 }), markWith({ process: 1 })];
-    sheet.put(large, at(5.9, 4.2), RIGHT, 10);
-    sheet.put(small, at(8.9, 7.9), RIGHT, 1);
-    expect([0, 1, 2].map((process) => sheet.spotOf(process))).toEqual([
+    layout.put(large, at(5.9, 4.2), RIGHT, 10);
+    layout.put(small, at(8.9, 7.9), RIGHT, 1);
+    expect([0, 1, 2].map((process) => layout.findNode(process))).toEqual([
       { x: 5.5, y: 5, mark: large, side: RIGHT, size: 0.5, space: 10 },
       { x: 8.9, y: 7.9, mark: small, side: RIGHT, size: 0.28, space: 1 },
       undefined,
     ]);
-    const isFree = (x: number, y: number) => sheet.write({ words: ['x'], x, y, align: 0 }) !== null;
+    const isFree = (x: number, y: number) => layout.write({ words: ['x'], x, y, align: 0 }) !== null;
     expect([isFree(5, 5), isFree(8, 7), isFree(6, 5), isFree(7, 7)]).toEqual([false, false, true, true]);
   });
 
   it('has a route to each other mark that is drawn', () => {
-    const sheet = sheetOf(false);
-    sheet.put(markWith({ process: 0 }), at(2, 4), RIGHT, 10);
-    sheet.put(markWith({ process: 1 }), at(10, 8), RIGHT, 10);
-    expect(sheet.route(0, 1)).toMatchObject([at(2, 4), at(6, 6), at(10, 8)]);
-    expect([sheet.route(0, 0), sheet.route(0, 2), sheet.route(2, 0)]).toEqual([null, null, null]);
+    const layout = sheetOf(false);
+    layout.put(markWith({ process: 0 }), at(2, 4), RIGHT, 10);
+    layout.put(markWith({ process: 1 }), at(10, 8), RIGHT, 10);
+    expect(layout.route(0, 1)).toMatchObject([at(2, 4), at(6, 6), at(10, 8)]);
+    expect([layout.route(0, 0), layout.route(0, 2), layout.route(2, 0)]).toEqual([null, null, null]);
   });
 });
 
 describe('a text', () => {
-  const tenLetters = (parts: Partial<Text>): Text => ({ words: ['0123456789'], x: 20, y: 9, align: 0, ...parts });
+  const tenLetters = (parts: Partial<PlacedText>): PlacedText => ({
+    words: ['0123456789'],
+    x: 20,
+    y: 9,
+    align: 0,
+    ...parts,
+  });
 
-  it.each<[Partial<Text>, isGrid: boolean, place: object | null]>([
+  it.each<[Partial<PlacedText>, isGrid: boolean, place: object | null]>([
     [{ x: 20.4, y: 8.1 }, true, at(20, 9)],
     [{ x: 20.4, y: 8.1 }, false, at(20.4, 8.1)],
     [{ x: 39 }, true, at(30, 9)],
@@ -79,10 +85,10 @@ describe('a text', () => {
     [{ y: 19 }, false, at(20, 19)],
     [{ y: 19.1 }, false, null],
   ])('%j stays on the sheet (terminal: %s)', (parts, isGrid, place) => {
-    const sheet = sheetOf(isGrid);
+    const layout = sheetOf(isGrid);
     const expected = place && { ...tenLetters(parts), ...place };
-    expect(sheet.write(tenLetters(parts))).toEqual(expected);
-    expect(sheet.texts).toEqual(expected === null ? [] : [expected]);
+    expect(layout.write(tenLetters(parts))).toEqual(expected);
+    expect(layout.texts).toEqual(expected === null ? [] : [expected]);
   });
 
   it.each([
@@ -95,16 +101,16 @@ describe('a text', () => {
     [15, 10, false],
     [15, 11, true],
   ])('keeps one letter away from another one: is (%i, %i) free? %s', (x, y, isFree) => {
-    const sheet = sheetOf(false);
-    sheet.write(tenLetters({ x: 15, isLabel: true }));
-    expect(sheet.write(tenLetters({ x, y, isLabel: true })) !== null).toBe(isFree);
+    const layout = sheetOf(false);
+    layout.write(tenLetters({ x: 15, isLabel: true }));
+    expect(layout.write(tenLetters({ x, y, isLabel: true })) !== null).toBe(isFree);
   });
 
   it('does not cover a place that is reserved', () => {
     const isFree = ([x, y]: readonly number[]) => {
-      const sheet = sheetOf(false);
-      sheet.reserve(at(10, 10), 2);
-      return sheet.write({ words: ['x'], x, y, align: 0, isLabel: true }) !== null;
+      const layout = sheetOf(false);
+      layout.reserve(at(10, 10), 2);
+      return layout.write({ words: ['x'], x, y, align: 0, isLabel: true }) !== null;
     };
     expect([7, 8, 11, 12].map((x) => isFree([x, 10]))).toEqual([true, false, false, true]);
     expect([7, 8, 12, 13].map((y) => isFree([10, y]))).toEqual([true, false, false, true]);
@@ -112,15 +118,15 @@ describe('a text', () => {
 });
 
 test('a zoomed sheet has all places further apart, and signs of the same size', () => {
-  const sheet = sheetOf(false);
-  sheet.put(markWith({ process: 0 }), at(2, 4), RIGHT, 10);
-  sheet.put(markWith({ process: 1 }), at(10, 8), RIGHT, 10);
-  sheet.write({ words: ['hi'], x: 30, y: 15, align: 0 });
-  sheet.cells.push(...[1, 2].map((size) => ({ kind: 'newest', tone: 'plain', x: 3, y: 5, size }) as const));
-  sheet.strokes.push({ curve: straight(at(1, 1), at(3, 5)), kind: 'known' });
-  sheet.ring = { x: 20, y: 10, radius: 6 };
-  sheet.bend = (a, b) => at(a.x + 1, b.y + 1);
-  const zoomed = sheet.zoomed(2);
+  const layout = sheetOf(false);
+  layout.put(markWith({ process: 0 }), at(2, 4), RIGHT, 10);
+  layout.put(markWith({ process: 1 }), at(10, 8), RIGHT, 10);
+  layout.write({ words: ['hi'], x: 30, y: 15, align: 0 });
+  layout.cells.push(...[1, 2].map((size) => ({ kind: 'newest', tone: 'plain', x: 3, y: 5, size }) as const));
+  layout.strokes.push({ curve: straight(at(1, 1), at(3, 5)), kind: 'known' });
+  layout.ring = { x: 20, y: 10, radius: 6 };
+  layout.bend = (a, b) => at(a.x + 1, b.y + 1);
+  const zoomed = layout.zoom(2);
   expect(zoomed).toMatchObject({
     room: { width: 80, height: 40 },
     spots: [
@@ -143,7 +149,7 @@ test('points and curves', () => {
   expect(between(at(2, 4), at(10, 20), 0.25)).toEqual(at(4, 8));
   expect(distance(at(1, 2), at(4, 6))).toBe(5);
   expect([0, 0.25, 1].map((share) => along(curve, share))).toEqual([at(0, 0), at(4, 6), at(16, 0)]);
-  expect(partOf(curve, 0.25, 0.5)).toEqual([at(4, 6), at(6, 8), at(8, 8)]);
+  expect(subcurve(curve, 0.25, 0.5)).toEqual([at(4, 6), at(6, 8), at(8, 8)]);
   const rounded = [0, 0.25, 0.5, 0.75].map(heading).map(({ x, y }) => `${Math.round(x)} ${Math.round(y)}`);
   expect(rounded).toEqual(['0 -1', '1 0', '0 1', '-1 0']);
 });
@@ -157,11 +163,11 @@ describe('signs and words', () => {
     [4, 'abc…'],
     [2, 'a…'],
   ])('words in %d letters are %s', (length, text) => {
-    expect(plainText(clipped(WORDS, length))).toBe(text);
+    expect(plainText(clipText(WORDS, length))).toBe(text);
   });
 
   it('clipped words keep their tones', () => {
-    expect(clipped(WORDS, 5).map(String)).toEqual(['abc,plain', 'd,wrong', ',plain', '…,quiet']);
+    expect(clipText(WORDS, 5).map(String)).toEqual(['abc,plain', 'd,wrong', ',plain', '…,quiet']);
   });
 
   it('a tone comes from the state, and a diamond is always sought', () => {
@@ -184,7 +190,7 @@ describe('signs and words', () => {
     ];
     const link = { from: 0, to: 1, kind: 'known' } as const;
     const links = [{ ...link, word: 'finger' }, { ...link, word: 'finger' }, link];
-    expect(legendOf({ form: 'matrix', marks, links })).toEqual([
+    expect(buildLegend({ form: 'matrix', marks, links })).toEqual([
       { word: 'should be forgotten', tone: 'wrong', cell: 'overdue' },
       { word: 'wrongly suspected', tone: 'sought', cell: 'suspected' },
       { word: 'newest', tone: 'plain', cell: 'newest' },
@@ -198,7 +204,7 @@ describe('signs and words', () => {
       { word: 'a request waits', text: '▮' },
       { word: 'waits for answers', text: '◕' },
     ]);
-    expect(legendOf({ form: 'matrix', marks: [{ at: 0, queue: 0, cells: [{ kind: 'older' }] }] })).toEqual([
+    expect(buildLegend({ form: 'matrix', marks: [{ at: 0, queue: 0, cells: [{ kind: 'older' }] }] })).toEqual([
       { ...CELLS.older, cell: 'older' },
     ]);
   });

@@ -3,11 +3,11 @@ import { describe, expect, it, test } from 'vitest';
 import type { LogEntry } from '../../session/playback/event-log.ts';
 import { Player } from '../../session/playback/player.ts';
 import { nextSpeed, parseSpeed, type Speed, speedText } from '../../session/playback/speed.ts';
-import { runInPage } from '../../session/recording/html-file.ts';
-import { Follow } from '../../session/view/follower.ts';
-import { filterText, isFiltering, lastPassing, parseFilter } from '../../session/view/log-filter.ts';
-import { busiest, lanesOf, latestRows, senderRows } from '../../session/view/space-time.ts';
-import { sparkline, thinned } from '../../session/view/sparkline.ts';
+import { extractEmbeddedRun } from '../../session/recording/html-file.ts';
+import { Follower } from '../../session/view/follower.ts';
+import { filterText, isFiltering, lastMatching, parseFilter } from '../../session/view/log-filter.ts';
+import { busiestProcesses, chooseLanes, latestRows, senderRows } from '../../session/view/space-time.ts';
+import { downsample, sparkline } from '../../session/view/sparkline.ts';
 import { Texts } from '../../session/view/texts.ts';
 import { clockText, shortDuration } from '../../session/view/view-model.ts';
 import { loadText } from '../load-text.ts';
@@ -72,7 +72,7 @@ describe('the filter of the log', () => {
     const lines = FILTERS.flatMap((text) => {
       const filter = parseFilter(text);
       if ('error' in filter) throw new Error(filter.error);
-      const found = lastPassing(filter, entries, texts, 4).map((entry) => `  ${line(entry)}`);
+      const found = lastMatching(filter, entries, texts, 4).map((entry) => `  ${line(entry)}`);
       return [`"${filterText(filter)}"${isFiltering(filter) ? '' : ', all'}`, ...found];
     });
     await expect(`${lines.join('\n')}\n`).toMatchFileSnapshot('filtered.txt');
@@ -90,8 +90,17 @@ describe('the filter of the log', () => {
 test('a space-time diagram has rows and lanes for the latest events', async () => {
   const rows = latestRows({ nodes: [], kinds: [], words: [] }, { entries, texts } as never, 30);
   const rowOf = senderRows(rows);
-  const lanes = [lanesOf(rows, [], 9), lanesOf(rows, [], 2), lanesOf(rows, [2], 2), lanesOf(rows, [3, 1, 0], 2)];
-  const most = [busiest(rows, [0, 1, 2, 3], 2), busiest(rows, [3, 1], 1), busiest(rows, [3, 1], 5)];
+  const lanes = [
+    chooseLanes(rows, [], 9),
+    chooseLanes(rows, [], 2),
+    chooseLanes(rows, [2], 2),
+    chooseLanes(rows, [3, 1, 0], 2),
+  ];
+  const most = [
+    busiestProcesses(rows, [0, 1, 2, 3], 2),
+    busiestProcesses(rows, [3, 1], 1),
+    busiestProcesses(rows, [3, 1], 5),
+  ];
   const lines = [
     ...rows.map((row, index) => `${index}: ${line(row)}, sent in row ${rowOf(row)}`),
     `lanes: ${lanes.join(' | ')}`,
@@ -113,10 +122,10 @@ test.each([
 });
 
 test('thinned values are means, without those that are missing', () => {
-  expect(thinned([1, 3, Number.NaN, 5, Number.NaN, Number.NaN], 3)).toEqual([2, 5, Number.NaN]);
-  expect(thinned([1, 2, 3, 4, 5], 2)).toEqual([1.5, 4]);
-  expect(thinned([1, 2], 0)).toEqual([]);
-  expect(thinned([1, 2], 2)).toEqual([1, 2]);
+  expect(downsample([1, 3, Number.NaN, 5, Number.NaN, Number.NaN], 3)).toEqual([2, 5, Number.NaN]);
+  expect(downsample([1, 2, 3, 4, 5], 2)).toEqual([1.5, 4]);
+  expect(downsample([1, 2], 0)).toEqual([]);
+  expect(downsample([1, 2], 2)).toEqual([1, 2]);
 });
 
 test.each([
@@ -145,13 +154,17 @@ test.each([
 
 test('a page that was exported has its run, and other texts have none', () => {
   const page = '<!doctype html><p></p><script type="application/json" id="run">{"a":\n1}</script>';
-  expect([runInPage(page), runInPage(page.slice(1)), runInPage('<!doctype html>')]).toEqual([{ a: 1 }, null, null]);
+  expect([extractEmbeddedRun(page), extractEmbeddedRun(page.slice(1)), extractEmbeddedRun('<!doctype html>')]).toEqual([
+    { a: 1 },
+    null,
+    null,
+  ]);
 });
 
 test('an answer stays for 1.5 seconds while the run plays, unless the user chose it', () => {
   const run = new Player(plan);
   const clock = new TestClock();
-  const follow = new Follow(run, clock);
+  const follow = new Follower(run, clock);
   const idAfter = (ms: number) => {
     clock.pass(ms);
     return follow.current(true, false)?.id;

@@ -1,7 +1,7 @@
 /** Which messages of a log belong to a request, and the arrows that they become. */
 import { describe, expect, it } from 'vitest';
 import type { EntryKind, LogEntry } from '../../session/playback/event-log.ts';
-import { arrowsOf, type Sent, trailOf, trailThrough } from '../../session/view/request-trace.ts';
+import { type TracedMessage, toArrows, traceExplanation, traceRequest } from '../../session/view/request-trace.ts';
 import type { InFlight } from '../../sim/index.ts';
 import { arrowWith, entryWith, recordWith } from './support/parts.ts';
 
@@ -20,8 +20,8 @@ function at(sequence: number, cause: number, kind: EntryKind, from = -1, to = 0,
 
 const QUESTION = at(10, -1, 'operation', -1, 0, OWN);
 const answer = (sequence: number, cause: number) => at(sequence, cause, 'outcome', -1, 0, OWN);
-const told = (trail: readonly Sent[]) =>
-  trail.map(
+const told = (trace: readonly TracedMessage[]) =>
+  trace.map(
     ({ kind, sequence, cause, sentIn, isStray }) =>
       `${kind} ${sequence} of ${cause} in ${sentIn}${isStray ? ', stray' : ''}`,
   );
@@ -38,7 +38,7 @@ describe('the trail of a request', () => {
       at(15, 14, 'message', 0, 1),
     ];
     const usual = { isStray: false };
-    expect(trailOf(ENDED, log)).toEqual([
+    expect(traceRequest(ENDED, log)).toEqual([
       {
         ...usual,
         from: 0,
@@ -94,23 +94,23 @@ describe('the trail of a request', () => {
     ],
     ['a loss of another request', [at(12, 3, 'loss', 0, 2)], []],
   ])('after %s', (_, more, expected) => {
-    expect(told(trailOf(OPEN, [QUESTION, FIRST, ...more]))).toEqual(['message 11 of 10 in 110', ...expected]);
+    expect(told(traceRequest(OPEN, [QUESTION, FIRST, ...more]))).toEqual(['message 11 of 10 in 110', ...expected]);
   });
 
   it('has what the issuer lost in the first event, but not what others lost in it', () => {
-    expect(told(trailOf(OPEN, [QUESTION, at(10, -1, 'loss', 0, 1), at(10, -1, 'loss', 2, 1)]))).toEqual([
+    expect(told(traceRequest(OPEN, [QUESTION, at(10, -1, 'loss', 0, 1), at(10, -1, 'loss', 2, 1)]))).toEqual([
       'loss 10 of 10 in 110',
     ]);
   });
 
   it('begins at the time of the question', () => {
     const early = at(9, 10, 'message', 0, 1, OWN);
-    expect(told(trailOf(OPEN, [at(8, 1, 'timer'), early, QUESTION, FIRST]))).toEqual(['message 11 of 10 in 110']);
-    expect(told(trailOf(OPEN, [early, { ...FIRST, timeUs: 10 }]))).toEqual(['message 11 of 10 in 0']);
+    expect(told(traceRequest(OPEN, [at(8, 1, 'timer'), early, QUESTION, FIRST]))).toEqual(['message 11 of 10 in 110']);
+    expect(told(traceRequest(OPEN, [early, { ...FIRST, timeUs: 10 }]))).toEqual(['message 11 of 10 in 0']);
   });
 
   it('trusts the number of the operation if the log has lost the beginning', () => {
-    expect(told(trailOf(OPEN, [at(13, 12, 'message', 1, 2, OWN), at(14, 12, 'message', 1, 2)]))).toEqual([
+    expect(told(traceRequest(OPEN, [at(13, 12, 'message', 1, 2, OWN), at(14, 12, 'message', 1, 2)]))).toEqual([
       'message 13 of 12 in 0',
     ]);
   });
@@ -125,10 +125,10 @@ describe('the trail of a request', () => {
       flight(22, 10, 1, 'datagram'),
       flight(23, 4, 0, 'request'),
     ];
-    const trail = trailOf(OPEN, [QUESTION, FIRST], flying).slice(1);
-    expect(told(trail)).toEqual(['message 20 of 10 in 110', 'reply 21 of 11 in 111']);
-    expect(trail.map(({ event }) => event)).toEqual([Infinity, Infinity]);
-    expect(trailOf(ENDED, [QUESTION], flying)).toEqual([]);
+    const trace = traceRequest(OPEN, [QUESTION, FIRST], flying).slice(1);
+    expect(told(trace)).toEqual(['message 20 of 10 in 110', 'reply 21 of 11 in 111']);
+    expect(trace.map(({ event }) => event)).toEqual([Infinity, Infinity]);
+    expect(traceRequest(ENDED, [QUESTION], flying)).toEqual([]);
   });
 });
 
@@ -136,8 +136,8 @@ describe('an answer that the request did not cause', () => {
   const OWN_MESSAGE = at(11, 10, 'message', 0, 1, OWN);
   const straysOf = (...log: readonly LogEntry[]) => {
     const last = log[log.length - 1];
-    const trail = trailOf(ENDED, [QUESTION, ...log, answer(last.sequence, last.cause)]);
-    return trail.filter(({ isStray }) => isStray).map(({ sequence }) => sequence);
+    const trace = traceRequest(ENDED, [QUESTION, ...log, answer(last.sequence, last.cause)]);
+    return trace.filter(({ isStray }) => isStray).map(({ sequence }) => sequence);
   };
 
   it.each<[string, readonly LogEntry[], readonly number[]]>([
@@ -183,7 +183,7 @@ it('the trail of an explanation has its messages and losses', () => {
     at(4, 2, 'message', 1, 1),
     at(5, 2, 'message', 1, 0, { subject: null }),
   ];
-  expect(told(trailThrough(entries.map((entry) => ({ entry }))))).toEqual([
+  expect(told(traceExplanation(entries.map((entry) => ({ entry }))))).toEqual([
     'request 2 of 1 in 102',
     'loss 3 of 2 in 103',
   ]);
@@ -192,7 +192,7 @@ it('the trail of an explanation has its messages and losses', () => {
 describe('arrows', () => {
   const [ask, reply] = [{ kind: 'ask' }, { kind: 'reply' }];
   const words = ['the ask', 'ask'];
-  const sent = (from: number, to: number, sentIn: number, parts: Partial<Sent> = {}): Sent => {
+  const sent = (from: number, to: number, sentIn: number, parts: Partial<TracedMessage> = {}): TracedMessage => {
     return {
       from,
       to,
@@ -206,7 +206,8 @@ describe('arrows', () => {
       ...parts,
     };
   };
-  const arrows = (trail: readonly Sent[], isWrong = false) => arrowsOf(trail, isWrong, ({ kind }) => `the ${kind}`);
+  const arrows = (trace: readonly TracedMessage[], isWrong = false) =>
+    toArrows(trace, isWrong, ({ kind }) => `the ${kind}`);
 
   it('are numbered in the order in which they left', () => {
     expect(arrows([sent(1, 3, 2, { event: Infinity }), sent(0, 1, 1), sent(0, 2, 1, { kind: 'loss' })])).toEqual([
@@ -224,7 +225,7 @@ describe('arrows', () => {
 
   it('carry their reply once it has arrived', () => {
     const asked = [sent(0, 1, 1), sent(0, 2, 1), sent(3, 1, 2)];
-    const replies = (parts: Partial<Sent>) =>
+    const replies = (parts: Partial<TracedMessage>) =>
       arrows([...asked, sent(1, 0, 3, { kind: 'reply', message: reply, ...parts })]).map((arrow) => arrow.reply);
     expect(replies({})).toEqual([reply, null, null]);
     expect(replies({ event: Infinity })).toEqual([null, null, null]);
@@ -233,8 +234,8 @@ describe('arrows', () => {
   });
 
   it('are wrong for a stray datagram that brought a wrong answer', () => {
-    const trail = [sent(0, 1, 1), sent(0, 2, 1, { isStray: true }), sent(0, 3, 1, { isStray: true, kind: 'request' })];
-    expect(arrows(trail, true).map(({ isWrong }) => isWrong)).toEqual([false, true, false]);
-    expect(arrows(trail, false).map(({ isWrong }) => isWrong)).toEqual([false, false, false]);
+    const trace = [sent(0, 1, 1), sent(0, 2, 1, { isStray: true }), sent(0, 3, 1, { isStray: true, kind: 'request' })];
+    expect(arrows(trace, true).map(({ isWrong }) => isWrong)).toEqual([false, true, false]);
+    expect(arrows(trace, false).map(({ isWrong }) => isWrong)).toEqual([false, false, false]);
   });
 });

@@ -29,8 +29,8 @@ function move(player: Player, { below, oneOf }: Draws): string {
   const distance = oneOf(DISTANCES);
   const event = simulation.events + oneOf([1, -1]) * distance;
   const timeUs = oneOf([below(31) * 1e6, simulation.nowUs, simulation.nowUs - 1, simulation.nowUs + 1]);
-  const line = oneOf(player.lines);
-  const change = line.injections.at(-1)?.afterEvent ?? 100;
+  const timeline = oneOf(player.timelines);
+  const change = timeline.injections.at(-1)?.afterEvent ?? 100;
   const [name, does] = oneOf<readonly [string, () => unknown]>([
     [`to ${event}`, () => player.goToEvent(event)],
     [`to ${event}`, () => player.goToEvent(event)],
@@ -42,11 +42,16 @@ function move(player: Player, { below, oneOf }: Draws): string {
     ['a second muted', () => [log.mute(true), player.forward(simulation.nowUs + 1e6), player.playUntilLogged()]],
     ['until logged', () => player.playUntilLogged()],
     ['crash', () => player.inject(crashOf(`greeter-${below(8)}`), 'crash', {})],
-    [`to line ${line.id}`, () => player.switchTo(line)],
-    [`to the end of line ${line.id}`, () => player.goToFrontier(line)],
+    [`to line ${timeline.id}`, () => player.switchTo(timeline)],
+    [`to the end of line ${timeline.id}`, () => player.goToFrontier(timeline)],
     [
-      `to the change of line ${line.id}`,
-      () => player.goToMoment(line, { event: change, injections: Math.max(0, line.injections.length - below(2)) }, 0),
+      `to the change of line ${timeline.id}`,
+      () =>
+        player.goToPosition(
+          timeline,
+          { event: change, injections: Math.max(0, timeline.injections.length - below(2)) },
+          0,
+        ),
     ],
   ]);
   does();
@@ -65,12 +70,12 @@ function walk(seed: number): readonly string[] {
     Object.assign(work, { calls: 0, checkpoints: 0, restores: 0 });
     const before = work.events;
     const name = move(player, draws);
-    player.travel(20);
+    player.continueSeek(20);
     const progress = Math.round(100 * player.progress);
-    player.arrive();
-    const { line, position, simulation, log } = player;
-    const where = `${line.name} ${position.event}+${position.injections} at ${simulation.nowUs}`;
-    const seen = Object.values(player.lastSeen(line)).join(' ');
+    player.finishSeek();
+    const { timeline, position, simulation, log } = player;
+    const where = `${timeline.name} ${position.event}+${position.injections} at ${simulation.nowUs}`;
+    const seen = Object.values(player.furthestPosition(timeline)).join(' ');
     const done = `${work.events - before} events in ${work.calls} calls, ${work.checkpoints} kept, ${work.restores} restored`;
     return `${name}: ${where}, ${progress}% soon, ${done}, log ${log.entries.length}, ${log.markers.all().length} markers, seen ${seen}`;
   });

@@ -51,7 +51,7 @@ const KINDS: Readonly<Record<string, readonly [walks: number, start: () => Retur
   'a lesson': [12, () => learning(STOPS)],
 };
 
-function actionOf({ below, oneOf }: Draws, { moment, lesson }: SessionState): SessionAction {
+function actionOf({ below, oneOf }: Draws, { view, lesson }: SessionState): SessionAction {
   if (lesson !== null && below(5) < 2) {
     const step = oneOf([
       { kind: 'next' },
@@ -65,8 +65,8 @@ function actionOf({ below, oneOf }: Draws, { moment, lesson }: SessionState): Se
   }
   const direction = oneOf([1, 1, -1]);
   const speed = oneOf([{ kind: 'time', factor: 10 }, { kind: 'events', perSecond: 16 }, { kind: 'max' }]);
-  const line = below(moment.lines.length);
-  const timeUs = (below(21) * moment.about.durationUs) / 20;
+  const line = below(view.timelines.length);
+  const timeUs = (below(21) * view.about.durationUs) / 20;
   return oneOf<SessionAction>([
     { kind: 'play', direction },
     { kind: 'play', direction, speed },
@@ -90,8 +90,8 @@ function actionOf({ below, oneOf }: Draws, { moment, lesson }: SessionState): Se
     ]),
     { kind: 'whatIf', action: crashOf(`greeter-${below(3)}`) },
     { kind: 'operate', peer: 'greeter-0', operation: 'greet', arguments: { target: 1 }, follows: direction === 1 },
-    { kind: 'switchTo', line },
-    { kind: 'compare', line },
+    { kind: 'switchTo', timeline: line },
+    { kind: 'compare', timeline: line },
     bookmark('Here'),
   ]);
 }
@@ -100,13 +100,13 @@ const digestOf = (value: unknown) => sha256Hex(JSON.stringify(value)).slice(0, 6
 
 /** All else that a screen gets. */
 function restOf(state: SessionState): unknown {
-  const { scene, flights, losses, answers, chapters, entries, lines, counts, inspected, figures } = state.moment;
+  const { scene, flights, losses, answers, chapters, entries, timelines, counts, inspected, statistics } = state.view;
   const log = [entries.length, entries[0]?.event];
-  const frontiers = lines.map(({ frontier }) => frontier);
+  const frontiers = timelines.map(({ frontier }) => frontier);
   const listed = answers.map(({ id }) => id);
   const marked = chapters.map(({ kind, event, timeUs }) => [kind, event, timeUs]);
   const step = inspected?.lastStep?.entry.event;
-  return [screenLines(state), scene, flights, losses, listed, marked, log, frontiers, counts, step, figures.event];
+  return [screenLines(state), scene, flights, losses, listed, marked, log, frontiers, counts, step, statistics.event];
 }
 
 function walk(opened: ReturnType<typeof open>, seed: number): readonly string[] {
@@ -131,7 +131,7 @@ function walk(opened: ReturnType<typeof open>, seed: number): readonly string[] 
   expect([problem, simulation.injections], `walk ${seed}`).toEqual([null, []]);
   const file =
     made &&
-    `${made.line} to ${made.recording.ended.event} at ${made.recording.ended.us}, ${made.recording.moments.length} moments`;
+    `${made.timeline} to ${made.recording.ended.event} at ${made.recording.ended.us}, ${made.recording.moments.length} moments`;
   return [...lines, `trunk to ${simulation.events}; recorded: ${file}; checked: ${replay?.simulation.events ?? null}`];
 }
 

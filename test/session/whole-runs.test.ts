@@ -1,12 +1,12 @@
 /** What is made of a whole run: a trial with its figures, a saved branch, and a page with its catalogues. */
 import { describe, expect, it, test } from 'vitest';
-import { type TrialResult, trial } from '../../session/lesson/preview.ts';
+import { type PreviewResult, runPreview } from '../../session/lesson/preview.ts';
 import { Checkpoints } from '../../session/playback/checkpoints.ts';
-import { firstWrong } from '../../session/playback/first-failure.ts';
+import { findFirstFailure } from '../../session/playback/first-failure.ts';
 import { parseSpeed, REAL_TIME } from '../../session/playback/speed.ts';
 import { type Injection, TRUNK } from '../../session/playback/timeline.ts';
 import { branchScenario } from '../../session/recording/branch-scenario.ts';
-import { narrowCatalogues } from '../../session/recording/prune-translations.ts';
+import { pruneTranslations } from '../../session/recording/prune-translations.ts';
 import type { Checkpoint } from '../../sim/index.ts';
 import { loadText } from '../load-text.ts';
 import { BEATS, crashOf, GREETINGS, playerOf, QUIET } from './support/open.ts';
@@ -21,10 +21,10 @@ const CRASH: Injection = {
 
 describe('a trial', () => {
   function tried(text: string, injections: readonly Injection[] = [], show: readonly string[] = []) {
-    const steps = trial(loadText(text).plan, injections, show);
+    const steps = runPreview(loadText(text).plan, injections, show);
     const shares: number[] = [];
     for (let step = steps.next(); ; step = steps.next()) {
-      if (step.done) return { ...(step.value as TrialResult), shares };
+      if (step.done) return { ...(step.value as PreviewResult), shares };
       shares.push(step.value);
     }
   }
@@ -86,7 +86,7 @@ describe('a trial', () => {
 
 test('the search for what went wrong looks after each 10,000 events whether it may go on', async () => {
   const player = playerOf(BEATS);
-  await firstWrong(player, async () => {}, 10_003);
+  await findFirstFailure(player, async () => {}, 10_003);
   expect(player.position.event).toBe(10_003);
 });
 
@@ -132,7 +132,7 @@ test('a page keeps only the titles and lessons of its run', () => {
   const other = script('run', '{"titles":1}');
   const page = `${script('language-pt-BR', JSON.stringify(catalogue))}${other}`;
   const narrowed = (recording: string | null) =>
-    narrowCatalogues(page, { scenario: { text: "title: 'a ring''s\n  crash'" }, recording });
+    pruneTranslations(page, { scenario: { text: "title: 'a ring''s\n  crash'" }, recording });
   const expected = (lessons: string) =>
     script('language-pt-BR', `{"words":{"less":"\\u003c/"},"titles":{"A ring's crash":"a"},"lessons":{${lessons}}}`) +
     other;

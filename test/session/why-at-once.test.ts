@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { Session } from '../../session/session.ts';
-import type { Explanation } from '../../session/view/explainer.ts';
+import type { ExplanationView } from '../../session/view/explainer.ts';
 import { planFromText } from '../tui/support/scenarios.ts';
 import { TestClock } from './support/clock.ts';
 
@@ -20,7 +20,7 @@ it('draws the question and the reason first, and the steps later', () => {
   });
   session.act({ kind: 'goToMarker', direction: 1, which: 'wrong' });
   clock.pass(1000);
-  const drawn: Explanation[] = [];
+  const drawn: ExplanationView[] = [];
   session.subscribe(() => {
     const { explanation } = session.getSnapshot();
     if (explanation !== null) drawn.push(explanation);

@@ -46,12 +46,12 @@ test('jumps execute few events, and leave a log behind them', async () => {
   const to = (event: number) =>
     moved(`to event ${event}`, () => {
       player.goToEvent(event);
-      player.arrive();
+      player.finishSeek();
     });
   const toTime = (seconds: number) =>
     moved(`to ${seconds} s`, () => {
       player.goToTime(seconds * 1_000_000);
-      player.arrive();
+      player.finishSeek();
     });
   const lines = [
     ...[100, 3_000, 3_001, 2_999, 7_000, 6_999, 6_000, 15_000, 14_999, 14_998, 14_000, 9_345, 9_346, 500].map(to),
@@ -90,7 +90,7 @@ test('frames come at a fixed rate, and less often if they or the run are slow', 
     const clock = new TestClock();
     const { player } = counted(LONG);
     player.goToTime(20_000_000);
-    player.arrive();
+    player.finishSeek();
     const frames: string[] = [];
     const pace: Pace = { playing: false, direction, speed: parseSpeed(speed) ?? { kind: 'max' } };
     const driver: Driver = new Driver({

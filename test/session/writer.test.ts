@@ -21,7 +21,7 @@ function writerOf() {
 test('it waits two seconds, unless the user did something', () => {
   const { writer, written } = writerOf();
   expect([written, writer.dueInMs(0)]).toEqual([['6 with 0'], null]);
-  writer.aim([], 100);
+  writer.setTarget([], 100);
   writer.work(() => false);
   expect([writer.isBehind, writer.dueInMs(500), writer.dueInMs(3_000)]).toEqual([false, 1_500, 1]);
   writer.writeIfDue(1_999);
@@ -30,7 +30,7 @@ test('it waits two seconds, unless the user did something', () => {
   expect([written.at(-1), writer.dueInMs(2_000)]).toEqual(['100 with 0', null]);
 
   const remark = remarkAt(110, 'Here');
-  writer.aim([remark], 120);
+  writer.setTarget([remark], 120);
   expect(writer.dueInMs(2_001)).toBe(1_999);
   writer.work(() => false);
   expect(writer.dueInMs(2_001)).toBe(1);
@@ -38,9 +38,9 @@ test('it waits two seconds, unless the user did something', () => {
   expect(written.at(-1)).toBe('120 with 1');
 
   // The same again is nothing new; another event is, but no hurry.
-  writer.aim([remark], 120);
+  writer.setTarget([remark], 120);
   expect(writer.dueInMs(2_002)).toBeNull();
-  writer.aim([remark], 121);
+  writer.setTarget([remark], 121);
   writer.work(() => false);
   expect(writer.dueInMs(2_002)).toBe(1_999);
 });
@@ -49,7 +49,7 @@ test('another remark in the same place is something new, and so is one less', ()
   const { writer, written } = writerOf();
   const steps = [[remarkAt(10, 'a')], [remarkAt(10, 'b')], [remarkAt(10, 'b'), remarkAt(12, 'c')], [remarkAt(10, 'b')]];
   for (const cues of steps) {
-    writer.aim(cues, 20);
+    writer.setTarget(cues, 20);
     writer.work(() => false);
     writer.writeIfDue(1);
   }
@@ -59,7 +59,7 @@ test('another remark in the same place is something new, and so is one less', ()
 test('after a failure it says why, tries again, and says that all is well', () => {
   const { writer, written, disk } = writerOf();
   disk.isFull = true;
-  writer.aim([], 50);
+  writer.setTarget([], 50);
   writer.work(() => false);
   writer.writeIfDue(2_000);
   expect([writer.problem, writer.dueInMs(2_100)]).toEqual(['the disk is full', 1_900]);

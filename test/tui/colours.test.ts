@@ -1,7 +1,7 @@
 /** Each panel and each dialog with its colours, in one sitting. */
 import { expect, it } from 'vitest';
 import { style, TONES } from '../../tui/screen/style.ts';
-import { themeOf } from '../../tui/screen/theme.ts';
+import { getTheme } from '../../tui/screen/theme.ts';
 import { at, finishExplaining, opened } from '../pictures/support.ts';
 import { expectStyledFrame } from './support/golden.ts';
 import { keysOf } from './support/sitting.ts';
@@ -50,7 +50,7 @@ it('shows each step, and the last one in several sizes', async () => {
 });
 
 it.each(['16', 'dark', 'light'] as const)('has a colour of its own for each meaning: %s', (colours) => {
-  const codes = TONES.map((tone) => themeOf(colours).change(null, style(tone)));
+  const codes = TONES.map((tone) => getTheme(colours).change(null, style(tone)));
   // Sixteen colours have no second grey.
   expect(new Set(codes).size).toBe(colours === '16' ? TONES.length - 1 : TONES.length);
 });

@@ -20,7 +20,7 @@ function attend(name: string) {
   const panel = (rows = 16, own: Partial<Ui> = {}) =>
     drawn(
       Lesson,
-      { ui: { ...dashboard.ui, ...own }, moment: session.getSnapshot().moment, size: { columns: 64, rows } },
+      { ui: { ...dashboard.ui, ...own }, view: session.getSnapshot().view, size: { columns: 64, rows } },
       64,
     );
   return { ...sitting, panel };

@@ -33,12 +33,12 @@ describe('a sitting', () => {
   it('crashes a node on a branch, and the trunk knows nothing of it', () => {
     const { session, press, screen } = sit(quietPlan());
     press('g', ...keysOf('2s'), 'enter', 'n', 'x', 'c');
-    expect(session.player.line.name).toBe('branch 1');
+    expect(session.player.timeline.name).toBe('branch 1');
     expect(screen()).toContain('branch 1');
-    expect(session.getSnapshot().moment.peers[0].status).toBe('down');
+    expect(session.getSnapshot().view.peers[0].status).toBe('down');
     press('g', ...keysOf('4s'), 'enter', 't');
-    expect(session.player.line.name).toBe('trunk');
-    expect(session.getSnapshot().moment.peers[0].status).toBe('up');
+    expect(session.player.timeline.name).toBe('trunk');
+    expect(session.getSnapshot().view.peers[0].status).toBe('up');
   });
 
   it('says why where nothing can be done', () => {
@@ -47,7 +47,7 @@ describe('a sitting', () => {
     expect(screen()).toContain('select a node first (n)');
     press('escape', 'n', 'x', 'r');
     expect(dashboard.ui.notice?.text).toBe('n0 is not down');
-    expect(session.player.lines).toHaveLength(1);
+    expect(session.player.timelines).toHaveLength(1);
   });
 
   it('compares a branch with the trunk', () => {
@@ -60,7 +60,7 @@ describe('a sitting', () => {
     expect(text).toMatch(/The first event that differs:/);
     press('escape');
     expect(dashboard.ui.overlay).toBeNull();
-    expect(session.player.line.name).toBe('branch 1');
+    expect(session.player.timeline.name).toBe('branch 1');
   });
 
   it('finds the markers, forward and back', () => {
@@ -127,13 +127,13 @@ describe('a sitting', () => {
   it('loses the selected message', () => {
     const { dashboard, session, press } = sit(quietPlan());
     press('g', ...keysOf('2s'), 'enter');
-    for (let i = 0; i < 50 && session.getSnapshot().moment.flights.length === 0; i++) press('right');
+    for (let i = 0; i < 50 && session.getSnapshot().view.flights.length === 0; i++) press('right');
     press('m');
-    const message = session.getSnapshot().moment.flights.find(({ sequence }) => sequence === dashboard.ui.message);
+    const message = session.getSnapshot().view.flights.find(({ sequence }) => sequence === dashboard.ui.message);
     press('x', 'm');
-    expect(session.player.line.injections[0].label).toBe(`lose message ${message?.sequence}`);
-    expect(session.getSnapshot().moment.flights.map(({ sequence }) => sequence)).not.toContain(message?.sequence);
-    expect(session.getSnapshot().moment.losses.at(-1)?.text).toContain('dropped by hand');
+    expect(session.player.timeline.injections[0].label).toBe(`lose message ${message?.sequence}`);
+    expect(session.getSnapshot().view.flights.map(({ sequence }) => sequence)).not.toContain(message?.sequence);
+    expect(session.getSnapshot().view.losses.at(-1)?.text).toContain('dropped by hand');
   });
 
   it('starts an operation, and says what is wrong with its arguments', () => {
@@ -144,8 +144,8 @@ describe('a sitting', () => {
     press('ctrl+u', ...keysOf('beg'), 'enter');
     expect(screen()).toContain('there is no operation "beg"; expected one of ask');
     press('ctrl+u', ...keysOf('ask of=2'), 'enter');
-    expect(session.player.line.injections[0].label).toBe('ask (of 2) at n0');
-    expect(session.getSnapshot().moment.inspected?.operations.map(({ text }) => text)).toContain('ask n2');
+    expect(session.player.timeline.injections[0].label).toBe('ask (of 2) at n0');
+    expect(session.getSnapshot().view.inspected?.operations.map(({ text }) => text)).toContain('ask n2');
   });
 
   it('quits once, and leaves the trunk for the report', () => {
@@ -193,7 +193,7 @@ script:
       const { plan, scenario } = planFromText(TEXT);
       const { session, press, written } = sit(plan, { scenario });
       press('g', ...keysOf('2.5s'), 'enter', ...keys);
-      expect(session.player.line.id).toBeGreaterThan(0);
+      expect(session.player.timeline.id).toBeGreaterThan(0);
       press('end');
       const { simulation } = session.player;
       expect(simulation.finished).toBe(true);

@@ -32,8 +32,8 @@ describe('the page on the dashboard', () => {
       if (step.kind === 'key') press(step.key);
       else if (step.kind === 'at') press('g', ...`${step.timeUs}us`, 'enter');
     }
-    expect(session.player.lines).toHaveLength(2);
-    expect(session.player.lines[1].injections[0].label).toBe('crash n1');
+    expect(session.player.timelines).toHaveLength(2);
+    expect(session.player.timelines[1].injections[0].label).toBe('crash n1');
     expect(quits()).toBe(1);
   });
 

@@ -44,7 +44,7 @@ describe('the clock on the wall', () => {
     bare.run();
     expect(session.player.simulation.fingerprint).toBe(bare.fingerprint);
     // What was played too fast to be heard is there to be read at the end.
-    expect(session.getSnapshot().moment.entries.length).toBeGreaterThan(300);
+    expect(session.getSnapshot().view.entries.length).toBeGreaterThan(300);
   });
 
   it('answers a key at full speed at once, though frames are few then', () => {
@@ -134,11 +134,11 @@ describe('the clock on the wall', () => {
     clock.costMs = 3;
     dashboard.press('end');
     clock.pass(30);
-    expect(session.player.isTravelling).toBe(true);
+    expect(session.player.isSeeking).toBe(true);
     dashboard.press('left');
     clock.costMs = 0;
     clock.pass(200);
-    expect(session.player.isTravelling).toBe(false);
+    expect(session.player.isSeeking).toBe(false);
     expect(session.player.isAtEnd).toBe(false);
   });
 

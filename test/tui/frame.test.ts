@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Plan } from '../../sim/index.ts';
-import { frameOf } from '../../tui/frame.tsx';
+import { renderFrame } from '../../tui/frame.tsx';
 import { BINDINGS } from '../../tui/keys/bindings.ts';
 import { widthOf } from '../../tui/screen/width.ts';
 import { runs } from '../long.ts';
@@ -108,7 +108,7 @@ describe('without colours', () => {
     const coloured = screen();
     press('C', 'C');
     expect(screen()).toBe(coloured);
-    const rows = frameOf(dashboard).join('\n');
+    const rows = renderFrame(dashboard).join('\n');
     // biome-ignore lint/suspicious/noControlCharactersInRegex: escape sequences begin with one
     expect(rows.match(/\u001b\[[\d;]*m/g)?.filter((codes) => /[34]8;|\[(?:\d;)*[39]\d/.test(codes))).toEqual([]);
     for (const sign of ['▸n2', '✕', '∘', '‖ paused', '▸Log']) expect(coloured).toContain(sign);

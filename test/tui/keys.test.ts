@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { actionOf, BINDINGS, keyOf } from '../../tui/keys/bindings.ts';
-import { pressed } from '../../tui/keys/press.ts';
+import { BINDINGS, findAction, keyLabel } from '../../tui/keys/bindings.ts';
+import { interpretKey } from '../../tui/keys/press.ts';
 import { parseScript } from '../../tui/keys/script.ts';
 import { promptFor } from '../../tui/model/prompt.ts';
 import { uiOf } from './support/shown.ts';
@@ -31,23 +31,25 @@ describe('the table of keys', () => {
     ['ctrl+c', 'quit'],
     ['Z', null],
   ])('%s is %s', (key, action) => {
-    expect(actionOf(key)).toBe(action);
+    expect(findAction(key)).toBe(action);
   });
 
   it('shows a key by its sign', () => {
-    expect([keyOf('event back'), keyOf('enter'), keyOf('what if')]).toEqual(['←', '⏎', 'x']);
+    expect([keyLabel('event back'), keyLabel('enter'), keyLabel('what if')]).toEqual(['←', '⏎', 'x']);
   });
 });
 
 describe('a key press', () => {
   it('is an action where nothing is open', () => {
-    expect(pressed('n', uiOf(SIZE))).toEqual({ type: 'named', name: 'next node' });
-    expect(pressed('Z', uiOf(SIZE))).toBeNull();
+    expect(interpretKey('n', uiOf(SIZE))).toEqual({ type: 'named', name: 'next node' });
+    expect(interpretKey('Z', uiOf(SIZE))).toBeNull();
   });
 
   it('is text and editing in a prompt, whatever it is elsewhere', () => {
     const ui = uiOf(SIZE, { overlay: { kind: 'prompt', prompt: promptFor('filter') } });
-    expect(['n', 'space', 'left', 'enter', 'escape', 'backspace', 'pageup'].map((key) => pressed(key, ui))).toEqual([
+    expect(
+      ['n', 'space', 'left', 'enter', 'escape', 'backspace', 'pageup'].map((key) => interpretKey(key, ui)),
+    ).toEqual([
       { type: 'typed', text: 'n' },
       { type: 'typed', text: ' ' },
       { type: 'edit', edit: 'left' },
@@ -60,9 +62,9 @@ describe('a key press', () => {
 
   it('chooses in the menu', () => {
     const ui = uiOf(SIZE, { overlay: { kind: 'what-if' } });
-    expect(pressed('c', ui)).toEqual({ type: 'choose', key: 'c' });
-    expect(pressed('escape', ui)).toEqual({ type: 'named', name: 'close' });
-    expect(pressed('ctrl+c', ui)).toEqual({ type: 'named', name: 'quit' });
+    expect(interpretKey('c', ui)).toEqual({ type: 'choose', key: 'c' });
+    expect(interpretKey('escape', ui)).toEqual({ type: 'named', name: 'close' });
+    expect(interpretKey('ctrl+c', ui)).toEqual({ type: 'named', name: 'quit' });
   });
 });
 

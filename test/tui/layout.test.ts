@@ -1,8 +1,8 @@
 /** Which panels a screen has, and at which sizes that changes. */
 import { expect, test } from 'vitest';
-import type { Moment } from '../../session/view/view-model.ts';
+import type { ViewModel } from '../../session/view/view-model.ts';
 import type { Ui } from '../../tui/model/ui.ts';
-import { layoutOf } from '../../tui/screen/layout.ts';
+import { arrangePanels } from '../../tui/screen/layout.ts';
 import { gallery, sweep } from './support/drawn.ts';
 import { uiOf } from './support/shown.ts';
 
@@ -23,10 +23,10 @@ const WISHES: Readonly<Record<string, Partial<Ui>>> = {
 };
 
 const standings = (count: number) =>
-  Array(count).fill({ text: 'x'.repeat(20), note: 'y'.repeat(5) }) as Moment['standings'];
+  Array(count).fill({ text: 'x'.repeat(20), note: 'y'.repeat(5) }) as ViewModel['expectations'];
 
 function layout(columns: number, rows: number, wishes: Partial<Ui>, expectations = 0) {
-  return layoutOf({ columns, rows }, uiOf({ columns, rows }, wishes), { standings: standings(expectations) });
+  return arrangePanels({ columns, rows }, uiOf({ columns, rows }, wishes), { expectations: standings(expectations) });
 }
 
 test('the panels change at these sizes', async () => {

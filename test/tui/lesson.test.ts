@@ -2,13 +2,13 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { beginningOf, type LessonProgress } from '../../session/lesson/progress.ts';
+import { initialProgress, type LessonProgress } from '../../session/lesson/progress.ts';
 import { createLesson } from '../../sim/lesson/lesson.ts';
 import { readRecording } from '../../sim/recording/read.ts';
 import { recordAgain } from '../../sim/recording/recorder.ts';
 import { bookmarksOf } from '../../sim/recording/recording.ts';
 import { keyText, LESSON_BINDINGS } from '../../tui/keys/bindings.ts';
-import { pressed } from '../../tui/keys/press.ts';
+import { interpretKey } from '../../tui/keys/press.ts';
 import { promptFor } from '../../tui/model/prompt.ts';
 import type { Ui } from '../../tui/model/ui.ts';
 import type { Size } from '../../tui/screen/surface.ts';
@@ -53,7 +53,7 @@ describe('the lessons that ship', () => {
         const { event, us, fingerprint, look, panel, ask, title } = stop;
         expect(place(lesson)).toEqual({ event, us, fingerprint });
         expect(dashboard.ui.pace.playing).toBe(false);
-        expect(session.getSnapshot().moment.inspected?.peer.name ?? null).toBe(look);
+        expect(session.getSnapshot().view.inspected?.peer.name ?? null).toBe(look);
         expect(dashboard.ui.main).toBe(panel ?? 'picture');
         expect(screen()).toContain(`▸Lesson stop ${index + 1} of ${stops.length}`);
         expect(screen()).toContain(title);
@@ -95,7 +95,7 @@ describe('the picture of a stop', () => {
   const sceneAt = (lesson: ReturnType<typeof attend>, ...keys: readonly string[]) => {
     lesson.press(...keys);
     lesson.clock.pass(200);
-    return lesson.session.getSnapshot().moment.scene;
+    return lesson.session.getSnapshot().view.scene;
   };
 
   it('shows neither the owner of a key nor the way before the question about it is answered', () => {
@@ -191,10 +191,10 @@ describe('on the way', () => {
     const lesson = attend(RING);
     const { session, clock, press, stops } = lesson;
     press('x', 'c', 'right', 'right');
-    expect(session.player.line.name).toBe('branch 1');
+    expect(session.player.timeline.name).toBe('branch 1');
     press('enter');
     clock.pass(500);
-    expect(session.player.line).toBe(session.recordings?.line);
+    expect(session.player.timeline).toBe(session.recordings?.timeline);
     expect(place(lesson)).toMatchObject({ event: stops[1].event, us: stops[1].us });
   });
 });
@@ -277,7 +277,7 @@ describe('a stop before something is done at the same event', () => {
     const { session, clock, press, screen } = sit(plan, { scenario, recordings: teaching(recording, scenario) });
     session.driver.redraw();
     clock.pass(200);
-    const shown = () => [session.player.simulation.fingerprint, session.getSnapshot().moment.inspected?.peer.status];
+    const shown = () => [session.player.simulation.fingerprint, session.getSnapshot().view.inspected?.peer.status];
     const [before, , after, later] = recording.moments;
     expect(shown()).toEqual([before.fingerprint, 'up']);
     press('enter');
@@ -294,7 +294,7 @@ describe('a stop before something is done at the same event', () => {
     press('1');
     clock.pass(200);
     press('right');
-    expect(session.getSnapshot().moment.inspected?.peer.status).toBe('down');
+    expect(session.getSnapshot().view.inspected?.peer.status).toBe('down');
     expect(createLesson(recording, '').stops).toHaveLength(3);
     // After another change there, the run stays behind that change.
     press('1');
@@ -302,33 +302,33 @@ describe('a stop before something is done at the same event', () => {
     press('s', ...keysOf('n2'), 'enter', 'x', 'c');
     const { fingerprint } = session.player.simulation;
     press('tab', 'c', 'escape');
-    expect(session.player.line.injections.map(({ label }) => label)).toEqual(['crash n2']);
+    expect(session.player.timeline.injections.map(({ label }) => label)).toEqual(['crash n2']);
     expect(session.player.simulation.fingerprint).toBe(fingerprint);
-    expect(session.getSnapshot().moment.inspected?.peer.status).toBe('down');
+    expect(session.getSnapshot().view.inspected?.peer.status).toBe('down');
   });
 });
 
 describe('the keys of a lesson', () => {
   const lesson = createLesson(recordingOf(RING), 'a lesson');
   const at = (changes: Partial<LessonProgress> = {}): LessonProgress => ({
-    ...beginningOf(lesson),
+    ...initialProgress(lesson),
     from: null,
     ...changes,
   });
   const ui = (changes: Partial<Ui> = {}) => uiOf(SIZE, { lesson: at(), focus: 'lesson', ...changes });
 
   it('act where its panel has the focus, and nothing is open', () => {
-    expect(pressed('enter', ui())).toEqual({ type: 'named', name: 'lesson on' });
-    expect(pressed('b', ui())).toEqual({ type: 'letter', letter: 'b' });
-    expect(pressed('B', ui())).toEqual({ type: 'letter', letter: 'B' });
-    expect(pressed('backspace', ui())).toEqual({ type: 'named', name: 'lesson back' });
-    expect(pressed('4', ui())).toEqual({ type: 'stop', stop: 3 });
-    expect(pressed('space', ui())).toEqual({ type: 'named', name: 'play or pause' });
-    expect(pressed('b', ui({ focus: 'log' }))).toEqual({ type: 'named', name: 'bookmark' });
-    expect(pressed('4', ui({ focus: 'log' }))).toEqual({ type: 'named', name: 'show metrics' });
-    expect(pressed('b', ui({ lesson: null }))).toEqual({ type: 'named', name: 'bookmark' });
+    expect(interpretKey('enter', ui())).toEqual({ type: 'named', name: 'lesson on' });
+    expect(interpretKey('b', ui())).toEqual({ type: 'letter', letter: 'b' });
+    expect(interpretKey('B', ui())).toEqual({ type: 'letter', letter: 'B' });
+    expect(interpretKey('backspace', ui())).toEqual({ type: 'named', name: 'lesson back' });
+    expect(interpretKey('4', ui())).toEqual({ type: 'stop', stop: 3 });
+    expect(interpretKey('space', ui())).toEqual({ type: 'named', name: 'play or pause' });
+    expect(interpretKey('b', ui({ focus: 'log' }))).toEqual({ type: 'named', name: 'bookmark' });
+    expect(interpretKey('4', ui({ focus: 'log' }))).toEqual({ type: 'named', name: 'show metrics' });
+    expect(interpretKey('b', ui({ lesson: null }))).toEqual({ type: 'named', name: 'bookmark' });
     const prompt: Ui = ui({ overlay: { kind: 'prompt', prompt: promptFor('seek') } });
-    expect(pressed('4', prompt)).toEqual({ type: 'typed', text: '4' });
+    expect(interpretKey('4', prompt)).toEqual({ type: 'typed', text: '4' });
   });
 
   it('are all on the page about the dashboard', () => {

@@ -2,7 +2,7 @@
 import { PassThrough } from 'node:stream';
 import type { Key } from 'ink';
 import { describe, expect, it } from 'vitest';
-import { changesBetween, shortly, treeLines } from '../../tui/components/tree.ts';
+import { changesBetween, summarize, treeLines } from '../../tui/components/tree.ts';
 import { BINDINGS, LESSON_BINDINGS } from '../../tui/keys/bindings.ts';
 import { keyNames } from '../../tui/keys/names.ts';
 import { parseScript } from '../../tui/keys/script.ts';
@@ -10,8 +10,8 @@ import { Canvas } from '../../tui/screen/canvas.ts';
 import { FrameTerminal } from '../../tui/screen/changed-rows.ts';
 import { ACCENT, BAD, bold, inverted, PLAIN, style, TONES } from '../../tui/screen/style.ts';
 import { Surface } from '../../tui/screen/surface.ts';
-import { themeOf } from '../../tui/screen/theme.ts';
-import { clipped, clippedAtStart, padded, wrapped } from '../../tui/screen/width.ts';
+import { getTheme } from '../../tui/screen/theme.ts';
+import { clip, clipStart, pad, wrap } from '../../tui/screen/width.ts';
 
 describe('a key', () => {
   it.each<[string, Partial<Key>, string]>([
@@ -70,11 +70,11 @@ describe('a value', () => {
     [map(25), '{25 entries}'],
     ['x'.repeat(160), 'x'.repeat(160)],
     ['x'.repeat(161), `${'x'.repeat(160)}…`],
-  ])('%j in a line', (value, text) => expect(shortly(value)).toBe(text));
+  ])('%j in a line', (value, text) => expect(summarize(value)).toBe(text));
 
   it('names up to 24 entries, and cuts a list', () => {
-    expect(shortly(map(24), 999)).toMatch(/^\{k0 0, k1 1, .*k23 23\}$/);
-    expect(shortly(numbers(50), 6)).toBe('[0 1 2…');
+    expect(summarize(map(24), 999)).toMatch(/^\{k0 0, k1 1, .*k23 23\}$/);
+    expect(summarize(numbers(50), 6)).toBe('[0 1 2…');
   });
 
   it('shows 200 parts, and counts the rest', () => {
@@ -125,13 +125,13 @@ describe('a value', () => {
 
 describe('a text', () => {
   it('is cut at either end', () => {
-    expect([0, 1, 3, 4].map((columns) => clipped('abcd', columns))).toEqual(['', '…', 'ab…', 'abcd']);
-    expect([1, 3, 4].map((columns) => clippedAtStart('abcd', columns))).toEqual(['…', '…cd', 'abcd']);
-    expect([padded('ab', 3), padded('ab', 3, 'right'), padded('abcd', 3)]).toEqual(['ab ', ' ab', 'ab…']);
+    expect([0, 1, 3, 4].map((columns) => clip('abcd', columns))).toEqual(['', '…', 'ab…', 'abcd']);
+    expect([1, 3, 4].map((columns) => clipStart('abcd', columns))).toEqual(['…', '…cd', 'abcd']);
+    expect([pad('ab', 3), pad('ab', 3, 'right'), pad('abcd', 3)]).toEqual(['ab ', ' ab', 'ab…']);
   });
 
   it('is broken inside a long word', () => {
-    expect([0, 1, 2].map((columns) => wrapped('abc', columns))).toEqual([[], ['a', 'b', 'c'], ['ab', 'c']]);
+    expect([0, 1, 2].map((columns) => wrap('abc', columns))).toEqual([[], ['a', 'b', 'c'], ['ab', 'c']]);
   });
 });
 
@@ -178,7 +178,7 @@ describe('a surface', () => {
     cells.put(1, 0, '文', ACCENT);
     cells.text(0, 1, 'abcd');
     cells.put(3, 1, '世');
-    other.lay(cells, 0, 0);
+    other.blit(cells, 0, 0);
     other.put(1, 0, 'x');
     expect([cells.plain(), cells.styleAt(2, 0), other.plainRow(0)]).toEqual([' 文\nabc', ACCENT, ' x  ']);
   });
@@ -193,7 +193,7 @@ describe('a surface', () => {
   it('keeps blanks at the end of a row only where they are seen', () => {
     const cells = surface();
     cells.text(0, 0, 'a ', inverted(PLAIN));
-    expect(cells.styledRows(themeOf('none'))).toEqual(['\u001b[7ma \u001b[27m', '']);
+    expect(cells.styledRows(getTheme('none'))).toEqual(['\u001b[7ma \u001b[27m', '']);
   });
 
   it('takes the later of two dots with the same rank, and none beyond the edge', () => {
@@ -210,7 +210,7 @@ describe('a surface', () => {
 describe('a theme', () => {
   it('ends styles in the order opposite to their start', () => {
     expect(
-      themeOf('16').paint([
+      getTheme('16').paint([
         ['a', inverted(bold(BAD))],
         ['', ACCENT],
       ]),
@@ -218,7 +218,7 @@ describe('a theme', () => {
   });
 
   it('in large type is bold, but for what was faint', () => {
-    const isBold = (tone: (typeof TONES)[number]) => themeOf('none', true).change(null, style(tone)) !== '';
+    const isBold = (tone: (typeof TONES)[number]) => getTheme('none', true).change(null, style(tone)) !== '';
     expect(TONES.filter((tone) => !isBold(tone))).toEqual(['faint']);
   });
 });

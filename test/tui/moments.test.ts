@@ -23,7 +23,7 @@ describe.each(['chord-churn', 'supernode-failover', 'superpeer-crash', 'news-dea
       if (moment === 'end') press('end');
       if (moment === 'fault') {
         session.act({ kind: 'goToMarker', direction: 1, which: 'faults' });
-        clock.passUntil(() => !session.player.isTravelling && !session.driver.isSearching);
+        clock.passUntil(() => !session.player.isSeeking && !session.driver.isSearching);
         expect(session.player.log.markers.before(session.player.simulation.events + 1, 'faults')).not.toBeNull();
       }
       const frames = SIZES.map((size) => {

@@ -2,9 +2,9 @@
 import { expect, test } from 'vitest';
 import type { Activity } from '../../session/state.ts';
 import type { Difference } from '../../session/view/compare.ts';
-import type { Explanation } from '../../session/view/explainer.ts';
-import type { Moment } from '../../session/view/view-model.ts';
-import { Comparison, Message, Question, WhatIf } from '../../tui/components/dialogs.tsx';
+import type { ExplanationView } from '../../session/view/explainer.ts';
+import type { ViewModel } from '../../session/view/view-model.ts';
+import { Comparison, Message, PromptDialog, WhatIf } from '../../tui/components/dialogs.tsx';
 import { Footer } from '../../tui/components/footer.tsx';
 import { Header } from '../../tui/components/header.tsx';
 import { Definitions, Help } from '../../tui/components/help.tsx';
@@ -17,55 +17,52 @@ import { drawn, gallery, sweep, unstyled } from './support/drawn.ts';
 const run = opened('chord-come-and-go');
 run.press(...at('103.645s'));
 run.select('178');
-const [{ ui, state }, moment] = [run.dashboard.getSnapshot(), run.moment()];
+const [{ ui, state }, view] = [run.dashboard.getSnapshot(), run.moment()];
 
-function panel(name: string, columns: number, rows: number, own: Partial<Ui> = {}, now: Partial<Moment> = {}): string {
-  return drawn(
-    PANELS[name],
-    { ui: { ...ui, ...own }, moment: { ...moment, ...now }, size: { columns, rows } },
-    columns,
-  );
+function panel(
+  name: string,
+  columns: number,
+  rows: number,
+  own: Partial<Ui> = {},
+  now: Partial<ViewModel> = {},
+): string {
+  return drawn(PANELS[name], { ui: { ...ui, ...own }, view: { ...view, ...now }, size: { columns, rows } }, columns);
 }
 
 const pin = (name: string, cases: Record<string, string>) =>
   expect(gallery(cases)).toMatchFileSnapshot(`support/frames/panels/${name}.txt`);
 
-const header = (columns: number, rows: number, activity: Partial<Activity> = {}, now: Partial<Moment> = {}) =>
-  drawn(Header, { ui, moment: { ...moment, ...now }, activity: { ...state, ...activity }, columns, rows }, columns);
+const header = (columns: number, rows: number, activity: Partial<Activity> = {}, now: Partial<ViewModel> = {}) =>
+  drawn(Header, { ui, view: { ...view, ...now }, activity: { ...state, ...activity }, columns, rows }, columns);
 
 test('the header says what the session does, and keeps its badges whole', async () => {
-  const long = { about: { ...moment.about, title: 'a very long title '.repeat(9) } };
+  const long = { about: { ...view.about, title: 'a very long title '.repeat(9) } };
   await pin('header', {
     searching: header(70, 0, { searching: true }),
-    travelling: header(70, 0, { travelling: 0.379 }),
+    travelling: header(70, 0, { seekProgress: 0.379 }),
     lagging: header(80, 0, { lagging: true }),
     differs: header(70, 0, { differs: true, recording: 'failing' }, long),
-    recorded: header(70, 0, { recording: 'kept' }, { finished: true, nowUs: moment.about.durationUs }),
-    'no sentence of the system': header(
-      70,
-      0,
-      {},
-      { scene: { ...moment.scene, now: [] }, sentence: 'The last event.' },
-    ),
+    recorded: header(70, 0, { recording: 'kept' }, { finished: true, nowUs: view.about.durationUs }),
+    'no sentence of the system': header(70, 0, {}, { scene: { ...view.scene, now: [] }, sentence: 'The last event.' }),
     ...sweep('no room for the track', 40, 43, (columns) => header(columns, 0).split('\n')[2]),
   });
 });
 
 test('expectations fill their rows, the wrong ones first, and count the rest', async () => {
-  const standings = (['right', null, 'shown', 'wrong', 'right'] as const).map((mark, index) => ({
-    ...moment.standings[0],
-    mark,
+  const standings = (['right', null, 'shown', 'wrong', 'right'] as const).map((rating, index) => ({
+    ...view.expectations[0],
+    rating,
     text: `rule ${index}`,
     note: index % 2 === 0 ? '' : 'so far',
   }));
   const rowsOf = (rows: number) => (columns: number) =>
-    header(columns, rows, {}, { standings }).split('\n').slice(3).join('\n');
+    header(columns, rows, {}, { expectations: standings }).split('\n').slice(3).join('\n');
   await pin('expectations', { ...sweep('one row', 24, 72, rowsOf(1)), ...sweep('two rows', 24, 44, rowsOf(2)) });
 });
 
 test('the footer has as many keys as fit', async () => {
-  const footer = (columns: number, own: Partial<Ui> = {}, now: Partial<Moment> = {}) =>
-    drawn(Footer, { ui: { ...ui, ...own }, moment: { ...moment, ...now }, size: { columns, rows: 24 } }, columns);
+  const footer = (columns: number, own: Partial<Ui> = {}, now: Partial<ViewModel> = {}) =>
+    drawn(Footer, { ui: { ...ui, ...own }, view: { ...view, ...now }, size: { columns, rows: 24 } }, columns);
   const notice = (tone: 'info' | 'good' | 'warn' | 'bad') => footer(40, { notice: { text: 'A notice.', tone } });
   await pin('footer', {
     ...sweep('paused', 26, 48, (columns) => unstyled(footer(columns)).replace(/ +/g, ' ')),
@@ -82,17 +79,17 @@ test('what a scenario is about is cut only beside the picture', async () => {
     ['Shows', 'one two three four five six seven'],
     ['Look at', 'eight'],
   ] as const;
-  const about = { about: { ...moment.about, parts } };
+  const about = { about: { ...view.about, parts } };
   await pin('about', {
     ...sweep('rows', 2, 5, (rows) => panel('about', 26, rows, {}, about)),
     narrow: panel('about', 14, 4, {}, about),
     alone: panel('about', 26, 2, { main: 'about' }, about),
-    empty: panel('about', 50, 2, {}, { about: { ...moment.about, parts: [] } }),
+    empty: panel('about', 50, 2, {}, { about: { ...view.about, parts: [] } }),
   });
 });
 
 test('answers: without an outcome, wrong, followed, and with the cursor far down', async () => {
-  const [first, second, third] = moment.answers;
+  const [first, second, third] = view.answers;
   const answers = [
     { ...first, outcome: null, endUs: null, judgement: { verdict: 'aborted' } },
     { ...second, judgement: { verdict: 'wrong', why: 'another peer has it' } },
@@ -110,8 +107,8 @@ test('the log drops its columns in a narrow panel, and scrolls to its first line
   await pin('log', {
     ...Object.fromEntries([43, 44, 59, 60].map((columns) => [columns, panel('log', columns, 2)])),
     'one back': panel('log', 60, 2, { scroll: { log: 1 } }),
-    'all back': panel('log', 60, 3, { scroll: { log: 99 } }, { entries: moment.entries.slice(-5) }),
-    few: panel('log', 60, 3, { scroll: { log: 99 } }, { entries: moment.entries.slice(-2) }),
+    'all back': panel('log', 60, 3, { scroll: { log: 99 } }, { entries: view.entries.slice(-5) }),
+    few: panel('log', 60, 3, { scroll: { log: 99 } }, { entries: view.entries.slice(-2) }),
   });
 });
 
@@ -125,14 +122,14 @@ test('metrics of a run with crashes, from narrow to wide', async () => {
     ...Object.fromEntries(
       [28, 29, 32, 50].map((columns) => [columns, panel('metrics', columns, 14, {}, { ...now, gauges })]),
     ),
-    definitions: drawn(Definitions, { ui, moment: now, size: { columns: 70, rows: 80 }, scroll: 0 }, 70),
+    definitions: drawn(Definitions, { ui, view: now, size: { columns: 70, rows: 80 }, scroll: 0 }, 70),
   });
 });
 
 test('the diagram: its least size, its words, and a selected message', async () => {
-  const [{ sequence }] = moment.flights;
+  const [{ sequence }] = view.flights;
   const names = {
-    texts: Object.create(moment.texts, { name: { value: (address: number) => `a-long-name-of-peer-${address}` } }),
+    texts: Object.create(view.texts, { name: { value: (address: number) => `a-long-name-of-peer-${address}` } }),
   };
   await pin('space-time', {
     ...Object.fromEntries(
@@ -145,25 +142,25 @@ test('the diagram: its least size, its words, and a selected message', async () 
         [180, 5],
       ].map(([columns, rows]) => [`${columns}x${rows}`, panel('space-time', columns, rows)]),
     ),
-    message: panel('space-time', 70, 9, { message: sequence, marked: [moment.flights[0].to, moment.flights[0].from] }),
+    message: panel('space-time', 70, 9, { message: sequence, marked: [view.flights[0].to, view.flights[0].from] }),
     'long names': panel('space-time', 50, 7, {}, names),
     empty: panel('space-time', 40, 5, { selected: null }, { entries: [] }),
   });
 });
 
 test('the inspector opens a part, and keeps its cursor in view', async () => {
-  const inspected = moment.inspected && {
-    ...moment.inspected,
+  const inspected = view.inspected && {
+    ...view.inspected,
     incarnation: 2,
     host: 'host-9',
     state: { a: { b: [1, 2], c: 3 }, d: 'four' },
-    lastStep: moment.inspected.lastStep && {
-      ...moment.inspected.lastStep,
+    lastStep: view.inspected.lastStep && {
+      ...view.inspected.lastStep,
       before: { a: { b: [1, 5], c: 3 }, d: 'four' },
     },
     timers: [
-      { ...moment.inspected.timers[0], text: 'a timer with a name that is much too long' },
-      ...moment.inspected.timers.slice(1),
+      { ...view.inspected.timers[0], text: 'a timer with a name that is much too long' },
+      ...view.inspected.timers.slice(1),
     ],
   };
   const own = { focus: 'inspector', toggled: ['a', 'a.b'] };
@@ -189,11 +186,11 @@ test('an explanation gives way to its text in a low panel', async () => {
   const wrong = opened('supernode-lost-query');
   wrong.press('!', 'y');
   finishExplaining(wrong);
-  const found = wrong.dashboard.ui.explanation as Explanation;
+  const found = wrong.dashboard.ui.explanation as ExplanationView;
   const sentences = found.sentences
     .slice(0, 2)
     .map(({ text }, index) => ({ ...found.sentences[0], text: `${index}. ${text.slice(0, 9)}` }));
-  const why = (rows: number, changes: Partial<Explanation>) =>
+  const why = (rows: number, changes: Partial<ExplanationView>) =>
     panel(
       'why',
       50,
@@ -227,14 +224,14 @@ test('dialogs are as large as their text, within the screen', async () => {
     numbersAtUs: 3e6,
   };
   const compared = (changes: Partial<Difference>, room = size) =>
-    drawn(Comparison, { ui, moment, size: room, difference: { ...difference, ...changes } }, room.columns);
+    drawn(Comparison, { ui, view, size: room, difference: { ...difference, ...changes } }, room.columns);
   const lines = ['first', '  second', `     third ${'word '.repeat(22)}`];
   const message = (columns: number) => drawn(Message, { title: 'A title', lines, size: { columns, rows: 6 } }, columns);
   const prompt = promptFor('bookmark', 'abcdefghijklmnopqrstuvwxyz');
   const asked = (columns: number, changes: object) =>
     drawn(
-      Question,
-      { ui, moment, size: { columns, rows: 9 }, prompt: { ...prompt, ...changes } },
+      PromptDialog,
+      { ui, view, size: { columns, rows: 9 }, prompt: { ...prompt, ...changes } },
       Math.max(24, columns),
     );
   await pin('dialogs', {
@@ -247,8 +244,8 @@ test('dialogs are as large as their text, within the screen', async () => {
     'long text': asked(22, {}),
     'cursor in it': asked(30, { cursor: 3, error: 'no '.repeat(40) }),
     wide: asked(120, {}),
-    'what if': drawn(WhatIf, { ui: { ...ui, selected: null }, moment, size: { columns: 90, rows: 30 } }, 90),
-    help: drawn(Help, { ui, moment, size: { columns: 44, rows: 12 }, scroll: 3 }, 44),
+    'what if': drawn(WhatIf, { ui: { ...ui, selected: null }, view, size: { columns: 90, rows: 30 } }, 90),
+    help: drawn(Help, { ui, view, size: { columns: 44, rows: 12 }, scroll: 3 }, 44),
   });
 });
 
@@ -262,7 +259,7 @@ test('a picture has its list, card or chart beside it, if there is room', async 
   const picture = (columns: number, rows: number, scene: object, own: Partial<Ui> = {}) =>
     unstyled(
       panel('picture', columns, rows, own, {
-        scene: { ...bare, ...scene } as Moment['scene'],
+        scene: { ...bare, ...scene } as ViewModel['scene'],
         flights: [],
         losses: [],
       }),

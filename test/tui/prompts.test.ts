@@ -1,7 +1,7 @@
 /** Each prompt: its words, what it starts with, and what it makes of right and wrong answers. */
 import { expect, it } from 'vitest';
 import type { Edit } from '../../tui/model/action.ts';
-import { answered, edited, openingText, promptFor, promptWords, typed } from '../../tui/model/prompt.ts';
+import { applyEdit, initialText, insertText, promptFor, promptLabels, submitPrompt } from '../../tui/model/prompt.ts';
 import type { PromptPurpose } from '../../tui/model/ui.ts';
 import { inLine } from '../lines-of.ts';
 import { at, opened } from '../pictures/support.ts';
@@ -21,22 +21,22 @@ it('is as pinned', async () => {
   const run = opened('chord-come-and-go');
   run.press(...at('103.645s'));
   run.select('178');
-  const [{ ui }, moment] = [run.dashboard.getSnapshot(), run.moment()];
+  const [{ ui }, view] = [run.dashboard.getSnapshot(), run.moment()];
   const lines = (Object.keys(ANSWERS) as PromptPurpose[]).flatMap((purpose) => [
-    `${inLine(promptWords(purpose, ui, moment))} begins with "${openingText(purpose, ui, moment)}"`,
+    `${inLine(promptLabels(purpose, ui, view))} begins with "${initialText(purpose, ui, view)}"`,
     ...ANSWERS[purpose].map((text) => {
-      const answer = answered(promptFor(purpose, text), ui, moment);
+      const answer = submitPrompt(promptFor(purpose, text), ui, view);
       return `  "${text}": ${answer.ok ? inLine(purpose === 'filter' ? answer.ui.scroll : answer.commands) : answer.error}`;
     }),
-    `  without a node: ${answered(promptFor(purpose, '24'), { ...ui, selected: null }, moment).ok}`,
+    `  without a node: ${submitPrompt(promptFor(purpose, '24'), { ...ui, selected: null }, view).ok}`,
   ]);
   await expect(`${lines.join('\n')}\n`).toMatchFileSnapshot('frames/prompts.txt');
 
-  const [{ from, to, sequence }] = moment.flights;
+  const [{ from, to, sequence }] = view.flights;
   const other = (selected: number, message: number | null) =>
-    openingText('cut', { ...ui, selected, message, marked: [from, 9] }, moment);
+    initialText('cut', { ...ui, selected, message, marked: [from, 9] }, view);
   expect([other(from, sequence), other(to, sequence), other(from, null)]).toEqual(
-    [to, from, 9].map((each) => moment.peers[each].name),
+    [to, from, 9].map((each) => view.peers[each].name),
   );
 });
 
@@ -54,6 +54,6 @@ it.each([
 ])('edits by %s', (edits, result) => {
   const prompt = edits
     .split(' ')
-    .reduce((now, edit) => edited(now, edit.replace('rub', 'rub out') as Edit), promptFor('seek', 'abc'));
-  expect(typed(prompt, '|').text).toBe(result);
+    .reduce((now, edit) => applyEdit(now, edit.replace('rub', 'rub out') as Edit), promptFor('seek', 'abc'));
+  expect(insertText(prompt, '|').text).toBe(result);
 });

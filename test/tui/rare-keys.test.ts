@@ -1,6 +1,6 @@
 /** Keys in the states in which they have little or nothing to act on. */
 import { expect, it } from 'vitest';
-import { answered, promptFor } from '../../tui/model/prompt.ts';
+import { promptFor, submitPrompt } from '../../tui/model/prompt.ts';
 import { at, opened } from '../pictures/support.ts';
 import { quietPlan } from './support/plans.ts';
 import { keysOf, sit } from './support/sitting.ts';
@@ -50,7 +50,7 @@ it.each([
 it('the cursor of the answers stops at the last one', () => {
   const { press, dashboard, session } = sit(quietPlan());
   press(...at('2s'), '7', 'pagedown', 'pagedown');
-  expect(dashboard.ui.scroll.answers).toBe(session.getSnapshot().moment.answers.length - 1);
+  expect(dashboard.ui.scroll.answers).toBe(session.getSnapshot().view.answers.length - 1);
 });
 
 it.each([
@@ -107,7 +107,7 @@ it.each(['[1', '"1', '*a', '{'])('the value %s is refused, and the session goes 
 it('an argument can have one letter as its name, and a list as its value', () => {
   const run = opened('chord-ring');
   run.press('n');
-  expect(answered(promptFor('operate', 'ask a=[x, 2] b=3'), run.dashboard.ui, run.moment())).toMatchObject({
+  expect(submitPrompt(promptFor('operate', 'ask a=[x, 2] b=3'), run.dashboard.ui, run.moment())).toMatchObject({
     commands: [{ operation: 'ask', arguments: { a: ['x', 2], b: 3 } }],
   });
 });

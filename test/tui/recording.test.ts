@@ -198,7 +198,7 @@ script:
       const { plan, scenario } = planFromText(TEXT);
       const sitting = recorded(plan, { scenario });
       sitting.press(...to('2.5s'), ...keys);
-      const done = sitting.session.player.line.injections.length;
+      const done = sitting.session.player.timeline.injections.length;
       expect(done).toBeGreaterThan(0);
       sitting.press('end');
       const { fingerprint } = sitting.session.player.simulation;
@@ -260,10 +260,10 @@ describe('whatever is done', () => {
         }
         // To the last moment of the line, which is where the recording ends.
         session.driver.stop();
-        session.player.goToFrontier(session.player.line);
-        session.player.arrive();
+        session.player.goToFrontier(session.player.timeline);
+        session.player.finishSeek();
         const { events, fingerprint } = session.player.simulation;
-        const { length } = session.player.line.injections;
+        const { length } = session.player.timeline.injections;
         left(sitting);
         const recording = sitting.disk.read(FILE);
         expect([recording.ended.event, recording.ended.fingerprint]).toEqual([events, fingerprint]);
@@ -394,7 +394,7 @@ describe('a recording that is played', () => {
     press('space');
     clock.pass(3000);
     expect(simulation.finished).toBe(true);
-    expect(session.player.line.name).toBe('recording');
+    expect(session.player.timeline.name).toBe('recording');
   });
 
   it('has its bookmarks for markers, each with what was done by then', () => {
@@ -435,10 +435,10 @@ describe('a recording that is played', () => {
   it('is what branches go off: it stays what it is', () => {
     const { session, press } = open();
     press(...to('1500ms'), 's', ...keysOf('n0'), 'enter', 'x', 'c');
-    expect(session.player.line).toMatchObject({ name: 'branch 2', parent: 1 });
-    expect(session.player.line.injections.map(({ label }) => label)).toEqual(['crash n1', 'crash n0']);
+    expect(session.player.timeline).toMatchObject({ name: 'branch 2', parent: 1 });
+    expect(session.player.timeline.injections.map(({ label }) => label)).toEqual(['crash n1', 'crash n0']);
     press('6', 'up', 'enter');
-    expect(session.player.line.name).toBe('recording');
+    expect(session.player.timeline.name).toBe('recording');
     press('g', ...keysOf(`#${recording.ended.event}`), 'enter');
     expect(session.player.simulation.fingerprint).toBe(recording.ended.fingerprint);
   });
@@ -449,7 +449,7 @@ describe('a recording that is played', () => {
     const plain = left(sitting);
     const { dashboard, session, press } = open({ recordings: playing(plain) });
     press('}');
-    expect(session.player.line.name).toBe('trunk');
+    expect(session.player.timeline.name).toBe('trunk');
     expect(dashboard.ui.notice?.text).toMatch(/^only said ✓ all \d+ fingerprints agree$/);
   });
 

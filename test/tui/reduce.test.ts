@@ -2,12 +2,12 @@ import { describe, expect, it } from 'vitest';
 import type { Player } from '../../session/playback/player.ts';
 import { nextSpeed, parseSpeed, SPEEDS, speedText } from '../../session/playback/speed.ts';
 import { filterText, parseFilter } from '../../session/view/log-filter.ts';
-import { choices } from '../../session/view/what-if-menu.ts';
+import { whatIfChoices } from '../../session/view/what-if-menu.ts';
 import { actionLabel, toScriptEntry } from '../../sim/scenario/label.ts';
 import type { ActionName } from '../../tui/keys/bindings.ts';
-import type { Command, Reduced, UiAction } from '../../tui/model/action.ts';
-import { edited, promptFor, typed } from '../../tui/model/prompt.ts';
-import { reduce, type Surroundings } from '../../tui/model/reduce.ts';
+import type { Command, Transition, UiAction } from '../../tui/model/action.ts';
+import { applyEdit, insertText, promptFor } from '../../tui/model/prompt.ts';
+import { type Environment, reduce } from '../../tui/model/reduce.ts';
 import type { Ui } from '../../tui/model/ui.ts';
 import { livelyPlan, quietPlan } from './support/plans.ts';
 import { relay } from './support/relay.ts';
@@ -16,21 +16,21 @@ import { momentAt, playedTo, uiOf } from './support/shown.ts';
 const SIZE = { columns: 120, rows: 40 };
 const player = playedTo(quietPlan(), 2_000_000);
 
-function around(of: Player = player, ui: Ui = uiOf(SIZE)): Surroundings {
-  const moment = momentAt(of, ui.selected);
+function around(of: Player = player, ui: Ui = uiOf(SIZE)): Environment {
+  const view = momentAt(of, ui.selected);
   return {
-    moment,
+    view,
     order: [2, 0, 1, 4, 3],
     panels: ['picture', 'log', 'metrics'],
     page: 10,
     pathAtCursor: 'heard',
-    isUnderWay: false,
+    isSeeking: false,
     colours: 'dark',
     recordingName: () => 'free.recording',
   };
 }
 
-function doing(name: ActionName, changes: Partial<Ui> = {}, of: Player = player): Reduced {
+function doing(name: ActionName, changes: Partial<Ui> = {}, of: Player = player): Transition {
   const ui = uiOf(SIZE, changes);
   return reduce(ui, { type: 'named', name }, around(of, ui));
 }
@@ -66,7 +66,7 @@ describe('time', () => {
 
   it.each(['play or pause', 'close'] as const)('%s stops a long way or a search where it is', (name) => {
     const ui = uiOf(SIZE, { selected: 1 });
-    const { commands } = reduce(ui, { type: 'named', name }, { ...around(), isUnderWay: true });
+    const { commands } = reduce(ui, { type: 'named', name }, { ...around(), isSeeking: true });
     expect(commands).toEqual([{ kind: 'halt' }]);
   });
 
@@ -172,7 +172,7 @@ describe('looking', () => {
 
 describe('what if', () => {
   const menu = (ui: Ui, of: Player = player) =>
-    choices(ui, momentAt(of, ui.selected)).map(({ key, obstacle }) => `${key}${obstacle === null ? '' : ' –'}`);
+    whatIfChoices(ui, momentAt(of, ui.selected)).map(({ key, obstacle }) => `${key}${obstacle === null ? '' : ' –'}`);
 
   it('offers what can be done with what is selected', () => {
     expect(menu(uiOf(SIZE))).toEqual(['c –', 'r –', 'z –', 'i –', 'k –', 'g –', 'm –', 'o –', 'j', 'l –', 'h']);
@@ -222,23 +222,23 @@ describe('what if', () => {
 
 describe('a prompt', () => {
   it('is edited in the middle, wide characters too', () => {
-    let prompt = typed(promptFor('seek'), '北x京');
-    prompt = edited(edited(prompt, 'left'), 'left');
-    prompt = typed(prompt, 'é');
+    let prompt = insertText(promptFor('seek'), '北x京');
+    prompt = applyEdit(applyEdit(prompt, 'left'), 'left');
+    prompt = insertText(prompt, 'é');
     expect([prompt.text, prompt.cursor]).toEqual(['北éx京', 2]);
-    expect(edited(prompt, 'rub out').text).toBe('北x京');
-    expect(edited(prompt, 'delete').text).toBe('北é京');
-    expect(edited(prompt, 'start').cursor).toBe(0);
-    expect(edited(edited(prompt, 'start'), 'rub out').text).toBe('北éx京');
-    expect(edited(prompt, 'clear').text).toBe('');
-    expect(typed(prompt, 'a\nb').text).toBe('北éa bx京');
+    expect(applyEdit(prompt, 'rub out').text).toBe('北x京');
+    expect(applyEdit(prompt, 'delete').text).toBe('北é京');
+    expect(applyEdit(prompt, 'start').cursor).toBe(0);
+    expect(applyEdit(applyEdit(prompt, 'start'), 'rub out').text).toBe('北éx京');
+    expect(applyEdit(prompt, 'clear').text).toBe('');
+    expect(insertText(prompt, 'a\nb').text).toBe('北éa bx京');
   });
 
   it.each<[Ui['overlay'] extends infer O ? (O extends { prompt: infer P } ? P : never) : never, string]>([
-    [typed(promptFor('seek'), 'soon'), '"soon" is not a time or an event'],
-    [typed(promptFor('select'), 'n77'), 'there is no node "n77"'],
-    [typed(promptFor('filter'), 'kind:noise'), 'no kind "noise"'],
-    [typed(promptFor('cut'), 'n1'), 'no node is selected'],
+    [insertText(promptFor('seek'), 'soon'), '"soon" is not a time or an event'],
+    [insertText(promptFor('select'), 'n77'), 'there is no node "n77"'],
+    [insertText(promptFor('filter'), 'kind:noise'), 'no kind "noise"'],
+    [insertText(promptFor('cut'), 'n1'), 'no node is selected'],
   ])('refuses %j', (prompt, error) => {
     const ui = uiOf(SIZE, { overlay: { kind: 'prompt', prompt } });
     const submit: UiAction = { type: 'edit', edit: 'submit' };

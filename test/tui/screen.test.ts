@@ -2,12 +2,12 @@ import fc from 'fast-check';
 import { renderToString, Text } from 'ink';
 import { createElement } from 'react';
 import { describe, expect, it } from 'vitest';
-import { sparkline, thinned } from '../../session/view/sparkline.ts';
+import { downsample, sparkline } from '../../session/view/sparkline.ts';
 import { Canvas } from '../../tui/screen/canvas.ts';
 import { bold, inverted, MUTED, PLAIN, style } from '../../tui/screen/style.ts';
 import { Surface } from '../../tui/screen/surface.ts';
-import { themeOf } from '../../tui/screen/theme.ts';
-import { clipped, padded, widthOf, wrapped } from '../../tui/screen/width.ts';
+import { getTheme } from '../../tui/screen/theme.ts';
+import { clip, pad, widthOf, wrap } from '../../tui/screen/width.ts';
 import { runs } from '../long.ts';
 
 const anyText = fc.oneof(
@@ -44,11 +44,11 @@ describe('the width of a text', () => {
   it('is what is left of a text that is cut, and never more than asked for', () => {
     fc.assert(
       fc.property(anyText, fc.nat(24), (text, columns) => {
-        const cut = clipped(text, columns);
+        const cut = clip(text, columns);
         expect(widthOf(cut)).toBeLessThanOrEqual(columns);
         if (widthOf(text) <= columns) expect(cut).toBe(columns === 0 ? '' : text);
-        expect(widthOf(padded(text, columns))).toBe(columns);
-        for (const line of wrapped(text, Math.max(2, columns)))
+        expect(widthOf(pad(text, columns))).toBe(columns);
+        for (const line of wrap(text, Math.max(2, columns)))
           expect(widthOf(line)).toBeLessThanOrEqual(Math.max(2, columns));
       }),
       { numRuns: runs(200) },
@@ -56,8 +56,8 @@ describe('the width of a text', () => {
   });
 
   it('breaks lines between words', () => {
-    expect(wrapped('the quick brown fox', 10)).toEqual(['the quick', 'brown fox']);
-    expect(wrapped('incomprehensible', 6)).toEqual(['incomp', 'rehens', 'ible']);
+    expect(wrap('the quick brown fox', 10)).toEqual(['the quick', 'brown fox']);
+    expect(wrap('incomprehensible', 6)).toEqual(['incomp', 'rehens', 'ible']);
   });
 });
 
@@ -72,7 +72,7 @@ describe('a surface', () => {
         for (const [x, y, text] of all) surface.text(x, y, text, bold(style('warn')));
         for (let y = 0; y < 4; y++) {
           expect(widthOf(surface.plainRow(y))).toBe(20);
-          expect(fits(surface.styledRows(themeOf('dark'))[y], 20)).toBe(true);
+          expect(fits(surface.styledRows(getTheme('dark'))[y], 20)).toBe(true);
         }
       }),
       { numRuns: runs(150) },
@@ -95,8 +95,8 @@ describe('a surface', () => {
     below.text(0, 0, '......');
     const above = new Surface({ columns: 4, rows: 1 });
     above.text(0, 0, 'a北b');
-    below.lay(above, 1, 0);
-    below.lay(above, 4, 1);
+    below.blit(above, 1, 0);
+    below.blit(above, 4, 1);
     expect(below.plain()).toBe('.a北b.\n    a');
   });
 
@@ -104,22 +104,22 @@ describe('a surface', () => {
     const surface = new Surface({ columns: 6, rows: 1 });
     surface.text(0, 0, 'ab', style('bad'));
     surface.text(2, 0, 'cd', MUTED);
-    expect(surface.styledRows(themeOf('dark'))[0]).toBe('\u001b[38;5;210mab\u001b[38;5;247mcd\u001b[39m');
+    expect(surface.styledRows(getTheme('dark'))[0]).toBe('\u001b[38;5;210mab\u001b[38;5;247mcd\u001b[39m');
     // Without colours these two are the same.
-    expect(surface.styledRows(themeOf('none'))[0]).toBe('abcd');
+    expect(surface.styledRows(getTheme('none'))[0]).toBe('abcd');
   });
 });
 
 describe('a theme', () => {
   it('shows bold and reverse video without colours, and no colour', () => {
-    const theme = themeOf('none');
+    const theme = getTheme('none');
     expect(theme.change(null, bold(style('bad')))).toBe('\u001b[1m');
     expect(theme.change(null, inverted(style('accent')))).toBe('\u001b[7m');
     expect(theme.change(null, PLAIN)).toBe('');
   });
 
   it('has nothing faint in large type', () => {
-    expect(themeOf('dark', true).change(null, style('muted'))).toBe('\u001b[1m');
+    expect(getTheme('dark', true).change(null, style('muted'))).toBe('\u001b[1m');
   });
 });
 
@@ -159,6 +159,6 @@ describe('numbers as bars', () => {
   });
 
   it('are thinned to means', () => {
-    expect(thinned([1, 3, 5, 7], 2)).toEqual([2, 6]);
+    expect(downsample([1, 3, 5, 7], 2)).toEqual([2, 6]);
   });
 });

@@ -29,7 +29,7 @@ function look({ dashboard, session }: Sitting): void {
   const rows = plainRows(dashboard);
   expect(rows).toHaveLength(size.rows);
   for (const row of rows) expect(widthOf(row)).toBeLessThanOrEqual(size.columns);
-  expect(rows[0]).toContain(session.getSnapshot().moment.about.system);
+  expect(rows[0]).toContain(session.getSnapshot().view.about.system);
   expect(rows.at(-1)).toContain('q quit');
 }
 

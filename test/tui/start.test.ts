@@ -6,7 +6,7 @@ import type { ControlsOptions } from '../../tui/controls.ts';
 import { type DashboardFlags, type DashboardOptions, dashboard, frameText } from '../../tui/index.ts';
 import type { ScriptStep } from '../../tui/keys/script.ts';
 import { LiveText } from '../../tui/live-text.tsx';
-import { onTerminal, type Terminal } from '../../tui/terminal.tsx';
+import { runOnTerminal, type Terminal } from '../../tui/terminal.tsx';
 import { eventually } from '../eventually.ts';
 import { TestClock } from '../session/support/clock.ts';
 import { diskWith } from './support/disk.ts';
@@ -141,7 +141,7 @@ describe('on a terminal', () => {
       speed: { kind: 'time', factor: 1 },
       ...more,
     } as const;
-    const over = onTerminal(options, { atUs: null, steps }, screen.terminal);
+    const over = runOnTerminal(options, { atUs: null, steps }, screen.terminal);
     const type = async (key: string, seen: string) => {
       const from = screen.output().length;
       screen.stdin.write(key);

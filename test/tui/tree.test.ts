@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { set, type Trie } from '../../protocols/common/trie.ts';
-import { changesBetween, shortly, treeLines } from '../../tui/components/tree.ts';
+import { changesBetween, summarize, treeLines } from '../../tui/components/tree.ts';
 
 /** As a person reads it: depth, name, value, and what can be opened or has changed. */
 function lines(value: unknown, options: { toggled?: readonly string[]; before?: unknown } = {}): readonly string[] {
@@ -45,7 +45,7 @@ describe('a state as a tree', () => {
       '  film 1',
       '  song 0',
     ]);
-    expect(shortly(table(...Array.from({ length: 40 }, (_, i) => `f${i}`)))).toBe('{40 entries}');
+    expect(summarize(table(...Array.from({ length: 40 }, (_, i) => `f${i}`)))).toBe('{40 entries}');
   });
 });
 

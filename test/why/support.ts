@@ -4,7 +4,7 @@ import { lock } from '../../docs/examples/lock/lock.ts';
 import { ping } from '../../docs/examples/ping.ts';
 import { register } from '../../docs/examples/register.ts';
 import { systems as shipped } from '../../protocols/registry.ts';
-import { firstBreak, firstWrong } from '../../session/playback/first-failure.ts';
+import { findFirstFailure, findFirstViolation } from '../../session/playback/first-failure.ts';
 import { Player } from '../../session/playback/player.ts';
 import { questionAt } from '../../session/view/explainer.ts';
 import { eventBudget } from '../../sim/hunt/time-limit.ts';
@@ -30,8 +30,8 @@ export async function questionIn(plan: Plan, property?: string): Promise<WhyQues
   player.log.mute(true);
   const turn = async () => {};
   const marker = await (property
-    ? firstBreak(player, property, turn)
-    : firstWrong(player, turn).then(({ failed, any }) => failed ?? any));
+    ? findFirstViolation(player, property, turn)
+    : findFirstFailure(player, turn).then(({ failed, any }) => failed ?? any));
   if (marker === null) throw new Error('nothing goes wrong');
   return questionAt(marker) as WhyQuestion;
 }

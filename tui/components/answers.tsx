@@ -1,21 +1,21 @@
 /** What clients asked, and the answers, the latest first. Wrong ones say why. */
-import { answerCounts } from '../../session/view/statistics.ts';
+import { countAnswers } from '../../session/view/statistics.ts';
 import { shortDuration } from '../../session/view/view-model.ts';
 import { formatNumber } from '../../sim/base/format.ts';
 import type { OperationRecord } from '../../sim/index.ts';
-import { keyOf } from '../keys/bindings.ts';
+import { keyLabel } from '../keys/bindings.ts';
 import { scrollOf } from '../model/ui.ts';
 import { ACCENT, BAD, bold, MUTED, PLAIN } from '../screen/style.ts';
 import type { Span } from '../screen/surface.ts';
 import { Panel, type PanelProps } from './panel.tsx';
-import { MARKS, NO_ANSWER } from './symbols.ts';
+import { NO_ANSWER, RATING_SYMBOLS } from './symbols.ts';
 import { Lines, TextRow } from './text.tsx';
 
 export function Answers(props: PanelProps) {
-  const { ui, moment, size } = props;
-  const cursor = ui.focus === 'answers' ? Math.min(scrollOf(ui, 'answers'), moment.answers.length - 1) : -1;
+  const { ui, view, size } = props;
+  const cursor = ui.focus === 'answers' ? Math.min(scrollOf(ui, 'answers'), view.answers.length - 1) : -1;
   const first = Math.max(0, cursor - (size.rows >> 1) + 1);
-  const answers = moment.answers.slice(first).map((record) => linesOf(record, props));
+  const answers = view.answers.slice(first).map((record) => answerLines(record, props));
   const lines = answers.flat().slice(0, size.rows);
   const chosen = cursor < 0 ? -1 : answers.slice(0, cursor - first).flat().length;
   return (
@@ -23,10 +23,10 @@ export function Answers(props: PanelProps) {
       {...props}
       name="answers"
       title="Answers"
-      note={countsOf(props)}
+      note={countSpans(props)}
       keys={[
         ['⏎', 'hold'],
-        [keyOf('why'), 'why'],
+        [keyLabel('why'), 'why'],
       ]}
     >
       {lines.length === 0 && <TextRow spans={[[' No answers yet.', MUTED]]} />}
@@ -35,8 +35,8 @@ export function Answers(props: PanelProps) {
   );
 }
 
-function countsOf({ moment }: PanelProps): readonly Span[] {
-  const { right, wrong, unserved } = answerCounts(moment.figures);
+function countSpans({ view }: PanelProps): readonly Span[] {
+  const { right, wrong, unserved } = countAnswers(view.statistics);
   return [
     [`${formatNumber(right)} right`, MUTED],
     [wrong === 0 ? '' : `, ${formatNumber(wrong)} wrong`, BAD],
@@ -44,19 +44,19 @@ function countsOf({ moment }: PanelProps): readonly Span[] {
   ];
 }
 
-function linesOf(record: OperationRecord, { moment }: PanelProps): readonly (readonly Span[])[] {
-  const { texts, followed } = moment;
+function answerLines(record: OperationRecord, { view }: PanelProps): readonly (readonly Span[])[] {
+  const { texts, followed } = view;
   const { issuer, operation, outcome, judgement, startUs, endUs } = record;
-  const isGood = judgement !== null && moment.isGood(judgement.verdict);
-  const [glyph, look] = isGood ? MARKS.right : outcome === null ? NO_ANSWER : MARKS.wrong;
+  const isGood = judgement !== null && view.isGood(judgement.verdict);
+  const [glyph, style] = isGood ? RATING_SYMBOLS.right : outcome === null ? NO_ANSWER : RATING_SYMBOLS.wrong;
   const isFollowed = record.id === followed?.id;
   const line: readonly Span[] = [
-    [` ${glyph} `, look],
+    [` ${glyph} `, style],
     [`${texts.name(issuer)}: ${texts.operation(operation)}`, isFollowed ? bold(ACCENT) : PLAIN],
     [outcome === null ? '' : ` → ${texts.outcome(outcome)}`, isGood ? MUTED : PLAIN],
     [` ${shortDuration((endUs ?? startUs) - startUs)}`, MUTED],
   ];
   if (isGood) return [line];
   const why = judgement?.why === undefined ? '' : `: ${judgement.why}`;
-  return [line, [[`   ${judgement?.verdict}${why}`, look]]];
+  return [line, [[`   ${judgement?.verdict}${why}`, style]]];
 }

@@ -1,16 +1,16 @@
 /** The trunk and its branches. */
 import { Box } from 'ink';
 import { formatNumber } from '../../sim/base/format.ts';
-import { keyOf } from '../keys/bindings.ts';
+import { keyLabel } from '../keys/bindings.ts';
 import { ACCENT, bold, FAINT, MUTED, PLAIN, STRONG, WARN } from '../screen/style.ts';
 import type { Span } from '../screen/surface.ts';
-import { padded } from '../screen/width.ts';
+import { pad } from '../screen/width.ts';
 import { Panel, type PanelProps } from './panel.tsx';
 import { Lines, TextRow } from './text.tsx';
 
 export function Branches(props: PanelProps) {
-  const { ui, moment, size } = props;
-  const cursor = ui.focus === 'branches' ? Math.min(ui.branch, moment.lines.length - 1) : -1;
+  const { ui, view, size } = props;
+  const cursor = ui.focus === 'branches' ? Math.min(ui.branch, view.timelines.length - 1) : -1;
   return (
     <Panel
       {...props}
@@ -18,27 +18,27 @@ export function Branches(props: PanelProps) {
       title="Branches"
       note={[
         ['fingerprint ', MUTED],
-        [moment.fingerprint, PLAIN],
-        [` after #${formatNumber(moment.events)}`, MUTED],
+        [view.fingerprint, PLAIN],
+        [` after #${formatNumber(view.events)}`, MUTED],
       ]}
       keys={[
         ['⏎', 'go there'],
-        [keyOf('compare'), 'compare'],
-        [keyOf('save branch'), 'save'],
-        [keyOf('to the trunk'), 'trunk'],
+        [keyLabel('compare'), 'compare'],
+        [keyLabel('save branch'), 'save'],
+        [keyLabel('to the trunk'), 'trunk'],
       ]}
     >
-      {moment.lines.map(({ line, parent, frontier, isCurrent }, index) => {
+      {view.timelines.map(({ timeline, parent, frontier, isCurrent }, index) => {
         const spans: readonly Span[] = [
           [isCurrent ? ' ● ' : ' ○ ', isCurrent ? ACCENT : MUTED],
-          [padded(line.name, 10), isCurrent ? bold(ACCENT) : STRONG],
+          [pad(timeline.name, 10), isCurrent ? bold(ACCENT) : STRONG],
           [`  seen up to #${formatNumber(frontier)}`, MUTED],
           [parent === null ? '' : `  from ${parent}`, FAINT],
         ];
         return (
-          <Box key={line.id} flexDirection="column" flexShrink={0}>
+          <Box key={timeline.id} flexDirection="column" flexShrink={0}>
             <Lines lines={[spans]} columns={size.columns} cursor={index === cursor ? 0 : -1} />
-            {line.injections.map(({ label, afterEvent }) => (
+            {timeline.injections.map(({ label, afterEvent }) => (
               <TextRow
                 key={`${afterEvent} ${label}`}
                 spans={[
@@ -51,12 +51,12 @@ export function Branches(props: PanelProps) {
           </Box>
         );
       })}
-      {moment.lines.length === 1 && (
+      {view.timelines.length === 1 && (
         <Box flexDirection="column" marginTop={1}>
           <TextRow spans={[['  What if …? Change the world, and a branch starts here:', MUTED]]} />
           <TextRow
             spans={[
-              [`  ${keyOf('what if')}`, ACCENT],
+              [`  ${keyLabel('what if')}`, ACCENT],
               [' crash a node, cut a link, drop a message, start an operation', MUTED],
             ]}
           />

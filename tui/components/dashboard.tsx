@@ -3,11 +3,11 @@ import { Box } from 'ink';
 import { useSyncExternalStore } from 'react';
 import type { Controls } from '../controls.ts';
 import type { Overlay } from '../model/ui.ts';
-import { layoutOf, SMALLEST } from '../screen/layout.ts';
+import { arrangePanels, MIN_SIZE } from '../screen/layout.ts';
 import { MUTED, STRONG, WARN } from '../screen/style.ts';
 import type { Size } from '../screen/surface.ts';
 import type { Theme } from '../screen/theme.ts';
-import { Comparison, Message, Question, WhatIf } from './dialogs.tsx';
+import { Comparison, Message, PromptDialog, WhatIf } from './dialogs.tsx';
 import { Footer } from './footer.tsx';
 import { Header } from './header.tsx';
 import { Definitions, Help } from './help.tsx';
@@ -23,30 +23,30 @@ export interface DashboardProps {
 
 export function Dashboard({ session, size, theme }: DashboardProps) {
   const { ui, state } = useSyncExternalStore(session.subscribe, session.getSnapshot, session.getSnapshot);
-  const { moment } = state;
+  const { view } = state;
   const { columns, rows } = size;
-  if (columns < SMALLEST.columns || rows < SMALLEST.rows) return <TooSmall size={size} />;
-  const layout = layoutOf(size, ui, moment);
+  if (columns < MIN_SIZE.columns || rows < MIN_SIZE.rows) return <TooSmall size={size} />;
+  const layout = arrangePanels(size, ui, view);
   const { overlay } = ui;
   return (
     <ThemeContext value={theme}>
       <Box flexDirection="column" width={columns} height={rows}>
-        <Header ui={ui} moment={moment} activity={state} columns={columns} rows={layout.expectationRows} />
+        <Header ui={ui} view={view} activity={state} columns={columns} rows={layout.expectationRows} />
         <Box columnGap={1} height={layout.rows} flexShrink={0}>
           {layout.columns.map((column) => (
             <Box key={column.panels[0].name} flexDirection="column" width={column.width} flexShrink={0}>
               {column.panels.map(({ name, rows: height }) => {
                 const Shown = PANELS[name];
                 // One row is the heading.
-                return <Shown key={name} ui={ui} moment={moment} size={{ columns: column.width, rows: height - 1 }} />;
+                return <Shown key={name} ui={ui} view={view} size={{ columns: column.width, rows: height - 1 }} />;
               })}
             </Box>
           ))}
         </Box>
-        <Footer ui={ui} moment={moment} size={size} />
+        <Footer ui={ui} view={view} size={size} />
         {overlay !== null && (
           <Box position="absolute" width={columns} height={rows - 1} justifyContent="center" alignItems="flex-end">
-            <Open overlay={overlay} ui={ui} moment={moment} size={{ columns, rows: layout.rows }} />
+            <OverlayView overlay={overlay} ui={ui} view={view} size={{ columns, rows: layout.rows }} />
           </Box>
         )}
       </Box>
@@ -55,14 +55,14 @@ export function Dashboard({ session, size, theme }: DashboardProps) {
 }
 
 /** What lies over the panels. */
-function Open({ overlay, ...props }: PanelProps & { readonly overlay: Overlay }) {
+function OverlayView({ overlay, ...props }: PanelProps & { readonly overlay: Overlay }) {
   switch (overlay.kind) {
     case 'help':
       return <Help {...props} scroll={overlay.scroll} />;
     case 'definitions':
       return <Definitions {...props} scroll={overlay.scroll} />;
     case 'prompt':
-      return <Question {...props} prompt={overlay.prompt} />;
+      return <PromptDialog {...props} prompt={overlay.prompt} />;
     case 'what-if':
       return <WhatIf {...props} />;
     case 'difference':
@@ -78,7 +78,7 @@ function TooSmall({ size }: { readonly size: Size }) {
   return (
     <Box flexDirection="column" width={size.columns} height={size.rows} overflow="hidden">
       <TextRow spans={[['This window is too small.', STRONG]]} />
-      <TextRow spans={[[`needs ${SMALLEST.columns}×${SMALLEST.rows}`, WARN]]} />
+      <TextRow spans={[[`needs ${MIN_SIZE.columns}×${MIN_SIZE.rows}`, WARN]]} />
       <TextRow spans={[[`has ${size.columns}×${size.rows}`, MUTED]]} />
     </Box>
   );

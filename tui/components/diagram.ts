@@ -3,15 +3,15 @@
  * event. Messages are arrows from where they were sent to where they arrived; lost ones end in a
  * cross.
  */
-import { isLostOnTheWay, type LogEntry } from '../../session/playback/event-log.ts';
+import { isLostInTransit, type LogEntry } from '../../session/playback/event-log.ts';
 import { senderRows } from '../../session/view/space-time.ts';
 import { clockText, type Flight } from '../../session/view/view-model.ts';
 import type { Address } from '../../sim/index.ts';
 import { Canvas } from '../screen/canvas.ts';
 import { ACCENT, bold, FAINT, MESSAGE, MUTED, PLAIN, type Style, WARN } from '../screen/style.ts';
 import type { Size, Surface } from '../screen/surface.ts';
-import { clipped, clippedAtStart, padded, widthOf } from '../screen/width.ts';
-import { lookOf } from './log.tsx';
+import { clip, clipStart, pad, widthOf } from '../screen/width.ts';
+import { entrySymbol } from './log.tsx';
 import type { PanelProps } from './panel.tsx';
 
 export interface Lane {
@@ -23,21 +23,21 @@ export interface Lane {
 const GUTTER = 11;
 const LANE_WIDTH = 8;
 /** From this width on, the rows also have words. */
-const WORDS_FROM = 60;
+const MIN_COLUMNS_FOR_TEXT = 60;
 
-function roomOf({ columns }: Size): { readonly lanes: number; readonly words: number } {
-  const words = columns >= WORDS_FROM ? Math.min(40, Math.floor((columns - GUTTER) * 0.26)) : 0;
+function splitColumns({ columns }: Size): { readonly lanes: number; readonly words: number } {
+  const words = columns >= MIN_COLUMNS_FOR_TEXT ? Math.min(40, Math.floor((columns - GUTTER) * 0.26)) : 0;
   return { lanes: columns - GUTTER - words, words };
 }
 
 /** How many columns there is room for. */
-export function mostLanes(size: Size): number {
-  return Math.max(2, Math.floor(roomOf(size).lanes / LANE_WIDTH));
+export function maxLanes(size: Size): number {
+  return Math.max(2, Math.floor(splitColumns(size).lanes / LANE_WIDTH));
 }
 
-export function lanesFor(processes: readonly Address[], size: Size): readonly Lane[] {
-  const shown = processes.slice(0, mostLanes(size));
-  const step = Math.min(16, Math.floor(roomOf(size).lanes / Math.max(1, shown.length)));
+export function placeLanes(processes: readonly Address[], size: Size): readonly Lane[] {
+  const shown = processes.slice(0, maxLanes(size));
+  const step = Math.min(16, Math.floor(splitColumns(size).lanes / Math.max(1, shown.length)));
   return shown.map((address, index) => ({ address, x: GUTTER + Math.floor(step / 2) + index * step }));
 }
 
@@ -61,7 +61,7 @@ export class Diagram {
     flights: readonly Flight[] = [],
   ) {
     const step = lanes.length < 2 ? surface.columns : lanes[1].x - lanes[0].x;
-    this.heights = lanes.some(({ address }) => widthOf(props.moment.texts.name(address)) >= step) ? 2 : 1;
+    this.heights = lanes.some(({ address }) => widthOf(props.view.texts.name(address)) >= step) ? 2 : 1;
     this.nameWidth = this.heights * step - 1;
     this.surface = surface;
     // The last line is the present.
@@ -90,13 +90,13 @@ export class Diagram {
   }
 
   private drawLanes(): void {
-    const { ui, moment } = this.props;
+    const { ui, view } = this.props;
     let lane = 0;
     for (const [address, x] of this.lanes) {
-      const name = clippedAtStart(moment.texts.name(address), this.nameWidth);
+      const name = clipStart(view.texts.name(address), this.nameWidth);
       const height = lane++ % this.heights;
-      const look = address === ui.selected ? bold(ACCENT) : ui.marked.includes(address) ? bold(WARN) : MUTED;
-      this.surface.text(x - (widthOf(name) >> 1), height, name, look);
+      const style = address === ui.selected ? bold(ACCENT) : ui.marked.includes(address) ? bold(WARN) : MUTED;
+      this.surface.text(x - (widthOf(name) >> 1), height, name, style);
       for (let y = height + 1; y < this.surface.rows; y++) this.surface.put(x, y, '┊', FAINT);
     }
   }
@@ -113,7 +113,7 @@ export class Diagram {
 
   /** A message that the network lost ends half-way. One that no process took goes all the way. */
   private drawLoss(entry: LogEntry, row: number, from: number, to: number): void {
-    if (isLostOnTheWay(entry)) {
+    if (isLostInTransit(entry)) {
       const middle = Math.round((from + to) / 2);
       this.line(from, row, middle, row, WARN);
     } else {
@@ -133,54 +133,54 @@ export class Diagram {
   }
 
   /** Cells to dots: the middle of a cell. */
-  private line(x0: number, row0: number, x1: number, row1: number, look: Style, every = 1): void {
+  private line(x0: number, row0: number, x1: number, row1: number, style: Style, every = 1): void {
     const dot = (x: number, row: number) =>
       [x * 2 + 0.5, Math.min(this.surface.rows - 1, this.yOf(row)) * 4 + 1.5] as const;
     // What was sent before the first row comes in from above, below the names.
     const [ax, ay] = dot(x0, Math.max(row0, -0.3));
     const [bx, by] = dot(x1, row1);
-    this.canvas.line(ax, ay, bx, by, look, look === WARN ? 2 : 1, every);
+    this.canvas.line(ax, ay, bx, by, style, style === WARN ? 2 : 1, every);
   }
 
   private drawEvent(entry: LogEntry, row: number): void {
-    const { moment, ui } = this.props;
+    const { view, ui } = this.props;
     const y = this.yOf(row);
-    const isLast = entry.event === moment.events;
+    const isLast = entry.event === view.events;
     this.surface.text(
       0,
       y,
-      `${isLast ? '▸' : ' '}${padded(shortClock(entry.timeUs, moment.about.durationUs), GUTTER - 2)}`,
+      `${isLast ? '▸' : ' '}${pad(shortClock(entry.timeUs, view.about.durationUs), GUTTER - 2)}`,
       isLast ? PLAIN : FAINT,
     );
     const x = this.lanes.get(entry.process);
     if (x !== undefined) {
-      const [glyph, look] = lookOf(entry);
+      const [glyph, style] = entrySymbol(entry);
       const from = this.lanes.get(entry.peer);
       if (entry.kind === 'loss' && from !== undefined) this.drawCross(entry, y, from, x);
-      else if (entry.process !== ui.selected) this.surface.put(x, y, glyph, look);
-      else this.surface.put(x, y, glyph, bold(look));
+      else if (entry.process !== ui.selected) this.surface.put(x, y, glyph, style);
+      else this.surface.put(x, y, glyph, bold(style));
       const arrives = entry.kind === 'message' || entry.kind === 'request' || entry.kind === 'reply';
       if (arrives && from !== undefined && from !== x) {
         this.surface.put(x + (from < x ? -1 : 1), y, from < x ? '▶' : '◀', MESSAGE);
       }
     }
-    this.drawWords(entry, y);
+    this.drawText(entry, y);
   }
 
   private drawCross(entry: LogEntry, y: number, from: number, to: number): void {
-    const x = isLostOnTheWay(entry) ? Math.round((from + to) / 2) : to + (from < to ? -1 : 1);
+    const x = isLostInTransit(entry) ? Math.round((from + to) / 2) : to + (from < to ? -1 : 1);
     this.surface.put(x, y, '×', bold(WARN));
   }
 
-  private drawWords(entry: LogEntry, y: number): void {
-    const { words } = roomOf(this.surface);
+  private drawText(entry: LogEntry, y: number): void {
+    const { words } = splitColumns(this.surface);
     if (words === 0) return;
-    const { moment } = this.props;
-    const [, look] = lookOf(entry);
+    const { view } = this.props;
+    const [, style] = entrySymbol(entry);
     const x = this.surface.columns - words;
     // If the node has no column, the words must name it.
-    const whose = this.lanes.has(entry.process) ? '' : `${moment.texts.name(entry.process)}: `;
-    this.surface.text(x, y, clipped(whose + moment.texts.entry(entry), words), entry.bad ? look : MUTED);
+    const whose = this.lanes.has(entry.process) ? '' : `${view.texts.name(entry.process)}: `;
+    this.surface.text(x, y, clip(whose + view.texts.entry(entry), words), entry.bad ? style : MUTED);
   }
 }
 

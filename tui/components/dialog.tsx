@@ -3,8 +3,8 @@ import { Box } from 'ink';
 import type { ReactNode } from 'react';
 import { ACCENT, bold, MUTED, PLAIN } from '../screen/style.ts';
 import type { Size, Span } from '../screen/surface.ts';
-import { clipped } from '../screen/width.ts';
-import { Lines, lengthOf } from './text.tsx';
+import { clip } from '../screen/width.ts';
+import { Lines, spansWidth } from './text.tsx';
 
 interface DialogProps {
   readonly title: string;
@@ -17,7 +17,7 @@ interface DialogProps {
 export function Dialog({ title, keys, size, children }: DialogProps) {
   const { columns, rows } = size;
   const blank = ' '.repeat(Math.max(0, columns - 2));
-  const name = ` ${clipped(title, columns - 6)} `;
+  const name = ` ${clip(title, columns - 6)} `;
   const last: readonly Span[] = keys.flatMap(([key, does]): Span[] => [
     [` ${key}`, bold(ACCENT)],
     [` ${does} `, MUTED],
@@ -26,10 +26,10 @@ export function Dialog({ title, keys, size, children }: DialogProps) {
   const top: readonly Span[] = [
     ['┌─', ACCENT],
     [name, bold(ACCENT)],
-    [`${edge(lengthOf([[name, PLAIN]]))}┐`, ACCENT],
+    [`${edge(spansWidth([[name, PLAIN]]))}┐`, ACCENT],
   ];
   const middle = Array.from({ length: rows - 2 }, (): readonly Span[] => [[`│${blank}│`, ACCENT]]);
-  const bottom: readonly Span[] = [['└', ACCENT], [edge(lengthOf(last)), ACCENT], ...last, ['─┘', ACCENT]];
+  const bottom: readonly Span[] = [['└', ACCENT], [edge(spansWidth(last)), ACCENT], ...last, ['─┘', ACCENT]];
   return (
     <Box position="relative" width={columns} height={rows} flexShrink={0}>
       {/* Ink draws boxes over each other, so the space between the letters must be written too. */}

@@ -1,20 +1,20 @@
 /** Dialogs in which the user answers or reads: a line of text, "what if?", a comparison, a message. */
 import type { Difference } from '../../session/view/compare.ts';
-import { clockText, type Moment } from '../../session/view/view-model.ts';
-import { choices } from '../../session/view/what-if-menu.ts';
+import { clockText, type ViewModel } from '../../session/view/view-model.ts';
+import { whatIfChoices } from '../../session/view/what-if-menu.ts';
 import { formatNumber } from '../../sim/base/format.ts';
 import { withKey } from '../keys/bindings.ts';
-import { promptWords } from '../model/prompt.ts';
+import { promptLabels } from '../model/prompt.ts';
 import type { Prompt, Ui } from '../model/ui.ts';
 import { ACCENT, BAD, bold, FAINT, inverted, MUTED, PLAIN, STRONG, WARN } from '../screen/style.ts';
 import type { Size, Span } from '../screen/surface.ts';
-import { padded, wrapped } from '../screen/width.ts';
+import { pad, wrap } from '../screen/width.ts';
 import { Dialog } from './dialog.tsx';
-import { Lines, lengthOf } from './text.tsx';
+import { Lines, spansWidth } from './text.tsx';
 
 type Spans = readonly Span[];
 
-interface Told {
+interface TextDialogProps {
   readonly title: string;
   readonly lines: readonly Spans[];
   readonly keys: readonly (readonly [string, string])[];
@@ -22,8 +22,8 @@ interface Told {
 }
 
 /** As large as its text, and never larger than the screen. */
-function Text({ title, lines, keys, size }: Told) {
-  const widest = Math.max(title.length + 4, ...lines.map(lengthOf));
+function TextDialog({ title, lines, keys, size }: TextDialogProps) {
+  const widest = Math.max(title.length + 4, ...lines.map(spansWidth));
   const columns = Math.min(size.columns, widest + 4);
   const rows = Math.min(lines.length, size.rows - 2);
   return (
@@ -33,16 +33,16 @@ function Text({ title, lines, keys, size }: Told) {
   );
 }
 
-interface QuestionProps {
+interface OverlayProps {
   readonly ui: Ui;
-  readonly moment: Moment;
+  readonly view: ViewModel;
   readonly size: Size;
 }
 
-export function Question({ prompt, ui, moment, size }: QuestionProps & { readonly prompt: Prompt }) {
-  const { title, hint } = promptWords(prompt.purpose, ui, moment);
+export function PromptDialog({ prompt, ui, view, size }: OverlayProps & { readonly prompt: Prompt }) {
+  const { title, hint } = promptLabels(prompt.purpose, ui, view);
   const columns = Math.max(20, Math.min(76, size.columns - 4));
-  const below = wrapped(prompt.error ?? hint, columns).slice(0, 3);
+  const below = wrap(prompt.error ?? hint, columns).slice(0, 3);
   return (
     <Dialog
       title={title}
@@ -53,7 +53,10 @@ export function Question({ prompt, ui, moment, size }: QuestionProps & { readonl
       size={{ columns: columns + 4, rows: below.length + 3 }}
     >
       <Lines
-        lines={[fieldOf(prompt, columns), ...below.map((line): Spans => [[line, prompt.error === null ? FAINT : BAD]])]}
+        lines={[
+          inputSpans(prompt, columns),
+          ...below.map((line): Spans => [[line, prompt.error === null ? FAINT : BAD]]),
+        ]}
         columns={columns}
       />
     </Dialog>
@@ -61,7 +64,7 @@ export function Question({ prompt, ui, moment, size }: QuestionProps & { readonl
 }
 
 /** The text with the cursor in it; of a long text, the part around the cursor. */
-function fieldOf({ text, cursor }: Prompt, columns: number): Spans {
+function inputSpans({ text, cursor }: Prompt, columns: number): Spans {
   const characters = [...text];
   const first = Math.max(0, cursor - (columns - 4));
   return [
@@ -73,8 +76,8 @@ function fieldOf({ text, cursor }: Prompt, columns: number): Spans {
   ];
 }
 
-export function WhatIf({ ui, moment, size }: QuestionProps) {
-  const lines = choices(ui, moment).map(({ key, text, obstacle }): Spans => {
+export function WhatIf({ ui, view, size }: OverlayProps) {
+  const lines = whatIfChoices(ui, view).map(({ key, text, obstacle }): Spans => {
     const isPossible = obstacle === null;
     return [
       [key, isPossible ? bold(ACCENT) : FAINT],
@@ -82,14 +85,14 @@ export function WhatIf({ ui, moment, size }: QuestionProps) {
       [isPossible ? '' : `  ${withKey(obstacle)}`, FAINT],
     ];
   });
-  const title = `What if, after #${formatNumber(moment.events)}, …`;
-  return <Text title={title} lines={lines} keys={[['esc', 'cancel']]} size={size} />;
+  const title = `What if, after #${formatNumber(view.events)}, …`;
+  return <TextDialog title={title} lines={lines} keys={[['esc', 'cancel']]} size={size} />;
 }
 
 const CLOSE = [['esc', 'close']] as const;
 
-export function Comparison({ difference, moment, size }: QuestionProps & { readonly difference: Difference }) {
-  const { durationUs } = moment.about;
+export function Comparison({ difference, view, size }: OverlayProps & { readonly difference: Difference }) {
+  const { durationUs } = view.about;
   const { lines: names, injected, first, same, numbers, numbersAtUs } = difference;
   const width = Math.max(...names.map((name) => name.length));
   const nameWidth = Math.max(0, ...numbers.map(({ name }) => name.length));
@@ -126,12 +129,12 @@ export function Comparison({ difference, moment, size }: QuestionProps & { reado
       : [[], [[`At ${clockText(numbersAtUs, durationUs)}, these numbers differ:`, PLAIN]] satisfies Spans]),
     ...numbers.map(
       ({ name, values }): Spans => [
-        [`  ${padded(name, nameWidth)}`, MUTED],
-        ...values.map((value): Span => [`  ${padded(value, Math.max(width, 12), 'right')}`, STRONG]),
+        [`  ${pad(name, nameWidth)}`, MUTED],
+        ...values.map((value): Span => [`  ${pad(value, Math.max(width, 12), 'right')}`, STRONG]),
       ],
     ),
   ];
-  return <Text title={names.join(' and ')} lines={lines} keys={CLOSE} size={size} />;
+  return <TextDialog title={names.join(' and ')} lines={lines} keys={CLOSE} size={size} />;
 }
 
 /** Why the run stopped: it differs from its recording, or the system broke a rule. */
@@ -139,7 +142,7 @@ export function Message({ title, lines, size }: { title: string; lines: readonly
   const columns = Math.max(30, Math.min(96, size.columns - 4));
   const spans = lines.flatMap((line) => {
     const indent = ' '.repeat(Math.max(0, line.length - line.trimStart().length - 2));
-    return wrapped(line.trimStart(), columns - indent.length).map((part): Spans => [[indent + part, PLAIN]]);
+    return wrap(line.trimStart(), columns - indent.length).map((part): Spans => [[indent + part, PLAIN]]);
   });
-  return <Text title={title} lines={spans} keys={CLOSE} size={size} />;
+  return <TextDialog title={title} lines={spans} keys={CLOSE} size={size} />;
 }

@@ -1,24 +1,24 @@
 /** The top of the screen: the scenario, what happens now, the time, and how the expectations stand. */
 
 import { Box } from 'ink';
-import type { Marker } from '../../session/playback/event-markers.ts';
+import type { EventMarker } from '../../session/playback/event-markers.ts';
 import { speedText } from '../../session/playback/speed.ts';
 import type { Activity } from '../../session/state.ts';
-import type { ExpectationStanding } from '../../session/view/expectations.ts';
-import { clockText, type Moment } from '../../session/view/view-model.ts';
+import type { ExpectationStatus } from '../../session/view/expectations.ts';
+import { clockText, type ViewModel } from '../../session/view/view-model.ts';
 import { capitalize, formatNumber } from '../../sim/base/format.ts';
 import { formatDuration } from '../../sim/index.ts';
 import type { Ui } from '../model/ui.ts';
-import { spansOf } from '../picture/glyphs.ts';
+import { toSpans } from '../picture/glyphs.ts';
 import { ACCENT, BAD, bold, FAINT, GOOD, INFO, inverted, MUTED, PLAIN, STRONG, style, WARN } from '../screen/style.ts';
 import type { Span } from '../screen/surface.ts';
 import { widthOf } from '../screen/width.ts';
-import { FALSE_FOR_NOW, MARKS } from './symbols.ts';
-import { Ends, Lines, lengthOf, TextRow } from './text.tsx';
+import { FALSE_FOR_NOW, RATING_SYMBOLS } from './symbols.ts';
+import { Lines, SplitRow, spansWidth, TextRow } from './text.tsx';
 
 export interface HeaderProps {
   readonly ui: Ui;
-  readonly moment: Moment;
+  readonly view: ViewModel;
   readonly activity: Activity;
   readonly columns: number;
   /** Rows for the expectations. */
@@ -26,30 +26,30 @@ export interface HeaderProps {
 }
 
 export function Header(props: HeaderProps) {
-  const { moment, activity, columns, rows } = props;
-  const now = moment.scene.now.length > 0 ? moment.scene.now : [moment.sentence];
+  const { view, activity, columns, rows } = props;
+  const now = view.scene.now.length > 0 ? view.scene.now : [view.sentence];
   return (
     <Box flexDirection="column" flexShrink={0}>
-      <Title moment={moment} activity={activity} />
-      <TextRow spans={spansOf([' ', ...now]).map(([text, look]) => [text, bold(look)])} />
-      <Timeline {...props} />
-      <Expectations standings={moment.standings} columns={columns} rows={rows} />
+      <Title view={view} activity={activity} />
+      <TextRow spans={toSpans([' ', ...now]).map(([text, style]) => [text, bold(style)])} />
+      <TimeBar {...props} />
+      <Expectations expectations={view.expectations} columns={columns} rows={rows} />
     </Box>
   );
 }
 
-function Title({ moment, activity }: Pick<HeaderProps, 'moment' | 'activity'>) {
-  const { system, variant, seed, title } = moment.about;
+function Title({ view, activity }: Pick<HeaderProps, 'view' | 'activity'>) {
+  const { system, variant, seed, title } = view.about;
   const left: readonly Span[] = [
     [` ${system}`, bold(ACCENT)],
     [` ${variant}  `, ACCENT],
     [capitalize(title), PLAIN],
   ];
-  return <Ends left={left} right={[...badgesOf(moment, activity), [`seed ${seed} `, MUTED]]} />;
+  return <SplitRow left={left} right={[...badgeSpans(view, activity), [`seed ${seed} `, MUTED]]} />;
 }
 
 /** Which line this is, whether it is recorded, and whether it differs from what was recorded. */
-function badgesOf({ line }: Moment, { recording, differs }: Activity): readonly Span[] {
+function badgeSpans({ timeline }: ViewModel, { recording, differs }: Activity): readonly Span[] {
   const badge = (text: string, tone: 'warn' | 'bad'): Span[] => [
     [` ${text} `, inverted(style(tone))],
     [' ', PLAIN],
@@ -58,39 +58,39 @@ function badgesOf({ line }: Moment, { recording, differs }: Activity): readonly 
     ...(differs ? badge('✗ differs', 'bad') : []),
     ...(recording === 'failing' ? badge('✗ not recorded', 'bad') : []),
     ...(recording === 'kept' ? badge('● rec', 'bad') : []),
-    ...(line.id === 0 ? [] : badge(line.name, 'warn')),
+    ...(timeline.id === 0 ? [] : badge(timeline.name, 'warn')),
   ];
 }
 
-function Timeline({ ui, moment, activity, columns }: HeaderProps) {
-  const { about, nowUs, events } = moment;
+function TimeBar({ ui, view, activity, columns }: HeaderProps) {
+  const { about, nowUs, events } = view;
   const left: readonly Span[] = [
     [' ', PLAIN],
     ...paceSpans(ui, activity),
     [`  ${clockText(nowUs, about.durationUs)}  `, STRONG],
   ];
   const right: readonly Span[] = [[`  ${formatDuration(about.durationUs)}  #${formatNumber(events)} `, MUTED]];
-  const room = columns - lengthOf(left) - lengthOf(right);
-  return <TextRow spans={[...left, ...track(moment, Math.max(0, room)), ...right]} />;
+  const room = columns - spansWidth(left) - spansWidth(right);
+  return <TextRow spans={[...left, ...track(view, Math.max(0, room)), ...right]} />;
 }
 
-function paceSpans({ pace }: Ui, { searching, travelling, lagging }: Activity): readonly Span[] {
+function paceSpans({ pace }: Ui, { searching, seekProgress, lagging }: Activity): readonly Span[] {
   if (searching) return [['… searching', INFO]];
-  if (travelling !== null) return [[`… ${Math.floor(travelling * 100)}% done`, INFO]];
+  if (seekProgress !== null) return [[`… ${Math.floor(seekProgress * 100)}% done`, INFO]];
   const speed: Span = [` ${speedText(pace.speed)}${lagging ? ' (as fast as possible)' : ''}`, MUTED];
   if (!pace.playing) return [['‖ paused', WARN], speed];
   return [[pace.direction === 1 ? '▶ playing' : '◀ playing back', GOOD], speed];
 }
 
 /** How far the run is, with its faults, violations and bookmarks. What lies ahead is faint. */
-function track(moment: Moment, columns: number): readonly Span[] {
-  const { about, nowUs, events, finished } = moment;
+function track(view: ViewModel, columns: number): readonly Span[] {
+  const { about, nowUs, events, finished } = view;
   const cellOf = (us: number) => Math.min(columns - 1, Math.floor((us / about.durationUs) * columns));
   const now = cellOf(nowUs);
   const cells = Array.from({ length: columns }, (_, cell): Span => (cell <= now ? ['━', ACCENT] : ['─', FAINT]));
   const rankOf = ([glyph]: Span) => ['━', '─', '◇', '▾', '⚑', '✗'].indexOf(glyph);
-  for (const marker of moment.chapters) {
-    const sign = signOf(marker);
+  for (const marker of view.chapters) {
+    const sign = markerSpan(marker);
     const cell = cellOf(marker.timeUs);
     if (sign === null || columns === 0 || rankOf(cells[cell]) > rankOf(sign)) continue;
     cells[cell] = marker.event > events ? [sign[0], FAINT] : sign;
@@ -99,37 +99,37 @@ function track(moment: Moment, columns: number): readonly Span[] {
   return cells;
 }
 
-function signOf(marker: Marker): Span | null {
-  if (marker.kind === 'violated') return marker.meaning === 'allowed' ? FALSE_FOR_NOW : MARKS[marker.meaning];
+function markerSpan(marker: EventMarker): Span | null {
+  if (marker.kind === 'violated') return marker.meaning === 'allowed' ? FALSE_FOR_NOW : RATING_SYMBOLS[marker.meaning];
   if (marker.kind === 'bookmark') return ['⚑', INFO];
   return marker.kind === 'fault' && marker.changed > 0 ? ['▾', WARN] : null;
 }
 
 /** The most interesting ones first. */
-const RANK: readonly ExpectationStanding['mark'][] = ['wrong', null, 'shown', 'right'];
+const RANK: readonly ExpectationStatus['rating'][] = ['wrong', null, 'shown', 'right'];
 
 function Expectations({
-  standings,
+  expectations,
   columns,
   rows,
 }: {
-  readonly standings: readonly ExpectationStanding[];
+  readonly expectations: readonly ExpectationStatus[];
   readonly columns: number;
   readonly rows: number;
 }) {
-  const ordered = [...standings].sort((a, b) => RANK.indexOf(a.mark) - RANK.indexOf(b.mark));
+  const ordered = [...expectations].sort((a, b) => RANK.indexOf(a.rating) - RANK.indexOf(b.rating));
   const lines: Span[][] = [];
   let used = columns;
   let shown = 0;
-  for (const { text, mark, note } of ordered) {
-    const [glyph, look] = mark === null ? (['…', MUTED] as const) : MARKS[mark];
+  for (const { text, rating, note } of ordered) {
+    const [glyph, style] = rating === null ? (['…', MUTED] as const) : RATING_SYMBOLS[rating];
     const spans: Span[] = [
-      [` ${glyph} `, look],
-      [text, mark === 'wrong' ? BAD : PLAIN],
+      [` ${glyph} `, style],
+      [text, rating === 'wrong' ? BAD : PLAIN],
       [note === '' ? ' ' : ` – ${note} `, MUTED],
     ];
     const isLast = shown === ordered.length - 1;
-    const width = lengthOf(spans);
+    const width = spansWidth(spans);
     if (used + width + (lines.length === rows && !isLast ? 9 : 0) > columns) {
       if (lines.length === rows) break;
       lines.push([]);

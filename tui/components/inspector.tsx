@@ -1,11 +1,11 @@
 /** The selected node: what its last event changed, its state, its timers, and what it waits for. */
-import { clockText, type Inspected, type Moment, shortDuration } from '../../session/view/view-model.ts';
-import { keyOf } from '../keys/bindings.ts';
+import { clockText, type ProcessDetails, shortDuration, type ViewModel } from '../../session/view/view-model.ts';
+import { keyLabel } from '../keys/bindings.ts';
 import { scrollOf, type Ui } from '../model/ui.ts';
 import { ACCENT, BAD, FAINT, GOOD, MESSAGE, MUTED, PLAIN, STRONG, WARN } from '../screen/style.ts';
 import type { Span } from '../screen/surface.ts';
-import { padded } from '../screen/width.ts';
-import { lookOf } from './log.tsx';
+import { pad } from '../screen/width.ts';
+import { entrySymbol } from './log.tsx';
 import { Panel, type PanelProps } from './panel.tsx';
 import { Lines, TextRow } from './text.tsx';
 import { changesBetween, treeLines } from './tree.ts';
@@ -19,9 +19,9 @@ interface InspectorRow {
 const STATUS = { up: ['● ', GOOD], paused: ['◐ ', WARN], down: ['✕ ', BAD], gone: ['○ ', FAINT] } as const;
 
 export function Inspector(props: PanelProps) {
-  const { ui, moment, size } = props;
-  const { inspected } = moment;
-  const rows = inspected === null ? [] : rowsOf(ui, moment, inspected);
+  const { ui, view, size } = props;
+  const { inspected } = view;
+  const rows = inspected === null ? [] : inspectorRows(ui, view, inspected);
   const isFocused = ui.focus === 'inspector';
   const cursor = cursorIn(rows, ui);
   // The cursor stays in view, and near the middle of a long list.
@@ -31,16 +31,18 @@ export function Inspector(props: PanelProps) {
       {...props}
       name="inspector"
       title="Inspector"
-      note={inspected === null ? [] : titleOf(inspected)}
+      note={inspected === null ? [] : titleSpans(inspected)}
       keys={[
-        [keyOf('next node'), 'node'],
+        [keyLabel('next node'), 'node'],
         ['↑↓', 'move'],
         ['⏎', 'open'],
       ]}
     >
       {inspected === null && (
         <TextRow
-          spans={[[` No node is selected. ${keyOf('next node')} next node, ${keyOf('select node')} by name`, MUTED]]}
+          spans={[
+            [` No node is selected. ${keyLabel('next node')} next node, ${keyLabel('select node')} by name`, MUTED],
+          ]}
         />
       )}
       <Lines
@@ -52,7 +54,7 @@ export function Inspector(props: PanelProps) {
   );
 }
 
-function titleOf({ peer }: Inspected): readonly Span[] {
+function titleSpans({ peer }: ProcessDetails): readonly Span[] {
   return [STATUS[peer.status], [peer.name, STRONG], [` ${peer.role}, ${peer.status}`, MUTED]];
 }
 
@@ -61,18 +63,18 @@ function cursorIn(rows: readonly InspectorRow[], ui: Ui): number {
 }
 
 /** The part of the state at the cursor, if it can be opened or closed. */
-export function pathAtCursor(ui: Ui, moment: Moment): string | null {
-  if (moment.inspected === null) return null;
-  const rows = rowsOf(ui, moment, moment.inspected);
+export function pathAtCursor(ui: Ui, view: ViewModel): string | null {
+  if (view.inspected === null) return null;
+  const rows = inspectorRows(ui, view, view.inspected);
   return rows[cursorIn(rows, ui)]?.path ?? null;
 }
 
-function rowsOf(ui: Ui, moment: Moment, inspected: Inspected): readonly InspectorRow[] {
+function inspectorRows(ui: Ui, view: ViewModel, inspected: ProcessDetails): readonly InspectorRow[] {
   return [
-    ...lastStepRows(moment, inspected),
+    ...lastStepRows(view, inspected),
     ...stateRows(ui, inspected),
     ...timerRows(inspected),
-    ...waitRows(moment, inspected),
+    ...waitRows(view, inspected),
   ];
 }
 
@@ -80,16 +82,19 @@ const row = (...spans: readonly Span[]): InspectorRow => ({ spans: [[' ', PLAIN]
 const title = (words: string): InspectorRow => row([words, ACCENT]);
 const EMPTY = row();
 
-function lastStepRows({ texts, events, about }: Moment, { lastStep, state }: Inspected): readonly InspectorRow[] {
+function lastStepRows(
+  { texts, events, about }: ViewModel,
+  { lastStep, state }: ProcessDetails,
+): readonly InspectorRow[] {
   if (lastStep === null) return [];
   const { entry, before } = lastStep;
-  const [glyph, look] = lookOf(entry);
+  const [glyph, style] = entrySymbol(entry);
   const from = entry.peer >= 0 ? ` from ${texts.name(entry.peer)}` : '';
   const changes = changesBetween(before, state);
   return [
     title(entry.event === events ? 'This event' : 'Its last event'),
     row(
-      [`  ${glyph} `, look],
+      [`  ${glyph} `, style],
       [texts.entry(entry), PLAIN],
       [from, MUTED],
       [`  ${clockText(entry.timeUs, about.durationUs)}`, FAINT],
@@ -102,7 +107,7 @@ function lastStepRows({ texts, events, about }: Moment, { lastStep, state }: Ins
   ];
 }
 
-function stateRows(ui: Ui, { state, lastStep, incarnation, peer, host }: Inspected): readonly InspectorRow[] {
+function stateRows(ui: Ui, { state, lastStep, incarnation, peer, host }: ProcessDetails): readonly InspectorRow[] {
   const facts = [
     ...(incarnation > 1 ? [`started ${incarnation} times`] : []),
     ...(host === peer.name ? [] : [`on ${host}`]),
@@ -124,19 +129,19 @@ function stateRows(ui: Ui, { state, lastStep, incarnation, peer, host }: Inspect
   ];
 }
 
-function timerRows({ timers }: Inspected): readonly InspectorRow[] {
+function timerRows({ timers }: ProcessDetails): readonly InspectorRow[] {
   if (timers.length === 0) return [];
   const width = Math.min(24, Math.max(...timers.map(({ text }) => text.length)));
   return [
     title('Timers'),
     ...timers.map(({ text, leftUs }) =>
-      row(['  ◔ ', MUTED], [padded(text, width), PLAIN], [`  in ${shortDuration(leftUs)}`, STRONG]),
+      row(['  ◔ ', MUTED], [pad(text, width), PLAIN], [`  in ${shortDuration(leftUs)}`, STRONG]),
     ),
     EMPTY,
   ];
 }
 
-function waitRows({ texts }: Moment, { waits, operations }: Inspected): readonly InspectorRow[] {
+function waitRows({ texts }: ViewModel, { waits, operations }: ProcessDetails): readonly InspectorRow[] {
   if (waits.length + operations.length === 0) return [];
   return [
     title('Waits for'),

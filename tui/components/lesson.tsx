@@ -1,7 +1,7 @@
 /** The notes of a lesson: what to look at here, then a question. Its keys are at its foot. */
 import { Box } from 'ink';
-import { answeredOnTheWay, type LessonProgress } from '../../session/lesson/progress.ts';
-import type { Moment } from '../../session/view/view-model.ts';
+import { type LessonProgress, stopBeingAnswered } from '../../session/lesson/progress.ts';
+import type { ViewModel } from '../../session/view/view-model.ts';
 import type { ExercisePanel } from '../../sim/lesson/exercise.ts';
 import { currentExercise, lessonPanel, nextActionFor } from '../../sim/lesson/lesson.ts';
 import {
@@ -13,16 +13,16 @@ import {
   settingLines,
   taskLines,
 } from '../../sim/lesson/text-lines.ts';
-import { keyOf } from '../keys/bindings.ts';
+import { keyLabel } from '../keys/bindings.ts';
 import { scrollOf } from '../model/ui.ts';
 import { ACCENT, BAD, bold, GOOD, MUTED, PLAIN, type Style, WARN } from '../screen/style.ts';
 import type { Span } from '../screen/surface.ts';
-import { widthOf, wrapped } from '../screen/width.ts';
-import { keySpans, Panel, type PanelProps, Scrolled } from './panel.tsx';
+import { widthOf, wrap } from '../screen/width.ts';
+import { keySpans, Panel, type PanelProps, ScrollView } from './panel.tsx';
 import { TextRow } from './text.tsx';
 
 export function Lesson(props: PanelProps) {
-  const { ui, moment, size } = props;
+  const { ui, view, size } = props;
   const { lesson } = ui;
   if (lesson === null)
     return (
@@ -31,38 +31,38 @@ export function Lesson(props: PanelProps) {
       </Panel>
     );
   const columns = Math.max(1, size.columns - 2);
-  const { told, asked } = pageOf(lesson, moment);
-  const [above, below] = [told, asked].map((lines) => lines.flatMap((line) => linesOf(line, columns)));
+  const { note: told, question: asked } = buildPage(lesson, view);
+  const [above, below] = [told, asked].map((lines) => lines.flatMap((line) => wrapLine(line, columns)));
   // The question stays in view while the note is scrolled. If it has no room itself, both are scrolled together.
   const fits = below.length <= size.rows - 4;
   const [note, question] = fits ? [above, below] : [[...above, [], ...below], []];
   const rows = Math.max(1, size.rows - 1 - (question.length === 0 ? 0 : question.length + 1));
   return (
-    <Panel {...props} name="lesson" title="Lesson" note={[[placeIn(lesson), MUTED]]}>
+    <Panel {...props} name="lesson" title="Lesson" note={[[progressText(lesson), MUTED]]}>
       <Box flexDirection="column" height={Math.min(rows, note.length)}>
-        <Scrolled lines={note} first={scrollOf(ui, 'lesson')} size={{ columns: size.columns, rows }} />
+        <ScrollView lines={note} first={scrollOf(ui, 'lesson')} size={{ columns: size.columns, rows }} />
       </Box>
       {question.length > 0 && (
         <Box flexDirection="column" marginTop={1}>
-          <Scrolled lines={question} first={0} size={{ columns: size.columns, rows: question.length }} />
+          <ScrollView lines={question} first={0} size={{ columns: size.columns, rows: question.length }} />
         </Box>
       )}
       <Box flexGrow={1} />
       <TextRow
         spans={
           ui.focus === 'lesson'
-            ? keySpans(keysNow(lesson))
-            : keySpans([[keyOf('next panel'), 'moves here, and shows the keys']])
+            ? keySpans(availableKeys(lesson))
+            : keySpans([[keyLabel('next panel'), 'moves here, and shows the keys']])
         }
       />
     </Panel>
   );
 }
 
-function placeIn(progress: LessonProgress): string {
+function progressText(progress: LessonProgress): string {
   const { state, lesson } = progress;
   if (state.isOver) return lesson.exercise === null ? 'the end' : 'the exercise';
-  return `${answeredOnTheWay(progress) === null ? '' : 'to '}stop ${state.stop + 1} of ${lesson.stops.length}`;
+  return `${stopBeingAnswered(progress) === null ? '' : 'to '}stop ${state.stop + 1} of ${lesson.stops.length}`;
 }
 
 const STYLES: Readonly<Record<LessonLine['tone'], Style>> = {
@@ -74,33 +74,34 @@ const STYLES: Readonly<Record<LessonLine['tone'], Style>> = {
   bad: BAD,
 };
 
-function linesOf({ text, tone, prefix: mark = '' }: LessonLine, columns: number): readonly (readonly Span[])[] {
+function wrapLine({ text, tone, prefix: mark = '' }: LessonLine, columns: number): readonly (readonly Span[])[] {
   const indent = ' '.repeat(widthOf(mark));
-  return wrapped(text, Math.max(1, columns - indent.length)).map((line, index) => [
+  return wrap(text, Math.max(1, columns - indent.length)).map((line, index) => [
     [(index === 0 ? mark : indent) + line, STYLES[tone]],
   ]);
 }
 
 interface Page {
-  readonly told: readonly LessonLine[];
+  readonly note: readonly LessonLine[];
   /** The question with its choices, or the settings of the exercise. */
-  readonly asked: readonly LessonLine[];
+  readonly question: readonly LessonLine[];
 }
 
-function pageOf(progress: LessonProgress, moment: Moment): Page {
+function buildPage(progress: LessonProgress, view: ViewModel): Page {
   const { lesson, state, from } = progress;
   const exercise = currentExercise(lesson, state);
   if (exercise !== null) return exercisePage(exercise, progress);
   if (state.isOver) return endPage(progress);
-  const answered = answeredOnTheWay(progress);
+  const answered = stopBeingAnswered(progress);
   const { title, paragraphs, question } = lessonPanel(lesson, { ...state, stop: answered ?? state.stop });
   const asked = question === null ? [] : [...questionLines(question), ...feedbackLines(question)];
-  if (answered !== null) return { told: [{ text: `The run goes to stop ${state.stop + 1} …`, tone: 'dim' }], asked };
+  if (answered !== null)
+    return { note: [{ text: `The run goes to stop ${state.stop + 1} …`, tone: 'dim' }], question: asked };
   const { event, us } = lesson.stops[state.stop];
-  const isHere = from !== null || (moment.events === event && moment.nowUs === us);
+  const isHere = from !== null || (view.events === event && view.nowUs === us);
   const elsewhere: LessonLine = { text: `The run is elsewhere. ${state.stop + 1} goes back.`, tone: 'warning' };
   const note = paragraphs.flatMap((text): LessonLine[] => [GAP, { text, tone: 'plain' }]).slice(1);
-  return { told: [{ text: title, tone: 'heading' }, ...(isHere ? [] : [elsewhere]), ...note], asked };
+  return { note: [{ text: title, tone: 'heading' }, ...(isHere ? [] : [elsewhere]), ...note], question: asked };
 }
 
 function exercisePage(exercise: ExercisePanel, progress: LessonProgress): Page {
@@ -108,8 +109,8 @@ function exercisePage(exercise: ExercisePanel, progress: LessonProgress): Page {
   const running: LessonLine = { text: `Running: ${trying} of ${exercise.seeds.length} …`, tone: 'dim' };
   const result = trying === null ? resultLines(exercise) : [running];
   return {
-    told: taskLines(exercise, goal),
-    asked: [...settingLines(exercise.settings), GAP, ...result, ...(exercise.passes ? nextLines(progress) : [])],
+    note: taskLines(exercise, goal),
+    question: [...settingLines(exercise.settings), GAP, ...result, ...(exercise.passes ? nextLines(progress) : [])],
   };
 }
 
@@ -121,27 +122,29 @@ function endPage(progress: LessonProgress): Page {
     { text: 'You can go on with this run: step back, play it further, or ask "what if?".', tone: 'plain' },
   ];
   const checked: LessonLine = { text: `All ${agreed} fingerprints of the recording agree.`, tone: 'good' };
-  return { told: agreed === null ? told : [...told, GAP, checked], asked: nextLines(progress) };
+  return { note: agreed === null ? told : [...told, GAP, checked], question: nextLines(progress) };
 }
 
 function nextLines({ lesson: { details } }: LessonProgress): readonly LessonLine[] {
   return details.next === undefined ? [] : [{ text: `Next: ${details.next.title}`, tone: 'heading' }];
 }
 
-function keysNow(progress: LessonProgress): readonly (readonly [string, string])[] {
+function availableKeys(progress: LessonProgress): readonly (readonly [string, string])[] {
   const { lesson, state } = progress;
-  const back = [keyOf('lesson back'), 'back'] as const;
-  if (answeredOnTheWay(progress) !== null) return [[keyOf('lesson on'), 'jump there'], back];
+  const back = [keyLabel('lesson back'), 'back'] as const;
+  if (stopBeingAnswered(progress) !== null) return [[keyLabel('lesson on'), 'jump there'], back];
   const onward = nextActionFor(lesson, state);
   const { question } = lessonPanel(lesson, state);
   const choices = !state.isOver && question?.isOpen ? question.choices : [];
   const letters = (currentExercise(lesson, state)?.settings ?? choices).map(({ letter }) => letter.toLowerCase());
   const keys = [
     letters.length > 0 && ([letters.join(' '), state.isOver ? 'next value' : 'choose'] as const),
-    onward !== null && onward !== 'a guess' && ([keyOf('lesson on'), onward === 'a try' ? 'run it' : onward] as const),
+    onward !== null &&
+      onward !== 'a guess' &&
+      ([keyLabel('lesson on'), onward === 'a try' ? 'run it' : onward] as const),
     back,
     state.isOver
-      ? ([keyOf('lesson again'), 'start again'] as const)
+      ? ([keyLabel('lesson again'), 'start again'] as const)
       : ([`1-${Math.min(9, lesson.stops.length)}`, 'stop'] as const),
   ];
   return keys.filter((key) => key !== false);

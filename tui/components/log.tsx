@@ -1,18 +1,18 @@
 /** The log of events that pass the filter, the newest at the bottom. */
 import type { EntryKind, LogEntry } from '../../session/playback/event-log.ts';
-import { filterText, isFiltering, lastPassing } from '../../session/view/log-filter.ts';
+import { filterText, isFiltering, lastMatching } from '../../session/view/log-filter.ts';
 import { clockText } from '../../session/view/view-model.ts';
 import { counted, formatNumber } from '../../sim/base/format.ts';
-import { keyOf } from '../keys/bindings.ts';
+import { keyLabel } from '../keys/bindings.ts';
 import { scrollOf } from '../model/ui.ts';
 import { ACCENT, FAINT, GOOD, INFO, MESSAGE, MUTED, PLAIN, WARN } from '../screen/style.ts';
 import type { Span } from '../screen/surface.ts';
-import { padded, widthOf } from '../screen/width.ts';
+import { pad, widthOf } from '../screen/width.ts';
 import { Panel, type PanelProps } from './panel.tsx';
-import { FALSE_FOR_NOW, MARKS, type Sign } from './symbols.ts';
+import { FALSE_FOR_NOW, RATING_SYMBOLS, type StyledSymbol } from './symbols.ts';
 import { Lines, TextRow } from './text.tsx';
 
-const KIND_LOOKS: Readonly<Record<EntryKind, Sign>> = {
+const KIND_SYMBOLS: Readonly<Record<EntryKind, StyledSymbol>> = {
   message: ['•', MESSAGE],
   request: ['▹', MESSAGE],
   reply: ['◃', MESSAGE],
@@ -31,9 +31,9 @@ const KIND_LOOKS: Readonly<Record<EntryKind, Sign>> = {
 };
 
 export function Log(props: PanelProps) {
-  const { ui, moment, size } = props;
-  const back = Math.min(scrollOf(ui, 'log'), Math.max(0, moment.entries.length - size.rows));
-  const passing = lastPassing(ui.filter, moment.entries, moment.texts, size.rows + back);
+  const { ui, view, size } = props;
+  const back = Math.min(scrollOf(ui, 'log'), Math.max(0, view.entries.length - size.rows));
+  const passing = lastMatching(ui.filter, view.entries, view.texts, size.rows + back);
   const shown = passing.slice(0, passing.length - back).slice(-size.rows);
   const widths = widthsFor(shown, props);
   const note: readonly Span[] = [
@@ -47,7 +47,7 @@ export function Log(props: PanelProps) {
       title="Log"
       note={note}
       keys={[
-        [keyOf('filter'), 'filter'],
+        [keyLabel('filter'), 'filter'],
         ['↑↓', 'scroll'],
       ]}
     >
@@ -65,8 +65,8 @@ interface Widths {
   readonly node: number;
 }
 
-function widthsFor(entries: readonly LogEntry[], { moment, size }: PanelProps): Widths {
-  const { texts, about } = moment;
+function widthsFor(entries: readonly LogEntry[], { view, size }: PanelProps): Widths {
+  const { texts, about } = view;
   const last = entries.at(-1)?.event ?? 0;
   return {
     event: size.columns >= 60 ? formatNumber(last).length + 1 : 0,
@@ -75,25 +75,25 @@ function widthsFor(entries: readonly LogEntry[], { moment, size }: PanelProps): 
   };
 }
 
-function entrySpans(entry: LogEntry, widths: Widths, { ui, moment }: PanelProps): readonly Span[] {
-  const { texts, about, events } = moment;
+function entrySpans(entry: LogEntry, widths: Widths, { ui, view }: PanelProps): readonly Span[] {
+  const { texts, about, events } = view;
   const isNow = entry.event === events;
   const isFollowed = ui.selected !== null && (entry.process === ui.selected || entry.peer === ui.selected);
   const isQuiet = entry.kind === 'timer' || entry.kind === 'network' || entry.kind === 'schedule';
-  const [glyph, look] = lookOf(entry);
+  const [glyph, style] = entrySymbol(entry);
   // The sender comes first, so that it is at the same place in every row.
   const sender = entry.peer < 0 || entry.kind === 'failure' ? '' : `${texts.name(entry.peer)}: `;
   return [
     [isNow ? '▸' : ' ', ACCENT],
-    [widths.event === 0 ? '' : `${padded(`#${formatNumber(entry.event)}`, widths.event, 'right')} `, FAINT],
+    [widths.event === 0 ? '' : `${pad(`#${formatNumber(entry.event)}`, widths.event, 'right')} `, FAINT],
     [widths.time === 0 ? '' : `${clockText(entry.timeUs, about.durationUs)} `, isNow ? PLAIN : MUTED],
-    [`${padded(texts.name(entry.process), widths.node)} `, isFollowed ? ACCENT : PLAIN],
-    [`${glyph} `, look],
+    [`${pad(texts.name(entry.process), widths.node)} `, isFollowed ? ACCENT : PLAIN],
+    [`${glyph} `, style],
     [sender, MUTED],
-    [texts.entry(entry), entry.bad ? look : isQuiet ? MUTED : PLAIN],
+    [texts.entry(entry), entry.bad ? style : isQuiet ? MUTED : PLAIN],
   ];
 }
 
-export function lookOf(entry: LogEntry): Sign {
-  return entry.mark === null ? KIND_LOOKS[entry.kind] : MARKS[entry.mark];
+export function entrySymbol(entry: LogEntry): StyledSymbol {
+  return entry.rating === null ? KIND_SYMBOLS[entry.kind] : RATING_SYMBOLS[entry.rating];
 }

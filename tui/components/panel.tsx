@@ -1,20 +1,20 @@
 /** A panel: a heading with its keys, and below it whatever the panel shows. */
 import { Box } from 'ink';
 import type { ReactNode } from 'react';
-import type { Moment } from '../../session/view/view-model.ts';
+import type { ViewModel } from '../../session/view/view-model.ts';
 import type { PanelName, Ui } from '../model/ui.ts';
 import { ACCENT, bold, FAINT, MUTED, STRONG } from '../screen/style.ts';
 import type { Size, Span } from '../screen/surface.ts';
-import { Lines, lengthOf, TextRow } from './text.tsx';
+import { Lines, spansWidth, TextRow } from './text.tsx';
 
 export interface PanelProps {
   readonly ui: Ui;
-  readonly moment: Moment;
+  readonly view: ViewModel;
   /** The room below the heading. */
   readonly size: Size;
 }
 
-interface Frame extends PanelProps {
+interface PanelFrameProps extends PanelProps {
   readonly name: PanelName;
   readonly title: string;
   /** What part of everything it shows. */
@@ -24,7 +24,7 @@ interface Frame extends PanelProps {
   readonly children: ReactNode;
 }
 
-export function Panel({ ui, name, title, note = [], keys = [], size, children }: Frame) {
+export function Panel({ ui, name, title, note = [], keys = [], size, children }: PanelFrameProps) {
   const isFocused = ui.focus === name;
   const left: readonly Span[] = [
     [`${isFocused ? '▸' : ' '}${title} `, isFocused ? bold(ACCENT) : STRONG],
@@ -32,7 +32,7 @@ export function Panel({ ui, name, title, note = [], keys = [], size, children }:
     [note.length > 0 ? ' ' : '', FAINT],
   ];
   const right = isFocused ? keySpans(keys) : [];
-  const room = size.columns - lengthOf(left) - lengthOf(right);
+  const room = size.columns - spansWidth(left) - spansWidth(right);
   const line: Span = ['─'.repeat(Math.max(0, room)), FAINT];
   return (
     <Box flexDirection="column" width={size.columns} height={size.rows + 1}>
@@ -52,7 +52,7 @@ export function keySpans(keys: readonly (readonly [key: string, does: string])[]
 }
 
 /** The visible part of a long list, and the number of lines below it. */
-export function Scrolled({
+export function ScrollView({
   lines,
   first,
   size,

@@ -1,18 +1,18 @@
 /** The system's own picture. */
 
 import { counted } from '../../sim/base/format.ts';
-import { pictureOf } from '../picture/picture.ts';
+import { drawPicture } from '../picture/picture.ts';
 import { MUTED } from '../screen/style.ts';
 import { Panel, type PanelProps } from './panel.tsx';
 import { Drawing } from './text.tsx';
 
 export function Picture(props: PanelProps) {
-  const { ui, moment, size } = props;
-  const { peers, counts } = moment;
+  const { ui, view, size } = props;
+  const { peers, counts } = view;
   const note = `${counts.live} of ${peers.length} running, ${counted(counts.flying, 'message')} in flight`;
   return (
     <Panel {...props} name="picture" title="Picture" note={[[note, MUTED]]}>
-      <Drawing surface={pictureOf(moment, ui, size)} />
+      <Drawing surface={drawPicture(view, ui, size)} />
     </Panel>
   );
 }

@@ -1,10 +1,10 @@
 /** Signs for what is right or wrong. Red is only for what is wrong. */
-import type { Mark } from '../../session/playback/event-log.ts';
+import type { Rating } from '../../session/playback/event-log.ts';
 import { BAD, GOOD, MUTED, type Style, WARN } from '../screen/style.ts';
 
-export type Sign = readonly [glyph: string, style: Style];
+export type StyledSymbol = readonly [glyph: string, style: Style];
 
-export const MARKS: Readonly<Record<Mark, Sign>> = {
+export const RATING_SYMBOLS: Readonly<Record<Rating, StyledSymbol>> = {
   right: ['✓', GOOD],
   wrong: ['✗', BAD],
   // A flaw that the scenario shows is no success.
@@ -12,7 +12,7 @@ export const MARKS: Readonly<Record<Mark, Sign>> = {
 };
 
 /** The process ended before it could answer, which is no wrong answer. */
-export const NO_ANSWER: Sign = ['–', MUTED];
+export const NO_ANSWER: StyledSymbol = ['–', MUTED];
 
 /** A property that may be false for a while. */
-export const FALSE_FOR_NOW: Sign = ['◇', MUTED];
+export const FALSE_FOR_NOW: StyledSymbol = ['◇', MUTED];

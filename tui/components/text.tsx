@@ -3,10 +3,10 @@ import { Box, Text, Transform } from 'ink';
 import { createContext, useContext } from 'react';
 import { inverted, PLAIN } from '../screen/style.ts';
 import { type Span, Surface } from '../screen/surface.ts';
-import { type Theme, themeOf } from '../screen/theme.ts';
-import { padded, widthOf } from '../screen/width.ts';
+import { getTheme, type Theme } from '../screen/theme.ts';
+import { pad, widthOf } from '../screen/width.ts';
 
-export const ThemeContext = createContext<Theme>(themeOf('none'));
+export const ThemeContext = createContext<Theme>(getTheme('none'));
 
 function useTheme(): Theme {
   return useContext(ThemeContext);
@@ -29,17 +29,18 @@ interface LinesProps {
 /** Many rows, each cut at the edge. */
 export function Lines({ lines, columns, cursor = -1 }: LinesProps) {
   const surface = new Surface({ columns, rows: lines.length });
-  for (const [row, spans] of lines.entries()) surface.spans(0, row, row === cursor ? reversed(spans, columns) : spans);
+  for (const [row, spans] of lines.entries())
+    surface.spans(0, row, row === cursor ? highlightRow(spans, columns) : spans);
   return <Drawing surface={surface} />;
 }
 
-function reversed(spans: readonly Span[], columns: number): readonly Span[] {
+function highlightRow(spans: readonly Span[], columns: number): readonly Span[] {
   const text = spans.map(([part]) => part).join('');
-  return [[padded(text, columns), inverted(spans[0]?.[1] ?? PLAIN)]];
+  return [[pad(text, columns), inverted(spans[0]?.[1] ?? PLAIN)]];
 }
 
 /** Texts at the two ends of a row. The right one is always complete. */
-export function Ends({ left, right }: { readonly left: readonly Span[]; readonly right: readonly Span[] }) {
+export function SplitRow({ left, right }: { readonly left: readonly Span[]; readonly right: readonly Span[] }) {
   return (
     <Box justifyContent="space-between" columnGap={1}>
       <TextRow spans={left} />
@@ -50,7 +51,7 @@ export function Ends({ left, right }: { readonly left: readonly Span[]; readonly
   );
 }
 
-export function lengthOf(spans: readonly Span[]): number {
+export function spansWidth(spans: readonly Span[]): number {
   return spans.reduce((sum, [text]) => sum + widthOf(text), 0);
 }
 

@@ -21,33 +21,33 @@ export interface TreeOptions {
 }
 
 /** A map with more entries than this is only counted in a line. */
-const MOST_IN_SHORT = 24;
+const MAX_INLINE_ENTRIES = 24;
 
 /** Lists longer than this are cut. */
-const MOST_PARTS = 200;
+const MAX_CHILDREN = 200;
 
 export function treeLines(value: unknown, options: TreeOptions): readonly TreeLine[] {
   const lines: TreeLine[] = [];
   const compares = options.before !== undefined;
   const visit = (name: string, path: string, node: unknown, before: unknown, depth: number): void => {
-    const parts = partsOf(node);
+    const parts = listChildren(node);
     const changed = compares && !sameValue(node, before);
     const isShut = options.toggled.includes(path) ? depth < 0 : depth >= 0;
     const branch = parts === null || parts.length === 0 ? null : isShut ? 'shut' : 'open';
-    if (depth >= 0) lines.push({ depth, path, name, value: shortly(node), branch, changed });
+    if (depth >= 0) lines.push({ depth, path, name, value: summarize(node), branch, changed });
     if (branch !== 'open' && depth >= 0) return;
-    parts?.slice(0, MOST_PARTS).forEach(([key, part]) => {
-      visit(key, path === '' ? key : `${path}.${key}`, part, partOf(before, key), depth + 1);
+    parts?.slice(0, MAX_CHILDREN).forEach(([key, part]) => {
+      visit(key, path === '' ? key : `${path}.${key}`, part, findChild(before, key), depth + 1);
     });
-    if (parts !== null && parts.length > MOST_PARTS) {
-      const rest = `${parts.length - MOST_PARTS} more`;
+    if (parts !== null && parts.length > MAX_CHILDREN) {
+      const rest = `${parts.length - MAX_CHILDREN} more`;
       lines.push({ depth: depth + 1, path: `${path}.…`, name: '…', value: rest, branch: null, changed: false });
     }
   };
   visit('', '', value, options.before, -1);
   if (lines.length === 0) {
     const changed = compares && !sameValue(value, options.before);
-    return [{ depth: 0, path: '', name: 'value', value: shortly(value), branch: null, changed }];
+    return [{ depth: 0, path: '', name: 'value', value: summarize(value), branch: null, changed }];
   }
   return lines;
 }
@@ -59,23 +59,23 @@ export interface Change {
 }
 
 /** The first parts that differ between two values. It goes as deep as both have the same shape. */
-export function changesBetween(before: unknown, after: unknown, most = 12): readonly Change[] {
+export function changesBetween(before: unknown, after: unknown, limit = 12): readonly Change[] {
   const changes: Change[] = [];
   const visit = (a: unknown, b: unknown, path: string): void => {
-    if (changes.length >= most || sameValue(a, b)) return;
-    const [partsA, partsB] = [partsOf(a), partsOf(b)];
+    if (changes.length >= limit || sameValue(a, b)) return;
+    const [partsA, partsB] = [listChildren(a), listChildren(b)];
     const isList = Array.isArray(a) || Array.isArray(b);
     if (partsA === null || partsB === null || isList !== (Array.isArray(a) && Array.isArray(b))) {
-      changes.push({ path, before: shortly(a), after: shortly(b) });
+      changes.push({ path, before: summarize(a), after: summarize(b) });
       return;
     }
     // A list that grew or shrank is read as a whole.
     if (isList && partsA.length !== partsB.length) {
-      changes.push({ path, before: shortly(a), after: shortly(b) });
+      changes.push({ path, before: summarize(a), after: summarize(b) });
       return;
     }
     const keys = new Set([...partsA, ...partsB].map(([key]) => key));
-    for (const key of keys) visit(partOf(a, key), partOf(b, key), path === '' ? key : `${path}.${key}`);
+    for (const key of keys) visit(findChild(a, key), findChild(b, key), path === '' ? key : `${path}.${key}`);
   };
   visit(before, after, '');
   return changes;
@@ -83,13 +83,13 @@ export function changesBetween(before: unknown, after: unknown, most = 12): read
 
 type Part = readonly [key: string, value: unknown];
 
-function partsOf(value: unknown): readonly Part[] | null {
+function listChildren(value: unknown): readonly Part[] | null {
   if (typeof value !== 'object' || value === null) return null;
   if (Array.isArray(value)) return value.map((part, index) => [String(index), part] as const);
   return tableParts(value) ?? Object.entries(value);
 }
 
-function partOf(value: unknown, key: string): unknown {
+function findChild(value: unknown, key: string): unknown {
   if (typeof value !== 'object' || value === null) return undefined;
   const table = tableParts(value);
   if (table !== null) return table.find(([name]) => name === key)?.[1];
@@ -106,18 +106,18 @@ interface TableBranch {
   readonly children: readonly (TableLeaf | TableBranch | null)[];
 }
 
-const known = new WeakMap<object, readonly Part[] | null>();
+const tableCache = new WeakMap<object, readonly Part[] | null>();
 
 /** The entries of such a map, by key; null if the value is no such map. */
 function tableParts(value: object): readonly Part[] | null {
-  let parts = known.get(value);
+  let parts = tableCache.get(value);
   if (parts === undefined) {
     parts = isTable(value)
       ? tableEntries(value)
           .sort(byKey)
           .map(([key, part]) => [String(key), part] as const)
       : null;
-    known.set(value, parts);
+    tableCache.set(value, parts);
   }
   return parts;
 }
@@ -141,19 +141,19 @@ function byKey([a]: readonly [string | number, unknown], [b]: readonly [string |
 /** States share their parts, so most comparisons end at the first one. */
 function sameValue(a: unknown, b: unknown): boolean {
   if (a === b) return true;
-  const [partsA, partsB] = [partsOf(a), partsOf(b)];
+  const [partsA, partsB] = [listChildren(a), listChildren(b)];
   if (partsA === null || partsB === null) return Number.isNaN(a) && Number.isNaN(b);
   if (Array.isArray(a) !== Array.isArray(b) || partsA.length !== partsB.length) return false;
-  return partsA.every(([key, part]) => sameValue(part, partOf(b, key)));
+  return partsA.every(([key, part]) => sameValue(part, findChild(b, key)));
 }
 
 /** The value in one line, as short as it can be read. */
-export function shortly(value: unknown, most = 160): string {
-  const text = written(value, 3, most);
-  return text.length > most ? `${text.slice(0, most)}…` : text;
+export function summarize(value: unknown, limit = 160): string {
+  const text = formatNested(value, 3, limit);
+  return text.length > limit ? `${text.slice(0, limit)}…` : text;
 }
 
-function written(value: unknown, depth: number, most: number): string {
+function formatNested(value: unknown, depth: number, limit: number): string {
   if (value === undefined) return '–';
   if (typeof value === 'string') return value;
   if (typeof value !== 'object' || value === null) return String(value);
@@ -161,14 +161,14 @@ function written(value: unknown, depth: number, most: number): string {
     if (value.length === 0) return '[]';
     if (depth === 0) return `[${value.length}]`;
     let text = '';
-    for (let i = 0; i < value.length && text.length < most; i++) {
-      text += `${i === 0 ? '' : ' '}${written(value[i], depth - 1, most)}`;
+    for (let i = 0; i < value.length && text.length < limit; i++) {
+      text += `${i === 0 ? '' : ' '}${formatNested(value[i], depth - 1, limit)}`;
     }
     return `[${text}]`;
   }
-  const entries = partsOf(value) ?? [];
+  const entries = listChildren(value) ?? [];
   if (entries.length === 0) return '{}';
   if (depth === 0) return '{…}';
-  if (entries.length > MOST_IN_SHORT) return `{${entries.length} entries}`;
-  return `{${entries.map(([key, part]) => `${key} ${written(part, depth - 1, most)}`).join(', ')}}`;
+  if (entries.length > MAX_INLINE_ENTRIES) return `{${entries.length} entries}`;
+  return `{${entries.map(([key, part]) => `${key} ${formatNested(part, depth - 1, limit)}`).join(', ')}}`;
 }

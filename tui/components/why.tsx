@@ -1,10 +1,10 @@
 /** An explanation: the reason, and the events that led there as a diagram of those concerned. */
 import { Box } from 'ink';
-import { busiest } from '../../session/view/space-time.ts';
+import { busiestProcesses } from '../../session/view/space-time.ts';
 import { ACCENT, bold, PLAIN, STRONG } from '../screen/style.ts';
 import { type Span, Surface } from '../screen/surface.ts';
-import { wrapped } from '../screen/width.ts';
-import { Diagram, lanesFor, mostLanes } from './diagram.ts';
+import { wrap } from '../screen/width.ts';
+import { Diagram, maxLanes, placeLanes } from './diagram.ts';
 import { Panel, type PanelProps } from './panel.tsx';
 import { Drawing, Lines } from './text.tsx';
 
@@ -19,17 +19,17 @@ export function Why(props: PanelProps) {
     );
   const { question, sentences, steps, processes, isFinal } = explanation;
   const columns = size.columns - 2;
-  const asked = wrapped(question, columns);
+  const asked = wrap(question, columns);
   const tries = sentences.some(({ without }) => without !== undefined) ? ['Y shows the run without a cause.'] : [];
   const texts = [...sentences.map(({ text }) => text), ...(isFinal ? tries : ['Looking for more…'])];
-  const apart = texts.flatMap((text) => wrapped(text, columns));
-  const told = asked.length + apart.length > size.rows ? wrapped(texts.join(' '), columns) : apart;
+  const apart = texts.flatMap((text) => wrap(text, columns));
+  const told = asked.length + apart.length > size.rows ? wrap(texts.join(' '), columns) : apart;
 
   const rows = Math.max(0, Math.min(steps.length + 3, size.rows - asked.length - told.length - 1));
   const surface = new Surface({ columns: size.columns, rows });
   const entries = steps.map(({ entry }) => entry).slice(-Math.max(0, rows - 2));
-  const shown = busiest(entries, processes, mostLanes(size));
-  if (rows > 3) new Diagram(surface, entries, lanesFor(shown, size), props).draw();
+  const shown = busiestProcesses(entries, processes, maxLanes(size));
+  if (rows > 3) new Diagram(surface, entries, placeLanes(shown, size), props).draw();
   return (
     <Panel {...props} name="why" title="Why?" keys={[['esc', 'close']]}>
       <Lines

@@ -140,29 +140,29 @@ const BY_ACTION: ReadonlyMap<ActionName, Binding> = new Map(
   [...ALL, ...LESSON_BINDINGS.bindings].map((binding) => [binding.action, binding]),
 );
 
-export function actionOf(key: string): ActionName | null {
+export function findAction(key: string): ActionName | null {
   return BY_KEY.get(key)?.action ?? null;
 }
 
 /** The same in a lesson; 'lesson stop' for its digits, and 'lesson letter' for the letters of choices. */
-export function lessonActionOf(key: string): ActionName | null {
+export function findLessonAction(key: string): ActionName | null {
   if (/^[1-9]$/.test(key)) return 'lesson stop';
   if (/^[a-fA-F]$/.test(key)) return 'lesson letter';
   return LESSON_BINDINGS.bindings.find(({ keys }) => keys.includes(key))?.action ?? null;
 }
 
 /** The key of an action as it is shown: its first. */
-export function keyOf(action: ActionName): string {
+export function keyLabel(action: ActionName): string {
   return keyText(BY_ACTION.get(action)?.keys[0] ?? '');
 }
 
 /** Adds the terminal's key to a text of the session that asks for a selection. */
 export function withKey(text: string): string {
-  if (text === SELECT_NODE) return `${text} (${keyOf('next node')})`;
-  return text === SELECT_MESSAGE ? `${text} (${keyOf('next message')})` : text;
+  if (text === SELECT_NODE) return `${text} (${keyLabel('next node')})`;
+  return text === SELECT_MESSAGE ? `${text} (${keyLabel('next message')})` : text;
 }
 
-export function bindingOf(action: ActionName): Binding | null {
+export function findBinding(action: ActionName): Binding | null {
   return BY_ACTION.get(action) ?? null;
 }
 

@@ -1,7 +1,7 @@
 /** From a key to an action, by what is open. */
 import type { Edit, UiAction } from '../model/action.ts';
 import type { Ui } from '../model/ui.ts';
-import { actionOf, lessonActionOf } from './bindings.ts';
+import { findAction, findLessonAction } from './bindings.ts';
 
 const EDITS: Readonly<Record<string, Edit>> = {
   left: 'left',
@@ -38,9 +38,9 @@ export function isReading({ overlay }: Ui): boolean {
 }
 
 /** What a key does now; null for nothing. @param key its name (`space`, `left`, `ctrl+c`), or the character itself. */
-export function pressed(key: string, ui: Ui): UiAction | null {
+export function interpretKey(key: string, ui: Ui): UiAction | null {
   const { overlay } = ui;
-  if (actionOf(key) === 'suspend') return { type: 'named', name: 'suspend' };
+  if (findAction(key) === 'suspend') return { type: 'named', name: 'suspend' };
   if (key === 'q' && isReading(ui)) return { type: 'named', name: 'close' };
   if (overlay?.kind === 'prompt') {
     const edit = EDITS[key];
@@ -52,10 +52,10 @@ export function pressed(key: string, ui: Ui): UiAction | null {
     return key === 'escape' ? { type: 'named', name: 'close' } : { type: 'choose', key };
   }
   // Any other key closes a page, and does nothing behind it.
-  if (overlay !== null && !PAGE_KEYS.has(actionOf(key) ?? '')) return { type: 'named', name: 'close' };
-  const lesson = overlay === null && ui.lesson !== null && ui.focus === 'lesson' ? lessonActionOf(key) : null;
+  if (overlay !== null && !PAGE_KEYS.has(findAction(key) ?? '')) return { type: 'named', name: 'close' };
+  const lesson = overlay === null && ui.lesson !== null && ui.focus === 'lesson' ? findLessonAction(key) : null;
   if (lesson === 'lesson stop') return { type: 'stop', stop: Number(key) - 1 };
   if (lesson === 'lesson letter') return { type: 'letter', letter: key };
-  const name = lesson ?? actionOf(key);
+  const name = lesson ?? findAction(key);
   return name === null ? null : { type: 'named', name };
 }

@@ -27,21 +27,21 @@ export function parseScript(text: string, file: string): ParsedScript {
   text.split(/\r?\n/).forEach((raw, index) => {
     const line = raw.trim();
     if (line === '' || (line.startsWith('#') && line !== '#')) return;
-    const step = stepsOf(line);
+    const step = parseLine(line);
     if (typeof step === 'string') problems.push(`${file}:${index + 1}: ${step}`);
     else steps.push(...step);
   });
   return problems.length === 0 ? { ok: true, steps } : { ok: false, problems };
 }
 
-function stepsOf(line: string): readonly ScriptStep[] | string {
+function parseLine(line: string): readonly ScriptStep[] | string {
   const [word, ...rest] = line.split(' ');
-  const said = rest.join(' ').trim();
-  if (word === 'type' && said !== '')
-    return [...said].map((key) => ({ kind: 'key', key: key === ' ' ? 'space' : key }));
+  const input = rest.join(' ').trim();
+  if (word === 'type' && input !== '')
+    return [...input].map((key) => ({ kind: 'key', key: key === ' ' ? 'space' : key }));
   if (word === 'wait' || word === 'at') {
-    const us = parseDuration(said);
-    if (us === null) return `"${said}" is not a duration; expected for example 500ms or 1m20s`;
+    const us = parseDuration(input);
+    if (us === null) return `"${input}" is not a duration; expected for example 500ms or 1m20s`;
     return [word === 'wait' ? { kind: 'wait', ms: us / 1000 } : { kind: 'at', timeUs: us }];
   }
   if (KEY_NAMES.has(line) || [...line].length === 1) return [{ kind: 'key', key: line }];

@@ -26,7 +26,7 @@ export type Command =
   | { readonly kind: 'quit' };
 
 /** The next state of the terminal, and the commands to carry out. */
-export interface Reduced {
+export interface Transition {
   readonly ui: Screen;
   readonly commands: readonly Command[];
 }

@@ -1,9 +1,9 @@
 /** One line of text that the user types: editing it, and what an answer means. */
 import { parse } from 'yaml';
 import type { Refusal } from '../../session/action.ts';
-import { lineText } from '../../session/playback/timeline.ts';
+import { timelineText } from '../../session/playback/timeline.ts';
 import { filterText, parseFilter } from '../../session/view/log-filter.ts';
-import type { Moment } from '../../session/view/view-model.ts';
+import type { ViewModel } from '../../session/view/view-model.ts';
 import { cutLink, selectedPeer } from '../../session/view/what-if-menu.ts';
 import { counted } from '../../sim/base/format.ts';
 import { formatDuration, parseDuration } from '../../sim/index.ts';
@@ -15,13 +15,13 @@ export function promptFor(purpose: PromptPurpose, text = ''): Prompt {
   return purpose === 'operate' || purpose === 'cut' ? { ...prompt, isProposal: true } : prompt;
 }
 
-export interface PromptWords {
+export interface PromptLabels {
   readonly title: string;
   readonly hint: string;
 }
 
-export function promptWords(purpose: PromptPurpose, ui: Ui, moment: Moment): PromptWords {
-  const selected = selectedPeer(ui, moment)?.name ?? '';
+export function promptLabels(purpose: PromptPurpose, ui: Ui, view: ViewModel): PromptLabels {
+  const selected = selectedPeer(ui, view)?.name ?? '';
   switch (purpose) {
     case 'seek':
       return { title: 'Go to', hint: '3m20s · +5s · -200ms · #1234 (event) · +#10 · start · end' };
@@ -32,26 +32,26 @@ export function promptWords(purpose: PromptPurpose, ui: Ui, moment: Moment): Pro
     case 'bookmark':
       return { title: 'Bookmark', hint: 'a title · title | a note · title | a note | what happens next?' };
     case 'operate':
-      return { title: `Start an operation at ${selected}`, hint: operationsHint(moment) };
+      return { title: `Start an operation at ${selected}`, hint: operationsHint(view) };
     case 'cut':
       return { title: `Cut the link from ${selected} to`, hint: 'the name of the other node' };
     case 'save':
       return { title: 'Save the branch as', hint: 'a scenario file that gives the same run' };
     case 'record':
       return {
-        title: `Record ${lineText(moment.line)} into`,
+        title: `Record ${timelineText(view.timeline)} into`,
         hint: 'a file, written until you quit; the command "replay" plays it',
       };
   }
 }
 
-function operationsHint({ operations }: Moment): string {
+function operationsHint({ operations }: ViewModel): string {
   return operations
     .map(({ name, arguments: args }) => [name, ...args.map((arg) => `${arg.name}=…`)].join(' '))
     .join(' · ');
 }
 
-export function edited({ isProposal: _, ...prompt }: Prompt, edit: Edit): Prompt {
+export function applyEdit({ isProposal: _, ...prompt }: Prompt, edit: Edit): Prompt {
   const characters = [...prompt.text];
   const { cursor } = prompt;
   const to = (text: readonly string[], at: number): Prompt => ({
@@ -81,8 +81,8 @@ export function edited({ isProposal: _, ...prompt }: Prompt, edit: Edit): Prompt
   }
 }
 
-export function typed({ isProposal, ...prompt }: Prompt, text: string): Prompt {
-  if (isProposal === true && !text.startsWith(' ')) return typed(edited(prompt, 'clear'), text);
+export function insertText({ isProposal, ...prompt }: Prompt, text: string): Prompt {
+  if (isProposal === true && !text.startsWith(' ')) return insertText(applyEdit(prompt, 'clear'), text);
   const characters = [...prompt.text];
   // A paste may hold line ends; a prompt is one line.
   const added = [...text.replace(/[\p{Control}]/gu, ' ')];
@@ -95,65 +95,69 @@ export function typed({ isProposal, ...prompt }: Prompt, text: string): Prompt {
 }
 
 /** The result of an answer: a new state with commands, or the reason for a refusal. */
-export type Answer =
+export type PromptResult =
   | { readonly ok: true; readonly ui: Screen; readonly commands: readonly Command[] }
   | { readonly ok: false; readonly error: string };
 
-export function answered({ purpose, text, confirms }: Prompt, ui: Ui, moment: Moment): Answer {
-  const said = text.trim();
-  const done = (changed: Screen, ...commands: readonly Command[]): Answer => ({ ok: true, ui: changed, commands });
-  const refused = (error: string): Answer => ({ ok: false, error });
+export function submitPrompt({ purpose, text, confirms }: Prompt, ui: Ui, view: ViewModel): PromptResult {
+  const input = text.trim();
+  const done = (changed: Screen, ...commands: readonly Command[]): PromptResult => ({
+    ok: true,
+    ui: changed,
+    commands,
+  });
+  const refused = (error: string): PromptResult => ({ ok: false, error });
   switch (purpose) {
     case 'seek': {
-      const command = seekCommand(said, moment, ui.lesson?.lesson.stops.length ?? 0);
+      const command = seekCommand(input, view, ui.lesson?.lesson.stops.length ?? 0);
       return typeof command === 'string' ? refused(command) : done(ui, command);
     }
     case 'filter': {
-      const filter = parseFilter(said);
+      const filter = parseFilter(input);
       if ('error' in filter) return refused(filter.error);
       return done({ ...ui, filter, scroll: { ...ui.scroll, log: 0 } });
     }
     case 'select': {
-      const address = addressOf(said, moment);
-      return address === null ? refused(`there is no node "${said}"`) : done(ui, { kind: 'select', peer: address });
+      const address = parseAddress(input, view);
+      return address === null ? refused(`there is no node "${input}"`) : done(ui, { kind: 'select', peer: address });
     }
     case 'bookmark': {
-      const [title = '', note = '', ask = ''] = said.split('|').map((part) => part.trim());
+      const [title = '', note = '', ask = ''] = input.split('|').map((part) => part.trim());
       const panel = ui.main === 'picture' ? null : ui.main;
       return done(ui, { kind: 'bookmark', title, note, ask: ask === '' ? null : ask, panel });
     }
     case 'operate': {
-      const peer = selectedPeer(ui, moment);
+      const peer = selectedPeer(ui, view);
       if (peer === null) return refused('no node is selected');
-      const [operation = ''] = said.split(/\s+/);
-      const given = argumentsIn(said.slice(operation.length));
+      const [operation = ''] = input.split(/\s+/);
+      const given = parseArguments(input.slice(operation.length));
       if (typeof given === 'string') return refused(given);
       return done(ui, { kind: 'operate', peer: peer.name, operation, arguments: given });
     }
     case 'cut': {
-      const from = selectedPeer(ui, moment);
-      const to = addressOf(said, moment);
+      const from = selectedPeer(ui, view);
+      const to = parseAddress(input, view);
       if (from === null) return refused('no node is selected');
-      if (to === null || to === from.address) return refused(`there is no other node "${said}"`);
-      return done(ui, { kind: 'whatIf', action: cutLink(from, moment.peers[to]) });
+      if (to === null || to === from.address) return refused(`there is no other node "${input}"`);
+      return done(ui, { kind: 'whatIf', action: cutLink(from, view.peers[to]) });
     }
     case 'save':
-      if (said === '') return refused('enter the name of a file');
-      return done(ui, { kind: 'save', path: said, mayReplace: confirms === said });
+      if (input === '') return refused('enter the name of a file');
+      return done(ui, { kind: 'save', path: input, mayReplace: confirms === input });
     case 'record':
-      if (said === '') return refused('enter the name of a file');
-      return done(ui, { kind: 'record', path: said, mayReplace: confirms === said });
+      if (input === '') return refused('enter the name of a file');
+      return done(ui, { kind: 'record', path: input, mayReplace: confirms === input });
   }
 }
 
 /** Shows the prompt again with the mistake. Repeating the answer may replace a file. */
-export function refusedPrompt(prompt: Prompt, { why, fileExists = false }: Refusal): Prompt {
+export function withRefusal(prompt: Prompt, { why, fileExists = false }: Refusal): Prompt {
   const error = fileExists ? `${why}; ⏎ again replaces it` : why;
   return { ...prompt, error, confirms: prompt.text.trim() };
 }
 
 /** `key=54 size=1MB` as a scenario would say it, or what is wrong with it. */
-function argumentsIn(text: string): Record<string, unknown> | string {
+function parseArguments(text: string): Record<string, unknown> | string {
   const given: Record<string, unknown> = {};
   for (const part of text.match(/\S+=("[^"]*"|\[[^\]]*\]|\S+)|\S+/g) ?? []) {
     const equals = part.indexOf('=');
@@ -169,38 +173,38 @@ function argumentsIn(text: string): Record<string, unknown> | string {
 }
 
 /** What the prompt holds when it opens. */
-export function openingText(purpose: PromptPurpose, ui: Ui, moment: Moment): string {
+export function initialText(purpose: PromptPurpose, ui: Ui, view: ViewModel): string {
   switch (purpose) {
     case 'filter':
       return filterText(ui.filter);
     case 'operate':
-      return moment.operations[0]?.name ?? '';
+      return view.operations[0]?.name ?? '';
     case 'cut':
-      return otherEnd(ui, moment);
+      return otherEnd(ui, view);
     case 'save':
-      return `${moment.about.file.replace(/\.ya?ml$/, '')}-${moment.line.name.replace(' ', '-')}.yaml`;
+      return `${view.about.file.replace(/\.ya?ml$/, '')}-${view.timeline.name.replace(' ', '-')}.yaml`;
     default:
       return '';
   }
 }
 
 /** The other end of the selected message, or another marked node. */
-function otherEnd(ui: Ui, moment: Moment): string {
-  const flight = moment.flights.find(({ sequence }) => sequence === ui.message);
-  if (flight !== undefined && flight.from === ui.selected) return moment.peers[flight.to]?.name ?? '';
-  if (flight !== undefined && flight.to === ui.selected) return moment.peers[flight.from]?.name ?? '';
+function otherEnd(ui: Ui, view: ViewModel): string {
+  const flight = view.flights.find(({ sequence }) => sequence === ui.message);
+  if (flight !== undefined && flight.from === ui.selected) return view.peers[flight.to]?.name ?? '';
+  if (flight !== undefined && flight.to === ui.selected) return view.peers[flight.from]?.name ?? '';
   const marked = ui.marked.find((address) => address !== ui.selected);
-  return marked === undefined ? '' : (moment.peers[marked]?.name ?? '');
+  return marked === undefined ? '' : (view.peers[marked]?.name ?? '');
 }
 
-function addressOf(text: string, { peers }: Moment): number | null {
+function parseAddress(text: string, { peers }: ViewModel): number | null {
   const named = peers.find(({ name }) => name === text);
   if (named !== undefined) return named.address;
   return /^\d+$/.test(text) && Number(text) < peers.length ? Number(text) : null;
 }
 
 /** @param stops of the lesson, 0 where there is none. */
-function seekCommand(text: string, moment: Moment, stops: number): Command | string {
+function seekCommand(text: string, view: ViewModel, stops: number): Command | string {
   const stop = /^stop (\d{1,4})$/.exec(text);
   if (stop !== null && stops > 0) {
     const number = Number(stop[1]);
@@ -208,8 +212,8 @@ function seekCommand(text: string, moment: Moment, stops: number): Command | str
       ? { kind: 'lesson', step: { kind: 'goTo', stop: number - 1 } }
       : `the lesson has ${counted(stops, 'stop')}`;
   }
-  if (text === 'start') return { kind: 'goToEvent', event: moment.firstEvent };
-  if (text === 'end') return { kind: 'goTo', timeUs: moment.about.durationUs };
+  if (text === 'start') return { kind: 'goToEvent', event: view.firstEvent };
+  if (text === 'end') return { kind: 'goTo', timeUs: view.about.durationUs };
   const event = /^([+-]?)#([\d,]+)$/.exec(text);
   if (event !== null) {
     const number = Number(event[2].replaceAll(',', ''));
@@ -218,7 +222,7 @@ function seekCommand(text: string, moment: Moment, stops: number): Command | str
   }
   const us = parseDuration(text.replace(/^[+-]/, ''));
   if (us === null) return `"${text}" is not a time or an event`;
-  const timeUs = text.startsWith('+') ? moment.nowUs + us : text.startsWith('-') ? moment.nowUs - us : us;
-  if (timeUs > moment.about.durationUs) return `the run ends at ${formatDuration(moment.about.durationUs)}`;
+  const timeUs = text.startsWith('+') ? view.nowUs + us : text.startsWith('-') ? view.nowUs - us : us;
+  if (timeUs > view.about.durationUs) return `the run ends at ${formatDuration(view.about.durationUs)}`;
   return { kind: 'goTo', timeUs: Math.max(0, timeUs) };
 }

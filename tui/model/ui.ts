@@ -1,6 +1,6 @@
 /** The terminal's own state: open panels, cursors and scroll positions. The session has the rest. */
 
-import type { Finding, Notice, SessionState } from '../../session/state.ts';
+import type { Alert, Notice, SessionState } from '../../session/state.ts';
 import { type Filter, NO_FILTER } from '../../session/view/log-filter.ts';
 import type { Address } from '../../sim/index.ts';
 import type { Size } from '../screen/surface.ts';
@@ -43,7 +43,7 @@ export type Overlay =
   | { readonly kind: 'definitions'; readonly scroll: number }
   | { readonly kind: 'what-if' }
   | { readonly kind: 'prompt'; readonly prompt: Prompt }
-  | Finding;
+  | Alert;
 
 export interface Prompt {
   readonly purpose: PromptPurpose;

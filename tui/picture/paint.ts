@@ -1,13 +1,20 @@
 /** Paints a sheet with characters and Braille dots. */
 
 import { plainText } from '../../session/picture/legend.ts';
-import { along, type Curve, distance, heading, type Point, type Sheet } from '../../session/picture/scene-layout.ts';
-import type { Moment } from '../../session/view/view-model.ts';
+import {
+  along,
+  type Curve,
+  distance,
+  heading,
+  type Point,
+  type SceneLayout,
+} from '../../session/picture/scene-layout.ts';
+import type { ViewModel } from '../../session/view/view-model.ts';
 import { Canvas } from '../screen/canvas.ts';
 import { ACCENT, BAD, bold, FAINT, MESSAGE, MUTED, type Style, WARN } from '../screen/style.ts';
 import { Surface } from '../screen/surface.ts';
 import { widthOf } from '../screen/width.ts';
-import { CELL_GLYPHS, glyphOf, LOOKS, spansOf } from './glyphs.ts';
+import { CELL_GLYPHS, nodeGlyph, TONE_STYLES, toSpans } from './glyphs.ts';
 
 /** One dot in `every` is drawn. In a cell that lines share, the highest rank gives the colour. */
 const STROKES = {
@@ -20,52 +27,52 @@ const STROKES = {
   misleading: { look: BAD, rank: 6, every: 1 },
 };
 const [MESSAGE_RANK, MARK_RANK] = [2, 3];
-const MOST_MESSAGES = 80;
+const MAX_MESSAGES = 80;
 
 /** @param message the selected one. */
-export function paint(sheet: Sheet, { flights, losses, held }: Moment, message: number | null): Surface {
-  const surface = new Surface({ columns: sheet.room.width, rows: sheet.room.height / 2 });
-  const put = ({ x, y }: Point, glyph: string, look: Style) => surface.put(x, Math.floor(y / 2), glyph, look);
+export function paint(layout: SceneLayout, { flights, losses, held }: ViewModel, message: number | null): Surface {
+  const surface = new Surface({ columns: layout.viewport.width, rows: layout.viewport.height / 2 });
+  const put = ({ x, y }: Point, glyph: string, style: Style) => surface.put(x, Math.floor(y / 2), glyph, style);
   const travel = ({ from, to }: { from: number; to: number }, share: number, draw: (at: Point) => void) => {
-    const route = sheet.route(from, to);
+    const route = layout.route(from, to);
     if (route !== null) draw(along(route, share));
   };
-  const canvas = dotsOf(sheet);
-  for (const flight of held === null ? flights.slice(0, MOST_MESSAGES) : [])
+  const canvas = drawDots(layout);
+  for (const flight of held === null ? flights.slice(0, MAX_MESSAGES) : [])
     travel(flight, flight.progress, ({ x, y }) => canvas.line(2 * x, 2 * y, 2 * x + 1, 2 * y, MESSAGE, MESSAGE_RANK));
   canvas.drawOn(surface);
-  for (const cell of sheet.cells) put(cell, CELL_GLYPHS[cell.kind], LOOKS[cell.tone]);
+  for (const cell of layout.cells) put(cell, CELL_GLYPHS[cell.kind], TONE_STYLES[cell.tone]);
   for (const flight of flights)
     if (flight.isFollowed) travel(flight, flight.progress, (at) => put(at, '•', bold(ACCENT)));
-  for (const { curve, kind } of sheet.strokes) {
+  for (const { curve, kind } of layout.strokes) {
     if (kind === 'lost') put(curve[2], '×', bold(BAD));
-    else if (kind === 'arrived' || kind === 'misleading') put(curve[2], headOf(curve), STROKES[kind].look);
+    else if (kind === 'arrived' || kind === 'misleading') put(curve[2], arrowhead(curve), STROKES[kind].look);
   }
   for (const loss of held === null ? losses : [])
     travel(loss, loss.isOnTheWay ? 0.5 : 0.85, (at) => put(at, '×', bold(WARN)));
   // Important marks lie on top, and keys under processes.
-  for (const spot of sheet.spots.toSorted(
-    (a, b) => a.mark.weight - b.mark.weight || a.mark.label.length - b.mark.label.length,
+  for (const placed of layout.nodes.toSorted(
+    (a, b) => a.node.weight - b.node.weight || a.node.label.length - b.node.label.length,
   )) {
-    const { mark, size, x, y } = spot;
-    if (size >= 0.5) put(spot, glyphOf(mark), LOOKS[mark.tone]);
-    if (mark.waits !== undefined) put({ x: x - 1, y }, '○◔◑◕◕'[Math.floor(4 * mark.waits)], WARN);
+    const { node, size, x, y } = placed;
+    if (size >= 0.5) put(placed, nodeGlyph(node), TONE_STYLES[node.tone]);
+    if (node.waits !== undefined) put({ x: x - 1, y }, '○◔◑◕◕'[Math.floor(4 * node.waits)], WARN);
   }
-  for (const { x, y, words, align } of sheet.texts)
-    surface.spans(Math.round(x - align * widthOf(plainText(words))), Math.floor(y / 2), spansOf(words));
+  for (const { x, y, words, align } of layout.texts)
+    surface.spans(Math.round(x - align * widthOf(plainText(words))), Math.floor(y / 2), toSpans(words));
   for (const flight of flights)
     if (flight.sequence === message) travel(flight, flight.progress, (at) => put(at, '◈', bold(ACCENT)));
   return surface;
 }
 
 /** Lines, and the marks of a crowd. A unit of the sheet has two dots. */
-function dotsOf({ room, ring, strokes, spots }: Sheet): Canvas {
-  const canvas = new Canvas(room.width, room.height / 2);
-  const trace = (length: number, at: (share: number) => Point, { look, rank, every }: typeof STROKES.normal) => {
+function drawDots({ viewport, ring, strokes, nodes: placedNodes }: SceneLayout): Canvas {
+  const canvas = new Canvas(viewport.width, viewport.height / 2);
+  const trace = (length: number, at: (share: number) => Point, { look: style, rank, every }: typeof STROKES.normal) => {
     const dots = Math.ceil(2 * length);
     for (let dot = 0; dot <= dots; dot += every) {
       const { x, y } = at(dot / dots);
-      canvas.dot(2 * x + 0.01, 2 * y + 0.01, look, rank);
+      canvas.dot(2 * x + 0.01, 2 * y + 0.01, style, rank);
     }
   };
   if (ring !== null) {
@@ -78,13 +85,13 @@ function dotsOf({ room, ring, strokes, spots }: Sheet): Canvas {
   }
   for (const { curve, kind } of strokes)
     trace(distance(curve[0], curve[1]) + distance(curve[1], curve[2]), (share) => along(curve, share), STROKES[kind]);
-  for (const { x, y, size, mark } of spots)
+  for (const { x, y, size, node } of placedNodes)
     if (size < 0.5)
-      for (const row of [2 * y, 2 * y + 1]) canvas.line(2 * x, row, 2 * x + 1, row, LOOKS[mark.tone], MARK_RANK);
+      for (const row of [2 * y, 2 * y + 1]) canvas.line(2 * x, row, 2 * x + 1, row, TONE_STYLES[node.tone], MARK_RANK);
   return canvas;
 }
 
-function headOf([, from, to]: Curve): string {
+function arrowhead([, from, to]: Curve): string {
   const [right, down] = [to.x - from.x, to.y - from.y];
   return Math.abs(right) > Math.abs(down) ? (right > 0 ? '▶' : '◀') : down > 0 ? '▼' : '▲';
 }

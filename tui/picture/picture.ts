@@ -1,75 +1,76 @@
 /** The picture of any system: its scene, what stands beside it, the way of the request, and the legend. */
 
-import { layOut } from '../../session/picture/arrange.ts';
-import { legendOf } from '../../session/picture/legend.ts';
-import type { Moment } from '../../session/view/view-model.ts';
+import { arrangeScene } from '../../session/picture/arrange.ts';
+import { buildLegend } from '../../session/picture/legend.ts';
+import type { ViewModel } from '../../session/view/view-model.ts';
 import { formatDuration, type RichText, type SceneCurve } from '../../sim/index.ts';
 import type { Ui } from '../model/ui.ts';
 import { ACCENT, MUTED, type Span } from '../screen/style.ts';
 import { type Size, Surface } from '../screen/surface.ts';
-import { padded, widthOf } from '../screen/width.ts';
-import { spanOf, spansOf } from './glyphs.ts';
+import { pad, widthOf } from '../screen/width.ts';
+import { legendSpan, toSpans } from './glyphs.ts';
 import { paint } from './paint.ts';
 
-export function pictureOf(moment: Moment, { selected, marked, message, large }: Ui, size: Size): Surface {
-  const { scene } = moment;
+export function drawPicture(view: ViewModel, { selected, marked, message, large }: Ui, size: Size): Surface {
+  const { scene } = view;
   const { curve, list = [], card = [] } = scene;
   const { columns } = size;
   const rows = Math.max(0, size.rows - 2);
-  const beside = besideOf(moment, columns, large);
+  const beside = sidebarWidth(view, columns, large);
   const below = beside === 0 && curve === undefined && list.length > 0 && rows >= 12 ? Math.floor(rows / 4) : 0;
-  const marks = scene.marks.map((mark) => {
-    const sign = mark.process === selected ? '▸' : marked.includes(mark.process ?? -1) ? '◆' : '';
-    return sign === '' ? mark : { ...mark, label: sign + mark.label, weight: 4 };
+  const nodes = scene.marks.map((node) => {
+    const sign = node.process === selected ? '▸' : marked.includes(node.process ?? -1) ? '◆' : '';
+    return sign === '' ? node : { ...node, label: sign + node.label, weight: 4 };
   });
-  const sheet = layOut(
-    { ...scene, marks },
+  const layout = arrangeScene(
+    { ...scene, marks: nodes },
     { width: columns - beside, height: 2 * (rows - below), isGrid: true, widthOf },
   );
   const surface = new Surface(size);
-  surface.lay(paint(sheet, moment, message), 0, 0);
+  surface.blit(paint(layout, view, message), 0, 0);
   const names = Math.min(14, Math.max(0, ...card.map(([name]) => widthOf(name))));
-  const lines = [...list, ...card.map(([name, words]): RichText => [[`${padded(name, names)} `, 'quiet'], ...words])];
+  const lines = [...list, ...card.map(([name, words]): RichText => [[`${pad(name, names)} `, 'quiet'], ...words])];
   const chart = curve === undefined ? 0 : Math.max(0, Math.min(12, rows - list.length));
-  if (curve !== undefined) surface.lay(chartOf(curve, { columns: beside - 1, rows: chart }), columns - beside + 1, 0);
-  surface.lay(listOf(lines, { columns: beside - 1, rows: rows - chart }), columns - beside + 1, chart);
-  surface.lay(listOf(lines, { columns: columns - 1, rows: below }), 1, rows - below);
-  surface.spans(1, rows, spansOf(scene.detail));
+  if (curve !== undefined)
+    surface.blit(drawChart(curve, { columns: beside - 1, rows: chart }), columns - beside + 1, 0);
+  surface.blit(drawList(lines, { columns: beside - 1, rows: rows - chart }), columns - beside + 1, chart);
+  surface.blit(drawList(lines, { columns: columns - 1, rows: below }), 1, rows - below);
+  surface.spans(1, rows, toSpans(scene.detail));
   surface.spans(
     1,
     rows + 1,
-    legendOf(scene).flatMap((sign): Span[] => [spanOf(sign), [` ${sign.word}  `, MUTED]]),
+    buildLegend(scene).flatMap((sign): Span[] => [legendSpan(sign), [` ${sign.word}  `, MUTED]]),
   );
   return surface;
 }
 
 /** Columns for what stands beside the scene. */
-function besideOf({ scene: { form, curve, list, card } }: Moment, columns: number, isLarge: boolean): number {
+function sidebarWidth({ scene: { form, curve, list, card } }: ViewModel, columns: number, isLarge: boolean): number {
   if (curve !== undefined) return columns < 44 ? 0 : Math.max(16, columns >> 2);
   if (list !== undefined) return columns < 104 ? 0 : 42;
   return card === undefined || isLarge || columns < (form === 'lanes' ? 104 : 64) ? 0 : 30;
 }
 
-function listOf(lines: readonly RichText[], size: Size): Surface {
+function drawList(lines: readonly RichText[], size: Size): Surface {
   const surface = new Surface(size);
   const hidden = lines.length - size.rows + 1;
   const shown: readonly RichText[] =
     hidden > 1 && size.rows > 4 ? [...lines.slice(0, -hidden), [[`+${hidden} more`, 'quiet']]] : lines;
-  for (const [row, words] of shown.entries()) surface.spans(0, row, spansOf(words));
+  for (const [row, words] of shown.entries()) surface.spans(0, row, toSpans(words));
   return surface;
 }
 
-function chartOf({ steps, most, nowUs, endUs }: SceneCurve, size: Size): Surface {
+function drawChart({ steps, most: limit, nowUs, endUs }: SceneCurve, size: Size): Surface {
   const surface = new Surface(size);
-  const left = String(most).length + 1;
+  const left = String(limit).length + 1;
   const [columns, rows] = [size.columns - left, size.rows - 1];
   for (let column = 0; column < columns && (endUs * column) / columns <= nowUs; column++) {
     const count = steps.findLast(({ us }) => us <= (endUs * column) / columns)?.count ?? 0;
-    const eighths = Math.round((8 * rows * count) / Math.max(1, most));
+    const eighths = Math.round((8 * rows * count) / Math.max(1, limit));
     for (let row = 0; 8 * row < eighths; row++)
       surface.put(left + column, rows - 1 - row, ' ▁▂▃▄▅▆▇█'[Math.min(8, eighths - 8 * row)], ACCENT);
   }
-  surface.text(0, 0, String(most), MUTED);
+  surface.text(0, 0, String(limit), MUTED);
   surface.text(left - 2, rows - 1, '0', MUTED);
   surface.text(left, rows, '0s', MUTED);
   surface.textEndingAt(size.columns, rows, formatDuration(endUs), MUTED);

@@ -1,10 +1,10 @@
 /** Which panels are shown, and how large: the more room, the more panels. */
-import type { Moment } from '../../session/view/view-model.ts';
+import type { ViewModel } from '../../session/view/view-model.ts';
 import type { PanelName, Ui } from '../model/ui.ts';
 import type { Size } from './surface.ts';
 import { widthOf } from './width.ts';
 
-export interface Layout {
+export interface PanelLayout {
   readonly expectationRows: number;
   /** Of all panels together. */
   readonly rows: number;
@@ -19,30 +19,34 @@ export interface Column {
 }
 
 /** Nothing useful can be drawn on a smaller screen. */
-export const SMALLEST: Size = { columns: 40, rows: 12 };
+export const MIN_SIZE: Size = { columns: 40, rows: 12 };
 
 /** Title, sentence and timeline. */
 const HEADER_ROWS = 3;
 const FOOTER_ROWS = 1;
 const GAP = 1;
 
-type Wishes = Pick<Ui, 'main' | 'focus' | 'large' | 'selected' | 'lesson' | 'explanation' | 'introduces'>;
+type LayoutInputs = Pick<Ui, 'main' | 'focus' | 'large' | 'selected' | 'lesson' | 'explanation' | 'introduces'>;
 
-export function layoutOf(size: Size, ui: Wishes, { standings }: Pick<Moment, 'standings'>): Layout {
+export function arrangePanels(
+  size: Size,
+  ui: LayoutInputs,
+  { expectations }: Pick<ViewModel, 'expectations'>,
+): PanelLayout {
   const { columns } = size;
-  const width = standings.reduce((sum, { text, note }) => sum + widthOf(text) + widthOf(note) + 5, 0);
-  const wanted = ui.large ? standings.length : Math.ceil(width / Math.max(1, columns - 10));
+  const width = expectations.reduce((sum, { text, note }) => sum + widthOf(text) + widthOf(note) + 5, 0);
+  const wanted = ui.large ? expectations.length : Math.ceil(width / Math.max(1, columns - 10));
   const expectationRows = Math.min(wanted, size.rows >= 36 ? 3 : size.rows >= 20 ? 1 : 0);
   const rows = Math.max(0, size.rows - HEADER_ROWS - expectationRows - FOOTER_ROWS);
-  return { expectationRows, rows, columns: columnsOf({ columns, rows }, ui) };
+  return { expectationRows, rows, columns: arrangeColumns({ columns, rows }, ui) };
 }
 
-function columnsOf({ columns, rows }: Size, ui: Wishes): readonly Column[] {
+function arrangeColumns({ columns, rows }: Size, ui: LayoutInputs): readonly Column[] {
   const { main, large } = ui;
   // Notes stand beside everything that leaves room for them.
   const notes = ui.explanation !== null ? 'why' : ui.lesson !== null ? 'lesson' : null;
-  const [first, ...others] = besides(ui);
-  const all = (...panels: readonly PanelName[]) => [stacked(columns, rows, panels)];
+  const [first, ...others] = sidePanels(ui);
+  const all = (...panels: readonly PanelName[]) => [stackPanels(columns, rows, panels)];
   // An exercise has runs of its own.
   if (notes === 'lesson' && ui.lesson?.state.isOver && ui.lesson.lesson.exercise !== null) return all(notes);
   // Notes need lines of at least 35 characters, or a place below the picture.
@@ -54,24 +58,24 @@ function columnsOf({ columns, rows }: Size, ui: Wishes): readonly Column[] {
   const share = notes !== null && columns < 130 ? 0.5 : 0.38;
   const right = Math.min(76, Math.max(30, Math.floor(columns * share)));
   const left = columns - right - GAP;
-  if (columns < 100 || rows < 24 || large) return [stacked(left, rows, [main]), stacked(right, rows, [first])];
+  if (columns < 100 || rows < 24 || large) return [stackPanels(left, rows, [main]), stackPanels(right, rows, [first])];
   const below = main === 'log' ? first : 'log';
   const beside = [first, ...others].filter((name) => name !== below);
-  return [stacked(left, rows, [main, below]), stacked(right, rows, beside.slice(0, rows >= 40 ? 3 : 2))];
+  return [stackPanels(left, rows, [main, below]), stackPanels(right, rows, beside.slice(0, rows >= 40 ? 3 : 2))];
 }
 
 /** What may stand beside the main panel, the most useful first. */
-function besides({ main, focus, selected, lesson, explanation, introduces }: Wishes): readonly PanelName[] {
+function sidePanels({ main, focus, selected, lesson, explanation, introduces }: LayoutInputs): readonly PanelName[] {
   const notes = explanation !== null ? ['why'] : lesson !== null ? ['lesson'] : introduces ? ['about'] : [];
-  const usual = selected === null ? ['answers', 'metrics', 'inspector'] : ['inspector', 'answers', 'metrics'];
-  const all = [...notes, focus, 'picture', ...usual, 'log', 'space-time', 'branches'];
+  const defaults = selected === null ? ['answers', 'metrics', 'inspector'] : ['inspector', 'answers', 'metrics'];
+  const all = [...notes, focus, 'picture', ...defaults, 'log', 'space-time', 'branches'];
   return [...new Set(all)].filter((name) => name !== main);
 }
 
 /** Rows by weight: a log needs few, a picture and notes need many. */
 const WEIGHTS: Readonly<Record<PanelName, number>> = { log: 2, metrics: 3, picture: 5, lesson: 5, why: 6, about: 4 };
 
-function stacked(width: number, rows: number, names: readonly PanelName[]): Column {
+function stackPanels(width: number, rows: number, names: readonly PanelName[]): Column {
   const weightOf = (name: PanelName) => WEIGHTS[name] ?? 3;
   const sum = names.reduce((total, name) => total + weightOf(name), 0);
   let left = rows;

@@ -32,15 +32,15 @@ export type Span = readonly [text: string, style: Style];
 const interned = new Map<string, Style>();
 
 /** The same look is the same object, so that neighbouring cells compare by reference. */
-function interning(look: Style): Style {
-  const key = `${look.tone} ${look.bold} ${look.inverse}`;
-  if (!interned.has(key)) interned.set(key, look);
+function intern(style: Style): Style {
+  const key = `${style.tone} ${style.bold} ${style.inverse}`;
+  if (!interned.has(key)) interned.set(key, style);
   return interned.get(key) as Style;
 }
 
-export const style = (tone: Tone) => interning({ tone, bold: false, inverse: false });
-export const inverted = (of: Style) => interning({ ...of, inverse: true });
-export const bold = (of: Style) => interning({ ...of, bold: true });
+export const style = (tone: Tone) => intern({ tone, bold: false, inverse: false });
+export const inverted = (of: Style) => intern({ ...of, inverse: true });
+export const bold = (of: Style) => intern({ ...of, bold: true });
 
 export const PLAIN = style('plain');
 export const STRONG = bold(PLAIN);

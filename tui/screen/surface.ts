@@ -4,7 +4,7 @@
  */
 import { PLAIN, type Span, type Style } from './style.ts';
 import type { Theme } from './theme.ts';
-import { charactersOf, clipped, printable, widthOf } from './width.ts';
+import { clip, printable, splitGraphemes, widthOf } from './width.ts';
 
 export interface Size {
   readonly columns: number;
@@ -35,9 +35,9 @@ export class Surface {
 
   /** Writes a text from that cell to the right, cut at `limit` columns and at the edge; returns the column after it. */
   text(x: number, y: number, text: string, style: Style = PLAIN, limit = Infinity): number {
-    const fitting = limit === Infinity ? text : clipped(text, limit);
+    const fitting = limit === Infinity ? text : clip(text, limit);
     let at = Math.floor(x);
-    for (const character of charactersOf(printable(fitting))) {
+    for (const character of splitGraphemes(printable(fitting))) {
       const width = widthOf(character);
       if (width > 0) this.place(at, y, character, width, style);
       at += width;
@@ -82,7 +82,7 @@ export class Surface {
   }
 
   /** Copies another surface onto this one, with its top left corner at that cell. */
-  lay(other: Surface, x: number, y: number): void {
+  blit(other: Surface, x: number, y: number): void {
     for (let row = 0; row < other.rows; row++) {
       for (let column = 0; column < other.columns; column++) {
         const from = row * other.columns + column;

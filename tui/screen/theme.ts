@@ -67,7 +67,7 @@ const PALETTES: Readonly<Record<Colours, Readonly<Record<Tone, string>> | null>>
 const themes = new Map<string, Theme>();
 
 /** The same theme is the same object. */
-export function themeOf(colours: Colours, large = false): Theme {
+export function getTheme(colours: Colours, large = false): Theme {
   const key = `${colours} ${large}`;
   const theme = themes.get(key) ?? newTheme(colours, large);
   themes.set(key, theme);
@@ -80,7 +80,8 @@ function newTheme(colours: Colours, large: boolean): Theme {
     const next = known.get(from) ?? new Map<Style | null, string>();
     known.set(from, next);
     const found =
-      next.get(to) ?? changeOf(codesOf(from, PALETTES[colours], large), codesOf(to, PALETTES[colours], large));
+      next.get(to) ??
+      escapeSequence(styleCodes(from, PALETTES[colours], large), styleCodes(to, PALETTES[colours], large));
     next.set(to, found);
     return found;
   };
@@ -108,13 +109,17 @@ interface Code {
 }
 
 /** Written as Ink writes it: Ink reads each text again, and knows one that it has written itself. */
-function changeOf(from: readonly Code[], to: readonly Code[]): string {
+function escapeSequence(from: readonly Code[], to: readonly Code[]): string {
   const ended = from.filter(({ off }) => !to.some((code) => code.off === off)).reverse();
   const begun = to.filter(({ on }) => !from.some((code) => code.on === on));
   return [...ended.map(({ off }) => off), ...begun.map(({ on }) => on)].map((code) => `\u001b[${code}m`).join('');
 }
 
-function codesOf(style: Style | null, palette: Readonly<Record<Tone, string>> | null, large: boolean): readonly Code[] {
+function styleCodes(
+  style: Style | null,
+  palette: Readonly<Record<Tone, string>> | null,
+  large: boolean,
+): readonly Code[] {
   if (style === null) return [];
   const tone = large ? (LARGE[style.tone] ?? style.tone) : style.tone;
   const isBold = style.bold || (large && style.tone !== 'faint');

@@ -11,7 +11,7 @@ const widths = new Map<string, number>();
 
 export function widthOf(text: string): number {
   if (ASCII.test(text)) return text.length;
-  return widths.get(text) ?? charactersOf(text).reduce((sum, character) => sum + widthOfOne(character), 0);
+  return widths.get(text) ?? splitGraphemes(text).reduce((sum, character) => sum + widthOfOne(character), 0);
 }
 
 function widthOfOne(character: string): number {
@@ -26,7 +26,7 @@ const segmenter = new Intl.Segmenter();
 const SEPARATE = /^[\x20-\x7e·×–…\u2190-\u28ff]*$/;
 
 /** The characters as a reader sees them: a letter with its accents is one. */
-export function charactersOf(text: string): readonly string[] {
+export function splitGraphemes(text: string): readonly string[] {
   return SEPARATE.test(text) ? text.split('') : Array.from(segmenter.segment(text), ({ segment }) => segment);
 }
 
@@ -36,20 +36,20 @@ export function printable(text: string): string {
 }
 
 /** Cut to that many columns, with `…` at the end if anything was cut. */
-export function clipped(text: string, columns: number): string {
+export function clip(text: string, columns: number): string {
   if (columns <= 0) return '';
   if (widthOf(text) <= columns) return text;
-  return `${beginning(charactersOf(text), columns - 1)}…`;
+  return `${takeColumns(splitGraphemes(text), columns - 1)}…`;
 }
 
 /** The same, but the end stays: `…node-12`. */
-export function clippedAtStart(text: string, columns: number): string {
+export function clipStart(text: string, columns: number): string {
   if (widthOf(text) <= columns) return text;
-  const reversed = beginning(charactersOf(text).toReversed(), columns - 1);
-  return `…${charactersOf(reversed).toReversed().join('')}`;
+  const reversed = takeColumns(splitGraphemes(text).toReversed(), columns - 1);
+  return `…${splitGraphemes(reversed).toReversed().join('')}`;
 }
 
-function beginning(characters: readonly string[], columns: number): string {
+function takeColumns(characters: readonly string[], columns: number): string {
   let kept = '';
   let width = 0;
   for (const character of characters) {
@@ -61,13 +61,13 @@ function beginning(characters: readonly string[], columns: number): string {
 }
 
 /** Filled up with spaces to that many columns, or cut to them. */
-export function padded(text: string, columns: number, align: 'left' | 'right' = 'left'): string {
-  const cut = clipped(text, columns);
+export function pad(text: string, columns: number, align: 'left' | 'right' = 'left'): string {
+  const cut = clip(text, columns);
   const space = ' '.repeat(Math.max(0, columns - widthOf(cut)));
   return align === 'left' ? cut + space : space + cut;
 }
 
 /** Broken between words into lines of at most that many columns. */
-export function wrapped(text: string, columns: number): readonly string[] {
+export function wrap(text: string, columns: number): readonly string[] {
   return columns <= 0 ? [] : wrapAnsi(text, columns, { hard: true }).split('\n');
 }

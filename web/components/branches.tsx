@@ -44,7 +44,7 @@ function Branch({ line, act }: { readonly line: BranchView; readonly act: Act })
   const { id, name, isCurrent, parent, changes, seenUpTo } = line;
   return (
     <div className={isCurrent ? 'branch current' : 'branch'}>
-      <button type="button" aria-current={isCurrent} onClick={() => act({ kind: 'switchTo', line: id })}>
+      <button type="button" aria-current={isCurrent} onClick={() => act({ kind: 'switchTo', timeline: id })}>
         <b>{tRun(name)}</b> <small>{t('seen up to #{event}', { event: seenUpTo.toLocaleString(language()) })}</small>
         {changes.map(({ text, afterEvent }) => (
           <span key={`${afterEvent} ${text}`}>
@@ -53,7 +53,7 @@ function Branch({ line, act }: { readonly line: BranchView; readonly act: Act })
         ))}
       </button>
       {!(isCurrent && parent === null) && (
-        <button type="button" className="link" onClick={() => act({ kind: 'compare', line: id })}>
+        <button type="button" className="link" onClick={() => act({ kind: 'compare', timeline: id })}>
           {t('Compare')}
         </button>
       )}

@@ -31,7 +31,7 @@ export function Header({ page, session, play }: HeaderProps & { readonly play: P
       <span className="system">{about.system}</span>
       <span className="title">{t(about.title)}</span>
       {lines.some(({ id, name, isCurrent }) => id !== 0 && isCurrent && !(page.lesson && name === 'recording')) && (
-        <button type="button" className="back" onClick={() => session.act({ kind: 'switchTo', line: 0 })}>
+        <button type="button" className="back" onClick={() => session.act({ kind: 'switchTo', timeline: 0 })}>
           {t('Back to the run without your change')}
         </button>
       )}

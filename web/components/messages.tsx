@@ -14,7 +14,7 @@ export interface PlacedMessage {
 
 /** The message within reach of the pointer. A process that is as near comes first. */
 export function messageAt(page: PageState, pointer: Point, view: PictureView): PlacedMessage | null {
-  if (view.sheet.spots.some((spot) => distance(view.pixel(spot), pointer) < 12)) return null;
+  if (view.sheet.nodes.some((spot) => distance(view.pixel(spot), pointer) < 12)) return null;
   return positionMessages(page, page.nowUs, view).find(({ place }) => distance(place, pointer) < 10) ?? null;
 }
 

@@ -1,7 +1,7 @@
 /** Beside the picture: the sentence of the moment, tabs, expectations, the legend. */
 
 import { useState } from 'react';
-import type { ExpectationStanding } from '../../session/view/expectations.ts';
+import type { ExpectationStatus } from '../../session/view/expectations.ts';
 import { ENGLISH, language, t, tRun, tVerdict } from '../language/t.ts';
 import type { Act, RemoteSession } from '../remote.ts';
 import type { Outline } from '../worker/main.ts';
@@ -130,21 +130,21 @@ function operationSymbol({ good, hasOutcome }: OperationView): 'good' | 'wrong' 
   return good ? 'good' : hasOutcome ? 'wrong' : 'ended';
 }
 
-function expectationSymbol(mark: ExpectationStanding['mark']): keyof typeof SYMBOLS {
+function expectationSymbol(mark: ExpectationStatus['rating']): keyof typeof SYMBOLS {
   return mark === 'right' ? 'good' : (mark ?? 'open');
 }
 
 export function Expectations({ page, act }: SidePanelProps) {
-  const { standings } = page;
-  if (standings.length === 0) return null;
-  const held = standings.filter(({ mark }) => mark === 'right' || mark === 'shown').length;
+  const { expectations } = page;
+  if (expectations.length === 0) return null;
+  const held = expectations.filter(({ rating: mark }) => mark === 'right' || mark === 'shown').length;
   return (
     <section className="expected">
       <h2>
-        {t('Expected')} <small>{t('{n} of {all} hold so far', { n: held, all: standings.length })}</small>
+        {t('Expected')} <small>{t('{n} of {all} hold so far', { n: held, all: expectations.length })}</small>
       </h2>
       <ul>
-        {standings.map(({ text, mark, note, property }) => (
+        {expectations.map(({ text, rating: mark, note, property }) => (
           <li key={text} className={expectationSymbol(mark)}>
             <b>{SYMBOLS[expectationSymbol(mark)]}</b>
             <span>

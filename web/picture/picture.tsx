@@ -1,6 +1,6 @@
 /** Paints a sheet as SVG. */
 
-import { heading, type Point, type Spot } from '../../session/picture/scene-layout.ts';
+import { heading, type PlacedNode, type Point } from '../../session/picture/scene-layout.ts';
 import { tRun } from '../language/t.ts';
 import type { PageState } from '../worker/page-state.ts';
 import { cellPath, cross, disc, point, Shape, StyledText } from './shapes.tsx';
@@ -29,12 +29,12 @@ export function Picture(props: PictureProps) {
     const { x, y } = pixel(place);
     return x > -60 && y > -60 && x < width + 60 && y < height + 60;
   };
-  const spots = sheet.spots.filter(isInSight);
+  const spots = sheet.nodes.filter(isInSight);
   const paths = new Map<string, string>();
   const add = (name: string, path: string) => paths.set(name, (paths.get(name) ?? '') + path);
   for (const cell of sheet.cells)
     add(`cells ${cell.kind} is-${cell.tone}`, cellPath(cell.kind, pixel(cell), cell.size * unit));
-  for (const spot of spots) if (spot.size < TINY) add(`crowd is-${spot.mark.tone}`, disc(pixel(spot), 1));
+  for (const spot of spots) if (spot.size < TINY) add(`crowd is-${spot.node.tone}`, disc(pixel(spot), 1));
   return (
     <g fontSize={1.72 * unit} className={props.page.scene.arrows.length > 8 ? 'busy' : undefined}>
       <Band view={view} />
@@ -49,25 +49,25 @@ export function Picture(props: PictureProps) {
       {spots.map(
         (spot, index) =>
           spot.size >= TINY &&
-          spot.mark.process === undefined && (
-            <Shape key={index} mark={spot.mark} at={pixel(spot)} r={spot.size * unit} />
+          spot.node.process === undefined && (
+            <Shape key={index} mark={spot.node} at={pixel(spot)} r={spot.size * unit} />
           ),
       )}
       {spots.map(
         (spot) =>
           spot.size >= TINY &&
-          spot.mark.process !== undefined && (
-            <Process key={spot.mark.process} {...props} spot={spot} address={spot.mark.process} />
+          spot.node.process !== undefined && (
+            <Process key={spot.node.process} {...props} spot={spot} address={spot.node.process} />
           ),
       )}
       {/* In a crowd, neighbours would cover them. The order above is that of the arrow keys. */}
       {spots.length > 32 &&
         spots.map(
           (spot, index) =>
-            spot.mark.weight >= 2 &&
-            findChoice(props.page, spot.mark.process) === undefined && (
-              <g key={index} className={`is-${spot.mark.tone}`} pointerEvents="none">
-                <Shape mark={spot.mark} at={pixel(spot)} r={spot.size * unit} />
+            spot.node.weight >= 2 &&
+            findChoice(props.page, spot.node.process) === undefined && (
+              <g key={index} className={`is-${spot.node.tone}`} pointerEvents="none">
+                <Shape mark={spot.node} at={pixel(spot)} r={spot.size * unit} />
               </g>
             ),
         )}
@@ -89,7 +89,7 @@ export function Picture(props: PictureProps) {
 function Band({ view: { sheet, unit, pixel } }: Pick<PictureProps, 'view'>) {
   if (sheet.ring === null) return null;
   const [{ x, y }, radius] = [pixel(sheet.ring), sheet.ring.radius * unit];
-  const marks = sheet.spots.map(({ mark }) => mark);
+  const marks = sheet.nodes.map(({ node: mark }) => mark);
   const key = marks.find(({ process, isNamed }) => process === undefined && isNamed)?.at;
   const live = marks
     .filter(({ process, state }) => process !== undefined && !['stopped', 'gone', 'new'].includes(state))
@@ -117,8 +117,8 @@ function Process({
   spot,
   address,
   onSelect,
-}: PictureProps & { readonly spot: Spot; readonly address: number }) {
-  const { mark } = spot;
+}: PictureProps & { readonly spot: PlacedNode; readonly address: number }) {
+  const { node: mark } = spot;
   const [at, r] = [view.pixel(spot), spot.size * view.unit];
   const choice = findChoice(page, address);
   const around = { cx: at.x, cy: at.y, r: Math.max(12, (mark.shape === 'square' ? 1.25 * r : r) + 4) };

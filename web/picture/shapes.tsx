@@ -1,6 +1,6 @@
 /** How the page shows the signs and tones of a scene. `picture.css` has their colours. */
 
-import { CELLS, legendOf, toneOf } from '../../session/picture/legend.ts';
+import { buildLegend, CELLS, toneOf } from '../../session/picture/legend.ts';
 import type { Point } from '../../session/picture/scene-layout.ts';
 import type { RichText, Scene, SceneCell, SceneNode } from '../../sim/index.ts';
 import { tRun } from '../language/t.ts';
@@ -70,16 +70,16 @@ const MIDDLE = { x: 10, y: 10 };
 export function Legend({ scene }: { readonly scene: Scene }) {
   return (
     <ul className="legend">
-      {[...legendOf(scene), { word: 'message', text: '•' }].map((sign) => (
+      {[...buildLegend(scene), { word: 'message', text: '•' }].map((sign) => (
         <li key={sign.word}>
           <svg
             viewBox="0 0 20 20"
             width="20"
             height="20"
             aria-hidden="true"
-            className={`is-${'mark' in sign ? toneOf(sign.mark) : 'quiet'}`}
+            className={`is-${'node' in sign ? toneOf(sign.node) : 'quiet'}`}
           >
-            {'mark' in sign && <Shape mark={sign.mark} at={MIDDLE} r={sign.mark.shape === 'hub' ? 9 : 6.5} />}
+            {'node' in sign && <Shape mark={sign.node} at={MIDDLE} r={sign.node.shape === 'hub' ? 9 : 6.5} />}
             {'cell' in sign && (
               <path className={`cells ${sign.cell} is-${CELLS[sign.cell].tone}`} d={cellPath(sign.cell, MIDDLE, 18)} />
             )}

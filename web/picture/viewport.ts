@@ -1,6 +1,6 @@
 /** From the places of a sheet to pixels. Zoom moves places apart; signs and words keep their size. */
-import { layOut } from '../../session/picture/arrange.ts';
-import type { Point, Sheet } from '../../session/picture/scene-layout.ts';
+import { arrangeScene } from '../../session/picture/arrange.ts';
+import type { Point, SceneLayout } from '../../session/picture/scene-layout.ts';
 import type { PageState } from '../worker/page-state.ts';
 
 export interface ZoomState {
@@ -14,7 +14,7 @@ export interface ZoomState {
 }
 
 export interface PictureView extends ZoomState {
-  readonly sheet: Sheet;
+  readonly sheet: SceneLayout;
   /** Pixels for the width of a letter. */
   readonly unit: number;
   readonly pixel: (place: Point) => Point;
@@ -36,7 +36,7 @@ export function layOutView(page: PageState, frame: ZoomState): PictureView {
     findChoice(page, mark.process) === undefined ? mark : { ...mark, weight: 3, least: 1.5 },
   );
   const room = { width: (width - 2 * MARGIN) / unit, height: (height - 2 * MARGIN) / unit };
-  const sheet = layOut({ ...scene, marks }, { ...room, isGrid: false, widthOf: ({ length }) => length }, scale);
+  const sheet = arrangeScene({ ...scene, marks }, { ...room, isGrid: false, widthOf: ({ length }) => length }, scale);
   return {
     ...frame,
     sheet,

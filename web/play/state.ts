@@ -1,9 +1,9 @@
 /** What the panel of play shows. */
-import type { TrialResult } from '../../session/lesson/preview.ts';
+import type { PreviewResult } from '../../session/lesson/preview.ts';
 import type { Challenge, Play } from '../../sim/scenario/play.ts';
 
 /** A run that has been played to its end. */
-export interface FinishedRun extends TrialResult {
+export interface FinishedRun extends PreviewResult {
   /** For each control, as in `Control.at`. */
   readonly positions: readonly (number | null)[];
   /** The number of changes by hand. */

@@ -3,7 +3,7 @@
  * the same run to its end for the figures, so the page never waits.
  */
 
-import type { TrialResult } from '../../session/lesson/preview.ts';
+import type { PreviewResult } from '../../session/lesson/preview.ts';
 import type { Injection } from '../../session/playback/timeline.ts';
 import { type Challenge, moveControl, type Play, resetControls } from '../../sim/scenario/play.ts';
 import type { RemoteSession } from '../remote.ts';
@@ -114,7 +114,7 @@ export class PlayStore {
     writeUrlOverrides(this.run);
   }
 
-  private finish(result: TrialResult): void {
+  private finish(result: PreviewResult): void {
     const { now: last, before, positions, challenge, solved, guess } = this.state;
     const changes = this.injections.length;
     const now = { ...result, positions, changes, challenge, guess: parseGuess(guess) };

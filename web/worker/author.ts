@@ -1,6 +1,12 @@
 /** What the worker does for the author of a lesson. Each question has one answer. */
-import { type Draft, type DraftStop, type Here, isPartOf, type Place } from '../../session/lesson/draft.ts';
-import { draftOf, mistakesIn, written } from '../../session/lesson/draft-file.ts';
+import {
+  type CurrentLocation,
+  type Draft,
+  type DraftStop,
+  isOnCommonPrefix,
+  type StopLocation,
+} from '../../session/lesson/draft.ts';
+import { parseDraft, serializeDraft, validateStop } from '../../session/lesson/draft-file.ts';
 import type { Session } from '../../session/session.ts';
 import type { Plan } from '../../sim/index.ts';
 import type { RecordingOrigin } from '../../sim/recording/recording.ts';
@@ -14,19 +20,19 @@ interface Context {
 
 const QUESTIONS = {
   /** Pauses the run, and says where it is. */
-  here({ session, origin }: Context, _: null): Here {
+  here({ session, origin }: Context, _: null): CurrentLocation {
     const { player, driver } = session;
     session.act({ kind: 'pause' });
     // An explanation has the place of the author's panel.
     session.act({ kind: 'dismiss' });
-    player.arrive();
+    player.finishSeek();
     driver.halt();
-    const { position, simulation, line } = player;
+    const { position, simulation, timeline } = player;
     const { selected } = session.getSnapshot();
     // The selected process may start later than this moment.
     const look =
       selected === null || selected >= simulation.world.size ? null : simulation.world.process(selected).name;
-    return { origin, changes: line.injections, place: { ...position, timeUs: simulation.nowUs, look } };
+    return { origin, changes: timeline.injections, place: { ...position, timeUs: simulation.nowUs, look } };
   },
 
   /** Null unless a lesson is open. */
@@ -34,25 +40,30 @@ const QUESTIONS = {
     const recording = session.recordings?.files.replay?.recording;
     return recording === undefined || session.getSnapshot().lesson === null
       ? null
-      : draftOf(recording, planOf(origin), origin.engine);
+      : parseDraft(recording, planOf(origin), origin.engine);
   },
 
   /** Goes to a moment of the draft. False if no line of this run has it. */
-  visit({ session, origin }: Context, { draft, place }: { readonly draft: Draft; readonly place: Place }): boolean {
+  visit(
+    { session, origin }: Context,
+    { draft, place }: { readonly draft: Draft; readonly place: StopLocation },
+  ): boolean {
     const { player } = session;
     const end = { event: Infinity, injections: draft.changes.length };
-    const line = player.lines.find(({ injections }) => isPartOf(draft, end, { origin, changes: injections }));
-    if (line === undefined || session.getSnapshot().lesson !== null) return false;
+    const timeline = player.timelines.find(({ injections }) =>
+      isOnCommonPrefix(draft, end, { origin, changes: injections }),
+    );
+    if (timeline === undefined || session.getSnapshot().lesson !== null) return false;
     session.act({ kind: 'dismiss' });
-    session.visit(line, place, place.timeUs);
+    session.visit(timeline, place, place.timeUs);
     const looked = place.look === null ? undefined : player.simulation.world.named(place.look);
     session.act({ kind: 'select', peer: looked?.address ?? null });
     return true;
   },
 
-  check: (_: Context, stops: readonly DraftStop[]) => stops.flatMap(mistakesIn),
+  check: (_: Context, stops: readonly DraftStop[]) => stops.flatMap(validateStop),
 
-  write: ({ planOf }: Context, draft: Draft) => written(draft, planOf(draft.origin)),
+  write: ({ planOf }: Context, draft: Draft) => serializeDraft(draft, planOf(draft.origin)),
 };
 
 type Questions = typeof QUESTIONS;

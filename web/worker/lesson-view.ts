@@ -1,12 +1,12 @@
 /** A lesson as plain data, which the worker sends to the page. */
-import { answeredOnTheWay, explainsNext, type LessonProgress } from '../../session/lesson/progress.ts';
+import { explainsNext, type LessonProgress, stopBeingAnswered } from '../../session/lesson/progress.ts';
 import { actionForLetter, currentExercise, lessonPanel, nextActionFor } from '../../sim/lesson/lesson.ts';
 import { LETTERS } from '../../sim/recording/recording.ts';
 
 export function toLessonView(progress: LessonProgress) {
   const { lesson, state, from, goal, trying, agreed } = progress;
   const { id, stops, details, exercise } = lesson;
-  const answered = answeredOnTheWay(progress);
+  const answered = stopBeingAnswered(progress);
   // While the run shows the answer, the question stays on the page.
   const stop = answered ?? state.stop;
   const { title, paragraphs, question } = lessonPanel(lesson, { ...state, stop });

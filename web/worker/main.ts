@@ -9,10 +9,10 @@ import type { SessionAction } from '../../session/action.ts';
 import type { Clock } from '../../session/clock.ts';
 import { isWrong } from '../../session/playback/event-markers.ts';
 import { Player } from '../../session/playback/player.ts';
-import type { Replayed } from '../../session/recording/recording-session.ts';
+import type { ReplayedFile } from '../../session/recording/recording-session.ts';
 import { Session } from '../../session/session.ts';
 import { Texts } from '../../session/view/texts.ts';
-import { type Gauge, gaugesOf } from '../../session/view/view-model.ts';
+import { collectGauges, type Gauge } from '../../session/view/view-model.ts';
 import type { Plan } from '../../sim/index.ts';
 import { createLesson } from '../../sim/lesson/lesson.ts';
 import { parseProgress } from '../../sim/lesson/progress.ts';
@@ -126,7 +126,7 @@ interface Opened {
   readonly plan: Plan;
   readonly scenario: Scenario;
   readonly origin: RecordingOrigin;
-  readonly replay: Replayed | null;
+  readonly replay: ReplayedFile | null;
 }
 
 function load({ engine, scenario: source, seed, overrides, recording: text }: RunData): Opened {
@@ -193,7 +193,7 @@ function setFilter(text: string): void {
 function saveRecording(): void {
   if (session === null || session.recordings === null) return;
   const text = recordingText(session.recordings.recordingSoFar());
-  send({ kind: 'file', name: `${fileName(session.getSnapshot().moment)}.recording`, text });
+  send({ kind: 'file', name: `${fileName(session.getSnapshot().view)}.recording`, text });
 }
 
 function handIn(cover: SubmissionDetails): void {
@@ -203,16 +203,16 @@ function handIn(cover: SubmissionDetails): void {
 
 function saveAnswers(): void {
   if (session === null) return;
-  const { moment } = session.getSnapshot();
-  const rows = session.player.log.markers.answers(moment.events, Infinity).map((record) => {
-    const { at, question, answer, verdict, why, startUs, endUs } = toOperationView(record, moment);
+  const { view } = session.getSnapshot();
+  const rows = session.player.log.markers.answers(view.events, Infinity).map((record) => {
+    const { at, question, answer, verdict, why, startUs, endUs } = toOperationView(record, view);
     return [startUs / 1e6, endUs / 1e6, at, question, answer, verdict ?? '', why ?? ''];
   });
   const lines = [
     ['asked at (s)', 'answered at (s)', 'asked', 'question', 'answer', 'verdict', 'why'],
     ...rows.reverse(),
   ];
-  send({ kind: 'file', name: `${fileName(moment)}.csv`, text: csvText(lines) });
+  send({ kind: 'file', name: `${fileName(view)}.csv`, text: csvText(lines) });
 }
 
 /** The run is executed in slices: a page may be closed meanwhile. */
@@ -239,7 +239,7 @@ function outline(run: RunData): void {
           .all()
           .filter(isWrong)
           .map((marker) => toMarkerView(marker, texts)),
-        gauges: gaugesOf(player.simulation),
+        gauges: collectGauges(player.simulation),
         reachedUs: player.simulation.nowUs,
         fingerprint: player.simulation.fingerprint,
         isComplete: player.isAtEnd,

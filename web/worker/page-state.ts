@@ -3,16 +3,16 @@
  * frame. It is made from the same state that the terminal shows.
  */
 
-import { type EntryKind, isLostOnTheWay, type LogEntry } from '../../session/playback/event-log.ts';
-import type { Marker } from '../../session/playback/event-markers.ts';
+import { type EntryKind, isLostInTransit, type LogEntry } from '../../session/playback/event-log.ts';
+import type { EventMarker } from '../../session/playback/event-markers.ts';
 import type { SessionState } from '../../session/state.ts';
-import type { Explanation } from '../../session/view/explainer.ts';
-import { type Filter, lastPassing, NO_FILTER, parseFilter } from '../../session/view/log-filter.ts';
-import { busiest, lanesOf, latestRows, senderRows } from '../../session/view/space-time.ts';
-import { answerCounts } from '../../session/view/statistics.ts';
+import type { ExplanationView } from '../../session/view/explainer.ts';
+import { type Filter, lastMatching, NO_FILTER, parseFilter } from '../../session/view/log-filter.ts';
+import { busiestProcesses, chooseLanes, latestRows, senderRows } from '../../session/view/space-time.ts';
+import { countAnswers } from '../../session/view/statistics.ts';
 import type { Texts } from '../../session/view/texts.ts';
-import type { LineFacts, Moment } from '../../session/view/view-model.ts';
-import { choices } from '../../session/view/what-if-menu.ts';
+import type { TimelineInfo, ViewModel } from '../../session/view/view-model.ts';
+import { whatIfChoices } from '../../session/view/what-if-menu.ts';
 import { headline } from '../../sim/base/format.ts';
 import { ENGINE_VERDICTS } from '../../sim/contract/engine-verdicts.ts';
 import type { OperationRecord } from '../../sim/index.ts';
@@ -31,9 +31,20 @@ const DIAGRAM_LANES = 6;
 
 /** @param filter the text with which the user chooses events, as in the terminal. */
 export function toPageState(state: SessionState, filter: string) {
-  const { moment, pace, selected, explanation, notice, finding, travelling } = state;
+  const { view, pace, selected, explanation, notice, alert: finding, seekProgress: travelling } = state;
   // These have functions, or more than the page needs. All the rest is sent as it is.
-  const { texts, isGood: _, line: __, figures, entries, chapters, inspected, followed, ...same } = moment;
+  const {
+    texts,
+    isGood: _,
+    timeline: __,
+    timelines,
+    statistics,
+    entries,
+    chapters,
+    inspected,
+    followed,
+    ...same
+  } = view;
   const parsed = parseFilter(filter);
   const chosen = 'error' in parsed ? NO_FILTER : parsed;
   return {
@@ -42,7 +53,7 @@ export function toPageState(state: SessionState, filter: string) {
     travelling,
     notice,
     finding,
-    about: { ...moment.about, title: state.lesson?.lesson.details.title ?? headline(moment.about) },
+    about: { ...view.about, title: state.lesson?.lesson.details.title ?? headline(view.about) },
     playing: pace.playing,
     /** Virtual time over real time; null at full speed. */
     factor: pace.speed.kind === 'time' ? pace.speed.factor * pace.direction : null,
@@ -52,43 +63,43 @@ export function toPageState(state: SessionState, filter: string) {
       waitsFor: inspected.waits.map(({ to, text }) => `${texts.name(to)}: ${text}`),
     },
     followedId: followed?.id,
-    answers: moment.answers.map((record) => toOperationView(record, moment)),
-    counts: answerCounts(figures),
+    answers: view.answers.map((record) => toOperationView(record, view)),
+    counts: countAnswers(statistics),
     markers: chapters.map((marker) => toMarkerView(marker, texts)),
     /** The latest events that pass the filter, oldest first. */
-    log: lastPassing(chosen, entries, texts, LOG_ROWS).map((entry) => toLogRow(entry, texts)),
+    log: lastMatching(chosen, entries, texts, LOG_ROWS).map((entry) => toLogRow(entry, texts)),
     filterError: 'error' in parsed ? parsed.error : null,
-    spaceTime: toSpaceTimeView(moment, chosen, selected),
-    lines: moment.lines.map((facts) => toBranchView(facts, moment)),
+    spaceTime: toSpaceTimeView(view, chosen, selected),
+    lines: timelines.map((facts) => toBranchView(facts, view)),
     /** The changes by hand on the present line. */
-    injections: moment.line.injections,
-    whatIf: choices({ selected, marked: [], message: null }, moment),
+    injections: view.timeline.injections,
+    whatIf: whatIfChoices({ selected, marked: [], message: null }, view),
     explanation: explanation && toExplanationView(explanation, texts),
     lesson: state.lesson && toLessonView(state.lesson),
   };
 }
 
-export function toMarkerView(marker: Marker, texts: Texts) {
+export function toMarkerView(marker: EventMarker, texts: Texts) {
   const { timeUs, event, kind } = marker;
   return { us: timeUs, event, kind, text: texts.marker(marker), property: 'meaning' in marker ? marker.label : null };
 }
 
 function toLogRow(entry: LogEntry, texts: Texts) {
-  const { event, timeUs, kind, process, peer, mark } = entry;
+  const { event, timeUs, kind, process, peer, rating: mark } = entry;
   return { event, us: timeUs, kind, at: texts.name(process), from: texts.name(peer), text: texts.entry(entry), mark };
 }
 
-function toSpaceTimeView(moment: Moment, filter: Filter, selected: number | null) {
-  const latest = latestRows(filter, moment, 4 * DIAGRAM_ROWS);
-  const lanes = lanesOf(latest, selected === null ? [] : [selected], DIAGRAM_LANES);
+function toSpaceTimeView(view: ViewModel, filter: Filter, selected: number | null) {
+  const latest = latestRows(filter, view, 4 * DIAGRAM_ROWS);
+  const lanes = chooseLanes(latest, selected === null ? [] : [selected], DIAGRAM_LANES);
   const hasLane = ({ kind, process, peer }: LogEntry) =>
     lanes.includes(process) && (kind !== 'loss' || lanes.includes(peer));
-  return toDiagramView(latest.filter(hasLane).slice(-DIAGRAM_ROWS), lanes, moment.texts);
+  return toDiagramView(latest.filter(hasLane).slice(-DIAGRAM_ROWS), lanes, view.texts);
 }
 
-function toExplanationView({ question, sentences, steps, processes, isFinal }: Explanation, texts: Texts) {
+function toExplanationView({ question, sentences, steps, processes, isFinal }: ExplanationView, texts: Texts) {
   const entries = steps.map(({ entry }) => entry);
-  const diagram = toDiagramView(entries, busiest(entries, processes, DIAGRAM_LANES), texts);
+  const diagram = toDiagramView(entries, busiestProcesses(entries, processes, DIAGRAM_LANES), texts);
   return {
     question,
     sentences,
@@ -109,18 +120,18 @@ function toDiagramView(entries: readonly LogEntry[], lanes: readonly number[], t
       peer: entry.peer,
       /** The row from which a message was sent, which may be between two rows; null for other events. */
       sentAt: SENT.has(entry.kind) ? senderRow(entry) : null,
-      isOnTheWay: entry.kind === 'loss' && isLostOnTheWay(entry),
+      isOnTheWay: entry.kind === 'loss' && isLostInTransit(entry),
     })),
   };
 }
 
-function toBranchView({ line, frontier, isCurrent }: LineFacts, { lines }: Moment) {
-  const inherited = lines.find((each) => each.line.id === line.parent)?.line.injections ?? [];
-  const own = line.injections.filter((injection) => !inherited.includes(injection));
+function toBranchView({ timeline, frontier, isCurrent }: TimelineInfo, { timelines }: ViewModel) {
+  const inherited = timelines.find((each) => each.timeline.id === timeline.parent)?.timeline.injections ?? [];
+  const own = timeline.injections.filter((injection) => !inherited.includes(injection));
   return {
-    id: line.id,
-    name: line.name,
-    parent: line.parent,
+    id: timeline.id,
+    name: timeline.name,
+    parent: timeline.parent,
     isCurrent,
     seenUpTo: frontier,
     /** What the user changed on this line, and not on its parent. */
@@ -128,7 +139,7 @@ function toBranchView({ line, frontier, isCurrent }: LineFacts, { lines }: Momen
   };
 }
 
-export function toOperationView(record: OperationRecord, { texts, isGood }: Moment) {
+export function toOperationView(record: OperationRecord, { texts, isGood }: ViewModel) {
   const { id, issuer, operation, outcome, judgement, startUs, endUs } = record;
   const verdict = judgement?.verdict ?? null;
   return {

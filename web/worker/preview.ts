@@ -1,6 +1,6 @@
 /** The part of play that runs in a worker: one trial at a time. A newer one ends the one before. */
 import type { Clock } from '../../session/clock.ts';
-import { type TrialResult, trial } from '../../session/lesson/preview.ts';
+import { type PreviewResult, runPreview } from '../../session/lesson/preview.ts';
 import type { Injection } from '../../session/playback/timeline.ts';
 import type { Plan } from '../../sim/index.ts';
 import type { Scenario } from '../../sim/scenario/load.ts';
@@ -18,7 +18,7 @@ export interface PreviewRequest {
 export type PreviewResponse = { readonly id: number } & (
   | { readonly kind: 'loaded'; readonly positions: readonly (number | null)[] }
   | { readonly kind: 'progress'; readonly share: number }
-  | { readonly kind: 'result'; readonly result: TrialResult }
+  | { readonly kind: 'result'; readonly result: PreviewResult }
   | { readonly kind: 'refused'; readonly text: string }
 );
 
@@ -34,7 +34,7 @@ let latest = -1;
 export function startPreview({ id, run, injections }: PreviewRequest, load: Load, clock: Clock): void {
   latest = id;
   const send = (answer: PreviewResponse) => postMessage(answer);
-  let steps: ReturnType<typeof trial> | undefined;
+  let steps: ReturnType<typeof runPreview> | undefined;
   const next = () => {
     if (latest !== id) return;
     try {
@@ -42,7 +42,7 @@ export function startPreview({ id, run, injections }: PreviewRequest, load: Load
         const { plan, scenario } = load(run);
         const { controls = [], show = [] } = scenario.play ?? {};
         send({ id, kind: 'loaded', positions: controls.map(({ at }) => at) });
-        steps = trial(plan, injections, show);
+        steps = runPreview(plan, injections, show);
       }
       const { done, value } = steps.next();
       send(done ? { id, kind: 'result', result: value } : { id, kind: 'progress', share: value });

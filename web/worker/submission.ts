@@ -1,5 +1,5 @@
 /** The part of handing in that runs in the worker: it makes a sheet, and says what an opened one has in it. */
-import type { Replayed } from '../../session/recording/recording-session.ts';
+import type { ReplayedFile } from '../../session/recording/recording-session.ts';
 import type { Session } from '../../session/session.ts';
 import { gradeAnswers } from '../../sim/lesson/grade-answers.ts';
 import { NO_PROGRESS } from '../../sim/lesson/progress.ts';
@@ -13,12 +13,12 @@ export function createSubmission(session: Session, cover: SubmissionDetails): Re
   if (recordings === null) throw new RangeError('the session makes no recordings');
   const opened = recordings.files.replay?.recording;
   if (opened === undefined) return { ...recordings.recordingSoFar(), sheet: cover };
-  const changed = player.line === recordings.line ? null : recordings.recordingSoFar();
+  const changed = player.timeline === recordings.timeline ? null : recordings.recordingSoFar();
   return withSubmission(opened, changed, cover, session.getSnapshot().lesson?.state.work ?? NO_PROGRESS);
 }
 
 /** Null for a recording without a sheet. */
-export function toSubmissionView({ recording, lesson }: Replayed) {
+export function toSubmissionView({ recording, lesson }: ReplayedFile) {
   if (recording.sheet === undefined) return null;
   const { name, notes, challenge = null, work = NO_PROGRESS } = recording.sheet;
   const branch = submittedBranch(recording);

@@ -94,12 +94,12 @@ export function open(text: string, changes: Partial<SessionOptions> = {}) {
 }
 
 /** Where the run is and what it follows, on one line. */
-export function glance({ moment, pace, notice }: SessionState): string {
+export function glance({ view, pace, notice }: SessionState): string {
   return [
-    `${moment.line.name} ${moment.events} at ${moment.nowUs / 1e6}`,
+    `${view.timeline.name} ${view.events} at ${view.nowUs / 1e6}`,
     ...(pace.playing ? ['plays'] : []),
-    ...(moment.followed === null ? [] : [`#${moment.followed.id}`]),
-    ...(moment.held === null ? [] : [`held: ${moment.held}`]),
+    ...(view.followed === null ? [] : [`#${view.followed.id}`]),
+    ...(view.held === null ? [] : [`held: ${view.held}`]),
     ...(notice === null ? [] : [`${notice.tone}: ${notice.text}`]),
   ].join(' | ');
 }

@@ -1,6 +1,6 @@
 /** Plain values for tests of single functions: a test gives only the fields that matter. */
 
-import type { ShownMark, ShownScene } from '../../../session/picture/scene.ts';
+import type { ShownNode, ShownScene } from '../../../session/picture/scene.ts';
 import type { LogEntry } from '../../../session/playback/event-log.ts';
 import type { Arrow, OperationRecord } from '../../../sim/index.ts';
 
@@ -14,7 +14,7 @@ export const entryWith = (parts: Partial<LogEntry>): LogEntry => ({
   subject: null,
   detail: '',
   bad: false,
-  mark: null,
+  rating: null,
   sequence: -1,
   cause: -1,
   operation: null,
@@ -37,7 +37,7 @@ export const recordWith = (parts: Partial<OperationRecord>): OperationRecord => 
   ...parts,
 });
 
-export const markWith = (parts: Partial<ShownMark>): ShownMark => ({
+export const markWith = (parts: Partial<ShownNode>): ShownNode => ({
   at: 0,
   shape: 'dot',
   state: 'up',

@@ -1,8 +1,8 @@
 /** Scenes of each form, with any number of marks, and a sheet as text. */
 
 import { CELLS } from '../../../session/picture/legend.ts';
-import type { ShownMark, ShownScene } from '../../../session/picture/scene.ts';
-import type { Point, Sheet } from '../../../session/picture/scene-layout.ts';
+import type { ShownNode, ShownScene } from '../../../session/picture/scene.ts';
+import type { Point, SceneLayout } from '../../../session/picture/scene-layout.ts';
 import type { Arrow, RichText, SceneCell, SceneLink } from '../../../sim/index.ts';
 import { arrowWith, markWith, sceneWith, times } from './parts.ts';
 
@@ -11,7 +11,7 @@ const pick = <T>(list: readonly T[], index: number): T => list[index % list.leng
 const held = (count: number): RichText[] => times(count, (row) => [`file-${row} of this peer`]);
 
 /** Marks of all weights. Some have a note or a queue, and some are faded. */
-function peer(process: number, parts: Partial<ShownMark>): ShownMark {
+function peer(process: number, parts: Partial<ShownNode>): ShownNode {
   return markWith({
     process,
     weight: pick([3, 0, 2, 1, 0, 0, 0], process),
@@ -119,12 +119,12 @@ const place = ({ x, y }: Point) => `${short(x)},${short(y)}`;
 const said = (words: RichText) => words.map((each) => (typeof each === 'string' ? each : `${each[0]}<${each[1]}>`));
 
 /** All that a painter draws. */
-export function sheetLines({ ring, spots, strokes, texts, cells }: Sheet): readonly string[] {
+export function sheetLines({ ring, nodes: spots, strokes, texts, cells }: SceneLayout): readonly string[] {
   return [
     ...(ring === null ? [] : [`ring ${place(ring)} radius ${short(ring.radius)}`]),
     ...spots.map(
       (spot) =>
-        `mark "${spot.mark.label}" ${place(spot)} radius ${short(spot.size)} space ${short(spot.space)} side ${place(spot.side)} weight ${spot.mark.weight}`,
+        `mark "${spot.node.label}" ${place(spot)} radius ${short(spot.size)} space ${short(spot.space)} side ${place(spot.side)} weight ${spot.node.weight}`,
     ),
     ...strokes.map(({ kind, curve, ends }) => `${kind} ${curve.map(place).join(' ')}${ends ? ` (${ends})` : ''}`),
     ...texts.map(

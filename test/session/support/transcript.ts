@@ -19,7 +19,7 @@
 import { parse } from 'yaml';
 import { parseSpeed } from '../../../session/playback/speed.ts';
 import { Session } from '../../../session/session.ts';
-import { choices } from '../../../session/view/what-if-menu.ts';
+import { whatIfChoices } from '../../../session/view/what-if-menu.ts';
 import { createLesson } from '../../../sim/lesson/lesson.ts';
 import { inLine } from '../../lines-of.ts';
 import { loadText } from '../../load-text.ts';
@@ -118,14 +118,14 @@ class TranscriptPlayer {
     const { simulation, made, problem } = this.session.finish('stopped');
     return [
       `event ${simulation.events} at ${simulation.nowUs / 1e6} s`,
-      made === null ? 'no recording' : `${made.path} has ${made.line}, ${inLine(made.recording.ended)}`,
+      made === null ? 'no recording' : `${made.path} has ${made.timeline}, ${inLine(made.recording.ended)}`,
       ...(problem === null ? [] : [String(problem)]),
     ];
   }
 
   private choose(key: string, message: number | null): string {
-    const { moment, selected } = this.session.getSnapshot();
-    const choice = choices({ selected, marked: this.marked, message }, moment).find((each) => each.key === key);
+    const { view, selected } = this.session.getSnapshot();
+    const choice = whatIfChoices({ selected, marked: this.marked, message }, view).find((each) => each.key === key);
     if (choice === undefined) return 'There is no such choice.';
     const { text, obstacle, does } = choice;
     if (obstacle !== null || typeof does === 'string') return `${text}: ${obstacle ?? does}`;

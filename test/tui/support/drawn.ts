@@ -2,12 +2,12 @@
 import { Box, renderToString } from 'ink';
 import { type ComponentType, createElement } from 'react';
 import { ThemeContext } from '../../../tui/components/text.tsx';
-import { themeOf } from '../../../tui/screen/theme.ts';
+import { getTheme } from '../../../tui/screen/theme.ts';
 import { withWords } from './golden.ts';
 
 export function drawn<Props extends object>(part: ComponentType<Props>, props: Props, columns: number): string {
   const box = createElement(Box, { flexDirection: 'column', width: columns }, createElement(part, props));
-  const rows = renderToString(createElement(ThemeContext, { value: themeOf('dark') }, box), { columns }).split('\n');
+  const rows = renderToString(createElement(ThemeContext, { value: getTheme('dark') }, box), { columns }).split('\n');
   return rows.map(withWords).join('\n').trimEnd();
 }
 

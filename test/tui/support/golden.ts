@@ -2,10 +2,10 @@
 import { stripVTControlCharacters } from 'node:util';
 import { expect } from 'vitest';
 import type { Controls } from '../../../tui/controls.ts';
-import { frameOf } from '../../../tui/frame.tsx';
+import { renderFrame } from '../../../tui/frame.tsx';
 import { type Style, TONES, type Tone } from '../../../tui/screen/style.ts';
 import type { Surface } from '../../../tui/screen/surface.ts';
-import { themeOf } from '../../../tui/screen/theme.ts';
+import { getTheme } from '../../../tui/screen/theme.ts';
 
 /** The screen without colours and without spaces at the ends of its rows. */
 export function screenText(dashboard: Controls): string {
@@ -13,7 +13,7 @@ export function screenText(dashboard: Controls): string {
 }
 
 export function plainRows(dashboard: Controls): readonly string[] {
-  return frameOf(dashboard).map((row) => stripVTControlCharacters(row).trimEnd());
+  return renderFrame(dashboard).map((row) => stripVTControlCharacters(row).trimEnd());
 }
 
 /** The frame must be what its file says. `npx vitest run test/tui -u` writes the file; read the difference. */
@@ -24,16 +24,16 @@ export async function expectFrame(shown: Controls | Surface, name: string): Prom
 
 /** The same with styles: `⟨bad bold⟩✕⟨⟩`. The dashboard must have the dark colours. */
 export async function expectStyledFrame(shown: Controls | Surface, name: string): Promise<void> {
-  const rows = 'styledRows' in shown ? shown.styledRows(themeOf('dark')) : frameOf(shown);
+  const rows = 'styledRows' in shown ? shown.styledRows(getTheme('dark')) : renderFrame(shown);
   const text = rows.map(withWords).join('\n');
   await expect(`${text}\n`).toMatchFileSnapshot(`./frames/${name}.styled.txt`);
 }
 
 /** The rows with their styles, as in those files. */
-export const styledRows = (dashboard: Controls): readonly string[] => frameOf(dashboard).map(withWords);
+export const styledRows = (dashboard: Controls): readonly string[] => renderFrame(dashboard).map(withWords);
 
 const colourOf = (tone: Tone) =>
-  themeOf('dark')
+  getTheme('dark')
     .change(null, { tone, bold: false, inverse: false } satisfies Style)
     .slice(2, -1);
 const NAMES = new Map(TONES.toReversed().map((tone) => [colourOf(tone), tone]));

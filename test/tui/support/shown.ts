@@ -2,14 +2,14 @@
 
 import { Player } from '../../../session/playback/player.ts';
 import { REAL_TIME } from '../../../session/playback/speed.ts';
-import { figuresOf } from '../../../session/view/statistics.ts';
+import { computeStatistics } from '../../../session/view/statistics.ts';
 import { Texts } from '../../../session/view/texts.ts';
-import { type Moment, momentOf } from '../../../session/view/view-model.ts';
+import { buildViewModel, type ViewModel } from '../../../session/view/view-model.ts';
 import type { OperationRecord, Plan } from '../../../sim/index.ts';
 import type { Scenario } from '../../../sim/scenario/load.ts';
 import { initialScreen, type Ui } from '../../../tui/model/ui.ts';
 import type { Size } from '../../../tui/screen/surface.ts';
-import { type Theme, themeOf } from '../../../tui/screen/theme.ts';
+import { getTheme, type Theme } from '../../../tui/screen/theme.ts';
 
 export const RELAY_SCENARIO: Scenario = {
   head: 'Shows: numbers go round.',
@@ -19,13 +19,13 @@ export const RELAY_SCENARIO: Scenario = {
   file: 'relay.yaml',
 };
 
-export const PLAIN_THEME: Theme = themeOf('none');
+export const PLAIN_THEME: Theme = getTheme('none');
 
 /** A player that has come to that virtual time. */
 export function playedTo(plan: Plan, timeUs: number): Player {
   const player = new Player(plan);
   player.goToTime(timeUs);
-  player.arrive();
+  player.finishSeek();
   return player;
 }
 
@@ -34,15 +34,15 @@ export function momentAt(
   selected: number | null = null,
   scenario = RELAY_SCENARIO,
   followed: OperationRecord | null = null,
-): Moment {
+): ViewModel {
   const { simulation } = player;
   const texts = new Texts(simulation.plan.system, simulation.world);
-  return momentOf(player, scenario, texts, figuresOf(simulation), [], {
+  return buildViewModel(player, scenario, texts, computeStatistics(simulation), [], {
     selected,
     lossesForUs: 0,
     recentUs: 3e6,
     followed,
-    trail: [],
+    trace: [],
     held: null,
     explained: null,
     listedUpTo: simulation.events,

@@ -65,7 +65,7 @@ export function sit(plan: Plan, changes: Partial<ControlsOptions> & { readonly s
     press(...keys) {
       for (const key of keys) {
         dashboard.press(key);
-        for (let i = 0; i < 1000 && (session.player.isTravelling || session.driver.isSearching); i++) clock.pass(10);
+        for (let i = 0; i < 1000 && (session.player.isSeeking || session.driver.isSearching); i++) clock.pass(10);
       }
     },
     screen: () => screenText(dashboard),

@@ -223,13 +223,13 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
       '.answers',
     );
     await stand.look('none', 'components/side-panel Side', side({ answers: [], scene }), '.answers');
-    const standings = ['right', 'wrong', 'shown', null].flatMap((mark) => [
-      { text: `${mark} one`, mark, note: '', property: 'a' },
-      { text: `${mark} two`, mark, note: 'a note', property: null },
+    const expectations = ['right', 'wrong', 'shown', null].flatMap((rating) => [
+      { text: `${rating} one`, rating, note: '', property: 'a' },
+      { text: `${rating} two`, rating, note: 'a note', property: null },
     ]);
-    await stand.look('expectations', 'components/side-panel Expected', { page: { ...page, standings }, act });
+    await stand.look('expectations', 'components/side-panel Expected', { page: { ...page, expectations }, act });
     await stand.clickAll();
-    await stand.look('no expectations', 'components/side-panel Expected', { page: { ...page, standings: [] }, act });
+    await stand.look('no expectations', 'components/side-panel Expected', { page: { ...page, expectations: [] }, act });
     await stand.pin('answers');
   });
 

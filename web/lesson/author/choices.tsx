@@ -2,7 +2,7 @@
 import { useRef } from 'react';
 import { flushSync } from 'react-dom';
 import type { DraftChoice } from '../../../session/lesson/draft.ts';
-import type { Mistake, Rule } from '../../../session/lesson/draft-file.ts';
+import type { DraftError, DraftRule } from '../../../session/lesson/draft-file.ts';
 import { LETTERS } from '../../../sim/recording/recording.ts';
 import { t } from '../../language/t.ts';
 import type { PageState } from '../../worker/page-state.ts';
@@ -11,7 +11,7 @@ import { Field, FieldError } from './field.tsx';
 interface ChoicesProps {
   readonly page: PageState;
   readonly choices: readonly DraftChoice[];
-  readonly mistakes: readonly Mistake[];
+  readonly mistakes: readonly DraftError[];
   readonly onChange: (choices: readonly DraftChoice[]) => void;
 }
 
@@ -27,7 +27,7 @@ export function ChoiceFields({ page, choices, mistakes, onChange }: ChoicesProps
   };
   // A question needs two, and authors write the right one first.
   const add = () => change([...(choices.length === 0 ? [{ ...EMPTY, right: true }] : choices), EMPTY], choices.length);
-  const broken = (choice: number | null, ...rules: readonly Rule[]) =>
+  const broken = (choice: number | null, ...rules: readonly DraftRule[]) =>
     mistakes.find((mistake) => mistake.choice === choice && rules.includes(mistake.rule))?.rule;
   return (
     <div className="options" ref={all}>

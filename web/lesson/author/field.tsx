@@ -1,6 +1,6 @@
 /** A text field with its label, and its mistake under it. */
 import { type ChangeEvent, useId } from 'react';
-import type { Rule } from '../../../session/lesson/draft-file.ts';
+import type { DraftRule } from '../../../session/lesson/draft-file.ts';
 import { t } from '../../language/t.ts';
 
 interface FieldProps {
@@ -9,7 +9,7 @@ interface FieldProps {
   readonly onChange: (value: string) => void;
   readonly placeholder?: string;
   readonly isLong?: boolean;
-  readonly broken?: Rule | undefined;
+  readonly broken?: DraftRule | undefined;
 }
 
 export function Field({ label, value, onChange, placeholder, isLong = false, broken }: FieldProps) {
@@ -31,9 +31,9 @@ export function Field({ label, value, onChange, placeholder, isLong = false, bro
   );
 }
 
-export function FieldError({ rule, id }: { readonly rule: Rule | undefined; readonly id?: string }) {
+export function FieldError({ rule, id }: { readonly rule: DraftRule | undefined; readonly id?: string }) {
   if (rule === undefined) return null;
-  const words: Record<Rule, string> = {
+  const words: Record<DraftRule, string> = {
     title: t('Give the stop a title.'),
     question: t('Choices need a question.'),
     text: t('Write this choice, or remove it.'),

@@ -1,7 +1,7 @@
 /** The form of one stop. The run beside it stays in the author's hands. */
 import { type ReactNode, useEffect, useRef } from 'react';
 import type { Draft, DraftStop } from '../../../session/lesson/draft.ts';
-import type { Rule } from '../../../session/lesson/draft-file.ts';
+import type { DraftRule } from '../../../session/lesson/draft-file.ts';
 import type { HiddenPart } from '../../../sim/recording/recording.ts';
 import { formatClock } from '../../format.ts';
 import { t } from '../../language/t.ts';
@@ -24,7 +24,7 @@ const SPOILERS: readonly HiddenPart[] = ['owner', 'way'];
 export function StopForm({ page, draft, stop, children }: FormProps) {
   const [{ mistakes: all, isBusy }, author] = useAuthor();
   const mistakes = all.filter((mistake) => mistake.stop === stop.id);
-  const broken = (rule: Rule) => mistakes.find((mistake) => mistake.rule === rule)?.rule;
+  const broken = (rule: DraftRule) => mistakes.find((mistake) => mistake.rule === rule)?.rule;
   const edit = (changes: Partial<DraftStop>) => author.editStop(draft, { ...stop, ...changes });
   const form = useRef<HTMLFormElement>(null);
   useEffect(() => form.current?.querySelector('input')?.focus(), []);

@@ -1,6 +1,6 @@
 /** The author's panel beside the picture: the list of stops, or the form of one. */
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
-import { type Draft, type DraftStop, sharesMoment, swapped } from '../../../session/lesson/draft.ts';
+import { canSwapWithPrevious, type Draft, type DraftStop, swapWithPrevious } from '../../../session/lesson/draft.ts';
 import { Dialog } from '../../components/dialog.tsx';
 import { formatClock } from '../../format.ts';
 import { t } from '../../language/t.ts';
@@ -101,11 +101,11 @@ function StopRow({ draft, stop, index }: { readonly draft: Draft; readonly stop:
         <time>{formatClock(stop.place.timeUs)}</time> <span>{stopTitle(stop)}</span>
         {mistakes.some((mistake) => mistake.stop === stop.id) && <small className="bad"> {t('not finished')}</small>}
       </button>
-      {sharesMoment(draft, index) && (
+      {canSwapWithPrevious(draft, index) && (
         <button
           type="button"
           aria-label={t('Put “{title}” before the other stop of this moment', { title: stopTitle(stop) })}
-          onClick={() => author.edit(swapped(draft, index))}
+          onClick={() => author.edit(swapWithPrevious(draft, index))}
         >
           ↑
         </button>

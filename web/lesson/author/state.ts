@@ -1,6 +1,6 @@
 /** What the page knows about the lesson that is being written. */
 import type { Draft, DraftStop } from '../../../session/lesson/draft.ts';
-import type { Mistake } from '../../../session/lesson/draft-file.ts';
+import type { DraftError } from '../../../session/lesson/draft-file.ts';
 import type { RunData } from '../../run-data.ts';
 
 export interface AuthorState {
@@ -10,7 +10,7 @@ export interface AuthorState {
   /** The id of the stop whose form is open; null for the list. */
   readonly open: number | null;
   /** From the last check. Mistakes are not shown before the author is done with a stop. */
-  readonly mistakes: readonly Mistake[];
+  readonly mistakes: readonly DraftError[];
   readonly notice: AuthorNotice | null;
   /** The finished lesson, while the author chooses how to save it. */
   readonly saving: RunData | null;

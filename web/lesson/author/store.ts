@@ -1,11 +1,11 @@
 /** What the author of a lesson can do. Each change of the draft is stored at once, so there is nothing to lose. */
 import {
+  type CurrentLocation,
   type Draft,
   type DraftStop,
   emptyDraft,
   emptyStop,
-  type Here,
-  placed,
+  placeStop,
   withoutStop,
   withStop,
 } from '../../../session/lesson/draft.ts';
@@ -82,8 +82,8 @@ export class AuthorStore {
   readonly move = (draft: Draft, stop: DraftStop) =>
     this.whileBusy(async () => this.place(this.state.draft ?? draft, stop, await ask(this.session, 'here', null)));
 
-  private place(draft: Draft, stop: DraftStop, here: Here): void {
-    const result = placed(draft, stop, here);
+  private place(draft: Draft, stop: DraftStop, here: CurrentLocation): void {
+    const result = placeStop(draft, stop, here);
     if ('inTheWay' in result) this.change({ mode: 'writing', notice: { kind: 'other run', stop: result.inTheWay } });
     else this.change({ mode: 'writing', draft: result, open: stop.id });
   }
