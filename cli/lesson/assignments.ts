@@ -1,4 +1,6 @@
-/** The teacher's lessons and scenarios, with which sheets are compared. */
+/**
+ * Loads the assignments: the teacher's lessons and scenarios, against which submissions are graded.
+ */
 import { readdirSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { parse } from 'yaml';
@@ -14,7 +16,10 @@ import type { Shell } from '../shell/shell.ts';
 import { resolveUserPath } from '../shell/user.ts';
 
 export interface Assignments {
-  /** Whether the teacher has named them. Otherwise they are those that come with Peerscope. */
+  /**
+   * Whether the teacher chose them with `--against`. Otherwise they are those that ship with
+   * Peerscope.
+   */
   readonly areNamed: boolean;
   readonly lessons: readonly Recording[];
   readonly scenarios: readonly AssignedScenario[];
@@ -34,7 +39,7 @@ export function loadAssignments(against: string | undefined, env: Shell['env']):
           .sort()
           .flatMap((name) => orNull(() => readAssignment(join(path, name), env)) ?? [])
       : [readAssignment(path, env)];
-  // The homework may lie in the teacher's folder, and a sheet must not vouch for itself.
+  // Submissions may be in the teacher's folder, and must not count as assignments.
   const own = all.filter((each) => !('sheet' in each));
   if (against !== undefined && own.length === 0)
     throw new InputError(`--against: ${against}: expected your own lesson or scenario, or a folder with some`);
@@ -42,7 +47,7 @@ export function loadAssignments(against: string | undefined, env: Shell['env']):
   return {
     areNamed: against !== undefined,
     lessons: own.filter(isLesson),
-    // The same for a student's plain recording: in a folder, only scenarios count.
+    // For the same reason, a recording without tasks counts only if it is the only file.
     scenarios: own.filter((each) => !isLesson(each) && (own.length === 1 || !('moments' in each))),
   };
 }
@@ -53,12 +58,12 @@ function readAssignment(file: string, env: Shell['env']): AssignedScenario | Rec
   return { scenario: { file, text }, seed: null, overrides: [] };
 }
 
-/** Without loading the scenario: its system may be unknown here. */
+/** Does not load the scenario, because its system may be unknown here. */
 export const titleOf = ({ scenario, lesson }: AssignedScenario & Partial<Recording>): string =>
   lesson?.title ??
   String(orNull(() => parse(/^title:.*/m.exec(scenario.text)?.[0] ?? '').title) ?? basename(scenario.file));
 
-/** The same lesson, or else the one that the sheet's lesson was made from. */
+/** The submitted lesson itself, or else the assigned lesson that it was derived from. */
 export function findAssignedLesson(sheet: Recording, { lessons }: Assignments): Recording | undefined {
   const stopsOf = (each: Recording) => JSON.stringify(createLesson(each, '').stops.map(({ title }) => title));
   return findMatch(sheet, lessons, [(each) => createLesson(each, '').id, stopsOf, titleOf]);

@@ -1,4 +1,4 @@
-/** Leads through a lesson, and through those that follow it, in the dashboard or in a plain terminal. */
+/** Runs a lesson and the lessons that follow it, in the dashboard or in line mode. */
 import { dirname, join } from 'node:path';
 import { escapeLine } from '../../sim/base/escape.ts';
 import { createLesson, type Lesson, type LessonState } from '../../sim/lesson/lesson.ts';
@@ -18,18 +18,19 @@ import { loadProgress, saveProgress } from './progress.ts';
 
 export async function runCourse(recorded: LoadedRecording, options: ReplayOptions, shell: Shell): Promise<ExitCode> {
   const lesson = requireLesson(recorded, shell);
-  // A script of keys must do the same each time, and without a terminal there is no reader.
+  // Saved progress is ignored with scripted keys, which must be repeatable, and without a terminal.
   const hasReader = shell.terminal !== null && options.keys === undefined;
   const work = openingProgress(recorded.recording, hasReader ? loadProgress(lesson, shell.env) : NO_PROGRESS);
   const show = wantsDashboard(options, shell) ? showInDashboard : showInLineMode;
   const { code, state } = await show(recorded, lesson, work, options, shell);
-  // A sheet has a student's work, which is not kept. The next lesson is not beside it.
+  // A submission holds a student's progress, which must not be saved as the user's own. Its folder
+  // does not have the next lesson either.
   if (recorded.recording.sheet !== undefined) return code;
   if (hasReader && state !== undefined) saveProgress(lesson, state.work, shell);
   const { next } = lesson.details;
   if (code !== EXIT.ok || next === undefined || !state?.isOver) return code;
   const file = join(dirname(recorded.file), `${next.name}.recording`);
-  // A recording and a time belong to one run.
+  // `--record` and `--at` apply to one run, so the next lesson does not open automatically.
   if (hasReader && state.leaves > 0 && (options.record ?? options.at) === undefined)
     return runCourse(await loadPlayableRecording(file, shell), options, shell);
   shell.out.write(`Next: ${escapeLine(next.title)}\n  ${commandName(shell.env)} replay --lesson ${escapeLine(file)}\n`);

@@ -1,7 +1,7 @@
 /**
- * `replay <folder>`: checks all recordings, pages and links in a folder, such as what a class has handed in.
- * Answer sheets are marked. Each other file gets a line: whether it is the same run, what was changed in
- * it, and what was noted.
+ * `replay <folder>`: checks all recordings, HTML files and links in a folder, such as the homework
+ * of a class. Submissions are graded. Every other file gets one line: whether it replays
+ * identically, its injections, and its bookmarks.
  */
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -50,7 +50,7 @@ export async function replayFolder(folder: string, options: ReplayOptions, shell
 }
 
 async function checkFiles(folder: string, names: readonly string[], against: string | undefined, shell: Shell) {
-  // These two are the teacher's mistakes, so they must not look like those of a file.
+  // Load these first, so that the teacher's errors are not reported as errors of a student's file.
   await shell.systems();
   let originals: Assignments | null = against === undefined ? null : loadAssignments(against, shell.env);
   const known: Grader['known'] = new Map();
@@ -63,12 +63,12 @@ async function checkFiles(folder: string, names: readonly string[], against: str
     const result = await checkFile(join(folder, file), marker, shell);
     if (result !== null) rows.push({ file, ...result });
   }
-  // Beside plain recordings, a text with a link is only a note.
+  // In a folder of recordings without submissions, text files with links are ignored.
   const isPlain = !rows.some((row) => 'submission' in row) && names.some((name) => RUN_FILE.test(name));
   return isPlain ? rows.filter(({ file }) => RUN_FILE.test(file)) : rows;
 }
 
-/** Null for a text without a link. Whatever is wrong with one file, the others are checked. */
+/** Returns null for a text file without a link. An error becomes the result of this file only. */
 async function checkFile(file: string, marker: () => Grader, shell: Shell): Promise<FileResult | null> {
   try {
     const handed = readSubmittedFile(file, shell.env);

@@ -1,4 +1,4 @@
-/** The marks of a folder: a table for each task, and one CSV table for all files. */
+/** The grades of a folder: a text table for each task, and one CSV table for all files. */
 
 import { escapeLine } from '../../sim/base/escape.ts';
 import type { AnswerGrade } from '../../sim/lesson/grade-answers.ts';
@@ -10,7 +10,7 @@ import { hangingIndent, type Layout, table } from '../text/layout.ts';
 /** `file` is its name in the folder. */
 export type SubmissionRow = GradedSubmission & { readonly file: string };
 
-/** A file without a sheet, or one that cannot be read. */
+/** A file that is not a submission, or that cannot be read. */
 export interface OtherRow {
   readonly file: string;
   readonly text: string;
@@ -23,7 +23,7 @@ const GRADE_SYMBOLS: Readonly<Record<AnswerGrade, string>> = {
   none: '-',
 };
 const MAX_NAME_WIDTH = 20;
-/** The CSV has all of them. */
+/** The CSV table has the notes in full. */
 const MAX_NOTES_WIDTH = 300;
 
 export function gradeLines(rows: readonly SubmissionRow[], layout: Layout): readonly string[] {

@@ -1,4 +1,7 @@
-/** The run of a lesson in a plain terminal: the events between two stops, and the state of a process. */
+/**
+ * The run behind a lesson in line mode: the highlights between two steps, and the state of a
+ * process.
+ */
 
 import { escapeDeep, escapeLine } from '../../sim/base/escape.ts';
 import { counted } from '../../sim/base/format.ts';
@@ -10,7 +13,7 @@ import { readableState, textContextOf } from '../../sim/steps/text.ts';
 import { formatFlowWithin } from '../text/flow-style.ts';
 import { hangingIndent, type Layout } from '../text/layout.ts';
 
-/** Plays the run from stop to stop. */
+/** Plays the run from one step of the lesson to the next. */
 export class LessonRun {
   readonly replay: Replay;
   private readonly highlights = new Highlights();
@@ -18,11 +21,11 @@ export class LessonRun {
 
   constructor(recording: Recording, plan: Plan) {
     this.replay = new Replay(recording, plan, this.highlights);
-    // The first starts and checks are no news.
+    // Discards the initial starts and checks.
     this.highlights.take();
   }
 
-  /** False if the run diverges from the recording before this stop. */
+  /** Returns false if the run diverges from the recording before this step. */
   playTo(stop: number): boolean {
     for (; this.stop < stop; this.stop++) this.replay.play(Number.POSITIVE_INFINITY, true);
     return this.replay.divergence === null;
@@ -55,7 +58,7 @@ const HIGHLIGHT_NOUNS = {
 
 const STATE_CHARACTERS = 600;
 
-/** The state of the process that the stop looks at. */
+/** The state of the process that the step selects. */
 export function processStateLines(
   name: string | null,
   simulation: Simulation,

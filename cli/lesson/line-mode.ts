@@ -1,4 +1,6 @@
-/** A lesson in a plain terminal: it prints each stop, and reads the reader's answers line by line. */
+/**
+ * A lesson in line mode, without the dashboard: prints each step, and reads answers line by line.
+ */
 import { createInterface } from 'node:readline';
 import { escapeDeep, escapeText } from '../../sim/base/escape.ts';
 import { capitalize } from '../../sim/base/format.ts';
@@ -52,8 +54,9 @@ export interface LoadedLesson {
 }
 
 /**
- * @param keys null without a reader: the lesson is then printed with its right answers.
- * @returns where the lesson ended: at its end, a divergence, or a quit.
+ * @param keys null if the input is not interactive: the lesson is then printed with the correct
+ * answers.
+ * @returns the final state: at the end of the lesson, at a divergence, or when the user quits.
  */
 export async function playLesson(
   taught: LoadedLesson,
@@ -97,7 +100,10 @@ function applyAction(
   return lessonReducer(lesson, state, action);
 }
 
-/** Plays to a stop or to the end, and prints it. @returns false if the run differs from the recording. */
+/**
+ * Plays to a step or to the end, and prints it.
+ * @returns false if the run diverges from the recording.
+ */
 function showStep({ lesson, plan }: LoadedLesson, state: LessonState, run: LessonRun, page: LessonOutput): boolean {
   const { stops, exercise } = lesson;
   if (state.isOver) run.playToEnd();
@@ -117,7 +123,7 @@ function showStep({ lesson, plan }: LoadedLesson, state: LessonState, run: Lesso
       paragraphs.flatMap((text) => [GAP, { text, tone: 'plain' }]),
       page,
     );
-    // The state of a process has its fingers, and the way of its request.
+    // The state of a process could reveal what the step hides, such as its fingers.
     const look = hiddenAt(lesson, state).length === 0 ? stops[state.stop].look : null;
     page.write(processStateLines(look, run.replay.simulation, page).join('\n'));
     if (question !== null) print([GAP, ...questionLines(question)], page);
@@ -125,7 +131,7 @@ function showStep({ lesson, plan }: LoadedLesson, state: LessonState, run: Lesso
   return true;
 }
 
-/** What an action has changed at the same stop. */
+/** The lines for what an action changed within one step. */
 function changeLines(lesson: Lesson, before: LessonState, state: LessonState): readonly LessonLine[] {
   const exercise = currentExercise(lesson, state);
   const { question } = lessonPanel(lesson, state);
@@ -187,7 +193,7 @@ function parseAction(text: string, lesson: Lesson, state: LessonState): LessonAc
   const value = setting?.values.find((each) => formatSettingValue(each).toLowerCase() === wanted);
   if (setting !== undefined && value !== undefined) return { kind: 'set', key: setting.key, value };
   if (letter !== undefined && wanted === undefined) return actionForLetter(lesson, state, letter);
-  // Any other text is an answer in the reader's own words.
+  // Any other text counts as a free-form answer.
   return text === '' || !state.isOver ? { kind: 'next' } : null;
 }
 

@@ -1,4 +1,4 @@
-/** The lessons in a folder, for a list: the command that starts one, and a line for each. */
+/** Lists the lessons in a folder: one line for each, and the command that starts the next one. */
 
 import { basename, join } from 'node:path';
 import { escapeLine } from '../../sim/base/escape.ts';
@@ -16,7 +16,7 @@ import { loadProgress } from './progress.ts';
 
 export interface ListedLesson {
   readonly file: string;
-  /** That of the file, without its ending. */
+  /** The file name without its extension. */
   readonly name: string;
   readonly shows: string;
   readonly details: LessonDetails;
@@ -24,7 +24,7 @@ export interface ListedLesson {
   readonly isDone: boolean;
 }
 
-/** @param dir has the folder `lessons`. */
+/** @param dir the parent of the folder `lessons`. */
 export function listLessons(dir: string, env: Shell['env']): readonly ListedLesson[] {
   const folder = join(dir, 'lessons');
   return listFolder(resolveUserPath(folder, env), /\.recording$/).flatMap((name) => {
@@ -39,7 +39,10 @@ export function listLessons(dir: string, env: Shell['env']): readonly ListedLess
   });
 }
 
-/** The course in its order, then the other lessons. A lesson with parts has the name of the first one that is not done. */
+/**
+ * The course in order, then the other lessons. A lesson with several parts is listed by its first
+ * unfinished part.
+ */
 export function orderLessons(lessons: readonly ListedLesson[]): { course: ListedLesson[]; extras: ListedLesson[] } {
   const { course, extras } = arrangeCourse(lessons);
   return { course: course.map((parts) => parts.find(({ isDone }) => !isDone) ?? parts[0]), extras };

@@ -1,4 +1,4 @@
-/** Keeps the user's work on lessons in one file on this machine. */
+/** Stores the user's progress in all lessons in one local file. */
 import { mkdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { Lesson } from '../../sim/lesson/lesson.ts';

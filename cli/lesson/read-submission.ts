@@ -1,4 +1,7 @@
-/** Reads what a student has handed in. Pages and links are only read as data: no code in them runs. */
+/**
+ * Reads a file that a student submitted. HTML files and links are parsed as data: no code in them
+ * runs.
+ */
 import { inflateRawSync } from 'node:zlib';
 import { decodeTextLossy } from '../../sim/files/text.ts';
 import { withDigest, withoutDigest } from '../../sim/recording/digest.ts';
@@ -10,7 +13,7 @@ import type { Shell } from '../shell/shell.ts';
 
 export interface SubmittedFile {
   readonly recording: Recording;
-  /** Its digest is wrong. Only a sheet is read all the same. */
+  /** Its digest does not match. Only submissions are still read in that case. */
   readonly isEdited: boolean;
 }
 
@@ -33,12 +36,14 @@ export function readSubmittedFile(file: string, env: Shell['env']): SubmittedFil
   }
 }
 
-/** The recording in an address that `packed` of web/link.ts made. Mail may have broken it into lines. */
+/**
+ * Extracts the recording from a URL that `web/link.ts` made. Mail clients may have wrapped the URL.
+ */
 function decodeLink(text: string): Uint8Array | null {
   const [, packed] = /run\.html[^#\s]{0,200}#([\w-]+(?:\n[\w-]+)*)/.exec(text) ?? [];
   if (packed === undefined) return null;
   const bytes = Buffer.from(packed.replaceAll('\n', ''), 'base64url');
-  // A short link can stand for gigabytes.
+  // Limits the output: a short link can inflate to gigabytes.
   const run = orNull(() => JSON.parse(inflateRawSync(bytes, { maxOutputLength: MAX_RECORDING_BYTES }).toString()));
   if (run === null) throw new InputError('the link is not complete');
   if (typeof run.recording !== 'string') throw new InputError('the link has no recording in it');

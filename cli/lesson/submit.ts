@@ -1,4 +1,7 @@
-/** `replay --hand-in`: writes a recording as an answer sheet, with the user's work on it. It plays nothing. */
+/**
+ * `replay --hand-in`: writes a submission, which is a recording with the user's progress. It does
+ * not run the recording.
+ */
 
 import { escapeLine } from '../../sim/base/escape.ts';
 import { counted } from '../../sim/base/format.ts';

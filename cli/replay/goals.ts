@@ -1,4 +1,7 @@
-/** Runs exercises and challenges again with a student's values. What a sheet says about their results does not count. */
+/**
+ * Grades exercises and challenges by running them again with the student's values. The results that
+ * a submission claims are never trusted.
+ */
 import { runPreview } from '../../session/lesson/preview.ts';
 import type { System } from '../../sim/index.ts';
 import { exercisePanel, hasPassed } from '../../sim/lesson/exercise.ts';
@@ -14,17 +17,19 @@ import type { Shell } from '../shell/shell.ts';
 
 export interface GoalGrade {
   readonly result: 'reached' | 'missed' | 'not tried';
-  /** For an exercise: the number of tries until it was reached, or else of all. */
+  /**
+   * For an exercise: the number of attempts up to the first success, or of all if none succeeded.
+   */
   readonly attempts: number | null;
-  /** The values that reached it, or else the last ones. */
+  /** The values of the successful attempt, or else of the last one. */
   readonly values: readonly string[];
-  /** Why it does not count, if that is no sign of a forged sheet. */
+  /** Why the result does not count, if the reason is not a sign of forgery. */
   readonly remark?: string;
-  /** What the sheet says that no screen would have written. */
+  /** Claims of the submission that no UI could have produced. */
   readonly falseClaims: readonly string[];
 }
 
-/** Tries that were run, for the next student with the same values. */
+/** Results of attempts, shared between students who chose the same values. */
 export type AttemptCache = Map<string, Attempt>;
 
 export async function gradeExercise(
@@ -57,7 +62,10 @@ export async function gradeExercise(
   };
 }
 
-/** From the challenge's start in the teacher's scenario, only the controls that it frees are moved as in the sheet. */
+/**
+ * Starts from the challenge in the teacher's scenario, and applies the student's positions only to
+ * the controls that the challenge allows to move.
+ */
 export async function gradeChallenge(
   sheet: LoadedRecording,
   title: string,
@@ -93,7 +101,7 @@ export async function gradeChallenge(
   return { ...missed, values, result: result.hasPassed ? 'reached' : 'missed' };
 }
 
-/** A slice has some thousand events. An endless run in one file must not stop the others. */
+/** A slice has a few thousand events. An endless run in one file must not block the others. */
 const MAX_SLICES = 5_000;
 
 /** @throws InputError if it takes too long. */

@@ -1,4 +1,4 @@
-/** Marks one answer sheet: its answers, its goal, its run, and whether it can be trusted. */
+/** Grades one submission: its answers, its goal, its run, and whether it can be trusted. */
 import { formatDuration } from '../../sim/index.ts';
 import { compareLessons, type GradedAnswer, gradeAnswers } from '../../sim/lesson/grade-answers.ts';
 import { createLesson } from '../../sim/lesson/lesson.ts';
@@ -19,12 +19,17 @@ export interface GradedSubmission {
   readonly answers: readonly GradedAnswer[];
   /** Null if the task has none. */
   readonly goal: GoalGrade | null;
-  /** `own`: a scenario that is not the teacher's. `differs`: the run is not the one that was recorded. */
+  /**
+   * `own`: the scenario is not the teacher's. `differs`: the replay diverges from the recording.
+   */
   readonly run: 'unchanged' | 'changed' | 'own' | 'differs';
   readonly changes: readonly string[];
   /** The student's bookmarks. */
   readonly bookmarks: readonly string[];
-  /** `other task`: not the teacher's. `not compared`: there is nothing to compare it with. */
+  /**
+   * `other task`: the task is not the teacher's. `not compared`: no assignment is known to compare
+   * it with.
+   */
   readonly check: 'ok' | 'edited' | 'other task' | 'not compared';
   readonly remarks: readonly string[];
 }
@@ -36,7 +41,7 @@ export interface Grader {
 }
 
 interface GradedTask extends Pick<GradedSubmission, 'task' | 'answers' | 'goal'> {
-  /** How the sheet's task differs from the teacher's; null if the teacher has no such task. */
+  /** How the submitted task differs from the teacher's; null if the teacher has no such task. */
   readonly differences: readonly string[] | null;
   /** The student's seed and overrides. */
   readonly edits: readonly string[];
@@ -69,7 +74,7 @@ export async function gradeSubmission(
     bookmarks: moments.flatMap((each) =>
       each.kind === 'bookmark' ? [each.title, each.note.trim()].filter(Boolean).join(': ') : [],
     ),
-    // A try at another exercise may well have had another result.
+    // False claims prove nothing about a different exercise, where the attempt may have succeeded.
     check: isEdited || (untrue.length > 0 && origin !== 'other task') ? 'edited' : origin,
     remarks: [
       ...aboutOrigin,
@@ -136,7 +141,10 @@ async function gradeRun(
   };
 }
 
-/** Plays the recording and the sheet's branch. @returns the number of an event, or null if both are as recorded. */
+/**
+ * Replays the recording and the submitted branch.
+ * @returns the number of the first event that differs, or null if both replay identically.
+ */
 async function findDivergence({ recording, plan }: LoadedRecording, shell: Shell): Promise<number | null> {
   for (const each of [recording, submittedBranch(recording)]) {
     const differs = each && (await toItsEnd(playInSlices(new Replay(each, plan)), shell));

@@ -1,4 +1,4 @@
-/** The result of a replay in words. */
+/** Formats the result of a replay. */
 import packageJson from '../../package.json' with { type: 'json' };
 import { escapeLine, escapeText } from '../../sim/base/escape.ts';
 import { capitalize, counted, formatNumber } from '../../sim/base/format.ts';
@@ -12,7 +12,7 @@ import { EXIT, type ExitCode } from '../shell/exit-code.ts';
 import type { Shell } from '../shell/shell.ts';
 import { hangingIndent, layoutFor } from '../text/layout.ts';
 
-/** Also reports where the run differs, if it does. */
+/** Prints where the run diverges, if it does, and returns the exit code. */
 export function reportDivergence(
   file: string,
   { divergence, recording, simulation }: Replay,

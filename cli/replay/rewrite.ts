@@ -1,4 +1,6 @@
-/** `replay --rewrite`: plays a file as it is now, and replaces it with a new recording of that run. */
+/**
+ * `replay --rewrite`: plays a file as it is now, and replaces it with a new recording of that run.
+ */
 import packageJson from '../../package.json' with { type: 'json' };
 import { escapeLine } from '../../sim/base/escape.ts';
 import { decodeTextLossy } from '../../sim/files/text.ts';
@@ -60,7 +62,7 @@ function rerecord(given: Recording, plan: Plan): Recording | RecordingProblem {
   }
 }
 
-/** A draft that a person wrote has no fingerprint. */
+/** A hand-written draft has no fingerprint. */
 function describeRewrite(before: string, now: string): string {
   if (/^0+$/.test(before)) return 'complete now';
   return before === now ? 'written again, the same run as before' : 'written again, the run has changed';

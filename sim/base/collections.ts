@@ -32,12 +32,15 @@ export function mapValues<T, U>(map: Readonly<Record<string, T>>, change: (value
   return Object.fromEntries(Object.entries(map).map(([key, value]) => [key, change(value, key)]));
 }
 
-/** The texts, numbers and other single values in plain data, at any depth. */
+/** The primitive values in JSON-like data, at any depth. */
 export function leavesOf(value: unknown): readonly unknown[] {
   return typeof value === 'object' && value !== null ? Object.values(value).flatMap(leavesOf) : [value];
 }
 
-/** Binary search for the first index that is reached; `end` if none before it is. All later ones must be reached too. */
+/**
+ * Binary search for the first index that satisfies a monotonic predicate; `end` if there is none
+ * before it.
+ */
 export function firstIndex(end: number, isReached: (index: number) => boolean): number {
   let low = 0;
   let high = end;
@@ -49,7 +52,7 @@ export function firstIndex(end: number, isReached: (index: number) => boolean): 
   return low;
 }
 
-/** Makes the result only once for each object. */
+/** Memoizes a function by the identity of its argument. */
 export function memoize<Key extends object, T>(make: (key: Key) => T): (key: Key) => T {
   const known = new WeakMap<Key, T>();
   return (key) => {

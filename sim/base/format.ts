@@ -1,4 +1,4 @@
-/** Formats numbers for people, without a locale, so that the text is the same on every machine. */
+/** Formats numbers for people, without a locale, so that the text is the same on every platform. */
 import { formatDuration, SECOND } from './time.ts';
 
 /** `12,345`, `3.142`, `0.00012`: whole numbers in full, others with `digits` significant digits. */
@@ -64,7 +64,7 @@ function trimZeros(text: string): string {
   return text.includes('.') ? text.replace(/\.?0+$/, '') : text;
 }
 
-/** A text that begins a line of its own. */
+/** The text with its first letter in upper case. */
 export function capitalize(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1);
 }

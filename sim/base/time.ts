@@ -33,6 +33,6 @@ export function formatInstant(us: number): string {
 
 function formatThousandths(value: number): string {
   const thousandths = Math.round(value * 1000);
-  // `toFixed` is slow, and rounds otherwise only half-way between two.
+  // `toFixed` is slow, and its result differs only near a tie.
   return String(Math.abs(value * 1000 - thousandths) < 0.49 ? thousandths / 1000 : Number(value.toFixed(3)));
 }

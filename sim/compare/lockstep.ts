@@ -55,7 +55,7 @@ export class Lockstep {
     return this.over || this.diverged;
   }
 
-  /** The fingerprints of the left run, to compare with a run in another process. */
+  /** The checksums of the left run, to compare with a run in another process. */
   get checksums(): Checksums {
     return this.checksumRecorder.checksums;
   }
@@ -82,7 +82,7 @@ export class Lockstep {
   }
 }
 
-/** Takes a megabyte. Runs with at most this many events are compared at every event. */
+/** About a megabyte. Runs with at most this many events are compared at every event. */
 export const MAX_LOCKSTEP_CHECKSUMS = 1 << 18;
 
 /** One of the two runs. */

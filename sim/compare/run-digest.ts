@@ -1,7 +1,7 @@
 /**
  * `verify` and `diff` find the first event at which two runs differ. `lockstep.ts` plays both side
- * by side; read it first. This file compares a run with one in another process or on another
- * machine by their fingerprints. `differences.ts` compares two states.
+ * by side; read it first. This file compares a run with one in another process or on another host
+ * by their checksums. `differences.ts` compares two states.
  */
 import type { ObservedEvent } from '../engine/observer.ts';
 import { Simulation } from '../engine/simulation.ts';
@@ -9,7 +9,7 @@ import { ChecksumRecorder, type Checksums } from '../recording/checksums.ts';
 import type { Plan } from '../scenario/plan.ts';
 import { MAX_LOCKSTEP_CHECKSUMS } from './lockstep.ts';
 
-/** The fingerprints of a complete run. */
+/** The final fingerprint of a run, and its periodic checksums. */
 export interface RunDigest {
   readonly events: number;
   readonly us: number;
@@ -31,7 +31,10 @@ export function digestRun(
   return { events, us: nowUs, fingerprint, trail: maker.checksums };
 }
 
-/** The last event at which two runs agree, and the first check that differs; null if none does. */
+/**
+ * The last event at which two runs agree, and that of the first checksum that differs; null if none
+ * does.
+ */
 export function firstDifference(
   expected: RunDigest,
   found: RunDigest,

@@ -48,7 +48,10 @@ export class StateComparison {
     this.compare(this.everyProcess());
   }
 
-  /** Plays on for this many moments at most. @returns false when there is nothing more to compare. */
+  /**
+   * Advances by at most this many instants.
+   * @returns false when there is nothing more to compare.
+   */
   play(atMost: number): boolean {
     for (let played = 0; played < atMost; played++) {
       if (this.over || this.found !== null) return false;
@@ -110,7 +113,7 @@ class ComparedRun implements StepReader {
     this.simulation = make(new StepRecorder(this));
   }
 
-  /** Returns the processes that it touched, and −1 for a fault. */
+  /** Returns the affected processes, and −1 for a fault. */
   playTo(us: number): readonly Address[] {
     this.activities = [];
     this.simulation.runUntil(us);

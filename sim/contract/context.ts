@@ -69,7 +69,8 @@ export class EffectList<P extends ProtocolTypes> implements Effects<P> {
     us: number,
     name: string,
   ): void {
-    // Nulls, because a field of numbers would turn all addresses into floats after the first large id.
+    // Starts with nulls: in a numeric field, the first large id would make V8 store all addresses
+    // as floats.
     this.rows[this.count] ??= { kind, target: null, value, tag, us: null, name } as never;
     const row = this.rows[this.count++];
     row.kind = kind;

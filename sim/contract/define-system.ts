@@ -22,7 +22,7 @@ export interface SystemParts<P extends ProtocolTypes, J, Settings, View>
   readonly properties?: Readonly<Record<string, PropertyParts<P, J>>>;
 }
 
-/** A property whose check may return what is wrong as a text. */
+/** A property whose check may describe the violation with a string. */
 type PropertyParts<P extends ProtocolTypes, J> = Omit<Property<P, J>, 'check'> & {
   check(world: World<P>, judged: J): CheckResult;
 };

@@ -40,7 +40,9 @@ export interface Effects<P extends ProtocolTypes> {
   complete(id: OperationId, outcome: P['Outcome']): void;
   /** Ends the process for good. Later effects of this step still happen; timers do not fire. */
   exit(): void;
-  /** Writes a line into the log: a text for readers, or an event with a `kind`, for the judge too. */
+  /**
+   * Writes a line into the log: a text for readers, or an event with a `kind`, for the judge too.
+   */
   note(value: P['Note'] | string): void;
 }
 
@@ -56,7 +58,7 @@ export interface Effect<P extends ProtocolTypes = ProtocolTypes> {
   readonly value: P['Message'] | P['Timer'] | P['Durable'] | P['Outcome'] | P['Note'] | null;
   /** The tag of a request; null where unused. */
   readonly tag: P['Tag'] | null;
-  /** Delay or time-out; 0 where unused. */
+  /** Delay or timeout; 0 where unused. */
   readonly us: number;
   /** Group or timer kind; '' where unused. */
   readonly name: string;

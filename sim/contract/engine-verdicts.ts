@@ -2,7 +2,7 @@ import type { System } from './system.ts';
 
 export const UNSERVED = 'unserved';
 
-/** The verdicts that the engine gives, in every system. */
+/** The verdicts that the engine assigns, in every system. */
 export const ENGINE_VERDICTS: System['judge']['verdicts'] = {
   aborted: { good: false, description: 'The process that ran the operation ended first.' },
   [UNSERVED]: {

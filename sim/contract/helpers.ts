@@ -21,8 +21,8 @@ export function majorityOf(count: number): number {
 
 /**
  * A `configure` that tells the machines where the participants of each role are, and refuses a
- * scenario that lacks one. With `withAddresses({ bank: 'one', shop: 'many' })`, `ctx.config.bank` is
- * an address and `ctx.config.shops` a list of them, beside the settings and the traits.
+ * scenario that lacks one. With `withAddresses({ bank: 'one', shop: 'many' })`, `ctx.config.bank`
+ * is an address and `ctx.config.shops` a list of them, beside the settings and the traits.
  */
 export function withAddresses<Config>(
   roles: Readonly<Record<string, 'one' | 'many'>>,
@@ -58,7 +58,8 @@ export function noWrongAnswer<P extends ProtocolTypes>(description: string): Pro
 
 /**
  * A scene for a few processes, side by side. The messages of the followed request run between them,
- * and below each one stands what it holds: `scene: lanes(({ state }) => [[`holds ${state.value}`]])`.
+ * and below each one stands what it holds: `scene: lanes(({ state }) => [[`holds
+ * ${state.value}`]])`.
  */
 export function lanes<P extends ProtocolTypes>(
   linesOf: (process: ProcessView<P>, world: World<P>) => readonly RichText[],
@@ -69,7 +70,7 @@ export function lanes<P extends ProtocolTypes>(
       process: process.address,
       at: process.address,
       shape: 'square',
-      // It keeps its lane when it stops.
+      // A stopped process keeps its lane.
       isNamed: true,
       lines: linesOf(process, world),
     })),

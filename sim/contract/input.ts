@@ -58,7 +58,7 @@ export interface OperationInput<P extends ProtocolTypes> {
   readonly operation: P['Operation'];
 }
 
-/** The process should leave in good order: say goodbye, then call `ctx.exit()`. */
+/** The process should leave gracefully: notify its peers, then call `ctx.exit()`. */
 export interface LeaveInput {
   readonly kind: 'leave';
 }

@@ -26,7 +26,7 @@ export interface Machine<P extends ProtocolTypes> {
   handle(state: P['State'], input: Input<P>, ctx: Context<P>): P['State'];
 }
 
-/** What a machine can read in addition to its state. */
+/** What a state machine can read in addition to its state. */
 export interface MachineEnvironment<P extends ProtocolTypes> {
   readonly self: Address;
   /** The process's own clock in microseconds, with the host's skew and drift. */
@@ -37,9 +37,9 @@ export interface MachineEnvironment<P extends ProtocolTypes> {
 }
 
 /**
- * What a machine gets with its state and its input: data to read, and effects to ask for. The engine
- * uses one object for all calls. So never keep it, and never derive another object from it; a machine
- * that wraps another one uses `stepOf` and `passOn`.
+ * What a machine gets with its state and its input: data to read, and effects to ask for. The
+ * engine uses one object for all calls. So never keep it, and never derive another object from it;
+ * a machine that wraps another one uses `stepOf` and `passOn`.
  */
 export interface Context<P extends ProtocolTypes> extends MachineEnvironment<P>, Effects<P> {}
 

@@ -1,15 +1,18 @@
-/** What a picture shows, as plain data without colours or coordinates. The terminal and the page draw the same scene. */
+/**
+ * What a picture shows, as serializable data without colours or coordinates. The dashboard and the
+ * web UI draw the same scene.
+ */
 import type { Address, Kinded, OperationId, ProtocolTypes } from './protocol-types.ts';
 import type { OperationRecord, ProcessView, World } from './world.ts';
 
-/** The picture of a system at one moment: a form, marks, links and words. */
+/** The picture of a system at one moment: a form, nodes, links and texts. */
 export interface Scene {
   /**
-   * - `circle`: `at` is the share of a turn, clockwise from the top.
-   * - `ring`: the same, and what lies between two processes belongs to the second one.
-   * - `columns`: `at` is the number of a column.
-   * - `lanes`: the same, with a square as the head of each. Messages between heads have rows and words.
-   * - `matrix`: each mark is a row of cells.
+   * - `circle`: `at` is the fraction of a turn, clockwise from the top.
+   * - `ring`: the same, and the arc between two processes belongs to the second one.
+   * - `columns`: `at` is the index of a column.
+   * - `lanes`: the same, with a square as the head of each. Messages get a row and a label.
+   * - `matrix`: each node is a row of cells.
    * - `plot`: `at` goes from left to right, and `out` from the bottom to the top.
    */
   readonly form: 'circle' | 'ring' | 'columns' | 'lanes' | 'matrix' | 'plot';
@@ -21,45 +24,48 @@ export interface Scene {
   readonly arrows?: readonly Arrow[];
   /** The names of columns, or of the levels of a plot. */
   readonly axis?: readonly { readonly label: string; readonly at: number; readonly isFollowed?: boolean }[];
-  /** What happens now, in one sentence. Default: the followed question and its answer. */
+  /** What happens now, in one sentence. Default: the followed operation and its result. */
   readonly now?: RichText | undefined;
-  /** One more line. Default: the way of the request. */
+  /** One more line. Default: the path of the request. */
   readonly detail?: RichText | undefined;
-  /** Some numbers about the whole. */
+  /** Statistics of the whole system. */
   readonly facts?: readonly RichText[];
   /** What the selected process knows. Default: its state. */
   readonly card?: readonly (readonly [name: string, words: RichText])[] | undefined;
-  /** These stand beside the picture, where there is room. */
+  /** These are shown beside the picture if there is enough space. */
   readonly hint?: string;
   readonly list?: readonly RichText[];
   readonly bars?: readonly { readonly label: string; readonly value: number; readonly text: string }[];
   readonly curve?: SceneCurve;
-  /** Answers as a table. One without a row is shown as a sentence. */
+  /** Results as a table. A result without a row is shown as a sentence. */
   readonly table?: { readonly columns: readonly string[]; readonly rows: Record<OperationId, readonly string[]> };
 }
 
-/** The places of a ring are the numbers from 0 to `count` − 1. */
+/** The identifiers of a ring, which are the numbers from 0 to `count` − 1. */
 export interface ScenePlaces {
   readonly count: number;
-  /** The argument of `join` that puts a newcomer at a place. */
+  /** The argument of `join` that sets the identifier of a new process. */
   readonly join: string;
-  /** The operation that asks for a place, and its argument. */
+  /** The operation that looks up an identifier, and its argument. */
   readonly ask: readonly [operation: string, argument: string];
 }
 
-/** What a word or a sign means. Each screen has a colour for it. */
+/** The meaning of a text or a symbol. Each UI maps it to a colour. */
 export type SceneTone = 'plain' | 'quiet' | 'faded' | 'followed' | 'sought' | 'right' | 'wrong';
 /** A line of text whose parts may have tones. */
 export type RichText = readonly (string | readonly [text: string, tone: SceneTone])[];
 
-/** A process, or a thing such as a key. */
+/** A node of the picture: a process, or an object such as a key. */
 export interface SceneNode {
   readonly process?: Address;
   readonly at: number;
   /** From the middle (0) to the edge (1, the default). */
   readonly out?: number;
   readonly shape?: 'dot' | 'hub' | 'square' | 'diamond';
-  /** `stale`: dead, but others still count on it. Processes that are paused or have stopped need none. */
+  /**
+   * `stale`: dead, but others still rely on it. Paused and stopped processes need no explicit
+   * state.
+   */
   readonly state?: 'up' | 'new' | 'apart' | 'leaving' | 'paused' | 'stopped' | 'gone' | 'stale';
   /** For the legend. Default: the role. */
   readonly word?: string;
@@ -70,11 +76,11 @@ export interface SceneNode {
   /** What it holds, line by line. */
   readonly lines?: readonly RichText[];
   readonly cells?: readonly SceneCell[];
-  /** It has a label however many others there are. */
+  /** Always labelled, however many other nodes there are. */
   readonly isNamed?: boolean;
   /** Requests that wait for it. */
   readonly queue?: number;
-  /** It waits for answers, and this share of its time is left. */
+  /** It waits for replies, and this fraction of its timeout is left. */
   readonly waits?: number;
 }
 
@@ -107,12 +113,12 @@ export interface Arrow {
   readonly to: Address;
   readonly message: Kinded;
   readonly reply: Kinded | null;
-  /** From 1. Messages that leave at once have the same. */
+  /** From 1. Messages that are sent at the same time share a step. */
   readonly step: number;
   readonly fate: 'sent' | 'arrived' | 'lost';
-  /** The wrong answer came this way. */
+  /** The wrong result came along this arrow. */
   readonly isWrong: boolean;
-  /** What it says, from long to short. A screen takes the first that fits. */
+  /** Its labels, from long to short. A UI takes the first that fits. */
   readonly words: readonly string[];
 }
 
@@ -120,18 +126,23 @@ export interface Arrow {
 export interface SceneFocus<P extends ProtocolTypes = ProtocolTypes> {
   readonly selected: Address | null;
   readonly followed: OperationRecord<P> | null;
-  /** Whether the viewer chose it. */
+  /** Whether the user chose the followed operation. */
   readonly isHeld: boolean;
   readonly arrows: readonly Arrow[];
-  /** The latest ones. */
+  /** The most recently ended operations. */
   readonly answers: readonly OperationRecord<P>[];
-  /** Processes that need a mark: selected, on the way of the request, or in an explanation. */
+  /** Processes that need a node: selected, on the path of the request, or in an explanation. */
   readonly named: ReadonlySet<Address>;
-  /** These, and those that run or have just stopped. Marks of others are left out, unless they are `stale`. */
+  /**
+   * These, and those that run or have just stopped. Nodes of others are omitted, unless they are
+   * `stale`.
+   */
   readonly shown: readonly ProcessView<P>[];
 }
 
-/** A scene with the processes on a circle: `scene: circle(({ state }) => ({ note: state.value }))`. */
+/**
+ * A scene with the processes on a circle: `scene: circle(({ state }) => ({ note: state.value }))`.
+ */
 export function circle<P extends ProtocolTypes>(
   markOf: (process: ProcessView<P>, world: World<P>) => Partial<SceneNode> = () => ({}),
 ): (world: World<P>, judged: unknown, focus: SceneFocus<P>) => Scene {
@@ -139,7 +150,7 @@ export function circle<P extends ProtocolTypes>(
     form: 'circle',
     marks: shown.map((process, index) => ({
       process: process.address,
-      // A few processes keep their places when one stops.
+      // In a small system, processes keep their positions when one stops.
       at: world.size <= 12 ? process.address / world.size : index / shown.length,
       ...markOf(process, world),
     })),

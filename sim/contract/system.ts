@@ -8,7 +8,7 @@ import type { Violation } from './violation.ts';
 import type { Judgement, Observation, OperationRecord, ProcessView, World } from './world.ts';
 
 /**
- * A peer-to-peer system, as the engine, the scenario loader, the report and the screens see it. `P`
+ * A peer-to-peer system, as the engine, the scenario loader, the report and the UIs see it. `P`
  * holds its types (State, Message, … are unions over its roles); `J` is the judge's state.
  */
 export interface System<P extends ProtocolTypes = ProtocolTypes, J = unknown, Settings = unknown, View = unknown> {
@@ -44,38 +44,46 @@ export interface System<P extends ProtocolTypes = ProtocolTypes, J = unknown, Se
   summary?(run: RunSummary<P, J>): Readonly<Record<string, number>>;
   /** Purpose, size and text of each message. Default: 100 bytes, shown as JSON. */
   readonly messages?: MessageTable<P['Message']>;
-  /** Texts for the log, the trace and stories. By default the JSON is shown. */
+  /** Texts for the log, the trace and causal traces. By default the JSON is shown. */
   readonly describe?: Describe<P>;
-  /** Why this answer was wrong. Asked right after it, while the world is still as it was. */
+  /** Why this result was wrong. Called right after the operation ends, before the world changes. */
   explain?(record: OperationRecord<P>, world: World<P>, judged: J): Reason | null;
-  /** By trait. "Why?" tries only these, in this order, and shows a sentence if its trait prevents the failure. Default: it tries all. */
+  /**
+   * By trait. `why` tries only these traits, in this order, and shows the sentence of one that
+   * prevents the failure. Default: it tries all.
+   */
   readonly flaws?: Flaws;
-  /** What its processes did wrong in earlier versions: a recording from then may differ because of it. */
+  /** Bugs of its processes in earlier versions, which can make an old recording diverge. */
   readonly corrections?: readonly Correction[];
   /** Its picture. Default: the processes on a circle, and the requests between them. */
   scene?(world: World<P>, judged: J, focus: SceneFocus<P>): Scene;
   /** A picture of only what one process knows. A lesson shows it for `hide: [unknown]`. */
   seenBy?(world: World<P>, viewer: Address): Scene;
-  /** The world in the system's own terms, for programs. Without a scene, a `CircleView` is drawn. */
+  /**
+   * The world in the system's own terms, for programs. Without a scene, a `CircleView` is drawn.
+   */
   view(world: World<P>, judged: J, focus: ViewFocus): View;
 }
 
-/** Names for processes in some state: `{ leader: ({ state }) => state.role === 'leader' }`. Choose names that no role has. */
+/**
+ * Names for processes in some state: `{ leader: ({ state }) => state.role === 'leader' }`. Choose
+ * names that no role has.
+ */
 export type Selectors<P extends ProtocolTypes = ProtocolTypes> = Readonly<
   Record<string, { selects(process: ProcessView<P>): boolean }['selects']>
 >;
 
-/** A mistake that the processes made in earlier versions of Peerscope. */
+/** A bug that the processes had in earlier versions of Peerscope. */
 export interface Correction {
-  /** The first version of Peerscope that does it right. */
+  /** The first version of Peerscope with the fix. */
   readonly since: string;
-  /** A sentence on what is right now. */
+  /** One sentence that describes the fixed behaviour. */
   readonly what: string;
-  /** Settings that give the earlier runs again, such as those of old recordings. */
+  /** Settings that reproduce the earlier runs, such as those of old recordings. */
   readonly formerly?: Readonly<Record<string, unknown>>;
 }
 
-/** A variant's named behaviours. Each trait's comment names the flaw that it has or repairs. */
+/** A variant's feature flags. Each trait's comment names the design flaw that it has or fixes. */
 export type Traits = Readonly<Record<string, boolean | number | string>>;
 
 /** A named set of traits, which a scenario chooses with `variant:`. */
@@ -118,14 +126,16 @@ export interface Role {
 /** A process to create. */
 export interface ProcessSpec<P extends ProtocolTypes = ProtocolTypes> {
   readonly role: string;
-  /** Unique in the run; null for a free name of role and number, normally the address (`peer-7`). */
+  /**
+   * Unique in the run; null for a free name of role and number, normally the address (`peer-7`).
+   */
   readonly name: string | null;
   /** Processes with the same host name share a host; null for a host of its own. */
   readonly host: string | null;
   readonly boot: P['Boot'];
   /**
-   * Only from `join`: this process comes back as itself, with the new boot value, even if it left or
-   * still runs. Default: a new process.
+   * Only from `join`: this process comes back as itself, with the new boot value, even if it left
+   * or still runs. Default: a new process.
    */
   readonly again?: Address;
 }
@@ -145,8 +155,8 @@ export interface Membership<P extends ProtocolTypes> {
   /** Whether a process has joined; churn rates pick only joined ones. Default: from its start. */
   hasJoined?(process: ProcessView<P>): boolean;
   /**
-   * Whether this live process tries to join, but has not managed to yet. The report names those that
-   * still try at the end. Default: never.
+   * Whether this live process tries to join, but has not managed to yet. The report names those
+   * that still try at the end. Default: never.
    */
   isOutside?(process: ProcessView<P>): boolean;
   /** The schema of a scenario's `join:`. All keys are optional, because churn gives none. */
@@ -155,7 +165,7 @@ export interface Membership<P extends ProtocolTypes> {
   join(world: World<P>, args: Readonly<Record<string, unknown>>, random: Random): ProcessSpec<P> | null;
   /** The process that replaces this one after its session; null for none now. Default: `join`. */
   replace?(world: World<P>, process: ProcessView<P>, random: Random): ProcessSpec<P> | null;
-  /** True if processes come back after their sessions, even if they left in good order. */
+  /** True if processes come back after their sessions, even if they left gracefully. */
   readonly returns?: boolean;
   /** The boot value for a restart. Default: the previous one. */
   reboot?(world: World<P>, process: ProcessView<P>, random: Random): P['Boot'];
@@ -198,17 +208,17 @@ export interface PopulateSetup {
 }
 
 /**
- * A mistake in a scenario that no schema can find. If `configure` throws it, the message begins
- * with the setting (`ids: 16 does not fit`), with `nodes` or `participants`, or `participant` names
- * the one with the mistake; the user sees that line.
+ * An error in a scenario that no schema can find. If `configure` throws it, the message begins with
+ * the setting (`ids: 16 does not fit`), with `nodes` or `participants`, or `participant` names the
+ * one with the error; the user sees that line.
  *
- * Before the run, Peerscope also tries the scenario's operations, joins and scalings, with processes
- * that have no state yet. The user then sees the argument that the message names. If it is thrown
- * later, the user sees the line of the current action.
+ * Before the run, Peerscope also tries the scenario's operations, joins and scalings, with
+ * processes that have no state yet. The user then sees the argument that the message names. If it
+ * is thrown later, the user sees the line of the current action.
  */
 export class SetupError extends Error {
   override readonly name = 'SetupError';
-  /** The place of the mistake below `participants:`. */
+  /** The place of the error below `participants:`. */
   readonly participant: { readonly entry: string; readonly key: string | null } | null;
   /** The position in the scenario; the engine fills it in. */
   place: { readonly line: number; readonly column: number } | null = null;
@@ -220,7 +230,7 @@ export class SetupError extends Error {
     return error instanceof Error && error.name === 'SetupError';
   }
 
-  /** @param key the participant's key with the mistake. */
+  /** @param key the participant's key with the error. */
   constructor(message: string, participant: Participant | null = null, key: string | null = null) {
     super(message);
     this.participant = participant === null ? null : { entry: participant.entry, key };
@@ -242,8 +252,9 @@ export interface OperationSpec<P extends ProtocolTypes, J = unknown> {
   /** Whether this live process can be asked now. Default: every process. */
   issuable?(process: ProcessView<P>): boolean;
   /**
-   * Whose clients want to ask this, even while `issuable` is false: their questions count as
-   * unserved. It also gets processes that gave up. Default: none, since a process may just be busy.
+   * Whether this process has clients for the operation, even while `issuable` is false: their
+   * requests count as unserved. Also called for processes that exited on their own. Default: false,
+   * since a process may just be busy.
    */
   users?(process: ProcessView<P>): boolean;
   /**
@@ -279,7 +290,9 @@ export interface Judge<P extends ProtocolTypes, J> {
    * @param record valid only during the call: keep its values, but not the record.
    */
   verdict(judged: J, atStart: J, record: OperationRecord<P>, world: World<P>): Judgement;
-  /** How much longer an operation takes than a direct round trip to the process that it looks for. */
+  /**
+   * How much longer an operation takes than a direct round trip to the process that it looks for.
+   */
   readonly stretch?: {
     /** The name among the system's metrics. */
     readonly metric: string;
@@ -301,15 +314,17 @@ export interface Property<P extends ProtocolTypes, J = unknown> {
    * check that reads it is repeated at the end of the run.
    */
   check(world: World<P>, judged: J): Violation | null;
-  /** Whether this change of a state can change the result; must be fast. Default: each change can. */
+  /**
+   * Whether this change of a state can change the result; must be fast. Default: each change can.
+   */
   touchedBy?(before: P['State'], after: P['State']): boolean;
-  /** Only an answer can break it, so a run without answers does not test it. */
+  /** Only the result of an operation can violate it, so a run without results does not test it. */
   readonly aboutAnswers?: true;
   /** Why it is false now. Default: the message of the violation. */
   explain?(world: World<P>, judged: J): Reason | null;
 }
 
-/** What a system does wrong, and the verdicts and properties that this can lead to. */
+/** The design flaws of a system, and the verdicts and properties that each can affect. */
 export type Flaws = Readonly<Record<string, { readonly sentence: string; readonly breaks: readonly string[] }>>;
 
 /** An explanation for people. It should say only what the world shows at that moment. */
@@ -320,7 +335,7 @@ export interface Reason {
   readonly processes: readonly Address[];
   /**
    * Whether this message matters too, although it did not lead to the answer: it could have
-   * prevented the mistake. The explanation shows it, and whether it was lost.
+   * prevented the error. The explanation shows it, and whether it was lost.
    */
   readonly matters?: (message: Kinded, from: Address, to: Address) => boolean;
 }
@@ -384,20 +399,20 @@ export interface Describe<P extends ProtocolTypes> {
   state?(state: P['State'], nameOf?: NameOf): unknown;
 }
 
-/** What a full answer may need to know. */
+/** The context for formatting the response to an operation. */
 export interface ResponseContext<P extends ProtocolTypes> {
   readonly operation: P['Operation'];
   readonly config: P['Config'];
   readonly nameOf: NameOf;
 }
 
-/** An answer for people: a sentence or a list of names, and a table if it has rows. */
+/** A response formatted for people: a sentence or a list of names, and a table if it has rows. */
 export interface ResponseText {
   readonly text: string;
   readonly table?: ResponseTable;
 }
 
-/** The table of an answer: the names of its columns, and its rows. */
+/** The table of a response: the names of its columns, and its rows. */
 export interface ResponseTable {
   readonly columns: readonly string[];
   readonly rows: readonly (readonly string[])[];
@@ -426,7 +441,7 @@ export interface CircleView {
 export interface ViewFocus {
   /** The process that the user selected, or null. */
   readonly selected: Address | null;
-  /** The client's operation that the screen follows; none if it is left out. */
+  /** The client's operation that the UI follows; none if it is left out. */
   readonly followed?: OperationRecord | null;
   /** The messages that it has caused so far, in order. */
   readonly legs?: readonly OperationMessage[];

@@ -1,7 +1,9 @@
 import type { ProtocolTypes } from './protocol-types.ts';
 import type { World } from './world.ts';
 
-/** What a property may return: null, nothing or `true` if it holds, else what is wrong. */
+/**
+ * What the check of a property may return: null, nothing or `true` if it holds, else the violation.
+ */
 export type CheckResult = Violation | string | boolean | null | undefined;
 
 /** What is wrong with a property, and which processes it concerns. */
@@ -14,7 +16,10 @@ export interface Violation {
   readonly gaveUp?: true;
 }
 
-/** What is wrong now; null if the property holds. @throws TypeError if its check returned nonsense. */
+/**
+ * Runs the check of a property and normalizes its result; null if the property holds.
+ * @throws TypeError if the result is invalid.
+ */
 export function checkProperty<P extends ProtocolTypes>(
   property: { check(world: World<P>, judged: unknown): Violation | null },
   world: World<P>,

@@ -5,11 +5,11 @@ import type { Address, OperationId, ProtocolTypes } from './protocol-types.ts';
  * - `up`: it is running.
  * - `paused`: it is stopped and notices nothing; its inputs wait (as after SIGSTOP).
  * - `down`: it or its host crashed; it can be restarted.
- * - `gone`: it exited in good order. It never returns, unless `Membership.returns` is true.
+ * - `gone`: it exited gracefully. It never returns, unless `Membership.returns` is true.
  */
 export type ProcessStatus = 'up' | 'paused' | 'down' | 'gone';
 
-/** The public view of a process, for judges and screens. */
+/** The public view of a process, for judges and UIs. */
 export interface ProcessView<P extends ProtocolTypes = ProtocolTypes> {
   readonly address: Address;
   /** Unique in the run; used in scenarios. */
@@ -103,8 +103,8 @@ export interface Judgement {
   /** For a bad verdict, one sentence for people: the expected and the actual result. */
   readonly why?: string;
   /**
-   * The verdict that earlier versions gave. The fingerprint still uses it, so a corrected verdict
-   * does not make the run another one, and recordings stay valid.
+   * The verdict that earlier versions gave. The fingerprint still uses it, so correcting a verdict
+   * does not change the fingerprint, and recordings stay valid.
    */
   readonly formerly?: string;
 }

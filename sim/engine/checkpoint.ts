@@ -34,7 +34,10 @@ const PARTS = [
   'injections',
 ] as const;
 
-/** The complete state of a run at one moment. Small, because it shares states and events with the run. */
+/**
+ * The complete state of a run at one moment. Small, because it shares states and events with the
+ * run.
+ */
 export type Checkpoint = Readonly<Pick<Engine, (typeof VALUES)[number]>> & {
   readonly [Part in (typeof PARTS)[number]]: SnapshotOf<Engine[Part]>;
 };

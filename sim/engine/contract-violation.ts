@@ -1,6 +1,6 @@
 /**
- * A run ends early if the system under test breaks a rule of the contract. That is a finding about
- * the system, so the run keeps it as a value. Errors of the engine itself are thrown.
+ * A run ends early if the system under test violates the contract. That is a result about the
+ * system, so the run keeps it as a value. Errors of the engine itself are thrown.
  */
 import type { Input } from '../contract/input.ts';
 import type { Address, ProtocolTypes } from '../contract/protocol-types.ts';
@@ -24,9 +24,9 @@ export type ContractRule = keyof typeof CONTRACT_RULES;
 
 export interface ContractViolation {
   readonly rule: ContractRule;
-  /** One sentence, with the name of the process if a machine broke the rule. */
+  /** One sentence, with the name of the process if a state machine violated the rule. */
   readonly message: string;
-  /** The process whose machine broke the rule, or null. */
+  /** The process whose state machine violated the rule, or null. */
   readonly process: Address | null;
   /** The input of that process; null at its start. */
   readonly input: Input<ProtocolTypes> | null;
@@ -40,12 +40,15 @@ export interface ContractViolation {
   readonly event: number;
 }
 
-/** Leaves the event in which a rule was broken. The engine's loop catches it. */
+/** Aborts the event in which the contract was violated. The event loop catches it. */
 export class ContractViolationError extends Error {
   readonly rule: ContractRule;
   readonly isMachine: boolean;
 
-  /** @param isMachine whether a machine broke the rule. @param cause the exception, if any. */
+  /**
+   * @param isMachine whether a state machine violated the rule.
+   * @param cause the exception, if any.
+   */
   constructor(rule: ContractRule, message: string, isMachine = false, cause?: unknown) {
     super(message, { cause });
     this.rule = rule;
@@ -89,7 +92,7 @@ export function formatContractViolation({ message, stack }: Pick<ContractViolati
 /** How JavaScript engines report a change of a frozen object. */
 const FROZEN = /read.?only|not extensible|non-extensible|can(?:'|no)t (?:add|delete|define|redefine)|unable to delete/i;
 
-/** The rule that a machine broke by throwing this. */
+/** The rule that a state machine violated by throwing this value. */
 export function ruleViolatedBy(thrown: unknown): ContractRule {
   return thrown instanceof TypeError && FROZEN.test(thrown.message) ? 'no mutation' : 'no exception';
 }
@@ -97,11 +100,13 @@ export function ruleViolatedBy(thrown: unknown): ContractRule {
 /** The stack frames of the system's own code: those called by the simulator. */
 export function systemFrames(thrown: unknown): readonly string[] {
   if (!(thrown instanceof Error)) return [];
-  // This line's own frame shows the path of the project's folder. In the npm package, files end in `.js`.
+  // This line's own frame shows the path of the project's folder. In the npm package, files end in
+  // `.js`.
   const [root, here] = (parseStack(new Error())[0]?.location ?? '').split(/sim\/engine\/contract-violation\.[jt]s/);
   const frames = parseStack(thrown);
   if (here === undefined) {
-    // A bundle without a source map. In the npm package, the simulator and its systems lie in one folder.
+    // A bundle without a source map. In the npm package, the simulator and its systems lie in one
+    // folder.
     const folder = root.slice(0, root.lastIndexOf('/') + 1);
     return formatFramesBefore(frames, ({ location }) => location.startsWith(folder), /^node:/);
   }
@@ -113,7 +118,7 @@ export function systemFrames(thrown: unknown): readonly string[] {
   );
 }
 
-/** @param hidden the places that are left out. */
+/** @param hidden matches the locations to omit. */
 function formatFramesBefore(
   frames: readonly Frame[],
   isEnd: (frame: Frame) => boolean,
@@ -135,7 +140,9 @@ function parseStack({ stack = '' }: Error): readonly Frame[] {
   return stack.split('\n').flatMap(parseFrame);
 }
 
-/** Parses a line of V8 (`at name (location)`, `at location`), SpiderMonkey or JavaScriptCore. */
+/**
+ * Parses a stack frame of V8 (`at name (location)`, `at location`), SpiderMonkey or JavaScriptCore.
+ */
 function parseFrame(line: string): readonly Frame[] {
   const found = /^\s+at (?:async )?(?:(.*) \()?(.*?:\d+:\d+)\)?$/.exec(line) ?? /^([^@\s]*)@(.*:\d+:\d+)$/.exec(line);
   return found === null

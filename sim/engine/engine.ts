@@ -35,9 +35,12 @@ export interface SimulationOptions {
   readonly freeze?: boolean;
   /** Keep this many full records, then only bad ones and every 100th. Default: 100,000. */
   readonly keepFirst?: number;
-  /** False if nothing will show the system's gauges over time. Then only expectations make it read them. */
+  /**
+   * False if nothing will show the system's gauges over time. Then only expectations make it read
+   * them.
+   */
   readonly gauges?: boolean;
-  /** As `setTape`, from the start. */
+  /** Like `setTape`, from the start of the run. */
   readonly tape?: RecordedDraws | null;
 }
 
@@ -86,9 +89,9 @@ export class Engine<P extends ProtocolTypes = ProtocolTypes> {
   judgeState: unknown = null;
   hasBegun = false;
   lastDisturbanceUs: number | null = null;
-  /** How many packets chance has lost. */
+  /** How many packets were lost at random. */
   losses = 0;
-  /** What the faults `deliver` and `skip` have asked for. */
+  /** The losses and scenario events that the faults `deliver` and `skip` suppress. */
   suppressions: readonly string[] = [];
   finished = false;
   /** Why the run cannot continue, or null. */
@@ -139,7 +142,9 @@ export class Engine<P extends ProtocolTypes = ProtocolTypes> {
     }
   }
 
-  /** Handles events up to a time or number, and returns how many. Stops at a breakdown. */
+  /**
+   * Handles events up to a time or a count, and returns how many. Stops at a contract violation.
+   */
   advance(limitUs: number, atMost: number): number {
     const { queue, measurements, injections } = this;
     let handled = 0;
@@ -212,17 +217,20 @@ export class Engine<P extends ProtocolTypes = ProtocolTypes> {
     this.measurements.checkAtEnd();
   }
 
-  /** A choice of the scenario, or what a tape has in its place. */
+  /** Records a choice of the environment. In a re-run, returns the recorded choice instead. */
   choice<T>(name: string, chosen: T): T {
     return this.draws === null ? chosen : this.draws.choice(name, chosen);
   }
 
-  /** The same for the processes that the scenario acts on. A re-run may lack some that the tape has. */
+  /**
+   * The same for the processes that an action selects. Some recorded ones may not exist in a
+   * re-run.
+   */
   chosenProcesses(chosen: readonly Address[]): readonly Address[] {
     return this.choice('who', chosen).filter((address) => address < this.processes.length);
   }
 
-  /** Tells the judge. */
+  /** Passes an observation to the judge. */
   observe(seen: Observation<P>): void {
     if (!this.hasBegun) return;
     const before = this.judgeState;
@@ -240,7 +248,7 @@ export class Engine<P extends ProtocolTypes = ProtocolTypes> {
     this.measurements.monitors.touchAll();
   }
 
-  /** Ends the run if the system under test broke a rule. Rethrows all other errors. */
+  /** Ends the run if the system under test violated the contract. Rethrows all other errors. */
   recordViolation(error: unknown): void {
     this.contractViolation = this.toContractViolation(error);
     this.observer?.brokeDown?.(this.contractViolation);

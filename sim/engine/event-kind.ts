@@ -8,7 +8,10 @@ interface EventKind {
   /** Whether its `target` and `peer` are both processes, or only its `target`, or neither. */
   readonly about: 'pair' | 'process' | 'scenario';
   readonly handle: (event: ScheduledEvent, engine: Engine) => void;
-  /** What its process does, if logs and exports should tell it although no machine gets an input. */
+  /**
+   * A verb phrase for logs and exports, for an event that is shown although no state machine gets
+   * an input.
+   */
   readonly says: string | null;
 }
 
@@ -77,7 +80,7 @@ export const WORKLOAD = kind(16, 'workload', 'scenario', onWorkload);
 export const FAULT_RATE = kind(17, 'fault-rate', 'scenario', onFaultRate);
 /** A process starts for the first time. Never queued, only counted and hashed. */
 export const START = kind(18, 'start', 'process', () => {}, 'starts');
-/** A file or another large message has left its sender, so others get more of the lines. */
+/** A large message has left its sender, so other transfers get more bandwidth. */
 export const TRANSMITTED = kind(19, 'transmitted', 'scenario', (_, { transport }) => transport.onTransmitted());
 /** A slow disk has finished a write. */
 export const SAVED = kind(20, 'saved', 'process', (event, { lifecycle }) => lifecycle.onSaved(event), 'has saved');

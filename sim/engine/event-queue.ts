@@ -59,7 +59,7 @@ export class ScheduledEvent {
  * The future event list, in order of time and then of sequence numbers.
  *
  * A binary heap can hold any event. For frequent delays, such as constant link delays, periods and
- * time-outs, there are a few *lanes*: events with the same delay are already in order when they are
+ * timeouts, there are a few *lanes*: events with the same delay are already in order when they are
  * scheduled, so a lane is a simple list. The first event is the first of the heap or of a lane.
  */
 export class EventQueue {

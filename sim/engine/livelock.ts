@@ -5,21 +5,24 @@ import { isMessage, TIMER } from './event-kind.ts';
 import type { ScheduledEvent } from './event-queue.ts';
 
 /**
- * More events than this at one time mean machines that answer each other forever. In a large run
- * without latency, each process may send several messages to each other one.
+ * More events than this at one instant are a livelock: processes reply to each other forever. In a
+ * large run without latency, each process may send several messages to each other one.
  */
 const EVENTS_AT_ONE_INSTANT = 1_000_000;
 const EVENTS_PER_PAIR = 20;
 const MAX_EVENTS_AT_ONE_INSTANT = 20_000_000;
 
 /**
- * More timers than this that are set and fire at the same time mean a timer that always sets itself
- * again. A large run may have `TIMERS_PER_PROCESS` for each process.
+ * More timers than this that are set and fire at the same instant mean a timer that keeps resetting
+ * itself. A large run may have `TIMERS_PER_PROCESS` for each process.
  */
 const TIMERS_AT_ONE_INSTANT = 100_000;
 const TIMERS_PER_PROCESS = 100;
 
-/** Called for each event at the same time as the last one. Ends a run in which time no longer advances. */
+/**
+ * Called for each event at the same time as the last one. Ends a run in which time no longer
+ * advances.
+ */
 export function checkTimeAdvances<P extends ProtocolTypes>(event: ScheduledEvent, engine: Engine<P>): void {
   const { timeUs, bornUs, kind, target, peer, payload } = event;
   if (engine.eventsAtThisInstant++ === 0) engine.timersAtThisInstant = 0;

@@ -13,7 +13,7 @@ import type { DropReason } from './measure/counters.ts';
  * must not change anything: the fingerprint is the same with and without an observer.
  */
 export interface Observer {
-  /** While this is true, it gets no events, inputs and effects, and costs next to nothing. */
+  /** While this is true, it gets no events, inputs and effects, and has almost no overhead. */
   readonly isMuted?: boolean;
   /** Gets the `Simulation`, before its first process starts. */
   created?(simulation: unknown): void;
@@ -39,7 +39,7 @@ export interface Observer {
   stopped?(process: Address, status: 'down' | 'gone'): void;
   /** A watched property became true or false. */
   property?(name: string, holds: boolean, message: string | null): void;
-  /** The system under test broke a rule of the contract, which ends the run. */
+  /** The system under test violated the contract, which ends the run. */
   brokeDown?(breakdown: ContractViolation): void;
 }
 
@@ -62,7 +62,7 @@ export interface ObservedEvent {
   readonly subject: Kinded | null;
   /** The pending operation of a client that led to it, or null. */
   readonly operation: OperationId | null;
-  /** What the process does, for an event that is told although it is no input; else null. */
+  /** A verb phrase for an event that is shown although it is not an input; else null. */
   readonly says: string | null;
   /** The process that starts; null for other events. */
   readonly started: Pick<ProcessView, 'name' | 'role' | 'host'> | null;

@@ -1,8 +1,10 @@
 /**
- * The one door for chance. All packets draw from one stream, so a run with one packet less gives
- * other delays and losses to all later ones. A tape gives each packet a name, and notes where the
- * stream stood for it. In a re-run the packet of that name draws the same, whatever came before.
- * The same goes for what the scenario does. Recording changes no number of the run.
+ * Records and replays the random draws of packets and scenario events, for counterfactual runs.
+ *
+ * All packets draw from one stream, so removing one packet would change the delays and losses of
+ * all later ones. So each packet gets a key, and the state of the stream is recorded under it. In a
+ * re-run, the packet with that key draws the same numbers, whatever came before. Scenario events
+ * work the same way. Recording does not change the run.
  */
 
 import { firstIndex } from '../base/collections.ts';
@@ -20,43 +22,51 @@ export interface RecordedPacket {
   /** When it was sent: the time and the number of the event. */
   readonly us: number;
   readonly event: number;
-  /** How many packets of the same name were sent before it at that time. */
+  /** How many packets with the same key were sent before it at that instant. */
   readonly number: number;
   /** The sequence number of its arrival, if it was not dropped. */
   readonly sequence: number;
   readonly streams: readonly StreamState[];
-  /** If chance lost it: how many packets it had lost by then, with this one. */
+  /** If it was lost at random: its ordinal among the random losses of the run, from 1. */
   loss: number | null;
 }
 
-/** An event of the scenario: a fault, a join, a client's question. */
+/** An event of the scenario: a fault, a join, or a client's request. */
 export interface RecordedAction {
   readonly us: number;
-  /** −1 for a change by hand. */
+  /** −1 for a manual injection. */
   readonly sequence: number;
   readonly streams: readonly StreamState[];
-  /** Which processes it chose and so on, which depends on more than chance. By name and number. */
+  /**
+   * Its choices, such as the target processes, by name and ordinal. They depend on the state as
+   * well as on the draws.
+   */
   readonly choices: Map<string, unknown>;
   /** Of its action, if it has one. */
   kind: string;
   forUs: number | null;
 }
 
-/** What is different in a re-run. */
+/** What a counterfactual run changes. */
 export interface Intervention {
   /** A fault that ends sooner. */
   readonly shorter?: { readonly act: RecordedAction; readonly forUs: number };
-  /** Lost packets that arrive, and acts that do nothing. */
+  /** Lost packets that arrive instead, and scenario events that are suppressed. */
   readonly without?: ReadonlySet<unknown>;
   /** Packets that disappear, and are not sent again. */
   readonly removed?: ReadonlySet<RecordedPacket>;
-  /** No packet is lost by chance. */
+  /** No packet is lost at random. */
   readonly isLossless?: boolean;
-  /** From this time on, packets take between half and twice as long. Each seed gives other factors. */
+  /**
+   * From this time on, packets take between half and twice as long. Each seed gives other factors.
+   */
   readonly delays?: { readonly fromUs: number; readonly seed: number };
 }
 
-/** A re-run may send a packet a little earlier or later. One that is further away is another packet. */
+/**
+ * A re-run may send a packet a little earlier or later. Beyond this distance it counts as a
+ * different packet.
+ */
 const MATCH_WINDOW_US = 500_000;
 
 type EngineView = Pick<Engine, 'nowUs' | 'events' | 'scheduled' | 'network' | 'streams'>;
@@ -64,30 +74,30 @@ type EngineView = Pick<Engine, 'nowUs' | 'events' | 'scheduled' | 'network' | 's
 export class RecordedDraws {
   /** In the order in which they were sent. */
   readonly packets: RecordedPacket[] = [];
-  /** The last one, if the tape has it. */
+  /** The current scenario event, if it was recorded. */
   currentAction: RecordedAction | undefined;
   private readonly actions = new Map<string, RecordedAction>();
   private readonly chosen = new Map<string, number>();
-  /** Null while it records. */
+  /** Null while recording. */
   intervention: Intervention | null = null;
   private readonly byName = new Map<string, RecordedPacket[]>();
-  /** How many packets of each name were sent at the last instant. */
+  /** How many packets with each key were sent at the last instant. */
   private readonly counts = new Map<string, number>();
   private nowUs = -1;
-  /** The last packet, if the tape has it. */
+  /** The key of the current packet, and its record if there is one. */
   private name = '';
   private packet: RecordedPacket | undefined;
 
-  /** Call it before each re-run, which begins between two instants. */
+  /** Switches to replay. Call it before each re-run, which must begin between two instants. */
   replayWith(otherwise: Intervention): void {
     this.intervention = otherwise;
     this.nowUs = -1;
   }
 
   /**
-   * A packet is about to draw.
-   * @param part tells the packets of one message apart.
-   * @returns false if it disappears.
+   * Called before a packet draws.
+   * @param part distinguishes the packets of one message.
+   * @returns false if the intervention removes the packet.
    */
   send(from: Address, to: Address, message: Kinded | null, part: string, run: EngineView): boolean {
     const { nowUs: us, events: event, scheduled: sequence, network } = run;
@@ -114,14 +124,14 @@ export class RecordedDraws {
     return packet === undefined || this.intervention.removed?.has(packet) !== true;
   }
 
-  /** Chance would lose that packet. @returns whether it is lost. */
+  /** Called if the current packet drew a loss. @returns whether it is lost. */
   loses(loss: number): boolean {
     const { intervention: otherwise, packet } = this;
     if (otherwise === null && packet !== undefined) packet.loss = loss;
     return otherwise?.isLossless !== true && otherwise?.without?.has(packet) !== true;
   }
 
-  /** The scenario is about to act. @returns false if it should do nothing. */
+  /** Called before an event of the scenario. @returns false if the intervention suppresses it. */
   begin(name: string, sequence: number, { nowUs: us, streams }: EngineView): boolean {
     const randoms = [streams.workload, streams.churn, streams.faults];
     const key = sequence < 0 ? name : `${name} ${us}`;
@@ -135,12 +145,15 @@ export class RecordedDraws {
     return this.intervention?.without?.has(this.currentAction) !== true;
   }
 
-  /** When the change by hand with this name happened; Infinity if the tape does not have it. */
+  /** When the manual injection with this key happened; Infinity if it was not recorded. */
   timeOf(name: string): number {
     return this.actions.get(name)?.us ?? Infinity;
   }
 
-  /** What that act chose on the tape. It draws in any case, so that its later draws stay. */
+  /**
+   * Records a choice of the current scenario event, or returns the recorded one. The caller draws
+   * in any case, so that its later draws do not shift.
+   */
   choice<T>(name: string, chosen: T): T {
     this.chosen.set(name, (this.chosen.get(name) ?? 0) + 1);
     const key = `${name} ${this.chosen.get(name)}`;
@@ -148,7 +161,7 @@ export class RecordedDraws {
     return this.currentAction?.choices.has(key) ? (this.currentAction.choices.get(key) as T) : chosen;
   }
 
-  /** The action of that act. */
+  /** The action of the current scenario event, shortened if the intervention says so. */
   action(action: Action): Action {
     const { currentAction: act, intervention: otherwise } = this;
     if (act !== undefined) Object.assign(act, { kind: action.kind, forUs: 'forUs' in action ? action.forUs : null });
@@ -157,7 +170,7 @@ export class RecordedDraws {
       : action;
   }
 
-  /** The delay of that packet. */
+  /** The delay of the current packet, perturbed if the intervention says so. */
   delayUs(drawnUs: number): number {
     const delays = this.intervention?.delays;
     if (delays === undefined || this.nowUs < delays.fromUs) return drawnUs;
@@ -166,7 +179,7 @@ export class RecordedDraws {
   }
 }
 
-/** @param packets of one name, in order. */
+/** @param packets those with the same key, in order. */
 function findMatchingPacket(
   packets: readonly RecordedPacket[],
   us: number,
@@ -178,7 +191,7 @@ function findMatchingPacket(
   return packet?.number === number && Math.abs(packet.us - us) <= MATCH_WINDOW_US ? packet : undefined;
 }
 
-/** A packet that the tape does not have draws by its name and time. */
+/** Seeds the stream for an unrecorded packet from its key and time. */
 function seedByName(stream: Stream, name: string, us: number): void {
   stream.restore({ a: hashText(name), b: us | 0, c: 0x9e3779b9 | 0, d: 0x517cc1b7 });
   for (let round = 0; round < 10; round++) stream.double();

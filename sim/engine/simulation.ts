@@ -15,14 +15,17 @@ import type { ShortTimeout } from './network/short-timeouts.ts';
 import type { PendingTimer } from './processes/timers.ts';
 import type { RecordedDraws } from './recorded-draws.ts';
 
-/** An error of the engine, or a breakdown in `Simulation.run`, with its place in the run. */
+/**
+ * An error of the engine, or a contract violation in `Simulation.run`, with its position in the
+ * run.
+ */
 export class SimulationError extends Error {
   override readonly name = 'SimulationError';
 }
 
 /**
  * A run of a plan. `step` and `runUntil` continue it; `snapshot` and `restore` move it to any
- * earlier moment, exactly. The same plan gives the same run on every machine.
+ * earlier moment, exactly. The same plan gives the same run on every platform.
  */
 export class Simulation<P extends ProtocolTypes = ProtocolTypes> {
   readonly plan: Plan<P>;
@@ -57,12 +60,12 @@ export class Simulation<P extends ProtocolTypes = ProtocolTypes> {
     return this.engine.finished;
   }
 
-  /** The rule that the system broke, which ended the run; null if the run can continue. */
+  /** The contract violation that ended the run; null if the run can continue. */
   get breakdown(): ContractViolation | null {
     return this.engine.contractViolation;
   }
 
-  /** Time-outs that were shorter than the round trips that they covered, by kind of request. */
+  /** Timeouts that were shorter than the round trips that they covered, by kind of request. */
   get shortTimeouts(): readonly ShortTimeout[] {
     return this.engine.transport.shortTimeouts.all;
   }
@@ -90,7 +93,7 @@ export class Simulation<P extends ProtocolTypes = ProtocolTypes> {
     return this.engine.history.skipped;
   }
 
-  /** Questions of the workload that no process took, by operation name: none could answer. */
+  /** Requests of the workload that no process could accept, by operation name. */
   get unserved(): Readonly<Record<string, number>> {
     return this.engine.environment.unserved;
   }
@@ -158,7 +161,7 @@ export class Simulation<P extends ProtocolTypes = ProtocolTypes> {
     return this.engine.advance(Math.min(timeUs, this.plan.durationUs), atMost);
   }
 
-  /** Runs to the end. @throws SimulationError if the run breaks down: for tests and benchmarks. */
+  /** Runs to the end. For tests and benchmarks. @throws SimulationError on a contract violation. */
   run(): void {
     this.engine.advance(this.plan.durationUs, Infinity);
     const { breakdown, events, nowUs, plan } = this;
@@ -173,7 +176,7 @@ export class Simulation<P extends ProtocolTypes = ProtocolTypes> {
     return this.engine.injections.inject(action, label);
   }
 
-  /** From now on, this tape records what chance decides, or repeats it. */
+  /** From now on, records all random draws in this object, or replays them from it. */
   setTape(tape: RecordedDraws | null): void {
     this.engine.draws = tape;
   }

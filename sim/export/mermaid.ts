@@ -28,7 +28,7 @@ export interface Diagram {
   readonly lines: readonly string[];
   /** The number of messages and notes. */
   readonly rows: number;
-  /** Those that it has no room for. */
+  /** The number of rows that did not fit. */
   readonly leftOut: number;
 }
 
@@ -105,7 +105,7 @@ function messageRow({ us, process, fact }: TimelineStep, context: TextContext): 
   return { us, processes: [from, process], arrow: ARROWS[kind], text: valueText('message', message, context) };
 }
 
-/** Mermaid reads some characters as its own, or as HTML, unless they are written as a number. */
+/** Mermaid reads some characters as syntax or HTML, unless they are written as entity codes. */
 function escapeLabel(text: string): string {
   const short = text.length <= MAX_CHARACTERS ? text : `${text.slice(0, MAX_CHARACTERS)}…`;
   return short.replace(/\s+/g, ' ').replace(/[#;<>&%{}]/g, (character) => `#${character.charCodeAt(0)};`);

@@ -79,7 +79,9 @@ function kindOf({ fact }: TimelineStep): string {
   return (message ?? timer ?? operation ?? input).kind;
 }
 
-/** Steps of a process must not overlap. Those at the same time follow each other by a nanosecond. */
+/**
+ * Steps of a process must not overlap. Those at the same time follow each other by a nanosecond.
+ */
 function layOutSteps(
   steps: readonly TimelineStep[],
 ): ReadonlyMap<TimelineStep, { readonly ts: number; readonly dur: number }> {
@@ -97,7 +99,7 @@ function layOutSteps(
   return times;
 }
 
-/** Perfetto cuts off all behind the nanoseconds. A little more makes sure that it does not cut off a whole one. */
+/** Perfetto truncates to whole nanoseconds. The small offset guards against rounding errors. */
 const inUs = (ns: number) => (ns % 1_000 === 0 ? ns / 1_000 : (ns + 0.2) / 1_000);
 
 /** Operations of one process that overlap have a track each. */

@@ -10,7 +10,7 @@ import type { Simulation } from '../engine/simulation.ts';
 import { actorOf, type Fact, type RunStep, type StepReader } from '../steps/recorder.ts';
 import { factText, textContextOf } from '../steps/text.ts';
 
-/** A process handled an input, or did what an event says, such as to start. */
+/** A process handled an input, or another event of its own, such as its start. */
 export interface TimelineStep {
   readonly us: number;
   readonly process: Address;
@@ -65,7 +65,9 @@ export class TimelineWriter implements StepReader, Timeline {
     this.stepsOf.set(sequence, others);
   }
 
-  /** Follows the causes back to a step of the sender. There are others between for a connection. */
+  /**
+   * Follows the causes back to a step of the sender, past the events of the connection handshake.
+   */
   private stepOf(sender: Address, cause: number): TimelineStep | null {
     for (let at: number | undefined = cause; at !== undefined; at = this.causeOf.get(at)) {
       const step = this.stepsOf.get(at)?.findLast(({ process }) => process === sender);

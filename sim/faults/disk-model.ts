@@ -1,4 +1,4 @@
-/** What a faulty disk makes of `ctx.save`. A process sees the damage only when it starts again. */
+/** The effect of a disk fault on `ctx.save`. A process sees the damage only after a restart. */
 
 export interface DiskFault {
   /** `refused`: the disk is full, and `ctx.save` says so. The others are not noticed. */
@@ -17,7 +17,9 @@ type Fields = Record<string, unknown>;
 
 const hasFields = (value: unknown): value is Fields => typeof value === 'object' && value !== null;
 
-/** The first half of the fields that changed is new, and the rest is old. One field alone cannot tear. */
+/**
+ * A torn write stores the first half of the changed fields. A write of a single field cannot tear.
+ */
 function tearWrite(held: unknown, written: unknown): unknown {
   if (!hasFields(held) || !hasFields(written)) return written;
   const changed = Object.keys(written).filter((key) => JSON.stringify(written[key]) !== JSON.stringify(held[key]));

@@ -56,7 +56,7 @@ export interface FaultRun {
   heal(): number;
   /** Drops the message whose arrival event has this sequence number. */
   lose(sequence: number): boolean;
-  /** Spares the run a loss or an event of the scenario; false if that is over. */
+  /** Suppresses a random loss or an event of the scenario; false if it has already happened. */
   suppress(kind: 'deliver' | 'skip', number: number): boolean;
 }
 
@@ -82,7 +82,7 @@ interface NetworkFault {
   readonly fault: number;
 }
 
-/** Before the engine has numbered it. */
+/** A network fault before the engine has assigned its ids. */
 export type Unnumbered<T extends NetworkFault> = Omit<T, keyof NetworkFault>;
 
 /** Blocks messages between different sides. */

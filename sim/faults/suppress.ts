@@ -1,4 +1,7 @@
-/** The opposites of faults. With them, "why?" shows a run without one of its causes. */
+/**
+ * Actions that suppress a loss or a scenario event. `why` uses them to show a run without one of
+ * its causes.
+ */
 import { z } from 'zod';
 import { defineFault } from './fault.ts';
 

@@ -30,7 +30,7 @@ function daysSinceEpoch(year: number, month: number, day: number): number {
   return 365 * years + leapDays + Math.floor((153 * months + 2) / 5) + day - 719_469;
 }
 
-/** No run is so long: these numbers of seconds are dates after 1973. */
+/** No run lasts this many seconds, so larger numbers are UNIX times (after 1973). */
 const UNIX_SECONDS = 100_000_000;
 
 /** A number of seconds, or of milliseconds, since 1970; null for a smaller number. */

@@ -20,7 +20,7 @@ export interface Delays {
   readonly form: string;
 }
 
-/** What is wrong in the file, and where. */
+/** A format error in the file. */
 export interface FormatError {
   readonly found: string;
   readonly expected: string;
@@ -55,7 +55,7 @@ function tooMany(hosts: number): FormatError {
   return { found: `${hosts} hosts`, expected: `at most ${MAX_HOSTS}` };
 }
 
-/** No data is NaN, until it is replaced. */
+/** Missing delays are NaN until `complete` fills them in. */
 class DelayMatrix {
   readonly values: Float64Array;
   readonly size: number;
@@ -189,7 +189,7 @@ function delaysFromGraph({ nodes, links }: Graph): Delays | FormatError {
   for (let from = 0; from < size; from++) {
     const delays = matrix.values.subarray(from * size, (from + 1) * size).fill(Number.POSITIVE_INFINITY);
     delays[from] = 0;
-    // Again and again from each node that became nearer.
+    // Relaxes the edges of each node whose distance has improved.
     const nearer = [from];
     for (const node of nearer) {
       for (const [next, delay] of neighbours[node]) {

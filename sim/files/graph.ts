@@ -1,6 +1,7 @@
 /**
- * Graphs in the forms in which people share them: lists of links (SNAP), GML and GraphML (Topology Zoo),
- * BRITE, and the relations of autonomous systems (CAIDA). Directions are ignored: a link joins two nodes.
+ * Graphs in the forms in which people share them: lists of links (SNAP), GML and GraphML (Topology
+ * Zoo), BRITE, and the relations of autonomous systems (CAIDA). Directions are ignored: a link
+ * joins two nodes.
  */
 import { counted } from '../base/format.ts';
 import type { Edge, Edges } from './edges.ts';
@@ -61,14 +62,17 @@ function buildGraph({ nodes, edges }: Edges): Graph {
   const links = new Map<string, GraphLink>();
   for (const { from, to, delay } of edges) {
     const [a, b] = [numberOf(from), numberOf(to)].sort((one, other) => one - other);
-    // A link in both directions stands twice in most files.
+    // Most files list an undirected link twice.
     if (a !== b && !links.has(`${a} ${b}`)) links.set(`${a} ${b}`, { ends: [a, b], delay });
   }
   const form = `${counted(numbers.size, 'node')} with ${counted(links.size, 'link')}`;
   return { nodes: [...numbers.keys()], links: [...links.values()], form };
 }
 
-/** Two columns, or three with a delay. CAIDA's third column is a relation, and `|` is between the columns. */
+/**
+ * Two columns, or three with a delay. CAIDA's third column is a relation, and `|` is between the
+ * columns.
+ */
 function parseEdgeList(table: Table): Edges | null {
   const { rows, separator } = table;
   const first = rows.findIndex(({ cells }) => cells.length > 1);
@@ -95,7 +99,10 @@ function isHeader(row: TableRow | undefined): boolean {
   return /^(from|source|src)/.test(from) && /^(to|target|dest|dst)/.test(to);
 }
 
-/** Numbers are in order, so that the first process is the node with the smallest one; names are as they come. */
+/**
+ * Numeric names are sorted, so that the first process is the smallest node. Other names keep their
+ * order.
+ */
 function orderNodes(edges: readonly Edge[]): readonly string[] {
   const names = [...new Set(edges.flatMap(({ from, to }) => [from, to]))];
   return names.every((name) => /^\d+$/.test(name)) ? names.sort((a, b) => Number(a) - Number(b)) : names;

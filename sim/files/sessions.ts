@@ -1,9 +1,11 @@
 /**
- * Measured sessions: who was there, from when until when. Tables have them in three forms:
+ * Measured sessions: which participant was up, and when. Tables have them in three forms:
  *
- *     participant,up,down            one session in each line; the columns may have other names and places
- *     peer-a 2 600 3600 7200 14000   one participant in each line: the number of sessions, then their times
- *     # … node_name event_type event_start_time event_end_time    events of an archive, some of them sessions
+ * - `participant,up,down`: one session per line; the columns may have other names and positions.
+ * - `peer-a 2 600 3600 7200 14000`: one participant per line, with the number of its sessions and
+ *   their times.
+ * - `# … node_name event_type event_start_time event_end_time`: events of an archive, some of which
+ *   are sessions.
  */
 
 import { groupBy, indices } from '../base/collections.ts';
@@ -106,7 +108,7 @@ function findSessions(table: Table, wrong: ReportCell): readonly Session[] {
   });
 }
 
-/** The events of archives during which a machine is available. */
+/** The event type with which archives mark a host as available. */
 const AVAILABLE = '1';
 
 const NAME_COLUMNS = [
@@ -124,10 +126,12 @@ const NAME_COLUMNS = [
 ];
 const UP = /^(up|start|begin|from|join|joined|login|arrival|connect(ed)?)(time|at)?$|^event(start|begin)time$/;
 const DOWN = /^(down|end|stop|until|to|leave|left|logout|departure|disconnect(ed)?)(time|at)?$|^event(end|stop)time$/;
-/** A title may stand above the names. */
+/** Title rows may precede the header. */
 const MAX_TITLE_ROWS = 10;
 
-/** Finds the line that names the columns: a comment of the same length, or one of the first rows. */
+/**
+ * Finds the line that names the columns: a comment of the same length, or one of the first rows.
+ */
 function namedColumns({ comments, rows }: Table) {
   const width = rows[0]?.cells.length;
   const lines = [

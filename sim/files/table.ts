@@ -1,6 +1,6 @@
 /**
- * A table in a text, as R, pandas, spreadsheets and archives write it. All tables that people bring are
- * read here: what separates the cells, quotes, comments, empty rows, and numbers with a decimal comma.
+ * Parses a table as R, pandas, spreadsheets and archives write it. All input tables go through
+ * here: separators, quotes, comments, empty rows, and decimal commas.
  */
 
 /** A line of the table. */
@@ -23,7 +23,10 @@ export interface Table {
 
 type Separator = '\t' | ';' | '|' | ',' | ' ';
 
-/** `#` begins a comment, and `%` or `//` at the start of a line too. Lines without any content are left out. */
+/**
+ * `#` begins a comment, and `%` or `//` at the start of a line too. Lines without any content are
+ * left out.
+ */
 export function parseTable(file: string, text: string): Table {
   const lines = text.split('\n');
   const contents = lines.map(withoutComment);
@@ -57,7 +60,7 @@ function detectSeparator(lines: readonly string[]): Separator {
   if (most(/\t/)) return '\t';
   if (most(/;/)) return ';';
   if (most(/\|/)) return '|';
-  // `10,5 20,25` has decimal commas. After a comma that separates, spaces do not.
+  // `10,5 20,25` has decimal commas and is separated by spaces.
   if (most(/,/) && !most(/^[\d.eE+-]*(,\d+)?(\s+[\d.eE+-]+(,\d+)?)+$/)) return ',';
   return ' ';
 }
@@ -85,7 +88,7 @@ export function columnOf({ text, cells }: TableRow, cell: number): number {
   return Math.max(found, 0) + 1;
 }
 
-/** What programs write where they have no number. */
+/** Whether the cell is a marker for a missing value, such as `NA`. */
 export function isEmpty(cell: string): boolean {
   return /^(|-|\?|na|n\/a|nan|null|none|nil|\.)$/i.test(cell);
 }
@@ -102,7 +105,7 @@ export function parseNumberOrNull(cell: string): number | null {
   return Number.isNaN(number) ? null : number;
 }
 
-/** A name of a column without capital letters, signs and units: `Start Time (s)` is `starttime`. */
+/** A column name in lower case, without punctuation and units: `Start Time (s)` is `starttime`. */
 export function normalizeColumnName(cell: string): string {
   return cell
     .toLowerCase()

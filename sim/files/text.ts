@@ -1,10 +1,10 @@
 /**
- * The text in a file, as people's programs save it: UTF-8 or UTF-16, with or without a byte order mark,
- * with the line ends of any system. All files that people bring are read here.
+ * Decodes text files: UTF-8 or UTF-16, with or without a byte order mark, with any line endings.
+ * All input files go through here.
  */
 import { firstIndex } from '../base/collections.ts';
 
-/** The file has no text that can be read for certain. The message says what it has instead. */
+/** The file cannot be decoded unambiguously. The message says what it contains instead. */
 export class NotTextError extends Error {
   override readonly name = 'NotText';
 }
@@ -26,7 +26,7 @@ export function decodeText(bytes: Uint8Array): string {
   return withLineFeeds(text);
 }
 
-/** The text with a sign in place of all that cannot be read: enough to tell what kind of file it is. */
+/** Decodes with replacement characters for invalid bytes: enough to detect the type of the file. */
 export function decodeTextLossy(bytes: Uint8Array): string {
   return withLineFeeds(new TextDecoder(detectEncoding(bytes)).decode(bytes));
 }
@@ -40,7 +40,7 @@ const OTHER_FILES = [
 
 type Encoding = 'utf-8' | 'utf-16le' | 'utf-16be';
 
-/** Without a byte order mark, UTF-16 shows itself by zeros: every second byte of a Latin letter is one. */
+/** Without a byte order mark, zero bytes reveal UTF-16: every second byte of Latin text is zero. */
 function detectEncoding(bytes: Uint8Array): Encoding {
   const [first, second] = bytes;
   if (first === 0xff && second === 0xfe) return 'utf-16le';
@@ -53,7 +53,7 @@ function detectEncoding(bytes: Uint8Array): Encoding {
   return 'utf-8';
 }
 
-/** Names the first byte that is wrong, as the letter that it is in the encoding that most such files have. */
+/** Shows the first invalid byte as Windows-1252, the most likely encoding of such a file. */
 function notUtf8(bytes: Uint8Array): string {
   const at = firstWrongByte(bytes);
   const line = bytes.subarray(0, at).filter((byte) => byte === LINE_FEED).length + 1;
@@ -73,7 +73,7 @@ function firstWrongByte(bytes: Uint8Array): number {
     }
   };
   let right = firstIndex(bytes.length, (length) => !isRight(length + 1, true));
-  // A letter that had begun there may be what is wrong.
+  // The error may be in a multi-byte sequence that began earlier.
   while (!isRight(right, false)) right--;
   return right;
 }

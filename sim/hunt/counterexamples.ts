@@ -55,7 +55,9 @@ export class HuntTally {
   }
 }
 
-/** The scenario with only the expectation that failed. A broken rule needs no expectation. */
+/**
+ * The scenario with only the expectation that failed. A contract violation needs no expectation.
+ */
 export function onlyFailing(scenario: RawMap, { property }: Pick<Failure, 'property'>): RawMap {
   // Some rules are checked only with `strict`.
   if (Object.hasOwn(CONTRACT_RULES, property)) return withKey(scenario, 'strict', true);
@@ -70,7 +72,7 @@ export function counterexampleYaml(scenario: RawMap, failure: Failure, origin: s
   return scenarioYaml(onlyFailing(scenario, failure), [...lines, ...wrapComment(origin), 'Expect: it fails.']);
 }
 
-/** The file name of a finding: `gossip-no-zombie`. */
+/** The file name of a counterexample: `gossip-no-zombie`. */
 export function counterexampleName(system: Pick<System, 'name'>, { property }: Failure): string {
   return `${system.name}-${property}`
     .toLowerCase()

@@ -1,10 +1,10 @@
 /**
- * The failures of a run, and whether two runs failed in the same way. A broken rule of the contract
- * (`engine/breakdown.ts`) counts as a failed property with the name of the rule.
+ * The failures of a run, and whether two runs failed in the same way. A contract violation counts
+ * as a failed property with the name of the rule.
  *
  * A **key** is the failed property and its message without names, numbers and repetitions. Two runs
- * with the same key probably show the same flaw. A hunt keeps the first run for each key, and the
- * shrinker keeps the key.
+ * with the same key probably show the same bug. A hunt keeps the first run for each key, and the
+ * shrinker preserves the key.
  */
 
 import { leavesOf } from '../base/collections.ts';
@@ -33,7 +33,10 @@ export interface Failure {
 /** The property that fails when the engine throws: a bug in Peerscope, not in the system. */
 export const ENGINE_BUG = 'no defect';
 
-/** The broken rule, if any, and the failed expectations of properties so far, without metrics. */
+/**
+ * The contract violation, if any, and the failed expectations of properties so far. Metrics are
+ * ignored.
+ */
 export function findFailures(simulation: Simulation): readonly Failure[] {
   const found = new Map<string, Failure>();
   const { breakdown } = simulation;
@@ -45,7 +48,9 @@ export function findFailures(simulation: Simulation): readonly Failure[] {
   return [...found.values()];
 }
 
-/** Whether any expectation could fail in this run. If not, a hunt finds only broken rules. */
+/**
+ * Whether any expectation could fail in this run. If not, a hunt finds only contract violations.
+ */
 export function couldFail(simulation: Simulation): boolean {
   return simulation.plan.expect.some((expectation) => testableRequirement(expectation, simulation) !== null);
 }
@@ -53,10 +58,11 @@ export function couldFail(simulation: Simulation): boolean {
 /** Null if the expectation cannot fail in this run. */
 function testableRequirement({ subject, requirement }: Expectation, simulation: Simulation) {
   const watch = simulation.watches.find(({ name }) => name === subject.name);
-  // A `sometimes` that never came true is a weakness of the scenario, not a flaw of the system.
+  // A `sometimes` that never came true is a weakness of the scenario, not a bug of the system.
   if (requirement.kind === 'bounds' || requirement.kind === 'sometimes' || watch === undefined || watch.holds === null)
     return null;
-  // If it may become true as late as the end, a property that was never true does not apply to this run.
+  // If it may become true as late as the end, a property that was never true does not apply to this
+  // run.
   const mustHaveHeld =
     expectsViolation(requirement.kind) || ('withinUs' in requirement && !hasDeadline(requirement, simulation));
   return mustHaveHeld && !watch.everHeld ? null : { watch, requirement };
@@ -97,7 +103,7 @@ function hasDeadline({ since, withinUs }: Deadline, { plan }: Simulation): boole
 
 function contractFailure(breakdown: ContractViolation, simulation: Simulation): Failure {
   const { rule, message, stack, timeUs, event } = breakdown;
-  // The same message from two places is two flaws.
+  // The same message from two source locations counts as two bugs.
   const key = [`${rule}: ${normalizeMessage(message, simulation)}`, ...stack.slice(0, 1)].join(' at ');
   return {
     key,
@@ -114,7 +120,7 @@ function seenAt(us: number, event: number): Pick<Failure, 'us' | 'event' | 'sinc
 
 /** An error of the engine as a failure. */
 export function engineBugFailure(error: unknown, run: Simulation | null): Failure {
-  // Another place in the run is still the same failure.
+  // The position in the run is not part of the failure's identity.
   const message = errorText(error).replace(/ \(event \d+, at \d+ us, seed .*\)$/s, '');
   const key = `${ENGINE_BUG}: ${normalizeMessage(message, run)}`;
   return { key, property: ENGINE_BUG, message, text: 'nothing throws', ...seenAt(run?.nowUs ?? 0, run?.events ?? 0) };

@@ -1,4 +1,4 @@
-/** Runs with only some of the scenario's participants, because one of them may hide a flaw. */
+/** Runs with only some of the scenario's participants, because one of them may hide a bug. */
 
 import { leavesOf } from '../base/collections.ts';
 import type { Random } from '../random/random.ts';

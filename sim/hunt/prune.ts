@@ -1,14 +1,17 @@
-/** A variation may lack a process that the rest of the scenario names, because it has fewer nodes or participants. */
+/**
+ * A variation may lack a process that the rest of the scenario names, because it has fewer nodes or
+ * participants.
+ */
 import type { System } from '../contract/system.ts';
 import { loadRawScenario } from '../scenario/load.ts';
 import { type RawMap, withEntries } from '../scenario/raw.ts';
 
-/** The scenario without the entries that lack their process; null if it is still wrong. */
+/** The scenario without the entries that name a missing process; null if it is still invalid. */
 export function pruneDanglingEntries(scenario: RawMap, systems: ReadonlyMap<string, System>): RawMap | null {
   const options = { file: 'scenario', systems };
   const loaded = loadRawScenario(scenario, options);
   if (loaded.ok) return scenario;
-  // Any other mistake is the user's own.
+  // Any other error is in the user's scenario.
   if (!loadRawScenario(scenario, { ...options, stored: true }).ok) return null;
   const lacking = new Set(loaded.problems.map(({ path }) => entryAt(scenario, path)));
   const rest = withEntries(scenario, ['workload', 'faults', 'script'], (entry) => (lacking.has(entry) ? null : entry));

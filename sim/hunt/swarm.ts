@@ -2,14 +2,16 @@
  * `hunt` runs a scenario with many seeds, varies it at random for each, and keeps the first failure
  * of each kind.
  *
- * This file makes the scenario of one seed; read it first. `participants.ts` decides who takes part,
- * `fitting.ts` removes what then lacks its process, `trial.ts` runs it, `failure.ts` finds its
- * failures and their kinds, and `findings.ts` counts them and writes each one as a scenario.
+ * This file makes the scenario of one seed; read it first. `participants.ts` decides who takes
+ * part, `prune.ts` removes entries that name a missing process, `run.ts` runs the scenario,
+ * `failure.ts` finds its failures and their kinds, and `counterexamples.ts` counts them and writes
+ * each one as a scenario.
  *
- * The method is "swarm testing" (Groce et al., ISSTA 2012): each seed leaves out some of the faults,
- * workload and participants, because one feature may hide the bugs of another. Times, durations,
- * strengths and latencies are random, but never worse than in the scenario, which sets the limits
- * that a system must tolerate. Faults end early enough for deadlines that count from the last one.
+ * The method is "swarm testing" (Groce et al., ISSTA 2012): each seed leaves out some of the
+ * faults, workload and participants, because one feature may hide the bugs of another. Times,
+ * durations, strengths and latencies are random, but never worse than in the scenario, which sets
+ * the limits that a system must tolerate. Faults end early enough for deadlines that count from the
+ * last one.
  */
 
 import { mapValues } from '../base/collections.ts';
@@ -74,12 +76,18 @@ function withExpectations(scenario: RawMap, system: System): RawMap {
   return withKey(scenario, 'expect', [...entriesOf(scenario, 'expect'), ...everything]);
 }
 
-/** The complete scenario of one seed. It keeps the ranges of the user, so that shrinking stays within them. */
+/**
+ * The complete scenario of one seed. It keeps the ranges of the user, so that shrinking stays
+ * within them.
+ */
 export function scenarioForSeed(base: HuntBase, seed: string, systems: ReadonlyMap<string, System>): RawMap {
   return withKey(drawValidScenario(base, seed, systems), 'hunt', shrinkRanges(base.settings));
 }
 
-/** The ranges of `hunt:` that also hold for smaller scenarios. A single value may become smaller, as in a scenario. */
+/**
+ * The ranges of `hunt:` that also hold for smaller scenarios. A single value may become smaller, as
+ * in a scenario.
+ */
 export function shrinkRanges({ nodes, latency }: HuntSettings): RawMap | undefined {
   const isRange = (range: readonly [number, number] | undefined) => range !== undefined && range[0] < range[1];
   const ranges = {

@@ -1,4 +1,4 @@
-/** Finds mistakes in the faults of `hunt:` before any of them is drawn. */
+/** Validates the fault templates of `hunt:` before any of them is drawn. */
 import { type LoadOptions, loadRawScenario } from '../scenario/load.ts';
 import { withOverrides } from '../scenario/overrides.ts';
 import { type Problem, Problems } from '../scenario/problem.ts';
@@ -6,7 +6,7 @@ import { type RawMap, withKey } from '../scenario/raw.ts';
 import { treeFromYaml } from '../scenario/yaml.ts';
 import type { HuntBase } from './swarm.ts';
 
-/** @param text the scenario's text, for the places. */
+/** @param text the scenario's text, for source locations. */
 export function validateFaultTemplates(
   { scenario, settings }: HuntBase,
   text: string,

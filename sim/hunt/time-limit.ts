@@ -1,12 +1,13 @@
 /**
- * Lets long work stop soon after its limit, also in the middle of a run. The caller decides what the
- * limit is: the command counts seconds, and a test counts events, so that it always ends the same.
+ * Lets long work stop soon after its limit, also in the middle of a run. The caller decides what
+ * the limit is: the command counts seconds, and a test counts events, so that it always ends the
+ * same.
  */
 import type { Simulation } from '../engine/simulation.ts';
 
 /**
- * Whether there is time for more. Asked before each run without an argument, and during it with the
- * number of events since the last question.
+ * Whether time is left. Called before each run without an argument, and during a run with the
+ * number of events since the last call.
  */
 export type HasTime = (events?: number) => boolean;
 
@@ -15,10 +16,10 @@ export class OutOfTime extends Error {
   override readonly name = 'OutOfTime';
 }
 
-/** Events between two questions: a few milliseconds of work. */
+/** Events between two checks of the limit: a few milliseconds of work. */
 const CHECK_INTERVAL = 1_000;
 
-/** For runs that go on event by event: call it after each. @throws OutOfTime */
+/** For runs that advance event by event: call it after each. @throws OutOfTime */
 export function checkTime({ events }: Simulation, hasTime: HasTime): void {
   if (events % CHECK_INTERVAL === 0 && !hasTime(CHECK_INTERVAL)) throw new OutOfTime();
 }
@@ -46,7 +47,10 @@ export function unlessOutOfTime<T>(work: () => T): T | null {
   }
 }
 
-/** A limit that counts events, not seconds: a slow machine gives the same result. The start of a run counts as 1,000. */
+/**
+ * A limit that counts events, not seconds: a slow machine gives the same result. The start of a run
+ * counts as 1,000.
+ */
 export function eventBudget(most: number): HasTime {
   let left = most;
   return (events = CHECK_INTERVAL) => {

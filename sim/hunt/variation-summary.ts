@@ -45,7 +45,7 @@ export function summarizeVariation(base: HuntBase): VariationSummary {
   };
 }
 
-/** Which ones are needed depends on the whole scenario, so a few draws show it. */
+/** Which participants are needed depends on the whole scenario, so a few draws are sampled. */
 function mayLackParticipants(scenario: RawMap): boolean {
   const text = JSON.stringify(scenario);
   return indices(20).some((seed) => JSON.stringify(withFewerParticipants(scenario, new Stream(seed))) !== text);

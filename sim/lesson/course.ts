@@ -1,15 +1,18 @@
-/** What a lesson's file has besides its stops: its place in a course, and its exercise. All of it is plain data. */
+/**
+ * What a lesson's file has besides its steps: its position in a course, and its exercise. All of it
+ * is serializable.
+ */
 
 /** The key `lesson` of a recording. */
 export interface LessonDetails {
   /** Default: the title of the scenario. */
   readonly title?: string | undefined;
-  /** Its place in a course, from 1. The parts of a lesson have the same number. */
+  /** Its position in a course, from 1. The parts of a lesson have the same number. */
   readonly number?: number | undefined;
   /** A recording has one run. So a lesson about several runs has parts, each in its own file. */
   readonly part?: number | undefined;
   readonly minutes?: number | undefined;
-  /** The run plays up to the first stop when the lesson opens. */
+  /** The run plays up to the first step when the lesson opens. */
   readonly autoplay?: boolean | undefined;
   /** The name of an older lesson. Lists leave that one out. */
   readonly replaces?: string | undefined;
@@ -25,16 +28,19 @@ export interface NextLesson {
 
 export interface Exercise {
   readonly task: string;
-  /** What the reader may change. */
+  /** What the student may change. */
   readonly change: readonly ExerciseSetting[];
   /** How many of these may differ from their given values. Default: all. */
   readonly atMost?: number | undefined;
   /** The goal must hold with each of them, so that luck does not solve the exercise. */
   readonly seeds: readonly number[];
   readonly hint?: string | undefined;
-  /** What the reader can learn from the solution. */
+  /** What the student can learn from the solution. */
   readonly solved?: string | undefined;
-  /** The text of a scenario for the lesson's system. Its `expect` is the goal. Default: that of the lesson. */
+  /**
+   * The text of a scenario for the lesson's system. Its `expect` is the goal. Default: that of the
+   * lesson.
+   */
   readonly scenario?: string | undefined;
 }
 
@@ -58,7 +64,8 @@ interface NamedLesson {
 
 /**
  * Sorts lessons for a list.
- * @returns the lessons with a number, in order, each as a list of its parts; and the others that no lesson replaces.
+ * @returns the lessons with a number, in order, each as a list of its parts; and the others that no
+ * lesson replaces.
  */
 export function arrangeCourse<T extends NamedLesson>(lessons: readonly T[]): { course: T[][]; extras: T[] } {
   const replaced = new Set(lessons.map(({ details }) => details.replaces));

@@ -1,4 +1,4 @@
-/** Runs an exercise with the reader's values, once for each seed. */
+/** Runs an exercise with the student's values, once for each seed. */
 import { SetupError, type System } from '../contract/system.ts';
 import { formatContractViolation } from '../engine/contract-violation.ts';
 import { Simulation } from '../engine/simulation.ts';
@@ -18,7 +18,7 @@ export type FullExercise = Exercise & { readonly scenario: string };
 /** Events between two pauses. */
 const SLICE = 2_000;
 
-/** It pauses often, so that a screen can handle keys meanwhile. It yields the number of finished runs. */
+/** Pauses often, so that a UI stays responsive. Yields the number of finished runs. */
 export function* runAttempt(exercise: FullExercise, values: SettingValues, system: System): Generator<number, Attempt> {
   const runs: SeedRun[] = [];
   for (const seed of exercise.seeds) {
@@ -45,7 +45,7 @@ function load({ scenario }: FullExercise, values: SettingValues, system: System,
   return loadScenario(scenario, { file: 'the exercise', systems, overrides: toOverrides(values), seed });
 }
 
-/** A simulation, or why there is none: some values do not fit together. */
+/** A simulation, or an error message if the values are inconsistent. */
 function startSimulation(loaded: LoadResult): Simulation | string {
   if (!loaded.ok) return shortProblemText(loaded.problems[0]);
   try {
@@ -72,7 +72,10 @@ export function describeGoal(exercise: FullExercise, system: System): readonly s
   return loaded.ok ? loaded.plan.expect.map(({ text }) => text) : [];
 }
 
-/** The first mistake of an exercise: in its scenario, in one of its values, or no goal. Null if it has none. */
+/**
+ * The first problem of an exercise: an invalid scenario, an invalid value, or no goal. Null if it
+ * has none.
+ */
 export function validateExercise(exercise: FullExercise, system: System): RecordingProblem | null {
   const at = (...path: readonly PropertyKey[]) => ['lesson', 'exercise', ...path];
   const problemWith = (values: SettingValues) => {

@@ -1,10 +1,13 @@
-/** The rules of an exercise: what the reader may change, when it is solved, and when the hint comes. */
+/**
+ * The rules of an exercise: what the student may change, when it is solved, and when the hint
+ * appears.
+ */
 
 import { LETTERS } from '../recording/recording.ts';
 import type { Exercise, ExerciseSetting, SettingValue } from './course.ts';
 import type { Attempt, SettingValues } from './progress.ts';
 
-/** The hint comes after this many tries that failed. */
+/** The hint appears after this many failed attempts. */
 const ATTEMPTS_BEFORE_HINT = 3;
 
 export interface ExercisePanel {
@@ -12,13 +15,13 @@ export interface ExercisePanel {
   readonly settings: readonly SettingView[];
   readonly seeds: readonly number[];
   readonly tries: readonly AttemptView[];
-  /** The most settings that may be changed, if the reader has changed more; otherwise null. */
+  /** The limit on changed settings, if the student has exceeded it; otherwise null. */
   readonly exceeds: number | null;
-  /** Whether the last try has the present values, and passed. */
+  /** Whether the last attempt used the current values, and passed. */
   readonly passes: boolean;
   /** Null until it is due. */
   readonly hint: string | null;
-  /** Null unless the last try passed. */
+  /** Null unless the last attempt passed. */
   readonly solved: string | null;
 }
 

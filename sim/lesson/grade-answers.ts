@@ -1,4 +1,4 @@
-/** Marks a student's work by the rules of a lesson. The lesson is the teacher's, not the copy in the sheet. */
+/** Grades a student's answers. The lesson must be the teacher's, not the copy in the submission. */
 
 import type { Bookmark } from '../recording/recording.ts';
 import type { Exercise } from './course.ts';
@@ -10,7 +10,7 @@ import { choiceText, listChoices, presentQuestion } from './question.ts';
 export type AnswerGrade = 'first try' | 'second try' | 'wrong' | 'none';
 
 export interface GradedAnswer {
-  /** The index of the stop. */
+  /** The index of the step. */
   readonly stop: number;
   readonly grade: AnswerGrade;
   /** The choices that count, in order. */
@@ -28,7 +28,7 @@ export function gradeAnswers({ stops }: Lesson, { answers }: StudentProgress): r
   });
 }
 
-/** Up to the first choice that no screen would have taken. */
+/** The choices up to the first one that no UI would have accepted. */
 function possibleChoices(bookmark: Bookmark, given: readonly string[]): readonly string[] {
   const end = given.findIndex((choice, index) => {
     const question = presentQuestion(bookmark, given.slice(0, index));
@@ -37,7 +37,7 @@ function possibleChoices(bookmark: Bookmark, given: readonly string[]): readonly
   return end < 0 ? given : given.slice(0, end);
 }
 
-/** Whether a screen would have run the exercise with these values. */
+/** Whether a UI would have run the exercise with these values. */
 export function areValuesAllowed(exercise: Exercise, values: SettingValues): boolean {
   const { change } = exercise;
   return (
@@ -54,7 +54,7 @@ const GRADED_PARTS: Readonly<Record<string, (lesson: Lesson) => unknown>> = {
   exercise: ({ exercise: e }) => e && [e.scenario, e.seeds, e.atMost, e.change.map(({ label, ...rest }) => rest)],
 };
 
-/** The parts that count for marks and differ between two lessons. */
+/** The parts that affect grades and differ between two lessons. */
 export function compareLessons(a: Lesson, b: Lesson): readonly string[] {
   return Object.keys(GRADED_PARTS).filter(
     (part) => JSON.stringify(GRADED_PARTS[part](a)) !== JSON.stringify(GRADED_PARTS[part](b)),

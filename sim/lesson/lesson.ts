@@ -1,10 +1,10 @@
 /**
- * A lesson is a recording whose bookmarks have notes. Each bookmark is a stop: the reader reads its
- * note, looks at the run, and guesses the answer to a question. Then the run goes on. After the last
- * stop come an exercise and the next lesson, if it has them.
+ * A lesson is a recording whose bookmarks have notes. Each bookmark is a step (`stops` in the code
+ * and in the UI): the student reads its note, looks at the run, and answers a question. Then the
+ * run continues. After the last step come an exercise and the next lesson, if there are any.
  *
- * This file has a reducer for the state of a lesson, and says what there is to show. The page, the
- * dashboard and a plain terminal have no rules of their own.
+ * This file has the reducer for the state of a lesson, and derives what to show. The web UI, the
+ * dashboard and line mode have no rules of their own.
  */
 import { counted } from '../base/format.ts';
 import { sha256Hex } from '../base/hash.ts';
@@ -17,7 +17,10 @@ import { type Attempt, NO_PROGRESS, type SettingValues, type StudentProgress } f
 import { listChoices, presentQuestion, type QuestionView } from './question.ts';
 
 export interface Lesson {
-  /** A reader's work is kept under it. It changes with the questions and the exercise, so old answers never meet new questions. */
+  /**
+   * The key under which progress is stored. It changes with the questions and the exercise, so old
+   * answers are never applied to new questions.
+   */
   readonly id: string;
   readonly title: string;
   readonly stops: readonly Bookmark[];
@@ -26,32 +29,35 @@ export interface Lesson {
 }
 
 export interface LessonState {
-  /** Index of the stop. */
+  /** The index of the current step. */
   readonly stop: number;
-  /** The reader is past the last stop: at the exercise, or at the end. */
+  /** The student is past the last step: at the exercise, or at the end. */
   readonly isOver: boolean;
-  /** What the reader has chosen for the next try at the exercise. */
+  /** The values that the student has chosen for the next attempt. */
   readonly values: SettingValues;
   readonly work: StudentProgress;
-  /** How often the reader has asked for the next lesson. A screen opens it when this grows. */
+  /** How often the student has asked for the next lesson. A UI opens it when this number grows. */
   readonly leaves: number;
 }
 
 export type LessonAction =
-  /** Does what `nextActionFor` says. */
+  /** Does what `nextActionFor` returns. */
   | { readonly kind: 'next' }
   | { readonly kind: 'back' }
-  /** The number after the last stop is the exercise. */
+  /** The index after the last step is the exercise. */
   | { readonly kind: 'goTo'; readonly stop: number }
-  /** The reader answers with the choice that has this text. */
+  /** The student answers with the choice that has this text. */
   | { readonly kind: 'choose'; readonly text: string }
   | { readonly kind: 'set'; readonly key: string; readonly value: SettingValue }
-  /** The runs of a try have ended. */
+  /** The runs of an attempt have ended. */
   | { readonly kind: 'tried'; readonly result: Attempt }
-  /** Forgets the reader's work, and goes to the first stop. */
+  /** Resets the progress, and goes to the first step. */
   | { readonly kind: 'again' };
 
-/** What `next` does now. It waits for `a guess`, and the caller must run `a try`. */
+/**
+ * What `next` does now. For `a guess` it waits for an answer; for `a try` the caller must run an
+ * attempt.
+ */
 export type NextAction =
   | 'a guess'
   | 'next stop'
@@ -62,7 +68,7 @@ export type NextAction =
   | 'next lesson'
   | null;
 
-/** The text for one stop. */
+/** The text for one step. */
 export interface LessonPanel {
   readonly title: string;
   /** `00:02:00.000000, after event 300`. */
@@ -86,7 +92,7 @@ export function createLesson(recording: Recording, title: string): Lesson {
   return { id, title: details.title ?? title, stops, details, exercise };
 }
 
-/** A reader who has begun goes on at the first open question, or at the exercise. */
+/** With earlier progress, the lesson resumes at the first open question, or at the exercise. */
 export function initialLessonState(lesson: Lesson, work = NO_PROGRESS): LessonState {
   const { stops, exercise } = lesson;
   const values = exercise === null ? {} : { ...initialValues(exercise), ...work.tries.at(-1)?.values };
@@ -165,7 +171,10 @@ function isDone(lesson: Lesson, { isOver, work }: LessonState): boolean {
   return isOver && !waits && (lesson.exercise === null || work.tries.some(hasPassed));
 }
 
-/** What a letter means now: an answer, or the next value of a setting. Null if nothing has this letter. */
+/**
+ * What a letter means now: an answer, or the next value of a setting. Null if nothing has this
+ * letter.
+ */
 export function actionForLetter(lesson: Lesson, state: LessonState, key: string): LessonAction | null {
   const hasIt = ({ letter }: { readonly letter: string }) => letter === key.toUpperCase();
   const setting = currentExercise(lesson, state)?.settings.find(hasIt);
@@ -184,12 +193,15 @@ export function lessonPanel(lesson: Lesson, { stop, work }: Pick<LessonState, 's
   return { title, place, paragraphs: splitParagraphs(note), question: questionAt(lesson, work, stop) };
 }
 
-/** Null unless the reader is at the exercise. */
+/** Null unless the student is at the exercise. */
 export function currentExercise({ exercise }: Lesson, { isOver, values, work }: LessonState): ExercisePanel | null {
   return isOver && exercise !== null ? exercisePanel(exercise, values, work.tries) : null;
 }
 
-/** What the picture must leave out now. An answer shows it, unless the next stop hides it too. A point of view stays. */
+/**
+ * What the picture must hide now. Answering reveals it, unless the next step hides it too.
+ * `unknown`, the view of one process, always stays.
+ */
 export function hiddenAt(lesson: Lesson, { stop, isOver, work }: LessonState): readonly HiddenPart[] {
   const { hide = [] } = lesson.stops[stop];
   const question = questionAt(lesson, work, stop);

@@ -1,13 +1,15 @@
-/** All that a reader has done in one lesson, as plain data. A screen keeps it on the reader's device. */
+/**
+ * A student's progress in one lesson, as serializable data. A UI stores it on the student's device.
+ */
 import { z } from 'zod';
 import type { SettingValue } from './course.ts';
 
 export interface StudentProgress {
-  /** By the index of the stop: the texts of the reader's choices, in order. */
+  /** By the index of the step: the texts of the student's choices, in order. */
   readonly answers: Readonly<Record<string, readonly string[]>>;
-  /** The tries at the exercise, in order. */
+  /** The attempts at the exercise, in order. */
   readonly tries: readonly Attempt[];
-  /** The reader has come to the end, answered each question that waits, and solved the exercise. */
+  /** The student has reached the end, answered each required question, and solved the exercise. */
   readonly isDone: boolean;
 }
 
@@ -23,9 +25,9 @@ export interface Attempt {
 export interface SeedRun {
   readonly seed: number;
   readonly passed: boolean;
-  /** What the run says about the goal, in a sentence. */
+  /** The result for the goal, in one sentence. */
   readonly finding: string;
-  /** How many were sent: the usual price of a repair. */
+  /** How many messages were sent: the usual cost of a fix. */
   readonly messages: number;
 }
 
@@ -40,8 +42,8 @@ export const zProgress = z.object({
 });
 
 /**
- * The work on one lesson.
- * @param kept what a device has: the work on all lessons, by their ids. Anything else counts as no work.
+ * The progress in one lesson.
+ * @param kept the stored progress in all lessons, by their ids. Invalid data counts as no progress.
  */
 export function parseProgress(kept: unknown, id: string): StudentProgress {
   return z.object({ [id]: zProgress }).safeParse(kept).data?.[id] ?? NO_PROGRESS;

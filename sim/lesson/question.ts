@@ -1,4 +1,6 @@
-/** The rules of a question with choices: their order, the second try, and the reasons. */
+/**
+ * The rules of a multiple-choice question: the order of choices, the second attempt, and feedback.
+ */
 import { sha256Hex } from '../base/hash.ts';
 import { type Bookmark, type Choice, type Choices, LETTERS } from '../recording/recording.ts';
 
@@ -7,13 +9,13 @@ const MAX_GUESSES = 2;
 
 export interface QuestionView {
   readonly text: string;
-  /** Empty if the reader only thinks of an answer. */
+  /** Empty if the student only thinks of an answer. */
   readonly choices: readonly ChoiceView[];
-  /** Whether the reader can choose now. */
+  /** Whether the student can choose now. */
   readonly isOpen: boolean;
-  /** Whether the run waits for the reader's guess. */
+  /** Whether the run waits for the student's guess. */
   readonly waits: boolean;
-  /** About the reader's last choice; null before the first. */
+  /** About the student's last choice; null before the first. */
   readonly feedback: Feedback | null;
 }
 
@@ -22,12 +24,15 @@ export interface ChoiceView {
   readonly text: string;
   /** The name of the process, if the choice is one. The picture then has its letter. */
   readonly peer: string | null;
-  /** Null until it is chosen. The right one is also marked when the reader has no try left. */
+  /** Null until it is chosen. The correct one is also marked when no attempt is left. */
   readonly mark: 'right' | 'wrong' | null;
 }
 
 export interface Feedback {
-  /** `again`: wrong, and there is a second try. `shown`: wrong, and the right choice is marked. */
+  /**
+   * `again`: wrong, and there is a second attempt. `shown`: wrong, and the correct choice is
+   * revealed.
+   */
   readonly kind: 'right' | 'again' | 'shown';
   /** The reason for the choice; empty if the lesson has none. */
   readonly because: string;
@@ -35,13 +40,16 @@ export interface Feedback {
   readonly answer: string;
 }
 
-/** @param chosen the texts of the reader's choices so far, in order. @returns null if the stop has no question. */
+/**
+ * @param chosen the texts of the student's choices so far, in order.
+ * @returns null if the step has no question.
+ */
 export function presentQuestion({ ask, choices }: Bookmark, chosen: readonly string[]): QuestionView | null {
   if (ask === null) return null;
   const all = choices === null ? [] : shuffleChoices(choices, ask);
   const right = all.find((choice) => choice.right);
   const last = all.find((choice) => choiceText(choice) === chosen.at(-1));
-  // With one choice left, a second try would be no guess.
+  // With only one choice left, a second attempt would be trivial.
   const isOpen = right !== undefined && last !== right && chosen.length < Math.min(MAX_GUESSES, all.length - 1);
   const markOf = (choice: Choice) => {
     if (choice === right) return isOpen ? null : 'right';
@@ -76,14 +84,17 @@ export function listChoices(choices: Choices | null): readonly Choice[] {
   return 'peers' in choices ? choices.peers.map((peer) => ({ peer, right: peer === choices.right })) : choices;
 }
 
-/** Authors write the right choice first. So a list is mixed, in the same way for every reader. */
+/**
+ * Authors tend to write the correct choice first. So a list is shuffled, in the same way for every
+ * student.
+ */
 function shuffleChoices(choices: Choices, ask: string): readonly Choice[] {
   if ('peers' in choices) return listChoices(choices);
   const rank = (choice: Choice) => sha256Hex(`${ask}\n${choiceText(choice)}`);
   return choices.toSorted((a, b) => (rank(a) < rank(b) ? -1 : 1));
 }
 
-/** For terminals. The page has the same sentences in the reader's language. */
+/** For terminals. The web UI has the same sentences in the student's language. */
 export function feedbackText({ kind, because, answer }: Feedback): string {
   const parts = {
     right: ['✓ Right.', because],

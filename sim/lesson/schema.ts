@@ -1,4 +1,4 @@
-/** What the parts of a lesson must look like in a file. `read.ts` has the rest of a recording. */
+/** The schemas for the lesson parts of a recording. `sim/recording/read.ts` has the rest. */
 import { z } from 'zod';
 import { type Choices, HIDDEN_PARTS, LETTERS } from '../recording/recording.ts';
 import type { LessonDetails } from './course.ts';
@@ -36,7 +36,7 @@ const choiceList = z
   })
   .refine((all) => isUnique(all.map(({ text, peer }) => text ?? peer)), { error: 'expected different choices' });
 
-/** No union: its issues would not say what is wrong with the form that was meant. */
+/** Not a union, whose issues would not say what is wrong with the intended form. */
 export const zChoices = z.unknown().transform((given, context): Choices => {
   const parsed = (Array.isArray(given) ? choiceList : peerChoices).safeParse(given);
   if (parsed.success) return parsed.data;
@@ -44,7 +44,10 @@ export const zChoices = z.unknown().transform((given, context): Choices => {
   return z.NEVER;
 });
 
-/** For an issue that is passed on. The parameter keeps an unknown key, so that the error can point at it. */
+/**
+ * Forwards an issue to an outer schema. `params` keeps an unknown key, so that the error can point
+ * at it.
+ */
 export function forwardIssue(issue: z.core.$ZodIssue) {
   const given = issue.code === 'custom' ? issue.params?.key : undefined;
   const key: unknown = issue.code === 'unrecognized_keys' ? issue.keys[0] : given;

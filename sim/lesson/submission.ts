@@ -1,6 +1,6 @@
 /**
- * An answer sheet is a recording with the key `sheet`: a student's name, notes and work. All of it is
- * what the student says. `marks.ts` checks it.
+ * A submission is a recording with the key `sheet`: a student's name, notes and progress. None of
+ * it is trusted; `grade-submission.ts` verifies it.
  */
 import { z } from 'zod';
 import { bookmarksOf, type RecordedEntry, type Recording, type SubmissionDetails } from '../recording/recording.ts';
@@ -9,7 +9,7 @@ import { NO_PROGRESS, type StudentProgress, zProgress } from './progress.ts';
 export const MAX_NAME_LENGTH = 80;
 export const MAX_NOTES_LENGTH = 10_000;
 
-/** Without the branch, which `read.ts` adds. */
+/** Without the branch, which `sim/recording/read.ts` adds. */
 export const zSubmission = z.strictObject({
   name: z.string().min(1).max(MAX_NAME_LENGTH),
   notes: z.string().max(MAX_NOTES_LENGTH).default(''),
@@ -17,12 +17,15 @@ export const zSubmission = z.strictObject({
   work: zProgress.optional(),
 });
 
-/** Whether there is something to answer or to solve. Other bookmarks are notes, and may be a student's. */
+/**
+ * Whether there is something to answer or to solve. Other bookmarks are notes, and may be a
+ * student's.
+ */
 export function hasTasks(recording: Recording): boolean {
   return recording.lesson?.exercise !== undefined || bookmarksOf(recording).some(({ choices }) => choices !== null);
 }
 
-/** @param changed a recording of the student's own branch of the one that was opened. */
+/** @param changed a recording of the student's own branch of the opened recording. */
 export function withSubmission(
   opened: Recording,
   changed: Recording | null,
@@ -39,12 +42,12 @@ export function withSubmission(
   return { ...opened, sheet: { ...cover, work, ...(branch && { branch }) } };
 }
 
-/** The work that a lesson opens with: a sheet shows the student's, not the reader's own. */
+/** The progress that a lesson opens with: a submission shows the student's, not the user's own. */
 export function openingProgress({ sheet }: Recording, own: StudentProgress): StudentProgress {
   return sheet === undefined ? own : (sheet.work ?? NO_PROGRESS);
 }
 
-/** The sheet's branch as a recording of its own; null without one. */
+/** The submitted branch as a recording of its own; null without one. */
 export function submittedBranch({ sheet, lesson: _, ...recording }: Recording): Recording | null {
   if (sheet?.branch === undefined) return null;
   return { ...recording, ...sheet.branch, sheet: { name: sheet.name, notes: sheet.notes } };

@@ -1,4 +1,4 @@
-/** A question and an exercise as lines of text, for the dashboard and for a plain terminal. */
+/** Formats a question and an exercise as lines of text, for the dashboard and for line mode. */
 import { counted, formatNumber } from '../base/format.ts';
 import { type AttemptView, type ExercisePanel, formatSettingValue, type SettingView } from './exercise.ts';
 import { feedbackText, type QuestionView } from './question.ts';
@@ -6,7 +6,7 @@ import { feedbackText, type QuestionView } from './question.ts';
 export interface LessonLine {
   readonly text: string;
   readonly tone: 'plain' | 'dim' | 'heading' | 'warning' | 'good' | 'bad';
-  /** Stands before the text, such as the letter of a choice. */
+  /** Printed before the text, such as the letter of a choice. */
   readonly prefix?: string;
 }
 
@@ -45,7 +45,7 @@ export function settingLines(settings: readonly SettingView[]): readonly LessonL
   }));
 }
 
-/** The last try, and what it brings: the hint, or the words for a solution. */
+/** The last attempt, followed by the hint or the explanation of the solution. */
 export function resultLines({ tries, hint, solved }: ExercisePanel): readonly LessonLine[] {
   const last = tries.at(-1);
   if (last === undefined) return [];

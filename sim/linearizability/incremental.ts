@@ -1,9 +1,8 @@
 /**
- * Checks a history again and again while it grows. To search through all of it at the end of each
- * operation would take time that grows with its square. But a new operation rarely changes the order
- * that explained the others: mostly, it comes last. So this keeps the order, and searches again only
- * from one of its last operations on. If that fails, it goes further back, at last to the start, so
- * the answer is the same as that of a search through everything.
+ * Checks a growing history incrementally. A full search after each operation would take quadratic
+ * time. But a new operation rarely changes the linearization of the earlier ones: usually it comes
+ * last. So the order is kept, and the search restarts from one of its last operations. If that
+ * fails, it backs up further, finally to the start, so the result equals that of a full search.
  */
 import { DEFAULT_BUDGET } from './linearizability.ts';
 import type { HistoryEntry, SequentialModel } from './model.ts';
@@ -14,7 +13,7 @@ export interface IdentifiedEntry<Operation, Outcome> extends HistoryEntry<Operat
   readonly id: number;
 }
 
-/** An order that explains a history: its last operation, and the ones before it. Null if empty. */
+/** A linearization as a linked list, from its last operation backwards. Null if empty. */
 export type Order<State, Operation, Outcome> = OrderNode<State, Operation, Outcome> | null;
 
 interface OrderNode<State, Operation, Outcome> {
@@ -31,7 +30,7 @@ const NONE: readonly number[] = [];
 const QUICK_BUDGET = 10_000;
 
 /**
- * An order that also explains the operations that have ended since, or why there is none.
+ * Extends the order by the operations that have ended since, or says why that is impossible.
  * @param ended the operations that are new in the history, with their outcomes.
  * @param running all operations whose outcome is not known.
  */

@@ -42,7 +42,10 @@ export type Linearizability<Operation, Outcome> =
 /** The maximum number of model steps in one search. */
 export const DEFAULT_BUDGET = 1_000_000;
 
-/** Checks a history against a model, part by part. Returns the first violated one, else the first undecided one. */
+/**
+ * Checks a history against a model, part by part. Returns the first violated one, else the first
+ * undecided one.
+ */
 export function checkLinearizability<State, Operation, Outcome>(
   model: SequentialModel<State, Operation, Outcome>,
   history: History<Operation, Outcome>,

@@ -13,20 +13,20 @@ interface ClientTypes<Operation extends Kinded, Outcome extends Kinded> extends 
   Outcome: Outcome;
 }
 
-/** What is known about the operations that have ended, up to one of them. */
+/** The result of the check for a prefix of the ended operations. */
 interface CheckedPrefix<State, Operation, Outcome> {
   /** For each independent part of the object, an order that explains its operations. */
   readonly orders: ReadonlyMap<string, Order<State, Operation, Outcome>>;
   /** Operations that will never have an outcome: their process ended first. */
   readonly lost: readonly IdentifiedEntry<Operation, Outcome>[];
-  /** Later operations cannot repair a violation. */
+  /** A violation is final: later operations cannot undo it. */
   readonly problem: Violation | null;
 }
 
 /**
  * A property: to its clients, the system looks like one object that answers one operation after the
- * other. An operation that has not ended, or whose process crashed, may have taken effect or not. If
- * the search for an order is too long, the property gives up and says so.
+ * other. An operation that has not ended, or whose process crashed, may have taken effect or not.
+ * If the search for an order is too long, the property gives up and says so.
  * @param describe the system's own words for operations and outcomes. Default: their JSON.
  */
 export function linearizable<State, Operation extends Kinded, Outcome extends Kinded>(
@@ -34,8 +34,8 @@ export function linearizable<State, Operation extends Kinded, Outcome extends Ki
   describe: Describe<ClientTypes<Operation, Outcome>> = {},
 ): Property<ClientTypes<Operation, Outcome>> {
   type Types = ClientTypes<Operation, Outcome>;
-  // A check continues where the last one ended. After a rewind, the records of the new branch are
-  // others, so it continues from the last record that both branches have.
+  // A check resumes where the last one ended. After a rewind, the new branch has different record
+  // objects, so it resumes from the last record that both branches share.
   const known = new WeakMap<OperationRecord<Types>, CheckedPrefix<State, Operation, Outcome>>();
   return {
     description: 'Clients see one object that answers one operation after the other.',
@@ -89,7 +89,7 @@ function toHistoryEntry<Operation extends Kinded, Outcome extends Kinded>(
   return { id, operation, outcome, start: startUs, end: outcome === null ? null : endUs };
 }
 
-/** The few operations of the run that no order explains. */
+/** Describes a minimal set of operations that no order explains. */
 function describeViolation<State, Operation extends Kinded, Outcome extends Kinded>(
   world: World<ClientTypes<Operation, Outcome>>,
   model: SequentialModel<State, Operation, Outcome>,

@@ -1,7 +1,7 @@
 /**
- * The search for an order that explains a history; see `linearizability.ts` for the method. It takes
- * any operation that may come first, steps the model, continues with the rest, and goes back when
- * stuck.
+ * The search for an order that explains a history; see `linearizability.ts` for the method. It
+ * takes any operation that may come first, steps the model, continues with the rest, and goes back
+ * when stuck.
  */
 import type { History, SequentialModel } from './model.ts';
 
@@ -53,7 +53,7 @@ export function findOrder<State, Operation, Outcome>(
   const frontier = (taken: number, early: readonly number[], added: readonly number[]): number[] =>
     nextCandidates(history, completed, optional, taken, early, added).sort((a, b) => instantOf(a) - instantOf(b));
 
-  // Situations that led nowhere; empty if the search never goes back.
+  // Configurations that led to a dead end; empty if the search never backtracks.
   const failed = new Set<string>();
   const keyOf = ({ taken, early, added, state }: Frame<State>) =>
     `${taken};${early.join()};${added.join()};${model.key(state)}`;
@@ -78,10 +78,10 @@ export function findOrder<State, Operation, Outcome>(
     if (state === null) continue;
     const { taken, early, added } =
       pick >= 0 ? advance(frame, pick) : { ...frame, added: insertSorted(frame.added, -1 - pick) };
-    // A read that is correct now need not wait: no other choice here leads to more.
+    // A read that is valid now can be linearized at once: no other choice here can do better.
     if (pick >= 0 && isRead[pick]) frame.next = frame.candidates.length;
     const next: Frame<State> = { state, taken, early, added, candidates: frontier(taken, early, added), next: 0, pick };
-    // Situations without a choice are not remembered: the next choice after them is.
+    // Only configurations with a choice are memoized.
     const isKnown = failed.size > 0 && next.candidates.length > 1 && failed.has(keyOf(next));
     if (!isKnown) stack.push(next);
   }

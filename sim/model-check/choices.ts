@@ -1,10 +1,9 @@
 /**
- * Replaces random draws with choices. A machine that draws a number runs again for every value that
- * it could draw, each time with another list of choices. This works because machines are pure.
+ * Replaces random draws with nondeterministic choices. A state machine that draws a number runs
+ * again for every value that it could draw. This works because state machines are pure.
  *
- * The model has no time, so a draw that only decides a duration has one value. Distributions are
- * durations. A machine may also draw one as a whole number of microseconds; that shows in that the
- * step has the same result for other values.
+ * The model has no time, so a draw that only decides a duration has a single value. Distributions
+ * are always durations. An integer draw counts as a duration if other values give the same result.
  */
 import type { Random } from '../random/random.ts';
 

@@ -1,6 +1,6 @@
 /**
- * Runs one step of a process in the model, and carries out the effects of its machine: the same
- * ones as in the engine, but without time. The changes go into a draft of the next state.
+ * Runs one step of a process in the model, and carries out its effects: the same ones as in the
+ * engine, but without time. The changes go into a builder for the next state.
  */
 
 import { mapValues } from '../base/collections.ts';

@@ -84,7 +84,7 @@ export interface RemainingBudget {
   readonly losses: number;
   /** Datagrams that may arrive twice. */
   readonly duplicates: number;
-  /** Time-outs of requests that could still be answered. */
+  /** Timeouts of requests that could still be answered. */
   readonly timeouts: number;
   /** Indices of the scenario's actions that have not happened yet. */
   readonly actions: readonly number[];

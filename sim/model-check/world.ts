@@ -59,8 +59,8 @@ export class ModelWorld implements World {
   }
 
   /**
-   * Copies: in a run, a record always has the same ones before it, so checks may remember what they
-   * found up to it. Here, they differ from state to state.
+   * Returns copies. In a run, a record always has the same predecessors, so checks may cache their
+   * results by record. In the model, the predecessors differ from state to state.
    */
   ended(): readonly OperationRecord[] {
     return this.at.operations.flatMap(({ record }) => (record.status === 'pending' ? [] : [{ ...record }]));

@@ -88,7 +88,7 @@ function timesPowerOfTwo(x: number, k: number): number {
 /** The same eight bytes as a number and as two halves of its bits. */
 const double = new Float64Array(1);
 const halves = new Uint32Array(double.buffer);
-/** Where the half with the exponent is. This depends on the machine. */
+/** The index of the half with the exponent, which depends on the byte order. */
 const HIGH = new Uint8Array(new Uint32Array([1]).buffer)[0];
 
 /** The k with 2^k ≤ x < 2^(k + 1). */
@@ -146,8 +146,8 @@ const ERFC_ABOVE: Quotient = [
 ];
 
 /**
- * The complementary error function: 2/√π times the integral of e^(−t²) from x to infinity. Each range
- * of |x| has its own quotient of polynomials.
+ * The complementary error function: 2/√π times the integral of e^(−t²) from x to infinity. Each
+ * range of |x| has its own quotient of polynomials.
  */
 export function erfc(x: number): number {
   const size = Math.abs(x);
@@ -212,7 +212,7 @@ export function studentT95(degrees: number): number {
   let ratio = 1 / Math.sqrt(Math.PI);
   for (let n = 1; n < degrees; n++) ratio = n / 2 / ratio;
   const densityAt0 = ratio / Math.sqrt(Math.PI * degrees);
-  // Less than any result, so that no step leads too far.
+  // Below every result, so that Newton's method never overshoots.
   let t = 1.95;
   for (let steps = 0; steps < 100; steps++) {
     const square = (t * t) / degrees;

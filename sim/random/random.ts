@@ -1,7 +1,7 @@
 import type { Distribution } from './distributions.ts';
 
 /**
- * A stream of random numbers. Equal streams give equal numbers on every machine: the arithmetic is
+ * A stream of random numbers. Equal streams give equal numbers on every platform: the arithmetic is
  * on integers, and logarithms and powers come from `exact.ts`.
  */
 export interface Random {

@@ -17,7 +17,8 @@ export class BranchRecorder {
   }
 
   /**
-   * Sets the place to record up to. If its `us` is before its event, the time of the event counts.
+   * Sets the position to record up to. If its `us` is before its event, the time of the event
+   * counts.
    * @param cues in the order of the run, with event numbers, none after `until`.
    * @returns false if the recorder is already past it, so that a new one is needed.
    */
@@ -30,12 +31,12 @@ export class BranchRecorder {
     return true;
   }
 
-  /** Whether it has reached the aim. */
+  /** Whether it has reached the target. */
   get isAtTarget(): boolean {
     return this.done === this.cues.length && this.isAt(this.until);
   }
 
-  /** Plays about `atMost` events towards the aim. */
+  /** Plays about `atMost` events towards the target. */
   play(atMost: number): void {
     let left = atMost;
     while (!this.isAtTarget) {
@@ -46,7 +47,7 @@ export class BranchRecorder {
     }
   }
 
-  /** The recording up to the current place. */
+  /** The recording up to the current position. */
   recording(how: EndReason): Recording {
     return this.recorder.recording(how);
   }
@@ -56,7 +57,7 @@ export class BranchRecorder {
     const { simulation } = recorder;
     let played = 0;
     while (simulation.events < event && played < atMost) {
-      // The same run cannot end earlier.
+      // A deterministic re-run cannot end earlier.
       if (recorder.play(Number.POSITIVE_INFINITY, 1) === 0) throw new RangeError(`the run has no event ${event}`);
       this.hasPassed = false;
       played++;

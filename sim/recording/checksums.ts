@@ -1,15 +1,15 @@
 import type { Simulation } from '../engine/simulation.ts';
 
 /**
- * Short checks of a run at regular intervals: the last three hexadecimal digits of its fingerprint.
- * The next check finds a difference with a probability of 4095 in 4096. In addition, each moment
- * and the end have the complete fingerprint.
+ * Short checksums of a run at regular intervals: the last three hexadecimal digits of its
+ * fingerprint. The next checksum detects a difference with a probability of 4095 in 4096. In
+ * addition, each entry and the end have the complete fingerprint.
  *
- * Short runs have a check for each event, so the first different event is known exactly. In longer
- * runs the interval doubles whenever there are too many checks, so only a range of events is known.
+ * Short runs have a checksum for each event, so the first different event is known exactly. In
+ * longer runs the interval doubles whenever there are too many, so only a range of events is known.
  */
 export interface Checksums {
-  /** Events between two checks; at least 1. */
+  /** Events between two checksums; at least 1. */
   readonly every: number;
   /** Three hexadecimal digits each. */
   readonly checks: readonly string[];
@@ -22,7 +22,7 @@ export function checksumOf(fingerprint: string): string {
   return fingerprint.slice(-3);
 }
 
-/** Collects the checks of a run while it is played forward. */
+/** Collects the checksums of a run while it is played forward. */
 export class ChecksumRecorder {
   private every = 1;
   private checks: string[] = [];
@@ -32,7 +32,7 @@ export class ChecksumRecorder {
     this.limit = most;
   }
 
-  /** Looks at the run between two steps. A step may count as several events. */
+  /** Call it between two steps. A step may count as several events. */
   update(run: Pick<Simulation, 'events' | 'fingerprint'>): void {
     while ((this.checks.length + 1) * this.every <= run.events) {
       this.checks.push(checksumOf(run.fingerprint));

@@ -42,8 +42,8 @@ export class RecordingError extends Error {
 export interface ReadOptions {
   /**
    * Reads a draft: a recording that a person wrote or changed. The digest is ignored. Values that
-   * come from playing it (event numbers, fingerprints, the trail) are optional, and a moment may
-   * have `at: 2m` in place of event and time.
+   * come from playing it (event numbers, fingerprints, checksums) are optional, and an entry may
+   * have `at: 2m` instead of event and time.
    */
   readonly draft?: boolean;
 }
@@ -80,8 +80,8 @@ export function looksLikeRecording(bytes: Uint8Array): boolean {
 }
 
 /**
- * The text as Peerscope wrote it: git, mail and editors may have changed the encoding and the line ends,
- * or dropped the last one. The writer puts other carriage returns in quotes, as `\r`.
+ * The text as Peerscope wrote it: git, mail and editors may have changed the encoding and the line
+ * ends, or dropped the last one. The writer puts other carriage returns in quotes, as `\r`.
  */
 function normalizeText(bytes: Uint8Array): string {
   const text = decodeTextLossy(bytes);
@@ -146,7 +146,7 @@ const draftPosition = {
 const draftInjection = z.strictObject({ ...injection, ...draftPosition }).transform(resolveDraftPosition);
 const draftBookmark = z.strictObject({ ...bookmark, ...draftPosition }).transform(resolveDraftPosition);
 
-/** A person wrote or moved a moment with `at`, so its event number is ignored. */
+/** An entry with `at` was written or moved by hand, so its event number is ignored. */
 function resolveDraftPosition<T extends { event: number; us?: number | undefined; at?: number | undefined }>({
   at,
   ...entry
@@ -193,7 +193,7 @@ const draftContent = content.extend({
 
 type WrittenEntry = z.output<typeof injectionEntry> | z.output<typeof bookmarkEntry>;
 
-/** No union: its issues would not say what is wrong with the kind that was meant. */
+/** Not a union, whose issues would not say what is wrong with the intended kind. */
 function entryList(ofInjection: z.ZodType<WrittenEntry>, ofBookmark: z.ZodType<WrittenEntry>) {
   return z.array(
     z.unknown().transform((entry, context) => {
@@ -251,7 +251,7 @@ function findChoicesWithoutQuestion({ moments }: Recording): RecordingProblem | 
   return index < 0 ? null : { path: ['moments', index], what: 'expected `ask`, the question for these choices' };
 }
 
-/** What is wrong with the order of the moments; null if it is right. */
+/** What is wrong with the order of the entries; null if it is correct. */
 function findOrderProblem({ moments, ended, trail }: RecordedBranch): RecordingProblem | null {
   let last = { event: 0, us: 0 };
   for (const [index, moment] of moments.entries()) {

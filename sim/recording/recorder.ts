@@ -35,7 +35,7 @@ export class Recorder {
     this.checksumRecorder.update(simulation);
   }
 
-  /** Like the simulation's `runUntil`, but event by event, so that the trail misses none. */
+  /** Like the simulation's `runUntil`, but event by event, so that no checksum is missed. */
   play(timeUs: number, atMost = Number.POSITIVE_INFINITY): number {
     const { simulation } = this;
     let played = 0;
@@ -47,13 +47,14 @@ export class Recorder {
   inject(action: Action, label: string): FaultTally {
     const { event, us } = this.here();
     const tally = this.simulation.inject(action, label);
-    // The injection may start processes, which counts as events: records the place before it.
+    // The injection may start processes, which counts as events, so the position before it is
+    // recorded.
     const { fingerprint } = this.simulation;
     this.moments.push({ kind: 'injection', event, us, fingerprint, action, label });
     return tally;
   }
 
-  /** Records a bookmark at this place. */
+  /** Records a bookmark at the current position. */
   bookmark({ title, note = '', ask = null, choices = null, look = null, panel = null, hide }: BookmarkText): void {
     this.moments.push({
       kind: 'bookmark',
@@ -68,7 +69,10 @@ export class Recorder {
     });
   }
 
-  /** The recording of the run so far. @param how the run ended; ignored if it broke down. */
+  /**
+   * The recording of the run so far.
+   * @param how why the run ended; ignored after a contract violation.
+   */
   recording(how: EndReason): Recording {
     return {
       ...this.origin,
@@ -84,7 +88,7 @@ export class Recorder {
   }
 }
 
-/** An injection or bookmark to record, at its place in the run. */
+/** An injection or bookmark to record, at its position in the run. */
 export type Cue =
   | (RunPosition & { readonly inject: Action; readonly label: string })
   | (RunPosition & { readonly remark: BookmarkText });
@@ -126,11 +130,11 @@ function perform(recorder: Recorder, cue: Cue): void {
 /** An event number that means: after all events up to the given time. */
 export const BY_TIME = 0;
 
-/** Plays a run to a later place: first to its event, then to its time. */
+/** Plays a run to a later position: first to its event, then to its time. */
 function playTo(recorder: Recorder, { event, us }: RunPosition): void {
   const { simulation } = recorder;
   while (simulation.events < event && recorder.play(Number.POSITIVE_INFINITY, 1) === 1);
-  // After an event with a number, another event before that time would be one too many.
+  // If the position has an event number, time may only advance without another event.
   if (event === BY_TIME ? us > simulation.nowUs : canAdvanceTo(simulation, us)) recorder.play(us);
 }
 
@@ -140,7 +144,7 @@ export function canAdvanceTo({ nowUs, nextEventUs }: Simulation, us: number): bo
 }
 
 /**
- * Records a recording or a draft again with this version. Moments keep their event numbers as long
+ * Records a recording or a draft again with this version. Entries keep their event numbers as long
  * as the run is the same; after that, they keep their times.
  * @param agreed the last event at which both runs are the same (from `Replay`); 0 if unknown.
  */

@@ -1,9 +1,9 @@
 /**
  * A recording has everything that is needed to play a run again: the scenario's text, the seed, the
- * edits, and the injections. It has no events; those are in a trace. Fingerprints of the run show
+ * edits, and the injections. It has no events; those are in a trace. Checksums of the run show
  * whether a replay is the same, and at which event it begins to differ.
  *
- * A recording with notes at its bookmarks is a lesson (`lesson.ts`). docs/recordings.md describes
+ * A recording with notes at its bookmarks is a lesson (`sim/lesson/`). docs/recordings.md describes
  * the file.
  */
 
@@ -33,22 +33,22 @@ export interface Recording {
   /** The end of the recorded run. */
   readonly ended: RecordingEnd;
   readonly trail: Checksums;
-  /** What a lesson has besides its stops. */
+  /** What a lesson has besides its steps. */
   readonly lesson?: LessonDetails | undefined;
-  /** What a student hands in with it. */
+  /** The student's data, if the recording is a submission. */
   readonly sheet?: Submission | undefined;
 }
 
 /**
- * A place in a run: after that many events, at that virtual time (which also passes between
- * events). Several moments at one place keep their order.
+ * A position in a run: after that many events, at that virtual time (which also passes between
+ * events). Several entries at one position keep their order.
  */
 export interface RunPosition {
   readonly event: number;
   readonly us: number;
 }
 
-/** `fingerprint` is the run's fingerprint at this place; for an injection, right after it. */
+/** `fingerprint` is the run's fingerprint at this position; for an injection, right after it. */
 export type RecordedEntry = Injection | Bookmark;
 
 export interface Injection extends RunPosition {
@@ -63,9 +63,9 @@ export interface Bookmark extends RunPosition {
   readonly kind: 'bookmark';
   readonly fingerprint: string;
   readonly title: string;
-  /** A text for the presenter or the reader of a lesson: empty, or one or more paragraphs. */
+  /** A text for the presenter or the student: empty, or one or more paragraphs. */
   readonly note: string;
-  /** A question at the end of the stop, such as "What happens next?"; null for none. */
+  /** A question at the end of the step, such as "What happens next?"; null for none. */
   readonly ask: string | null;
   /** Possible answers to the question; null if there is nothing to choose. */
   readonly choices: Choices | null;
@@ -78,7 +78,7 @@ export interface Bookmark extends RunPosition {
 }
 
 /**
- * - `owner`: the piece of a ring that shows which peer keeps the key.
+ * - `owner`: the arc of a ring that shows which peer owns the key.
  * - `way`: the messages of the request.
  * - `links`: lines between processes, such as fingers.
  * - `unknown`: all that the process in `look` cannot know.
@@ -93,7 +93,7 @@ export const LETTERS = 'ABCDEF';
 /** As the file has them. */
 export type Choices = readonly Choice[] | PeerChoices;
 
-/** Whether a list of choices stands without its question. */
+/** Whether there are choices but no question. */
 export const lacksQuestion = ({ ask, choices }: Pick<Bookmark, 'ask' | 'choices'>) => Array.isArray(choices) && !ask;
 
 /** It has either a text or a peer. Exactly one choice of a question is right. */
@@ -133,7 +133,7 @@ export interface RecordingEnd extends RunPosition {
 /** The parts of a recording that are known before the run. */
 export type RecordingOrigin = Pick<Recording, 'engine' | 'scenario' | 'seed' | 'overrides'>;
 
-/** What a student adds when handing in. */
+/** What a student enters when submitting. */
 export interface SubmissionDetails {
   readonly name: string;
   /** Empty for none. */
@@ -145,7 +145,10 @@ export interface SubmissionDetails {
 export interface Submission extends SubmissionDetails {
   /** Only for a lesson. */
   readonly work?: StudentProgress | undefined;
-  /** The student's "what if" in a lesson, whose own run must stay as it is. Other recordings have it in `moments`. */
+  /**
+   * The student's "what if" branch of a lesson, whose own run must not change. Other recordings
+   * have such injections in `moments`.
+   */
   readonly branch?: RecordedBranch | undefined;
 }
 

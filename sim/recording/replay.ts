@@ -1,7 +1,6 @@
 /**
- * Plays a recording: runs the scenario's text again, repeats each injection at its place, and
- * checks every fingerprint. If one differs, the replay stops, because it is another run from there
- * on.
+ * Plays a recording: runs the scenario's text again, repeats each injection at its position, and
+ * verifies every checksum. The replay stops at the first difference.
  */
 
 import { errorText, formatContractViolation } from '../engine/contract-violation.ts';
@@ -58,7 +57,7 @@ export class Replay {
     return this.over || this.divergence !== null;
   }
 
-  /** The number of moments that were played. */
+  /** The number of entries that were played. */
   get passed(): number {
     return this.nextEntry;
   }
@@ -82,7 +81,7 @@ export class Replay {
     return played;
   }
 
-  /** The next moment, or the end. */
+  /** The position of the next entry, or of the end. */
   private get nextPosition(): RunPosition {
     return this.recording.moments[this.nextEntry] ?? this.recording.ended;
   }
@@ -90,7 +89,7 @@ export class Replay {
   private isDue({ event, us }: RunPosition): boolean {
     const { simulation } = this;
     if (simulation.events < event) return false;
-    // The moment may be at a time between two events.
+    // The entry may be at a time between two events.
     if (canAdvanceTo(simulation, us)) simulation.runUntil(us);
     return true;
   }
@@ -108,7 +107,7 @@ export class Replay {
     return this.diverge('end', 'an event', 'the end', instead, event);
   }
 
-  /** Compares the run with the checks of the trail that are due. False if it differs. */
+  /** Compares the run with the checksums that are due. False if it differs. */
   private verifyChecksums(): boolean {
     const { every, checks } = this.recording.trail;
     const { events } = this.simulation;
@@ -124,7 +123,7 @@ export class Replay {
     return true;
   }
 
-  /** Plays the next moment, or checks the end. */
+  /** Plays the next entry, or checks the end. */
   private playNextEntry(): void {
     const moment = this.recording.moments[this.nextEntry];
     if (moment === undefined) {
@@ -153,7 +152,7 @@ export class Replay {
     return { event: events, us: nowUs };
   }
 
-  /** @param spot the place of the run; for an injection, before it. */
+  /** @param position the position of the run; for an injection, the one before it. */
   private compare(place: RecordedEntry | Recording['ended'], at: 'moment' | 'end', spot = this.position()): void {
     const { events, fingerprint } = this.simulation;
     const isThere = spot.event === place.event && spot.us === place.us;

@@ -7,17 +7,20 @@ export interface Place {
   readonly column: number;
 }
 
-/** A mistake in a recording that shows only when it is played. The caller has the text, and adds the place. */
+/**
+ * A problem in a recording that shows only when it is played. The caller has the text, and adds the
+ * location.
+ */
 export interface RecordingProblem {
   readonly path: readonly PropertyKey[];
   readonly what: string;
-  /** A place in the value, if that is a block of text. */
+  /** The location within the value, if that is a block scalar. */
   readonly inside?: Place;
 }
 
 /**
- * The place of the value at this path, or of the nearest one around it.
- * @param key a key of that value: then it is the place of this key.
+ * The location of the value at this path, or of its nearest ancestor.
+ * @param key a key of that value, to locate instead.
  */
 export function locatePath(text: string, path: readonly PropertyKey[], key?: unknown): Place {
   const lineCounter = new LineCounter();

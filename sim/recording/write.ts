@@ -15,7 +15,7 @@ const HEAD = `\
 # The last line is a digest. After a change by hand, run "peerscope replay --rewrite".
 `;
 
-/** Checks in a line. */
+/** Keeps the lines of the file short. */
 const CHECKSUMS_PER_LINE = 30;
 
 export function recordingText(recording: Recording): string {

@@ -1,15 +1,17 @@
-/** What is found of one expectation, in words and numbers. */
+/** The assessment of one expectation, as text and numbers. */
 
 import { formatDuration } from '../base/time.ts';
 import type { PropertyMonitor } from '../engine/measure/monitors.ts';
 import type { RequirementStatus, RunSoFar } from './requirement.ts';
 
 export interface ResultText {
-  /** `met` and `broken` are final. Before, `holding` means: met if nothing changes until the end. */
+  /**
+   * `met` and `broken` are final. Before, `holding` means: met if nothing changes until the end.
+   */
   readonly standing: RequirementStatus;
   /** The reason for the result, in one sentence. */
   readonly finding: string;
-  /** The same in a few words, to stand after the text; empty if there is nothing to add. */
+  /** A short form to append to the expectation's text; empty if there is nothing to add. */
   readonly brief: string;
   /** The metric's value, or for deadlines the microseconds until the property was true. */
   readonly measured: number | null;

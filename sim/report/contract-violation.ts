@@ -8,7 +8,7 @@ export interface ContractViolationReport {
   /** What the rule requires. */
   readonly description: string;
   readonly message: string;
-  /** The process that broke the rule; null if it was not a machine. */
+  /** The process that violated the rule; null if it was not a state machine. */
   readonly process: string | null;
   /** The input of that process: `n7 asks n3: getNeighbours`; null at its start. */
   readonly input: string | null;
@@ -28,7 +28,7 @@ export function contractViolationReport(simulation: Simulation, origin: RunArgum
     rule,
     description: CONTRACT_RULES[rule],
     message,
-    // A process that broke the rule at its start was not added.
+    // A process that violated the rule during its start was not added.
     process: process === null || process >= world.size ? null : world.process(process).name,
     input: describeInput(breakdown, simulation),
     stack,

@@ -1,7 +1,7 @@
 /**
- * Tells how a property met its deadline: in time, late, or not at all. The last fault is known only at
- * the end of the run, so deadlines that count from it are undecided before. They stay undecided if no
- * fault changed anything, because such a run has tested nothing.
+ * Tells how a property met its deadline: in time, late, or not at all. The last fault is known only
+ * at the end of the run, so deadlines that count from it are undecided before. They stay undecided
+ * if no fault changed anything, because such a run has tested nothing.
  */
 
 import { formatDuration as at } from '../base/time.ts';

@@ -1,8 +1,7 @@
 /**
- * What became of each expectation: whether it holds, when it broke, when it was met. This is the one
- * answer for the report, JSON, JUnit, `why` and the screens, which ask while the run goes on.
- * `requirement.ts` decides the requirements of properties. This file and `deadline.ts` put them into
- * words.
+ * Evaluates each expectation: whether it holds, when it was violated, when it was met. The report,
+ * JSON, JUnit, `why` and the UIs all use this, also while the run is in progress. `requirement.ts`
+ * decides the requirements of properties. This file and `deadline.ts` describe the decisions.
  */
 
 import { formatNumber, formatValue } from '../base/format.ts';
@@ -48,7 +47,10 @@ export interface Evidence extends RunSoFar {
 /** A metric's value, or why there is none. */
 export type MetricValue = ({ readonly value: number } | { readonly value: null; readonly why: string }) & {
   readonly unit: string;
-  /** It measures the time until something that has not happened yet. A value is then the time so far. */
+  /**
+   * It measures the time until something that has not happened yet. A value is then the time so
+   * far.
+   */
   readonly isUnended?: boolean;
 };
 
@@ -176,7 +178,7 @@ function assessBounds(
   const margin = Math.min(below, above);
   const numbers = { measured: value, unit, margin: Number.isFinite(margin) ? margin : null };
   const shown = formatDistinct(value, below < above ? min : max, unit);
-  // A value that is a bound stands in the text already.
+  // A value that equals a bound is already in the expectation's text.
   const brief = margin === 0 ? 'so far' : `${shown} so far`;
   if (!evidence.finished)
     return { ...provisional(margin >= 0 ? 'holding' : 'open', brief, evidence, `${shown} so far`), ...numbers };
@@ -201,7 +203,7 @@ function formatDistinct(value: number, bound: number | null, unit: string): stri
   return `${shown} (${value})`;
 }
 
-// --- Words ---
+// --- Texts ---
 
 function checksText({ checks }: PropertyMonitor): string {
   return checks === 1 ? 'at its only check' : `at all ${formatNumber(checks)} checks`;

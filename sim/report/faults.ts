@@ -32,7 +32,7 @@ function explainNoChange(tally: FaultTally, index: number, { plan, nowUs, finish
   if (tally.struck > 0) return tally.why ?? 'it changed nothing';
   const rate = rateAt(plan, index);
   if (rate !== undefined) return `with a rate of ${formatNumber(rate.perSecond)}/s, it never happened in this run`;
-  // A change by hand strikes at once, so this is an action of the plan.
+  // A manual injection fires at once, so this is an action of the plan.
   const timed = plan.actions[index];
   if (timed.afterEvent !== null) return `the run ended before event ${timed.afterEvent}`;
   return finished || timed.atUs > nowUs
@@ -40,7 +40,7 @@ function explainNoChange(tally: FaultTally, index: number, { plan, nowUs, finish
     : 'it did not happen';
 }
 
-/** Faults from rates come after the timed ones, and before the changes by hand. */
+/** Faults from rates come after the timed ones, and before the manual injections. */
 function rateAt({ actions, faultRates }: Plan, index: number): FaultRate | undefined {
   return faultRates[index - actions.length];
 }

@@ -10,7 +10,10 @@ export interface NamedDistribution {
   readonly distribution: DistributionReport;
 }
 
-/** Latencies that are not all 0, also without the bad answers if there were any, and the judge's measures. */
+/**
+ * Latencies that are not all 0, also without the bad answers if there were any, and the judge's
+ * measures.
+ */
 export function listDistributions({ operations, measures }: Report): readonly NamedDistribution[] {
   const latencies = operations.flatMap(({ plural, latency, correctLatency }) => [
     ...latencyNamed(`${plural} latency`, latency),

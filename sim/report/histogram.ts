@@ -16,7 +16,8 @@ export function buildHistogram(sorted: Float64Array): Histogram {
   const narrowest = greatest / (MAX_BINS - 1) - least / (MAX_BINS - 1);
   // Also if they differ only by rounding errors.
   if (narrowest <= 1e-10 * Math.max(-least, greatest)) return { from: least, width: 0, counts: [sorted.length] };
-  // Whole numbers, such as hops, never share a bin with a gap.
+  // Integer values, such as hops, get bins of at least 1, so that no empty bins appear between
+  // them.
   const width = roundWidth(sorted.every(Number.isInteger) ? Math.max(1, narrowest) : narrowest);
   // A value on an edge must not slip below it: 0.3 / 0.1 is 2.9999999999999996.
   const binOf = (value: number) => Math.floor(value / width + 1e-12);

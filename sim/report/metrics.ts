@@ -26,13 +26,16 @@ export interface ValueReport {
   readonly description: string;
   /** Start of the time that it measures. */
   readonly fromUs: number;
-  /** The property that it times until it is true for good, if it does. */
+  /** For a convergence time: the property that must become permanently true. */
   readonly property?: string;
   /** For gauges: the distribution of the readings in the measured time, if there are any. */
   readonly readings?: DistributionReport;
 }
 
-/** The numbers of the summary, then the gauges that it does not have. Empty after a breakdown. */
+/**
+ * The numbers of the summary, then the gauges that it does not have. Empty after a contract
+ * violation.
+ */
 export function valuesReport(simulation: Simulation): readonly ValueReport[] {
   const { plan, world, judged, breakdown } = simulation;
   if (breakdown !== null) return [];

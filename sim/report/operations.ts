@@ -22,7 +22,7 @@ export interface OperationsReport {
   readonly pending: number;
   /** Arrivals of the workload that found no possible operation; not counted in `begun`. */
   readonly skipped: number;
-  /** Questions that no process took, since none could answer; not counted in `begun`. */
+  /** Requests that no process could accept; not counted in `begun`. */
   readonly unserved: number;
   /** The verdicts of this run: good ones first, then by count. */
   readonly verdicts: readonly VerdictReport[];
@@ -31,11 +31,11 @@ export interface OperationsReport {
   /** The same for operations with a good verdict only. */
   readonly correctLatency: DistributionReport | null;
   /**
-   * The median time to a good verdict. Questions without one count as longer than all others; null if
-   * they are more than half.
+   * The median time to a good verdict. Requests without one count as infinitely long; null if they
+   * are more than half.
    */
   readonly timeToCorrectUs: number | null;
-  /** When the first answer with a bad verdict came; null if there is none. */
+  /** When the first operation with a bad verdict ended; null if there is none. */
   readonly firstBadUs: number | null;
   /** Operations that began during the warm-up, if any, and those with a bad verdict. */
   readonly warmUp?: { readonly begun: number; readonly bad: number };
@@ -46,7 +46,7 @@ export interface VerdictReport {
   readonly good: boolean;
   readonly description: string;
   readonly count: number;
-  /** The share of all questions that have ended, including aborted and unserved ones. */
+  /** The share of all requests that have ended, including aborted and unserved ones. */
   readonly share: number;
 }
 

@@ -25,14 +25,17 @@ export interface Report {
   readonly format: 2;
   readonly scenario: ScenarioReport;
   readonly run: RunReport;
-  /** `failed` if an expectation failed or the run broke down; else `undecided` if one is. */
+  /** `failed` if an expectation failed or the contract was violated; else `undecided` if one is. */
   readonly result: ExpectationOutcome;
-  /** The broken rule that ended the run; null for none. */
+  /** The contract violation that ended the run; null for none. */
   readonly breakdown: ContractViolationReport | null;
-  /** What happened: questions with their answers, and timed faults. */
+  /** What happened: requests with their responses, and timed faults. */
   readonly transcript: TranscriptReport;
   readonly expectations: readonly ExpectationResult[];
-  /** What makes the numbers doubtful, in sentences: processes that could not join, time-outs that are too short. */
+  /**
+   * What makes the numbers doubtful, in sentences: processes that could not join, timeouts that are
+   * too short.
+   */
   readonly warnings: readonly string[];
   /** The end of the warm-up. Operations, measures, rates and gauges count from here on. */
   readonly measuredFromUs: number;
@@ -66,7 +69,10 @@ export interface ScenarioReport {
 }
 
 export interface RunReport {
-  /** `broken`: by a broken rule; `stopped`: by `--until` or a quit; `interrupted`: by a signal. */
+  /**
+   * `broken`: by a contract violation; `stopped`: by `--until` or a quit; `interrupted`: by a
+   * signal.
+   */
   readonly ending: RunEnding;
   readonly durationUs: number;
   readonly reachedUs: number;

@@ -2,8 +2,8 @@
  * Decides whether a property meets a requirement of the scenario. The report, hunts, the model
  * checker and the dashboard use it.
  *
- * The monitors record the stretches of time in which the property was true. A stretch or a gap can
- * have length 0: two events at the same time can change the property and change it back.
+ * The monitors record the intervals in which the property was true. An interval or a gap can have
+ * length 0: two events at the same time can change the property and change it back.
  */
 import type { Interval, PropertyMonitor } from '../engine/measure/monitors.ts';
 import type { Requirement } from '../scenario/plan.ts';
@@ -32,7 +32,7 @@ export function decide(requirement: PropertyRequirement, watch: PropertyMonitor,
   return watch.gaveUp === null || wasSeen(requirement.kind, decision) ? decision : { status: 'open', atUs: null };
 }
 
-/** Whether a moment of the run decided it. Otherwise, a check that gave up may have missed one. */
+/** Whether an observed state decided it. Otherwise, a check that gave up may have missed one. */
 function wasSeen(kind: Requirement['kind'], { status: standing }: Decision): boolean {
   return standing === (kind === 'always' || kind === 'never' ? 'broken' : 'met') && !isDecidedAtTheEnd(kind);
 }
@@ -98,9 +98,9 @@ export function deadlineWindow(
 }
 
 /**
- * What a stretch in which the property was false means to the scenario. `wrong`: the expectation
- * failed because of it. `shown`: the scenario shows this flaw. `allowed`: the property may be false
- * there, for example while a ring repairs itself.
+ * What an interval in which the property was false means to the scenario. `wrong`: the expectation
+ * failed because of it. `shown`: the scenario demonstrates this violation. `allowed`: the property
+ * may be false there, for example while a ring repairs itself.
  */
 export type GapMeaning = 'wrong' | 'shown' | 'allowed';
 
@@ -148,11 +148,11 @@ export function truthInEachState(kind: Requirement['kind']): boolean | null {
 
 type TruthHistory = Pick<PropertyMonitor, 'holds' | 'trueIntervals' | 'firstViolation'>;
 
-/** The stretches in which the property was false, in order. The last may have no end. */
+/** The intervals in which the property was false, in order. The last may have no end. */
 export function falseIntervals({ holds, trueIntervals, firstViolation }: TruthHistory): readonly Interval[] {
   if (holds === null) return [];
   const [first] = trueIntervals;
-  // The first check is at time 0, so any time before the first stretch is a gap.
+  // The first check is at time 0, so any time before the first interval is a gap.
   if (first === undefined) return [{ fromUs: 0, untilUs: null }];
   const falseAtFirst = first.fromUs > 0 || (firstViolation?.timeUs === 0 && first.untilUs !== 0);
   const later = trueIntervals.flatMap(({ untilUs }, index) =>
@@ -161,12 +161,12 @@ export function falseIntervals({ holds, trueIntervals, firstViolation }: TruthHi
   return falseAtFirst ? [{ fromUs: 0, untilUs: first.fromUs }, ...later] : later;
 }
 
-/** The first time from `fromUs` to `untilUs` (inclusive) in one of the stretches, or null. */
+/** The first time from `fromUs` to `untilUs` (inclusive) in one of the intervals, or null. */
 export function firstWithin(stretches: readonly Interval[], fromUs: number, untilUs: number): number | null {
   // The run has not reached the window yet.
   if (fromUs > untilUs) return null;
   for (const stretch of stretches) {
-    // A stretch does not include its end, unless it has length 0.
+    // An interval does not include its end, unless it has length 0.
     const lasts = stretch.untilUs === null || stretch.untilUs > fromUs;
     const isInstant = stretch.untilUs === stretch.fromUs && stretch.fromUs >= fromUs;
     if ((lasts || isInstant) && stretch.fromUs <= untilUs) return Math.max(stretch.fromUs, fromUs);

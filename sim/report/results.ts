@@ -26,7 +26,7 @@ export function evaluateExpectations(simulation: Simulation, numbers: RunStatist
   });
 }
 
-/** A time until a property is true for good has no value while it is false, such as `convergence time`. */
+/** Like `lookUpMetric`, but a convergence time has no value while its property is false. */
 export function measureMetric(
   { plan, watches }: Simulation,
   numbers: RunStatistics,
@@ -41,7 +41,7 @@ export function measureMetric(
   return { value: null, unit: definition.unit, why, isUnended: true };
 }
 
-/** One failed expectation is enough, then one that is undecided. */
+/** `failed` if any expectation failed, else `undecided` if any is, else `passed`. */
 export function overallOutcome(expectations: readonly ExpectationResult[]): ExpectationOutcome {
   const has = (wanted: ExpectationOutcome) => expectations.some(({ result }) => result === wanted);
   if (has('failed')) return 'failed';

@@ -1,4 +1,6 @@
-/** Tables of a run for R, pandas and spreadsheets. The names of their columns need no change there. */
+/**
+ * Tables of a run for R, pandas and spreadsheets. The names of their columns need no change there.
+ */
 import type { Simulation } from '../engine/simulation.ts';
 import type { CsvTable } from './csv.ts';
 import type { SeriesReport } from './report.ts';

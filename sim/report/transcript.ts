@@ -15,7 +15,7 @@ export interface TranscriptReport extends TranscriptChoice {
 
 export type TranscriptLine = AnswerLine | ActionLine;
 
-/** A question and its answer. */
+/** A request and its response. */
 export interface AnswerLine {
   readonly kind: 'answer';
   /** The number of the operation. */
@@ -92,8 +92,9 @@ function chooseFrom(
 }
 
 /**
- * The first answer with each bad verdict. Of the right ones the slowest: it shows more than one that
- * the process knew itself. It is one of the first, because long runs keep no others.
+ * The first operation with each bad verdict, and the slowest with each good one, which is more
+ * instructive than a local hit. It comes from the first operations, because long runs keep no
+ * others.
  */
 function pickExamples(records: readonly OperationRecord[], system: System): ReadonlySet<OperationRecord> {
   const examples = new Map<string, OperationRecord>();

@@ -7,7 +7,10 @@ import type { Expectation, Requirement } from '../scenario/plan.ts';
 import { lookUpMetric, type RunStatistics } from './metrics.ts';
 import type { PropertyRequirement } from './requirement.ts';
 
-/** @returns why an expectation that did not fail could not fail; null if it could. */
+/**
+ * Detects an expectation that holds vacuously.
+ * @returns why it could not have failed; null if it could.
+ */
 export function whyItCouldNotFail(
   { subject, requirement }: Expectation,
   { plan, watches }: Simulation,

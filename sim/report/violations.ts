@@ -102,7 +102,10 @@ export function commandTo(
   return [program, shellQuote(file), '--seed', shellQuote(seed), ...sets, ...systems, ...stop].join(' ');
 }
 
-/** Explains a property that failed, or else the first wrong answer, or else a property that was meant to break. */
+/**
+ * The command that explains a failed property, or else the first wrong result, or else an expected
+ * violation.
+ */
 export function whyCommand(
   { history, plan, injections }: Simulation,
   violations: readonly ViolationReport[],
@@ -110,7 +113,7 @@ export function whyCommand(
 ): string | null {
   const wrong = history.find(({ judgement }) => plan.system.judge.verdicts[judgement?.verdict ?? '']?.good === false);
   const what = violations.find(({ isFailure }) => isFailure)?.property ?? wrong?.id ?? violations.at(0)?.property;
-  // The scenario does not have the changes by hand.
+  // The scenario does not have the manual injections.
   if (what === undefined || injections.length > 0) return null;
   return `${commandTo(null, { ...origin, program: `${origin.program ?? 'peerscope'} why` })} ${shellQuote(String(what))}`;
 }

@@ -7,7 +7,7 @@ import type { Plan } from '../scenario/plan.ts';
 const NAMES_SHOWN = 5;
 /** A process that started less than this share of the run ago may still be about to join. */
 const MIN_AGE_SHARE = 0.1;
-/** Requests of a kind that must have been in vain, as a share: with a random latency, some always are. */
+/** The fraction of a kind of request that must time out: with a random latency, some always do. */
 const MIN_TIMED_OUT_SHARE = 0.1;
 
 export function collectWarnings(simulation: Simulation): readonly string[] {
@@ -35,7 +35,7 @@ function abbreviateNames(names: readonly string[]): string {
   return `${names.slice(0, NAMES_SHOWN).join(', ')}${more}`;
 }
 
-/** Parts of a measured trace that this run has no place for. */
+/** Warns about parts of a session trace that this run cannot use. */
 function unusedSessions(plan: Plan): readonly string[] {
   const nodes = plan.nodes ?? plan.participants.length;
   return plan.churn.flatMap(({ trace }) => {
@@ -60,11 +60,11 @@ function unusedSessions(plan: Plan): readonly string[] {
   });
 }
 
-/** `The time-out of nextHop (500ms) is shorter than its round trips (520ms), so 448 requests were in vain.` */
+/** Warns about timeouts that are shorter than the round trips that they cover. */
 function shortTimeouts({ shortTimeouts: all, counters }: Simulation): readonly string[] {
   const sent = counters.sentByKind();
   const bad = all.filter(({ message, count }) => count >= MIN_TIMED_OUT_SHARE * (sent[message] ?? 0));
-  // Most systems have one time-out for several kinds of requests.
+  // Most systems have one timeout for several kinds of requests.
   const alike = groupBy(bad, (one) => `${formatDuration(one.timeoutUs)} ${formatDuration(one.roundTripsUs)}`);
   return Array.from(alike.values(), (same) => {
     const [{ timeoutUs, roundTripsUs }] = same;

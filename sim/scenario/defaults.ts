@@ -26,8 +26,8 @@ export function baseNetworkPlan(settings: NetworkSettings): NetworkPlan {
 export const QUIET_NETWORK = baseNetworkPlan(network.parse({}));
 
 /**
- * 200 samples in a run, at least a millisecond apart. A sample reads every process, so large systems have fewer: 40 with
- * 10,000 nodes, and never less than 20.
+ * 200 samples in a run, at least a millisecond apart. A sample reads every process, so large
+ * systems have fewer: 40 with 10,000 nodes, and never less than 20.
  * @param nodes 0 if the system decides about their number.
  */
 export function defaultSampleUs(durationUs: number, nodes: number): number {

@@ -1,6 +1,6 @@
-/** The comments at the head of a scenario. */
+/** The comments at the top of a scenario. */
 export interface ScenarioHeader {
-  /** All lines of the head, without their `#`. */
+  /** All lines of the header, without their `#`. */
   readonly head: string;
   /** The text after `Shows:`, with its indented lines, as one line. Null if there is none. */
   readonly shows: string | null;
@@ -17,7 +17,7 @@ export function parseHeader(text: string): ScenarioHeader {
   return { head: lines.join('\n').trim(), shows };
 }
 
-/** What a head says after `Shows:`, `Look at:` and `Expect:`. */
+/** The sections `Shows:`, `Look at:` and `Expect:` of a header. */
 export function headerSections(head: string): readonly (readonly [name: string, text: string])[] {
   const lines = head.split('\n');
   return lines.flatMap((line, index) => {

@@ -1,6 +1,6 @@
 /**
- * The processes at the start, as the system describes them. The loader asks first, to check the
- * names in a scenario. A million take seconds, so the run then uses the same ones.
+ * The initial processes of a plan. The loader creates them first, to check the names in a scenario.
+ * A million take seconds to create, so they are cached for the run.
  */
 import type { ProcessSpec } from '../contract/system.ts';
 import type { Stream, StreamState } from '../random/stream.ts';
@@ -24,7 +24,10 @@ export function createInitialProcesses(plan: Plan): readonly ProcessSpec[] {
   return specs;
 }
 
-/** Those of the last call, once and only for the same plan; otherwise null. @param random continues after them. */
+/**
+ * Takes the cached processes, once and only for the same plan; otherwise null.
+ * @param random is advanced past their draws.
+ */
 export function takeInitialProcesses(plan: Plan, random: Stream): readonly ProcessSpec[] | null {
   const found = last;
   if (found === null || !hasSameSetup(found.plan, plan)) return null;
@@ -33,7 +36,10 @@ export function takeInitialProcesses(plan: Plan, random: Stream): readonly Proce
   return found.specs;
 }
 
-/** A copy of a plan may have another seed, or end earlier. Each loaded plan has its own list of participants. */
+/**
+ * A copy of a plan may have another seed, or end earlier. Each loaded plan has its own list of
+ * participants.
+ */
 function hasSameSetup(one: Plan, other: Plan): boolean {
   return (
     one.participants === other.participants &&

@@ -50,7 +50,7 @@ function flattenIssue(issue: Issue, prefix: Path, root: Tree): readonly Issue[] 
   if (issue.code === 'invalid_union') {
     if (parseExpectation(issue.message) !== null && treeAt(root, path)?.kind === 'scalar') return [whole];
     const options = issue.errors.map((option) => option.flatMap((each) => flattenIssue(each, path, root)));
-    // Without a message for the whole value, the first option says at least what could be changed.
+    // If the union has no message of its own, the issues of its first option are better than none.
     const isMute = describeExpected(issue) === '' && options.length > 0;
     return intendedOption(options, path) ?? (isMute ? options[0] : [whole]);
   }
@@ -68,7 +68,7 @@ function intendedOption(options: readonly (readonly Issue[])[], path: Path): rea
   if (fitting.length === 1) return fitting[0];
   const isUnknownKey = (issue: Issue) => here(issue) && issue.code === 'unrecognized_keys';
   const known = fitting.filter((issues) => !issues.some(isUnknownKey));
-  // If no option has these keys, they are the mistake in any case.
+  // If no option has these keys, they are the error in any case.
   return known.length === 1 ? known[0] : (fitting.find((issues) => issues.every(here)) ?? null);
 }
 

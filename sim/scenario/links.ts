@@ -1,6 +1,6 @@
 /**
- * `topology: { file: abilene.gml }` in the settings of a system becomes a list of pairs, which systems understand:
- * they read no files.
+ * `topology: { file: abilene.gml }` in the settings of a system becomes a list of pairs, which
+ * systems understand: they read no files.
  */
 import { parseGraph } from '../files/graph.ts';
 import { readDataFile } from './data.ts';

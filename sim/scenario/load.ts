@@ -1,10 +1,10 @@
 /**
  * Loads the text of a scenario: returns a plan, or a list of all problems.
  *
- * The steps: parse the YAML with places (`yaml.ts`), apply the overrides (`overrides.ts`), parse
- * with the schema of the system (`language/`), and make the plan and check the parts against each
- * other (`planning/`). Each step reports all its problems, and the next one runs only if there are
- * none.
+ * The steps: parse the YAML with source locations (`yaml.ts`), apply the overrides
+ * (`overrides.ts`), parse with the schema of the system (`language/`), and make the plan and check
+ * the parts against each other (`planning/`). Each step reports all its problems, and the next one
+ * runs only if there are none.
  */
 import type { z } from 'zod';
 import { memoize } from '../base/collections.ts';
@@ -51,8 +51,8 @@ export interface LoadOptions {
   /** Ends the run earlier (`2m`), without any other change. */
   readonly until?: string;
   /**
-   * The text of a run that took place, such as that of a recording. It opens even if it names a
-   * process that never existed.
+   * The scenario of a past run, such as that of a recording. It loads even if it names a process
+   * that never existed.
    */
   readonly stored?: boolean;
   readonly checkSize?: SizeCheck | undefined;
@@ -90,7 +90,7 @@ export function loadScenario(text: string, options: LoadOptions): LoadResult {
   const parsed = treeFromYaml(text, problems);
   const loaded = parsed && loadTree(parsed, text, options, problems);
   const { play } = loaded?.scenario ?? {};
-  // Controls must fit the file. If they do not fit an override, that must not stop its run.
+  // Controls are validated only without overrides, which may conflict with them and must still run.
   if (parsed !== null && play !== undefined && problems.none && !options.stored && !options.overrides?.length)
     checkPlay(play, (overrides) => problemsWith(parsed, overrides, options), problems);
   return loaded !== null && problems.none
@@ -99,7 +99,7 @@ export function loadScenario(text: string, options: LoadOptions): LoadResult {
 }
 
 /**
- * Loads a scenario from a plain value, so its problems have no places.
+ * Loads a scenario from a raw value, so its problems have no source locations.
  * @param scenario the same value as from YAML.
  */
 export function loadRawScenario(scenario: unknown, options: LoadOptions): LoadResult {
@@ -108,7 +108,7 @@ export function loadRawScenario(scenario: unknown, options: LoadOptions): LoadRe
   return loaded !== null && problems.none ? { ok: true, ...loaded } : { ok: false, problems: problems.sorted() };
 }
 
-/** Parses a scenario with its overrides to a plain value, or returns the problems. */
+/** Parses a scenario with its overrides to a raw value, or returns the problems. */
 export function parseRawScenario(text: string, options: Pick<LoadOptions, 'file' | 'overrides'>) {
   const problems = new Problems(options.file);
   const parsed = treeFromYaml(text, problems);

@@ -1,4 +1,4 @@
-/** Where every plan is put together: those of programs, and those that the loader makes of a scenario. */
+/** Assembles every plan: those of programs, and those that the loader makes from a scenario. */
 
 import { MINUTE } from '../base/time.ts';
 import type { ProtocolTypes } from '../contract/protocol-types.ts';

@@ -68,9 +68,11 @@ export interface NetworkPlan {
   readonly duplicate: number;
   /** Bits per second of each link, null for no limit. Packets on a link wait for each other. */
   readonly bandwidth: number | null;
-  /** Whether large messages share lines fairly (the default), or wait in one queue with all others. */
+  /**
+   * Whether large messages share lines fairly (the default), or wait in one queue with all others.
+   */
   readonly transfers?: 'shared' | 'queued';
-  /** The capacity of hosts' access lines. For each direction the last match wins. */
+  /** The capacity of hosts' access links. For each direction the last match wins. */
   readonly access: readonly AccessPlan[];
   readonly nat: NatPlan | null;
   /** One way between processes on the same host; loss and bandwidth don't apply there. */
@@ -88,10 +90,10 @@ export interface RequestsPlan {
    * - `tcp`: a connection, then request and response. A lost segment is sent again after `rtoUs`,
    *   which doubles each time.
    * - `udp`: one packet each way, as in the RPCs of the papers. A lost packet or a dead peer is a
-   *   time-out, never `refused` or `reset`.
+   *   timeout, never `refused` or `reset`.
    */
   readonly transport: 'tcp' | 'udp';
-  /** First retransmission time-out. */
+  /** First retransmission timeout. */
   readonly rtoUs: number;
   /** How often a segment is sent again before the connection fails. The request then times out. */
   readonly retries: number;
@@ -152,7 +154,7 @@ export interface LinkRule {
   readonly bandwidth?: number | undefined;
 }
 
-/** A place in the scenario file, counted from 1. */
+/** A location in a source file, counted from 1. */
 export interface SourceLocation {
   readonly line: number;
   readonly column: number;
@@ -202,7 +204,10 @@ export interface ChurnPlan {
   readonly untilUs: number;
   /** Leaves and crashes stop when only this many live processes are left for churn. */
   readonly keep: number;
-  /** Whether processes that say goodbye still count, and can be asked again: a mistake of earlier versions. */
+  /**
+   * Whether leaving processes still count, and can be asked to leave again: a bug of earlier
+   * versions.
+   */
   readonly countsLeaving?: boolean;
   /** Whether leaves and crashes respect the system's failure guard. */
   readonly guard: boolean;
@@ -214,7 +219,9 @@ export interface SessionsPlan {
   readonly downtime: Distribution;
   /** Probability that a session ends in a crash. */
   readonly crashes: number;
-  /** Whether the same process comes back, or a new one replaces it. Default: depends on the system. */
+  /**
+   * Whether the same process comes back, or a new one replaces it. Default: depends on the system.
+   */
   readonly return?: boolean | undefined;
   /** Whether the run starts in the stationary state: some processes are away, others leave soon. */
   readonly equilibrium?: boolean | undefined;
@@ -228,7 +235,7 @@ export interface TracePlan {
 
 export interface TracedProcess {
   readonly name: string;
-  /** When it comes, goes, comes again, and so on. */
+  /** The times of its arrivals and departures, alternating. */
   readonly changesUs: readonly number[];
 }
 

@@ -1,4 +1,7 @@
-/** Tries each position of each control, and each challenge, so that a reader does not meet the mistake first. */
+/**
+ * Loads the scenario with each position of each control, and with each challenge, so that the
+ * author sees an error before a student does.
+ */
 import type { Play } from './play.ts';
 import { type Problem, type Problems, problemText } from './problem.ts';
 import type { Path } from './tree.ts';
@@ -15,7 +18,7 @@ export function checkPlay(
     if (first !== undefined) problems.value(['play', ...path], null, problemText({ ...first, file: '' }), first.hint);
     return first === undefined;
   };
-  // A wrong path would be the same mistake at each position.
+  // A wrong path would be the same error at each position.
   for (const { name, positions } of play.controls)
     positions.every(({ edits }, index) => loads(['controls', name, 'values', index], edits));
   if (!problems.none) return;

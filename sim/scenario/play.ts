@@ -1,4 +1,6 @@
-/** The controls and challenges of a scenario, as plain data. A control is a choice among overrides. */
+/**
+ * The controls and challenges of a scenario, as plain data. A control is a choice among overrides.
+ */
 
 export interface Play {
   readonly controls: readonly Control[];
@@ -25,7 +27,7 @@ export interface Challenge {
   readonly task: string;
   /** The edits that lead from the file to the start. */
   readonly start: readonly string[];
-  /** The names of the controls that the reader may move. */
+  /** The names of the controls that the student may move. */
   readonly move: readonly string[];
   /** The override that makes the goal the run's expectations: `expect=[…]`. */
   readonly goal: string;
@@ -42,7 +44,10 @@ function withoutPaths(overrides: readonly string[], edits: readonly string[]): r
 
 const editsOf = ({ positions }: Control) => positions.flatMap(({ edits }) => edits);
 
-/** The overrides with a control at another position. Of its earlier one, only settings of other controls remain. */
+/**
+ * The overrides with a control at another position. Of the previous position's edits, only those
+ * that other controls share remain.
+ */
 export function moveControl(
   overrides: readonly string[],
   { controls }: Play,

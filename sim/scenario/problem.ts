@@ -1,4 +1,4 @@
-/** The problems of a scenario: one entry for each mistake that the user must correct. */
+/** The problems of a scenario: one entry for each error that the user must correct. */
 
 import { groupBy } from '../base/collections.ts';
 import { escapeLine } from '../base/escape.ts';
@@ -7,7 +7,7 @@ import { nearest } from './nearest.ts';
 import { keySourceOf, type Path, pathText, sourceOf, type Tree, type ValueSource } from './tree.ts';
 
 export interface Problem {
-  /** The name of the file, or the option with the mistake (`--set config.stabilise`, `--until`). */
+  /** The name of the file, or the option with the error (`--set config.stabilise`, `--until`). */
   readonly file: string;
   /** 1-based; null for an override. */
   readonly line: number | null;
@@ -20,7 +20,7 @@ export interface Problem {
   readonly expected: string;
   /** What the user probably meant, or how to correct it. */
   readonly hint: string | null;
-  /** The line with the mistake, if it is in a file that the scenario names. */
+  /** The line with the error, if it is in a file that the scenario names. */
   readonly excerpt?: string;
 }
 
@@ -101,7 +101,10 @@ export function problemText(problem: Problem): string {
 
 const MAX_PROBLEM_LENGTH = 300;
 
-/** The same, cut if it is long, and sooner with a hint: that names the likely word of a long list. */
+/**
+ * The same, truncated if it is long. With a hint it is truncated earlier, since the hint names the
+ * likely item of a long list.
+ */
 export function shortProblemText(problem: Problem): string {
   const text = problemText(problem);
   const longest = problem.hint === null ? 3 * MAX_PROBLEM_LENGTH : MAX_PROBLEM_LENGTH;
@@ -122,7 +125,7 @@ export function formatProblems(problems: readonly Problem[], text?: string): str
   return Array.from(kinds.values(), (alike) => formatSimilar(alike, lines)).join('\n');
 }
 
-/** More than these are summed up. */
+/** More similar problems than this are summarized. */
 const MAX_SIMILAR = 3;
 
 function formatSimilar(alike: readonly Problem[], lines: readonly string[]): string {

@@ -1,4 +1,4 @@
-/** Scenarios as plain values, as in YAML, for `hunt` and `shrink`. They are immutable. */
+/** Scenarios as raw values, as parsed from YAML, for `hunt` and `shrink`. They are immutable. */
 import { Document, isMap, isPair, isScalar, isSeq, type Node, visit } from 'yaml';
 import { escapeLine } from '../base/escape.ts';
 import { parseDuration, parsePercentage } from './quantities.ts';

@@ -5,8 +5,8 @@ export type Selector = readonly SelectorTerm[];
 
 export type SelectorTerm =
   /**
-   * A process or a host of that name, or all processes of that role or of the system's selector, or (if it is all digits) the
-   * process with that address, in this order.
+   * A process or a host of that name, or all processes of that role or of the system's selector, or
+   * (if it is all digits) the process with that address, in this order.
    */
   | { readonly kind: 'name'; readonly name: string }
   /** Addresses from … to, inclusive. */

@@ -1,13 +1,17 @@
 /**
- * Clear values in another spelling: a number in quotes (`nodes: "8"`), and capital letters
- * (`transport: UDP`). The schemas know one spelling, so the tree is changed where they refuse another one.
+ * Accepts unambiguous values in another spelling: a number in quotes (`nodes: "8"`), or upper case
+ * (`transport: UDP`). The schemas know one spelling, so the tree is corrected where they reject
+ * another.
  */
 import type { z } from 'zod';
 import { type Path, type Scalar, scalarTree, type Tree, toRawValue, treeAt, withTree } from './tree.ts';
 
 type Issue = z.core.$ZodIssue;
 
-/** The result of the schema for the tree, or for the tree with other spellings if that has fewer issues. */
+/**
+ * The result of the schema for the tree, or for the tree with other spellings if that has fewer
+ * issues.
+ */
 export function parseLeniently<T>(
   schema: z.ZodType<T>,
   tree: Tree,

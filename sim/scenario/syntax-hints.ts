@@ -1,4 +1,4 @@
-/** Mistakes that one cannot see well, or that have another cause than the message says. */
+/** Hints for errors that are hard to see, or whose message points at the wrong cause. */
 import type { Problem } from './problem.ts';
 
 /** Adds a hint to each problem whose line has such a cause. */

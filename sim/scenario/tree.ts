@@ -1,10 +1,10 @@
 /**
- * The tree of a parsed scenario. Each value has its place in the file. Trees are immutable; an
- * alias shares the tree of its anchor.
+ * The tree of a parsed scenario. Each value knows its source. Trees are immutable; an alias shares
+ * the tree of its anchor.
  */
 import { sumOf } from '../base/collections.ts';
 
-/** A place in the file (from 1), or an option of the command (`--set config.stabilize`). */
+/** A location in the file (from 1), or an option of the command (`--set config.stabilize`). */
 export type ValueSource =
   | { readonly kind: 'file'; readonly line: number; readonly column: number }
   | { readonly kind: 'option'; readonly option: string };
@@ -49,7 +49,7 @@ function measureChildren(children: readonly Tree[]): Pick<Tree, 'size' | 'height
   return { size: 1 + sumOf(children, ({ size }) => size), height: 1 + highest };
 }
 
-/** The plain value, as JSON would have it. */
+/** The raw value, as JSON would have it. */
 export function toRawValue(tree: Tree): unknown {
   switch (tree.kind) {
     case 'scalar':
@@ -61,7 +61,7 @@ export function toRawValue(tree: Tree): unknown {
   }
 }
 
-/** A tree from a plain value, with one place for all of it. */
+/** A tree from a raw value, with one source for all of it. */
 export function treeFromRaw(value: unknown, source: ValueSource = NOWHERE): Tree {
   const below = (each: unknown) => treeFromRaw(each, source);
   if (Array.isArray(value)) return listTree(source, value.map(below));
@@ -84,13 +84,13 @@ export function treeAt(root: Tree, path: Path): Tree | undefined {
   return path.reduce<Tree | undefined>((tree, key) => tree && childOf(tree, key), root);
 }
 
-/** The plain value at a path, or undefined. */
+/** The raw value at a path, or undefined. */
 export function rawValueAt(root: Tree, path: Path): unknown {
   const tree = treeAt(root, path);
   return tree && toRawValue(tree);
 }
 
-/** The map with this value at a key. @param source the place of the key, if it is new. */
+/** The map with this value at a key. @param source the source of the key, if it is new. */
 export function withEntry(map: MapTree, key: string, tree: Tree, source: ValueSource): MapTree {
   const keySource = map.entries.get(key)?.keySource ?? source;
   return mapTree(map.source, new Map([...map.entries, [key, { keySource, tree }]]));
@@ -106,12 +106,12 @@ export function withTree(root: Tree, [key, ...rest]: Path, value: Tree): Tree {
   return root.kind === 'map' ? withEntry(root, String(key), below, below.source) : root;
 }
 
-/** The place of the value at a path; if it does not exist, of the nearest value around it. */
+/** The source of the value at a path; if it does not exist, that of its nearest ancestor. */
 export function sourceOf(root: Tree, path: Path): ValueSource {
   return treeAt(root, path)?.source ?? sourceOf(root, path.slice(0, -1));
 }
 
-/** The place of the last key of a path; like `sourceOf` if it is not a key of a map. */
+/** The source of the last key of a path; like `sourceOf` if it is not a key of a map. */
 export function keySourceOf(root: Tree, path: Path): ValueSource {
   const parent = treeAt(root, path.slice(0, -1));
   const entry = parent?.kind === 'map' ? parent.entries.get(String(path.at(-1))) : undefined;

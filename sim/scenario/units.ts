@@ -18,7 +18,8 @@ import { didYouMean } from './problem.ts';
 import * as quantity from './quantities.ts';
 import type { Selector, SelectorTerm } from './selector.ts';
 
-// Zod would compile code for its schemas, which web pages may forbid, and which takes longer than reading one scenario.
+// Zod would compile code for its schemas, which web pages may forbid, and which takes longer than
+// reading one scenario.
 z.config({ jitless: true });
 
 export {
@@ -81,7 +82,7 @@ function positiveQuantitySchema(expected: string, pattern: RegExp, readText: (te
     .transform((text, ctx) => readText(text) || refuse(ctx, expected));
 }
 
-/** A duration greater than 0, for periods and time-outs. */
+/** A duration greater than 0, for periods and timeouts. */
 export const zPeriod = positiveQuantitySchema(
   'a duration greater than 0 in whole microseconds, such as 50ms, 1.5s or 2m',
   quantity.DURATION,
@@ -293,7 +294,9 @@ export const zSelectors = z
 
 const number = z.int().min(1);
 
-/** Pairs of neighbours by their numbers, from 1, or a file with a graph (`links.ts` replaces it). */
+/**
+ * Pairs of neighbours by their numbers, from 1, or a file with a graph (`links.ts` replaces it).
+ */
 export const zLinks = z.union([
   z.array(z.tuple([number, number])),
   settings({

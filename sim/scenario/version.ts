@@ -5,10 +5,10 @@ export function isEarlier(version: string, other: string): boolean {
   return index >= 0 && (parts[index] ?? 0) < others[index];
 }
 
-/** Since then, scenarios can say `version`, and some runs are different. */
+/** The first version in which scenarios have `version`, and in which some runs changed. */
 const WITH_VERSIONS = '0.4.0';
 
-/** The run of an earlier version, with an edit that keeps it as it was. */
+/** Adds a `version` override to a run of an earlier version, so that it replays unchanged. */
 export function pinVersion<T extends { readonly engine: string; readonly overrides: readonly string[] }>(run: T): T {
   const { engine, overrides } = run;
   return isEarlier(engine, WITH_VERSIONS) ? { ...run, overrides: [`version=${engine}`, ...overrides] } : run;

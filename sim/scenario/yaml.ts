@@ -1,6 +1,7 @@
 /**
- * Parses YAML to a tree with places. Stricter than YAML: one document, simple keys, only core tags,
- * and limits on size, depth and expanded aliases, so that no file can use up the memory.
+ * Parses YAML to a tree with source locations. Stricter than YAML: one document, simple keys, only
+ * core tags, and limits on size, depth and expanded aliases, so that no file can exhaust the
+ * memory.
  */
 import { isAlias, isMap, isScalar, isSeq, type Pair, parseDocument, type YAMLError, type YAMLMap } from 'yaml';
 import { firstIndex } from '../base/collections.ts';
@@ -11,7 +12,7 @@ import { listTree, type MapEntry, mapTree, type Path, scalarTree, type Tree, typ
 export const MAX_YAML_NODES = 100_000;
 export const MAX_DEPTH = 48;
 
-/** Returns the place of an offset in the text. */
+/** Returns the location of an offset in the text. */
 type Locate = (offset: number) => ValueSource;
 
 /** @returns the tree, or null when problems were added. */
@@ -83,7 +84,7 @@ class Converter {
     this.problems = problems;
   }
 
-  /** @param fallback the place for a node without text, such as the value of `key:`. */
+  /** @param fallback the source for a node without text, such as the value of `key:`. */
   tree(node: unknown, path: Path, fallback: ValueSource, depth: number): Tree {
     const source = this.sourceOf(node, fallback);
     if (this.failed) return scalarTree(source, null);

@@ -1,7 +1,7 @@
 /**
- * What a smaller scenario may not make worse. The settings of a system decide how many failures it
- * tolerates. With smaller margins, or fewer members than the churn of the original leaves, a run
- * would fail for another reason. The ranges in `hunt:` say what the user wants to know about.
+ * What a smaller scenario must not make worse. The settings of a system decide how many failures it
+ * tolerates. With smaller margins, or fewer members than the original's churn leaves, a run would
+ * fail for another reason. The ranges in `hunt:` are the region that the user cares about.
  */
 import { z } from 'zod';
 import { memoize } from '../base/collections.ts';

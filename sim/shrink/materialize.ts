@@ -1,7 +1,7 @@
 /**
- * Replaces rates with the single events of a run: the operations of clients, and the joins, leaves
- * and crashes of churn and faults. Single entries can be removed one by one; a rate can only be
- * reduced.
+ * Materializes rates as the explicit events of a run: the operations of clients, and the joins,
+ * leaves and crashes of churn and faults. Explicit entries can be removed one by one; a rate can
+ * only be reduced.
  *
  * If the system can name its members (`Membership.written`), the scenario can also begin with the
  * members of a later time, without the events before it.
@@ -185,8 +185,8 @@ function faultEntry(at: string, { kind }: Change, name: unknown, { guarded }: Re
 }
 
 /**
- * The scenario from that strike on, beginning with the members of that time. None if the system
- * cannot name its members, if there were none, or if processes restart later.
+ * The scenario from that event on, beginning with the members of that time. Yields nothing if the
+ * system cannot name its members, if there were none, or if processes restart later.
  */
 export function* materializeFrom(scenario: RawMap, churn: RecordedChurn, first: number): Generator<RawMap> {
   const { events: strikes, simulation } = churn;
@@ -240,7 +240,7 @@ function mayRestart(scenario: RawMap): boolean {
   return entriesOf(scenario, 'supervise').length > 0 || entriesOf(scenario, 'faults').some(restarts);
 }
 
-/** Whether the strikes include the effects of this entry. */
+/** Whether the recorded membership events include the effects of this entry. */
 function isMaterialized(entry: RawMap): boolean {
   return hasRate(entry) || Object.keys(entry).some((kind) => kind === 'join' || FAULTS[kind]?.members === 'go');
 }

@@ -10,8 +10,8 @@ import { materializeChurn, materializeFrom, recordChurn, withoutUnknownMembers }
 import { sublists } from './smaller.ts';
 
 /**
- * Writes churn as single faults. First tries short ends of the run, without the churn after the
- * failure, then longer ones, and at last the complete run, which is most likely to fail.
+ * Replaces churn with explicit faults. First tries short suffixes of the run, without the churn
+ * after the failure, then longer ones, and finally the complete run, which is most likely to fail.
  */
 export function* explicitChurn(
   { scenario, failure }: FailingScenario,
@@ -27,7 +27,7 @@ export function* explicitChurn(
     if (written !== null) yield written;
 }
 
-/** The first index of the last 1, 2, 3, 4, 6, 8, … strikes, and of all. */
+/** The first index of the last 1, 2, 3, 4, 6, 8, … events, and of all. */
 function* latestFirst(strikes: readonly unknown[]): Generator<number> {
   for (let count = 1; count < strikes.length; count = Math.ceil(count * 1.3)) yield strikes.length - count;
   if (strikes.length > 0) yield 0;

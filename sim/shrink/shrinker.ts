@@ -3,7 +3,7 @@
  *
  * This file is the loop; read it first. It tries the steps of `steps.ts` in order, and keeps each
  * scenario that still fails and is easier to read, until no step helps or the time is over. Some
- * steps need more code: `write-out.ts` replaces rates with the events of a run, `members.ts`
+ * steps need more code: `materialize.ts` replaces rates with the events of a run, `members.ts`
  * removes members with their faults, `participants.ts` those that the scenario names, and
  * `small-runs.ts` looks for the failure in a small run.
  * `limits.ts` refuses scenarios that would fail for another reason. Each candidate runs with its
@@ -28,7 +28,10 @@ import { stepsFor } from './steps.ts';
 export interface ShrinkerOptions {
   readonly systems: ReadonlyMap<string, System>;
   readonly hasTime: HasTime;
-  /** The length of the story, and the longest that is short enough. Without it, one attempt. */
+  /**
+   * Measures the length of the causal trace, and says which length is short enough. Without it,
+   * there is one attempt.
+   */
   readonly aim?: { measure(failing: FailingScenario): number; readonly enough: number };
   /** Called for each smaller scenario. */
   readonly onBetter?: (better: FailingScenario, step: string) => void;
@@ -52,8 +55,8 @@ export class Shrinker {
   }
 
   /**
-   * Shrinks until no step helps or the time is over. If the story is still too long, starts again
-   * from the original; no candidate is tried twice, so the result is different. After a few
+   * Shrinks until no step helps or the time is over. If the causal trace is still too long, starts
+   * again from the original; no candidate is tried twice, so the result is different. After a few
    * attempts, it continues from the shortest one with more seeds.
    */
   async run(): Promise<FailingScenario> {
@@ -142,11 +145,11 @@ function withoutLastFault(scenario: RawMap): RawMap {
   return withEntries(scenario, ['expect'], (entry) => mapValues(entry, fromStart));
 }
 
-/** Attempts before the shortest one continues with more patience, and the factor for its seeds. */
+/** The attempts before the shortest result is continued, and the factor for its number of seeds. */
 const ATTEMPTS = 4;
 const PATIENCE_FACTOR = 4;
 
-/** Whether the scenario is short enough to write its story. */
+/** Whether the scenario is small enough to build its causal trace. */
 function isReadable({ scenario, failure }: FailingScenario): boolean {
   return countRates(scenario) === 0 || failure.event < 1500;
 }
@@ -205,12 +208,16 @@ export function readingCost(scenario: RawMap, events: number): number {
     RATE_COST * countRates(scenario) +
     ANONYMOUS_JOIN_COST * countAnonymousJoins(scenario) +
     DISTRIBUTION_COST * (countDistributions(scenario.network) + countDistributions(scenario.config));
-  // Each value counts, and round ones are easier to read. Each candidate has a seed, so the default counts too.
+  // Each value counts, and round ones are easier to read. Each candidate has a seed, so the default
+  // counts too.
   const values = leavesOf({ seed: 1, ...scenario });
   return events + drawn + sumOf(values, (leaf) => 25 + String(leaf).replace(/\D/g, '').length);
 }
 
-/** Distributions. One changed draw changes all later ones, so too many messages seem to matter. */
+/**
+ * Counts distributions. One changed draw changes all later ones, so too many messages seem to
+ * matter.
+ */
 function countDistributions(value: unknown): number {
   if (!isRawMap(value)) return 0;
   if (isDistribution(value)) return 1;
@@ -226,5 +233,5 @@ function countAnonymousJoins(scenario: RawMap): number {
 
 const ANONYMOUS_JOIN_COST = 100;
 
-/** More than the cost of the single events of a rate, so that these are an improvement. */
+/** Exceeds the cost of a rate's explicit events, so that materializing them is an improvement. */
 const RATE_COST = 20_000;

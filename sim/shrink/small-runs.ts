@@ -1,7 +1,8 @@
 /**
  * Replaces a large run with a small one. Most failures also happen with few processes and few
- * faults (Jackson's small-scope hypothesis; Andoni et al., MIT 2003), but less often, so several seeds
- * are tried. This is for scenarios with churn and rates, whose single events cannot be removed.
+ * faults (Jackson's small-scope hypothesis; Andoni et al., MIT 2003), but less often, so several
+ * seeds are tried. This is for scenarios with churn and rates, whose single events cannot be
+ * removed.
  */
 
 import { mapValues } from '../base/collections.ts';

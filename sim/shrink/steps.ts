@@ -67,7 +67,7 @@ export function stepsFor(
     },
   });
   const few = 4 * patience;
-  /** For the steps that make the story much shorter. */
+  /** For the steps that shorten the causal trace most. */
   const many = 16 * patience;
   /** Not for `supervise`: without restarts, a crash would be worse than in the original. */
   const without = (key: string) => step(`fewer ${key}`, many, (from) => fewerEntries(from, key));
@@ -98,7 +98,7 @@ export function stepsFor(
   ];
 }
 
-// --- Less of everything ---
+// --- Removing parts ---
 
 /** Ends the run soon after a violation; for liveness failures, tries shorter durations. */
 function* shorterRuns({ scenario, failure }: FailingScenario): Generator<RawMap> {
@@ -346,7 +346,7 @@ function* withoutSettings(scenario: RawMap): Generator<RawMap> {
     const map = scenario[key];
     if (!isRawMap(map)) continue;
     for (const name of Object.keys(map)) {
-      // Periods and time-outs depend on each other and on the network.
+      // Periods and timeouts depend on each other and on the network.
       const isTiming = readDuration(map[name]) !== null || isRawMap(map[name]);
       if (!isTiming) yield withKey(scenario, key, undefinedIfEmpty(withKey(map, name, undefined)));
     }

@@ -1,6 +1,6 @@
 /**
- * The one place that listens to the engine. It puts what happens into steps, and the trace, the
- * exports, the logs, `diff`, `shrink` and "why?" read those. `words.ts` says them in words.
+ * The one observer of the engine. It groups what happens into steps, which the trace, the exports,
+ * the logs, `diff`, `shrink` and `why` read. `text.ts` formats them.
  */
 import type { Effect } from '../contract/effect.ts';
 import type { Input } from '../contract/input.ts';
@@ -10,14 +10,18 @@ import type { ContractViolation } from '../engine/contract-violation.ts';
 import type { ObservedDrop, ObservedEvent, Observer } from '../engine/observer.ts';
 import type { Simulation } from '../engine/simulation.ts';
 
-/** One event with all that it did. The event says what caused it, and to which operation it belongs. */
+/**
+ * One event with all that it did. The event says what caused it, and to which operation it belongs.
+ */
 export interface RunStep {
   readonly event: ObservedEvent;
   /** In order; the first is the event itself. The list grows until the next step begins. */
   readonly facts: readonly Fact[];
 }
 
-/** `Observer` describes each. A process that starts during a step is another `event` of that step. */
+/**
+ * `Observer` describes each. A process that starts during a step is another `event` of that step.
+ */
 export type Fact =
   | { readonly what: 'event'; readonly event: ObservedEvent }
   | { readonly what: 'input'; readonly process: Address; readonly input: Input<ProtocolTypes> }
@@ -26,7 +30,10 @@ export type Fact =
   | { readonly what: 'began'; readonly record: OperationRecord }
   | { readonly what: 'ended'; readonly record: OperationRecord }
   | { readonly what: 'stopped'; readonly process: Address; readonly status: 'down' | 'gone' }
-  /** A fault or a change of members; or an operation or a step of the protocol that a script asks for. */
+  /**
+   * A fault or a change of members; or an operation or a step of the protocol that a script asks
+   * for.
+   */
   | Action<'fault'>
   | Action<'script'>
   | { readonly what: 'property'; readonly name: string; readonly holds: boolean; readonly message: string | null }
@@ -87,7 +94,10 @@ export class StepRecorder implements Observer {
   }
 }
 
-/** The process that acts in a fact: it gets an input, or its event says what it does. Otherwise null. */
+/**
+ * The process that acts in a fact: it gets an input, or its event says what it does. Otherwise
+ * null.
+ */
 export function actorOf(fact: Fact): Address | null {
   if (fact.what === 'input') return fact.process;
   // Earlier versions, which `diff` also runs, have no `says`.

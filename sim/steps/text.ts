@@ -46,7 +46,7 @@ export function valueText(what: Described, value: Kinded, context: TextContext):
   return describe?.[what]?.(value, named) ?? plainText(value);
 }
 
-/** The answer to an operation in full. */
+/** The response to an operation in full. */
 export function describeResponse(
   { operation, outcome }: Pick<OperationRecord, 'operation' | 'outcome'>,
   simulation: Pick<Simulation, 'plan' | 'world'>,

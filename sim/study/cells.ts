@@ -19,7 +19,8 @@ export function designCells(factors: readonly Factor[], design: Design): readonl
   }
   const random = new Stream(1);
   const cells = indices(design.cells);
-  // A Latin hypercube has one place in each of equal parts, in random order (McKay, Beckman and Conover 1979).
+  // A Latin hypercube has one sample in each stratum, in random order (McKay, Beckman and Conover
+  // 1979).
   const places = factors.map(() =>
     design.kind === 'random'
       ? cells.map(() => random.double())

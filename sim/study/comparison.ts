@@ -1,4 +1,4 @@
-/** The figures of a study beside the published ones. */
+/** Compares the results of a study with the published ones. */
 import type { PublishedValue } from './published.ts';
 import type { CellResult, Results } from './results.ts';
 
@@ -21,7 +21,7 @@ export function compareWithPublished(results: Results): readonly Comparison[] {
   );
 }
 
-/** A figure that no run has is outside of every band. */
+/** A missing mean is outside every band. */
 export function isWithin(mean: number | null, { band }: PublishedValue): boolean | null {
   if (band === null) return null;
   return mean !== null && mean >= band[0] && mean <= band[1];

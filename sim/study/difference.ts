@@ -1,10 +1,10 @@
-/** The difference of two cells, run by run. */
+/** The paired difference of two cells. */
 import { differenceInterval, type MeanWithInterval } from './intervals.ts';
 import { computeEstimate, DEFAULT_METHOD, type Estimate, intervalFields, type RunObservation } from './statistics.ts';
 
 /**
- * How much greater the values of `these` are than those of `those`. Both have the same seeds in the
- * same order. Chance then acts alike on both, and the interval is narrower than that of either.
+ * The mean of `these` minus `those`. Both have the same seeds in the same order (common random
+ * numbers), so the interval is narrower than for independent samples.
  */
 export function estimateDifference(
   these: readonly RunObservation[],
@@ -28,7 +28,7 @@ export function estimateDifference(
   return { ...difference, ...intervalFields(differenceInterval(one, other, correlationOf(one, other, difference))) };
 }
 
-/** From the variance of a difference: that of both, without twice what they share. */
+/** Solves Var(X − Y) = Var(X) + Var(Y) − 2·Cov(X, Y) for the correlation. */
 function correlationOf(...[one, other, difference]: readonly Estimate[]): number {
   const [a, b, c] = [one, other, difference].map(({ deviation }) => deviation ?? 0);
   return a * b === 0 ? 0 : (a * a + b * b - c * c) / (2 * a * b);

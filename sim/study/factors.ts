@@ -39,7 +39,7 @@ export interface Factor {
   readonly levels: readonly Level[];
   /** Of the numbers of such a range; otherwise empty. */
   readonly unit: string;
-  /** The level at a place from 0 to 1. */
+  /** The level at a quantile from 0 to 1. */
   readonly levelAt: (place: number) => Level;
 }
 

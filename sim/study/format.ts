@@ -1,4 +1,6 @@
-/** Estimates as text. All values of one measure have the same unit, so that they can be compared. */
+/**
+ * Estimates as text. All values of one measure have the same unit, so that they can be compared.
+ */
 import { formatNumber } from '../base/format.ts';
 import type { ConfidenceInterval } from './intervals.ts';
 import type { PublishedValue } from './published.ts';
@@ -10,7 +12,9 @@ export interface Scale {
   /** `ms`, `%`, `hops`; empty for numbers without a unit. */
   readonly unit: string;
   readonly factor: number;
-  /** Whether medians are shown instead of means: a time that did not end in some run has no mean. */
+  /**
+   * Whether medians are shown instead of means: a time that did not end in some run has no mean.
+   */
   readonly isMedian: boolean;
 }
 
@@ -67,8 +71,8 @@ export function bandText({ band }: PublishedValue, scale: Scale): string {
 }
 
 /**
- * `612.3 ± 8.0`: the half-width has two digits, the mean ends where it does. Shares and medians have
- * both ends, which are not equally far away: `0.31 [0.20, 0.49]`.
+ * `612.3 ± 8.0`: the half-width has two digits, the mean ends where it does. Shares and medians
+ * have both ends, which are not equally far away: `0.31 [0.20, 0.49]`.
  */
 export function intervalText(estimate: Estimate | null, scale: Scale): string {
   if (estimate === null) return '–';
@@ -77,7 +81,7 @@ export function intervalText(estimate: Estimate | null, scale: Scale): string {
   const { value, interval } = shown;
   if (interval === null || interval[0] === Number.POSITIVE_INFINITY) return valueOrNever(value * factor);
   const [low, high] = interval.map((end) => end * factor);
-  // No interval can tell how much runs may differ that were all alike.
+  // Identical runs give no estimate of the variance.
   if (low === high) return `${valueOrNever(value * factor)} in each run`;
   if (isMedian || unit === '%') return bracketText(value * factor, low, high);
   const decimals = decimalsOf((high - low) / 2);

@@ -1,10 +1,11 @@
 /**
- * 95 % confidence intervals for the mean of independent runs. Student's interval is for any number. A
- * share cannot be below 0 or above 1, and is often close to one of them: it has Wilson's interval.
+ * 95 % confidence intervals for the mean of independent runs. Student's interval is for any number.
+ * A share cannot be below 0 or above 1, and is often close to one of them: it has Wilson's
+ * interval.
  */
 import { studentT95 } from '../random/exact.ts';
 
-/** The runs as an interval sees them. There are at least two. */
+/** The summary of a sample of at least two runs. */
 export interface Sample {
   readonly runs: number;
   readonly mean: number;
@@ -14,7 +15,7 @@ export interface Sample {
 
 export type ConfidenceInterval = readonly [low: number, high: number];
 
-/** @param widening how much wider than usual it is. */
+/** @param widening a factor for the width. */
 export function studentInterval({ runs, mean, deviation }: Sample, widening = 1): ConfidenceInterval {
   const half = (widening * studentT95(runs - 1) * deviation) / Math.sqrt(runs);
   return [mean - half, mean + half];
@@ -24,9 +25,10 @@ export function studentInterval({ runs, mean, deviation }: Sample, widening = 1)
 const Z_SQUARED = 3.8414588206941254;
 
 /**
- * Wilson's interval for a share, such as that of failed lookups. Lookups of one run are not
- * independent: one bad minute makes many of them fail. So the share varies as if they were, and by
- * what the runs differ beyond that. It never varies less, because few failures say little about that.
+ * Wilson's interval for a proportion, such as that of failed lookups, corrected for overdispersion.
+ * Lookups of one run are not independent: one bad minute makes many of them fail. So the variance
+ * is the binomial one, plus the excess that is observed between runs. It is never less, because few
+ * failures say little about the variance.
  *
  * @param trials the number of lookups in all runs; null if it is unknown.
  */
@@ -37,9 +39,9 @@ export function shareInterval(
 ): ConfidenceInterval {
   // The variance of a single trial.
   const single = mean * (1 - mean);
-  // If nothing has failed, or everything, each run is one trial at least.
+  // If the proportion is 0 or 1, each run counts as at least one trial.
   const independent = trials ?? (single === 0 ? runs : Number.POSITIVE_INFINITY);
-  // With one trial in each run, no two trials are in the same run.
+  // With one trial in each run, there is no overdispersion.
   const isAlone = single === 0 || trials === runs;
   const extra = isAlone ? 0 : Math.max(0, (deviation * deviation) / runs / single - 1 / independent);
   const t = extra === 0 ? 0 : studentT95(runs - 1);
@@ -64,10 +66,9 @@ export interface MeanWithInterval {
 }
 
 /**
- * How much greater one share is than another: by how far each of them may be off its mean, together
- * (Newcombe's hybrid score interval).
+ * The interval for the difference of two proportions (Newcombe's hybrid score interval).
  *
- * @param correlation of both over runs with the same seeds. What acts on both does not count.
+ * @param correlation of the two over runs with the same seeds.
  */
 export function differenceInterval(
   one: MeanWithInterval,

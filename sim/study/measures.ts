@@ -93,7 +93,7 @@ export function measureValue(values: RunValues, name: string): number | null {
   return values[name] ?? values[`${name} mean`] ?? (name.endsWith(' count') ? 0 : missingShare(values, name));
 }
 
-/** @param run one that broke has no values. */
+/** @param run a run that ended early has no values. */
 export function toObservation(run: RunMeasures & { readonly broke?: string }, measure: Measure): RunObservation {
   if (run.broke !== undefined) return { value: null, trials: null, isUnended: false };
   const { values, unended = [] } = run;

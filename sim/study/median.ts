@@ -1,13 +1,13 @@
 /**
- * Ranks of sorted values. They also work for times that did not end, such as that of a ring that never
- * healed: these are infinite, so they are larger than all others.
+ * Ranks of sorted values. They also work for times that did not end, such as that of a ring that
+ * never healed: these are infinite, so they are larger than all others.
  */
 import { exp, ln } from '../random/exact.ts';
 import type { ConfidenceInterval } from './intervals.ts';
 
 /**
- * A 95 % interval for the median, whatever the distribution: two values with the same rank from below
- * and from above. Null for fewer than six values, which are too few for any.
+ * A 95 % interval for the median, whatever the distribution: two values with the same rank from
+ * below and from above. Null for fewer than six values, which are too few for any.
  */
 export function medianInterval(sorted: Float64Array): ConfidenceInterval | null {
   const rank = lowerRank(sorted.length);

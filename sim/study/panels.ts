@@ -18,7 +18,7 @@ export interface Panel {
   /** Indices of factors, as in the study's plot. */
   readonly x: number;
   readonly lines: number | null;
-  /** Whether its vertical axis is. */
+  /** Whether its vertical axis is logarithmic. */
   readonly isLogarithmic: boolean;
   readonly rows: readonly PanelRow[];
 }
@@ -32,7 +32,7 @@ export interface PanelRow {
   readonly published: PublishedValue | null;
 }
 
-/** In the order of the study, but that of its plot first. */
+/** In the order of the study, but the panel of its plot comes first. */
 export function buildPanels(results: Results): readonly Panel[] {
   const { measures, plot } = results.study;
   const nameOf = ({ name }: Measure) => {

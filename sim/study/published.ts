@@ -2,7 +2,7 @@
  * What a paper has for the cells of a study, written as its table:
  *
  *     published:
- *       - [failed, path length, within, time-outs, within]
+ *       - [failed, path length, within, timeouts, within]
  *       - [0%,     3.84,        0.15,   0.0,       [0, 0.004]]
  *       - [50%,    5.09,        0.15,   5.10,      10%]
  *
@@ -42,7 +42,10 @@ export type PublishedTable = readonly (readonly TableValue[])[];
 const WITHIN = 'within';
 const nameIn = ({ value }: TableValue) => String(value);
 
-/** Turns a table that lies on its side. Empty if problems were added. */
+/**
+ * Parses the table, and transposes it if the names are in the first column. Empty if problems were
+ * added.
+ */
 export function parsePublishedTable(
   written: readonly (readonly unknown[])[],
   factors: readonly Factor[],

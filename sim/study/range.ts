@@ -49,7 +49,9 @@ function nextBy(add: number | null, factor: number | null): Range['next'] {
   return (value) => Number((value * (factor ?? 1) + (add ?? 0)).toPrecision(12));
 }
 
-/** One more than a study may have cells, so that a longer range is refused and not cut. */
+/**
+ * One more than the maximum number of cells, so that a longer range is rejected and not truncated.
+ */
 const MAX_STEPS = 10_001;
 
 /** The values of a range with a step; none without. */

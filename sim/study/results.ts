@@ -1,4 +1,4 @@
-/** The runs of a study so far, what they say, and which are missing. */
+/** The finished runs of a study, their estimates, and the runs that are missing. */
 
 import { indices } from '../base/collections.ts';
 import { estimateDifference } from './difference.ts';

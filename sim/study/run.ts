@@ -1,4 +1,4 @@
-/** One run of a study: what a worker is asked for, and what it answers. */
+/** One run of a study: the task for a worker, and its result. */
 
 import { sha256Hex } from '../base/hash.ts';
 import type { System } from '../contract/system.ts';
@@ -24,8 +24,8 @@ export interface RunResult extends RunTask, RunMeasures {
 }
 
 /**
- * A hash of the edited scenario without its comments and its seed; null if it is invalid. Two ways to
- * write the same scenario have the same runs.
+ * A hash of the edited scenario without its comments and its seed; null if it is invalid. Two ways
+ * to write the same scenario have the same runs.
  */
 export function hashOfScenario(text: string, set: readonly string[]): string | null {
   const plain = parseRawScenario(text, { file: 'scenario', overrides: set });
@@ -37,7 +37,7 @@ export function createTask({ hash, set }: Pick<RunTask, 'set'> & { readonly hash
   return { run: sha256Hex(`${hash} ${seed}`).slice(0, 20), seed, set };
 }
 
-/** Makes the plans of tasks. Plans take longer to make than to keep, and cells are run many times. */
+/** Caches the plans of tasks: each cell runs many times, and loading a plan is slow. */
 export class PlanCache {
   private readonly text: string;
   private readonly systems: ReadonlyMap<string, System>;

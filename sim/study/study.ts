@@ -52,7 +52,7 @@ export interface Plot {
   readonly x: number;
   readonly y: Measure;
   readonly lines: number | null;
-  /** Whether the vertical axes are. */
+  /** Whether the vertical axes are logarithmic. */
   readonly isLogarithmic: boolean;
 }
 
@@ -98,7 +98,7 @@ export function buildStudy(settings: StudySettings, base: BaseScenario, problems
     const edits = [...common, ...cell.levels.flatMap((level) => level.edits)];
     const set = edits.map(toOverride);
     const plan = loadCellPlan(set, edits, base, problems);
-    // The other cells probably have the same mistake.
+    // The other cells probably have the same error.
     if (plan === null) return null;
     const hash = hashOfScenario(base.text, set) ?? '';
     const published = publishedFor(cell);
@@ -149,7 +149,7 @@ function addProblem(problem: Problem, edits: readonly Edit[], problems: Problems
   const { path, expected, hint, file } = problem;
   const cause = edits.findLast((each) => file === `--set ${each.path}`) ?? edits.findLast((each) => path === each.path);
   const at = cause?.at ?? ['scenario'];
-  // The scenario is right with its own values.
+  // The scenario is valid without the edits, so the message names the cell.
   const cell = edits.flatMap(({ path, value, at }) => (at[0] === 'vary' ? `${path}=${String(value)}` : []));
   const isClear = problem.found === null || cause !== undefined || cell.length === 0;
   const found = isClear ? problem.found : `${problem.found} with ${cell.join(' and ')}`;

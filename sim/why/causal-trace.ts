@@ -1,6 +1,6 @@
 /**
- * All that a small failing run does, for `shrink` and `fuzz`. Its scenario has only the faults and
- * questions that are needed, so each has a line, and so has each message that is needed.
+ * The causal trace of a small failing run, for `shrink` and `fuzz`. Its scenario has only the
+ * necessary faults and requests, so each gets a line, and so does each necessary message.
  */
 
 import { formatDuration } from '../base/time.ts';
@@ -17,7 +17,7 @@ import { type ExplainedStep, failureQuestion, processesOf, runToCompletion } fro
 import { stepText } from './sentences.ts';
 
 export interface CausalTrace {
-  /** When the story begins; before that, only routine events happened. */
+  /** When the trace begins; before that, only routine events happened. */
   readonly fromUs: number;
   /** `times`: how often this happened in a row. */
   readonly lines: readonly { readonly us: number; readonly event: number; text: string; times: number }[];
@@ -27,7 +27,7 @@ export interface CausalTrace {
 
 const MAX_TRIED = 160;
 
-/** The sentences of `why`, without the later lines of a long one. A bug of the engine has none. */
+/** The first line of each sentence of `why`. A bug of the engine has none. */
 export function explainFailure(plan: Plan, failure: Failure, hasTime: HasTime): readonly string[] {
   if (failure.property === ENGINE_BUG) return [];
   return runToCompletion(explain(plan, failureQuestion(failure), hasTime)).sentences.map(
@@ -35,7 +35,7 @@ export function explainFailure(plan: Plan, failure: Failure, hasTime: HasTime): 
   );
 }
 
-/** The story, or only its end if there is no time to play the run for it. */
+/** The causal trace, or only its end if there is no time to replay the run. */
 export function causalTraceWithin(plan: Plan, failure: Failure, hasTime: HasTime): CausalTrace {
   const { us, event, property, message } = failure;
   const lines = [{ us, event, text: 'there was no time to find out what led to it', times: 1 }];
@@ -68,7 +68,7 @@ export function buildCausalTrace(plan: Plan, failure: Failure, hasTime: HasTime)
     unlessOutOfTime(() =>
       [lab.recordRest(), findNecessaryMessages(lab, concerned, fromUs, MAX_TRIED, needed)].map(runToCompletion),
     );
-  // If time made it fail, the last step may have nothing to do with it.
+  // If the passing of time caused the failure, the last step may be unrelated.
   const isAboutThem = (link: ExplainedStep) =>
     concerned.length === 0 || processesOf(link.fact).some((each) => concerned.includes(each));
   needed.push(
@@ -76,7 +76,7 @@ export function buildCausalTrace(plan: Plan, failure: Failure, hasTime: HasTime)
       .slice(-1)
       .filter((link) => inputKindOf(link) !== 'timer' && isAboutThem(link)),
   );
-  // A missing answer may have made the sender act.
+  // A failed request may have made the sender act.
   const silences = needed
     .flatMap(({ step }) => causalChain(step, steps).slice(-2, -1))
     .filter((link) => inputKindOf(link) === 'failure');
@@ -121,7 +121,7 @@ function toTraceLines(all: readonly ExplainedStep[], { context }: Counterfactual
   return lines;
 }
 
-/** The story as lines of text. */
+/** The causal trace as lines of text. */
 export function formatCausalTrace({ fromUs, lines, ending, endUs }: CausalTrace): readonly string[] {
   const width = Math.max(...lines.map(({ us }) => formatDuration(us).length), formatDuration(endUs).length);
   const at = (us: number) => formatDuration(us).padStart(width);

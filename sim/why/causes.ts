@@ -1,7 +1,8 @@
 /**
- * Finds what a failure cannot do without. It goes back in rings of time, and leaves out all faults,
- * questions and losses of a ring that it can. What is left is told only if the real run, without
- * just that, does not fail: with the same chance, with other delays, and when a user tries it by hand.
+ * Finds the necessary causes of a failure. It goes back in growing windows of time, and removes as
+ * many faults, requests and losses of each window as it can. A remaining candidate is reported only
+ * if removing it alone prevents the failure: with the recorded draws, with perturbed delays, and
+ * when a user injects the change by hand.
  */
 
 import { SECOND } from '../base/time.ts';
@@ -10,18 +11,18 @@ import type { Action } from '../scenario/plan.ts';
 import type { CounterfactualRunner, RerunOutcome } from './counterfactual-runner.ts';
 import { type ExplainedStep, type Pausable, processesOf, type Sentence } from './question.ts';
 
-/** Something that a re-run can do without. */
+/** A fault, request or loss that a counterfactual run can remove. */
 export interface CandidateCause extends ExplainedStep {
   readonly kind: 'fault' | 'question' | 'loss';
   readonly recorded: RecordedAction | RecordedPacket;
-  /** Leaves it out by hand; null if nothing can. */
+  /** The action that suppresses it when injected by hand; null if there is none. */
   readonly undo: Action | null;
 }
 
-/** One thing that is needed, or several that can stand in for each other. */
+/** One necessary candidate, or several of which each is sufficient. */
 export type Cause = readonly CandidateCause[];
 
-/** If more things are needed at once, it was chance. */
+/** If more candidates are necessary at once, the failure was a coincidence. */
 const MAX_NECESSARY = 6;
 export const DELAY_SEEDS = [1, 2, 3];
 
@@ -38,7 +39,7 @@ export class CauseSearch {
   private unnecessary: readonly CandidateCause[];
   private readonly endUs: number;
 
-  /** @param concerned processes whose losses and questions are suspected first. */
+  /** @param concerned processes whose losses and requests are tried first. */
   constructor(lab: CounterfactualRunner, concerned: readonly number[]) {
     this.runner = lab;
     this.concerned = concerned;
@@ -47,7 +48,7 @@ export class CauseSearch {
     this.unnecessary = this.candidates.filter(({ recorded: mark }) => mark.us > this.endUs);
   }
 
-  /** @param tell gets each cause when it is found, the nearest first. */
+  /** @param report gets each cause when it is found, the most recent first. */
   *search(tell: (cause: Cause) => Pausable<void>): Pausable<void> {
     const { question } = this.runner;
     let lengthUs = Math.max(SECOND, question.kind === 'answer' ? 2 * (question.us - question.record.startUs) : 0);
@@ -59,7 +60,7 @@ export class CauseSearch {
       yield* this.searchWindow(ring, tell);
       if (this.causes.length > 1) break;
     }
-    // But a few older faults are soon tried, and one of them may have caused the loss.
+    // A few older faults are cheap to try, and one of them may have caused the loss.
     const faults = older.filter(({ kind }) => kind === 'fault');
     if (faults.length <= 3) yield* this.searchWindow(faults, tell);
   }
@@ -83,7 +84,10 @@ export class CauseSearch {
     }
   }
 
-  /** The thing, and the others of its kind that would have done the same. Null if that does not explain it. */
+  /**
+   * The candidate, and the other faults that would have had the same effect. Null if removing them
+   * does not prevent the failure.
+   */
   private *withAlternatives(thing: CandidateCause): Pausable<Cause | null> {
     const outcome = yield* this.without([thing]);
     if (isPrevented(outcome)) return [thing];
@@ -97,7 +101,7 @@ export class CauseSearch {
     return all.length > MAX_NECESSARY || (yield* this.ends(isPrevented, except(all, [thing]))) ? null : all;
   }
 
-  /** Whether leaving it out only sent the run on a lucky way. */
+  /** Whether removing the cause prevented the failure only by chance. */
   private *isCoincidence(cause: Cause): Pausable<boolean> {
     for (const seed of DELAY_SEEDS) if ((yield* this.without(cause, seed)) === 'fails') return true;
     const change = undoInjection(cause);
@@ -108,7 +112,7 @@ export class CauseSearch {
     return as(yield* this.without(without));
   }
 
-  /** @param seed for other delays from the first thing on. */
+  /** @param seed perturbs the delays from the first candidate on. */
   private without(things: readonly CandidateCause[], seed?: number): Pausable<RerunOutcome> {
     const [first] = things.toSorted(byTime);
     const delays = seed === undefined ? {} : { delays: { fromUs: first.recorded.us, seed } };
@@ -129,7 +133,10 @@ export class CauseSearch {
     return harmless;
   }
 
-  /** With how many of the other delays it fails without any thing; null if it does not with its own. */
+  /**
+   * For how many delay seeds the run fails without any candidate; null if it does not with the
+   * recorded delays.
+   */
   *failsByItself(): Pausable<number | null> {
     const { fromUs, plan, idleFaults } = this.runner;
     if (fromUs > 0 || plan.network.bursts !== null) return null;
@@ -151,8 +158,8 @@ export function undoInjection(cause: Cause): Sentence['without'] {
 }
 
 /**
- * A part of `all` that is enough, and of which no item can go. It leaves out large parts first, so k
- * items among n cost about k · log n runs (Zeller and Hildebrandt 2002).
+ * A minimal sufficient subset of `all` (delta debugging). It removes large parts first, so k items
+ * among n cost about k · log n runs (Zeller and Hildebrandt 2002).
  */
 export function* minimizeSubset<T>(
   all: readonly T[],

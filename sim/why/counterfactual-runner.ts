@@ -1,4 +1,7 @@
-/** Makes a run once more with a tape, and then again and again with something otherwise. */
+/**
+ * Records the random draws of a run, and then replays it many times, each time with an
+ * intervention.
+ */
 
 import { SECOND } from '../base/time.ts';
 import type { OperationRecord } from '../contract/world.ts';
@@ -13,8 +16,8 @@ import { type TextContext, textContextOf } from '../steps/text.ts';
 import type { ExplainedStep, Pausable, Sentence, WhyQuestion } from './question.ts';
 
 /**
- * How a re-run ends. `later`: not this failure, but soon one of its kind. `other`: neither the
- * failure nor its opposite, for example because the question was never asked.
+ * How a re-run ends. `later`: not this failure, but soon one of its kind. `other`: inconclusive,
+ * for example because the operation was never issued.
  */
 export type RerunOutcome = 'fails' | 'later' | 'holds' | 'other';
 
@@ -26,15 +29,15 @@ const SLICE = 250;
 export class CounterfactualRunner {
   readonly question: WhyQuestion;
   readonly plan: Plan;
-  /** It is at the moment of the question after `record`, and anywhere after a re-run. */
+  /** At the moment of the question after `record`; at an arbitrary moment after a re-run. */
   readonly run: Simulation;
   readonly draws = new RecordedDraws();
   readonly steps: RunStep[] = [];
-  /** What the scenario did, where that changed something. */
+  /** The scenario events that changed something. */
   readonly actions = new Map<RecordedAction, ExplainedStep>();
   /** Faults that changed nothing. In a re-run without another fault they might. */
   readonly idleFaults: RecordedAction[] = [];
-  /** When the tape begins. */
+  /** When the recording of draws begins. */
   readonly fromUs: number;
   /** For a property that had time to become true: when it was still false. Otherwise null. */
   deadlineUs: number | null = null;
@@ -47,7 +50,7 @@ export class CounterfactualRunner {
   private readonly checkpoints: Checkpoint[] = [];
   private isRecording = true;
   private outcome: RerunOutcome | null = null;
-  /** What was wrong, and since when the property had been true before. */
+  /** The message of the failure, and since when the property had been true before it. */
   private message = '';
   private heldSinceUs = 0;
   private untilUs = 0;
@@ -86,7 +89,9 @@ export class CounterfactualRunner {
     this.heldSinceUs = watch?.trueIntervals.at(-1)?.fromUs ?? 0;
   }
 
-  /** Plays on, since a re-run may fail a little later, and a property may have time to become true. */
+  /**
+   * Plays on, since a re-run may fail a little later, and a property may have time to become true.
+   */
   *recordRest(): Pausable<void> {
     const { run, question, plan } = this;
     const requirements = plan.expect.map(({ requirement }) => requirement);
@@ -123,7 +128,11 @@ export class CounterfactualRunner {
     }
   }
 
-  /** The run again. @param event the first one that is otherwise. @param isPunctual it ends at the time of the failure. */
+  /**
+   * A counterfactual run with the recorded draws.
+   * @param event the first event that the intervention affects.
+   * @param isPunctual whether it ends at the time of the failure.
+   */
   *rerun(otherwise: Intervention, event: number, plan = this.plan, isPunctual = false): Pausable<RerunOutcome> {
     this.draws.replayWith(otherwise);
     return yield* this.play(
@@ -132,7 +141,10 @@ export class CounterfactualRunner {
     );
   }
 
-  /** The same as a user would try it: without the tape, so chance is another from the change on. */
+  /**
+   * A counterfactual run as a user would make it: without the recorded draws, so the random numbers
+   * differ after the injection.
+   */
   *rerunWithInjections(
     { afterEvent, actions }: NonNullable<Sentence['without']>,
     plan = this.plan,
@@ -161,7 +173,7 @@ export class CounterfactualRunner {
     this.outcome = null;
     try {
       const run = begin();
-      // Without an answer, a protocol may ask for ever.
+      // Without a reply, a protocol may retry forever.
       const most = run.events + 4 * this.steps.length + 10_000;
       while (this.outcome === null && run.runUntil(untilUs, SLICE) === SLICE) {
         if (run.events > most) return 'other';
@@ -173,7 +185,7 @@ export class CounterfactualRunner {
       return waits && question.record.endUs === null ? 'fails' : 'other';
     } catch (error) {
       if (error instanceof OutOfTime) throw error;
-      // The scenario may name a process that never came.
+      // The scenario may name a process that never joined in this re-run.
       return 'other';
     }
   }
@@ -211,7 +223,7 @@ export class CounterfactualRunner {
   }
 }
 
-/** Numbers of operations change when one is left out. */
+/** Compares by content, because the ids of operations shift when one is removed. */
 function isSameOperation(one: OperationRecord, other: OperationRecord): boolean {
   if (one.startUs !== other.startUs || one.issuer !== other.issuer) return false;
   return JSON.stringify(one.operation) === JSON.stringify(other.operation);

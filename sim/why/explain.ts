@@ -1,7 +1,8 @@
 /**
- * "Why?" for any protocol. Read this file first. `lab.ts` makes the run again with something
- * otherwise. With it, `causes.ts` finds what the failure cannot do without, `cures.ts` the trait that
- * prevents it, and `messages.ts` the steps between. Each sentence that they add was seen in a re-run.
+ * Root-cause analysis for any protocol; read this file first. `counterfactual-runner.ts` replays
+ * the run with one change. With it, `causes.ts` finds the necessary causes of the failure,
+ * `fixes.ts` the traits that prevent it, and `messages.ts` the steps in between. A re-run has
+ * confirmed each sentence that they add.
  */
 
 import { formatDuration } from '../base/time.ts';
@@ -29,13 +30,13 @@ import {
   stepText,
 } from './sentences.ts';
 
-/** A longer chain loses its middle. */
+/** The middle of a longer causal chain is omitted. */
 const MAX_CHAIN_LENGTH = 12;
 const MAX_MESSAGES = 4;
 const MAX_TRIED = 24;
 
 /**
- * Gives better and better explanations, and returns the last one. Between them it gives nothing,
+ * Yields ever more complete explanations, and returns the last one. In between it yields undefined
  * every few milliseconds, so that the caller can do other work.
  */
 export function* explain(
@@ -69,7 +70,7 @@ function toExplanation(
   { context }: CounterfactualRunner,
   isFinal: boolean,
 ): Explanation {
-  // Within one event, a request comes before its lost answer.
+  // Within one event, a request comes before its lost reply.
   const place = ({ fact }: ExplainedStep) => Number(fact.what === 'drop');
   const once = [...new Map(steps.map((told) => [told.fact, told])).values()].sort(
     (one, other) => byTime(one, other) || place(one) - place(other),
@@ -111,7 +112,7 @@ function* write(draft: ExplanationDraft, lab: CounterfactualRunner): Pausable<vo
   if (length > 1) sentences.push(sentence(`It needs ${length === 2 ? 'both' : 'all of these'}`));
   const cure = yield* findFix(lab);
   if (cure.length > 0) sentences.push(fixSentence(cure, lab));
-  // The way of an answer is its chain.
+  // The causal chain of an operation already has all its messages.
   if (lab.question.kind === 'answer') return;
   const needed: ExplainedStep[] = [];
   yield* findNecessaryMessages(lab, concerned, lab.fromUs, MAX_TRIED, needed);

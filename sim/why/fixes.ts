@@ -7,13 +7,16 @@ import type { Pausable } from './question.ts';
 
 export type Trait = readonly [name: string, value: Traits[string]];
 
-/** These variants say which value of a trait mends its flaw. The other value may prevent a failure too, but is no cure. */
+/**
+ * These variants say which value of a trait fixes its design flaw. The other value may prevent a
+ * failure too, but is not a fix.
+ */
 const FIXED_VARIANTS = ['cured', 'hardened', 'correct'];
 
 /** One trait, or the fewest that prevent it together. Empty if none is known. */
 export function* findFix(lab: CounterfactualRunner): Pausable<readonly Trait[]> {
   const { plan, question, fromUs } = lab;
-  // Another protocol must be played from the start.
+  // A run with other traits must be played from the start.
   if (fromUs > 0 || question.kind === 'message') return [];
   const failed = question.kind === 'answer' ? question.record.judgement?.verdict : question.name;
   const { variants, flaws } = plan.system;
@@ -34,7 +37,7 @@ export function* findFix(lab: CounterfactualRunner): Pausable<readonly Trait[]> 
   return yield* minimizeSubset(suspects, (some) => prevents(some, lab));
 }
 
-/** With the same chance, with other delays, and as a user would try it. */
+/** Checks with the recorded draws, with perturbed delays, and with fresh draws as a user would. */
 function* prevents(traits: readonly Trait[], lab: CounterfactualRunner): Pausable<boolean> {
   const plan = withTraits(lab.plan, traits);
   if (plan === null || (yield* lab.rerun({}, 0, plan)) !== 'holds') return false;

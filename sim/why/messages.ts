@@ -1,11 +1,13 @@
-/** Which steps led to a failure: its chain of causes, and the messages that it cannot do without. */
+/**
+ * The steps that led to a failure: its causal chain, and the messages that are necessary for it.
+ */
 import type { Reason } from '../contract/system.ts';
 import type { RecordedPacket } from '../engine/recorded-draws.ts';
 import { actorOf, type RunStep } from '../steps/recorder.ts';
 import type { CounterfactualRunner } from './counterfactual-runner.ts';
 import type { ExplainedStep, Pausable } from './question.ts';
 
-/** What a step is about: an input, or else a fault. Null for the work of the network. */
+/** The main fact of a step: a fault, or else an input. Null for steps inside the network. */
 function toExplainedStep(step: RunStep): ExplainedStep | null {
   const fact = step.facts.find(({ what }) => what === 'fault') ?? step.facts.find((each) => actorOf(each) !== null);
   return fact === undefined ? null : { step, fact };
@@ -14,8 +16,8 @@ function toExplainedStep(step: RunStep): ExplainedStep | null {
 export const inputKindOf = ({ fact }: ExplainedStep) => (fact.what === 'input' ? fact.input.kind : null);
 
 /**
- * Follows the causes back from a step, to a client's question or to a fault. A timer that belongs to
- * no question also ends the chain: what led to it is routine.
+ * Follows the causes back from a step, to a client's request or to a fault. A timer that belongs to
+ * no operation also ends the chain: what led to it is routine.
  */
 export function causalChain(last: RunStep | undefined, steps: readonly RunStep[]): readonly ExplainedStep[] {
   const chain: ExplainedStep[] = [];
@@ -32,7 +34,7 @@ export function causalChain(last: RunStep | undefined, steps: readonly RunStep[]
   return chain.reverse();
 }
 
-/** The last messages of which the system says that they matter, also lost ones. */
+/** The last messages that the system declares relevant, including lost ones. */
 export function relevantMessages(
   { matters }: Reason,
   steps: readonly RunStep[],
@@ -50,7 +52,8 @@ export function relevantMessages(
 
 /**
  * Tries the last messages in the causal past of a failure (Lamport, CACM 1978): does the run still
- * fail if this one disappears? Another one of its kind may replace it, so each kind on a link is tried too.
+ * fail if this one disappears? Another one of its kind may replace it, so each kind on a link is
+ * tried too.
  * @param found gets each that is needed, since time may run out.
  */
 export function* findNecessaryMessages(

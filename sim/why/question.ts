@@ -1,4 +1,4 @@
-/** What "why?" is asked about, and what comes back. */
+/** The questions that `why` answers, and its explanations. */
 
 import type { Address } from '../contract/protocol-types.ts';
 import type { OperationRecord } from '../contract/world.ts';
@@ -20,14 +20,14 @@ export function failureQuestion({ property: name, event, us, sinceUs, kind }: Fa
   return { kind: 'property', name, state: 'violated', event, us: kind === 'safety' ? us : sinceUs };
 }
 
-/** The plan that gives this run, with its changes by hand. */
+/** The plan that reproduces this run, including its manual injections. */
 export function planWithInjections({ plan, injections }: Simulation): Plan {
   return { ...plan, actions: [...plan.actions, ...injections] };
 }
 
 export interface Explanation {
   readonly question: string;
-  /** A later explanation of the same question has the same sentences, and more behind them. */
+  /** A later explanation of the same question starts with the same sentences. */
   readonly sentences: readonly Sentence[];
   /** What led there, in order. */
   readonly steps: readonly (ExplainedStep & { readonly text: string })[];
@@ -39,13 +39,13 @@ export interface Sentence {
   readonly text: string;
   /** The processes that it is about. */
   readonly processes: readonly Address[];
-  /** For a cause: the change by hand that gives the run without it, and the event after which to make it. */
+  /** For a cause: the actions that remove it, and the event after which to inject them. */
   readonly without?: {
     readonly afterEvent: number;
     readonly actions: readonly Action[];
     readonly labels?: readonly string[];
   };
-  /** For a cure: the edits of the scenario, as for `--set`. */
+  /** For a fix: the edits of the scenario, as for `--set`. */
   readonly set?: readonly string[];
 }
 
@@ -55,7 +55,7 @@ export interface ExplainedStep {
   readonly fact: Fact;
 }
 
-/** Work that pauses often, so that a screen stays alive. */
+/** A computation that pauses often, so that a UI stays responsive. */
 export type Pausable<Result> = Generator<undefined, Result>;
 
 export function runToCompletion<Result>(work: Generator<unknown, Result>): Result {

@@ -1,4 +1,4 @@
-/** The words of an explanation. */
+/** The sentences of an explanation. */
 
 import { formatDuration, SECOND } from '../base/time.ts';
 import type { Reason } from '../contract/system.ts';
@@ -10,20 +10,23 @@ import type { CounterfactualRunner } from './counterfactual-runner.ts';
 import type { Trait } from './fixes.ts';
 import { type ExplainedStep, processesOf, type Sentence, type WhyQuestion } from './question.ts';
 
-/** A fault that strikes more processes is told without their names. */
+/** A fault that affects more processes is shown without their names. */
 const MAX_NAMED = 8;
 
 export function sentence(text: string, processes: readonly number[] = []): Sentence {
   return { text: /[.!?]$/.test(text) ? text : `${text}.`, processes };
 }
 
-/** It is also about the processes whose names it has. A mere number may be a key, so that does not count. */
+/**
+ * A sentence that also refers to the processes named in its text. Bare numbers do not count, since
+ * they may be keys.
+ */
 function sentenceAbout(text: string, about: readonly number[], { world }: TextContext): Sentence {
   const named = (text.match(/\p{L}[\p{L}\d-]*/gu) ?? []).flatMap((word) => world.named(word)?.address ?? []);
   return sentence(text, [...new Set([...about, ...named])]);
 }
 
-/** What a run says at the moment of the question. The system's own reason comes first. */
+/** The state of the run at the moment of the question. The system's own reason comes first. */
 export function openingSentences(
   asked: WhyQuestion,
   run: Simulation,
@@ -77,7 +80,7 @@ export function openingSentences(
   const property = plan.system.properties[asked.name];
   const watch = run.watches.find((each) => each.name === asked.name);
   if (watch?.holds !== false) return made(question, null, [property?.description], []);
-  // An answer that broke it has a reason too.
+  // The operation that violated it may have a reason too.
   const answer = run.history.findLast(({ endUs }) => endUs === asked.us);
   const reason = property.explain?.(world, judged) ?? (answer && plan.system.explain?.(answer, world, judged));
   const texts = [
@@ -88,13 +91,16 @@ export function openingSentences(
   return made(question, reason, texts, watch.lastViolation?.processes ?? []);
 }
 
-/** Rounded, as people say it. */
+/** A time rounded to milliseconds, or from a second on to tenths of a second. */
 export function formatRoughTime(us: number): string {
   const unit = us < SECOND ? 1000 : SECOND / 10;
   return formatDuration(Math.round(us / unit) * unit);
 }
 
-/** The processes that start or stop in a step. Its own event does not count: a change by hand follows any event. */
+/**
+ * The processes that start or stop in a step. Its own event does not count: a manual injection may
+ * follow any event.
+ */
 function affectedProcesses({ facts }: ExplainedStep['step']): readonly number[] {
   return facts
     .slice(1)

@@ -12,7 +12,7 @@ import type { ProcessRecord } from '../processes/process-record.ts';
 import { drawAny, matches, resolve, resolveSides } from '../processes/selection.ts';
 import { scheduleArrival } from './sampling.ts';
 
-/** How often a fault was applied, and what it changed: without a change it tested nothing. */
+/** How often a fault fired, and what it changed. A fault that changed nothing tested nothing. */
 export interface FaultTally {
   readonly label: string;
   readonly line: number | null;
@@ -21,9 +21,12 @@ export interface FaultTally {
   struck: number;
   /** Processes, hosts or messages that it changed. */
   changed: number;
-  /** The last strike cut or degraded links. That counts only when it affects a message. */
+  /**
+   * The last injection cut or degraded links, which counts as a change only once it affects a
+   * message.
+   */
   lasts: boolean;
-  /** Why the last strike changed nothing, or null. */
+  /** Why the last injection changed nothing, or null. */
   why: string | null;
 }
 
@@ -44,7 +47,7 @@ export class Actions<P extends ProtocolTypes> extends EnginePart<P> implements F
   private readonly plan = this.engine.plan;
   /** One for each action, then one for each fault rate, then one for each injection. */
   readonly tallies = [...this.plan.actions, ...this.plan.faultRates].map(createTally);
-  /** The current strike: its kind, its tally, and the tally's index. */
+  /** The action that is being injected: its kind, its tally, and the tally's index. */
   private kind = '';
   private tally!: FaultTally;
   private fault = -1;
@@ -208,7 +211,10 @@ export class Actions<P extends ProtocolTypes> extends EnginePart<P> implements F
     tally.why = null;
   }
 
-  /** Ends the fault after this time, unless the same kind starts again at the same place. */
+  /**
+   * Schedules the end of the fault. A later fault of the same kind on the same target supersedes
+   * it.
+   */
   private scheduleEnd(forUs: number | null, { address }: ProcessRecord, where: string): true {
     const place = `${this.kind} ${where}`;
     this.endings.delete(place);

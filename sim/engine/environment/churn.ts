@@ -15,7 +15,7 @@ const LEAVE = 1;
 const CRASH = 2;
 /** A process joins or returns after another one's session. */
 const REPLACE = 3;
-/** The first change of a process in a trace; the next ones have the next numbers. */
+/** The first change of a process in a session trace. Later changes have the following numbers. */
 const TRACED = 4;
 
 /** A process whose session ended. */
@@ -44,7 +44,7 @@ export class Churn<P extends ProtocolTypes> extends EnginePart<P> {
   tallies: readonly ChurnTally[] = this.plan.churn.map(({ place }) => {
     return { line: place?.line ?? null, joins: 0, returns: 0, leaves: 0, crashes: 0, notJoined: 0 };
   });
-  /** For each entry, the processes that are not there at time 0, and when they come. */
+  /** For each churn entry, the processes that are absent at time 0, and when they arrive. */
   private away: readonly ReadonlyMap<Address, number>[] = [];
   /** For each entry, the changes in its trace. */
   private traced: readonly SessionChanges[] = [];
@@ -155,7 +155,7 @@ export class Churn<P extends ProtocolTypes> extends EnginePart<P> {
     this.engine.schedule(afterUs, CHURN, index, -1, REPLACE, ended);
   }
 
-  /** @param change its number in the trace: processes come at even ones, and go at odd ones. */
+  /** @param change its index in the trace: even ones are arrivals, odd ones departures. */
   private scheduleTraced(index: number, change: number, last: EndedSession): void {
     const { engine } = this;
     const atUs = this.traced[index].get(last.address)?.[change];
@@ -233,7 +233,7 @@ export class Churn<P extends ProtocolTypes> extends EnginePart<P> {
     return this.churns(process) && (this.plan.system.membership.hasJoined?.(process) ?? true);
   }
 
-  /** A process that says goodbye is no member any more. */
+  /** A process that is leaving gracefully no longer counts as a member. */
   private isLeaving(process: ProcessRecord<P>, index: number): boolean {
     return process.isLeaving && this.plan.churn[index].countsLeaving !== true;
   }

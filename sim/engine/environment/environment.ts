@@ -17,13 +17,13 @@ type ScenarioEvent = Pick<ScheduledEvent, 'sequence' | 'kind' | 'target' | 'peer
  * uses the same event queue, and its own random streams.
  */
 export class Environment<P extends ProtocolTypes> extends EnginePart<P> {
-  /** The current event schedules the next of its kind, and does nothing else. */
+  /** The current event is suppressed: it only schedules the next one of its kind. */
   isSkipping = false;
   readonly actions: Actions<P> = new Actions(this.engine);
   readonly churn: Churn<P> = new Churn(this.engine);
   readonly workloads: Workloads<P> = new Workloads(this.engine);
 
-  /** Questions of the workload that no process took, by operation. */
+  /** Requests of the workload that no process accepted, by operation. */
   get unserved(): Readonly<Record<string, number>> {
     return this.workloads.unserved.total(this.workloads.issuers);
   }
@@ -39,7 +39,10 @@ export class Environment<P extends ProtocolTypes> extends EnginePart<P> {
     this.churn.started(process);
   }
 
-  /** Carries out an event of the scenario, as the tape allows. @throws SetupError with the place of its entry. */
+  /**
+   * Handles an event of the scenario, unless an intervention or `skip` suppresses it.
+   * @throws SetupError with the source location of its entry.
+   */
   handle(event: ScenarioEvent, carryOut: (event: ScenarioEvent, environment: this) => void): void {
     const { sequence, kind, target } = event;
     const { draws: tape, suppressions: exceptions } = this.engine;

@@ -27,7 +27,7 @@ export class Injections<P extends ProtocolTypes> extends EnginePart<P> {
     const { afterEvent, atUs } = this.engine.plan.actions[this.planned[this.nextIndex]];
     const { events, draws: tape } = this.engine;
     const isDue = (afterEvent ?? 0) <= events;
-    // A re-run may have fewer or more events, so the time counts.
+    // A re-run may have a different number of events, so the recorded time decides.
     if (tape?.intervention) return tape.timeOf(String(this.planned[this.nextIndex])) + (isDue ? 0 : 1);
     return isDue ? atUs : Infinity;
   }

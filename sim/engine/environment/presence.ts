@@ -1,4 +1,4 @@
-/** Which processes are there at time 0, and when the others arrive. */
+/** Which processes are present at time 0, and when the others arrive. */
 import type { Address, ProtocolTypes } from '../../contract/protocol-types.ts';
 import { SetupError } from '../../contract/system.ts';
 import { meanUs, residualUs } from '../../random/equilibrium.ts';
@@ -6,7 +6,10 @@ import type { ChurnPlan, SessionsPlan } from '../../scenario/plan.ts';
 import type { Engine } from '../engine.ts';
 import type { ProcessRecord } from '../processes/process-record.ts';
 
-/** A share E[length] / (E[length] + E[downtime]) is up. The others come after the rest of their down time. */
+/**
+ * In equilibrium, a fraction E[length] / (E[length] + E[downtime]) is up. The others arrive after
+ * their residual downtime.
+ */
 export function drawAbsentInEquilibrium<P extends ProtocolTypes>(
   { length, downtime }: SessionsPlan,
   keep: number,
@@ -20,12 +23,12 @@ export function drawAbsentInEquilibrium<P extends ProtocolTypes>(
   return new Map(away.slice(0, most).map(({ address }) => [address, residualUs(downtime, streams.churn)]));
 }
 
-/** When processes come and go, by their addresses. */
+/** The times of arrivals and departures, alternating, by address. */
 export type SessionChanges = ReadonlyMap<Address, readonly number[]>;
 
 /**
- * Finds the processes of a trace. If the trace has the names of processes, it is about those.
- * Otherwise its first participant is the first process, and so on.
+ * Maps the participants of a session trace to processes: by name if the trace has their names,
+ * otherwise by order.
  * @throws SetupError if only some of its names are those of processes.
  */
 export function resolveSessionTrace<P extends ProtocolTypes>(

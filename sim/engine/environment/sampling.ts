@@ -18,7 +18,7 @@ export function scheduleArrival<P extends ProtocolTypes>(
   engine.schedule(atUs - engine.nowUs, what.kind, what.target, -1, what.extra, null);
 }
 
-/** Draws one of these addresses that is wanted, or null. @param more further addresses. */
+/** Draws a random address that satisfies `wanted`, or null. @param more further addresses. */
 export function pickAmong(
   addresses: readonly Address[],
   random: Stream,
@@ -26,7 +26,7 @@ export function pickAmong(
   more: readonly Address[] = NONE,
 ): Address | null {
   const count = addresses.length + more.length;
-  // Rejection is fast if most are wanted. Otherwise, list those.
+  // Rejection sampling is fast if most addresses qualify. Otherwise, filter the list.
   for (let tries = 0; tries < 16 && count > 0; tries++) {
     const place = random.int(count);
     const candidate = place < addresses.length ? addresses[place] : more[place - addresses.length];

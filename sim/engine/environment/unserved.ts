@@ -8,12 +8,12 @@ import { matches } from '../processes/selection.ts';
 import { pickAmong } from './sampling.ts';
 
 /**
- * Counts questions that no process took.
+ * Counts requests that no process accepted.
  *
- * A workload asks processes that can answer. But its clients belong to all participants, also to
- * those whose process has not joined yet, or has given up by itself. So each question begins with a
- * random participant: if its process cannot answer, the question is unserved, and the client of the
- * next one asks, until one can. These draws have a stream of their own, so they do not change the run.
+ * A workload only picks processes that can serve a request. But every participant has clients, even
+ * if its process has not joined yet or has exited on its own. So each request starts at a random
+ * participant: if its process cannot serve it, it counts as unserved, and another participant is
+ * drawn, until one can. These draws have their own stream, so they do not change the run.
  */
 export class Unserved<P extends ProtocolTypes> extends EnginePart<P> {
   private readonly plan = this.engine.plan;
@@ -21,7 +21,9 @@ export class Unserved<P extends ProtocolTypes> extends EnginePart<P> {
   private readonly cursor = new ProcessCursor(this.engine.table);
   private counts: Record<string, number> = {};
 
-  /** A process takes a question of this workload. Counts those that were asked in vain before it. */
+  /**
+   * Called when a process accepts a request of this workload. Counts the unserved ones before it.
+   */
   beforeTaken(workload: WorkloadPlan, issuers: Selector): void {
     const { users, issuable } = this.plan.system.operations[workload.operation];
     if (users === undefined || workload.perNode) return;
@@ -35,7 +37,7 @@ export class Unserved<P extends ProtocolTypes> extends EnginePart<P> {
     }
   }
 
-  /** No process can take a question. @returns false if no client had one. */
+  /** Called when no process can accept a request. @returns false if no client had one. */
   noneTakes(workload: WorkloadPlan, issuers: Selector, asked: ProcessRecord<P> | null): boolean {
     const spec = this.plan.system.operations[workload.operation];
     if (!(asked === null ? this.hasUsers(spec, issuers) : spec.users?.(asked))) return false;
@@ -67,7 +69,7 @@ export class Unserved<P extends ProtocolTypes> extends EnginePart<P> {
     return total;
   }
 
-  /** What the clients of processes that gave up would have asked since, one by one. */
+  /** The requests that the clients of self-exited processes would have made since the exit. */
   private countForSelfExited(workload: WorkloadPlan, issuers: Selector): number {
     const { members, processes, nowUs } = this.engine;
     const { arrivals, fromUs, untilUs, operation } = workload;

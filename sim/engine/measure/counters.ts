@@ -41,7 +41,7 @@ export class Counters {
   delivered = 0;
   dropped = 0;
   retransmitted = 0;
-  /** Bytes sent on links or access lines with a bandwidth, including lost and repeated messages. */
+  /** Bytes sent on links or access links with a bandwidth, including lost and repeated messages. */
   bytes = 0;
   readonly droppedBy: Record<DropReason, number> = { ...NO_DROPS };
   private readonly tallies: KindTally[] = [];
@@ -59,7 +59,7 @@ export class Counters {
     return tally;
   }
 
-  /** Moves a used kind one place forward, so that frequent kinds come first. */
+  /** Moves a kind one position forward on each use, so that frequent kinds come first. */
   private moveForward(at: number): KindTally {
     const { tallies } = this;
     const tally = tallies[at];

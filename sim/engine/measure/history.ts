@@ -19,12 +19,15 @@ const ABORTED: Judgement = { verdict: 'aborted' };
 /**
  * The operations of a run, with the judge's verdicts. Columns keep the numbers of all ended
  * operations, for counts and distributions. If a check reads the operations, all full records are
- * kept. Otherwise a long run keeps those of the first operations, of those that the script asks for,
- * of bad verdicts, and of a sample.
+ * kept. Otherwise a long run keeps those of the first operations, of those that the script asks
+ * for, of bad verdicts, and of a sample.
  */
 export class History<P extends ProtocolTypes> {
   length = 0;
-  /** How many steps of the protocol a script asked for. They have no client, and ids from −1 downwards. */
+  /**
+   * How many steps of the protocol a script asked for. They have no client, and ids from −1
+   * downwards.
+   */
   steps = 0;
   /** Workload arrivals without a possible operation, by operation name. */
   skipped: Record<string, number> = {};
@@ -34,9 +37,11 @@ export class History<P extends ProtocolTypes> {
   readonly warmUp = new Columns();
   /** The judge's measures after the warm-up, by name. */
   readonly measures = new Columns();
-  /** When the first bad answer came after the warm-up, by operation. */
+  /** When the first operation with a bad verdict ended after the warm-up, by operation. */
   firstBadUs: Readonly<Record<string, number>> = {};
-  /** Verdicts that earlier versions gave otherwise, by both names: `correct → unserved`. */
+  /**
+   * Counts of verdicts that earlier versions assigned differently, keyed as `correct → unserved`.
+   */
   corrected: Readonly<Record<string, number>> = {};
   private readonly judge: Judge<P, unknown>;
   private readonly measureFromUs: number;

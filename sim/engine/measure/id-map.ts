@@ -1,11 +1,11 @@
 /**
- * A map for ids that are given in order, and of which most are soon deleted. Recent ones are in a
- * ring. A `Map` would copy itself all the time, and its old copies keep much garbage alive.
+ * A map for increasing ids, most of which are soon deleted. Recent items are in a ring buffer. A
+ * `Map` would rehash constantly, and its old tables would keep garbage alive.
  */
 export class IdMap<T extends { readonly id: number }> {
   /** Its length is a power of two. An item is at its id modulo the length. */
   private ring = new Array<T | null>(64).fill(null);
-  /** Items that were still there when the ring came round. */
+  /** Items that were still present when the ring buffer wrapped around. */
   private readonly older = new Map<number, T>();
 
   get(id: number): T | undefined {

@@ -41,7 +41,9 @@ export interface PropertyMonitor {
   readonly lastViolation: Violation | null;
   /** The periods in which it was true; the last one is open if it is true now. */
   readonly trueIntervals: readonly Interval[];
-  /** When the check gave up, and why. Only what was seen before is certain. Null if it never did. */
+  /**
+   * When the check gave up, and why. Only what was seen before is certain. Null if it never did.
+   */
   readonly gaveUp: { readonly timeUs: number; readonly message: string } | null;
 }
 
@@ -124,8 +126,8 @@ export class Monitors<P extends ProtocolTypes> {
   }
 
   /**
-   * Checks the properties that read the time once more, at the end of the run: they may have changed
-   * since the last event that touched them. A check that finds nothing new does not count.
+   * Checks the properties that read the time once more, at the end of the run: they may have
+   * changed since the last event that touched them. A check that finds nothing new does not count.
    */
   checkAtEnd(run: Engine<P>, changed: (watch: PropertyMonitor) => void): void {
     this.check(run, changed);
@@ -213,7 +215,10 @@ function applyCheck<P extends ProtocolTypes>(
   };
 }
 
-/** Written out, since nearly every check ends here: a spread would take longer than most checks. */
+/**
+ * Lists each field because nearly every check ends here, and a spread would cost more than most
+ * checks.
+ */
 function countUnchangedCheck(
   watch: PropertyMonitor,
   checkedUs: number,
@@ -236,7 +241,7 @@ function countUnchangedCheck(
   };
 }
 
-/** The violation at that time, if the watch still has it. */
+/** The violation at that time, if the monitor still has it. */
 export function violationAt(
   { firstViolation, firstBreak, lastBreak }: PropertyMonitor,
   timeUs: number,

@@ -6,7 +6,9 @@ import { EnginePart } from '../part.ts';
 import { deepFreeze } from '../processes/freeze.ts';
 import type { EndedRecord } from './history.ts';
 
-/** The operations of clients, from the question to the judge's verdict. `History` keeps their records. */
+/**
+ * The operations of clients, from invocation to the judge's verdict. `History` keeps their records.
+ */
 export class Operations<P extends ProtocolTypes> extends EnginePart<P> {
   /** @param scripted true if the scenario's script asks for it. */
   issue(spec: OperationSpec<P>, operation: P['Operation'], issuer: Address, scripted = false): void {

@@ -33,10 +33,9 @@ interface ResolvedLinkRule {
 }
 
 /**
- * The current state of all links: latency, loss, duplication, bandwidth, and partitions. What belongs
- * to hosts, or to a pair of hosts, is in `path`. In
- * lock-step rounds messages take no time, whatever regions and link rules say; only faults can
- * delay them.
+ * The current state of all links: latency, loss, duplication, bandwidth, and partitions. What
+ * belongs to hosts, or to a pair of hosts, is in `path`. In lock-step rounds messages take no time,
+ * whatever regions and link rules say; only faults can delay them.
  */
 export class Network {
   private readonly plan: NetworkPlan;
@@ -149,7 +148,7 @@ export class Network {
     return link.bandwidth !== null || this.path.accessLinks !== null;
   }
 
-  /** All limits that a file meets on this link. */
+  /** All bandwidth limits that a transfer on this link shares. */
   bottlenecks({ bandwidth }: Link, from: Address, to: Address): readonly SharedLink[] {
     const lines = this.path.accessLinksBetween(from, to);
     return bandwidth === null ? lines : [...lines, { name: `${from} to ${to}`, bitsPerSecond: bandwidth }];

@@ -10,7 +10,7 @@ export class PendingRequest {
   readonly to: Address;
   readonly message: Kinded;
   readonly tag: unknown;
-  /** Null after the time-out. */
+  /** Null after the timeout. */
   timeout: ScheduledEvent | null = null;
   /** Whether the message was sent; before that, it waits for the connection. */
   sent = false;

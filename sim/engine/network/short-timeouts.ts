@@ -5,13 +5,13 @@ export interface ShortTimeout {
   /** The kind of the request. */
   readonly message: string;
   readonly count: number;
-  /** The time-out of the last one. */
+  /** The timeout of the last one. */
   readonly timeoutUs: number;
   /** How long its messages take on average, there and back, with the connection before it. */
   readonly roundTripsUs: number;
 }
 
-/** Finds time-outs that are shorter than the round trips that they cover. */
+/** Finds timeouts that are shorter than the round trips that they cover. */
 export class ShortTimeouts {
   private found = new Map<string, ShortTimeout>();
 

@@ -21,7 +21,7 @@ const UNICAST = 0;
 /**
  * The two transports. *Datagrams* are lost, duplicated and delayed, each copy separately. *Requests*
  * over TCP first set up a connection (CONNECT, ACCEPT), then REQUEST and REPLY follow. Lost segments
- * are sent again after a time-out that doubles. Over UDP, REQUEST and REPLY are one packet each, and
+ * are sent again after a timeout that doubles. Over UDP, REQUEST and REPLY are one packet each, and
  * are never sent again.
  *
  * | failure | cause |
@@ -200,7 +200,7 @@ export class Transport<P extends ProtocolTypes> extends EnginePart<P> {
     if (this.isLocal(from, to)) return;
     const { network } = this.engine;
     const roundTripUs = network.meanDelayUs(from, to) + network.meanDelayUs(to, from);
-    // Over TCP, the connection needs one before the request.
+    // Over TCP, the handshake takes one more round trip.
     this.shortTimeouts.add(message, timeUs - bornUs, this.overTcp ? 2 * roundTripUs : roundTripUs);
   }
 
@@ -317,7 +317,7 @@ export class Transport<P extends ProtocolTypes> extends EnginePart<P> {
       this.dropSegment(isOnItsWay ? 'lost' : pathUs, stage, from, to, payload);
       return;
     }
-    // Doubled each time (RFC 6298, 5.5). A shift would overflow for long time-outs.
+    // Doubled each time (RFC 6298, 5.5). A shift would overflow for long timeouts.
     let waitUs = this.plan.rtoUs;
     for (let i = 0; i < attempt; i++) waitUs += waitUs;
     engine.counters.retransmitted++;
@@ -335,7 +335,7 @@ export class Transport<P extends ProtocolTypes> extends EnginePart<P> {
     else this.segment(stage, id, from.address, to, payload, attempt);
   }
 
-  /** A file has left its sender. If a partition cut it off meanwhile, it does not arrive. */
+  /** A transfer has left its sender. If a partition began in the meantime, it does not arrive. */
   onTransmitted(): void {
     const { transfers, network } = this.engine;
     const isCut = (from: Address, to: Address) => network.cutBetween(from, to) !== null;

@@ -7,12 +7,15 @@ class FieldCarrier {
 }
 
 /**
- * Knows the plain objects with all their parts frozen, which `Object.isFrozen` cannot tell. No
- * other code can see a private field. A WeakSet for all took a third of the time of a hunt.
+ * Marks objects that are serializable and deeply frozen, which `Object.isFrozen` cannot tell. A
+ * private field is invisible to other code. A WeakSet for all objects took a third of a hunt's
+ * time.
  */
 class FrozenMarker extends FieldCarrier {
   #isPlain = true;
-  /** Objects that came frozen: some engines add no field to them. */
+  /**
+   * Objects that were already frozen: some JavaScript engines cannot add a private field to them.
+   */
   private static readonly others = new WeakSet<object>();
 
   static has(value: object): boolean {

@@ -65,7 +65,7 @@ export class Lifecycle<P extends ProtocolTypes> extends EnginePart<P> implements
     const process = this.create(spec);
     engine.network.place(process, engine.members);
     try {
-      // One that never comes keeps its address, so that later ones keep theirs.
+      // A suppressed join still takes its address, so that later processes keep theirs.
       if (isSkipping) this.postpone(process);
       else this.start(process);
     } catch (error) {

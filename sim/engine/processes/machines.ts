@@ -12,7 +12,10 @@ import { EnginePart } from '../part.ts';
 import { deepFreeze, freezeAndCheck } from './freeze.ts';
 import { HOLDING, type ProcessRecord } from './process-record.ts';
 
-/** Gives inputs to machines, checks their results against the contract, and carries out their effects. */
+/**
+ * Gives inputs to machines, checks their results against the contract, and carries out their
+ * effects.
+ */
 export class Machines<P extends ProtocolTypes> extends EnginePart<P> {
   /** Has the process of the current or last step, and its effects. */
   readonly context: EngineContext<P> = new EngineContext(this.engine);
@@ -32,7 +35,10 @@ export class Machines<P extends ProtocolTypes> extends EnginePart<P> {
     return state;
   }
 
-  /** Gives an input to a live process. During a pause it waits, and after one behind those that waited. */
+  /**
+   * Gives an input to a live process. It is queued during a pause, and until the earlier queued
+   * inputs are handled.
+   */
   arrive(address: Address, input: Input<P>, timerId = -1): void {
     const { table, processes } = this.engine;
     if (table.gates[address] === HOLDING) processes[address].held?.push({ input, timerId });
@@ -94,7 +100,9 @@ export class Machines<P extends ProtocolTypes> extends EnginePart<P> {
     if (exits) lifecycle.exit(processes[address]);
   }
 
-  /** @returns false if the disk is slow: then the later effects wait for it, and so does an exit. */
+  /**
+   * @returns false if the disk is slow: then the later effects wait for it, and so does an exit.
+   */
   private save(process: ProcessRecord<P>, rows: readonly Effect<P>[], index: number, count: number): boolean {
     const { disk, durable } = process;
     const { value } = rows[index];
@@ -150,7 +158,10 @@ export class Machines<P extends ProtocolTypes> extends EnginePart<P> {
     }
   }
 
-  /** An error for a rule that the current process broke. @param what the text after its name. */
+  /**
+   * An error for a contract violation by the current process.
+   * @param what the text after its name.
+   */
   violationError(rule: ContractRule, what: string, cause?: unknown): ContractViolationError {
     return new ContractViolationError(rule, `${this.engine.processes[this.context.self].name} ${what}`, true, cause);
   }

@@ -13,7 +13,7 @@ export class Members<P extends ProtocolTypes = ProtocolTypes> {
   readonly hosts = new Map<string, Host>();
   /** The live processes, in an order that only the run determines. */
   readonly live: Address[] = [];
-  /** Processes that gave up: they ended by themselves, although they were not asked to leave. */
+  /** Processes that exited on their own, without being asked to leave. */
   readonly selfExited: Address[] = [];
   private sharedHosts = false;
   private readonly names = new Map<string, Address>();
@@ -25,7 +25,9 @@ export class Members<P extends ProtocolTypes = ProtocolTypes> {
   /** Those of the system. */
   selectors: Selectors<P> = {};
 
-  /** Whether the process has this role, or is live and chosen by the system's selector of this name. */
+  /**
+   * Whether the process has this role, or is live and chosen by the system's selector of this name.
+   */
   isOneOf(process: ProcessView<P>, name: string): boolean {
     if (!Object.hasOwn(this.selectors, name)) return process.role === name;
     const selects = this.selectors[name];

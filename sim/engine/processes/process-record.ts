@@ -176,7 +176,10 @@ export class ProcessRecord<P extends ProtocolTypes = ProtocolTypes> implements P
     this.setGate();
   }
 
-  /** Inputs that wait because of a pause or a slow disk. Null if none can wait; not null during a pause. */
+  /**
+   * Inputs that wait because of a pause or a slow disk. Null if none can wait; not null during a
+   * pause.
+   */
   get held(): HeldInput<P>[] | null {
     return this.waiting;
   }

@@ -13,7 +13,10 @@ export interface PendingTimer {
 /** For each process, the first of its timers of one kind. `nextTimer` leads to the others. */
 type TimerColumn = (ScheduledEvent | null)[];
 
-/** The timers of all processes. Each kind has a column, so setting one timer reads none of the others. */
+/**
+ * The timers of all processes. Each kind has a column, so setting one timer reads none of the
+ * others.
+ */
 export class Timers<P extends ProtocolTypes> extends EnginePart<P> {
   private readonly columns = new Map<string, TimerColumn>();
 

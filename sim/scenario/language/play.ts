@@ -1,4 +1,4 @@
-/** `play:`, the controls and challenges that a page offers. It has no effect on the run. */
+/** `play:`, the controls and challenges that the web UI offers. It has no effect on the run. */
 import { z } from 'zod';
 import type { System } from '../../contract/system.ts';
 import { expecting } from '../expectation.ts';

@@ -14,7 +14,7 @@ export function range<T extends z.ZodType<number>>(value: T, what: string, form 
     .refine(([least, most]) => (least as number) <= (most as number), expecting(`two ${what}, the lower one first`));
 }
 
-/** The error of maps that one key tells apart. @param names the values of that key. */
+/** The error for a discriminated union of maps. @param names the values of the discriminator. */
 export function expectingKind(map: string, names: readonly string[]) {
   return {
     error: (issue: { readonly code: string }) =>

@@ -1,8 +1,8 @@
 /**
- * Refuses names that nothing in the run can have: a fault without its process would test nothing.
+ * Rejects names that nothing in the run can have: a fault without its process would test nothing.
  *
- * Selectors are compared with the names of the processes (`names.ts`). Names in the arguments of
- * operations are the system's own matter, so it is asked (`rehearsal.ts`).
+ * Selectors are compared with the names of the processes (`names.ts`). Only the system knows the
+ * names in the arguments of operations, so these are validated by a dry run (`dry-run.ts`).
  */
 import type { ProcessSpec } from '../../contract/system.ts';
 import { createInitialProcesses } from '../initial-processes.ts';
@@ -29,7 +29,7 @@ export function checkNames(plan: Plan, settings: ScenarioSettings, draft: Scenar
   }
   const rehearsal = new DryRun(plan, founders, names);
   const objections = requests.map(({ action }) => rehearsal.validate(action));
-  // A newcomer or another operation may bring what this one names, such as a new file.
+  // A join or another operation may create what this one names, such as a new file.
   const accepted = requests.filter((_, i) => objections[i] === null).flatMap(({ action }) => argumentTexts(action));
   const brought = new Set(accepted.filter((word) => names.addressOf(word) === undefined));
   for (const [i, objection] of objections.entries()) {
@@ -37,7 +37,7 @@ export function checkNames(plan: Plan, settings: ScenarioSettings, draft: Scenar
   }
 }
 
-/** Null if the system cannot describe them. The run then says why. */
+/** Null if the system cannot create them. The run then reports why. */
 function tryInitialProcesses(plan: Plan): readonly ProcessSpec[] | null {
   try {
     return createInitialProcesses(plan);
@@ -67,7 +67,7 @@ function isTerm(value: object): value is SelectorTerm {
   return (value.kind === 'name' && 'name' in value) || (value.kind === 'range' && 'from' in value);
 }
 
-/** In a plane, processes are keys. */
+/** In `network.plane.at`, the selectors are keys. */
 function termsInPlane({ network }: ScenarioSettings): readonly TermUse[] {
   return Object.keys(network.plane?.at ?? {}).flatMap((key) => {
     const term = parseSelectorTerm(key);
@@ -85,7 +85,7 @@ function refuseTerm(term: SelectorTerm, path: Path, names: ProcessNames, { root,
   problems.at(place.source, place.path, `"${text}"`, expected, names.hint(text));
 }
 
-/** These parts look at a process only when it starts or has ended. */
+/** These sections evaluate a selector only when a process starts or has ended. */
 function isChosenOnce([section, index]: Path, { workload }: Plan): boolean {
   if (section !== 'workload') return section === 'network' || section === 'supervise';
   // A single entry has no index.

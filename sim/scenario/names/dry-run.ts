@@ -1,6 +1,6 @@
 /**
- * Asks the system before the run whether it accepts the arguments of operations, joins and scalings.
- * It would refuse a wrong name in them only when their time comes.
+ * A dry run of operations, joins and scalings, which validates their arguments before the run.
+ * Otherwise the system would reject a wrong name only when the action is due.
  */
 import { type ProcessSpec, SetupError } from '../../contract/system.ts';
 import type { ProcessStatus, ProcessView, World } from '../../contract/world.ts';
@@ -16,7 +16,7 @@ export interface ValidationError {
   readonly hint: string | null;
 }
 
-/** The words in which the system can find a mistake. */
+/** The arguments of an action as strings, to match against an error message. */
 export function argumentTexts(action: Action): readonly string[] {
   if (action.kind === 'scale') return [action.group];
   return 'arguments' in action ? Object.values(action.arguments).flat().map(String) : [];
@@ -29,11 +29,13 @@ export class DryRun {
   private readonly plan: Plan;
   private readonly names: ProcessNames;
   private readonly world: World;
-  /** Names that the system has looked for in vain. */
+  /** Names that the system looked up and did not find. */
   private missed: string[] = [];
-  /** Of all processes. Their states are not known. */
+  /** The status of all processes. Their states are not known. */
   private status: ProcessStatus = 'down';
-  /** How often it may still look at a process. It could look for another status forever. */
+  /**
+   * Bounds the accesses to processes: the system could search forever for one with another status.
+   */
   private accessesLeft = 0;
 
   constructor(plan: Plan, founders: readonly ProcessSpec[], names: ProcessNames) {

@@ -6,8 +6,8 @@ interface WordLocation {
 }
 
 /**
- * Where the word stands at or below this path, as a value or as a key; otherwise the path itself. The
- * path may have keys that are only in the parsed settings.
+ * Where the word stands at or below this path, as a value or as a key; otherwise the path itself.
+ * The path may have keys that are only in the parsed settings.
  */
 export function locateWord(root: Tree, path: Path, word: string): WordLocation {
   const tree = treeAt(root, path);

@@ -57,7 +57,9 @@ export class ProcessNames {
     );
   }
 
-  /** Newcomers have the next numbers, such as `n8` after `n7`, or the name that a `join` gives them. */
+  /**
+   * Newcomers have the next numbers, such as `n8` after `n7`, or the name that a `join` gives them.
+   */
   canJoin(name: string): boolean {
     if (this.newcomers === 0) return false;
     if (this.given.has(name) || Object.hasOwn(this.plan.system.roles, name)) return true;
@@ -79,7 +81,7 @@ export class ProcessNames {
     return !usual.has(withoutNumbers(name)) && nearest(withoutNumbers(name), [...usual]) !== null;
   }
 
-  /** Whether the numbers in names count the processes. They can also be identifiers. */
+  /** Whether the numbers in names are sequential. They can also be identifiers. */
   private areCounted(): boolean {
     return this.processes.every((name) => numbersIn(name).every((number) => number <= this.processes.length));
   }
@@ -97,7 +99,7 @@ export class ProcessNames {
 function namesGivenBy(action: Action): readonly string[] {
   if (action.kind !== 'join') return [];
   const { name, id, host, address } = action.arguments;
-  // Without its port, an address is the name of a machine.
+  // Without its port, an address is the name of a host.
   const machine = typeof address === 'string' ? address.replace(/:\d+$/, '') : undefined;
   return [name, id, host, machine].filter((word) => word !== undefined).map(String);
 }

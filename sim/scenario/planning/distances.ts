@@ -30,7 +30,9 @@ const UNITS_US = { us: 1, ms: 1_000, s: 1_000_000, km: 5 };
 
 const MAX_DELAY_US = 3_600_000_000;
 
-/** Studies and hunts make many plans with the same matrix, and a large one takes a second to read. */
+/**
+ * Studies and hunts make many plans with the same matrix, and a large one takes a second to read.
+ */
 let last: { readonly text: string; readonly unitUs: number; readonly plan: MatrixPlan; readonly form: string } | null =
   null;
 

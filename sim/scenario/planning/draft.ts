@@ -33,7 +33,7 @@ export class ScenarioDraft {
     return readDataFile(this.settings.data, file, path, this.problems);
   }
 
-  /** The place of an entry in the file; null if it comes from an override. */
+  /** The location of an entry in the file; null if it comes from an override. */
   locate(path: Path): SourceLocation | null {
     const source = sourceOf(this.root, path);
     return source.kind === 'file' ? { line: source.line, column: source.column } : null;

@@ -83,7 +83,10 @@ function checkPeriod(key: 'sample' | 'check', period: number | string | undefine
     );
 }
 
-/** Reports the problem at the participant, at the setting that the message begins with, or at `config`. */
+/**
+ * Reports the problem at the participant, at the setting that the message begins with, or at
+ * `config`.
+ */
 function refuse({ message, participant }: SetupError, { config }: ScenarioSettings, { problems }: ScenarioDraft): void {
   if (participant !== null) {
     const { entry, key } = participant;

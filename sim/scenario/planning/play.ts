@@ -38,7 +38,7 @@ function planControl(name: string, { set = [], values }: ControlSettings, draft:
   }
   const isWritten = ([key, value]: readonly [string, unknown]) =>
     toYamlValue(draft.written(key.split('.')) ?? null) === toYamlValue(value);
-  // A position may say more than another one, such as a variant and one of its settings.
+  // Prefers the most specific position, such as one with a variant and one of its settings.
   const [fitting] = all
     .filter(({ changes }) => changes.every(isWritten))
     .sort((a, b) => b.changes.length - a.changes.length);
@@ -52,7 +52,7 @@ function planControl(name: string, { set = [], values }: ControlSettings, draft:
   };
 }
 
-/** Without quotes where none are needed, because people read overrides in addresses and reports. */
+/** Without quotes where none are needed, because people read overrides in URLs and reports. */
 function toYamlValue(value: unknown): string {
   const isBare = typeof value === 'string' && /^\w[\w./%]*$/.test(value);
   return isBare ? value : JSON.stringify(value);

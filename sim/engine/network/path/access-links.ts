@@ -4,8 +4,8 @@ import type { SharedLink } from './fair-shares.ts';
 import type { PathModel } from './model.ts';
 
 /**
- * The line between a host and the Internet. All its links share it. Packets to and from the host wait
- * in two queues without a limit, one for each direction. Files pass beside them: see `transfers.ts`.
+ * The access link between a host and the Internet, which all its connections share. Packets wait in
+ * two unbounded queues, one for each direction. Large messages bypass them: see `transfers.ts`.
  */
 export class AccessLinks implements PathModel {
   private readonly plan: readonly AccessPlan[];
@@ -27,12 +27,12 @@ export class AccessLinks implements PathModel {
     return this.up.passUs(from, bytes, nowUs) - nowUs;
   }
 
-  /** When a packet has come in that reaches the line now. Ask in the order of these times. */
+  /** When a packet that reaches the link now has been received. Must be called in order of time. */
   receivedUs(to: number, bytes: number, nowUs: number): number {
     return this.down.passUs(to, bytes, nowUs);
   }
 
-  /** The limits that a file meets. */
+  /** The bandwidth limits of a transfer between two hosts. */
   between(from: number, to: number): readonly SharedLink[] {
     const up = this.up.bandwidth[from];
     const down = this.down.bandwidth[to];
@@ -58,7 +58,7 @@ class Direction {
   bandwidth: (number | null)[] = [];
   private freeAtUs: number[] = [];
 
-  /** When the packet has passed the line. */
+  /** When the packet has passed the link. */
   passUs(host: number, bytes: number, nowUs: number): number {
     const bandwidth = this.bandwidth[host];
     if (bandwidth === null) return nowUs;

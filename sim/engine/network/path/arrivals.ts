@@ -7,8 +7,8 @@ import { ReceivedPacket } from './received.ts';
 const PACKETS: ReadonlySet<number> = new Set([DATAGRAM, REQUEST, REPLY, CONNECT, ACCEPT, FAILURE]);
 
 /**
- * Lets packets wait for the access lines of their receivers. A packet takes its place in the queue
- * when it is the next event: only then have all earlier packets been sent.
+ * Queues packets at the access links of their receivers. A packet enters the queue when it is the
+ * next event: only then have all earlier packets been sent.
  */
 export function queueArrivals<P extends ProtocolTypes>(engine: Engine<P>): void {
   const { path } = engine.network;
@@ -17,7 +17,7 @@ export function queueArrivals<P extends ProtocolTypes>(engine: Engine<P>): void 
   for (let event = queue.first(); event !== null; event = queue.first()) {
     if (event instanceof ReceivedPacket || !PACKETS.has(event.kind)) return;
     const { timeUs, target, peer, payload } = event;
-    // A host finds out by itself that another one is unreachable.
+    // `unreachable` is generated locally, so it does not pass the access link.
     const isLocal = payload === 'unreachable' || processes[target].hostRecord === processes[peer].hostRecord;
     const bytes = isMessage(event) ? bytesOf(engine.plan.system.messages, payload as never) : 0;
     const receivedUs = isLocal ? timeUs : path.receivedUs(target, bytes, timeUs);

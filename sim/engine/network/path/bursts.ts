@@ -23,7 +23,7 @@ export class Bursts implements PathModel {
   send(from: number, to: number): 0 | DropReason {
     const { begin, end } = this.plan;
     const key = linkKey(from, to);
-    // The first packet meets the chain in its steady state. Many links carry only a few packets.
+    // The chain starts in its steady state, because many links carry only a few packets.
     const wasBad = this.bad.get(key) ?? this.random.chance(begin / (begin + end));
     const isBad = this.random.chance(wasBad ? 1 - end : begin);
     this.bad.set(key, isBad);

@@ -1,15 +1,15 @@
 import { countEach } from '../../../base/collections.ts';
 
-/** A limit that several transfers share: the access line of a host in one direction, or a link. */
+/** A bandwidth limit that several transfers share: one direction of an access link, or a link. */
 export interface SharedLink {
   readonly name: string;
   readonly bitsPerSecond: number;
 }
 
 /**
- * Divides the lines fairly (max-min): the transfers of a full line get the same share, and what some cannot
- * use, because another line on their way is slower, goes to the others.
- * @param ways the lines that each transfer passes.
+ * Max-min fair sharing: the transfers on a saturated link get equal shares, and the bandwidth that
+ * some cannot use, because of a slower link on their path, goes to the others.
+ * @param ways the links that each transfer passes.
  * @returns the bits per second of each transfer.
  */
 export function fairShares(ways: readonly (readonly SharedLink[])[]): readonly number[] {
@@ -19,7 +19,7 @@ export function fairShares(ways: readonly (readonly SharedLink[])[]): readonly n
     const users = countEach(open.flatMap((transfer) => ways[transfer].map(({ name }) => name)));
     const shareOf = (name: string) => Math.max(1, Math.floor((left.get(name) ?? 0) / (users.get(name) ?? 1)));
     const least = Math.min(...[...users.keys()].map(shareOf));
-    // The lines with the smallest share are full now.
+    // The links with the smallest share are saturated now.
     const full = new Set([...users.keys()].filter((name) => shareOf(name) === least));
     for (const transfer of open) {
       if (!ways[transfer].some(({ name }) => full.has(name))) continue;

@@ -2,12 +2,12 @@ import type { Selector } from '../../../scenario/plan.ts';
 import type { DropReason } from '../../measure/counters.ts';
 
 /**
- * A part of the network that a run has only if its scenario asks for it: places of hosts, access
- * lines, bursts of losses, NAT. Models know hosts by number: 0, 1, 2, …
+ * An optional part of the network: positions of hosts, access links, burst losses, NAT. Models
+ * identify hosts by number: 0, 1, 2, …
  */
 export interface PathModel {
   /**
-   * The host has a new process. What the model notes about the host belongs to its snapshot.
+   * Called when the host has a new process. What the model stores about it must be in its snapshot.
    * @param isIn whether a selector includes a process of this host.
    */
   place?(host: number, isIn: (who: Selector) => boolean): void;
@@ -18,7 +18,7 @@ export interface PathModel {
   restore?(state: unknown): void;
 }
 
-/** The number of a link, for maps: a text would be slow. */
+/** A numeric key for a link, because string keys are slow. */
 export function linkKey(from: number, to: number): number {
   return from * 0x400_0000 + to;
 }

@@ -6,9 +6,9 @@ import { linkKey, type PathModel } from './model.ts';
 
 /**
  * Hosts behind a NAT with *address-dependent filtering* (RFC 4787, section 5), also known as a
- * restricted cone. Packets from a host pass only if the host behind the NAT has sent something to it
- * within the time-out. All others are dropped without an answer. Only packets from the inside renew
- * the time (REQ-6).
+ * restricted cone. Packets from a host pass only if the host behind the NAT has sent something to
+ * it within the timeout. All others are dropped without an answer. Only packets from the inside
+ * renew the time (REQ-6).
  */
 export class Nat implements PathModel {
   private readonly plan: NatPlan;

@@ -15,7 +15,7 @@ import { HostNumbers } from './hosts.ts';
 import type { PathModel } from './model.ts';
 import { Nat } from './nat.ts';
 
-/** The way of a packet through all models that the scenario asks for. Most runs have none. */
+/** The path of a packet through all models that the scenario enables. Most runs have none. */
 export class Path {
   /** Null if no host has a limit. */
   readonly accessLinks: AccessLinks | null;
@@ -75,12 +75,12 @@ export class Path {
     return this.distances?.send(this.hosts.of(from), this.hosts.of(to)) ?? 0;
   }
 
-  /** When a packet has passed the access line of its receiver, which it reaches now. */
+  /** When a packet has passed the access link of its receiver, which it reaches now. */
   receivedUs(to: Address, bytes: number, nowUs: number): number {
     return this.accessLinks?.receivedUs(this.hosts.of(to), bytes, nowUs) ?? nowUs;
   }
 
-  /** The access lines between two hosts, for files. */
+  /** The access links between two hosts, for transfers. */
   accessLinksBetween(from: Address, to: Address): readonly SharedLink[] {
     return this.accessLinks?.between(this.hosts.of(from), this.hosts.of(to)) ?? [];
   }

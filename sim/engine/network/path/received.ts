@@ -1,6 +1,6 @@
 import { ScheduledEvent } from '../../event-queue.ts';
 
-/** A packet that has passed the access line of its receiver. */
+/** A packet that has passed the access link of its receiver. */
 export class ReceivedPacket extends ScheduledEvent {
   constructor(
     { sequence, kind, target, peer, extra, payload, cause, bornUs, operation }: ScheduledEvent,

@@ -6,7 +6,7 @@ import { EnginePart } from '../../part.ts';
 import { fairShares, type SharedLink } from './fair-shares.ts';
 import { ReceivedPacket } from './received.ts';
 
-/** Larger messages than this are more than one packet (of Ethernet), so others can pass between them. */
+/** A larger message needs several Ethernet frames, so other packets can pass between them. */
 const PACKET_BYTES = 1500;
 
 /** A large message that is being sent. */
@@ -15,7 +15,7 @@ interface Transfer {
   readonly packet: ScheduledEvent;
   /** From the end of the transmission to the arrival. */
   readonly latencyUs: number;
-  /** The limits on its way. */
+  /** The bandwidth limits on its path. */
   readonly links: readonly SharedLink[];
   /** What is left to send since the last change, and when this will be done. */
   readonly bits: number;
@@ -24,8 +24,8 @@ interface Transfer {
 }
 
 /**
- * Files and other large messages share the links on their way fairly, as TCP connections do. Whenever one
- * begins or ends, the others get new shares, and so they arrive earlier or later.
+ * Files and other large messages share the links on their path fairly, as TCP connections do.
+ * Whenever one begins or ends, the others get new shares, and their arrivals are rescheduled.
  */
 export class Transfers<P extends ProtocolTypes> extends EnginePart<P> {
   /** False if all messages wait in one queue. */
@@ -39,7 +39,7 @@ export class Transfers<P extends ProtocolTypes> extends EnginePart<P> {
     return this.isOn && bytes > PACKET_BYTES;
   }
 
-  /** @param packet its arrival, if sending it took no time. */
+  /** @param packet its arrival event, scheduled as if transmission took no time. */
   begin(packet: ScheduledEvent, bytes: number, links: readonly SharedLink[]): void {
     if (links.length === 0) return;
     const { timeUs, bornUs } = packet;
@@ -62,7 +62,10 @@ export class Transfers<P extends ProtocolTypes> extends EnginePart<P> {
     return this.dropAll(cut);
   }
 
-  /** Ends the transfers to a process that ends, and those from it if it crashes. @returns the messages. */
+  /**
+   * Ends the transfers to a process that ends, and those from it if it crashes.
+   * @returns the messages.
+   */
   stop(address: Address, crashed: boolean): readonly ScheduledEvent[] {
     const isStopped = ({ packet }: Transfer) => packet.target === address || (crashed && packet.peer === address);
     const unfinished = this.unfinished();
