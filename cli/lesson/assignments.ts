@@ -64,13 +64,13 @@ export const titleOf = ({ scenario, lesson }: AssignedScenario & Partial<Recordi
   String(orNull(() => parse(/^title:.*/m.exec(scenario.text)?.[0] ?? '').title) ?? basename(scenario.file));
 
 /** The submitted lesson itself, or else the assigned lesson that it was derived from. */
-export function findAssignedLesson(sheet: Recording, { lessons }: Assignments): Recording | undefined {
+export function findAssignedLesson(submission: Recording, { lessons }: Assignments): Recording | undefined {
   const stopsOf = (each: Recording) => JSON.stringify(createLesson(each, '').stops.map(({ title }) => title));
-  return findMatch(sheet, lessons, [(each) => createLesson(each, '').id, stopsOf, titleOf]);
+  return findMatch(submission, lessons, [(each) => createLesson(each, '').id, stopsOf, titleOf]);
 }
 
-export function findAssignedScenario(sheet: Recording, { scenarios }: Assignments): AssignedScenario | undefined {
-  return findMatch<AssignedScenario>(sheet, scenarios, [({ scenario }) => scenario.text, titleOf]);
+export function findAssignedScenario(submission: Recording, { scenarios }: Assignments): AssignedScenario | undefined {
+  return findMatch<AssignedScenario>(submission, scenarios, [({ scenario }) => scenario.text, titleOf]);
 }
 
 function findMatch<T>(one: T, all: readonly T[], traits: readonly ((each: T) => string)[]): T | undefined {

@@ -20,9 +20,9 @@ export async function runCourse(recorded: LoadedRecording, options: ReplayOption
   const lesson = requireLesson(recorded, shell);
   // Saved progress is ignored with scripted keys, which must be repeatable, and without a terminal.
   const hasReader = shell.terminal !== null && options.keys === undefined;
-  const work = openingProgress(recorded.recording, hasReader ? loadProgress(lesson, shell.env) : NO_PROGRESS);
+  const progress = openingProgress(recorded.recording, hasReader ? loadProgress(lesson, shell.env) : NO_PROGRESS);
   const show = wantsDashboard(options, shell) ? showInDashboard : showInLineMode;
-  const { code, state } = await show(recorded, lesson, work, options, shell);
+  const { code, state } = await show(recorded, lesson, progress, options, shell);
   // A submission holds a student's progress, which must not be saved as the user's own. Its folder
   // does not have the next lesson either.
   if (recorded.recording.sheet !== undefined) return code;
@@ -48,21 +48,21 @@ function requireLesson({ file, recording, scenario }: LoadedRecording, { env }: 
 type LessonUi = (
   recorded: LoadedRecording,
   lesson: Lesson,
-  work: StudentProgress,
+  progress: StudentProgress,
   options: ReplayOptions,
   shell: Shell,
 ) => Promise<{ readonly code: ExitCode; readonly state: LessonState | undefined }>;
 
-const showInDashboard: LessonUi = async (recorded, lesson, work, options, shell) => {
+const showInDashboard: LessonUi = async (recorded, lesson, progress, options, shell) => {
   const { replayLive } = await import('../replay/live.ts');
-  return replayLive(recorded, { lesson, work }, options, shell);
+  return replayLive(recorded, { lesson, work: progress }, options, shell);
 };
 
-const showInLineMode: LessonUi = async ({ file, recording, plan }, lesson, work, { color }, shell) => {
+const showInLineMode: LessonUi = async ({ file, recording, plan }, lesson, progress, { color }, shell) => {
   const keys = openLineReader(shell);
   const layout = layoutFor(shell, color, Math.min(widthFor(shell.out), 100));
   const page = { ...layout, write: (text: string) => shell.out.write(text) };
-  const { replay, state } = await playLesson({ lesson, recording, plan, work }, keys, page).finally(() =>
+  const { replay, state } = await playLesson({ lesson, recording, plan, work: progress }, keys, page).finally(() =>
     keys?.close(),
   );
   return { code: reportDivergence(file, replay, shell), state };

@@ -41,10 +41,10 @@ export async function replayFolder(folder: string, options: ReplayOptions, shell
   const csv = await outputs.reserve('--marks', options.marks, 'table');
   const rows = await checkFiles(folder, names.sort(), options.against, shell);
   if (rows.length === 0) throw new InputError(`${folder}: there is no recording or page in this folder`);
-  const sheets = rows.filter((row) => 'submission' in row);
+  const submissions = rows.filter((row) => 'submission' in row);
   const others = rows.flatMap((row) => ('text' in row ? escapeLine(`${row.file}: ${row.text}`) : []));
-  const gap = sheets.length > 0 && others.length > 0 ? [''] : [];
-  printLines(shell, [...gradeLines(sheets, layoutFor(shell, options.color)), ...gap, ...others]);
+  const gap = submissions.length > 0 && others.length > 0 ? [''] : [];
+  printLines(shell, [...gradeLines(submissions, layoutFor(shell, options.color)), ...gap, ...others]);
   if (csv !== null) writeOutput('--marks', csv, csvText(gradesCsv(rows)));
   return rows.find(({ code }) => code !== EXIT.ok)?.code ?? EXIT.ok;
 }
@@ -52,15 +52,15 @@ export async function replayFolder(folder: string, options: ReplayOptions, shell
 async function checkFiles(folder: string, names: readonly string[], against: string | undefined, shell: Shell) {
   // Load these first, so that the teacher's errors are not reported as errors of a student's file.
   await shell.systems();
-  let originals: Assignments | null = against === undefined ? null : loadAssignments(against, shell.env);
+  let assignments: Assignments | null = against === undefined ? null : loadAssignments(against, shell.env);
   const known: Grader['known'] = new Map();
-  const marker = () => {
-    originals ??= loadAssignments(undefined, shell.env);
-    return { originals, known, shell };
+  const grader = () => {
+    assignments ??= loadAssignments(undefined, shell.env);
+    return { originals: assignments, known, shell };
   };
   const rows: Row[] = [];
   for (const file of names) {
-    const result = await checkFile(join(folder, file), marker, shell);
+    const result = await checkFile(join(folder, file), grader, shell);
     if (result !== null) rows.push({ file, ...result });
   }
   // In a folder of recordings without submissions, text files with links are ignored.
@@ -69,15 +69,15 @@ async function checkFiles(folder: string, names: readonly string[], against: str
 }
 
 /** Returns null for a text file without a link. An error becomes the result of this file only. */
-async function checkFile(file: string, marker: () => Grader, shell: Shell): Promise<FileResult | null> {
+async function checkFile(file: string, grader: () => Grader, shell: Shell): Promise<FileResult | null> {
   try {
-    const handed = readSubmittedFile(file, shell.env);
-    if (handed === null) return null;
-    const { recording } = handed;
+    const submitted = readSubmittedFile(file, shell.env);
+    if (submitted === null) return null;
+    const { recording } = submitted;
     if (recording.sheet === undefined) return await replayFile(file, recording, shell);
-    const marks = await gradeSubmission(file, handed, recording.sheet, marker());
-    const isWrong = marks.check === 'edited' || marks.check === 'other task';
-    return { ...marks, code: isWrong ? EXIT.wrongInput : marks.run === 'differs' ? EXIT.diverged : EXIT.ok };
+    const graded = await gradeSubmission(file, submitted, recording.sheet, grader());
+    const isWrong = graded.check === 'edited' || graded.check === 'other task';
+    return { ...graded, code: isWrong ? EXIT.wrongInput : graded.run === 'differs' ? EXIT.diverged : EXIT.ok };
   } catch (error) {
     const text = error instanceof Error ? error.message : errorText(error);
     return { code: EXIT.wrongInput, text: text.split('\n')[0].replace(`${file}: `, '') };
@@ -98,9 +98,9 @@ async function replayFile(file: string, recording: Recording, shell: Shell): Pro
 
 function describeChanges(recording: Recording): string {
   const changed = injectionsOf(recording).map(({ label, us }) => `${label} at ${formatDuration(us)}`);
-  const noted = bookmarksOf(recording).map(({ title }) => title);
+  const bookmarks = bookmarksOf(recording).map(({ title }) => title);
   return [
     changed.length === 0 ? 'nothing changed' : `changed: ${changed.join(', ')}`,
-    ...(noted.length === 0 ? [] : [`noted: ${noted.join(', ')}`]),
+    ...(bookmarks.length === 0 ? [] : [`noted: ${bookmarks.join(', ')}`]),
   ].join('; ');
 }

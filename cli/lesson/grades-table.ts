@@ -47,8 +47,8 @@ export function gradeLines(rows: readonly SubmissionRow[], layout: Layout): read
 function taskLines(rows: readonly SubmissionRow[], layout: Layout): readonly string[] {
   const { palette, width } = layout;
   const columns: Record<string, (row: SubmissionRow) => string> = {
-    student: ({ submission: sheet }) => truncate(escapeLine(sheet.name), MAX_NAME_WIDTH),
-    answers: ({ answers }) => answers.map(({ grade: mark }) => GRADE_SYMBOLS[mark]).join(' '),
+    student: ({ submission }) => truncate(escapeLine(submission.name), MAX_NAME_WIDTH),
+    answers: ({ answers }) => answers.map(({ grade }) => GRADE_SYMBOLS[grade]).join(' '),
     right: (row) => (row.answers.length === 0 ? '' : `${countCorrect(row)}/${row.answers.length}`),
     goal: ({ goal }) => (goal === null ? '' : goalText(goal)),
     run: ({ run }) => (run === 'differs' ? palette.bad(run) : run),
@@ -61,46 +61,46 @@ function taskLines(rows: readonly SubmissionRow[], layout: Layout): readonly str
 }
 
 function detailLines(
-  { file, submission: sheet, goal, changes, bookmarks: noted, remarks }: SubmissionRow,
+  { file, submission, goal, changes, bookmarks, remarks }: SubmissionRow,
   layout: Layout,
 ): readonly string[] {
   const { palette, width } = layout;
   const line = (label: string, text: string) =>
     text === '' ? [] : hangingIndent(`${label}: `, escapeLine(text), 4, width);
   return [
-    ...hangingIndent('', `${escapeLine(sheet.name)} ${palette.dim(`(${escapeLine(file)})`)}`, 2, width),
+    ...hangingIndent('', `${escapeLine(submission.name)} ${palette.dim(`(${escapeLine(file)})`)}`, 2, width),
     ...remarks.flatMap((remark) => hangingIndent('! ', escapeLine(remark), 4, width)).map(palette.bad),
     ...line(goal?.result === 'reached' ? 'solution' : 'tried', goal?.values.join(', ') ?? ''),
     ...line('changed', changes.join(', ')),
-    ...line('noted', noted.join(', ')),
-    ...line('notes', truncate(sheet.notes.replace(/\s+/g, ' '), MAX_NOTES_WIDTH)),
+    ...line('noted', bookmarks.join(', ')),
+    ...line('notes', truncate(submission.notes.replace(/\s+/g, ' '), MAX_NOTES_WIDTH)),
   ];
 }
 
-const truncate = (text: string, most: number) =>
-  [...text].length <= most ? text : `${[...text].slice(0, most - 1).join('')}…`;
+const truncate = (text: string, max: number) =>
+  [...text].length <= max ? text : `${[...text].slice(0, max - 1).join('')}…`;
 
 const countGrade = ({ answers }: GradedSubmission, wanted: AnswerGrade) =>
-  answers.filter(({ grade: mark }) => mark === wanted).length;
+  answers.filter(({ grade }) => grade === wanted).length;
 const countCorrect = (row: GradedSubmission) => countGrade(row, 'first try') + countGrade(row, 'second try');
-const goalText = ({ result, attempts: tries }: GoalGrade) =>
-  result === 'reached' && tries ? `${result}, try ${tries}` : result;
+const goalText = ({ result, attempts }: GoalGrade) =>
+  result === 'reached' && attempts ? `${result}, try ${attempts}` : result;
 
 export function gradesCsv(rows: readonly (SubmissionRow | OtherRow)[]): CsvTable {
-  const most = Math.max(0, ...rows.map((row) => ('submission' in row ? row.answers.length : 0)));
+  const questionCount = Math.max(0, ...rows.map((row) => ('submission' in row ? row.answers.length : 0)));
   type Column = readonly [name: string, cell: (row: SubmissionRow) => string | number | null];
   const columns: readonly Column[] = [
-    ['student', ({ submission: sheet }) => escapeLine(sheet.name)],
+    ['student', ({ submission }) => escapeLine(submission.name)],
     ['task', ({ task }) => escapeLine(task)],
-    ...(Object.keys(GRADE_SYMBOLS) as AnswerGrade[]).map((mark): Column => [mark, (row) => countGrade(row, mark)]),
+    ...(Object.keys(GRADE_SYMBOLS) as AnswerGrade[]).map((grade): Column => [grade, (row) => countGrade(row, grade)]),
     ['goal', ({ goal }) => goal?.result ?? null],
     ['tries', ({ goal }) => goal?.attempts ?? null],
     ['values', ({ goal }) => goal?.values.join(', ') ?? null],
     ['run', ({ run }) => run],
     ['changes', ({ changes }) => changes.join(', ')],
     ['sheet', ({ check }) => check],
-    ['notes', ({ submission: sheet, bookmarks: noted }) => [sheet.notes, ...noted].join('\n').trim()],
-    ...Array.from({ length: most }, (_, index): Column[] => [
+    ['notes', ({ submission, bookmarks }) => [submission.notes, ...bookmarks].join('\n').trim()],
+    ...Array.from({ length: questionCount }, (_, index): Column[] => [
       [`question ${index + 1}`, ({ answers }) => answers[index]?.grade ?? null],
       [`chosen ${index + 1}`, ({ answers }) => answers[index]?.chosen.join(' | ') ?? null],
     ]).flat(),

@@ -54,30 +54,31 @@ export interface LoadedLesson {
 }
 
 /**
- * @param keys null if the input is not interactive: the lesson is then printed with the correct
+ * @param input null if the input is not interactive: the lesson is then printed with the correct
  * answers.
  * @returns the final state: at the end of the lesson, at a divergence, or when the user quits.
  */
 export async function playLesson(
-  taught: LoadedLesson,
-  keys: LineReader | null,
-  page: LessonOutput,
+  loaded: LoadedLesson,
+  input: LineReader | null,
+  output: LessonOutput,
 ): Promise<{ readonly replay: Replay; readonly state: LessonState }> {
-  const { lesson, recording, plan, work } = taught;
+  const { lesson, recording, plan, work } = loaded;
   let run = new LessonRun(recording, plan);
   let state = initialLessonState(lesson, work);
-  page.write(`${page.palette.heading(escapeText(capitalize(lesson.title)))}\n`);
+  output.write(`${output.palette.heading(escapeText(capitalize(lesson.title)))}\n`);
   for (let before: LessonState | null = null; state.leaves === 0; ) {
     if (before !== null && stepIndexOf(state) < stepIndexOf(before)) run = new LessonRun(recording, plan);
-    if (before !== null && stepIndexOf(state) === stepIndexOf(before)) print(changeLines(lesson, before, state), page);
-    else if (!showStep(taught, state, run, page)) break;
+    if (before !== null && stepIndexOf(state) === stepIndexOf(before))
+      print(changeLines(lesson, before, state), output);
+    else if (!showStep(loaded, state, run, output)) break;
     const isAtEnd =
-      state.isOver && (keys === null || (lesson.exercise === null && nextActionFor(lesson, state) === null));
+      state.isOver && (input === null || (lesson.exercise === null && nextActionFor(lesson, state) === null));
     if (isAtEnd) break;
-    const action = keys === null ? automaticAction(lesson, state) : await readAction(lesson, state, keys, page);
+    const action = input === null ? automaticAction(lesson, state) : await readAction(lesson, state, input, output);
     if (action === null) break;
     before = state;
-    state = applyAction(taught, state, action, page);
+    state = applyAction(loaded, state, action, output);
   }
   return { replay: run.replay, state };
 }
@@ -88,10 +89,10 @@ function applyAction(
   { lesson, plan }: LoadedLesson,
   state: LessonState,
   action: LessonAction,
-  page: LessonOutput,
+  output: LessonOutput,
 ): LessonState {
   const refusal = refusalReason(lesson, state, action);
-  if (refusal !== null) print([{ text: refusal, tone: 'warning' }], page);
+  if (refusal !== null) print([{ text: refusal, tone: 'warning' }], output);
   else if (action.kind === 'next' && nextActionFor(lesson, state) === 'a try' && lesson.exercise !== null)
     return lessonReducer(lesson, state, {
       kind: 'tried',
@@ -104,29 +105,29 @@ function applyAction(
  * Plays to a step or to the end, and prints it.
  * @returns false if the run diverges from the recording.
  */
-function showStep({ lesson, plan }: LoadedLesson, state: LessonState, run: LessonRun, page: LessonOutput): boolean {
+function showStep({ lesson, plan }: LoadedLesson, state: LessonState, run: LessonRun, output: LessonOutput): boolean {
   const { stops, exercise } = lesson;
   if (state.isOver) run.playToEnd();
   else if (!run.playTo(state.stop)) return false;
-  page.write(run.lines(page).join('\n'));
+  output.write(run.lines(output).join('\n'));
   const panel = currentExercise(lesson, state);
   if (panel !== null && exercise !== null) {
-    page.write(`\n${page.palette.heading('The exercise')}\n\n`);
-    print([...taskLines(panel, describeGoal(exercise, plan.system)), GAP, ...settingLines(panel.settings)], page);
+    output.write(`\n${output.palette.heading('The exercise')}\n\n`);
+    print([...taskLines(panel, describeGoal(exercise, plan.system)), GAP, ...settingLines(panel.settings)], output);
   } else if (state.isOver) {
-    page.write(page.palette.heading('The end of the lesson.\n'));
+    output.write(output.palette.heading('The end of the lesson.\n'));
   } else {
     const { title, place, paragraphs, question } = escapeDeep(lessonPanel(lesson, state));
-    page.write(`\n${page.palette.heading(`Stop ${state.stop + 1} of ${stops.length}: ${title}`)}\n`);
-    page.write(`${page.palette.dim(place)}\n`);
+    output.write(`\n${output.palette.heading(`Stop ${state.stop + 1} of ${stops.length}: ${title}`)}\n`);
+    output.write(`${output.palette.dim(place)}\n`);
     print(
       paragraphs.flatMap((text) => [GAP, { text, tone: 'plain' }]),
-      page,
+      output,
     );
     // The state of a process could reveal what the step hides, such as its fingers.
     const look = hiddenAt(lesson, state).length === 0 ? stops[state.stop].look : null;
-    page.write(processStateLines(look, run.replay.simulation, page).join('\n'));
-    if (question !== null) print([GAP, ...questionLines(question)], page);
+    output.write(processStateLines(look, run.replay.simulation, output).join('\n'));
+    if (question !== null) print([GAP, ...questionLines(question)], output);
   }
   return true;
 }
@@ -142,8 +143,8 @@ function changeLines(lesson: Lesson, before: LessonState, state: LessonState): r
 }
 
 function print(lines: readonly LessonLine[], { write, palette, width }: LessonOutput): void {
-  for (const { text, tone, prefix: mark = '' } of escapeDeep(lines)) {
-    const rows = text === '' ? [''] : hangingIndent(mark, text, 2, width);
+  for (const { text, tone, prefix = '' } of escapeDeep(lines)) {
+    const rows = text === '' ? [''] : hangingIndent(prefix, text, 2, width);
     for (const row of rows) write(`${tone === 'plain' ? row : palette[tone](row)}\n`);
   }
 }
@@ -158,28 +159,28 @@ function automaticAction(lesson: Lesson, state: LessonState): LessonAction {
 async function readAction(
   lesson: Lesson,
   state: LessonState,
-  keys: LineReader,
-  page: LessonOutput,
+  input: LineReader,
+  output: LessonOutput,
 ): Promise<LessonAction | null> {
   for (;;) {
-    const line = await keys.ask(page.palette.dim(prompt(lesson, state)));
+    const line = await input.ask(output.palette.dim(prompt(lesson, state)));
     const text = line?.trim().toLowerCase() ?? 'q';
     if (text === 'q' || text === 'quit') return null;
     const action = parseAction(text, lesson, state);
     if (action !== null) return action;
-    print([{ text: `There is no "${text}" here.`, tone: 'warning' }], page);
+    print([{ text: `There is no "${text}" here.`, tone: 'warning' }], output);
   }
 }
 
 function prompt(lesson: Lesson, state: LessonState): string {
-  const onward = nextActionFor(lesson, state);
+  const nextAction = nextActionFor(lesson, state);
   const { question } = lessonPanel(lesson, state);
   const [setting] = currentExercise(lesson, state)?.settings ?? [];
   const letters = !state.isOver && question?.isOpen ? question.choices.map(({ letter }) => letter.toLowerCase()) : [];
   const parts = [
     setting !== undefined && `[a ${formatSettingValue(setting.following)}] set a value`,
     letters.length > 0 && `[${letters.join(' ')}] choose`,
-    onward !== null && onward !== 'a guess' && `[enter] ${onward === 'a try' ? 'run it' : onward}`,
+    nextAction !== null && nextAction !== 'a guess' && `[enter] ${nextAction === 'a try' ? 'run it' : nextAction}`,
   ];
   return `${[...parts.filter(Boolean), '[p] previous', '[q] quit'].join('  ')} > `;
 }

@@ -24,12 +24,16 @@ export function loadProgress({ id }: Lesson, env: Shell['env']): StudentProgress
 }
 
 /** A lesson goes on even if the file cannot be written. */
-export function saveProgress(lesson: Lesson, work: StudentProgress, { env, err }: Pick<Shell, 'env' | 'err'>): void {
+export function saveProgress(
+  lesson: Lesson,
+  progress: StudentProgress,
+  { env, err }: Pick<Shell, 'env' | 'err'>,
+): void {
   const file = progressFile(env);
-  if (file === null || JSON.stringify(work) === JSON.stringify(loadProgress(lesson, env))) return;
+  if (file === null || JSON.stringify(progress) === JSON.stringify(loadProgress(lesson, env))) return;
   try {
     mkdirSync(dirname(file), { recursive: true });
-    writeAtomically(file, `${JSON.stringify({ ...loadAllProgress(env), [lesson.id]: work })}\n`);
+    writeAtomically(file, `${JSON.stringify({ ...loadAllProgress(env), [lesson.id]: progress })}\n`);
   } catch (error) {
     err.write(`${file}: your answers are not kept: ${describeError(error)}\n`);
   }

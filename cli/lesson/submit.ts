@@ -41,15 +41,15 @@ export async function submit(recorded: LoadedRecording, options: ReplayOptions, 
   const outputs = new Outputs({ 'the recording itself': file, 'your branch': options.branch }, options, shell);
   const place = await outputs.reserve('--hand-in', path, 'sheet');
   const lesson = createLesson(recording, scenario.title);
-  const work = openingProgress(recording, loadProgress(lesson, shell.env));
-  const sheet = withSubmission(recording, changed, { name, notes, challenge }, work);
-  if (place !== null) writeOutput('--hand-in', place, recordingText(sheet));
-  const answers = gradeAnswers(lesson, work);
+  const progress = openingProgress(recording, loadProgress(lesson, shell.env));
+  const submission = withSubmission(recording, changed, { name, notes, challenge }, progress);
+  if (place !== null) writeOutput('--hand-in', place, recordingText(submission));
+  const answers = gradeAnswers(lesson, progress);
   const answered = answers.filter(({ grade: mark }) => mark !== 'none').length;
   const parts = [
     `the sheet of ${name}`,
     ...(answers.length === 0 ? [] : [`${answered} of ${counted(answers.length, 'question')} answered`]),
-    ...(lesson.exercise === null ? [] : [`${work.tries.length} ${work.tries.length === 1 ? 'try' : 'tries'}`]),
+    ...(lesson.exercise === null ? [] : [`${progress.tries.length} ${progress.tries.length === 1 ? 'try' : 'tries'}`]),
   ];
   shell.out.write(`${escapeLine(`${path}: ${parts.join(', ')}`)}\n`);
   return EXIT.ok;

@@ -39,11 +39,11 @@ export async function gradeExercise(
   known: AttemptCache,
   shell: Shell,
 ): Promise<GoalGrade> {
-  const untrue = new Set<string>();
+  const falseClaims = new Set<string>();
   const tries: Attempt[] = [];
   for (const claim of claimed) {
     if (!areValuesAllowed(exercise, claim.values)) {
-      untrue.add('a try has values that the exercise does not allow');
+      falseClaims.add('a try has values that the exercise does not allow');
       continue;
     }
     const key = JSON.stringify([exercise, claim.values]);
@@ -51,14 +51,14 @@ export async function gradeExercise(
     known.set(key, found);
     tries.push(found);
     if (hasPassed(found)) break;
-    if (hasPassed(claim)) untrue.add('it says that a try reached the goal, but that try fails');
+    if (hasPassed(claim)) falseClaims.add('it says that a try reached the goal, but that try fails');
   }
   const last = tries.at(-1);
   return {
     result: last === undefined ? 'not tried' : hasPassed(last) ? 'reached' : 'missed',
     attempts: tries.length,
     values: last === undefined ? [] : exercisePanel(exercise, last.values, [last]).tries[0].changes,
-    falseClaims: [...untrue],
+    falseClaims: [...falseClaims],
   };
 }
 
@@ -67,19 +67,19 @@ export async function gradeExercise(
  * the controls that the challenge allows to move.
  */
 export async function gradeChallenge(
-  sheet: LoadedRecording,
+  submission: LoadedRecording,
   title: string,
   given: AssignedScenario,
   shell: Shell,
 ): Promise<GoalGrade> {
   const load = (overrides: readonly string[]) =>
-    loadPlayableRecording(sheet.file, shell, { ...sheet.recording, ...given, overrides });
+    loadPlayableRecording(submission.file, shell, { ...submission.recording, ...given, overrides });
   const positionsOf = ({ scenario }: LoadedRecording) => scenario.play?.controls.map(({ at }) => at) ?? [];
   const { play } = (await load(given.overrides)).scenario;
   const challenge = play?.challenges.find((each) => each.title === title);
   const missed = { result: 'missed', attempts: null, values: [], falseClaims: [] } as const;
   if (play === undefined || challenge === undefined) return { ...missed, falseClaims: ['there is no such challenge'] };
-  const positions = positionsOf(sheet);
+  const positions = positionsOf(submission);
   const values: string[] = [];
   let overrides = resetControls(given.overrides, play, challenge.start);
   for (const [index, { name, positions: all }] of play.controls.entries()) {
@@ -89,11 +89,11 @@ export async function gradeChallenge(
     values.push(`${name}: ${all[at].label}`);
   }
   const allowed = await load([...overrides, challenge.goal]);
-  const { recording } = sheet;
+  const { recording } = submission;
   const others = resetControls(recording.overrides, play).filter((edit) => edit !== `version=${recording.engine}`);
   const isFair =
     `${positionsOf(allowed)}` === `${positions}` &&
-    allowed.plan.seed === sheet.plan.seed &&
+    allowed.plan.seed === submission.plan.seed &&
     others.every((edit) => given.overrides.includes(edit));
   if (!isFair) return { ...missed, values, remark: 'it changes more than the challenge allows' };
   if (injectionsOf(recording).length > 0) return { ...missed, values, remark: 'changes by hand do not count' };

@@ -13,7 +13,7 @@ import { replaySummaryLines, reportDivergence, stoppedLine } from './outcome.ts'
 
 export async function replayLive(
   recorded: LoadedRecording,
-  taught: Pick<ReplayedFile, 'lesson' | 'work'>,
+  loaded: Pick<ReplayedFile, 'lesson' | 'work'>,
   options: ReplayOptions,
   shell: Shell,
 ): Promise<{ readonly code: ExitCode; readonly state: LessonState | undefined }> {
@@ -24,7 +24,7 @@ export async function replayLive(
   // A lesson from the menu comes with the options of `run`, and `replay` does not have these two.
   const { cast, light, ...own }: RunOptions = options;
   const result = await showDashboard(
-    { plan, scenario, edits, origin, replay: { file, recording, ...taught } },
+    { plan, scenario, edits, origin, replay: { file, recording, ...loaded } },
     own,
     shell,
   );

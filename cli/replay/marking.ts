@@ -49,36 +49,43 @@ interface GradedTask extends Pick<GradedSubmission, 'task' | 'answers' | 'goal'>
 
 export async function gradeSubmission(
   file: string,
-  handed: SubmittedFile,
-  sheet: Submission,
-  marker: Grader,
+  submitted: SubmittedFile,
+  submission: Submission,
+  grader: Grader,
 ): Promise<GradedSubmission> {
-  const { recording, isEdited } = handed;
-  const recorded = await loadPlayableRecording(file, marker.shell, recording);
-  const { differences, edits, ...task } = await (hasTasks(recording) ? gradeLesson : gradeRun)(recorded, sheet, marker);
-  const isTask = hasTasks(recording) || sheet.challenge !== undefined;
-  const moments = studentEntries(recording);
+  const { recording, isEdited } = submitted;
+  const recorded = await loadPlayableRecording(file, grader.shell, recording);
+  const { differences, edits, ...task } = await (hasTasks(recording) ? gradeLesson : gradeRun)(
+    recorded,
+    submission,
+    grader,
+  );
+  const isTask = hasTasks(recording) || submission.challenge !== undefined;
+  const entries = studentEntries(recording);
   const changes = [
     ...edits,
-    ...moments.flatMap((each) => (each.kind === 'injection' ? `${each.label} at ${formatDuration(each.us)}` : [])),
+    ...entries.flatMap((each) => (each.kind === 'injection' ? `${each.label} at ${formatDuration(each.us)}` : [])),
   ];
-  const differs = await findDivergence(recorded, marker.shell);
+  const differs = await findDivergence(recorded, grader.shell);
   const isOwn = !isTask && differences?.length !== 0;
-  const [origin, ...aboutOrigin] = isTask ? checkOrigin(differences, marker.originals) : (['ok'] as const);
-  const untrue = [...(isEdited ? ['its digest does not match its content'] : []), ...(task.goal?.falseClaims ?? [])];
+  const [origin, ...aboutOrigin] = isTask ? checkOrigin(differences, grader.originals) : (['ok'] as const);
+  const falseClaims = [
+    ...(isEdited ? ['its digest does not match its content'] : []),
+    ...(task.goal?.falseClaims ?? []),
+  ];
   return {
     ...task,
-    submission: sheet,
+    submission,
     run: differs !== null ? 'differs' : isOwn ? 'own' : changes.length > 0 ? 'changed' : 'unchanged',
     changes,
-    bookmarks: moments.flatMap((each) =>
+    bookmarks: entries.flatMap((each) =>
       each.kind === 'bookmark' ? [each.title, each.note.trim()].filter(Boolean).join(': ') : [],
     ),
     // False claims prove nothing about a different exercise, where the attempt may have succeeded.
-    check: isEdited || (untrue.length > 0 && origin !== 'other task') ? 'edited' : origin,
+    check: isEdited || (falseClaims.length > 0 && origin !== 'other task') ? 'edited' : origin,
     remarks: [
       ...aboutOrigin,
-      ...untrue,
+      ...falseClaims,
       ...(differs === null ? [] : [`the run differs from event ${differs} on`]),
       ...(task.goal?.remark === undefined ? [] : [task.goal.remark]),
     ],
@@ -98,13 +105,13 @@ function checkOrigin(
 async function gradeLesson(
   recorded: LoadedRecording,
   { work = NO_PROGRESS }: Submission,
-  marker: Grader,
+  grader: Grader,
 ): Promise<GradedTask> {
   const { file, recording } = recorded;
-  const original = findAssignedLesson(recording, marker.originals);
+  const original = findAssignedLesson(recording, grader.originals);
   const teachers = original ?? recording;
   const lesson = createLesson(teachers, titleOf(teachers));
-  const { plan } = await loadPlayableRecording(file, marker.shell, teachers);
+  const { plan } = await loadPlayableRecording(file, grader.shell, teachers);
   const runOf = ({ scenario, seed, overrides }: Recording) => JSON.stringify([scenario.text, seed, overrides]);
   const differences = [
     ...compareLessons(lesson, createLesson(recording, '')),
@@ -114,7 +121,7 @@ async function gradeLesson(
   return {
     task: details.part === undefined ? title : `${title}, part ${details.part}`,
     answers: gradeAnswers(lesson, work),
-    goal: exercise && (await gradeExercise(exercise, work.tries, plan.system, marker.known, marker.shell)),
+    goal: exercise && (await gradeExercise(exercise, work.tries, plan.system, grader.known, grader.shell)),
     differences: original === undefined ? null : differences,
     edits: [],
   };

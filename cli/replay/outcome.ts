@@ -46,9 +46,9 @@ export function replaySummaryLines(
     counted(bookmarksOf(recording).length, 'bookmark'),
     ended.how,
   ];
-  const moments = recording.moments.flatMap((moment) => {
-    const text = moment.kind === 'injection' ? moment.label : `[${moment.title}]`;
-    return hangingIndent(`${formatDuration(moment.us)}  `, escapeLine(text), 2, width);
+  const entries = recording.moments.flatMap((entry) => {
+    const text = entry.kind === 'injection' ? entry.label : `[${entry.title}]`;
+    return hangingIndent(`${formatDuration(entry.us)}  `, escapeLine(text), 2, width);
   });
   const checks = trail.checks.length + recording.moments.length + 1;
   const corrected = Object.entries(simulation.ended.corrected).map(
@@ -58,7 +58,7 @@ export function replaySummaryLines(
   return [
     palette.heading(escapeText(capitalize(scenario.title))),
     ...hangingIndent('', escapeLine(parts.join(', ')), 0, width),
-    ...moments,
+    ...entries,
     ...(sheet === undefined
       ? []
       : hangingIndent('', escapeText(`Handed in by ${sheet.name}. ${sheet.notes}`), 0, width)),

@@ -8,15 +8,15 @@ export interface Difference {
 }
 
 /** Up to `most` differences, in the order of the left value. */
-export function findDifferences(left: unknown, right: unknown, most = 100, path = ''): readonly Difference[] {
+export function findDifferences(left: unknown, right: unknown, max = 100, path = ''): readonly Difference[] {
   if (Object.is(left, right)) return [];
   if (!isBranch(left) || !isBranch(right) || Array.isArray(left) !== Array.isArray(right))
     return [{ path, left, right }];
   const found: Difference[] = [];
   for (const key of new Set([...Object.keys(left), ...Object.keys(right)])) {
-    if (found.length >= most) break;
+    if (found.length >= max) break;
     const below = path === '' ? key : `${path}.${key}`;
-    found.push(...findDifferences(left[key], right[key], most - found.length, below));
+    found.push(...findDifferences(left[key], right[key], max - found.length, below));
   }
   return found;
 }

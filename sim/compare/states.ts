@@ -71,9 +71,9 @@ export class StateComparison {
   }
 
   /** How the states of a process differ. */
-  differencesOf(address: Address, most?: number): readonly Difference[] {
+  differencesOf(address: Address, max?: number): readonly Difference[] {
     const [left, right] = this.statesOf(address).map((state) => omitKeys(state, this.added));
-    return findDifferences(left, right, most);
+    return findDifferences(left, right, max);
   }
 
   statesOf(address: Address): readonly [unknown, unknown] {

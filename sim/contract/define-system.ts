@@ -24,7 +24,7 @@ export interface SystemParts<P extends ProtocolTypes, J, Settings, View>
 
 /** A property whose check may describe the violation with a string. */
 type PropertyParts<P extends ProtocolTypes, J> = Omit<Property<P, J>, 'check'> & {
-  check(world: World<P>, judged: J): CheckResult;
+  check(world: World<P>, judgeState: J): CheckResult;
 };
 
 /**
@@ -72,7 +72,7 @@ export function defineSystem<P extends ProtocolTypes, J = null, Settings = unkno
     ),
     judge: {
       init: () => null as J,
-      observe: (judged) => judged,
+      observe: (judgeState) => judgeState,
       verdict: () => ({ verdict: 'correct' }),
       verdicts: {
         correct: { good: true, description: 'The answer was right.' },

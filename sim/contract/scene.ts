@@ -145,7 +145,7 @@ export interface SceneFocus<P extends ProtocolTypes = ProtocolTypes> {
  */
 export function circle<P extends ProtocolTypes>(
   markOf: (process: ProcessView<P>, world: World<P>) => Partial<SceneNode> = () => ({}),
-): (world: World<P>, judged: unknown, focus: SceneFocus<P>) => Scene {
+): (world: World<P>, judgeState: unknown, focus: SceneFocus<P>) => Scene {
   return (world, _judged, { shown }) => ({
     form: 'circle',
     marks: shown.map((process, index) => ({

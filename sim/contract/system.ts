@@ -39,7 +39,7 @@ export interface System<P extends ProtocolTypes = ProtocolTypes, J = unknown, Se
   /** Defines every name that measures, gauges and the summary use. */
   readonly metrics: Readonly<Record<string, MetricDefinition>>;
   /** Numbers to sample during the run, for time series. */
-  gauges?(world: World<P>, judged: J): Readonly<Record<string, number>>;
+  gauges?(world: World<P>, judgeState: J): Readonly<Record<string, number>>;
   /** Numbers for the report, about the whole run. A time that did not end is `Infinity`. */
   summary?(run: RunSummary<P, J>): Readonly<Record<string, number>>;
   /** Purpose, size and text of each message. Default: 100 bytes, shown as JSON. */
@@ -47,7 +47,7 @@ export interface System<P extends ProtocolTypes = ProtocolTypes, J = unknown, Se
   /** Texts for the log, the trace and causal traces. By default the JSON is shown. */
   readonly describe?: Describe<P>;
   /** Why this result was wrong. Called right after the operation ends, before the world changes. */
-  explain?(record: OperationRecord<P>, world: World<P>, judged: J): Reason | null;
+  explain?(record: OperationRecord<P>, world: World<P>, judgeState: J): Reason | null;
   /**
    * By trait. `why` tries only these traits, in this order, and shows the sentence of one that
    * prevents the failure. Default: it tries all.
@@ -56,13 +56,13 @@ export interface System<P extends ProtocolTypes = ProtocolTypes, J = unknown, Se
   /** Bugs of its processes in earlier versions, which can make an old recording diverge. */
   readonly corrections?: readonly Correction[];
   /** Its picture. Default: the processes on a circle, and the requests between them. */
-  scene?(world: World<P>, judged: J, focus: SceneFocus<P>): Scene;
+  scene?(world: World<P>, judgeState: J, focus: SceneFocus<P>): Scene;
   /** A picture of only what one process knows. A lesson shows it for `hide: [unknown]`. */
   seenBy?(world: World<P>, viewer: Address): Scene;
   /**
    * The world in the system's own terms, for programs. Without a scene, a `CircleView` is drawn.
    */
-  view(world: World<P>, judged: J, focus: ViewFocus): View;
+  view(world: World<P>, judgeState: J, focus: ViewFocus): View;
 }
 
 /**
@@ -280,7 +280,7 @@ export interface OperationDraw<P extends ProtocolTypes, J> {
 export interface Judge<P extends ProtocolTypes, J> {
   /** Called after all processes of time 0 were started, before anything else happens. */
   init(world: World<P>): J;
-  observe(judged: J, seen: Observation<P>, world: World<P>): J;
+  observe(judgeState: J, seen: Observation<P>, world: World<P>): J;
   /** Whether `observe` needs this change of a state. Must be fast. Default: never. */
   watches?(before: P['State'], after: P['State']): boolean;
   /** Whether `observe` needs the start of this operation; must be fast. Default: always. */
@@ -289,7 +289,7 @@ export interface Judge<P extends ProtocolTypes, J> {
    * @param atStart the judge's state when the operation began.
    * @param record valid only during the call: keep its values, but not the record.
    */
-  verdict(judged: J, atStart: J, record: OperationRecord<P>, world: World<P>): Judgement;
+  verdict(judgeState: J, atStart: J, record: OperationRecord<P>, world: World<P>): Judgement;
   /**
    * How much longer an operation takes than a direct round trip to the process that it looks for.
    */
@@ -313,7 +313,7 @@ export interface Property<P extends ProtocolTypes, J = unknown> {
    * states, the judge's state, operations, or messages in flight. Time alone does not count, but a
    * check that reads it is repeated at the end of the run.
    */
-  check(world: World<P>, judged: J): Violation | null;
+  check(world: World<P>, judgeState: J): Violation | null;
   /**
    * Whether this change of a state can change the result; must be fast. Default: each change can.
    */
@@ -321,7 +321,7 @@ export interface Property<P extends ProtocolTypes, J = unknown> {
   /** Only the result of an operation can violate it, so a run without results does not test it. */
   readonly aboutAnswers?: true;
   /** Why it is false now. Default: the message of the violation. */
-  explain?(world: World<P>, judged: J): Reason | null;
+  explain?(world: World<P>, judgeState: J): Reason | null;
 }
 
 /** The design flaws of a system, and the verdicts and properties that each can affect. */

@@ -21,11 +21,11 @@ export interface Violation {
  * @throws TypeError if the result is invalid.
  */
 export function checkProperty<P extends ProtocolTypes>(
-  property: { check(world: World<P>, judged: unknown): Violation | null },
+  property: { check(world: World<P>, judgeState: unknown): Violation | null },
   world: World<P>,
-  judged: unknown,
+  judgeState: unknown,
 ): Violation | null {
-  const finding = property.check(world, judged) as CheckResult;
+  const finding = property.check(world, judgeState) as CheckResult;
   if (finding === null || finding === undefined || finding === true) return null;
   if (finding === false) return { message: 'it does not hold', processes: [] };
   if (typeof finding === 'string') return { message: finding, processes: [] };

@@ -40,10 +40,10 @@ export function checkTimeAdvances<P extends ProtocolTypes>(event: ScheduledEvent
     );
   }
   const ofPairs = Math.min(EVENTS_PER_PAIR * processes.length * processes.length, MAX_EVENTS_AT_ONE_INSTANT);
-  const most = Math.max(EVENTS_AT_ONE_INSTANT, ofPairs);
-  if (engine.eventsAtThisInstant <= most) return;
+  const max = Math.max(EVENTS_AT_ONE_INSTANT, ofPairs);
+  if (engine.eventsAtThisInstant <= max) return;
   const last = isMessage(event)
     ? `: ${processes[peer].name} and ${processes[target].name} keep sending ${(payload as Kinded).kind}`
     : '';
-  throw new ContractViolationError('time advances', `there are more than ${most} events at one time${last}`);
+  throw new ContractViolationError('time advances', `there are more than ${max} events at one time${last}`);
 }

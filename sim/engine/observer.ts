@@ -40,7 +40,7 @@ export interface Observer {
   /** A watched property became true or false. */
   property?(name: string, holds: boolean, message: string | null): void;
   /** The system under test violated the contract, which ends the run. */
-  brokeDown?(breakdown: ContractViolation): void;
+  brokeDown?(violation: ContractViolation): void;
 }
 
 export interface ObservedEvent {

@@ -89,8 +89,8 @@ export class RecordedDraws {
   private packet: RecordedPacket | undefined;
 
   /** Switches to replay. Call it before each re-run, which must begin between two instants. */
-  replayWith(otherwise: Intervention): void {
-    this.intervention = otherwise;
+  replayWith(intervention: Intervention): void {
+    this.intervention = intervention;
     this.nowUs = -1;
   }
 
@@ -126,9 +126,9 @@ export class RecordedDraws {
 
   /** Called if the current packet drew a loss. @returns whether it is lost. */
   loses(loss: number): boolean {
-    const { intervention: otherwise, packet } = this;
-    if (otherwise === null && packet !== undefined) packet.loss = loss;
-    return otherwise?.isLossless !== true && otherwise?.without?.has(packet) !== true;
+    const { intervention, packet } = this;
+    if (intervention === null && packet !== undefined) packet.loss = loss;
+    return intervention?.isLossless !== true && intervention?.without?.has(packet) !== true;
   }
 
   /** Called before an event of the scenario. @returns false if the intervention suppresses it. */
@@ -163,10 +163,10 @@ export class RecordedDraws {
 
   /** The action of the current scenario event, shortened if the intervention says so. */
   action(action: Action): Action {
-    const { currentAction: act, intervention: otherwise } = this;
+    const { currentAction: act, intervention } = this;
     if (act !== undefined) Object.assign(act, { kind: action.kind, forUs: 'forUs' in action ? action.forUs : null });
-    return otherwise?.shorter && otherwise.shorter.act === act
-      ? ({ ...action, forUs: otherwise.shorter.forUs } as Action)
+    return intervention?.shorter && intervention.shorter.act === act
+      ? ({ ...action, forUs: intervention.shorter.forUs } as Action)
       : action;
   }
 

@@ -177,8 +177,8 @@ export class Simulation<P extends ProtocolTypes = ProtocolTypes> {
   }
 
   /** From now on, records all random draws in this object, or replays them from it. */
-  setTape(tape: RecordedDraws | null): void {
-    this.engine.draws = tape;
+  setTape(draws: RecordedDraws | null): void {
+    this.engine.draws = draws;
   }
 
   /** The summary of the run so far. */

@@ -40,9 +40,9 @@ export const degrade = defineFault({
       ...withoutDefaults({ latency, loss, duplicate, for: forUs && durationText(forUs) }),
     };
   },
-  inject({ from, to, forUs, ...worse }, run) {
+  inject({ from, to, forUs, ...degradation }, run) {
     const [senders, receivers] = run.sides([from, to]);
-    return run.degrade({ ...worse, from: senders, to: receivers }, forUs, 'no message used these links');
+    return run.degrade({ ...degradation, from: senders, to: receivers }, forUs, 'no message used these links');
   },
   keeps: ['between', 'from', 'to'],
 });

@@ -46,9 +46,9 @@ export const nodes = zNodes.describe('Names, addresses, ranges, roles, all, any 
  */
 export function zNodeFault<const Parts extends z.core.$ZodLooseShape>(parts: Parts) {
   type Parsed = { readonly who: Selector } & { readonly [Name in keyof Parts]: z.output<Parts[Name]> };
-  const usual = settings(parts).parse({});
+  const defaults = settings(parts).parse({});
   const short = zSelector
-    .transform((who) => ({ ...usual, who }) as Parsed)
+    .transform((who) => ({ ...defaults, who }) as Parsed)
     .superRefine(({ who }, ctx) => refuseRest(who, ctx));
   const long = settings({ nodes, ...parts }).transform((entry) => {
     const { nodes: who, ...rest } = entry as { readonly nodes: Selector };

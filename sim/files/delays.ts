@@ -29,15 +29,15 @@ export interface FormatError {
 /** 16 million delays. */
 const MAX_HOSTS = 4_000;
 
-/** @param most the longest delay, in the unit of the file. */
-export function parseDelays(file: string, text: string, most = Number.POSITIVE_INFINITY): Delays | FormatError {
+/** @param max the longest delay, in the unit of the file. */
+export function parseDelays(file: string, text: string, max = Number.POSITIVE_INFINITY): Delays | FormatError {
   const table = /^\s*(graph\s*\[|<|Topology:|\d+,\d+[ \t]+\S+$)/m.test(text) ? null : parseTable(file, text);
   if (table !== null) {
-    const square = parseSquare(table.rows, most);
+    const square = parseSquare(table.rows, max);
     if (square !== null && !('found' in square)) return square;
     // Numbers may have different separators in one file.
     const rows = table.rows.map((row) => ({ ...row, cells: row.text.trim().split(/[\s,;]+/) }));
-    const mixed = parseSquare(rows, most);
+    const mixed = parseSquare(rows, max);
     if (mixed !== null && !('found' in mixed)) return mixed;
     if (square !== null) return square;
   }
@@ -46,7 +46,7 @@ export function parseDelays(file: string, text: string, most = Number.POSITIVE_I
   if (graph.nodes.length > MAX_HOSTS) return tooMany(graph.nodes.length);
   if (graph.links.every(({ delay }) => delay === null))
     return { found: 'no delay for any link', expected: 'a number for each link; without them it can be a `topology`' };
-  const slow = graph.links.find(({ delay }) => delay !== null && delay > most);
+  const slow = graph.links.find(({ delay }) => delay !== null && delay > max);
   if (slow !== undefined) return { found: `a delay of ${slow.delay}`, expected: 'a delay from 0 to an hour' };
   return delaysFromGraph(graph);
 }
@@ -103,7 +103,7 @@ class DelayMatrix {
 }
 
 /** @returns null if the table is no square, nor half of one. */
-function parseSquare(all: readonly TableRow[], most: number): Delays | FormatError | null {
+function parseSquare(all: readonly TableRow[], max: number): Delays | FormatError | null {
   const rows = withoutNames(all);
   const shape = detectShape(rows);
   if (shape === null || 'found' in shape) return shape;
@@ -112,7 +112,7 @@ function parseSquare(all: readonly TableRow[], most: number): Delays | FormatErr
   for (const [index, { line, cells }] of rows.entries()) {
     for (const [column, cell] of cells.entries()) {
       const delay = parseNumber(cell);
-      if ((Number.isNaN(delay) && !isEmpty(cell)) || delay > most)
+      if ((Number.isNaN(delay) && !isEmpty(cell)) || delay > max)
         return { found: `"${cell}" as value ${column + 1} in line ${line}`, expected: 'a delay from 0 to an hour' };
       const [from, to] = shape.pair(index, column);
       // Measurements write -1 where they have no data.

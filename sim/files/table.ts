@@ -56,12 +56,13 @@ function withoutComment(line: string): string {
 
 /** The one that most lines have: a title above the table has none. */
 function detectSeparator(lines: readonly string[]): Separator {
-  const most = (pattern: RegExp) => 2 * lines.filter((line) => pattern.test(withoutQuotes(line))).length > lines.length;
-  if (most(/\t/)) return '\t';
-  if (most(/;/)) return ';';
-  if (most(/\|/)) return '|';
+  const mostHave = (pattern: RegExp) =>
+    2 * lines.filter((line) => pattern.test(withoutQuotes(line))).length > lines.length;
+  if (mostHave(/\t/)) return '\t';
+  if (mostHave(/;/)) return ';';
+  if (mostHave(/\|/)) return '|';
   // `10,5 20,25` has decimal commas and is separated by spaces.
-  if (most(/,/) && !most(/^[\d.eE+-]*(,\d+)?(\s+[\d.eE+-]+(,\d+)?)+$/)) return ',';
+  if (mostHave(/,/) && !mostHave(/^[\d.eE+-]*(,\d+)?(\s+[\d.eE+-]+(,\d+)?)+$/)) return ',';
   return ' ';
 }
 

@@ -47,9 +47,9 @@ function detectEncoding(bytes: Uint8Array): Encoding {
   if (first === 0xfe && second === 0xff) return 'utf-16be';
   const start = bytes.subarray(0, 64);
   const zeros = [0, 1].map((half) => start.filter((byte, index) => index % 2 === half && byte === 0).length);
-  const most = start.length / 3;
-  if (zeros[1] > most && zeros[0] === 0) return 'utf-16le';
-  if (zeros[0] > most && zeros[1] === 0) return 'utf-16be';
+  const threshold = start.length / 3;
+  if (zeros[1] > threshold && zeros[0] === 0) return 'utf-16le';
+  if (zeros[0] > threshold && zeros[1] === 0) return 'utf-16be';
   return 'utf-8';
 }
 

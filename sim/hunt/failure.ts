@@ -57,15 +57,20 @@ export function couldFail(simulation: Simulation): boolean {
 
 /** Null if the expectation cannot fail in this run. */
 function testableRequirement({ subject, requirement }: Expectation, simulation: Simulation) {
-  const watch = simulation.watches.find(({ name }) => name === subject.name);
+  const monitor = simulation.watches.find(({ name }) => name === subject.name);
   // A `sometimes` that never came true is a weakness of the scenario, not a bug of the system.
-  if (requirement.kind === 'bounds' || requirement.kind === 'sometimes' || watch === undefined || watch.holds === null)
+  if (
+    requirement.kind === 'bounds' ||
+    requirement.kind === 'sometimes' ||
+    monitor === undefined ||
+    monitor.holds === null
+  )
     return null;
   // If it may become true as late as the end, a property that was never true does not apply to this
   // run.
   const mustHaveHeld =
     expectsViolation(requirement.kind) || ('withinUs' in requirement && !hasDeadline(requirement, simulation));
-  return mustHaveHeld && !watch.everHeld ? null : { watch, requirement };
+  return mustHaveHeld && !monitor.everHeld ? null : { watch: monitor, requirement };
 }
 
 function checkExpectation(expectation: Expectation, simulation: Simulation): Failure | null {
@@ -73,9 +78,9 @@ function checkExpectation(expectation: Expectation, simulation: Simulation): Fai
   if (test === null) return null;
   const { subject, text } = expectation;
   const { watch, requirement } = test;
-  const { status: standing, atUs } = decide(requirement, watch, simulation);
+  const { status, atUs } = decide(requirement, watch, simulation);
   // If the scenario expects the property to break, breaking it is the failure to find.
-  if (standing !== (expectsViolation(requirement.kind) ? 'met' : 'broken')) return null;
+  if (status !== (expectsViolation(requirement.kind) ? 'met' : 'broken')) return null;
   if (requirement.kind === 'stable' && !simulation.finished) return null;
   const isLiveness = isDecidedAtTheEnd(requirement.kind);
   const seen = isLiveness || atUs === null ? null : violationAt(watch, atUs);
@@ -101,14 +106,14 @@ function hasDeadline({ since, withinUs }: Deadline, { plan }: Simulation): boole
   return since.kind === 'last fault' || since.us + withinUs < plan.durationUs;
 }
 
-function contractFailure(breakdown: ContractViolation, simulation: Simulation): Failure {
-  const { rule, message, stack, timeUs, event } = breakdown;
+function contractFailure(violation: ContractViolation, simulation: Simulation): Failure {
+  const { rule, message, stack, timeUs, event } = violation;
   // The same message from two source locations counts as two bugs.
   const key = [`${rule}: ${normalizeMessage(message, simulation)}`, ...stack.slice(0, 1)].join(' at ');
   return {
     key,
     property: rule,
-    message: formatContractViolation(breakdown),
+    message: formatContractViolation(violation),
     text: `${rule}: always`,
     ...seenAt(timeUs, event),
   };

@@ -26,10 +26,10 @@ export function withFewerParticipants(scenario: RawMap, random: Random): RawMap 
   const kept = entries.flatMap(([name, entry]) => {
     const { count, role } = entry;
     if (role !== undefined) return [[name, entry] as const];
-    const least = Math.max(isNeeded(name, entry) ? 1 : 0, highestNamedMember(name, everywhere));
-    if (least === 0 && random.chance(0.3)) return [];
-    if (typeof count !== 'number' || count <= least) return [[name, entry] as const];
-    return [[name, { ...entry, count: count - random.int(count - Math.max(1, least) + 1) }] as const];
+    const min = Math.max(isNeeded(name, entry) ? 1 : 0, highestNamedMember(name, everywhere));
+    if (min === 0 && random.chance(0.3)) return [];
+    if (typeof count !== 'number' || count <= min) return [[name, entry] as const];
+    return [[name, { ...entry, count: count - random.int(count - Math.max(1, min) + 1) }] as const];
   });
   return { ...scenario, participants: Object.fromEntries(kept) };
 }

@@ -113,8 +113,8 @@ function drawValidScenario(base: HuntBase, seed: string, systems: ReadonlyMap<st
 /** As many nodes as in the scenario, or as close to that as the range allows. */
 function nodesWithin({ scenario: { nodes }, settings }: HuntBase): unknown {
   if (settings.nodes === undefined) return nodes;
-  const [least, most] = settings.nodes;
-  return typeof nodes === 'number' ? Math.min(most, Math.max(least, nodes)) : most;
+  const [min, max] = settings.nodes;
+  return typeof nodes === 'number' ? Math.min(max, Math.max(min, nodes)) : max;
 }
 
 function drawVariation(base: HuntBase, seed: string): RawMap {
@@ -122,8 +122,8 @@ function drawVariation(base: HuntBase, seed: string): RawMap {
   const { scenario, settings } = base;
   let drawn = withKey(scenario, 'seed', seed);
   if (settings.nodes !== undefined) {
-    const [least, most] = settings.nodes;
-    drawn = withKey(drawn, 'nodes', least + random.int(most - least + 1));
+    const [min, max] = settings.nodes;
+    drawn = withKey(drawn, 'nodes', min + random.int(max - min + 1));
   }
   for (const [path, values] of Object.entries(settings.vary ?? {}))
     drawn = withPath(drawn, path.split('.'), random.pick(values));
@@ -140,8 +140,8 @@ function drawNetwork(scenario: RawMap, settings: HuntSettings, random: Random): 
   const range = latencyRange(scenario, settings);
   let drawn = range === null ? scenario : withKey(scenario, 'latency', drawLatency(range, random));
   for (const key of ['loss', 'duplicate'] as const) {
-    const most = maxProbability(key, scenario, settings);
-    if (most > 0) drawn = withKey(drawn, key, random.chance(0.4) ? 0 : roundProbability(random.uniform(0, most)));
+    const max = maxProbability(key, scenario, settings);
+    if (max > 0) drawn = withKey(drawn, key, random.chance(0.4) ? 0 : roundProbability(random.uniform(0, max)));
     else drawn = withKey(drawn, key, undefined);
   }
   return drawn;
@@ -161,8 +161,8 @@ export function maxProbability(key: 'loss' | 'duplicate', network: RawMap, setti
   return settings[key] ?? readProbability(network[key]);
 }
 
-function drawLatency([least, most]: readonly [number, number], random: Random): unknown {
-  const drawnUs = roundToMilliseconds(least + (most - least) * random.pick([0, 0.1, 0.3, 0.6, 1]));
+function drawLatency([min, max]: readonly [number, number], random: Random): unknown {
+  const drawnUs = roundToMilliseconds(min + (max - min) * random.pick([0, 0.1, 0.3, 0.6, 1]));
   const mean = durationText(drawnUs);
   switch (random.int(4)) {
     case 0:
@@ -180,12 +180,12 @@ function drawLatency([least, most]: readonly [number, number], random: Random): 
 
 function drawWorkload(entries: readonly RawMap[], base: HuntBase, random: Random): readonly RawMap[] {
   const { settings, quietClients, untilUs } = base;
-  const [least, most] = settings.rates ?? [0.3, 3];
+  const [min, max] = settings.rates ?? [0.3, 3];
   const kept = entries.filter(() => !random.chance(0.2));
   return (kept.length > 0 ? kept : entries).map((entry) => {
     const [name] = Object.keys(entry);
     const load = entry[name];
-    const factor = random.pick([least, 1, most]);
+    const factor = random.pick([min, 1, max]);
     if (!isRawMap(load)) return entry;
     const scaled = scaleRates(load, ['rate'], factor);
     return { [name]: quietClients ? { ...scaled, until: clampTime(load.until, untilUs) } : scaled };

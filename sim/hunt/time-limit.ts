@@ -51,8 +51,8 @@ export function unlessOutOfTime<T>(work: () => T): T | null {
  * A limit that counts events, not seconds: a slow machine gives the same result. The start of a run
  * counts as 1,000.
  */
-export function eventBudget(most: number): HasTime {
-  let left = most;
+export function eventBudget(max: number): HasTime {
+  let left = max;
   return (events = CHECK_INTERVAL) => {
     left -= events;
     return left > 0;

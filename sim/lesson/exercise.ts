@@ -52,18 +52,18 @@ export const hasPassed = ({ runs }: Attempt): boolean => runs.every(({ passed })
 export const formatSettingValue = (value: SettingValue): string =>
   value === true ? 'on' : value === false ? 'off' : String(value);
 
-export function exercisePanel(exercise: Exercise, values: SettingValues, tries: readonly Attempt[]): ExercisePanel {
+export function exercisePanel(exercise: Exercise, values: SettingValues, attempts: readonly Attempt[]): ExercisePanel {
   const { task, change, seeds, atMost = change.length, hint = null, solved = '' } = exercise;
   const given = toOverrides(initialValues(exercise));
   const changesIn = (each: SettingValues) => toOverrides(each).filter((override) => !given.includes(override));
-  const last = tries.at(-1);
+  const last = attempts.at(-1);
   const isSolved = last !== undefined && hasPassed(last);
-  const failed = tries.filter((each) => !hasPassed(each)).length;
+  const failed = attempts.filter((each) => !hasPassed(each)).length;
   return {
     task,
     settings: change.map((setting, index) => toSettingView(setting, LETTERS[index], values[setting.key])),
     seeds,
-    tries: tries.map((each) => ({
+    tries: attempts.map((each) => ({
       ...each,
       changes: changesIn(each.values),
       passed: each.runs.filter(({ passed }) => passed).length,

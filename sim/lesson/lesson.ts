@@ -93,12 +93,12 @@ export function createLesson(recording: Recording, title: string): Lesson {
 }
 
 /** With earlier progress, the lesson resumes at the first open question, or at the exercise. */
-export function initialLessonState(lesson: Lesson, work = NO_PROGRESS): LessonState {
+export function initialLessonState(lesson: Lesson, progress = NO_PROGRESS): LessonState {
   const { stops, exercise } = lesson;
-  const values = exercise === null ? {} : { ...initialValues(exercise), ...work.tries.at(-1)?.values };
-  const start = { stop: 0, isOver: false, values, work, leaves: 0 };
-  if (work.isDone || Object.keys(work.answers).length === 0) return start;
-  const open = stops.findIndex((_, stop) => questionAt(lesson, work, stop)?.isOpen);
+  const values = exercise === null ? {} : { ...initialValues(exercise), ...progress.tries.at(-1)?.values };
+  const start = { stop: 0, isOver: false, values, work: progress, leaves: 0 };
+  if (progress.isDone || Object.keys(progress.answers).length === 0) return start;
+  const open = stops.findIndex((_, stop) => questionAt(lesson, progress, stop)?.isOpen);
   return open >= 0 ? { ...start, stop: open } : { ...start, stop: stops.length - 1, isOver: exercise !== null };
 }
 
@@ -121,11 +121,11 @@ export function refusalReason(lesson: Lesson, state: LessonState, action: Lesson
     return isThere ? null : `The lesson has ${counted(stops.length, 'stop')}.`;
   }
   if (action.kind !== 'next') return null;
-  const onward = nextActionFor(lesson, state);
-  const most = currentExercise(lesson, state)?.exceeds ?? null;
-  if (onward === 'a guess') return 'Guess first. Then the run goes on.';
-  if (onward === 'a try' && most !== null) return `Change at most ${counted(most, 'setting')}.`;
-  return onward === null ? 'The lesson is over. Go back to a stop, or quit.' : null;
+  const nextAction = nextActionFor(lesson, state);
+  const max = currentExercise(lesson, state)?.exceeds ?? null;
+  if (nextAction === 'a guess') return 'Guess first. Then the run goes on.';
+  if (nextAction === 'a try' && max !== null) return `Change at most ${counted(max, 'setting')}.`;
+  return nextAction === null ? 'The lesson is over. Go back to a stop, or quit.' : null;
 }
 
 /** @returns the same state if the action changes nothing. */
@@ -141,8 +141,9 @@ function applyAction(lesson: Lesson, state: LessonState, action: LessonAction): 
   const at = (index: number) => ({ ...state, stop: Math.min(index, last), isOver: index > last });
   switch (action.kind) {
     case 'next': {
-      const onward = nextActionFor(lesson, state);
-      if (onward === 'next lesson' || onward === 'next part') return { ...state, isOver: true, leaves: leaves + 1 };
+      const nextAction = nextActionFor(lesson, state);
+      if (nextAction === 'next lesson' || nextAction === 'next part')
+        return { ...state, isOver: true, leaves: leaves + 1 };
       return isOver ? state : at(stop + 1);
     }
     case 'back':

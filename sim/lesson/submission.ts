@@ -29,17 +29,17 @@ export function hasTasks(recording: Recording): boolean {
 export function withSubmission(
   opened: Recording,
   changed: Recording | null,
-  cover: SubmissionDetails,
-  work: StudentProgress,
+  details: SubmissionDetails,
+  progress: StudentProgress,
 ): Recording {
-  if (!hasTasks(opened)) return { ...(changed ?? opened), sheet: cover };
+  if (!hasTasks(opened)) return { ...(changed ?? opened), sheet: details };
   const stops = bookmarksOf(opened).map(({ title }) => title);
-  const isStop = (moment: RecordedEntry) => moment.kind === 'bookmark' && stops.includes(moment.title);
+  const isStop = (entry: RecordedEntry) => entry.kind === 'bookmark' && stops.includes(entry.title);
   const branch =
     changed === null
       ? opened.sheet?.branch
-      : { ended: changed.ended, moments: changed.moments.filter((moment) => !isStop(moment)), trail: changed.trail };
-  return { ...opened, sheet: { ...cover, work, ...(branch && { branch }) } };
+      : { ended: changed.ended, moments: changed.moments.filter((entry) => !isStop(entry)), trail: changed.trail };
+  return { ...opened, sheet: { ...details, work: progress, ...(branch && { branch }) } };
 }
 
 /** The progress that a lesson opens with: a submission shows the student's, not the user's own. */
@@ -59,5 +59,5 @@ export function studentEntries(recording: Recording): readonly RecordedEntry[] {
   if (!hasTasks(recording)) return moments;
   const isGiven = ({ kind, fingerprint }: RecordedEntry) =>
     kind === 'injection' && moments.some((given) => given.fingerprint === fingerprint);
-  return sheet?.branch?.moments.filter((moment) => !isGiven(moment)) ?? [];
+  return sheet?.branch?.moments.filter((entry) => !isGiven(entry)) ?? [];
 }

@@ -23,14 +23,14 @@ export interface ModelOptions extends Bounds {
 }
 
 export function buildModel(plan: Plan, options: ModelOptions): { readonly model: Model; readonly start: ModelState } {
-  const acts = collectActions(plan, options.afterUs);
+  const actions = collectActions(plan, options.afterUs);
   const setting: ModelContext = { plan, nowUs: options.afterUs };
   const restarts =
     plan.supervise.length > 0 ||
-    acts.some(({ action }) => 'restartAfterUs' in action && action.restartAfterUs !== null);
-  const model: Model = { ...setting, actions: acts, bounds: { rounds: options.rounds }, restarts };
+    actions.some(({ action }) => 'restartAfterUs' in action && action.restartAfterUs !== null);
+  const model: Model = { ...setting, actions, bounds: { rounds: options.rounds }, restarts };
   const { losses, duplicates, timeouts } = options;
-  const left: RemainingBudget = { losses, duplicates, timeouts, actions: acts.map((_, index) => index) };
+  const left: RemainingBudget = { losses, duplicates, timeouts, actions: actions.map((_, index) => index) };
   const start = options.afterUs === 0 ? initialState(setting, left) : stateAfter(plan, options.afterUs, left);
   requireInitiallyTrue(setting, start);
   return { model, start };
@@ -112,7 +112,7 @@ function stateAfter(plan: Plan, afterUs: number, left: RemainingBudget): ModelSt
   const simulation = new Simulation(plan);
   // Actions at exactly that time belong to the search.
   simulation.runUntil(afterUs - 1);
-  const { members, transport, judgeState: judged } = simulation.snapshot();
+  const { members, transport, judgeState } = simulation.snapshot();
   const processes = members.processes.map(({ record, state }, address): ModelProcess => {
     const { name, role, host } = simulation.world.process(address);
     const { status, incarnation, durable, boot } = state.fields;
@@ -129,5 +129,5 @@ function stateAfter(plan: Plan, afterUs: number, left: RemainingBudget): ModelSt
     );
   }
   const groups = Object.fromEntries(transport.groups);
-  return { ...EMPTY_STATE, processes, groups, judged, left };
+  return { ...EMPTY_STATE, processes, groups, judged: judgeState, left };
 }

@@ -28,8 +28,8 @@ export class ChecksumRecorder {
   private checks: string[] = [];
   private readonly limit: number;
 
-  constructor(most = MAX_CHECKSUMS) {
-    this.limit = most;
+  constructor(max = MAX_CHECKSUMS) {
+    this.limit = max;
   }
 
   /** Call it between two steps. A step may count as several events. */

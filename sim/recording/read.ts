@@ -33,9 +33,9 @@ export class RecordingError extends Error {
   override readonly name = 'RecordingError';
   readonly kind: RecordingErrorKind;
 
-  constructor(file: string, flaw: RecordingErrorKind, what: string, place?: Place) {
-    super(`${file}${place === undefined ? '' : `:${place.line}:${place.column}`}: ${what}`);
-    this.kind = flaw;
+  constructor(file: string, kind: RecordingErrorKind, what: string, location?: Place) {
+    super(`${file}${location === undefined ? '' : `:${location.line}:${location.column}`}: ${what}`);
+    this.kind = kind;
   }
 }
 
@@ -50,27 +50,27 @@ export interface ReadOptions {
 
 /** @param file the name of the file, for messages. @throws RecordingError */
 export function readRecording(found: Uint8Array, file: string, options: ReadOptions = {}): Recording {
-  const flawed = (flaw: RecordingErrorKind, what: string) => new RecordingError(file, flaw, what);
+  const fail = (kind: RecordingErrorKind, what: string) => new RecordingError(file, kind, what);
   const text = normalizeText(found);
   const version = parseFormatVersion(text);
   const header = `${RECORDING_HEADER}${RECORDING_FORMAT}`;
   if (version === null)
-    throw flawed('foreign', `not a recording of Peerscope: expected the first line to be "${header}"`);
+    throw fail('foreign', `not a recording of Peerscope: expected the first line to be "${header}"`);
   if (version > RECORDING_FORMAT) {
     const known = `this version reads format ${RECORDING_FORMAT}; you need a newer one`;
-    throw flawed('future', `a recording of format ${version}: ${known}`);
+    throw fail('future', `a recording of format ${version}: ${known}`);
   }
-  if (version < 1) throw flawed('foreign', `there is no format ${version} of recordings`);
+  if (version < 1) throw fail('foreign', `there is no format ${version} of recordings`);
   const isDraft = options.draft === true;
   const status = isDraft ? 'whole' : digestStatus(text);
   if (status === 'missing')
-    throw flawed('cut', 'the recording is incomplete: its last line should be the digest (sha256: …)');
+    throw fail('cut', 'the recording is incomplete: its last line should be the digest (sha256: …)');
   try {
     decodeText(found);
   } catch (error) {
-    throw flawed('malformed', errorText(error));
+    throw fail('malformed', errorText(error));
   }
-  if (status === 'changed') throw flawed('changed', 'the recording was changed: its digest does not match its content');
+  if (status === 'changed') throw fail('changed', 'the recording was changed: its digest does not match its content');
   return parseRecording(text, file, isDraft);
 }
 
@@ -215,8 +215,8 @@ function toRecordedEntry(entry: WrittenEntry): RecordedEntry {
 }
 
 function parseRecording(text: string, file: string, isDraft: boolean): Recording {
-  const malformed = (what: string, place?: Place) =>
-    new RecordingError(file, 'malformed', `invalid recording: ${what}`, place);
+  const malformed = (what: string, location?: Place) =>
+    new RecordingError(file, 'malformed', `invalid recording: ${what}`, location);
   const wrongAt = (path: readonly PropertyKey[], what: string, key?: unknown) =>
     malformed(path.length === 0 ? what : `${path.map(String).join('.')}: ${what}`, locatePath(text, path, key));
   let plain: unknown;
@@ -254,10 +254,10 @@ function findChoicesWithoutQuestion({ moments }: Recording): RecordingProblem | 
 /** What is wrong with the order of the entries; null if it is correct. */
 function findOrderProblem({ moments, ended, trail }: RecordedBranch): RecordingProblem | null {
   let last = { event: 0, us: 0 };
-  for (const [index, moment] of moments.entries()) {
-    if (moment.event < last.event || moment.us < last.us)
+  for (const [index, entry] of moments.entries()) {
+    if (entry.event < last.event || entry.us < last.us)
       return { path: ['moments', index], what: 'it is earlier than the moment before it' };
-    last = moment;
+    last = entry;
   }
   if (last.event > ended.event || last.us > ended.us)
     return { path: ['ended'], what: 'it is earlier than the last moment' };

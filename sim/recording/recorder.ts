@@ -154,13 +154,13 @@ export function recordAgain(
   engine: string,
   agreed: number,
 ): Recording {
-  const spot = ({ event, us }: RunPosition): RunPosition => ({ event: event <= agreed ? event : BY_TIME, us });
-  const cues = moments.map((moment) =>
-    moment.kind === 'injection'
-      ? { ...spot(moment), inject: moment.action, label: moment.label }
-      : { ...spot(moment), remark: moment },
+  const position = ({ event, us }: RunPosition): RunPosition => ({ event: event <= agreed ? event : BY_TIME, us });
+  const cues = moments.map((entry) =>
+    entry.kind === 'injection'
+      ? { ...position(entry), inject: entry.action, label: entry.label }
+      : { ...position(entry), remark: entry },
   );
-  const until = ended.how === 'complete' ? { event: BY_TIME, us: plan.durationUs } : spot(ended);
+  const until = ended.how === 'complete' ? { event: BY_TIME, us: plan.durationUs } : position(ended);
   return {
     ...recordRun(plan, { engine, scenario, seed, overrides }, cues, until, ended.how),
     ...(lesson && { lesson }),

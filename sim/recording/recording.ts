@@ -156,9 +156,9 @@ export interface Submission extends SubmissionDetails {
 export type RecordedBranch = Pick<Recording, 'ended' | 'moments' | 'trail'>;
 
 export function injectionsOf({ moments }: Recording): readonly Injection[] {
-  return moments.filter((moment) => moment.kind === 'injection');
+  return moments.filter((entry) => entry.kind === 'injection');
 }
 
 export function bookmarksOf({ moments }: Recording): readonly Bookmark[] {
-  return moments.filter((moment) => moment.kind === 'bookmark');
+  return moments.filter((entry) => entry.kind === 'bookmark');
 }

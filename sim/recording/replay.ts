@@ -125,15 +125,15 @@ export class Replay {
 
   /** Plays the next entry, or checks the end. */
   private playNextEntry(): void {
-    const moment = this.recording.moments[this.nextEntry];
-    if (moment === undefined) {
+    const entry = this.recording.moments[this.nextEntry];
+    if (entry === undefined) {
       this.over = true;
       this.compare(this.recording.ended, 'end');
       return;
     }
-    const spot = this.position();
-    if (moment.kind === 'injection' && !this.inject(moment)) return;
-    this.compare(moment, 'moment', spot);
+    const position = this.position();
+    if (entry.kind === 'injection' && !this.inject(entry)) return;
+    this.compare(entry, 'moment', position);
     this.nextEntry++;
   }
 
@@ -153,16 +153,20 @@ export class Replay {
   }
 
   /** @param position the position of the run; for an injection, the one before it. */
-  private compare(place: RecordedEntry | Recording['ended'], at: 'moment' | 'end', spot = this.position()): void {
+  private compare(
+    recorded: RecordedEntry | Recording['ended'],
+    at: 'moment' | 'end',
+    position = this.position(),
+  ): void {
     const { events, fingerprint } = this.simulation;
-    const isThere = spot.event === place.event && spot.us === place.us;
-    if (isThere && fingerprint === place.fingerprint) {
+    const isThere = position.event === recorded.event && position.us === recorded.us;
+    if (isThere && fingerprint === recorded.fingerprint) {
       this.agreed = events;
       this.since.length = 0;
       return;
     }
-    const expected = isThere ? place.fingerprint : `event ${place.event} at ${place.us} us`;
-    const found = isThere ? fingerprint : `event ${spot.event} at ${spot.us} us`;
+    const expected = isThere ? recorded.fingerprint : `event ${recorded.event} at ${recorded.us} us`;
+    const found = isThere ? fingerprint : `event ${position.event} at ${position.us} us`;
     this.diverge(at, expected, found);
   }
 

@@ -55,11 +55,11 @@ function toYaml(part: unknown): string {
 }
 
 /** Leaves out default values. */
-function serializeEntry(moment: RecordedEntry): Record<string, unknown> {
-  const { event, us, fingerprint } = moment;
-  if (moment.kind === 'injection')
-    return { inject: moment.label, event, us, fingerprint, action: JSON.stringify(moment.action) };
-  const { title, note, ask, choices, look, panel, hide } = moment;
+function serializeEntry(entry: RecordedEntry): Record<string, unknown> {
+  const { event, us, fingerprint } = entry;
+  if (entry.kind === 'injection')
+    return { inject: entry.label, event, us, fingerprint, action: JSON.stringify(entry.action) };
+  const { title, note, ask, choices, look, panel, hide } = entry;
   return {
     bookmark: title,
     event,

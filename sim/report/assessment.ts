@@ -30,15 +30,15 @@ export type Assessment = Pick<ResultText, 'standing' | 'brief' | 'finding'> & Pa
 
 /** Not decided yet. The sentence is for the report of a run that ended early. */
 export function provisional(
-  standing: RequirementStatus,
+  status: RequirementStatus,
   brief: string,
   { nowUs }: RunSoFar,
   sentence = brief,
 ): Assessment {
-  return { standing, brief, finding: `${sentence}; the run ended early, at ${formatDuration(nowUs)}` };
+  return { standing: status, brief, finding: `${sentence}; the run ended early, at ${formatDuration(nowUs)}` };
 }
 
 /** The message, if the property is false now. */
-export function currentViolationSuffix(watch: PropertyMonitor): string {
-  return watch.holds === false && watch.lastViolation !== null ? `: ${watch.lastViolation.message}` : '';
+export function currentViolationSuffix(monitor: PropertyMonitor): string {
+  return monitor.holds === false && monitor.lastViolation !== null ? `: ${monitor.lastViolation.message}` : '';
 }

@@ -19,31 +19,32 @@ import {
 export function assessDeadline(
   requirement: Deadline,
   decision: Decision,
-  watch: PropertyMonitor,
+  monitor: PropertyMonitor,
   run: RunSoFar,
 ): Assessment {
-  const { status: standing, atUs } = decision;
+  const { status, atUs } = decision;
   const { nowUs, finished } = run;
   const window = deadlineWindow(requirement, run);
   if (window === null) {
-    if (!finished) return provisional(standing, 'no fault yet', run);
+    if (!finished) return provisional(status, 'no fault yet', run);
     const finding = 'no fault has changed anything, so there is no instant to count from';
-    return { standing, brief: 'no fault', finding };
+    return { standing: status, brief: 'no fault', finding };
   }
   const { sinceUs, deadlineUs } = window;
-  const missed = { kind: requirement.kind, status: standing, deadlineUs };
-  if (finished && standing === 'open') {
+  const missed = { kind: requirement.kind, status, deadlineUs };
+  if (finished && status === 'open') {
     const finding = `the deadline, ${at(deadlineUs)}, is after the end of the run, ${at(nowUs)}`;
-    return { standing, brief: `due by ${at(deadlineUs)}`, finding };
+    return { standing: status, brief: `due by ${at(deadlineUs)}`, finding };
   }
-  if (nowUs < sinceUs) return provisional(standing, `not checked before ${at(sinceUs)}`, run);
-  const trueUs = atUs ?? firstWithin(watch.trueIntervals, deadlineUs, nowUs);
-  if (trueUs === null || (requirement.kind === 'stable' && atUs === null)) return assessStillFalse(missed, watch, run);
+  if (nowUs < sinceUs) return provisional(status, `not checked before ${at(sinceUs)}`, run);
+  const trueUs = atUs ?? firstWithin(monitor.trueIntervals, deadlineUs, nowUs);
+  if (trueUs === null || (requirement.kind === 'stable' && atUs === null))
+    return assessStillFalse(missed, monitor, run);
   const numbers = { trueSinceUs: trueUs, measured: trueUs - sinceUs, unit: 'us', margin: deadlineUs - trueUs };
-  if (trueUs > deadlineUs) return { ...assessLate(missed, trueUs, watch, run), ...numbers };
-  if (standing === 'holding') {
+  if (trueUs > deadlineUs) return { ...assessLate(missed, trueUs, monitor, run), ...numbers };
+  if (status === 'holding') {
     const since = trueUs === sinceUs ? 'so far' : `since ${at(trueUs)}`;
-    return { ...provisional(standing, since, run, `true ${since}`), ...numbers };
+    return { ...provisional(status, since, run, `true ${since}`), ...numbers };
   }
   return { ...assessInTime(requirement, sinceUs, deadlineUs, trueUs), ...numbers };
 }
@@ -51,37 +52,42 @@ export function assessDeadline(
 type MissedDeadline = Pick<Deadline, 'kind'> & Pick<Decision, 'status'> & { readonly deadlineUs: number };
 
 function assessStillFalse(
-  { kind, status: standing, deadlineUs }: MissedDeadline,
-  watch: PropertyMonitor,
+  { kind, status, deadlineUs }: MissedDeadline,
+  monitor: PropertyMonitor,
   run: RunSoFar,
 ): Assessment {
   const due = `due by ${at(deadlineUs)}`;
   const brief = run.finished ? 'false at the end' : run.nowUs < deadlineUs ? due : `late, ${due}`;
-  if (standing === 'open') return provisional(standing, brief, run, `false so far, ${due}`);
+  if (status === 'open') return provisional(status, brief, run, `false so far, ${due}`);
   if (kind === 'stable') {
-    const finding = `false ${run.finished ? 'at the end, ' : ''}since ${at(watch.sinceUs)}${currentViolationSuffix(watch)}`;
-    return { standing, brief, finding, firstViolatedUs: watch.sinceUs };
+    const finding = `false ${run.finished ? 'at the end, ' : ''}since ${at(monitor.sinceUs)}${currentViolationSuffix(monitor)}`;
+    return { standing: status, brief, finding, firstViolatedUs: monitor.sinceUs };
   }
-  const finding = `still false at the deadline, ${at(deadlineUs)}${currentViolationSuffix(watch)}`;
-  return { standing, brief, finding, firstViolatedUs: deadlineUs };
+  const finding = `still false at the deadline, ${at(deadlineUs)}${currentViolationSuffix(monitor)}`;
+  return { standing: status, brief, finding, firstViolatedUs: deadlineUs };
 }
 
 /** The system did what it should, but after the deadline. */
 function assessLate(
-  { kind, status: standing, deadlineUs }: MissedDeadline,
+  { kind, status, deadlineUs }: MissedDeadline,
   trueUs: number,
-  watch: PropertyMonitor,
+  monitor: PropertyMonitor,
   run: RunSoFar,
 ): Assessment {
   const by = at(trueUs - deadlineUs);
   const brief = `${by} late, at ${at(trueUs)}`;
-  if (standing === 'open') return provisional(standing, brief, run);
+  if (status === 'open') return provisional(status, brief, run);
   if (kind === 'eventually') {
     const finding = `still false at the deadline, ${at(deadlineUs)}; true at ${at(trueUs)}, ${by} late`;
-    return { standing, brief, finding, firstViolatedUs: deadlineUs };
+    return { standing: status, brief, finding, firstViolatedUs: deadlineUs };
   }
-  const firstViolatedUs = Math.max(falseIntervals(watch).at(-1)?.fromUs ?? 0, deadlineUs);
-  return { standing, brief, finding: `true for good only at ${at(trueUs)}, ${by} after the deadline`, firstViolatedUs };
+  const firstViolatedUs = Math.max(falseIntervals(monitor).at(-1)?.fromUs ?? 0, deadlineUs);
+  return {
+    standing: status,
+    brief,
+    finding: `true for good only at ${at(trueUs)}, ${by} after the deadline`,
+    firstViolatedUs,
+  };
 }
 
 function assessInTime({ kind, since }: Deadline, sinceUs: number, deadlineUs: number, trueUs: number): Assessment {

@@ -82,83 +82,89 @@ function assess({ subject, requirement }: Expectation, evidence: Evidence): Asse
     return assessBounds(requirement, evidence.metric(subject.name, subject.statistic), evidence);
   }
   if (subject.kind !== 'property') throw new Error(`"${requirement.kind}" of the metric "${subject.name}"`);
-  const watch = evidence.watch(subject.name);
-  if (watch === undefined || watch.holds === null)
+  const monitor = evidence.watch(subject.name);
+  if (monitor === undefined || monitor.holds === null)
     return { standing: 'open', brief: 'not checked yet', finding: 'it was never checked' };
-  const decision = decide(requirement, watch, evidence);
-  if (decision.status === 'open' && watch.gaveUp !== null) {
-    const { timeUs, message } = watch.gaveUp;
+  const decision = decide(requirement, monitor, evidence);
+  if (decision.status === 'open' && monitor.gaveUp !== null) {
+    const { timeUs, message } = monitor.gaveUp;
     return { standing: 'open', brief: 'its check gave up', finding: `its check gave up at ${at(timeUs)}: ${message}` };
   }
   return 'withinUs' in requirement
-    ? assessDeadline(requirement, decision, watch, evidence)
-    : assessProperty(requirement, decision, watch, evidence);
+    ? assessDeadline(requirement, decision, monitor, evidence)
+    : assessProperty(requirement, decision, monitor, evidence);
 }
 
 // --- Properties ---
 
 function assessProperty(
   requirement: Exclude<PropertyRequirement, Deadline>,
-  { status: standing, atUs }: Decision,
-  watch: PropertyMonitor,
+  { status, atUs }: Decision,
+  monitor: PropertyMonitor,
   evidence: Evidence,
 ): Assessment {
   const when = atUs === null ? '' : at(atUs);
   switch (requirement.kind) {
     case 'always':
-      if (atUs !== null) return unexpectedViolation(`false at ${when}`, violationSuffix(watch, atUs), atUs);
-      if (standing === 'met') return { standing, brief: '', finding: heldText(requirement, watch) };
-      if (standing === 'open') return provisional(standing, `not checked before ${at(requirement.fromUs)}`, evidence);
-      return provisional(standing, '', evidence, 'held so far');
+      if (atUs !== null) return unexpectedViolation(`false at ${when}`, violationSuffix(monitor, atUs), atUs);
+      if (status === 'met') return { standing: status, brief: '', finding: heldText(requirement, monitor) };
+      if (status === 'open') return provisional(status, `not checked before ${at(requirement.fromUs)}`, evidence);
+      return provisional(status, '', evidence, 'held so far');
     case 'never':
       if (atUs !== null) return unexpectedViolation(`true at ${when}`, '', atUs);
-      if (standing === 'met') return { standing, brief: '', finding: `false ${checksText(watch)}` };
-      return provisional(standing, '', evidence, 'false so far');
+      if (status === 'met') return { standing: status, brief: '', finding: `false ${checksText(monitor)}` };
+      return provisional(status, '', evidence, 'false so far');
     case 'sometimes':
-      if (atUs !== null) return { standing, brief: `at ${when}`, finding: `first true at ${when}`, trueSinceUs: atUs };
-      if (standing === 'open') return provisional(standing, 'not yet', evidence);
-      return { standing, brief: 'never true', finding: `false ${checksText(watch)}${lastViolationSuffix(watch)}` };
-    case 'violated':
-      if (atUs !== null) return expectedViolation(`broke at ${when}`, atUs, watch.firstBreak);
-      if (standing === 'open') return provisional(standing, watch.holds ? 'still true' : 'not true yet', evidence);
-      return { standing, brief: 'it never broke', finding: neverViolatedText(watch) };
-    case 'violated for good':
-      if (standing === 'met' && atUs !== null)
-        return expectedViolation(`broke for good at ${when}`, atUs, watch.lastBreak);
-      if (standing === 'holding')
-        return provisional(standing, `${truthNow(watch)}, as expected`, evidence, truthNow(watch));
-      if (standing === 'open') return provisional(standing, truthNow(watch), evidence);
-      if (watch.lastBreak === null) return { standing, brief: 'it never broke', finding: neverViolatedText(watch) };
+      if (atUs !== null)
+        return { standing: status, brief: `at ${when}`, finding: `first true at ${when}`, trueSinceUs: atUs };
+      if (status === 'open') return provisional(status, 'not yet', evidence);
       return {
-        standing,
-        brief: `true again since ${at(watch.sinceUs)}`,
-        finding: recoveredText(watch, watch.lastBreak),
+        standing: status,
+        brief: 'never true',
+        finding: `false ${checksText(monitor)}${lastViolationSuffix(monitor)}`,
+      };
+    case 'violated':
+      if (atUs !== null) return expectedViolation(`broke at ${when}`, atUs, monitor.firstBreak);
+      if (status === 'open') return provisional(status, monitor.holds ? 'still true' : 'not true yet', evidence);
+      return { standing: status, brief: 'it never broke', finding: neverViolatedText(monitor) };
+    case 'violated for good':
+      if (status === 'met' && atUs !== null)
+        return expectedViolation(`broke for good at ${when}`, atUs, monitor.lastBreak);
+      if (status === 'holding')
+        return provisional(status, `${truthNow(monitor)}, as expected`, evidence, truthNow(monitor));
+      if (status === 'open') return provisional(status, truthNow(monitor), evidence);
+      if (monitor.lastBreak === null)
+        return { standing: status, brief: 'it never broke', finding: neverViolatedText(monitor) };
+      return {
+        standing: status,
+        brief: `true again since ${at(monitor.sinceUs)}`,
+        finding: recoveredText(monitor, monitor.lastBreak),
       };
   }
 }
 
 /** Outside of the window, the property may have been false at some checks. */
-function heldText({ fromUs, untilUs }: Requirement & { kind: 'always' }, watch: PropertyMonitor): string {
-  return watch.firstViolation === null ? `held ${checksText(watch)}` : `held from ${at(fromUs)} to ${at(untilUs)}`;
+function heldText({ fromUs, untilUs }: Requirement & { kind: 'always' }, monitor: PropertyMonitor): string {
+  return monitor.firstViolation === null ? `held ${checksText(monitor)}` : `held from ${at(fromUs)} to ${at(untilUs)}`;
 }
 
 function unexpectedViolation(brief: string, why: string, atUs: number): Assessment {
   return { standing: 'broken', brief, finding: brief + why, firstViolatedUs: atUs };
 }
 
-function expectedViolation(how: string, atUs: number, sighting: PropertyMonitor['lastBreak']): Assessment {
+function expectedViolation(how: string, atUs: number, observed: PropertyMonitor['lastBreak']): Assessment {
   const brief = `${how}, as expected`;
-  return { standing: 'met', brief, finding: `${brief}: ${sighting?.violation.message}`, firstViolatedUs: atUs };
+  return { standing: 'met', brief, finding: `${brief}: ${observed?.violation.message}`, firstViolatedUs: atUs };
 }
 
 function recoveredText({ sinceUs }: PropertyMonitor, { timeUs }: NonNullable<PropertyMonitor['lastBreak']>): string {
   return `it broke at ${at(timeUs)}, but is true again since ${at(sinceUs)}`;
 }
 
-function neverViolatedText(watch: PropertyMonitor): string {
-  if (!watch.everHeld) return `it was never true, so it could not break${currentViolationSuffix(watch)}`;
-  if (watch.firstViolation === null) return `it never broke: held ${checksText(watch)}`;
-  return `it never broke: true since ${at(watch.sinceUs)} and to the end`;
+function neverViolatedText(monitor: PropertyMonitor): string {
+  if (!monitor.everHeld) return `it was never true, so it could not break${currentViolationSuffix(monitor)}`;
+  if (monitor.firstViolation === null) return `it never broke: held ${checksText(monitor)}`;
+  return `it never broke: true since ${at(monitor.sinceUs)} and to the end`;
 }
 
 // --- Metrics ---
@@ -169,8 +175,8 @@ function assessBounds(
   evidence: Evidence,
 ): Assessment {
   if (measured.value === null) {
-    const standing = isMissed(measured, max, evidence) ? 'broken' : 'open';
-    return { standing, brief: 'no value', finding: measured.why };
+    const status = isMissed(measured, max, evidence) ? 'broken' : 'open';
+    return { standing: status, brief: 'no value', finding: measured.why };
   }
   const { value, unit } = measured;
   const below = min === null ? Number.POSITIVE_INFINITY : value - min;
@@ -214,9 +220,9 @@ function truthNow({ holds, sinceUs }: PropertyMonitor): string {
 }
 
 /** The message of the violation at that time, if the monitors still have it. */
-function violationSuffix(watch: PropertyMonitor, atUs: number): string {
-  if (watch.firstViolation?.timeUs === atUs) return `: ${watch.firstViolation.violation.message}`;
-  return watch.holds === false && watch.sinceUs === atUs ? currentViolationSuffix(watch) : '';
+function violationSuffix(monitor: PropertyMonitor, atUs: number): string {
+  if (monitor.firstViolation?.timeUs === atUs) return `: ${monitor.firstViolation.violation.message}`;
+  return monitor.holds === false && monitor.sinceUs === atUs ? currentViolationSuffix(monitor) : '';
 }
 
 function lastViolationSuffix({ lastViolation }: PropertyMonitor): string {

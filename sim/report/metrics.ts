@@ -94,15 +94,15 @@ export function collectStatistics(simulation: Simulation): RunStatistics {
 }
 
 /** The value of a metric, such as `lookups correct`, `lookups latency` p99, or a gauge. */
-export function lookUpMetric(numbers: RunStatistics, name: string, statistic: Statistic | null): MetricValue {
-  for (const operations of numbers.operations) {
-    const measured = operationMetric(operations, numbers, name, statistic);
+export function lookUpMetric(statistics: RunStatistics, name: string, statistic: Statistic | null): MetricValue {
+  for (const operations of statistics.operations) {
+    const measured = operationMetric(operations, statistics, name, statistic);
     if (measured !== null) return measured;
   }
-  const measure = numbers.measures.find((candidate) => candidate.name === name);
+  const measure = statistics.measures.find((candidate) => candidate.name === name);
   if (measure !== undefined && statistic !== null)
     return distributionMetric(measure.distribution, statistic, measure.unit);
-  const found = numbers.values.find((candidate) => candidate.name === name);
+  const found = statistics.values.find((candidate) => candidate.name === name);
   if (found?.readings !== undefined && statistic !== null)
     return distributionMetric(found.readings, statistic, found.unit);
   if (found !== undefined && statistic === null) {

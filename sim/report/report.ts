@@ -113,18 +113,18 @@ export interface RunMetadata {
 
 export function reportOf<P extends ProtocolTypes>(simulation: Simulation<P>, about: RunMetadata): Report {
   const { plan } = simulation;
-  const numbers = collectStatistics(simulation);
-  const { operations, measures, values } = numbers;
-  const expectations = evaluateExpectations(simulation, numbers);
+  const statistics = collectStatistics(simulation);
+  const { operations, measures, values } = statistics;
+  const expectations = evaluateExpectations(simulation, statistics);
   const origin = { ...about, seed: plan.seed };
-  const breakdown = contractViolationReport(simulation, origin);
+  const violation = contractViolationReport(simulation, origin);
   const violations = violationsReport(simulation, expectations, origin);
   return {
     format: 2,
     scenario: scenarioReport(simulation, about),
     run: runReport(simulation, about),
-    result: breakdown === null ? overallOutcome(expectations) : 'failed',
-    breakdown,
+    result: violation === null ? overallOutcome(expectations) : 'failed',
+    breakdown: violation,
     transcript: buildTranscript(simulation, about.transcript ?? SOME_ANSWERS),
     expectations,
     warnings: collectWarnings(simulation),

@@ -27,23 +27,23 @@ export interface Decision {
   readonly atUs: number | null;
 }
 
-export function decide(requirement: PropertyRequirement, watch: PropertyMonitor, run: RunSoFar): Decision {
-  const decision = decideAsSeen(requirement, watch, run);
-  return watch.gaveUp === null || wasSeen(requirement.kind, decision) ? decision : { status: 'open', atUs: null };
+export function decide(requirement: PropertyRequirement, monitor: PropertyMonitor, run: RunSoFar): Decision {
+  const decision = decideAsSeen(requirement, monitor, run);
+  return monitor.gaveUp === null || wasSeen(requirement.kind, decision) ? decision : { status: 'open', atUs: null };
 }
 
 /** Whether an observed state decided it. Otherwise, a check that gave up may have missed one. */
-function wasSeen(kind: Requirement['kind'], { status: standing }: Decision): boolean {
-  return standing === (kind === 'always' || kind === 'never' ? 'broken' : 'met') && !isDecidedAtTheEnd(kind);
+function wasSeen(kind: Requirement['kind'], { status }: Decision): boolean {
+  return status === (kind === 'always' || kind === 'never' ? 'broken' : 'met') && !isDecidedAtTheEnd(kind);
 }
 
-function decideAsSeen(requirement: PropertyRequirement, watch: PropertyMonitor, run: RunSoFar): Decision {
+function decideAsSeen(requirement: PropertyRequirement, monitor: PropertyMonitor, run: RunSoFar): Decision {
   const { nowUs, finished } = run;
-  const [firstTrue] = watch.trueIntervals;
+  const [firstTrue] = monitor.trueIntervals;
   switch (requirement.kind) {
     case 'always': {
       const { fromUs, untilUs } = requirement;
-      const gapUs = firstWithin(falseIntervals(watch), fromUs, Math.min(untilUs, nowUs));
+      const gapUs = firstWithin(falseIntervals(monitor), fromUs, Math.min(untilUs, nowUs));
       if (gapUs !== null) return { status: 'broken', atUs: gapUs };
       return { status: nowUs < fromUs ? 'open' : nowUs < untilUs ? 'holding' : 'met', atUs: null };
     }
@@ -54,21 +54,21 @@ function decideAsSeen(requirement: PropertyRequirement, watch: PropertyMonitor, 
       if (firstTrue !== undefined) return { status: 'met', atUs: firstTrue.fromUs };
       return { status: finished ? 'broken' : 'open', atUs: null };
     case 'violated':
-      if (watch.firstBreak !== null) return { status: 'met', atUs: watch.firstBreak.timeUs };
+      if (monitor.firstBreak !== null) return { status: 'met', atUs: monitor.firstBreak.timeUs };
       return { status: finished ? 'broken' : 'open', atUs: null };
     case 'violated for good':
-      if (watch.holds === false && watch.lastBreak !== null)
-        return { status: finished ? 'met' : 'holding', atUs: watch.lastBreak.timeUs };
+      if (monitor.holds === false && monitor.lastBreak !== null)
+        return { status: finished ? 'met' : 'holding', atUs: monitor.lastBreak.timeUs };
       return { status: finished ? 'broken' : 'open', atUs: null };
     case 'eventually':
     case 'stable':
-      return decideDeadline(requirement, watch, run);
+      return decideDeadline(requirement, monitor, run);
   }
 }
 
 export type Deadline = Extract<Requirement, { withinUs: number }>;
 
-function decideDeadline(requirement: Deadline, watch: PropertyMonitor, run: RunSoFar): Decision {
+function decideDeadline(requirement: Deadline, monitor: PropertyMonitor, run: RunSoFar): Decision {
   const { kind, since } = requirement;
   const { nowUs, finished } = run;
   const window = deadlineWindow(requirement, run);
@@ -78,11 +78,11 @@ function decideDeadline(requirement: Deadline, watch: PropertyMonitor, run: RunS
   const isCertain = finished || since.kind === 'instant';
   const isOver = nowUs >= deadlineUs;
   if (kind === 'eventually') {
-    const atUs = firstWithin(watch.trueIntervals, sinceUs, Math.min(deadlineUs, nowUs));
+    const atUs = firstWithin(monitor.trueIntervals, sinceUs, Math.min(deadlineUs, nowUs));
     if (atUs !== null) return { status: isCertain ? 'met' : 'holding', atUs };
     return { status: isOver && isCertain ? 'broken' : 'open', atUs };
   }
-  const trueUs = trueSince(watch);
+  const trueUs = trueSince(monitor);
   const atUs = trueUs === null ? null : Math.max(trueUs, sinceUs);
   if (atUs !== null && atUs <= deadlineUs) return { status: !finished ? 'holding' : isOver ? 'met' : 'open', atUs };
   return { status: isOver && isCertain ? 'broken' : 'open', atUs };

@@ -10,34 +10,34 @@ export interface ExpectationResult extends Evaluation {
   readonly couldNotFail: string | null;
 }
 
-export function evaluateExpectations(simulation: Simulation, numbers: RunStatistics): readonly ExpectationResult[] {
+export function evaluateExpectations(simulation: Simulation, statistics: RunStatistics): readonly ExpectationResult[] {
   const { plan, nowUs, finished, lastDisturbanceUs, watches } = simulation;
   const evidence = {
     nowUs,
     finished,
     lastDisturbanceUs,
-    watch: (name: string) => watches.find((watch) => watch.name === name),
-    metric: (name: string, statistic: Statistic | null) => measureMetric(simulation, numbers, name, statistic),
+    watch: (name: string) => watches.find((monitor) => monitor.name === name),
+    metric: (name: string, statistic: Statistic | null) => measureMetric(simulation, statistics, name, statistic),
   };
   return plan.expect.map((expectation) => {
     const evaluation = evaluate(expectation, evidence);
     const isDone = finished && evaluation.result !== 'failed';
-    return { ...evaluation, couldNotFail: isDone ? whyItCouldNotFail(expectation, simulation, numbers) : null };
+    return { ...evaluation, couldNotFail: isDone ? whyItCouldNotFail(expectation, simulation, statistics) : null };
   });
 }
 
 /** Like `lookUpMetric`, but a convergence time has no value while its property is false. */
 export function measureMetric(
   { plan, watches }: Simulation,
-  numbers: RunStatistics,
+  statistics: RunStatistics,
   name: string,
   statistic: Statistic | null,
 ): MetricValue {
-  const measured = lookUpMetric(numbers, name, statistic);
+  const measured = lookUpMetric(statistics, name, statistic);
   const definition = plan.system.metrics[name];
-  const watch = watches.find((each) => each.name === definition?.watches);
-  if (measured.value !== null || watch?.holds !== false) return measured;
-  const why = `there is no value: "${watch.name}" is false since ${formatDuration(watch.sinceUs)}`;
+  const monitor = watches.find((each) => each.name === definition?.watches);
+  if (measured.value !== null || monitor?.holds !== false) return measured;
+  const why = `there is no value: "${monitor.name}" is false since ${formatDuration(monitor.sinceUs)}`;
   return { value: null, unit: definition.unit, why, isUnended: true };
 }
 

@@ -14,19 +14,19 @@ import type { PropertyRequirement } from './requirement.ts';
 export function whyItCouldNotFail(
   { subject, requirement }: Expectation,
   { plan, watches }: Simulation,
-  numbers: RunStatistics,
+  statistics: RunStatistics,
 ): string | null {
   if (requirement.kind === 'bounds') {
     if (subject.kind !== 'metric') return null;
-    const measured = lookUpMetric(numbers, subject.name, subject.statistic);
+    const measured = lookUpMetric(statistics, subject.name, subject.statistic);
     if (measured.value === null) return measured.why;
     return isWithinAnyway(subject.name, requirement, plan.system) ? 'every possible value is within the bounds' : null;
   }
-  const watch = watches.find(({ name }) => name === subject.name);
-  if (watch === undefined || !FORBIDS.has(requirement.kind)) return null;
-  const hasAnswers = numbers.operations.some(({ completed, warmUp }) => completed > 0 || warmUp !== undefined);
+  const monitor = watches.find(({ name }) => name === subject.name);
+  if (monitor === undefined || !FORBIDS.has(requirement.kind)) return null;
+  const hasAnswers = statistics.operations.some(({ completed, warmUp }) => completed > 0 || warmUp !== undefined);
   const isAboutAnswers = plan.system.properties[subject.name]?.aboutAnswers === true;
-  return isAboutAnswers && !hasAnswers ? 'no client got an answer' : whyUntouched(requirement, watch);
+  return isAboutAnswers && !hasAnswers ? 'no client got an answer' : whyUntouched(requirement, monitor);
 }
 
 /** Requirements that hold if nothing happens. The others need an event. */

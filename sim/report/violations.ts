@@ -73,21 +73,21 @@ function observedDetails(
   property: string,
   timeUs: number,
 ): Pick<ViolationReport, 'event' | 'message' | 'states'> {
-  const watch = simulation.watches.find(({ name }) => name === property);
-  const sighting = watch === undefined ? null : violationAt(watch, timeUs);
-  if (sighting !== null) {
+  const monitor = simulation.watches.find(({ name }) => name === property);
+  const observed = monitor === undefined ? null : violationAt(monitor, timeUs);
+  if (observed !== null) {
     const context = textContextOf(simulation);
-    const states = sighting.states.map((seen) => ({ ...seen, state: readableState(seen.state, context) }));
-    return { event: sighting.event, message: sighting.violation.message, states };
+    const states = observed.states.map((seen) => ({ ...seen, state: readableState(seen.state, context) }));
+    return { event: observed.event, message: observed.violation.message, states };
   }
-  return { event: null, message: watch === undefined ? null : messageDuring(watch, timeUs), states: [] };
+  return { event: null, message: monitor === undefined ? null : messageDuring(monitor, timeUs), states: [] };
 }
 
 /** A deadline passes while the property is false, so the message is that of an earlier event. */
-function messageDuring(watch: PropertyMonitor, timeUs: number): string | null {
-  if (watch.holds === false && watch.sinceUs <= timeUs) return watch.lastViolation?.message ?? null;
-  const gap = falseIntervals(watch).find(({ fromUs, untilUs }) => fromUs <= timeUs && (untilUs ?? Infinity) > timeUs);
-  return gap === undefined ? null : (violationAt(watch, gap.fromUs)?.violation.message ?? null);
+function messageDuring(monitor: PropertyMonitor, timeUs: number): string | null {
+  if (monitor.holds === false && monitor.sinceUs <= timeUs) return monitor.lastViolation?.message ?? null;
+  const gap = falseIntervals(monitor).find(({ fromUs, untilUs }) => fromUs <= timeUs && (untilUs ?? Infinity) > timeUs);
+  return gap === undefined ? null : (violationAt(monitor, gap.fromUs)?.violation.message ?? null);
 }
 
 /** The command that runs the scenario up to that time; null for the complete run. */

@@ -34,10 +34,10 @@ function lastNumber(name: string): number {
 }
 
 /** Up to three of the most similar names, the nearest first. */
-export function nearestFew(found: string, known: readonly string[], most = 3): readonly string[] {
-  const first = most === 0 ? null : nearest(found, known);
+export function nearestFew(found: string, known: readonly string[], max = 3): readonly string[] {
+  const first = max === 0 ? null : nearest(found, known);
   const others = known.filter((name) => name !== first);
-  return first === null ? [] : [first, ...nearestFew(found, others, most - 1)];
+  return first === null ? [] : [first, ...nearestFew(found, others, max - 1)];
 }
 
 function normalizeName(name: string): string {

@@ -18,11 +18,11 @@ export function parseLeniently<T>(
 ): { readonly tree: Tree; readonly result: z.ZodSafeParseResult<T> } {
   const result = schema.safeParse(toRawValue(tree));
   if (result.success) return { tree, result };
-  const mended = result.error.issues.reduce((root, issue) => respell(root, issue, []), tree);
-  if (mended === tree) return { tree, result };
-  const again = schema.safeParse(toRawValue(mended));
+  const corrected = result.error.issues.reduce((root, issue) => respell(root, issue, []), tree);
+  if (corrected === tree) return { tree, result };
+  const again = schema.safeParse(toRawValue(corrected));
   const isBetter = again.success || again.error.issues.length < result.error.issues.length;
-  return isBetter ? { tree: mended, result: again } : { tree, result };
+  return isBetter ? { tree: corrected, result: again } : { tree, result };
 }
 
 function respell(root: Tree, issue: Issue, prefix: Path): Tree {

@@ -45,7 +45,7 @@ export function mapTree(source: ValueSource, entries: ReadonlyMap<string, MapEnt
 }
 
 function measureChildren(children: readonly Tree[]): Pick<Tree, 'size' | 'height'> {
-  const highest = children.reduce((most, { height }) => Math.max(most, height), 0);
+  const highest = children.reduce((max, { height }) => Math.max(max, height), 0);
   return { size: 1 + sumOf(children, ({ size }) => size), height: 1 + highest };
 }
 

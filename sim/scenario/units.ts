@@ -306,5 +306,5 @@ export const zLinks = z.union([
 
 /** The largest number in a list of pairs. */
 export function largestIn(links: readonly (readonly [number, number])[]): number {
-  return links.reduce((most, [a, b]) => Math.max(most, a, b), 0);
+  return links.reduce((max, [a, b]) => Math.max(max, a, b), 0);
 }

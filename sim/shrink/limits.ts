@@ -15,7 +15,7 @@ import { recordChurn } from './materialize.ts';
 
 export class Limits {
   private readonly system: System;
-  private readonly margins: readonly { readonly name: string; readonly least: number }[];
+  private readonly margins: readonly { readonly name: string; readonly min: number }[];
   /** The number of members that must remain after each leave or crash. */
   private readonly keep: number;
   private readonly ranges: readonly { readonly range: Range; readonly valueIn: (scenario: RawMap) => number | null }[];
@@ -23,8 +23,8 @@ export class Limits {
   constructor(original: RawMap, plan: Plan) {
     this.system = plan.system;
     this.margins = (this.system.margins ?? []).flatMap((name) => {
-      const least = this.setting(original, name);
-      return least === null ? [] : [{ name, least }];
+      const min = this.setting(original, name);
+      return min === null ? [] : [{ name, min }];
     });
     const written = entriesOf(original, 'churn').length > 0 ? plan.churn.map(({ keep }) => keep) : [];
     this.keep = written.length === 0 ? 0 : Math.min(...written);
@@ -42,7 +42,7 @@ export class Limits {
   /** Whether all margins are at least as large as in the original, and all ranges are respected. */
   allows(scenario: RawMap): boolean {
     return (
-      this.margins.every(({ name, least }) => (this.setting(scenario, name) ?? least) >= least) &&
+      this.margins.every(({ name, min }) => (this.setting(scenario, name) ?? min) >= min) &&
       this.ranges.every(({ range, valueIn }) => isWithin(range, valueIn(scenario)))
     );
   }
@@ -68,14 +68,14 @@ export class Limits {
   private setting({ config }: RawMap, name: string): number | null {
     const value = asRawMap(config)[name];
     if (typeof value === 'number') return value;
-    return integerSettings(this.system).get(name)?.usual ?? null;
+    return integerSettings(this.system).get(name)?.fallback ?? null;
   }
 }
 
-type Range = readonly [least: number, most: number];
+type Range = readonly [min: number, max: number];
 
-function isWithin([least, most]: Range, value: number | null): boolean {
-  return value === null || (least <= value && value <= most);
+function isWithin([min, max]: Range, value: number | null): boolean {
+  return value === null || (min <= value && value <= max);
 }
 
 /** Null if regions or rounds set all latencies. */
@@ -89,10 +89,10 @@ export const integerSettings = memoize((system: System) => {
   const schema = z.toJSONSchema(system.settings, { io: 'input', unrepresentable: 'any' }) as {
     readonly properties?: Readonly<Record<string, { type?: string; minimum?: number; default?: unknown }>>;
   };
-  const counts = new Map<string, { readonly least: number; readonly usual: number | null }>();
-  for (const [name, { type, minimum = -1, default: usual }] of Object.entries(schema.properties ?? {})) {
+  const counts = new Map<string, { readonly min: number; readonly fallback: number | null }>();
+  for (const [name, { type, minimum = -1, default: fallback }] of Object.entries(schema.properties ?? {})) {
     if (type === 'integer' && minimum >= 0)
-      counts.set(name, { least: minimum, usual: typeof usual === 'number' ? usual : null });
+      counts.set(name, { min: minimum, fallback: typeof fallback === 'number' ? fallback : null });
   }
   return counts;
 });

@@ -126,7 +126,7 @@ export interface RecordedChurn {
 
 /** The joins, leaves and crashes of a run up to that time. @throws OutOfTime */
 export function recordChurn(plan: Plan, untilUs: number, hasTime: HasTime): RecordedChurn {
-  const strikes: MembershipEvent[] = [];
+  const events: MembershipEvent[] = [];
   let before = null as ({ readonly step: RunStep } & ReturnType<typeof currentMembers>) | null;
   const read: StepReader['read'] = (fact, step, run) => {
     if (step === null || fact.what !== 'event') return;
@@ -139,10 +139,10 @@ export function recordChurn(plan: Plan, untilUs: number, hasTime: HasTime): Reco
     const { step, members, coming, size } = before;
     const byRate = BY_RATE.has(step.event.kind);
     const changes = step.facts.flatMap((fact) => toChange(fact, size, byRate) ?? []);
-    if (changes.length > 0) strikes.push({ us: simulation.nowUs, byRate, members, joining: coming, changes });
+    if (changes.length > 0) events.push({ us: simulation.nowUs, byRate, members, joining: coming, changes });
     before = null;
   }
-  return { events: strikes, simulation, guarded: plan.churn.some(({ guard }) => guard) };
+  return { events, simulation, guarded: plan.churn.some(({ guard }) => guard) };
 }
 
 function currentMembers({ plan, world }: Simulation) {
@@ -165,12 +165,12 @@ function toChange(fact: Fact, size: number, byRate: boolean): Change | null {
 export function materializeChurn(scenario: RawMap, churn: RecordedChurn): RawMap | null {
   if (entriesOf(scenario, 'churn').length === 0 && !entriesOf(scenario, 'faults').some(hasRate)) return null;
   const { world } = churn.simulation;
-  const faults = churn.events.flatMap((strike) => {
-    if (!strike.byRate) return [];
-    const at = durationText(strike.us);
-    const joins = strike.changes.filter(({ kind }) => kind === 'join').length;
+  const faults = churn.events.flatMap((event) => {
+    if (!event.byRate) return [];
+    const at = durationText(event.us);
+    const joins = event.changes.filter(({ kind }) => kind === 'join').length;
     return [
-      ...strike.changes
+      ...event.changes
         .filter(({ kind }) => kind !== 'join')
         .map((change) => faultEntry(at, change, world.process(change.address).name, churn)),
       ...(joins === 0 ? [] : [{ at, join: joins }]),
@@ -189,25 +189,25 @@ function faultEntry(at: string, { kind }: Change, name: unknown, { guarded }: Re
  * system cannot name its members, if there were none, or if processes restart later.
  */
 export function* materializeFrom(scenario: RawMap, churn: RecordedChurn, first: number): Generator<RawMap> {
-  const { events: strikes, simulation } = churn;
+  const { events, simulation } = churn;
   const { plan, world } = simulation;
   const { written } = plan.system.membership;
-  const { us: fromUs, members, joining: coming } = strikes[first];
+  const { us: fromUs, members, joining } = events[first];
   if (written === undefined || members.length === 0 || mayRestart(scenario)) return;
   const nameOf = (address: Address) => writtenName(written, churn, address);
-  const later = strikes.slice(first);
+  const later = events.slice(first);
   const newcomers = later.flatMap(({ changes }) => changes.filter(({ kind }) => kind === 'join'));
-  const known = new Set([...members, ...coming, ...newcomers.map(({ address }) => address)]);
-  const strangers = new Set(
+  const known = new Set([...members, ...joining, ...newcomers.map(({ address }) => address)]);
+  const unknownMembers = new Set(
     indices(world.size)
       .filter((address) => !known.has(address))
       .map((address) => String(nameOf(address))),
   );
   const joins = (at: string, address: Address): RawMap =>
-    withoutUnknownMembers({ at, join: written.join(world.process(address)) }, strangers);
-  const faults = later.flatMap((strike) => {
-    const at = durationText(strike.us - fromUs);
-    return strike.changes.map((change) =>
+    withoutUnknownMembers({ at, join: written.join(world.process(address)) }, unknownMembers);
+  const faults = later.flatMap((event) => {
+    const at = durationText(event.us - fromUs);
+    return event.changes.map((change) =>
       change.kind === 'join' ? joins(at, change.address) : faultEntry(at, change, nameOf(change.address), churn),
     );
   });
@@ -224,7 +224,7 @@ export function* materializeFrom(scenario: RawMap, churn: RecordedChurn, first: 
     nodes: undefined,
     measure: undefined,
     config: { ...asRawMap(scenario.config), ...settings },
-    faults: [...kept('faults'), ...coming.map((address) => joins('0s', address)), ...faults],
+    faults: [...kept('faults'), ...joining.map((address) => joins('0s', address)), ...faults],
     script: kept('script'),
     duration: durationText(plan.durationUs - fromUs),
   });
@@ -246,12 +246,12 @@ function isMaterialized(entry: RawMap): boolean {
 }
 
 /** Removes unknown members from the arguments of a join, so that it can use any other member. */
-export function withoutUnknownMembers(entry: RawMap, strangers: ReadonlySet<string>): RawMap {
+export function withoutUnknownMembers(entry: RawMap, unknownMembers: ReadonlySet<string>): RawMap {
   const { join } = entry;
   if (!isRawMap(join)) return entry;
   const known = Object.entries(join).flatMap(([key, value], place) => {
     if (place === 0) return [[key, value] as const];
-    const left = (Array.isArray(value) ? value : [value]).filter((name) => !strangers.has(String(name)));
+    const left = (Array.isArray(value) ? value : [value]).filter((name) => !unknownMembers.has(String(name)));
     return left.length === 0 ? [] : [[key, Array.isArray(value) ? left : value] as const];
   });
   return { ...entry, join: Object.fromEntries(known) };

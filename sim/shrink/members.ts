@@ -19,18 +19,18 @@ export function* explicitChurn(
   hasTime: HasTime,
 ): Generator<RawMap> {
   const churn = recordChurn(planFromRaw(scenario, systems), failure.us, hasTime);
-  const { events: strikes } = churn;
-  const before = { ...churn, strikes: strikes.filter(({ us }) => us <= failure.sinceUs) };
+  const { events } = churn;
+  const before = { ...churn, strikes: events.filter(({ us }) => us <= failure.sinceUs) };
   for (const first of latestFirst(before.strikes)) yield* materializeFrom(scenario, before, first);
-  if (before.strikes.length < strikes.length) yield* materializeFrom(scenario, churn, 0);
+  if (before.strikes.length < events.length) yield* materializeFrom(scenario, churn, 0);
   for (const written of [materializeChurn(scenario, before), materializeChurn(scenario, churn)])
     if (written !== null) yield written;
 }
 
 /** The first index of the last 1, 2, 3, 4, 6, 8, … events, and of all. */
-function* latestFirst(strikes: readonly unknown[]): Generator<number> {
-  for (let count = 1; count < strikes.length; count = Math.ceil(count * 1.3)) yield strikes.length - count;
-  if (strikes.length > 0) yield 0;
+function* latestFirst(events: readonly unknown[]): Generator<number> {
+  for (let count = 1; count < events.length; count = Math.ceil(count * 1.3)) yield events.length - count;
+  if (events.length > 0) yield 0;
 }
 
 /** Removes members, by halves first, then single ones, with their joins and faults. */

@@ -30,7 +30,7 @@ export function* simplerParticipants(scenario: RawMap, margins: readonly string[
 
 function* simpler(entry: RawMap, keeps: readonly string[]): Generator<RawMap> {
   const { count } = entry;
-  if (typeof count === 'number') for (const least of smallerThan(count, 1)) yield { ...entry, count: least };
+  if (typeof count === 'number') for (const min of smallerThan(count, 1)) yield { ...entry, count: min };
   for (const [key, value] of Object.entries(entry)) {
     if (keeps.includes(key)) continue;
     yield withKey(entry, key, undefined);

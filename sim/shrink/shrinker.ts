@@ -179,16 +179,16 @@ export function firstFailure(
 }
 
 /**
- * @param most the cost that the scenario must stay below; a run with more events is cut short.
+ * @param max the cost that the scenario must stay below; a run with more events is cut short.
  * @throws OutOfTime
  */
 function reproduce(
   scenario: RawMap,
   { key }: Failure,
   { systems, hasTime }: Pick<ShrinkerOptions, 'systems' | 'hasTime'>,
-  most: number,
+  max: number,
 ): FailingScenario | 'wrong' | null {
-  const room = most - readingCost(scenario, 0);
+  const room = max - readingCost(scenario, 0);
   if (room <= 0) return null;
   const atMost = Number.isFinite(room) ? Math.ceil(room) + 1 : 20_000_000;
   try {

@@ -31,7 +31,7 @@ const BLOCK = 50;
 /** @param patience with 1, only large runs are replaced. */
 export function* smallRuns(
   { scenario, failure }: FailingScenario,
-  most: RawMap,
+  original: RawMap,
   patience: number,
 ): Generator<Candidate> {
   const lastUs = lastDisturbance(scenario);
@@ -43,17 +43,17 @@ export function* smallRuns(
     for (const us of windows) {
       const small = withKey(scaleTimes(scenario, us, us / lastUs), 'duration', durationText(us + quietUs));
       const seeds = { from: block * BLOCK + 1, count: BLOCK };
-      for (const nodes of nodeCountsToTry(scenario, most))
+      for (const nodes of nodeCountsToTry(scenario, original))
         yield { scenario: nodes === null ? small : { ...small, nodes }, seeds };
     }
   }
 }
 
 /** At most as many nodes as in the original; null if the system decides. */
-function nodeCountsToTry(scenario: RawMap, { nodes: most }: RawMap): readonly (number | null)[] {
-  if (typeof most !== 'number') return [null];
-  const now = Number(scenario.nodes ?? most);
-  return [now, ...NODES.filter((nodes) => nodes <= most && nodes !== now)];
+function nodeCountsToTry(scenario: RawMap, { nodes: max }: RawMap): readonly (number | null)[] {
+  if (typeof max !== 'number') return [null];
+  const now = Number(scenario.nodes ?? max);
+  return [now, ...NODES.filter((nodes) => nodes <= max && nodes !== now)];
 }
 
 /** When the last rate ends; null if there are no rates. */

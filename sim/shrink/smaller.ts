@@ -9,9 +9,9 @@ export function* sublists<T>(entries: readonly T[]): Generator<readonly T[]> {
 }
 
 /** Smaller numbers to try, the smallest first. */
-export function smallerThan(value: number, least: number): readonly number[] {
-  const candidates = new Set([least, least + 1, least + 2, Math.floor(value / 2), Math.floor(value * 0.75), value - 1]);
-  return [...candidates].filter((candidate) => candidate >= least && candidate < value);
+export function smallerThan(value: number, min: number): readonly number[] {
+  const candidates = new Set([min, min + 1, min + 2, Math.floor(value / 2), Math.floor(value * 0.75), value - 1]);
+  return [...candidates].filter((candidate) => candidate >= min && candidate < value);
 }
 
 export function roundTo(us: number, unitUs: number): number {

@@ -150,10 +150,10 @@ function* fewerNodes(scenario: RawMap): Generator<RawMap> {
 /** Reduces the settings that are whole numbers, including defaults. */
 function* smallerNumbers(scenario: RawMap, system: System | undefined): Generator<RawMap> {
   const config = asRawMap(scenario.config);
-  for (const [name, { least, usual }] of system === undefined ? [] : integerSettings(system)) {
-    const now = typeof config[name] === 'number' ? config[name] : usual;
+  for (const [name, { min, fallback }] of system === undefined ? [] : integerSettings(system)) {
+    const now = typeof config[name] === 'number' ? config[name] : fallback;
     if (now === null) continue;
-    for (const value of smallerThan(now, least)) yield withPath(scenario, ['config', name], value);
+    for (const value of smallerThan(now, min)) yield withPath(scenario, ['config', name], value);
   }
 }
 

@@ -86,7 +86,7 @@ export class StepRecorder implements Observer {
     this.add({ what: isFault ? 'fault' : 'script', label, changed, lasts });
   property = (name: string, holds: boolean, message: string | null) =>
     this.add({ what: 'property', name, holds, message });
-  brokeDown = (breakdown: ContractViolation) => this.add({ what: 'breakdown', breakdown });
+  brokeDown = (violation: ContractViolation) => this.add({ what: 'breakdown', breakdown: violation });
 
   private add(fact: Fact): void {
     this.step?.facts.push(fact);

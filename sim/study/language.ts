@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { expecting } from '../scenario/expectation.ts';
 import { settings, zDuration, zProbability } from '../scenario/units.ts';
 
-const count = (least: number) => z.int().min(least).max(100_000);
+const count = (min: number) => z.int().min(min).max(100_000);
 const names = z.union([z.string(), z.array(z.string()).min(1)], expecting('a measure, or a list of them'));
 const edits = z.record(z.string(), z.unknown(), expecting('settings of the scenario, such as { nodes: 64 }'));
 

@@ -73,13 +73,13 @@ export interface RunMeasures {
 
 /** @param isExpected whether the run has the scenario's own expectations. */
 export function measureRun(simulation: Simulation, isExpected: boolean): RunMeasures {
-  const numbers = collectStatistics(simulation);
+  const statistics = collectStatistics(simulation);
   const values: Record<string, number> = {};
   const unended: string[] = [];
   if (isExpected)
-    values[EXPECTATIONS_MET.name] = overallOutcome(evaluateExpectations(simulation, numbers)) === 'passed' ? 1 : 0;
+    values[EXPECTATIONS_MET.name] = overallOutcome(evaluateExpectations(simulation, statistics)) === 'passed' ? 1 : 0;
   for (const { name, statistic } of measureQueries(simulation.plan.system)) {
-    const { value, isUnended } = measureMetric(simulation, numbers, name, statistic);
+    const { value, isUnended } = measureMetric(simulation, statistics, name, statistic);
     const measure = statistic === null ? name : `${name} ${statistic}`;
     const isMissing = value === null || (statistic === 'count' && value === 0);
     if (!isMissing) values[measure] = value;

@@ -166,8 +166,8 @@ function measuresFor(
   problems: Problems,
 ): readonly Measure[] {
   const known = availableMeasures(plan.system);
-  const usual = inTable.length === 0 ? defaultMeasures(plan) : [];
-  const asked = (measure ?? usual).map((name, index) => ({ name, at: ['measure', index] }));
+  const defaults = inTable.length === 0 ? defaultMeasures(plan) : [];
+  const asked = (measure ?? defaults).map((name, index) => ({ name, at: ['measure', index] }));
   const inPlot = plot.y === undefined ? [] : [{ name: plot.y, at: ['plot', 'y'] }];
   const names = [...asked, ...inTable, ...inPlot].filter(
     ({ name }, index, all) => all.findIndex((each) => each.name === name) === index,

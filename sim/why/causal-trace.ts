@@ -52,21 +52,21 @@ export function causalTraceWithin(plan: Plan, failure: Failure, hasTime: HasTime
 /** @throws OutOfTime if there is no time to play the run for it. */
 export function buildCausalTrace(plan: Plan, failure: Failure, hasTime: HasTime): CausalTrace {
   const isDefect = failure.property === ENGINE_BUG;
-  const lab = new CounterfactualRunner(
+  const runner = new CounterfactualRunner(
     plan,
     { ...failureQuestion(failure), ...(isDefect && { event: failure.event - 1 }) },
     hasTime,
   );
-  runToCompletion(lab.record());
-  const steps = [...lab.steps];
-  const { watches, breakdown } = lab.run;
+  runToCompletion(runner.record());
+  const steps = [...runner.steps];
+  const { watches, breakdown } = runner.run;
   const concerned = breakdown?.process == null ? (watches[0]?.lastViolation?.processes ?? []) : [breakdown.process];
-  const told = steps.flatMap(scenarioSteps);
-  const fromUs = told[0]?.step.event.timeUs ?? 0;
+  const explained = steps.flatMap(scenarioSteps);
+  const fromUs = explained[0]?.step.event.timeUs ?? 0;
   const needed: ExplainedStep[] = [];
   if (!isDefect)
     unlessOutOfTime(() =>
-      [lab.recordRest(), findNecessaryMessages(lab, concerned, fromUs, MAX_TRIED, needed)].map(runToCompletion),
+      [runner.recordRest(), findNecessaryMessages(runner, concerned, fromUs, MAX_TRIED, needed)].map(runToCompletion),
     );
   // If the passing of time caused the failure, the last step may be unrelated.
   const isAboutThem = (link: ExplainedStep) =>
@@ -80,12 +80,14 @@ export function buildCausalTrace(plan: Plan, failure: Failure, hasTime: HasTime)
   const silences = needed
     .flatMap(({ step }) => causalChain(step, steps).slice(-2, -1))
     .filter((link) => inputKindOf(link) === 'failure');
-  const all = [...new Map([...told, ...needed, ...silences].map((each) => [each.fact, each])).values()].sort(byTime);
+  const all = [...new Map([...explained, ...needed, ...silences].map((each) => [each.fact, each])).values()].sort(
+    byTime,
+  );
   return {
     fromUs,
-    lines: toTraceLines(all, lab),
+    lines: toTraceLines(all, runner),
     ending: `${failure.property}: ${failure.message}`,
-    endUs: lab.question.us,
+    endUs: runner.question.us,
   };
 }
 
@@ -103,9 +105,9 @@ function scenarioSteps(step: RunStep): readonly ExplainedStep[] {
 function toTraceLines(all: readonly ExplainedStep[], { context }: CounterfactualRunner): CausalTrace['lines'] {
   const lines: CausalTrace['lines'][number][] = [];
   const joined = new Set<ExplainedStep | undefined>();
-  for (const [index, told] of all.entries()) {
-    if (joined.has(told)) continue;
-    const { timeUs: us, number: event, sequence, kind } = told.step.event;
+  for (const [index, explained] of all.entries()) {
+    if (joined.has(explained)) continue;
+    const { timeUs: us, number: event, sequence, kind } = explained.step.event;
     const next = all
       .slice(index + 1)
       .find(
@@ -113,7 +115,7 @@ function toTraceLines(all: readonly ExplainedStep[], { context }: Counterfactual
       );
     const reply = kind === 'request' && next?.fact.what === 'input' ? next.step.event.subject : null;
     if (reply !== null) joined.add(next);
-    const text = stepText(told, context) + (reply === null ? '' : ` → ${valueText('message', reply, context)}`);
+    const text = stepText(explained, context) + (reply === null ? '' : ` → ${valueText('message', reply, context)}`);
     const last = lines.at(-1);
     if (last?.text === text) last.times++;
     else lines.push({ us, event, text, times: 1 });

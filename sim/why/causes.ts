@@ -40,47 +40,47 @@ export class CauseSearch {
   private readonly endUs: number;
 
   /** @param concerned processes whose losses and requests are tried first. */
-  constructor(lab: CounterfactualRunner, concerned: readonly number[]) {
-    this.runner = lab;
+  constructor(runner: CounterfactualRunner, concerned: readonly number[]) {
+    this.runner = runner;
     this.concerned = concerned;
-    this.candidates = collectCandidates(lab);
-    this.endUs = lab.deadlineUs ?? lab.question.us;
-    this.unnecessary = this.candidates.filter(({ recorded: mark }) => mark.us > this.endUs);
+    this.candidates = collectCandidates(runner);
+    this.endUs = runner.deadlineUs ?? runner.question.us;
+    this.unnecessary = this.candidates.filter(({ recorded }) => recorded.us > this.endUs);
   }
 
   /** @param report gets each cause when it is found, the most recent first. */
-  *search(tell: (cause: Cause) => Pausable<void>): Pausable<void> {
+  *search(report: (cause: Cause) => Pausable<void>): Pausable<void> {
     const { question } = this.runner;
     let lengthUs = Math.max(SECOND, question.kind === 'answer' ? 2 * (question.us - question.record.startUs) : 0);
     let older = except(this.candidates, this.unnecessary);
     // A fault or a loss ends the search: what led to it is taken as given.
     for (; older.length > 0 && this.causes.flat().every(({ kind }) => kind === 'question'); lengthUs *= 3) {
-      const ring = older.filter(({ recorded: mark }) => mark.us >= this.endUs - lengthUs);
-      older = except(older, ring);
-      yield* this.searchWindow(ring, tell);
+      const recent = older.filter(({ recorded }) => recorded.us >= this.endUs - lengthUs);
+      older = except(older, recent);
+      yield* this.searchWindow(recent, report);
       if (this.causes.length > 1) break;
     }
     // A few older faults are cheap to try, and one of them may have caused the loss.
     const faults = older.filter(({ kind }) => kind === 'fault');
-    if (faults.length <= 3) yield* this.searchWindow(faults, tell);
+    if (faults.length <= 3) yield* this.searchWindow(faults, report);
   }
 
-  private *searchWindow(ring: readonly CandidateCause[], tell: (cause: Cause) => Pausable<void>): Pausable<void> {
-    if (ring.length === 0) return;
+  private *searchWindow(recent: readonly CandidateCause[], report: (cause: Cause) => Pausable<void>): Pausable<void> {
+    if (recent.length === 0) return;
     const failsWith = (kept: readonly CandidateCause[]) =>
-      this.ends(stillFails, [...this.unnecessary, ...except(ring, kept)]);
-    const near = ring.filter(
+      this.ends(stillFails, [...this.unnecessary, ...except(recent, kept)]);
+    const near = recent.filter(
       ({ kind, fact }) => kind === 'fault' || processesOf(fact).every((each) => this.concerned.includes(each)),
     );
     const needed = (yield* failsWith([]))
       ? []
-      : yield* minimizeSubset((yield* failsWith(near)) ? near : ring, failsWith);
-    this.unnecessary = [...this.unnecessary, ...except(ring, needed)];
-    for (const thing of needed.length > MAX_NECESSARY ? needed.filter(({ kind }) => kind === 'fault') : needed) {
-      const cause = this.causes.flat().includes(thing) ? null : yield* this.withAlternatives(thing);
+      : yield* minimizeSubset((yield* failsWith(near)) ? near : recent, failsWith);
+    this.unnecessary = [...this.unnecessary, ...except(recent, needed)];
+    for (const candidate of needed.length > MAX_NECESSARY ? needed.filter(({ kind }) => kind === 'fault') : needed) {
+      const cause = this.causes.flat().includes(candidate) ? null : yield* this.withAlternatives(candidate);
       if (cause === null || (yield* this.isCoincidence(cause))) continue;
       this.causes.push(cause);
-      yield* tell(cause);
+      yield* report(cause);
     }
   }
 
@@ -88,17 +88,17 @@ export class CauseSearch {
    * The candidate, and the other faults that would have had the same effect. Null if removing them
    * does not prevent the failure.
    */
-  private *withAlternatives(thing: CandidateCause): Pausable<Cause | null> {
-    const outcome = yield* this.without([thing]);
-    if (isPrevented(outcome)) return [thing];
-    if (outcome === 'other' || thing.kind !== 'fault') return null;
+  private *withAlternatives(candidate: CandidateCause): Pausable<Cause | null> {
+    const outcome = yield* this.without([candidate]);
+    if (isPrevented(outcome)) return [candidate];
+    if (outcome === 'other' || candidate.kind !== 'fault') return null;
     const others = this.candidates.filter(
-      (each) => each.kind === 'fault' && each !== thing && each.recorded.us <= this.endUs,
+      (each) => each.kind === 'fault' && each !== candidate && each.recorded.us <= this.endUs,
     );
-    const prevents = (some: readonly CandidateCause[]) => this.ends(isPrevented, [thing, ...some]);
+    const prevents = (some: readonly CandidateCause[]) => this.ends(isPrevented, [candidate, ...some]);
     if (!(yield* prevents(others))) return null;
-    const all = [thing, ...(yield* minimizeSubset(others, prevents))].sort(byTime);
-    return all.length > MAX_NECESSARY || (yield* this.ends(isPrevented, except(all, [thing]))) ? null : all;
+    const all = [candidate, ...(yield* minimizeSubset(others, prevents))].sort(byTime);
+    return all.length > MAX_NECESSARY || (yield* this.ends(isPrevented, except(all, [candidate]))) ? null : all;
   }
 
   /** Whether removing the cause prevented the failure only by chance. */
@@ -113,20 +113,20 @@ export class CauseSearch {
   }
 
   /** @param seed perturbs the delays from the first candidate on. */
-  private without(things: readonly CandidateCause[], seed?: number): Pausable<RerunOutcome> {
-    const [first] = things.toSorted(byTime);
+  private without(candidates: readonly CandidateCause[], seed?: number): Pausable<RerunOutcome> {
+    const [first] = candidates.toSorted(byTime);
     const delays = seed === undefined ? {} : { delays: { fromUs: first.recorded.us, seed } };
     const event = Math.min(first?.step.event.number ?? Infinity, this.runner.failedEvent);
-    return this.runner.rerun({ without: new Set(things.map(({ recorded: mark }) => mark)), ...delays }, event);
+    return this.runner.rerun({ without: new Set(candidates.map(({ recorded }) => recorded)), ...delays }, event);
   }
 
   /** How long a fault may last without harm; 0 if that is not known. */
-  *harmlessUs({ recorded: mark, step }: CandidateCause): Pausable<number> {
-    if (!('forUs' in mark) || mark.forUs === null) return 0;
-    let [harmless, harmful] = [0, mark.forUs];
+  *harmlessUs({ recorded, step }: CandidateCause): Pausable<number> {
+    if (!('forUs' in recorded) || recorded.forUs === null) return 0;
+    let [harmless, harmful] = [0, recorded.forUs];
     for (let round = 0; round < 6; round++) {
       const forUs = Number(((harmless + harmful) / 2).toPrecision(2));
-      if ((yield* this.runner.rerun({ shorter: { act: mark, forUs } }, step.event.number)) === 'holds')
+      if ((yield* this.runner.rerun({ shorter: { act: recorded, forUs } }, step.event.number)) === 'holds')
         harmless = forUs;
       else harmful = forUs;
     }
@@ -141,7 +141,7 @@ export class CauseSearch {
     const { fromUs, plan, idleFaults } = this.runner;
     if (fromUs > 0 || plan.network.bursts !== null) return null;
     const nothing = {
-      without: new Set([...this.candidates.map(({ recorded: mark }) => mark), ...idleFaults]),
+      without: new Set([...this.candidates.map(({ recorded }) => recorded), ...idleFaults]),
       isLossless: true,
     };
     if (!stillFails(yield* this.runner.rerun(nothing, 0))) return null;
@@ -176,26 +176,25 @@ export function* minimizeSubset<T>(
   return kept;
 }
 
-function collectCandidates({
-  actions: acts,
-  draws: tape,
-  steps,
-  question,
-}: CounterfactualRunner): readonly CandidateCause[] {
+function collectCandidates({ actions, draws, steps, question }: CounterfactualRunner): readonly CandidateCause[] {
   const own = question.kind === 'answer' ? question.record : null;
-  const done = [...acts].flatMap(([mark, { step, fact }]): CandidateCause[] => {
+  const done = [...actions].flatMap(([recorded, { step, fact }]): CandidateCause[] => {
     const isOwn = fact.what === 'input' && step.event.sequence === own?.startSequence;
-    if (isOwn || mark.kind === 'heal') return [];
-    const undo = mark.sequence < 0 ? null : ({ kind: 'skip', sequence: mark.sequence } as const);
-    return [{ kind: fact.what === 'fault' ? 'fault' : 'question', recorded: mark, step, fact, undo }];
+    if (isOwn || recorded.kind === 'heal') return [];
+    const undo = recorded.sequence < 0 ? null : ({ kind: 'skip', sequence: recorded.sequence } as const);
+    return [{ kind: fact.what === 'fault' ? 'fault' : 'question', recorded, step, fact, undo }];
   });
   let at = 0;
-  const lost = tape.packets.flatMap((mark): CandidateCause[] => {
-    while (steps[at + 1]?.event.number <= mark.event) at++;
-    if (mark.loss === null) return [];
-    const drop = { ...mark, message: mark.message ?? { kind: 'a packet of a connection' }, reason: 'lost' } as const;
-    const undo = steps[at].event.sequence < 0 ? null : ({ kind: 'deliver', loss: mark.loss } as const);
-    return [{ kind: 'loss', recorded: mark, step: steps[at], fact: { what: 'drop', drop }, undo }];
+  const lost = draws.packets.flatMap((recorded): CandidateCause[] => {
+    while (steps[at + 1]?.event.number <= recorded.event) at++;
+    if (recorded.loss === null) return [];
+    const drop = {
+      ...recorded,
+      message: recorded.message ?? { kind: 'a packet of a connection' },
+      reason: 'lost',
+    } as const;
+    const undo = steps[at].event.sequence < 0 ? null : ({ kind: 'deliver', loss: recorded.loss } as const);
+    return [{ kind: 'loss', recorded, step: steps[at], fact: { what: 'drop', drop }, undo }];
   });
   return [...done, ...lost].sort(byTime);
 }

@@ -70,8 +70,8 @@ export class CounterfactualRunner {
     this.context = textContextOf(this.run);
   }
 
-  private start(plan: Plan, tape: RecordedDraws | null): Simulation {
-    return new Simulation(plan, { observer: this.recorder, gauges: false, tape });
+  private start(plan: Plan, draws: RecordedDraws | null): Simulation {
+    return new Simulation(plan, { observer: this.recorder, gauges: false, tape: draws });
   }
 
   /** Plays up to the moment of the question. */
@@ -84,9 +84,9 @@ export class CounterfactualRunner {
     }
     yield* this.recordUntil(question.us, () => run.events >= question.event && run.nextEventUs <= question.us);
     this.failedEvent = run.events;
-    const [watch] = run.watches;
-    this.message = run.breakdown?.message ?? watch?.lastViolation?.message ?? '';
-    this.heldSinceUs = watch?.trueIntervals.at(-1)?.fromUs ?? 0;
+    const [monitor] = run.watches;
+    this.message = run.breakdown?.message ?? monitor?.lastViolation?.message ?? '';
+    this.heldSinceUs = monitor?.trueIntervals.at(-1)?.fromUs ?? 0;
   }
 
   /**
@@ -133,8 +133,8 @@ export class CounterfactualRunner {
    * @param event the first event that the intervention affects.
    * @param isPunctual whether it ends at the time of the failure.
    */
-  *rerun(otherwise: Intervention, event: number, plan = this.plan, isPunctual = false): Pausable<RerunOutcome> {
-    this.draws.replayWith(otherwise);
+  *rerun(intervention: Intervention, event: number, plan = this.plan, isPunctual = false): Pausable<RerunOutcome> {
+    this.draws.replayWith(intervention);
     return yield* this.play(
       () => this.restoreBefore(event, plan, this.draws),
       isPunctual ? (this.deadlineUs ?? this.question.us) : this.untilUs,
@@ -157,13 +157,13 @@ export class CounterfactualRunner {
     });
   }
 
-  private restoreBefore(event: number, plan: Plan, tape: RecordedDraws | null): Simulation {
+  private restoreBefore(event: number, plan: Plan, draws: RecordedDraws | null): Simulation {
     const checkpoint = this.checkpoints.findLast(({ events }) => events < event);
-    if (checkpoint === undefined || plan !== this.plan) return this.start(plan, tape);
+    if (checkpoint === undefined || plan !== this.plan) return this.start(plan, draws);
     // The recorder may have served another run since.
     this.recorder.created(this.run);
     this.run.restore(checkpoint);
-    this.run.setTape(tape);
+    this.run.setTape(draws);
     return this.run;
   }
 
@@ -174,9 +174,9 @@ export class CounterfactualRunner {
     try {
       const run = begin();
       // Without a reply, a protocol may retry forever.
-      const most = run.events + 4 * this.steps.length + 10_000;
+      const max = run.events + 4 * this.steps.length + 10_000;
       while (this.outcome === null && run.runUntil(untilUs, SLICE) === SLICE) {
-        if (run.events > most) return 'other';
+        if (run.events > max) return 'other';
         yield* this.pause();
       }
       if (this.outcome !== null) return this.outcome;
@@ -201,10 +201,10 @@ export class CounterfactualRunner {
     if (step.facts.length === 1) this.steps.push(step);
     const isAct =
       fact.what === 'fault' ? fact.changed > 0 || fact.lasts : fact.what === 'input' && fact.input.kind === 'operation';
-    const { currentAction: act } = this.draws;
-    if (act === undefined || this.actions.has(act)) return;
-    if (isAct) this.actions.set(act, { step, fact });
-    else if (fact.what === 'fault') this.idleFaults.push(act);
+    const { currentAction: action } = this.draws;
+    if (action === undefined || this.actions.has(action)) return;
+    if (isAct) this.actions.set(action, { step, fact });
+    else if (fact.what === 'fault') this.idleFaults.push(action);
   }
 
   private classify(fact: Fact, run: Simulation): RerunOutcome | null {

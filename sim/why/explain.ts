@@ -44,19 +44,19 @@ export function* explain(
   asked: WhyQuestion,
   hasTime: HasTime,
 ): Generator<Explanation | undefined, Explanation> {
-  const lab = new CounterfactualRunner(plan, asked, hasTime);
+  const runner = new CounterfactualRunner(plan, asked, hasTime);
   const draft: ExplanationDraft = { question: 'Why?', sentences: [], steps: [] };
   let count = 0;
   try {
-    for (const _ of write(draft, lab)) {
-      yield draft.sentences.length === count ? undefined : toExplanation(draft, lab, false);
+    for (const _ of write(draft, runner)) {
+      yield draft.sentences.length === count ? undefined : toExplanation(draft, runner, false);
       count = draft.sentences.length;
     }
   } catch (error) {
     if (!(error instanceof OutOfTime)) throw error;
     draft.sentences.push(sentence('There was no time to try everything'));
   }
-  return toExplanation(draft, lab, true);
+  return toExplanation(draft, runner, true);
 }
 
 interface ExplanationDraft {
@@ -72,37 +72,38 @@ function toExplanation(
 ): Explanation {
   // Within one event, a request comes before its lost reply.
   const place = ({ fact }: ExplainedStep) => Number(fact.what === 'drop');
-  const once = [...new Map(steps.map((told) => [told.fact, told])).values()].sort(
+  const once = [...new Map(steps.map((explained) => [explained.fact, explained])).values()].sort(
     (one, other) => byTime(one, other) || place(one) - place(other),
   );
   return {
     question,
     sentences: [...sentences],
-    steps: once.map((told) => ({ ...told, text: stepText(told, context) })),
+    steps: once.map((explained) => ({ ...explained, text: stepText(explained, context) })),
     isFinal,
   };
 }
 
-function* write(draft: ExplanationDraft, lab: CounterfactualRunner): Pausable<void> {
+function* write(draft: ExplanationDraft, runner: CounterfactualRunner): Pausable<void> {
   const { sentences, steps } = draft;
-  yield* lab.record();
-  const first = openingSentences(lab.question, lab.run);
-  const chain = causalChain(lastStep(lab), lab.steps);
+  yield* runner.record();
+  const first = openingSentences(runner.question, runner.run);
+  const chain = causalChain(lastStep(runner), runner.steps);
   draft.question = first.question;
   sentences.push(...first.sentences);
   steps.push(
     ...chain.slice(0, 2),
     ...chain.slice(2 - MAX_CHAIN_LENGTH),
-    ...relevantMessages(first.reason, lab.steps, MAX_MESSAGES),
+    ...relevantMessages(first.reason, runner.steps, MAX_MESSAGES),
   );
-  if (!isFailure(lab)) return;
+  if (!isFailure(runner)) return;
   yield;
-  yield* lab.recordRest();
-  if (lab.deadlineUs !== null) sentences.push(sentence(`It was still false at ${formatRoughTime(lab.deadlineUs)}`));
+  yield* runner.recordRest();
+  if (runner.deadlineUs !== null)
+    sentences.push(sentence(`It was still false at ${formatRoughTime(runner.deadlineUs)}`));
   const concerned = sentences.flatMap(({ processes }) => processes);
-  const search = new CauseSearch(lab, [...concerned, ...chain.flatMap(({ fact }) => processesOf(fact))]);
+  const search = new CauseSearch(runner, [...concerned, ...chain.flatMap(({ fact }) => processesOf(fact))]);
   yield* search.search(function* (cause) {
-    sentences.push(causeSentence(cause, lab));
+    sentences.push(causeSentence(cause, runner));
     steps.push(...cause);
     const us = cause.length === 1 ? yield* search.harmlessUs(cause[0]) : 0;
     if (us > 0) sentences.push(sentence(`${formatDuration(us)} of it would have done no harm`));
@@ -110,12 +111,12 @@ function* write(draft: ExplanationDraft, lab: CounterfactualRunner): Pausable<vo
   const { length } = search.causes;
   if (length === 0) sentences.push(noCauseSentence(yield* search.failsByItself()));
   if (length > 1) sentences.push(sentence(`It needs ${length === 2 ? 'both' : 'all of these'}`));
-  const cure = yield* findFix(lab);
-  if (cure.length > 0) sentences.push(fixSentence(cure, lab));
+  const fix = yield* findFix(runner);
+  if (fix.length > 0) sentences.push(fixSentence(fix, runner));
   // The causal chain of an operation already has all its messages.
-  if (lab.question.kind === 'answer') return;
+  if (runner.question.kind === 'answer') return;
   const needed: ExplainedStep[] = [];
-  yield* findNecessaryMessages(lab, concerned, lab.fromUs, MAX_TRIED, needed);
+  yield* findNecessaryMessages(runner, concerned, runner.fromUs, MAX_TRIED, needed);
   steps.push(...needed.sort(byTime).slice(-MAX_MESSAGES));
 }
 

@@ -14,14 +14,14 @@ export type Trait = readonly [name: string, value: Traits[string]];
 const FIXED_VARIANTS = ['cured', 'hardened', 'correct'];
 
 /** One trait, or the fewest that prevent it together. Empty if none is known. */
-export function* findFix(lab: CounterfactualRunner): Pausable<readonly Trait[]> {
-  const { plan, question, fromUs } = lab;
+export function* findFix(runner: CounterfactualRunner): Pausable<readonly Trait[]> {
+  const { plan, question, fromUs } = runner;
   // A run with other traits must be played from the start.
   if (fromUs > 0 || question.kind === 'message') return [];
   const failed = question.kind === 'answer' ? question.record.judgement?.verdict : question.name;
   const { variants, flaws } = plan.system;
-  const mended = Object.keys(variants).filter((name) => FIXED_VARIANTS.includes(name));
-  const tried = flaws === undefined || mended.length === 0 ? Object.keys(variants) : mended;
+  const corrected = Object.keys(variants).filter((name) => FIXED_VARIANTS.includes(name));
+  const tried = flaws === undefined || corrected.length === 0 ? Object.keys(variants) : corrected;
   const others = tried.flatMap((name) => Object.entries(variants[name].traits));
   const traits = [
     ...new Map(others.filter(([name, value]) => plan.made !== undefined && value !== plan.made.traits[name])),
@@ -29,21 +29,21 @@ export function* findFix(lab: CounterfactualRunner): Pausable<readonly Trait[]> 
   const suspects =
     flaws === undefined
       ? traits
-      : Object.entries(flaws).flatMap(([flaw, { breaks }]) =>
-          traits.filter(([name]) => name === flaw && breaks.includes(failed ?? '')),
+      : Object.entries(flaws).flatMap(([kind, { breaks }]) =>
+          traits.filter(([name]) => name === kind && breaks.includes(failed ?? '')),
         );
-  for (const trait of suspects) if (yield* prevents([trait], lab)) return [trait];
-  if (suspects.length < 2 || !(yield* prevents(suspects, lab))) return [];
-  return yield* minimizeSubset(suspects, (some) => prevents(some, lab));
+  for (const trait of suspects) if (yield* prevents([trait], runner)) return [trait];
+  if (suspects.length < 2 || !(yield* prevents(suspects, runner))) return [];
+  return yield* minimizeSubset(suspects, (some) => prevents(some, runner));
 }
 
 /** Checks with the recorded draws, with perturbed delays, and with fresh draws as a user would. */
-function* prevents(traits: readonly Trait[], lab: CounterfactualRunner): Pausable<boolean> {
-  const plan = withTraits(lab.plan, traits);
-  if (plan === null || (yield* lab.rerun({}, 0, plan)) !== 'holds') return false;
+function* prevents(traits: readonly Trait[], runner: CounterfactualRunner): Pausable<boolean> {
+  const plan = withTraits(runner.plan, traits);
+  if (plan === null || (yield* runner.rerun({}, 0, plan)) !== 'holds') return false;
   for (const seed of DELAY_SEEDS)
-    if ((yield* lab.rerun({ delays: { fromUs: 0, seed } }, 0, plan)) === 'fails') return false;
-  return (yield* lab.rerunWithInjections({ afterEvent: 0, actions: [] }, plan)) !== 'fails';
+    if ((yield* runner.rerun({ delays: { fromUs: 0, seed } }, 0, plan)) === 'fails') return false;
+  return (yield* runner.rerunWithInjections({ afterEvent: 0, actions: [] }, plan)) !== 'fails';
 }
 
 /** Null if the system refuses them. */

@@ -38,7 +38,7 @@ export function causalChain(last: RunStep | undefined, steps: readonly RunStep[]
 export function relevantMessages(
   { matters }: Reason,
   steps: readonly RunStep[],
-  most: number,
+  max: number,
 ): readonly ExplainedStep[] {
   const all =
     matters === undefined ? [] : steps.slice(-2000).flatMap((step) => step.facts.map((fact) => ({ step, fact })));
@@ -47,7 +47,7 @@ export function relevantMessages(
       ? matters?.(fact.drop.message, fact.drop.from, fact.drop.to)
       : fact.what === 'input' && 'from' in fact.input && matters?.(fact.input.message, fact.input.from, fact.process),
   );
-  return found.slice(-most);
+  return found.slice(-max);
 }
 
 /**
@@ -57,25 +57,25 @@ export function relevantMessages(
  * @param found gets each that is needed, since time may run out.
  */
 export function* findNecessaryMessages(
-  lab: CounterfactualRunner,
+  runner: CounterfactualRunner,
   concerned: readonly number[],
   fromUs: number,
-  most: number,
+  max: number,
   found: ExplainedStep[],
 ): Pausable<void> {
-  const packets = new Map(lab.draws.packets.map((packet) => [packet.sequence, packet]));
+  const packets = new Map(runner.draws.packets.map((packet) => [packet.sequence, packet]));
   const arrivals = new Map<RecordedPacket, ExplainedStep>();
   for (const step of causalPast(
-    lab.steps.filter(({ event }) => event.number <= lab.failedEvent),
+    runner.steps.filter(({ event }) => event.number <= runner.failedEvent),
     concerned,
   )) {
     const [packet, link] = [packets.get(step.event.sequence), toExplainedStep(step)];
     const isItsArrival = packet?.message != null && packet.message === step.event.subject;
-    if (isItsArrival && link !== null && packet.us >= fromUs && arrivals.size < most) arrivals.set(packet, link);
+    if (isItsArrival && link !== null && packet.us >= fromUs && arrivals.size < max) arrivals.set(packet, link);
   }
   function* areNeeded(some: readonly RecordedPacket[]): Pausable<boolean> {
     const first = Math.min(...some.map(({ event }) => event));
-    return (yield* lab.rerun({ removed: new Set(some) }, first, lab.plan, true)) !== 'fails';
+    return (yield* runner.rerun({ removed: new Set(some) }, first, runner.plan, true)) !== 'fails';
   }
   const kinds = new Map<string, RecordedPacket[]>();
   for (const packet of arrivals.keys()) {

@@ -78,17 +78,17 @@ export function openingSentences(
       breakdown.process === null ? [] : [breakdown.process],
     );
   const property = plan.system.properties[asked.name];
-  const watch = run.watches.find((each) => each.name === asked.name);
-  if (watch?.holds !== false) return made(question, null, [property?.description], []);
+  const monitor = run.watches.find((each) => each.name === asked.name);
+  if (monitor?.holds !== false) return made(question, null, [property?.description], []);
   // The operation that violated it may have a reason too.
   const answer = run.history.findLast(({ endUs }) => endUs === asked.us);
   const reason = property.explain?.(world, judged) ?? (answer && plan.system.explain?.(answer, world, judged));
   const texts = [
-    watch.lastViolation?.message,
-    watch.everHeld ? '' : 'It was false from the start',
+    monitor.lastViolation?.message,
+    monitor.everHeld ? '' : 'It was false from the start',
     reason ? '' : `What must hold: ${property.description}`,
   ];
-  return made(question, reason, texts, watch.lastViolation?.processes ?? []);
+  return made(question, reason, texts, monitor.lastViolation?.processes ?? []);
 }
 
 /** A time rounded to milliseconds, or from a second on to tenths of a second. */
@@ -112,8 +112,8 @@ function affectedProcesses({ facts }: ExplainedStep['step']): readonly number[] 
 export function stepText({ step, fact }: ExplainedStep, context: TextContext): string {
   const text = factText(fact, context);
   if (fact.what !== 'fault') return step.event.kind === 'restart' ? `${text} again` : text;
-  const struck = affectedProcesses(step);
-  const lacking = struck
+  const affected = affectedProcesses(step);
+  const lacking = affected
     .map((address) => nameOf(address, context))
     .filter((name) => !text.split(/[ ,()]+/).includes(name));
   const isTold = lacking.length > 0 && lacking.length <= MAX_NAMED;
@@ -128,33 +128,38 @@ function counterfactualText({ question, deadlineUs }: CounterfactualRunner): str
     : `it would have been true at ${formatRoughTime(deadlineUs)}`;
 }
 
-export function causeSentence(cause: Cause, lab: CounterfactualRunner): Sentence {
-  const named = (thing: CandidateCause) => `"${stepText(thing, lab.context)}" at ${formatRoughTime(thing.recorded.us)}`;
-  const [{ fact, recorded: mark }] = cause;
-  let text = `Without ${named(cause[0])}, ${counterfactualText(lab)}`;
+export function causeSentence(cause: Cause, runner: CounterfactualRunner): Sentence {
+  const named = (candidate: CandidateCause) =>
+    `"${stepText(candidate, runner.context)}" at ${formatRoughTime(candidate.recorded.us)}`;
+  const [{ fact, recorded }] = cause;
+  let text = `Without ${named(cause[0])}, ${counterfactualText(runner)}`;
   if (fact.what === 'drop') {
-    const [from, to] = processesOf(fact).map((address) => nameOf(address, lab.context));
-    const message = valueText('message', fact.drop.message, lab.context);
-    const what = 'message' in mark && mark.message === null ? message : `"${message}"`;
-    text = `${from} sent ${what} to ${to} at ${formatRoughTime(mark.us)}, but it was lost. Had it arrived, ${counterfactualText(lab)}`;
+    const [from, to] = processesOf(fact).map((address) => nameOf(address, runner.context));
+    const message = valueText('message', fact.drop.message, runner.context);
+    const what = 'message' in recorded && recorded.message === null ? message : `"${message}"`;
+    text = `${from} sent ${what} to ${to} at ${formatRoughTime(recorded.us)}, but it was lost. Had it arrived, ${counterfactualText(runner)}`;
   } else if (cause.length > 1) {
     const [each, all] = cause.length === 2 ? ['Either of these two', 'both'] : ['Each of these', 'all of them'];
-    text = `${each} would have been enough: ${cause.map(named).join(', ')}. Without ${all}, ${counterfactualText(lab)}`;
+    text = `${each} would have been enough: ${cause.map(named).join(', ')}. Without ${all}, ${counterfactualText(runner)}`;
   }
-  const facts = cause.flatMap((thing) => (thing.kind === 'fault' ? thing.step.facts.slice(1) : thing.fact));
-  const struck = [...new Set(facts.flatMap(processesOf))];
-  const labels = cause.map((thing) => (thing.kind === 'loss' ? 'the lost packet arrives' : `without ${named(thing)}`));
+  const facts = cause.flatMap((candidate) =>
+    candidate.kind === 'fault' ? candidate.step.facts.slice(1) : candidate.fact,
+  );
+  const affected = [...new Set(facts.flatMap(processesOf))];
+  const labels = cause.map((candidate) =>
+    candidate.kind === 'loss' ? 'the lost packet arrives' : `without ${named(candidate)}`,
+  );
   const without = undoInjection(cause);
   return {
-    ...sentenceAbout(text, struck.length > MAX_NAMED ? [] : struck, lab.context),
+    ...sentenceAbout(text, affected.length > MAX_NAMED ? [] : affected, runner.context),
     ...(without && { without: { ...without, labels } }),
   };
 }
 
-export function fixSentence(traits: readonly Trait[], lab: CounterfactualRunner): Sentence {
+export function fixSentence(traits: readonly Trait[], runner: CounterfactualRunner): Sentence {
   const set = traits.map(([name, value]) => `traits.${name}=${value}`);
-  const words = traits.flatMap(([name]) => lab.plan.system.flaws?.[name]?.sentence ?? []);
-  return { ...sentence([...words, `With ${set.join(' and ')}, ${counterfactualText(lab)}`].join(' ')), set };
+  const words = traits.flatMap(([name]) => runner.plan.system.flaws?.[name]?.sentence ?? []);
+  return { ...sentence([...words, `With ${set.join(' and ')}, ${counterfactualText(runner)}`].join(' ')), set };
 }
 
 /** @param count see `failsByItself`. */

@@ -216,25 +216,23 @@ export class Actions<P extends ProtocolTypes> extends EnginePart<P> implements F
    * it.
    */
   private scheduleEnd(forUs: number | null, { address }: ProcessRecord, where: string): true {
-    const place = `${this.kind} ${where}`;
-    this.endings.delete(place);
+    const key = `${this.kind} ${where}`;
+    this.endings.delete(key);
     if (forUs !== null) {
-      const ending: FaultEnd = { id: this.nextId++, kind: this.kind, target: place };
-      this.endings.set(place, ending.id);
+      const ending: FaultEnd = { id: this.nextId++, kind: this.kind, target: key };
+      this.endings.set(key, ending.id);
       this.engine.schedule(forUs, ACTION_END, address, -1, 0, ending);
     }
     return true;
   }
 
   onEnd({ target, payload }: Pick<ScheduledEvent, 'target' | 'payload'>): void {
-    const { id, kind, target: place } = payload as FaultEnd;
+    const { id, kind, target: key } = payload as FaultEnd;
     const { engine, endings } = this;
     const changes =
-      place === null
+      key === null
         ? engine.network.end(id)
-        : endings.get(place) === id &&
-          endings.delete(place) &&
-          FAULTS[kind].end?.(engine.processes[target], this.control);
+        : endings.get(key) === id && endings.delete(key) && FAULTS[kind].end?.(engine.processes[target], this.control);
     if (changes) engine.recordDisturbance();
   }
 
@@ -288,8 +286,8 @@ export class Actions<P extends ProtocolTypes> extends EnginePart<P> implements F
         continue;
       }
       const index = (n: number) => engine.streams.faults.int(n);
-      const { world, judgeState: judged, streams } = engine;
-      const draw = { world, judged, issuer: address, random: streams.faults, index };
+      const { world, judgeState, streams } = engine;
+      const draw = { world, judged: judgeState, issuer: address, random: streams.faults, index };
       const made = callSystem(`the operation ${name}`, () => spec.make(args, draw));
       const operation = engine.choice(`question ${address}`, made);
       if (operation === null) {

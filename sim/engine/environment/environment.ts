@@ -45,10 +45,10 @@ export class Environment<P extends ProtocolTypes> extends EnginePart<P> {
    */
   handle(event: ScenarioEvent, carryOut: (event: ScenarioEvent, environment: this) => void): void {
     const { sequence, kind, target } = event;
-    const { draws: tape, suppressions: exceptions } = this.engine;
+    const { draws, suppressions } = this.engine;
     this.isSkipping =
-      tape?.begin(scenarioEventKey(event), sequence, this.engine) === false ||
-      (exceptions.length > 0 && exceptions.includes(`skip ${sequence}`));
+      draws?.begin(scenarioEventKey(event), sequence, this.engine) === false ||
+      (suppressions.length > 0 && suppressions.includes(`skip ${sequence}`));
     try {
       carryOut(event, this);
     } catch (error) {

@@ -25,10 +25,10 @@ export class Injections<P extends ProtocolTypes> extends EnginePart<P> {
   get nextUs(): number {
     if (this.nextIndex === this.planned.length) return Infinity;
     const { afterEvent, atUs } = this.engine.plan.actions[this.planned[this.nextIndex]];
-    const { events, draws: tape } = this.engine;
+    const { events, draws } = this.engine;
     const isDue = (afterEvent ?? 0) <= events;
     // A re-run may have a different number of events, so the recorded time decides.
-    if (tape?.intervention) return tape.timeOf(String(this.planned[this.nextIndex])) + (isDue ? 0 : 1);
+    if (draws?.intervention) return draws.timeOf(String(this.planned[this.nextIndex])) + (isDue ? 0 : 1);
     return isDue ? atUs : Infinity;
   }
 

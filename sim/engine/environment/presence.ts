@@ -19,8 +19,8 @@ export function drawAbsentInEquilibrium<P extends ProtocolTypes>(
   const share = meanUs(length) / (meanUs(length) + meanUs(downtime));
   const isAway = members.map(() => !streams.churn.chance(share));
   const away = members.filter((_, i) => isAway[i]);
-  const most = Math.max(0, members.length - keep);
-  return new Map(away.slice(0, most).map(({ address }) => [address, residualUs(downtime, streams.churn)]));
+  const max = Math.max(0, members.length - keep);
+  return new Map(away.slice(0, max).map(({ address }) => [address, residualUs(downtime, streams.churn)]));
 }
 
 /** The times of arrivals and departures, alternating, by address. */

@@ -108,10 +108,16 @@ export class Workloads<P extends ProtocolTypes> extends EnginePart<P> {
 
   /** Reuses one object for each workload, because `make` keeps none. */
   private drawFor(index: number, workload: WorkloadPlan, issuer: Address): OperationDraw<P, unknown> {
-    const { world, judgeState: judged, streams } = this.engine;
-    this.draws[index] ??= { world, judged, issuer, random: streams.workload, index: (n) => this.index(workload, n) };
+    const { world, judgeState, streams } = this.engine;
+    this.draws[index] ??= {
+      world,
+      judged: judgeState,
+      issuer,
+      random: streams.workload,
+      index: (n) => this.index(workload, n),
+    };
     const draw = this.draws[index];
-    draw.judged = judged;
+    draw.judged = judgeState;
     draw.issuer = issuer;
     return draw;
   }

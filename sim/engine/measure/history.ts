@@ -88,7 +88,7 @@ export class History<P extends ProtocolTypes> {
     issuer: Address,
     startUs: number,
     startSequence: number,
-    judged: unknown,
+    judgeState: unknown,
     scripted = false,
   ): OperationRecord<P> {
     const record: OperationRecord<P> = {
@@ -103,7 +103,7 @@ export class History<P extends ProtocolTypes> {
       startSequence,
       scripted,
     };
-    this.running.add({ id: record.id, record, judged });
+    this.running.add({ id: record.id, record, judged: judgeState });
     this.sorted = null;
     return record;
   }
@@ -117,7 +117,13 @@ export class History<P extends ProtocolTypes> {
     return this.running.get(id)?.record.issuer ?? -1;
   }
 
-  complete(id: OperationId, outcome: P['Outcome'], endUs: number, judged: unknown, world: World<P>): EndedRecord<P> {
+  complete(
+    id: OperationId,
+    outcome: P['Outcome'],
+    endUs: number,
+    judgeState: unknown,
+    world: World<P>,
+  ): EndedRecord<P> {
     const running = this.running.get(id);
     if (running === undefined) throw new RangeError(`operation ${id} is not pending`);
     const { issuer, operation, startUs, startSequence, scripted } = running.record;
@@ -136,7 +142,7 @@ export class History<P extends ProtocolTypes> {
     };
     let judgement: Judgement;
     try {
-      judgement = this.judge.verdict(judged, running.judged, unjudged, world);
+      judgement = this.judge.verdict(judgeState, running.judged, unjudged, world);
     } catch (error) {
       throw wrapSystemError('the judge', error);
     }

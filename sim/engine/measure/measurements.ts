@@ -46,8 +46,8 @@ export class Measurements<P extends ProtocolTypes> extends EnginePart<P> {
 
   /** Called after the first processes have started. */
   begin(): void {
-    const { judgeState: judged, plan } = this.engine;
-    if (plan.measureFromUs === 0) this.before = { judged, gauges: {}, sentByKind: {}, processUpUs: 0 };
+    const { judgeState, plan } = this.engine;
+    if (plan.measureFromUs === 0) this.before = { judged: judgeState, gauges: {}, sentByKind: {}, processUpUs: 0 };
     this.monitors.touchAll();
     this.check();
     this.updateNext();
@@ -107,29 +107,35 @@ export class Measurements<P extends ProtocolTypes> extends EnginePart<P> {
   }
 
   private totalsNow(): RunTotals {
-    const { judgeState: judged, counters, members, nowUs } = this.engine;
-    return { judged, gauges: this.gauges(), sentByKind: counters.sentByKind(), processUpUs: members.upUs(nowUs) };
+    const { judgeState, counters, members, nowUs } = this.engine;
+    return {
+      judged: judgeState,
+      gauges: this.gauges(),
+      sentByKind: counters.sentByKind(),
+      processUpUs: members.upUs(nowUs),
+    };
   }
 
   private gauges(): Readonly<Record<string, number>> {
-    const { plan, world, judgeState: judged } = this.engine;
-    const gauges = callSystem('a gauge', () => plan.system.gauges?.(world, judged) ?? {});
+    const { plan, world, judgeState } = this.engine;
+    const gauges = callSystem('a gauge', () => plan.system.gauges?.(world, judgeState) ?? {});
     for (const name of Object.keys(gauges)) checkDeclared('gauge', name, plan.system.metrics);
     return gauges;
   }
 
   /** The summary of the run so far. */
   summary(): RunSummary<P, unknown> {
-    const { world, judgeState: judged, plan, counters, history, lastDisturbanceUs, members, nowUs } = this.engine;
+    const { world, judgeState, plan, counters, history, lastDisturbanceUs, members, nowUs } = this.engine;
     const holdsSinceUs: Record<string, number | null> = {};
-    for (const watch of this.monitors.all) holdsSinceUs[watch.name] = watch.holds === true ? watch.sinceUs : null;
+    for (const monitor of this.monitors.all)
+      holdsSinceUs[monitor.name] = monitor.holds === true ? monitor.sinceUs : null;
     // The measured time has not begun, so there is nothing to measure.
     const before = this.before ?? this.totalsNow();
     const sentByKind = counters.sentByKind();
     for (const kind of Object.keys(before.sentByKind)) sentByKind[kind] -= before.sentByKind[kind];
     return {
       world,
-      judged,
+      judged: judgeState,
       measuredFromUs: plan.measureFromUs,
       before,
       countEnded: (operation, verdict) => history.countEnded(operation, verdict),

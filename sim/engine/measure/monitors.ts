@@ -112,7 +112,7 @@ export class Monitors<P extends ProtocolTypes> {
   }
 
   /** Checks the marked properties, and reports those that changed. */
-  check(run: Engine<P>, changed: (watch: PropertyMonitor) => void): void {
+  check(run: Engine<P>, changed: (monitor: PropertyMonitor) => void): void {
     if (!this.anyDirty) return;
     this.anyDirty = false;
     for (let i = 0; i < this.dirty.length; i++) {
@@ -129,7 +129,7 @@ export class Monitors<P extends ProtocolTypes> {
    * Checks the properties that read the time once more, at the end of the run: they may have
    * changed since the last event that touched them. A check that finds nothing new does not count.
    */
-  checkAtEnd(run: Engine<P>, changed: (watch: PropertyMonitor) => void): void {
+  checkAtEnd(run: Engine<P>, changed: (monitor: PropertyMonitor) => void): void {
     this.check(run, changed);
     for (let i = 0; i < this.readsTime.length; i++) {
       if (!this.readsTime[i]) continue;
@@ -141,13 +141,13 @@ export class Monitors<P extends ProtocolTypes> {
     }
   }
 
-  private violationNow(index: number, { world, judgeState: judged, history }: Engine<P>): Violation | null {
+  private violationNow(index: number, { world, judgeState, history }: Engine<P>): Violation | null {
     const { reads } = world;
     const [name, property] = this.properties[index];
     reads.operations = false;
     reads.messages = false;
     reads.time = false;
-    const violation = callSystem(`the property "${name}"`, () => checkProperty(property, world, judged));
+    const violation = callSystem(`the property "${name}"`, () => checkProperty(property, world, judgeState));
     this.readsOperations[index] = reads.operations;
     this.readsTime[index] = reads.time;
     // Each event can change the messages in flight.
@@ -181,35 +181,35 @@ const FORGOTTEN: Violation = {
 };
 
 function applyCheck<P extends ProtocolTypes>(
-  watch: PropertyMonitor,
+  monitor: PropertyMonitor,
   violation: Violation | null,
   { world, events }: Engine<P>,
 ): PropertyMonitor {
   const { nowUs } = world;
-  const checks = watch.checks + 1;
+  const checks = monitor.checks + 1;
   if (violation?.gaveUp === true) {
-    const gaveUp = watch.gaveUp ?? { timeUs: nowUs, message: violation.message };
-    return { ...watch, holds: watch.holds ?? true, checks, checkedUs: nowUs, gaveUp };
+    const gaveUp = monitor.gaveUp ?? { timeUs: nowUs, message: violation.message };
+    return { ...monitor, holds: monitor.holds ?? true, checks, checkedUs: nowUs, gaveUp };
   }
   const holds = violation === null;
-  const lastViolation = violation ?? watch.lastViolation;
-  if (holds === watch.holds) return countUnchangedCheck(watch, nowUs, lastViolation);
+  const lastViolation = violation ?? monitor.lastViolation;
+  if (holds === monitor.holds) return countUnchangedCheck(monitor, nowUs, lastViolation);
   const observed = violation === null ? null : withStates(violation, world, events);
-  const broke = watch.everHeld ? observed : null;
+  const broke = monitor.everHeld ? observed : null;
   return {
-    ...watch,
+    ...monitor,
     holds,
     sinceUs: nowUs,
     checks,
     checkedUs: nowUs,
-    everHeld: watch.everHeld || holds,
-    firstViolation: watch.firstViolation ?? observed,
-    firstBreak: watch.firstBreak ?? broke,
-    lastBreak: broke ?? watch.lastBreak,
+    everHeld: monitor.everHeld || holds,
+    firstViolation: monitor.firstViolation ?? observed,
+    firstBreak: monitor.firstBreak ?? broke,
+    lastBreak: broke ?? monitor.lastBreak,
     lastViolation,
     trueIntervals: holds
-      ? [...watch.trueIntervals, { fromUs: nowUs, untilUs: null }]
-      : watch.trueIntervals.map((interval) =>
+      ? [...monitor.trueIntervals, { fromUs: nowUs, untilUs: null }]
+      : monitor.trueIntervals.map((interval) =>
           interval.untilUs === null ? { fromUs: interval.fromUs, untilUs: nowUs } : interval,
         ),
   };
@@ -220,16 +220,16 @@ function applyCheck<P extends ProtocolTypes>(
  * checks.
  */
 function countUnchangedCheck(
-  watch: PropertyMonitor,
+  monitor: PropertyMonitor,
   checkedUs: number,
   lastViolation: Violation | null,
 ): PropertyMonitor {
-  const { name, holds, sinceUs, everHeld, firstViolation, firstBreak, lastBreak, trueIntervals, gaveUp } = watch;
+  const { name, holds, sinceUs, everHeld, firstViolation, firstBreak, lastBreak, trueIntervals, gaveUp } = monitor;
   return {
     name,
     holds,
     sinceUs,
-    checks: watch.checks + 1,
+    checks: monitor.checks + 1,
     checkedUs,
     everHeld,
     firstViolation,

@@ -30,13 +30,13 @@ export class Operations<P extends ProtocolTypes> extends EnginePart<P> {
   }
 
   complete(address: Address, id: OperationId, outcome: P['Outcome']): void {
-    const { history, machines, measurements, plan, nowUs, judgeState: judged, world } = this.engine;
+    const { history, machines, measurements, plan, nowUs, judgeState, world } = this.engine;
     const issuer = history.issuerOfPending(id);
     // Scripted steps have no client, and second answers are ignored.
     if (issuer < 0) return;
     if (issuer !== address)
       throw machines.violationError('valid effects', `completed operation ${id}, which was issued at another process`);
-    const record = history.complete(id, outcome, nowUs, judged, world);
+    const record = history.complete(id, outcome, nowUs, judgeState, world);
     measurements.monitors.touchOperations();
     checkDeclared('verdict', record.judgement.verdict, plan.system.judge.verdicts);
     this.measureStretch(record, outcome);

@@ -128,11 +128,11 @@ export class Network {
       if (rule.latency !== undefined) link.latency = rule.latency;
       if (rule.bandwidth !== undefined) link.bandwidth = rule.bandwidth;
     }
-    for (const worse of this.degradations) {
-      if (!affects(worse, from, to)) continue;
-      link.loss = 1 - (1 - link.loss) * (1 - worse.loss);
-      link.duplicate = 1 - (1 - link.duplicate) * (1 - worse.duplicate);
-      this.onAffected(worse.fault);
+    for (const degradation of this.degradations) {
+      if (!affects(degradation, from, to)) continue;
+      link.loss = 1 - (1 - link.loss) * (1 - degradation.loss);
+      link.duplicate = 1 - (1 - link.duplicate) * (1 - degradation.duplicate);
+      this.onAffected(degradation.fault);
     }
     return link;
   }
@@ -150,8 +150,8 @@ export class Network {
 
   /** All bandwidth limits that a transfer on this link shares. */
   bottlenecks({ bandwidth }: Link, from: Address, to: Address): readonly SharedLink[] {
-    const lines = this.path.accessLinksBetween(from, to);
-    return bandwidth === null ? lines : [...lines, { name: `${from} to ${to}`, bitsPerSecond: bandwidth }];
+    const links = this.path.accessLinksBetween(from, to);
+    return bandwidth === null ? links : [...links, { name: `${from} to ${to}`, bitsPerSecond: bandwidth }];
   }
 
   /** The mean delay between processes on different hosts, without faults and queues. */
@@ -165,9 +165,9 @@ export class Network {
   /** Draws the delay of a packet, including the wait for bandwidth. */
   delayUs(link: Link, from: Address, to: Address, bytes: number, nowUs: number): number {
     let delayUs = this.random.sampleUs(link.latency);
-    for (const worse of this.degradations) {
-      if (worse.extraLatency !== null && affects(worse, from, to)) {
-        delayUs += this.random.sampleUs(worse.extraLatency);
+    for (const degradation of this.degradations) {
+      if (degradation.extraLatency !== null && affects(degradation, from, to)) {
+        delayUs += this.random.sampleUs(degradation.extraLatency);
       }
     }
     if (link.bandwidth === null) return delayUs;
@@ -208,8 +208,8 @@ export class Network {
     this.updateUniformDelay();
   }
 
-  addDegradation(worse: Degradation): void {
-    this.degradations = [...this.degradations, worse];
+  addDegradation(degradation: Degradation): void {
+    this.degradations = [...this.degradations, degradation];
     this.updateUniformDelay();
   }
 
@@ -217,7 +217,7 @@ export class Network {
   end(id: number): boolean {
     const before = this.cuts.length + this.degradations.length;
     this.cuts = this.cuts.filter((cut) => cut.id !== id);
-    this.degradations = this.degradations.filter((worse) => worse.id !== id);
+    this.degradations = this.degradations.filter((degradation) => degradation.id !== id);
     this.updateUniformDelay();
     return this.cuts.length + this.degradations.length < before;
   }

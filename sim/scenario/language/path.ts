@@ -41,10 +41,9 @@ export const bursts = settings({
       return end > 0 ? { begin, end } : refuse(ctx, 'a probability greater than 0', ['end']);
     if (loss === undefined || length === undefined || begin !== undefined || end !== undefined)
       return refuse(ctx, expected);
-    const most = length / (length + 1);
+    const max = length / (length + 1);
     // At least one packet between two bursts arrives.
-    if (loss > most)
-      return refuse(ctx, `at most ${Math.floor(1000 * most) / 10}% with bursts of this length`, ['loss']);
+    if (loss > max) return refuse(ctx, `at most ${Math.floor(1000 * max) / 10}% with bursts of this length`, ['loss']);
     return { begin: loss / (1 - loss) / length, end: 1 / length };
   })
   .describe('Losses in bursts, on each link and in each direction (Gilbert and Elliott).');

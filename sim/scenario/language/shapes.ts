@@ -11,7 +11,7 @@ export function oneOrMore<T extends z.ZodType>(schema: T, what: string) {
 export function range<T extends z.ZodType<number>>(value: T, what: string, form = '[least, most]') {
   return z
     .tuple([value, value], expecting(`two ${what}, ${form}`))
-    .refine(([least, most]) => (least as number) <= (most as number), expecting(`two ${what}, the lower one first`));
+    .refine(([min, max]) => (min as number) <= (max as number), expecting(`two ${what}, the lower one first`));
 }
 
 /** The error for a discriminated union of maps. @param names the values of the discriminator. */

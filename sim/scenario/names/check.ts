@@ -20,20 +20,20 @@ import { ProcessNames } from './names.ts';
 export function checkNames(plan: Plan, settings: ScenarioSettings, draft: ScenarioDraft): void {
   const terms = [...termsInPlane(settings), ...SECTIONS.flatMap((key) => findTerms(settings[key], [key]))];
   const requests = findActionsWithArguments(plan, settings, draft);
-  const founders = terms.length + requests.length === 0 ? null : tryInitialProcesses(plan);
-  if (founders === null) return;
-  const names = new ProcessNames(plan, founders);
+  const initialProcesses = terms.length + requests.length === 0 ? null : tryInitialProcesses(plan);
+  if (initialProcesses === null) return;
+  const names = new ProcessNames(plan, initialProcesses);
   for (const { term, path } of terms) {
     if (!names.canMatch(term)) refuseTerm(term, path, names, draft);
     else if (names.dependsOnState(term) && isChosenOnce(path, plan)) refuseState(term, path, draft);
   }
-  const rehearsal = new DryRun(plan, founders, names);
-  const objections = requests.map(({ action }) => rehearsal.validate(action));
+  const dryRun = new DryRun(plan, initialProcesses, names);
+  const errors = requests.map(({ action }) => dryRun.validate(action));
   // A join or another operation may create what this one names, such as a new file.
-  const accepted = requests.filter((_, i) => objections[i] === null).flatMap(({ action }) => argumentTexts(action));
+  const accepted = requests.filter((_, i) => errors[i] === null).flatMap(({ action }) => argumentTexts(action));
   const brought = new Set(accepted.filter((word) => names.addressOf(word) === undefined));
-  for (const [i, objection] of objections.entries()) {
-    if (objection !== null && !brought.has(objection.word ?? '')) refuse(requests[i], objection, draft);
+  for (const [i, error] of errors.entries()) {
+    if (error !== null && !brought.has(error.word ?? '')) refuse(requests[i], error, draft);
   }
 }
 

@@ -38,10 +38,10 @@ export class DryRun {
    */
   private accessesLeft = 0;
 
-  constructor(plan: Plan, founders: readonly ProcessSpec[], names: ProcessNames) {
+  constructor(plan: Plan, initialProcesses: readonly ProcessSpec[], names: ProcessNames) {
     this.plan = plan;
     this.names = names;
-    this.world = this.worldBefore(founders);
+    this.world = this.worldBefore(initialProcesses);
   }
 
   /** Why the system refuses the action; null if it accepts it, or if that depends on the run. */
@@ -86,7 +86,7 @@ export class DryRun {
   }
 
   /** The world in which no process has started yet. */
-  private worldBefore(founders: readonly ProcessSpec[]): World {
+  private worldBefore(initialProcesses: readonly ProcessSpec[]): World {
     const { config, seed } = this.plan;
     const { processes } = this.names;
     const look = () => {
@@ -94,7 +94,7 @@ export class DryRun {
     };
     const process = (address: number): ProcessView => {
       look();
-      const { role, host, boot } = founders[address];
+      const { role, host, boot } = initialProcesses[address];
       const name = processes[address];
       const never = { incarnation: 0, state: undefined, startedAtUs: 0, stoppedAtUs: null } as const;
       return { address, name, role, host: host ?? name, boot, status: this.status, ...never };
@@ -103,7 +103,7 @@ export class DryRun {
       nowUs: 0,
       seed,
       config,
-      size: founders.length,
+      size: initialProcesses.length,
       process,
       named: (name) => {
         const address = this.names.addressOf(name);

@@ -21,13 +21,13 @@ export class ProcessNames {
   private readonly given: ReadonlySet<string>;
   private readonly plan: Plan;
 
-  constructor(plan: Plan, founders: readonly ProcessSpec[]) {
+  constructor(plan: Plan, initialProcesses: readonly ProcessSpec[]) {
     this.plan = plan;
     this.newcomers = countNewcomers(plan, () => true);
     this.areNumbered = countNewcomers(plan, (action) => action.arguments.name === undefined) > 0;
     this.given = new Set([...plan.actions, ...plan.faultRates].flatMap(({ action }) => namesGivenBy(action)));
     const others = { named: (name: string) => this.addresses.get(name) };
-    this.processes = founders.map(({ role, name, host }, address) => {
+    this.processes = initialProcesses.map(({ role, name, host }, address) => {
       const own = name ?? unusedName(role, address, others);
       this.addresses.set(own, address);
       this.groups.add(role);
@@ -77,8 +77,8 @@ export class ProcessNames {
     // Newcomers may have other names than participants.
     if (this.plan.participants.length > 0) return false;
     const roles = Object.keys(this.plan.system.roles).map((role) => `${role}-`);
-    const usual = new Set([...this.processes.map(withoutNumbers), ...roles]);
-    return !usual.has(withoutNumbers(name)) && nearest(withoutNumbers(name), [...usual]) !== null;
+    const defaults = new Set([...this.processes.map(withoutNumbers), ...roles]);
+    return !defaults.has(withoutNumbers(name)) && nearest(withoutNumbers(name), [...defaults]) !== null;
   }
 
   /** Whether the numbers in names are sequential. They can also be identifiers. */
