@@ -2,11 +2,10 @@
  * Loads the assignments: the teacher's lessons and scenarios, against which submissions are graded.
  */
 import { readdirSync } from 'node:fs';
-import { basename, join } from 'node:path';
-import { parse } from 'yaml';
-import { createLesson } from '../../sim/lesson/lesson.ts';
+import { join } from 'node:path';
+import type { AssignedScenario, Assignments } from '../../sim/lesson/assignments.ts';
 import { hasTasks } from '../../sim/lesson/submission.ts';
-import type { Recording, RecordingOrigin } from '../../sim/recording/recording.ts';
+import type { Recording } from '../../sim/recording/recording.ts';
 import { isFolder, readScenario } from '../files/read.ts';
 import { loadRecording } from '../files/recording-file.ts';
 import { withDataFiles } from '../load/data-files.ts';
@@ -14,18 +13,6 @@ import { shippedScenarioPath } from '../load/find.ts';
 import { InputError, orNull } from '../shell/errors.ts';
 import type { Shell } from '../shell/shell.ts';
 import { resolveUserPath } from '../shell/user.ts';
-
-export interface Assignments {
-  /**
-   * Whether the teacher chose them with `--against`. Otherwise they are those that ship with
-   * Peerscope.
-   */
-  readonly areNamed: boolean;
-  readonly lessons: readonly Recording[];
-  readonly scenarios: readonly AssignedScenario[];
-}
-
-export type AssignedScenario = Omit<RecordingOrigin, 'engine'>;
 
 const SCENARIO = /\.ya?ml$/;
 
@@ -56,28 +43,4 @@ function readAssignment(file: string, env: Shell['env']): AssignedScenario | Rec
   if (!SCENARIO.test(file)) return loadRecording(file, env);
   const text = withDataFiles(readScenario(file, env, []), file, [], env);
   return { scenario: { file, text }, seed: null, overrides: [] };
-}
-
-/** Does not load the scenario, because its system may be unknown here. */
-export const titleOf = ({ scenario, lesson }: AssignedScenario & Partial<Recording>): string =>
-  lesson?.title ??
-  String(orNull(() => parse(/^title:.*/m.exec(scenario.text)?.[0] ?? '').title) ?? basename(scenario.file));
-
-/** The submitted lesson itself, or else the assigned lesson that it was derived from. */
-export function findAssignedLesson(submission: Recording, { lessons }: Assignments): Recording | undefined {
-  const stopsOf = (each: Recording) => JSON.stringify(createLesson(each, '').stops.map(({ title }) => title));
-  return findMatch(submission, lessons, [(each) => createLesson(each, '').id, stopsOf, titleOf]);
-}
-
-export function findAssignedScenario(submission: Recording, { scenarios }: Assignments): AssignedScenario | undefined {
-  return findMatch<AssignedScenario>(submission, scenarios, [({ scenario }) => scenario.text, titleOf]);
-}
-
-function findMatch<T>(one: T, all: readonly T[], traits: readonly ((each: T) => string)[]): T | undefined {
-  for (const trait of traits) {
-    const wanted = trait(one);
-    const found = all.find((each) => trait(each) === wanted);
-    if (found !== undefined) return found;
-  }
-  return undefined;
 }

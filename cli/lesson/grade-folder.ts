@@ -8,6 +8,8 @@ import { join } from 'node:path';
 import { escapeLine } from '../../sim/base/escape.ts';
 import { errorText } from '../../sim/engine/contract-violation.ts';
 import { formatDuration } from '../../sim/index.ts';
+import type { Assignments } from '../../sim/lesson/assignments.ts';
+import { type GradedSubmission, type Grader, gradeSubmission } from '../../sim/lesson/grade-submission.ts';
 import { bookmarksOf, injectionsOf, type Recording } from '../../sim/recording/recording.ts';
 import { Replay } from '../../sim/recording/replay.ts';
 import { csvText } from '../../sim/report/csv.ts';
@@ -15,14 +17,13 @@ import type { ReplayOptions } from '../commands/running.ts';
 import { Outputs } from '../files/outputs.ts';
 import { writeOutput } from '../files/write.ts';
 import { loadPlayableRecording } from '../load/recording.ts';
-import { type GradedSubmission, type Grader, gradeSubmission } from '../replay/marking.ts';
 import { withRunErrors } from '../run/drive.ts';
 import { InputError } from '../shell/errors.ts';
 import { EXIT, type ExitCode } from '../shell/exit-code.ts';
 import { printLines, type Shell } from '../shell/shell.ts';
 import { resolveUserPath } from '../shell/user.ts';
 import { layoutFor } from '../text/layout.ts';
-import { type Assignments, loadAssignments } from './assignments.ts';
+import { loadAssignments } from './assignments.ts';
 import { gradeLines, gradesCsv, type OtherRow, type SubmissionRow } from './grades-table.ts';
 import { LINK_FILE, readSubmittedFile } from './read-submission.ts';
 
@@ -53,14 +54,15 @@ async function checkFiles(folder: string, names: readonly string[], against: str
   // Load these first, so that the teacher's errors are not reported as errors of a student's file.
   await shell.systems();
   let assignments: Assignments | null = against === undefined ? null : loadAssignments(against, shell.env);
-  const known: Grader['known'] = new Map();
-  const grader = () => {
+  const cache: Grader['cache'] = new Map();
+  const graderFor = (file: string): Grader => {
     assignments ??= loadAssignments(undefined, shell.env);
-    return { originals: assignments, known, shell };
+    const load = (recording: Recording) => loadPlayableRecording(file, shell, recording);
+    return { assignments, cache, host: { load, turn: () => shell.turn() } };
   };
   const rows: Row[] = [];
   for (const file of names) {
-    const result = await checkFile(join(folder, file), grader, shell);
+    const result = await checkFile(join(folder, file), graderFor, shell);
     if (result !== null) rows.push({ file, ...result });
   }
   // In a folder of recordings without submissions, text files with links are ignored.
@@ -69,13 +71,13 @@ async function checkFiles(folder: string, names: readonly string[], against: str
 }
 
 /** Returns null for a text file without a link. An error becomes the result of this file only. */
-async function checkFile(file: string, grader: () => Grader, shell: Shell): Promise<FileResult | null> {
+async function checkFile(file: string, graderFor: (file: string) => Grader, shell: Shell): Promise<FileResult | null> {
   try {
     const submitted = readSubmittedFile(file, shell.env);
     if (submitted === null) return null;
     const { recording } = submitted;
     if (recording.sheet === undefined) return await replayFile(file, recording, shell);
-    const graded = await gradeSubmission(file, submitted, recording.sheet, grader());
+    const graded = await gradeSubmission(submitted, recording.sheet, graderFor(file));
     const isWrong = graded.check === 'edited' || graded.check === 'other task';
     return { ...graded, code: isWrong ? EXIT.wrongInput : graded.run === 'differs' ? EXIT.diverged : EXIT.ok };
   } catch (error) {

@@ -2,9 +2,9 @@
 
 import { escapeLine } from '../../sim/base/escape.ts';
 import type { AnswerGrade } from '../../sim/lesson/grade-answers.ts';
+import type { GoalGrade } from '../../sim/lesson/grade-goal.ts';
+import type { GradedSubmission } from '../../sim/lesson/grade-submission.ts';
 import type { CsvTable } from '../../sim/report/csv.ts';
-import type { GoalGrade } from '../replay/goals.ts';
-import type { GradedSubmission } from '../replay/marking.ts';
 import { hangingIndent, type Layout, table } from '../text/layout.ts';
 
 /** `file` is its name in the folder. */

@@ -4,18 +4,12 @@
  */
 import { inflateRawSync } from 'node:zlib';
 import { decodeTextLossy } from '../../sim/files/text.ts';
+import type { SubmittedFile } from '../../sim/lesson/grade-submission.ts';
 import { withDigest, withoutDigest } from '../../sim/recording/digest.ts';
 import { RecordingError, readRecording } from '../../sim/recording/read.ts';
-import type { Recording } from '../../sim/recording/recording.ts';
 import { extractRecording, MAX_RECORDING_BYTES, readRecordingBytes } from '../files/recording-file.ts';
 import { InputError, orNull } from '../shell/errors.ts';
 import type { Shell } from '../shell/shell.ts';
-
-export interface SubmittedFile {
-  readonly recording: Recording;
-  /** Its digest does not match. Only submissions are still read in that case. */
-  readonly isEdited: boolean;
-}
 
 /** Text files, and the shortcuts that browsers save. */
 export const LINK_FILE = /\.(txt|md|url|webloc|desktop)$/i;

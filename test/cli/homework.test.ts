@@ -1,13 +1,14 @@
 /** All that `replay` says when students hand in, and when their teacher marks a folder. */
 import { deflateRawSync } from 'node:zlib';
 import { expect, test, vi } from 'vitest';
-import { findAssignedLesson, titleOf } from '../../cli/lesson/assignments.ts';
 import { saveProgress } from '../../cli/lesson/progress.ts';
-import { gradeExercise, toItsEnd } from '../../cli/replay/goals.ts';
 import type { Shell } from '../../cli/shell/shell.ts';
 import packageJson from '../../package.json' with { type: 'json' };
 import type { System } from '../../sim/index.ts';
+import { findAssignedLesson, titleOf } from '../../sim/lesson/assignments.ts';
 import type { FullExercise } from '../../sim/lesson/exercise-runs.ts';
+import { gradeExercise } from '../../sim/lesson/grade-goal.ts';
+import { runInSlices } from '../../sim/lesson/grading-host.ts';
 import { createLesson } from '../../sim/lesson/lesson.ts';
 import { NO_PROGRESS, type StudentProgress } from '../../sim/lesson/progress.ts';
 import type { Recording, Submission } from '../../sim/recording/recording.ts';
@@ -165,9 +166,9 @@ test.each([
 test('a run is marked for 5,000 slices, with a turn after each', async () => {
   const turn = vi.fn(async () => {});
   const slices = (count: number) => new Array(count).values();
-  await toItsEnd(slices(4_999), { turn } as unknown as Shell);
+  await runInSlices(slices(4_999), { turn } as unknown as Shell);
   expect(turn).toHaveBeenCalledTimes(4_999);
-  await expect(toItsEnd(slices(5_000), { turn } as unknown as Shell)).rejects.toThrow(
+  await expect(runInSlices(slices(5_000), { turn } as unknown as Shell)).rejects.toThrow(
     'its run is too long to be marked',
   );
 });

@@ -1,14 +1,15 @@
 /** The marks of a folder from their parts: tables, links, the teacher's files, and the work that marking takes. */
 import { deflateRawSync } from 'node:zlib';
 import { describe, expect, test, vi } from 'vitest';
-import { findAssignedScenario, loadAssignments } from '../../cli/lesson/assignments.ts';
+import { loadAssignments } from '../../cli/lesson/assignments.ts';
 import { gradeLines, gradesCsv, type SubmissionRow } from '../../cli/lesson/grades-table.ts';
 import { readSubmittedFile } from '../../cli/lesson/read-submission.ts';
 import { runProgram } from '../../cli/program.ts';
-import { gradeExercise } from '../../cli/replay/goals.ts';
 import { paletteFor } from '../../cli/shell/terminal.ts';
 import type { System } from '../../sim/index.ts';
+import { findAssignedScenario } from '../../sim/lesson/assignments.ts';
 import type { FullExercise } from '../../sim/lesson/exercise-runs.ts';
+import { gradeExercise } from '../../sim/lesson/grade-goal.ts';
 import { createLesson } from '../../sim/lesson/lesson.ts';
 import type { Recording, Submission } from '../../sim/recording/recording.ts';
 import { recordingText } from '../../sim/recording/write.ts';
@@ -34,14 +35,20 @@ describe('a table of marks', () => {
   const palette = paletteFor({ write: () => {}, isTerminal: false, columns: 80 }, false, {});
   const row = (name: string, parts: object = {}, notes = '') =>
     ({
-      ...{ file: `${name}.txt`, sheet: { name, notes }, task: 'Rings', answers: [], goal: null },
-      ...{ run: 'unchanged', changes: [], noted: [], check: 'ok', remarks: [], ...parts },
+      ...{ file: `${name}.txt`, submission: { name, notes }, task: 'Rings', answers: [], goal: null },
+      ...{ run: 'unchanged', changes: [], bookmarks: [], check: 'ok', remarks: [], ...parts },
     }) as unknown as SubmissionRow;
-  const answers = (...marks: string[]) => marks.map((mark, index) => ({ mark, chosen: ['a', 'b'].slice(index) }));
-  const goal = (result: string, tries: number | null) => ({ result, tries, values: ['x=1', 'y=2'], untrue: [] });
+  const answers = (...marks: string[]) =>
+    marks.map((mark, index) => ({ grade: mark, chosen: ['a', 'b'].slice(index) }));
+  const goal = (result: string, tries: number | null) => ({
+    result,
+    attempts: tries,
+    values: ['x=1', 'y=2'],
+    falseClaims: [],
+  });
   const ROWS = [
     row('Zoe', { answers: answers('first try', 'second try', 'wrong', 'none'), goal: goal('reached', 2) }),
-    row('ana', { answers: answers('second try'), goal: goal('missed', 3), changes: ['a', 'b'], noted: ['c', 'd'] }),
+    row('ana', { answers: answers('second try'), goal: goal('missed', 3), changes: ['a', 'b'], bookmarks: ['c', 'd'] }),
     row('Émile', { goal: goal('reached', null), remarks: ['one', 'two'], check: 'edited' }, ' Two\nlines '),
     row('Bob', { task: 'Gossip' }),
   ];
@@ -218,12 +225,12 @@ test('an exercise counts the tries up to the first that passes, and names each u
   const [exercise, system] = [createLesson(second, '').exercise as FullExercise, systems.get('greeters') as System];
   const goalOf = async (...claims: ReturnType<typeof claim>[]) =>
     (await withShell((shell) => gradeExercise(exercise, claims, system, new Map(), shell))).result;
-  expect(await goalOf()).toEqual({ result: 'not tried', tries: 0, values: [], untrue: [] });
+  expect(await goalOf()).toEqual({ result: 'not tried', attempts: 0, values: [], falseClaims: [] });
   expect(await goalOf(claim('1ms', true), claim('5ms', true), claim('1s', false), claim('9s', true))).toEqual({
     result: 'reached',
-    tries: 3,
+    attempts: 3,
     values: ['config.patience=1s'],
-    untrue: ['it says that a try reached the goal, but that try fails'],
+    falseClaims: ['it says that a try reached the goal, but that try fails'],
   });
 });
 

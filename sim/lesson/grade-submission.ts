@@ -1,16 +1,20 @@
 /** Grades one submission: its answers, its goal, its run, and whether it can be trusted. */
-import { formatDuration } from '../../sim/index.ts';
-import { compareLessons, type GradedAnswer, gradeAnswers } from '../../sim/lesson/grade-answers.ts';
-import { createLesson } from '../../sim/lesson/lesson.ts';
-import { NO_PROGRESS } from '../../sim/lesson/progress.ts';
-import { hasTasks, studentEntries, submittedBranch } from '../../sim/lesson/submission.ts';
-import type { Recording, Submission } from '../../sim/recording/recording.ts';
-import { Replay } from '../../sim/recording/replay.ts';
-import { type Assignments, findAssignedLesson, findAssignedScenario, titleOf } from '../lesson/assignments.ts';
-import type { SubmittedFile } from '../lesson/read-submission.ts';
-import { type LoadedRecording, loadPlayableRecording } from '../load/recording.ts';
-import type { Shell } from '../shell/shell.ts';
-import { type AttemptCache, type GoalGrade, gradeChallenge, gradeExercise, toItsEnd } from './goals.ts';
+import { formatDuration } from '../base/time.ts';
+import type { Recording, Submission } from '../recording/recording.ts';
+import { Replay } from '../recording/replay.ts';
+import { type Assignments, findAssignedLesson, findAssignedScenario, titleOf } from './assignments.ts';
+import { compareLessons, type GradedAnswer, gradeAnswers } from './grade-answers.ts';
+import { type AttemptCache, type GoalGrade, gradeChallenge, gradeExercise } from './grade-goal.ts';
+import { type GradingHost, type LoadedRun, runInSlices } from './grading-host.ts';
+import { createLesson } from './lesson.ts';
+import { NO_PROGRESS } from './progress.ts';
+import { hasTasks, studentEntries, submittedBranch } from './submission.ts';
+
+export interface SubmittedFile {
+  readonly recording: Recording;
+  /** Its digest does not match. Only submissions are still read in that case. */
+  readonly isEdited: boolean;
+}
 
 export interface GradedSubmission {
   readonly submission: Submission;
@@ -35,9 +39,9 @@ export interface GradedSubmission {
 }
 
 export interface Grader {
-  readonly originals: Assignments;
-  readonly known: AttemptCache;
-  readonly shell: Shell;
+  readonly assignments: Assignments;
+  readonly cache: AttemptCache;
+  readonly host: GradingHost;
 }
 
 interface GradedTask extends Pick<GradedSubmission, 'task' | 'answers' | 'goal'> {
@@ -48,13 +52,12 @@ interface GradedTask extends Pick<GradedSubmission, 'task' | 'answers' | 'goal'>
 }
 
 export async function gradeSubmission(
-  file: string,
   submitted: SubmittedFile,
   submission: Submission,
   grader: Grader,
 ): Promise<GradedSubmission> {
   const { recording, isEdited } = submitted;
-  const recorded = await loadPlayableRecording(file, grader.shell, recording);
+  const recorded = await grader.host.load(recording);
   const { differences, edits, ...task } = await (hasTasks(recording) ? gradeLesson : gradeRun)(
     recorded,
     submission,
@@ -66,9 +69,9 @@ export async function gradeSubmission(
     ...edits,
     ...entries.flatMap((each) => (each.kind === 'injection' ? `${each.label} at ${formatDuration(each.us)}` : [])),
   ];
-  const differs = await findDivergence(recorded, grader.shell);
+  const differs = await findDivergence(recorded, grader.host);
   const isOwn = !isTask && differences?.length !== 0;
-  const [origin, ...aboutOrigin] = isTask ? checkOrigin(differences, grader.originals) : (['ok'] as const);
+  const [origin, ...aboutOrigin] = isTask ? checkOrigin(differences, grader.assignments) : (['ok'] as const);
   const falseClaims = [
     ...(isEdited ? ['its digest does not match its content'] : []),
     ...(task.goal?.falseClaims ?? []),
@@ -103,47 +106,47 @@ function checkOrigin(
 }
 
 async function gradeLesson(
-  recorded: LoadedRecording,
+  recorded: LoadedRun,
   { work = NO_PROGRESS }: Submission,
   grader: Grader,
 ): Promise<GradedTask> {
-  const { file, recording } = recorded;
-  const original = findAssignedLesson(recording, grader.originals);
-  const teachers = original ?? recording;
-  const lesson = createLesson(teachers, titleOf(teachers));
-  const { plan } = await loadPlayableRecording(file, grader.shell, teachers);
+  const { recording } = recorded;
+  const original = findAssignedLesson(recording, grader.assignments);
+  const assigned = original ?? recording;
+  const lesson = createLesson(assigned, titleOf(assigned));
+  const { plan } = await grader.host.load(assigned);
   const runOf = ({ scenario, seed, overrides }: Recording) => JSON.stringify([scenario.text, seed, overrides]);
   const differences = [
     ...compareLessons(lesson, createLesson(recording, '')),
-    ...(runOf(teachers) === runOf(recording) ? [] : ['scenario']),
+    ...(runOf(assigned) === runOf(recording) ? [] : ['scenario']),
   ];
   const { exercise, title, details } = lesson;
   return {
     task: details.part === undefined ? title : `${title}, part ${details.part}`,
     answers: gradeAnswers(lesson, work),
-    goal: exercise && (await gradeExercise(exercise, work.tries, plan.system, grader.known, grader.shell)),
+    goal: exercise && (await gradeExercise(exercise, work.tries, plan.system, grader.cache, grader.host)),
     differences: original === undefined ? null : differences,
     edits: [],
   };
 }
 
 async function gradeRun(
-  recorded: LoadedRecording,
+  recorded: LoadedRun,
   { challenge }: Submission,
-  { originals, shell }: Grader,
+  { assignments, host }: Grader,
 ): Promise<GradedTask> {
   const { recording } = recorded;
   const { scenario, seed, overrides, engine } = recording;
-  const original = findAssignedScenario(recording, originals);
-  const given = original ?? { scenario, seed: null, overrides: [] };
+  const original = findAssignedScenario(recording, assignments);
+  const assigned = original ?? { scenario, seed: null, overrides: [] };
   return {
-    task: challenge === undefined ? titleOf(given) : `${titleOf(given)}: ${challenge}`,
+    task: challenge === undefined ? titleOf(assigned) : `${titleOf(assigned)}: ${challenge}`,
     answers: [],
-    goal: challenge === undefined ? null : await gradeChallenge(recorded, challenge, given, shell),
+    goal: challenge === undefined ? null : await gradeChallenge(recorded, challenge, assigned, host),
     differences: original === undefined ? null : original.scenario.text === scenario.text ? [] : ['scenario'],
     edits: [
-      ...(seed === null || seed === given.seed ? [] : [`seed ${seed}`]),
-      ...overrides.filter((edit) => edit !== `version=${engine}` && !given.overrides.includes(edit)),
+      ...(seed === null || seed === assigned.seed ? [] : [`seed ${seed}`]),
+      ...overrides.filter((edit) => edit !== `version=${engine}` && !assigned.overrides.includes(edit)),
     ],
   };
 }
@@ -152,9 +155,9 @@ async function gradeRun(
  * Replays the recording and the submitted branch.
  * @returns the number of the first event that differs, or null if both replay identically.
  */
-async function findDivergence({ recording, plan }: LoadedRecording, shell: Shell): Promise<number | null> {
+async function findDivergence({ recording, plan }: LoadedRun, host: GradingHost): Promise<number | null> {
   for (const each of [recording, submittedBranch(recording)]) {
-    const differs = each && (await toItsEnd(playInSlices(new Replay(each, plan)), shell));
+    const differs = each && (await runInSlices(playInSlices(new Replay(each, plan)), host));
     if (differs !== null) return differs;
   }
   return null;

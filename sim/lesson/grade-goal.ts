@@ -2,18 +2,20 @@
  * Grades exercises and challenges by running them again with the student's values. The results that
  * a submission claims are never trusted.
  */
-import { runPreview } from '../../session/lesson/preview.ts';
-import type { System } from '../../sim/index.ts';
-import { exercisePanel, hasPassed } from '../../sim/lesson/exercise.ts';
-import { type FullExercise, runAttempt } from '../../sim/lesson/exercise-runs.ts';
-import { areValuesAllowed } from '../../sim/lesson/grade-answers.ts';
-import type { Attempt } from '../../sim/lesson/progress.ts';
-import { injectionsOf } from '../../sim/recording/recording.ts';
-import { moveControl, resetControls } from '../../sim/scenario/play.ts';
-import type { AssignedScenario } from '../lesson/assignments.ts';
-import { type LoadedRecording, loadPlayableRecording } from '../load/recording.ts';
-import { InputError } from '../shell/errors.ts';
-import type { Shell } from '../shell/shell.ts';
+import type { System } from '../contract/system.ts';
+import { formatContractViolation } from '../engine/contract-violation.ts';
+import { Simulation } from '../engine/simulation.ts';
+import { injectionsOf } from '../recording/recording.ts';
+import { collectStatistics } from '../report/metrics.ts';
+import { evaluateExpectations, overallOutcome } from '../report/results.ts';
+import type { Plan } from '../scenario/plan.ts';
+import { moveControl, resetControls } from '../scenario/play.ts';
+import type { AssignedScenario } from './assignments.ts';
+import { exercisePanel, hasPassed } from './exercise.ts';
+import { type FullExercise, runAttempt } from './exercise-runs.ts';
+import { areValuesAllowed } from './grade-answers.ts';
+import { type GradingHost, type LoadedRun, runInSlices } from './grading-host.ts';
+import type { Attempt } from './progress.ts';
 
 export interface GoalGrade {
   readonly result: 'reached' | 'missed' | 'not tried';
@@ -36,27 +38,27 @@ export async function gradeExercise(
   exercise: FullExercise,
   claimed: readonly Attempt[],
   system: System,
-  known: AttemptCache,
-  shell: Shell,
+  cache: AttemptCache,
+  host: Pick<GradingHost, 'turn'>,
 ): Promise<GoalGrade> {
   const falseClaims = new Set<string>();
-  const tries: Attempt[] = [];
+  const attempts: Attempt[] = [];
   for (const claim of claimed) {
     if (!areValuesAllowed(exercise, claim.values)) {
       falseClaims.add('a try has values that the exercise does not allow');
       continue;
     }
     const key = JSON.stringify([exercise, claim.values]);
-    const found = known.get(key) ?? (await toItsEnd(runAttempt(exercise, claim.values, system), shell));
-    known.set(key, found);
-    tries.push(found);
+    const found = cache.get(key) ?? (await runInSlices(runAttempt(exercise, claim.values, system), host));
+    cache.set(key, found);
+    attempts.push(found);
     if (hasPassed(found)) break;
     if (hasPassed(claim)) falseClaims.add('it says that a try reached the goal, but that try fails');
   }
-  const last = tries.at(-1);
+  const last = attempts.at(-1);
   return {
     result: last === undefined ? 'not tried' : hasPassed(last) ? 'reached' : 'missed',
-    attempts: tries.length,
+    attempts: attempts.length,
     values: last === undefined ? [] : exercisePanel(exercise, last.values, [last]).tries[0].changes,
     falseClaims: [...falseClaims],
   };
@@ -67,21 +69,20 @@ export async function gradeExercise(
  * the controls that the challenge allows to move.
  */
 export async function gradeChallenge(
-  submission: LoadedRecording,
+  submission: LoadedRun,
   title: string,
-  given: AssignedScenario,
-  shell: Shell,
+  assigned: AssignedScenario,
+  host: GradingHost,
 ): Promise<GoalGrade> {
-  const load = (overrides: readonly string[]) =>
-    loadPlayableRecording(submission.file, shell, { ...submission.recording, ...given, overrides });
-  const positionsOf = ({ scenario }: LoadedRecording) => scenario.play?.controls.map(({ at }) => at) ?? [];
-  const { play } = (await load(given.overrides)).scenario;
+  const load = (overrides: readonly string[]) => host.load({ ...submission.recording, ...assigned, overrides });
+  const positionsOf = ({ scenario }: LoadedRun) => scenario.play?.controls.map(({ at }) => at) ?? [];
+  const { play } = (await load(assigned.overrides)).scenario;
   const challenge = play?.challenges.find((each) => each.title === title);
   const missed = { result: 'missed', attempts: null, values: [], falseClaims: [] } as const;
   if (play === undefined || challenge === undefined) return { ...missed, falseClaims: ['there is no such challenge'] };
   const positions = positionsOf(submission);
   const values: string[] = [];
-  let overrides = resetControls(given.overrides, play, challenge.start);
+  let overrides = resetControls(assigned.overrides, play, challenge.start);
   for (const [index, { name, positions: all }] of play.controls.entries()) {
     const at = positions[index] ?? null;
     if (!challenge.move.includes(name) || at === null || at >= all.length) continue;
@@ -94,22 +95,20 @@ export async function gradeChallenge(
   const isFair =
     `${positionsOf(allowed)}` === `${positions}` &&
     allowed.plan.seed === submission.plan.seed &&
-    others.every((edit) => given.overrides.includes(edit));
+    others.every((edit) => assigned.overrides.includes(edit));
   if (!isFair) return { ...missed, values, remark: 'it changes more than the challenge allows' };
   if (injectionsOf(recording).length > 0) return { ...missed, values, remark: 'changes by hand do not count' };
-  const result = await toItsEnd(runPreview(allowed.plan, [], []), shell);
-  return { ...missed, values, result: result.hasPassed ? 'reached' : 'missed' };
+  const isReached = await runInSlices(meetsExpectations(allowed.plan), host);
+  return { ...missed, values, result: isReached ? 'reached' : 'missed' };
 }
 
-/** A slice has a few thousand events. An endless run in one file must not block the others. */
-const MAX_SLICES = 5_000;
+/** Events between two pauses. */
+const SLICE = 5_000;
 
-/** @throws InputError if it takes too long. */
-export async function toItsEnd<T>(slices: Iterator<unknown, T>, shell: Shell): Promise<T> {
-  for (let count = 0; count < MAX_SLICES; count++) {
-    const slice = slices.next();
-    if (slice.done) return slice.value;
-    await shell.turn();
-  }
-  throw new InputError('its run is too long to be marked');
+/** @throws Error on a contract violation. */
+function* meetsExpectations(plan: Plan): Generator<undefined, boolean> {
+  const simulation = new Simulation(plan);
+  while (simulation.runUntil(plan.durationUs, SLICE) === SLICE) yield;
+  if (simulation.breakdown !== null) throw new Error(formatContractViolation(simulation.breakdown));
+  return overallOutcome(evaluateExpectations(simulation, collectStatistics(simulation))) === 'passed';
 }
