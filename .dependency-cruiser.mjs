@@ -1,7 +1,7 @@
 // The allowed imports, as rules: `npm run arrows`.
 //
 //   protocols → sim/protocol.ts, zod, @noble/hashes
-//   sim       → nothing of ours, a short list of packages
+//   sim       → nothing of ours, a short list of packages; inside, each layer imports only lower ones (SIM_LAYERS)
 //   session   → sim, yaml
 //   tui       → session, sim
 //   web       → session, sim; its worker: protocols/registry.ts
@@ -17,6 +17,67 @@ import { readFileSync } from 'node:fs';
 const packages = (...names) => `(^|/)node_modules/(${names.join('|')})(/|$)`;
 const anyPackage = packages('.*');
 const listedFor = (name) => Object.keys(JSON.parse(readFileSync(`scripts/${name}/package.json`, 'utf8')).dependencies);
+
+/**
+ * The layers of sim/, lowest first. A layer imports only itself and lower layers, and none imports
+ * the entry points sim/index.ts and sim/protocol.ts. Types count too.
+ */
+const SIM_LAYERS = [
+  {
+    name: 'base',
+    folders: ['base', 'random'],
+    reason: 'Collections, formats and random numbers are used everywhere, so they must know nothing of simulations.',
+  },
+  {
+    name: 'contract',
+    folders: ['contract'],
+    reason: 'The contract holds for every host of a state machine: the engine, the model checker and a test.',
+  },
+  {
+    name: 'scenario',
+    folders: ['files', 'scenario', 'faults'],
+    reason: 'A scenario is validated and planned without running it. The engine reads the plan, not the reverse.',
+  },
+  {
+    name: 'engine',
+    folders: ['engine'],
+    reason: 'A run must be the same whoever checks, reports or records it. Such code registers as an observer.',
+  },
+  {
+    name: 'linearizability',
+    folders: ['linearizability'],
+    reason: 'Protocols use the checker as a property during a run, so it must not depend on reports.',
+  },
+  {
+    name: 'output',
+    folders: ['steps', 'report', 'trace', 'export'],
+    reason: 'These describe a single run, in the same way whether it is live, replayed or part of a search.',
+  },
+  {
+    name: 'recording',
+    folders: ['recording', 'lesson'],
+    reason:
+      'Stored files must keep opening, so their format and replay must not change with the tools that explore runs.',
+  },
+  {
+    name: 'exploration',
+    folders: ['hunt', 'shrink', 'why', 'compare', 'model-check', 'study'],
+    reason: 'The entry points are for code outside sim/, and would hide which layer an import comes from.',
+  },
+];
+
+const inSim = (layers) => `^sim/(${layers.flatMap(({ folders }) => folders).join('|')})/`;
+
+/** Exempt from its layer's rule; `faults-know-only-the-process-record` applies instead. */
+const FAULT_INTERFACE = '^sim/faults/fault\\.ts$';
+
+const simLayerRules = SIM_LAYERS.map((layer, index) => ({
+  name: `sim-layer-${layer.name}`,
+  comment: `${layer.reason} Import only from this layer and lower ones, and move down what both sides need.`,
+  severity: 'error',
+  from: { path: inSim([layer]), pathNot: FAULT_INTERFACE },
+  to: { path: '^sim/', pathNot: inSim(SIM_LAYERS.slice(0, index + 1)) },
+}));
 
 /** @type {import('dependency-cruiser').IConfiguration} */
 export default {
@@ -63,6 +124,23 @@ export default {
       severity: 'error',
       from: { path: '^sim/' },
       to: { path: '^(protocols|session|tui|web|cli|test|bench|scripts)/' },
+    },
+    ...simLayerRules,
+    {
+      name: 'faults-know-only-the-process-record',
+      comment:
+        "The one exception to the layers: a fault acts on the engine's record of a process, so its interface names that " +
+        'type. Everything else that a fault needs of a run goes through `FaultRun`.',
+      severity: 'error',
+      from: { path: FAULT_INTERFACE },
+      to: { path: '^sim/', pathNot: [inSim(SIM_LAYERS.slice(0, 3)), '^sim/engine/processes/process-record\\.ts$'] },
+    },
+    {
+      name: 'sim-folders-have-a-layer',
+      comment: 'A file outside the layers could import anything. Add its folder to SIM_LAYERS.',
+      severity: 'error',
+      from: { path: '^sim/[^/]+/', pathNot: inSim(SIM_LAYERS) },
+      to: { path: '^sim/' },
     },
     {
       name: 'sim-uses-few-packages',

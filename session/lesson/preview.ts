@@ -2,7 +2,8 @@
 import { formatContractViolation, type Plan, Simulation } from '../../sim/index.ts';
 import { collectStatistics } from '../../sim/report/metrics.ts';
 import { type ExpectationResult, evaluateExpectations, overallOutcome } from '../../sim/report/results.ts';
-import { availableMeasures, measureRun, measureValue } from '../../sim/study/measures.ts';
+import { availableMeasures } from '../../sim/scenario/measures.ts';
+import { measureRun, measureValue } from '../../sim/study/measures.ts';
 import type { Injection } from '../playback/timeline.ts';
 import { countAnswers } from '../view/statistics.ts';
 

@@ -14,9 +14,9 @@ import type { Address, Kinded, ProtocolTypes, RequestId } from '../contract/prot
 import type { OperationSpec, ProcessSpec } from '../contract/system.ts';
 import type { Observation, OperationRecord } from '../contract/world.ts';
 import { callSystem } from '../engine/contract-violation.ts';
-import { unusedName } from '../engine/processes/members.ts';
 import type { Random } from '../random/random.ts';
 import type { Plan } from '../scenario/plan.ts';
+import { unusedName } from '../scenario/unused-name.ts';
 import { CheckError } from './check-error.ts';
 import type { ModelProcess, ModelRequest, ModelState, ModelTimer } from './state.ts';
 import { ModelWorld } from './world.ts';

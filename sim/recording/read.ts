@@ -10,7 +10,7 @@ import { decodeText, decodeTextLossy } from '../files/text.ts';
 import { forwardIssue, zChoices, zDetails, zHide } from '../lesson/schema.ts';
 import { zSubmission } from '../lesson/submission.ts';
 import { MAX_GROUP, MAX_JOINS } from '../scenario/bounds.ts';
-import type { Action } from '../scenario/plan.ts';
+import type { Action, SourceLocation } from '../scenario/plan.ts';
 import { zDuration } from '../scenario/units.ts';
 import { pinVersion } from '../scenario/version.ts';
 import { MAX_CHECKSUMS } from './checksums.ts';
@@ -25,7 +25,7 @@ import {
   type RecordedEntry,
   type Recording,
 } from './recording.ts';
-import { locatePath, type Place, type RecordingProblem } from './source-location.ts';
+import { locatePath, type RecordingProblem } from './source-location.ts';
 
 export type RecordingErrorKind = 'foreign' | 'future' | 'cut' | 'changed' | 'malformed';
 
@@ -33,7 +33,7 @@ export class RecordingError extends Error {
   override readonly name = 'RecordingError';
   readonly kind: RecordingErrorKind;
 
-  constructor(file: string, kind: RecordingErrorKind, what: string, location?: Place) {
+  constructor(file: string, kind: RecordingErrorKind, what: string, location?: SourceLocation) {
     super(`${file}${location === undefined ? '' : `:${location.line}:${location.column}`}: ${what}`);
     this.kind = kind;
   }
@@ -215,7 +215,7 @@ function toRecordedEntry(entry: WrittenEntry): RecordedEntry {
 }
 
 function parseRecording(text: string, file: string, isDraft: boolean): Recording {
-  const malformed = (what: string, location?: Place) =>
+  const malformed = (what: string, location?: SourceLocation) =>
     new RecordingError(file, 'malformed', `invalid recording: ${what}`, location);
   const wrongAt = (path: readonly PropertyKey[], what: string, key?: unknown) =>
     malformed(path.length === 0 ? what : `${path.map(String).join('.')}: ${what}`, locatePath(text, path, key));

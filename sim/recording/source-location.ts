@@ -1,11 +1,6 @@
 /** Finds the line and column of a value in the text of a recording, for an error. */
 import { isMap, isNode, isScalar, LineCounter, parseDocument } from 'yaml';
-
-export interface Place {
-  /** Both from 1. */
-  readonly line: number;
-  readonly column: number;
-}
+import type { SourceLocation } from '../scenario/plan.ts';
 
 /**
  * A problem in a recording that shows only when it is played. The caller has the text, and adds the
@@ -15,14 +10,14 @@ export interface RecordingProblem {
   readonly path: readonly PropertyKey[];
   readonly what: string;
   /** The location within the value, if that is a block scalar. */
-  readonly inside?: Place;
+  readonly inside?: SourceLocation;
 }
 
 /**
  * The location of the value at this path, or of its nearest ancestor.
  * @param key a key of that value, to locate instead.
  */
-export function locatePath(text: string, path: readonly PropertyKey[], key?: unknown): Place {
+export function locatePath(text: string, path: readonly PropertyKey[], key?: unknown): SourceLocation {
   const lineCounter = new LineCounter();
   const document = parseDocument(text, { lineCounter });
   for (let length = path.length; length >= 0; length--) {
@@ -43,7 +38,7 @@ export function formatRecordingProblem(file: string, text: string, { path, what,
 }
 
 /** The lines of a block begin below its `|`, and are indented. */
-function locateInBlock(text: string, block: Place, inside: Place | undefined): Place {
+function locateInBlock(text: string, block: SourceLocation, inside: SourceLocation | undefined): SourceLocation {
   const lines = text.split('\n');
   if (inside === undefined || lines[block.line - 1][block.column - 1] !== '|') return block;
   const indent =

@@ -1,23 +1,8 @@
 /** Distributions of what was measured. */
 
 import { mapValues } from '../base/collections.ts';
+import { PERCENTILES, type Percentile } from '../base/percentiles.ts';
 import { buildHistogram, type Histogram } from './histogram.ts';
-
-/** The percentiles of a report, in tenths of a percent. */
-export const PERCENTILES = {
-  p1: 10,
-  p5: 50,
-  p10: 100,
-  p25: 250,
-  p50: 500,
-  p75: 750,
-  p90: 900,
-  p95: 950,
-  p99: 990,
-  'p99.9': 999,
-} as const;
-
-export type Percentile = keyof typeof PERCENTILES;
 
 /** Percentiles are by nearest rank. */
 export interface DistributionReport extends Readonly<Record<Percentile, number>> {

@@ -3,11 +3,11 @@
  * loader makes it from a file; tests make it from a few fields with `planOf`.
  */
 
+import type { Percentile } from '../base/percentiles.ts';
 import type { ProtocolTypes } from '../contract/protocol-types.ts';
 import type { Participant, System, Traits } from '../contract/system.ts';
 import type { FaultAction } from '../faults/kinds.ts';
 import type { Distribution } from '../random/distributions.ts';
-import type { Percentile } from '../report/distribution.ts';
 import type { Selector } from './selector.ts';
 
 export type { Selector, SelectorTerm } from './selector.ts';

@@ -1,39 +1,10 @@
-/** The numbers of a run that a study can ask for. They have the names of the report. */
-import type { MetricDefinition, System } from '../contract/system.ts';
+/** Takes the measures of a study from a run. */
 import type { Simulation } from '../engine/simulation.ts';
 import { collectStatistics } from '../report/metrics.ts';
 import { evaluateExpectations, measureMetric, overallOutcome } from '../report/results.ts';
-import { derivedMetrics, STATISTICS } from '../scenario/language/expect.ts';
-import type { Statistic } from '../scenario/plan.ts';
+import { EXPECTATIONS_MET, type Measure, measureQueries } from '../scenario/measures.ts';
 import { computeShares, missingShare, parseShareName } from './shares.ts';
 import type { RunObservation } from './statistics.ts';
-
-export interface Measure extends MetricDefinition {
-  /** `lookups wrong`, or with a statistic of the values within one run: `lookups latency p99`. */
-  readonly name: string;
-  /** For a share: the measure that says of how many. */
-  readonly shareOf?: string;
-}
-
-/** Whether a run meets the scenario's expectations. The other measures do without them. */
-export const EXPECTATIONS_MET: Measure = {
-  name: 'expectations met',
-  unit: 'ratio',
-  description: 'Share of the runs in which all expectations of the scenario hold.',
-};
-
-/** All measures of a system, by name. A distribution without a statistic means its mean. */
-export function availableMeasures(system: System): ReadonlyMap<string, Measure> {
-  const measures = new Map([[EXPECTATIONS_MET.name, EXPECTATIONS_MET]]);
-  for (const { name, statistic, ...metric } of measureQueries(system)) {
-    if (!measures.has(name)) measures.set(name, { ...metric, name });
-    if (statistic === null) continue;
-    const unit = statistic === 'count' ? '' : metric.unit;
-    const description = `${metric.description} ${STATISTICS[statistic]}`;
-    measures.set(`${name} ${statistic}`, { ...metric, name: `${name} ${statistic}`, unit, description });
-  }
-  return measures;
-}
 
 /** The measure with such a name; undefined if there is none. */
 export function shareNamed(name: string, known: ReadonlyMap<string, Measure>): Measure | undefined {
@@ -42,24 +13,6 @@ export function shareNamed(name: string, known: ReadonlyMap<string, Measure>): M
   if (share === null || measure === undefined) return undefined;
   const description = `Share of the values of "${share.of}" that are ${share.value}.`;
   return { ...measure, name, unit: 'ratio', description, shareOf: `${share.of} count` };
-}
-
-interface MeasureQuery extends Measure {
-  /** Null for a single number. */
-  readonly statistic: Statistic | null;
-}
-
-/** What the report can be asked for. It depends on the run whether it has an answer. */
-function measureQueries(system: System): readonly MeasureQuery[] {
-  const statistics = Object.keys(STATISTICS) as Statistic[];
-  const all = [...derivedMetrics(system), ...Object.entries(system.metrics)] as const;
-  return all.flatMap(([name, metric]) => {
-    const isDistribution = 'distribution' in metric ? metric.distribution : null;
-    return [
-      ...(isDistribution === true ? [] : [{ ...metric, name, statistic: null }]),
-      ...(isDistribution === false ? [] : statistics.map((statistic) => ({ ...metric, name, statistic }))),
-    ];
-  });
 }
 
 /** Every number of a run, by the name of its measure. */

@@ -15,12 +15,12 @@
 import { counted } from '../base/format.ts';
 import { parseExpectation } from '../scenario/expectation.ts';
 import { zValueIn } from '../scenario/language/expect.ts';
+import type { Measure } from '../scenario/measures.ts';
 import { describeValue, type Problems } from '../scenario/problem.ts';
 import { parsePercentage } from '../scenario/quantities.ts';
 import type { Path } from '../scenario/tree.ts';
 import type { Cell } from './cells.ts';
 import type { Factor } from './factors.ts';
-import type { Measure } from './measures.ts';
 
 export interface PublishedValue {
   readonly value: number;

@@ -1,8 +1,9 @@
 /** The finished runs of a study, their estimates, and the runs that are missing. */
 
 import { indices } from '../base/collections.ts';
+import type { Measure } from '../scenario/measures.ts';
 import { estimateDifference } from './difference.ts';
-import { type Measure, toObservation } from './measures.ts';
+import { toObservation } from './measures.ts';
 import { runsNeeded } from './repeat.ts';
 import { createTask, type RunResult, type RunTask } from './run.ts';
 import { computeEstimate, type Estimate, type Method } from './statistics.ts';

@@ -4,6 +4,7 @@ import { escapeLine } from '../base/escape.ts';
 import { counted, formatNumber } from '../base/format.ts';
 import { addIssues } from '../scenario/issues.ts';
 import { loadScenario, type SizeCheck } from '../scenario/load.ts';
+import { availableMeasures, EXPECTATIONS_MET, type Measure } from '../scenario/measures.ts';
 import { nearestFew } from '../scenario/nearest.ts';
 import type { Plan } from '../scenario/plan.ts';
 import type { Problem, Problems } from '../scenario/problem.ts';
@@ -12,7 +13,7 @@ import { keySourceOf, type Tree, toRawValue } from '../scenario/tree.ts';
 import { type Cell, cellName, designCells } from './cells.ts';
 import { type Edit, type Factor, parseFactor } from './factors.ts';
 import { type StudySettings, studySchema } from './language.ts';
-import { availableMeasures, EXPECTATIONS_MET, type Measure, shareNamed } from './measures.ts';
+import { shareNamed } from './measures.ts';
 import {
   indexPublished,
   type MeasureReference,

@@ -1,10 +1,11 @@
 /** The numbers and words of a study, at their edges. */
 import { describe, expect, test } from 'vitest';
+import { EXPECTATIONS_MET } from '../../sim/scenario/measures.ts';
 import { compareWithPublished, isWithin } from '../../sim/study/comparison.ts';
 import { estimateDifference } from '../../sim/study/difference.ts';
 import { bandText, heading, intervalText, numberText, scaleFor } from '../../sim/study/format.ts';
 import { differenceInterval, shareInterval, studentInterval } from '../../sim/study/intervals.ts';
-import { EXPECTATIONS_MET, measureValue, toObservation } from '../../sim/study/measures.ts';
+import { measureValue, toObservation } from '../../sim/study/measures.ts';
 import { medianInterval } from '../../sim/study/median.ts';
 import { expandRange, isRange, valueAt } from '../../sim/study/range.ts';
 import { runsNeeded } from '../../sim/study/repeat.ts';

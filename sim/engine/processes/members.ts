@@ -2,6 +2,7 @@ import type { Machine } from '../../contract/machine.ts';
 import type { Address, ProtocolTypes } from '../../contract/protocol-types.ts';
 import type { ProcessSpec, Selectors } from '../../contract/system.ts';
 import type { ProcessView } from '../../contract/world.ts';
+import { unusedName } from '../../scenario/unused-name.ts';
 import { ContractViolationError, callSystem } from '../contract-violation.ts';
 import type { SnapshotOf } from '../part.ts';
 import { Host, ProcessRecord, ProcessTable } from './process-record.ts';
@@ -152,11 +153,4 @@ export class Members<P extends ProtocolTypes = ProtocolTypes> {
     this.selfExited.push(...saved.dark);
     this.endedUpUs = saved.endedUpUs;
   }
-}
-
-/** `peer-7`; if the scenario gave this name to another process, the next free one. */
-export function unusedName(role: string, address: Address, others: { named(name: string): unknown }): string {
-  let number = address;
-  while (others.named(`${role}-${number}`) !== undefined) number++;
-  return `${role}-${number}`;
 }

@@ -3,9 +3,9 @@
  * may join later.
  */
 import type { ProcessSpec } from '../../contract/system.ts';
-import { unusedName } from '../../engine/processes/members.ts';
 import { nearest, nearestName, withoutNumbers } from '../nearest.ts';
 import type { Action, Plan, SelectorTerm } from '../plan.ts';
+import { unusedName } from '../unused-name.ts';
 
 export class ProcessNames {
   /** The names of processes, by address. */

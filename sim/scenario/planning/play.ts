@@ -1,7 +1,7 @@
 /** Makes the controls and challenges of `play:`, and checks their names against each other. */
 import type { System } from '../../contract/system.ts';
-import { availableMeasures } from '../../study/measures.ts';
 import type { PlaySettings } from '../language/play.ts';
+import { availableMeasures } from '../measures.ts';
 import type { Challenge, Control, Play } from '../play.ts';
 import { describeValue } from '../problem.ts';
 import type { Path } from '../tree.ts';

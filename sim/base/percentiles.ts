@@ -1,0 +1,15 @@
+/** The percentiles that reports have and scenarios can bound, in tenths of a percent. */
+export const PERCENTILES = {
+  p1: 10,
+  p5: 50,
+  p10: 100,
+  p25: 250,
+  p50: 500,
+  p75: 750,
+  p90: 900,
+  p95: 950,
+  p99: 990,
+  'p99.9': 999,
+} as const;
+
+export type Percentile = keyof typeof PERCENTILES;
