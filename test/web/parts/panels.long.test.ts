@@ -113,7 +113,7 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
   it('figures have gaps, and what lies ahead comes from the first run', async () => {
     const gauges = [gauge('members', [1, 2.34567]), gauge('share', [0, Number.NaN], 'ratio'), gauge('none', [])];
     const outline = { gauges: [gauge('other', [9]), gauge('members', [1, 3, Number.NaN, 4])] };
-    await stand.look('now', 'components/gauges Figures', { page: { ...page, gauges, nowUs: 20e6 }, outline, act });
+    await stand.look('now', 'components/gauges Gauges', { page: { ...page, gauges, nowUs: 20e6 }, outline, act });
     for (const x of [300, 550, 750]) {
       await stand.page.mouse.click(x, 720);
       stand.note(
@@ -212,24 +212,24 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
     const scene = { ...page.scene, table };
     await stand.look(
       'answers',
-      'components/side-panel Side',
+      'components/side-panel SidePanel',
       side({ answers, scene, held: 'held', followedId: 7, counts: { right: 2, wrong: 1, unserved: 1 } }),
     );
     await stand.clickAll('.answers button');
     await stand.look(
       'followed, but not held',
-      'components/side-panel Side',
+      'components/side-panel SidePanel',
       side({ answers: answers.slice(3), followedId: 9, scene }),
       '.answers',
     );
-    await stand.look('none', 'components/side-panel Side', side({ answers: [], scene }), '.answers');
+    await stand.look('none', 'components/side-panel SidePanel', side({ answers: [], scene }), '.answers');
     const expectations = ['right', 'wrong', 'shown', null].flatMap((rating) => [
       { text: `${rating} one`, rating, note: '', property: 'a' },
       { text: `${rating} two`, rating, note: 'a note', property: null },
     ]);
-    await stand.look('expectations', 'components/side-panel Expected', { page: { ...page, expectations }, act });
+    await stand.look('expectations', 'components/side-panel Expectations', { page: { ...page, expectations }, act });
     await stand.clickAll();
-    await stand.look('no expectations', 'components/side-panel Expected', { page: { ...page, expectations: [] }, act });
+    await stand.look('no expectations', 'components/side-panel Expectations', { page: { ...page, expectations: [] }, act });
     await stand.pin('answers');
   });
 
@@ -266,7 +266,7 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
   });
 
   it('a selected process shows its state, and takes a question', async () => {
-    const SELECTED = 'components/inspector Selected';
+    const SELECTED = 'components/inspector Inspector';
     const state = {
       list: Array(50).fill(1),
       none: null,
@@ -329,13 +329,13 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
       introduces: true,
     });
     for (const length of [52, 53])
-      await stand.look(`${length} letters`, 'components/status-panel Now', now({ now: ['x'.repeat(length)] }), 'h1');
+      await stand.look(`${length} letters`, 'components/status-panel StatusPanel', now({ now: ['x'.repeat(length)] }), 'h1');
     await stand.look(
       'the start',
-      'components/status-panel Now',
+      'components/status-panel StatusPanel',
       now({}, { nowUs: 0, playing: true, about: { ...page.about, parts: [['Shows', 'a ring.']] } }),
     );
-    await stand.look('held', 'components/status-panel Now', now({ now: [] }, { held: '1 of 2' }));
+    await stand.look('held', 'components/status-panel StatusPanel', now({ now: [] }, { held: '1 of 2' }));
     await stand.clickAll();
     const bars = [0, 0.5, 0.25].map((value) => ({ label: `bar ${value}`, value, text: 'hops' }));
     const curve = {
@@ -391,7 +391,7 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
       { kind: 'breakdown', lines: [] },
     ];
     for (const finding of findings)
-      await stand.look(finding.kind, 'components/branches Finding', { page: { ...page, finding }, act });
+      await stand.look(finding.kind, 'components/branches ResultDialog', { page: { ...page, finding }, act });
     await stand.pin('branches');
     await stand.page.keyboard.press('Escape');
     await soon(async () => expect(await stand.run('calls')).toEqual([['act', { kind: 'dismiss' }]]));

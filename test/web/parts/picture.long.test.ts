@@ -34,7 +34,7 @@ describe.skipIf(executablePath === undefined)('the picture', () => {
     await stand.page.locator('#picture').waitFor();
     await stand.settle();
   }
-  const FRAMED = "web['picture/viewport'].framed(props.page, { width: 600, height: 500, scale: 1, left: 0, top: 0 })";
+  const FRAMED = "web['picture/viewport'].layOutView(props.page, { width: 600, height: 500, scale: 1, left: 0, top: 0 })";
   /** The pixel of a process, of a share of the way between two, or of a share of the ring. */
   const pixelOf = (code: string) =>
     stand.run<{ x: number; y: number }>(`{ const { sheet, pixel } = ${FRAMED};
@@ -124,7 +124,7 @@ describe.skipIf(executablePath === undefined)('the picture', () => {
         `busy: ${await stand.page.locator('.busy').count()}\n${(await stand.outline('.stroke.lost')).split('\n')[0]}`,
       );
     }
-    const unit = `web['picture/viewport'].framed({ ...props.page, lesson: given.lesson, scene: { ...props.page.scene, ...given.scene } }, { ...given.size, scale: 1, left: 0, top: 0 }).unit.toFixed(2)`;
+    const unit = `web['picture/viewport'].layOutView({ ...props.page, lesson: given.lesson, scene: { ...props.page.scene, ...given.scene } }, { ...given.size, scale: 1, left: 0, top: 0 }).unit.toFixed(2)`;
     for (const [form, count, isFar, width, height] of [
       ['ring', 7, false, 500, 900],
       ['circle', 6, false, 500, 900],
@@ -374,10 +374,10 @@ describe.skipIf(executablePath === undefined)('the picture', () => {
 
   it('the sketches of the first page', async () => {
     for (const name of ['chord', 'supernode', 'superpeer', 'news', 'a-peer-joins', 'a-rumor-spreads', 'none'])
-      await stand.look(name, 'site/sketches SketchOf', { names: ['unknown', name] }, '.sketch > :not(defs)');
+      await stand.look(name, 'site/sketches NamedSketch', { names: ['unknown', name] }, '.sketch > :not(defs)');
     await stand.look(
       'gossip',
-      'site/sketches SketchOf',
+      'site/sketches NamedSketch',
       { names: ['gossip'] },
       '.sketch > :is(:nth-child(-n + 16), :last-child)',
     );

@@ -111,7 +111,7 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
       stand.note('watch', [
         address.split('#')[0],
         ...rest,
-        await stand.run('web.link.unpacked(given)', address.split('#')[1]),
+        await stand.run('web.link.decodeRun(given)', address.split('#')[1]),
       ]);
     }
     await stand.pin('exercise');
@@ -134,7 +134,7 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
       parts: ids.map((id) => ({ id, address: `${id}.html` })),
     });
     const entries = [entry(1, 'done'), entry(2, 'done', 'new'), entry(3, 'begun'), entry(null, 'seen', 'of-another')];
-    const standings = await stand.run("web['site/lessons'].standingsOf(given)", entries);
+    const standings = await stand.run("web['site/lessons'].loadLessonStatuses(given)", entries);
     await stand.look('cards', 'site/lessons LessonCards', { standings }, 'a > :not(svg)');
     stand.note(
       'links',
@@ -230,7 +230,7 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
     for (const changes of [{ progress: 0 }, { refusal: 'No.' }])
       await panel(`not judged: ${JSON.stringify(changes)}`, { now: tried(), ...changes }, '.verdict', taken);
     await panel('the run of another challenge', { now: tried() }, '.verdict', `${taken}; state.now.challenge = null`);
-    stand.note('guesses', await stand.run("['-1', '0', '100', '101', '', '7.5'].map(web['play/state'].guessIn)"));
+    stand.note('guesses', await stand.run("['-1', '0', '100', '101', '', '7.5'].map(web['play/state'].parseGuess)"));
     await stand.pin('play');
   });
 
@@ -254,7 +254,7 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
       branch: 'a recording',
     };
     const session = (own: object | null) => ({
-      getSnapshot: `=() => (${JSON.stringify({ sheet: own, run: { event: 5 } })})`,
+      getSnapshot: `=() => (${JSON.stringify({ submission: own, run: { event: 5 } })})`,
       open: '$open',
       sheet: '=(cover) => (calls.push(cover), Promise.resolve("text"))',
     });
@@ -264,16 +264,16 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
       onAgain: '$again',
       onClose: '$close',
     });
-    await stand.look('all', 'lesson/submission/viewer Reading', reading({}));
+    await stand.look('all', 'lesson/submission/viewer SubmissionViewer', reading({}));
     await stand.clickAll();
     await stand.look(
       'little',
-      'lesson/submission/viewer Reading',
+      'lesson/submission/viewer SubmissionViewer',
       reading({ notes: '', challenge: null, answers: [], tries: 0, changes: [], branch: null }),
     );
     await stand.look(
       'one of each',
-      'lesson/submission/viewer Reading',
+      'lesson/submission/viewer SubmissionViewer',
       reading({ answers: answers.slice(0, 1), changes: sheet.changes.slice(1) }),
       '.sheet',
     );
@@ -287,7 +287,7 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
       onClose: '$close',
       ...more,
     });
-    await stand.look('a form', 'lesson/submission/form Form', form(null));
+    await stand.look('a form', 'lesson/submission/form SubmissionForm', form(null));
     await stand.page.getByLabel('Your name').fill(' Ben ');
     await stand.page.getByLabel('Notes').fill(' My notes ');
     const [download] = await Promise.all([
@@ -305,13 +305,13 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
     ];
     await stand.look(
       'of a sheet, with play',
-      'lesson/submission/form Form',
+      'lesson/submission/form SubmissionForm',
       form(sheet, { page: { ...page, lesson: null, lines }, play: play({ isAhead: true }) }),
     );
     await stand.page.getByLabel('Your name').fill('Cleo');
     await stand.look(
       'again',
-      'lesson/submission/form Form',
+      'lesson/submission/form SubmissionForm',
       form(null, {
         play: play({ isAhead: true, refusal: 'No.' }),
         page: { ...page, lines: lines.map((line) => ({ ...line, isCurrent: !line.isCurrent })) },
@@ -319,7 +319,7 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
     );
     await stand.page.getByText('Copy link').click();
     await stand.page.getByText('Copied').waitFor();
-    stand.note('link', await stand.run("web.link.unpacked((await navigator.clipboard.readText()).split('#')[1])"));
+    stand.note('link', await stand.run("web.link.decodeRun((await navigator.clipboard.readText()).split('#')[1])"));
     await stand.pin('sheet');
   });
 
@@ -361,13 +361,13 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
       { line: 2, column: 3, text: 'A mistake.', hint: 'A hint.' },
       { line: null, column: null, text: 'Another.', hint: null },
     ];
-    await stand.look('mistakes', 'editor/diagnostics Mistakes', { mistakes, onSelect: '$select' });
+    await stand.look('mistakes', 'editor/diagnostics Diagnostics', { mistakes, onSelect: '$select' });
     await stand.clickAll();
     const run = { ...RUN, scenario: { file: 'a/b.yaml', text: 'text' }, seed: '7', overrides: ['a=1'] };
     await stand.look('settings', 'editor/settings Settings', { run, onChange: '$change' });
     await stand.page.getByLabel('Seed').fill('');
     await stand.clickAll();
-    await stand.show('editor/toolbar Bar', { run, mistakes: 0, onOpen: '$open', onSave: '$save', onRun: '$run' });
+    await stand.show('editor/toolbar Toolbar', { run, mistakes: 0, onOpen: '$open', onSave: '$save', onRun: '$run' });
     await stand.clickAll('header > button:nth-of-type(2), .main');
     await stand.pin('editor');
   });
@@ -378,13 +378,13 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
       isFrame,
       children: 'Copy',
     });
-    await stand.show('components/copy-link Copy', copy('https://course.example/run.html?embed#x', true));
+    await stand.show('components/copy-link CopyLinkButton', copy('https://course.example/run.html?embed#x', true));
     await stand.page.getByText('Copy').click();
     await stand.page.getByText('Copied').waitFor();
     stand.note('a frame', await stand.run('navigator.clipboard.readText()'));
     await stand.page.getByText('Copy', { exact: true }).waitFor();
     for (const isFrame of [true, false]) {
-      await stand.show('components/copy-link Copy', copy('http://192.168.0.2/run.html?embed#x', isFrame));
+      await stand.show('components/copy-link CopyLinkButton', copy('http://192.168.0.2/run.html?embed#x', isFrame));
       await stand.page.getByText('Copy', { exact: true }).click();
       await stand.page.locator('dialog').waitFor();
       stand.note(`a warning, frame ${isFrame}`, await stand.outline('dialog'));

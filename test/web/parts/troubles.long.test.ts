@@ -30,7 +30,7 @@ describe.skipIf(executablePath === undefined)('the page', () => {
 
   it('plays each position of the controls to its end, and keeps the run before', async () => {
     await open(PLAY);
-    await stand.show('lesson/next Next', { next: null });
+    await stand.show('lesson/next NextLessonLink', { next: null });
     await stand.run(
       "{ window.store = new web['play/store'].PlayStore(session, session.getSnapshot().playable); window.stopPlay = store.start() }",
     );
@@ -121,7 +121,7 @@ describe.skipIf(executablePath === undefined)('the page', () => {
       [false, true],
       [false, false],
     ]);
-    await stand.show('lesson/next Next', { next: null });
+    await stand.show('lesson/next NextLessonLink', { next: null });
     for (const type of ['dragover', 'dragleave', 'drop']) expect(await drag(type, true)).toEqual([true, false]);
   });
 
@@ -137,10 +137,10 @@ describe.skipIf(executablePath === undefined)('the page', () => {
     expect(await asked('session.open(given)')).toBe('Another run was opened.');
     const broken = { ...RUN, scenario: { file: 'a.yaml', text: 'system: none' } };
     expect(
-      await stand.run("web['lesson/author/ask'].opened(session, given).catch(({ message }) => message)", broken),
+      await stand.run("web['lesson/author/ask'].openRun(session, given).catch(({ message }) => message)", broken),
     ).toMatch(/^a\.yaml:1:9: system/);
     const kept =
-      "['{', '{}', '{\\\"stops\\\":[]}'].map((text) => (web.storage.store('draft', text), web['lesson/author/storage'].keptDraft('draft')))";
+      "['{', '{}', '{\\\"stops\\\":[]}'].map((text) => (web.storage.writeStorage('draft', text), web['lesson/author/storage'].loadDraft('draft')))";
     expect(await stand.run(kept)).toEqual([null, null, { stops: [] }]);
   });
 
@@ -153,13 +153,13 @@ describe.skipIf(executablePath === undefined)('the page', () => {
     await stand.page.route('**/one-page.txt', (route) => route.fulfill({ status: 404 }));
     await stand.run("{ navigator.clipboard.writeText = () => Promise.reject(new Error('no')) }");
     const shared = `=async () => (${JSON.stringify({ address: 'http://localhost/run.html#x', run: RUN, name: 'a' })})`;
-    await stand.show('components/copy-link Copy', { shared, children: 'Copy' });
+    await stand.show('components/copy-link CopyLinkButton', { shared, children: 'Copy' });
     await click('Copy');
     await click('Copy anyway');
     await reads('Not copied: the browser refused it');
     await click('Save as one page');
     await reads('Not saved: the site does not answer.');
-    await stand.show('lesson/author/save-dialog Saving', { run: RUN, title: '…', onClose: '$close' });
+    await stand.show('lesson/author/save-dialog SaveDialog', { run: RUN, title: '…', onClose: '$close' });
     await click('Save as one page');
     await reads('Not saved: the site does not answer.');
     await stand.page.unroute('**/one-page.txt');
@@ -173,10 +173,10 @@ describe.skipIf(executablePath === undefined)('the page', () => {
       const assistant = new web['editor/assistant'].Assistant('/engine.js');
       assistant.worker.terminate();
       window.setTimeout = (call, ms) => (waits.push(ms), real(call, 0));
-      const first = web['editor/validation'].check(assistant, given);
+      const first = web['editor/validation'].validate(assistant, given);
       window.setTimeout = (call) => real(call, 3e5);
       const { mistakes } = await first;
-      const second = await web['editor/validation'].check(assistant, given);
+      const second = await web['editor/validation'].validate(assistant, given);
       window.setTimeout = real;
       return [waits, mistakes, second.mistakes]; }`;
     const mistake = { line: null, column: null, text: 'this scenario is too large for a browser', hint: null };
@@ -186,9 +186,9 @@ describe.skipIf(executablePath === undefined)('the page', () => {
   it('follows the ground that another tab chose', async () => {
     const after = (code: string) => stand.run(`{ ${code}; return document.documentElement.dataset.ground; }`);
     await stand.page.emulateMedia({ colorScheme: 'dark' });
-    expect(await after("web['components/theme'].followGround()")).toBe('dark');
-    expect(await after("web.storage.store('ground', 'light'); dispatchEvent(new Event('storage'))")).toBe('light');
-    expect(await after("web.storage.store('ground', 'dark'); dispatchEvent(new Event('pageshow'))")).toBe('dark');
+    expect(await after("web['components/theme'].followTheme()")).toBe('dark');
+    expect(await after("web.storage.writeStorage('ground', 'light'); dispatchEvent(new Event('storage'))")).toBe('light');
+    expect(await after("web.storage.writeStorage('ground', 'dark'); dispatchEvent(new Event('pageshow'))")).toBe('dark');
   });
 
   it('translates each part of a scene, but no name of a process', async () => {
@@ -214,7 +214,7 @@ describe.skipIf(executablePath === undefined)('the page', () => {
       run: { one: 'uno', 'one and one': 'ninguno y uno', 'one → one': 'no' },
     };
     const code = `{ web['language/t'].setLanguage('es', given.catalogue);
-      const { about, scene, sentence, held, notice } = web['language/translate-state'].translated(given.page);
+      const { about, scene, sentence, held, notice } = web['language/translate-state'].translateState(given.page);
       const address = web['language/choice'].withLanguage('https://course.example/?lang=pt&embed#x');
       web['language/t'].setLanguage('en', null);
       return JSON.stringify({ title: about.title, sentence, held, notice, address, ...scene }).replace(/,(?="\\w+":[[{])/g, '\\n'); }`;
@@ -230,8 +230,8 @@ describe.skipIf(executablePath === undefined)('the page', () => {
 
   it('keeps nothing where the browser forbids it', async () => {
     const code = `{ Object.defineProperty(window, 'localStorage', { get() { throw new Error('forbidden'); } });
-      web.storage.store('a', 'b'); web['lesson/progress'].keepWork('a', {});
-      return [web.storage.stored('a'), web['lesson/progress'].keptWork()]; }`;
+      web.storage.writeStorage('a', 'b'); web['lesson/progress'].saveWork('a', {});
+      return [web.storage.readStorage('a'), web['lesson/progress'].loadWork()]; }`;
     expect(await stand.run(code)).toEqual([null, {}]);
   });
 });

@@ -35,11 +35,11 @@ describe.skipIf(executablePath === undefined)('the page and its workers', () => 
     );
     await until("state.run.seed === '2' && state.outline !== null && page.nowUs === 3e6 && state.hasActed");
     await stand.run('session.open(given)', { ...RUN, ...scenario('system: chord\nnodes: many') });
-    await until('state.refusal !== null');
+    await until('state.openError !== null');
     stand.note('refused', await stand.outline('dialog'));
     await button('Close').last().click();
     await stand.run('session.open(given)', RUN);
-    await until("state.run.scenario.file === 'folder/ring.yaml' && !state.hasActed && state.refusal === null");
+    await until("state.run.scenario.file === 'folder/ring.yaml' && !state.hasActed && state.openError === null");
     await open(scenario('system: chord\nnodes: many'));
     stand.note('failed', await stand.outline('.failure'));
     await stand.pin('workers');
@@ -49,7 +49,7 @@ describe.skipIf(executablePath === undefined)('the page and its workers', () => 
     const { events, fingerprint } = stateOf(ring());
     const isOther = async (changes: object) => {
       await open({ event: events, fingerprint, ...changes });
-      return stand.run(`${STATE}.isOther`);
+      return stand.run(`${STATE}.hasDiverged`);
     };
     expect([
       await isOther({}),
@@ -59,7 +59,7 @@ describe.skipIf(executablePath === undefined)('the page and its workers', () => 
     await isOther({});
     await stand.page.keyboard.press('ArrowRight');
     await until(`page.events === ${events + 1}`);
-    expect(await stand.run(`${STATE}.isOther`)).toBe(false);
+    expect(await stand.run(`${STATE}.hasDiverged`)).toBe(false);
   });
 
   it('has the keys of the terminal, but not where the reader types', async () => {
@@ -107,7 +107,7 @@ describe.skipIf(executablePath === undefined)('the page and its workers', () => 
     const hides = stand.page.getByLabel('Hide messages');
     const kept = (code: string) =>
       stand.run(
-        `JSON.parse(localStorage.getItem('peerscope.' + web['lesson/author/storage'].keyOf(${STATE}.run)))${code}`,
+        `JSON.parse(localStorage.getItem('peerscope.' + web['lesson/author/storage'].draftKey(${STATE}.run)))${code}`,
       );
     for (const _ of [1, 2]) {
       await hides.dispatchEvent('click');
@@ -169,7 +169,7 @@ describe.skipIf(executablePath === undefined)('the page and its workers', () => 
 
   it('keeps the values of controls in the address of its own scenario', async () => {
     await stand.page.goto('https://course.example/run.html?set=a=1&set=b=2');
-    const [withAddress, writeAddress] = ['withAddress', 'writeAddress'].map((name) => `web['play/url'].${name}`);
+    const [withAddress, writeAddress] = ['applyUrlOverrides', 'writeUrlOverrides'].map((name) => `web['play/url'].${name}`);
     const run = { ...RUN, overrides: ['b=2', 'c=3'], event: 5, fingerprint: 'f' };
     const written = (changes: object) =>
       stand.run(`(${writeAddress}(given), location.search)`, { ...RUN, overrides: ['d=4'], ...changes });
