@@ -184,7 +184,7 @@ export default {
       name: 'screens-know-no-protocol',
       comment: 'A screen draws scenes, so it works for any protocol. Put what it needs into protocols/<name>/scene.ts.',
       severity: 'error',
-      from: { path: '^(session|tui|web)/', pathNot: '^web/worker/' },
+      from: { path: '^(session|tui|web)/', pathNot: '^web/worker/(main|own-systems)\\.ts$' },
       to: { path: '^protocols/' },
     },
     {
@@ -218,6 +218,15 @@ export default {
       severity: 'error',
       from: { pathNot: '^(web|test|scripts)/' },
       to: { path: '^web/', pathNot: '^web/link\\.ts$', dependencyTypesNot: ['type-only'] },
+    },
+    {
+      name: 'web-ui-calls-the-worker',
+      comment:
+        'Code of the worker would bring a second copy of the simulator into the script of the UI. Import only its types, and ' +
+        'add a request to web/worker/requests.ts.',
+      severity: 'error',
+      from: { path: '^web/', pathNot: '^web/worker/' },
+      to: { path: '^web/worker/', dependencyTypesNot: ['type-only'] },
     },
     {
       name: 'no-imports-of-lib',

@@ -1,13 +1,18 @@
-/** The session in the worker, as the page sees it: the same `subscribe`, `getSnapshot` and `act` as a session. */
+/**
+ * A proxy for the session in the worker, with the same `subscribe`, `getSnapshot` and `act`. Each
+ * run has a worker of its own. A second worker computes the outline of the run for the timeline.
+ */
 import type { SessionAction } from '../session/action.ts';
 import type { SubmissionDetails } from '../sim/recording/recording.ts';
 import { download } from './download.ts';
 import { loadWork } from './lesson/progress.ts';
 import type { RunData } from './run-data.ts';
-import type { Answer, Outline, Request } from './worker/main.ts';
+import type { Outline } from './worker/outline.ts';
 import type { PageState } from './worker/page-state.ts';
-import type { Playable } from './worker/preview.ts';
+import type { Request } from './worker/requests.ts';
+import type { OpenedRun, Playable, SessionUpdate } from './worker/session.ts';
 import type { SubmissionView } from './worker/submission.ts';
+import { type Call, WorkerClient } from './worker-client.ts';
 
 export type Act = (action: SessionAction) => void;
 
@@ -16,39 +21,38 @@ export interface RemoteState {
   readonly run: RunData;
   /** Null until the first frame. */
   readonly page: PageState | null;
-  /** When the frame arrived, on the page's clock. */
+  /** When the frame arrived, by `performance.now()` of the UI thread. */
   readonly atMs: number;
   readonly outline: Outline | null;
   /** Null for a run without controls. */
   readonly playable: Playable | null;
-  /** Null unless the run is a sheet that a student has handed in. */
+  /** Null unless the run is a student's submission. */
   readonly submission: SubmissionView | null;
+  /** Why the run cannot be shown: its scenario is invalid, or the simulator has a bug. */
   readonly failure: string | null;
   /** Why another run could not be opened. */
   readonly openError: string | null;
-  /** Another version made the run's address, and the run is not the same in this one. */
+  /** Another version made the run's URL, and its fingerprint differs in this version. */
   readonly hasDiverged: boolean;
   readonly hasActed: boolean;
 }
 
 export class RemoteSession {
   readonly workerUrl: string;
-  private worker: Worker;
-  /** Runs ahead for the timeline; null until there is one. */
-  private ahead: Worker | null = null;
-  /** Has another run, but no frame of it yet. */
-  private coming: Worker | null = null;
+  /** Has the run on the screen. */
+  private worker: WorkerClient;
+  /** Is opening another run, and replaces `worker` with its first frame. */
+  private nextWorker: WorkerClient | null = null;
+  /** Null until the timeline asks for the outline. */
+  private outlineWorker: WorkerClient | null = null;
   private readonly listeners = new Set<() => void>();
   private state: RemoteState;
-  /** Gets the next file instead of the reader's disk. */
-  private takesFile: ((text: string) => void) | null = null;
 
-  /** @param engine the address of the worker's code. */
-  constructor(engine: string, run: RunData) {
-    this.workerUrl = engine;
+  constructor(workerUrl: string, run: RunData) {
+    this.workerUrl = workerUrl;
     this.state = initialState(run);
-    this.worker = this.started({ kind: 'open', run, kept: loadWork() });
-    this.listen();
+    this.worker = new WorkerClient(workerUrl);
+    this.openIn(this.worker, run, []);
   }
 
   readonly subscribe = (listener: () => void): (() => void) => {
@@ -60,112 +64,125 @@ export class RemoteSession {
 
   readonly getSnapshot = (): RemoteState => this.state;
 
+  /** Calls the worker of the run on the screen. The caller handles errors; the run stays open. */
+  readonly call: Call = (request, onUpdate) => this.worker.call(request, onUpdate);
+
   readonly act: Act = (action) => {
     this.state = { ...this.state, hasActed: true };
-    this.ask({ kind: 'act', action });
+    this.send(this.worker, { kind: 'act', action });
   };
 
-  readonly ask = (request: Request, ports: MessagePort[] = []): void => {
-    this.worker.postMessage(request, ports);
-  };
+  /** Selects the events of the log and of the diagram. */
+  readonly setFilter = (text: string): void => this.send(this.worker, { kind: 'filter', text });
 
-  /** Opens another run, and does the actions in it. The present one stays until the other has its first frame. */
+  /** Opens another run, and applies the actions. The current run stays until the first frame. */
   readonly open = (run: RunData, actions: readonly SessionAction[] = []): void => {
-    this.coming?.terminate();
-    const next = this.started({ kind: 'open', run, kept: loadWork() });
-    this.coming = next;
-    for (const action of actions) next.postMessage({ kind: 'act', action });
-    let { scenario } = run;
-    let playable: Playable | null = null;
-    let sheet: SubmissionView | null = null;
-    next.onmessage = ({ data }: MessageEvent<Answer>) => {
-      if (data.kind === 'failed') {
-        next.terminate();
-        this.setOpenError(data.text);
-      } else if (data.kind === 'opened') {
-        ({ scenario, playable, sheet } = data);
-      } else {
-        // The timeline of the same scenario stays on the screen, and does not ask again.
-        const needsOutline = this.ahead !== null && scenario.text === this.state.run.scenario.text;
-        this.coming = null;
-        this.close();
-        this.worker = next;
-        const hasActed = actions.length > 0 && this.state.hasActed;
-        this.state = { ...initialState({ ...run, scenario }), playable, submission: sheet, hasActed };
-        this.listen();
-        if (needsOutline) this.lookAhead();
-        this.receive(data);
-      }
-    };
+    this.nextWorker?.terminate();
+    this.nextWorker = new WorkerClient(this.workerUrl);
+    this.openIn(this.nextWorker, run, actions);
   };
 
   /** Tells the user why a file was not opened; null removes the message. */
-  readonly setOpenError = (refusal: string | null): void => {
-    this.change({ openError: refusal });
-  };
+  readonly setOpenError = (openError: string | null): void => this.change({ openError });
 
-  /** Runs the whole scenario for the timeline. Lessons have none. */
+  /** Computes the outline, once for each run. Lessons have no timeline, and do not call this. */
   readonly lookAhead = (): void => {
-    if (this.ahead !== null) return;
-    const ahead = this.started({ kind: 'outline', run: this.state.run });
-    ahead.onmessage = ({ data }: MessageEvent<Answer>) => {
-      if (data.kind !== 'failed') this.receive(data);
-      ahead.terminate();
-    };
-    this.ahead = ahead;
+    if (this.outlineWorker !== null) return;
+    const worker = new WorkerClient(this.workerUrl);
+    this.outlineWorker = worker;
+    worker
+      .call({ kind: 'outline', run: this.state.run })
+      .then(
+        (outline) => this.change({ outline }),
+        // The timeline also works without an outline.
+        () => {},
+      )
+      .finally(() => worker.terminate());
   };
 
-  /** The run on the screen with the reader's changes, as the text of a recording. */
-  readonly recording = (): Promise<string> => this.fileFor({ kind: 'save', what: 'recording' });
-
-  /** The same as an answer sheet, with the reader's work. */
-  readonly sheet = (cover: SubmissionDetails): Promise<string> => this.fileFor({ kind: 'handIn', cover });
-
-  close(): void {
-    this.worker.terminate();
-    this.ahead?.terminate();
-    this.ahead = null;
-  }
-
-  private fileFor(request: Request): Promise<string> {
-    return new Promise((resolve) => {
-      this.takesFile = resolve;
-      this.ask(request);
-    });
-  }
-
-  private started(request: Request): Worker {
-    const worker = new Worker(this.workerUrl);
-    worker.postMessage(request);
-    return worker;
-  }
-
-  private listen(): void {
+  /** Saves a file that the worker makes from the run on the screen. */
+  download(kind: 'exportRecording' | 'exportAnswers'): void {
     const { worker } = this;
-    worker.onmessage = ({ data }: MessageEvent<Answer>) => this.receive(data);
-    worker.onerror = ({ message }) => this.change({ failure: message });
+    worker.call({ kind }).then(
+      ({ name, text }) => download(name, new Blob([text], { type: 'text/plain' })),
+      (error: Error) => this.fail(worker, error),
+    );
   }
 
-  private receive(answer: Answer): void {
-    if (answer.kind === 'state') this.show(answer.state);
-    else if (answer.kind === 'opened') this.change({ playable: answer.playable, submission: answer.sheet });
-    else if (answer.kind === 'outline') this.change({ outline: answer.outline });
-    else if (answer.kind === 'file') this.hand(answer.name, answer.text);
-    else if (answer.kind === 'failed') this.change({ failure: answer.text });
+  /** The run on the screen with the user's injections, as the text of a recording. */
+  async recording(): Promise<string> {
+    return (await this.orFail(this.call({ kind: 'exportRecording' }))).text;
   }
 
-  private show(page: PageState): void {
-    const { run, page: before, hasDiverged: isOther } = this.state;
-    const hasArrived = before?.travelling !== null && page.travelling === null;
+  /** The same as a submission, with the user's progress in the lesson. */
+  submission(details: SubmissionDetails): Promise<string> {
+    return this.orFail(this.call({ kind: 'createSubmission', details }));
+  }
+
+  /** Terminates the workers of the run on the screen. @param reason for the pending calls. */
+  close(reason?: string): void {
+    this.worker.terminate(reason);
+    this.outlineWorker?.terminate();
+    this.outlineWorker = null;
+  }
+
+  private openIn(worker: WorkerClient, run: RunData, actions: readonly SessionAction[]): void {
+    let opened: OpenedRun;
+    const onUpdate = (update: SessionUpdate) => {
+      if ('frame' in update) {
+        if (worker !== this.worker) this.switchTo(worker, run, opened, actions.length > 0);
+        this.showFrame(update.frame);
+        return;
+      }
+      opened = update.opened;
+      if (worker === this.worker) this.change({ playable: opened.playable, submission: opened.submission });
+    };
+    worker.call({ kind: 'open', run, progress: loadWork() }, onUpdate).catch((error) => this.fail(worker, error));
+    for (const action of actions) this.send(worker, { kind: 'act', action });
+  }
+
+  /** Makes the next worker the current one. Listeners hear of it with its first frame. */
+  private switchTo(worker: WorkerClient, run: RunData, opened: OpenedRun, hasActions: boolean): void {
+    const { scenario, playable, submission } = opened;
+    // For the same scenario the timeline stays mounted, so it does not call `lookAhead` again.
+    const needsOutline = this.outlineWorker !== null && scenario.text === this.state.run.scenario.text;
+    const hasActed = hasActions && this.state.hasActed;
+    this.close('Another run was opened.');
+    this.worker = worker;
+    this.nextWorker = null;
+    this.state = { ...initialState({ ...run, scenario }), playable, submission, hasActed };
+    if (needsOutline) this.lookAhead();
+  }
+
+  private showFrame(page: PageState): void {
+    const { run, page: previous, hasDiverged } = this.state;
+    const hasArrived = previous?.travelling !== null && page.travelling === null;
     const isSame = page.events === run.event && page.fingerprint === run.fingerprint;
     const differs = hasArrived && run.fingerprint !== null && !isSame;
-    this.change({ page, atMs: performance.now(), hasDiverged: isOther || differs });
+    this.change({ page, atMs: performance.now(), hasDiverged: hasDiverged || differs });
   }
 
-  private hand(name: string, text: string): void {
-    if (this.takesFile === null) download(name, new Blob([text], { type: 'text/plain' }));
-    else this.takesFile(text);
-    this.takesFile = null;
+  /** For requests without a result. */
+  private send(worker: WorkerClient, request: Request<'act' | 'filter'>): void {
+    worker.call(request).catch((error) => this.fail(worker, error));
+  }
+
+  /** Shows the error of a call to the current worker, and passes it on. */
+  private orFail<T>(call: Promise<T>): Promise<T> {
+    const { worker } = this;
+    call.catch((error) => this.fail(worker, error));
+    return call;
+  }
+
+  /** An error replaces the run on the screen, unless it comes from a run that is still opening. */
+  private fail(worker: WorkerClient, { message }: Error): void {
+    if (worker.isTerminated) return;
+    if (worker === this.worker) {
+      this.change({ failure: message });
+    } else {
+      worker.terminate();
+      this.setOpenError(message);
+    }
   }
 
   private change(changes: Partial<RemoteState>): void {

@@ -17,8 +17,8 @@ const endsInBrowser = `async (runs) => {
       const worker = new Worker(engine);
       const run = { engine: '', scenario, seed: null, overrides: [], recording: null, event: null, fingerprint: null };
       found[scenario.file] = await new Promise((resolve) => {
-        worker.onmessage = ({ data }) => resolve(data.outline?.fingerprint ?? data.text);
-        worker.postMessage({ kind: 'outline', run });
+        worker.onmessage = ({ data }) => resolve(data.result?.fingerprint ?? data.error);
+        worker.postMessage({ id: 0, request: { kind: 'outline', run } });
       });
       worker.terminate();
     }

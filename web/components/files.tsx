@@ -41,8 +41,8 @@ export function FileMenu({ session, page }: MenuProps) {
       {entry(t('Picture, as SVG'), () => saveSvg('#picture', `${name}.svg`))}
       {entry(t('Picture, as PNG'), () => savePng(`${name}.png`))}
       {entry(t('Picture, copied'), copyPicture)}
-      {entry(t('Answers, as a table (CSV)'), () => session.ask({ kind: 'save', what: 'answers' }))}
-      {entry(t('Recording, for Peerscope'), () => session.ask({ kind: 'save', what: 'recording' }))}
+      {entry(t('Answers, as a table (CSV)'), () => session.download('exportAnswers'))}
+      {entry(t('Recording, for Peerscope'), () => session.download('exportRecording'))}
     </Menu>
   );
 }
@@ -104,7 +104,7 @@ export function FileOpener({ session, state }: { readonly session: RemoteSession
               >
                 {t('Open it')}
               </button>
-              <button type="button" onClick={() => session.ask({ kind: 'save', what: 'recording' })}>
+              <button type="button" onClick={() => session.download('exportRecording')}>
                 {t('Save a recording first')}
               </button>
             </>

@@ -6,7 +6,7 @@ import { formatValue } from '../../sim/base/format.ts';
 import { formatClock } from '../format.ts';
 import { t } from '../language/t.ts';
 import type { Act } from '../remote.ts';
-import type { Outline } from '../worker/main.ts';
+import type { Outline } from '../worker/outline.ts';
 import type { PageState } from '../worker/page-state.ts';
 
 interface GaugesProps {

@@ -74,7 +74,7 @@ function Run({ session, state }: { readonly session: RemoteSession; readonly sta
           {isNarrow && page.inspected !== null ? (
             <Inspector page={page} act={act} />
           ) : (
-            <SidePanel page={page} outline={outline} act={act} ask={session.ask} />
+            <SidePanel page={page} outline={outline} act={act} onFilter={session.setFilter} />
           )}
           {isNarrow && (
             <section>

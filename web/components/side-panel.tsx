@@ -3,8 +3,8 @@
 import { useState } from 'react';
 import type { ExpectationStatus } from '../../session/view/expectations.ts';
 import { ENGLISH, language, t, tRun, tVerdict } from '../language/t.ts';
-import type { Act, RemoteSession } from '../remote.ts';
-import type { Outline } from '../worker/main.ts';
+import type { Act } from '../remote.ts';
+import type { Outline } from '../worker/outline.ts';
 import type { OperationView, PageState } from '../worker/page-state.ts';
 import { Branches } from './branches.tsx';
 import { Gauges } from './gauges.tsx';
@@ -18,7 +18,7 @@ interface SidePanelProps {
 
 interface TabsProps extends SidePanelProps {
   readonly outline: Outline | null;
-  readonly ask: RemoteSession['ask'];
+  readonly onFilter: (text: string) => void;
 }
 
 const TABS = ['Answers', 'Log', 'Diagram', 'Figures', 'Branches'] as const;
@@ -31,12 +31,12 @@ const tabLabels = () => ({
   Branches: t('Branches'),
 });
 
-export function SidePanel({ page, act, outline, ask }: TabsProps) {
+export function SidePanel({ page, act, outline, onFilter }: TabsProps) {
   const [tab, setTab] = useState<(typeof TABS)[number]>('Answers');
   const [filter, setFilter] = useState('');
-  const onFilter = (text: string) => {
+  const changeFilter = (text: string) => {
     setFilter(text);
-    ask({ kind: 'filter', text });
+    onFilter(text);
   };
   return (
     <div className="side">
@@ -47,7 +47,7 @@ export function SidePanel({ page, act, outline, ask }: TabsProps) {
           </button>
         ))}
       </div>
-      {(tab === 'Log' || tab === 'Diagram') && <Filter page={page} filter={filter} onFilter={onFilter} />}
+      {(tab === 'Log' || tab === 'Diagram') && <Filter page={page} filter={filter} onFilter={changeFilter} />}
       {tab === 'Answers' && <OperationList page={page} act={act} />}
       {tab === 'Log' && <Log page={page} act={act} />}
       {tab === 'Diagram' && <SpaceTime page={page} act={act} />}

@@ -4,7 +4,7 @@ import { useEffect, useRef } from 'react';
 import { formatClock } from '../format.ts';
 import { t, tRun } from '../language/t.ts';
 import type { Act } from '../remote.ts';
-import type { Outline } from '../worker/main.ts';
+import type { Outline } from '../worker/outline.ts';
 import type { MarkerView, PageState } from '../worker/page-state.ts';
 import { Icon } from './icon.tsx';
 

@@ -12,7 +12,7 @@ import type { Assistant } from './assistant.ts';
 
 export function completionSource(assistant: Assistant): CompletionSource {
   return async ({ state, pos, explicit }: CompletionContext) => {
-    const found = await assistant.ask({ kind: 'complete', text: state.doc.toString(), offset: pos });
+    const found = await assistant.call({ kind: 'complete', text: state.doc.toString(), offset: pos });
     // An empty line offers nothing by itself: there Enter must begin the next line.
     if (found === null || (found.from === pos && !explicit)) return null;
     return { from: found.from, to: found.to, options: found.options.map(toCompletion), validFor: /^[\w -]*$/ };
@@ -41,7 +41,7 @@ function applyAndContinue(insert: string): Exclude<Completion['apply'], string |
 
 export function hoverHelp(assistant: Assistant) {
   return hoverTooltip(async ({ state }, pos) => {
-    const found = await assistant.ask({ kind: 'explain', text: state.doc.toString(), offset: pos });
+    const found = await assistant.call({ kind: 'hover', text: state.doc.toString(), offset: pos });
     if (found === null || found.description === '') return null;
     const { from, to, description } = found;
     const create = () => {

@@ -17,7 +17,7 @@ export async function validate(assistant: Assistant, run: RunData): Promise<Vali
   const failed = ({ message }: Error): readonly Diagnostic[] => [
     { line: null, column: null, text: message, hint: null },
   ];
-  const mistakes = await assistant.ask({ kind: 'check', run }).catch(failed);
+  const mistakes = await assistant.call({ kind: 'diagnose', run }).catch(failed);
   return { mistakes, address: await encodeRun(run) };
 }
 

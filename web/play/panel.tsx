@@ -3,7 +3,7 @@ import { useEffect, useId, useState, useSyncExternalStore } from 'react';
 import type { Control } from '../../sim/scenario/play.ts';
 import { t } from '../language/t.ts';
 import type { RemoteSession } from '../remote.ts';
-import type { Playable } from '../worker/preview.ts';
+import type { Playable } from '../worker/session.ts';
 import { Challenges } from './challenges.tsx';
 import { Comparison, labelAt } from './comparison.tsx';
 import { PlayStore } from './store.ts';

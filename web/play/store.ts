@@ -8,7 +8,9 @@ import type { Injection } from '../../session/playback/timeline.ts';
 import { type Challenge, moveControl, type Play, resetControls } from '../../sim/scenario/play.ts';
 import type { RemoteSession } from '../remote.ts';
 import type { RunData } from '../run-data.ts';
-import type { Playable, PreviewRequest, PreviewResponse } from '../worker/preview.ts';
+import type { PreviewUpdate } from '../worker/preview.ts';
+import type { Playable } from '../worker/session.ts';
+import { WorkerClient } from '../worker-client.ts';
 import { initialPlayState, isSolved, type PlayState, parseGuess } from './state.ts';
 import { writeUrlOverrides } from './url.ts';
 
@@ -26,8 +28,8 @@ export class PlayStore {
   /** Where the picture last stood, or was while it played. The next run opens there. */
   private timeUs = 0;
   private injections: readonly Injection[] = [];
-  private worker: Worker | null = null;
-  /** Counts the trials. Answers of earlier ones are ignored. */
+  private worker: WorkerClient | null = null;
+  /** Identifies the latest preview. Replies to earlier ones are ignored. */
   private id = 0;
   private timer: ReturnType<typeof setTimeout> | undefined;
 
@@ -47,14 +49,14 @@ export class PlayStore {
 
   /** Makes the first figures, and new ones after each change by hand. @returns a function that ends this. */
   start(): () => void {
-    this.worker = new Worker(this.session.workerUrl);
-    this.worker.onmessage = ({ data }: MessageEvent<PreviewResponse>) => this.receive(data);
+    this.worker = new WorkerClient(this.session.workerUrl);
     this.injections = this.session.getSnapshot().page?.injections ?? [];
     this.startPreview();
     const unsubscribe = this.session.subscribe(() => this.followPicture());
     return () => {
       unsubscribe();
       clearTimeout(this.timer);
+      this.id++;
       this.worker?.terminate();
     };
   }
@@ -92,17 +94,19 @@ export class PlayStore {
   private startPreview(): void {
     const { run, injections } = this;
     const overrides = run.overrides.concat(this.state.challenge?.goal ?? []);
-    const request: PreviewRequest = { kind: 'trial', id: ++this.id, run: { ...run, overrides }, injections };
-    this.worker?.postMessage(request);
+    const id = ++this.id;
+    const ifLatest =
+      <T>(use: (value: T) => void) =>
+      (value: T) => {
+        if (id === this.id) use(value);
+      };
+    const onUpdate = (update: PreviewUpdate) =>
+      'positions' in update ? this.show(update.positions) : this.change({ progress: update.progress });
+    this.worker?.call({ kind: 'preview', run: { ...run, overrides }, injections }, ifLatest(onUpdate)).then(
+      ifLatest((result) => result !== null && this.finish(result)),
+      ifLatest(({ message }: Error) => this.change({ progress: null, refusal: message })),
+    );
     this.change({ progress: 0, refusal: null });
-  }
-
-  private receive(answer: PreviewResponse): void {
-    if (answer.id !== this.id) return;
-    if (answer.kind === 'loaded') this.show(answer.positions);
-    else if (answer.kind === 'progress') this.change({ progress: answer.share });
-    else if (answer.kind === 'result') this.finish(answer.result);
-    else this.change({ progress: null, refusal: answer.text });
   }
 
   /** The loader has accepted the run. It knows where all controls stand: one may have moved another. */

@@ -1,4 +1,5 @@
-/** What the worker does for the author of a lesson. Each question has one answer. */
+/** The requests of the panel in which a teacher writes a lesson about the open run. */
+import packageJson from '../../package.json' with { type: 'json' };
 import {
   type CurrentLocation,
   type Draft,
@@ -7,84 +8,76 @@ import {
   type StopLocation,
 } from '../../session/lesson/draft.ts';
 import { parseDraft, serializeDraft, validateStop } from '../../session/lesson/draft-file.ts';
-import type { Session } from '../../session/session.ts';
 import type { Plan } from '../../sim/index.ts';
 import type { RecordingOrigin } from '../../sim/recording/recording.ts';
+import { draftRunData } from '../lesson/author/run.ts';
+import { loadRun } from './load.ts';
+import { requireSession, type WorkerState } from './state.ts';
 
-interface Context {
-  readonly session: Session;
-  /** Of the run on the screen, with the version of this program. */
-  readonly origin: RecordingOrigin;
-  readonly planOf: (origin: RecordingOrigin) => Plan;
+/** Pauses the run, and returns its position and the selected process. */
+export function pauseAndLocate(_: object, state: WorkerState): CurrentLocation {
+  const { session } = requireSession(state);
+  const { player, driver } = session;
+  session.act({ kind: 'pause' });
+  // An open explanation would hide the author's panel.
+  session.act({ kind: 'dismiss' });
+  player.finishSeek();
+  driver.halt();
+  const { position, simulation, timeline } = player;
+  const { selected } = session.getSnapshot();
+  // The selected process may not have started yet at this position.
+  const look = selected === null || selected >= simulation.world.size ? null : simulation.world.process(selected).name;
+  return {
+    origin: currentOrigin(state),
+    changes: timeline.injections,
+    place: { ...position, timeUs: simulation.nowUs, look },
+  };
 }
 
-const QUESTIONS = {
-  /** Pauses the run, and says where it is. */
-  here({ session, origin }: Context, _: null): CurrentLocation {
-    const { player, driver } = session;
-    session.act({ kind: 'pause' });
-    // An explanation has the place of the author's panel.
-    session.act({ kind: 'dismiss' });
-    player.finishSeek();
-    driver.halt();
-    const { position, simulation, timeline } = player;
-    const { selected } = session.getSnapshot();
-    // The selected process may start later than this moment.
-    const look =
-      selected === null || selected >= simulation.world.size ? null : simulation.world.process(selected).name;
-    return { origin, changes: timeline.injections, place: { ...position, timeUs: simulation.nowUs, look } };
-  },
-
-  /** Null unless a lesson is open. */
-  lesson({ session, origin, planOf }: Context, _: null): Draft | null {
-    const recording = session.recordings?.files.replay?.recording;
-    return recording === undefined || session.getSnapshot().lesson === null
-      ? null
-      : parseDraft(recording, planOf(origin), origin.engine);
-  },
-
-  /** Goes to a moment of the draft. False if no line of this run has it. */
-  visit(
-    { session, origin }: Context,
-    { draft, place }: { readonly draft: Draft; readonly place: StopLocation },
-  ): boolean {
-    const { player } = session;
-    const end = { event: Infinity, injections: draft.changes.length };
-    const timeline = player.timelines.find(({ injections }) =>
-      isOnCommonPrefix(draft, end, { origin, changes: injections }),
-    );
-    if (timeline === undefined || session.getSnapshot().lesson !== null) return false;
-    session.act({ kind: 'dismiss' });
-    session.visit(timeline, place, place.timeUs);
-    const looked = place.look === null ? undefined : player.simulation.world.named(place.look);
-    session.act({ kind: 'select', peer: looked?.address ?? null });
-    return true;
-  },
-
-  check: (_: Context, stops: readonly DraftStop[]) => stops.flatMap(validateStop),
-
-  write: ({ planOf }: Context, draft: Draft) => serializeDraft(draft, planOf(draft.origin)),
-};
-
-type Questions = typeof QUESTIONS;
-export type Name = keyof Questions;
-export type Given<N extends Name> = Parameters<Questions[N]>[1];
-export type Result<N extends Name> = ReturnType<Questions[N]>;
-
-/** The answer goes to the port that comes with it. */
-export interface AuthorRequest {
-  readonly kind: 'author';
-  readonly name: Name;
-  readonly given: unknown;
+/** The open lesson as a draft; null if the run is not a lesson. */
+export function loadLessonDraft(_: object, state: WorkerState): Draft | null {
+  const { session, recordings } = requireSession(state);
+  const recording = recordings.files.replay?.recording;
+  if (recording === undefined || session.getSnapshot().lesson === null) return null;
+  const origin = currentOrigin(state);
+  return parseDraft(recording, loadPlan(origin, state), origin.engine);
 }
 
-export type AuthorAnswer = { readonly result: unknown } | { readonly failure: string };
+/** Seeks to a location of the draft. @returns false if no branch of the open run contains it. */
+export function visitStop(
+  { draft, location }: { readonly draft: Draft; readonly location: StopLocation },
+  state: WorkerState,
+): boolean {
+  const { session } = requireSession(state);
+  const { player } = session;
+  const origin = currentOrigin(state);
+  const end = { event: Infinity, injections: draft.changes.length };
+  const timeline = player.timelines.find(({ injections }) =>
+    isOnCommonPrefix(draft, end, { origin, changes: injections }),
+  );
+  if (timeline === undefined || session.getSnapshot().lesson !== null) return false;
+  session.act({ kind: 'dismiss' });
+  session.visit(timeline, location, location.timeUs);
+  const selected = location.look === null ? undefined : player.simulation.world.named(location.look);
+  session.act({ kind: 'select', peer: selected?.address ?? null });
+  return true;
+}
 
-/** Never throws: a failure must not take the run, and the draft beside it, from the screen. */
-export function answerAuthor({ name, given }: AuthorRequest, context: Context): AuthorAnswer {
-  try {
-    return { result: QUESTIONS[name](context, given as never) };
-  } catch (error) {
-    return { failure: error instanceof Error ? error.message : String(error) };
-  }
+export function validateDraftStop({ stop }: { readonly stop: DraftStop }) {
+  return validateStop(stop);
+}
+
+/** @returns the text of the lesson's recording, or the errors in the draft. */
+export function writeLesson({ draft }: { readonly draft: Draft }, state: WorkerState) {
+  return serializeDraft(draft, loadPlan(draft.origin, state));
+}
+
+/** The origin of the open run, with the version of this program. */
+function currentOrigin(state: WorkerState): RecordingOrigin {
+  const { scenario, seed, overrides } = requireSession(state).recordings.files.origin;
+  return { engine: packageJson.version, scenario, seed, overrides };
+}
+
+function loadPlan(origin: RecordingOrigin, { systems }: WorkerState): Plan {
+  return loadRun(draftRunData(origin, null), systems).plan;
 }

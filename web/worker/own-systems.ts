@@ -1,4 +1,7 @@
-/** The worker of the page, for a script with the user's own systems after it: `cli/page/own-script.ts`. */
+/**
+ * The entry of a worker that also runs the user's own systems. `cli/page/own-script.ts` appends a
+ * script that registers them through `$peerscope`.
+ */
 import * as zod from 'zod';
 import * as index from '../../lib/index.ts';
 import * as protocol from '../../lib/protocol.ts';

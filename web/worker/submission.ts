@@ -1,23 +1,23 @@
-/** The part of handing in that runs in the worker: it makes a sheet, and says what an opened one has in it. */
+/** Creates a student's submission, and describes one that was opened. */
 import type { ReplayedFile } from '../../session/recording/recording-session.ts';
-import type { Session } from '../../session/session.ts';
 import { gradeAnswers } from '../../sim/lesson/grade-answers.ts';
 import { NO_PROGRESS } from '../../sim/lesson/progress.ts';
 import { studentEntries, submittedBranch, withSubmission } from '../../sim/lesson/submission.ts';
-import type { Recording, SubmissionDetails } from '../../sim/recording/recording.ts';
+import type { SubmissionDetails } from '../../sim/recording/recording.ts';
 import { recordingText } from '../../sim/recording/write.ts';
+import { requireSession, type WorkerState } from './state.ts';
 
-/** It has the branch on the screen. */
-export function createSubmission(session: Session, cover: SubmissionDetails): Recording {
-  const { recordings, player } = session;
-  if (recordings === null) throw new RangeError('the session makes no recordings');
+/** @returns the text of a recording with the branch on the screen. */
+export function createSubmission({ details }: { readonly details: SubmissionDetails }, state: WorkerState): string {
+  const { session, recordings } = requireSession(state);
   const opened = recordings.files.replay?.recording;
-  if (opened === undefined) return { ...recordings.recordingSoFar(), sheet: cover };
-  const changed = player.timeline === recordings.timeline ? null : recordings.recordingSoFar();
-  return withSubmission(opened, changed, cover, session.getSnapshot().lesson?.state.work ?? NO_PROGRESS);
+  if (opened === undefined) return recordingText({ ...recordings.recordingSoFar(), sheet: details });
+  const branch = session.player.timeline === recordings.timeline ? null : recordings.recordingSoFar();
+  const progress = session.getSnapshot().lesson?.state.work ?? NO_PROGRESS;
+  return recordingText(withSubmission(opened, branch, details, progress));
 }
 
-/** Null for a recording without a sheet. */
+/** Null for a recording that is not a submission. */
 export function toSubmissionView({ recording, lesson }: ReplayedFile) {
   if (recording.sheet === undefined) return null;
   const { name, notes, challenge = null, work = NO_PROGRESS } = recording.sheet;
@@ -31,8 +31,8 @@ export function toSubmissionView({ recording, lesson }: ReplayedFile) {
         ? []
         : gradeAnswers(lesson, work).map((answer) => ({ ...answer, ask: lesson.stops[answer.stop].ask ?? '' })),
     tries: work.tries.length,
-    changes: studentEntries(recording).flatMap((moment) =>
-      moment.kind === 'injection' ? { label: moment.label, us: moment.us } : [],
+    changes: studentEntries(recording).flatMap((entry) =>
+      entry.kind === 'injection' ? { label: entry.label, us: entry.us } : [],
     ),
     /** The text of a recording. */
     branch: branch && recordingText(branch),

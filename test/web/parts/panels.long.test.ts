@@ -208,7 +208,7 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
       { ...right, id: 9 },
     ];
     const table = { columns: ['key', 'at'], rows: { 7: ['1', '2'], 9: ['30', 'n2'] } };
-    const side = (changes: object) => ({ page: { ...page, ...changes }, outline: null, act, ask: '$ask' });
+    const side = (changes: object) => ({ page: { ...page, ...changes }, outline: null, act, onFilter: '$filter' });
     const scene = { ...page.scene, table };
     await stand.look(
       'answers',
@@ -229,7 +229,10 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
     ]);
     await stand.look('expectations', 'components/side-panel Expectations', { page: { ...page, expectations }, act });
     await stand.clickAll();
-    await stand.look('no expectations', 'components/side-panel Expectations', { page: { ...page, expectations: [] }, act });
+    await stand.look('no expectations', 'components/side-panel Expectations', {
+      page: { ...page, expectations: [] },
+      act,
+    });
     await stand.pin('answers');
   });
 
@@ -329,7 +332,12 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
       introduces: true,
     });
     for (const length of [52, 53])
-      await stand.look(`${length} letters`, 'components/status-panel StatusPanel', now({ now: ['x'.repeat(length)] }), 'h1');
+      await stand.look(
+        `${length} letters`,
+        'components/status-panel StatusPanel',
+        now({ now: ['x'.repeat(length)] }),
+        'h1',
+      );
     await stand.look(
       'the start',
       'components/status-panel StatusPanel',

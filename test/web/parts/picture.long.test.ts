@@ -34,7 +34,8 @@ describe.skipIf(executablePath === undefined)('the picture', () => {
     await stand.page.locator('#picture').waitFor();
     await stand.settle();
   }
-  const FRAMED = "web['picture/viewport'].layOutView(props.page, { width: 600, height: 500, scale: 1, left: 0, top: 0 })";
+  const FRAMED =
+    "web['picture/viewport'].layOutView(props.page, { width: 600, height: 500, scale: 1, left: 0, top: 0 })";
   /** The pixel of a process, of a share of the way between two, or of a share of the ring. */
   const pixelOf = (code: string) =>
     stand.run<{ x: number; y: number }>(`{ const { sheet, pixel } = ${FRAMED};

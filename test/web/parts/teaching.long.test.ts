@@ -256,7 +256,7 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
     const session = (own: object | null) => ({
       getSnapshot: `=() => (${JSON.stringify({ submission: own, run: { event: 5 } })})`,
       open: '$open',
-      sheet: '=(cover) => (calls.push(cover), Promise.resolve("text"))',
+      submission: '=(details) => (calls.push(details), Promise.resolve("text"))',
     });
     const reading = (changes: object) => ({
       sheet: { ...sheet, ...changes },

@@ -129,15 +129,15 @@ describe.skipIf(executablePath === undefined)('the page', () => {
     await open();
     const asked = (more: string) =>
       stand.run(
-        `{ const answer = web['lesson/author/ask'].ask(session, 'write', null); ${more}; return answer.catch(({ message }) => message); }`,
+        `{ const answer = session.call({ kind: 'writeLesson', draft: null }); ${more}; return answer.catch(({ message }) => message); }`,
         RUN,
       );
     expect(await asked('')).toMatch(/null/);
-    await stand.run('session.worker.terminate()');
+    await stand.run('session.worker.worker.terminate()');
     expect(await asked('session.open(given)')).toBe('Another run was opened.');
     const broken = { ...RUN, scenario: { file: 'a.yaml', text: 'system: none' } };
     expect(
-      await stand.run("web['lesson/author/ask'].openRun(session, given).catch(({ message }) => message)", broken),
+      await stand.run("web['lesson/author/open-run'].openRun(session, given).catch(({ message }) => message)", broken),
     ).toMatch(/^a\.yaml:1:9: system/);
     const kept =
       "['{', '{}', '{\\\"stops\\\":[]}'].map((text) => (web.storage.writeStorage('draft', text), web['lesson/author/storage'].loadDraft('draft')))";
@@ -171,7 +171,7 @@ describe.skipIf(executablePath === undefined)('the page', () => {
   it('gives up a question of the editor after 10 s, and answers the next one', async () => {
     const code = `{ const real = setTimeout; const waits = [];
       const assistant = new web['editor/assistant'].Assistant('/engine.js');
-      assistant.worker.terminate();
+      assistant.worker.worker.terminate();
       window.setTimeout = (call, ms) => (waits.push(ms), real(call, 0));
       const first = web['editor/validation'].validate(assistant, given);
       window.setTimeout = (call) => real(call, 3e5);
@@ -187,8 +187,12 @@ describe.skipIf(executablePath === undefined)('the page', () => {
     const after = (code: string) => stand.run(`{ ${code}; return document.documentElement.dataset.ground; }`);
     await stand.page.emulateMedia({ colorScheme: 'dark' });
     expect(await after("web['components/theme'].followTheme()")).toBe('dark');
-    expect(await after("web.storage.writeStorage('ground', 'light'); dispatchEvent(new Event('storage'))")).toBe('light');
-    expect(await after("web.storage.writeStorage('ground', 'dark'); dispatchEvent(new Event('pageshow'))")).toBe('dark');
+    expect(await after("web.storage.writeStorage('ground', 'light'); dispatchEvent(new Event('storage'))")).toBe(
+      'light',
+    );
+    expect(await after("web.storage.writeStorage('ground', 'dark'); dispatchEvent(new Event('pageshow'))")).toBe(
+      'dark',
+    );
   });
 
   it('translates each part of a scene, but no name of a process', async () => {

@@ -64,7 +64,7 @@ describe.skipIf(executablePath === undefined)('the page and its workers', () => 
 
   it('has the keys of the terminal, but not where the reader types', async () => {
     await open();
-    await stand.run('{ session.worker.postMessage = (request) => calls.push(request.action ?? request) }');
+    await stand.run('{ session.worker.call = async (request) => calls.push(request.action ?? request) }');
     for (const key of [' ', 'ArrowRight', 'ArrowLeft', '!', 'y', 'l', ')', '(', 'Escape'])
       await stand.page.keyboard.press(key);
     await stand.page.getByRole('tab', { name: 'Log' }).dispatchEvent('click');
@@ -169,7 +169,9 @@ describe.skipIf(executablePath === undefined)('the page and its workers', () => 
 
   it('keeps the values of controls in the address of its own scenario', async () => {
     await stand.page.goto('https://course.example/run.html?set=a=1&set=b=2');
-    const [withAddress, writeAddress] = ['applyUrlOverrides', 'writeUrlOverrides'].map((name) => `web['play/url'].${name}`);
+    const [withAddress, writeAddress] = ['applyUrlOverrides', 'writeUrlOverrides'].map(
+      (name) => `web['play/url'].${name}`,
+    );
     const run = { ...RUN, overrides: ['b=2', 'c=3'], event: 5, fingerprint: 'f' };
     const written = (changes: object) =>
       stand.run(`(${writeAddress}(given), location.search)`, { ...RUN, overrides: ['d=4'], ...changes });

@@ -12,7 +12,7 @@ import {
 import { isEmbedded } from '../../hosting.ts';
 import type { RemoteSession } from '../../remote.ts';
 import type { RunData } from '../../run-data.ts';
-import { ask, openRun } from './ask.ts';
+import { openRun } from './open-run.ts';
 import { draftRunData } from './run.ts';
 import { type AuthorState, CLOSED } from './state.ts';
 import { draftKey, loadDraft, loadOpenPanel, saveDraft, saveOpenPanel } from './storage.ts';
@@ -65,7 +65,7 @@ export class AuthorStore {
   /** Opens the panel with the draft, or with the lesson on the screen. @param open the id of a stop. */
   readonly resume = (open: number | null = null) =>
     this.whileBusy(async () => {
-      const draft = this.state.draft ?? (await ask(this.session, 'lesson', null));
+      const draft = this.state.draft ?? (await this.session.call({ kind: 'loadLessonDraft' }));
       if (draft === null) return;
       const stop = draft.stops.find(({ id }) => id === open);
       await this.show(draft, stop ?? draft.stops.at(-1));
@@ -74,13 +74,15 @@ export class AuthorStore {
 
   readonly add = () =>
     this.whileBusy(async () => {
-      const here = await ask(this.session, 'here', null);
+      const here = await this.session.call({ kind: 'pauseAndLocate' });
       const draft = this.state.draft ?? emptyDraft(here);
       this.place(draft, emptyStop(draft, here.place), here);
     });
 
   readonly move = (draft: Draft, stop: DraftStop) =>
-    this.whileBusy(async () => this.place(this.state.draft ?? draft, stop, await ask(this.session, 'here', null)));
+    this.whileBusy(async () =>
+      this.place(this.state.draft ?? draft, stop, await this.session.call({ kind: 'pauseAndLocate' })),
+    );
 
   private place(draft: Draft, stop: DraftStop, here: CurrentLocation): void {
     const result = placeStop(draft, stop, here);
@@ -103,7 +105,7 @@ export class AuthorStore {
   readonly showList = () => this.change({ open: null, notice: null });
 
   private async check(stop: DraftStop): Promise<boolean> {
-    const found = await ask(this.session, 'check', [stop]);
+    const found = await this.session.call({ kind: 'validateDraftStop', stop });
     this.change({ mistakes: [...this.state.mistakes.filter((mistake) => mistake.stop !== stop.id), ...found] });
     return found.length === 0;
   }
@@ -134,7 +136,7 @@ export class AuthorStore {
 
   /** The lesson as a run; null if it has a mistake. Then the form of that stop opens. */
   private async buildLesson(draft: Draft): Promise<RunData | null> {
-    const result = await ask(this.session, 'write', draft);
+    const result = await this.session.call({ kind: 'writeLesson', draft });
     if (typeof result === 'string') return draftRunData(draft.origin, result);
     const stop = draft.stops.find(({ id }) => id === result[0].stop);
     await this.show(draft, stop);
@@ -144,12 +146,13 @@ export class AuthorStore {
 
   /** Goes to the stop. If the screen has another run, or a lesson, the draft's run opens first. */
   private async show(draft: Draft, stop: DraftStop | undefined): Promise<void> {
-    const place = stop?.place ?? { event: 0, injections: 0, timeUs: 0, look: null };
-    if (await ask(this.session, 'visit', { draft, place })) return;
+    const location = stop?.place ?? { event: 0, injections: 0, timeUs: 0, look: null };
+    if (await this.session.call({ kind: 'visitStop', draft, location })) return;
     const bare = { ...draft, stops: [], details: {}, ended: null };
-    const recording = draft.changes.length === 0 ? null : String(await ask(this.session, 'write', bare));
+    const recording =
+      draft.changes.length === 0 ? null : String(await this.session.call({ kind: 'writeLesson', draft: bare }));
     await this.open(draftRunData(draft.origin, recording));
-    await ask(this.session, 'visit', { draft, place });
+    await this.session.call({ kind: 'visitStop', draft, location });
   }
 
   private open(...[run, actions]: Parameters<RemoteSession['open']>): Promise<void> {

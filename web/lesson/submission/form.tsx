@@ -30,7 +30,7 @@ export function SubmissionForm({ page, session, play, onClose }: SubmissionFormP
   // The run of a control that has just moved may not be there yet.
   const isReady = name.trim() !== '' && (controls?.isAhead !== true || controls.refusal !== null);
   const file = toFileName(`${name} ${page.about.title}`);
-  const recording = () => session.sheet({ name: name.trim(), notes: notes.trim(), challenge });
+  const recording = () => session.submission({ name: name.trim(), notes: notes.trim(), challenge });
   const run = async () => ({
     ...opened,
     recording: await recording(),

@@ -1,64 +1,48 @@
-/** The part of the editor that runs in the worker, where the schema and the loader of scenarios are. */
-import type { System } from '../../../sim/index.ts';
+/** The requests of the scenario editor. They run in the worker, which has the loader and the schema. */
 import { scenarioJsonSchema } from '../../../sim/scenario/json-schema.ts';
 import { loadScenario } from '../../../sim/scenario/load.ts';
 import { shortProblemText } from '../../../sim/scenario/problem.ts';
 import type { RunData } from '../../run-data.ts';
+import type { WorkerState } from '../state.ts';
 import { type Completions, completionsAt, type Hover, hoverAt } from './complete.ts';
 import type { Schema } from './schema.ts';
 
-export type Question =
-  | { readonly kind: 'check'; readonly run: RunData }
-  | { readonly kind: 'complete' | 'explain'; readonly text: string; readonly offset: number };
-
-/** The answer to each kind of question. */
-export interface Answers {
-  readonly check: readonly Diagnostic[];
-  readonly complete: Completions | null;
-  readonly explain: Hover | null;
-}
-
 export interface Diagnostic {
-  /** 1-based; null if the mistake is not in the text, but in a seed or an override. */
+  /** 1-based; null if the error is not in the text, but in a seed or an override. */
   readonly line: number | null;
   readonly column: number | null;
   readonly text: string;
   readonly hint: string | null;
 }
 
-export type Systems = ReadonlyMap<string, System>;
-
-export function assist(question: Question, systems: Systems): Answers[Question['kind']] {
-  switch (question.kind) {
-    case 'check':
-      // Soon the user types, and needs the schema. It takes a moment to build.
-      setTimeout(getSchema, 0, systems);
-      return diagnose(question.run, systems);
-    case 'complete':
-      return completionsAt(question.text, question.offset, getSchema(systems));
-    case 'explain':
-      return hoverAt(question.text, question.offset, getSchema(systems));
-  }
+interface TextPosition {
+  readonly text: string;
+  readonly offset: number;
 }
 
-function diagnose({ scenario, seed, overrides }: RunData, systems: Systems): readonly Diagnostic[] {
-  const options = { file: scenario.file, systems, overrides, ...(seed === null ? {} : { seed }) };
+export function diagnose({ run }: { readonly run: RunData }, state: WorkerState): readonly Diagnostic[] {
+  // The schema is slow to build, and completion needs it as soon as the user types.
+  setTimeout(getSchema, 0, state);
+  const { scenario, seed, overrides } = run;
+  const options = { file: scenario.file, systems: state.systems, overrides, ...(seed === null ? {} : { seed }) };
   const loaded = loadScenario(scenario.text, options);
   if (loaded.ok) return [];
   return loaded.problems.map((problem) => {
     const { line, column, hint, file } = problem;
-    return {
-      line,
-      column,
-      text: line === null ? `${file}: ${shortProblemText(problem)}` : shortProblemText(problem),
-      hint,
-    };
+    const text = shortProblemText(problem);
+    return { line, column, text: line === null ? `${file}: ${text}` : text, hint };
   });
 }
 
-let schema: Schema | undefined;
+export function complete({ text, offset }: TextPosition, state: WorkerState): Completions | null {
+  return completionsAt(text, offset, getSchema(state));
+}
 
-function getSchema(systems: Systems): Schema {
-  schema ??= scenarioJsonSchema(systems) as Schema;
-  return schema;
+export function hover({ text, offset }: TextPosition, state: WorkerState): Hover | null {
+  return hoverAt(text, offset, getSchema(state));
+}
+
+function getSchema(state: WorkerState): Schema {
+  state.schema ??= scenarioJsonSchema(state.systems) as Schema;
+  return state.schema;
 }

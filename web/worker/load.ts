@@ -1,0 +1,38 @@
+/** Turns the run data of an HTML file or a URL into a plan. */
+import type { ReplayedFile } from '../../session/recording/recording-session.ts';
+import type { Plan } from '../../sim/index.ts';
+import { createLesson } from '../../sim/lesson/lesson.ts';
+import { readRecording } from '../../sim/recording/read.ts';
+import type { RecordingOrigin } from '../../sim/recording/recording.ts';
+import { formatProblems, loadScenario, type Scenario } from '../../sim/scenario/load.ts';
+import { pinVersion } from '../../sim/scenario/version.ts';
+import type { RunData } from '../run-data.ts';
+import type { Systems } from './state.ts';
+
+export interface LoadedRun {
+  readonly plan: Plan;
+  readonly scenario: Scenario;
+  readonly origin: RecordingOrigin;
+  /** Null for a scenario without a recording. */
+  readonly replay: ReplayedFile | null;
+}
+
+/** @throws Error with all problems of the scenario or the recording. */
+export function loadRun(run: RunData, systems: Systems): LoadedRun {
+  const { engine, scenario: source, seed, overrides, recording: text } = run;
+  const recording = text === null ? null : readRecording(new TextEncoder().encode(text), source.file);
+  const origin = recording ?? pinVersion({ engine, scenario: source, seed, overrides });
+  const loaded = loadScenario(origin.scenario.text, {
+    file: origin.scenario.file,
+    systems,
+    overrides: origin.overrides,
+    // Old links and recordings must open. The editor and the commands check new runs strictly.
+    stored: true,
+    ...(origin.seed === null ? {} : { seed: origin.seed }),
+  });
+  if (!loaded.ok) throw new Error(formatProblems(loaded.problems, origin.scenario.text));
+  const { plan, scenario } = loaded;
+  const replay =
+    recording === null ? null : { file: source.file, recording, lesson: createLesson(recording, scenario.title) };
+  return { plan, scenario, origin, replay };
+}
