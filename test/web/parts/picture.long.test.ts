@@ -232,7 +232,7 @@ describe.skipIf(executablePath === undefined)('the picture', () => {
   it('a peer that is dragged 56 pixels crashes', async () => {
     const { mouse } = stand.page;
     await stage(quiet, bare);
-    const { x, y } = await pixelOf('sheet.spotOf(2)');
+    const { x, y } = await pixelOf('sheet.findNode(2)');
     for (const far of [8, 9, 55, 56]) {
       await mouse.move(x, y);
       await mouse.down();
@@ -249,7 +249,7 @@ describe.skipIf(executablePath === undefined)('the picture', () => {
       ['in an explanation', { explanation: {} }, 'left'],
     ] as const) {
       await stage({ ...quiet, ...changes }, bare);
-      const from = await pixelOf('sheet.spotOf(2)');
+      const from = await pixelOf('sheet.findNode(2)');
       await mouse.move(from.x, from.y);
       await mouse.down({ button });
       await mouse.move(300, 250, { steps: 8 });

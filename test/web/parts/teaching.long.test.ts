@@ -235,9 +235,9 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
   });
 
   it('a sheet shows what was handed in, and a form says what goes into it', async () => {
-    const answers = ['first try', 'second try', 'wrong', 'none'].map((mark, stop) => ({
+    const answers = ['first try', 'second try', 'wrong', 'none'].map((grade, stop) => ({
       stop,
-      mark,
+      grade,
       ask: `Question ${stop}?`,
       chosen: ['a', 'b'].slice(0, stop),
     }));
