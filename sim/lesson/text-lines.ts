@@ -39,7 +39,7 @@ export function taskLines({ task, seeds }: ExercisePanel, goal: readonly string[
 export function settingLines(settings: readonly SettingView[]): readonly LessonLine[] {
   const width = Math.max(...settings.map(({ label }) => label.length));
   return settings.map(({ letter, label, values, value }) => ({
-    mark: `${letter}  ${label.padEnd(width)}  `,
+    prefix: `${letter}  ${label.padEnd(width)}  `,
     text: values.map((each) => (each === value ? `[${formatSettingValue(each)}]` : formatSettingValue(each))).join(' '),
     tone: 'plain',
   }));

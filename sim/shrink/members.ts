@@ -20,9 +20,9 @@ export function* explicitChurn(
 ): Generator<RawMap> {
   const churn = recordChurn(planFromRaw(scenario, systems), failure.us, hasTime);
   const { events } = churn;
-  const before = { ...churn, strikes: events.filter(({ us }) => us <= failure.sinceUs) };
-  for (const first of latestFirst(before.strikes)) yield* materializeFrom(scenario, before, first);
-  if (before.strikes.length < events.length) yield* materializeFrom(scenario, churn, 0);
+  const before = { ...churn, events: events.filter(({ us }) => us <= failure.sinceUs) };
+  for (const first of latestFirst(before.events)) yield* materializeFrom(scenario, before, first);
+  if (before.events.length < events.length) yield* materializeFrom(scenario, churn, 0);
   for (const written of [materializeChurn(scenario, before), materializeChurn(scenario, churn)])
     if (written !== null) yield written;
 }

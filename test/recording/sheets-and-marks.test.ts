@@ -33,8 +33,8 @@ describe('marks', () => {
   ])('the answers %j are marked as %s', (given, mark, chosen) => {
     const lesson = lessonWith([NOTE, THINK, PEERS, PEERS.replace('ask: Who?,', ''), TWO]);
     expect(gradeAnswers(lesson, { ...NO_PROGRESS, answers: { 2: given } })).toEqual([
-      { stop: 2, mark, chosen },
-      { stop: 4, mark: 'none', chosen: [] },
+      { stop: 2, grade: mark, chosen },
+      { stop: 4, grade: 'none', chosen: [] },
     ]);
   });
 

@@ -31,7 +31,7 @@ describe('YAML', () => {
   test('without content is nothing, at the start', () => {
     expect(treeFromYaml('# Nothing.\n', new Problems('a'))).toMatchObject({
       value: null,
-      spot: { line: 1, column: 1 },
+      source: { line: 1, column: 1 },
     });
   });
 
