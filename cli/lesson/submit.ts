@@ -45,7 +45,7 @@ export async function submit(recorded: LoadedRecording, options: ReplayOptions, 
   const submission = withSubmission(recording, changed, { name, notes, challenge }, progress);
   if (place !== null) writeOutput('--hand-in', place, recordingText(submission));
   const answers = gradeAnswers(lesson, progress);
-  const answered = answers.filter(({ grade: mark }) => mark !== 'none').length;
+  const answered = answers.filter(({ grade }) => grade !== 'none').length;
   const parts = [
     `the sheet of ${name}`,
     ...(answers.length === 0 ? [] : [`${answered} of ${counted(answers.length, 'question')} answered`]),

@@ -42,10 +42,10 @@ export async function replay(file: string, options: ReplayOptions, shell: Shell)
 
 function refuseStrayOptions(file: string, options: ReplayOptions, { env }: Shell): void {
   const given = (...names: readonly (keyof ReplayOptions)[]) => names.find((name) => options[name] !== undefined);
-  const ofSheet = given('name', 'notes', 'challenge', 'branch');
-  const ofFolder = given('marks', 'against');
-  if (ofSheet && options.handIn === undefined) throw new InputError(`--${ofSheet} works only with --hand-in`);
-  if (ofFolder && !isFolder(file, env)) throw new InputError(`--${ofFolder}: ${file} is no folder`);
+  const submitOption = given('name', 'notes', 'challenge', 'branch');
+  const folderOption = given('marks', 'against');
+  if (submitOption && options.handIn === undefined) throw new InputError(`--${submitOption} works only with --hand-in`);
+  if (folderOption && !isFolder(file, env)) throw new InputError(`--${folderOption}: ${file} is no folder`);
   if (options.handIn !== undefined && isFolder(file, env))
     throw new InputError(`--hand-in: ${file} is a folder; expected a lesson or a recording`);
 }

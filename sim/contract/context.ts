@@ -109,9 +109,9 @@ export function startOf<P extends ProtocolTypes>(
   machine: Machine<P>,
   boot: P['Boot'],
   durable: P['Durable'] | null,
-  surroundings: MachineEnvironment<P>,
+  environment: MachineEnvironment<P>,
 ): Step<P> {
-  const ctx = new StepContext(surroundings);
+  const ctx = new StepContext(environment);
   return { state: machine.start(boot, durable, ctx), effects: ctx.rows };
 }
 
@@ -120,9 +120,9 @@ export function stepOf<P extends ProtocolTypes>(
   machine: Machine<P>,
   state: P['State'],
   input: Input<P>,
-  surroundings: MachineEnvironment<P>,
+  environment: MachineEnvironment<P>,
 ): Step<P> {
-  const ctx = new StepContext(surroundings);
+  const ctx = new StepContext(environment);
   return { state: machine.handle(state, input, ctx), effects: ctx.rows };
 }
 

@@ -58,8 +58,8 @@ export function noWrongAnswer<P extends ProtocolTypes>(description: string): Pro
 
 /**
  * A scene for a few processes, side by side. The messages of the followed request run between them,
- * and below each one stands what it holds: `scene: lanes(({ state }) => [[`holds
- * ${state.value}`]])`.
+ * and the lines of each are shown below it:
+ * `scene: lanes(({ state }) => [[`holds ${state.value}`]])`.
  */
 export function lanes<P extends ProtocolTypes>(
   linesOf: (process: ProcessView<P>, world: World<P>) => readonly RichText[],

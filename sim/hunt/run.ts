@@ -72,8 +72,8 @@ export function runPlan(
     simulation = new Simulation(strict ? { ...plan, strict } : plan);
     for (let look = 1; look <= FAILURE_CHECKS; look++) {
       const untilUs = look === FAILURE_CHECKS ? plan.durationUs : Math.floor((plan.durationUs / FAILURE_CHECKS) * look);
-      const room = atMost - simulation.events;
-      if (room <= 0 || runWithin(simulation, untilUs, room, hasTime) >= room) return summarizeRun(simulation, true);
+      const budget = atMost - simulation.events;
+      if (budget <= 0 || runWithin(simulation, untilUs, budget, hasTime) >= budget) return summarizeRun(simulation, true);
       if (!toTheEnd && findFailures(simulation).length > 0) break;
     }
     return summarizeRun(simulation, false);

@@ -62,8 +62,8 @@ function evaluateRun(simulation: Simulation, seed: number): SeedRun {
   if (breakdown !== null) return { seed, passed: false, finding: formatContractViolation(breakdown), messages };
   const results = evaluateExpectations(simulation, collectStatistics(simulation));
   const missed = results.find(({ result }) => result !== 'passed');
-  const told = missed ?? results.at(0);
-  return { seed, passed: missed === undefined, finding: told ? `${told.subject}: ${told.finding}` : '', messages };
+  const reported = missed ?? results.at(0);
+  return { seed, passed: missed === undefined, finding: reported ? `${reported.subject}: ${reported.finding}` : '', messages };
 }
 
 /** The expectations of the exercise's scenario, in words. */

@@ -11,11 +11,11 @@ const MIN_AGE_SHARE = 0.1;
 const MIN_TIMED_OUT_SHARE = 0.1;
 
 export function collectWarnings(simulation: Simulation): readonly string[] {
-  return [...notJoined(simulation), ...shortTimeouts(simulation), ...unusedSessions(simulation.plan)];
+  return [...notJoinedWarnings(simulation), ...shortTimeouts(simulation), ...unusedSessions(simulation.plan)];
 }
 
 /** `7 of 8 peers could not join: n1, n2, n3, n4, n5 and 2 more.` */
-function notJoined({ plan, world, nowUs }: Simulation): readonly string[] {
+function notJoinedWarnings({ plan, world, nowUs }: Simulation): readonly string[] {
   const { isOutside } = plan.system.membership;
   if (isOutside === undefined) return [];
   const all = indices(world.size).map((address) => world.process(address));

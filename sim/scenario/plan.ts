@@ -103,7 +103,7 @@ export interface RequestsPlan {
 export interface PlanePlan {
   readonly kind: 'plane';
   readonly sideUs: number;
-  /** Given places; the last match wins. All others are drawn. */
+  /** Given positions; the last match wins. All others are drawn. */
   readonly at: readonly { readonly who: Selector; readonly point: readonly [number, number] }[];
 }
 

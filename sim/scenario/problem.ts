@@ -24,7 +24,7 @@ export interface Problem {
   readonly excerpt?: string;
 }
 
-/** Collects the problems of one scenario, and finds the place of each path. */
+/** Collects the problems of one scenario, and finds the location of each path. */
 export class Problems {
   private readonly list: Problem[] = [];
   private readonly file: string;
@@ -92,7 +92,7 @@ export function didYouMean(found: string, known: readonly string[]): string | nu
   return meant === null ? null : `did you mean "${meant}"?`;
 }
 
-/** The problem without its place: `network.loss: found 5, expected a probability …`. */
+/** The problem without its location: `network.loss: found 5, expected a probability …`. */
 export function problemText(problem: Problem): string {
   const where = problem.path === '' || problem.file.endsWith(` ${problem.path}`) ? '' : `${problem.path}: `;
   const what = problem.found === null ? problem.expected : `found ${problem.found}, expected ${problem.expected}`;
@@ -114,7 +114,7 @@ export function shortProblemText(problem: Problem): string {
 }
 
 /**
- * The problems as text, each with its place, the line in the file, and a hint.
+ * The problems as text, each with its location, the line in the file, and a hint.
  * @param text the text of the scenario; if missing, no lines are shown.
  */
 export function formatProblems(problems: readonly Problem[], text?: string): string {

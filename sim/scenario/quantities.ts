@@ -1,6 +1,6 @@
 /**
  * Parses the quantities of scenario files. Each function returns null for an invalid text; the
- * schemas in `units.ts` report that as an error with a place.
+ * schemas in `units.ts` report that as an error with a location.
  */
 import { exactSeconds } from '../base/format.ts';
 import { formatDuration } from '../base/time.ts';

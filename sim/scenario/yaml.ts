@@ -42,9 +42,9 @@ export function treeFromOverride(text: string, path: string, problems: Problems)
 
 function parseTree(text: string, problems: Problems, locate: Locate): Tree | null {
   const document = parseDocument(text, { prettyErrors: false, version: '1.2', schema: 'core', merge: false });
-  const complaints = [...document.errors, ...document.warnings];
-  for (const error of complaints) problems.at(locate(error.pos[0]), [], null, describeYamlError(error));
-  if (complaints.length > 0) return null;
+  const errors = [...document.errors, ...document.warnings];
+  for (const error of errors) problems.at(locate(error.pos[0]), [], null, describeYamlError(error));
+  if (errors.length > 0) return null;
   const start = locate(0);
   if (document.contents === null) return scalarTree(start, null);
   const converter = new Converter(locate, problems);

@@ -188,9 +188,9 @@ function reproduce(
   { systems, hasTime }: Pick<ShrinkerOptions, 'systems' | 'hasTime'>,
   max: number,
 ): FailingScenario | 'wrong' | null {
-  const room = max - readingCost(scenario, 0);
-  if (room <= 0) return null;
-  const atMost = Number.isFinite(room) ? Math.ceil(room) + 1 : 20_000_000;
+  const budget = max - readingCost(scenario, 0);
+  if (budget <= 0) return null;
+  const atMost = Number.isFinite(budget) ? Math.ceil(budget) + 1 : 20_000_000;
   try {
     const { failures, events, cutShort } = runScenario(scenario, { systems, atMost, hasTime });
     const failure = failures.find((each) => each.key === key);

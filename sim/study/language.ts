@@ -1,4 +1,4 @@
-/** The schema of study files. `factors.ts` reads what stands under `vary:`. */
+/** The schema of study files. `factors.ts` reads the content of `vary:`. */
 import { z } from 'zod';
 import { expecting } from '../scenario/expectation.ts';
 import { settings, zDuration, zProbability } from '../scenario/units.ts';

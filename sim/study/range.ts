@@ -63,9 +63,9 @@ export function expandRange({ low, high, unit, next }: Range): readonly unknown[
   return steps;
 }
 
-/** @param place from 0 to 1. */
-export function valueAt({ low, high, unit }: Range, place: number): unknown {
-  const value = low + place * (high - low);
+/** @param quantile from 0 to 1. */
+export function valueAt({ low, high, unit }: Range, quantile: number): unknown {
+  const value = low + quantile * (high - low);
   const isWhole = unit === '' && Number.isInteger(low) && Number.isInteger(high);
   return withUnit(isWhole ? Math.round(value) : Number(value.toPrecision(3)), unit);
 }

@@ -116,8 +116,8 @@ export function stepText({ step, fact }: ExplainedStep, context: TextContext): s
   const lacking = affected
     .map((address) => nameOf(address, context))
     .filter((name) => !text.split(/[ ,()]+/).includes(name));
-  const isTold = lacking.length > 0 && lacking.length <= MAX_NAMED;
-  return text.replace(/^churn: /, '') + (isTold ? ` (${lacking.join(', ')})` : '');
+  const isListed = lacking.length > 0 && lacking.length <= MAX_NAMED;
+  return text.replace(/^churn: /, '') + (isListed ? ` (${lacking.join(', ')})` : '');
 }
 
 function counterfactualText({ question, deadlineUs }: CounterfactualRunner): string {

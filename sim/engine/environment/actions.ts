@@ -18,6 +18,7 @@ export interface FaultTally {
   readonly line: number | null;
   /** False for operations and steps. */
   readonly isFault: boolean;
+  /** How often it fired. The name is that of the report's JSON key. */
   struck: number;
   /** Processes, hosts or messages that it changed. */
   changed: number;

@@ -90,14 +90,14 @@ export class Counters {
 
   snapshot() {
     return {
-      figures: [this.sent, this.duplicated, this.delivered, this.dropped, this.retransmitted, this.bytes],
+      totals: [this.sent, this.duplicated, this.delivered, this.dropped, this.retransmitted, this.bytes],
       droppedBy: { ...this.droppedBy },
       sentByKind: this.sentByKind(),
     };
   }
 
   restore(state: SnapshotOf<Counters>): void {
-    [this.sent, this.duplicated, this.delivered, this.dropped, this.retransmitted, this.bytes] = state.figures;
+    [this.sent, this.duplicated, this.delivered, this.dropped, this.retransmitted, this.bytes] = state.totals;
     Object.assign(this.droppedBy, state.droppedBy);
     for (const tally of this.tallies) tally.sent = state.sentByKind[tally.kind] ?? 0;
   }

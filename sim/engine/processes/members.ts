@@ -127,7 +127,7 @@ export class Members<P extends ProtocolTypes = ProtocolTypes> {
       })),
       hosts: [...this.hosts.values()].map((host) => ({ host, state: { ...host } })),
       live: this.live.slice(),
-      dark: this.selfExited.slice(),
+      selfExited: this.selfExited.slice(),
       endedUpUs: this.endedUpUs,
     };
   }
@@ -150,7 +150,7 @@ export class Members<P extends ProtocolTypes = ProtocolTypes> {
     this.live.length = 0;
     for (const address of saved.live) this.live.push(address);
     this.selfExited.length = 0;
-    this.selfExited.push(...saved.dark);
+    this.selfExited.push(...saved.selfExited);
     this.endedUpUs = saved.endedUpUs;
   }
 }

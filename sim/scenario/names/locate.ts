@@ -6,7 +6,7 @@ interface WordLocation {
 }
 
 /**
- * Where the word stands at or below this path, as a value or as a key; otherwise the path itself.
+ * The location of the word at or below this path, as a value or a key; else that of the path.
  * The path may have keys that are only in the parsed settings.
  */
 export function locateWord(root: Tree, path: Path, word: string): WordLocation {
