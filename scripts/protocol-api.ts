@@ -24,7 +24,8 @@ export interface Entry {
 }
 
 export function entriesOf(module: string): readonly Entry[] {
-  return Array.from(exportsOf(module), ([name, { text, file }]) => ({
+  const current = [...exportsOf(module)].filter(([, { text }]) => !text.includes('@deprecated'));
+  return Array.from(current, ([name, { text, file }]) => ({
     name,
     group: GROUPS.find(([, files]) => files.test(file.replaceAll('\\', '/')))?.[0] ?? '',
     isType: /^export (interface|type) /m.test(text),

@@ -73,7 +73,8 @@ export function runPlan(
     for (let look = 1; look <= FAILURE_CHECKS; look++) {
       const untilUs = look === FAILURE_CHECKS ? plan.durationUs : Math.floor((plan.durationUs / FAILURE_CHECKS) * look);
       const budget = atMost - simulation.events;
-      if (budget <= 0 || runWithin(simulation, untilUs, budget, hasTime) >= budget) return summarizeRun(simulation, true);
+      if (budget <= 0 || runWithin(simulation, untilUs, budget, hasTime) >= budget)
+        return summarizeRun(simulation, true);
       if (!toTheEnd && findFailures(simulation).length > 0) break;
     }
     return summarizeRun(simulation, false);

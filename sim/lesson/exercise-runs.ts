@@ -63,7 +63,12 @@ function evaluateRun(simulation: Simulation, seed: number): SeedRun {
   const results = evaluateExpectations(simulation, collectStatistics(simulation));
   const missed = results.find(({ result }) => result !== 'passed');
   const reported = missed ?? results.at(0);
-  return { seed, passed: missed === undefined, finding: reported ? `${reported.subject}: ${reported.finding}` : '', messages };
+  return {
+    seed,
+    passed: missed === undefined,
+    finding: reported ? `${reported.subject}: ${reported.finding}` : '',
+    messages,
+  };
 }
 
 /** The expectations of the exercise's scenario, in words. */
