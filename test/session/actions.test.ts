@@ -290,9 +290,9 @@ script: [ { at: 1s, greet: { node: greeter-0, target: 1 } }, { at: 1s, greet: { 
     const { alert, notice } = goTo(2);
     expect(alert).toHaveProperty('lines.0', expect.stringContaining('it broke'));
     expect(alert).toHaveProperty('lines.1', expect.stringMatching(/^ {4}at \S/));
-    expect(act({ kind: 'dismiss' })).toMatchObject({ finding: null, notice: null });
+    expect(act({ kind: 'dismiss' })).toMatchObject({ alert: null, notice: null });
     expect(goTo(0).notice).toBeNull();
-    expect(goTo(2)).toMatchObject({ finding: null, notice });
+    expect(goTo(2)).toMatchObject({ alert: null, notice });
   });
 
   it('stays where it is for a line that does not exist', () => {
@@ -341,7 +341,7 @@ describe('the end of a session', () => {
       return session.finish('stopped');
     });
     expect(results).toMatchObject([
-      { made: { path: 'a.recording', line: 'branch 1', recording: { ended: { event: 13 } } }, problem: null },
+      { made: { path: 'a.recording', timeline: 'branch 1', recording: { ended: { event: 13 } } }, problem: null },
       { made: null, problem: new Error('a.recording: the disk is full') },
     ]);
   });

@@ -138,13 +138,15 @@ describe('a log', () => {
   it('has an operation without a verdict as aborted', () => {
     const record = recordWith({});
     const log = logOf({ what: 'ended', record });
-    expect(log.entries).toMatchObject([{ detail: 'aborted', mark: null, bad: false }]);
+    expect(log.entries).toMatchObject([{ detail: 'aborted', rating: null, bad: false }]);
     expect(log.markers.all().map((marker) => texts.marker(marker))).toEqual(['greeter-0: greet 1 is aborted']);
   });
 
   it('has a broken rule of no process', () => {
     const breakdown = { rule: 'a rule', process: null, message: 'it broke', timeUs: 0, stack: [] } as never;
-    expect(logOf({ what: 'breakdown', breakdown }).entries).toMatchObject([{ process: -1, bad: true, mark: 'wrong' }]);
+    expect(logOf({ what: 'breakdown', breakdown }).entries).toMatchObject([
+      { process: -1, bad: true, rating: 'wrong' },
+    ]);
   });
 
   it('keeps the last 4000 entries when it has more than 8000', () => {

@@ -280,7 +280,7 @@ describe('why', () => {
     const { told, act } = asked(EXPECTING, 7, hold(0), { kind: 'why', property: 'all are up' });
     expect(told).toEqual(['trunk 14 at 3', VIOLATED]);
     expect(act({ kind: 'follow' }).view.followed).toBeNull();
-    expect(act({ kind: 'dismiss' })).toMatchObject({ explanation: null, moment: { followed: { id: 1 } } });
+    expect(act({ kind: 'dismiss' })).toMatchObject({ explanation: null, view: { followed: { id: 1 } } });
   });
 
   it('keeps the request that was answered when the property broke', () => {

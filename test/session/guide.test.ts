@@ -52,7 +52,7 @@ describe('the way to a stop', () => {
     expect([driver.pace.playing, player.isSeeking, player.bound]).toEqual([
       plays,
       !plays,
-      plays ? { line: 0, us: timeUs } : null,
+      plays ? { timeline: 0, us: timeUs } : null,
     ]);
   });
 

@@ -45,7 +45,7 @@ describe('a lesson opens', () => {
   it('with four seconds of play, if it says so and the reader has not begun', () => {
     const { state, wait } = learning(STOPS, { autoplay: true });
     expect(state().pace).toEqual({ playing: true, direction: 1, speed: { kind: 'time', factor: 1.5 / 4 } });
-    expect(wait(4_100)).toMatchObject({ pace: { playing: false, speed: { factor: 1 } }, moment: { nowUs: 1_500_000 } });
+    expect(wait(4_100)).toMatchObject({ pace: { playing: false, speed: { factor: 1 } }, view: { nowUs: 1_500_000 } });
     const begun = learning(STOPS, { autoplay: true }, { ...NO_PROGRESS, answers: { 0: ['greeter-1'] } });
     expect(where(begun.state())).toBe('trunk 13 at 2.5 | #1 | stop 1 from null');
   });
@@ -303,7 +303,7 @@ describe('a recording that is played', () => {
     expect(glance(wait(1_100))).toMatch(`| plays | #0 | good: This is the recorded run: ${AGREE}.`);
     expect(glance(wait(2_000))).toBe(`trunk 8 at 1.5 | #0 | info: ${ENDS}`);
     act(PLAY);
-    expect(wait(1_000)).toMatchObject({ pace: { playing: true }, moment: { events: 13 } });
+    expect(wait(1_000)).toMatchObject({ pace: { playing: true }, view: { events: 13 } });
   });
 
   it('says only that it agrees if it ends at the same time', () => {
@@ -322,13 +322,13 @@ describe('a recording that is played', () => {
   it('ends in the middle of an instant where it was stopped there', () => {
     const { act, wait } = replaying(recordingOf([], { event: 5, us: 1e6 }, BEATS));
     act(PLAY);
-    expect(wait(2_000)).toMatchObject({ pace: { playing: false }, moment: { events: 5, nowUs: 1e6 } });
+    expect(wait(2_000)).toMatchObject({ pace: { playing: false }, view: { events: 5, nowUs: 1e6 } });
   });
 
   it('ends only after the last event of its instant', () => {
     const { act, wait } = replaying(recordingOf([], { event: 6, us: 1e6 }, BEATS));
     act({ kind: 'play', speed: { kind: 'events', perSecond: 4 } });
-    expect(wait(2_000)).toMatchObject({ pace: { playing: false }, moment: { events: 6 } });
+    expect(wait(2_000)).toMatchObject({ pace: { playing: false }, view: { events: 6 } });
   });
 
   it('does not end a branch', () => {
@@ -365,11 +365,11 @@ describe('a recording that is played', () => {
     expect(wait(1_000)).toMatchObject({
       differs: true,
       pace: { playing: false },
-      moment: { events: 9 },
-      finding: { kind: 'divergence' },
+      view: { events: 9 },
+      alert: { kind: 'divergence' },
     });
     expect(state().alert).toHaveProperty('lines.1', expect.stringContaining('event 9 is the first that differs'));
-    expect(goTo(9)).toMatchObject({ moment: { nowUs: 9e6 }, finding: null });
+    expect(goTo(9)).toMatchObject({ view: { nowUs: 9e6 }, alert: null });
   });
 
   it('ends a jump on a branch when it differs', () => {
@@ -381,7 +381,7 @@ describe('a recording that is played', () => {
     session.act({ kind: 'whatIf', action: crashOf('greeter-0') });
     session.act({ kind: 'goTo', timeUs: 900e6 });
     clock.costMs = 3;
-    expect(wait(300)).toMatchObject({ differs: true, travelling: null });
+    expect(wait(300)).toMatchObject({ differs: true, seekProgress: null });
     expect(session.player.simulation.nowUs).toBeLessThan(900e6);
   });
 
@@ -390,6 +390,6 @@ describe('a recording that is played', () => {
     session.player.forward(2_400_000);
     session.act({ kind: 'whatIf', action: crashOf('greeter-0') });
     session.act({ kind: 'goTo', timeUs: 2_600_000 });
-    expect(wait(100)).toMatchObject({ differs: true, moment: { line: { name: 'branch 1' }, events: 13 } });
+    expect(wait(100)).toMatchObject({ differs: true, view: { timeline: { name: 'branch 1' }, events: 13 } });
   });
 });

@@ -88,7 +88,7 @@ describe('a session', () => {
     act({ kind: 'select', peer: 1 });
     expect(state().view.inspected?.peer).toMatchObject({ name: 'n1', status: 'down' });
     act({ kind: 'goTo', timeUs: 10_000_000 });
-    expect(state().view).toMatchObject({ nowUs: 10_000_000, line: { name: 'branch 1' } });
+    expect(state().view).toMatchObject({ nowUs: 10_000_000, timeline: { name: 'branch 1' } });
 
     // Where does it differ from the trunk?
     act({ kind: 'compare', timeline: 0 });

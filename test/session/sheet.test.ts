@@ -46,8 +46,8 @@ describe('a mark', () => {
     layout.put(large, at(5.9, 4.2), RIGHT, 10);
     layout.put(small, at(8.9, 7.9), RIGHT, 1);
     expect([0, 1, 2].map((process) => layout.findNode(process))).toEqual([
-      { x: 5.5, y: 5, mark: large, side: RIGHT, size: 0.5, space: 10 },
-      { x: 8.9, y: 7.9, mark: small, side: RIGHT, size: 0.28, space: 1 },
+      { x: 5.5, y: 5, node: large, side: RIGHT, size: 0.5, space: 10 },
+      { x: 8.9, y: 7.9, node: small, side: RIGHT, size: 0.28, space: 1 },
       undefined,
     ]);
     const isFree = (x: number, y: number) => layout.write({ words: ['x'], x, y, align: 0 }) !== null;
@@ -128,8 +128,8 @@ test('a zoomed sheet has all places further apart, and signs of the same size', 
   layout.bend = (a, b) => at(a.x + 1, b.y + 1);
   const zoomed = layout.zoom(2);
   expect(zoomed).toMatchObject({
-    room: { width: 80, height: 40 },
-    spots: [
+    viewport: { width: 80, height: 40 },
+    nodes: [
       { x: 4, y: 8, size: 1, space: 20 },
       { x: 20, y: 16, size: 1, space: 20 },
     ],
@@ -198,9 +198,9 @@ describe('signs and words', () => {
       { word: 'older', tone: 'quiet', cell: 'older' },
       { word: 'on its way', tone: 'quiet', cell: 'coming' },
       { word: 'empty: unknown', tone: 'faded', cell: 'unknown' },
-      { word: 'crashed', mark: marks[2] },
+      { word: 'crashed', node: marks[2] },
       { word: 'finger', link: 'known' },
-      { word: 'peer', mark: marks[1] },
+      { word: 'peer', node: marks[1] },
       { word: 'a request waits', text: '▮' },
       { word: 'waits for answers', text: '◕' },
     ]);

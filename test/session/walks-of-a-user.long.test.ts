@@ -101,12 +101,14 @@ const digestOf = (value: unknown) => sha256Hex(JSON.stringify(value)).slice(0, 6
 /** All else that a screen gets. */
 function restOf(state: SessionState): unknown {
   const { scene, flights, losses, answers, chapters, entries, timelines, counts, inspected, statistics } = state.view;
+  // The pinned digests have the key of the action `switchTo` as `line`.
+  const shown = screenLines(state).map((text) => text.replace('switchTo, timeline:', 'switchTo, line:'));
   const log = [entries.length, entries[0]?.event];
   const frontiers = timelines.map(({ frontier }) => frontier);
   const listed = answers.map(({ id }) => id);
   const marked = chapters.map(({ kind, event, timeUs }) => [kind, event, timeUs]);
   const step = inspected?.lastStep?.entry.event;
-  return [screenLines(state), scene, flights, losses, listed, marked, log, frontiers, counts, step, statistics.event];
+  return [shown, scene, flights, losses, listed, marked, log, frontiers, counts, step, statistics.event];
 }
 
 function walk(opened: ReturnType<typeof open>, seed: number): readonly string[] {

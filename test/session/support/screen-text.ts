@@ -10,13 +10,13 @@ import { inLine, linesOf } from '../../lines-of.ts';
 
 /** What every screen shows, without the parts of `partLines`. */
 export function screenLines(state: SessionState): readonly string[] {
-  const { view, pace, selected, lesson, notice, alert, explanation, ...activity } = state;
+  const { view, pace, selected, lesson, notice, alert, explanation, seekProgress, ...activity } = state;
   const next = notice?.next === undefined ? '' : `, next ${inLine(notice.next)}`;
   return [
     `${view.timeline.name}, event ${view.events} at ${view.nowUs / 1e6} s${view.finished ? ', the end' : ''}`,
     `${pace.playing ? 'plays' : 'paused'}, ${pace.direction === 1 ? 'forward' : 'back'}, ${speedText(pace.speed)}`,
     `now: ${view.sentence}`,
-    `activity: ${inLine(activity)}`,
+    `activity: ${inLine({ travelling: seekProgress, ...activity })}`,
     ...(selected === null ? [] : [`selected: ${view.peers[selected].name}`]),
     ...(lesson === null
       ? []
