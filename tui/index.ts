@@ -26,7 +26,7 @@ import type { Colours } from './screen/theme.ts';
 import { type Ending, runOnTerminal, type Terminal } from './terminal.tsx';
 import { wallClock } from './wall-clock.ts';
 
-export { StartupError } from '../session/playback/player.ts';
+export { StartupError } from '../session/playback/runner.ts';
 export type { Ending, Terminal } from './terminal.tsx';
 
 /** What the flags say, as text; all may be left out. */

@@ -75,6 +75,10 @@ export class EventMarkers {
     if (list.length > 2 * MIN_KEPT) list.splice(0, MIN_KEPT);
   }
 
+  get chapterCount(): number {
+    return this.added.length;
+  }
+
   /** All markers except operations. */
   get chapters(): readonly EventMarker[] {
     const trueAgainUs = new Map<string, number>();

@@ -1,19 +1,20 @@
 /**
- * The lines (timelines) of a run. The trunk is the scenario as it is written. Every other line is a
- * branch: it starts where the user changed the world. A line is fully described by these
- * injections.
+ * The timelines of a run. The trunk is the scenario as it is written. Every other timeline is a
+ * branch: it starts where the user injected an action. Runs are deterministic, so a timeline is
+ * fully described by its injections.
  */
 import type { Action } from '../../sim/index.ts';
 
+/** A change by the user: a fault, a join or an operation. */
 export interface Injection {
-  /** It strikes right after the event with this number. */
+  /** It is applied right after the event with this number. */
   readonly afterEvent: number;
   readonly action: Action;
   /** Text for people. */
   readonly label: string;
   /** The entry for a scenario's `script:`, without its time. */
   readonly entry: Readonly<Record<string, unknown>>;
-  /** It strikes at this time, if no event comes before. Default: the time of `afterEvent`. */
+  /** It is applied at this time, if no event comes before. Default: the time of `afterEvent`. */
   readonly atUs?: number;
 }
 
@@ -26,18 +27,32 @@ export interface Timeline {
   readonly injections: readonly Injection[];
 }
 
-/** The line's name in a sentence: `the trunk`, `branch 1`. */
+/** The timeline's name in a sentence: `the trunk`, `branch 1`. */
 export function timelineText({ name }: Timeline): string {
   return /\d$/.test(name) ? name : `the ${name}`;
 }
 
 export const TRUNK: Timeline = { id: 0, name: 'trunk', parent: null, injections: [] };
 
-/** A moment of a line. Several injections can follow the same event. */
+/** A point on a timeline: the numbers of events and of injections so far. */
 export interface Position {
   readonly event: number;
+  /** Needed because several injections can follow the same event. */
   readonly injections: number;
 }
+
+/** Where to go: right after an event, or to a virtual time, after all events of that time. */
+export type SeekTarget =
+  | {
+      readonly timeline: Timeline;
+      readonly event: number;
+      readonly timeUs: null;
+      /** After this many injections. Default: after all injections at this event. */
+      readonly injections?: number;
+      /** The clock then goes on to this time, unless there is an event before it. */
+      readonly thenUs?: number;
+    }
+  | { readonly timeline: Timeline; readonly event: null; readonly timeUs: number };
 
 export function comparePositions(a: Position, b: Position): number {
   return a.event - b.event || a.injections - b.injections;
@@ -47,7 +62,7 @@ export function earlier(a: Position, b: Position): Position {
   return comparePositions(a, b) <= 0 ? a : b;
 }
 
-/** The last moment that two lines share. For a line and itself, a position after all moments. */
+/** The last position that two timelines share. For a timeline and itself, its event is Infinity. */
 export function lastCommonPosition(a: Timeline, b: Timeline): Position {
   let shared = 0;
   while (shared < a.injections.length && a.injections[shared] === b.injections[shared]) shared++;

@@ -1,6 +1,7 @@
 /** The player on the lines of a small run: exact moments, changes by hand, and comparisons. */
 import { describe, expect, it, test } from 'vitest';
-import { Player, StartupError } from '../../session/playback/player.ts';
+import { Player } from '../../session/playback/player.ts';
+import { StartupError } from '../../session/playback/runner.ts';
 import { earlier, type Injection, lastCommonPosition, TRUNK, timelineText } from '../../session/playback/timeline.ts';
 import { compareTimelines } from '../../session/view/compare.ts';
 import { Texts } from '../../session/view/texts.ts';

@@ -1,0 +1,278 @@
+/**
+ * Executes a timeline forward. It owns the simulation, applies the timeline's injections at their
+ * positions, and takes checkpoints on the way. So a position on a timeline always has the same state
+ * and the same fingerprint, however the run came there. `Player` adds seeking.
+ */
+import {
+  type Action,
+  type Checkpoint,
+  type FaultTally,
+  formatContractViolation,
+  type Plan,
+  Simulation,
+} from '../../sim/index.ts';
+import { positionOf } from './checkpoints.ts';
+import { EventLog } from './event-log.ts';
+import { comparePositions, type Injection, type Position, type Timeline, TRUNK } from './timeline.ts';
+import { type TimelineState, TimelineTree } from './timeline-tree.ts';
+
+/** The run does not play beyond this time of a timeline until the bound is removed. */
+export interface Bound {
+  readonly timeline: number;
+  readonly us: number;
+}
+
+/**
+ * Identifies the state of a run, for caches. Runs are deterministic, so timeline, position and time
+ * determine the simulation. The log and the markers also depend on what was executed before.
+ */
+export interface RunVersion extends Position {
+  readonly timeline: Timeline;
+  readonly nowUs: number;
+  readonly logLength: number;
+  readonly chapterCount: number;
+}
+
+export interface InjectionResult {
+  /** What it changed. */
+  readonly tally: FaultTally;
+  /** False if it changed nothing, and was undone. */
+  readonly isKept: boolean;
+}
+
+/** The system violated the contract at the start of the run, so there is no state to look at. */
+export class StartupError extends Error {
+  override readonly name = 'StartupError';
+}
+
+/** After at most this many events, the runner checks whether a checkpoint is due. */
+const BATCH = 4096;
+
+export class Runner {
+  readonly simulation: Simulation;
+  readonly log: EventLog;
+  readonly limitUs: number;
+  /** The current timeline. */
+  timeline: Timeline = TRUNK;
+  bound: Bound | null = null;
+  /** Injections that were applied between two events. A scenario cannot express these. */
+  readonly betweenEvents = new Set<Injection>();
+  protected readonly tree = new TimelineTree();
+  /** The run after the starts at time 0. */
+  protected readonly origin: Checkpoint;
+  /** Injections after this position wait until the run continues. */
+  protected holdAfter: Position | null = null;
+  /** Whether the clock is at the time of the last event, and not between two events. */
+  protected isAtEvent = true;
+  /** The timeline of a recording. It is complete, so it is never extended. */
+  protected recordedTimeline: Timeline | null = null;
+
+  /** @param limitUs where the run ends in this session: at its duration, or earlier. */
+  constructor(plan: Plan, limitUs = plan.durationUs) {
+    this.limitUs = Math.min(limitUs, plan.durationUs);
+    this.log = new EventLog(plan);
+    this.simulation = new Simulation(this.log.plan, { observer: this.log.recorder });
+    if (this.simulation.breakdown !== null) throw new StartupError(formatContractViolation(this.simulation.breakdown));
+    this.log.attach(this.simulation);
+    this.origin = this.simulation.snapshot();
+    this.tree.add(TRUNK, this.log.markers, this.simulation);
+    this.state.checkpoints.keep(this.origin);
+    this.recordProgress();
+  }
+
+  /** In order of creation; the trunk is first. */
+  get timelines(): readonly Timeline[] {
+    return this.tree.timelines;
+  }
+
+  get version(): RunVersion {
+    const { timeline, log } = this;
+    const [logLength, chapterCount] = [log.entries.length, log.markers.chapterCount];
+    return { timeline, ...this.position, nowUs: this.simulation.nowUs, logLength, chapterCount };
+  }
+
+  get position(): Position {
+    return { event: this.simulation.events, injections: this.simulation.injections.length };
+  }
+
+  /** Whether the run has reached its end, or has stopped at a contract violation. */
+  get isAtEnd(): boolean {
+    const { nowUs, nextEventUs, breakdown } = this.simulation;
+    return breakdown !== null || (nowUs >= this.limitUs && nextEventUs > this.limitUs);
+  }
+
+  /** The first event that the user can go to: the last start at time 0. */
+  get firstEvent(): number {
+    return this.origin.events;
+  }
+
+  /** The furthest event that was executed on a timeline. */
+  frontierOf(timeline: Timeline): number {
+    return this.tree.progressOf(timeline).frontier.event;
+  }
+
+  /** The furthest position that was executed on a timeline, and its time if that is known. */
+  furthestPosition(timeline: Timeline): Position & { readonly us: number } {
+    const { frontier, hasEnded } = this.tree.progressOf(timeline);
+    if (hasEnded) return { ...frontier, us: this.limitUs };
+    const isHere = timeline.id === this.timeline.id && comparePositions(frontier, this.position) === 0;
+    return { ...frontier, us: isHere ? this.simulation.nowUs : 0 };
+  }
+
+  /** Whether a timeline was executed to the end of the scenario's duration. */
+  hasRunToEnd(timeline: Timeline): boolean {
+    return this.tree.progressOf(timeline).hasEnded && this.limitUs === this.simulation.plan.durationUs;
+  }
+
+  // --- Forward ---
+
+  /** Executes at most `limit` events, up to a time. @returns how many. */
+  forward(untilUs: number, limit = Infinity): number {
+    let handled = 0;
+    this.releaseHeldInjections();
+    const boundUs = this.bound?.timeline === this.timeline.id ? this.bound.us : Infinity;
+    const endUs = Math.min(untilUs, this.limitUs, boundUs);
+    while (handled < limit) {
+      const started = performance.now();
+      handled += this.runBatch(endUs, Math.min(limit - handled, BATCH));
+      const workedMs = performance.now() - started;
+      if (this.isAtEvent) this.replayInjections();
+      this.checkpointIfDue(workedMs);
+      this.recordProgress();
+      if (!this.isAtEvent) break;
+    }
+    return handled;
+  }
+
+  /** Executes at most `count` events, and none after the next injection. @returns how many. */
+  private runBatch(endUs: number, count: number): number {
+    const { simulation } = this;
+    const next = this.nextInjection();
+    // One by one before an injection: an event may start many processes, and each start counts.
+    const step = next === undefined ? count : 1;
+    let done = 0;
+    do {
+      const handled = simulation.runUntil(endUs, step);
+      done += handled;
+      this.isAtEvent = handled === step;
+    } while (this.isAtEvent && done < count && next !== undefined && simulation.events < next.afterEvent);
+    return done;
+  }
+
+  private releaseHeldInjections(): void {
+    if (this.holdAfter === null || this.simulation.events < this.holdAfter.event) return;
+    this.holdAfter = null;
+    this.replayInjections();
+  }
+
+  private checkpointIfDue(workedMs: number): void {
+    // Before its last injection, a branch has checkpoints from its first execution.
+    const isCovered = this.nextInjection() !== undefined && this.timeline !== this.recordedTimeline;
+    const { checkpoints } = this.state;
+    if (!this.isAtEvent || isCovered || !checkpoints.isDue(workedMs)) return;
+    const started = performance.now();
+    const checkpoint = this.simulation.snapshot();
+    checkpoints.keep(checkpoint, performance.now() - started);
+  }
+
+  // --- For the player ---
+
+  /** What is known of the current timeline. */
+  protected get state(): TimelineState {
+    return this.tree.stateOf(this.timeline);
+  }
+
+  /** The caller must bring the simulation to a position of that timeline. */
+  protected setTimeline(timeline: Timeline): void {
+    this.log.markers = this.tree.stateOf(timeline).markers;
+    this.timeline = timeline;
+  }
+
+  /** @param shared up to here, the log is valid for the checkpoint's timeline too. */
+  protected restore(checkpoint: Checkpoint, shared: Position = this.position): void {
+    this.simulation.restore(checkpoint);
+    this.log.moveTo(positionOf(checkpoint), shared);
+    this.isAtEvent = true;
+  }
+
+  protected nextInjection(): Injection | undefined {
+    return this.timeline.injections[this.simulation.injections.length];
+  }
+
+  /** Applies the injections of the timeline that are due. */
+  protected replayInjections(): void {
+    const { simulation, holdAfter } = this;
+    for (let next = this.nextInjection(); next !== undefined; next = this.nextInjection()) {
+      if (simulation.events < next.afterEvent) return;
+      if (holdAfter?.event === simulation.events && simulation.injections.length >= holdAfter.injections) return;
+      if (this.advanceClock(next.atUs ?? 0)) this.betweenEvents.add(next);
+      simulation.inject(next.action, next.label);
+      this.isAtEvent = true;
+    }
+  }
+
+  /** Lets time pass up to `timeUs`, unless there is an event before. @returns whether it did. */
+  protected advanceClock(timeUs: number): boolean {
+    const { simulation } = this;
+    if (timeUs <= simulation.nowUs || timeUs > this.limitUs || simulation.nextEventUs <= timeUs) return false;
+    simulation.runUntil(timeUs);
+    this.isAtEvent = false;
+    return true;
+  }
+
+  /** Call this after the run has advanced. */
+  protected recordProgress(): void {
+    const { position, state } = this;
+    if (comparePositions(position, state.frontier) > 0) state.frontier = position;
+    this.log.markers.setComplete(position);
+    this.log.markers.observe(this.simulation);
+    if (this.isAtEnd && this.simulation.breakdown === null) state.hasEnded = true;
+  }
+
+  // --- New injections ---
+
+  /** Applies a new injection. The clock must be at the time of the last event. */
+  protected injectAtEvent(action: Action, label: string, entry: Injection['entry']): InjectionResult {
+    const { simulation, timeline } = this;
+    const before = simulation.snapshot();
+    const injection: Injection = { afterEvent: simulation.events, action, label, entry };
+    const injections = [...timeline.injections.slice(0, simulation.injections.length), injection];
+    const isExtension =
+      timeline !== TRUNK && timeline !== this.recordedTimeline && simulation.events >= this.frontierOf(timeline);
+    const tally = this.applyOrUndo(action, label, before);
+    if (tally.changed === 0 && !tally.lasts) {
+      this.undo(before);
+      return { tally, isKept: false };
+    }
+    this.holdAfter = null;
+    this.state.checkpoints.keepRecent(before);
+    if (isExtension) {
+      this.timeline = { ...timeline, injections };
+      this.tree.extend(this.timeline, this.log.markers);
+    } else {
+      this.state.leftAt = { timeline, event: before.events, timeUs: null };
+      const id = this.tree.nextId;
+      this.timeline = { id, name: `branch ${id}`, parent: timeline.id, injections };
+      this.tree.add(this.timeline, this.log.markers, simulation);
+    }
+    this.state.checkpoints.keep(simulation.snapshot());
+    this.recordProgress();
+    return { tally, isKept: true };
+  }
+
+  private applyOrUndo(action: Action, label: string, before: Checkpoint): FaultTally {
+    // A copy, so that the markers of the old timeline stay as they are.
+    this.log.markers = this.log.markers.upTo(positionOf(before));
+    try {
+      return this.simulation.inject(action, label);
+    } catch (error) {
+      this.undo(before);
+      throw error;
+    }
+  }
+
+  private undo(before: Checkpoint): void {
+    this.log.markers = this.state.markers;
+    this.restore(before);
+  }
+}

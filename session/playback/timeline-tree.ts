@@ -1,0 +1,77 @@
+/** All timelines of a session, and what is known of each from executing it. */
+import type { Checkpoint, Simulation } from '../../sim/index.ts';
+import { Checkpoints } from './checkpoints.ts';
+import type { EventMarkers } from './event-markers.ts';
+import { earlier, lastCommonPosition, type Position, type SeekTarget, type Timeline } from './timeline.ts';
+
+export interface TimelineProgress {
+  /** The furthest position that was executed. */
+  frontier: Position;
+  /** Whether it was executed to the end of the run. */
+  hasEnded: boolean;
+}
+
+const NOT_STARTED: Readonly<TimelineProgress> = { frontier: { event: 0, injections: 0 }, hasEnded: false };
+
+export interface TimelineState extends TimelineProgress {
+  readonly checkpoints: Checkpoints;
+  markers: EventMarkers;
+  /** Where the run was when the user switched to another timeline. */
+  leftAt: SeekTarget | null;
+}
+
+export class TimelineTree {
+  /** In order of creation, so the trunk is first and the index is the id. */
+  timelines: readonly Timeline[] = [];
+  private readonly states: TimelineState[] = [];
+
+  get nextId(): number {
+    return this.timelines.length;
+  }
+
+  /** @param simulation at the start of the timeline. Its size limits the number of checkpoints. */
+  add(timeline: Timeline, markers: EventMarkers, { world, pendingEvents }: Simulation): void {
+    this.timelines = [...this.timelines, timeline];
+    const checkpoints = new Checkpoints(world.size + pendingEvents);
+    this.states.push({ ...NOT_STARTED, checkpoints, markers, leftAt: null });
+  }
+
+  /** Replaces a branch by a version with one more injection at its end. */
+  extend(timeline: Timeline, markers: EventMarkers): void {
+    this.timelines = this.timelines.with(timeline.id, timeline);
+    const state = this.stateOf(timeline);
+    state.markers = markers;
+    state.hasEnded = false;
+  }
+
+  progressOf({ id }: Timeline): Readonly<TimelineProgress> {
+    return this.states[id] ?? NOT_STARTED;
+  }
+
+  stateOf({ id, name }: Timeline): TimelineState {
+    const state = this.states[id];
+    if (state === undefined) throw new RangeError(`the line ${name} has no markers`);
+    return state;
+  }
+
+  /**
+   * The latest accepted checkpoint at or before a position. Up to the point where a timeline
+   * branches off, the checkpoints of its ancestors are valid for it too.
+   */
+  findCheckpoint(
+    timeline: Timeline,
+    position: Position,
+    accepts?: (checkpoint: Checkpoint) => boolean,
+  ): Checkpoint | null {
+    for (let owner: Timeline | null = timeline; owner !== null; owner = this.parentOf(owner)) {
+      const limit = owner === timeline ? position : earlier(position, lastCommonPosition(owner, timeline));
+      const found = this.stateOf(owner).checkpoints.before(limit, accepts);
+      if (found !== null) return found;
+    }
+    return null;
+  }
+
+  private parentOf({ parent }: Timeline): Timeline | null {
+    return parent === null ? null : this.timelines[parent];
+  }
+}
