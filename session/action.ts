@@ -65,7 +65,9 @@ export type SessionAction =
   | { readonly kind: 'record'; readonly path: string; readonly mayReplace: boolean }
   | { readonly kind: 'lesson'; readonly step: LessonAction };
 
-/** Why an action was not done. */
+export type ActionOfKind<Kind extends SessionAction['kind']> = Extract<SessionAction, { kind: Kind }>;
+
+/** Why an action was refused. */
 export interface Refusal {
   readonly why: string;
   /** A file with this name exists. The same action with `mayReplace` replaces it. */

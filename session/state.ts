@@ -21,7 +21,7 @@ export interface Notice {
 export type Alert =
   | { readonly kind: 'difference'; readonly difference: Difference }
   /** The run differs from its recording, or the system broke a rule. */
-  | { readonly kind: 'divergence' | 'breakdown'; readonly lines: readonly string[] };
+  | { readonly kind: 'divergence' | 'violation'; readonly lines: readonly string[] };
 
 /** Work in progress. */
 export interface Activity {

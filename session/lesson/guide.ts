@@ -33,6 +33,8 @@ interface RecordingEnd {
 /** How long the part between two stops plays, on the user's clock. */
 const TRIP_US = 4_000_000;
 
+export const END_OF_RECORDING = 'The recording ends here. You can play the run further.';
+
 export class Guide {
   private readonly options: GuideOptions;
   private trip: Trip | null = null;

@@ -1,4 +1,5 @@
 /** The user's progress in a lesson. Its rules are in `sim/lesson/lesson.ts`; this adds the way between two stops. */
+import type { Address, World } from '../../sim/index.ts';
 import {
   hiddenAt,
   initialLessonState,
@@ -38,7 +39,7 @@ export interface LessonTransition {
   /** The run goes to this stop; `plays` if the part in between is played. */
   readonly target?: { readonly stop: number; readonly plays: boolean };
   /** The exercise must be run with the values of the state. */
-  readonly tries?: true;
+  readonly startsAttempt?: true;
   /** "Why?" opens. */
   readonly explains?: true;
   readonly notice?: string;
@@ -65,6 +66,12 @@ export function hiddenParts(progress: LessonProgress): readonly HiddenPart[] {
   return stopBeingAnswered(progress) === null ? hidden : hidden.filter((part) => part === 'unknown');
 }
 
+/** The process from whose point of view the current stop is shown, or null. */
+export function findViewer({ lesson, state }: LessonProgress, world: World): Address | null {
+  const name = lesson.stops[state.stop].look ?? null;
+  return name === null ? null : (world.named(name)?.address ?? null);
+}
+
 export function advanceLesson(at: LessonProgress, action: LessonAction): LessonTransition {
   const { lesson, state: before } = at;
   const { kind } = action;
@@ -77,7 +84,7 @@ export function advanceLesson(at: LessonProgress, action: LessonAction): LessonT
   if (notice !== null) return { progress: at, notice };
   if (kind === 'next' && explainsNext(at)) return { progress: { ...at, opened: { panel: null } }, explains: true };
   if (kind === 'next' && nextActionFor(lesson, before) === 'a try')
-    return { progress: { ...at, trying: 0 }, tries: true };
+    return { progress: { ...at, trying: 0 }, startsAttempt: true };
   const state = lessonReducer(lesson, before, action);
   const progress = { ...at, state, trying: kind === 'tried' ? null : at.trying };
   if (state.stop === before.stop && kind !== 'goTo') return { progress };

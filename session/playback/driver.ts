@@ -127,6 +127,10 @@ export class Driver {
     this.wake();
   }
 
+  pauseIfPlaying(): void {
+    if (this.pace.playing) this.setPace({ ...this.pace, playing: false });
+  }
+
   /** Moves by a number of events; a negative number goes back. */
   step(count: number): void {
     const from = this.destinationEvent;

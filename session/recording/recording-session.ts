@@ -104,6 +104,12 @@ export class RecordingSession {
     return this.writer?.path ?? null;
   }
 
+  /** The stops, as bookmarks on the timeline of the recording. */
+  get bookmarks(): readonly PlacedBookmark[] {
+    const { timeline, stops } = this;
+    return timeline === null ? [] : stops.map((marker) => ({ timeline, marker }));
+  }
+
   /** The recording that is played, as far as it was checked. */
   get replay() {
     return this.checker?.replay ?? null;

@@ -79,7 +79,7 @@ export class Explainer {
   }
 
   /** Whether the run stands at the moment that is explained. */
-  get isHere(): boolean {
+  get isAtExplained(): boolean {
     return (
       this.asked?.timeline === this.player.timeline.id && this.asked.question.event === this.player.simulation.events
     );

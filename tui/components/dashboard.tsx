@@ -69,7 +69,7 @@ function OverlayView({ overlay, ...props }: PanelProps & { readonly overlay: Ove
       return <Comparison {...props} difference={overlay.difference} />;
     case 'divergence':
       return <Message {...props} title="The run differs from the recording" lines={overlay.lines} />;
-    case 'breakdown':
+    case 'violation':
       return <Message {...props} title="The run ends here: the system broke a rule" lines={overlay.lines} />;
   }
 }

@@ -396,7 +396,7 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
       { kind: 'difference', difference },
       { kind: 'difference', difference: { ...difference, first: null, numbers: [] } },
       { kind: 'divergence', lines: ['one', 'two'] },
-      { kind: 'breakdown', lines: [] },
+      { kind: 'violation', lines: [] },
     ];
     for (const finding of findings)
       await stand.look(finding.kind, 'components/branches ResultDialog', { page: { ...page, finding }, act });

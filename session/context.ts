@@ -1,0 +1,37 @@
+/** The parts of a session that the handlers of actions work with. UIs do not see them. */
+import type { Address } from '../sim/index.ts';
+import type { Feedback } from './feedback.ts';
+import type { SessionOptions } from './options.ts';
+import type { Driver } from './playback/driver.ts';
+import type { Player } from './playback/player.ts';
+import type { PlacedBookmark } from './recording/cues.ts';
+import type { RecordingSession } from './recording/recording-session.ts';
+import type { Explainer } from './view/explainer.ts';
+import type { Follower } from './view/follower.ts';
+import type { Texts } from './view/texts.ts';
+
+export interface SessionContext {
+  readonly options: SessionOptions;
+  /** Owns the simulation, and moves it to any position of any timeline. */
+  readonly player: Player;
+  /** Moves the player in real time, and schedules frames. */
+  readonly driver: Driver;
+  /** Chooses the operation that the picture follows. */
+  readonly follower: Follower;
+  /** Computes the answer to "why?" in the background. */
+  readonly explainer: Explainer;
+  /** Null if nothing can be recorded or replayed. */
+  readonly recordings: RecordingSession | null;
+  readonly feedback: Feedback;
+  readonly texts: Texts;
+  /** The selected process. */
+  selected: Address | null;
+  /** The bookmarks of all timelines. */
+  bookmarks: readonly PlacedBookmark[];
+}
+
+/** Call this after a change: it updates the recording, and requests a frame. */
+export function publishChange({ recordings, driver }: SessionContext): void {
+  recordings?.update();
+  driver.redraw();
+}

@@ -1,0 +1,84 @@
+/** Which function handles which action. A new action is a line in `action.ts` and a case here. */
+import type { Refusal, SessionAction } from './action.ts';
+import type { SessionContext } from './context.ts';
+import type { LessonController } from './lesson/controller.ts';
+import * as playback from './playback/actions.ts';
+import * as branches from './playback/branch-actions.ts';
+import * as recording from './recording/actions.ts';
+import * as view from './view/actions.ts';
+
+/** @returns why the action was refused, if the user can correct that; otherwise null. */
+export function dispatch(context: SessionContext, lesson: LessonController, action: SessionAction): Refusal | null {
+  switch (action.kind) {
+    // Time
+    case 'play':
+      playback.play(context, action);
+      return null;
+    case 'pause':
+      playback.pause(context);
+      return null;
+    case 'setSpeed':
+      playback.setSpeed(context, action.speed);
+      return null;
+    case 'step':
+      playback.step(context, action.events);
+      return null;
+    case 'goTo':
+      playback.goToTime(context, action.timeUs);
+      return null;
+    case 'goToEvent':
+      playback.goToEvent(context, action.event);
+      return null;
+    case 'goToMarker':
+      playback.goToMarker(context, action.direction, action.which);
+      return null;
+    case 'halt':
+      playback.halt(context);
+      return null;
+    // View
+    case 'select':
+      context.selected = action.peer;
+      return null;
+    case 'follow':
+      view.followNext(context);
+      return null;
+    case 'hold':
+      view.hold(context, action.answer);
+      return null;
+    case 'stepRequest':
+      view.stepRequest(context, action.direction);
+      return null;
+    case 'why':
+      view.explain(context, action);
+      return null;
+    case 'dismiss':
+      context.explainer.dismiss();
+      return null;
+    // Branches
+    case 'without':
+      branches.branchWithoutCause(context, action.cause);
+      return null;
+    case 'whatIf':
+      branches.whatIf(context, action.action);
+      return null;
+    case 'operate':
+      return branches.operate(context, action);
+    case 'switchTo':
+      branches.switchTo(context, action.timeline);
+      return null;
+    case 'compare':
+      branches.compare(context, action.timeline);
+      return null;
+    // Files and lessons
+    case 'save':
+      return recording.saveScenario(context, action);
+    case 'bookmark':
+      recording.addBookmark(context, action);
+      return null;
+    case 'record':
+      return recording.record(context, action);
+    case 'lesson':
+      lesson.perform(action.step);
+      return null;
+  }
+}

@@ -1,0 +1,92 @@
+/** The actions that move through time: play, pause, step, seek and search. */
+import type { ActionOfKind } from '../action.ts';
+import { publishChange, type SessionContext } from '../context.ts';
+import { type Bookmark, bookmarksOn } from '../recording/cues.ts';
+import type { DriverReport } from './driver.ts';
+import { type EventMarker, isWrong, type MarkerFilter } from './event-markers.ts';
+import { type Speed, speedText } from './speed.ts';
+import { comparePositions } from './timeline.ts';
+
+export function play({ driver, feedback }: SessionContext, { direction = 1, speed }: ActionOfKind<'play'>): void {
+  driver.setPace({ playing: true, direction, speed: speed ?? driver.pace.speed });
+  if (speed !== undefined) feedback.notify(`Speed: ${speedText(speed)}`);
+}
+
+export function pause({ driver }: SessionContext): void {
+  driver.setPace({ ...driver.pace, playing: false });
+}
+
+export function setSpeed({ driver, feedback }: SessionContext, speed: Speed): void {
+  driver.setPace({ ...driver.pace, speed });
+  feedback.notify(`Speed: ${speedText(speed)}`);
+}
+
+export function step({ driver }: SessionContext, events: number): void {
+  driver.pauseIfPlaying();
+  driver.step(events);
+}
+
+export function goToTime(context: SessionContext, timeUs: number): void {
+  prepareSeek(context);
+  context.driver.seekTime(timeUs);
+}
+
+export function goToEvent(context: SessionContext, event: number): void {
+  prepareSeek(context);
+  context.driver.seekEvent(event);
+}
+
+/** First looks for bookmarks at the current event, then lets the driver search. */
+export function goToMarker(context: SessionContext, direction: 1 | -1, filter: MarkerFilter): void {
+  prepareSeek(context);
+  const { driver, player } = context;
+  const here = { ...player.position, timeUs: player.simulation.nowUs };
+  // A search for faults or failures skips bookmarks.
+  const bookmarks = filter === 'all' || filter === 'chapters' ? bookmarksOn(player.timeline, context.bookmarks) : [];
+  const order = (marker: Bookmark) => comparePositions(marker, here) || marker.timeUs - here.timeUs;
+  const near = bookmarks.filter((marker) => marker.event === here.event && Math.sign(order(marker)) === direction);
+  const found = direction === 1 ? near[0] : near.at(-1);
+  if (found === undefined || player.isSeeking) {
+    driver.seekMarker(direction, filter, bookmarks);
+    return;
+  }
+  driver.halt();
+  player.goToPosition(player.timeline, found, found.timeUs);
+  onDriverReport(context, { kind: 'found', marker: found, which: filter });
+}
+
+export function halt({ driver, player, feedback }: SessionContext): void {
+  driver.halt();
+  player.refillLog();
+  feedback.notify('Stopped here.');
+}
+
+/** At the target of a seek, the run is paused, and the picture follows an operation of that time. */
+export function prepareSeek({ driver, follower }: SessionContext): void {
+  driver.pauseIfPlaying();
+  follower.release();
+}
+
+/** Tells the user how playing or searching has ended. */
+export function onDriverReport(context: SessionContext, report: DriverReport): void {
+  const { feedback } = context;
+  switch (report.kind) {
+    case 'stopped':
+      feedback.notify(`This is the ${report.at} of the run.`);
+      break;
+    case 'found':
+      showMarker(context, report.marker, report.which);
+      break;
+    case 'nothing found':
+      feedback.notify(report.direction === 1 ? 'Nothing found up to the end.' : 'Nothing found before this.');
+  }
+  publishChange(context);
+}
+
+function showMarker(context: SessionContext, marker: EventMarker, filter: MarkerFilter): void {
+  const { player, follower, feedback, texts } = context;
+  if (marker.kind === 'ended') follower.show(marker.record);
+  // A fault and the properties that it violates are one event, so they share one notice.
+  const all = marker.kind === 'bookmark' ? [marker] : player.log.markers.at(marker.event, filter);
+  feedback.notify(all.map((each) => texts.marker(each)).join(', '), all.some(isWrong) ? 'bad' : 'info');
+}

@@ -1,0 +1,70 @@
+/** The actions that write files or add to them, and the session's reaction to recording events. */
+import { type ActionOfKind, type Refusal, refuseExistingFile, toRefusal } from '../action.ts';
+import { publishChange, type SessionContext } from '../context.ts';
+import type { Feedback } from '../feedback.ts';
+import type { LessonController } from '../lesson/controller.ts';
+import { END_OF_RECORDING } from '../lesson/guide.ts';
+import { timelineText } from '../playback/timeline.ts';
+import { branchScenario } from './branch-scenario.ts';
+import type { Bookmark } from './cues.ts';
+import type { RecordingEvent } from './recording-session.ts';
+
+export function saveScenario(context: SessionContext, { path, mayReplace }: ActionOfKind<'save'>): Refusal | null {
+  const { player, feedback } = context;
+  const { scenario, edits, save } = context.options;
+  if (save === undefined) return { why: 'saving is not possible here' };
+  try {
+    const text = branchScenario(scenario.text, player.timeline, edits, player.betweenEvents);
+    if (!save(path, text, mayReplace)) return refuseExistingFile(path);
+  } catch (error) {
+    return toRefusal(error);
+  }
+  feedback.notify(`Saved as ${path}.`, 'good');
+  return null;
+}
+
+export function record(context: SessionContext, { path, mayReplace }: ActionOfKind<'record'>): Refusal | null {
+  const { recordings, player, feedback } = context;
+  if (recordings === null) return { why: 'recording is not possible here' };
+  const refusal = recordings.record(path, mayReplace);
+  if (refusal === null) feedback.notify(`Recording ${timelineText(player.timeline)} into ${path}.`, 'good');
+  return refusal;
+}
+
+export function addBookmark(context: SessionContext, { title, note, ask, panel }: ActionOfKind<'bookmark'>): void {
+  const { position, simulation, timeline } = context.player;
+  const label = title === '' ? 'bookmark' : title;
+  const look = context.selected === null ? null : simulation.world.process(context.selected).name;
+  const text = { title: label, note, ask, look, panel };
+  const marker: Bookmark = { kind: 'bookmark', ...position, timeUs: simulation.nowUs, label, text };
+  context.bookmarks = [...context.bookmarks, { timeline, marker }];
+  context.feedback.notify(`Bookmark: ${label}`, 'good');
+}
+
+export function onRecordingEvent(context: SessionContext, lesson: LessonController, event: RecordingEvent): void {
+  const { driver, player, recordings, feedback } = context;
+  switch (event.kind) {
+    case 'not written':
+      feedback.notify(`Not recorded: ${event.why}`, 'bad');
+      break;
+    case 'agreed':
+      if (lesson.progress === null) reportAgreement(feedback, event.checks);
+      else lesson.setAgreed(event.checks);
+      break;
+    case 'diverged':
+      lesson.detach();
+      driver.halt();
+      if (player.timeline === recordings?.timeline) driver.seekEvent(event.event);
+      driver.pauseIfPlaying();
+      feedback.alert = { kind: 'divergence', lines: event.lines };
+  }
+  publishChange(context);
+}
+
+/** Appends to the current notice, which the user may not have read yet. */
+function reportAgreement(feedback: Feedback, checks: number): void {
+  const current = feedback.notice?.text;
+  const all = `all ${checks} fingerprints agree`;
+  const replaces = current === undefined || current === END_OF_RECORDING;
+  feedback.notify(replaces ? `This is the recorded run: ${all}.` : `${current} ✓ ${all}`, 'good');
+}

@@ -1,0 +1,82 @@
+/** The actions that choose what the view shows: the followed request, and "why?". */
+import type { OperationId } from '../../sim/index.ts';
+import type { WhyQuestion } from '../../sim/why/question.ts';
+import type { ActionOfKind } from '../action.ts';
+import type { SessionContext } from '../context.ts';
+import { isOfProperty } from '../playback/event-markers.ts';
+import type { Player } from '../playback/player.ts';
+import { questionAt } from './explainer.ts';
+
+const NO_OPERATION = 'No operation has begun yet.';
+
+export function followNext({ follower, feedback }: SessionContext): void {
+  if (follower.next() === null) feedback.notify(NO_OPERATION);
+}
+
+/** Goes to the end of an operation, and holds it. Null releases the held one. */
+export function hold({ player, driver, follower }: SessionContext, operation: OperationId | null): void {
+  const marker = player.log.markers.findAnswer(operation ?? undefined);
+  if (marker?.kind !== 'ended') {
+    follower.heldAt = null;
+    return;
+  }
+  driver.pauseIfPlaying();
+  driver.halt();
+  follower.hold(marker.record, player.simulation.events);
+  driver.seekEvent(marker.event);
+}
+
+/** Holds the followed request, and goes to its next or previous message. */
+export function stepRequest({ player, driver, follower, feedback }: SessionContext, direction: 1 | -1): void {
+  driver.pauseIfPlaying();
+  if (follower.heldAt === null) {
+    driver.halt();
+    const followed = follower.current(false, false);
+    if (followed !== null) follower.hold(followed, player.simulation.events);
+  }
+  if (follower.heldAt === null) feedback.notify(NO_OPERATION);
+  else driver.seekEvent(follower.adjacentEvent(direction));
+}
+
+export function explain(context: SessionContext, action: ActionOfKind<'why'>): void {
+  const { driver, player, follower, explainer, feedback } = context;
+  driver.halt();
+  driver.pauseIfPlaying();
+  const held = follower.heldAt === null ? undefined : follower.current(false, false)?.id;
+  const answer = action.answer ?? held;
+  const question = chooseQuestion(player, { ...action, answer });
+  if (question === null) {
+    feedback.notify('Nothing has gone wrong yet.');
+    return;
+  }
+  if (question.kind !== 'message') goToQuestion(context, question, answer !== undefined);
+  explainer.ask(question);
+}
+
+interface Subject {
+  readonly message?: number;
+  readonly property?: string;
+  readonly answer: OperationId | undefined;
+}
+
+/** The first of these that exists: the message, the property, the answer, the latest failure. */
+function chooseQuestion({ simulation, log }: Player, { message, property, answer }: Subject): WhyQuestion | null {
+  const { events: event, nowUs: us, world } = simulation;
+  const flight = world.inFlight().find(({ sequence }) => sequence === message);
+  if (flight !== undefined) return { kind: 'message', sequence: flight.sequence, event, us };
+  const { markers } = log;
+  const violation = markers.chapters.find((each) => isOfProperty(each, property ?? '') && each.meaning !== 'allowed');
+  const marker = violation ?? markers.findAnswer(answer) ?? markers.before(event + 1, 'wrong');
+  return marker && questionAt(marker);
+}
+
+/** Goes to the event in question, and follows the operation that ended there. */
+function goToQuestion({ player, follower }: SessionContext, question: WhyQuestion, holds: boolean): void {
+  const [last] = player.log.markers.answers(question.event, 1);
+  const record = question.kind === 'answer' ? question.record : last?.endUs === question.us ? last : null;
+  if (record === null) follower.release();
+  else if (holds) follower.hold(record, player.simulation.events);
+  else follower.show(record);
+  player.goToPosition(player.timeline, { event: question.event, injections: Infinity }, question.us);
+  player.finishSeek();
+}

@@ -1,0 +1,110 @@
+/**
+ * Builds the view model, and keeps it until it is stale. React asks for the state several times in
+ * each frame, and needs the same object as long as nothing has changed.
+ *
+ * The view is built from the run and from `ViewInputs`, and is stale if the version of the run or
+ * one of the inputs differs. Inputs are immutable, so identity is enough. To make the view depend
+ * on more of the session, add an input: `build` gets no other access to it.
+ */
+import type { Address, OperationRecord } from '../../sim/index.ts';
+import type { SessionContext } from '../context.ts';
+import { concealAnswer } from '../lesson/conceal.ts';
+import { findViewer, hiddenParts, type LessonProgress } from '../lesson/progress.ts';
+import type { RunVersion } from '../playback/runner.ts';
+import { bookmarksOn, type PlacedBookmark } from '../recording/cues.ts';
+import { isShallowEqual } from '../shallow-equal.ts';
+import type { ExplanationView } from './explainer.ts';
+import { traceExplanation } from './request-trace.ts';
+import type { Statistics, StatisticsCache } from './statistics.ts';
+import { buildViewModel, type ViewModel } from './view-model.ts';
+
+interface ViewInputs {
+  readonly statistics: Statistics;
+  readonly selected: Address | null;
+  readonly bookmarks: readonly PlacedBookmark[];
+  readonly followed: OperationRecord | null;
+  /** See `Follower.heldAt`. */
+  readonly heldAt: number | null;
+  readonly explanation: ExplanationView | null;
+  /** Whether the run is at the event that is explained. */
+  readonly isAtExplained: boolean;
+  readonly lesson: LessonProgress | null;
+  /** Whether the run is playing, seeking or searching. */
+  readonly isBusy: boolean;
+  /** Virtual time over real time while the run plays at such a speed; otherwise null. */
+  readonly speedFactor: number | null;
+}
+
+/** How long a lost message and a stopped process stay in the picture, in real time. */
+const LOSS_VISIBLE_US = 700_000;
+const STOPPED_VISIBLE_US = 3_000_000;
+
+export class ViewCache {
+  private readonly context: SessionContext;
+  private readonly statistics: StatisticsCache;
+  private cached: { readonly version: RunVersion; readonly inputs: ViewInputs; readonly view: ViewModel } | null = null;
+
+  constructor(context: SessionContext, statistics: StatisticsCache) {
+    this.context = context;
+    this.statistics = statistics;
+  }
+
+  read(lesson: LessonProgress | null): ViewModel {
+    const { player } = this.context;
+    const inputs = this.collectInputs(lesson);
+    const { cached } = this;
+    if (cached !== null && isShallowEqual(player.version, cached.version) && isShallowEqual(inputs, cached.inputs))
+      return cached.view;
+    const view = build(this.context, inputs);
+    // The version is read afterwards: to trace a request, `build` may seek back and refill the log.
+    this.cached = { version: player.version, inputs, view };
+    return view;
+  }
+
+  private collectInputs(lesson: LessonProgress | null): ViewInputs {
+    const { player, driver, follower, explainer, selected, bookmarks } = this.context;
+    const { isBusy } = driver;
+    const { playing, speed } = driver.pace;
+    const statistics = this.statistics.read(isBusy);
+    const current = follower.current(playing, player.isSeeking || driver.isSearching);
+    const { heldAt } = follower;
+    const { explanation, isAtExplained } = explainer;
+    // A request that has nothing to do with the explanation would only distract.
+    const isUnrelated = isAtExplained && heldAt === null && current?.endUs !== player.simulation.nowUs;
+    const followed = isUnrelated ? null : current;
+    const speedFactor = playing && speed.kind === 'time' ? speed.factor : null;
+    return {
+      statistics,
+      selected,
+      bookmarks,
+      followed,
+      heldAt,
+      explanation,
+      isAtExplained,
+      lesson,
+      isBusy,
+      speedFactor,
+    };
+  }
+}
+
+type Sources = Pick<SessionContext, 'player' | 'follower' | 'texts' | 'options'>;
+
+function build({ player, follower, texts, options }: Sources, inputs: ViewInputs): ViewModel {
+  const { statistics, selected, followed, heldAt, explanation, isAtExplained, lesson, isBusy, speedFactor } = inputs;
+  const { simulation } = player;
+  const explainedSteps = isAtExplained ? (explanation?.steps ?? []) : [];
+  const bookmarks = bookmarksOn(player.timeline, inputs.bookmarks);
+  const view = buildViewModel(player, options.scenario, texts, statistics, bookmarks, {
+    selected,
+    followed,
+    lossesForUs: LOSS_VISIBLE_US * (speedFactor ?? 0),
+    recentUs: player.isAtEnd ? 0 : STOPPED_VISIBLE_US * Math.min(speedFactor ?? 1, 10),
+    trace: followed === null ? traceExplanation(explainedSteps) : follower.messagesSoFar(followed, !isBusy),
+    held: follower.heldText(texts),
+    listedUpTo: heldAt ?? simulation.events,
+    explained: explanation?.processes ?? null,
+  });
+  if (lesson === null) return view;
+  return concealAnswer(view, hiddenParts(lesson), simulation, findViewer(lesson, simulation.world));
+}
