@@ -1,8 +1,15 @@
 /**
  * An election that is too simple: a peer that hears no leader for a while makes itself the leader of
- * the next term. It shows notes, a judge that remembers them, and both forms of a property.
+ * the next term. It shows notes, a judge that remembers them, both forms of a property, and metrics.
  */
-import { type Address, defineMachine, defineSystem, type ProtocolTypes, SECOND } from 'peerscope/protocol';
+import {
+  type Address,
+  defineMachine,
+  defineSystem,
+  liveProcesses,
+  type ProtocolTypes,
+  SECOND,
+} from 'peerscope/protocol';
 
 export interface LeaderTypes extends ProtocolTypes {
   State: { readonly term: number; readonly leads: boolean };
@@ -65,6 +72,18 @@ export const leaders = defineSystem<LeaderTypes, Elections>({
         }
         return null;
       },
+    },
+  },
+  metrics: {
+    'highest term': {
+      unit: 'terms',
+      description: 'The highest term that a live peer knows.',
+      gauge: ({ world }) => Math.max(0, ...liveProcesses(world).map(({ state }) => state.term)),
+    },
+    elections: {
+      unit: 'elections',
+      description: 'How often a peer made itself the leader.',
+      summary: (run) => run.judged.length - run.before.judged.length,
     },
   },
 });

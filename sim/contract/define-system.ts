@@ -1,7 +1,16 @@
 import { z } from 'zod';
 import type { Machine } from './machine.ts';
 import type { ProtocolTypes } from './protocol-types.ts';
-import type { Judge, Membership, OperationSpec, Property, Role, System } from './system.ts';
+import type {
+  Judge,
+  Membership,
+  MetricDefinition,
+  OperationSpec,
+  Property,
+  Role,
+  RunSummary,
+  System,
+} from './system.ts';
 import type { CheckResult, Violation } from './violation.ts';
 import type { ProcessView, World } from './world.ts';
 
@@ -10,7 +19,10 @@ type Optional<T, Key extends keyof T> = Omit<T, Key> & Partial<Pick<T, Key>>;
 /** The parts of a system. Only its name and roles are required. */
 export interface SystemParts<P extends ProtocolTypes, J, Settings, View>
   extends Partial<
-    Omit<System<P, J, Settings, View>, 'name' | 'roles' | 'membership' | 'operations' | 'judge' | 'properties'>
+    Omit<
+      System<P, J, Settings, View>,
+      'name' | 'roles' | 'membership' | 'operations' | 'judge' | 'properties' | 'metrics'
+    >
   > {
   readonly name: string;
   // biome-ignore lint/suspicious/noExplicitAny: each role has a state of its own, as in the contract
@@ -20,7 +32,23 @@ export interface SystemParts<P extends ProtocolTypes, J, Settings, View>
   readonly operations?: Readonly<Record<string, Optional<OperationSpec<P, J>, 'plural'>>>;
   readonly judge?: Partial<Judge<P, J>>;
   readonly properties?: Readonly<Record<string, PropertyParts<P, J>>>;
+  /** Reports list the metrics in this order. Their formulas add to `gauges` and `summary`. */
+  readonly metrics?: Readonly<Record<string, MetricSpec<P, J>>>;
 }
+
+/**
+ * A metric's definition with its formula. A metric without a formula is a measure, which the
+ * judge's verdicts give. A formula returns undefined if the run has no such metric.
+ */
+export interface MetricSpec<P extends ProtocolTypes, J> extends MetricDefinition {
+  /** Its current value. It is sampled during the run, for a time series. */
+  gauge?(sample: GaugeSample<P, J>): number | undefined;
+  /** Its value for the whole run. A time that did not end is `Infinity`. */
+  summary?(run: RunSummary<P, J>): number | undefined;
+}
+
+/** What a gauge reads: the world and the judge's state. All gauges of a sample get one object. */
+export type GaugeSample<P extends ProtocolTypes, J> = Pick<RunSummary<P, J>, 'world' | 'judged'>;
 
 /** A property whose check may describe the violation with a string. */
 type PropertyParts<P extends ProtocolTypes, J> = Omit<Property<P, J>, 'check'> & {
@@ -51,9 +79,9 @@ export function defineSystem<P extends ProtocolTypes, J = null, Settings = unkno
       ...traits,
       nodes: nodes ?? (participants.length || 8),
     }),
-    metrics: {},
     view: () => null as View,
     ...parts,
+    ...compileMetrics(parts),
     roles,
     // Their checks may return texts, which the engine accepts.
     properties: (parts.properties ?? {}) as System<P, J>['properties'],
@@ -85,6 +113,52 @@ export function defineSystem<P extends ProtocolTypes, J = null, Settings = unkno
 
 function roleOf(name: string, role: Machine<ProtocolTypes> | Role): Role {
   return 'machine' in role ? role : { description: name, machine: role };
+}
+
+/** Splits the entries of `metrics` into what the engine reads: definitions and two functions. */
+function compileMetrics<P extends ProtocolTypes, J>(
+  parts: Pick<SystemParts<P, J, unknown, unknown>, 'metrics' | 'gauges' | 'summary'>,
+): Pick<System<P, J>, 'metrics' | 'gauges' | 'summary'> {
+  const metrics: Record<string, MetricDefinition> = {};
+  const gauges = new Map<string, Formula<GaugeSample<P, J>>>();
+  const summaries = new Map<string, Formula<RunSummary<P, J>>>();
+  for (const [name, { gauge, summary, ...definition }] of Object.entries(parts.metrics ?? {})) {
+    // Definitions are sent to workers, so they must not contain functions.
+    metrics[name] = definition;
+    if (typeof gauge === 'function') gauges.set(name, gauge);
+    if (typeof summary === 'function') summaries.set(name, summary);
+  }
+  // Each call makes a new argument for its formulas, so `memoize` never returns an old result.
+  return {
+    metrics,
+    ...(gauges.size > 0 && {
+      gauges: (world, judgeState) => ({
+        ...parts.gauges?.(world, judgeState),
+        ...evaluate(gauges, { world, judged: judgeState }),
+      }),
+    }),
+    ...(summaries.size > 0 && { summary: (run) => ({ ...parts.summary?.(run), ...evaluate(summaries, { ...run }) }) }),
+  };
+}
+
+type Formula<Input> = (input: Input) => number | undefined;
+
+function evaluate<Input>(formulas: ReadonlyMap<string, Formula<Input>>, input: Input): Record<string, number> {
+  const values: Record<string, number> = {};
+  for (const [name, formula] of formulas) {
+    const value = formula(input);
+    if (value !== undefined) values[name] = value;
+  }
+  return values;
+}
+
+/** Wraps work that several metrics share, so that it is done once for each sample or summary. */
+export function memoize<Input extends object, Result>(compute: (input: Input) => Result): (input: Input) => Result {
+  const results = new WeakMap<Input, Result>();
+  return (input) => {
+    if (!results.has(input)) results.set(input, compute(input));
+    return results.get(input) as Result;
+  };
 }
 
 /** Checks each live process for a property: the first one with a problem violates it. */

@@ -36,7 +36,10 @@ export interface System<P extends ProtocolTypes = ProtocolTypes, J = unknown, Se
   readonly operations: Readonly<Record<string, OperationSpec<P, J>>>;
   readonly judge: Judge<P, J>;
   readonly properties: Readonly<Record<string, Property<P, J>>>;
-  /** Defines every name that measures, gauges and the summary use. */
+  /**
+   * Defines every name that measures, gauges and the summary use. `defineSystem` makes this and the
+   * next two from one table, in which each metric has its formula.
+   */
   readonly metrics: Readonly<Record<string, MetricDefinition>>;
   /** Numbers to sample during the run, for time series. */
   gauges?(world: World<P>, judgeState: J): Readonly<Record<string, number>>;

@@ -82,8 +82,13 @@ export const raft = defineSystem<RaftTypes, History>({
   membership: { join: () => null },
   judge,
   properties,
-  metrics: { 'elections won': { unit: 'elections', description: 'How often a server became the leader.' } },
-  summary: ({ judged }) => ({ 'elections won': judged.elections.length }),
+  metrics: {
+    'elections won': {
+      unit: 'elections',
+      description: 'How often a server became the leader.',
+      summary: (run) => run.judged.elections.length,
+    },
+  },
   messages,
   describe,
   scene,

@@ -150,8 +150,9 @@ export const retries = defineSystem<RetryTypes>({
       },
     },
   },
-  metrics: { queue: { unit: 'requests', description: 'Requests that wait at the server.' } },
-  gauges: (world) => ({ queue: queueIn(world) }),
+  metrics: {
+    queue: { unit: 'requests', description: 'Requests that wait at the server.', gauge: ({ world }) => queueIn(world) },
+  },
   scene: lanes(({ state }, world) => {
     if (state.role === 'frontend')
       return [
