@@ -8,10 +8,11 @@
  * - `setup/`: what a scenario can say. `judge/`: verdicts, properties and metrics.
  * - `describe.ts`, `view.ts`, `scene.ts`: texts and pictures.
  */
-import type { System } from '../../sim/protocol.ts';
+import { defineSystem } from '../../sim/protocol.ts';
+import { withReportOrder } from '../common/report-order.ts';
 import { explain, flaws } from './judge/explain.ts';
 import { type JudgeState, judge } from './judge/judge.ts';
-import { gauges, METRICS, summary } from './judge/metrics.ts';
+import { METRICS, REPORT_ORDER } from './judge/metrics.ts';
 import { PROPERTIES } from './judge/properties.ts';
 import { MESSAGES } from './messages.ts';
 import { peer } from './peer.ts';
@@ -24,7 +25,7 @@ import { scene } from './show/scene.ts';
 import { type ChordView, view } from './show/view.ts';
 import type { ChordTypes } from './types.ts';
 
-export const chord: System<ChordTypes, JudgeState, ChordSettings, ChordView> = {
+const system = defineSystem<ChordTypes, JudgeState, ChordSettings, ChordView>({
   name: 'chord',
   title: 'Chord: a ring-shaped distributed hash table for files',
   settings: chordSettings,
@@ -34,19 +35,19 @@ export const chord: System<ChordTypes, JudgeState, ChordSettings, ChordView> = {
   corrections: [
     { since: '0.4.0', what: 'After a partition, the rings become one again.', formerly: { reunite: 'off' } },
   ],
-  configure: configure,
+  configure,
   roles: { peer: { description: 'A place on the ring: server and client alike.', machine: peer } },
   membership,
   operations: OPERATIONS,
   judge,
   properties: PROPERTIES,
   metrics: METRICS,
-  gauges,
-  summary,
   messages: MESSAGES,
   describe,
   explain,
   flaws,
   scene,
   view,
-};
+});
+
+export const chord = withReportOrder(REPORT_ORDER, system);

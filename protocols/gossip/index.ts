@@ -7,10 +7,11 @@
  * flaws of the original. The judge (`judge.ts`, `verdict.ts`) compares what peers know with
  * `truth.ts`.
  */
-import type { System } from '../../sim/protocol.ts';
+import { defineSystem } from '../../sim/protocol.ts';
+import { withReportOrder } from '../common/report-order.ts';
 import { explain, flaws } from './judge/explain.ts';
 import { judge } from './judge/judge.ts';
-import { gauges, METRICS, summary } from './judge/metrics.ts';
+import { METRICS, REPORT_ORDER } from './judge/metrics.ts';
 import { PROPERTIES } from './judge/properties.ts';
 import type { JudgeState } from './judge/state.ts';
 import { MESSAGES } from './messages.ts';
@@ -25,7 +26,7 @@ import { seenBy } from './show/seen-by.ts';
 import { type GossipView, view } from './show/view.ts';
 import type { GossipTypes } from './types.ts';
 
-export const gossip: System<GossipTypes, JudgeState, GossipSettings, GossipView> = {
+const system = defineSystem<GossipTypes, JudgeState, GossipSettings, GossipView>({
   name: 'gossip',
   title: 'Gossip of file metadata over datagrams',
   settings: gossipSettings,
@@ -38,8 +39,6 @@ export const gossip: System<GossipTypes, JudgeState, GossipSettings, GossipView>
   judge,
   properties: PROPERTIES,
   metrics: METRICS,
-  gauges,
-  summary,
   messages: MESSAGES,
   describe,
   explain,
@@ -50,4 +49,6 @@ export const gossip: System<GossipTypes, JudgeState, GossipSettings, GossipView>
   scene,
   seenBy,
   view,
-};
+});
+
+export const gossip = withReportOrder(REPORT_ORDER, system);

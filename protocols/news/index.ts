@@ -20,14 +20,15 @@
  *
  * `messages.ts` has what the processes send, and `variants.ts` the flaws of the original.
  */
-import type { System } from '../../sim/protocol.ts';
+import { defineSystem } from '../../sim/protocol.ts';
+import { withReportOrder } from '../common/report-order.ts';
 import { agent } from './agent.ts';
 import { client } from './client.ts';
 import { arbiter } from './database/arbiter.ts';
 import { database } from './database/database.ts';
 import { gateway } from './gateway.ts';
 import { judge } from './judge/judge.ts';
-import { gauges, METRICS, summary } from './judge/metrics.ts';
+import { METRICS, REPORT_ORDER } from './judge/metrics.ts';
 import { PROPERTIES } from './judge/properties.ts';
 import type { JudgeState } from './judge/state.ts';
 import { MESSAGES } from './messages.ts';
@@ -41,7 +42,7 @@ import { scene } from './show/scene.ts';
 import { type NewsView, view } from './show/view.ts';
 import type { NewsTypes } from './types.ts';
 
-export const news: System<NewsTypes, JudgeState, NewsSettings, NewsView> = {
+const system = defineSystem<NewsTypes, JudgeState, NewsSettings, NewsView>({
   name: 'news',
   title: 'A replicated news cluster with one database',
   settings: newsSettings,
@@ -75,11 +76,11 @@ export const news: System<NewsTypes, JudgeState, NewsSettings, NewsView> = {
   judge,
   properties: PROPERTIES,
   metrics: METRICS,
-  gauges,
-  summary,
   messages: MESSAGES,
   describe,
   flaws,
   scene,
   view,
-};
+});
+
+export const news = withReportOrder(REPORT_ORDER, system);

@@ -7,10 +7,10 @@
  * `messages.ts` has what they send, and `variants.ts` the flaws of the original. The judge
  * (`judge.ts`, `verdict.ts`) compares their answers with `truth.ts`.
  */
-import type { System } from '../../sim/protocol.ts';
+import { defineSystem } from '../../sim/protocol.ts';
 import { explain, flaws } from './judge/explain.ts';
 import { judge } from './judge/judge.ts';
-import { gauges, METRICS, summary } from './judge/metrics.ts';
+import { METRICS } from './judge/metrics.ts';
 import { PROPERTIES } from './judge/properties.ts';
 import type { JudgeState } from './judge/state.ts';
 import { MESSAGES } from './messages.ts';
@@ -25,7 +25,7 @@ import { type SupernodeView, view } from './show/view.ts';
 import { supernode as supernodeMachine } from './supernode.ts';
 import type { SupernodeTypes } from './types.ts';
 
-export const supernode: System<SupernodeTypes, JudgeState, SupernodeSettings, SupernodeView> = {
+export const supernode = defineSystem<SupernodeTypes, JudgeState, SupernodeSettings, SupernodeView>({
   name: 'supernode',
   title: 'Supernodes with multicast search',
   settings: supernodeSettings,
@@ -45,12 +45,10 @@ export const supernode: System<SupernodeTypes, JudgeState, SupernodeSettings, Su
   judge,
   properties: PROPERTIES,
   metrics: METRICS,
-  gauges,
-  summary,
   messages: MESSAGES,
   describe,
   explain,
   flaws,
   scene,
   view,
-};
+});

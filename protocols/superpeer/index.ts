@@ -8,11 +8,12 @@
  * `peer-home.ts`. `messages.ts` has what they send, and `variants.ts` the flaws of the original.
  * The judge (`judge.ts`, `verdict.ts`) compares their answers with `truth.ts`.
  */
-import type { System } from '../../sim/protocol.ts';
+import { defineSystem } from '../../sim/protocol.ts';
+import { withReportOrder } from '../common/report-order.ts';
 import { balancer } from './balancer.ts';
 import { explain, flaws } from './judge/explain.ts';
 import { judge } from './judge/judge.ts';
-import { gauges, METRICS, summary } from './judge/metrics.ts';
+import { METRICS, REPORT_ORDER } from './judge/metrics.ts';
 import { PROPERTIES } from './judge/properties.ts';
 import type { JudgeState } from './judge/state.ts';
 import { MESSAGES } from './messages.ts';
@@ -27,7 +28,7 @@ import { type SuperpeerView, view } from './show/view.ts';
 import { superpeer as superpeerMachine } from './superpeer.ts';
 import type { SuperpeerTypes } from './types.ts';
 
-export const superpeer: System<SuperpeerTypes, JudgeState, SuperpeerSettings, SuperpeerView> = {
+const system = defineSystem<SuperpeerTypes, JudgeState, SuperpeerSettings, SuperpeerView>({
   name: 'superpeer',
   title: 'A superpeer network with a balancer',
   settings: superpeerSettings,
@@ -51,12 +52,12 @@ export const superpeer: System<SuperpeerTypes, JudgeState, SuperpeerSettings, Su
   judge,
   properties: PROPERTIES,
   metrics: METRICS,
-  gauges,
-  summary,
   messages: MESSAGES,
   describe,
   explain,
   flaws,
   scene,
   view,
-};
+});
+
+export const superpeer = withReportOrder(REPORT_ORDER, system);

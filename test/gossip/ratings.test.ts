@@ -1,7 +1,7 @@
 /** The verdict on each kind of answer, the reasons for wrong ones, and the numbers of a run. */
 import { describe, expect, test } from 'vitest';
 import { gossip } from '../../protocols/gossip/index.ts';
-import { accuracy, pushSumRounds, relativeError } from '../../protocols/gossip/judge/accuracy.ts';
+import { ACCURACY_METRICS, relativeError } from '../../protocols/gossip/judge/accuracy.ts';
 import { explainKnowledge } from '../../protocols/gossip/judge/explain.ts';
 import type { JudgeState } from '../../protocols/gossip/judge/state.ts';
 import { carriedIn, type GossipMessage } from '../../protocols/gossip/messages.ts';
@@ -284,7 +284,11 @@ describe('the numbers', () => {
   });
 
   test('of push-sum are there only if it is on, and if they have a value', () => {
-    expect([accuracy(new Village().world), pushSumRounds(runOf(new Village()))]).toEqual([{}, {}]);
+    const ofPushSum = (values = {}) =>
+      Object.fromEntries(Object.entries(values).filter(([name]) => name in ACCURACY_METRICS));
+    const accuracy = ({ world, judged }: Village) => ofPushSum(gossip.gauges?.(world, judged));
+    const pushSumRounds = (run: Run) => ofPushSum(gossip.summary?.(run));
+    expect([accuracy(new Village()), pushSumRounds(runOf(new Village()))]).toEqual([{}, {}]);
     const village = new Village(PUSH_SUM, { nodes: 5 });
     const rounds = (sinceUs: number | null) =>
       pushSumRounds(runOf(village, { holdsSinceUs: { 'means accurate': sinceUs } }));
@@ -294,8 +298,8 @@ describe('the numbers', () => {
     }
     village.patch(3, { pushSum: null });
     expect(rounds(6 * SECOND)).toEqual({ 'rounds until accurate': 3, 'rounds until the last stop': 11 });
-    expect(accuracy(village.world)).toEqual({ 'largest estimate error': 1, 'stopped peers': 0.4 });
+    expect(accuracy(village)).toEqual({ 'largest estimate error': 1, 'stopped peers': 0.4 });
     for (const peer of [0, 1, 2, 3, 4]) village.stop(peer);
-    expect(accuracy(village.world)).toEqual({ 'largest estimate error': 0, 'stopped peers': 0 });
+    expect(accuracy(village)).toEqual({ 'largest estimate error': 0, 'stopped peers': 0 });
   });
 });

@@ -4,7 +4,6 @@ import { describe, expect, test } from 'vitest';
 import { EMPTY_INDEX } from '../../protocols/common/holder-index.ts';
 import { entriesOf, get } from '../../protocols/common/trie.ts';
 import { supernode } from '../../protocols/supernode/index.ts';
-import { summary } from '../../protocols/supernode/judge/metrics.ts';
 import { EMPTY_JUDGE_STATE, type JudgeState } from '../../protocols/supernode/judge/state.ts';
 import { failPaused, resume } from '../../protocols/supernode/node-search.ts';
 import type { NodeState, State } from '../../protocols/supernode/state.ts';
@@ -185,7 +184,7 @@ test('the summary leaves out what happened before the measurement, apart from th
   });
   const ended: Readonly<Record<string, number>> = { find: 1, findMany: 2, search: 3, searchMany: 4, list: 50 };
   expect(
-    summary({
+    supernode.summary!({
       ...run,
       judged: judgedWith(3, 150, 5),
       before: { ...run.before, judged: judgedWith(1, 90, 1) },

@@ -11,7 +11,6 @@ import {
   type SupernodeWorld,
   servesNow,
 } from '../../protocols/supernode/judge/ground-truth.ts';
-import { gauges, summary } from '../../protocols/supernode/judge/metrics.ts';
 import { PROPERTIES } from '../../protocols/supernode/judge/properties.ts';
 import type { JudgeState } from '../../protocols/supernode/judge/state.ts';
 import type { SupernodeState } from '../../protocols/supernode/state.ts';
@@ -240,7 +239,8 @@ describe('numbers', () => {
   test('the gauges count only live supernodes', () => {
     const script = `{ at: 1s, crash: zoe }, { at: 1s, crash: supernode-2 }, { at: 1s, addResource: { node: ana, resource: d } },
       { at: 1.5s, search: { node: supernode-1, resource: b } }`;
-    expect(gauges(moment(2 * SECOND, script).world)).toEqual({
+    const { world, judged } = moment(2 * SECOND, script);
+    expect(supernode.gauges!(world, judged)).toEqual({
       'registered nodes': 2,
       'indexed locations': 3,
       'stale locations': 1,
@@ -250,7 +250,9 @@ describe('numbers', () => {
 
   test('the summary counts malformed datagrams', () => {
     const run = moment(SECOND).simulation.summary() as RunSummary<SupernodeTypes, JudgeState>;
-    expect(summary({ ...run, world: spoiled(run.world, () => ({ malformed: 3 })) })['malformed datagrams']).toBe(3);
+    expect(
+      supernode.summary!({ ...run, world: spoiled(run.world, () => ({ malformed: 3 })) })['malformed datagrams'],
+    ).toBe(3);
   });
 });
 

@@ -5,7 +5,6 @@ import { describe, expect, test } from 'vitest';
 import { superpeer } from '../../protocols/superpeer/index.ts';
 import { explain, explainDark, flaws } from '../../protocols/superpeer/judge/explain.ts';
 import { liveSuperpeers } from '../../protocols/superpeer/judge/ground-truth.ts';
-import { gauges, summary } from '../../protocols/superpeer/judge/metrics.ts';
 import { PROPERTIES } from '../../protocols/superpeer/judge/properties.ts';
 import type { JudgeState } from '../../protocols/superpeer/judge/state.ts';
 import type { PeerState, State } from '../../protocols/superpeer/state.ts';
@@ -268,7 +267,7 @@ describe('numbers', () => {
   test('the gauges count only live superpeers', () => {
     const at = (script: string) => {
       const { world, judged } = moment(SECOND, script);
-      return Object.values(gauges(world, judged));
+      return Object.values(superpeer.gauges!(world, judged));
     };
     // Live, orphaned and dark peers; stale entries; the mean and the most peers of a superpeer.
     expect(at('{ at: 1s, crash: zoe }')).toEqual([2, 0, 0, 2, 1.5, 2]);
@@ -280,7 +279,7 @@ describe('numbers', () => {
       SuperpeerTypes,
       JudgeState
     >;
-    expect(Object.entries(summary(run)).filter(([, value]) => value !== 0)).toEqual([['success ratio', 1]]);
+    expect(Object.entries(superpeer.summary!(run)).filter(([, value]) => value !== 0)).toEqual([['success ratio', 1]]);
   });
 });
 

@@ -1,16 +1,28 @@
-/** Numbers on a run, with their definitions. */
+/** The metrics of a run: their definitions and formulas. */
 
-import { kindsFor, type MetricDefinition, type RunSummary, SECOND } from '../../../sim/protocol.ts';
-import { countSent, mean, ratio } from '../../common/numbers.ts';
+import {
+  type GaugeSample,
+  kindsFor,
+  type MetricSpec,
+  memoize,
+  type RunSummary,
+  SECOND,
+} from '../../../sim/protocol.ts';
+import { countSent, mean, ratio, sum } from '../../common/numbers.ts';
+import type { ReportOrder } from '../../common/report-order.ts';
 import { fingerStart, successorIndex } from '../identifiers.ts';
 import { MESSAGES } from '../messages.ts';
 import { isKnown, type Peer, type PeerState } from '../state.ts';
 import { firstFreeFinger } from '../tables.ts';
-import type { ChordTypes, ChordWorld } from '../types.ts';
+import type { ChordTypes } from '../types.ts';
 import { captureRing, findRings, isSuccessor, type Ring } from './ground-truth.ts';
 import { type JudgeState, storedCount, storedFiles } from './judge.ts';
 
-export const METRICS: Readonly<Record<string, MetricDefinition>> = {
+type Metric = MetricSpec<ChordTypes, JudgeState>;
+type Sample = GaugeSample<ChordTypes, JudgeState>;
+type Run = RunSummary<ChordTypes, JudgeState>;
+
+export const METRICS: Readonly<Record<string, Metric>> = {
   // Measures of operations.
   'path length': {
     unit: 'hops',
@@ -31,41 +43,87 @@ export const METRICS: Readonly<Record<string, MetricDefinition>> = {
   holders: { unit: 'peers', description: 'Peers that had an uploaded file when it was acknowledged.' },
 
   // Gauges.
-  members: { unit: 'peers', description: 'Live peers on the ring.' },
-  appendages: { unit: 'peers', description: 'Members that do not reach themselves through best successors.' },
+  members: {
+    unit: 'peers',
+    description: 'Live peers on the ring.',
+    gauge: (sample) => sampledRing(sample).members.length,
+  },
+  appendages: {
+    unit: 'peers',
+    description: 'Members that do not reach themselves through best successors.',
+    gauge: countAppendages,
+  },
   'successor staleness': {
     unit: 'ratio',
     description: 'Share of the members whose successor is not the next live member.',
+    gauge: (sample) => ratio(countStaleSuccessors(sample), sampledRing(sample).members.length),
   },
   'finger staleness': {
     unit: 'ratio',
     description:
       'Share of the fingers beyond the successor that are not the successor of their start among the live members.',
+    gauge: (sample) => fingerShares(sample).stale,
   },
   'dead fingers': {
     unit: 'ratio',
     description: 'Share of the fingers beyond the successor that name a dead peer, or none.',
+    gauge: (sample) => fingerShares(sample).dead,
   },
-  'keys per peer': { unit: 'keys', description: 'Keys that a live member is responsible for by the membership; mean.' },
+  'keys per peer': {
+    unit: 'keys',
+    description: 'Keys that a live member is responsible for by the membership; mean.',
+    gauge: (sample) => mean(keyCounts(sample).perPeer),
+  },
   'keys per peer p1': {
     unit: 'keys',
     description: '1 % of the live members are responsible for at most this many keys.',
+    gauge: (sample) => percentile(keyCounts(sample).perPeer, 0.01),
   },
   'keys per peer p99': {
     unit: 'keys',
     description: '99 % of the live members are responsible for at most this many keys.',
+    gauge: (sample) => percentile(keyCounts(sample).perPeer, 0.99),
   },
-  'keys per peer max': { unit: 'keys', description: 'The most keys that one live member is responsible for.' },
-  'peers without keys': { unit: 'ratio', description: 'Share of the live members that are responsible for no key.' },
+  'keys per peer max': {
+    unit: 'keys',
+    description: 'The most keys that one live member is responsible for.',
+    gauge: (sample) => percentile(keyCounts(sample).perPeer, 1),
+  },
+  'peers without keys': {
+    unit: 'ratio',
+    description: 'Share of the live members that are responsible for no key.',
+    gauge: (sample) => shareOfZeros(keyCounts(sample).perPeer),
+  },
   'keys per host': {
     unit: 'keys',
     description: 'Keys that a host is responsible for, with all its virtual nodes; mean.',
+    gauge: (sample) => mean(keyCounts(sample).perHost),
   },
-  'keys per host p1': { unit: 'keys', description: '1 % of the hosts are responsible for at most this many keys.' },
-  'keys per host p99': { unit: 'keys', description: '99 % of the hosts are responsible for at most this many keys.' },
-  'keys per host max': { unit: 'keys', description: 'The most keys that one host is responsible for.' },
-  'hosts without keys': { unit: 'ratio', description: 'Share of the hosts that are responsible for no key.' },
-  'files held per peer': { unit: 'files', description: 'Files in the store of a live member, copies included; mean.' },
+  'keys per host p1': {
+    unit: 'keys',
+    description: '1 % of the hosts are responsible for at most this many keys.',
+    gauge: (sample) => percentile(keyCounts(sample).perHost, 0.01),
+  },
+  'keys per host p99': {
+    unit: 'keys',
+    description: '99 % of the hosts are responsible for at most this many keys.',
+    gauge: (sample) => percentile(keyCounts(sample).perHost, 0.99),
+  },
+  'keys per host max': {
+    unit: 'keys',
+    description: 'The most keys that one host is responsible for.',
+    gauge: (sample) => percentile(keyCounts(sample).perHost, 1),
+  },
+  'hosts without keys': {
+    unit: 'ratio',
+    description: 'Share of the hosts that are responsible for no key.',
+    gauge: (sample) => shareOfZeros(keyCounts(sample).perHost),
+  },
+  'files held per peer': {
+    unit: 'files',
+    description: 'Files in the store of a live member, copies included; mean.',
+    gauge: (sample) => mean(sampledRing(sample).states.map(({ store }) => store.length)),
+  },
 
   // Summary.
   'live peers taken for dead': {
@@ -73,16 +131,27 @@ export const METRICS: Readonly<Record<string, MetricDefinition>> = {
     description:
       'How often a peer went on as if a live member were dead, because it did not answer in time. What is proved of the correct variant holds only while this is 0.',
     wholeRun: true,
+    summary: (run) => run.judged.falseDeaths,
   },
   'maintenance rate': {
     unit: '1/s',
     description: 'Messages that keep ring, fingers and copies right, sent for each peer and second that it was up.',
+    summary: (run) => ratio(countSent(MAINTENANCE, run.sentByKind), run.processUpUs / SECOND),
   },
-  'maintenance messages': { unit: 'messages', description: 'All messages that keep ring, fingers and copies right.' },
-  'failed lookups per 10,000': { unit: 'lookups', description: 'Lookups without an answer, of 10,000 that ended.' },
+  'maintenance messages': {
+    unit: 'messages',
+    description: 'All messages that keep ring, fingers and copies right.',
+    summary: (run) => countSent(MAINTENANCE, run.sentByKind),
+  },
+  'failed lookups per 10,000': {
+    unit: 'lookups',
+    description: 'Lookups without an answer, of 10,000 that ended.',
+    summary: (run) => lookupsPer10000(run, ['failed']),
+  },
   'incorrect lookups per 10,000': {
     unit: 'lookups',
     description: 'Lookups with a wrong or stale answer, of 10,000 that ended.',
+    summary: (run) => lookupsPer10000(run, ['wrong', 'stale']),
   },
   'convergence time': {
     unit: 'us',
@@ -90,48 +159,41 @@ export const METRICS: Readonly<Record<string, MetricDefinition>> = {
       'From the last fault or change of membership until every pointer and finger was ideal for good; there only if `ideal ring` was watched.',
     wholeRun: true,
     watches: 'ideal ring',
+    summary: convergenceUs,
   },
 };
 
+export const REPORT_ORDER: ReportOrder = { 'maintenance messages': ['maintenance rate'] };
+
+// Summary
+
 const MAINTENANCE = kindsFor(MESSAGES, 'maintenance');
 
-export function summary(run: RunSummary<ChordTypes, JudgeState>): Readonly<Record<string, number>> {
-  const { judged, sentByKind, processUpUs, holdsSinceUs, lastDisturbanceUs } = run;
-  const maintenance = countSent(MAINTENANCE, sentByKind);
+function lookupsPer10000(run: Run, verdicts: readonly string[]): number {
   const lookups = run.countEnded('lookup') + run.countEnded('lookup', 'aborted');
-  const failed = run.countEnded('lookup', 'failed');
-  const incorrect = run.countEnded('lookup', 'wrong') + run.countEnded('lookup', 'stale');
-  const idealSinceUs = holdsSinceUs['ideal ring'];
-  return {
-    'live peers taken for dead': judged.falseDeaths,
-    'maintenance messages': maintenance,
-    'maintenance rate': ratio(maintenance, processUpUs / SECOND),
-    'failed lookups per 10,000': ratio(10_000 * failed, lookups),
-    'incorrect lookups per 10,000': ratio(10_000 * incorrect, lookups),
-    ...(idealSinceUs === undefined
-      ? {}
-      : { 'convergence time': Math.max(0, (idealSinceUs ?? Infinity) - (lastDisturbanceUs ?? 0)) }),
-  };
+  return ratio(10_000 * sum(verdicts, (verdict) => run.countEnded('lookup', verdict)), lookups);
 }
 
-// Gauges: how far the tables are from what the membership says, and how the files are spread
+function convergenceUs({ holdsSinceUs, lastDisturbanceUs }: Run): number | undefined {
+  const idealSinceUs = holdsSinceUs['ideal ring'];
+  return idealSinceUs === undefined ? undefined : Math.max(0, (idealSinceUs ?? Infinity) - (lastDisturbanceUs ?? 0));
+}
 
-type Gauges = Readonly<Record<string, number>>;
+// Successors
 
-export function gauges(world: ChordWorld, judged: JudgeState): Gauges {
-  const ring = captureRing(world, judged.timeline.members);
-  const { members, states } = ring;
+const sampledRing = memoize((sample: Sample) => captureRing(sample.world, sample.judged.timeline.members));
+
+const countStaleSuccessors = memoize((sample: Sample) => {
+  const { members, states } = sampledRing(sample);
   const after = (i: number) => members[(i + 1) % members.length];
-  const stale = states.filter(({ successors }, i) => successors[0]?.address !== after(i).address).length;
-  return {
-    members: members.length,
-    // Where each member is followed by the next one, all are on one ring.
-    appendages: stale === 0 ? 0 : members.length - findRings(ring).rings.flat().length,
-    'successor staleness': ratio(stale, members.length),
-    ...fingerStaleness(ring),
-    ...keysOf(ring, judged),
-    'files held per peer': mean(states.map(({ store }) => store.length)),
-  };
+  return states.filter(({ successors }, i) => successors[0]?.address !== after(i).address).length;
+});
+
+function countAppendages(sample: Sample): number {
+  // If each member is followed by the next one, all are on one ring.
+  if (countStaleSuccessors(sample) === 0) return 0;
+  const ring = sampledRing(sample);
+  return ring.members.length - findRings(ring).rings.flat().length;
 }
 
 // Fingers
@@ -150,8 +212,9 @@ interface FingerCount {
 /** Both tables and membership are immutable, and most are still the same at the next reading. */
 const fingerCounts = new WeakMap<PeerState['fingers'], FingerCount>();
 
-function fingerStaleness(ring: Ring): Gauges {
-  const sum = { all: 0, stale: 0, dead: 0 };
+const fingerShares = memoize((sample: Sample) => {
+  const ring = sampledRing(sample);
+  const total = { all: 0, stale: 0, dead: 0 };
   for (const state of ring.states) {
     const { successors, fingers } = state;
     if (successors.length === 0 || !isKnown(successors[0])) continue;
@@ -160,12 +223,12 @@ function fingerStaleness(ring: Ring): Gauges {
       count = countFingers(ring, state);
       fingerCounts.set(fingers, count);
     }
-    sum.all += count.all;
-    sum.stale += count.stale;
-    sum.dead += count.dead;
+    total.all += count.all;
+    total.stale += count.stale;
+    total.dead += count.dead;
   }
-  return { 'finger staleness': ratio(sum.stale, sum.all), 'dead fingers': ratio(sum.dead, sum.all) };
-}
+  return { stale: ratio(total.stale, total.all), dead: ratio(total.dead, total.all) };
+});
 
 function countFingers(ring: Ring, state: PeerState): FingerCount {
   const { me, fingers } = state;
@@ -182,10 +245,14 @@ function countFingers(ring: Ring, state: PeerState): FingerCount {
 
 // Files
 
-/** Counts keys by the membership, so that transfers under way do not change the load balance. */
-function keysOf({ world, members: all }: Ring, judged: JudgeState): Gauges {
-  // Without files all these numbers are 0, and a large ring need not be counted.
-  const members = storedCount(judged) === 0 ? [] : all;
+/**
+ * The number of keys that each member and each host owns, sorted. It counts by the membership, so
+ * that transfers in flight do not change the load balance.
+ */
+const keyCounts = memoize((sample: Sample) => {
+  const { world, judged } = sample;
+  // Without files all these metrics are 0, and a large ring need not be counted.
+  const members = storedCount(judged) === 0 ? [] : sampledRing(sample).members;
   const perPeer = members.map(() => 0);
   if (members.length > 0) for (const { key } of storedFiles(judged)) perPeer[successorIndex(members, key)]++;
   const perHost = new Map<string, number>();
@@ -193,26 +260,11 @@ function keysOf({ world, members: all }: Ring, judged: JudgeState): Gauges {
     const { host } = world.process(address);
     perHost.set(host, (perHost.get(host) ?? 0) + perPeer[i]);
   });
-  const ofHosts = [...perHost.values()];
-  return {
-    ...spread('keys per peer', perPeer),
-    'peers without keys': shareOfNone(perPeer),
-    ...spread('keys per host', ofHosts),
-    'hosts without keys': shareOfNone(ofHosts),
-  };
-}
+  const ascending = (a: number, b: number) => a - b;
+  return { perPeer: perPeer.sort(ascending), perHost: [...perHost.values()].sort(ascending) };
+});
 
-function spread(metric: string, values: readonly number[]): Gauges {
-  const sorted = values.toSorted((a, b) => a - b);
-  return {
-    [metric]: mean(sorted),
-    [`${metric} p1`]: percentile(sorted, 0.01),
-    [`${metric} p99`]: percentile(sorted, 0.99),
-    [`${metric} max`]: sorted.at(-1) ?? 0,
-  };
-}
-
-function shareOfNone(loads: readonly number[]): number {
+function shareOfZeros(loads: readonly number[]): number {
   return ratio(loads.filter((load) => load === 0).length, loads.length);
 }
 

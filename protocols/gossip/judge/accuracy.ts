@@ -1,5 +1,5 @@
 /** How good the estimates of push-sum are, by the values of the live peers. */
-import type { Address, MetricDefinition, RunSummary } from '../../../sim/protocol.ts';
+import type { Address, GaugeSample, MetricSpec, RunSummary } from '../../../sim/protocol.ts';
 import { ratio } from '../../common/numbers.ts';
 import { liveProcesses } from '../../common/world.ts';
 import { estimateOf, hasStopped } from '../extensions/push-sum.ts';
@@ -9,23 +9,34 @@ import type { JudgeState } from './state.ts';
 /** An estimate with a smaller relative error counts as accurate. */
 export const TOLERANCE = 0.01;
 
-export const ACCURACY_METRICS: Readonly<Record<string, MetricDefinition>> = {
+type Metric = MetricSpec<GossipTypes, JudgeState>;
+type Sample = GaugeSample<GossipTypes, JudgeState>;
+type Run = RunSummary<GossipTypes, JudgeState>;
+
+export const ACCURACY_METRICS: Readonly<Record<string, Metric>> = {
   'estimate error': { unit: 'ratio', description: 'Relative error of an estimate of the mean (push-sum).' },
   'largest estimate error': {
     unit: 'ratio',
     description: 'Relative error of the worst estimate of the mean at a live peer (push-sum).',
+    gauge: ({ world }) => (hasPushSum(world) ? (worstEstimate(world)?.error ?? 0) : undefined),
   },
-  'stopped peers': { unit: 'ratio', description: 'Share of the live peers that have stopped push-sum.' },
+  'stopped peers': {
+    unit: 'ratio',
+    description: 'Share of the live peers that have stopped push-sum.',
+    gauge: shareStopped,
+  },
   'rounds until accurate': {
     unit: 'rounds',
     description: 'Rounds of push-sum until all estimates were less than 1 % from the mean for good.',
     wholeRun: true,
     watches: 'means accurate',
+    summary: roundsUntilAccurate,
   },
   'rounds until the last stop': {
     unit: 'rounds',
     description: 'Rounds of push-sum until the last peer stopped. Peers that never stopped do not count.',
     wholeRun: true,
+    summary: roundsUntilLastStop,
   },
 };
 
@@ -54,26 +65,26 @@ export function worstEstimate(world: GossipWorld) {
   return worst;
 }
 
-/** Gauges; none without push-sum. */
-export function accuracy(world: GossipWorld): Readonly<Record<string, number>> {
-  if (world.config.pushSum.everyUs === null) return {};
-  const live = liveProcesses(world);
-  const stopped = live.filter(({ state: { pushSum } }) => pushSum !== null && hasStopped(pushSum));
-  return {
-    'largest estimate error': worstEstimate(world)?.error ?? 0,
-    'stopped peers': ratio(stopped.length, live.length),
-  };
+function hasPushSum({ config }: GossipWorld): boolean {
+  return config.pushSum.everyUs !== null;
 }
 
-/** For the summary; nothing without push-sum. */
-export function pushSumRounds({ world, holdsSinceUs }: RunSummary<GossipTypes, JudgeState>): Record<string, number> {
+function shareStopped({ world }: Sample): number | undefined {
+  if (!hasPushSum(world)) return undefined;
+  const live = liveProcesses(world);
+  const stopped = live.filter(({ state: { pushSum } }) => pushSum !== null && hasStopped(pushSum));
+  return ratio(stopped.length, live.length);
+}
+
+function roundsUntilAccurate({ world, holdsSinceUs }: Run): number | undefined {
   const { everyUs } = world.config.pushSum;
-  if (everyUs === null) return {};
   const accurateSinceUs = holdsSinceUs['means accurate'];
+  return everyUs === null || accurateSinceUs === undefined ? undefined : (accurateSinceUs ?? Infinity) / everyUs;
+}
+
+function roundsUntilLastStop({ world }: Run): number | undefined {
+  if (!hasPushSum(world)) return undefined;
   const parts = liveProcesses(world).flatMap(({ state }) => state.pushSum ?? []);
   const stopped = parts.filter(hasStopped).map(({ rounds }) => rounds);
-  return {
-    ...(accurateSinceUs === undefined ? {} : { 'rounds until accurate': (accurateSinceUs ?? Infinity) / everyUs }),
-    ...(stopped.length === 0 ? {} : { 'rounds until the last stop': Math.max(...stopped) }),
-  };
+  return stopped.length === 0 ? undefined : Math.max(...stopped);
 }

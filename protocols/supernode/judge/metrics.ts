@@ -1,6 +1,6 @@
-/** What is measured in a run, with definitions. */
-import type { MetricDefinition, RunSummary, World } from '../../../sim/protocol.ts';
-import { durationsSince, meanUs } from '../../common/durations.ts';
+/** The metrics of a run: their definitions and formulas. */
+import { type GaugeSample, type MetricSpec, memoize, type RunSummary } from '../../../sim/protocol.ts';
+import { type DurationStats, durationsSince, meanUs } from '../../common/durations.ts';
 import { countSent, ratio, sum } from '../../common/numbers.ts';
 import { entriesOf } from '../../common/trie.ts';
 import { processesWithRole } from '../../common/world.ts';
@@ -9,7 +9,11 @@ import type { SupernodeTypes } from '../types.ts';
 import { liveSupernodes, servesNow } from './ground-truth.ts';
 import { type JudgeState, SEARCHES } from './state.ts';
 
-export const METRICS: Readonly<Record<string, MetricDefinition>> = {
+type Metric = MetricSpec<SupernodeTypes, JudgeState>;
+type Sample = GaugeSample<SupernodeTypes, JudgeState>;
+type Run = RunSummary<SupernodeTypes, JudgeState>;
+
+export const METRICS: Readonly<Record<string, Metric>> = {
   'dead for': {
     unit: 'us',
     description: 'How long a node had been dead when an answer sent a client there.',
@@ -17,65 +21,80 @@ export const METRICS: Readonly<Record<string, MetricDefinition>> = {
   'registered nodes': {
     unit: 'nodes',
     description: 'Nodes that are registered with live supernodes.',
+    gauge: (sample) => indexedLists(sample).length,
   },
-  'indexed locations': { unit: 'locations', description: 'Locations in the indexes of live supernodes.' },
-  'stale locations': { unit: 'locations', description: 'Indexed locations that do not serve the file.' },
+  'indexed locations': {
+    unit: 'locations',
+    description: 'Locations in the indexes of live supernodes.',
+    gauge: (sample) => sum(indexedLists(sample), (entries) => entries.length),
+  },
+  'stale locations': {
+    unit: 'locations',
+    description: 'Indexed locations that do not serve the file.',
+    gauge: (sample) =>
+      indexedLists(sample)
+        .flat()
+        .filter(({ location, key }) => !servesNow(location, key, sample.world)).length,
+  },
   'searches in flight': {
     unit: 'searches',
     description: 'Searches of live supernodes that wait for the multicast group.',
+    gauge: ({ world }) => sum(liveSupernodes(world), ([, { searches }]) => searches.length),
   },
-  'nodes removed': { unit: 'nodes', description: 'Removals of dead nodes from an index.' },
-  'detection time mean': { unit: 'us', description: "From a node's death to its removal from an index: the mean." },
+  'nodes removed': {
+    unit: 'nodes',
+    description: 'Removals of dead nodes from an index.',
+    summary: (run) => detectionTimes(run).count,
+  },
+  'detection time mean': {
+    unit: 'us',
+    description: "From a node's death to its removal from an index: the mean.",
+    summary: (run) => meanUs(detectionTimes(run)),
+  },
   'detection time max': {
     unit: 'us',
     description: "From a node's death to its removal from an index: the longest.",
     wholeRun: true,
+    summary: (run) => detectionTimes(run).maxUs,
   },
-  'false removals': { unit: 'nodes', description: 'Live nodes that were removed as dead.' },
+  'false removals': {
+    unit: 'nodes',
+    description: 'Live nodes that were removed as dead.',
+    summary: (run) => run.judged.falseRemovals - run.before.judged.falseRemovals,
+  },
   'wrong locations': {
     unit: 'answers',
     description: 'Answers with a location that never had the resource.',
+    summary: (run) => run.judged.wrong.count - run.before.judged.wrong.count,
   },
   'found through the group': {
     unit: 'answers',
     description: 'Searches that found a resource through the multicast group.',
+    summary: (run) => run.judged.foundByGroup - run.before.judged.foundByGroup,
   },
   'malformed datagrams': {
     unit: 'messages',
     description: 'Datagrams that supernodes could not decode.',
     wholeRun: true,
+    summary: ({ world }) =>
+      sum(processesWithRole(world, 'supernode'), ({ state }) => (state as SupernodeState).malformed),
   },
   'datagrams per search': {
     unit: 'messages',
     description: 'Datagrams sent to the group (20, 21 and 22), one for each receiver, for each search of a client.',
+    summary: (run) => ratio(countSent(['wire'], run.sentByKind), countSearches(run)),
   },
 };
 
-export function gauges(world: World<SupernodeTypes>): Readonly<Record<string, number>> {
-  const supernodes = liveSupernodes(world).map(([, state]) => state);
-  const lists = supernodes.flatMap(({ index }) => entriesOf(index.byHolder).map(([, entries]) => entries));
-  return {
-    'registered nodes': lists.length,
-    'indexed locations': sum(lists, (entries) => entries.length),
-    'stale locations': lists.flat().filter(({ location, key }) => !servesNow(location, key, world)).length,
-    'searches in flight': sum(supernodes, ({ searches }) => searches.length),
-  };
+/** For each registration at a live supernode: the node's entries in the index. */
+const indexedLists = memoize(({ world }: Sample) =>
+  liveSupernodes(world).flatMap(([, { index }]) => entriesOf(index.byHolder).map(([, entries]) => entries)),
+);
+
+function detectionTimes(run: Run): DurationStats {
+  return durationsSince(run.before.judged.detection, run.judged.detection);
 }
 
-export function summary(run: RunSummary<SupernodeTypes, JudgeState>): Readonly<Record<string, number>> {
-  const { judged, world } = run;
-  const before = run.before.judged;
-  const detection = durationsSince(before.detection, judged.detection);
-  const malformed = sum(processesWithRole(world, 'supernode'), ({ state }) => (state as SupernodeState).malformed);
-  const searches = sum(SEARCHES, (kind) => run.countEnded(kind));
-  return {
-    'nodes removed': detection.count,
-    'detection time mean': meanUs(detection),
-    'detection time max': detection.maxUs,
-    'false removals': judged.falseRemovals - before.falseRemovals,
-    'wrong locations': judged.wrong.count - before.wrong.count,
-    'found through the group': judged.foundByGroup - before.foundByGroup,
-    'malformed datagrams': malformed,
-    'datagrams per search': ratio(countSent(['wire'], run.sentByKind), searches),
-  };
+function countSearches(run: Run): number {
+  return sum(SEARCHES, (kind) => run.countEnded(kind));
 }

@@ -1,101 +1,115 @@
-/** What is measured in a run, with definitions. */
-import { kindsFor, type MetricDefinition, type RunSummary, type World } from '../../../sim/protocol.ts';
-import { durationsSince, meanUs } from '../../common/durations.ts';
+/** The metrics of a run: their definitions and formulas. */
+import { type GaugeSample, kindsFor, type MetricSpec, memoize, type RunSummary } from '../../../sim/protocol.ts';
+import { type DurationStats, durationsSince, meanUs } from '../../common/durations.ts';
 import { countSent, mean, ratio, sum } from '../../common/numbers.ts';
+import type { ReportOrder } from '../../common/report-order.ts';
 import { addressesIn } from '../../common/trie.ts';
 import { MESSAGES } from '../messages.ts';
 import type { SuperpeerTypes } from '../types.ts';
 import { keysOf, livePeers, liveSuperpeers, orphansIn, servesNow } from './ground-truth.ts';
 import { type JudgeState, SEARCHES } from './state.ts';
 
-export const METRICS: Readonly<Record<string, MetricDefinition>> = {
-  'live peers': { unit: 'peers', description: 'Live peers.' },
+type Metric = MetricSpec<SuperpeerTypes, JudgeState>;
+type Sample = GaugeSample<SuperpeerTypes, JudgeState>;
+type Run = RunSummary<SuperpeerTypes, JudgeState>;
+
+export const METRICS: Readonly<Record<string, Metric>> = {
+  'live peers': { unit: 'peers', description: 'Live peers.', gauge: ({ world }) => livePeers(world).length },
   'orphaned peers': {
     unit: 'peers',
     description: 'Live peers that no live superpeer has registered. Peers that are leaving do not count.',
+    gauge: ({ world }) => orphansIn(world).length,
   },
   'dark peers': {
     unit: 'peers',
     description: 'Peers that have shut down because their superpeer was gone.',
     wholeRun: true,
+    gauge: (sample) => sample.judged.dark.count,
+    summary: (run) => run.judged.dark.count,
   },
   'stale entries': {
     unit: 'entries',
     description: 'Index entries of live superpeers for resources that the peer no longer serves.',
+    gauge: countStaleEntries,
   },
-  'peers per superpeer mean': { unit: 'peers', description: 'Registered peers of a live superpeer: the mean.' },
-  'peers per superpeer max': { unit: 'peers', description: 'Registered peers of a live superpeer: the maximum.' },
+  'peers per superpeer mean': {
+    unit: 'peers',
+    description: 'Registered peers of a live superpeer: the mean.',
+    gauge: (sample) => mean(peersPerSuperpeer(sample)),
+  },
+  'peers per superpeer max': {
+    unit: 'peers',
+    description: 'Registered peers of a live superpeer: the maximum.',
+    gauge: (sample) => Math.max(0, ...peersPerSuperpeer(sample)),
+  },
   'success ratio': {
     unit: 'ratio',
     description: 'Share of searches and downloads with a correct outcome. "Not found" can be correct.',
+    summary: (run) => (countSearches(run) === 0 ? 1 : countSearches(run, 'correct') / countSearches(run)),
   },
   'messages per search': {
     unit: 'messages',
     description: 'Searches, lookups and their answers, for each search or download of a client.',
+    summary: (run) => ratio(countSent(kindsFor(MESSAGES, 'search'), run.sentByKind), countSearches(run)),
   },
   'lookups per search': {
     unit: 'messages',
     description: 'Lookups between superpeers, for each search or download of a client.',
+    summary: (run) => ratio(countSent(['lookup'], run.sentByKind), countSearches(run)),
   },
   'load mean': {
     unit: 'requests',
     description: 'Searches and lookups that a superpeer has handled since its last start: the mean.',
     wholeRun: true,
+    summary: (run) => mean(loads(run)),
   },
   'load max': {
     unit: 'requests',
     description: 'Searches and lookups that a superpeer has handled since its last start: the maximum.',
     wholeRun: true,
+    summary: (run) => Math.max(0, ...loads(run)),
   },
   're-homing time mean': {
     unit: 'us',
     description: "From the end of a peer's last superpeer to its registration with another: the mean.",
+    summary: (run) => meanUs(rehomingTimes(run)),
   },
   're-homing time max': {
     unit: 'us',
     description: "From the end of a peer's last superpeer to its registration with another: the longest.",
     wholeRun: true,
+    summary: (run) => rehomingTimes(run).maxUs,
   },
   're-homings': {
     unit: 'peers',
     description: 'How often a peer that had lost its superpeer was registered with another.',
+    summary: (run) => rehomingTimes(run).count,
   },
 };
 
-export function gauges(world: World<SuperpeerTypes>, judged: JudgeState): Readonly<Record<string, number>> {
-  let stale = 0;
-  const loads = liveSuperpeers(world).map(([, superpeer]) => {
-    const registered = addressesIn(superpeer.registrations);
-    for (const peer of registered)
-      stale += keysOf(superpeer, peer).filter((key) => !servesNow(peer, key, world)).length;
-    return registered.length;
-  });
-  return {
-    'live peers': livePeers(world).length,
-    'orphaned peers': orphansIn(world).length,
-    'dark peers': judged.dark.count,
-    'stale entries': stale,
-    'peers per superpeer mean': mean(loads),
-    'peers per superpeer max': Math.max(0, ...loads),
-  };
+export const REPORT_ORDER: ReportOrder = { 're-homings': ['dark peers'] };
+
+/** Each live superpeer with its registered peers. */
+const registrations = memoize(({ world }: Sample) =>
+  liveSuperpeers(world).map(([, superpeer]) => ({ superpeer, peers: addressesIn(superpeer.registrations) })),
+);
+
+function peersPerSuperpeer(sample: Sample): readonly number[] {
+  return registrations(sample).map(({ peers }) => peers.length);
 }
 
-export function summary(run: RunSummary<SuperpeerTypes, JudgeState>): Readonly<Record<string, number>> {
-  const { judged, world, sentByKind, before } = run;
-  const rehoming = durationsSince(before.judged.rehoming, judged.rehoming);
-  const searches = sum(SEARCHES, (kind) => run.countEnded(kind));
-  const correct = sum(SEARCHES, (kind) => run.countEnded(kind, 'correct'));
-  const perSearch = (kinds: readonly string[]) => ratio(countSent(kinds, sentByKind), searches);
-  const handled = liveSuperpeers(world).map(([, superpeer]) => superpeer.handled);
-  return {
-    'success ratio': searches === 0 ? 1 : correct / searches,
-    'messages per search': perSearch(kindsFor(MESSAGES, 'search')),
-    'lookups per search': perSearch(['lookup']),
-    'load mean': mean(handled),
-    'load max': Math.max(0, ...handled),
-    're-homing time mean': meanUs(rehoming),
-    're-homing time max': rehoming.maxUs,
-    're-homings': rehoming.count,
-    'dark peers': judged.dark.count,
-  };
+function countStaleEntries(sample: Sample): number {
+  return sum(registrations(sample), ({ superpeer, peers }) =>
+    sum(peers, (peer) => keysOf(superpeer, peer).filter((key) => !servesNow(peer, key, sample.world)).length),
+  );
+}
+
+function countSearches(run: Run, verdict?: string): number {
+  return sum(SEARCHES, (kind) => run.countEnded(kind, verdict));
+}
+
+const loads = memoize(({ world }: Run) => liveSuperpeers(world).map(([, superpeer]) => superpeer.handled));
+
+function rehomingTimes(run: Run): DurationStats {
+  return durationsSince(run.before.judged.rehoming, run.judged.rehoming);
 }
