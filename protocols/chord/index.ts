@@ -1,19 +1,24 @@
 /**
- * Chord, a ring-shaped distributed hash table for files. Read `chord.ts` first: it is the paper's
- * protocol. `state.ts` says what a peer keeps, and `peer.ts` which function handles each input.
+ * Chord, a ring-shaped distributed hash table for files.
  *
- * - `lookup.ts`, `routing.ts`: the messages of a lookup. `tables.ts`: changes to the tables.
- * - `routines.ts`, `leave.ts`, `options.ts`, `recovery.ts`: the rest of a peer's life.
- * - `variants/`: what `described` and `correct` change. `storage/`: files and their copies.
- * - `setup/`: what a scenario can say. `judge/`: verdicts, properties and metrics.
- * - `describe.ts`, `view.ts`, `scene.ts`: texts and pictures.
+ * Read `chord.ts` first: it is the paper's protocol. `state.ts` says what a peer keeps,
+ * `messages.ts` what it sends, and `peer.ts` which function handles each input. Then:
+ * - `lookup.ts`, `routing.ts`: the messages of a lookup;
+ * - `tables.ts`: changes to the predecessor, the successor list and the fingers;
+ * - `maintenance/`: the periodic routines, leaving, and recovery after isolation or a partition;
+ * - `storage/`: files and their replicas;
+ * - `variants/`: what `described` and `correct` change. Their traits are in `setup/variants.ts`.
+ *
+ * `setup/` has what a scenario can say, `judge/` the verdicts, properties and metrics, and `show/`
+ * the texts and pictures.
  */
 import { defineSystem } from '../../sim/protocol.ts';
 import { withReportOrder } from '../common/report-order.ts';
 import { explain, flaws } from './judge/explain.ts';
-import { type JudgeState, judge } from './judge/judge.ts';
+import { judge } from './judge/judge.ts';
 import { METRICS, REPORT_ORDER } from './judge/metrics.ts';
 import { PROPERTIES } from './judge/properties.ts';
+import type { JudgeState } from './judge/state.ts';
 import { MESSAGES } from './messages.ts';
 import { peer } from './peer.ts';
 import { type ChordSettings, chordSettings, configure } from './setup/config.ts';

@@ -2,10 +2,16 @@
  * System 5: gossip. Peers tell each other which files every peer has, by random messages and
  * without a server.
  *
- * Read `activities.ts` first: it has the protocol of the report, with its five activities. `peer.ts`
- * lists the parts that can be added to it. `messages.ts` has what peers send, and `variants.ts` the
- * flaws of the original. The judge (`judge.ts`, `verdict.ts`) compares what peers know with
- * `truth.ts`.
+ * Read `gossip.ts` first: it is the original protocol, with its five activities. `state.ts` says
+ * what a peer keeps, `messages.ts` what it sends, and `peer.ts` which function handles each input.
+ * Then:
+ * - `metadata.ts`: the versioned data that peers gossip about;
+ * - `queries.ts`: the operations of clients;
+ * - `extensions/`: anti-entropy, rumor mongering, a failure detector, push-sum and quorums;
+ * - `setup/variants.ts`: the flaws of the original, and the traits that fix them.
+ *
+ * `setup/` has what a scenario can say, `judge/` the verdicts, properties and metrics, and `show/`
+ * the texts and pictures.
  */
 import { defineSystem } from '../../sim/protocol.ts';
 import { withReportOrder } from '../common/report-order.ts';

@@ -1,11 +1,11 @@
 /**
- * A peer: which part handles which input. The protocol itself is in `activities.ts`, and the answers
- * to clients in `answer.ts`. The other parts are not in the report:
+ * A peer: which function handles each input. The original protocol is in `gossip.ts`, and the
+ * clients' operations are in `queries.ts`. `partners.ts` draws the partners, among all peers or
+ * among a peer's neighbours. The files in `extensions/` go beyond the original:
  * - `anti-entropy.ts` and `rumor.ts` replace activities 2 and 3 by a cycle every t2;
- * - `detector.ts` uses new versions as heartbeats;
+ * - `failure-detector.ts` uses new versions as heartbeats;
  * - `push-sum.ts` estimates the mean of the peers' values;
- * - `quorum.ts` reads and writes metadata without waiting for gossip;
- * - `partners.ts` draws partners, among all peers or among the neighbours of a `topology.ts`.
+ * - `quorum.ts` reads and writes metadata without waiting for gossip.
  */
 import { type Address, byMessage, type DatagramHandlers, defineMachine, type OfKind } from '../../sim/protocol.ts';
 import { complete } from '../common/replies.ts';

@@ -4,21 +4,23 @@
  *
  *     ┌── which node serves sport? ──▶ agent ── log in, assign areas ──▶ database ◀──▶ standby
  *   client                               │                                ▲   ▲           ▲
- *     │                            are you well?                          │   └─ arbiter ─┘
+ *     │                            health check                           │   └─ arbiter ─┘
  *     │                                  ▼                                │
  *     └── publish, read ────────────▶ gateway ──▶ one of its nodes ───────┘
  *
- * Read `client.ts` and `agent.ts` first, and `types.ts` for the state of each role. Then:
- * - the commissions: `gateway.ts`, `node.ts`, and `serving.ts`, by which nodes and agents use the
- *   database;
- * - the database: `database.ts`, its statements (`statements.ts`), transactions
- *   (`transactions.ts`), tables (`tables.ts`) and log (`log.ts`); with a standby also
- *   `replication.ts` and `arbiter.ts`;
- * - the judge: `judge.ts`; `truth.ts` follows what is committed, `verdict.ts` rates single
- *   outcomes, and `area-history.ts` checks all outcomes in an area together, with the specification
- *   in `area-model.ts`.
+ * Read `client.ts` and `agent.ts` first. `state.ts` says what each role keeps, and `messages.ts`
+ * what it sends. Then:
+ * - `gateway.ts`, `node.ts`: a service;
+ * - `database-client.ts`: how nodes and agents use the database;
+ * - `database/`: its machine (`database.ts`), statements, transactions, tables and log; with a
+ *   standby also `replication.ts` and `arbiter.ts`;
+ * - `setup/variants.ts`: the flaws of the original, and the traits that fix them.
  *
- * `messages.ts` has what the processes send, and `variants.ts` the flaws of the original.
+ * `setup/` has what a scenario can say, `judge/` the verdicts, properties and metrics, and `show/`
+ * the texts and pictures.
+ *
+ * The original calls a service a *comisión*. So the keys of settings, states and messages say
+ * `commission`.
  */
 import { defineSystem } from '../../sim/protocol.ts';
 import { withReportOrder } from '../common/report-order.ts';
@@ -27,6 +29,7 @@ import { client } from './client.ts';
 import { arbiter } from './database/arbiter.ts';
 import { database } from './database/database.ts';
 import { gateway } from './gateway.ts';
+import { flaws } from './judge/explain.ts';
 import { judge } from './judge/judge.ts';
 import { METRICS, REPORT_ORDER } from './judge/metrics.ts';
 import { PROPERTIES } from './judge/properties.ts';
@@ -36,7 +39,7 @@ import { node } from './node.ts';
 import { configure, type NewsSettings, newsSettings } from './setup/config.ts';
 import { membership } from './setup/membership.ts';
 import { OPERATIONS } from './setup/operations.ts';
-import { flaws, VARIANTS } from './setup/variants.ts';
+import { VARIANTS } from './setup/variants.ts';
 import { describe } from './show/describe.ts';
 import { scene } from './show/scene.ts';
 import { type NewsView, view } from './show/view.ts';

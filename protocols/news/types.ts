@@ -1,13 +1,14 @@
 /**
- * The types of each role: what it gets at its start (boot), its state, what survives a crash
- * (durable), its timers, and the tags of its requests.
+ * The types of each role, apart from its messages and its state: what it gets at its start (boot),
+ * what survives a crash (durable), its timers, and the tags of its requests.
  */
 import type { Address, Context, OfKind, OperationId, ProtocolTypes, RequestId, World } from '../../sim/protocol.ts';
-import type { Log, Position } from './database/log.ts';
-import type { Operation, Outcome, Overview, ServiceRow, StatementResult, Transaction } from './database/statements.ts';
+import type { Log } from './database/log.ts';
+import type { Operation, Outcome, ServiceRow, StatementResult, Transaction } from './database/statements.ts';
 import type { Tables } from './database/tables.ts';
 import type { Configuration, Message, UserRequest } from './messages.ts';
 import type { NewsConfig } from './setup/config.ts';
+import type { AgentState, ArbiterState, ClientState, DatabaseState, GatewayState, NodeState, State } from './state.ts';
 
 interface Common extends ProtocolTypes {
   Config: NewsConfig;
@@ -19,7 +20,6 @@ interface Common extends ProtocolTypes {
 
 type Role = ClientTypes | GatewayTypes | NodeTypes | AgentTypes | DatabaseTypes | ArbiterTypes;
 export type Boot = Role['Boot'];
-export type State = Role['State'];
 
 /** The whole system, as the engine and the judge see it. */
 export interface NewsTypes extends Common {
@@ -68,19 +68,6 @@ export interface ClientDurable {
   readonly incarnation: number;
 }
 
-export interface ClientState extends Omit<ClientBoot, 'opening'> {
-  /** Null while not logged in. */
-  readonly token: number | null;
-  /** Index of the agent that it asks. */
-  readonly agent: number;
-  readonly incarnation: number;
-  readonly nextNumber: number;
-  /** Numbers of the open requests, ascending. */
-  readonly open: readonly number[];
-  /** How many operations have ended here. */
-  readonly ended: number;
-}
-
 /** An operation that a client tries. */
 export interface Attempt {
   readonly id: OperationId;
@@ -123,19 +110,6 @@ export interface GatewayBoot {
   readonly agents: readonly Address[];
 }
 
-export interface GatewayState extends GatewayBoot {
-  /** Index of the agent that it asks. */
-  readonly agent: number;
-  /** Whether an agent has confirmed the registration. */
-  readonly registered: boolean;
-  /** The replicas in rotation. One that fails is removed until it enrols again. */
-  readonly replicas: readonly Address[];
-  /** Index of the replica that is next. */
-  readonly turn: number;
-  /** Number of requests that a replica has not answered yet. */
-  readonly forwarding: number;
-}
-
 /** A forwarded request. */
 export interface Forward {
   readonly kind: 'forward';
@@ -162,18 +136,6 @@ export interface NodeBoot {
   readonly commission: string;
   readonly gateway: Address;
   readonly databases: readonly Address[];
-}
-
-export interface NodeState extends NodeBoot {
-  /** The last known primary database. */
-  readonly primary: Address;
-  /** Waiting requests; the node processes the first one. */
-  readonly queue: readonly { readonly id: RequestId; readonly request: UserRequest }[];
-  /** Number of requests that wait for the database. */
-  readonly atDatabase: number;
-  /** Number of requests accepted since the start. */
-  readonly requests: number;
-  readonly leaving: boolean;
 }
 
 // --- Calls of the database, by nodes and agents ---
@@ -228,15 +190,6 @@ export interface AgentBoot {
   readonly databases: readonly Address[];
 }
 
-export interface AgentState extends AgentBoot {
-  /** The last known primary database. */
-  readonly primary: Address;
-  /** The last overview from the database, with its own changes since. See `agent.ts`. */
-  readonly view: Overview | null;
-  /** Commissions with a health check on its way. */
-  readonly checking: readonly string[];
-}
-
 // --- Database ---
 
 export interface DatabaseTypes extends Common {
@@ -266,46 +219,6 @@ export interface DatabaseDurable {
   readonly joined: number;
 }
 
-export interface DatabaseState extends Omit<DatabaseBoot, 'seed'> {
-  /** As it was saved last. */
-  readonly durable: DatabaseDurable;
-  /** `asking` until the arbiter has sent the configuration. */
-  readonly duty: 'primary' | 'standby' | 'asking';
-  /** The tables after all entries of its log. */
-  readonly tables: Tables;
-  /** The committed tables, up to the log entry `committedUpTo`. */
-  readonly committed: Tables;
-  /** Number of the last log entry in `committed`; −1 while a primary does not know it. */
-  readonly committedUpTo: number;
-  /** Waiting transactions; the first one is executed next. */
-  readonly queue: readonly { readonly id: RequestId; readonly transaction: Transaction }[];
-  /** Executed transactions whose answers wait until the standby has logged them too. */
-  readonly executed: readonly { readonly id: RequestId; readonly answer: StatementResult }[];
-  /** Number of transactions answered since the start. */
-  readonly answered: number;
-  readonly replication: Replication;
-}
-
-/** What a primary knows of its standby. */
-export interface Replication {
-  /** The database that gets its log, or null. */
-  readonly follower: Address | null;
-  /**
-   * Whether answers wait for the follower: from before it is in sync until after it is expelled.
-   */
-  readonly required: boolean;
-  /** Whether log entries are on their way to the follower. */
-  readonly shipping: boolean;
-  /** The known end of the follower's log; null if it needs a snapshot. */
-  readonly followerAt: Position | null;
-  /** Failed messages to the follower, in a row. */
-  readonly misses: number;
-  /** Whether a request to the arbiter is on its way. */
-  readonly changing: boolean;
-  /** The epoch in which it became primary. It ignores replies to earlier messages. */
-  readonly term: number;
-}
-
 /** What the follower confirms with its reply. */
 export interface ShipTag {
   readonly kind: 'ship';
@@ -331,9 +244,4 @@ export interface ArbiterTypes extends Common {
 export interface ArbiterBoot {
   readonly role: 'arbiter';
   readonly databases: readonly Address[];
-}
-
-export interface ArbiterState {
-  readonly role: 'arbiter';
-  readonly configuration: Configuration;
 }

@@ -2,10 +2,15 @@
  * System 1: supernodes with multicast search. Each node registers its files with a supernode.
  * Supernodes keep an index, check the health of their nodes, and ask each other over UDP multicast.
  *
- * Read the two roles first: `supernode.ts` and `node.ts`. Their activities are in
- * `supernode-search.ts`, `supernode-liveness.ts`, `node-search.ts` and `node-registration.ts`.
- * `messages.ts` has what they send, and `variants.ts` the flaws of the original. The judge
- * (`judge.ts`, `verdict.ts`) compares their answers with `truth.ts`.
+ * Read the two roles first: `supernode.ts` and `node.ts`. `state.ts` says what they keep, and
+ * `messages.ts` what they send. Then:
+ * - `supernode-search.ts`, `supernode-liveness.ts`: a supernode's searches and failure detector;
+ * - `node-search.ts`, `node-registration.ts`: a node's searches and registration;
+ * - `resources.ts`, `locations.ts`: files with their hashes, and their URLs;
+ * - `setup/variants.ts`: the flaws of the original, and the traits that fix them.
+ *
+ * `setup/` has what a scenario can say, `judge/` the verdicts, properties and metrics, and `show/`
+ * the texts and pictures.
  */
 import { defineSystem } from '../../sim/protocol.ts';
 import { explain, flaws } from './judge/explain.ts';

@@ -3,10 +3,15 @@
  * registers its files. Superpeers keep an index and ask each other. Files are sent from peer to
  * peer.
  *
- * Read the three roles first: `superpeer.ts`, `peer.ts` and `balancer.ts`. Their activities are in
- * `superpeer-search.ts`, `superpeer-peers.ts`, `superpeer-liveness.ts`, `peer-search.ts` and
- * `peer-home.ts`. `messages.ts` has what they send, and `variants.ts` the flaws of the original.
- * The judge (`judge.ts`, `verdict.ts`) compares their answers with `truth.ts`.
+ * Read the three roles first: `superpeer.ts`, `peer.ts` and `balancer.ts`. `state.ts` says what
+ * they keep, and `messages.ts` what they send. Then:
+ * - `superpeer-search.ts`, `superpeer-peers.ts`, `superpeer-liveness.ts`: a superpeer's searches,
+ *   its registered peers, and its failure detector for other superpeers;
+ * - `peer-search.ts`, `peer-registration.ts`: a peer's searches, and how it finds a superpeer;
+ * - `setup/variants.ts`: the flaws of the original, and the traits that fix them.
+ *
+ * `setup/` has what a scenario can say, `judge/` the verdicts, properties and metrics, and `show/`
+ * the texts and pictures.
  */
 import { defineSystem } from '../../sim/protocol.ts';
 import { withReportOrder } from '../common/report-order.ts';

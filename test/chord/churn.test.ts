@@ -3,7 +3,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { chord } from '../../protocols/chord/index.ts';
-import type { JudgeState } from '../../protocols/chord/judge/judge.ts';
+import type { JudgeState } from '../../protocols/chord/judge/state.ts';
 import type { ChordTypes } from '../../protocols/chord/types.ts';
 import { type Expectation, MINUTE, type NetworkPlan, planOf, SECOND, Simulation } from '../../sim/index.ts';
 import { runs } from '../long.ts';

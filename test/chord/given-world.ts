@@ -1,6 +1,6 @@
 /** A moment of a ring, written down peer by peer: for judges, gauges and pictures. */
 import { chord } from '../../protocols/chord/index.ts';
-import type { JudgeState } from '../../protocols/chord/judge/judge.ts';
+import type { JudgeState } from '../../protocols/chord/judge/state.ts';
 import type { Message } from '../../protocols/chord/messages.ts';
 import { firstMember } from '../../protocols/chord/setup/ideal.ts';
 import { blankState, EMPTY_DIRECTORY, type PeerState } from '../../protocols/chord/state.ts';

@@ -3,7 +3,7 @@ import { fc, test as random } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
 import { between } from '../../protocols/chord/identifiers.ts';
 import { chord } from '../../protocols/chord/index.ts';
-import type { JudgeState } from '../../protocols/chord/judge/judge.ts';
+import type { JudgeState } from '../../protocols/chord/judge/state.ts';
 import { idealFingers } from '../../protocols/chord/setup/ideal.ts';
 import {
   blankState,

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { chord } from '../../protocols/chord/index.ts';
 import { captureRing, findRings } from '../../protocols/chord/judge/ground-truth.ts';
-import type { JudgeState } from '../../protocols/chord/judge/judge.ts';
+import type { JudgeState } from '../../protocols/chord/judge/state.ts';
 import { blankState, type PeerState } from '../../protocols/chord/state.ts';
 import type { ChordTypes } from '../../protocols/chord/types.ts';
 import { formatNumber, type RunSummary, SECOND } from '../../sim/index.ts';

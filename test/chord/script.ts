@@ -1,5 +1,5 @@
 import { chord } from '../../protocols/chord/index.ts';
-import type { JudgeState } from '../../protocols/chord/judge/judge.ts';
+import type { JudgeState } from '../../protocols/chord/judge/state.ts';
 import type { PeerState } from '../../protocols/chord/state.ts';
 import type { ChordTypes } from '../../protocols/chord/types.ts';
 import { type Action, type OperationRecord, planOf, SECOND, Simulation } from '../../sim/index.ts';

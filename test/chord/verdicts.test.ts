@@ -1,7 +1,7 @@
 // What the judge says of each kind of answer, and how it explains a wrong one.
 import { describe, expect, test } from 'vitest';
 import { chord } from '../../protocols/chord/index.ts';
-import { isStored, type JudgeState, storedCount, storedFile, storedFiles } from '../../protocols/chord/judge/judge.ts';
+import { isStored, type JudgeState, storedCount, storedFile, storedFiles } from '../../protocols/chord/judge/state.ts';
 import type { Note, Operation, Outcome } from '../../protocols/chord/types.ts';
 import { SECOND } from '../../sim/index.ts';
 import { file, files, p } from './conversation.ts';

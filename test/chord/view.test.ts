@@ -1,7 +1,7 @@
 // The picture as plain data.
 import { describe, expect, test } from 'vitest';
 import { chord } from '../../protocols/chord/index.ts';
-import type { JudgeState } from '../../protocols/chord/judge/judge.ts';
+import type { JudgeState } from '../../protocols/chord/judge/state.ts';
 import { MESSAGES } from '../../protocols/chord/messages.ts';
 import type { ChordView } from '../../protocols/chord/show/view.ts';
 import { type Observer, planOf, SECOND, Simulation } from '../../sim/index.ts';

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { keysOf } from '../../protocols/news/database/tables.ts';
 import { news } from '../../protocols/news/index.ts';
 import type { JudgeState } from '../../protocols/news/judge/state.ts';
-import type { GatewayState } from '../../protocols/news/types.ts';
+import type { GatewayState } from '../../protocols/news/state.ts';
 import { MILLISECOND, type PlanParts, planOf, SECOND, Simulation } from '../../sim/index.ts';
 import { ask, at, crash, everything, PROPERTY_NAMES, runNews, story, work } from './support.ts';
 

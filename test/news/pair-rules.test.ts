@@ -19,7 +19,8 @@ import {
 } from '../../protocols/news/database/tables.ts';
 import { execute } from '../../protocols/news/database/transactions.ts';
 import type { Configuration, Message, Ship } from '../../protocols/news/messages.ts';
-import type { ArbiterTypes, DatabaseState, DatabaseTypes, Replication, ShipTag } from '../../protocols/news/types.ts';
+import type { DatabaseState, Replication } from '../../protocols/news/state.ts';
+import type { ArbiterTypes, DatabaseTypes, ShipTag } from '../../protocols/news/types.ts';
 import { configOf, Stage } from './stage.ts';
 
 const [SELF, OTHER, ARBITER] = [0, 1, 2];

@@ -15,7 +15,7 @@ import {
 import { news } from '../../protocols/news/index.ts';
 import { findPrimary } from '../../protocols/news/judge/ground-truth.ts';
 import { clockUs, EMPTY_JUDGE_STATE, numberKey, tick } from '../../protocols/news/judge/state.ts';
-import type { DatabaseState, State } from '../../protocols/news/types.ts';
+import type { DatabaseState, State } from '../../protocols/news/state.ts';
 import { SECOND } from '../../sim/index.ts';
 import { ALL, Court, PUBLISH } from './court.ts';
 

@@ -11,7 +11,8 @@ import type {
 import { EMPTY_TABLES, put } from '../../protocols/news/database/tables.ts';
 import { MESSAGES, type Message } from '../../protocols/news/messages.ts';
 import { describe } from '../../protocols/news/show/describe.ts';
-import type { NewsTypes, Note, State } from '../../protocols/news/types.ts';
+import type { State } from '../../protocols/news/state.ts';
+import type { NewsTypes, Note } from '../../protocols/news/types.ts';
 import { letterOf, messageLines, type Samples, sections, textLines } from '../common/words.ts';
 import { configOf } from './stage.ts';
 

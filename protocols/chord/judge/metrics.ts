@@ -16,7 +16,7 @@ import { isKnown, type Peer, type PeerState } from '../state.ts';
 import { firstFreeFinger } from '../tables.ts';
 import type { ChordTypes } from '../types.ts';
 import { captureRing, findRings, isSuccessor, type Ring } from './ground-truth.ts';
-import { type JudgeState, storedCount, storedFiles } from './judge.ts';
+import { type JudgeState, storedCount, storedFiles } from './state.ts';
 
 type Metric = MetricSpec<ChordTypes, JudgeState>;
 type Sample = GaugeSample<ChordTypes, JudgeState>;

@@ -21,7 +21,7 @@ import {
   nameOf,
   type Ring,
 } from './ground-truth.ts';
-import { type JudgeState, storedFiles } from './judge.ts';
+import { type JudgeState, storedFiles } from './state.ts';
 
 type ChordProperty = Property<ChordTypes, JudgeState>;
 type RingCheck = (ring: Ring) => Violation | null;

@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { type OperationDraw, type OperationSpec, SetupError, settings, zSize } from '../../../sim/protocol.ts';
 import { hashToIdentifier, truncateIdentifier } from '../identifiers.ts';
-import { type JudgeState, storedCount, storedFile } from '../judge/judge.ts';
+import { type JudgeState, storedCount, storedFile } from '../judge/state.ts';
 import { isMember } from '../state.ts';
 import type { ChordTypes, Operation, ProtocolStep } from '../types.ts';
 

@@ -9,7 +9,7 @@ import {
   type SceneNode,
   type World,
 } from '../../../sim/protocol.ts';
-import type { JudgeState } from '../judge/judge.ts';
+import type { JudgeState } from '../judge/state.ts';
 import type { ChordTypes } from '../types.ts';
 import { type ChordView, type PeerView, type PointerView, type SelectedView, view } from './view.ts';
 

@@ -2,7 +2,7 @@
 import type { Address, OperationId, ProcessStatus, ViewFocus } from '../../../sim/protocol.ts';
 import { countBelow, fingerStart, successorIndex } from '../identifiers.ts';
 import { captureRing, findRings, type Ring } from '../judge/ground-truth.ts';
-import type { JudgeState } from '../judge/judge.ts';
+import type { JudgeState } from '../judge/state.ts';
 import { toPath } from '../lookup.ts';
 import { isResponsible, type Peer, type PeerState, type SharedFile } from '../state.ts';
 import type { ChordWorld, Route } from '../types.ts';

@@ -27,7 +27,8 @@
 import type { Address, OfKind, RequestId } from '../../../sim/protocol.ts';
 import { reply } from '../../common/replies.ts';
 import type { Configuration, Message, Ship } from '../messages.ts';
-import type { DatabaseContext, DatabaseState, Replication, ShipTag } from '../types.ts';
+import type { DatabaseState, Replication } from '../state.ts';
+import type { DatabaseContext, ShipTag } from '../types.ts';
 import { append, endOf, entriesAfter, executeAll, type Log, replay, samePosition } from './log.ts';
 
 /** The standby is expelled when this many messages in a row have failed. */

@@ -10,7 +10,8 @@ import type { NewsRow, Statement } from '../database/statements.ts';
 import { get, has, keysOf, newsKey, put, removedRows, type Tables } from '../database/tables.ts';
 import { execute } from '../database/transactions.ts';
 import type { NewsConfig } from '../setup/config.ts';
-import type { DatabaseState, NewsWorld } from '../types.ts';
+import type { DatabaseState } from '../state.ts';
+import type { NewsWorld } from '../types.ts';
 import {
   areaKey,
   type JudgeState,

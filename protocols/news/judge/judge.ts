@@ -5,7 +5,8 @@ import type { Address, Judge, Judgement, Observation, OperationId, OperationReco
 import type { NewsRow, Outcome } from '../database/statements.ts';
 import { get, keysOf, memberKey, put, remove, scan } from '../database/tables.ts';
 import { operationText } from '../messages.ts';
-import type { ClientState, DatabaseState, NewsTypes, NewsWorld, State } from '../types.ts';
+import type { ClientState, DatabaseState, State } from '../state.ts';
+import type { NewsTypes, NewsWorld } from '../types.ts';
 import { initialRecord, recordEnd } from './area-history.ts';
 import { findPrimary, followLog, updateFailovers, withProcess } from './ground-truth.ts';
 import {

@@ -2,7 +2,8 @@
 import type { Address, Property, Violation } from '../../../sim/protocol.ts';
 import { processesWithRole, violation } from '../../common/world.ts';
 import { groups, has, keysOf, SEPARATOR, scan, type Table, type Tables } from '../database/tables.ts';
-import type { NewsTypes, NewsWorld, State } from '../types.ts';
+import type { State } from '../state.ts';
+import type { NewsTypes, NewsWorld } from '../types.ts';
 import { failoverBoundUs, lateMessage, servedBy } from './ground-truth.ts';
 import type { Anomaly, JudgeState } from './state.ts';
 

@@ -11,7 +11,8 @@ import { byKind } from '../../common/texts.ts';
 import type { Outcome } from '../database/statements.ts';
 import { scan } from '../database/tables.ts';
 import { answerText, newsText, operationText } from '../messages.ts';
-import type { NewsTypes, Note, State } from '../types.ts';
+import type { State } from '../state.ts';
+import type { NewsTypes, Note } from '../types.ts';
 
 export const describe: Describe<NewsTypes> = {
   state,

@@ -3,7 +3,8 @@ import type { Address, ProcessStatus, World } from '../../../sim/protocol.ts';
 import type { NewsRow } from '../database/statements.ts';
 import { get, has, keysOf, prefixOf, scan } from '../database/tables.ts';
 import { type JudgeState, numberKey } from '../judge/state.ts';
-import type { DatabaseState, NewsTypes } from '../types.ts';
+import type { DatabaseState } from '../state.ts';
+import type { NewsTypes } from '../types.ts';
 
 export interface NewsView {
   readonly clients: readonly ClientView[];

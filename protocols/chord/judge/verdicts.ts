@@ -1,0 +1,191 @@
+/**
+ * Whether an outcome was right.
+ *
+ * A lookup is right if its answer was successor(key) at some instant between its start and its end.
+ * A peer is a member from the end of its own join until it stops. So, as in the papers, the answers
+ * of peers that have not noticed it yet are wrong.
+ */
+import {
+  type Address,
+  counted,
+  type Judge,
+  type Judgement,
+  type OfKind,
+  type OperationRecord,
+} from '../../../sim/protocol.ts';
+import { successorIndex } from '../identifiers.ts';
+import { isKnown, isMember, type Peer, type SharedFile } from '../state.ts';
+import { fileIn, hasFile } from '../storage/files.ts';
+import type { ChordTypes, ChordWorld, Operation, Outcome, Route } from '../types.ts';
+import { isLiveMember, nameOf } from './ground-truth.ts';
+import { isStored, type JudgeState } from './state.ts';
+import { wasSuccessor } from './timeline.ts';
+
+export const VERDICTS: Judge<ChordTypes, JudgeState>['verdicts'] = {
+  correct: {
+    good: true,
+    description: 'as the membership, and what was stored, had it at some instant while it ran.',
+  },
+  stale: { good: false, description: 'the peer that was named had left the ring before the operation began.' },
+  wrong: {
+    good: false,
+    description:
+      'the peer that was named is on the ring, and was never the successor meanwhile; or the answer is about another key or file.',
+  },
+  failed: { good: false, description: 'no answer: time-outs, or no peer left to ask.' },
+  'false negative': {
+    good: false,
+    description:
+      'the file was not found although a live member has it, or a member knows no peer for a place in its tables although there is one.',
+  },
+  lost: { good: false, description: 'the file was not found, and no live member has it any more.' },
+};
+
+export function verdict(
+  judged: JudgeState,
+  atStart: JudgeState,
+  { issuer, operation, outcome }: OperationRecord<ChordTypes>,
+  world: ChordWorld,
+): Judgement {
+  if (outcome === null) return { verdict: 'failed', why: 'it ended without an outcome' };
+  const judgement = judgeSubject(operation, outcome) ?? verdictOn(outcome, { judged, atStart, issuer, world });
+  const measures = measureOutcome(outcome, world.config.verifies);
+  if (measures === null) return judgement;
+  // Nearly all are correct, and a spread is slow.
+  return judgement === CORRECT ? { verdict: 'correct', measures } : { ...judgement, measures };
+}
+
+/** What an outcome is judged by: `atStart` is the judge's state when the operation began. */
+interface Evidence {
+  readonly judged: JudgeState;
+  readonly atStart: JudgeState;
+  /** The peer that answers. */
+  readonly issuer: Address;
+  readonly world: ChordWorld;
+}
+
+const CORRECT: Judgement = { verdict: 'correct' };
+
+/** Whether the answer is about the key and the file that the client asked for; null if it is. */
+function judgeSubject(operation: Operation, outcome: Outcome): Judgement | null {
+  const asked = operation.kind === 'upload' ? operation.file : operation;
+  if (!('key' in asked) || !('route' in outcome)) return null;
+  const { key } = outcome.route;
+  if (key !== asked.key) return wrong(`the client asked for key ${asked.key}, the answer is about key ${key}`);
+  const file = 'file' in outcome ? outcome.file.name : asked.name;
+  return file === asked.name ? null : wrong(`the client asked for ${asked.name}, the answer is about ${file}`);
+}
+
+function wrong(why: string): Judgement {
+  return { verdict: 'wrong', why };
+}
+
+function verdictOn(outcome: Outcome, evidence: Evidence): Judgement {
+  switch (outcome.kind) {
+    case 'found':
+      return judgeOwner(outcome.owner, outcome.route.key, evidence);
+    case 'stored':
+      return judgeOwner(outcome.at, outcome.route.key, evidence);
+    case 'notFound':
+    case 'notStored':
+      return { verdict: 'failed', why: `no answer for key ${outcome.route.key} after ${attemptsText(outcome.route)}` };
+    case 'noSuchFile':
+    case 'notFetched':
+      return judgeMissing(outcome, evidence);
+    case 'fingerTable':
+      return judgeTable(outcome.fingers, evidence);
+    case 'info':
+      return judgeTable(neighbourEntries(outcome, evidence.world), evidence);
+    case 'files':
+      return judgeFiles(outcome.files, evidence);
+    case 'notInDirectory':
+      return judgeAbsence(outcome.name, evidence);
+    case 'fetched':
+      return CORRECT;
+  }
+}
+
+function attemptsText({ hops, timeouts }: Route): string {
+  return `${counted(hops, 'hop')} and ${counted(timeouts, 'time-out')}`;
+}
+
+function judgeOwner(owner: Peer, key: number, { judged, atStart, world }: Evidence): Judgement {
+  if (wasSuccessor(judged.timeline, atStart.timeline, key, owner)) return CORRECT;
+  const { members } = judged.timeline;
+  const expected = members.length === 0 ? 'no member' : nameOf(world, members[successorIndex(members, key)]);
+  const isThere = isLiveMember(world, owner.address);
+  const why = `key ${key} belongs to ${expected}, the answer was ${nameOf(world, owner)}${isThere ? '' : ', which is gone'}`;
+  return { verdict: isThere ? 'wrong' : 'stale', why };
+}
+
+/** A peer that should be the successor of `start`; null: the table has none there. */
+interface TableEntry {
+  readonly start: number;
+  readonly peer: Peer | null;
+}
+
+/** Each successor follows the one before it, and the peer itself follows its predecessor. */
+function neighbourEntries(info: OfKind<Outcome, 'info'>, world: ChordWorld): readonly TableEntry[] {
+  const { me, predecessor, successors } = info;
+  if (!isMember(world.process(me.address).state)) return [];
+  const after = ({ id }: Peer) => (id + 1) % world.config.ringSize;
+  const known = successors.filter(isKnown);
+  const places: TableEntry[] = known.map((peer, i) => ({ start: after(i === 0 ? me : known[i - 1]), peer }));
+  if (known.length === 0) places.push({ start: after(me), peer: null });
+  if (predecessor === null) return [...places, { start: me.id, peer: null }];
+  return [...places, { start: predecessor.id, peer: predecessor }, { start: after(predecessor), peer: me }];
+}
+
+/** A table is as good as the worst of its places. An empty one is right only where there is no other member. */
+function judgeTable(places: readonly TableEntry[], evidence: Evidence): Judgement {
+  for (const { start, peer } of places) {
+    const judgement = peer === null ? CORRECT : judgeOwner(peer, start, evidence);
+    if (judgement !== CORRECT) return judgement;
+  }
+  const isComplete = places.every(({ peer }) => peer !== null);
+  if (isComplete || evidence.judged.timeline.members.length <= 1) return CORRECT;
+  return { verdict: 'false negative', why: 'a place in its tables is empty, though there are other members' };
+}
+
+/** A peer's list of files must name those that it keeps. */
+function judgeFiles(files: readonly SharedFile[], { issuer, world }: Evidence): Judgement {
+  const { name, state } = world.process(issuer);
+  const isSame = files.length === state.store.length && files.every((file, i) => file.name === state.store[i].name);
+  return isSame ? CORRECT : wrong(`these are not the files that ${name} keeps`);
+}
+
+/** The peer refused to upload the file. */
+function judgeAbsence(file: string, { issuer, world }: Evidence): Judgement {
+  const { name, state } = world.process(issuer);
+  return hasFile(state.directory, file) ? wrong(`${name} has ${file}`) : CORRECT;
+}
+
+type Missing = OfKind<Outcome, 'noSuchFile' | 'notFetched'>;
+
+function judgeMissing({ kind, name, route }: Missing, { judged, atStart, world }: Evidence): Judgement {
+  const wasStored = isStored(atStart, route.key, name);
+  if (!wasStored && kind === 'noSuchFile') return CORRECT;
+  const holder = judged.timeline.members.find(
+    ({ address }) => fileIn(world.process(address).state.store, route.key, name) !== null,
+  );
+  if (wasStored && holder === undefined) return { verdict: 'lost', why: `no peer has ${name} any more` };
+  const where = holder === undefined ? 'no peer has it' : `${nameOf(world, holder)} has it`;
+  const verdict = kind === 'noSuchFile' ? 'false negative' : 'failed';
+  return { verdict, why: `${name} was not found after ${attemptsText(route)}; ${where}` };
+}
+
+function measureOutcome(outcome: Outcome, verifies: boolean): Readonly<Record<string, number>> | null {
+  switch (outcome.kind) {
+    case 'found': {
+      const { hops, timeouts, deadAnswers } = outcome.route;
+      if (!verifies) return { 'path length': hops, 'time-outs': timeouts };
+      return { 'path length': hops, 'time-outs': timeouts, 'dead answers': deadAnswers };
+    }
+    case 'notFound':
+      return { 'time-outs': outcome.route.timeouts };
+    case 'stored':
+      return { holders: outcome.holders };
+    default:
+      return null;
+  }
+}
