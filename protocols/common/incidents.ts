@@ -18,9 +18,11 @@ interface SearchIncidents {
 }
 
 /** Counts an answer to a search if it was wrong or a false negative. */
-export function countSearchResult<J extends SearchIncidents>(judged: J, { verdict, why = '' }: Judgement): J {
-  if (verdict === 'wrong') return { ...judged, wrong: addIncident(judged.wrong, why) };
-  return verdict === 'false negative' ? { ...judged, falseNegatives: addIncident(judged.falseNegatives, why) } : judged;
+export function countSearchResult<J extends SearchIncidents>(judgeState: J, { verdict, why = '' }: Judgement): J {
+  if (verdict === 'wrong') return { ...judgeState, wrong: addIncident(judgeState.wrong, why) };
+  return verdict === 'false negative'
+    ? { ...judgeState, falseNegatives: addIncident(judgeState.falseNegatives, why) }
+    : judgeState;
 }
 
 const NAMES_SHOWN = 5;

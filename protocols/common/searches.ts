@@ -16,10 +16,10 @@ export const NO_SEARCHES = {
 
 /** What a judge does with each kind of observation. */
 interface ObservationHandlers<P extends ProtocolTypes, J> {
-  started(judged: J, address: Address, world: World<P>): J;
-  stopped(judged: J, address: Address, world: World<P>): J;
-  changed(judged: J, address: Address, before: P['State'], after: P['State'], world: World<P>): J;
-  noted(judged: J, address: Address, note: P['Note'], world: World<P>): J;
+  started(judgeState: J, address: Address, world: World<P>): J;
+  stopped(judgeState: J, address: Address, world: World<P>): J;
+  changed(judgeState: J, address: Address, before: P['State'], after: P['State'], world: World<P>): J;
+  noted(judgeState: J, address: Address, note: P['Note'], world: World<P>): J;
 }
 
 /** A judge's `observe`, which also remembers when each of these operations began. */
@@ -27,23 +27,28 @@ export function createObserver<P extends ProtocolTypes, J extends SearchJudgeSta
   searches: readonly string[],
   on: ObservationHandlers<P, J>,
 ) {
-  return (judged: J, seen: Observation<P>, world: World<P>): J => {
-    if (seen.kind === 'changed') return on.changed(judged, seen.address, seen.before, seen.after, world);
-    if (seen.kind === 'noted') return on.noted(judged, seen.address, seen.note, world);
-    if (seen.kind !== 'began') return on[seen.kind](judged, seen.address, world);
+  return (judgeState: J, seen: Observation<P>, world: World<P>): J => {
+    if (seen.kind === 'changed') return on.changed(judgeState, seen.address, seen.before, seen.after, world);
+    if (seen.kind === 'noted') return on.noted(judgeState, seen.address, seen.note, world);
+    if (seen.kind !== 'began') return on[seen.kind](judgeState, seen.address, world);
     const { id, operation, startUs } = seen.record;
-    return searches.includes(operation.kind) ? { ...judged, began: set(judged.began, id, startUs) } : judged;
+    return searches.includes(operation.kind)
+      ? { ...judgeState, began: set(judgeState.began, id, startUs) }
+      : judgeState;
   };
 }
 
 /** A client got its answer. @param rate rates each thing that it asked for. */
 export function recordSearchResult<J extends SearchJudgeState>(
-  judged: J,
+  judgeState: J,
   id: OperationId,
   nowUs: number,
   rate: (startUs: number) => readonly Judgement[],
 ): J {
-  return rate(get(judged.began, id) ?? nowUs).reduce(countSearchResult, { ...judged, began: remove(judged.began, id) });
+  return rate(get(judgeState.began, id) ?? nowUs).reduce(countSearchResult, {
+    ...judgeState,
+    began: remove(judgeState.began, id),
+  });
 }
 
 export const CORRECT: Judgement = { verdict: 'correct' };

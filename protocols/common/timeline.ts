@@ -38,14 +38,14 @@ export interface Timeline {
 export const EMPTY_TIMELINE: Timeline = { ever: null, serving: null, registered: null, present: null, items: null };
 
 /** Records that this place has served the key. */
-export function recordServed(timeline: Timeline, place: string | Address, key: string): Timeline {
-  const keys = get(timeline.ever, place) ?? [];
-  return keys.includes(key) ? timeline : { ...timeline, ever: set(timeline.ever, place, [...keys, key]) };
+export function recordServed(timeline: Timeline, source: string | Address, key: string): Timeline {
+  const keys = get(timeline.ever, source) ?? [];
+  return keys.includes(key) ? timeline : { ...timeline, ever: set(timeline.ever, source, [...keys, key]) };
 }
 
 /** Whether the place has ever served the key. */
-export function everServed(timeline: Timeline, place: string | Address, key: string): boolean {
-  return get(timeline.ever, place)?.includes(key) ?? false;
+export function everServed(timeline: Timeline, source: string | Address, key: string): boolean {
+  return get(timeline.ever, source)?.includes(key) ?? false;
 }
 
 /** Records whether the holder serves the key from now on. */

@@ -138,8 +138,8 @@ function putIntoLeaf<V>(leaf: Leaf<V>, key: Key, value: V): Leaf<V> {
   const at = leaf.entries.findIndex((entry) => entry[0] === key);
   if (at >= 0 && leaf.entries[at][1] === value) return leaf;
   const others = leaf.entries.filter((entry) => entry[0] !== key);
-  const place = others.findIndex((entry) => comesBefore(key, entry[0]));
-  return { hash: leaf.hash, entries: others.toSpliced(place < 0 ? others.length : place, 0, [key, value]) };
+  const index = others.findIndex((entry) => comesBefore(key, entry[0]));
+  return { hash: leaf.hash, entries: others.toSpliced(index < 0 ? others.length : index, 0, [key, value]) };
 }
 
 function removeFrom<V>(node: Trie<V>, hash: number, shift: number, key: Key): Trie<V> {

@@ -265,8 +265,8 @@ export function newsText({ text, author }: NewsRow): string {
   return `"${text}" by ${author}`;
 }
 
-function listText(items: readonly string[], most: number): string {
+function listText(items: readonly string[], maxItems: number): string {
   if (items.length === 0) return 'none';
-  const shown = items.slice(0, most).join(', ');
-  return items.length > most ? `${shown} and ${items.length - most} more` : shown;
+  const shown = items.slice(0, maxItems).join(', ');
+  return items.length > maxItems ? `${shown} and ${items.length - maxItems} more` : shown;
 }

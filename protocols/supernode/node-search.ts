@@ -128,10 +128,10 @@ function tryNext(state: NodeState, pending: PendingSearch, ctx: SupernodeContext
       missingIds(pending).length > 0 && pending.failedTries > 0 && pending.asked < maxRequests(state, ctx.config);
     return again ? ask(state, pending, ctx) : finishSearch(state, pending, ctx);
   }
-  const place = resolveLocation(pending.candidates[0].location, directory);
+  const resolved = resolveLocation(pending.candidates[0].location, directory);
   // The node has no such file any more, or it would have found it at once.
-  if (place === null || place.address === ctx.self) return skip(state, pending, ctx);
-  const { address, fileName } = place;
+  if (resolved === null || resolved.address === ctx.self) return skip(state, pending, ctx);
+  const { address, fileName } = resolved;
   ctx.request(address, { kind: 'fetch', fileName }, { kind: 'trial', pending }, requestTimeoutUs);
   return state;
 }

@@ -4,7 +4,7 @@
  */
 import type { Address } from 'peerscope/protocol';
 import { BITS, bucketIndex, byDistance, idOf } from './identifiers.ts';
-import type { Buckets, Contact, Peer, State } from './types.ts';
+import type { Buckets, Contact, PeerContext, State } from './types.ts';
 
 export const EMPTY: Buckets = Array.from({ length: BITS }, () => []);
 
@@ -12,7 +12,7 @@ export const EMPTY: Buckets = Array.from({ length: BITS }, () => []);
  * Notes that a peer has sent something. In a full bucket, old peers are worth more than new ones:
  * who has been there for long will probably stay. So a newcomer gets only the place of a dead peer.
  */
-export function seen(state: State, peer: Address, ctx: Peer): State {
+export function recordContact(state: State, peer: Address, ctx: PeerContext): State {
   if (peer === ctx.self) return state;
   const bucket = bucketFor(state, peer, ctx);
   const newest = bucket.at(-1);
@@ -27,7 +27,7 @@ export function seen(state: State, peer: Address, ctx: Peer): State {
 }
 
 /** Notes that a peer did not answer. */
-export function missed(state: State, peer: Address, ctx: Peer): State {
+export function recordTimeout(state: State, peer: Address, ctx: PeerContext): State {
   if (peer === ctx.self) return state;
   const bucket = bucketFor(state, peer, ctx);
   if (!bucket.some((contact) => contact.peer === peer)) return state;
@@ -36,7 +36,12 @@ export function missed(state: State, peer: Address, ctx: Peer): State {
 }
 
 /** The peers that this one would ask, or name to others: at most k, closest first. */
-export function closestKnown({ buckets }: State, target: number, ctx: Peer, withSilent = false): readonly Address[] {
+export function closestKnown(
+  { buckets }: State,
+  target: number,
+  ctx: PeerContext,
+  withSilent = false,
+): readonly Address[] {
   const known = buckets.flat().filter(({ silent }) => withSilent || !silent);
   return byDistance(
     known.map(({ peer }) => peer),
@@ -44,10 +49,10 @@ export function closestKnown({ buckets }: State, target: number, ctx: Peer, with
   ).slice(0, ctx.config.copies);
 }
 
-function bucketFor({ buckets }: State, peer: Address, { self }: Peer): readonly Contact[] {
+function bucketFor({ buckets }: State, peer: Address, { self }: PeerContext): readonly Contact[] {
   return buckets[bucketIndex(idOf(self), idOf(peer))];
 }
 
-function withBucket(state: State, bucket: readonly Contact[], peer: Address, { self }: Peer): State {
+function withBucket(state: State, bucket: readonly Contact[], peer: Address, { self }: PeerContext): State {
   return { ...state, buckets: state.buckets.with(bucketIndex(idOf(self), idOf(peer)), bucket) };
 }

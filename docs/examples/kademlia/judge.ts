@@ -4,9 +4,9 @@ import { byDistance, distance, hashOf, idOf } from './identifiers.ts';
 import type { KademliaTypes, Outcome } from './types.ts';
 
 /** The values that clients have stored, by key. */
-export type Judged = Readonly<Record<string, string>>;
+export type JudgeState = Readonly<Record<string, string>>;
 
-export const judge: Judge<KademliaTypes, Judged> = {
+export const judge: Judge<KademliaTypes, JudgeState> = {
   init: () => ({}),
   observe: (stored, seen) => (seen.kind === 'noted' ? { ...stored, [seen.note.key]: seen.note.value } : stored),
   verdict(stored, atStart, { operation: { key }, outcome }, world) {
@@ -42,7 +42,7 @@ function verdictOn(
   return isKept(key, world) ? 'missed' : 'lost';
 }
 
-export const properties: Readonly<Record<string, Property<KademliaTypes, Judged>>> = {
+export const properties: Readonly<Record<string, Property<KademliaTypes, JudgeState>>> = {
   'closest peers known': {
     description: 'Each live peer knows the live peer that is closest to it.',
     touchedBy: (before, after) => before.buckets !== after.buckets,

@@ -24,13 +24,13 @@ import {
   zPeriod,
 } from 'peerscope/protocol';
 import { BITS, hashOf, idOf } from './identifiers.ts';
-import { type Judged, judge, properties } from './judge.ts';
+import { type JudgeState, judge, properties } from './judge.ts';
 import { peer } from './peer.ts';
 import { type Config, type KademliaTypes, messages } from './types.ts';
 
 const zKey = z.union([z.string(), z.int()]).transform(String);
 
-export const kademlia = defineSystem<KademliaTypes, Judged, Omit<Config, 'nodes' | 'keepsSilent'>>({
+export const kademlia = defineSystem<KademliaTypes, JudgeState, Omit<Config, 'nodes' | 'keepsSilent'>>({
   name: 'kademlia',
   title: 'A distributed hash table with the XOR metric',
   settings: settings({
@@ -69,8 +69,8 @@ export const kademlia = defineSystem<KademliaTypes, Judged, Omit<Config, 'nodes'
     find: {
       description: 'Find the value of a key.',
       arguments: settings({ key: zKey.describe('The key; default: one that a client has stored.') }),
-      make({ key }, { judged, index }) {
-        const keys = Object.keys(judged);
+      make({ key }, { judged: judgeState, index }) {
+        const keys = Object.keys(judgeState);
         if (key === undefined && keys.length === 0) return null;
         return { kind: 'find', key: String(key ?? keys[index(keys.length)]) };
       },
@@ -106,7 +106,7 @@ export const kademlia = defineSystem<KademliaTypes, Judged, Omit<Config, 'nodes'
 /** Peers and the sought key at their identifiers, the peers that store it, and those that the selected one knows. */
 function scene(
   world: World<KademliaTypes>,
-  _judged: Judged,
+  _judgeState: JudgeState,
   { shown, selected, followed }: SceneFocus<KademliaTypes>,
 ): Scene {
   const key = followed?.operation.key;

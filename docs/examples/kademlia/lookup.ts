@@ -5,9 +5,9 @@
 import type { Address } from 'peerscope/protocol';
 import { closestKnown } from './buckets.ts';
 import { byDistance } from './identifiers.ts';
-import type { Candidate, Effort, Goal, Lookup, Message, Peer, State, Stored } from './types.ts';
+import type { Candidate, Goal, Lookup, LookupCost, Message, PeerContext, State, StoredOutcome } from './types.ts';
 
-export function startLookup(state: State, target: number, goal: Goal, ctx: Peer): State {
+export function startLookup(state: State, target: number, goal: Goal, ctx: PeerContext): State {
   // Only maintenance asks silent peers again: a client should not wait for them.
   const known = closestKnown(state, target, ctx, goal.kind === 'refresh');
   const itself: Candidate = { peer: ctx.self, status: 'answered', hops: 0 };
@@ -16,25 +16,25 @@ export function startLookup(state: State, target: number, goal: Goal, ctx: Peer)
 }
 
 /** A peer has answered with closer ones, or with the value. */
-export function onAnswer(state: State, number: number, from: Address, message: Message, ctx: Peer): State {
+export function onLookupReply(state: State, number: number, from: Address, message: Message, ctx: PeerContext): State {
   const lookup = state.lookups.find((each) => each.number === number);
   if (lookup === undefined) return state;
   const answered = withStatus(lookup, from, 'answered');
   if (message.kind === 'value' && lookup.goal.kind === 'find') {
-    ctx.complete(lookup.goal.operation, { kind: 'found', value: message.value, ...effortOf(answered) });
+    ctx.complete(lookup.goal.operation, { kind: 'found', value: message.value, ...measureCost(answered) });
     return withoutLookup(state, number);
   }
   const hops = 1 + (lookup.candidates.find(({ peer }) => peer === from)?.hops ?? 0);
   return proceed(state, message.kind === 'closest' ? withPeers(answered, message.peers, hops) : answered, ctx);
 }
 
-export function onNoAnswer(state: State, number: number, from: Address, ctx: Peer): State {
+export function onLookupFailure(state: State, number: number, from: Address, ctx: PeerContext): State {
   const lookup = state.lookups.find((each) => each.number === number);
   return lookup === undefined ? state : proceed(state, withStatus(lookup, from, 'failed'), ctx);
 }
 
 /** Asks the next peers, or ends the lookup. */
-function proceed(state: State, lookup: Lookup, ctx: Peer): State {
+function proceed(state: State, lookup: Lookup, ctx: PeerContext): State {
   const { copies, parallel, timeout } = ctx.config;
   const { number, goal, target, candidates } = lookup;
   const closest = candidates.filter(({ status }) => status !== 'failed').slice(0, copies);
@@ -50,24 +50,24 @@ function proceed(state: State, lookup: Lookup, ctx: Peer): State {
   return { ...state, lookups: [...withoutLookup(state, number).lookups, asked] };
 }
 
-function finish(lookup: Lookup, closest: readonly Candidate[], ctx: Peer): void {
+function finish(lookup: Lookup, closest: readonly Candidate[], ctx: PeerContext): void {
   const { goal } = lookup;
   if (goal.kind === 'refresh') return;
-  const effort = effortOf(lookup);
+  const effort = measureCost(lookup);
   if (goal.kind === 'find') {
     ctx.complete(goal.operation, { kind: 'notFound', ...effort });
     return;
   }
   const { operation, key, value } = goal;
   const holders = closest.map(({ peer }) => peer);
-  const outcome: Stored = { kind: 'stored', key, value, holders, ...effort };
+  const outcome: StoredOutcome = { kind: 'stored', key, value, holders, ...effort };
   holders.forEach((peer, index) => {
     const confirms = index === 0 && operation !== null ? { operation, outcome } : null;
     ctx.request(peer, { kind: 'store', key, value }, { kind: 'store', confirms }, ctx.config.timeout);
   });
 }
 
-function effortOf({ candidates }: Lookup): Effort {
+function measureCost({ candidates }: Lookup): LookupCost {
   const asked = candidates.filter(({ status, hops }) => status !== 'new' && hops > 0);
   const answered = asked.filter(({ status }) => status === 'answered');
   return { hops: Math.max(0, ...answered.map(({ hops }) => hops)), asked: asked.length };

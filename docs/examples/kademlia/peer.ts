@@ -1,15 +1,15 @@
 /** A peer: what it does when a message, a client or a timer wants something. */
 import { defineMachine, SECOND } from 'peerscope/protocol';
-import { closestKnown, EMPTY, missed, seen } from './buckets.ts';
+import { closestKnown, EMPTY, recordContact, recordTimeout } from './buckets.ts';
 import { BITS, hashOf, idOf } from './identifiers.ts';
-import { onAnswer, onNoAnswer, startLookup } from './lookup.ts';
-import type { KademliaTypes, Message, Peer, State } from './types.ts';
+import { onLookupFailure, onLookupReply, startLookup } from './lookup.ts';
+import type { KademliaTypes, Message, PeerContext, State } from './types.ts';
 
 export const peer = defineMachine<KademliaTypes>({
   start({ bootstrap }, _saved, ctx) {
     ctx.setTimer({ kind: 'refresh', bucket: null }, ctx.random.int(SECOND));
     const state: State = { buckets: EMPTY, values: {}, lookups: [], next: 0 };
-    return bootstrap === null ? state : seen(state, bootstrap, ctx);
+    return bootstrap === null ? state : recordContact(state, bootstrap, ctx);
   },
 
   onTimer(state, { timer }, ctx) {
@@ -31,8 +31,8 @@ export const peer = defineMachine<KademliaTypes>({
   },
 
   onRequest(state, { id, from, message }, ctx) {
-    ctx.reply(id, answerTo(message, state, ctx));
-    const next = seen(state, from, ctx);
+    ctx.reply(id, makeReply(message, state, ctx));
+    const next = recordContact(state, from, ctx);
     if (message.kind !== 'store') return next;
     const { key, value } = message;
     // The sender has told all k closest peers. Setting the timer again moves it, so the first of
@@ -42,8 +42,8 @@ export const peer = defineMachine<KademliaTypes>({
   },
 
   onReply(state, { from, message, tag }, ctx) {
-    const next = seen(state, from, ctx);
-    if (tag.kind === 'lookup') return onAnswer(next, tag.number, from, message, ctx);
+    const next = recordContact(state, from, ctx);
+    if (tag.kind === 'lookup') return onLookupReply(next, tag.number, from, message, ctx);
     if (tag.kind === 'store' && tag.confirms !== null) {
       ctx.note(tag.confirms.outcome);
       ctx.complete(tag.confirms.operation, tag.confirms.outcome);
@@ -52,15 +52,15 @@ export const peer = defineMachine<KademliaTypes>({
   },
 
   onFailure(state, { to, tag }, ctx) {
-    const next = missed(state, to, ctx);
-    if (tag.kind === 'lookup') return onNoAnswer(next, tag.number, to, ctx);
-    if (tag.kind === 'ping') return seen(next, tag.newcomer, ctx);
+    const next = recordTimeout(state, to, ctx);
+    if (tag.kind === 'lookup') return onLookupFailure(next, tag.number, to, ctx);
+    if (tag.kind === 'ping') return recordContact(next, tag.newcomer, ctx);
     if (tag.confirms !== null) ctx.complete(tag.confirms.operation, { kind: 'notStored' });
     return next;
   },
 });
 
-function answerTo(message: Message, state: State, ctx: Peer): Message {
+function makeReply(message: Message, state: State, ctx: PeerContext): Message {
   if (message.kind === 'findNode') return { kind: 'closest', peers: closestKnown(state, message.target, ctx) };
   if (message.kind !== 'findValue') return { kind: 'pong' };
   const value = state.values[message.key];
@@ -75,6 +75,6 @@ function nextBucket({ buckets }: State, bucket: number | null): number {
 }
 
 /** A random identifier that belongs into the bucket. */
-function targetIn(bucket: number | null, { self, random }: Peer): number {
+function targetIn(bucket: number | null, { self, random }: PeerContext): number {
   return bucket === null ? idOf(self) : (idOf(self) ^ (2 ** bucket + random.int(2 ** bucket))) >>> 0;
 }

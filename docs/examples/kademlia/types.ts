@@ -14,11 +14,11 @@ export interface KademliaTypes extends ProtocolTypes {
   Operation: Store | Find;
   Outcome: Outcome;
   /** Tells the judge what it may expect from now on. */
-  Note: Stored;
+  Note: StoredOutcome;
   Tag: Tag;
 }
 
-export type Peer = Context<KademliaTypes>;
+export type PeerContext = Context<KademliaTypes>;
 
 export interface Config {
   readonly nodes: number;
@@ -88,15 +88,18 @@ export type Tag =
   /** Is the oldest peer of a full bucket still there? If not, the newcomer gets its place. */
   | { readonly kind: 'ping'; readonly newcomer: Address }
   /** The closest peer confirms the client's operation. */
-  | { readonly kind: 'store'; readonly confirms: { readonly operation: OperationId; readonly outcome: Stored } | null };
+  | {
+      readonly kind: 'store';
+      readonly confirms: { readonly operation: OperationId; readonly outcome: StoredOutcome } | null;
+    };
 
 /** How many peers a lookup asked, and how many of them one after the other. */
-export interface Effort {
+export interface LookupCost {
   readonly hops: number;
   readonly asked: number;
 }
 
-export interface Stored extends Effort {
+export interface StoredOutcome extends LookupCost {
   readonly kind: 'stored';
   readonly key: string;
   readonly value: string;
@@ -105,9 +108,9 @@ export interface Stored extends Effort {
 }
 
 export type Outcome =
-  | Stored
-  | (Effort & { readonly kind: 'found'; readonly value: string })
-  | (Effort & { readonly kind: 'notFound' })
+  | StoredOutcome
+  | (LookupCost & { readonly kind: 'found'; readonly value: string })
+  | (LookupCost & { readonly kind: 'notFound' })
   | { readonly kind: 'notStored' };
 
 export const messages: MessageTable<Message> = {

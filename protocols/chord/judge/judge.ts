@@ -25,20 +25,20 @@ export const judge: Judge<ChordTypes, JudgeState> = {
   watches: (before, after) => before.phase !== after.phase,
   begins: ({ kind }) => kind === 'upload',
 
-  observe(judged, seen, world) {
+  observe(judgeState, seen, world) {
     switch (seen.kind) {
       case 'started':
       case 'changed':
       case 'stopped': {
         const { state, boot } = world.process(seen.address);
         const isIn = seen.kind !== 'stopped' && isMember(state);
-        const timeline = (isIn ? withMember : withoutMember)(judged.timeline, boot.me);
-        return timeline === judged.timeline ? judged : { ...judged, timeline };
+        const timeline = (isIn ? withMember : withoutMember)(judgeState.timeline, boot.me);
+        return timeline === judgeState.timeline ? judgeState : { ...judgeState, timeline };
       }
       case 'noted':
-        return withNote(judged, seen.note, world);
+        return withNote(judgeState, seen.note, world);
       case 'began':
-        return { ...judged, uploads: judged.uploads + 1 };
+        return { ...judgeState, uploads: judgeState.uploads + 1 };
     }
   },
 
@@ -52,11 +52,11 @@ export const judge: Judge<ChordTypes, JudgeState> = {
   verdicts: VERDICTS,
 };
 
-function withNote(judged: JudgeState, note: Note, world: ChordWorld): JudgeState {
-  if (note.kind === 'stored') return withFile(judged, note.file);
-  if (note.kind !== 'successorDead' && note.kind !== 'takenForDead') return judged;
+function withNote(judgeState: JudgeState, note: Note, world: ChordWorld): JudgeState {
+  if (note.kind === 'stored') return withFile(judgeState, note.file);
+  if (note.kind !== 'successorDead' && note.kind !== 'takenForDead') return judgeState;
   const dead = note.kind === 'successorDead' ? note.peer.address : note.at;
-  return isLiveMember(world, dead) ? { ...judged, falseDeaths: judged.falseDeaths + 1 } : judged;
+  return isLiveMember(world, dead) ? { ...judgeState, falseDeaths: judgeState.falseDeaths + 1 } : judgeState;
 }
 
 function findInitialFiles(world: ChordWorld): readonly SharedFile[] {

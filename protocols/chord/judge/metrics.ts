@@ -250,11 +250,11 @@ function countFingers(ring: Ring, state: PeerState): FingerCount {
  * that transfers in flight do not change the load balance.
  */
 const keyCounts = memoize((sample: Sample) => {
-  const { world, judged } = sample;
+  const { world, judged: judgeState } = sample;
   // Without files all these metrics are 0, and a large ring need not be counted.
-  const members = storedCount(judged) === 0 ? [] : sampledRing(sample).members;
+  const members = storedCount(judgeState) === 0 ? [] : sampledRing(sample).members;
   const perPeer = members.map(() => 0);
-  if (members.length > 0) for (const { key } of storedFiles(judged)) perPeer[successorIndex(members, key)]++;
+  if (members.length > 0) for (const { key } of storedFiles(judgeState)) perPeer[successorIndex(members, key)]++;
   const perHost = new Map<string, number>();
   members.forEach(({ address }, i) => {
     const { host } = world.process(address);

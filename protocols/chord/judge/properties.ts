@@ -37,7 +37,7 @@ const storesTouched = (before: PeerState, after: PeerState) => before.store !== 
 
 /** A statement on the ring as a property. */
 function ringProperty(statement: RingCheck, touchedBy = listsTouched): Pick<ChordProperty, 'check' | 'touchedBy'> {
-  return { check: (world, judged) => statement(captureRing(world, judged.timeline.members)), touchedBy };
+  return { check: (world, judgeState) => statement(captureRing(world, judgeState.timeline.members)), touchedBy };
 }
 
 // The ring
@@ -178,11 +178,11 @@ const orderedAppendages: RingCheck = (ring) => {
 
 // Files
 
-const noStoredKeyLost: ChordProperty['check'] = (world, judged) => {
-  const { members } = judged.timeline;
+const noStoredKeyLost: ChordProperty['check'] = (world, judgeState) => {
+  const { members } = judgeState.timeline;
   const stores = members.map(({ address }) => world.process(address).state.store);
   // Nearly every file is with its successor, or with the member behind a newcomer.
-  const moved = storedFiles(judged).filter(({ key, name }) => {
+  const moved = storedFiles(judgeState).filter(({ key, name }) => {
     const at = successorIndex(members, key);
     return fileIn(stores[at] ?? NONE, key, name) === null && fileIn(stores[at + 1] ?? NONE, key, name) === null;
   });
@@ -195,10 +195,10 @@ const noStoredKeyLost: ChordProperty['check'] = (world, judged) => {
   return { message: `no live member has ${shown.join(', ')}${more}`, processes: [] };
 };
 
-const keysInPlace: ChordProperty['check'] = (world, judged) => {
-  const { members } = judged.timeline;
+const keysInPlace: ChordProperty['check'] = (world, judgeState) => {
+  const { members } = judgeState.timeline;
   const copies = Math.min(world.config.replicas, members.length);
-  for (const { key, name: file } of storedFiles(judged)) {
+  for (const { key, name: file } of storedFiles(judgeState)) {
     const first = successorIndex(members, key);
     for (let i = first; i < first + copies; i++) {
       const peer = members[i % members.length];

@@ -18,32 +18,37 @@ export interface JudgeState {
   readonly falseDeaths: number;
 }
 
-export function withFile(judged: JudgeState, file: SharedFile): JudgeState {
-  if (isStored(judged, file.key, file.name)) return judged;
-  const added = set(judged.added, judged.addedCount, file);
-  return { ...judged, added, addedCount: judged.addedCount + 1, byName: set(judged.byName, file.name, file) };
+export function withFile(judgeState: JudgeState, file: SharedFile): JudgeState {
+  if (isStored(judgeState, file.key, file.name)) return judgeState;
+  const added = set(judgeState.added, judgeState.addedCount, file);
+  return {
+    ...judgeState,
+    added,
+    addedCount: judgeState.addedCount + 1,
+    byName: set(judgeState.byName, file.name, file),
+  };
 }
 
 /** Whether the file was ever acknowledged as stored. */
-export function isStored(judged: JudgeState, key: number, name: string): boolean {
-  return get(judged.byName, name) !== undefined || fileIn(judged.placed, key, name) !== null;
+export function isStored(judgeState: JudgeState, key: number, name: string): boolean {
+  return get(judgeState.byName, name) !== undefined || fileIn(judgeState.placed, key, name) !== null;
 }
 
 /** How many files were ever stored; `storedFile` gives them by index. */
-export function storedCount(judged: JudgeState): number {
-  return judged.placed.length + judged.addedCount;
+export function storedCount(judgeState: JudgeState): number {
+  return judgeState.placed.length + judgeState.addedCount;
 }
 
-export function storedFile(judged: JudgeState, index: number): SharedFile {
-  const { placed } = judged;
-  return index < placed.length ? placed[index] : (get(judged.added, index - placed.length) as SharedFile);
+export function storedFile(judgeState: JudgeState, index: number): SharedFile {
+  const { placed } = judgeState;
+  return index < placed.length ? placed[index] : (get(judgeState.added, index - placed.length) as SharedFile);
 }
 
 const lists = new WeakMap<JudgeState, readonly SharedFile[]>();
 
 /** Every file that was ever acknowledged as stored. */
-export function storedFiles(judged: JudgeState): readonly SharedFile[] {
-  const files = lists.get(judged) ?? judged.placed.concat(entriesOf(judged.added).map(([, file]) => file));
-  lists.set(judged, files);
+export function storedFiles(judgeState: JudgeState): readonly SharedFile[] {
+  const files = lists.get(judgeState) ?? judgeState.placed.concat(entriesOf(judgeState.added).map(([, file]) => file));
+  lists.set(judgeState, files);
   return files;
 }

@@ -42,13 +42,13 @@ export const VERDICTS: Judge<ChordTypes, JudgeState>['verdicts'] = {
 };
 
 export function verdict(
-  judged: JudgeState,
+  judgeState: JudgeState,
   atStart: JudgeState,
   { issuer, operation, outcome }: OperationRecord<ChordTypes>,
   world: ChordWorld,
 ): Judgement {
   if (outcome === null) return { verdict: 'failed', why: 'it ended without an outcome' };
-  const judgement = judgeSubject(operation, outcome) ?? verdictOn(outcome, { judged, atStart, issuer, world });
+  const judgement = judgeSubject(operation, outcome) ?? verdictOn(outcome, { judgeState, atStart, issuer, world });
   const measures = measureOutcome(outcome, world.config.verifies);
   if (measures === null) return judgement;
   // Nearly all are correct, and a spread is slow.
@@ -57,7 +57,7 @@ export function verdict(
 
 /** What an outcome is judged by: `atStart` is the judge's state when the operation began. */
 interface Evidence {
-  readonly judged: JudgeState;
+  readonly judgeState: JudgeState;
   readonly atStart: JudgeState;
   /** The peer that answers. */
   readonly issuer: Address;
@@ -109,9 +109,9 @@ function attemptsText({ hops, timeouts }: Route): string {
   return `${counted(hops, 'hop')} and ${counted(timeouts, 'time-out')}`;
 }
 
-function judgeOwner(owner: Peer, key: number, { judged, atStart, world }: Evidence): Judgement {
-  if (wasSuccessor(judged.timeline, atStart.timeline, key, owner)) return CORRECT;
-  const { members } = judged.timeline;
+function judgeOwner(owner: Peer, key: number, { judgeState, atStart, world }: Evidence): Judgement {
+  if (wasSuccessor(judgeState.timeline, atStart.timeline, key, owner)) return CORRECT;
+  const { members } = judgeState.timeline;
   const expected = members.length === 0 ? 'no member' : nameOf(world, members[successorIndex(members, key)]);
   const isThere = isLiveMember(world, owner.address);
   const why = `key ${key} belongs to ${expected}, the answer was ${nameOf(world, owner)}${isThere ? '' : ', which is gone'}`;
@@ -130,20 +130,20 @@ function neighbourEntries(info: OfKind<Outcome, 'info'>, world: ChordWorld): rea
   if (!isMember(world.process(me.address).state)) return [];
   const after = ({ id }: Peer) => (id + 1) % world.config.ringSize;
   const known = successors.filter(isKnown);
-  const places: TableEntry[] = known.map((peer, i) => ({ start: after(i === 0 ? me : known[i - 1]), peer }));
-  if (known.length === 0) places.push({ start: after(me), peer: null });
-  if (predecessor === null) return [...places, { start: me.id, peer: null }];
-  return [...places, { start: predecessor.id, peer: predecessor }, { start: after(predecessor), peer: me }];
+  const entries: TableEntry[] = known.map((peer, i) => ({ start: after(i === 0 ? me : known[i - 1]), peer }));
+  if (known.length === 0) entries.push({ start: after(me), peer: null });
+  if (predecessor === null) return [...entries, { start: me.id, peer: null }];
+  return [...entries, { start: predecessor.id, peer: predecessor }, { start: after(predecessor), peer: me }];
 }
 
 /** A table is as good as the worst of its places. An empty one is right only where there is no other member. */
-function judgeTable(places: readonly TableEntry[], evidence: Evidence): Judgement {
-  for (const { start, peer } of places) {
+function judgeTable(entries: readonly TableEntry[], evidence: Evidence): Judgement {
+  for (const { start, peer } of entries) {
     const judgement = peer === null ? CORRECT : judgeOwner(peer, start, evidence);
     if (judgement !== CORRECT) return judgement;
   }
-  const isComplete = places.every(({ peer }) => peer !== null);
-  if (isComplete || evidence.judged.timeline.members.length <= 1) return CORRECT;
+  const isComplete = entries.every(({ peer }) => peer !== null);
+  if (isComplete || evidence.judgeState.timeline.members.length <= 1) return CORRECT;
   return { verdict: 'false negative', why: 'a place in its tables is empty, though there are other members' };
 }
 
@@ -162,10 +162,10 @@ function judgeAbsence(file: string, { issuer, world }: Evidence): Judgement {
 
 type Missing = OfKind<Outcome, 'noSuchFile' | 'notFetched'>;
 
-function judgeMissing({ kind, name, route }: Missing, { judged, atStart, world }: Evidence): Judgement {
+function judgeMissing({ kind, name, route }: Missing, { judgeState, atStart, world }: Evidence): Judgement {
   const wasStored = isStored(atStart, route.key, name);
   if (!wasStored && kind === 'noSuchFile') return CORRECT;
-  const holder = judged.timeline.members.find(
+  const holder = judgeState.timeline.members.find(
     ({ address }) => fileIn(world.process(address).state.store, route.key, name) !== null,
   );
   if (wasStored && holder === undefined) return { verdict: 'lost', why: `no peer has ${name} any more` };

@@ -165,14 +165,14 @@ export function configure(given: ChordSettings, overridden: Traits, setup: Confi
     throw new SetupError(`replicas: ${replicas} needs successors: ${replicas - 1} or more, found ${listed}`);
   }
   const hosts = participants.length || (setup.nodes ?? DEFAULT_NODES);
-  const places = given.ids?.length ?? hosts * given.virtualNodes;
-  if (places > size) throw new SetupError(`nodes: ${places} places on a ring of ${size} identifiers`, first);
+  const peerCount = given.ids?.length ?? hosts * given.virtualNodes;
+  if (peerCount > size) throw new SetupError(`nodes: ${peerCount} places on a ring of ${size} identifiers`, first);
   const named = namedPeers(participants, given.virtualNodes);
-  const founders = places - Object.values(named).filter(({ via }) => via !== null).length;
+  const initialMembers = peerCount - Object.values(named).filter(({ via }) => via !== null).length;
   const isGiven = Object.values(named).some(({ pointers }) => pointers !== null);
-  if (traits.startsFromPrincipals && !isGiven && founders < listed + 1) {
+  if (traits.startsFromPrincipals && !isGiven && initialMembers < listed + 1) {
     throw new SetupError(
-      `nodes: ${founders}, but a ring that keeps its invariant starts from successors + 1 = ${listed + 1} members`,
+      `nodes: ${initialMembers}, but a ring that keeps its invariant starts from successors + 1 = ${listed + 1} members`,
       first,
     );
   }

@@ -56,9 +56,11 @@ export const membership: Membership<ChordTypes> = {
   participants: PARTICIPANTS,
 
   populate(config, setup) {
-    const places = assignIdentities(config, setup);
-    const boots = makeBoots(config, places, setup);
-    return places.map(({ name, host }, i): ProcessSpec<ChordTypes> => ({ role: 'peer', name, host, boot: boots[i] }));
+    const identities = assignIdentities(config, setup);
+    const boots = makeBoots(config, identities, setup);
+    return identities.map(
+      ({ name, host }, i): ProcessSpec<ChordTypes> => ({ role: 'peer', name, host, boot: boots[i] }),
+    );
   },
 
   hasJoined: (process) => isMember(process.state),
@@ -104,17 +106,17 @@ function assignIdentities(config: ChordConfig, { nodes, participants, seed }: Po
   const named = Object.entries(config.participants);
   const count = ids?.length ?? (named.length || (nodes ?? DEFAULT_NODES) * virtualNodes);
   const taken = new Set<number>(ids ?? named.flatMap(([, { id }]) => id ?? []));
-  const places: PeerIdentity[] = [];
+  const identities: PeerIdentity[] = [];
   for (let address = 0; address < count; address++) {
-    const usual = defaultName(config, address);
-    const name = named[address]?.[0] ?? usual.name;
+    const defaults = defaultName(config, address);
+    const name = named[address]?.[0] ?? defaults.name;
     const id =
       ids?.[address] ?? named[address]?.[1].id ?? freeIdentifier(textToHash(name, config, seed), config, taken);
     taken.add(id);
-    const host = named.length === 0 ? usual.host : hostOf(participants[Math.floor(address / virtualNodes)], config);
-    places.push({ name: ids === null ? name : String(id), host, peer: { id, address } });
+    const host = named.length === 0 ? defaults.host : hostOf(participants[Math.floor(address / virtualNodes)], config);
+    identities.push({ name: ids === null ? name : String(id), host, peer: { id, address } });
   }
-  return places;
+  return identities;
 }
 
 /** With virtual nodes, a peer's own name stands for its machine and all its places. */
@@ -152,30 +154,34 @@ function defaultInitialMembers(
 
 function makeBoots(
   config: ChordConfig,
-  places: readonly PeerIdentity[],
+  identities: readonly PeerIdentity[],
   { random, absent }: PopulateSetup,
 ): readonly Boot[] {
   const bootstrapOf = ({ name }: PeerIdentity) => config.participants[name]?.via ?? null;
   const pointersOf = ({ name }: PeerIdentity) => config.participants[name]?.pointers ?? null;
-  const independent = places.filter((place) => bootstrapOf(place) === null && !absent.has(place.peer.address));
-  const withPointers = places.filter((place) => pointersOf(place) !== null);
-  const founders = withPointers.length > 0 ? withPointers : defaultInitialMembers(independent, config);
-  const members = founders.map(({ peer }) => peer).sort((a, b) => a.id - b.id);
+  const independent = identities.filter(
+    (identity) => bootstrapOf(identity) === null && !absent.has(identity.peer.address),
+  );
+  const withPointers = identities.filter((identity) => pointersOf(identity) !== null);
+  const initialMembers = withPointers.length > 0 ? withPointers : defaultInitialMembers(independent, config);
+  const members = initialMembers.map(({ peer }) => peer).sort((a, b) => a.id - b.id);
   const index: number[] = [];
   for (const [i, { address }] of members.entries()) index[address] = i;
-  const directories = places.map(({ name }) => makeDirectory(config, name));
+  const directories = identities.map(({ name }) => makeDirectory(config, name));
   const wellKnown = random.shuffle(members).slice(0, WELL_KNOWN);
-  const placed = distinct(founders.flatMap(({ peer }) => directories[peer.address].shared).sort(byKey));
-  const named = new Map(places.filter(({ name }) => name in config.participants).map(({ name, peer }) => [name, peer]));
+  const placed = distinct(initialMembers.flatMap(({ peer }) => directories[peer.address].shared).sort(byKey));
+  const named = new Map(
+    identities.filter(({ name }) => name in config.participants).map(({ name, peer }) => [name, peer]),
+  );
   const peerNamed = (name: string) => named.get(name) as Peer;
   let joins = 0;
-  return places.map((place, i) => {
-    const { peer: me } = place;
+  return identities.map((identity, i) => {
+    const { peer: me } = identity;
     const directory = directories[i];
     if (absent.has(me.address)) return { ...JOINER, me, joinAfterUs: null, directory };
-    const via = named.get(bootstrapOf(place) ?? '');
+    const via = named.get(bootstrapOf(identity) ?? '');
     if (index[i] !== undefined) {
-      const given = pointersOf(place);
+      const given = pointersOf(identity);
       const boot = { ...JOINER, me, members, index: index[i], bootstraps: wellKnown, directory, placed };
       if (given === null) return boot;
       const predecessor = given.predecessor === null ? null : peerNamed(given.predecessor);
@@ -183,7 +189,8 @@ function makeBoots(
     }
     if (via === undefined && (config.start === 'manual' || withPointers.length > 0))
       return { ...JOINER, me, joinAfterUs: null, directory };
-    const bootstraps = via === undefined ? Array.from({ length: BOOTSTRAPS }, () => places[random.int(i)].peer) : [via];
+    const bootstraps =
+      via === undefined ? Array.from({ length: BOOTSTRAPS }, () => identities[random.int(i)].peer) : [via];
     joins++;
     return { ...JOINER, me, bootstraps, joinAfterUs: joins * config.joinEveryUs, directory };
   });
@@ -208,8 +215,8 @@ function makeDirectory(config: ChordConfig, name: string, given?: number | reado
 function makeNewcomer(world: ChordWorld, args: JoinArguments, random: Random): ProcessSpec<ChordTypes> | null {
   const { id: given, name: wanted, via, files, address } = args;
   const { config } = world;
-  const usual = freeName(world);
-  const name = String(wanted ?? usual.name);
+  const defaults = freeName(world);
+  const name = String(wanted ?? defaults.name);
   const taken = new Set<number>();
   for (let at = 0; at < world.size; at++) taken.add(world.process(at).boot.me.id);
   // A full ring takes no newcomer: the search for a free identifier would never end.
@@ -222,7 +229,7 @@ function makeNewcomer(world: ChordWorld, args: JoinArguments, random: Random): P
   const me: Peer = { id, address: world.size };
   const boot: Boot = { ...JOINER, me, bootstraps, directory: makeDirectory(config, name, files) };
   const isNumbered = wanted === undefined && (given !== undefined || config.ids !== null);
-  return { role: 'peer', name: isNumbered ? String(id) : name, host: parseHost(address) ?? usual.host, boot };
+  return { role: 'peer', name: isNumbered ? String(id) : name, host: parseHost(address) ?? defaults.host, boot };
 }
 
 /** The usual name of the next process, or the first one behind it that no participant has. */

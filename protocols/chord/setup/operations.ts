@@ -32,12 +32,12 @@ function makeLookup(args: Arguments, draw: Draw): Operation {
 }
 
 function makeUpload(args: Arguments, draw: Draw): Operation | null {
-  const { world, judged } = draw;
+  const { world, judged: judgeState } = draw;
   if (!world.config.sharesAtJoin && args.file === undefined) {
     const { unshared = [] } = world.process(draw.issuer).state.directory;
     return unshared.length === 0 ? null : { kind: 'upload', file: unshared[draw.index(unshared.length)] };
   }
-  const name = (args.file as string | undefined) ?? `file-${judged.uploads}`;
+  const name = (args.file as string | undefined) ?? `file-${judgeState.uploads}`;
   const bytes = (args.size as number | undefined) ?? world.config.fileBytes;
   return { kind: 'upload', file: { key: resolveKey(args, name, draw), name, bytes } };
 }
@@ -52,12 +52,12 @@ function givenKey({ key }: Arguments, { world }: Draw): number | undefined {
 }
 
 function makeDownload(args: Arguments, draw: Draw): Operation | null {
-  const { judged } = draw;
+  const { judged: judgeState } = draw;
   const given = args.file as string | undefined;
   if (given !== undefined) return { kind: 'download', key: resolveKey(args, given, draw), name: given };
-  const count = storedCount(judged);
+  const count = storedCount(judgeState);
   if (count === 0) return null;
-  const { key, name } = storedFile(judged, draw.index(count));
+  const { key, name } = storedFile(judgeState, draw.index(count));
   return { kind: 'download', key, name };
 }
 

@@ -18,8 +18,8 @@ type Focus = SceneFocus<ChordTypes>;
 /** With more keys or members, only the keys of the selected peer are drawn. */
 const MAX_FOR_ALL_KEYS = 32;
 
-export function scene(world: World<ChordTypes>, judged: JudgeState, focus: Focus): Scene {
-  const ring = view(world, judged, focus);
+export function scene(world: World<ChordTypes>, judgeState: JudgeState, focus: Focus): Scene {
+  const ring = view(world, judgeState, focus);
   const { ringSize, peers, members, selected } = ring;
   const byAddress = new Map(peers.map((peer) => [peer.address, peer]));
   const { outcome = null } = focus.followed ?? {};

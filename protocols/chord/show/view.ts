@@ -95,8 +95,8 @@ export interface FileView {
 /** More dots on one arc would add no information. */
 const MAX_KEYS = 32;
 
-export function view(world: ChordWorld, judged: JudgeState, focus: ViewFocus): ChordView {
-  const ring = captureRing(world, judged.timeline.members);
+export function view(world: ChordWorld, judgeState: JudgeState, focus: ViewFocus): ChordView {
+  const ring = captureRing(world, judgeState.timeline.members);
   const { rings } = findRings(ring);
   const onRing = new Set(rings.flat().map(({ address }) => address));
   const peers: PeerView[] = [];
@@ -143,8 +143,8 @@ function pointer({ before }: Ring, to: Peer, right: Peer): PointerView {
 }
 
 /** The next member behind a peer; with a place above 0, the one that many places further on. */
-function memberAfter({ members }: Ring, peer: Peer, place: number): Peer {
-  return members.length === 0 ? peer : members[(countBelow(members, peer.id + 1) + place) % members.length];
+function memberAfter({ members }: Ring, peer: Peer, offset: number): Peer {
+  return members.length === 0 ? peer : members[(countBelow(members, peer.id + 1) + offset) % members.length];
 }
 
 function keysOn(state: PeerState): readonly number[] {
@@ -190,7 +190,7 @@ function selectedView(ring: Ring, address: Address): SelectedView {
     name,
     id: me.id,
     predecessor: predecessor === null ? null : pointer(ring, predecessor, ring.before[address] ?? me),
-    successors: successors.map((peer, place) => pointer(ring, peer, memberAfter(ring, me, place))),
+    successors: successors.map((peer, offset) => pointer(ring, peer, memberAfter(ring, me, offset))),
     fingers: fingers.map((peer, index) => {
       const start = fingerStart(me.id, index, ringSize);
       const right = members[successorIndex(members, start)] ?? me;

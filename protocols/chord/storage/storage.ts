@@ -259,8 +259,8 @@ export const answers = {
     if (answer.kind === 'stored') return completeStore(state, found, at, answer.holders, ctx);
     if (answer.kind === 'elsewhere' && redirects > 0) return sendToOwner(state, answer.peer, found, redirects - 1, ctx);
     // The owner is dead: the next peer is the owner now, even if it does not know that yet.
-    const place = found.candidates.findIndex((peer) => samePeer(peer, at));
-    const heir = place < 0 ? null : found.candidates[place + 1];
+    const position = found.candidates.findIndex((peer) => samePeer(peer, at));
+    const heir = position < 0 ? null : found.candidates[position + 1];
     if (redirects === 0 || !isOther(state.me, heir)) return failStore(state, found, ctx);
     const again: Tag = { kind: 'store', found, at: heir, redirects: redirects - 1 };
     return sendStore(state, heir, replicaRequest([found.goal.file], ctx.config.replicas, heir), again, ctx);

@@ -22,12 +22,12 @@ export const judge: Judge<GossipTypes, JudgeState> = {
   init(world) {
     const peers = liveProcesses(world);
     const first = { ...EMPTY_JUDGE_STATE, live: peers.length };
-    return peers.reduce((judged, { address }) => trackPeer(judged, address, world), first);
+    return peers.reduce((judgeState, { address }) => trackPeer(judgeState, address, world), first);
   },
-  observe(judged, seen, world) {
-    if (seen.kind === 'changed') return onChanged(judged, seen.address, seen.before, seen.after, world);
-    if (seen.kind === 'started') return onStarted(judged, seen.address, world);
-    return seen.kind === 'stopped' ? onStopped(judged, seen.address, world) : judged;
+  observe(judgeState, seen, world) {
+    if (seen.kind === 'changed') return onChanged(judgeState, seen.address, seen.before, seen.after, world);
+    if (seen.kind === 'started') return onStarted(judgeState, seen.address, world);
+    return seen.kind === 'stopped' ? onStopped(judgeState, seen.address, world) : judgeState;
   },
   watches: (before, after) =>
     before.store !== after.store || before.own !== after.own || before.suspects !== after.suspects,
@@ -35,30 +35,30 @@ export const judge: Judge<GossipTypes, JudgeState> = {
   verdicts: VERDICTS,
 };
 
-function onStarted(judged: JudgeState, address: Address, world: GossipWorld): JudgeState {
+function onStarted(judgeState: JudgeState, address: Address, world: GossipWorld): JudgeState {
   const next: JudgeState = {
-    ...judged,
-    live: judged.live + 1,
-    endedAtUs: remove(judged.endedAtUs, address),
-    dropped: remove(judged.dropped, address),
+    ...judgeState,
+    live: judgeState.live + 1,
+    endedAtUs: remove(judgeState.endedAtUs, address),
+    dropped: remove(judgeState.dropped, address),
   };
   return trackPeer(next, address, world);
 }
 
 /** What a peer holds when it starts: nothing, unless its machine is broken. */
-function trackPeer(judged: JudgeState, address: Address, world: GossipWorld): JudgeState {
+function trackPeer(judgeState: JudgeState, address: Address, world: GossipWorld): JudgeState {
   const { state } = world.process(address);
-  const next = state.own.version === UNPUBLISHED ? judged : trackOwnVersion(judged, address, state, world);
+  const next = state.own.version === UNPUBLISHED ? judgeState : trackOwnVersion(judgeState, address, state, world);
   return trackStore(next, address, [], state.store, world);
 }
 
 /** A peer has ended: its entries are gone, and the shares of the others have grown. */
-function onStopped(judged: JudgeState, address: Address, world: GossipWorld): JudgeState {
+function onStopped(judgeState: JudgeState, address: Address, world: GossipWorld): JudgeState {
   const { state } = world.process(address);
-  const live = judged.live - 1;
+  const live = judgeState.live - 1;
   const { nowUs } = world;
   const gone = { to: -1, nowUs, live, startedAtUs: Number.POSITIVE_INFINITY, known: -1 };
-  let origins = judged.origins;
+  let origins = judgeState.origins;
   const own = get(origins, address);
   if (own !== undefined)
     origins = set(origins, address, { ...moveHolder(own, { ...gone, from: own.ownIndex }), ownIndex: -1 });
@@ -71,23 +71,23 @@ function onStopped(judged: JudgeState, address: Address, world: GossipWorld): Ju
     origins = set(origins, origin, refreshMilestones(truth, nowUs, live));
   });
   return {
-    ...judged,
+    ...judgeState,
     live,
     origins,
-    endedAtUs: set(judged.endedAtUs, address, nowUs),
-    bytesOfThePast: judged.bytesOfThePast + state.bytesSent,
-    receiptsOfThePast: judged.receiptsOfThePast + state.receipts,
+    endedAtUs: set(judgeState.endedAtUs, address, nowUs),
+    bytesOfThePast: judgeState.bytesOfThePast + state.bytesSent,
+    receiptsOfThePast: judgeState.receiptsOfThePast + state.receipts,
   };
 }
 
 function onChanged(
-  judged: JudgeState,
+  judgeState: JudgeState,
   address: Address,
   before: PeerState,
   after: PeerState,
   world: GossipWorld,
 ): JudgeState {
-  let next = judged;
+  let next = judgeState;
   if (before.own !== after.own) {
     if (!isNewer(after.own, before.own)) next = recordRegression(next, before.own, after.own, address, world);
     next = trackOwnVersion(next, address, after, world);
@@ -97,23 +97,27 @@ function onChanged(
   return next;
 }
 
-function trackOwnVersion(judged: JudgeState, address: Address, { own }: PeerState, world: GossipWorld): JudgeState {
-  const truth = get(judged.origins, address) ?? EMPTY_HISTORY;
+function trackOwnVersion(judgeState: JudgeState, address: Address, { own }: PeerState, world: GossipWorld): JudgeState {
+  const truth = get(judgeState.origins, address) ?? EMPTY_HISTORY;
   const life = world.process(address).incarnation;
   return {
-    ...judged,
-    origins: set(judged.origins, address, addVersion(truth, own, life, { nowUs: world.nowUs, live: judged.live })),
+    ...judgeState,
+    origins: set(
+      judgeState.origins,
+      address,
+      addVersion(truth, own, life, { nowUs: world.nowUs, live: judgeState.live }),
+    ),
   };
 }
 
 function trackStore(
-  judged: JudgeState,
+  judgeState: JudgeState,
   holder: Address,
   before: readonly StoreEntry[],
   after: readonly StoreEntry[],
   world: GossipWorld,
 ): JudgeState {
-  let next = judged;
+  let next = judgeState;
   let isUseful = false;
   let i = 0;
   let j = 0;
@@ -141,18 +145,18 @@ function trackStore(
 
 /** A holder has learned, replaced or deleted its entry of one origin. */
 function trackEntry(
-  judged: JudgeState,
+  judgeState: JudgeState,
   holder: Address,
   was: StoreEntry | undefined,
   is: StoreEntry | undefined,
   world: GossipWorld,
 ): JudgeState {
   const origin = (is ?? was)?.origin ?? holder;
-  const truth = get(judged.origins, origin) ?? EMPTY_HISTORY;
+  const truth = get(judgeState.origins, origin) ?? EMPTY_HISTORY;
   const from = was === undefined ? -1 : findVersionIndex(truth, was.metadata);
   const to = is === undefined ? -1 : findVersionIndex(truth, is.metadata);
-  const dropped = get(get(judged.dropped, holder) ?? null, origin) ?? -1;
-  let next = judged;
+  const dropped = get(get(judgeState.dropped, holder) ?? null, origin) ?? -1;
+  let next = judgeState;
   if (is !== undefined) {
     const { metadata } = is;
     if (to < 0) next = recordFabrication(next, metadata, holder, world);
@@ -168,22 +172,22 @@ function trackEntry(
 }
 
 function trackSuspicions(
-  judged: JudgeState,
+  judgeState: JudgeState,
   before: readonly Suspicion[],
   after: readonly Suspicion[],
   world: GossipWorld,
 ): JudgeState {
-  let next = judged;
+  let next = judgeState;
   for (const one of after) {
     if (find(before, one.origin) !== undefined) continue;
-    const endedAtUs = get(judged.endedAtUs, one.origin);
+    const endedAtUs = get(judgeState.endedAtUs, one.origin);
     next =
       endedAtUs === undefined
         ? { ...next, falseSuspicions: next.falseSuspicions + 1 }
         : { ...next, detections: addDuration(next.detections, world.nowUs - endedAtUs) };
   }
   for (const one of before) {
-    if (find(after, one.origin) !== undefined || get(judged.endedAtUs, one.origin) !== undefined) continue;
+    if (find(after, one.origin) !== undefined || get(judgeState.endedAtUs, one.origin) !== undefined) continue;
     next = { ...next, mistakes: addDuration(next.mistakes, Math.max(0, world.nowUs - one.sinceUs)) };
   }
   return next;
@@ -193,18 +197,29 @@ function addViolation({ count }: Violations, message: string, processes: readonl
   return { count: count + 1, last: violation(message, processes) };
 }
 
-function recordRegression(judged: JudgeState, was: Stamp, is: Stamp, holder: Address, world: GossipWorld): JudgeState {
+function recordRegression(
+  judgeState: JudgeState,
+  was: Stamp,
+  is: Stamp,
+  holder: Address,
+  world: GossipWorld,
+): JudgeState {
   const message = `${nameOf(holder, world)} went back from ${describeVersion(was, world)} to version ${is.version}`;
-  return { ...judged, regressions: addViolation(judged.regressions, message, [holder]) };
+  return { ...judgeState, regressions: addViolation(judgeState.regressions, message, [holder]) };
 }
 
-function recordFabrication(judged: JudgeState, metadata: Metadata, holder: Address, world: GossipWorld): JudgeState {
+function recordFabrication(
+  judgeState: JudgeState,
+  metadata: Metadata,
+  holder: Address,
+  world: GossipWorld,
+): JudgeState {
   const what = `${describeVersion(metadata, world)} with ${counted(metadata.files.length, 'file')}`;
   const message = `${nameOf(holder, world)} holds ${what}, which was never made`;
-  return { ...judged, fabrications: addViolation(judged.fabrications, message, [holder, metadata.origin]) };
+  return { ...judgeState, fabrications: addViolation(judgeState.fabrications, message, [holder, metadata.origin]) };
 }
 
-function recordFlicker(judged: JudgeState, metadata: Metadata, holder: Address, world: GossipWorld): JudgeState {
+function recordFlicker(judgeState: JudgeState, metadata: Metadata, holder: Address, world: GossipWorld): JudgeState {
   const message = `${nameOf(holder, world)} learned ${describeVersion(metadata, world)} again after it had expired`;
-  return { ...judged, flickers: addViolation(judged.flickers, message, [holder, metadata.origin]) };
+  return { ...judgeState, flickers: addViolation(judgeState.flickers, message, [holder, metadata.origin]) };
 }

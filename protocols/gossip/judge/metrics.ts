@@ -205,23 +205,23 @@ const livePeers = memoize(({ world }: Sample) => liveProcesses(world));
 /** Entries that are further behind are counted together with these. */
 const MAX_BEHIND = 3;
 
-const countEntries = memoize(({ world, judged }: Sample) => {
+const countEntries = memoize(({ world, judged: judgeState }: Sample) => {
   let covered = 0;
   let origins = 0;
   let dead = 0;
   // Entries of live origins, by how many versions they are behind.
   const behind = Array.from({ length: MAX_BEHIND + 1 }, () => 0);
-  forEach(judged.origins, (truth, origin) => {
+  forEach(judgeState.origins, (truth, origin) => {
     if (!world.alive(Number(origin))) {
       dead += at(truth.made, 0).reached;
       return;
     }
     origins++;
-    covered += at(truth.made, truth.made.length - 1).reached / judged.live;
+    covered += at(truth.made, truth.made.length - 1).reached / judgeState.live;
     const holders = holdersByIndex(truth);
     for (let i = 0; i < holders.length; i++) behind[Math.min(holders.length - 1 - i, MAX_BEHIND)] += holders[i];
   });
-  return { coverage: ratio(covered, origins), dead, behind, pairs: origins * (judged.live - 1) };
+  return { coverage: ratio(covered, origins), dead, behind, pairs: origins * (judgeState.live - 1) };
 });
 
 function shareBehind(sample: Sample, versions: number): number {

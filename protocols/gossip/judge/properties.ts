@@ -46,8 +46,8 @@ export function ageBoundUs({ expiryUs, t4Us, slackUs }: GossipConfig): number | 
 
 /** A check that finds a holder and an origin, and why the one knows the other wrongly. */
 function withExplanation(check: GossipProperty['check']): Pick<GossipProperty, 'check' | 'explain'> {
-  const explain: GossipProperty['explain'] = (world, judged) => {
-    const [holder, origin] = check(world, judged)?.processes ?? [];
+  const explain: GossipProperty['explain'] = (world, judgeState) => {
+    const [holder, origin] = check(world, judgeState)?.processes ?? [];
     return origin === undefined ? null : explainKnowledge(holder, origin, world);
   };
   return { check, explain };
@@ -69,8 +69,8 @@ export const PROPERTIES = {
   'all up to date': {
     description: 'Every live peer knows the latest published file names of every other live peer.',
     source: 'invariant of the protocol: convergence, when folders stop changing and faults stop',
-    ...withExplanation((world, judged) =>
-      firstOrigin(judged, (truth, origin) => lacksVersion(truth, origin, truth.firstWithNames, world, judged)),
+    ...withExplanation((world, judgeState) =>
+      firstOrigin(judgeState, (truth, origin) => lacksVersion(truth, origin, truth.firstWithNames, world, judgeState)),
     ),
     touchedBy: storeTouched,
   },
@@ -91,7 +91,7 @@ export const PROPERTIES = {
   'no zombie': {
     description: 'No peer holds metadata that is older than `expiry` and one period of activity 4.',
     source: 'the zombie: any receipt of the same version refreshes an entry',
-    ...withExplanation((world, judged) => checkAge(world, judged, ageBoundUs(world.config))),
+    ...withExplanation((world, judgeState) => checkAge(world, judgeState, ageBoundUs(world.config))),
     touchedBy: storeTouched,
   },
   'restarts heard': {
@@ -111,7 +111,9 @@ export const PROPERTIES = {
   'no stale names': {
     description: 'No live peer uses metadata older than `maxAge` in its answers (if clocks are right).',
     source: 'stale names: a peer behind a partition goes on answering from old metadata',
-    ...withExplanation((world, judged) => checkAge(world, judged, world.config.maxAgeUs + world.config.slackUs, true)),
+    ...withExplanation((world, judgeState) =>
+      checkAge(world, judgeState, world.config.maxAgeUs + world.config.slackUs, true),
+    ),
     touchedBy: storeTouched,
   },
   'means accurate': {
@@ -160,12 +162,12 @@ function firstOrigin(
   return null;
 }
 
-function checkConvergence(world: GossipWorld, judged: JudgeState): Violation | null {
+function checkConvergence(world: GossipWorld, judgeState: JudgeState): Violation | null {
   const sinceUs = world.nowUs - world.config.spreadBoundUs;
-  return firstOrigin(judged, (truth, origin) => {
+  return firstOrigin(judgeState, (truth, origin) => {
     // The newest version that had enough time. Those of an earlier incarnation need not spread.
     const index = firstMadeSince(truth, sinceUs) - 1;
-    return index < truth.firstOfLife ? null : lacksVersion(truth, origin, index, world, judged, sinceUs);
+    return index < truth.firstOfLife ? null : lacksVersion(truth, origin, index, world, judgeState, sinceUs);
   });
 }
 
@@ -175,13 +177,13 @@ function lacksVersion(
   origin: Address,
   index: number,
   world: GossipWorld,
-  judged: JudgeState,
+  judgeState: JudgeState,
   sinceUs = Number.POSITIVE_INFINITY,
 ): Violation | null {
   // The origin is dead, or has published nothing in this incarnation.
   if (truth.ownIndex < 0) return null;
   const required = at(truth.made, index);
-  if (required.reached === judged.live) return null;
+  if (required.reached === judgeState.live) return null;
   return firstPeer(world, (peer) => {
     if (peer.address === origin || peer.startedAtUs > sinceUs) return null;
     const entry = find(peer.state.store, origin);
@@ -193,11 +195,11 @@ function lacksVersion(
   });
 }
 
-function checkDead(world: GossipWorld, judged: JudgeState): Violation | null {
+function checkDead(world: GossipWorld, judgeState: JudgeState): Violation | null {
   const { expiryUs, t4Us, spreadBoundUs } = world.config;
   if (expiryUs === null) return null;
-  return firstDead(judged, (dead, endedAtUs) => {
-    const { made } = get(judged.origins, dead) ?? EMPTY_HISTORY;
+  return firstDead(judgeState, (dead, endedAtUs) => {
+    const { made } = get(judgeState.origins, dead) ?? EMPTY_HISTORY;
     const isOverdue = world.nowUs - endedAtUs > expiryUs + t4Us + spreadBoundUs;
     if (!isOverdue || made.length === 0 || at(made, 0).reached === 0) return null;
     return findHolder(world, dead, () => true, `died ${ago(world, endedAtUs)}`);
@@ -213,9 +215,14 @@ function firstDead({ endedAtUs }: JudgeState, broken: (dead: Address, endedAtUs:
 }
 
 /** A peer holds metadata that is older than `boundUs`. @param inAnswers whether only usable entries count. */
-function checkAge(world: GossipWorld, judged: JudgeState, boundUs: number | null, inAnswers = false): Violation | null {
+function checkAge(
+  world: GossipWorld,
+  judgeState: JudgeState,
+  boundUs: number | null,
+  inAnswers = false,
+): Violation | null {
   if (boundUs === null) return null;
-  return firstOrigin(judged, (truth, origin) => {
+  return firstOrigin(judgeState, (truth, origin) => {
     const firstRecent = firstMadeSince(truth, world.nowUs - boundUs);
     if (countOlderHolders(truth, firstRecent) === 0) return null;
     const isOld = (entry: StoreEntry) =>
@@ -226,9 +233,9 @@ function checkAge(world: GossipWorld, judged: JudgeState, boundUs: number | null
   });
 }
 
-function checkRestarts(world: GossipWorld, judged: JudgeState): Violation | null {
+function checkRestarts(world: GossipWorld, judgeState: JudgeState): Violation | null {
   const sinceUs = world.nowUs - world.config.spreadBoundUs;
-  return firstOrigin(judged, (truth, origin) => {
+  return firstOrigin(judgeState, (truth, origin) => {
     const first = truth.firstOfLife;
     if (truth.ownIndex < 0 || first === 0 || at(truth.made, first).madeAtUs > sinceUs) return null;
     if (countOlderHolders(truth, first) === 0) return null;
@@ -237,11 +244,11 @@ function checkRestarts(world: GossipWorld, judged: JudgeState): Violation | null
   });
 }
 
-function checkSuspicions(world: GossipWorld, judged: JudgeState): Violation | null {
+function checkSuspicions(world: GossipWorld, judgeState: JudgeState): Violation | null {
   const { suspicionUs, spreadBoundUs } = world.config;
   if (suspicionUs === null) return null;
   const endedBeforeUs = world.nowUs - suspicionUs - spreadBoundUs;
-  return firstDead(judged, (dead, endedAtUs) => {
+  return firstDead(judgeState, (dead, endedAtUs) => {
     const trusts = (holder: PeerState, origin: Address) => origin === dead && !isSuspected(holder, origin);
     return endedAtUs > endedBeforeUs ? null : findWrongSuspicion(world, trusts, endedBeforeUs);
   });

@@ -46,8 +46,8 @@ export function toArray<T>(sequence: Sequence<T>): readonly T[] {
 
 function put<T>(node: Node<T>, level: number, index: number, element: T): Node<T> {
   const copy = [...node] as unknown[];
-  const place = slot(index, level);
-  copy[place] = level === 0 ? element : put((node[place] as Node<T> | undefined) ?? [], level - 1, index, element);
+  const child = slot(index, level);
+  copy[child] = level === 0 ? element : put((node[child] as Node<T> | undefined) ?? [], level - 1, index, element);
   return copy as unknown as Node<T>;
 }
 

@@ -49,19 +49,19 @@ export const VERDICTS: Judge<GossipTypes, JudgeState>['verdicts'] = {
 };
 
 export function verdict(
-  judged: JudgeState,
+  judgeState: JudgeState,
   _atStart: JudgeState,
   record: OperationRecord<GossipTypes>,
   world: GossipWorld,
 ): Judgement {
   const { operation, outcome, issuer } = record;
   if (outcome?.kind === 'holders' && operation.kind === 'whoHas') {
-    return verdictOnHolders(judged, operation.file, outcome.holders, issuer, world);
+    return verdictOnHolders(judgeState, operation.file, outcome.holders, issuer, world);
   }
   if (outcome?.kind === 'files' && operation.kind === 'filesOf') {
-    return verdictOnFiles(judged, operation.origin, outcome, issuer, world);
+    return verdictOnFiles(judgeState, operation.origin, outcome, issuer, world);
   }
-  if (outcome?.kind === 'members') return verdictOnMembers(judged, outcome.members, issuer, world);
+  if (outcome?.kind === 'members') return verdictOnMembers(judgeState, outcome.members, issuer, world);
   if (outcome?.kind === 'noQuorum') return { verdict: 'unanswered' };
   if (outcome?.kind === 'estimate') return verdictOnEstimate(outcome.mean, world);
   if (outcome?.kind === 'folder') return verdictOnChange(operation, outcome.changed, world.process(issuer));
@@ -82,7 +82,7 @@ function verdictOnChange(
 }
 
 function verdictOnHolders(
-  judged: JudgeState,
+  judgeState: JudgeState,
   file: string,
   holders: readonly Source[],
   issuer: Address,
@@ -92,18 +92,18 @@ function verdictOnHolders(
   const ghosts = holders.map(({ origin }) => origin).filter((origin) => !has(origin));
   const named = new Set(holders.map(({ origin }) => origin));
   const missing = allAddresses(world).filter((address) => !named.has(address) && has(address));
-  const staleness = measureStaleness(judged, holders, issuer, world);
+  const staleness = measureStaleness(judgeState, holders, issuer, world);
   const measures = { 'ghost holders': ghosts.length, 'missing holders': missing.length, ...staleness };
-  const rated = rate(
+  const judgement = rate(
     measures,
     peerDiscrepancy(`peers that do not have ${file}`, ghosts, world),
     peerDiscrepancy(`peers that have ${file}`, missing, world),
   );
-  return checkAge(rated, staleness['answer age'], world);
+  return checkAge(judgement, staleness['answer age'], world);
 }
 
 function verdictOnFiles(
-  judged: JudgeState,
+  judgeState: JudgeState,
   origin: Address,
   answer: Extract<GossipOutcome, { kind: 'files' }>,
   issuer: Address,
@@ -112,15 +112,15 @@ function verdictOnFiles(
   const folder = world.alive(origin) ? world.process(origin).state.folder : [];
   const ghosts = answer.files.filter((file) => !folder.includes(file));
   const missing = folder.filter((file) => !answer.files.includes(file));
-  const measures = measureStaleness(judged, answer.source === null ? [] : [answer.source], issuer, world);
+  const measures = measureStaleness(judgeState, answer.source === null ? [] : [answer.source], issuer, world);
   const name = nameOf(origin, world);
-  const rated = rate(measures, [`files that ${name} does not have`, ghosts], [`files that ${name} has`, missing]);
-  return checkAge(rated, measures['answer age'], world);
+  const judgement = rate(measures, [`files that ${name} does not have`, ghosts], [`files that ${name} has`, missing]);
+  return checkAge(judgement, measures['answer age'], world);
 }
 
 /** Peers without a folder publish nothing, so no peer can know them: they may be missing. */
 function verdictOnMembers(
-  judged: JudgeState,
+  judgeState: JudgeState,
   sources: readonly Metadata[],
   issuer: Address,
   world: GossipWorld,
@@ -130,20 +130,20 @@ function verdictOnMembers(
   const publishers = liveProcesses(world).filter(({ boot }) => boot.publishes);
   const missing = publishers.map(({ address }) => address).filter((address) => !members.includes(address));
   const measures = { 'ghost members': ghosts.length, 'missing members': missing.length };
-  const rated = rate(
+  const judgement = rate(
     measures,
     peerDiscrepancy('dead peers', ghosts, world),
     peerDiscrepancy('live peers', missing, world),
   );
-  return checkAge(rated, measureStaleness(judged, sources, issuer, world)['answer age'], world);
+  return checkAge(judgement, measureStaleness(judgeState, sources, issuer, world)['answer age'], world);
 }
 
 /** An answer is not good if it is older than the system promises, even if nothing has changed since. */
-function checkAge(rated: Judgement, ageUs: number | undefined, { config }: GossipWorld): Judgement {
-  const { verdict: formerly } = rated;
-  if (ageUs === undefined || ageUs <= config.maxAgeUs + config.slackUs || !VERDICTS[formerly].good) return rated;
+function checkAge(judgement: Judgement, ageUs: number | undefined, { config }: GossipWorld): Judgement {
+  const { verdict: formerly } = judgement;
+  if (ageUs === undefined || ageUs <= config.maxAgeUs + config.slackUs || !VERDICTS[formerly].good) return judgement;
   const why = `it used metadata that was ${formatDuration(ageUs)} old, and answers promise at most ${formatDuration(config.maxAgeUs)}`;
-  return { ...rated, verdict: 'outdated', formerly, why };
+  return { ...judgement, verdict: 'outdated', formerly, why };
 }
 
 function verdictOnEstimate(estimate: number, world: GossipWorld): Judgement {
@@ -156,7 +156,7 @@ function verdictOnEstimate(estimate: number, world: GossipWorld): Judgement {
 
 /** How old the metadata is that the answer used. The peer's own does not count. */
 function measureStaleness(
-  judged: JudgeState,
+  judgeState: JudgeState,
   sources: readonly Stamp[],
   issuer: Address,
   world: GossipWorld,
@@ -167,7 +167,7 @@ function measureStaleness(
   for (const source of sources) {
     if (source.origin === issuer) continue;
     fromOthers = true;
-    const { made } = get(judged.origins, source.origin) ?? EMPTY_HISTORY;
+    const { made } = get(judgeState.origins, source.origin) ?? EMPTY_HISTORY;
     let index = made.length - 1;
     while (index >= 0 && !isSame(at(made, index).metadata, source)) index--;
     if (index < 0) continue;

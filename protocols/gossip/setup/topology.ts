@@ -16,8 +16,8 @@ export type Topology = Shape | readonly (readonly Address[])[];
 /** @param chosen a shape, or pairs of numbers from 1. @throws SetupError for a number without a peer. */
 export function buildTopology(chosen: Shape | readonly (readonly [number, number])[], peers: number): Topology {
   if (typeof chosen === 'string') return chosen;
-  const most = largestIn(chosen);
-  if (most > peers) throw new SetupError(`topology: it has a node ${most}, but there are only ${peers} peers`);
+  const largest = largestIn(chosen);
+  if (largest > peers) throw new SetupError(`topology: it has a node ${largest}, but there are only ${peers} peers`);
   const neighbours = Array.from({ length: peers }, (): Address[] => []);
   for (const [a, b] of chosen) {
     neighbours[a - 1].push(b - 1);
@@ -54,9 +54,9 @@ function inGrid(address: Address, peers: number, dimensions: number): readonly A
   const near: Address[] = [];
   // One step in a row, in a column, and in the third dimension.
   for (let step = 1, left = dimensions; left > 0; step *= side, left--) {
-    const place = Math.floor(address / step) % side;
-    if (place > 0) near.push(address - step);
-    if (place < side - 1 && address + step < peers) near.push(address + step);
+    const coordinate = Math.floor(address / step) % side;
+    if (coordinate > 0) near.push(address - step);
+    if (coordinate < side - 1 && address + step < peers) near.push(address + step);
   }
   return near;
 }

@@ -20,7 +20,7 @@ import { type Cell, type GossipView, type UpdateView, viewWith } from './view.ts
 type Gossip = World<GossipTypes>;
 type Focus = SceneFocus<GossipTypes>;
 
-export function scene(world: Gossip, judged: JudgeState, focus: Focus): Scene {
+export function scene(world: Gossip, judgeState: JudgeState, focus: Focus): Scene {
   if (focus.shown.some(({ state }) => state.pushSum !== null)) return drawEstimates(world, focus);
   const { followed, selected, named } = focus;
   // The questions of a workload are many. They change the column only if they go wrong, so that the curve has time to grow.
@@ -28,7 +28,7 @@ export function scene(world: Gossip, judged: JudgeState, focus: Focus): Scene {
     followed !== null &&
     (focus.isHeld || followed.scripted || ['missing', 'ghost'].includes(followed.judgement?.verdict ?? ''));
   const asked = isTelling ? findRelevantOrigin(followed, world) : undefined;
-  const known = viewWith(world, judged, selected ?? 0, asked === undefined ? [...named] : [...named, asked]);
+  const known = viewWith(world, judgeState, selected ?? 0, asked === undefined ? [...named] : [...named, asked]);
   const { rows, cells } = known.matrix;
   const update = chooseUpdate(known, [selected, asked]);
   // A dead peer keeps its column as long as another one remembers it.
@@ -140,7 +140,7 @@ function drawEstimates(world: Gossip, { shown }: Focus): Scene {
   const peers = shown.flatMap(({ address, state }) =>
     state.pushSum === null ? [] : { address, value: estimateOf(state.pushSum) },
   );
-  const reach = peers.reduce((most, { value }) => Math.max(most, Math.abs(value - mean)), Math.abs(mean) || 1);
+  const reach = peers.reduce((largest, { value }) => Math.max(largest, Math.abs(value - mean)), Math.abs(mean) || 1);
   const live = peers.filter(({ address }) => world.alive(address));
   const close = live.filter(({ value }) => relativeError(value, mean) < 0.01).length;
   const now: RichText = [

@@ -81,27 +81,30 @@ export interface MessageView {
 /** The greatest number of rows, and of columns. */
 export const MAX_MATRIX_SIDE = 64;
 
-export function view(world: GossipWorld, judged: JudgeState, focus: ViewFocus): GossipView {
-  return viewWith(world, judged, focus.selected ?? 0, []);
+export function view(world: GossipWorld, judgeState: JudgeState, focus: ViewFocus): GossipView {
+  return viewWith(world, judgeState, focus.selected ?? 0, []);
 }
 
 /** The peers around one, and some more wherever they are. */
 export function viewWith(
   world: GossipWorld,
-  judged: JudgeState,
+  judgeState: JudgeState,
   around: Address,
   more: readonly Address[],
 ): GossipView {
   const sorted = (...peers: readonly Address[]) => [...new Set(peers)].sort((a, b) => a - b);
   const shown = sorted(...windowAround(world.size, around), ...more);
-  const origins = sorted(...publishedAround(judged, around), ...more.filter((peer) => get(judged.origins, peer)));
-  const truths = origins.map((origin) => get(judged.origins, origin) ?? EMPTY_HISTORY);
+  const origins = sorted(
+    ...publishedAround(judgeState, around),
+    ...more.filter((peer) => get(judgeState.origins, peer)),
+  );
+  const truths = origins.map((origin) => get(judgeState.origins, origin) ?? EMPTY_HISTORY);
   const cells = shown.map((row) => origins.map((origin, i) => makeCell(world, row, origin, truths[i])));
   return {
     strategy: world.config.strategy,
     peers: shown.map((address) => peerView(world.process(address))),
     matrix: { rows: shown, columns: origins, cells },
-    updates: origins.map((origin) => updateView(world, judged, origin)),
+    updates: origins.map((origin) => updateView(world, judgeState, origin)),
     talk: world.inFlight().map(({ from, to, message }) => ({ from, to, versions: versionsIn(message) })),
   };
 }
@@ -113,10 +116,10 @@ function windowAround(size: number, focus: number): readonly number[] {
   return Array.from({ length }, (_, i) => first + i);
 }
 
-function publishedAround(judged: JudgeState, focus: Address): readonly Address[] {
-  const published = addressesIn(judged.origins);
-  const place = published.findIndex((address) => address >= focus);
-  return windowAround(published.length, place < 0 ? published.length : place).map((i) => published[i]);
+function publishedAround(judgeState: JudgeState, focus: Address): readonly Address[] {
+  const published = addressesIn(judgeState.origins);
+  const index = published.findIndex((address) => address >= focus);
+  return windowAround(published.length, index < 0 ? published.length : index).map((i) => published[i]);
 }
 
 function makeCell(world: GossipWorld, row: Address, origin: Address, truth: OriginHistory): Cell {
@@ -138,8 +141,8 @@ function makeCell(world: GossipWorld, row: Address, origin: Address, truth: Orig
   };
 }
 
-function updateView(world: GossipWorld, judged: JudgeState, origin: Address): UpdateView {
-  const { made } = get(judged.origins, origin) ?? EMPTY_HISTORY;
+function updateView(world: GossipWorld, judgeState: JudgeState, origin: Address): UpdateView {
+  const { made } = get(judgeState.origins, origin) ?? EMPTY_HISTORY;
   const { metadata, madeAtUs, reached, milestonesUs } = at(made, made.length - 1);
   return {
     origin,
@@ -147,7 +150,7 @@ function updateView(world: GossipWorld, judged: JudgeState, origin: Address): Up
     version: versionText(metadata),
     madeAtUs,
     reached,
-    live: judged.live,
+    live: judgeState.live,
     curve: milestonesUs.map((afterUs, i) => ({ afterUs, share: MILESTONES[i] / 100 })),
   };
 }

@@ -50,28 +50,28 @@ function newRecord(initial: AreaState): AreaRecord {
 
 /** Records the end of an operation. @param outcome null if it is unknown. */
 export function recordEnd(
-  judged: JudgeState,
+  judgeState: JudgeState,
   open: OpenOperation,
   outcome: Outcome | null,
   isSuspicious: boolean,
   readLimit: number | null,
 ): JudgeState {
   const { operation, user, id, startedAt: start } = open;
-  const end = judged.clock;
+  const end = judgeState.clock;
   if (operation.kind === 'listAreas' || operation.kind === 'listSubscriptions') {
-    if (outcome?.kind !== 'areas') return judged;
+    if (outcome?.kind !== 'areas') return judgeState;
     const event = { kind: operation.kind === 'listAreas' ? 'seesArea' : 'seesSubscription', user, id } as const;
-    const areas = new Set([...keysOf(judged.tables.areas), ...outcome.areas]);
+    const areas = new Set([...keysOf(judgeState.tables.areas), ...outcome.areas]);
     return [...areas].reduce((next, area) => {
       const seen = { kind: 'seen', yes: outcome.areas.includes(area) } as const;
       return recordIn(next, area, { operation: event, outcome: seen, start, end }, false, readLimit);
-    }, judged);
+    }, judgeState);
   }
-  const event = toAreaEvent(open, judged);
-  if (!('area' in operation) || event === null || isIndependentOfArea(outcome)) return judged;
+  const event = toAreaEvent(open, judgeState);
+  if (!('area' in operation) || event === null || isIndependentOfArea(outcome)) return judgeState;
   const seen = outcome === null ? null : toAreaOutcome(outcome);
   const recorded = { operation: event, outcome: seen, start, end: seen === null ? null : end };
-  return recordIn(judged, operation.area, recorded, isSuspicious, readLimit);
+  return recordIn(judgeState, operation.area, recorded, isSuspicious, readLimit);
 }
 
 /** Whether the user was refused, or nothing was executed: both do not depend on the area. */
@@ -81,7 +81,7 @@ function isIndependentOfArea(outcome: Outcome | null): boolean {
   return outcome?.kind === 'failed' && outcome.executed === 'no';
 }
 
-function toAreaEvent({ operation, user, id, tables }: OpenOperation, judged: JudgeState): AreaEvent | null {
+function toAreaEvent({ operation, user, id, tables }: OpenOperation, judgeState: JudgeState): AreaEvent | null {
   switch (operation.kind) {
     case 'addArea':
     case 'deleteArea':
@@ -91,9 +91,9 @@ function toAreaEvent({ operation, user, id, tables }: OpenOperation, judged: Jud
     case 'read':
       return { kind: 'read', unread: operation.unread, user, id };
     case 'publish':
-      return { kind: 'publish', news: get(judged.published, numberKey(id))?.[0] ?? null, user, id };
+      return { kind: 'publish', news: get(judgeState.published, numberKey(id))?.[0] ?? null, user, id };
     case 'deleteNews': {
-      const known = get(judged.publications, numberKey(operation.id));
+      const known = get(judgeState.publications, numberKey(operation.id));
       const author = known?.author ?? get(tables.news, newsKey(operation.area, operation.id))?.author;
       return { kind: 'deleteNews', news: operation.id, byAuthor: author === user, user, id };
     }
@@ -118,16 +118,16 @@ function toAreaOutcome(outcome: Outcome): AreaOutcome | null {
 }
 
 function recordIn(
-  judged: JudgeState,
+  judgeState: JudgeState,
   area: string,
   recorded: RecordedAreaEvent,
   isSuspicious: boolean,
   readLimit: number | null,
 ): JudgeState {
-  const before = get(judged.areas, area) ?? newRecord(NO_AREA);
-  const history = put(before.history, numberKey(judged.clock), recorded);
+  const before = get(judgeState.areas, area) ?? newRecord(NO_AREA);
+  const history = put(before.history, numberKey(judgeState.clock), recorded);
   const record = { ...before, history };
-  const next = { ...judged, areas: put(judged.areas, area, record) };
+  const next = { ...judgeState, areas: put(judgeState.areas, area, record) };
   const isDue = history.size >= record.due || (isSuspicious && record.found === 'linearizable');
   if (record.found === 'violated' || !isDue) return next;
   const result = checkArea(next, area, record, readLimit, budgetFor(history.size));
@@ -142,19 +142,19 @@ function recordIn(
 
 /** Checks the history of an area up to now, including operations that have not ended. */
 export function checkArea(
-  judged: JudgeState,
+  judgeState: JudgeState,
   area: string,
   record: AreaRecord,
   readLimit: number | null,
   budget: number,
 ): Linearizability<AreaEvent, AreaOutcome> {
   const running: RecordedAreaEvent[] = [];
-  for (const open of scan(judged.open)) {
+  for (const open of scan(judgeState.open)) {
     if (!('area' in open.operation) || open.operation.area !== area) continue;
-    const operation = toAreaEvent(open, judged);
+    const operation = toAreaEvent(open, judgeState);
     if (operation !== null) running.push({ operation, outcome: null, start: open.startedAt, end: null });
   }
-  const history = [...scan(record.history), ...running].map((recorded) => withLog(recorded, judged));
+  const history = [...scan(record.history), ...running].map((recorded) => withLog(recorded, judgeState));
   return checkLinearizability(areaModel(record.initial, readLimit), history, { budget });
 }
 
@@ -163,37 +163,37 @@ export function checkArea(
  * id of a publication whose client never got it. If news was published twice, its second id is
  * replaced by the first.
  */
-function withLog(recorded: RecordedAreaEvent, judged: JudgeState): RecordedAreaEvent {
+function withLog(recorded: RecordedAreaEvent, judgeState: JudgeState): RecordedAreaEvent {
   const { operation, outcome } = recorded;
   if (operation.kind === 'seesArea' || operation.kind === 'seesSubscription') return recorded;
-  const guess = get(judged.committedAt, numberKey(operation.id)) ?? null;
-  const seen = judged.anomalies['publish twice'] === undefined ? outcome : withFirstIds(outcome, judged);
+  const guess = get(judgeState.committedAt, numberKey(operation.id)) ?? null;
+  const seen = judgeState.anomalies['publish twice'] === undefined ? outcome : withFirstIds(outcome, judgeState);
   if (operation.kind !== 'publish' || outcome !== null) return { ...recorded, outcome: seen, guess };
-  const news = get(judged.published, numberKey(operation.id))?.[0] ?? null;
+  const news = get(judgeState.published, numberKey(operation.id))?.[0] ?? null;
   return { ...recorded, guess, operation: { ...operation, news } };
 }
 
-function withFirstIds(outcome: AreaOutcome | null, judged: JudgeState): AreaOutcome | null {
-  if (outcome?.kind === 'published') return { ...outcome, news: firstId(judged, outcome.news) };
-  if (outcome?.kind === 'news') return { ...outcome, news: outcome.news.map((id) => firstId(judged, id)) };
+function withFirstIds(outcome: AreaOutcome | null, judgeState: JudgeState): AreaOutcome | null {
+  if (outcome?.kind === 'published') return { ...outcome, news: firstId(judgeState, outcome.news) };
+  if (outcome?.kind === 'news') return { ...outcome, news: outcome.news.map((id) => firstId(judgeState, id)) };
   return outcome;
 }
 
-function firstId(judged: JudgeState, id: number): number {
-  const operation = get(judged.publications, numberKey(id))?.operation ?? null;
-  return operation === null ? id : (get(judged.published, numberKey(operation))?.[0] ?? id);
+function firstId(judgeState: JudgeState, id: number): number {
+  const operation = get(judgeState.publications, numberKey(id))?.operation ?? null;
+  return operation === null ? id : (get(judgeState.published, numberKey(operation))?.[0] ?? id);
 }
 
 type Violation = OfKind<Linearizability<AreaEvent, AreaOutcome>, 'violated'>;
 
 /** The part of the history that no order explains, with one operation on each line. */
-function explain(area: string, violation: Violation, judged: JudgeState): string {
+function explain(area: string, violation: Violation, judgeState: JudgeState): string {
   const text = ({ operation, outcome }: RecordedAreaEvent) =>
-    `${operation.user} ${eventText(operation, judged)}${outcome === null ? '' : `: ${outcomeText(outcome, judged)}`}`;
+    `${operation.user} ${eventText(operation, judgeState)}${outcome === null ? '' : `: ${outcomeText(outcome, judgeState)}`}`;
   return formatViolation({ ...violation, part: area }, text, (instant) => formatInstant(clockUs(instant)));
 }
 
-function eventText(event: AreaEvent, judged: JudgeState): string {
+function eventText(event: AreaEvent, judgeState: JudgeState): string {
   return byKind<AreaEvent>({
     addArea: 'adds the area',
     deleteArea: 'deletes the area',
@@ -201,18 +201,18 @@ function eventText(event: AreaEvent, judged: JudgeState): string {
     unsubscribe: 'unsubscribes',
     read: ({ unread }) => (unread ? 'reads the unread news' : 'reads all news'),
     publish: ({ id }) => `publishes (operation ${id})`,
-    deleteNews: ({ news }) => `deletes ${quoteNews(judged, news)}`,
+    deleteNews: ({ news }) => `deletes ${quoteNews(judgeState, news)}`,
     seesArea: 'lists areas',
     seesSubscription: 'lists subscriptions',
   })(event);
 }
 
-function outcomeText(outcome: AreaOutcome, judged: JudgeState): string {
+function outcomeText(outcome: AreaOutcome, judgeState: JudgeState): string {
   return byKind<AreaOutcome>({
     done: 'done',
     seen: ({ yes }) => (yes ? 'it is there' : 'it is not there'),
-    news: ({ news }) => news.map((id) => quoteNews(judged, id)).join(', ') || 'none',
-    published: ({ news }) => quoteNews(judged, news),
+    news: ({ news }) => news.map((id) => quoteNews(judgeState, id)).join(', ') || 'none',
+    published: ({ news }) => quoteNews(judgeState, news),
     refused: ({ reason }) => `refused, ${reason}`,
   })(outcome);
 }

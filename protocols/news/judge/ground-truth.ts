@@ -27,10 +27,10 @@ import {
 // --- Committed data ---
 
 /** The primary database: the one with the latest epoch; null if there is none. */
-export function findPrimary(world: NewsWorld, judged: Pick<JudgeState, 'databases' | 'epoch'>): Address | null {
+export function findPrimary(world: NewsWorld, judgeState: Pick<JudgeState, 'databases' | 'epoch'>): Address | null {
   let found: Address | null = null;
-  let latest = judged.epoch;
-  for (const address of judged.databases) {
+  let latest = judgeState.epoch;
+  for (const address of judgeState.databases) {
     const { state } = world.process(address);
     if (state.role !== 'database' || state.duty !== 'primary' || state.committedUpTo === UNKNOWN) continue;
     const { epoch } = state.durable.configuration;
@@ -42,44 +42,46 @@ export function findPrimary(world: NewsWorld, judged: Pick<JudgeState, 'database
 }
 
 /** Follows the log entries that were committed since the last call. */
-export function followLog(judged: JudgeState, world: NewsWorld): JudgeState {
-  const primary = findPrimary(world, judged);
-  if (primary === null) return judged;
+export function followLog(judgeState: JudgeState, world: NewsWorld): JudgeState {
+  const primary = findPrimary(world, judgeState);
+  if (primary === null) return judgeState;
   const { durable, committed, committedUpTo } = world.process(primary).state as DatabaseState;
   const { epoch } = durable.configuration;
-  const checked = checkNothingUndone(judged, primary, world);
-  const entries = durable.log.entries.filter(({ number }) => number > judged.upTo.number && number <= committedUpTo);
-  if (entries.length === 0 && committed === judged.tables && epoch === judged.epoch) return checked;
+  const checked = checkNothingUndone(judgeState, primary, world);
+  const entries = durable.log.entries.filter(
+    ({ number }) => number > judgeState.upTo.number && number <= committedUpTo,
+  );
+  if (entries.length === 0 && committed === judgeState.tables && epoch === judgeState.epoch) return checked;
   let next: JudgeState = { ...checked, primary, epoch };
   for (const entry of entries) next = applyEntry(next, entry, world.nowUs);
-  next = checkRemovals(next, judged.tables, committed, entries, world);
-  next = checkAssignments(next, judged.tables, entries, world);
+  next = checkRemovals(next, judgeState.tables, committed, entries, world);
+  next = checkAssignments(next, judgeState.tables, entries, world);
   const last = entries.at(-1);
   return { ...next, tables: committed, upTo: last === undefined ? checked.upTo : positionOf(last) };
 }
 
 /** Committed entries must survive every crash and every change of the primary. */
-function checkNothingUndone(judged: JudgeState, primary: Address, world: NewsWorld): JudgeState {
-  const { number, epoch } = judged.upTo;
+function checkNothingUndone(judgeState: JudgeState, primary: Address, world: NewsWorld): JudgeState {
+  const { number, epoch } = judgeState.upTo;
   const { name, state } = world.process(primary);
   const { durable, committedUpTo } = state as DatabaseState;
   const { snapshotAt, entries } = durable.log;
   const there = number === snapshotAt.number ? snapshotAt : entries[number - snapshotAt.number - 1];
-  if (committedUpTo >= number && (there === undefined || there.epoch === epoch)) return judged;
+  if (committedUpTo >= number && (there === undefined || there.epoch === epoch)) return judgeState;
   const message = `entry ${number} of epoch ${epoch} was committed, but is not in the log of ${name}`;
   return {
-    ...withAnomaly(judged, 'undone', message, [primary]),
+    ...withAnomaly(judgeState, 'undone', message, [primary]),
     upTo: { number: committedUpTo, epoch: there?.epoch ?? epoch },
   };
 }
 
 /** One committed transaction. */
-function applyEntry(judged: JudgeState, { transaction, answer }: LogEntry, nowUs: number): JudgeState {
+function applyEntry(judgeState: JudgeState, { transaction, answer }: LogEntry, nowUs: number): JudgeState {
   const { statement, operation } = transaction;
-  let next = judged;
+  let next = judgeState;
   if (operation !== null && answer.kind !== 'refused') {
     // Later than all earlier commits, and than all operations that have begun.
-    const lastCommit = Math.max(judged.lastCommit, judged.clock, nowUs * 1000) + 1;
+    const lastCommit = Math.max(judgeState.lastCommit, judgeState.clock, nowUs * 1000) + 1;
     next = { ...next, lastCommit, committedAt: put(next.committedAt, numberKey(operation), lastCommit) };
   }
   const key = changedKey(statement);
@@ -92,18 +94,18 @@ function applyEntry(judged: JudgeState, { transaction, answer }: LogEntry, nowUs
   return operation === null ? next : withPublished(next, operation, publication);
 }
 
-function withPublication(judged: JudgeState, publication: Publication): JudgeState {
-  return { ...judged, publications: put(judged.publications, numberKey(publication.id), publication) };
+function withPublication(judgeState: JudgeState, publication: Publication): JudgeState {
+  return { ...judgeState, publications: put(judgeState.publications, numberKey(publication.id), publication) };
 }
 
 function withPublished(
-  judged: JudgeState,
+  judgeState: JudgeState,
   operation: OperationId,
   { id, area, author, text }: Publication,
 ): JudgeState {
   const key = numberKey(operation);
-  const all = [...(get(judged.published, key) ?? []), id];
-  const next = { ...judged, published: put(judged.published, key, all) };
+  const all = [...(get(judgeState.published, key) ?? []), id];
+  const next = { ...judgeState, published: put(judgeState.published, key, all) };
   if (all.length === 1) return next;
   const message = `${author} published "${text}" once, but ${area} got it ${all.length} times`;
   return withAnomaly(next, 'publish twice', message, [next.primary]);
@@ -134,7 +136,7 @@ function changedKey(statement: Statement): string | null {
 
 /** News may only disappear if the author deleted it, or if its area was deleted. */
 function checkRemovals(
-  judged: JudgeState,
+  judgeState: JudgeState,
   before: Tables,
   after: Tables,
   entries: readonly LogEntry[],
@@ -144,24 +146,25 @@ function checkRemovals(
   // News that was published and deleted since the last call is in neither table.
   for (const { answer } of entries) {
     if (answer.kind !== 'published') continue;
-    const publication = get(judged.publications, numberKey(answer.id))!;
+    const publication = get(judgeState.publications, numberKey(answer.id))!;
     const key = newsKey(publication.area, publication.id);
     if (!has(after.news, key) && !has(before.news, key)) gone.push(publication);
   }
-  return gone.reduce((next, news) => recordRemoval(next, news, entries, world), judged);
+  return gone.reduce((next, news) => recordRemoval(next, news, entries, world), judgeState);
 }
 
 type RemovedNews = Pick<NewsRow, 'id' | 'area' | 'author'>;
 
 function recordRemoval(
-  judged: JudgeState,
+  judgeState: JudgeState,
   news: RemovedNews,
   entries: readonly LogEntry[],
   world: NewsWorld,
 ): JudgeState {
   const { id, area, author } = news;
-  const known = get(judged.publications, numberKey(id));
-  const next = known === undefined ? judged : withPublication(judged, { ...known, removedAt: judged.clock });
+  const known = get(judgeState.publications, numberKey(id));
+  const next =
+    known === undefined ? judgeState : withPublication(judgeState, { ...known, removedAt: judgeState.clock });
   const isAllowed = entries.some(
     ({ transaction, answer }) => answer.kind === 'done' && mayRemove(transaction.statement, news),
   );
@@ -170,7 +173,9 @@ function recordRemoval(
   const { name } = world.process(next.primary);
   const message = `${name} has lost ${quoteNews(next, id)} by ${author} in ${area}: neither the news nor the area was deleted`;
   const removed = withAnomaly(next, 'removed by another', message, processes);
-  return has(judged.acknowledged, numberKey(id)) ? withAnomaly(removed, 'lost publish', message, processes) : removed;
+  return has(judgeState.acknowledged, numberKey(id))
+    ? withAnomaly(removed, 'lost publish', message, processes)
+    : removed;
 }
 
 function mayRemove(statement: Statement, { id, area, author }: RemovedNews): boolean {
@@ -181,15 +186,15 @@ function mayRemove(statement: Statement, { id, area, author }: RemovedNews): boo
 
 /** The lost update: an assignment to a live commission was overwritten. */
 function checkAssignments(
-  judged: JudgeState,
+  judgeState: JudgeState,
   before: Tables,
   entries: readonly LogEntry[],
   world: NewsWorld,
 ): JudgeState {
   const isAssignment = ({ transaction: { statement } }: LogEntry) =>
     statement.kind === 'assign' || statement.kind === 'compareAndSet';
-  if (!entries.some(isAssignment)) return judged;
-  let next = judged;
+  if (!entries.some(isAssignment)) return judgeState;
+  let next = judgeState;
   let tables = before;
   for (const { transaction, atUs } of entries) {
     const after = execute(tables, transaction, atUs, world.config).tables;
@@ -211,35 +216,35 @@ function checkAssignments(
 // --- Live processes, and the areas that they serve ---
 
 /** A process has started or stopped. */
-export function withProcess(judged: JudgeState, address: Address, isUp: boolean, world: NewsWorld): JudgeState {
+export function withProcess(judgeState: JudgeState, address: Address, isUp: boolean, world: NewsWorld): JudgeState {
   const { boot, incarnation } = world.process(address);
-  if (boot.role === 'client') return judged;
+  if (boot.role === 'client') return judgeState;
   const change = isUp ? 1 : -1;
-  const changed = (parts: Partial<JudgeState>) => updateFailovers({ ...judged, ...parts }, world, true);
-  if (boot.role === 'agent') return changed({ agentsUp: judged.agentsUp + change });
+  const changed = (parts: Partial<JudgeState>) => updateFailovers({ ...judgeState, ...parts }, world, true);
+  if (boot.role === 'agent') return changed({ agentsUp: judgeState.agentsUp + change });
   if (boot.role === 'arbiter') return changed({ arbiterUp: isUp });
   if (boot.role === 'database') {
-    const databases = isUp && incarnation === 1 ? [...judged.databases, address] : judged.databases;
-    return changed({ databases, databasesUp: judged.databasesUp + change });
+    const databases = isUp && incarnation === 1 ? [...judgeState.databases, address] : judgeState.databases;
+    return changed({ databases, databasesUp: judgeState.databasesUp + change });
   }
-  const service = judged.services[boot.commission] ?? { gateway: null, gatewayUp: false, replicasUp: 0 };
+  const service = judgeState.services[boot.commission] ?? { gateway: null, gatewayUp: false, replicasUp: 0 };
   const now =
     boot.role === 'gateway' ? { gateway: address, gatewayUp: isUp } : { replicasUp: service.replicasUp + change };
-  return changed({ services: { ...judged.services, [boot.commission]: { ...service, ...now } } });
+  return changed({ services: { ...judgeState.services, [boot.commission]: { ...service, ...now } } });
 }
 
-function isLive(judged: JudgeState, commission: string): boolean {
-  const service = judged.services[commission];
+function isLive(judgeState: JudgeState, commission: string): boolean {
+  const service = judgeState.services[commission];
   return service?.gatewayUp === true && service.replicasUp > 0;
 }
 
 /** The area's commission, and whether it can serve. */
 export function servedBy(
-  judged: JudgeState,
+  judgeState: JudgeState,
   area: string,
 ): { readonly commission: string | null; readonly live: boolean } {
-  const commission = get(judged.tables.assignments, area)?.commission ?? null;
-  return { commission, live: commission !== null && isLive(judged, commission) };
+  const commission = get(judgeState.tables.assignments, area)?.commission ?? null;
+  return { commission, live: commission !== null && isLive(judgeState, commission) };
 }
 
 /**
@@ -247,17 +252,17 @@ export function servedBy(
  * (`isDisturbed`). The deadline of a fail-over counts from the last start or stop, since agents
  * must notice it first.
  */
-export function updateFailovers(judged: JudgeState, world: NewsWorld, isDisturbed: boolean): JudgeState {
+export function updateFailovers(judgeState: JudgeState, world: NewsWorld, isDisturbed: boolean): JudgeState {
   const { nowUs, config } = world;
-  const canServeSinceUs = canServe(judged, world) ? (judged.canServeSinceUs ?? nowUs) : null;
+  const canServeSinceUs = canServe(judgeState, world) ? (judgeState.canServeSinceUs ?? nowUs) : null;
   const broken: Record<string, Outage> = {};
-  const durationsUs = [...judged.failovers.durationsUs];
-  let next = judged;
-  for (const area of keysOf(judged.tables.areas)) {
-    const before = judged.failovers.broken[area];
-    const { commission, live } = servedBy(judged, area);
+  const durationsUs = [...judgeState.failovers.durationsUs];
+  let next = judgeState;
+  for (const area of keysOf(judgeState.tables.areas)) {
+    const before = judgeState.failovers.broken[area];
+    const { commission, live } = servedBy(judgeState, area);
     if (!live) {
-      const isNew = before === undefined || isDisturbed || judged.canServeSinceUs === null;
+      const isNew = before === undefined || isDisturbed || judgeState.canServeSinceUs === null;
       broken[area] = {
         sinceUs: before?.sinceUs ?? nowUs,
         dueFromUs: isNew ? nowUs : before.dueFromUs,
@@ -273,9 +278,10 @@ export function updateFailovers(judged: JudgeState, world: NewsWorld, isDisturbe
 }
 
 /** An agent, a live commission and a database that answers, or a standby that may take over. */
-function canServe(judged: JudgeState, world: NewsWorld): boolean {
-  if (judged.agentsUp === 0 || !Object.keys(judged.services).some((name) => isLive(judged, name))) return false;
-  return world.alive(judged.primary) || (judged.databasesUp > 0 && judged.arbiterUp);
+function canServe(judgeState: JudgeState, world: NewsWorld): boolean {
+  if (judgeState.agentsUp === 0 || !Object.keys(judgeState.services).some((name) => isLive(judgeState, name)))
+    return false;
+  return world.alive(judgeState.primary) || (judgeState.databasesUp > 0 && judgeState.arbiterUp);
 }
 
 /**

@@ -25,27 +25,27 @@ import { findRedelivery, type Rating, rate, VERDICTS } from './verdicts.ts';
 export const judge: Judge<NewsTypes, JudgeState> = { init, observe, watches, verdict, verdicts: VERDICTS };
 
 function init(world: NewsWorld): JudgeState {
-  let judged = EMPTY_JUDGE_STATE;
-  for (let address = 0; address < world.size; address++) judged = withProcess(judged, address, true, world);
-  const primary = findPrimary(world, judged) ?? judged.databases[0];
+  let judgeState = EMPTY_JUDGE_STATE;
+  for (let address = 0; address < world.size; address++) judgeState = withProcess(judgeState, address, true, world);
+  const primary = findPrimary(world, judgeState) ?? judgeState.databases[0];
   const { tables, durable } = world.process(primary).state as DatabaseState;
-  let { areas } = judged;
+  let { areas } = judgeState;
   for (const area of keysOf(tables.areas)) areas = put(areas, area, initialRecord(tables, area));
-  return updateFailovers({ ...judged, primary, tables, areas, upTo: durable.log.snapshotAt }, world, true);
+  return updateFailovers({ ...judgeState, primary, tables, areas, upTo: durable.log.snapshotAt }, world, true);
 }
 
-function observe(judged: JudgeState, seen: Observation<NewsTypes>, world: NewsWorld): JudgeState {
+function observe(judgeState: JudgeState, seen: Observation<NewsTypes>, world: NewsWorld): JudgeState {
   switch (seen.kind) {
     case 'changed':
-      return trackCommits(judged, world);
+      return trackCommits(judgeState, world);
     case 'started':
-      return trackCommits(withProcess(judged, seen.address, true, world), world);
+      return trackCommits(withProcess(judgeState, seen.address, true, world), world);
     case 'stopped':
-      return onStopped(withProcess(judged, seen.address, false, world), seen.address, world);
+      return onStopped(withProcess(judgeState, seen.address, false, world), seen.address, world);
     case 'began':
-      return onBegan(judged, seen.record, world);
+      return onBegan(judgeState, seen.record, world);
     case 'noted':
-      return seen.note.kind === 'ended' ? onEnded(judged, seen.note.id, seen.note.outcome, world) : judged;
+      return seen.note.kind === 'ended' ? onEnded(judgeState, seen.note.id, seen.note.outcome, world) : judgeState;
   }
 }
 
@@ -57,9 +57,9 @@ function watches(before: State, after: State): boolean {
   );
 }
 
-function trackCommits(judged: JudgeState, world: NewsWorld): JudgeState {
-  const followed = followLog(judged, world);
-  const { areas, assignments, commissions } = judged.tables;
+function trackCommits(judgeState: JudgeState, world: NewsWorld): JudgeState {
+  const followed = followLog(judgeState, world);
+  const { areas, assignments, commissions } = judgeState.tables;
   const { tables } = followed;
   const isSame = tables.areas === areas && tables.assignments === assignments && tables.commissions === commissions;
   return isSame ? followed : updateFailovers(followed, world, false);
@@ -68,85 +68,89 @@ function trackCommits(judged: JudgeState, world: NewsWorld): JudgeState {
 // --- Operations ---
 
 function onBegan(before: JudgeState, record: OperationRecord<NewsTypes>, world: NewsWorld): JudgeState {
-  const judged = tick(before, world.nowUs);
+  const judgeState = tick(before, world.nowUs);
   const { id, issuer, operation, startUs: startedUs } = record;
   const { user, token } = world.process(issuer).state as ClientState;
-  const { clock: startedAt, tables } = judged;
+  const { clock: startedAt, tables } = judgeState;
   const open = { id, issuer, user, operation, startedAt, startedUs, tables, token };
-  return { ...judged, begun: judged.begun + 1, open: put(judged.open, numberKey(id), open) };
+  return { ...judgeState, begun: judgeState.begun + 1, open: put(judgeState.open, numberKey(id), open) };
 }
 
 function onEnded(before: JudgeState, id: OperationId, outcome: Outcome, world: NewsWorld): JudgeState {
   const open = get(before.open, numberKey(id));
   if (open === undefined) return before;
   const rating = rate(before, open, outcome, world.config);
-  let judged = countOutcome(withoutOpen(before, open, world), outcome, world.nowUs);
-  judged = recordAnomaly(judged, open, outcome, rating);
-  judged = recordOutcome(judged, open, outcome, world);
+  let judgeState = countOutcome(withoutOpen(before, open, world), outcome, world.nowUs);
+  judgeState = recordAnomaly(judgeState, open, outcome, rating);
+  judgeState = recordOutcome(judgeState, open, outcome, world);
   const isSuspicious = !VERDICTS[rating.verdict].good && rating.verdict !== 'failed';
-  return recordEnd(judged, open, outcome, isSuspicious, world.config.readLimit);
+  return recordEnd(judgeState, open, outcome, isSuspicious, world.config.readLimit);
 }
 
 /** A client has stopped: the outcomes of its open operations are unknown. */
 function onStopped(before: JudgeState, address: Address, world: NewsWorld): JudgeState {
   return scan(before.open)
     .filter(({ issuer }) => issuer === address)
-    .reduce((judged, open) => {
-      const next = withUncertain(withoutOpen(judged, open, world), open);
+    .reduce((judgeState, open) => {
+      const next = withUncertain(withoutOpen(judgeState, open, world), open);
       return recordEnd(next, open, null, false, world.config.readLimit);
     }, before);
 }
 
-function withoutOpen(judged: JudgeState, { id }: OpenOperation, world: NewsWorld): JudgeState {
-  return { ...tick(judged, world.nowUs), open: remove(judged.open, numberKey(id)) };
+function withoutOpen(judgeState: JudgeState, { id }: OpenOperation, world: NewsWorld): JudgeState {
+  return { ...tick(judgeState, world.nowUs), open: remove(judgeState.open, numberKey(id)) };
 }
 
 /** A reading without an answer may have marked news as read. */
-function withUncertain(judged: JudgeState, { operation, user }: OpenOperation): JudgeState {
-  if (operation.kind !== 'read') return judged;
-  return { ...judged, uncertain: put(judged.uncertain, memberKey(operation.area, user), true) };
+function withUncertain(judgeState: JudgeState, { operation, user }: OpenOperation): JudgeState {
+  if (operation.kind !== 'read') return judgeState;
+  return { ...judgeState, uncertain: put(judgeState.uncertain, memberKey(operation.area, user), true) };
 }
 
 /** Records what is wrong with the outcome. */
 function recordAnomaly(
-  judged: JudgeState,
+  judgeState: JudgeState,
   open: OpenOperation,
   outcome: Outcome,
   { verdict, why, missesOwn }: Rating,
 ): JudgeState {
   const { operation, user, issuer, startedUs } = open;
   const record = (wrong: Anomaly, what = why) =>
-    withAnomaly(judged, wrong, `${user} asked to ${operationText(operation)}: ${what}`, [issuer]);
+    withAnomaly(judgeState, wrong, `${user} asked to ${operationText(operation)}: ${what}`, [issuer]);
   if (missesOwn) return record('own write unseen');
   if (outcome.kind === 'failed') {
-    const couldSucceed = judged.canServeSinceUs !== null && judged.canServeSinceUs <= startedUs;
-    if (!couldSucceed) return judged;
+    const couldSucceed = judgeState.canServeSinceUs !== null && judgeState.canServeSinceUs <= startedUs;
+    if (!couldSucceed) return judgeState;
     return record(
       'needless failure',
       `no ${outcome.at} could answer, although there were an agent, a commission and a database`,
     );
   }
   if (outcome.kind === 'published' && verdict === 'lost') return record('lost publish');
-  if (operation.kind !== 'read' || outcome.kind !== 'news') return judged;
+  if (operation.kind !== 'read' || outcome.kind !== 'news') return judgeState;
   if (verdict === 'lost') return record('unread lost');
   // The verdict may have another reason: it names only the first mistake.
-  const again = operation.unread ? findRedelivery(judged, open, operation.area, outcome.news) : null;
-  return again === null ? judged : record('unread twice', again);
+  const again = operation.unread ? findRedelivery(judgeState, open, operation.area, outcome.news) : null;
+  return again === null ? judgeState : record('unread twice', again);
 }
 
 /** Remembers the outcome, for the rating of later ones. */
-function recordOutcome(judged: JudgeState, open: OpenOperation, outcome: Outcome, world: NewsWorld): JudgeState {
+function recordOutcome(judgeState: JudgeState, open: OpenOperation, outcome: Outcome, world: NewsWorld): JudgeState {
   const { id, operation, user } = open;
   if (outcome.kind === 'published') {
-    return { ...judged, acknowledged: put(judged.acknowledged, numberKey(outcome.id), id) };
+    return { ...judgeState, acknowledged: put(judgeState.acknowledged, numberKey(outcome.id), id) };
   }
-  if (outcome.kind === 'failed') return outcome.executed === 'no' ? judged : withUncertain(judged, open);
-  if (operation.kind !== 'read' || outcome.kind !== 'news') return judged;
-  if (outcome.news.length === 0 || world.config.readLimit !== null) return judged;
+  if (outcome.kind === 'failed') return outcome.executed === 'no' ? judgeState : withUncertain(judgeState, open);
+  if (operation.kind !== 'read' || outcome.kind !== 'news') return judgeState;
+  if (outcome.news.length === 0 || world.config.readLimit !== null) return judgeState;
   const key = memberKey(operation.area, user);
-  const given = get(judged.deliveries, key) ?? { floor: 0, unread: [], all: [] };
-  const deliveries = put(judged.deliveries, key, withReading(given, operation.unread, outcome.news, judged.clock));
-  return { ...judged, deliveries };
+  const given = get(judgeState.deliveries, key) ?? { floor: 0, unread: [], all: [] };
+  const deliveries = put(
+    judgeState.deliveries,
+    key,
+    withReading(given, operation.unread, outcome.news, judgeState.clock),
+  );
+  return { ...judgeState, deliveries };
 }
 
 /** The number of readings that the judge remembers one by one. */
@@ -165,11 +169,11 @@ function withReading(given: Deliveries, isUnread: boolean, news: readonly NewsRo
 /** The gauges of rates use the last seconds of the run: this many. */
 export const WINDOW_SECONDS = 10;
 
-function countOutcome(judged: JudgeState, outcome: Outcome, nowUs: number): JudgeState {
-  const { totals, recent } = judged;
+function countOutcome(judgeState: JudgeState, outcome: Outcome, nowUs: number): JudgeState {
+  const { totals, recent } = judgeState;
   const failed = outcome.kind === 'failed' ? 1 : 0;
   return {
-    ...judged,
+    ...judgeState,
     totals: {
       answered: totals.answered + 1 - failed,
       refused: totals.refused + (outcome.kind === 'refused' ? 1 : 0),
@@ -190,15 +194,15 @@ function withEnded(recent: readonly Bucket[], second: number, failed: number): r
 }
 
 function verdict(
-  judged: JudgeState,
+  judgeState: JudgeState,
   _atStart: JudgeState,
   record: OperationRecord<NewsTypes>,
   world: NewsWorld,
 ): Judgement {
-  const open = get(judged.open, numberKey(record.id));
+  const open = get(judgeState.open, numberKey(record.id));
   const { outcome } = record;
   if (open === undefined || outcome === null) return { verdict: 'failed' };
-  const { verdict: found, why } = rate(judged, open, outcome, world.config);
+  const { verdict: found, why } = rate(judgeState, open, outcome, world.config);
   const measures = { retries: outcome.retries };
   return why === null ? { verdict: found, measures } : { verdict: found, measures, why };
 }

@@ -182,10 +182,10 @@ function maximum(values: readonly number[]): number {
 // --- Linearizability ---
 
 /** The result of the final check of each area's history. */
-const checkAllAreas = memoize(({ world, judged }: Run) =>
-  keysOf(judged.areas).map((area) => {
-    const record = get(judged.areas, area)!;
+const checkAllAreas = memoize(({ world, judged: judgeState }: Run) =>
+  keysOf(judgeState.areas).map((area) => {
+    const record = get(judgeState.areas, area)!;
     if (record.found === 'violated') return 'violated';
-    return checkArea(judged, area, record, world.config.readLimit, FINAL_BUDGET).kind;
+    return checkArea(judgeState, area, record, world.config.readLimit, FINAL_BUDGET).kind;
   }),
 );

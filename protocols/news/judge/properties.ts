@@ -71,7 +71,7 @@ export const PROPERTIES: Readonly<Record<string, NewsProperty>> = {
   'every area is served': {
     description: 'Every area is assigned to a live commission: its gateway and at least one replica are up.',
     source: 'Invariants',
-    check: (_world, judged) => checkServed(judged),
+    check: (_world, judgeState) => checkServed(judgeState),
     touchedBy: touchesJudge,
   },
   'areas fail over in time': {
@@ -133,7 +133,7 @@ function checkOrphans(tables: Tables): Violation | null {
 
 // --- Assignments ---
 
-function checkServedOnce(world: NewsWorld, judged: JudgeState): Violation | null {
+function checkServedOnce(world: NewsWorld, judgeState: JudgeState): Violation | null {
   // With this trait agents do not answer from their views.
   if (world.config.traits.comparesAndSets) return null;
   const first = new Map<string, { readonly address: Address; readonly name: string; readonly commission: string }>();
@@ -142,7 +142,7 @@ function checkServedOnce(world: NewsWorld, judged: JudgeState): Violation | null
     const { assignments, commissions } = state.view;
     for (const { area, commission } of assignments) {
       const isOffered = commissions.some((row) => row.name === commission && row.alive);
-      if (!isOffered || !has(judged.tables.areas, area)) continue;
+      if (!isOffered || !has(judgeState.tables.areas, area)) continue;
       const other = first.get(area);
       if (other === undefined) first.set(area, { address, name, commission });
       else if (other.commission !== commission) {
@@ -154,23 +154,23 @@ function checkServedOnce(world: NewsWorld, judged: JudgeState): Violation | null
   return null;
 }
 
-function checkServed(judged: JudgeState): Violation | null {
-  for (const { name } of scan(judged.tables.areas)) {
-    const { commission, live } = servedBy(judged, name);
+function checkServed(judgeState: JudgeState): Violation | null {
+  for (const { name } of scan(judgeState.tables.areas)) {
+    const { commission, live } = servedBy(judgeState, name);
     if (live) continue;
     if (commission === null) return violation(`${name} is not assigned to a commission`);
-    const gateway = judged.services[commission]?.gateway ?? null;
+    const gateway = judgeState.services[commission]?.gateway ?? null;
     return violation(`${name} is assigned to ${commission}, which is down`, gateway === null ? [] : [gateway]);
   }
   return null;
 }
 
-function checkFailoverTime(world: NewsWorld, judged: JudgeState): Violation | null {
-  const seen = judged.anomalies['late fail-over'];
+function checkFailoverTime(world: NewsWorld, judgeState: JudgeState): Violation | null {
+  const seen = judgeState.anomalies['late fail-over'];
   if (seen !== undefined) return violation(seen.message);
-  const { canServeSinceUs } = judged;
+  const { canServeSinceUs } = judgeState;
   if (canServeSinceUs === null) return null;
-  const { broken } = judged.failovers;
+  const { broken } = judgeState.failovers;
   const area = Object.keys(broken).find((name) => {
     const from = Math.max(broken[name].dueFromUs, canServeSinceUs);
     return world.nowUs > from + failoverBoundUs(world.config);
@@ -178,10 +178,10 @@ function checkFailoverTime(world: NewsWorld, judged: JudgeState): Violation | nu
   return area === undefined ? null : violation(lateMessage(area));
 }
 
-function checkOnePrimary(world: NewsWorld, judged: JudgeState): Violation | null {
-  const seen = judged.anomalies.undone;
+function checkOnePrimary(world: NewsWorld, judgeState: JudgeState): Violation | null {
+  const seen = judgeState.anomalies.undone;
   if (seen !== undefined) return violation(seen.message, seen.processes);
-  const alone = judged.databases.filter((address) => {
+  const alone = judgeState.databases.filter((address) => {
     const { state, status } = world.process(address);
     return status === 'up' && state.role === 'database' && state.duty === 'primary' && !state.replication.required;
   });

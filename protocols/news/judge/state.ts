@@ -150,26 +150,26 @@ export const EMPTY_JUDGE_STATE = {
 };
 
 export function withAnomaly(
-  judged: JudgeState,
+  judgeState: JudgeState,
   wrong: Anomaly,
   message: string,
   processes: readonly Address[],
 ): JudgeState {
-  const count = (judged.anomalies[wrong]?.count ?? 0) + 1;
-  return { ...judged, anomalies: { ...judged.anomalies, [wrong]: { count, message, processes } } };
+  const count = (judgeState.anomalies[wrong]?.count ?? 0) + 1;
+  return { ...judgeState, anomalies: { ...judgeState.anomalies, [wrong]: { count, message, processes } } };
 }
 
 /**
  * Moves the judge's clock, which counts thousandths of microseconds. So all operations begin and
  * end at different times, and histories keep their order.
  */
-export function tick(judged: JudgeState, nowUs: number): JudgeState {
-  return { ...judged, clock: Math.max(judged.clock + 1, nowUs * 1000) };
+export function tick(judgeState: JudgeState, nowUs: number): JudgeState {
+  return { ...judgeState, clock: Math.max(judgeState.clock + 1, nowUs * 1000) };
 }
 
 /** The text of a piece of news in quotes; its number if it was never committed. */
-export function quoteNews(judged: JudgeState, id: number): string {
-  const publication = get(judged.publications, numberKey(id));
+export function quoteNews(judgeState: JudgeState, id: number): string {
+  const publication = get(judgeState.publications, numberKey(id));
   return publication === undefined ? `#${id}` : `"${publication.text}"`;
 }
 

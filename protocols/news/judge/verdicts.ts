@@ -67,27 +67,27 @@ function makeRating(verdict: Rating['verdict'], why: string, missesOwn = false):
   return { verdict, why, missesOwn };
 }
 
-export function rate(judged: JudgeState, open: OpenOperation, outcome: Outcome, config: NewsConfig): Rating {
+export function rate(judgeState: JudgeState, open: OpenOperation, outcome: Outcome, config: NewsConfig): Rating {
   switch (outcome.kind) {
     case 'failed':
       return { ...CORRECT, verdict: 'failed' };
     case 'refused':
-      return rateRefusal(judged, open, outcome.reason, config);
+      return rateRefusal(judgeState, open, outcome.reason, config);
     case 'published':
-      return ratePublication(judged, open, outcome.id);
+      return ratePublication(judgeState, open, outcome.id);
     case 'news':
-      return rateReading(judged, open, outcome.news, config);
+      return rateReading(judgeState, open, outcome.news, config);
     case 'areas':
-      return rateList(judged, open, outcome.areas);
+      return rateList(judgeState, open, outcome.areas);
     case 'done':
     case 'loggedIn':
-      return rateChange(judged, open);
+      return rateChange(judgeState, open);
   }
 }
 
 /** An acknowledged change must be in the database, unless another one has changed it back. */
-function rateChange(judged: JudgeState, open: OpenOperation): Rating {
-  const isLost = !hasChanged(judged, open, dependencies(open)) && !isApplied(judged.tables, open);
+function rateChange(judgeState: JudgeState, open: OpenOperation): Rating {
+  const isLost = !hasChanged(judgeState, open, dependencies(open)) && !isApplied(judgeState.tables, open);
   return isLost ? makeRating('lost', 'acknowledged, but never committed') : CORRECT;
 }
 
@@ -101,8 +101,8 @@ function isApplied({ sessions, areas, subscriptions, news }: Tables, { operation
   return has(subscriptions, memberKey(operation.area, user)) === (kind === 'subscribe');
 }
 
-function ratePublication(judged: JudgeState, open: OpenOperation, id: number): Rating {
-  const ids = get(judged.published, numberKey(open.id)) ?? [];
+function ratePublication(judgeState: JudgeState, open: OpenOperation, id: number): Rating {
+  const ids = get(judgeState.published, numberKey(open.id)) ?? [];
   if (ids.length > 1) {
     return makeRating('duplicate', `published ${ids.length} times`);
   }
@@ -112,7 +112,7 @@ function ratePublication(judged: JudgeState, open: OpenOperation, id: number): R
 // --- Readings ---
 
 interface Reading {
-  readonly judged: JudgeState;
+  readonly judgeState: JudgeState;
   readonly open: OpenOperation;
   readonly area: string;
   readonly unread: boolean;
@@ -123,13 +123,18 @@ interface Reading {
   readonly limit: number | null;
 }
 
-function rateReading(judged: JudgeState, open: OpenOperation, news: readonly NewsRow[], config: NewsConfig): Rating {
+function rateReading(
+  judgeState: JudgeState,
+  open: OpenOperation,
+  news: readonly NewsRow[],
+  config: NewsConfig,
+): Rating {
   const { operation } = open;
   if (operation.kind !== 'read') return CORRECT;
   const { area, unread } = operation;
   const idsOf = (rows: readonly NewsRow[]) => new Set(rows.map(({ id }) => id));
-  const there = idsOf(newsOf(judged.tables, area));
-  const reading = { judged, open, area, unread, news, shown: idsOf(news), there, limit: config.readLimit };
+  const there = idsOf(newsOf(judgeState.tables, area));
+  const reading = { judgeState, open, area, unread, news, shown: idsOf(news), there, limit: config.readLimit };
   return (
     checkUnknownNews(reading) ??
     checkShownTwice(reading) ??
@@ -140,50 +145,51 @@ function rateReading(judged: JudgeState, open: OpenOperation, news: readonly New
 }
 
 /** News that never existed, or were deleted before the reading began. */
-function checkUnknownNews({ judged, open, shown, there }: Reading): Rating | null {
+function checkUnknownNews({ judgeState, open, shown, there }: Reading): Rating | null {
   for (const id of shown) {
     if (there.has(id)) continue;
-    const known = get(judged.publications, numberKey(id));
-    if (known === undefined) return makeRating('wrong', `shows ${quoteNews(judged, id)}, which was never committed`);
+    const known = get(judgeState.publications, numberKey(id));
+    if (known === undefined)
+      return makeRating('wrong', `shows ${quoteNews(judgeState, id)}, which was never committed`);
     if (known.removedAt !== null && known.removedAt < open.startedAt) {
-      return makeRating('stale', `shows ${quoteNews(judged, id)}, which was deleted before`);
+      return makeRating('stale', `shows ${quoteNews(judgeState, id)}, which was deleted before`);
     }
   }
   return null;
 }
 
 /** Two pieces of news from one publication. */
-function checkShownTwice({ judged, shown }: Reading): Rating | null {
-  if (judged.anomalies['publish twice'] === undefined) return null;
+function checkShownTwice({ judgeState, shown }: Reading): Rating | null {
+  if (judgeState.anomalies['publish twice'] === undefined) return null;
   const seen = new Set<number>();
   for (const id of shown) {
-    const operation = get(judged.publications, numberKey(id))?.operation ?? null;
+    const operation = get(judgeState.publications, numberKey(id))?.operation ?? null;
     if (operation === null) continue;
     if (seen.has(operation))
-      return makeRating('duplicate', `shows ${quoteNews(judged, id)} twice, although it was published once`);
+      return makeRating('duplicate', `shows ${quoteNews(judgeState, id)} twice, although it was published once`);
     seen.add(operation);
   }
   return null;
 }
 
-function checkUnreadTwice({ judged, open, area, news }: Reading): Rating | null {
-  const why = findRedelivery(judged, open, area, news);
+function checkUnreadTwice({ judgeState, open, area, news }: Reading): Rating | null {
+  const why = findRedelivery(judgeState, open, area, news);
   return why === null ? null : makeRating('duplicate', why);
 }
 
 /** Says which of these news an earlier reading has delivered to the user; null if none. */
 export function findRedelivery(
-  judged: JudgeState,
+  judgeState: JudgeState,
   open: OpenOperation,
   area: string,
   news: readonly NewsRow[],
 ): string | null {
-  const given = get(judged.deliveries, memberKey(area, open.user));
+  const given = get(judgeState.deliveries, memberKey(area, open.user));
   if (given === undefined) return null;
   const ended = given.all.filter(({ at }) => at < open.startedAt);
   const again = news.find(({ id }) => id > given.floor && isWithin(id, given.unread, ended));
   if (again === undefined) return null;
-  return `delivers ${quoteNews(judged, again.id)} as unread, but ${open.user} has received it before`;
+  return `delivers ${quoteNews(judgeState, again.id)} as unread, but ${open.user} has received it before`;
 }
 
 function isWithin(id: number, unread: Deliveries['unread'], all: Deliveries['all']): boolean {
@@ -191,16 +197,16 @@ function isWithin(id: number, unread: Deliveries['unread'], all: Deliveries['all
 }
 
 /** News that count as read now, although no reading has delivered them. */
-function checkUnreadLost({ judged, open, area, shown, there, limit }: Reading): Rating | null {
+function checkUnreadLost({ judgeState, open, area, shown, there, limit }: Reading): Rating | null {
   const { id: own, user, tables } = open;
   const member = memberKey(area, user);
-  const isReadingTwice = scan(judged.open).some(
+  const isReadingTwice = scan(judgeState.open).some(
     ({ id, user: other, operation }) =>
       id !== own && other === user && operation.kind === 'read' && operation.area === area,
   );
-  if (limit !== null || has(judged.uncertain, member) || isReadingTwice) return null;
-  const given = get(judged.deliveries, member) ?? { floor: 0, unread: [], all: [] };
-  const markNow = readUpTo(judged.tables, area, user);
+  if (limit !== null || has(judgeState.uncertain, member) || isReadingTwice) return null;
+  const given = get(judgeState.deliveries, member) ?? { floor: 0, unread: [], all: [] };
+  const markNow = readUpTo(judgeState.tables, area, user);
   const lost = scan(tables.news, prefixOf(area), newsKey(area, readUpTo(tables, area, user))).find(
     ({ id }) =>
       id <= markNow && !shown.has(id) && there.has(id) && id > given.floor && !isWithin(id, given.unread, given.all),
@@ -214,11 +220,11 @@ function checkUnreadLost({ judged, open, area, shown, there, limit }: Reading): 
  * News that should be in the answer, since they existed all the time. If the answer has reached the
  * limit, it may leave out the newest unread news, or the oldest of all news.
  */
-function checkMissing({ judged, open, area, unread, news, shown, there, limit }: Reading): Rating | null {
+function checkMissing({ judgeState, open, area, unread, news, shown, there, limit }: Reading): Rating | null {
   const isFull = limit !== null && news.length >= limit;
   const first = isFull && !unread ? news[0].id : 0;
   const last = isFull && unread ? news[news.length - 1].id : Number.POSITIVE_INFINITY;
-  const mark = unread ? readUpTo(judged.tables, area, open.user) : 0;
+  const mark = unread ? readUpTo(judgeState.tables, area, open.user) : 0;
   const left = newsOf(open.tables, area).find(
     ({ id }) => id > mark && id >= first && id <= last && !shown.has(id) && there.has(id),
   );
@@ -228,13 +234,13 @@ function checkMissing({ judged, open, area, unread, news, shown, there, limit }:
 
 // --- Lists and refusals ---
 
-function rateList(judged: JudgeState, open: OpenOperation, shown: readonly string[]): Rating {
+function rateList(judgeState: JudgeState, open: OpenOperation, shown: readonly string[]): Rating {
   const { operation, user } = open;
   const isOwn = operation.kind === 'listSubscriptions';
   const list = (tables: Tables) => (isOwn ? subscriptionsOf(tables, user) : keysOf(tables.areas));
   const before = list(open.tables);
-  const now = list(judged.tables);
-  const isSame = (area: string) => !hasChanged(judged, open, [areaKey(area), subscriptionKey(area, user)]);
+  const now = list(judgeState.tables);
+  const isSame = (area: string) => !hasChanged(judgeState, open, [areaKey(area), subscriptionKey(area, user)]);
   const hidden = before.find((area) => now.includes(area) && !shown.includes(area) && isSame(area));
   if (hidden !== undefined) return makeRating('stale', `leaves out ${hidden}, which existed all the time`, isOwn);
   const gone = shown.find((area) => !before.includes(area) && !now.includes(area) && isSame(area));
@@ -248,16 +254,16 @@ function dependencies({ operation, user }: OpenOperation): readonly string[] {
 }
 
 /** Whether a change of any of these was committed since the operation began. */
-function hasChanged(judged: JudgeState, open: OpenOperation, keys: readonly string[]): boolean {
-  return keys.some((key) => (get(judged.changedAt, key) ?? -1) >= open.startedAt);
+function hasChanged(judgeState: JudgeState, open: OpenOperation, keys: readonly string[]): boolean {
+  return keys.some((key) => (get(judgeState.changedAt, key) ?? -1) >= open.startedAt);
 }
 
 /** A refusal is right if its reason was true at some moment during the operation. */
-function rateRefusal(judged: JudgeState, open: OpenOperation, reason: string, config: NewsConfig): Rating {
+function rateRefusal(judgeState: JudgeState, open: OpenOperation, reason: string, config: NewsConfig): Rating {
   const isRight =
-    hasChanged(judged, open, dependencies(open)) ||
+    hasChanged(judgeState, open, dependencies(open)) ||
     wouldRefuse(open.tables, open, config) === reason ||
-    wouldRefuse(judged.tables, open, config) === reason;
+    wouldRefuse(judgeState.tables, open, config) === reason;
   if (isRight) return { ...CORRECT, verdict: 'refused' };
   const missesOwn = reason === 'not logged in' || reason === 'not subscribed';
   return makeRating('wrong', `refused with "${reason}", which was not true`, missesOwn);

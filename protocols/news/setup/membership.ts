@@ -63,12 +63,12 @@ function populate(config: NewsConfig): Spec[] {
   const { databases, arbiter, agents, gateways } = wellKnownAddresses(config);
   const seed = withServices(initialTables(config), config, gateways);
   return [
-    ...config.databases.map((place) => spec(place, { role: 'database', arbiter, databases, seed })),
+    ...config.databases.map((placement) => spec(placement, { role: 'database', arbiter, databases, seed })),
     ...(arbiter === null ? [] : [spec({ name: ARBITER }, { role: 'arbiter', databases })]),
-    ...config.agents.map((place) => spec(place, { role: 'agent', databases })),
-    ...config.commissions.map((place) => spec(place, { role: 'gateway', commission: place.name, agents })),
+    ...config.agents.map((placement) => spec(placement, { role: 'agent', databases })),
+    ...config.commissions.map((placement) => spec(placement, { role: 'gateway', commission: placement.name, agents })),
     ...config.commissions.flatMap(({ name, replicas }, i) =>
-      replicas.map((place) => spec(place, { role: 'node', commission: name, gateway: gateways[i], databases })),
+      replicas.map((placement) => spec(placement, { role: 'node', commission: name, gateway: gateways[i], databases })),
     ),
     // Users who are not registered at the start must ask for it themselves.
     ...config.users.map((user) =>

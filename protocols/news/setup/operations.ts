@@ -44,8 +44,8 @@ function isAdministrator(draw: Draw): boolean {
   return get(draw.judged.tables.users, userOf(draw))?.admin === true;
 }
 
-function existingAreas({ judged }: Draw): string[] {
-  return keysOf(judged.tables.areas);
+function existingAreas({ judged: judgeState }: Draw): string[] {
+  return keysOf(judgeState.tables.areas);
 }
 
 function filterAreasBySubscription(draw: Draw, yes: boolean): string[] {

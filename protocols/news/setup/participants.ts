@@ -209,9 +209,10 @@ function planPlacements(
   key: 'agents' | 'commissions',
   named: readonly Participant[],
   number: number | undefined,
-  usual: number,
+  defaultCount: number,
 ): Placement[] {
-  if (named.length === 0) return times(number ?? usual, (i) => ({ name: `${key.slice(0, -1)}${i + 1}`, host: null }));
+  if (named.length === 0)
+    return times(number ?? defaultCount, (i) => ({ name: `${key.slice(0, -1)}${i + 1}`, host: null }));
   checkNumber(key, number, named);
   return named.map(toPlacement);
 }

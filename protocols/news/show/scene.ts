@@ -9,8 +9,8 @@ const SERVER = { shape: 'square', word: 'server' } as const;
 const UNUSED = { state: 'apart', word: 'not in use' } as const;
 const DUTIES = { primary: 'primary', standby: 'standby', asking: 'asks who leads' };
 
-export function scene(world: World<NewsTypes>, judged: JudgeState, focus: SceneFocus<NewsTypes>): Scene {
-  const service = view(world, judged);
+export function scene(world: World<NewsTypes>, judgeState: JudgeState, focus: SceneFocus<NewsTypes>): Scene {
+  const service = view(world, judgeState);
   const { clients, agents, commissions, databases, arbiter, unserved } = service;
   const replicas = commissions.flatMap((each) => each.replicas);
   return {

@@ -65,8 +65,8 @@ export interface Headline extends Pick<NewsRow, 'id' | 'area' | 'author' | 'text
 
 const MAX_HEADLINES = 60;
 
-export function view(world: World<NewsTypes>, judged: JudgeState): NewsView {
-  const { tables } = judged;
+export function view(world: World<NewsTypes>, judgeState: JudgeState): NewsView {
+  const { tables } = judgeState;
   const clients: ClientView[] = [];
   const agents: AgentView[] = [];
   const databases: DatabaseView[] = [];
@@ -116,23 +116,23 @@ export function view(world: World<NewsTypes>, judged: JudgeState): NewsView {
     arbiter,
     unserved: keysOf(tables.areas).filter((area) => !has(tables.assignments, area)),
     news: tables.news.size,
-    publishedTwice: judged.anomalies['publish twice']?.count ?? 0,
+    publishedTwice: judgeState.anomalies['publish twice']?.count ?? 0,
     headlines: scan(tables.news)
       .sort((a, b) => b.id - a.id)
       .slice(0, MAX_HEADLINES)
-      .map(({ id, area, author, text }) => ({ id, area, author, text, flaw: describeFlaw(id, area, judged) })),
+      .map(({ id, area, author, text }) => ({ id, area, author, text, flaw: describeFlaw(id, area, judgeState) })),
   };
 }
 
-function describeFlaw(id: number, area: string, judged: JudgeState): string | null {
-  if (!has(judged.tables.areas, area)) return `${area} is deleted`;
-  const operation = get(judged.publications, numberKey(id))?.operation ?? null;
-  const copies = operation === null ? 0 : (get(judged.published, numberKey(operation))?.length ?? 0);
+function describeFlaw(id: number, area: string, judgeState: JudgeState): string | null {
+  if (!has(judgeState.tables.areas, area)) return `${area} is deleted`;
+  const operation = get(judgeState.publications, numberKey(id))?.operation ?? null;
+  const copies = operation === null ? 0 : (get(judgeState.published, numberKey(operation))?.length ?? 0);
   if (copies > 1) return 'published twice';
-  if (judged.anomalies['unread twice'] === undefined) return null;
+  if (judgeState.anomalies['unread twice'] === undefined) return null;
   // The keys are areas with users.
-  const reader = keysOf(judged.deliveries, prefixOf(area)).find((key) => {
-    const readings = get(judged.deliveries, key)?.unread ?? [];
+  const reader = keysOf(judgeState.deliveries, prefixOf(area)).find((key) => {
+    const readings = get(judgeState.deliveries, key)?.unread ?? [];
     return readings.filter(({ first, last }) => first <= id && id <= last).length > 1;
   });
   return reader === undefined ? null : `${reader.slice(prefixOf(area).length)} got it twice`;

@@ -39,16 +39,16 @@ export function explain(
   if (judgement?.verdict === 'correct' || !('id' in operation)) return null;
   const { state } = world.process(issuer);
   const asked = state.role === 'node' ? homeOf(state) : issuer;
-  const place = outcome?.kind === 'found' ? findLocation(outcome.location, world) : null;
-  if (place === null) return null;
+  const resolved = outcome?.kind === 'found' ? findLocation(outcome.location, world) : null;
+  if (resolved === null) return null;
   const [name, wanted] = [nameOf(asked, world), operation.name];
-  if (judgement?.verdict !== 'wrong' || place.fileName === wanted) return explainInaccuracy(world, place.address);
+  if (judgement?.verdict !== 'wrong' || resolved.fileName === wanted) return explainInaccuracy(world, resolved.address);
   return {
     sentences: [
-      `${name} got an answer to another search, for ${place.fileName}.`,
+      `${name} got an answer to another search, for ${resolved.fileName}.`,
       `It gave it to its oldest open search: ${wanted}.`,
     ],
-    processes: [asked, place.address],
+    processes: [asked, resolved.address],
   };
 }
 

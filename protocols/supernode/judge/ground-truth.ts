@@ -41,16 +41,16 @@ export function indexedFor(node: Address, id: string, world: SupernodeWorld): re
 
 /** Whether a client that fetches this location now gets this resource. */
 export function servesNow(location: string, id: string, world: SupernodeWorld): boolean {
-  const place = findLocation(location, world);
-  if (place === null || !world.alive(place.address)) return false;
-  const { state } = world.process(place.address);
-  return state.role === 'node' && state.resources.some((one) => one.id === id && one.name === place.fileName);
+  const resolved = findLocation(location, world);
+  if (resolved === null || !world.alive(resolved.address)) return false;
+  const { state } = world.process(resolved.address);
+  return state.role === 'node' && state.resources.some((one) => one.id === id && one.name === resolved.fileName);
 }
 
 /** The process and the file behind a location, or null if no such process ever existed. */
 export function findLocation(location: string, world: SupernodeWorld): ResolvedLocation | null {
-  const place = resolveLocation(location, world.config.directory);
-  return place === null || place.address >= world.size ? null : place;
+  const resolved = resolveLocation(location, world.config.directory);
+  return resolved === null || resolved.address >= world.size ? null : resolved;
 }
 
 /** The first name that the resource has in the catalogue. */

@@ -33,7 +33,7 @@ export const judge: Judge<SupernodeTypes, JudgeState> = {
   verdicts: VERDICTS,
 
   init: (world) =>
-    allAddresses(world).reduce((judged, address) => onStarted(judged, address, world), EMPTY_JUDGE_STATE),
+    allAddresses(world).reduce((judgeState, address) => onStarted(judgeState, address, world), EMPTY_JUDGE_STATE),
 
   watches: (before, after) =>
     before.role === 'supernode'
@@ -51,50 +51,55 @@ export const judge: Judge<SupernodeTypes, JudgeState> = {
 
 // --- The timeline ---
 
-function onStarted(judged: JudgeState, address: Address, world: SupernodeWorld): JudgeState {
+function onStarted(judgeState: JudgeState, address: Address, world: SupernodeWorld): JudgeState {
   const { state } = world.process(address);
-  if (state.role === 'supernode') return judged;
+  if (state.role === 'supernode') return judgeState;
   const alive = {
-    ...judged,
-    deadSinceUs: remove(judged.deadSinceUs, address),
-    ghosts: judged.ghosts.filter((ghost) => ghost.node !== address),
-    timeline: recordResources(judged.timeline, state),
-    homes: set(judged.homes, address, homeAfterStart(judged, address, state, world)),
+    ...judgeState,
+    deadSinceUs: remove(judgeState.deadSinceUs, address),
+    ghosts: judgeState.ghosts.filter((ghost) => ghost.node !== address),
+    timeline: recordResources(judgeState.timeline, state),
+    homes: set(judgeState.homes, address, homeAfterStart(judgeState, address, state, world)),
   };
   return trackNode(alive, address, state, world);
 }
 
 /** A node that restarts with the same supernode counts as registered at once: it never left. */
-function homeAfterStart(judged: JudgeState, node: Address, state: NodeState, world: SupernodeWorld): Home {
-  const before = get(judged.homes, node);
+function homeAfterStart(judgeState: JudgeState, node: Address, state: NodeState, world: SupernodeWorld): Home {
+  const before = get(judgeState.homes, node);
   const supernode = homeOf(state);
   const wasRegistered = before?.supernode === supernode && before.sinceUs !== null;
   return { supernode, sinceUs: wasRegistered ? world.nowUs : null };
 }
 
-function onStopped(judged: JudgeState, address: Address, world: SupernodeWorld): JudgeState {
+function onStopped(judgeState: JudgeState, address: Address, world: SupernodeWorld): JudgeState {
   const { state } = world.process(address);
   if (state.role === 'supernode')
-    return { ...judged, ghosts: judged.ghosts.filter((ghost) => ghost.supernode !== address) };
+    return { ...judgeState, ghosts: judgeState.ghosts.filter((ghost) => ghost.supernode !== address) };
   const registries = findRegistries(address, liveSupernodes(world));
   const ghosts = registries.map(([supernode]) => ({ node: address, supernode, sinceUs: world.nowUs }));
-  const deadSinceUs = set(judged.deadSinceUs, address, world.nowUs);
-  return trackNode({ ...judged, deadSinceUs, ghosts: [...judged.ghosts, ...ghosts] }, address, state, world);
+  const deadSinceUs = set(judgeState.deadSinceUs, address, world.nowUs);
+  return trackNode({ ...judgeState, deadSinceUs, ghosts: [...judgeState.ghosts, ...ghosts] }, address, state, world);
 }
 
 function onChanged(
-  judged: JudgeState,
+  judgeState: JudgeState,
   address: Address,
   before: State,
   after: State,
   world: SupernodeWorld,
 ): JudgeState {
   if (before.role === 'node' && after.role === 'node') {
-    const homes = homesAfter(judged, address, after, world);
-    if (before.resources === after.resources) return { ...judged, homes };
-    return trackNode({ ...judged, homes, timeline: recordResources(judged.timeline, after) }, address, after, world);
+    const homes = homesAfter(judgeState, address, after, world);
+    if (before.resources === after.resources) return { ...judgeState, homes };
+    return trackNode(
+      { ...judgeState, homes, timeline: recordResources(judgeState.timeline, after) },
+      address,
+      after,
+      world,
+    );
   }
-  let now = judged;
+  let now = judgeState;
   if (before.role === 'supernode' && after.role === 'supernode') {
     forEachDifference(before.registrations, after.registrations, (key, was, is) => {
       const node = Number(key);
@@ -107,38 +112,38 @@ function onChanged(
   return now;
 }
 
-function homesAfter(judged: JudgeState, node: Address, state: NodeState, world: SupernodeWorld): Trie<Home> {
+function homesAfter(judgeState: JudgeState, node: Address, state: NodeState, world: SupernodeWorld): Trie<Home> {
   const supernode = homeOf(state);
-  const before = get(judged.homes, node);
+  const before = get(judgeState.homes, node);
   const sinceUs = before?.supernode === supernode ? before.sinceUs : null;
-  return set(judged.homes, node, { supernode, sinceUs: sinceUs ?? (state.registered ? world.nowUs : null) });
+  return set(judgeState.homes, node, { supernode, sinceUs: sinceUs ?? (state.registered ? world.nowUs : null) });
 }
 
 /** A supernode has registered a node for the first time, or has removed it. It matters if the node is dead. */
 function trackGhost(
-  judged: JudgeState,
+  judgeState: JudgeState,
   supernode: Address,
   node: Address,
   isRegistered: boolean,
   nowUs: number,
 ): JudgeState {
-  const deadSinceUs = get(judged.deadSinceUs, node);
-  if (deadSinceUs === undefined) return judged;
-  if (isRegistered) return { ...judged, ghosts: [...judged.ghosts, { node, supernode, sinceUs: nowUs }] };
-  const ghosts = judged.ghosts.filter((ghost) => ghost.node !== node || ghost.supernode !== supernode);
-  return { ...judged, ghosts, detection: addDuration(judged.detection, nowUs - deadSinceUs) };
+  const deadSinceUs = get(judgeState.deadSinceUs, node);
+  if (deadSinceUs === undefined) return judgeState;
+  if (isRegistered) return { ...judgeState, ghosts: [...judgeState.ghosts, { node, supernode, sinceUs: nowUs }] };
+  const ghosts = judgeState.ghosts.filter((ghost) => ghost.node !== node || ghost.supernode !== supernode);
+  return { ...judgeState, ghosts, detection: addDuration(judgeState.detection, nowUs - deadSinceUs) };
 }
 
 /** @param registeredNow the entries that a supernode has just registered for the node. */
 function trackNode(
-  judged: JudgeState,
+  judgeState: JudgeState,
   node: Address,
   state: NodeState,
   world: SupernodeWorld,
   registeredNow: readonly ResourceEntry[] = [],
 ): JudgeState {
   const status = { isLive: world.alive(node), has: ownEntries(state), registeredNow };
-  return { ...judged, timeline: updateHolder(judged.timeline, node, status, world.nowUs) };
+  return { ...judgeState, timeline: updateHolder(judgeState.timeline, node, status, world.nowUs) };
 }
 
 function recordResources(timeline: Timeline, { resources, endpoint }: NodeState): Timeline {
@@ -147,35 +152,35 @@ function recordResources(timeline: Timeline, { resources, endpoint }: NodeState)
 
 // --- What was noted ---
 
-function onNote(judged: JudgeState, from: Address, note: SupernodeNote, world: SupernodeWorld): JudgeState {
+function onNote(judgeState: JudgeState, from: Address, note: SupernodeNote, world: SupernodeWorld): JudgeState {
   switch (note.kind) {
     case 'answered': {
       const { operation, findings, via } = note;
       const isByGroup = via === 'group' && findings.some((finding) => finding.location !== null);
-      const counted = isByGroup ? { ...judged, foundByGroup: judged.foundByGroup + 1 } : judged;
-      const rate = (startUs: number) => findings.map((finding) => verdictOnResult(judged, finding, startUs, world));
+      const counted = isByGroup ? { ...judgeState, foundByGroup: judgeState.foundByGroup + 1 } : judgeState;
+      const rate = (startUs: number) => findings.map((finding) => verdictOnResult(judgeState, finding, startUs, world));
       return recordSearchResult(counted, operation, world.nowUs, rate);
     }
     case 'multicast': {
       const datagram = { atUs: world.nowUs, from, text: note.text };
-      return { ...judged, datagrams: [...judged.datagrams.slice(1 - DATAGRAMS_KEPT), datagram] };
+      return { ...judgeState, datagrams: [...judgeState.datagrams.slice(1 - DATAGRAMS_KEPT), datagram] };
     }
     case 'missed':
-      return { ...judged, lastMiss: { supernode: from, node: note.node, inARow: note.inARow } };
+      return { ...judgeState, lastMiss: { supernode: from, node: note.node, inARow: note.inARow } };
     case 'removed':
-      return onRemoved(judged, from, note.node, world);
+      return onRemoved(judgeState, from, note.node, world);
     default:
-      return judged;
+      return judgeState;
   }
 }
 
-function onRemoved(judged: JudgeState, supernode: Address, node: Address, world: SupernodeWorld): JudgeState {
-  const { lastMiss } = judged;
-  const struckOut =
+function onRemoved(judgeState: JudgeState, supernode: Address, node: Address, world: SupernodeWorld): JudgeState {
+  const { lastMiss } = judgeState;
+  const hasMissedEnough =
     lastMiss?.supernode === supernode && lastMiss.node === node && lastMiss.inARow >= world.config.strikes;
   return {
-    ...judged,
-    falseRemovals: judged.falseRemovals + (world.alive(node) ? 1 : 0),
-    earlyRemovals: struckOut ? judged.earlyRemovals : [...judged.earlyRemovals, node],
+    ...judgeState,
+    falseRemovals: judgeState.falseRemovals + (world.alive(node) ? 1 : 0),
+    earlyRemovals: hasMissedEnough ? judgeState.earlyRemovals : [...judgeState.earlyRemovals, node],
   };
 }

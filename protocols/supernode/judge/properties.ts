@@ -113,9 +113,9 @@ function checkLocations(world: SupernodeWorld): Violation | null {
   return null;
 }
 
-function checkDetection(world: SupernodeWorld, judged: JudgeState): Violation | null {
+function checkDetection(world: SupernodeWorld, judgeState: JudgeState): Violation | null {
   const boundUs = detectionBoundUs(world.config);
-  const late = judged.ghosts.find((ghost) => world.nowUs - ghost.sinceUs > boundUs);
+  const late = judgeState.ghosts.find((ghost) => world.nowUs - ghost.sinceUs > boundUs);
   if (late === undefined) return null;
   const names = `${nameOf(late.supernode, world)} still has ${nameOf(late.node, world)}`;
   return violation(`${names}, which died more than ${formatDuration(boundUs)} ago`, [late.supernode, late.node]);

@@ -40,7 +40,7 @@ export const VERDICTS = {
 } as const;
 
 export function verdictOn(
-  judged: JudgeState,
+  judgeState: JudgeState,
   atStart: JudgeState,
   record: OperationRecord<SupernodeTypes>,
   world: SupernodeWorld,
@@ -52,14 +52,14 @@ export function verdictOn(
     case 'notFound': {
       const id = 'id' in operation ? operation.id : '';
       return verdictOnResult(
-        judged,
+        judgeState,
         { id, location: outcome.kind === 'found' ? outcome.location : null },
         startUs,
         world,
       );
     }
     case 'foundMany':
-      return verdictOnResults(judged, outcome.findings, startUs, world);
+      return verdictOnResults(judgeState, outcome.findings, startUs, world);
     case 'listed': {
       const isOwn = state.role === 'node' && idsOf(outcome.files).join() === idsOf(state.resources).join();
       return correctIf(isOwn, 'wrong', `this is not the list of resources of ${name}`);
@@ -75,7 +75,7 @@ export function verdictOn(
     case 'registered':
       return correctIf(isRegistered(issuer, world), 'lost', `no live supernode has registered ${name}`);
     case 'aliveNodes':
-      return verdictOnAlive(judged, get(atStart.homes, issuer)?.supernode ?? issuer, outcome.nodes, startUs, world);
+      return verdictOnAlive(judgeState, get(atStart.homes, issuer)?.supernode ?? issuer, outcome.nodes, startUs, world);
     case 'failed':
       return { verdict: 'failed', why: outcome.reason };
     case undefined:
@@ -87,7 +87,7 @@ export function verdictOn(
  * A list must name only live nodes, and all nodes of this supernode that were live all the time.
  */
 function verdictOnAlive(
-  judged: JudgeState,
+  judgeState: JudgeState,
   asked: Address,
   nodes: readonly Address[],
   startUs: number,
@@ -98,7 +98,7 @@ function verdictOnAlive(
   const named = new Set(nodes);
   const missing: string[] = [];
   const unregistered: string[] = [];
-  forEach(judged.homes, ({ supernode, sinceUs }, key) => {
+  forEach(judgeState.homes, ({ supernode, sinceUs }, key) => {
     const { address, name, startedAtUs } = world.process(Number(key));
     if (supernode !== asked || !world.alive(address) || named.has(address)) return;
     if (sinceUs !== null && sinceUs <= startUs) missing.push(name);
@@ -115,35 +115,35 @@ const WORST_FIRST: readonly (keyof typeof VERDICTS)[] = ['wrong', 'false negativ
 
 /** For several ids the worst finding counts. */
 function verdictOnResults(
-  judged: JudgeState,
+  judgeState: JudgeState,
   findings: readonly SearchResult[],
   startUs: number,
   world: SupernodeWorld,
 ): Judgement {
-  const judgements = findings.map((finding) => verdictOnResult(judged, finding, startUs, world));
+  const judgements = findings.map((finding) => verdictOnResult(judgeState, finding, startUs, world));
   const worst = WORST_FIRST.find((bad) => judgements.some(({ verdict }) => verdict === bad));
   return judgements.find(({ verdict }) => verdict === worst) ?? CORRECT;
 }
 
 export function verdictOnResult(
-  judged: JudgeState,
+  judgeState: JudgeState,
   { id, location }: SearchResult,
   startUs: number,
   world: SupernodeWorld,
 ): Judgement {
   const what = resourceName(id, world);
   if (location === null) {
-    const holder = findServingSince(judged.timeline, id, startUs);
+    const holder = findServingSince(judgeState.timeline, id, startUs);
     if (holder === null)
-      return verdictOnUnregistered(findPresentSince(judged.timeline, id, startUs), what, 'supernode', world);
+      return verdictOnUnregistered(findPresentSince(judgeState.timeline, id, startUs), what, 'supernode', world);
     return {
       verdict: 'false negative',
       why: `${what} was not found, but ${nameOf(holder, world)} had it all the time`,
     };
   }
-  if (!everServed(judged.timeline, location, id)) return { verdict: 'wrong', why: `${location} never had ${what}` };
+  if (!everServed(judgeState.timeline, location, id)) return { verdict: 'wrong', why: `${location} never had ${what}` };
   if (servesNow(location, id, world)) return CORRECT;
   const stale = { verdict: 'stale', why: `${location} no longer serves ${what}` };
-  const deadSinceUs = get(judged.deadSinceUs, findLocation(location, world)?.address ?? NO_PROCESS);
+  const deadSinceUs = get(judgeState.deadSinceUs, findLocation(location, world)?.address ?? NO_PROCESS);
   return deadSinceUs === undefined ? stale : { ...stale, measures: { 'dead for': world.nowUs - deadSinceUs } };
 }

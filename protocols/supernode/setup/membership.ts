@@ -53,9 +53,9 @@ export const membership: Membership<SupernodeTypes> = {
   isOutside: ({ state }) => state.role === 'node' && !state.registered,
 
   join(world, args, random) {
-    const guest = joinArguments.parse(args);
-    checkNameIsFree(guest.name, world);
-    return newcomerSpec(world, world.size, guest, random);
+    const newcomer = joinArguments.parse(args);
+    checkNameIsFree(newcomer.name, world);
+    return newcomerSpec(world, world.size, newcomer, random);
   },
 
   scale(world, group, size, random) {
@@ -85,11 +85,11 @@ function nodeSpec(
 }
 
 /** A node that joins later, on its own host. */
-function newcomerSpec(world: SupernodeWorld, address: Address, guest: JoinArguments, random: Random): Spec {
+function newcomerSpec(world: SupernodeWorld, address: Address, args: JoinArguments, random: Random): Spec {
   const { config } = world;
   // A participant may have the usual name of a node that joins later.
-  const usualName = (taken: number) => `node-${address}${'-new'.repeat(taken)}`;
-  const { name = freeNames(world, usualName, 0)[0], supernode, files = config.filesPerNode } = guest;
+  const defaultName = (taken: number) => `node-${address}${'-new'.repeat(taken)}`;
+  const { name = freeNames(world, defaultName, 0)[0], supernode, files = config.filesPerNode } = args;
   const count = config.supernodes.length;
   const home = supernode === undefined ? address % count : config.supernodes.findIndex((one) => one.name === supernode);
   if (home < 0) throw new SetupError(`there is no supernode "${supernode}"`);

@@ -148,11 +148,11 @@ export function supernodesStartingAt(home: Address, supernodes: number): Address
   return Array.from({ length: supernodes }, (_, i) => (home + i) % supernodes);
 }
 
-function readFiles(participant: Participant, most: number): NodePlacement['files'] {
+function readFiles(participant: Participant, maxFiles: number): NodePlacement['files'] {
   const { files = [] } = PARTICIPANTS.node.parse(participant.settings);
   const refused = (message: string) => new SetupError(message, participant, 'files');
   if (typeof files === 'number') {
-    if (files > most) throw refused(`expected at most ${most} files, the size of the catalogue`);
+    if (files > maxFiles) throw refused(`expected at most ${maxFiles} files, the size of the catalogue`);
     return files;
   }
   return fileNames(files, refused);

@@ -18,8 +18,8 @@ import { type SupernodePicture, type SupernodeView, view } from './view.ts';
 
 type Focus = SceneFocus<SupernodeTypes>;
 
-export function scene(world: SupernodeWorld, judged: JudgeState, focus: Focus): Scene {
-  const group = view(world, judged, focus);
+export function scene(world: SupernodeWorld, judgeState: JudgeState, focus: Focus): Scene {
+  const group = view(world, judgeState, focus);
   const { operation = {} } = focus.followed ?? {};
   const sought = 'name' in operation ? String(operation.name) : null;
   const marks: SceneNode[] = [];

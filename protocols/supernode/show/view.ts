@@ -63,11 +63,11 @@ export interface SearchPicture {
   readonly files: readonly FileRef[];
 }
 
-export function view(world: SupernodeWorld, judged: JudgeState, focus: ViewFocus): SupernodeView {
+export function view(world: SupernodeWorld, judgeState: JudgeState, focus: ViewFocus): SupernodeView {
   const names = new Map(world.config.catalogue.map((resource) => [resource.id, resource.name]));
   const nameOf = (id: string) => names.get(id) ?? id.slice(0, 8);
   const leftOf = (supernode: Address, id: string) => {
-    const query = judged.datagrams.findLast(({ from, text }) => from === supernode && text.endsWith(`;20;${id}`));
+    const query = judgeState.datagrams.findLast(({ from, text }) => from === supernode && text.endsWith(`;20;${id}`));
     return Math.max(0, 1 - (world.nowUs - (query?.atUs ?? 0)) / world.config.searchTimeoutUs);
   };
   const searchOf = (supernode: Address, { parts }: Search): SearchPicture => {

@@ -28,7 +28,7 @@ export const judge: Judge<SuperpeerTypes, JudgeState> = {
 
   init: (world) =>
     allAddresses(world).reduce(
-      (judged, address) => onStarted(judged, address, world),
+      (judgeState, address) => onStarted(judgeState, address, world),
       resetAssignments(EMPTY_JUDGE_STATE, world),
     ),
 
@@ -59,21 +59,21 @@ function peerChanged(before: PeerState, after: PeerState): boolean {
 
 // --- The timeline ---
 
-function onStarted(judged: JudgeState, address: Address, world: SuperpeerWorld): JudgeState {
+function onStarted(judgeState: JudgeState, address: Address, world: SuperpeerWorld): JudgeState {
   const { state } = world.process(address);
-  if (state.role === 'balancer') return resetAssignments(judged, world);
-  if (state.role === 'superpeer') return judged;
-  const timeline = recordResources(judged.timeline, address, state);
-  const remembered = { ...judged, timeline, homes: homesAfter(judged, address, state) };
+  if (state.role === 'balancer') return resetAssignments(judgeState, world);
+  if (state.role === 'superpeer') return judgeState;
+  const timeline = recordResources(judgeState.timeline, address, state);
+  const remembered = { ...judgeState, timeline, homes: homesAfter(judgeState, address, state) };
   return trackPeer(remembered, address, state, world);
 }
 
-function onStopped(judged: JudgeState, address: Address, world: SuperpeerWorld): JudgeState {
+function onStopped(judgeState: JudgeState, address: Address, world: SuperpeerWorld): JudgeState {
   const { state } = world.process(address);
-  if (state.role === 'balancer') return judged;
-  if (state.role === 'peer') return trackPeer(withoutOrphan(judged, address), address, state, world);
+  if (state.role === 'balancer') return judgeState;
+  if (state.role === 'peer') return trackPeer(withoutOrphan(judgeState, address), address, state, world);
   // Its index is gone. Peers that only it had registered are orphans now.
-  let now = judged;
+  let now = judgeState;
   for (const peer of addressesIn(state.index.byHolder)) {
     now = updateIndexed(now, peer, keysOf(state, peer), world);
     if (isOrphan(peer, world)) now = withOrphan(now, peer, 'superpeer ended', world);
@@ -82,21 +82,21 @@ function onStopped(judged: JudgeState, address: Address, world: SuperpeerWorld):
 }
 
 function onChanged(
-  judged: JudgeState,
+  judgeState: JudgeState,
   address: Address,
   before: State,
   after: State,
   world: SuperpeerWorld,
 ): JudgeState {
   if (before.role === 'peer' && after.role === 'peer') {
-    const followed = { ...judged, homes: homesAfter(judged, address, after) };
+    const followed = { ...judgeState, homes: homesAfter(judgeState, address, after) };
     if (before.resources === after.resources && before.phase === after.phase) return followed;
-    const timeline = recordResources(judged.timeline, address, after);
+    const timeline = recordResources(judgeState.timeline, address, after);
     const updated = updateIndexed({ ...followed, timeline }, address, before.resources, world);
     return trackPeer(updated, address, after, world);
   }
   if (before.role === 'superpeer' && after.role === 'superpeer') {
-    let now = judged;
+    let now = judgeState;
     forEachDifference(before.registrations, after.registrations, (key) => {
       const peer = Number(key);
       now = updateIndexed(now, peer, keysOf(before, peer), world);
@@ -104,20 +104,20 @@ function onChanged(
     });
     return now;
   }
-  return resetAssignments(judged, world);
+  return resetAssignments(judgeState, world);
 }
 
 /** @param registeredNow the items of the peer in the index, undefined if it was removed. */
 function onRegistrationChanged(
-  judged: JudgeState,
+  judgeState: JudgeState,
   peer: Address,
   registeredNow: readonly Item[] | undefined,
   world: SuperpeerWorld,
 ): JudgeState {
   if (registeredNow === undefined)
-    return isOrphan(peer, world) ? withOrphan(judged, peer, 'struck out', world) : judged;
+    return isOrphan(peer, world) ? withOrphan(judgeState, peer, 'struck out', world) : judgeState;
   const { state } = world.process(peer);
-  const now = state.role === 'peer' ? trackPeer(judged, peer, state, world, registeredNow) : judged;
+  const now = state.role === 'peer' ? trackPeer(judgeState, peer, state, world, registeredNow) : judgeState;
   const orphan = now.orphans.find((one) => one.peer === peer);
   if (orphan === undefined) return now;
   const home = withoutOrphan(now, peer);
@@ -125,33 +125,48 @@ function onRegistrationChanged(
   return { ...home, rehoming: addDuration(home.rehoming, world.nowUs - orphan.sinceUs) };
 }
 
-function withOrphan(judged: JudgeState, peer: Address, because: Orphan['because'], world: SuperpeerWorld): JudgeState {
-  return { ...judged, orphans: [...judged.orphans, { peer, sinceUs: world.nowUs, because }] };
+function withOrphan(
+  judgeState: JudgeState,
+  peer: Address,
+  because: Orphan['because'],
+  world: SuperpeerWorld,
+): JudgeState {
+  return { ...judgeState, orphans: [...judgeState.orphans, { peer, sinceUs: world.nowUs, because }] };
 }
 
-function withoutOrphan(judged: JudgeState, peer: Address): JudgeState {
-  const orphans = judged.orphans.filter((one) => one.peer !== peer);
-  return orphans.length === judged.orphans.length ? judged : { ...judged, orphans };
+function withoutOrphan(judgeState: JudgeState, peer: Address): JudgeState {
+  const orphans = judgeState.orphans.filter((one) => one.peer !== peer);
+  return orphans.length === judgeState.orphans.length ? judgeState : { ...judgeState, orphans };
 }
 
 /** @param registeredNow the items that a superpeer has just registered for the peer. */
 function trackPeer(
-  judged: JudgeState,
+  judgeState: JudgeState,
   peer: Address,
   { phase, resources }: PeerState,
   world: SuperpeerWorld,
   registeredNow: readonly Item[] = [],
 ): JudgeState {
   const has = phase === 'leaving' ? [] : resources.map((name) => ({ key: name }));
-  const timeline = updateHolder(judged.timeline, peer, { isLive: world.alive(peer), has, registeredNow }, world.nowUs);
-  return updateIndexed({ ...judged, timeline }, peer, resources, world);
+  const timeline = updateHolder(
+    judgeState.timeline,
+    peer,
+    { isLive: world.alive(peer), has, registeredNow },
+    world.nowUs,
+  );
+  return updateIndexed({ ...judgeState, timeline }, peer, resources, world);
 }
 
 /** Updates whether a live superpeer has these resources of the peer in its index. */
-function updateIndexed(judged: JudgeState, peer: Address, names: readonly string[], world: SuperpeerWorld): JudgeState {
-  let { indexed } = judged;
+function updateIndexed(
+  judgeState: JudgeState,
+  peer: Address,
+  names: readonly string[],
+  world: SuperpeerWorld,
+): JudgeState {
+  let { indexed } = judgeState;
   for (const name of names) indexed = setServing(indexed, name, peer, isServing(peer, name, world), world.nowUs);
-  return indexed === judged.indexed ? judged : { ...judged, indexed };
+  return indexed === judgeState.indexed ? judgeState : { ...judgeState, indexed };
 }
 
 /**
@@ -172,8 +187,8 @@ function recordResources(timeline: Timeline, peer: Address, { resources }: PeerS
 // --- The balancer ---
 
 /** The count begins again. */
-function resetAssignments(judged: JudgeState, world: SuperpeerWorld): JudgeState {
-  return { ...judged, handed: Array.from({ length: groupCount(world.config) }, () => 0) };
+function resetAssignments(judgeState: JudgeState, world: SuperpeerWorld): JudgeState {
+  return { ...judgeState, handed: Array.from({ length: groupCount(world.config) }, () => 0) };
 }
 
 /** Longer than before if a superpeer has joined. */
@@ -184,22 +199,22 @@ function countAssignment(handed: readonly number[], group: number): readonly num
 
 // --- What was noted ---
 
-function onNote(judged: JudgeState, address: Address, note: SuperpeerNote, world: SuperpeerWorld): JudgeState {
+function onNote(judgeState: JudgeState, address: Address, note: SuperpeerNote, world: SuperpeerWorld): JudgeState {
   switch (note.kind) {
     case 'answered': {
       const { operation, name, peer, incomplete } = note;
-      const rate = (startUs: number) => [verdictOnSearch(judged, name, peer, incomplete, startUs, world)];
-      return recordSearchResult(judged, operation, world.nowUs, rate);
+      const rate = (startUs: number) => [verdictOnSearch(judgeState, name, peer, incomplete, startUs, world)];
+      return recordSearchResult(judgeState, operation, world.nowUs, rate);
     }
     case 'shutDown': {
       const text = `${nameOf(address, world)} shut down: it had lost ${namesOf(note.superpeers, world)}`;
-      return { ...judged, dark: addIncident(judged.dark, text) };
+      return { ...judgeState, dark: addIncident(judgeState.dark, text) };
     }
     case 'foundElsewhere':
-      return { ...judged, foundElsewhere: judged.foundElsewhere + 1 };
+      return { ...judgeState, foundElsewhere: judgeState.foundElsewhere + 1 };
     case 'handed':
-      return { ...judged, handed: countAssignment(judged.handed, note.group) };
+      return { ...judgeState, handed: countAssignment(judgeState.handed, note.group) };
     default:
-      return judged;
+      return judgeState;
   }
 }

@@ -44,7 +44,7 @@ export const VERDICTS = {
 } as const;
 
 export function verdictOn(
-  judged: JudgeState,
+  judgeState: JudgeState,
   atStart: JudgeState,
   record: OperationRecord<SuperpeerTypes>,
   world: SuperpeerWorld,
@@ -53,11 +53,11 @@ export function verdictOn(
   const name = 'name' in operation ? operation.name : '';
   switch (outcome?.kind) {
     case 'found':
-      return verdictOnSearch(judged, name, outcome.peer, false, startUs, world);
+      return verdictOnSearch(judgeState, name, outcome.peer, false, startUs, world);
     case 'notFound':
-      return verdictOnSearch(judged, name, null, outcome.incomplete, startUs, world);
+      return verdictOnSearch(judgeState, name, null, outcome.incomplete, startUs, world);
     case 'downloaded':
-      return correctIf(everServed(judged.timeline, outcome.from, name), 'wrong', 'the peer never had it');
+      return correctIf(everServed(judgeState.timeline, outcome.from, name), 'wrong', 'the peer never had it');
     case 'uploaded': {
       const why = `no live superpeer knows that ${nameOf(outcome.peer, world)} has it`;
       return correctIf(isServing(outcome.peer, name, world), 'lost', why);
@@ -65,7 +65,7 @@ export function verdictOn(
     case 'indexed':
       return verdictOnIndexed(issuer, operation, world);
     case 'resources':
-      return verdictOnResources(judged, atStart, outcome, startUs, world);
+      return verdictOnResources(judgeState, atStart, outcome, startUs, world);
     case 'superpeers': {
       const { active, silent } = outcome;
       const wrong = [...active.filter((one) => !world.alive(one)), ...silent.filter((one) => world.alive(one))];
@@ -86,7 +86,7 @@ export function verdictOn(
 }
 
 export function verdictOnSearch(
-  judged: JudgeState,
+  judgeState: JudgeState,
   name: string,
   peer: Address | null,
   incomplete: boolean,
@@ -94,17 +94,17 @@ export function verdictOnSearch(
   world: SuperpeerWorld,
 ): Judgement {
   if (peer === null) {
-    const indexed = findServingSince(judged.indexed, name, startUs);
-    const holder = indexed ?? findServingSince(judged.timeline, name, startUs);
+    const indexed = findServingSince(judgeState.indexed, name, startUs);
+    const holder = indexed ?? findServingSince(judgeState.timeline, name, startUs);
     if (holder === null)
-      return verdictOnUnregistered(findPresentSince(judged.timeline, name, startUs), name, 'superpeer', world);
+      return verdictOnUnregistered(findPresentSince(judgeState.timeline, name, startUs), name, 'superpeer', world);
     const why = `${name} was not found, but ${nameOf(holder, world)} had it all the time`;
     if (incomplete) return { verdict: 'incomplete', why };
     return indexed === null
       ? { verdict: 'forgotten', why: `${why}, and had registered it` }
       : { verdict: 'false negative', why };
   }
-  if (!everServed(judged.timeline, peer, name)) {
+  if (!everServed(judgeState.timeline, peer, name)) {
     return { verdict: 'wrong', why: `${nameOf(peer, world)} never had ${name}` };
   }
   return correctIf(servesNow(peer, name, world), 'stale', `${nameOf(peer, world)} no longer serves ${name}`);
@@ -141,7 +141,7 @@ function changeBy(operation: SuperpeerOperation): { readonly from: string | null
 
 /** A list must name all resources of the superpeer's live peers, and no others. */
 function verdictOnResources(
-  judged: JudgeState,
+  judgeState: JudgeState,
   atStart: JudgeState,
   { superpeer, entries }: OfKind<SuperpeerOutcome, 'resources'>,
   startUs: number,
@@ -156,10 +156,10 @@ function verdictOnResources(
   if (gone.length > 0) return { verdict: 'stale', why: `none of its live peers has ${formatNames(gone)}` };
   const named = new Set(names);
   const missing = new Set<string>();
-  forEach(judged.homes, (homes, peer) => {
+  forEach(judgeState.homes, (homes, peer) => {
     if (!homes.includes(superpeer) || !get(atStart.homes, peer)?.includes(superpeer)) return;
-    for (const { key } of get(judged.timeline.registered, peer) ?? []) {
-      if (!named.has(key) && hasServed(judged, key, Number(peer), startUs)) missing.add(key);
+    for (const { key } of get(judgeState.timeline.registered, peer) ?? []) {
+      if (!named.has(key) && hasServed(judgeState, key, Number(peer), startUs)) missing.add(key);
     }
   });
   const isIndexed = [...missing].some((name) => holdersOf(state.index, name).length > 0);
@@ -167,6 +167,6 @@ function verdictOnResources(
   return correctIf(missing.size === 0, isIndexed ? 'false negative' : 'forgotten', why);
 }
 
-function hasServed(judged: JudgeState, name: string, holder: Address, startUs: number): boolean {
-  return (get(judged.timeline.serving, name) ?? []).some((one) => one.holder === holder && one.sinceUs <= startUs);
+function hasServed(judgeState: JudgeState, name: string, holder: Address, startUs: number): boolean {
+  return (get(judgeState.timeline.serving, name) ?? []).some((one) => one.holder === holder && one.sinceUs <= startUs);
 }

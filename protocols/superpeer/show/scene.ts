@@ -11,8 +11,8 @@ const OUTDATED = { kind: 'wrong', word: 'outdated' } as const;
 const NORMAL = { kind: 'normal' } as const;
 const REPLIES: Readonly<Record<string, readonly string[]>> = { hit: ['yes'], miss: ['no'] };
 
-export function scene(world: SuperpeerWorld, judged: JudgeState, focus: SceneFocus<SuperpeerTypes>): Scene {
-  const mesh = view(world, judged, focus);
+export function scene(world: SuperpeerWorld, judgeState: JudgeState, focus: SceneFocus<SuperpeerTypes>): Scene {
+  const mesh = view(world, judgeState, focus);
   const { superpeers, balancer, dark } = mesh;
   const { operation = {} } = focus.followed ?? {};
   const sought = 'name' in operation ? String(operation.name) : '';
@@ -33,11 +33,11 @@ export function scene(world: SuperpeerWorld, judged: JudgeState, focus: SceneFoc
     const fan = peers.filter(
       (peer) => (peer.superpeers[0] ?? superpeers[peer.address % superpeers.length].address) === from,
     );
-    fan.forEach((peer, place) => {
+    fan.forEach((peer, position) => {
       const { address: to, resources } = peer;
       const sign = peerStyle(peer, registered.has(to), world.alive(to), sought);
-      const turn = at + (((place + 0.5) / fan.length - 0.5) * 0.8) / superpeers.length;
-      const out = peers.length > 96 ? 1 - (place % 3) * 0.08 : 1;
+      const turn = at + (((position + 0.5) / fan.length - 0.5) * 0.8) / superpeers.length;
+      const out = peers.length > 96 ? 1 - (position % 3) * 0.08 : 1;
       const lines =
         peers.length > 8 ? [] : resources.map((name) => [[name, name === sought ? 'sought' : 'quiet']] as const);
       marks.push({ process: to, at: turn, out, lines, ...sign });

@@ -43,11 +43,11 @@ export interface IndexPicture {
   }[];
 }
 
-export function view(world: SuperpeerWorld, judged: JudgeState, focus: ViewFocus): SuperpeerView {
+export function view(world: SuperpeerWorld, judgeState: JudgeState, focus: ViewFocus): SuperpeerView {
   const superpeers: SuperpeerPicture[] = [];
   const peers: PeerPicture[] = [];
   let balancer: ProcessPicture | null = null;
-  const orphans = new Set(judged.orphans.map(({ peer }) => peer));
+  const orphans = new Set(judgeState.orphans.map(({ peer }) => peer));
   for (let address = 0; address < world.size; address++) {
     const { name, status, state } = world.process(address);
     const who = { address, name, status, selected: focus.selected === address };
@@ -80,7 +80,7 @@ export function view(world: SuperpeerWorld, judged: JudgeState, focus: ViewFocus
     balancer,
     peers,
     index: selectedIndex(world, focus),
-    dark: judged.dark.count,
+    dark: judgeState.dark.count,
   };
 }
 

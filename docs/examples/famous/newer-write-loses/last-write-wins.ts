@@ -21,7 +21,7 @@ import {
   z,
 } from 'peerscope/protocol';
 
-interface Stamped {
+interface StampedValue {
   readonly value: string;
   readonly stampUs: number;
   /** The write that it came from; -1 for none. It decides between equal stamps. */
@@ -30,19 +30,19 @@ interface Stamped {
 
 export interface LastWriteTypes extends ProtocolTypes {
   Config: { readonly nodes: number; readonly stampsOnlyGrow: boolean };
-  Durable: Stamped;
+  Durable: StampedValue;
   State: {
-    readonly held: Stamped;
+    readonly held: StampedValue;
     /** The client's write, and how many replicas have not answered yet. */
     readonly writing: { readonly id: OperationId; readonly missing: number } | null;
   };
-  Message: { readonly kind: 'store'; readonly stamped: Stamped } | { readonly kind: 'seen' };
+  Message: { readonly kind: 'store'; readonly stamped: StampedValue } | { readonly kind: 'seen' };
   Operation: { readonly kind: 'read' } | { readonly kind: 'write'; readonly value: string };
-  Outcome: { readonly kind: 'done' | 'failed' } | { readonly kind: 'value'; readonly held: Stamped };
+  Outcome: { readonly kind: 'done' | 'failed' } | { readonly kind: 'value'; readonly held: StampedValue };
   Tag: OperationId;
 }
 
-const NOTHING: Stamped = { value: 'nothing', stampUs: 0, write: -1 };
+const NOTHING: StampedValue = { value: 'nothing', stampUs: 0, write: -1 };
 
 const replica = defineMachine<LastWriteTypes>({
   start: (_boot, saved) => ({ held: saved ?? NOTHING, writing: null }),
@@ -81,19 +81,19 @@ const replica = defineMachine<LastWriteTypes>({
   },
 });
 
-function later(a: Stamped, b: Stamped): Stamped {
+function later(a: StampedValue, b: StampedValue): StampedValue {
   return b.stampUs > a.stampUs || (b.stampUs === a.stampUs && b.write > a.write) ? b : a;
 }
 
 /** A write that began after this value was confirmed, and that was itself confirmed before `us`. */
-function replacementOf({ write }: Stamped, us: number, world: World<LastWriteTypes>) {
+function findNewerWrite({ write }: StampedValue, us: number, world: World<LastWriteTypes>) {
   const done = world.ended().filter(({ outcome }) => outcome?.kind === 'done');
   const sinceUs = write < 0 ? -1 : (done.find(({ id }) => id === write)?.endUs ?? Infinity);
   return done.findLast(({ startUs, endUs }) => startUs > sinceUs && endUs !== null && endUs < us);
 }
 
 const valueIn = ({ operation }: OperationRecord<LastWriteTypes>) => (operation.kind === 'write' ? operation.value : '');
-const stampText = ({ stampUs }: Stamped) => `stamp ${stampUs < 0 ? '-' : ''}${formatDuration(Math.abs(stampUs))}`;
+const stampText = ({ stampUs }: StampedValue) => `stamp ${stampUs < 0 ? '-' : ''}${formatDuration(Math.abs(stampUs))}`;
 
 export const lastWriteWins = defineSystem<LastWriteTypes>({
   name: 'last-write-wins',
@@ -118,8 +118,8 @@ export const lastWriteWins = defineSystem<LastWriteTypes>({
     },
   },
   judge: {
-    verdict(_judged, _atStart, { issuer, outcome, startUs }, world) {
-      const newer = outcome?.kind === 'value' && replacementOf(outcome.held, startUs, world);
+    verdict(_judgeState, _atStart, { issuer, outcome, startUs }, world) {
+      const newer = outcome?.kind === 'value' && findNewerWrite(outcome.held, startUs, world);
       if (!newer) return { verdict: 'correct' };
       const { name } = world.process(issuer);
       const why = `${name} answered "${outcome.held.value}", although "${valueIn(newer)}" was written later and confirmed`;
@@ -136,7 +136,7 @@ export const lastWriteWins = defineSystem<LastWriteTypes>({
   }),
   properties: { 'newer write wins': noWrongAnswer('No read returns a value that a confirmed write has replaced.') },
   scene: lanes(({ state: { held } }, world) => {
-    const newer = replacementOf(held, Infinity, world);
+    const newer = findNewerWrite(held, Infinity, world);
     return [
       [[`holds "${held.value}"`, newer ? 'wrong' : 'plain']],
       held.write < 0 ? [] : [[stampText(held), 'quiet']],

@@ -42,13 +42,13 @@ export interface DnsTypes extends ProtocolTypes {
   Outcome: { readonly kind: 'applied' | 'gave up'; readonly plan: number };
   Tag: null;
 }
-type As<State> = DnsTypes & { State: State; Durable: State };
+type RoleTypes<State> = DnsTypes & { State: State; Durable: State };
 
 /** A clean-up leaves this many plans before the worker's own. */
 const KEPT_PLANS = 2;
 const [STEP_US, TIMEOUT_US] = [SECOND / 2, 30 * SECOND];
 
-const planner = defineMachine<As<Planner>>({
+const planner = defineMachine<RoleTypes<Planner>>({
   start: (_boot, saved) => saved ?? { role: 'planner', newest: 1 },
   onRequest(state, { id }, ctx) {
     const next = { ...state, newest: state.newest + 1 };
@@ -58,7 +58,7 @@ const planner = defineMachine<As<Planner>>({
   },
 });
 
-const worker = defineMachine<As<Worker>>({
+const worker = defineMachine<RoleTypes<Worker>>({
   start: () => ({ role: 'worker', job: null }),
   onOperation(state, { id }, ctx) {
     // Requests that waited during a pause arrive together.
@@ -94,22 +94,26 @@ const worker = defineMachine<As<Worker>>({
   onFailure: (state, _failure, ctx) => finish(state, ctx),
 });
 
-function finish({ role, job }: Worker, ctx: Context<As<Worker>>): Worker {
+function finish({ role, job }: Worker, ctx: Context<RoleTypes<Worker>>): Worker {
   if (job !== null) ctx.complete(job.id, { kind: job.step === 'cleans up' ? 'applied' : 'gave up', plan: job.plan });
   return { role, job: null };
 }
 
-const dns = defineMachine<As<Dns>>({
+const dns = defineMachine<RoleTypes<Dns>>({
   start: (_boot, saved) => saved ?? { role: 'dns', inUse: 1, plans: [1] },
   onRequest(state, { id, message }, ctx) {
-    const [next, answer] = answerOf(state, message, ctx.config);
+    const [next, answer] = handleDnsRequest(state, message, ctx.config);
     ctx.save(next);
     ctx.reply(id, answer);
     return next;
   },
 });
 
-function answerOf(state: Dns, message: DnsTypes['Message'], traits: DnsTypes['Config']): [Dns, DnsTypes['Message']] {
+function handleDnsRequest(
+  state: Dns,
+  message: DnsTypes['Message'],
+  traits: DnsTypes['Config'],
+): [Dns, DnsTypes['Message']] {
   const { inUse, plans } = state;
   // As in the incident: without the plan in use, no update works until people repair it.
   if (isEmpty(state)) return [state, { kind: 'refused' }];

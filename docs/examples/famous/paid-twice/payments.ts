@@ -117,7 +117,7 @@ export const payments = defineSystem<PaymentTypes>({
     },
   },
   judge: {
-    verdict(_judged, _atStart, { id }, world) {
+    verdict(_judgeState, _atStart, { id }, world) {
       const times = bookingsIn(world).filter(({ order }) => order === orderOf(id)).length;
       return times > 1 ? { verdict: 'wrong', why: `It was booked ${times} times.` } : { verdict: 'correct' };
     },

@@ -51,9 +51,9 @@ export interface PaxosTypes extends ProtocolTypes {
   Outcome: { readonly kind: 'chosen'; readonly value: string };
   Note: { readonly kind: 'accepts' } & Proposal;
 }
-type As<State> = PaxosTypes & { State: State; Durable: State };
+type RoleTypes<State> = PaxosTypes & { State: State; Durable: State };
 
-const acceptor = defineMachine<As<Acceptor>>({
+const acceptor = defineMachine<RoleTypes<Acceptor>>({
   start: (_boot, saved) => saved ?? { role: 'acceptor', promised: 0, accepted: null },
   onDatagram(state, { from, message }, ctx) {
     const { number } = message;
@@ -73,7 +73,7 @@ const acceptor = defineMachine<As<Acceptor>>({
   },
 });
 
-const proposer = defineMachine<As<Proposer>>({
+const proposer = defineMachine<RoleTypes<Proposer>>({
   start: (_boot, saved) => saved ?? { role: 'proposer', number: 0, attempt: null },
   onOperation: (state, { id, operation }, ctx) => prepare(state, id, operation.value, ctx),
   onTimer: (state, _timer, ctx) =>
@@ -97,7 +97,7 @@ const proposer = defineMachine<As<Proposer>>({
 });
 
 /** Each proposer has numbers of its own: with two, the first has 1, 3, 5, … */
-function prepare(state: Proposer, id: OperationId, value: string, ctx: Context<As<Proposer>>): Proposer {
+function prepare(state: Proposer, id: OperationId, value: string, ctx: Context<RoleTypes<Proposer>>): Proposer {
   const { proposers, acceptors } = ctx.config;
   const number = state.number === 0 ? proposers.indexOf(ctx.self) + 1 : state.number + proposers.length;
   ctx.save({ ...state, number, attempt: null });
@@ -121,7 +121,7 @@ function chosenIn(votes: Votes, { config }: World<PaxosTypes>): Votes {
   return chosen.filter(({ value }, index) => chosen.findIndex((each) => each.value === value) === index);
 }
 
-function linesOf(state: Acceptor | Proposer): readonly RichText[] {
+function stateLines(state: Acceptor | Proposer): readonly RichText[] {
   if (state.role === 'proposer') return state.attempt ? [[`"${state.attempt.latest.value}", no. ${state.number}`]] : [];
   const { promised, accepted } = state;
   return [
@@ -134,7 +134,7 @@ function linesOf(state: Acceptor | Proposer): readonly RichText[] {
 function scene(world: World<PaxosTypes>, votes: Votes): Scene {
   const marks = allProcesses(world).map(({ address, state }): SceneNode => {
     const at = state.role === 'acceptor' ? 1 : 2 * (world.config.proposers.indexOf(address) % 2);
-    return { process: address, at, shape: at === 1 ? 'square' : 'dot', isNamed: true, lines: linesOf(state) };
+    return { process: address, at, shape: at === 1 ? 'square' : 'dot', isNamed: true, lines: stateLines(state) };
   });
   const values = chosenIn(votes, world).map(({ value }) => `"${value}"`);
   const fact: RichText = [[`chosen: ${values.join(' and ') || 'nothing yet'}`, values.length > 1 ? 'wrong' : 'plain']];

@@ -9,8 +9,8 @@ import {
   type SystemParts,
 } from 'peerscope/protocol';
 import { valueAt } from './server.ts';
+import { describe, entryText } from './show.ts';
 import type { Entry, RaftTypes } from './types.ts';
-import { describe, entryText } from './words.ts';
 
 export interface History {
   readonly elections: readonly { readonly term: number; readonly leader: Address; readonly atUs: number }[];

@@ -2,12 +2,12 @@
 import { defineSystem, SetupError, settings, z, zPeriod } from 'peerscope/protocol';
 import { type History, judge, properties } from './judge.ts';
 import { server } from './server.ts';
-import { type RaftTypes, RIGHT } from './types.ts';
-import { describe, messages, scene } from './words.ts';
+import { describe, messages, scene } from './show.ts';
+import { CORRECT_TRAITS, type RaftTypes } from './types.ts';
 
-const flawed = (description: string, traits: Partial<typeof RIGHT>) => ({
+const flawed = (description: string, traits: Partial<typeof CORRECT_TRAITS>) => ({
   description,
-  traits: { ...RIGHT, ...traits },
+  traits: { ...CORRECT_TRAITS, ...traits },
 });
 
 const LOSS = ['no committed entry lost', 'linearizable'];
@@ -20,7 +20,7 @@ export const raft = defineSystem<RaftTypes, History>({
     timeout: zPeriod.prefault('150ms').describe('A server waits between once and twice this long for a leader.'),
   }),
   variants: {
-    cured: { description: 'With all corrections.', traits: RIGHT },
+    cured: { description: 'With all corrections.', traits: CORRECT_TRAITS },
     'forgets-vote': flawed('A vote is not saved.', { savesVote: false }),
     'counts-old-entries': flawed('Any entry at a majority is committed.', { commitsOwnTerm: false }),
     'no-pre-vote': flawed('A server raises its term without asking.', { preVote: false, checkQuorum: false }),

@@ -6,7 +6,7 @@ import { type Address, type Context, defineMachine, majorityOf, type OperationId
 import type { Command, Entry, Message, Persistent, RaftTypes, State, VoteRequest } from './types.ts';
 
 type Ctx = Context<RaftTypes>;
-type Of<Kind> = Extract<Message, { kind: Kind }>;
+type MessageOf<Kind> = Extract<Message, { kind: Kind }>;
 
 export const server = defineMachine<RaftTypes>({
   start(_boot, saved, ctx) {
@@ -20,7 +20,7 @@ export const server = defineMachine<RaftTypes>({
   onTimer(state, { timer }, ctx) {
     if (timer.kind === 'heartbeat') return state.role === 'leader' ? replicate(state, ctx) : state;
     waitForLeader(ctx);
-    if (state.role !== 'leader') return stand(state, ctx.config.preVote, ctx);
+    if (state.role !== 'leader') return startElection(state, ctx.config.preVote, ctx);
     const isHeard = !ctx.config.checkQuorum || isMajority(state, state.backers, ctx);
     return { ...state, role: isHeard ? 'leader' : 'follower', backers: [ctx.self] };
   },
@@ -33,17 +33,17 @@ export const server = defineMachine<RaftTypes>({
       case 'request vote':
         return vote(state, from, message, ctx);
       case 'vote':
-        return count(state, from, message, ctx);
+        return countVote(state, from, message, ctx);
       case 'append':
         return append(state, from, message, ctx);
       case 'appended':
-        return appended(state, from, message, ctx);
+        return onAppended(state, from, message, ctx);
     }
   },
   onOperation(state, { id, operation }, ctx) {
     if (operation.kind !== 'stand') return propose(state, id, operation, ctx);
     ctx.complete(id, { kind: state.role === 'damaged' ? 'refused' : 'done' });
-    return state.role === 'damaged' ? state : stand(state, false, ctx);
+    return state.role === 'damaged' ? state : startElection(state, false, ctx);
   },
 });
 
@@ -53,19 +53,19 @@ function waitForLeader(ctx: Ctx): void {
   ctx.setTimer({ kind: 'election' }, ctx.config.timeout + ctx.random.int(ctx.config.timeout));
 }
 
-function stand(before: State, isTrial: boolean, ctx: Ctx): State {
+function startElection(before: State, isTrial: boolean, ctx: Ctx): State {
   const term = before.term + 1;
   const state: State = isTrial
     ? { ...before, role: 'asking', backers: [] }
     : { ...before, role: 'candidate', backers: [], term, votedFor: ctx.self };
   if (!isTrial && !save(state, ctx)) return before;
   waitForLeader(ctx);
-  tellOthers(
+  broadcast(
     state,
     { kind: 'request vote', term, isTrial, lastIndex: state.log.length, lastTerm: lastTermOf(state.log) },
     ctx,
   );
-  return count(state, ctx.self, { kind: 'vote', term, isTrial }, ctx);
+  return countVote(state, ctx.self, { kind: 'vote', term, isTrial }, ctx);
 }
 
 function vote(state: State, candidate: Address, { term, isTrial, lastIndex, lastTerm }: VoteRequest, ctx: Ctx): State {
@@ -84,11 +84,11 @@ function vote(state: State, candidate: Address, { term, isTrial, lastIndex, last
   return next;
 }
 
-function count(before: State, voter: Address, { term, isTrial }: Of<'vote'>, ctx: Ctx): State {
+function countVote(before: State, voter: Address, { term, isTrial }: MessageOf<'vote'>, ctx: Ctx): State {
   if (before.role !== (isTrial ? 'asking' : 'candidate') || term !== before.term + Number(isTrial)) return before;
   const state = { ...before, backers: [...before.backers, voter] };
   if (!isMajority(state, state.backers, ctx)) return state;
-  if (isTrial) return stand(state, false, ctx);
+  if (isTrial) return startElection(state, false, ctx);
   // With an entry of its own term, a leader can commit the older ones.
   const first: readonly Entry[] = ctx.config.commitsOwnTerm ? [{ term, command: { kind: 'empty' } }] : [];
   const leader: State = { ...state, role: 'leader', matched: {}, log: [...state.log, ...first] };
@@ -114,12 +114,12 @@ function propose(state: State, id: OperationId, command: Command, ctx: Ctx): Sta
 }
 
 function replicate(state: State, ctx: Ctx): State {
-  tellOthers(state, { kind: 'append', term: state.term, log: state.log, commit: state.commit }, ctx);
+  broadcast(state, { kind: 'append', term: state.term, log: state.log, commit: state.commit }, ctx);
   ctx.setTimer({ kind: 'heartbeat' }, ctx.config.heartbeat);
-  return appended(state, ctx.self, { kind: 'appended', term: state.term, length: state.log.length }, ctx);
+  return onAppended(state, ctx.self, { kind: 'appended', term: state.term, length: state.log.length }, ctx);
 }
 
-function append(state: State, leader: Address, { term, log, commit }: Of<'append'>, ctx: Ctx): State {
+function append(state: State, leader: Address, { term, log, commit }: MessageOf<'append'>, ctx: Ctx): State {
   if (term < state.term) {
     ctx.send(leader, { kind: 'appended', term: state.term, length: 0 });
     return state;
@@ -133,7 +133,7 @@ function append(state: State, leader: Address, { term, log, commit }: Of<'append
   return commitUpTo(next, commit, ctx);
 }
 
-function appended(before: State, follower: Address, { term, length }: Of<'appended'>, ctx: Ctx): State {
+function onAppended(before: State, follower: Address, { term, length }: MessageOf<'appended'>, ctx: Ctx): State {
   if (before.role !== 'leader' || term !== before.term) return before;
   const { log, backers } = before;
   if (backers.includes(follower) && before.matched[follower] >= length) return before;
@@ -184,7 +184,7 @@ function isMajority({ log }: State, servers: readonly Address[], ctx: Ctx): bool
   return members.filter((member) => servers.includes(member)).length >= majorityOf(members.length);
 }
 
-function tellOthers({ log }: State, message: Message, ctx: Ctx): void {
+function broadcast({ log }: State, message: Message, ctx: Ctx): void {
   for (const member of membersOf(log, ctx.config.nodes)) if (member !== ctx.self) ctx.send(member, message);
 }
 

@@ -49,7 +49,7 @@ export type Message =
   | { readonly kind: 'appended'; readonly term: number; readonly length: number };
 
 /** Raft as it should be. Each trait that is false is a known flaw. */
-export const RIGHT = {
+export const CORRECT_TRAITS = {
   savesVote: true,
   commitsOwnTerm: true,
   preVote: true,
@@ -60,7 +60,11 @@ export const RIGHT = {
 };
 
 export interface RaftTypes extends ProtocolTypes {
-  Config: Readonly<typeof RIGHT> & { readonly nodes: number; readonly heartbeat: number; readonly timeout: number };
+  Config: Readonly<typeof CORRECT_TRAITS> & {
+    readonly nodes: number;
+    readonly heartbeat: number;
+    readonly timeout: number;
+  };
   Durable: Persistent & { readonly checksum: string };
   State: State;
   Message: Message;

@@ -41,14 +41,14 @@ export interface RetryTypes extends ProtocolTypes {
   Outcome: { readonly kind: 'served' | 'gave up' };
   Tag: { readonly id: OperationId; readonly attempt: number };
 }
-type As<State> = RetryTypes & { State: State };
+type RoleTypes<State> = RetryTypes & { State: State };
 
 const [TIMEOUT_US, SHORT_OUTAGE_US] = [SECOND, 10 * SECOND];
-const MOST_ATTEMPTS = 4;
+const MAX_ATTEMPTS = 4;
 /** In tenths of a token. */
 const [RETRY_COST, FULL_BUDGET] = [10, 100];
 
-const frontend = defineMachine<As<Frontend>>({
+const frontend = defineMachine<RoleTypes<Frontend>>({
   start: (_boot, _saved, ctx) => ({
     role: 'frontend',
     tenths: FULL_BUDGET,
@@ -68,7 +68,7 @@ const frontend = defineMachine<As<Frontend>>({
   },
   onFailure(state, { tag: { id, attempt } }, ctx) {
     const cost = ctx.config.hasRetryBudget ? RETRY_COST : 0;
-    if (attempt === MOST_ATTEMPTS || state.tenths < cost) {
+    if (attempt === MAX_ATTEMPTS || state.tenths < cost) {
       ctx.complete(id, { kind: 'gave up' });
       return { ...state, failed: state.failed + 1 };
     }
@@ -77,11 +77,11 @@ const frontend = defineMachine<As<Frontend>>({
   },
 });
 
-function ask(tag: RetryTypes['Tag'], ctx: Context<As<Frontend>>): void {
+function ask(tag: RetryTypes['Tag'], ctx: Context<RoleTypes<Frontend>>): void {
   ctx.request(ctx.config.server, { kind: 'get', attempt: tag.attempt }, tag, TIMEOUT_US);
 }
 
-const server = defineMachine<As<Server>>({
+const server = defineMachine<RoleTypes<Server>>({
   start: () => ({ role: 'server', queue: [] }),
   onRequest(state, { id }, ctx) {
     if (state.queue.length === 0) ctx.setTimer({ kind: 'work done' }, ctx.config.work);
@@ -123,7 +123,7 @@ export const retries = defineSystem<RetryTypes>({
     },
   },
   judge: {
-    verdict(_judged, _atStart, { issuer, outcome, startUs }, world) {
+    verdict(_judgeState, _atStart, { issuer, outcome, startUs }, world) {
       if (outcome?.kind === 'served') return { verdict: 'in time' };
       const { name, state } = world.process(issuer);
       const { lastServedUs } = state as Frontend;

@@ -22,8 +22,8 @@ import {
 } from 'peerscope/protocol';
 
 /** `token` is null while it has no lock, and `read` until it has read the counter. */
-type Client = { readonly role: 'client'; readonly id: OperationId | null } & Held;
-type Held = { readonly token: number | null; readonly read: number | null };
+type Client = { readonly role: 'client'; readonly id: OperationId | null } & Lease;
+type Lease = { readonly token: number | null; readonly read: number | null };
 /** `token` is that of the latest lock. */
 type Lock = { readonly role: 'lock'; readonly token: number; readonly holder: Address | null } & Queue;
 type Queue = { readonly waiting: readonly (readonly [Address, RequestId])[] };
@@ -42,12 +42,12 @@ export interface FencingTypes extends ProtocolTypes {
   Outcome: { readonly kind: 'added'; readonly from: number } | { readonly kind: 'refused' | 'no answer' | 'busy' };
   Tag: null;
 }
-type As<State> = FencingTypes & { State: State; Durable: State };
+type RoleTypes<State> = FencingTypes & { State: State; Durable: State };
 
 const [WORK_US, LEASE_US, TIMEOUT_US] = [1 * SECOND, 2 * SECOND, 20 * SECOND];
 const IDLE: Client = { role: 'client', id: null, token: null, read: null };
 
-const client = defineMachine<As<Client>>({
+const client = defineMachine<RoleTypes<Client>>({
   start: () => IDLE,
   onOperation(state, { id }, ctx) {
     // Requests that waited during a pause arrive together.
@@ -78,13 +78,13 @@ const client = defineMachine<As<Client>>({
   onFailure: (state, _failure, ctx) => finish(state, { kind: 'no answer' }, ctx),
 });
 
-function finish({ id, token }: Client, outcome: FencingTypes['Outcome'], ctx: Context<As<Client>>): Client {
+function finish({ id, token }: Client, outcome: FencingTypes['Outcome'], ctx: Context<RoleTypes<Client>>): Client {
   if (id !== null) ctx.complete(id, outcome);
   if (token !== null) ctx.send(ctx.config.lock, { kind: 'unlock', token });
   return IDLE;
 }
 
-const lock = defineMachine<As<Lock>>({
+const lock = defineMachine<RoleTypes<Lock>>({
   start(_boot, saved, ctx) {
     // The last lock may still be in use.
     if (saved !== null) ctx.setTimer({ kind: 'lock expires' }, LEASE_US);
@@ -97,7 +97,7 @@ const lock = defineMachine<As<Lock>>({
 });
 
 /** Gives a free lock to the first client that waits. */
-function grant(state: Lock, ctx: Context<As<Lock>>): Lock {
+function grant(state: Lock, ctx: Context<RoleTypes<Lock>>): Lock {
   if (state.holder !== null || state.waiting.length === 0) return state;
   const [[holder, id], ...waiting] = state.waiting;
   const next = { ...state, token: state.token + 1, holder, waiting };
@@ -107,7 +107,7 @@ function grant(state: Lock, ctx: Context<As<Lock>>): Lock {
   return next;
 }
 
-const storage = defineMachine<As<Storage>>({
+const storage = defineMachine<RoleTypes<Storage>>({
   start: (_boot, saved) => saved ?? { role: 'storage', counter: 0, token: 0 },
   onRequest(state, { id, message }, ctx) {
     if (message.kind !== 'read' && message.kind !== 'write') return state;
@@ -148,7 +148,7 @@ export const fencing = defineSystem<FencingTypes>({
     },
   },
   judge: {
-    verdict(_judged, _atStart, { id, issuer, outcome }, world) {
+    verdict(_judgeState, _atStart, { id, issuer, outcome }, world) {
       if (outcome?.kind !== 'added') return { verdict: 'correct' };
       const other = world
         .ended()

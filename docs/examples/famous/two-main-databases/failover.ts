@@ -25,7 +25,7 @@ import {
 } from 'peerscope/protocol';
 
 /** All writes, as the main database of this epoch had them. */
-interface Copy {
+interface ReplicatedLog {
   readonly epoch: number;
   readonly writes: readonly OperationId[];
 }
@@ -33,7 +33,7 @@ interface Copy {
 interface State {
   /** The latest epoch that it knows. Only the database with the address `epoch % nodes` can lead it. */
   readonly epoch: number;
-  readonly copy: Copy;
+  readonly copy: ReplicatedLog;
   readonly duty: 'main' | 'candidate' | 'follower';
   /** Of a candidate: who has agreed. Of the main one: how many writes each has stored. By address. */
   readonly answers: Readonly<Record<Address, number>>;
@@ -47,7 +47,7 @@ export interface FailoverTypes extends ProtocolTypes {
   State: State;
   Message:
     | { readonly kind: 'takeOver'; readonly epoch: number }
-    | { readonly kind: 'agreed' | 'copy'; readonly epoch: number; readonly copy: Copy }
+    | { readonly kind: 'agreed' | 'copy'; readonly epoch: number; readonly copy: ReplicatedLog }
     | { readonly kind: 'stored'; readonly epoch: number; readonly count: number };
   /** Each database has one timer: for its next heartbeat, or for the end of its patience. */
   Timer: { readonly kind: 'time-out' };
@@ -60,7 +60,7 @@ const database = defineMachine<FailoverTypes>({
   start(_boot, saved, ctx) {
     const { epoch, copy } = saved ?? { epoch: 0, copy: { epoch: 0, writes: [] } };
     const state: State = { epoch, copy, duty: 'follower', answers: {}, waiting: [] };
-    return saved === null && ctx.self === 0 ? spread({ ...state, duty: 'main' }, ctx) : listen(state, ctx);
+    return saved === null && ctx.self === 0 ? replicate({ ...state, duty: 'main' }, ctx) : waitForPrimary(state, ctx);
   },
   onOperation(state, { id }, ctx) {
     // It may have stepped down while the write waited, during a pause.
@@ -69,13 +69,13 @@ const database = defineMachine<FailoverTypes>({
       return state;
     }
     const copy = { ...state.copy, writes: [...state.copy.writes, id] };
-    return confirm(spread({ ...state, copy, waiting: [...state.waiting, id] }, ctx), ctx);
+    return confirm(replicate({ ...state, copy, waiting: [...state.waiting, id] }, ctx), ctx);
   },
   onTimer(state, _timer, ctx) {
-    if (state.duty === 'main') return spread(state, ctx);
-    const epoch = state.epoch + turnOf(state, ctx);
-    const next = listen({ ...state, epoch, duty: 'candidate', answers: {} }, ctx);
-    tellOthers({ kind: 'takeOver', epoch }, ctx);
+    if (state.duty === 'main') return replicate(state, ctx);
+    const epoch = state.epoch + epochsUntilTurn(state, ctx);
+    const next = waitForPrimary({ ...state, epoch, duty: 'candidate', answers: {} }, ctx);
+    broadcast({ kind: 'takeOver', epoch }, ctx);
     return next;
   },
   onDatagram(before, { from, message }, ctx) {
@@ -90,11 +90,11 @@ const database = defineMachine<FailoverTypes>({
         if (state.duty !== 'candidate') return state;
         const [copy, answers] = [newer(state.copy, message.copy), { ...state.answers, [from]: 0 }];
         if (1 + Object.keys(answers).length < majorityOf(ctx.config.nodes)) return { ...state, copy, answers };
-        return spread({ ...state, duty: 'main', copy: { ...copy, epoch }, answers }, ctx);
+        return replicate({ ...state, duty: 'main', copy: { ...copy, epoch }, answers }, ctx);
       }
       case 'copy': {
         // Here an old main database drops the writes that only it has.
-        const next = listen({ ...state, copy: newer(state.copy, message.copy) }, ctx);
+        const next = waitForPrimary({ ...state, copy: newer(state.copy, message.copy) }, ctx);
         ctx.send(from, { kind: 'stored', epoch, count: next.copy.writes.length });
         return next;
       }
@@ -105,10 +105,10 @@ const database = defineMachine<FailoverTypes>({
 });
 
 /** The main database saves its copy and sends it to the others. This is its heartbeat too. */
-function spread(state: State, ctx: Ctx): State {
+function replicate(state: State, ctx: Ctx): State {
   const { epoch, copy } = state;
   ctx.save({ epoch, copy });
-  tellOthers({ kind: 'copy', epoch, copy }, ctx);
+  broadcast({ kind: 'copy', epoch, copy }, ctx);
   ctx.setTimer({ kind: 'time-out' }, SECOND);
   return state;
 }
@@ -126,26 +126,26 @@ function confirm(state: State, ctx: Ctx): State {
 
 function follow(state: State, epoch: number, ctx: Ctx): State {
   for (const id of state.waiting) ctx.complete(id, { kind: 'not confirmed' });
-  return listen({ ...state, epoch, duty: 'follower', answers: {}, waiting: [] }, ctx);
+  return waitForPrimary({ ...state, epoch, duty: 'follower', answers: {}, waiting: [] }, ctx);
 }
 
 /** Saves, and waits for the main database. The next one in turn has the least patience. */
-function listen(state: State, ctx: Ctx): State {
+function waitForPrimary(state: State, ctx: Ctx): State {
   ctx.save({ epoch: state.epoch, copy: state.copy });
-  ctx.setTimer({ kind: 'time-out' }, 5 * SECOND * turnOf(state, ctx));
+  ctx.setTimer({ kind: 'time-out' }, 5 * SECOND * epochsUntilTurn(state, ctx));
   return state;
 }
 
 /** How many epochs later this database may lead: from 1 to `nodes`. */
-function turnOf({ epoch }: State, { self, config: { nodes } }: Ctx): number {
+function epochsUntilTurn({ epoch }: State, { self, config: { nodes } }: Ctx): number {
   return (self + nodes - (epoch % nodes)) % nodes || nodes;
 }
 
-function tellOthers(message: FailoverTypes['Message'], ctx: Ctx): void {
+function broadcast(message: FailoverTypes['Message'], ctx: Ctx): void {
   for (let to = 0; to < ctx.config.nodes; to++) if (to !== ctx.self) ctx.send(to, message);
 }
 
-function newer(a: Copy, b: Copy): Copy {
+function newer(a: ReplicatedLog, b: ReplicatedLog): ReplicatedLog {
   return b.epoch > a.epoch || (b.epoch === a.epoch && b.writes.length > a.writes.length) ? b : a;
 }
 

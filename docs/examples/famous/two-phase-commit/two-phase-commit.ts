@@ -29,30 +29,30 @@ type Decision = 'commit' | 'cancel';
 type Round = { readonly payment: OperationId; readonly round: number };
 type Proposal = { readonly round: number; readonly decision: Decision };
 /** What a keeper has saved about a payment. It ignores rounds before `round`. */
-type Kept = { readonly round: number; readonly proposal: Proposal | null };
+type AcceptorState = { readonly round: number; readonly proposal: Proposal | null };
 
-interface Saved {
+interface DurableState {
   readonly balance: number;
   readonly lock: { readonly payment: OperationId; readonly sinceUs: number } | null;
   /** The highest round that it has seen or begun. */
   readonly round: number;
-  readonly kept: Readonly<Record<OperationId, Kept>>;
+  readonly kept: Readonly<Record<OperationId, AcceptorState>>;
   readonly decided: Readonly<Record<OperationId, Decision>>;
 }
 
 /** The round that this process leads: the answers that it waits for, who gave them, and the latest proposal. */
-interface Attempt extends Round, Kept {
+interface Attempt extends Round, AcceptorState {
   readonly awaits: 'vote' | 'known' | 'saved';
   readonly from: readonly Address[];
 }
-type State = Saved & { readonly attempt: Attempt | null };
+type State = DurableState & { readonly attempt: Attempt | null };
 
 export interface CommitTypes extends ProtocolTypes {
   Config: { readonly coordinator: Address; readonly banks: readonly Address[] } & Record<
     'majorityDecides' | 'guesses',
     boolean
   >;
-  Durable: Saved;
+  Durable: DurableState;
   State: State;
   Message: Round &
     (
@@ -70,7 +70,7 @@ type Message = CommitTypes['Message'];
 
 const [AMOUNT, LONGEST_LOCK_US] = [10, 10 * SECOND];
 const everyone = ({ config }: Ctx) => [config.coordinator, ...config.banks];
-const keepers = (ctx: Ctx) => (ctx.config.majorityDecides ? everyone(ctx) : [ctx.config.coordinator]);
+const acceptors = (ctx: Ctx) => (ctx.config.majorityDecides ? everyone(ctx) : [ctx.config.coordinator]);
 
 const machine = defineMachine<CommitTypes>({
   start(_boot, saved, ctx) {
@@ -91,13 +91,13 @@ const machine = defineMachine<CommitTypes>({
     const { length } = everyone(ctx);
     const round = (Math.floor(state.round / length) + 1) * length + ctx.self;
     wait(payment, ctx);
-    return begin(save({ ...state, round }, ctx), 'known', keepers(ctx), { kind: 'ask', payment, round }, ctx);
+    return begin(save({ ...state, round }, ctx), 'known', acceptors(ctx), { kind: 'ask', payment, round }, ctx);
   },
   onDatagram(state, { from, message }, ctx) {
     const { kind, payment, round } = message;
     if (kind === 'decided') return end(state, payment, message.decision, ctx);
-    if (kind === 'ask' || kind === 'save') return keep(state, from, message, ctx);
-    if (kind !== 'prepare') return count(state, from, message, ctx);
+    if (kind === 'ask' || kind === 'save') return onAcceptorMessage(state, from, message, ctx);
+    if (kind !== 'prepare') return countReply(state, from, message, ctx);
     if (payment in state.decided || payment === state.lock?.payment) return state;
     const isYes = state.lock === null;
     const next = isYes ? save({ ...state, lock: { payment, sinceUs: ctx.nowUs } }, ctx) : state;
@@ -108,7 +108,7 @@ const machine = defineMachine<CommitTypes>({
 });
 
 /** A keeper tells what it has saved, or saves a decision. */
-function keep(state: State, from: Address, message: Message, ctx: Ctx): State {
+function onAcceptorMessage(state: State, from: Address, message: Message, ctx: Ctx): State {
   const { payment, round } = message;
   const before = state.kept[payment] ?? { round: 0, proposal: null };
   if (round < before.round) return state;
@@ -123,7 +123,7 @@ function keep(state: State, from: Address, message: Message, ctx: Ctx): State {
 }
 
 /** Counts an answer, and takes the next step when there are enough: all votes, or a majority of the keepers. */
-function count(state: State, sender: Address, message: Message, ctx: Ctx): State {
+function countReply(state: State, sender: Address, message: Message, ctx: Ctx): State {
   const { attempt } = state;
   const { kind, payment, round } = message;
   if (attempt?.awaits !== kind || attempt.payment !== payment || attempt.round !== round) return state;
@@ -131,10 +131,10 @@ function count(state: State, sender: Address, message: Message, ctx: Ctx): State
   const told = kind === 'known' ? message.proposal : null;
   const proposal = told !== null && told.round > (attempt.proposal?.round ?? -1) ? told : attempt.proposal;
   const isNo = kind === 'vote' && !message.isYes;
-  const needed = kind === 'vote' ? ctx.config.banks.length : majorityOf(keepers(ctx).length);
+  const needed = kind === 'vote' ? ctx.config.banks.length : majorityOf(acceptors(ctx).length);
   if (from.length < needed && !isNo) return { ...state, attempt: { ...attempt, from, proposal } };
   const decision = kind === 'vote' && !isNo ? 'commit' : (proposal?.decision ?? 'cancel');
-  if (kind !== 'saved') return begin(state, 'saved', keepers(ctx), { kind: 'save', payment, round, decision }, ctx);
+  if (kind !== 'saved') return begin(state, 'saved', acceptors(ctx), { kind: 'save', payment, round, decision }, ctx);
   for (const to of everyone(ctx)) if (to !== ctx.self) ctx.send(to, { kind: 'decided', payment, round, decision });
   return end(state, payment, decision, ctx);
 }
