@@ -1,6 +1,7 @@
 /**
- * An election that is too simple: a peer that hears no leader for a while makes itself the leader of
- * the next term. It shows notes, a judge that remembers them, both forms of a property, and metrics.
+ * An election that is too simple: a peer that hears no leader for a while makes itself the leader
+ * of the next term. It shows notes, a judge that remembers them, both forms of a property, and
+ * metrics.
  */
 import {
   type Address,

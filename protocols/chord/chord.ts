@@ -4,21 +4,21 @@
  *
  * Peers and keys share a circle of 2^m identifiers. A key belongs to its successor: the first peer
  * at or after it. Each peer knows its predecessor, a list of successors and m fingers; finger i is
- * the successor of id + 2^i. A lookup goes to the closest known peer before the key. Each hop halves
- * the distance, so a lookup takes O(log N) hops.
+ * the successor of id + 2^i. A lookup goes to the closest known peer before the key. Each hop
+ * halves the distance, so a lookup takes O(log N) hops.
  *
  * Successors make lookups right, and fingers make them fast. A peer that joins learns only its
  * successor. Periodic routines do the rest: `stabilize` and `notify` correct successors and
  * predecessors, `fixFingers` the fingers, and `checkPredecessor` forgets a dead predecessor.
  *
- * A remote call of the paper is two functions here: one asks, and the next one takes the answer.
- * `peer.ts` calls them when a timer fires or a message arrives.
+ * A remote call of the paper is two functions here: one sends the request, and the next one handles
+ * the response. `peer.ts` calls them when a timer fires or a message arrives.
  *
  * What is subtle:
  * - A join is visible only after both neighbours have noticed it. Until then a lookup can be right
  *   by the pointers and wrong by the membership.
- * - An answer may be old when it arrives. Most published flaws come from taking a successor that
- *   has died meanwhile, or from lists that skip members. `variants/correct.ts` repairs them.
+ * - A response may be stale when it arrives. Most published flaws come from taking a successor that
+ *   has died meanwhile, or from lists that skip members. `variants/correct.ts` fixes them.
  */
 
 import type { RequestId } from '../../sim/protocol.ts';
@@ -112,7 +112,7 @@ function closestFinger(fingers: PeerState['fingers'], me: number, key: number, s
   return null;
 }
 
-/** The same after a time-out. That is rare, so it looks at every entry. */
+/** `closestPrecedingNode` after a time-out. That is rare, so it looks at every entry. */
 function closestAvoiding(state: PeerState, key: number, size: number, avoid: AvoidList): Peer | null {
   const me = state.me.id;
   let best: Peer | null = null;
@@ -137,12 +137,12 @@ export function join(state: PeerState, attempt: number, ctx: ChordContext): Peer
   return lookUpOwnId(joining, { kind: 'join', attempt }, bootstraps[attempt % bootstraps.length], ctx);
 }
 
-/** The answer to `join`: the peer has a successor, and no predecessor yet. */
+/** The result of `join`: the peer has a successor, and no predecessor yet. */
 export function becomeMember(state: PeerState, successors: readonly Peer[], ctx: ChordContext): PeerState {
   return { ...setSuccessors(state, successors, ctx), phase: 'member' };
 }
 
-/** A join without a useful answer is tried again, through the next bootstrap peer. */
+/** A failed join is retried, through the next bootstrap peer. */
 export function joinLater(state: PeerState, failed: number, ctx: ChordContext): PeerState {
   const attempt = failed + 1;
   ctx.note({ kind: 'joinFailed', attempt });
@@ -234,7 +234,9 @@ const onPredecessorChecked: ResponseHandlers['checkPredecessor'] = (state, { pre
 
 // Failures (section IV-E.3)
 
-/** Asks the successor for its list. This peer's list is then the successor, followed by that list. */
+/**
+ * Asks the successor for its list. This peer's list is then the successor, followed by that list.
+ */
 export function reconcile(state: PeerState, ctx: ChordContext, round = false): PeerState {
   const head = state.successors[0];
   return isOther(state.me, head) ? ask(state, head, GET_NEIGHBOURS, { kind: 'reconcile', head, round }, ctx) : state;

@@ -1,8 +1,9 @@
 /**
- * Arithmetic on the identifier circle of m bits (Stoica et al., ToN 2003, section IV-A; Zave, CCR 2012, section 3).
+ * Arithmetic on the identifier circle of m bits (Stoica et al., ToN 2003, section IV-A; Zave, CCR
+ * 2012, section 3).
  *
- * Identifiers are whole numbers from 0 to 2^m − 1 with m from 3 to 52, so they are exact as doubles but not as int32:
- * nothing in here uses bit operations on an identifier.
+ * Identifiers are whole numbers from 0 to 2^m − 1 with m from 3 to 52, so they are exact as doubles
+ * but not as int32: nothing in here uses bit operations on an identifier.
  */
 import { sha1 } from '@noble/hashes/legacy.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
@@ -20,14 +21,17 @@ export function ringSize(idBits: number): number {
 }
 
 /**
- * Whether x lies strictly between a and b, going clockwise from a. With a = b the interval is the whole circle
- * without a (Zave, CCR 2012, section 3.1): a ring of one member has all the others between it and itself.
+ * Whether x lies strictly between a and b, going clockwise from a. With a = b the interval is the
+ * whole circle without a (Zave, CCR 2012, section 3.1): a ring of one member has all the others
+ * between it and itself.
  */
 export function between(a: number, x: number, b: number): boolean {
   return a < b ? a < x && x < b : a < x || x < b;
 }
 
-/** Whether x lies in (a, b], the arc of keys that a member b with predecessor a is responsible for. */
+/**
+ * Whether x lies in (a, b], the arc of keys that a member b with predecessor a is responsible for.
+ */
 export function betweenOrLast(a: number, x: number, b: number): boolean {
   return x === b || between(a, x, b);
 }
@@ -37,7 +41,7 @@ export function distance(from: number, to: number, size: number): number {
   return to < from ? to - from + size : to - from;
 }
 
-/** The same, but from an identifier to itself is the whole circle: 1 … size. */
+/** Like `distance`, but from an identifier to itself it is the whole circle: 1 … size. */
 export function arcLength(from: number, to: number, size: number): number {
   return to <= from ? to - from + size : to - from;
 }
@@ -63,13 +67,16 @@ export function hashToFullIdentifier(name: string): string {
   return bytesToHex(sha1(utf8ToBytes(name)));
 }
 
-/** The identifier on this ring that begins a full one. */
+/** The top idBits of a full identifier: its identifier on this ring. */
 export function truncateIdentifier(fullIdentifier: string, idBits: number): number {
   const first52 = Number.parseInt(fullIdentifier.slice(0, 13), 16);
   return Math.floor(first52 / POWERS[MAX_ID_BITS - idBits]);
 }
 
-/** The top idBits of a name's SHA-1: the identifier of a peer (by its address) or of a file (by its name). */
+/**
+ * The top idBits of a name's SHA-1: the identifier of a peer (by its address) or of a file (by its
+ * name).
+ */
 export function hashToIdentifier(name: string, idBits: number): number {
   const digest = sha1(utf8ToBytes(name));
   const view = new DataView(digest.buffer, digest.byteOffset, digest.byteLength);
@@ -78,7 +85,8 @@ export function hashToIdentifier(name: string, idBits: number): number {
 }
 
 /**
- * The position of successor(key) in a list sorted by identifier: the first at or after the key, or the first of all.
+ * The position of successor(key) in a list sorted by identifier: the first at or after the key, or
+ * the first of all.
  * @param sorted not empty.
  */
 export function successorIndex(sorted: readonly { readonly id: number }[], key: number): number {

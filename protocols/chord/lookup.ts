@@ -1,6 +1,6 @@
 /**
- * The initiator's side of a lookup: how `findSuccessor` sends its question to another peer, and
- * what happens with the answer. `routing.ts` has the way between the two.
+ * The initiator's side of a lookup: how `findSuccessor` sends its request to another peer, and what
+ * happens with the result. `routing.ts` has the hops in between.
  *
  * A lookup can end at once, in the middle of another activity. So its goal waits in `ended` until
  * that activity is done.
@@ -29,7 +29,7 @@ export function newLookup(goal: Goal, key: number, avoid: AvoidList = NONE, time
   return { goal, key, trail: null, hops: 0, timeouts, deadAnswers: 0, avoid };
 }
 
-// The question
+// The request
 
 /** The paper's remote call `next.find_successor(key)`. */
 export function continueLookupAt(state: PeerState, lookup: Lookup, next: Peer, ctx: ChordContext): PeerState {
@@ -74,7 +74,7 @@ function append<T>(list: readonly T[], item: T): readonly T[] {
   return list.length === 0 ? [item] : [...list, item];
 }
 
-// The answer
+// The result
 
 export function makeResult(
   lookup: Lookup,
@@ -86,7 +86,7 @@ export function makeResult(
   return { goal, key, trail, hops, timeouts, deadAnswers, avoid, owner, predecessor: by, candidates };
 }
 
-/** The lookup has its answer. With `verify`, it first checks that the owner is alive. */
+/** The lookup has its result. With `verify`, it first checks that the owner is alive. */
 export function verifyAndFinish(state: PeerState, found: LookupResult, ctx: ChordContext): PeerState {
   const { owner, goal } = found;
   const matters = goal.kind === 'lookup' || goal.kind === 'join';
@@ -114,7 +114,7 @@ export function toRoute({ key, hops, timeouts, deadAnswers, trail }: LookupResul
   return { key, hops, timeouts, deadAnswers, path: keepsPaths ? toPath(trail) : NONE };
 }
 
-/** The trail as a path: from the first peer asked to the key's predecessor. */
+/** The trace as a path: from the first peer asked to the key's predecessor. */
 export function toPath(trail: LookupTrace | null): readonly Peer[] {
   if (trail === null) return NONE;
   const path: Peer[] = [];

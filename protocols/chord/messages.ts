@@ -3,8 +3,8 @@
  * `nextFingerHop`) with the same fields, so that reports can count them separately.
  *
  * To add a message, add it to `Datagram`, `Request` or `Reply` and to `MESSAGES`, and write its
- * handler. A request also needs a `Tag`, which selects the handler of its answer. The compiler names
- * what is missing.
+ * handler. A request also needs a `Tag`, which selects the handler of its response. The compiler
+ * names what is missing.
  */
 import {
   type Address,
@@ -36,7 +36,10 @@ export interface FindSuccessor {
   readonly lookup: number;
   /** Forwardings so far, this one included. */
   readonly hops: number;
-  /** The key's predecessor, which found that the receiver is the answer (answerFrom: successor); else null. */
+  /**
+   * The key's predecessor, which found that the receiver is the answer (answerFrom: successor);
+   * else null.
+   */
   readonly predecessor: Peer | null;
   readonly trail: LookupTrace | null;
 }
@@ -52,7 +55,9 @@ export interface SuccessorFound {
   readonly trail: LookupTrace | null;
 }
 
-/** "I am leaving", to both neighbours. A request with the trait leaverIsBelieved, else a datagram. */
+/**
+ * "I am leaving", to both neighbours. A request with the trait leaverIsBelieved, else a datagram.
+ */
 export interface LeaveMessage {
   readonly kind: 'leaving';
   readonly peer: Peer;
@@ -83,7 +88,9 @@ export interface NextHop {
   readonly trail: LookupTrace | null;
 }
 
-/** Travels round the ring, so that every peer corrects its fingers. Answered before it is passed on. */
+/**
+ * Travels round the ring, so that every peer corrects its fingers. Answered before it is passed on.
+ */
 export interface RingUpdate {
   readonly kind: 'ringUpdate';
   /** Where it began and ends. */
@@ -102,7 +109,10 @@ export interface Store {
   readonly copies: number;
   /** The peer that holds the first of them; a chain that comes back to it ends. */
   readonly first: Address;
-  /** True: a receiver that is not responsible names a peer that might be. False (copies, hand-overs): it takes them. */
+  /**
+   * True: a receiver that is not responsible names a peer that might be. False (copies,
+   * hand-overs): it takes them.
+   */
   readonly forOwner: boolean;
 }
 
@@ -142,7 +152,10 @@ export type Transfer =
 export type Reply =
   | {
       readonly kind: 'nextHopIs' | 'nextFingerHopIs';
-      /** True: `peer` is the key's successor. False: it is the closest preceding peer that the answerer knows. */
+      /**
+       * True: `peer` is the key's successor. False: it is the closest preceding peer that the
+       * answerer knows.
+       */
       readonly final: boolean;
       /** Null: the answerer knows no (other) peer. */
       readonly peer: Peer | null;
@@ -163,7 +176,10 @@ export type Reply =
   | { readonly kind: 'noFile' }
   /** "Not with me: the key lies before my predecessor." */
   | { readonly kind: 'elsewhere'; readonly peer: Peer }
-  /** @property keep whether the asker is one of those that should keep copies of the answerer's keys. */
+  /**
+   * @property keep whether the asker is one of those that should keep copies of the answerer's
+   * keys.
+   */
   | { readonly kind: 'missing'; readonly files: readonly SharedFile[]; readonly keep: boolean };
 
 export type Message = Datagram | Request | Reply;
@@ -300,9 +316,11 @@ export const MESSAGES: MessageTable<Message> = {
 
 // Tags
 
-/** What a peer attaches to its request, and gets back with the answer. Each kind has a handler. */
+/**
+ * What a peer attaches to its request, and gets back with the response. Each kind has a handler.
+ */
 export type Tag =
-  /** An iterative lookup on its way. It is kept here, and not in the state. */
+  /** An iterative lookup in progress. It is kept here, and not in the state. */
   | { readonly kind: 'search'; readonly lookup: Lookup; readonly asked: Peer }
   /** Is the answer of this lookup alive? */
   | { readonly kind: 'verify'; readonly found: LookupResult }
@@ -314,7 +332,9 @@ export type Tag =
   | { readonly kind: 'probe'; readonly head: Peer }
   /** refresh: one. The entry after `of` in the list. */
   | { readonly kind: 'entry'; readonly of: Peer }
-  /** @property round a head that does not answer is dropped, and the round goes on with the next. */
+  /**
+   * @property round a head that does not answer is dropped, and the round goes on with the next.
+   */
   | { readonly kind: 'reconcile'; readonly head: Peer; readonly round: boolean }
   | { readonly kind: 'update'; readonly head: Peer }
   | { readonly kind: 'checkPredecessor'; readonly predecessor: Peer }
@@ -327,7 +347,9 @@ export type Tag =
   /** Looking for a live finger in place of a dead successor. */
   | { readonly kind: 'seekSuccessor'; readonly gone: Peer; readonly tried: Peer; readonly next: readonly Peer[] }
   | { readonly kind: 'takeKeys'; readonly from: Peer }
-  /** @property redirects how many more neighbours may be named in place of the one that was asked. */
+  /**
+   * @property redirects how many more neighbours may be named in place of the one that was asked.
+   */
   | { readonly kind: 'store'; readonly found: StoreLookup; readonly at: Peer; readonly redirects: number }
   /** The copies of a file whose owner is this peer itself. */
   | { readonly kind: 'storeCopies'; readonly found: StoreLookup }
@@ -339,10 +361,13 @@ export type Tag =
   | { readonly kind: 'restore'; readonly drop: readonly SharedFile[] }
   /** @property next the peers to ask if this one does not take the files. */
   | { readonly kind: 'handOver'; readonly next: readonly Peer[] }
-  /** A leaver goes once its neighbours have been told, one after the other. */
+  /** A leaver exits once it has notified its neighbours, one after the other. */
   | { readonly kind: 'farewell'; readonly next: readonly LeaveNotice[] };
 
-/** A time-out of these requests is noted as a death. A dead successor is noted where it is dropped. */
+/**
+ * After a time-out of these requests, the peer notes that it declared the receiver failed. A dead
+ * successor is noted where it is dropped.
+ */
 export const DECIDES_DEATH: ReadonlySet<Tag['kind']> = new Set([
   'search',
   'verify',
@@ -355,12 +380,12 @@ export const DECIDES_DEATH: ReadonlySet<Tag['kind']> = new Set([
   'handOver',
 ]);
 
-/** The place of a file that is to be stored, or fetched. */
+/** The lookup result for a file that is to be stored, or fetched. */
 export type StoreLookup = LookupResult<OfKind<DeferredGoal, 'upload' | 'publish'>>;
 
 export type FetchLookup = LookupResult<OfKind<DeferredGoal, 'download'>>;
 
-/** A download on its way. */
+/** A download in progress. */
 export interface FetchProgress {
   readonly found: FetchLookup;
   readonly tried: readonly Address[];

@@ -79,7 +79,7 @@ const steps = defineMachine<ChordTypes>({
     return state;
   },
 
-  /** A process that is not on the ring hears only the answer that tells it its place. */
+  /** A process that is not on the ring accepts only the result of its join lookup. */
   onDatagram(state, input, ctx) {
     const { kind } = input.message;
     const isHeard = isMember(state) || kind === 'successorFound' || kind === 'fingerFound';
@@ -153,7 +153,7 @@ function reportTable(state: PeerState, kind: 'fingerTable' | 'info' | 'files', s
   return { kind, fingers: state.fingers.map((peer, i) => ({ start: fingerStart(me.id, i, size), peer })) };
 }
 
-/** Each step, and then what follows from the change that it made. */
+/** Handles an input, and then the consequences of the new state: ended lookups, a join, repair. */
 export const peer: Machine<ChordTypes> = {
   start: steps.start,
   handle(state, input, ctx) {
@@ -180,7 +180,7 @@ function onJoined(state: PeerState, ctx: ChordContext): PeerState {
 /** More lookups than this in a row without a message are an endless loop. */
 const MAX_CHAINED_LOOKUPS = 10_000;
 
-/** Goes on with the goals of the lookups that have ended. That may start and end more lookups. */
+/** Runs the goal handlers of the lookups that have ended. That may start and end more lookups. */
 function runGoalHandlers(state: PeerState, ctx: ChordContext): PeerState {
   let next = state;
   for (let inARow = 0; next.ended.length > 0; inARow++) {

@@ -1,10 +1,10 @@
 /**
- * The way of a lookup from peer to peer, and around dead peers (ToN, sections IV-D and V-A).
+ * The route of a lookup from peer to peer, and around dead peers (ToN, sections IV-D and V-A).
  *
  * Iterative: the initiator asks one peer after the other for the next hop. The lookup travels in
  * the tag of its requests, and not in the state. It remembers peers that did not answer; without
- * that, half-dead rings cost a third more time-outs. The peer that named a dead one drops it, and is
- * asked for its next closest entry. If that peer has died too, the one before it is asked.
+ * that, half-dead rings cost a third more time-outs. The peer that named a dead one drops it, and
+ * is asked for its next closest entry. If that peer has died too, the one before it is asked.
  *
  * Recursive: each hop forwards the lookup, and the last one answers the initiator. Only the
  * initiator's time-out notices a dead hop. It then tries another first hop.
@@ -50,12 +50,14 @@ const onHopResponse: ResponseHandlers['search'] = (state, { lookup, asked }, ans
   return askAgain(state, backtrack({ ...reached, avoid: [...avoid, asked.address] }), NO_PROCESS, ctx);
 };
 
-/** The lookup without the last peer of its trail. */
+/** The lookup without the last peer of its trace. */
 function backtrack(lookup: Lookup): Lookup {
   return { ...lookup, trail: lookup.trail?.before ?? null, hops: lookup.hops - 1 };
 }
 
-/** Asks the last peer of the trail for its next closest entry. Without a trail, that is this peer. */
+/**
+ * Asks the last peer of the trace for its next closest entry. Without a trace, that is this peer.
+ */
 function askAgain(state: PeerState, lookup: Lookup, dead: Address, ctx: ChordContext): PeerState {
   const told = ctx.config.dropsDeadEntries ? dead : NO_PROCESS;
   if (lookup.trail !== null) return askNext(state, lookup, lookup.trail.peer, told, ctx);
@@ -112,7 +114,9 @@ function without(state: PeerState, asked: PendingLookup): PeerState {
 
 // Both
 
-/** A dead owner is replaced by the next candidate. If none is left, the peer that named it is asked. */
+/**
+ * A dead owner is replaced by the next candidate. If none is left, the peer that named it is asked.
+ */
 const onVerified: ResponseHandlers['verify'] = (state, { found }, answer, ctx) => {
   if (answer.kind === 'pong') return finish(state, found, ctx);
   const { candidates, deadAnswers } = found;

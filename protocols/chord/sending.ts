@@ -10,7 +10,10 @@ export const PONG = { kind: 'pong' } as const;
 export const GET_NEIGHBOURS = { kind: 'getNeighbours' } as const;
 const ACKNOWLEDGED = { kind: 'acknowledged' } as const;
 
-/** Sends a request. The tag comes back with the answer, and has all that the peer needs to go on. */
+/**
+ * Sends a request. The tag comes back with the response, and has all that the peer needs to
+ * continue.
+ */
 export function ask(
   state: PeerState,
   to: Peer,

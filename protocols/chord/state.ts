@@ -3,8 +3,9 @@ import { type Address, NO_PROCESS, type OperationId, type RequestId } from '../.
 import { between } from './identifiers.ts';
 
 /**
- * A reference to a peer. One frozen object stands for a peer in all tables and messages of a run, so a table entry
- * costs one pointer. Padding entries of the correct variant have the address NO_PROCESS: no peer is known there.
+ * A reference to a peer. One frozen object stands for a peer in all tables and messages of a run,
+ * so a table entry costs one pointer. Padding entries of the correct variant have the address
+ * NO_PROCESS: no peer is known there.
  */
 export interface Peer {
   readonly id: number;
@@ -36,7 +37,7 @@ export type Goal =
   | { readonly kind: 'finger'; readonly index: number }
   | DeferredGoal;
 
-/** Goals that another activity goes on with, after the step. */
+/** Goals whose handlers run at the end of the step, after the current activity. */
 export type DeferredGoal =
   | { readonly kind: 'join'; readonly attempt: number }
   | { readonly kind: 'upload'; readonly operation: OperationId; readonly file: SharedFile }
@@ -44,13 +45,16 @@ export type DeferredGoal =
   | { readonly kind: 'download'; readonly operation: OperationId; readonly name: string }
   /** Whether copies that this peer is not responsible for are still where they belong. */
   | { readonly kind: 'copies' }
-  /** This peer's own place in the ring of a peer that had fallen silent. */
+  /** The successor of this peer's identifier in the ring of a peer that had timed out. */
   | { readonly kind: 'reunite'; readonly silent: Peer; readonly attempt: number };
 
 /** Peers that a lookup does not try again. */
 export type AvoidList = readonly Address[];
 
-/** The peers that a lookup went through, last first. For judges and pictures; it has no size on the wire. */
+/**
+ * The peers that a lookup went through, last first. For judges and pictures; it has no size on the
+ * wire.
+ */
 export interface LookupTrace {
   readonly peer: Peer;
   readonly before: LookupTrace | null;
@@ -63,7 +67,10 @@ export interface Lookup<G extends Goal = Goal> {
   readonly trail: LookupTrace | null;
   /** Forwardings: neither the initiator nor the owner is counted, nor peers that did not answer. */
   readonly hops: number;
-  /** Contacts that did not answer on the way (iterative), or attempts that were given up (recursive). */
+  /**
+   * Contacts that did not answer on the way (iterative), or attempts that were given up
+   * (recursive).
+   */
   readonly timeouts: number;
   /** Answers that turned out dead (verify). */
   readonly deadAnswers: number;
@@ -107,13 +114,15 @@ export interface PeerState {
   /** Null: not known (never notified, or flushed). */
   readonly predecessor: Peer | null;
   /**
-   * Nearest first; `[0]` is the successor. At most config.successors entries; in a ring smaller than that it ends with
-   * the peer itself. Empty only before a join, or when every known peer has died.
+   * Nearest first; `[0]` is the successor. At most config.successors entries; in a ring smaller
+   * than that it ends with the peer itself. Empty only before a join, or when every known peer has
+   * died.
    */
   readonly successors: readonly Peer[];
   /**
-   * `[i]` is this peer's entry for successor(id + 2^i); null: not known, or dropped. Entries whose start is not
-   * beyond the successor are the successor itself, at all times: routing and fix_fingers rely on it.
+   * `[i]` is this peer's entry for successor(id + 2^i); null: not known, or dropped. Entries whose
+   * start is not beyond the successor are the successor itself, at all times: routing and
+   * fix_fingers rely on it.
    */
   readonly fingers: readonly (Peer | null)[];
 
@@ -121,7 +130,7 @@ export interface PeerState {
   /** Recursive lookups that wait for their answer. */
   readonly pending: readonly PendingLookup[];
   readonly nextLookup: number;
-  /** Lookups that ended in this step. `peer.ts` goes on with their goals; empty between steps. */
+  /** Lookups that ended in this step. `peer.ts` runs their goal handlers; empty between steps. */
   readonly ended: readonly LookupResult<DeferredGoal>[];
 
   // Files

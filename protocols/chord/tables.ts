@@ -56,7 +56,9 @@ export function followHead(state: PeerState, head: Peer, list: readonly Peer[], 
   return setSuccessors(state, listBehind(state.me, head, list, ctx.config.successors), ctx);
 }
 
-/** `head`, followed by its own list. In a ring smaller than the list, it ends with the peer itself. */
+/**
+ * `head`, followed by its own list. In a ring smaller than the list, it ends with the peer itself.
+ */
 export function listBehind(me: Peer, head: Peer, list: readonly Peer[], length: number): Peer[] {
   const joined = [head];
   for (let i = 0; i < list.length && joined.length < length && joined[i].address !== me.address; i++) {
@@ -112,7 +114,10 @@ export function dropHead(state: PeerState, ctx: ChordContext): PeerState {
   return withSuccessors(cleaned, orFallback(cleaned, rest, config), config);
 }
 
-/** Drops a peer that did not answer a lookup. Some variants change the list only in their own routine. */
+/**
+ * Drops a peer that did not answer a lookup. Some variants change the list only in their own
+ * routine.
+ */
 export function dropEntry(state: PeerState, dead: Address, config: ChordConfig): PeerState {
   if (dead === NO_PROCESS) return state;
   const listStays = config.traits.padsList || config.traits.pingsSuccessor;

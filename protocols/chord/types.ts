@@ -12,7 +12,7 @@ import type { Datagram, Message, Reply, Request, Store, Tag, Transfer } from './
 import type { ChordConfig } from './setup/config.ts';
 import type { DeferredGoal, Directory, LookupResult, Peer, PeerState, SharedFile } from './state.ts';
 
-/** The kinds of value that a Chord peer is made of, under one name. */
+/** The types of a Chord peer. */
 export interface ChordTypes extends ProtocolTypes {
   Config: ChordConfig;
   Boot: Boot;
@@ -29,17 +29,21 @@ export interface ChordTypes extends ProtocolTypes {
 export type ChordContext = Context<ChordTypes>;
 export type ChordWorld = World<ChordTypes>;
 
-// Each activity exports handlers for some of these; `peer.ts` joins them, and the compiler names what none handles.
+// Each activity exports handlers for some of these; `peer.ts` joins them, and the compiler names
+// what none handles.
 
 export type Datagrams = DatagramHandlers<ChordTypes, Datagram>;
 export type Requests = RequestHandlers<ChordTypes, Request>;
 
-/** By the tag of a request of this peer's own: what to do with its answer. */
+/** The handler of a response, by the tag of its request. */
 export type ResponseHandlers = {
   readonly [T in Tag as T['kind']]: (state: PeerState, tag: T, answer: Response, ctx: ChordContext) => PeerState;
 };
 
-/** A handler treats an answer that it did not ask for, such as `notMember`, like no answer. */
+/**
+ * A reply, or the failure of a request. Handlers treat an unexpected reply, such as `notMember`, as
+ * a failure.
+ */
 export type Response =
   | Reply
   /** The process is not there any more. */
@@ -47,7 +51,7 @@ export type Response =
   /** No answer in time, or no way there: the process may be alive. */
   | { readonly kind: 'noAnswer' };
 
-/** By the goal of a lookup: what to do when the lookup has ended. */
+/** The handler of a lookup's result, by the lookup's goal. */
 export type GoalHandlers = {
   readonly [G in DeferredGoal as G['kind']]: (state: PeerState, found: LookupResult<G>, ctx: ChordContext) => PeerState;
 };
@@ -55,7 +59,10 @@ export type GoalHandlers = {
 /** What a peer is told when it is spawned. */
 export interface Boot {
   readonly me: Peer;
-  /** The members of the first ring, sorted by identifier, if the peer is one of them. Null: it joins. */
+  /**
+   * The members of the first ring, sorted by identifier, if the peer is one of them. Null: it
+   * joins.
+   */
   readonly members: readonly Peer[] | null;
   /** What a member knows at the start, if the scenario says it. Default: ideal pointers. */
   readonly pointers?: Pick<PeerState, 'successors' | 'predecessor'>;
@@ -67,7 +74,9 @@ export interface Boot {
   readonly joinAfterUs: number | null;
   /** Its own directory, until it saves another one. */
   readonly directory: Directory;
-  /** All files that are in place at the start of an ideal ring, sorted by key, shared by all boots. */
+  /**
+   * All files that are in place at the start of an ideal ring, sorted by key, shared by all boots.
+   */
   readonly placed: readonly SharedFile[];
 }
 
@@ -85,7 +94,7 @@ export type Timer =
   /** @property index which of the shared files to publish again. */
   | { readonly kind: 'publish'; readonly index: number }
   | { readonly kind: 'join'; readonly attempt: number }
-  /** A successor that fell silent may be back, with a ring of its own around it. */
+  /** A successor that timed out may be back, with a ring of its own around it. */
   | { readonly kind: 'reunite'; readonly silent: Peer; readonly attempt: number }
   | { readonly kind: 'lookupTimeout'; readonly lookup: number }
   /** The files of a request have arrived, or those of an answer have been sent. */
@@ -111,7 +120,9 @@ export interface Route {
   readonly hops: number;
   readonly timeouts: number;
   readonly deadAnswers: number;
-  /** From the first peer asked to the key's predecessor. Empty without hops, or with `paths: false`. */
+  /**
+   * From the first peer asked to the key's predecessor. Empty without hops, or with `paths: false`.
+   */
   readonly path: readonly Peer[];
 }
 
@@ -155,7 +166,10 @@ export type Note =
   | { readonly kind: 'newSuccessor'; readonly before: Peer | null; readonly now: Peer | null }
   | { readonly kind: 'newPredecessor'; readonly before: Peer | null; readonly now: Peer | null }
   | { readonly kind: 'successorDead'; readonly peer: Peer }
-  /** A peer other than the successor did not answer in time. Only the judge knows whether it is dead. */
+  /**
+   * A peer other than the successor did not answer in time. Only the judge knows whether it is
+   * dead.
+   */
   | { readonly kind: 'takenForDead'; readonly at: Address }
   /** No peer is left that this one could take for its successor. */
   | { readonly kind: 'isolated' }

@@ -48,7 +48,9 @@ export function setItems<I extends Item>(index: HolderIndex<I>, holder: Address,
   return { byHolder: set(index.byHolder, holder, items), byKey };
 }
 
-/** As `enter`, in an index that has only one holder for each key: the last one that entered it. */
+/**
+ * As `setItems`, in an index that has only one holder for each key: the last one to register it.
+ */
 export function setItemsExclusively<I extends Item>(
   index: HolderIndex<I>,
   holder: Address,

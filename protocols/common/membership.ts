@@ -1,4 +1,4 @@
-/** What the systems have in common when processes join later. */
+/** Helpers for processes that join during a run. */
 import { SetupError } from '../../sim/protocol.ts';
 
 type Names = { named(name: string): unknown };
@@ -17,7 +17,10 @@ export function freeNames(world: Names, nameOf: (number: number) => string, firs
   return names;
 }
 
-/** @param known the name of the only group, and other spellings of it. @throws SetupError for any other. */
+/**
+ * @param known the name of the only group, and other spellings of it. @throws SetupError for any
+ * other.
+ */
 export function checkGroup(group: string, ...known: readonly string[]): void {
   if (!known.includes(group)) throw new SetupError(`there is no group "${group}" to scale; there is: ${known[0]}`);
 }

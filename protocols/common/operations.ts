@@ -1,4 +1,4 @@
-/** How a system declares what clients can ask. */
+/** Helpers that declare the operations of clients. */
 import type { ZodObject, z } from 'zod';
 import {
   type OperationDraw,
@@ -17,7 +17,10 @@ interface OperationParts<P extends ProtocolTypes, J, Arguments extends ZodObject
   make(args: z.output<Arguments>, draw: OperationDraw<P, J>): P['Operation'] | null;
 }
 
-/** Declares operations that these processes can be asked. `make` gets its arguments with their types. */
+/**
+ * Declares operations that clients can issue at these processes. `make` gets its arguments with
+ * their types.
+ */
 export function operationsAt<P extends ProtocolTypes, J>(who: Issuers<P, J> = {}) {
   return <Arguments extends ZodObject>(parts: OperationParts<P, J, Arguments>): OperationSpec<P, J> => ({
     ...who,
@@ -27,7 +30,7 @@ export function operationsAt<P extends ProtocolTypes, J>(who: Issuers<P, J> = {}
   });
 }
 
-/** Clients ask a role, whether or not any of its processes is running. */
+/** Clients issue the operations at a role, whether or not any of its processes is running. */
 export function operationsAtRole<P extends ProtocolTypes, J>(role: string) {
   const hasRole = (process: ProcessView<P>) => process.role === role;
   return operationsAt<P, J>({ issuable: hasRole, users: hasRole });

@@ -1,4 +1,4 @@
-/** What the systems have in common when a scenario names who takes part. */
+/** Helpers for the `participants:` of a scenario. */
 import { z } from 'zod';
 import { type Participant, SetupError } from '../../sim/protocol.ts';
 import { checkAddresses } from './endpoints.ts';
@@ -15,8 +15,8 @@ export const zAddress = z
   .optional();
 
 /**
- * The machine of a participant: the host of its address, or the one that the scenario names; null
- * if it says neither.
+ * The host of a participant: the host of its address, or the one that the scenario names; null if
+ * it says neither.
  * @throws SetupError if they contradict each other.
  */
 export function resolveHost(participant: Participant): string | null {

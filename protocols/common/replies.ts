@@ -1,4 +1,4 @@
-/** The last step of a handler that answers: each returns the state that it is given. */
+/** Helpers that send a reply or end an operation, and return the unchanged state. */
 import type { Context, OperationId, ProtocolTypes, RequestId } from '../../sim/protocol.ts';
 
 type Refusing = { complete(id: OperationId, outcome: { kind: 'failed'; reason: string }): void };

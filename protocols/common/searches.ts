@@ -6,7 +6,7 @@ import { nameOf } from './world.ts';
 
 export type SearchJudgeState = Readonly<typeof NO_SEARCHES>;
 
-/** The part of a judge's memory that is about searches. */
+/** The part of a judge's state that is about searches. */
 export const NO_SEARCHES = {
   /** By search that is not answered yet: when it began. */
   began: null as Trie<number>,
@@ -38,7 +38,7 @@ export function createObserver<P extends ProtocolTypes, J extends SearchJudgeSta
   };
 }
 
-/** A client got its answer. @param rate rates each thing that it asked for. */
+/** A search has ended. @param rate gives a verdict for each item that it looked for. */
 export function recordSearchResult<J extends SearchJudgeState>(
   judgeState: J,
   id: OperationId,
@@ -57,7 +57,10 @@ export function correctIf(isGood: boolean, otherwise: string, why: string): Judg
   return isGood ? CORRECT : { verdict: otherwise, why };
 }
 
-/** Nothing was found, and no registered holder had it. @param holder a live one that had it, or null. */
+/**
+ * Nothing was found, and no registered holder had it. @param holder a live one that had it, or
+ * null.
+ */
 export function verdictOnUnregistered<P extends ProtocolTypes>(
   holder: Address | null,
   what: string,

@@ -1,8 +1,8 @@
 /**
  * Which holders served which keys, and when: an immutable value that a judge keeps. It answers two
  * questions:
- * - Has this place ever served that key? If not, an answer that names it is wrong; otherwise it may
- *   be stale.
+ * - Has this source (a location or a holder) ever served that key? If not, an answer that names it
+ *   is wrong; otherwise it may be stale.
  * - Which holder has served a key without a break since some time? If there is one, a search that
  *   began later and found nothing is a false negative.
  * - Which holder has had it since then, although it never registered it? Then the search had no
@@ -23,9 +23,9 @@ export interface ServingPeriod {
 }
 
 export interface Timeline {
-  /** For each place (a location or a holder) all keys that it has ever served. */
+  /** For each source (a location or a holder) all keys that it has ever served. */
   readonly ever: Trie<readonly string[]>;
-  /** For each key the holders that serve it now, the first one first. */
+  /** For each key the holders that serve it now, the oldest first. */
   readonly serving: Trie<readonly ServingPeriod[]>;
   /** For each holder, live or dead, the items that it has now and has registered. */
   readonly registered: Trie<readonly Item[]>;
@@ -37,13 +37,13 @@ export interface Timeline {
 
 export const EMPTY_TIMELINE: Timeline = { ever: null, serving: null, registered: null, present: null, items: null };
 
-/** Records that this place has served the key. */
+/** Records that this source has served the key. */
 export function recordServed(timeline: Timeline, source: string | Address, key: string): Timeline {
   const keys = get(timeline.ever, source) ?? [];
   return keys.includes(key) ? timeline : { ...timeline, ever: set(timeline.ever, source, [...keys, key]) };
 }
 
-/** Whether the place has ever served the key. */
+/** Whether the source has ever served the key. */
 export function everServed(timeline: Timeline, source: string | Address, key: string): boolean {
   return get(timeline.ever, source)?.includes(key) ?? false;
 }
@@ -67,7 +67,7 @@ function withHolder(
   return next.length === 0 ? remove(holders, key) : set(holders, key, next);
 }
 
-/** What is true of a holder now. */
+/** The current status of a holder. */
 export interface HolderStatus {
   readonly isLive: boolean;
   /** All items that it has now. */

@@ -1,7 +1,7 @@
 /**
- * The protocol of the report. A peer gossips about the files in its folder, so that every peer can
- * answer which peers have a file. All peers know each other's addresses from a configuration file.
- * They send datagrams, which may be lost, duplicated and reordered.
+ * The original gossip protocol. A peer gossips about the files in its folder, so that every peer
+ * can answer which peers have a file. All peers know each other's addresses from a configuration
+ * file. They send datagrams, which may be lost, duplicated and reordered.
  *
  * Five activities run in parallel:
  * 1. Every t1 a peer reads its folder and publishes the file names, its metadata, as the next
@@ -11,11 +11,11 @@
  * 4. Every t4 it deletes the entries that were not refreshed for the time `expiry`.
  * 5. It receives metadata at any time: it keeps newer versions and ignores older ones.
  *
- * A peer publishes a new version even if no file name has changed: the version is also its sign of
- * life, which keeps its metadata from expiring.
+ * A peer publishes a new version even if no file name has changed: the version is also its
+ * heartbeat, which keeps its metadata from expiring.
  *
- * Traits mend the flaws of the original (`variants.ts`). The calls into `extensions.ts` are for
- * parts that the report does not have; they change nothing in what a peer stores.
+ * Traits fix the flaws of the original (`setup/variants.ts`). The calls into `extensions/hooks.ts`
+ * are for parts that the original does not have; they change nothing in what a peer stores.
  */
 import type { Address } from '../../sim/protocol.ts';
 import { find, put, retain, without } from './by-origin.ts';
@@ -31,8 +31,8 @@ export function start(boot: PeerBoot, durable: PeerDurable | null, ctx: GossipCo
   const { config, self } = ctx;
   const folder = durable?.folder ?? sortedNames(boot.files);
   const incarnation = config.traits.incarnations ? (durable?.incarnation ?? 0) + 1 : 0;
-  // Saved before the first message: a peer that used an incarnation twice would be ignored again, as
-  // without the trait.
+  // Saved before the first message: a peer that used an incarnation twice would be ignored again,
+  // as without the trait.
   if (config.traits.incarnations) ctx.save({ folder, incarnation });
 
   if (boot.publishes) ctx.setTimer(LOOK, config.randomPhase ? ctx.random.int(config.t1Us) : 0);
@@ -124,7 +124,9 @@ function isExpired(entry: StoreEntry, { nowUs, config: { expiryUs, traits } }: G
   return nowUs - (traits.ageTravels ? entry.bornAtUs : entry.heardAtUs) >= expiryUs;
 }
 
-/** Activity 5: receives one version of one origin. It keeps a newer one, and ignores an older one. */
+/**
+ * Activity 5: receives one version of one origin. It keeps a newer one, and ignores an older one.
+ */
 export function receive(state: PeerState, carried: AgedMetadata, ctx: GossipContext): PeerState {
   const { metadata } = carried;
   if (metadata.origin === ctx.self) return state;

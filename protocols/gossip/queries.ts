@@ -49,7 +49,10 @@ export function whoIsThere({ own, store, suspects }: PeerState, ctx: GossipConte
   return { kind: 'members', members: put(others, own) };
 }
 
-/** Whether answers may use this entry: not if it is older than `maxAge` (mends the flaw of stale names). */
+/**
+ * Whether answers may use this entry: not if it is older than `maxAge` (this fixes the flaw of
+ * stale names).
+ */
 export function isUsable(entry: StoreEntry, nowUs: number, { traits, maxAgeUs }: GossipConfig): boolean {
   return !traits.answersBoundAge || nowUs - entry.bornAtUs <= maxAgeUs;
 }

@@ -28,7 +28,10 @@ export type GossipTimer = { readonly kind: Activity | 'suspect' };
 /** Activities 1 to 4, every t1 to t4. */
 export type Periodic = 'look' | 'tellOwn' | 'tellOther' | 'expire';
 
-/** What a script can start: also a `cycle` of anti-entropy or rumors (every t2), or a round of push-sum. */
+/**
+ * What a script can start: also a `cycle` of anti-entropy or rumors (every t2), or a round of
+ * push-sum.
+ */
 export type Activity = Periodic | 'cycle' | 'share';
 
 export type GossipOperation =

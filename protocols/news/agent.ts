@@ -1,12 +1,12 @@
 /**
  * An agent registers users and logs them in. Users ask it for the list of areas, and administrators
- * let it add and delete areas. It tells clients which commission serves an area, and assigns areas
- * to commissions.
+ * let it add and delete areas. It tells clients which service serves an area, and assigns areas to
+ * services.
  *
- * Every `healthEvery` it reads an overview from the database and checks the health of all
- * commissions. It marks those that do not answer as dead, and assigns their areas to others. It
- * marks those that answer again as alive. With the setting `healthAtRequest` it also checks a
- * commission each time before it sends a client there.
+ * Every `healthEvery` it reads an overview from the database and checks the health of all services.
+ * It marks those that do not answer as dead, and assigns their areas to others. It marks those that
+ * answer again as alive. With the setting `healthAtRequest` it also checks a service each time
+ * before it sends a client there.
  *
  * As described, an agent answers from its view: the last overview, with its own changes since. It
  * writes assignments without a check, so two agents may overwrite each other's (the lost update).
@@ -82,7 +82,7 @@ function onCallResult(
   const state = before.primary === primary ? before : { ...before, primary };
   if (result === null) return state;
   if (result.kind !== 'unavailable') return onStatementResult(state, purpose, result, ctx);
-  // A client or a commission may wait for the answer. For all else the next round tries again.
+  // A client or a service may wait for the answer. For all else the next round tries again.
   if (purpose.kind === 'serve') ctx.reply(purpose.serving.id, result);
   if (purpose.kind === 'register') ctx.reply(purpose.id, result);
   if (purpose.kind === 'locate') ctx.reply(purpose.id, NOT_EXECUTED);
@@ -117,7 +117,7 @@ function onStatementResult(
   }
 }
 
-// --- Which commission serves an area ---
+// --- Which service serves an area ---
 
 type Locate = OfKind<Purpose, 'locate'>;
 
@@ -125,13 +125,13 @@ function locate(state: AgentState, purpose: Locate, ctx: AgentContext): AgentSta
   const { area, avoid } = purpose;
   const known = ctx.config.traits.comparesAndSets || state.view === null ? null : servedBy(state.view, area);
   if (known !== null && known.name !== avoid) return offer(state, purpose, known, ctx);
-  // The client could not reach this commission: check it now, not in the next round.
+  // The client could not reach this service: check it now, not in the next round.
   const suspect = state.view?.commissions.filter(({ name }) => name === avoid) ?? [];
   const next = check(state, suspect, ctx);
   return callFor(next, { kind: 'locate', area }, purpose, ctx);
 }
 
-/** The database has answered which commission serves the area: offer it, or assign one first. */
+/** The database has answered which service serves the area: offer it, or assign one first. */
 function onLocated(state: AgentState, purpose: Locate, answer: StatementResult, ctx: AgentContext): AgentState {
   const { id, area, avoid } = purpose;
   if (answer.kind !== 'located') return reply(state, id, { kind: 'answer', answer }, ctx);
@@ -150,7 +150,7 @@ function onLocated(state: AgentState, purpose: Locate, answer: StatementResult, 
   return offer(withAssignment(state, area, to), purpose, to, ctx);
 }
 
-/** Sends the client to this commission, with `healthAtRequest` only after a health check. */
+/** Sends the client to this service, with `healthAtRequest` only after a health check. */
 function offer(state: AgentState, { id, area, avoid }: Locate, commission: ServiceRow, ctx: AgentContext): AgentState {
   const { healthAtRequest, healthTimeoutUs } = ctx.config;
   if (!healthAtRequest) return reply(state, id, makeOffer(commission), ctx);
@@ -163,7 +163,10 @@ function makeOffer({ name, address }: ServiceRow): Message {
   return { kind: 'offer', commission: name, node: address };
 }
 
-/** If the commission does not answer, the agent looks for another one, once. Then the client tries again. */
+/**
+ * If the service does not answer, the agent looks for another one, once. Then the client tries
+ * again.
+ */
 function onConfirmation(
   state: AgentState,
   { commission, locate: wanted }: OfKind<AgentTypes['Tag'], 'confirm'>,
@@ -176,13 +179,13 @@ function onConfirmation(
   return reply(next, wanted.id, NOT_EXECUTED, ctx);
 }
 
-/** The live commission that a view assigns the area to, or null. */
+/** The live service that a view assigns the area to, or null. */
 function servedBy(view: Overview, area: string): ServiceRow | null {
   const name = view.assignments.find((assignment) => assignment.area === area)?.commission;
   return view.commissions.find((commission) => commission.name === name && commission.alive) ?? null;
 }
 
-/** A random commission among those with the fewest areas. */
+/** A random service among those with the fewest areas. */
 function chooseService(candidates: readonly ServiceRow[], view: Overview | null, ctx: AgentContext): ServiceRow {
   const load = ({ name }: ServiceRow) => view?.assignments.filter(({ commission }) => commission === name).length ?? 0;
   const least = Math.min(...candidates.map(load));
@@ -212,12 +215,12 @@ function refresh(state: AgentState, ctx: AgentContext): AgentState {
   return callFor(state, { kind: 'overview' }, { kind: 'refresh' }, ctx);
 }
 
-/** The overview has arrived: assigns unserved areas and checks all commissions. */
+/** The overview has arrived: assigns unserved areas and checks all services. */
 function onOverview(state: AgentState, view: Overview, ctx: AgentContext): AgentState {
   return check(assignUnserved({ ...state, view }, ctx), view.commissions, ctx);
 }
 
-/** Checks the health of these commissions, unless a check is on its way. */
+/** Checks the health of these services, unless a check is in flight. */
 function check(state: AgentState, commissions: readonly ServiceRow[], ctx: AgentContext): AgentState {
   const due = commissions.filter(({ name }) => !state.checking.includes(name));
   for (const { name, address } of due) {
@@ -239,7 +242,7 @@ function onHealth(state: AgentState, name: string, alive: boolean, ctx: AgentCon
   return assignUnserved({ ...checked, view: { ...view, commissions } }, ctx);
 }
 
-/** Assigns each area that no live commission serves. */
+/** Assigns each area that no live service serves. */
 function assignUnserved(state: AgentState, ctx: AgentContext): AgentState {
   const { view } = state;
   const candidates = view?.commissions.filter(({ alive }) => alive) ?? [];

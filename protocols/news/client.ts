@@ -1,11 +1,11 @@
 /**
- * A client acts for one user. For an operation in an area it asks an agent which commission serves
- * the area, then sends the request there. It sends other operations to the agent.
+ * A client acts for one user. For an operation in an area it asks an agent which service serves the
+ * area, then sends the request there. It sends other operations to the agent.
  *
  * If a request fails, the client tries again after a pause, until `giveUpAfter`. As described, it
- * always uses the same commission, even a dead one, and the same agent. It repeats requests that
- * may have been executed: the double publication. Hardened, it asks for another commission and
- * changes to another agent, and all tries of one operation have the same key.
+ * always uses the same service, even a dead one, and the same agent. It repeats requests that may
+ * have been executed: the double publication. Hardened, it asks for another service and changes to
+ * another agent, and all tries of one operation have the same key.
  *
  * A key consists of the client's incarnation, the request's number, and the number below which all
  * requests have ended. The database can forget the answers to those (RIFL: Lee et al., SOSP 2015).
@@ -66,7 +66,7 @@ function begin(state: ClientState, id: OperationId, operation: Operation, ctx: C
   );
 }
 
-/** Sends the request to the commission that the agent offered, or asks the agent first. */
+/** Sends the request to the service that the agent offered, or asks the agent first. */
 function ask(state: ClientState, attempt: Attempt, ctx: ClientContext): ClientState {
   const { operation, offer, avoid } = attempt;
   const agent = state.agents[state.agent];

@@ -1,5 +1,5 @@
 /**
- * The gateway is the public address of a commission. It registers the commission with an agent, and
+ * The gateway is the public address of a service. It registers the service with an agent, and
  * forwards requests and health checks to its replicas, which take turns (round robin).
  *
  * It removes a replica that does not answer from the rotation, until the replica enrols again. Then

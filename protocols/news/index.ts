@@ -1,6 +1,6 @@
 /**
  * System 4: a news cluster. Users publish and read news in areas, such as sport. Each area is
- * served by a commission, a group of replicated nodes. One database has all data.
+ * assigned to a service, a group of replicated nodes. One database has all data.
  *
  *     ┌── which node serves sport? ──▶ agent ── log in, assign areas ──▶ database ◀──▶ standby
  *   client                               │                                ▲   ▲           ▲

@@ -25,9 +25,7 @@ import { rowsIn, type Tables } from './database/tables.ts';
 // --- Requests, by the role that answers them ---
 
 export type AgentRequest =
-  /**
-   * A client asks which commission serves the area. It got no answer from the commission `avoid`.
-   */
+  /** A client asks which service serves the area. It got no answer from the service `avoid`. */
   | { readonly kind: 'ask'; readonly area: string; readonly avoid: string | null }
   | Perform
   | { readonly kind: 'registerCommission'; readonly name: string };

@@ -1,7 +1,6 @@
 /**
- * A node is one of the replicas of a commission. It handles the operations in the commission's
- * areas, one at a time. All data is in the database, so a client sees the same data at every
- * replica.
+ * A node is one of the replicas of a service. It handles the operations in the service's areas, one
+ * at a time. All data is in the database, so a client sees the same data at every replica.
  *
  * It enrols at its gateway regularly. So the gateway learns of new replicas, and of those that have
  * restarted.

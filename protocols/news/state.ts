@@ -51,7 +51,7 @@ export interface AgentState extends AgentBoot {
   readonly primary: Address;
   /** The last overview from the database, with its own changes since. See `agent.ts`. */
   readonly view: Overview | null;
-  /** Commissions with a health check on its way. */
+  /** Services with a health check in flight. */
   readonly checking: readonly string[];
 }
 
@@ -89,7 +89,7 @@ export interface Replication {
   readonly followerAt: Position | null;
   /** Failed messages to the follower, in a row. */
   readonly misses: number;
-  /** Whether a request to the arbiter is on its way. */
+  /** Whether a request to the arbiter is in flight. */
   readonly changing: boolean;
   /** The epoch in which it became primary. It ignores replies to earlier messages. */
   readonly term: number;

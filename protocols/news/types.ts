@@ -76,9 +76,9 @@ export interface Attempt {
   readonly number: number;
   readonly sinceUs: number;
   readonly retries: number;
-  /** The commission that the agent offered. */
+  /** The service that the agent offered. */
   readonly offer: Offer | null;
-  /** The commission that did not answer. The agent offers another one. */
+  /** The service that did not answer. The agent offers another one. */
   readonly avoid: Offer | null;
   /** Whether an earlier try may have been executed. */
   readonly unsure: boolean;
@@ -93,7 +93,7 @@ interface Offer {
 
 export type ClientTag = { readonly kind: 'ask' | 'perform'; readonly attempt: Attempt };
 
-// --- Gateway: the public address of a commission ---
+// --- Gateway: the public address of a service ---
 
 export interface GatewayTypes extends Common {
   Boot: GatewayBoot;
@@ -120,7 +120,7 @@ export interface Forward {
   readonly unsure: boolean;
 }
 
-// --- Node: a replica of a commission ---
+// --- Node: a replica of a service ---
 
 export interface NodeTypes extends Common {
   Boot: NodeBoot;
@@ -177,7 +177,7 @@ export interface AgentTypes extends Common {
   Timer: { readonly kind: 'health' };
   Tag: { readonly kind: 'check'; readonly commission: string } | ConfirmTag | CallTag;
 }
-/** A health check before the agent offers this commission to a client (setting `healthAtRequest`). */
+/** A health check before the agent offers this service to a client (setting `healthAtRequest`). */
 interface ConfirmTag {
   readonly kind: 'confirm';
   readonly commission: ServiceRow;

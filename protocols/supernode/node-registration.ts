@@ -1,7 +1,7 @@
 /**
- * How a node registers its resources with a supernode. At most one registration is on its way,
- * since two could arrive in the wrong order. If the resources change meanwhile, another
- * registration follows.
+ * How a node registers its resources with a supernode. At most one registration is in flight, since
+ * two could arrive in the wrong order. If the resources change meanwhile, another registration
+ * follows.
  */
 import type { Address } from '../../sim/protocol.ts';
 import { formatLocation } from './locations.ts';
@@ -9,7 +9,7 @@ import type { ResourceEntry } from './resources.ts';
 import type { Completion, NodeState } from './state.ts';
 import type { SupernodeContext } from './types.ts';
 
-/** Registers now, or after the registration that is on its way. */
+/** Registers now, or after the registration that is in flight. */
 export function register(state: NodeState, completions: readonly Completion[], ctx: SupernodeContext): NodeState {
   if (state.registering === null) return sendRegistration(state, completions, 1, ctx);
   return { ...state, queued: [...(state.queued ?? []), ...completions] };

@@ -5,7 +5,9 @@ import type { Item } from '../common/holder-index.ts';
 
 /** A file on a node's disk. The same content under another name is the same resource. */
 export interface File {
-  /** Unique on its node. It is part of a location, so it has only letters, digits, spaces and `._-`. */
+  /**
+   * Unique on its node. It is part of a location, so it has only letters, digits, spaces and `._-`.
+   */
   readonly name: string;
   readonly content: string;
 }

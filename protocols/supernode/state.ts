@@ -23,7 +23,7 @@ export interface NodeState {
   readonly registered: boolean;
   /** Version of the last registration that it sent. It also grows across restarts. */
   readonly version: number;
-  /** The registration on its way, or null. Never two at once: they could change places. */
+  /** The registration in flight, or null. Never two at once: they could be reordered. */
   readonly registering: PendingRegistration | null;
   /** Operations that the next registration will complete; null if none is needed. */
   readonly queued: readonly Completion[] | null;
@@ -86,7 +86,7 @@ export interface SupernodeState extends Registry<ResourceEntry> {
   // Liveness.
   /** Nodes that missed a check, if that counts at the next evaluation. */
   readonly missed: readonly Address[];
-  /** Nodes with a check on its way because a client reported their location. */
+  /** Nodes with a check in flight because a client reported their location. */
   readonly suspects: readonly Address[];
   readonly evaluations: readonly Evaluation[];
 

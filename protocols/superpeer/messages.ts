@@ -61,7 +61,10 @@ export type Reply =
   | { readonly kind: 'uploaded'; readonly peer: Address }
   | { readonly kind: 'uploadFailed'; readonly reason: string }
   | { readonly kind: 'resources'; readonly entries: readonly IndexEntry[] }
-  /** The superpeers that the sender knows: `active` ones, itself included, and those that do not answer. */
+  /**
+   * The superpeers that the sender knows: `active` ones, itself included, and those that do not
+   * answer.
+   */
   | { readonly kind: 'superpeers'; readonly active: readonly Address[]; readonly silent: readonly Address[] }
   | { readonly kind: 'indexCopy'; readonly registrations: readonly CopiedRegistration[] }
   /** `peers` is the number of registered peers. */

@@ -109,7 +109,9 @@ export function becomeRegistered(
   return registerAll(completeChanges({ ...withPartner(state, confirmed), wasRegistered: true }, ctx), ctx);
 }
 
-/** Completes the operations whose changes all live partners have registered. There is at least one. */
+/**
+ * Completes the operations whose changes all live partners have registered. There is at least one.
+ */
 function completeChanges(state: PeerState, ctx: SuperpeerContext): PeerState {
   const versions = state.partners.filter((partner) => !partner.lost).map((partner) => partner.confirmed ?? 0);
   const known = Math.min(...versions);

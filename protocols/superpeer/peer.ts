@@ -252,7 +252,7 @@ function toOutcome(answer: Message, from: Address): SuperpeerOutcome {
 
 // --- Leaving ---
 
-/** Unregisters from its superpeers, after a registration that is on its way. */
+/** Unregisters from its superpeers, after a registration that is in flight. */
 function onLeave(state: PeerState, ctx: SuperpeerContext): PeerState {
   if (state.phase === 'leaving') return state;
   const partners = state.phase === 'home' ? state.partners.filter((partner) => !partner.gone) : [];

@@ -43,7 +43,7 @@ export type Phase = 'seeking' | 'waiting' | 'home' | 'leaving';
 /** A superpeer that a peer belongs to. */
 export interface Partner {
   readonly superpeer: Address;
-  /** Version of the registration on its way, or null. Never two: they could change places. */
+  /** Version of the registration in flight, or null. Never two: they could be reordered. */
   readonly sending: number | null;
   /** Version of the last confirmed registration, or null. */
   readonly confirmed: number | null;

@@ -9,8 +9,8 @@
  * connected graph with E edges and N superpeers a search that finds nothing costs exactly 2E − N +
  * 1 lookups, if `ttl` is large enough.
  *
- * Without the trait `marksSearches` a lookup is a search like any other. The receiver asks the other
- * superpeers too, also the one that asks it. If no peer has the file, this never ends.
+ * Without the trait `marksSearches` a lookup is a search like any other. The receiver asks the
+ * other superpeers too, also the one that asks it. If no peer has the file, this never ends.
  */
 import type { Address, OfKind } from '../../sim/protocol.ts';
 import { holdersOf } from '../common/holder-index.ts';

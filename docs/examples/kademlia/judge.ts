@@ -1,4 +1,6 @@
-/** The judge sees all peers. So it knows which answers are right, and which peers are really close. */
+/**
+ * The judge sees all peers. So it knows which answers are right, and which peers are really close.
+ */
 import { type Address, eachLive, type Judge, type Property, type World } from 'peerscope/protocol';
 import { byDistance, distance, hashOf, idOf } from './identifiers.ts';
 import type { KademliaTypes, Outcome } from './types.ts';

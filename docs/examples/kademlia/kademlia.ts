@@ -1,6 +1,6 @@
 /**
- * Kademlia, a distributed hash table: Maymounkov and Mazières, "Kademlia: A Peer-to-peer Information
- * System Based on the XOR Metric" (IPTPS 2002).
+ * Kademlia, a distributed hash table: Maymounkov and Mazières, "Kademlia: A Peer-to-peer
+ * Information System Based on the XOR Metric" (IPTPS 2002).
  *
  * A value is at the k peers whose identifiers are closest to its key. Each message tells its
  * receiver that the sender lives, so peers learn about each other from what they do anyway.
@@ -103,7 +103,10 @@ export const kademlia = defineSystem<KademliaTypes, JudgeState, Omit<Config, 'no
   },
 });
 
-/** Peers and the sought key at their identifiers, the peers that store it, and those that the selected one knows. */
+/**
+ * Peers and the sought key at their identifiers, the peers that store it, and those that the
+ * selected one knows.
+ */
 function scene(
   world: World<KademliaTypes>,
   _judgeState: JudgeState,

@@ -1,4 +1,4 @@
-/** A peer: what it does when a message, a client or a timer wants something. */
+/** A peer's state machine: it handles messages, timers and the operations of clients. */
 import { defineMachine, SECOND } from 'peerscope/protocol';
 import { closestKnown, EMPTY, recordContact, recordTimeout } from './buckets.ts';
 import { BITS, hashOf, idOf } from './identifiers.ts';

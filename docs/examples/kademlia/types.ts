@@ -1,4 +1,4 @@
-/** What peers know, and what they say to each other. */
+/** The state of a peer, and its messages. */
 import type { Address, Context, MessageTable, OperationId, ProtocolTypes } from 'peerscope/protocol';
 
 export interface KademliaTypes extends ProtocolTypes {

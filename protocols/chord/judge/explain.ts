@@ -27,7 +27,7 @@ export function explain({ outcome, issuer }: OperationRecord<ChordTypes>, world:
   const { owner, route } = outcome;
   const members = liveMembers(world);
   const right = members[successorIndex(members, route.key)];
-  // The last peer of the way named the answer; without a way, the asker itself did.
+  // The last peer of the path named the owner; if the path is empty, the initiator did.
   const namedBy = world.process(route.path.at(-1)?.address ?? issuer);
   const answer = world.process(owner.address);
   if (right === undefined || right.address === owner.address) return null;

@@ -19,7 +19,10 @@ export interface Ring {
   readonly members: readonly Peer[];
   /** The members' states, in the same order. */
   readonly states: readonly PeerState[];
-  /** By address, the member before each member on the circle; undefined where there is no live member. */
+  /**
+   * By address, the member before each member on the circle; undefined where there is no live
+   * member.
+   */
   readonly before: readonly (Peer | undefined)[];
 }
 
@@ -62,14 +65,18 @@ export function nameOf(world: ChordWorld, { address, id }: Peer): string {
   return name === String(id) ? name : `${name} (${id})`;
 }
 
-/** Whether the peer is successor(key): a live member, and the key lies behind the member before it. */
+/**
+ * Whether the peer is successor(key): a live member, and the key lies behind the member before it.
+ */
 export function isSuccessor({ before }: Ring, peer: Peer, key: number): boolean {
   const previous = before[peer.address];
   return previous !== undefined && betweenOrLast(previous.id, key, peer.id);
 }
 
 export interface Rings {
-  /** By address, the best successor of each member; undefined where its list names no live member. */
+  /**
+   * By address, the best successor of each member; undefined where its list names no live member.
+   */
   readonly bestSuccessor: readonly (Peer | undefined)[];
   /** The ring members, ring by ring, each sorted by identifier. There should be one ring. */
   readonly rings: readonly (readonly Peer[])[];
@@ -89,7 +96,9 @@ export function findRings({ members, states, before }: Ring): Rings {
   return rings;
 }
 
-/** Follows best successors from each member until they end, or come to a member that was met before. */
+/**
+ * Follows best successors from each member until they end, or come to a member that was met before.
+ */
 function traceRings(members: readonly Peer[], bestSuccessor: Rings['bestSuccessor']): Rings {
   const rings: Peer[][] = [];
   const cutOff = new Map<number, Peer>();

@@ -1,6 +1,6 @@
 /**
- * Named statements on the ring and the files (Zave, CCR 2012, section 3; TSE, sections 3 and 5).
- * The table at the end says what each one means.
+ * Properties of the ring and the files (Zave, CCR 2012, section 3; TSE, sections 3 and 5). The
+ * table at the end says what each one means.
  *
  * The first four are necessary: a ring that loses one never gets it back by itself. The informative
  * ones are violated by the correct protocol too, and then repaired.
@@ -35,7 +35,7 @@ const tablesTouched = (before: PeerState, after: PeerState) =>
   listsTouched(before, after) || before.predecessor !== after.predecessor || before.fingers !== after.fingers;
 const storesTouched = (before: PeerState, after: PeerState) => before.store !== after.store;
 
-/** A statement on the ring as a property. */
+/** Makes a property from a check of the ring. */
 function ringProperty(statement: RingCheck, touchedBy = listsTouched): Pick<ChordProperty, 'check' | 'touchedBy'> {
   return { check: (world, judgeState) => statement(captureRing(world, judgeState.timeline.members)), touchedBy };
 }
@@ -80,7 +80,9 @@ const validRing: RingCheck = (ring) =>
 
 // Lists
 
-/** A statement on each member. @param wrong says what is wrong with the one at this position, or null. */
+/**
+ * A check of each member. @param wrong says what is wrong with the one at this position, or null.
+ */
 function forEachMember(wrong: (state: PeerState, ring: Ring, at: number) => string | null): RingCheck {
   return (ring) => {
     for (let at = 0; at < ring.members.length; at++) {

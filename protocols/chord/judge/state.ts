@@ -5,16 +5,18 @@ import type { MembershipTimeline } from './timeline.ts';
 
 export interface JudgeState {
   readonly timeline: MembershipTimeline;
-  /** In place at the start, sorted by key. */
+  /** The files that are stored at the start, sorted by key. */
   readonly placed: readonly SharedFile[];
-  /** Stored since then, by the order of their storing. */
+  /** The files that were stored later, in that order. */
   readonly added: Trie<SharedFile>;
   readonly addedCount: number;
   /** The same by name. */
   readonly byName: Trie<SharedFile>;
   /** Uploads that have begun: numbers the files of a workload. */
   readonly uploads: number;
-  /** How often a live member was taken for dead. The proof of `correct` assumes that this stays 0. */
+  /**
+   * How often a live member was declared failed. The proof of `correct` assumes that this stays 0.
+   */
   readonly falseDeaths: number;
 }
 

@@ -1,7 +1,7 @@
 /**
- * Membership through time, as an immutable value: the members now, and the changes back to the start
- * as a linked list. A lookup's answer is judged by walking back over the changes that happened during
- * the lookup, however long the run is.
+ * Membership through time, as an immutable value: the members now, and the changes back to the
+ * start as a linked list. A lookup's answer is judged by walking back over the changes that
+ * happened during the lookup, however long the run is.
  */
 
 import { between, countBelow, successorIndex } from '../identifiers.ts';
@@ -44,8 +44,8 @@ export function withoutMember(timeline: MembershipTimeline, peer: Peer): Members
 }
 
 /**
- * Whether the peer was successor(key) among the members at some instant from `since` to now: it was a
- * member, and no other member was in [key, peer). The loop goes back in time, change by change.
+ * Whether the peer was successor(key) among the members at some instant from `since` to now: it was
+ * a member, and no other member was in [key, peer). The loop goes back in time, change by change.
  * @param since an earlier value of the same timeline.
  */
 export function wasSuccessor(now: MembershipTimeline, since: MembershipTimeline, key: number, peer: Peer): boolean {

@@ -59,7 +59,7 @@ export function verdict(
 interface Evidence {
   readonly judgeState: JudgeState;
   readonly atStart: JudgeState;
-  /** The peer that answers. */
+  /** The peer at which the operation was issued. */
   readonly issuer: Address;
   readonly world: ChordWorld;
 }
@@ -136,7 +136,10 @@ function neighbourEntries(info: OfKind<Outcome, 'info'>, world: ChordWorld): rea
   return [...entries, { start: predecessor.id, peer: predecessor }, { start: after(predecessor), peer: me }];
 }
 
-/** A table is as good as the worst of its places. An empty one is right only where there is no other member. */
+/**
+ * A table gets the verdict of its worst entry. An empty entry is right only if there is no other
+ * member.
+ */
 function judgeTable(entries: readonly TableEntry[], evidence: Evidence): Judgement {
   for (const { start, peer } of entries) {
     const judgement = peer === null ? CORRECT : judgeOwner(peer, start, evidence);

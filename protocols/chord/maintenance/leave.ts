@@ -1,4 +1,7 @@
-/** Voluntary departure (ToN, section IV-E.4): the peer hands its files over, and tells its neighbours. */
+/**
+ * Voluntary departure (ToN, section IV-E.4): the peer hands its files over, and tells its
+ * neighbours.
+ */
 
 import { arcLength } from '../identifiers.ts';
 import type { LeaveMessage, LeaveNotice } from '../messages.ts';
@@ -38,7 +41,9 @@ function announceLeave(state: PeerState, ctx: ChordContext): PeerState {
   return sendLeaveNotices(state, NONE, ctx);
 }
 
-/** Sends the next message, and waits for its answer or time-out. After the last one, the peer exits. */
+/**
+ * Sends the next message, and waits for its answer or time-out. After the last one, the peer exits.
+ */
 function sendLeaveNotices(state: PeerState, [first, ...next]: readonly LeaveNotice[], ctx: ChordContext): PeerState {
   if (first !== undefined) return ask(state, first.to, first.message, { kind: 'farewell', next }, ctx);
   ctx.exit();
@@ -53,7 +58,10 @@ export const answers = {
 
 // Its neighbours
 
-/** The leaver's successors and predecessor take its place. A peer that does not believe it only checks. */
+/**
+ * The leaver's successors and predecessor replace it in the tables. Without the trait
+ * `leaverIsBelieved`, the peer only stabilizes.
+ */
 export function onLeaving(state: PeerState, message: LeaveMessage, ctx: ChordContext): PeerState {
   const { peer, predecessor } = message;
   if (!ctx.config.traits.leaverIsBelieved) return isHead(state, peer) ? stabilize(state, ctx) : state;

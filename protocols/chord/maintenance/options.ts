@@ -8,7 +8,9 @@ import { dropEntry, firstFreeFinger, followHead, setSuccessors } from '../tables
 import type { ChordContext, ResponseHandlers } from '../types.ts';
 import { stabilize } from '../variants/dispatch.ts';
 
-/** The successor has nearly the same fingers. A newcomer uses them until it has looked up its own. */
+/**
+ * The successor has nearly the same fingers. A newcomer uses them until it has looked up its own.
+ */
 export function copyFingers(state: PeerState, ctx: ChordContext): PeerState {
   const head = state.successors[0];
   if (!ctx.config.copiesFingers || !isKnown(head)) return state;

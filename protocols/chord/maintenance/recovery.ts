@@ -1,12 +1,13 @@
 /**
  * Beyond the papers (trait rejoinsWhenIsolated): how a peer gets back to a ring that it has lost.
  *
- * Rejoin. A member whose successors and fingers are all dead looks up its place again. It stays a
- * member meanwhile, so that the peers that point at it do not take it for dead.
+ * Rejoin. A member whose successors and fingers are all dead looks up its own identifier again. It
+ * stays a member meanwhile, so that the peers that point at it do not declare it failed.
  *
  * Reunite. In a partition, each side closes its own ring, and stabilization never notices the other
- * one. So a peer remembers a successor that fell silent, and later asks it for its own place. If the
- * answer is not its successor, it notifies that peer, and stabilization merges the rings.
+ * one. So a peer remembers a successor that timed out, and later looks up its own identifier
+ * through it. If the result is not its successor, it notifies that peer, and stabilization merges
+ * the rings.
  */
 
 import type { OfKind } from '../../../sim/protocol.ts';
@@ -46,10 +47,10 @@ export const onRejoinResult: GoalHandlers['join'] = (state, found, ctx) => {
 };
 
 /**
- * Others still have this peer in their tables, so its lookup may find the peer itself. Then the list
- * of the peer before it says which peers follow. If that list ends too, it takes the peer before it
- * as successor, and `stabilize` walks back from there. Every second round of attempts does that in
- * any case: the two peers might tell each other about the same dead peer for ever.
+ * Others still have this peer in their tables, so its lookup may find the peer itself. Then the
+ * list of the peer before it says which peers follow. If that list ends too, it takes the peer
+ * before it as successor, and `stabilize` walks back from there. Every second round of attempts
+ * does that in any case: the two peers might tell each other about the same dead peer for ever.
  */
 function chooseSuccessors({ me, bootstraps }: PeerState, found: LookupResult, attempt: number): readonly Peer[] {
   if (isOther(me, found.owner)) return [found.owner];
@@ -61,7 +62,7 @@ function chooseSuccessors({ me, bootstraps }: PeerState, found: LookupResult, at
 
 // Reunite
 
-/** The pauses double: with 10s, the last attempt is 42 minutes after the silence began. */
+/** The pauses double: with 10s, the last attempt is 42 minutes after the first time-out. */
 const ATTEMPTS = 8;
 
 export function scheduleReunion(silent: Peer, attempt: number, ctx: ChordContext): void {
@@ -79,7 +80,7 @@ export function tryReunion(
 }
 
 export const onReuniteResult: GoalHandlers['reunite'] = (state, { owner, goal, avoid }, ctx) => {
-  // If the silent peer did not answer, the lookup has gone on from this peer's own tables.
+  // If that peer timed out again, the lookup has gone on from this peer's own tables.
   if (owner === null || avoid.includes(goal.silent.address)) {
     scheduleReunion(goal.silent, goal.attempt + 1, ctx);
     return state;

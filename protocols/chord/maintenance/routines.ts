@@ -79,7 +79,10 @@ export function scheduleRepair(before: PeerState, after: PeerState, ctx: ChordCo
 
 // Single steps (Zave, CCR 2012, section 2)
 
-/** Where the corrected protocol has no such step, it runs what replaced it. So a script runs on both. */
+/**
+ * Where the corrected protocol has no such step, it runs what replaced it. So a script runs on
+ * both.
+ */
 export function runStep(state: PeerState, step: ProtocolStep, ctx: ChordContext): PeerState {
   const { adoptsUnchecked, rectifies } = ctx.config.traits;
   switch (step.kind) {

@@ -216,7 +216,9 @@ export function configure(given: ChordSettings, overridden: Traits, setup: Confi
     virtualNodes: given.virtualNodes,
     filesPerPeer: given.files.perPeer,
     fileBytes: given.files.size,
-    /** Otherwise a peer shares only what a client uploads, and clients can upload only what it has. */
+    /**
+     * Otherwise a peer shares only what a client uploads, and clients can upload only what it has.
+     */
     sharesAtJoin: given.files.shared === 'at join',
     traits,
   };

@@ -100,7 +100,9 @@ interface PeerIdentity {
   readonly peer: Peer;
 }
 
-/** Names and identifiers of all processes of the start; each host has `virtualNodes` places on the ring. */
+/**
+ * Names and identifiers of all processes of the start; each host has `virtualNodes` identifiers.
+ */
 function assignIdentities(config: ChordConfig, { nodes, participants, seed }: PopulateSetup): readonly PeerIdentity[] {
   const { ids, virtualNodes } = config;
   const named = Object.entries(config.participants);
@@ -119,7 +121,7 @@ function assignIdentities(config: ChordConfig, { nodes, participants, seed }: Po
   return identities;
 }
 
-/** With virtual nodes, a peer's own name stands for its machine and all its places. */
+/** With virtual nodes, a peer's own name stands for its host and all its virtual nodes. */
 function hostOf({ name, host }: Participant, { virtualNodes, participants }: ChordConfig): string | null {
   return host ?? (virtualNodes === 1 ? parseHost(participants[name]?.address) : name);
 }
@@ -131,7 +133,9 @@ function defaultName({ virtualNodes, ids }: ChordConfig, address: Address): Omit
   return { name: `${host}.${address % virtualNodes}`, host };
 }
 
-/** The text to hash. Without a given address it has the seed, so that each seed has its own ring. */
+/**
+ * The text to hash. Without a given address it has the seed, so that each seed has its own ring.
+ */
 function textToHash(name: string, { participants }: ChordConfig, seed: string): string {
   return participants[name]?.address ?? `${name}.seed-${seed}`;
 }
@@ -232,7 +236,7 @@ function makeNewcomer(world: ChordWorld, args: JoinArguments, random: Random): P
   return { role: 'peer', name: isNumbered ? String(id) : name, host: parseHost(address) ?? defaults.host, boot };
 }
 
-/** The usual name of the next process, or the first one behind it that no participant has. */
+/** The default name of the next process, or the first one behind it that no participant has. */
 function freeName(world: ChordWorld): Omit<PeerIdentity, 'peer'> {
   let number = world.size;
   while (world.named(defaultName(world.config, number).name) !== undefined) number++;
@@ -254,7 +258,7 @@ function makeRestartBoot(
 function bootstrapsFor(world: ChordWorld, via: Via, random: Random): readonly Peer[] {
   if (via !== undefined) {
     return (typeof via === 'object' ? via : [via]).map((name) => {
-      // With virtual nodes the name of a host means its first place.
+      // With virtual nodes the name of a host means its first virtual node.
       const named = world.named(String(name)) ?? world.named(`${name}.0`);
       if (named === undefined) throw new SetupError(`join: there is no process "${name}"`);
       return named.boot.me;
@@ -298,7 +302,7 @@ function runningProcesses(world: ChordWorld): Process[] {
  * always fail.
  *
  * In the proof a query and the update that follows it are one step. Here an answer takes time, so a
- * list that is on its way counts like one that a peer has: the peer will adopt it as it is.
+ * list that is in flight counts like one that a peer has: the peer will adopt it as it is.
  */
 function mayFail(world: ChordWorld, address: Address): boolean {
   const members = liveMembers(world);
@@ -311,7 +315,7 @@ function mayFail(world: ChordWorld, address: Address): boolean {
   return haveLiveEntry && findPrincipals(others, lists).length > world.config.successors;
 }
 
-/** The extended lists that other peers will have when the answers on their way arrive. */
+/** The extended lists that other peers will have when the answers in flight arrive. */
 function listsInFlight(world: ChordWorld, failing: Address): readonly (readonly Peer[])[] {
   return world.inFlight().flatMap(({ from, to, message }) => {
     if (message.kind !== 'neighbours' || to === failing || !world.alive(to)) return [];

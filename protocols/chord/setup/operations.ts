@@ -1,4 +1,4 @@
-/** What clients and scripts can ask of a peer. */
+/** The operations that clients and scripts can issue at a peer. */
 import { z } from 'zod';
 import { type OperationDraw, type OperationSpec, SetupError, settings, zSize } from '../../../sim/protocol.ts';
 import { hashToIdentifier, truncateIdentifier } from '../identifiers.ts';
@@ -13,7 +13,7 @@ type Draw = OperationDraw<ChordTypes, JudgeState>;
 /** Only a peer on the ring can be asked. */
 const issuable: NonNullable<ChordOperation['issuable']> = ({ state }) => isMember(state);
 
-/** Clients of a peer begin to ask as soon as it tries to join. */
+/** Clients of a peer issue operations as soon as it tries to join. */
 const OF_CLIENTS: Partial<ChordOperation> = { issuable, users: ({ state }) => state.phase !== 'waiting' };
 
 const NOTHING = settings({});

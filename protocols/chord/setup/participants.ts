@@ -1,4 +1,7 @@
-/** The peers that a scenario names: what it can say about each, and mistakes that no schema can find. */
+/**
+ * The peers that a scenario names: what it can say about each, and mistakes that no schema can
+ * find.
+ */
 import { z } from 'zod';
 import { type Participant, SetupError, settings } from '../../../sim/protocol.ts';
 import { zEndpoint } from '../../common/endpoints.ts';
@@ -51,7 +54,9 @@ export interface NamedPeer {
   readonly pointers: { readonly successors: readonly string[]; readonly predecessor: string | null } | null;
 }
 
-/** By name, in order of their addresses. With virtual nodes `ana` has the places `ana.0`, `ana.1`, … */
+/**
+ * By name, in order of their addresses. With virtual nodes `ana` has the peers `ana.0`, `ana.1`, …
+ */
 export function namedPeers(all: readonly Participant[], virtualNodes: number): Readonly<Record<string, NamedPeer>> {
   const numbers = Array.from({ length: virtualNodes }, (_, index) => (virtualNodes === 1 ? '' : `.${index}`));
   const peers = all.flatMap((participant) => {

@@ -2,8 +2,9 @@ import type { Variant } from '../../../sim/protocol.ts';
 
 export type ChordTraits = {
   /**
-   * A join or leave changes neighbours and fingers at once, by an update that travels round the ring.
-   * Flaw (described): right only for one change at a time; a gap in the ring stops the update.
+   * A join or leave changes neighbours and fingers at once, by an update that travels round the
+   * ring. Flaw (described): right only for one change at a time; a gap in the ring stops the
+   * update.
    */
   readonly eagerMembership: boolean;
   /**
@@ -19,30 +20,44 @@ export type ChordTraits = {
   readonly replicates: boolean;
   /**
    * Stabilize takes the successor's predecessor without first asking it for its list. Flaw (paper;
-   * Zave, CCR 2012, section 4): a dead peer displaces the last live entry, and the list skips members.
+   * Zave, CCR 2012, section 4): a dead peer displaces the last live entry, and the list skips
+   * members.
    */
   readonly adoptsUnchecked: boolean;
-  /** A joiner starts with a predecessor and its whole list (Zave, TSE, section 4), not one successor. */
+  /**
+   * A joiner starts with a predecessor and its whole list (Zave, TSE, section 4), not one
+   * successor.
+   */
   readonly joinsWithList: boolean;
   /**
    * A notified peer pings its predecessor, and takes the newcomer if there is no answer. Without it
    * (paper), check_predecessor sets a dead predecessor to nil, and then any notify is believed.
    */
   readonly rectifies: boolean;
-  /** A list that lost its head is padded with last + 1, to keep its length (Zave, TSE, section 4). */
+  /**
+   * A list that lost its head is padded with last + 1, to keep its length (Zave, TSE, section 4).
+   */
   readonly padsList: boolean;
-  /** A peer that waits for an answer delays state queries, but not pings. Query and update are atomic. */
+  /**
+   * A peer that waits for an answer delays state queries, but not pings. Query and update are
+   * atomic.
+   */
   readonly delaysQueries: boolean;
   /** Refuses to start with fewer than `successors` + 1 members: the invariant would not hold. */
   readonly startsFromPrincipals: boolean;
-  /** With no successor left, takes the nearest finger (ToN, section IV-E.3: node 8 returns node 42). */
+  /**
+   * With no successor left, takes the nearest finger (ToN, section IV-E.3: node 8 returns node 42).
+   */
   readonly fallsBackOnFingers: boolean;
   /**
-   * A peer whose list and fingers are all dead joins again. In the papers it is lost, with its keys.
-   * Most often it is a newcomer whose only successor dies at once.
+   * A peer whose list and fingers are all dead joins again. In the papers it is lost, with its
+   * keys. Most often it is a newcomer whose only successor dies at once.
    */
   readonly rejoinsWhenIsolated: boolean;
-  /** Neighbours take a leaver's pointers (ToN, section IV-E.4). Without it, they only stabilize at once. */
+  /**
+   * Neighbours take a leaver's pointers (ToN, section IV-E.4). Without it, they only stabilize at
+   * once.
+   */
   readonly leaverIsBelieved: boolean;
 };
 

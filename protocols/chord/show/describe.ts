@@ -1,4 +1,6 @@
-/** Texts for timers, operations, outcomes, notes and states; those of messages are in messages.ts. */
+/**
+ * Texts for timers, operations, outcomes, notes and states; those of messages are in messages.ts.
+ */
 import {
   byAddress,
   counted,
@@ -98,7 +100,10 @@ function fileNames(files: readonly SharedFile[]): string {
   return files.length === 0 ? 'no file' : formatNames(files.map(({ name }) => name));
 }
 
-/** The tables of a peer in full, and the full key of a file. The other answers say everything in one line. */
+/**
+ * The tables of a peer in full, and the full key of a file. The other answers say everything in one
+ * line.
+ */
 function answer(ended: Outcome, { operation, config, nameOf }: ResponseContext<ChordTypes>): ResponseText | string {
   switch (ended.kind) {
     case 'stored':
@@ -124,7 +129,10 @@ function fullKeyText(name: string, key: number, { idBits }: ChordConfig): string
   return truncateIdentifier(full, idBits) === key ? `; full key ${full}` : '';
 }
 
-/** As in the paper's table I: finger i is the first peer at or after its start, and serves its interval. */
+/**
+ * As in the paper's table I: finger i is the first peer at or after its start, and serves its
+ * interval.
+ */
 function fingerTable({ fingers }: OfKind<Outcome, 'fingerTable'>, ringSize: number, nameOf: NameOf): ResponseText {
   const rows = fingers.map(({ start, peer }, i) => {
     // The last interval ends before the peer itself.

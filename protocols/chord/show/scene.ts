@@ -1,4 +1,7 @@
-/** The ring: peers and keys at their identifiers. The ring itself stands for right successors; a wrong one has a line. */
+/**
+ * The ring: peers and keys at their identifiers. Correct successors are not drawn; each wrong one
+ * is a link.
+ */
 import {
   counted,
   formatNumber,

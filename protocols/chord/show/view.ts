@@ -1,4 +1,4 @@
-/** The ring as a picture: plain data, without colours or coordinates of a screen. */
+/** The view model of the ring: plain data, without colours or coordinates. */
 import type { Address, OperationId, ProcessStatus, ViewFocus } from '../../../sim/protocol.ts';
 import { countBelow, fingerStart, successorIndex } from '../identifiers.ts';
 import { captureRing, findRings, type Ring } from '../judge/ground-truth.ts';
@@ -16,9 +16,9 @@ export interface ChordView {
   readonly members: number;
   /** Separate rings of best successors; more than one, or none, is a broken ring. */
   readonly rings: number;
-  /** By identifier; processes that left for good are left out. */
+  /** By identifier; processes that left permanently are left out. */
   readonly peers: readonly PeerView[];
-  /** Lookups on their way, in order of arrival of their next message. */
+  /** Lookups in progress, in order of arrival of their next message. */
   readonly lookups: readonly LookupView[];
   readonly selected: SelectedView | null;
   readonly followed: FollowedLookup | null;
@@ -35,7 +35,9 @@ export interface PeerView {
   /** The arcs to draw; null where there is none, or the process is not up. */
   readonly successor: PointerView | null;
   readonly predecessor: PointerView | null;
-  /** Keys that it is responsible for and holds: dots on the arc before it, at most MAX_KEYS of them. */
+  /**
+   * Keys that it is responsible for and holds: dots on the arc before it, at most MAX_KEYS of them.
+   */
   readonly keys: readonly number[];
   /** Files that it holds, copies included. */
   readonly files: number;
@@ -57,7 +59,10 @@ export interface LookupView {
   /** The client's operation that it serves, or null for a peer's own. */
   readonly operation: OperationId | null;
   readonly key: number;
-  /** Identifiers: the initiator, the peers that have had it, and the receiver of the message in flight. */
+  /**
+   * Identifiers: the initiator, the peers that have had it, and the receiver of the message in
+   * flight.
+   */
   readonly path: readonly number[];
   /** It refreshes a finger, or checks copies. */
   readonly isMaintenance: boolean;
@@ -142,7 +147,7 @@ function pointer({ before }: Ring, to: Peer, right: Peer): PointerView {
   return { id: to.id, state: to.address === right.address ? 'right' : 'stale' };
 }
 
-/** The next member behind a peer; with a place above 0, the one that many places further on. */
+/** The next member behind a peer; `offset` skips that many further members. */
 function memberAfter({ members }: Ring, peer: Peer, offset: number): Peer {
   return members.length === 0 ? peer : members[(countBelow(members, peer.id + 1) + offset) % members.length];
 }
@@ -202,11 +207,11 @@ function selectedView(ring: Ring, address: Address): SelectedView {
   };
 }
 
-// The lookup that a screen follows
+// The lookup that a UI follows
 
 export interface FollowedLookup {
   readonly key: number;
-  /** Identifiers: the asker, the peers that it went through, and the answer. */
+  /** Identifiers: the initiator, the peers that it went through, and the owner. */
   readonly way: readonly number[];
   /** Null while it is under way. */
   readonly verdict: string | null;

@@ -1,4 +1,4 @@
-/** A peer's files as a sorted list: by key, then by name. Formulas, without messages. */
+/** A peer's files as a sorted list: by key, then by name. These functions send no messages. */
 import { type Directory, NONE, type SharedFile } from '../state.ts';
 
 export function byKey(a: SharedFile, b: SharedFile): number {
@@ -6,7 +6,7 @@ export function byKey(a: SharedFile, b: SharedFile): number {
   return a.name === b.name ? 0 : a.name < b.name ? -1 : 1;
 }
 
-/** How many files of a sorted list come before this place. */
+/** How many files of a sorted list come before this key and name. */
 export function countBefore(files: readonly SharedFile[], key: number, name: string): number {
   let low = 0;
   let high = files.length;
@@ -36,7 +36,9 @@ export function withoutFiles(store: readonly SharedFile[], files: readonly Share
   return kept.length === store.length ? store : kept;
 }
 
-/** Whether the peer has the file itself, shared or not. What it keeps for the ring does not count. */
+/**
+ * Whether the peer has the file itself, shared or not. What it keeps for the ring does not count.
+ */
 export function hasFile({ shared, downloaded, unshared = NONE }: Directory, name: string): boolean {
   return [shared, downloaded, unshared].some((files) => files.some((file) => file.name === name));
 }

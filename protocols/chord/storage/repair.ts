@@ -4,7 +4,7 @@
  * A peer compares its own keys with the members that should keep copies, and sends what they lack.
  * It also checks the copies that it keeps for others: it looks up their owners, and compares with
  * each one. An owner gets back what it lacks. A copy that the owner does not want here is dropped,
- * but only when the owner has the file. So no key is ever dropped on a guess.
+ * but only when the owner has the file. So no key is dropped without that confirmation.
  */
 
 import { findSuccessor } from '../chord.ts';
@@ -51,7 +51,9 @@ function furthestForeign(state: PeerState, size: number): SharedFile | null {
   return furthest;
 }
 
-/** The owner of the furthest copy is known. Compares with it, and with each owner up to this peer. */
+/**
+ * The owner of the furthest copy is known. Compares with it, and with each owner up to this peer.
+ */
 export const onOwnerFound: GoalHandlers['copies'] = (state, { owner, predecessor, candidates }, ctx) => {
   if (owner === null || predecessor === null) return state;
   const copies = state.store.filter(({ key }) => isResponsible(state, key) === false);

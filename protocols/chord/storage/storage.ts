@@ -4,8 +4,9 @@
  * A file lives at successor(its key) and on the members that follow, `replicas` in all. It is
  * stored along the chain of successors, and acknowledged when the chain has ended.
  *
- * While a ring heals, a key may still be with a neighbour. A peer that is asked for a key before its
- * predecessor names the predecessor. If the owner lacks a file, a reader tries the peers behind it.
+ * While a ring heals, a key may still be with a neighbour. A peer that is asked for a key before
+ * its predecessor names the predecessor. If the owner lacks a file, a reader tries the peers behind
+ * it.
  *
  * A transfer takes size / bandwidth. The peer that was asked waits that long before it answers.
  */
@@ -54,7 +55,10 @@ function withDirectory(state: PeerState, directory: Directory, ctx: ChordContext
 
 // Upload
 
-/** A client's file is the peer's own from now on: it comes back after a crash, and is published again. */
+/**
+ * A client's file is the peer's own from now on: it comes back after a crash, and is published
+ * again.
+ */
 export function upload(state: PeerState, operation: OperationId, file: SharedFile, ctx: ChordContext): PeerState {
   const { directory } = state;
   if (!ctx.config.sharesAtJoin && !hasFile(directory, file.name)) {
@@ -78,7 +82,7 @@ export function publish(state: PeerState, index: number, ctx: ChordContext): Pee
   return findSuccessor(state, newLookup({ kind: 'publish', file }, file.key), ctx);
 }
 
-/** The place of a file has been looked up: sends it there. */
+/** The owner of a file has been looked up: sends it there. */
 function storeAt(state: PeerState, found: StoreLookup, ctx: ChordContext): PeerState {
   return found.owner === null ? failStore(state, found, ctx) : sendToOwner(state, found.owner, found, REDIRECTS, ctx);
 }
@@ -99,7 +103,7 @@ function sendToOwner(state: PeerState, at: Peer, found: StoreLookup, redirects: 
 
 type StoreRequest = Omit<Store, 'kind'>;
 
-/** An order to keep files, also if the receiver is not their owner. */
+/** A request to keep files, even if the receiver is not their owner. */
 export function replicaRequest(files: readonly SharedFile[], copies: number, first: Peer): StoreRequest {
   return { files, copies, first: first.address, forOwner: false };
 }
@@ -138,7 +142,7 @@ function failStore(state: PeerState, found: StoreLookup, ctx: ChordContext): Pee
 
 type TransferTimer = OfKind<Timer, 'transferred'>;
 
-/** Goes on once the files have passed: at once if that takes no time. */
+/** Continues when the transfer has ended: at once if that takes no time. */
 function afterTransfer(state: PeerState, id: RequestId, message: Store | Transfer, ctx: ChordContext): PeerState {
   const bytes = totalBytes(message.kind === 'file' ? [message.file] : message.files);
   const us = transferUs(bytes, ctx.config.bandwidth);
@@ -175,7 +179,10 @@ function transferTimeoutUs({ config }: ChordContext): number {
 
 // Download
 
-/** Fetches the file from this peer, or from those that follow. @param from null: there is no other to ask. */
+/**
+ * Fetches the file from this peer, or from those that follow. @param from null: there is no other
+ * to ask.
+ */
 function fetchFrom(state: PeerState, from: Peer | null, fetching: FetchProgress, ctx: ChordContext): PeerState {
   const { found, tried, silent } = fetching;
   const { key, goal } = found;
@@ -208,7 +215,9 @@ function completeFetch(
   return withDirectory(state, { ...directory, downloaded: withFiles(directory.downloaded, [file]) }, ctx);
 }
 
-/** The next peer to try: those that keep copies, and one more, which a newcomer gets its keys from. */
+/**
+ * The next peer to try: those that keep copies, and one more, which a newcomer gets its keys from.
+ */
 function holderAfter(last: Peer, { found, tried }: FetchProgress, { config }: ChordContext): Peer | null {
   const first = found.candidates.findIndex((peer) => samePeer(peer, found.owner));
   const all = found.candidates.slice(first, first + config.replicas + 1);
@@ -225,7 +234,9 @@ export function takeKeys(state: PeerState, ctx: ChordContext): PeerState {
   return ask(state, from, { kind: 'takeKeys', peer: me }, { kind: 'takeKeys', from }, ctx, transferTimeoutUs(ctx));
 }
 
-/** Without replicas it drops them, if it can send readers on to the newcomer. Otherwise repair does. */
+/**
+ * Without replicas it drops them, if it can send readers on to the newcomer. Otherwise repair does.
+ */
 export const onKeysTaken: Datagrams['keysTaken'] = (state, { message: { peer, files } }, ctx) =>
   ctx.config.replicas === 1 && samePeer(state.predecessor, peer) ? dropFiles(state, files, ctx) : state;
 
@@ -244,7 +255,9 @@ export const requests = {
     return reply(state, id, peer === null ? { kind: 'noFile' } : { kind: 'elsewhere', peer }, ctx);
   },
 
-  /** The newcomer gets all keys outside (newcomer, me]: its own, and those that it keeps copies of. */
+  /**
+   * The newcomer gets all keys outside (newcomer, me]: its own, and those that it keeps copies of.
+   */
   takeKeys(state, { id, message }, ctx) {
     const files = state.store.filter((file) => !betweenOrLast(message.peer.id, file.key, state.me.id));
     return afterTransfer(state, id, { kind: 'keys', files }, ctx);

@@ -1,10 +1,10 @@
 /**
  * What the variant `described` does in place of stabilization: it changes all tables at once.
  *
- * A newcomer asks its successor for the place before it, tells its predecessor, and looks up all
- * its fingers. A leaver connects its neighbours. A peer pings its successor, and takes the nearest
- * live finger if there is no answer. After each of these changes, an update travels round the ring,
- * and every peer corrects its fingers.
+ * A newcomer asks its successor to insert it, notifies its predecessor, and looks up all its
+ * fingers. A leaver connects its neighbours. A peer pings its successor, and takes the nearest live
+ * finger if there is no answer. After each of these changes, an update travels round the ring, and
+ * every peer corrects its fingers.
  *
  * That is right only if one change happens at a time, and no two neighbours fail together. The
  * peers between a dead successor and the nearest live finger are lost to the ring.

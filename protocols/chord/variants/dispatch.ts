@@ -1,4 +1,4 @@
-/** The seam between the paper's protocol and the variants: the traits choose whose function runs. */
+/** Dispatches on the traits: to the paper's function, or to that of a variant. */
 import * as paper from '../chord.ts';
 import { isAlone, onRejoinResult } from '../maintenance/recovery.ts';
 import { emitNote } from '../sending.ts';

@@ -1,6 +1,6 @@
 /**
- * What the five activities tell the parts that the report does not have. `activities.ts` knows these
- * parts only through this file. `peer.ts` gives them their own messages, timers and operations.
+ * The hooks by which the five activities call the extensions. `gossip.ts` knows the extensions only
+ * through this file. `peer.ts` gives them their own messages, timers and operations.
  */
 import type { Address } from '../../../sim/protocol.ts';
 import { find, type Keyed, retain } from '../by-origin.ts';

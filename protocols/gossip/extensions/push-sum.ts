@@ -4,9 +4,9 @@
  * it keeps a part of both, and sends an equal part to a random partner. Its estimate of the mean is
  * the sum divided by the weight.
  *
- * Nothing is made or lost: the sums of all peers and messages have the same total for ever, and so
- * have the weights. A datagram that is lost takes its part along, and the estimates then agree on a
- * mean that is a little wrong.
+ * Mass is conserved: the sums of all peers and messages have the same total for ever, and so have
+ * the weights. A datagram that is lost takes its part along, and the estimates then agree on a mean
+ * that is a little wrong.
  *
  * The paper's peers go on for ever. Courses let a peer stop when its estimate has hardly changed in
  * three rounds in a row. It still adds what arrives, but it sends nothing on.

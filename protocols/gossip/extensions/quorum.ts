@@ -1,9 +1,9 @@
 /**
- * Quorums (Attiya, Bar-Noy and Dolev 1995). The metadata of a peer is a register that only this peer
- * writes, and each peer can hold a copy. A write waits until a quorum of peers has the new version.
- * A read asks a quorum, and uses the newest version of all answers. If both quorums together are
- * more than all peers, they have a peer in common. So the read finds the last write, without
- * waiting for gossip.
+ * Quorums (Attiya, Bar-Noy and Dolev 1995). The metadata of a peer is a register that only this
+ * peer writes, and each peer can hold a copy. A write waits until a quorum of peers has the new
+ * version. A read asks a quorum, and uses the newest version of all answers. If both quorums
+ * together are more than all peers, they have a peer in common. So the read finds the last write,
+ * without waiting for gossip.
  *
  * The peer that begins is a member of its quorum. It draws the others at random, and asks them all
  * at the same time. If one does not answer, the operation fails.

@@ -7,7 +7,8 @@
  * A peer may lose interest in a rumor:
  * - feedback: after each contact that knew the rumor already;
  * - blind: after each cycle, whatever the partner knew;
- * - heard: each time that it hears the rumor again. The paper does not have this one, but courses do.
+ * - heard: each time that it hears the rumor again. The paper does not have this one, but courses
+ *   do.
  * With a counter it does so after k such occasions in a row, with a coin with probability 1/k at
  * each.
  *
@@ -74,7 +75,10 @@ function wasUnknown(before: PeerState, metadata: Metadata, ctx: GossipContext): 
   return certificate === undefined || isNewer(metadata, certificate);
 }
 
-/** A peer asks for hot rumors: sends those that were hot before this instant, except those just received. */
+/**
+ * A peer asks for hot rumors: sends those that were hot before this instant, except those just
+ * received.
+ */
 export function answerPull(
   state: PeerState,
   to: Address,

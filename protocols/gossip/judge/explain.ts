@@ -46,7 +46,7 @@ export function explain(
   return origin === undefined ? null : explainKnowledge(issuer, origin, world);
 }
 
-/** How far what one peer knows of another is from the truth. */
+/** Explains how a holder's entry differs from the origin's real state. */
 export function explainKnowledge(holder: Address, origin: Address, world: GossipWorld): Reason | null {
   const sentences = knowledgeSentences(holder, origin, world);
   const matters: Reason['matters'] = (message, _from, to) =>

@@ -1,4 +1,4 @@
-/** What the system promises, always or after some time, and which flaw breaks it. */
+/** The invariants and liveness properties, and the flaws that violate them. */
 import {
   type Address,
   formatDuration,
@@ -44,7 +44,7 @@ export function ageBoundUs({ expiryUs, t4Us, slackUs }: GossipConfig): number | 
   return expiryUs === null ? null : expiryUs + t4Us + slackUs;
 }
 
-/** A check that finds a holder and an origin, and why the one knows the other wrongly. */
+/** Adds an explanation to a check whose violation names a holder and an origin. */
 function withExplanation(check: GossipProperty['check']): Pick<GossipProperty, 'check' | 'explain'> {
   const explain: GossipProperty['explain'] = (world, judgeState) => {
     const [holder, origin] = check(world, judgeState)?.processes ?? [];
@@ -146,7 +146,10 @@ export const PROPERTIES = {
   },
 } satisfies Readonly<Record<string, GossipProperty>>;
 
-/** Five properties go through the origins after the same event, and a list is much faster than a trie. */
+/**
+ * Five properties go through the origins after the same event, and a list is much faster than a
+ * trie.
+ */
 let last = { origins: null as JudgeState['origins'], list: entriesOf<OriginHistory>(null) };
 
 /** The first violation that concerns an origin, live or not. */
@@ -214,7 +217,10 @@ function firstDead({ endedAtUs }: JudgeState, broken: (dead: Address, endedAtUs:
   return found;
 }
 
-/** A peer holds metadata that is older than `boundUs`. @param inAnswers whether only usable entries count. */
+/**
+ * A peer holds metadata that is older than `boundUs`. @param inAnswers whether only usable entries
+ * count.
+ */
 function checkAge(
   world: GossipWorld,
   judgeState: JudgeState,

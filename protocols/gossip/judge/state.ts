@@ -1,4 +1,4 @@
-/** What the judge remembers: an immutable value. */
+/** The judge's state: an immutable value. */
 import type { Violation } from '../../../sim/protocol.ts';
 import { NO_DURATIONS } from '../../common/durations.ts';
 import type { Trie } from '../../common/trie.ts';
@@ -21,7 +21,9 @@ export const EMPTY_JUDGE_STATE = {
   origins: null as Trie<OriginHistory>,
   /** By dead peer: when it ended. */
   endedAtUs: null as Trie<number>,
-  /** By peer and origin: index of the newest version that the peer has dropped in this life. */
+  /**
+   * By peer and origin: index of the newest version that the peer has dropped since its last start.
+   */
   dropped: null as Trie<Trie<number>>,
 
   /** A stored version was replaced by an older one of the same incarnation. */
@@ -33,7 +35,7 @@ export const EMPTY_JUDGE_STATE = {
 
   /** Messages from which the receiver learned a version. */
   usefulMessages: 0,
-  /** What peers counted in lives that have ended. */
+  /** The counters of incarnations that have ended. */
   bytesOfThePast: 0,
   receiptsOfThePast: 0,
   /** Suspicions of dead peers: the times from a peer's end to each suspicion. */

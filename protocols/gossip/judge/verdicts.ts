@@ -138,7 +138,10 @@ function verdictOnMembers(
   return checkAge(judgement, measureStaleness(judgeState, sources, issuer, world)['answer age'], world);
 }
 
-/** An answer is not good if it is older than the system promises, even if nothing has changed since. */
+/**
+ * A result is outdated if it is older than the system guarantees, even if nothing has changed
+ * since.
+ */
 function checkAge(judgement: Judgement, ageUs: number | undefined, { config }: GossipWorld): Judgement {
   const { verdict: formerly } = judgement;
   if (ageUs === undefined || ageUs <= config.maxAgeUs + config.slackUs || !VERDICTS[formerly].good) return judgement;

@@ -59,10 +59,10 @@ export function spreadByCyclesUs({ peers, t2Us, loss }: SpreadSetting, datagrams
 }
 
 /**
- * Time in microseconds until news has passed `hops` peers one after the other. In each cycle a peer
- * contacts one of its neighbours, so the news goes on with probability q, 1/`neighbours` without
- * loss. It takes m/q cycles to expect m successes, and fewer than m/2 happen with probability e^(−m/8) at
- * most (Chernoff). There are n² pairs.
+ * Time in microseconds until an update has passed `hops` peers one after the other. In each cycle a
+ * peer contacts one of its neighbours, so the update is passed on with probability q,
+ * 1/`neighbours` without loss. It takes m/q cycles to expect m successes, and fewer than m/2 happen
+ * with probability e^(−m/8) at most (Chernoff). There are n² pairs.
  */
 export function spreadByHopsUs(
   { peers, loss }: SpreadSetting,

@@ -52,7 +52,8 @@ export const membership: Membership<GossipTypes> = {
   join(world, args, random) {
     const { name, ...own } = joinArguments.parse(args);
     const { size, config } = world;
-    // Not with `world.named`: before a run, an error about a name that it misses is taken for a later join.
+    // Not with `world.named`: before a run, an error about a name that it misses is taken for a
+    // later join.
     if (name !== undefined && processesWithRole(world, 'peer').some((peer) => peer.name === name)) {
       throw new SetupError(`join: there is a "${name}" already; \`restart\` lets it come back`);
     }

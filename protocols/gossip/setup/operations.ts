@@ -1,4 +1,4 @@
-/** What clients can ask a peer. */
+/** The operations that clients can issue at a peer. */
 import { z } from 'zod';
 import { type Address, type OperationDraw, SetupError, settings } from '../../../sim/protocol.ts';
 import { operationsAt } from '../../common/operations.ts';

@@ -13,7 +13,10 @@ type Shape = (typeof TOPOLOGIES)[number];
 /** A shape, or the neighbours of each peer. */
 export type Topology = Shape | readonly (readonly Address[])[];
 
-/** @param chosen a shape, or pairs of numbers from 1. @throws SetupError for a number without a peer. */
+/**
+ * @param chosen a shape, or pairs of numbers from 1. @throws SetupError for a number without a
+ * peer.
+ */
 export function buildTopology(chosen: Shape | readonly (readonly [number, number])[], peers: number): Topology {
   if (typeof chosen === 'string') return chosen;
   const largest = largestIn(chosen);
@@ -83,13 +86,13 @@ function addRandomNeighbour(
   }
 }
 
-/** The longest way through the network, and the largest number of neighbours. */
+/** An upper bound of the network's diameter, and the largest number of neighbours. */
 export function measureTopology(
   topology: Exclude<Topology, 'full'>,
   peers: number,
 ): { readonly hops: number; readonly neighbours: number } {
   if (typeof topology !== 'string') {
-    // No way is longer than twice the longest one from any peer.
+    // No shortest path is longer than twice the longest one from any peer.
     return { hops: 2 * eccentricity(topology), neighbours: Math.max(...topology.map((near) => near.length)) };
   }
   const dimensions = DIMENSIONS[topology];

@@ -1,4 +1,7 @@
-/** Who knows which version of whose folder, and how one folder spreads. Push-sum shows the estimates and their mean. */
+/**
+ * A matrix of the versions that each peer holds, and a curve of how one update spreads. Push-sum
+ * shows the estimates and their mean.
+ */
 import {
   type Address,
   counted,
@@ -23,7 +26,8 @@ type Focus = SceneFocus<GossipTypes>;
 export function scene(world: Gossip, judgeState: JudgeState, focus: Focus): Scene {
   if (focus.shown.some(({ state }) => state.pushSum !== null)) return drawEstimates(world, focus);
   const { followed, selected, named } = focus;
-  // The questions of a workload are many. They change the column only if they go wrong, so that the curve has time to grow.
+  // A workload has many queries. Only those with a wrong result change the followed column, so that
+  // the curve has time to grow.
   const isTelling =
     followed !== null &&
     (focus.isHeld || followed.scripted || ['missing', 'ghost'].includes(followed.judgement?.verdict ?? ''));
@@ -91,7 +95,10 @@ function findRelevantOrigin(
   return holders.find((peer) => !used.includes(peer)) ?? holders[0];
 }
 
-/** A wanted one, or one of which most peers know something old: a zombie, or a restarted peer that they ignore. */
+/**
+ * The update to follow: a selected one, or one of which most peers hold an old version: a zombie,
+ * or a restarted peer that they ignore.
+ */
 function chooseUpdate({ updates, matrix }: GossipView, wanted: readonly unknown[]): UpdateView | undefined {
   const live = matrix.cells.filter(([first]) => first?.kind !== 'down');
   const isOld = (cell: Cell) => cell.kind === 'held' && (cell.overdue || cell.behind > 1);

@@ -1,4 +1,7 @@
-/** What one peer knows about the others: how long each has been silent, and which of them it suspects. */
+/**
+ * What one peer knows about the others: the time since the last heartbeat of each, and which of
+ * them it suspects.
+ */
 import { type Address, type Scene, type SceneNode, SECOND, type World } from '../../../sim/protocol.ts';
 import type { GossipTypes } from '../types.ts';
 

@@ -1,4 +1,4 @@
-/** The data of the picture: known versions, how an update spreads, and messages. */
+/** The view model: known versions, how an update spreads, and messages. */
 import type { Address, ProcessView, ViewFocus } from '../../../sim/protocol.ts';
 import { addressesIn, get } from '../../common/trie.ts';
 import { find } from '../by-origin.ts';
@@ -16,7 +16,7 @@ export interface GossipView {
   readonly matrix: Matrix;
   /** For each column of the matrix: how far the newest version has spread. */
   readonly updates: readonly UpdateView[];
-  /** Messages on their way. */
+  /** Messages in flight. */
   readonly talk: readonly MessageView[];
 }
 
@@ -85,7 +85,7 @@ export function view(world: GossipWorld, judgeState: JudgeState, focus: ViewFocu
   return viewWith(world, judgeState, focus.selected ?? 0, []);
 }
 
-/** The peers around one, and some more wherever they are. */
+/** The view of a window of peers around `around`, and of the peers in `more`. */
 export function viewWith(
   world: GossipWorld,
   judgeState: JudgeState,

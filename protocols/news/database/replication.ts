@@ -14,7 +14,7 @@
  *    database that is in sync and knows the present epoch.
  * 3. A database refuses messages from earlier epochs. So a primary that was replaced cannot
  *    acknowledge anything.
- * 4. If the standby is silent, the primary asks the arbiter to expel it. If the primary is silent,
+ * 4. If the standby times out, the primary asks the arbiter to expel it. If the primary times out,
  *    the standby asks to become primary. The first request wins. Without the arbiter neither can
  *    continue alone.
  * 5. Before a database is admitted as in sync, the primary sends it the complete log, and from then
@@ -80,7 +80,7 @@ function answerFirst(
   return { ...state, executed, answered: state.answered + count, committed: tables, committedUpTo: upTo };
 }
 
-/** Sends the follower the log entries that it lacks, unless a message is on its way. */
+/** Sends the follower the log entries that it lacks, unless a message is in flight. */
 function shipIfIdle(state: DatabaseState, ctx: DatabaseContext): DatabaseState {
   const { durable, committedUpTo, executed, tables } = state;
   const { log, configuration } = durable;
@@ -189,8 +189,8 @@ function withShipped(state: DatabaseState, message: Ship, ctx: DatabaseContext):
 }
 
 /**
- * The primary is silent: asks the arbiter to become primary. Without the trait `promotesStandby`
- * the standby is only a copy.
+ * The primary has timed out: asks the arbiter to become primary. Without the trait
+ * `promotesStandby` the standby is only a copy.
  */
 export function onTakeover(state: DatabaseState, ctx: DatabaseContext): DatabaseState {
   if (state.duty !== 'standby' || !ctx.config.traits.promotesStandby) return state;

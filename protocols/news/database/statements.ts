@@ -82,14 +82,14 @@ export type Operation =
 
 const AREA_OPERATIONS = ['subscribe', 'unsubscribe', 'read', 'publish', 'deleteNews'] as const;
 
-/** An operation in one area. The area's commission handles it; agents handle the others. */
+/** An operation in one area. The area's service handles it; agents handle the others. */
 type AreaOperation = OfKind<Operation, (typeof AREA_OPERATIONS)[number]>;
 
 export function isAreaOperation(operation: Operation): operation is AreaOperation {
   return (AREA_OPERATIONS as readonly string[]).includes(operation.kind);
 }
 
-/** Why the service refused an operation. */
+/** Why the cluster refused an operation. */
 export type Refusal =
   | 'not logged in'
   | 'not an administrator'
@@ -109,7 +109,7 @@ export type Outcome = { readonly retries: number; readonly by: Address | null } 
   | { readonly kind: 'news'; readonly news: readonly NewsRow[] }
   | { readonly kind: 'published'; readonly id: number }
   | { readonly kind: 'refused'; readonly reason: Refusal }
-  /** The client gave up. With `unknown` the service may have executed the operation. */
+  /** The client gave up. With `unknown` the cluster may have executed the operation. */
   | { readonly kind: 'failed'; readonly at: 'agent' | 'node'; readonly executed: 'no' | 'unknown' }
 );
 
@@ -131,7 +131,8 @@ export type Statement =
   | { readonly kind: 'read'; readonly session: Session; readonly area: string; readonly unread: boolean }
   | { readonly kind: 'publish'; readonly session: Session; readonly area: string; readonly text: string }
   | { readonly kind: 'deleteNews'; readonly session: Session; readonly area: string; readonly id: number }
-  // Parts of operations, for the described variant (the reading in two steps, and the orphaned news).
+  // Parts of operations, for the described variant (the reading in two steps, and the orphaned
+  // news).
   | { readonly kind: 'checkAdministrator'; readonly session: Session; readonly area: string }
   | { readonly kind: 'checkArea' | 'checkSubscription'; readonly session: Session; readonly area: string }
   | { readonly kind: 'selectNews'; readonly session: Session; readonly area: string; readonly unread: boolean }
@@ -151,7 +152,7 @@ export type Statement =
   | {
       readonly kind: 'compareAndSet';
       readonly area: string;
-      /** The commission that the agent thinks the area is assigned to, null for none. */
+      /** The service that the agent thinks the area is assigned to, null for none. */
       readonly expected: string | null;
       readonly commission: string;
     };
@@ -166,7 +167,7 @@ export type StatementResult =
   | { readonly kind: 'refused'; readonly reason: Refusal }
   /** The request is outdated: its client no longer waits for the answer. It is not executed. */
   | { readonly kind: 'obsolete' }
-  /** The commission that serves an area now, and all live commissions. */
+  /** The service that serves an area now, and all live services. */
   | {
       readonly kind: 'located';
       readonly commission: ServiceRow | null;
@@ -174,7 +175,7 @@ export type StatementResult =
     }
   | { readonly kind: 'overview'; readonly overview: Overview };
 
-/** What an agent needs to know: all commissions, areas and assignments. */
+/** What an agent needs to know: all services, areas and assignments. */
 export interface Overview {
   readonly commissions: readonly ServiceRow[];
   readonly areas: readonly string[];

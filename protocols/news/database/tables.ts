@@ -92,7 +92,7 @@ export function readUpTo(tables: Tables, area: string, user: string): number {
   return get(tables.marks, memberKey(area, user))?.upTo ?? 0;
 }
 
-/** The live commissions: those with the fewest areas first, then by name, as the table has them. */
+/** The live services: those with the fewest areas first, then by name, as the table has them. */
 export function leastLoaded(tables: Tables): ServiceRow[] {
   const loads = new Map<string, number>();
   for (const { commission } of scan(tables.assignments)) loads.set(commission, (loads.get(commission) ?? 0) + 1);
@@ -115,7 +115,7 @@ export function withoutArea(tables: Tables, area: string): Tables {
   };
 }
 
-/** The tables at the start, without commissions: areas, users and their subscriptions. */
+/** The tables at the start, without services: areas, users and their subscriptions. */
 export function initialTables({ areas, users }: NewsConfig): Tables {
   let tables = EMPTY_TABLES;
   for (const name of areas) tables = { ...tables, areas: put(tables.areas, name, { name }) };

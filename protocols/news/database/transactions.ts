@@ -90,7 +90,7 @@ export function findRefusal(tables: Tables, statement: Statement, config: NewsCo
   }
 }
 
-/** The same for statements that need a login. */
+/** `findRefusal` for statements that need a login. */
 function findSessionRefusal(
   tables: Tables,
   statement: Extract<Statement, { readonly session: Session }>,
@@ -235,7 +235,7 @@ function logIn(tables: Tables, user: string): Execution {
   return { tables: { ...tables, sessions, nextToken: token + 1 }, answer: { kind: 'loggedIn', token } };
 }
 
-/** Adds an area. With the trait `comparesAndSets` it gets a commission in the same transaction. */
+/** Adds an area. With the trait `comparesAndSets` it gets a service in the same transaction. */
 function withArea(tables: Tables, area: string, config: NewsConfig): Tables {
   const added = { ...tables, areas: put(tables.areas, area, { name: area }) };
   const [first] = config.traits.comparesAndSets ? leastLoaded(tables) : [];
@@ -299,8 +299,8 @@ function assignArea(tables: Tables, area: string, commission: string): Tables {
 }
 
 /**
- * Assigns the area to a live commission, if its present one is as expected and not alive. The
- * answer is the commission that serves the area now.
+ * Assigns the area to a live service, if its present one is as expected and not alive. The answer
+ * is the service that serves the area now.
  */
 function compareAndSet(tables: Tables, statement: OfKind<Statement, 'compareAndSet'>): Execution {
   const { area, expected, commission } = statement;

@@ -1,6 +1,6 @@
 /**
- * What is true: the committed data, the processes that are up, and the areas that are served. The
- * judge reads the log of the primary database. It also compares the tables before and after, to
+ * The ground truth: the committed data, the processes that are up, and the areas that are served.
+ * The judge reads the log of the primary database. It also compares the tables before and after, to
  * notice changes that are not in the log.
  */
 import type { Address, OperationId } from '../../../sim/protocol.ts';
@@ -184,7 +184,7 @@ function mayRemove(statement: Statement, { id, area, author }: RemovedNews): boo
   return (kind === 'deleteArea' || kind === 'deleteNewsOf' || kind === 'deleteAreaRow') && statement.area === area;
 }
 
-/** The lost update: an assignment to a live commission was overwritten. */
+/** The lost update: an assignment to a live service was overwritten. */
 function checkAssignments(
   judgeState: JudgeState,
   before: Tables,
@@ -238,7 +238,7 @@ function isLive(judgeState: JudgeState, commission: string): boolean {
   return service?.gatewayUp === true && service.replicasUp > 0;
 }
 
-/** The area's commission, and whether it can serve. */
+/** The area's service, and whether it can serve. */
 export function servedBy(
   judgeState: JudgeState,
   area: string,
@@ -277,7 +277,7 @@ export function updateFailovers(judgeState: JudgeState, world: NewsWorld, isDist
   return { ...next, canServeSinceUs, failovers: { broken, durationsUs } };
 }
 
-/** An agent, a live commission and a database that answers, or a standby that may take over. */
+/** An agent, a live service and a database that answers, or a standby that may take over. */
 function canServe(judgeState: JudgeState, world: NewsWorld): boolean {
   if (judgeState.agentsUp === 0 || !Object.keys(judgeState.services).some((name) => isLive(judgeState, name)))
     return false;
@@ -285,8 +285,8 @@ function canServe(judgeState: JudgeState, world: NewsWorld): boolean {
 }
 
 /**
- * After a failure an area must have a live commission again within this time: until the next health
- * check, until that has failed, and until another commission is assigned.
+ * After a failure an area must have a live service again within this time: until the next health
+ * check, until that has failed, and until another service is assigned.
  */
 export function failoverBoundUs(config: NewsConfig): number {
   return config.healthEveryUs + config.healthTimeoutUs + config.databaseTimeoutUs;

@@ -1,4 +1,4 @@
-/** What the system promises, and which flaw breaks it. */
+/** The invariants and liveness properties, and the flaws that violate them. */
 import type { Address, Property, Violation } from '../../../sim/protocol.ts';
 import { processesWithRole, violation } from '../../common/world.ts';
 import { groups, has, keysOf, SEPARATOR, scan, type Table, type Tables } from '../database/tables.ts';
@@ -96,7 +96,7 @@ export const PROPERTIES: Readonly<Record<string, NewsProperty>> = {
   },
 };
 
-/** A property that is false for good after this anomaly. */
+/** An invariant: this anomaly never occurs. */
 function forbidAnomaly(anomaly: Anomaly, description: string, source: string): NewsProperty {
   return {
     description,

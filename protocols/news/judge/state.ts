@@ -1,4 +1,4 @@
-/** What the judge remembers: an immutable value. */
+/** The judge's state: an immutable value. */
 import type { Address, HistoryEntry, OperationId } from '../../../sim/protocol.ts';
 import type { Position } from '../database/log.ts';
 import type { Operation } from '../database/statements.ts';
@@ -73,7 +73,7 @@ export interface AreaRecord {
   readonly message: string;
 }
 
-/** Which processes of a commission are up. */
+/** Which processes of a service are up. */
 export interface ServiceStatus {
   readonly gateway: Address | null;
   readonly gatewayUp: boolean;
@@ -84,7 +84,7 @@ export interface Outage {
   readonly sinceUs: number;
   /** The deadline counts from here: the last start or stop of a process. */
   readonly dueFromUs: number;
-  /** Whether the area had a commission before. A new one has none. */
+  /** Whether the area had a service before. A new one has none. */
   readonly hadNode: boolean;
 }
 
@@ -134,10 +134,10 @@ export const EMPTY_JUDGE_STATE = {
   agentsUp: 0,
   databasesUp: 0,
   arbiterUp: false,
-  /** Since when an agent, a commission and the database have all been up, or null. */
+  /** Since when an agent, a service and the database have all been up, or null. */
   canServeSinceUs: null as number | null,
   failovers: {
-    /** Areas without a live commission. */
+    /** Areas without a live service. */
     broken: {} as Readonly<Record<string, Outage>>,
     /** Durations of the completed fail-overs in microseconds, in order. */
     durationsUs: [] as readonly number[],

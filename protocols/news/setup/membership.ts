@@ -17,7 +17,7 @@ import { ARBITER, PARTICIPANTS, replicaName, userName } from './participants.ts'
 
 type Spec = ProcessSpec<NewsTypes>;
 
-/** The names of commissions that `scale` can add. */
+/** The names of services that `scale` can add. */
 const SERVICE_NAME = /^commission[1-9][0-9]*$/;
 
 const joinArguments = settings({
@@ -82,7 +82,7 @@ function populate(config: NewsConfig): Spec[] {
   ];
 }
 
-/** The database knows the first commissions from the start. Agents assign the areas. */
+/** The database knows the first services from the start. Agents assign the areas. */
 function withServices(tables: Tables, config: NewsConfig, gateways: readonly Address[]): Tables {
   const commissions = config.commissions.reduce(
     (rows, { name }, i) => put(rows, name, { name, address: gateways[i], alive: true }),
@@ -109,12 +109,12 @@ function join(world: NewsWorld, args: Readonly<Record<string, unknown>>): Spec {
   return name === undefined ? spec : { ...spec, name };
 }
 
-/** A new replica of the same commission replaces a replica, a new user replaces a user. */
+/** A new replica of the same service replaces a replica, a new user replaces a user. */
 function replace(world: NewsWorld, { boot }: ProcessView<NewsTypes>): Spec {
   return boot.role === 'node' ? newReplicas(world, boot.commission, 1)[0] : newUsers(world, 1)[0];
 }
 
-/** The commission with the fewest replicas, if it has lost some for good. */
+/** The service with the fewest replicas, if it has lost some permanently. */
 function findUnderReplicated(world: NewsWorld): string | undefined {
   const atStart = new Map(world.config.commissions.map(({ name, replicas }) => [name, replicas.length]));
   return processesWithRole(world, 'gateway')
@@ -123,7 +123,7 @@ function findUnderReplicated(world: NewsWorld): string | undefined {
     .sort((a, b) => a.replicas - b.replicas)[0]?.name;
 }
 
-/** Replicas that have not left for good. */
+/** Replicas that have not left permanently. */
 function replicasOf(world: NewsWorld, commission: string): ProcessView<NewsTypes>[] {
   return processesWithRole(world, 'node').filter(
     ({ boot, status }) => boot.role === 'node' && boot.commission === commission && status !== 'gone',
@@ -158,9 +158,7 @@ function unknownGroup(world: NewsWorld, group: string): SetupError {
   );
 }
 
-/**
- * Changes the number of users, or of a commission's replicas. A new commission also gets a gateway.
- */
+/** Changes the number of users, or of a service's replicas. A new service also gets a gateway. */
 function scale(world: NewsWorld, group: string, size: number): { readonly join: Spec[]; readonly leave: Address[] } {
   const isUsers = group === 'users';
   if (!isUsers && world.named(group) === undefined) {

@@ -1,4 +1,4 @@
-/** What clients can ask for. Missing arguments are drawn at random. */
+/** The operations of clients. Missing arguments are drawn at random. */
 import { z } from 'zod';
 import { type OperationDraw, type OperationSpec, SetupError, settings } from '../../../sim/protocol.ts';
 import type { NewsRow, Operation } from '../database/statements.ts';
@@ -139,7 +139,7 @@ export const OPERATIONS: Readonly<Record<string, Spec>> = {
   ),
 };
 
-/** Users choose by text; the service needs the number. */
+/** Users choose by text; the request needs the id. */
 function deleteNews(args: Arguments, draw: Draw): Operation | null {
   const { area: where, id, text } = args as { area?: string; id?: number; text?: string };
   if (id !== undefined && where === undefined) throw new SetupError('deleteNews: an id needs an area');

@@ -1,6 +1,6 @@
 /**
- * What exists at the start: areas, users and services. A scenario names them (`participants`, and
- * `config.areas` as a list); of all others `config` says how many there are.
+ * What exists at the start: areas, users, agents, services and databases. A scenario names them
+ * (`participants`, and `config.areas` as a list); of all others `config` says how many there are.
  */
 import { z } from 'zod';
 import { type ConfigureSetup, type Participant, SetupError, settings } from '../../../sim/protocol.ts';
@@ -83,7 +83,7 @@ export const PARTICIPANTS = {
   database: settings({ address }),
 };
 
-/** A service and its machine, which is null for one of its own. */
+/** A process and its host, which is null for a host of its own. */
 export interface Placement {
   readonly name: string;
   readonly host: string | null;

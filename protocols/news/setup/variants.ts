@@ -3,9 +3,9 @@ import type { Variant } from '../../../sim/protocol.ts';
 /** How the variants differ. Machines ask for traits, never for the variant's name. */
 const DESCRIBED = {
   /**
-   * A client that gets no answer from a commission asks the agent for another one, and the agent
-   * checks the first one at once. Without this (flaw 1, the dead node) clients use a dead
-   * commission until the next health check, and longer.
+   * A client that gets no answer from a service asks the agent for another one, and the agent
+   * checks the first one at once. Without this (flaw 1, the dead node) clients use a dead service
+   * until the next health check, and longer.
    */
   goesBackToAgent: false,
   /**
@@ -16,7 +16,7 @@ const DESCRIBED = {
   /**
    * An assignment is a compare-and-set in the database, and agents ask the database for every
    * answer. Without this (flaw 3, the lost update) two agents may assign one area to different
-   * commissions, and the last one wins.
+   * services, and the last one wins.
    */
   comparesAndSets: false,
   /**

@@ -1,4 +1,4 @@
-/** Texts for log, trace and stories. */
+/** Texts for the log, the trace and reports. */
 import {
   byAddress,
   counted,
@@ -98,7 +98,7 @@ function outcome(outcome: Outcome): string {
   return `gave up${retried}: no ${outcome.at} could answer${outcome.executed === 'no' ? '' : ', but it may have been executed'}`;
 }
 
-/** An outcome in full, after the name of the service that answered. */
+/** An outcome in full, after the name of the process that answered. */
 function answer(given: Outcome, { operation, nameOf }: ResponseContext<NewsTypes>): ResponseText | string {
   const by = given.by === null ? '' : `${nameOf(given.by)}: `;
   if (given.kind !== 'news' || operation.kind !== 'read') return by + outcome(given);

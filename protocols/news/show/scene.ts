@@ -1,4 +1,4 @@
-/** The service from left to right, as a request goes through it, and the latest news. */
+/** The cluster from left to right, as a request goes through it, and the latest news. */
 import type { RichText, Scene, SceneFocus, SceneLink, SceneNode, World } from '../../../sim/protocol.ts';
 import type { JudgeState } from '../judge/state.ts';
 import type { NewsTypes } from '../types.ts';
@@ -54,7 +54,7 @@ function serviceMark({ address, name, status, areas, isOffered }: ServiceView, {
   return { process: address, at: 2, ...SERVER, lines, ...sign };
 }
 
-/** An agent has a line only if it sends clients to another commission than the database says. */
+/** An agent has a link only if it sends clients to another service than the database says. */
 function buildLinks({ agents, commissions, databases }: NewsView): readonly SceneLink[] {
   const primaries = databases.filter(({ duty, status }) => duty === 'primary' && status === 'up');
   return commissions.flatMap(({ address, name, replicas }): SceneLink[] => [
@@ -67,7 +67,7 @@ function buildLinks({ agents, commissions, databases }: NewsView): readonly Scen
   ]);
 }
 
-/** What was published twice stands here twice. */
+/** News that was published twice is listed twice. */
 function listHeadlines(
   { news, publishedTwice, headlines }: NewsView,
   { followed }: SceneFocus<NewsTypes>,

@@ -1,4 +1,4 @@
-/** The data of the picture: the processes, who serves which area, and the latest news. */
+/** The view model: the processes, who serves which area, and the latest news. */
 import type { Address, ProcessStatus, World } from '../../../sim/protocol.ts';
 import type { NewsRow } from '../database/statements.ts';
 import { get, has, keysOf, prefixOf, scan } from '../database/tables.ts';
@@ -12,7 +12,7 @@ export interface NewsView {
   readonly commissions: readonly ServiceView[];
   readonly databases: readonly DatabaseView[];
   readonly arbiter: PartView | null;
-  /** Areas that no commission serves. */
+  /** Areas that no service serves. */
   readonly unserved: readonly string[];
   /** How many news there are, and how many operations published theirs more than once. */
   readonly news: number;
@@ -33,7 +33,7 @@ export interface ClientView extends PartView {
 }
 
 export interface AgentView extends PartView {
-  /** By area: the commission to which it sends clients, if the database names another one. */
+  /** By area: the service to which it sends clients, if the database names another one. */
   readonly differs: Readonly<Record<string, string>>;
 }
 

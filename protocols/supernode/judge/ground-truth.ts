@@ -1,4 +1,4 @@
-/** What is true, whatever the processes believe: for the judge, the properties and the view. */
+/** The ground truth, whatever the processes believe: for the judge, the properties and the view. */
 import type { Address, World } from '../../../sim/protocol.ts';
 import { includes, itemsOf } from '../../common/holder-index.ts';
 import { findRegistries } from '../../common/registrations.ts';

@@ -119,7 +119,10 @@ function homesAfter(judgeState: JudgeState, node: Address, state: NodeState, wor
   return set(judgeState.homes, node, { supernode, sinceUs: sinceUs ?? (state.registered ? world.nowUs : null) });
 }
 
-/** A supernode has registered a node for the first time, or has removed it. It matters if the node is dead. */
+/**
+ * A supernode has registered a node for the first time, or has removed it. It matters if the node
+ * is dead.
+ */
 function trackGhost(
   judgeState: JudgeState,
   supernode: Address,
@@ -150,7 +153,7 @@ function recordResources(timeline: Timeline, { resources, endpoint }: NodeState)
   return resources.reduce((now, { id, name }) => recordServed(now, formatLocation(endpoint, name), id), timeline);
 }
 
-// --- What was noted ---
+// --- Notes ---
 
 function onNote(judgeState: JudgeState, from: Address, note: SupernodeNote, world: SupernodeWorld): JudgeState {
   switch (note.kind) {

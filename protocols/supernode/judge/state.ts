@@ -1,4 +1,4 @@
-/** What the judge remembers: an immutable value. */
+/** The judge's state: an immutable value. */
 import type { Address } from '../../../sim/protocol.ts';
 import { NO_DURATIONS } from '../../common/durations.ts';
 import { NO_SEARCHES } from '../../common/searches.ts';
@@ -9,13 +9,13 @@ export type JudgeState = Readonly<typeof EMPTY_JUDGE_STATE>;
 
 export const EMPTY_JUDGE_STATE = {
   ...NO_SEARCHES,
-  /** Places are locations, keys are resource ids, holders are nodes. */
+  /** Sources are locations, keys are resource ids, holders are nodes. */
   timeline: EMPTY_TIMELINE,
   /** By node: its supernode. */
   homes: null as Trie<Home>,
   /** By dead node: when it died. */
   deadSinceUs: null as Trie<number>,
-  /** Dead nodes that a live supernode still has registered, the first one first. */
+  /** Dead nodes that a live supernode still has registered, the oldest first. */
   ghosts: [] as readonly Ghost[],
   /** Times from a node's death to its removal from an index. */
   detection: NO_DURATIONS,

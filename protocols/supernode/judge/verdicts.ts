@@ -113,7 +113,7 @@ function verdictOnAlive(
 
 const WORST_FIRST: readonly (keyof typeof VERDICTS)[] = ['wrong', 'false negative', 'stale', 'unserved'];
 
-/** For several ids the worst finding counts. */
+/** For several ids the worst result counts. */
 function verdictOnResults(
   judgeState: JudgeState,
   findings: readonly SearchResult[],

@@ -147,7 +147,7 @@ export function searchAnswerTimeoutUs(config: SupernodeConfig): number {
  * At most this long after its crash a node is removed. T is the period, k the strikes and τ the
  * time-out. The first missed check is sent within T, and the last one (k − 1)·T later. It fails τ
  * later, or counts T later if misses count at the next evaluation. (An answer may still have been
- * on its way during the crash; its delay is not included.)
+ * in flight during the crash; its delay is not included.)
  */
 export function detectionBoundUs(config: SupernodeConfig): number {
   const failedUs = config.missCountedAtNextEvaluation ? config.healthEveryUs : config.healthTimeoutUs;

@@ -1,4 +1,4 @@
-/** What clients can ask a node, or directly a supernode. */
+/** The operations that clients can issue at a node, or directly at a supernode. */
 import { z } from 'zod';
 import { type OperationDraw, SetupError, settings } from '../../../sim/protocol.ts';
 import { drawFree } from '../../common/draw.ts';

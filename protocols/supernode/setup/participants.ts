@@ -1,6 +1,6 @@
 /**
  * Which processes exist at the start, and where. A scenario names them under `participants:`, as
- * each machine of the original had a configuration file. A role without names is generated.
+ * each host of the original had a configuration file. A role without names is generated.
  */
 import { z } from 'zod';
 import { type Address, type ConfigureSetup, type Participant, SetupError, settings } from '../../../sim/protocol.ts';

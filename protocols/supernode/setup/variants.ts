@@ -21,8 +21,9 @@ const DESCRIBED = {
   /** A node changes to another supernode when its own one does not answer (flaw 5). */
   failsOver: false,
   /**
-   * The index has all locations of a resource. Without this (flaw 6) it has one: that of the node that
-   * registered last. When this node dies, the resource is lost, although other live nodes have it.
+   * The index has all locations of a resource. Without this (flaw 6) it has one: that of the node
+   * that registered last. When this node dies, the resource is lost, although other live nodes have
+   * it.
    */
   keepsAllLocations: true,
   /**

@@ -1,4 +1,4 @@
-/** Texts for log, trace and stories. */
+/** Texts for the log, the trace and reports. */
 import {
   byAddress,
   counted,

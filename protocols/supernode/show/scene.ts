@@ -1,4 +1,7 @@
-/** Supernodes side by side, each with its nodes and its index. Between them are the datagrams of the followed search. */
+/**
+ * Supernodes side by side, each with its nodes and its index. Between them are the datagrams of the
+ * followed search.
+ */
 import {
   type Arrow,
   counted,

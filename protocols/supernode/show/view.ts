@@ -1,6 +1,4 @@
-/**
- * The data of the picture: indexes, nodes, the multicast group with its datagrams, and searches.
- */
+/** The view model: indexes, nodes, the multicast group with its datagrams, and searches. */
 import type { Address, InFlight, ViewFocus } from '../../../sim/protocol.ts';
 import { holdersOf, itemsOf } from '../../common/holder-index.ts';
 import { addressesIn, get } from '../../common/trie.ts';
@@ -15,9 +13,11 @@ import type { FileRef, SupernodeTypes } from '../types.ts';
 export interface SupernodeView {
   readonly supernodes: readonly SupernodePicture[];
   readonly nodes: readonly NodePicture[];
-  /** Datagrams on their way, in order of arrival. */
+  /** Datagrams in flight, in order of arrival. */
   readonly travelling: readonly DatagramPicture[];
-  /** The searches that wait for the multicast group; those of one supernode with the oldest first. */
+  /**
+   * The searches that wait for the multicast group; those of one supernode with the oldest first.
+   */
   readonly searches: readonly SearchPicture[];
 }
 

@@ -1,4 +1,4 @@
-/** What is true, whatever the processes believe: for the judge, the properties and the view. */
+/** The ground truth, whatever the processes believe: for the judge, the properties and the view. */
 import type { Address, World } from '../../../sim/protocol.ts';
 import { itemsOf } from '../../common/holder-index.ts';
 import { has } from '../../common/trie.ts';
@@ -18,7 +18,10 @@ export function liveSuperpeers(world: SuperpeerWorld) {
     : [...first, ...newcomers.flatMap((one) => liveIn(world, 'superpeer', one, one + 1))];
 }
 
-/** By the last process of a run: the superpeers that joined up to then. Often asked, and many peers may join. */
+/**
+ * A cache of the superpeers that joined later, keyed by the newest process. It is read often, and
+ * many peers may join.
+ */
 const joined = new WeakMap<object, readonly Address[]>();
 
 function newSuperpeers(world: SuperpeerWorld): readonly Address[] {
@@ -66,7 +69,7 @@ export function keysOf(state: SuperpeerState, peer: Address): readonly string[] 
   return (itemsOf(state.index, peer) ?? []).map((item) => item.key);
 }
 
-/** Whether a superpeer or the balancer has changed its mind on which superpeers are alive. */
+/** Whether a superpeer or the balancer has changed its list of live superpeers. */
 export function activityChanged(before: State, after: State): boolean {
   if (before.role === 'peer' || after.role === 'peer' || before.others === after.others) return false;
   return after.others.some((other, i) => other.active !== before.others[i]?.active);

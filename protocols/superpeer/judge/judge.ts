@@ -186,18 +186,18 @@ function recordResources(timeline: Timeline, peer: Address, { resources }: PeerS
 
 // --- The balancer ---
 
-/** The count begins again. */
+/** Resets the number of assignments to each group. */
 function resetAssignments(judgeState: JudgeState, world: SuperpeerWorld): JudgeState {
   return { ...judgeState, handed: Array.from({ length: groupCount(world.config) }, () => 0) };
 }
 
-/** Longer than before if a superpeer has joined. */
+/** The list grows if a superpeer has joined. */
 function countAssignment(handed: readonly number[], group: number): readonly number[] {
   const length = Math.max(handed.length, group + 1);
   return Array.from({ length }, (_, one) => (handed[one] ?? 0) + (one === group ? 1 : 0));
 }
 
-// --- What was noted ---
+// --- Notes ---
 
 function onNote(judgeState: JudgeState, address: Address, note: SuperpeerNote, world: SuperpeerWorld): JudgeState {
   switch (note.kind) {

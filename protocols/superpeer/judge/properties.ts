@@ -1,4 +1,4 @@
-/** What the system promises, always or after some time, and which flaw breaks it. */
+/** The invariants and liveness properties, and the flaws that violate them. */
 import { type Address, formatDuration, type Property, type Violation } from '../../../sim/protocol.ts';
 import { checkIndexes } from '../../common/registrations.ts';
 import { addressesIn } from '../../common/trie.ts';

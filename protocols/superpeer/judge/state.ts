@@ -1,4 +1,4 @@
-/** What the judge remembers: an immutable value. */
+/** The judge's state: an immutable value. */
 import type { Address } from '../../../sim/protocol.ts';
 import { NO_DURATIONS } from '../../common/durations.ts';
 import { NO_INCIDENTS } from '../../common/incidents.ts';
@@ -10,13 +10,13 @@ export type JudgeState = Readonly<typeof EMPTY_JUDGE_STATE>;
 
 export const EMPTY_JUDGE_STATE = {
   ...NO_SEARCHES,
-  /** Places and holders are peers, keys are resource names. */
+  /** Sources and holders are peers, keys are resource names. */
   timeline: EMPTY_TIMELINE,
   /** The same, but only for what a live superpeer has in its index. */
   indexed: EMPTY_TIMELINE,
   /** By peer: the superpeers that it has registered with, even if they have forgotten it. */
   homes: null as Trie<readonly Address[]>,
-  /** Live peers that no live superpeer has registered any more, the first one first. */
+  /** Live peers that no live superpeer has registered any more, the oldest first. */
   orphans: [] as readonly Orphan[],
   /** Times from the end of a peer's superpeer to its registration with another. */
   rehoming: NO_DURATIONS,

@@ -211,7 +211,9 @@ function check(chosen: SuperpeerSettings, superpeers: number, balancers: number,
   throw new SetupError(`topology: there is no link between superpeers ${wrong[0]} and ${wrong[1]}`);
 }
 
-/** Whether this superpeer joined later, so that the others do not have it in their configuration. */
+/**
+ * Whether this superpeer joined later, so that the others do not have it in their configuration.
+ */
 export function joinedLater(config: SuperpeerConfig, superpeer: Address): boolean {
   return superpeer >= firstNewcomer(config);
 }
@@ -270,7 +272,7 @@ function sequentialWaits(config: SuperpeerConfig): number {
 /**
  * How long a superpeer may have a peer registered after its last contact. The peer must miss k
  * pings in a row: the first is sent within one period, and the last fails after its time-out. One
- * request time-out is added for messages on their way, and for clocks that run at different speeds.
+ * request time-out is added for messages in flight, and for clocks that run at different speeds.
  */
 export function evictionBoundUs(config: SuperpeerConfig): number {
   return config.strikes * config.peerPingEveryUs + config.pingTimeoutUs + config.requestTimeoutUs;

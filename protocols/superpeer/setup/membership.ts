@@ -111,7 +111,9 @@ function newcomerSpec(world: World<SuperpeerTypes>, peer: Participant, turn: num
   return peerSpec(peer, turn, superpeers, world.config, random);
 }
 
-/** @param turn peers that are told no superpeer begin their lists with different groups, in turn. */
+/**
+ * @param turn peers that are told no superpeer begin their lists with different groups, in turn.
+ */
 function peerSpec(
   peer: Participant,
   turn: number,

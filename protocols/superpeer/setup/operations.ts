@@ -1,4 +1,4 @@
-/** What clients can ask a peer. */
+/** The operations that clients can issue at a peer. */
 import { z } from 'zod';
 import { type OperationDraw, SetupError, settings } from '../../../sim/protocol.ts';
 import { drawFree } from '../../common/draw.ts';

@@ -1,4 +1,4 @@
-/** Who takes part from the start, and what a scenario can say about a peer. */
+/** The initial processes, and what a scenario can say about a peer. */
 import { z } from 'zod';
 import { type Participant, SetupError, settings } from '../../../sim/protocol.ts';
 import {

@@ -3,8 +3,8 @@ import type { Variant } from '../../../sim/protocol.ts';
 /** How the variants differ. Machines ask for traits, never for the variant's name. */
 const DESCRIBED = {
   /**
-   * A peer whose superpeer is gone registers with another one. Without this it shuts down: one crash
-   * of a superpeer takes all its peers and their files along.
+   * A peer whose superpeer is gone registers with another one. Without this it shuts down: one
+   * crash of a superpeer takes all its peers and their files along.
    */
   rehomes: false,
   /** Superpeers ping their peers too. Without this a crashed peer stays in the index for ever. */
@@ -18,14 +18,14 @@ const DESCRIBED = {
   /** A search ends at a deadline, even if some superpeers have not answered. */
   keepsDeadline: false,
   /**
-   * The answer "not found" says whether all superpeers have answered. Without this a partition looks
-   * like a file that does not exist.
+   * The answer "not found" says whether all superpeers have answered. Without this a partition
+   * looks like a file that does not exist.
    */
   marksIncomplete: false,
   /**
-   * A search that a superpeer passes on has a mark: its number, and how often it may still be passed
-   * on (`ttl`). Without this the other superpeer takes it for a new search and passes it on too, so
-   * the superpeers ask each other for ever for a file that no peer has.
+   * A search that a superpeer passes on has a mark: its number, and how often it may still be
+   * passed on (`ttl`). Without this the other superpeer takes it for a new search and passes it on
+   * too, so the superpeers ask each other for ever for a file that no peer has.
    */
   marksSearches: true,
   /** Superpeers ignore older registrations that arrive late. (Not a flaw of the original.) */

@@ -1,4 +1,4 @@
-/** Texts for log, trace and stories. */
+/** Texts for the log, the trace and reports. */
 import { byAddress, type Describe, type NameOf, type ResponseText } from '../../../sim/protocol.ts';
 import { byKind } from '../../common/texts.ts';
 import { addressesIn, byName } from '../../common/trie.ts';

@@ -1,4 +1,7 @@
-/** Superpeers in a mesh, each with its peers in a fan. The peers that have the sought file are diamonds. */
+/**
+ * Superpeers in a mesh, each with its peers in a fan. The peers that have the sought file are
+ * diamonds.
+ */
 import { counted, type Scene, type SceneFocus, type SceneLink, type SceneNode } from '../../../sim/protocol.ts';
 import { namesOf } from '../../common/world.ts';
 import type { SuperpeerWorld } from '../judge/ground-truth.ts';
@@ -29,7 +32,7 @@ export function scene(world: SuperpeerWorld, judgeState: JudgeState, focus: Scen
       if (active !== world.alive(to)) links.push({ from, to, ...OUTDATED });
       else if (active) links.push({ from, to, ...NORMAL });
     }
-    // A peer without a superpeer stands in some fan, without a line.
+    // A peer without a superpeer is drawn in some fan, without a link.
     const fan = peers.filter(
       (peer) => (peer.superpeers[0] ?? superpeers[peer.address % superpeers.length].address) === from,
     );

@@ -1,4 +1,4 @@
-/** The data of the picture: superpeers with their peers, an index, and searches. */
+/** The view model: superpeers with their peers, an index, and searches. */
 import type { Address, ViewFocus } from '../../../sim/protocol.ts';
 import { addressesIn, entriesOf } from '../../common/trie.ts';
 import type { ProcessPicture } from '../../common/world.ts';

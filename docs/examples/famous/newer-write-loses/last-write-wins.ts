@@ -1,9 +1,10 @@
 /**
- * Replicas of one value. The replica that takes a write stamps it with its clock, and confirms it when
- * all replicas have seen it. Each one keeps the value with the latest stamp. So if one clock is ahead,
- * its writes beat later ones, without any error.
+ * Replicas of one value. The replica that takes a write stamps it with its clock, and confirms it
+ * when all replicas have seen it. Each one keeps the value with the latest stamp. So if one clock
+ * is ahead, its writes beat later ones, without any error.
  *
- * The cure: a new stamp is always later than the stamp that the replica holds, as in a logical clock.
+ * The fix: a new stamp is always later than the stamp that the replica holds, as in a logical
+ * clock.
  */
 import {
   defineMachine,

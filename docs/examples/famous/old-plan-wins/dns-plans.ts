@@ -1,10 +1,10 @@
 /**
- * A planner makes numbered plans: lists of the servers behind a name. Workers write them into the DNS.
- * A worker takes a plan, checks that it is newer than the plan in use, prepares it, applies it, and
- * then deletes the plans that are much older.
+ * A planner makes numbered plans: lists of the servers behind a name. Workers write them into the
+ * DNS. A worker takes a plan, checks that it is newer than the plan in use, prepares it, applies
+ * it, and then deletes the plans that are much older.
  *
- * The flaw: the check is long ago when a slow worker applies its plan. The old plan replaces a new
- * one, and the clean-up of another worker deletes it. Each of two rules in the DNS is a cure.
+ * The flaw: the check is stale when a slow worker applies its plan. The old plan replaces a new
+ * one, and the clean-up of another worker deletes it. Each of two rules in the DNS is a fix.
  */
 import {
   type Address,

@@ -2,7 +2,7 @@
  * A shop asks a bank to book a payment, and asks again until it gets an answer. If only the answer
  * was lost, the bank books the payment again.
  *
- * The cure: the bank looks for the order's number among its saved bookings, and then only repeats
+ * The fix: the bank looks for the order's number among its saved bookings, and then only repeats
  * its answer. Number and booking are saved together, so no crash can separate them.
  */
 import {

@@ -1,8 +1,8 @@
 /**
- * Paxos for one decision, as in Lamport, "Paxos Made Simple" (2001). A proposer takes a number, and asks
- * the acceptors to promise that they will ignore lower numbers. With the promises of a majority, it
- * asks them to accept a value: the latest one that they have accepted, or else its own. A value is
- * chosen when a majority has accepted it with the same number.
+ * Paxos for one decision, as in Lamport, "Paxos Made Simple" (2001). A proposer takes a number, and
+ * asks the acceptors to promise that they will ignore lower numbers. With the promises of a
+ * majority, it asks them to accept a value: the latest one that they have accepted, or else its
+ * own. A value is chosen when a majority has accepted it with the same number.
  *
  * The flaw: an acceptor saves what it accepts, but keeps its promise only in memory.
  */

@@ -1,4 +1,6 @@
-/** What Raft promises (figure 3 of the paper), checked against all that any server has ever claimed. */
+/**
+ * Raft's guarantees (figure 3 of the paper), checked against all that any server has ever claimed.
+ */
 import {
   type Address,
   type Judge,

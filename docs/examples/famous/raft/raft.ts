@@ -1,4 +1,7 @@
-/** Raft as a system: `server.ts` is the protocol, `judge.ts` says what must hold, and `words.ts` tells it. */
+/**
+ * Raft as a system: `server.ts` is the protocol, `judge.ts` says what must hold, and `show.ts` has
+ * its texts and its picture.
+ */
 import { defineSystem, SetupError, settings, z, zPeriod } from 'peerscope/protocol';
 import { type History, judge, properties } from './judge.ts';
 import { server } from './server.ts';

@@ -1,4 +1,4 @@
-/** Raft for people: its messages as sentences, and its picture. */
+/** The texts of Raft's messages, and its picture. */
 import {
   byAddress,
   circle,

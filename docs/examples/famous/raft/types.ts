@@ -1,4 +1,4 @@
-/** What Raft's servers keep and say, with the names of figure 2 of the paper. */
+/** The state and the messages of Raft's servers, with the names of figure 2 of the paper. */
 import type { Address, OperationId, ProtocolTypes } from 'peerscope/protocol';
 
 export type Command =
@@ -11,7 +11,7 @@ export interface Entry {
   readonly command: Command | { readonly kind: 'empty' };
 }
 
-/** What a server must not forget. */
+/** The state that must survive a crash. */
 export interface Persistent {
   readonly term: number;
   readonly votedFor: Address | null;
@@ -33,7 +33,7 @@ export interface State extends Persistent {
   readonly waiting: readonly { readonly id: OperationId; readonly index: number; readonly term: number }[];
 }
 
-/** In a pre-vote (`isTrial`), `term` is the one that the sender would stand in. */
+/** In a pre-vote (`isTrial`), `term` is the one in which the sender would start an election. */
 export interface VoteRequest {
   readonly kind: 'request vote';
   readonly term: number;

@@ -3,7 +3,7 @@
  * to three times. After a short stop the queue is longer than a second, so each request comes four
  * times. That is more than the server can do, so the queue only grows: a metastable failure.
  *
- * The cure is a budget: a retry costs a token, and a success earns a tenth of one.
+ * The fix is a budget: a retry costs a token, and a success earns a tenth of one.
  */
 import {
   type Address,

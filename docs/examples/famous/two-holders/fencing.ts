@@ -1,9 +1,10 @@
 /**
- * Clients add 1 to a counter under a lock: take the lock, read, work, write, unlock. The lock expires,
- * because its holder may have died. But a holder that only slept does not know this, and still writes.
+ * Clients add 1 to a counter under a lock: take the lock, read, work, write, unlock. The lock
+ * expires, because its holder may have died. But a holder that only slept does not know this, and
+ * still writes.
  *
- * The cure: each lock has a higher number, the fencing token, and the storage refuses a token that is
- * lower than one that it has seen. Reads must count too. Otherwise an old holder can still write
+ * The fix: each lock has a higher number, the fencing token, and the storage refuses a token that
+ * is lower than one that it has seen. Reads must count too. Otherwise an old holder can still write
  * between the read and the write of the new one.
  */
 import {
@@ -70,7 +71,7 @@ const client = defineMachine<RoleTypes<Client>>({
     }
     return finish(state, message.kind === 'written' ? { kind: 'added', from: state.read! } : { kind: 'refused' }, ctx);
   },
-  // A look at the clock would be no cure: the client can also stop right after it.
+  // Checking the clock would not fix it: the client can also stop right after it.
   onTimer(state, { timer }, ctx) {
     if (timer.kind === 'work done') ctx.request(ctx.config.storage, timer.write, null, TIMEOUT_US);
     return state;

@@ -1,10 +1,10 @@
 /**
- * One main database takes the writes and copies them to the others. If it is silent, another one
- * takes over: it begins a new epoch, asks a majority, and continues with the newest copy among them.
+ * One database, the primary, takes the writes and replicates them. If it times out, a replica takes
+ * over: it begins a new epoch, asks a majority, and continues with the newest copy among them.
  *
- * The flaw: the main database confirms a write before it has copied it. If it is cut off, it goes on
- * doing so, while another one takes over. When the link is back, it follows that one, and drops its
- * own writes. The cure: confirm only what a majority has stored.
+ * The flaw: the primary confirms a write before it has copied it. If it is partitioned, it goes on
+ * doing so while a replica takes over: a split brain. When the link is back, it follows that one,
+ * and drops its own writes. The fix: confirm only what a majority has stored.
  */
 import {
   type Address,
@@ -24,18 +24,22 @@ import {
   type World,
 } from 'peerscope/protocol';
 
-/** All writes, as the main database of this epoch had them. */
+/** All writes, as the primary of this epoch had them. */
 interface ReplicatedLog {
   readonly epoch: number;
   readonly writes: readonly OperationId[];
 }
 
 interface State {
-  /** The latest epoch that it knows. Only the database with the address `epoch % nodes` can lead it. */
+  /**
+   * The latest epoch that it knows. Only the database with the address `epoch % nodes` can lead it.
+   */
   readonly epoch: number;
   readonly copy: ReplicatedLog;
   readonly duty: 'main' | 'candidate' | 'follower';
-  /** Of a candidate: who has agreed. Of the main one: how many writes each has stored. By address. */
+  /**
+   * Of a candidate: who has agreed. Of the primary: how many writes each has stored. By address.
+   */
   readonly answers: Readonly<Record<Address, number>>;
   /** Writes that it has not confirmed yet: the last ones of its copy. */
   readonly waiting: readonly OperationId[];
@@ -49,7 +53,7 @@ export interface FailoverTypes extends ProtocolTypes {
     | { readonly kind: 'takeOver'; readonly epoch: number }
     | { readonly kind: 'agreed' | 'copy'; readonly epoch: number; readonly copy: ReplicatedLog }
     | { readonly kind: 'stored'; readonly epoch: number; readonly count: number };
-  /** Each database has one timer: for its next heartbeat, or for the end of its patience. */
+  /** Each database has one timer: for its next heartbeat, or for its election timeout. */
   Timer: { readonly kind: 'time-out' };
   Operation: { readonly kind: 'write' };
   Outcome: { readonly kind: 'confirmed' | 'not confirmed' };
@@ -93,7 +97,7 @@ const database = defineMachine<FailoverTypes>({
         return replicate({ ...state, duty: 'main', copy: { ...copy, epoch }, answers }, ctx);
       }
       case 'copy': {
-        // Here an old main database drops the writes that only it has.
+        // Here an old primary drops the writes that only it has.
         const next = waitForPrimary({ ...state, copy: newer(state.copy, message.copy) }, ctx);
         ctx.send(from, { kind: 'stored', epoch, count: next.copy.writes.length });
         return next;
@@ -104,7 +108,7 @@ const database = defineMachine<FailoverTypes>({
   },
 });
 
-/** The main database saves its copy and sends it to the others. This is its heartbeat too. */
+/** The primary saves its copy and sends it to the others. This is its heartbeat too. */
 function replicate(state: State, ctx: Ctx): State {
   const { epoch, copy } = state;
   ctx.save({ epoch, copy });
@@ -129,7 +133,7 @@ function follow(state: State, epoch: number, ctx: Ctx): State {
   return waitForPrimary({ ...state, epoch, duty: 'follower', answers: {}, waiting: [] }, ctx);
 }
 
-/** Saves, and waits for the main database. The next one in turn has the least patience. */
+/** Saves, and waits for the primary. The next one in turn has the shortest timeout. */
 function waitForPrimary(state: State, ctx: Ctx): State {
   ctx.save({ epoch: state.epoch, copy: state.copy });
   ctx.setTimer({ kind: 'time-out' }, 5 * SECOND * epochsUntilTurn(state, ctx));

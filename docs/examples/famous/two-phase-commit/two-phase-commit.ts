@@ -1,11 +1,12 @@
 /**
  * Two-phase commit moves money from the first bank to the second. Each bank locks its account and
- * votes; with "yes" it promises to do what is decided. The decision counts once its keepers have saved
- * it. A process that waits too long asks the keepers, and cancels the payment if none has a decision.
+ * votes; with "yes" it promises to do what is decided. The decision counts once its acceptors have
+ * saved it. A process that times out asks the acceptors, and cancels the payment if none has a
+ * decision.
  *
- * In plain two-phase commit the coordinator is the only keeper, so all wait while it is away. The cure:
- * the banks are keepers too, and a majority is enough. Asking and saving are then the two phases of
- * Paxos. The idea is from Gray and Lamport, "Consensus on Transaction Commit" (2004).
+ * In plain two-phase commit the coordinator is the only acceptor, so all wait while it is away. The
+ * fix: the banks are acceptors too, and a majority is enough. Asking and saving are then the two
+ * phases of Paxos. The idea is from Gray and Lamport, "Consensus on Transaction Commit" (2004).
  */
 import {
   type Address,
@@ -25,10 +26,12 @@ import {
 } from 'peerscope/protocol';
 
 type Decision = 'commit' | 'cancel';
-/** One try to decide a payment. Round 0 is the coordinator's; later rounds overrule earlier ones. */
+/**
+ * One try to decide a payment. Round 0 is the coordinator's; later rounds overrule earlier ones.
+ */
 type Round = { readonly payment: OperationId; readonly round: number };
 type Proposal = { readonly round: number; readonly decision: Decision };
-/** What a keeper has saved about a payment. It ignores rounds before `round`. */
+/** What an acceptor has saved about a payment. It ignores rounds before `round`. */
 type AcceptorState = { readonly round: number; readonly proposal: Proposal | null };
 
 interface DurableState {
@@ -40,7 +43,10 @@ interface DurableState {
   readonly decided: Readonly<Record<OperationId, Decision>>;
 }
 
-/** The round that this process leads: the answers that it waits for, who gave them, and the latest proposal. */
+/**
+ * The round that this process leads: the answers that it waits for, who gave them, and the latest
+ * proposal.
+ */
 interface Attempt extends Round, AcceptorState {
   readonly awaits: 'vote' | 'known' | 'saved';
   readonly from: readonly Address[];
@@ -107,7 +113,7 @@ const machine = defineMachine<CommitTypes>({
   },
 });
 
-/** A keeper tells what it has saved, or saves a decision. */
+/** An acceptor tells what it has saved, or saves a decision. */
 function onAcceptorMessage(state: State, from: Address, message: Message, ctx: Ctx): State {
   const { payment, round } = message;
   const before = state.kept[payment] ?? { round: 0, proposal: null };
@@ -122,7 +128,10 @@ function onAcceptorMessage(state: State, from: Address, message: Message, ctx: C
   return next;
 }
 
-/** Counts an answer, and takes the next step when there are enough: all votes, or a majority of the keepers. */
+/**
+ * Counts an answer, and takes the next step when there are enough: all votes, or a majority of the
+ * acceptors.
+ */
 function countReply(state: State, sender: Address, message: Message, ctx: Ctx): State {
   const { attempt } = state;
   const { kind, payment, round } = message;
