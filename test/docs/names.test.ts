@@ -33,7 +33,7 @@ const WORDS = new Set(SOURCES.flatMap((text) => all(text, /\w+/g)));
 const SCRIPTS = Object.keys(JSON.parse(read('package.json')).scripts);
 
 /** Names that belong to other programs, or to the reader's own project. */
-const FOREIGN = new Set(['NA', '--workdir']);
+const FOREIGN = new Set(['NA', '--workdir', 'ring.ts']);
 
 const options = new Set<string>();
 beforeAll(async () => {
