@@ -147,7 +147,7 @@ describe('the worked changes', () => {
     const named = [
       ...parts.map((part) => new RegExp(`^sim/faults/no-${part}.ts.*Property '${part}' is missing`)),
       /^tui\/components\/no-title.tsx.*Property 'title' is missing/,
-      ...['MessageTable<Message>', 'Requests', 'Answers'].map(
+      ...['MessageTable<Message>', 'Requests', 'ResponseHandlers'].map(
         (table) => new RegExp(`'countFiles' is missing in type .* required in type '${table}`),
       ),
     ];
