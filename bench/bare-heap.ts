@@ -15,32 +15,32 @@ export function bareHeapLoop(pending: number, steps: number): number {
   };
   let size = 0;
   const push = (time: number, item: number): void => {
-    let place = size++;
-    while (place > 0) {
-      const parent = (place - 1) >> 1;
+    let index = size++;
+    while (index > 0) {
+      const parent = (index - 1) >> 1;
       if (times[parent] <= time) break;
-      times[place] = times[parent];
-      items[place] = items[parent];
-      place = parent;
+      times[index] = times[parent];
+      items[index] = items[parent];
+      index = parent;
     }
-    times[place] = time;
-    items[place] = item;
+    times[index] = time;
+    items[index] = item;
   };
   const pop = (): void => {
     const time = times[--size];
     const item = items[size];
-    let place = 0;
+    let index = 0;
     for (;;) {
-      let child = 2 * place + 1;
+      let child = 2 * index + 1;
       if (child >= size) break;
       if (child + 1 < size && times[child + 1] < times[child]) child++;
       if (times[child] >= time) break;
-      times[place] = times[child];
-      items[place] = items[child];
-      place = child;
+      times[index] = times[child];
+      items[index] = items[child];
+      index = child;
     }
-    times[place] = time;
-    items[place] = item;
+    times[index] = time;
+    items[index] = item;
   };
   for (let item = 0; item < pending; item++) push(delay(), item);
   let checksum = 0;

@@ -38,20 +38,21 @@ export interface Targets {
 
 export function compareWithTargets(
   value: number,
-  { better, threshold: mark, goal, format: write }: Targets,
-  more: string,
+  { better, threshold, goal, format }: Targets,
+  details: string,
 ): Outcome {
   // NaN reaches no target.
-  const reaches = (bar: number | undefined) => bar === undefined || (better === 'more' ? value >= bar : value <= bar);
-  const written = (bar: number | undefined) =>
-    bar === undefined ? '' : `${better === 'more' ? '≥' : '≤'} ${write(bar)}`;
+  const reaches = (target: number | undefined) =>
+    target === undefined || (better === 'more' ? value >= target : value <= target);
+  const formatTarget = (target: number | undefined) =>
+    target === undefined ? '' : `${better === 'more' ? '≥' : '≤'} ${format(target)}`;
   return {
-    value: write(value),
-    threshold: written(mark),
-    reached: reaches(mark),
-    goal: written(goal),
+    value: format(value),
+    threshold: formatTarget(threshold),
+    reached: reaches(threshold),
+    goal: formatTarget(goal),
     goalReached: reaches(goal),
-    details: more,
+    details,
   };
 }
 

@@ -8,7 +8,7 @@ import { measureAgainstBare, peakBytes, reachableBytes, threadUs } from './measu
 const heapFlag = (gib: number): string => `--max-old-space-size=${Math.round(gib * 1024)}`;
 
 /** Messages per second over heap operations per second. @param sliceUs virtual time of one round. */
-function speedRow(nodes: number, sliceUs: number, mark?: number): Benchmark {
+function speedRow(nodes: number, sliceUs: number, threshold?: number): Benchmark {
   return {
     name: `Chord, ${asCount(nodes)} nodes`,
     run() {
@@ -20,7 +20,7 @@ function speedRow(nodes: number, sliceUs: number, mark?: number): Benchmark {
         simulation.runUntil(simulation.nowUs + sliceUs);
         return simulation.counters.sent - before;
       };
-      return measureAgainstBare(5, 'messages', slice, mark);
+      return measureAgainstBare(5, 'messages', slice, threshold);
     },
   };
 }
@@ -82,8 +82,8 @@ function largeRow(name: string, nodes: number, seconds: number, goalGiB: number,
       simulation.runUntil(seconds * SECOND);
       const runUs = threadUs() - started - startUs;
       const { sent } = simulation.counters;
-      const more = `start ${asSeconds(startUs / 1e6)}, run ${asSeconds(runUs / 1e6)}, ${asCount(sent)} messages, ${Math.round((runUs * 1000) / sent)} ns each`;
-      return compareWithTargets(peakBytes(), { better: 'less', goal: goalGiB * 1024 ** 3, format: asGiB }, more);
+      const details = `start ${asSeconds(startUs / 1e6)}, run ${asSeconds(runUs / 1e6)}, ${asCount(sent)} messages, ${Math.round((runUs * 1000) / sent)} ns each`;
+      return compareWithTargets(peakBytes(), { better: 'less', goal: goalGiB * 1024 ** 3, format: asGiB }, details);
     },
   };
 }

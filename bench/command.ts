@@ -32,8 +32,8 @@ export const commandRow: Benchmark = {
       .map((round) => ({ ...round, ratio: round.simulator.seconds / round.plain.seconds }))
       .sort((a, b) => a.ratio - b.ratio);
     const { ratio, simulator, plain } = byRatio[ROUNDS >> 1];
-    const more = `${asSeconds(simulator.seconds)} and ${Math.round(simulator.megabytes)} MB; a plain loop takes ${asSeconds(plain.seconds)} and ${Math.round(plain.megabytes)} MB`;
-    const outcome = compareWithTargets(ratio, { better: 'less', threshold: 3, goal: 1.5, format: asRatio }, more);
+    const details = `${asSeconds(simulator.seconds)} and ${Math.round(simulator.megabytes)} MB; a plain loop takes ${asSeconds(plain.seconds)} and ${Math.round(plain.megabytes)} MB`;
+    const outcome = compareWithTargets(ratio, { better: 'less', threshold: 3, goal: 1.5, format: asRatio }, details);
     return { ...outcome, goalReached: outcome.goalReached === true && simulator.megabytes < MEMORY_GOAL_MB };
   },
 };

@@ -58,15 +58,15 @@ function mount(controls: Controls): () => void {
 }
 
 /** Compares the median or the worst of these times with the mark, and also shows the other one. */
-function rateTimes(judged: 'median' | 'worst', timesMs: readonly number[], markMs: number): Outcome {
+function rateTimes(statistic: 'median' | 'worst', timesMs: readonly number[], thresholdMs: number): Outcome {
   const ms = { median: median(timesMs), worst: Math.max(...timesMs) };
-  const other = judged === 'median' ? 'worst' : 'median';
-  const more = `${judged} of ${timesMs.length}, ${other} ${ms[other].toFixed(1)} ms`;
+  const other = statistic === 'median' ? 'worst' : 'median';
+  const details = `${statistic} of ${timesMs.length}, ${other} ${ms[other].toFixed(1)} ms`;
   return {
-    value: `${ms[judged].toFixed(1)} ms`,
-    threshold: `${markMs} ms`,
-    reached: ms[judged] <= markMs,
-    details: more,
+    value: `${ms[statistic].toFixed(1)} ms`,
+    threshold: `${thresholdMs} ms`,
+    reached: ms[statistic] <= thresholdMs,
+    details,
   };
 }
 
@@ -143,8 +143,8 @@ async function fullSpeed(): Promise<Outcome> {
   }
   // The first slices warm up the compiler.
   const [ratio, all] = [ratios.thread, ratios.all].map((each) => median(each.slice(5)));
-  const more = `frames included; ${all.toFixed(3)} with what the collector does on other cores`;
-  return { value: ratio.toFixed(3), threshold: '0.90', reached: ratio >= 0.9, details: more };
+  const details = `frames included; ${all.toFixed(3)} with what the collector does on other cores`;
+  return { value: ratio.toFixed(3), threshold: '0.90', reached: ratio >= 0.9, details };
 }
 
 /** A dashboard at full speed that runs only during `runUntil`. In between, its clock stands still. */

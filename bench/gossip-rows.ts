@@ -37,7 +37,7 @@ export const rumorRow: Benchmark = {
     const reached = coverage();
     if (reached < 1) throw new Error(`after ${MAX_ROUNDS} rounds only ${reached} of the peers had it`);
     const rounds = Math.round(simulation.nowUs / SECOND);
-    const more = `${rounds} rounds of push-pull, ${asCount(simulation.events)} events, ${asGiB(peakBytes())} at most`;
-    return compareWithTargets(seconds, { better: 'less', goal: 10, format: asSeconds }, more);
+    const details = `${rounds} rounds of push-pull, ${asCount(simulation.events)} events, ${asGiB(peakBytes())} at most`;
+    return compareWithTargets(seconds, { better: 'less', goal: 10, format: asSeconds }, details);
   },
 };

@@ -40,8 +40,8 @@ function compare(plan: Plan, sliceUs: number | null): Outcome {
   if (checked.fingerprint !== bare.fingerprint) throw new Error('checking has changed the run');
   const checks = checked.watches.reduce((sum, watch) => sum + watch.checks, 0);
   const { length } = checked.watches;
-  const more = `${length} properties, ${asCount(checks)} checks in ${asCount(checked.events)} events`;
-  return compareWithTargets(extraCost, { better: 'less', goal: 0.2, format: asPercent }, more);
+  const details = `${length} properties, ${asCount(checks)} checks in ${asCount(checked.events)} events`;
+  return compareWithTargets(extraCost, { better: 'less', goal: 0.2, format: asPercent }, details);
 }
 
 export const invariantRows: readonly Benchmark[] = [

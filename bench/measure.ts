@@ -37,7 +37,7 @@ export function bareRate(): number {
  * may be noisy, so only such ratios mean anything.
  * @param work returns how many units it has done.
  */
-export function measureAgainstBare(rounds: number, units: string, work: () => number, mark?: number): Outcome {
+export function measureAgainstBare(rounds: number, units: string, work: () => number, threshold?: number): Outcome {
   const rates: number[] = [];
   const ratios: number[] = [];
   let bareBefore = bareRate();
@@ -49,9 +49,9 @@ export function measureAgainstBare(rounds: number, units: string, work: () => nu
     ratios.push(rate / ((bareBefore + bareAfter) / 2));
     bareBefore = bareAfter;
   }
-  const more = `${asMillions(median(rates))} ${units}; ${asRatio(Math.min(...ratios))} to ${asRatio(Math.max(...ratios))}`;
+  const details = `${asMillions(median(rates))} ${units}; ${asRatio(Math.min(...ratios))} to ${asRatio(Math.max(...ratios))}`;
   return {
-    ...compareWithTargets(median(ratios), { better: 'more', threshold: mark, format: asRatio }, more),
+    ...compareWithTargets(median(ratios), { better: 'more', threshold, format: asRatio }, details),
     nsEach: 1e9 / median(rates),
   };
 }

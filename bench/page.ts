@@ -81,8 +81,8 @@ async function firstPicture(page: Page): Promise<Outcome> {
     await page.locator('#picture .peer').first().waitFor();
     waits.push((performance.now() - startMs) / 1000);
   }
-  const write = (seconds: number) => `${seconds.toFixed(2)} s`;
-  return compareWithTargets(median(waits), { better: 'less', goal: 1, format: write }, `median of ${waits.length}`);
+  const format = (seconds: number) => `${seconds.toFixed(2)} s`;
+  return compareWithTargets(median(waits), { better: 'less', goal: 1, format }, `median of ${waits.length}`);
 }
 
 async function frameRate(page: Page): Promise<Outcome> {
@@ -105,12 +105,8 @@ async function stepBack(page: Page): Promise<Outcome> {
   await page.getByRole('button', { name: 'Play' }).waitFor();
   const waits: number[] = [];
   for (let round = 0; round < 9; round++) waits.push((await page.evaluate(STEP_BACK)) as number);
-  const write = (ms: number) => `${ms.toFixed(0)} ms`;
-  return compareWithTargets(
-    Math.max(...waits),
-    { better: 'less', goal: 100, format: write },
-    `worst of ${waits.length}`,
-  );
+  const format = (ms: number) => `${ms.toFixed(0)} ms`;
+  return compareWithTargets(Math.max(...waits), { better: 'less', goal: 100, format }, `worst of ${waits.length}`);
 }
 
 export const pageRows: readonly Benchmark[] = [

@@ -8,17 +8,17 @@ const EIGHTHS = ['', '▏', '▎', '▍', '▌', '▋', '▊', '▉', '█'];
 
 /** A line for each size: the cost, the cost if it grew like log N from the first size, and a bar. */
 export function scalingLines(measured: readonly Measurement[]): string[] {
-  const known = measured.map(({ name, outcome: { nsEach = 0, value: figure } }) => ({
+  const known = measured.map(({ name, outcome: { nsEach = 0, value } }) => ({
     nodes: Number(name.replace(/\D/g, '')),
     ns: nsEach,
-    figure,
+    figure: value,
   }));
   if (known.length === 0) return [];
   const [first] = known;
   const longest = Math.max(...known.map(({ ns }) => ns));
-  const lines = known.map(({ nodes, ns, figure }) => {
+  const lines = known.map(({ nodes, ns, figure: value }) => {
     const likeLog = (first.ns * Math.log(nodes)) / Math.log(first.nodes);
-    return `${columns(asCount(nodes), figure, ns.toFixed(0), likeLog.toFixed(0))}  ${bar(ns / longest)}`;
+    return `${columns(asCount(nodes), value, ns.toFixed(0), likeLog.toFixed(0))}  ${bar(ns / longest)}`;
   });
   return [columns('nodes', 'of bare', 'ns a message', 'like log N'), ...lines];
 }

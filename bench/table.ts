@@ -27,32 +27,32 @@ export function headLine(): string {
 
 /** One line, or two where the second part has no room on the first. */
 export function outcomeLine(name: string, outcome: Outcome, columns: number): string {
-  const { value: figure, threshold: mark, reached, goal = '', goalReached = true, details: more } = outcome;
-  const start = line(name, figure, formatTarget(mark, reached), formatTarget(goal, goalReached));
-  const long = `${start}  ${more}`;
-  return long.length <= columns || more === '' ? long.trimEnd() : `${start.trimEnd()}\n    ${more}`;
+  const { value, threshold, reached, goal = '', goalReached = true, details } = outcome;
+  const start = line(name, value, formatTarget(threshold, reached), formatTarget(goal, goalReached));
+  const long = `${start}  ${details}`;
+  return long.length <= columns || details === '' ? long.trimEnd() : `${start.trimEnd()}\n    ${details}`;
 }
 
 export function failureLine(name: string, reason: string): string {
   return `${name.padEnd(NAME_WIDTH)} ${'failed'.padStart(VALUE_WIDTH)}  ${reason}`;
 }
 
-function formatTarget(bar: string, reached: boolean): string {
-  return bar === '' ? '' : `${bar} ${reached ? '✓' : '✗'}`;
+function formatTarget(target: string, reached: boolean): string {
+  return target === '' ? '' : `${target} ${reached ? '✓' : '✗'}`;
 }
 
-function line(name: string, figure: string, mark: string, goal: string): string {
-  return `${name.padEnd(NAME_WIDTH)} ${figure.padStart(VALUE_WIDTH)} ${mark.padStart(TARGET_WIDTH)} ${goal.padStart(TARGET_WIDTH)}`;
+function line(name: string, value: string, threshold: string, goal: string): string {
+  return `${name.padEnd(NAME_WIDTH)} ${value.padStart(VALUE_WIDTH)} ${threshold.padStart(TARGET_WIDTH)} ${goal.padStart(TARGET_WIDTH)}`;
 }
 
 /** The marks and goals that were missed. */
 export function closingLines(outcomes: readonly Measurement[]): string[] {
   const missed = outcomes.filter(({ outcome }) => !outcome.reached);
   const short = outcomes.filter(({ outcome }) => outcome.goalReached === false);
-  const list = (some: typeof outcomes, bar: (outcome: Outcome) => string | undefined) =>
-    some.map(({ name, outcome }) => `  ${name}: ${outcome.value}, not ${bar(outcome)}`);
+  const list = (some: typeof outcomes, target: (outcome: Outcome) => string | undefined) =>
+    some.map(({ name, outcome }) => `  ${name}: ${outcome.value}, not ${target(outcome)}`);
   const lines: string[] = [];
-  if (missed.length > 0) lines.push('First marks missed:', ...list(missed, ({ threshold: mark }) => mark));
+  if (missed.length > 0) lines.push('First marks missed:', ...list(missed, ({ threshold }) => threshold));
   if (short.length > 0) lines.push('Goals not reached:', ...list(short, ({ goal }) => goal));
   return lines;
 }

@@ -89,7 +89,7 @@ export const timerRow: Benchmark = {
     const slices = rings.map((ring) => () => ring.runUntil(ring.nowUs + SLICE_US));
     const rounds = measureInterleaved(ROUNDS, slices);
     const [cancelled, fired] = [1, 2].map((use) => median(rounds.map((us) => ((us[use] - us[0]) * 1000) / PINGS)));
-    const more = `${Math.round(cancelled)} ns to set and cancel, ${Math.round(fired)} ns to set and fire`;
-    return compareWithTargets(cancelled / fired, { better: 'less', format: asRatio }, more);
+    const details = `${Math.round(cancelled)} ns to set and cancel, ${Math.round(fired)} ns to set and fire`;
+    return compareWithTargets(cancelled / fired, { better: 'less', format: asRatio }, details);
   },
 };

@@ -132,7 +132,7 @@ export function reportError(error: unknown, { err, env }: Shell): ExitCode {
   );
   if (env.PEERSCOPE_DEBUG === '1') err.write(`${formatStack(error)}\n`);
   else err.write('Set PEERSCOPE_DEBUG=1 in the environment to see where in the code it happened.\n');
-  return EXIT.defect;
+  return EXIT.internalError;
 }
 
 function formatStack(error: unknown): string {

@@ -156,7 +156,7 @@ export class RemoteSession {
 
   private showFrame(page: PageState): void {
     const { run, page: previous, hasDiverged } = this.state;
-    const hasArrived = previous?.travelling !== null && page.travelling === null;
+    const hasArrived = previous?.seekProgress !== null && page.seekProgress === null;
     const isSame = page.events === run.event && page.fingerprint === run.fingerprint;
     const differs = hasArrived && run.fingerprint !== null && !isSame;
     this.change({ page, atMs: performance.now(), hasDiverged: hasDiverged || differs });

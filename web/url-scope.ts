@@ -12,8 +12,8 @@ const THIS_NETWORK = [
   /^[^.:]+$|\.(local|localdomain|lan|internal|home\.arpa|test)$/,
 ];
 
-export function classifyUrl(address: string): UrlScope {
-  const { protocol, hostname } = new URL(address);
+export function classifyUrl(url: string): UrlScope {
+  const { protocol, hostname } = new URL(url);
   const host = hostname.replace(/\.$/, '');
   if (!/^https?:$/.test(protocol) || THIS_COMPUTER.test(host)) return 'this computer';
   return THIS_NETWORK.some((pattern) => pattern.test(host)) ? 'this network' : 'anywhere';

@@ -52,8 +52,8 @@ export function toJsonLine(value: unknown): string {
 }
 
 /** @throws InputError if the action cannot write, for example because the disk is full. */
-export function tryWrite(place: string, action: () => void): void {
-  tryOrExplain(`${place}: it cannot be written`, action);
+export function tryWrite(location: string, action: () => void): void {
+  tryOrExplain(`${location}: it cannot be written`, action);
 }
 
 /** Removes an incomplete last line, so that the next entry begins a new one. */
@@ -63,10 +63,10 @@ function dropTornLine(path: string): void {
   if (end < bytes.length) truncateSync(path, end);
 }
 
-export function parseJsonLine(line: string, place: string): unknown {
+export function parseJsonLine(line: string, location: string): unknown {
   try {
     return JSON.parse(line);
   } catch {
-    throw new InputError(`${place}: found a damaged line, expected JSON`);
+    throw new InputError(`${location}: found a damaged line, expected JSON`);
   }
 }

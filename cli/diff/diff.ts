@@ -42,10 +42,10 @@ export async function diff(a: string, b: string | undefined, options: DiffOption
     printJson(shell, toJson(lockstep, state, [left.name, right.name]));
     return lockstep.diverged || state !== null ? EXIT.expectationFailed : EXIT.ok;
   }
-  const page = columnLayout(shell, options.color);
+  const layout = columnLayout(shell, options.color);
   const { simulation } = lockstep.left;
   if (!lockstep.diverged) {
-    if (state !== null) printLines(shell, stateLines(state, page));
+    if (state !== null) printLines(shell, stateLines(state, layout));
     const { events, nowUs, fingerprint } = simulation;
     shell.out.write(
       `No different event: ${counted(events, 'event')} to ${formatDuration(nowUs)}, fingerprint ${fingerprint}.\n`,
@@ -56,10 +56,10 @@ export async function diff(a: string, b: string | undefined, options: DiffOption
     return state === null ? EXIT.ok : EXIT.expectationFailed;
   }
   printLines(shell, [
-    ...sideBySide(left.name, right.name, page.width).map(page.palette.heading),
+    ...sideBySide(left.name, right.name, layout.width).map(layout.palette.heading),
     '',
-    ...(state === null || state.event > lockstep.agreed ? [] : [...stateLines(state, page), '']),
-    ...differenceLines(lockstep, page),
+    ...(state === null || state.event > lockstep.agreed ? [] : [...stateLines(state, layout), '']),
+    ...differenceLines(lockstep, layout),
   ]);
   return EXIT.expectationFailed;
 }

@@ -49,10 +49,10 @@ export async function exportRun(file: string, options: ExportOptions, shell: She
   if (wanted.length === 0) throw new InputError('Which format? Add --perfetto, --shiviz or --mermaid with a file');
   const { make, limitUs, seed } = await loadRun(file, options, shell);
   const outputs = new Outputs({ 'the file itself': file }, options, shell);
-  const places = new Map<Format, OutputTarget>();
+  const targets = new Map<Format, OutputTarget>();
   for (const format of wanted) {
-    const place = await outputs.reserve(`--${format}`, options[format], `${format} file`);
-    if (place !== null) places.set(format, place);
+    const target = await outputs.reserve(`--${format}`, options[format], `${format} file`);
+    if (target !== null) targets.set(format, target);
   }
   const writer = new TimelineWriter(parseFrom(options.from, limitUs));
   const { simulation, step } = withRunErrors({ seed }, file, () => make(writer));
@@ -67,16 +67,16 @@ export async function exportRun(file: string, options: ExportOptions, shell: She
   const { only } = transcriptChoice(options);
   const processes = new Set(only.map((name) => simulation.world.named(name)?.address ?? -1));
   const timeline = only.length === 0 ? writer : filterTimeline(writer, processes);
-  for (const [format, place] of places) {
+  for (const [format, target] of targets) {
     const { lines, about } = FORMATS[format](timeline, simulation);
-    write(place, lines, format);
-    shell.err.write(`${escapeLine(place.path)}: ${about}\n`);
+    write(target, lines, format);
+    shell.err.write(`${escapeLine(target.path)}: ${about}\n`);
   }
   return EXIT.ok;
 }
 
-function write(place: OutputTarget, lines: Iterable<string>, format: Format): void {
-  const file = new LineFile(`--${format}`, place);
+function write(target: OutputTarget, lines: Iterable<string>, format: Format): void {
+  const file = new LineFile(`--${format}`, target);
   for (const line of lines) file.writeLine(line);
   file.close();
   const incomplete = file.incomplete(() => null);

@@ -14,7 +14,7 @@ const HEADER_LINES = 1;
  * last complete line, and the run continues.
  */
 export class LineFile {
-  private readonly place: OutputTarget;
+  private readonly target: OutputTarget;
   /** The file that is written: the final one, or a draft next to the one that it will replace. */
   private readonly file: string;
   private readonly descriptor: number;
@@ -28,15 +28,15 @@ export class LineFile {
   private problem: string | null = null;
 
   /** @param option names the file in messages. @throws InputError if it cannot be written. */
-  constructor(option: string, place: OutputTarget) {
-    this.place = place;
-    const given = parseDescriptor(place.file);
+  constructor(option: string, target: OutputTarget) {
+    this.target = target;
+    const given = parseDescriptor(target.file);
     this.isOurs = given === null;
     try {
-      this.file = place.holds === 'file' ? createTempFile(place.file) : place.file;
-      this.descriptor = given ?? openSync(this.file, place.holds === 'nothing' ? 'wx' : 'w');
+      this.file = target.holds === 'file' ? createTempFile(target.file) : target.file;
+      this.descriptor = given ?? openSync(this.file, target.holds === 'nothing' ? 'wx' : 'w');
     } catch (error) {
-      throw new InputError(`${option}: ${place.path} cannot be written: ${describeWriteFailure(error)}`);
+      throw new InputError(`${option}: ${target.path} cannot be written: ${describeWriteFailure(error)}`);
     }
   }
 
@@ -54,8 +54,8 @@ export class LineFile {
     try {
       if (this.isOurs) closeSync(this.descriptor);
       // Only the header was written, so the old file stays.
-      if (this.lines <= HEADER_LINES && this.place.holds !== 'other') rmSync(this.file);
-      else if (this.problem === null) commitTempFile(this.file, this.place.file);
+      if (this.lines <= HEADER_LINES && this.target.holds !== 'other') rmSync(this.file);
+      else if (this.problem === null) commitTempFile(this.file, this.target.file);
     } catch (error) {
       this.problem ??= describeError(error);
     }
@@ -63,14 +63,14 @@ export class LineFile {
 
   /** @param reached reads the position from a line. @returns null if the file is complete. */
   incomplete(reached: (lastLine: string) => IncompleteFile['reached']): IncompleteFile | null {
-    const { place, file, problem, lastLine } = this;
+    const { target, file, problem, lastLine } = this;
     if (problem === null) return null;
-    const isDraft = file !== place.file;
+    const isTemporary = file !== target.file;
     return {
-      file: isDraft ? file : place.path,
+      file: isTemporary ? file : target.path,
       why: problem,
       reached: lastLine === '' ? null : reached(lastLine),
-      toReplace: isDraft ? place.path : null,
+      toReplace: isTemporary ? target.path : null,
     };
   }
 

@@ -59,19 +59,19 @@ export class Outputs {
    */
   async reserve(option: string, path: string | undefined, kind: string): Promise<OutputTarget | null> {
     if (path === undefined) return null;
-    const place = this.resolve(path, kind, `${option}: `);
-    if (place.holds === 'file' && !this.force) await this.confirmReplace(place, option);
-    this.protect(place, kind);
-    return place;
+    const target = this.resolve(path, kind, `${option}: `);
+    if (target.holds === 'file' && !this.force) await this.confirmReplace(target, option);
+    this.protect(target, kind);
+    return target;
   }
 
   /** @throws InputError for an input or another output, except an earlier recording. */
   resolve(path: string, kind: string, where = ''): OutputTarget {
-    const place = resolveTarget(path, this.shell.env);
-    if (place.holds === 'other') return place;
-    const other = this.protectedFiles.find(({ file, is }) => is !== describeOutput(kind) && isSame(file, place.file));
+    const target = resolveTarget(path, this.shell.env);
+    if (target.holds === 'other') return target;
+    const other = this.protectedFiles.find(({ file, is }) => is !== describeOutput(kind) && isSame(file, target.file));
     if (other !== undefined) throw new InputError(`${where}${path} is ${other.is}`);
-    return place;
+    return target;
   }
 
   /** Protects the file from all later outputs. */
@@ -98,9 +98,9 @@ function resolveLinks(path: string): string {
   } catch (error) {
     const folder = dirname(path);
     if ((error as NodeJS.ErrnoException).code !== 'ENOENT' || folder === path) return path;
-    const place = join(resolveLinks(folder), basename(path));
-    const isLink = lstatSync(place, { throwIfNoEntry: false })?.isSymbolicLink() === true;
-    return isLink ? resolveLinks(resolve(dirname(place), readlinkSync(place))) : place;
+    const target = join(resolveLinks(folder), basename(path));
+    const isLink = lstatSync(target, { throwIfNoEntry: false })?.isSymbolicLink() === true;
+    return isLink ? resolveLinks(resolve(dirname(target), readlinkSync(target))) : target;
   }
 }
 

@@ -14,11 +14,11 @@ import { commandName, resolveUserPath } from '../shell/user.ts';
  * Reads any file: also a pipe, a device without an end, or a file larger than the memory.
  * @param most the largest number of bytes. @throws the system's error, or that it is too large.
  */
-export function readBytes(path: string, most: number): Buffer {
+export function readBytes(path: string, maxBytes: number): Buffer {
   const file = openSync(path, 'r');
   try {
     const { size } = fstatSync(file);
-    if (size > most) throw tooLarge(most);
+    if (size > maxBytes) throw tooLarge(maxBytes);
     const parts: Buffer[] = [];
     let length = 0;
     for (;;) {
@@ -27,15 +27,15 @@ export function readBytes(path: string, most: number): Buffer {
       if (read === 0) return Buffer.concat(parts);
       parts.push(part.subarray(0, read));
       length += read;
-      if (length > most) throw tooLarge(most);
+      if (length > maxBytes) throw tooLarge(maxBytes);
     }
   } finally {
     closeSync(file);
   }
 }
 
-function tooLarge(most: number): Error {
-  return new Error(`it is larger than ${most / 1_048_576} MiB, the limit for such a file`);
+function tooLarge(maxBytes: number): Error {
+  return new Error(`it is larger than ${maxBytes / 1_048_576} MiB, the limit for such a file`);
 }
 
 /** The question of a study; null for a scenario. */

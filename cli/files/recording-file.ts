@@ -21,7 +21,7 @@ const NOT_WRITTEN = 'the recording cannot be written';
 
 /** A recording, written every two seconds. An old file stays until the new one is complete. */
 export class RecordingFile {
-  private readonly place: OutputTarget;
+  private readonly target: OutputTarget;
   private readonly nowMs: () => number;
   private nextMs: number;
   /** The file that is written: the final one, or a draft next to an existing one. */
@@ -31,20 +31,20 @@ export class RecordingFile {
   /** Why the last write failed; null if it did not. */
   private problem: string | null = null;
 
-  constructor(place: OutputTarget, { nowMs }: Pick<Shell, 'nowMs'>) {
-    this.place = place;
+  constructor(target: OutputTarget, { nowMs }: Pick<Shell, 'nowMs'>) {
+    this.target = target;
     this.nowMs = nowMs;
     this.nextMs = nowMs() + FLUSH_MS;
   }
 
   /** @throws InputError if it cannot be written. */
   write(recording: Recording): void {
-    const { place } = this;
+    const { target } = this;
     this.nextMs = this.nowMs() + FLUSH_MS;
     try {
       // The write would replace a device with a file.
-      if (place.holds === 'other') throw new Error('it is not a file');
-      this.file ??= place.holds === 'file' ? createTempFile(place.file) : place.file;
+      if (target.holds === 'other') throw new Error('it is not a file');
+      this.file ??= target.holds === 'file' ? createTempFile(target.file) : target.file;
       writeAtomically(this.file, recordingText(recording));
       this.reached = recording.ended;
       if (recording.ended.how !== 'unfinished') this.complete();
@@ -52,7 +52,7 @@ export class RecordingFile {
     } catch (error) {
       this.problem = describeWriteError(error);
       if (this.reached === null && this.isTemporary) rmSync(this.file ?? '', { force: true });
-      throw new InputError(`${place.path}: ${NOT_WRITTEN}: ${this.problem}`);
+      throw new InputError(`${target.path}: ${NOT_WRITTEN}: ${this.problem}`);
     }
   }
 
@@ -72,23 +72,23 @@ export class RecordingFile {
 
   /** Null if the recording was written completely. */
   get incomplete(): IncompleteFile | null {
-    const { place, file, isTemporary: isDraft, reached, problem } = this;
+    const { target, file, isTemporary, reached, problem } = this;
     if (problem === null) return null;
     return {
-      file: isDraft && file !== null ? file : place.path,
+      file: isTemporary && file !== null ? file : target.path,
       why: problem,
       reached: reached === null ? null : { event: reached.event, us: reached.us },
-      toReplace: isDraft ? place.path : null,
+      toReplace: isTemporary ? target.path : null,
     };
   }
 
   private get isTemporary(): boolean {
-    return this.file !== null && this.file !== this.place.file;
+    return this.file !== null && this.file !== this.target.file;
   }
 
   private complete(): void {
-    if (this.file !== null) commitTempFile(this.file, this.place.file);
-    this.file = this.place.file;
+    if (this.file !== null) commitTempFile(this.file, this.target.file);
+    this.file = this.target.file;
   }
 }
 

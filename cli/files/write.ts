@@ -23,10 +23,10 @@ import { type OutputTarget, parseDescriptor } from './outputs.ts';
 /** Creates an empty draft next to a file; returns the file itself if its folder is read-only. */
 export function createTempFile(file: string): string {
   for (let n = 0; ; n++) {
-    const draft = `${file}.${process.pid}-${n}.part`;
+    const temporary = `${file}.${process.pid}-${n}.part`;
     try {
-      closeSync(openSync(draft, 'wx', statSync(file, { throwIfNoEntry: false })?.mode));
-      return draft;
+      closeSync(openSync(temporary, 'wx', statSync(file, { throwIfNoEntry: false })?.mode));
+      return temporary;
     } catch (error) {
       const { code = '' } = error as NodeJS.ErrnoException;
       if (code === 'EEXIST') continue;
@@ -37,15 +37,15 @@ export function createTempFile(file: string): string {
 }
 
 /** Moves a draft to its final name. */
-export function commitTempFile(draft: string, file: string): void {
-  if (draft === file) return;
+export function commitTempFile(temporary: string, file: string): void {
+  if (temporary === file) return;
   try {
-    renameSync(draft, file);
+    renameSync(temporary, file);
   } catch (error) {
     // A file that is a mount point cannot be replaced, only overwritten.
     if ((error as NodeJS.ErrnoException).code !== 'EBUSY') throw error;
-    copyFileSync(draft, file);
-    rmSync(draft);
+    copyFileSync(temporary, file);
+    rmSync(temporary);
   }
 }
 
@@ -57,18 +57,18 @@ export function writeTo({ file, holds }: OutputTarget, text: string): void {
 }
 
 /** Like `writeTo`. @throws InputError that names the option. */
-export function writeOutput(option: string, place: OutputTarget, text: string): void {
-  tryOrExplain(`${option}: ${place.path} cannot be written`, () => writeTo(place, text), describeWriteFailure);
+export function writeOutput(option: string, target: OutputTarget, text: string): void {
+  tryOrExplain(`${option}: ${target.path} cannot be written`, () => writeTo(target, text), describeWriteFailure);
 }
 
 /** Writes the complete file or nothing. */
 export function writeAtomically(file: string, content: string | Uint8Array): void {
-  const draft = createTempFile(file);
+  const temporary = createTempFile(file);
   try {
-    writeFileSync(draft, content);
-    commitTempFile(draft, file);
+    writeFileSync(temporary, content);
+    commitTempFile(temporary, file);
   } catch (error) {
-    if (draft !== file) rmSync(draft, { force: true });
+    if (temporary !== file) rmSync(temporary, { force: true });
     throw error;
   }
 }
@@ -79,27 +79,27 @@ export function writeAtomically(file: string, content: string | Uint8Array): voi
  * @returns the name of the file.
  */
 export function writeNew(folder: string, name: string, ending: string, text: string): string {
-  const draft = createTempFile(join(folder, '.new'));
+  const temporary = createTempFile(join(folder, '.new'));
   try {
-    writeFileSync(draft, text, { flush: true });
+    writeFileSync(temporary, text, { flush: true });
     for (let number = 1; ; number++) {
       const full = `${name}${number === 1 ? '' : `-${number}`}${ending}`;
       const path = join(folder, full);
-      if ((!existsSync(path) && claimName(draft, path)) || readOrNull(path) === text) return full;
+      if ((!existsSync(path) && claimName(temporary, path)) || readOrNull(path) === text) return full;
     }
   } finally {
-    rmSync(draft, { force: true });
+    rmSync(temporary, { force: true });
   }
 }
 
 /** False if another process has just taken the name. A rename would replace its file. */
-function claimName(draft: string, path: string): boolean {
+function claimName(temporary: string, path: string): boolean {
   try {
-    linkSync(draft, path);
+    linkSync(temporary, path);
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'EEXIST') return false;
     // Some file systems have no links.
-    renameSync(draft, path);
+    renameSync(temporary, path);
   }
   return true;
 }

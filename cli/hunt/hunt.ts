@@ -50,8 +50,8 @@ export async function hunt(
   const set = options.set ?? [];
   const { base, system, text } = await loadHunt(file, set, shell);
   const code = await codeHash(ownModule(shell));
-  const head = { command: 'hunt', code, scenario: text, overrides: set, events: atMost };
-  const opened = (options.resume === true ? resumeJournal : createJournal)(options.out, head, shell.env);
+  const header = { command: 'hunt', code, scenario: text, overrides: set, events: atMost };
+  const opened = (options.resume === true ? resumeJournal : createJournal)(options.out, header, shell.env);
   assertRunsUnchanged(opened, base, await shell.systems(), atMost);
   const results = new HuntResults({
     base,
@@ -92,21 +92,21 @@ export async function hunt(
   if (signal !== null) return exitAfter(signal);
   if (options.explain === true) await explainAll(results, options, shell);
   if (options.pages === true) await writePages(results, shell);
-  return results.findings.length === 0 ? EXIT.ok : EXIT.expectationFailed;
+  return results.counterexamples.length === 0 ? EXIT.ok : EXIT.expectationFailed;
 }
 
-async function explainAll({ findings }: HuntResults, { color }: HuntOptions, shell: Shell): Promise<void> {
+async function explainAll({ counterexamples }: HuntResults, { color }: HuntOptions, shell: Shell): Promise<void> {
   const { why } = await import('../why/why.ts');
-  for (const { file, failure } of findings) {
+  for (const { file, failure } of counterexamples) {
     if (file === null || failure.property === ENGINE_BUG) continue;
     shell.out.write(`\n${escapeLine(file)}\n`);
     await why(file, failure.property, { seconds: '5', color }, shell);
   }
 }
 
-async function writePages({ findings }: HuntResults, shell: Shell): Promise<void> {
+async function writePages({ counterexamples }: HuntResults, shell: Shell): Promise<void> {
   const { page } = await import('../page/page.ts');
-  for (const { file } of findings) {
+  for (const { file } of counterexamples) {
     // A scenario keeps its name only if it is the same, so a page with that name is the same, too.
     if (file !== null) await page(file, { out: file.replace(/\.yaml$/, '.html'), force: true }, shell);
   }
@@ -158,8 +158,8 @@ async function loadHunt(file: string, set: readonly string[], shell: Shell) {
   if (refused !== null) throw refused;
   const base = createHuntBase(toRawScenario(source), plan);
   const systems = await shell.systems();
-  const mistakes = validateFaultTemplates(base, text, { file, systems, overrides: set });
-  if (mistakes.length > 0) throw new InputError(formatProblems(mistakes, text));
+  const problems = validateFaultTemplates(base, text, { file, systems, overrides: set });
+  if (problems.length > 0) throw new InputError(formatProblems(problems, text));
   try {
     // Other mistakes in `hunt:` show only when it is used, so a few seeds use it.
     for (let seed = 0; seed < 8; seed++) planFromRaw(scenarioForSeed(base, `probe ${seed}`, systems), systems);

@@ -26,11 +26,11 @@ export interface OpenJournal {
  * Creates a journal, and the folder if it is missing. Other journals stay.
  * @throws InputError if the folder cannot be written.
  */
-export function createJournal(folder: string, head: JournalHeader, env: Shell['env']): OpenJournal {
-  const place = resolveUserPath(folder, env);
+export function createJournal(folder: string, header: JournalHeader, env: Shell['env']): OpenJournal {
+  const path = resolveUserPath(folder, env);
   try {
-    mkdirSync(place, { recursive: true });
-    const name = writeNew(place, 'journal', '.ndjson', toJsonLine(completeHeader(head)));
+    mkdirSync(path, { recursive: true });
+    const name = writeNew(path, 'journal', '.ndjson', toJsonLine(completeHeader(header)));
     return { journal: new Journal(join(folder, name), env), earlier: [] };
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
@@ -43,26 +43,29 @@ export function createJournal(folder: string, head: JournalHeader, env: Shell['e
  * Opens the newest journal in the folder that has this head.
  * @throws InputError if there is none, with the differences to the newest.
  */
-export function resumeJournal(folder: string, head: JournalHeader, env: Shell['env']): OpenJournal {
-  let refusal = `${folder}: there is no journal to resume`;
+export function resumeJournal(folder: string, header: JournalHeader, env: Shell['env']): OpenJournal {
+  let reason = `${folder}: there is no journal to resume`;
   for (const [index, name] of newestFirst(resolveUserPath(folder, env)).entries()) {
     const file = join(folder, name);
     const lines = readJournal(file, env);
     // Older journals do not name their code. The hunt then relies on making one of their runs again.
-    const different = differences({ code: head.code, ...(lines.next().value as JournalHeader) }, completeHeader(head));
+    const different = differences(
+      { code: header.code, ...(lines.next().value as JournalHeader) },
+      completeHeader(header),
+    );
     if (different.length === 0) return { earlier: [...lines] as SeedResult[], journal: new Journal(file, env) };
-    if (index === 0) refusal = [`${file}: cannot be resumed, because it has other runs`, ...different].join('\n  ');
+    if (index === 0) reason = [`${file}: cannot be resumed, because it has other runs`, ...different].join('\n  ');
   }
-  throw new InputError(`${refusal}\n  hint: without --resume a new journal is created, and no file is replaced`);
+  throw new InputError(`${reason}\n  hint: without --resume a new journal is created, and no file is replaced`);
 }
 
-function completeHeader(head: JournalHeader): JournalHeader {
-  return { type: 'journal', format: FORMAT, engine: packageJson.version, ...head };
+function completeHeader(header: JournalHeader): JournalHeader {
+  return { type: 'journal', format: FORMAT, engine: packageJson.version, ...header };
 }
 
-function newestFirst(place: string): readonly string[] {
-  const age = (name: string) => -statSync(join(place, name)).mtimeMs;
-  return orNull(() => listFolder(place, NAME).toSorted((a, b) => age(a) - age(b))) ?? [];
+function newestFirst(path: string): readonly string[] {
+  const age = (name: string) => -statSync(join(path, name)).mtimeMs;
+  return orNull(() => listFolder(path, NAME).toSorted((a, b) => age(a) - age(b))) ?? [];
 }
 
 function differences(found: JournalHeader, wanted: JournalHeader): readonly string[] {

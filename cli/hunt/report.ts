@@ -21,25 +21,27 @@ export interface HuntInfo {
 }
 
 /** `[############            ] 500 of 1,000 seeds, 33/s, 2 findings (17 times)`. */
-export function progressText({ seeds, tally }: HuntResults, count: number, perMs: number, deaths: number): string {
-  const { times, counterexamples: findings } = tally;
+export function progressText({ seeds, tally }: HuntResults, count: number, perMs: number, crashes: number): string {
+  const { times, counterexamples } = tally;
   const found =
-    findings.length === 0 ? 'nothing found' : `${counted(findings.length, 'finding')} (${counted(times, 'time')})`;
-  const died = deaths === 0 ? '' : `, ${counted(deaths, 'thread')} died and replaced`;
+    counterexamples.length === 0
+      ? 'nothing found'
+      : `${counted(counterexamples.length, 'finding')} (${counted(times, 'time')})`;
+  const died = crashes === 0 ? '' : `, ${counted(crashes, 'thread')} died and replaced`;
   return `${barLine(seeds, count, 'seed', perMs)}, ${found}${died}`;
 }
 
 export function print(
-  hunted: HuntInfo,
-  { tally, findings: kept }: HuntResults,
+  info: HuntInfo,
+  { tally, counterexamples: saved }: HuntResults,
   options: HuntOptions,
   shell: Shell,
 ): void {
-  const { file, count, base } = hunted;
+  const { file, count, base } = info;
   const { seeds, events, cutShort, couldFail } = tally;
   const varied = summarizeVariation(base);
   if (options.json === true) {
-    const findings = kept.map(({ firstSeed, times, failure, file }) => ({ firstSeed, times, ...failure, file }));
+    const findings = saved.map(({ firstSeed, times, failure, file }) => ({ firstSeed, times, ...failure, file }));
     printJson(shell, { file, asked: count, seeds, events, cutShort, couldFail, varied, findings });
     return;
   }
@@ -53,11 +55,11 @@ export function print(
     ...(cutShort === 0
       ? []
       : [palette.warning(`  ${counted(cutShort, 'run')} reached the limit on events (--events) and ended early`)]),
-    ...(kept.length === 0
+    ...(saved.length === 0
       ? [palette.good('  No run failed.')]
-      : escapeDeep(kept).flatMap((finding) => findingLines(finding, shrink, { palette, width }))),
+      : escapeDeep(saved).flatMap((counterexample) => counterexampleLines(counterexample, shrink, { palette, width }))),
     ...paragraph(variedText(varied), 2, width),
-    ...(kept.length > 0 || seeds === 0 ? [] : weaknessLines(couldFail, varied, hunted, width).map(palette.warning)),
+    ...(saved.length > 0 || seeds === 0 ? [] : weaknessLines(couldFail, varied, info, width).map(palette.warning)),
     ...(seeds === count ? [] : [palette.dim('  The same command with --resume continues from here.')]),
   ]);
 }
@@ -112,7 +114,7 @@ function weaknessLines(
   ];
 }
 
-function findingLines(
+function counterexampleLines(
   { failure, firstSeed, times, file }: SavedCounterexample,
   shrink: (file: string) => string,
   { palette, width }: Layout,

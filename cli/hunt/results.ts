@@ -64,8 +64,11 @@ export class HuntResults {
     return this.tally.seeds + this.waiting.size;
   }
 
-  get findings(): readonly SavedCounterexample[] {
-    return this.tally.counterexamples.map((finding) => ({ ...finding, file: this.files.get(finding.key) ?? null }));
+  get counterexamples(): readonly SavedCounterexample[] {
+    return this.tally.counterexamples.map((counterexample) => ({
+      ...counterexample,
+      file: this.files.get(counterexample.key) ?? null,
+    }));
   }
 
   /** The seeds that have not ended. */

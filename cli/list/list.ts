@@ -69,11 +69,11 @@ function describeScenario(file: string, systems: ReadonlyMap<string, System>, en
   const loaded = loadScenario(text, { file, systems });
   if (loaded.ok) return { file, system: loaded.plan.system.name, shows: loaded.scenario.shows, broken: null };
   const [first] = loaded.problems;
-  const place = first.line === null ? '' : `line ${first.line}: `;
+  const location = first.line === null ? '' : `line ${first.line}: `;
   const count = loaded.problems.length;
   const more = count === 1 ? '' : ` (and ${count - 1} more)`;
   const what = first.found === null ? first.expected : `found ${first.found}`;
-  return invalid(`${place}${first.path === '' ? '' : `${first.path}: `}${what}${more}`);
+  return invalid(`${location}${first.path === '' ? '' : `${first.path}: `}${what}${more}`);
 }
 
 function entryText({ file, system, shows, broken }: ListedScenario, { palette, width }: Layout): string {

@@ -30,9 +30,9 @@ export function withDataFiles(text: string, file: string, overrides: readonly st
 
 /** The names of a matrix, a graph and of traces; none if the text has data already. */
 export function listDataFiles(text: string, file: string, overrides: readonly string[]): readonly string[] {
-  const plain = parseRawScenario(text, { file, overrides });
-  if (!plain.ok || !isRawMap(plain.scenario) || plain.scenario.data !== undefined) return [];
-  const { network, churn, config } = plain.scenario;
+  const raw = parseRawScenario(text, { file, overrides });
+  if (!raw.ok || !isRawMap(raw.scenario) || raw.scenario.data !== undefined) return [];
+  const { network, churn, config } = raw.scenario;
   const named = [
     isRawMap(network) ? network.matrix : null,
     isRawMap(config) && isRawMap(config.topology) ? config.topology : null,

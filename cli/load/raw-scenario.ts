@@ -6,10 +6,10 @@ import { InputError } from '../shell/errors.ts';
 import type { Source } from './load.ts';
 
 export function toRawScenario({ file, text, overrides }: Source): RawMap {
-  const plain = parseRawScenario(text, { file, overrides });
-  if (!plain.ok) throw new InputError(formatProblems(plain.problems, text));
+  const raw = parseRawScenario(text, { file, overrides });
+  if (!raw.ok) throw new InputError(formatProblems(raw.problems, text));
   // Its controls would not fit a varied scenario.
-  const { play: _, ...scenario } = plain.scenario as RawMap;
+  const { play: _, ...scenario } = raw.scenario as RawMap;
   return scenario;
 }
 

@@ -15,7 +15,7 @@ import { languagesAttribute, readTranslationFiles } from './languages.ts';
 export function renderHtmlFile(title: string, run: RunData | null, { page, engine, style }: Bundle): string {
   const script = escapeScript(page);
   const languages = [...readTranslationFiles()]
-    .map(([code, catalogue]) => jsonScriptTag(catalogue, `language-${code}`))
+    .map(([code, translations]) => jsonScriptTag(translations, `language-${code}`))
     .join('\n');
   return renderDocument({
     title,
@@ -43,8 +43,8 @@ export const ROOT = `<div id="root"></div>
 
 /** A run for a page. By default it is the scenario as it is, and opens at its start. */
 export function runData(scenario: RunData['scenario'], more: Partial<RunData>): RunData {
-  const plain = { seed: null, overrides: [], recording: null, event: null, fingerprint: null };
-  return { engine: packageJson.version, scenario, ...plain, ...more };
+  const defaults = { seed: null, overrides: [], recording: null, event: null, fingerprint: null };
+  return { engine: packageJson.version, scenario, ...defaults, ...more };
 }
 
 /** Data for the page's script. */

@@ -21,23 +21,23 @@ import { renderHtmlFile, runData } from './html.ts';
 
 export async function page(file: string, options: PageOptions, shell: Shell): Promise<ExitCode> {
   const outputs = new Outputs({ 'the file itself': file }, options, shell);
-  const place = await outputs.reserve('--out', options.out, 'page');
+  const target = await outputs.reserve('--out', options.out, 'page');
   const opened = isRecording(file, shell.env)
     ? await recordingRun(file, options, shell)
     : await scenarioRun(await loadSource(file, options, shell), shell);
-  if (place !== null) await write(opened, place, shell);
+  if (target !== null) await write(opened, target, shell);
   return EXIT.ok;
 }
 
 /** Writes a page of a scenario that is run by another command. */
-export async function writePage(source: Source, place: OutputTarget, shell: Shell): Promise<void> {
-  await write(await scenarioRun(source, shell), place, shell);
+export async function writePage(source: Source, target: OutputTarget, shell: Shell): Promise<void> {
+  await write(await scenarioRun(source, shell), target, shell);
 }
 
-async function write({ title, run }: TitledRun, place: OutputTarget, shell: Shell): Promise<void> {
+async function write({ title, run }: TitledRun, target: OutputTarget, shell: Shell): Promise<void> {
   const html = renderHtmlFile(title, run, await bundle(ownModule(shell)));
-  tryOrExplain(`${place.path}: the page cannot be written`, () => writeTo(place, html), describeWriteFailure);
-  shell.err.write(`${escapeLine(place.path)}: ${(html.length / 1e6).toFixed(1)} MB; open it in a browser\n`);
+  tryOrExplain(`${target.path}: the page cannot be written`, () => writeTo(target, html), describeWriteFailure);
+  shell.err.write(`${escapeLine(target.path)}: ${(html.length / 1e6).toFixed(1)} MB; open it in a browser\n`);
 }
 
 interface TitledRun {

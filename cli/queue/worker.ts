@@ -22,9 +22,9 @@ const MAX_ATTEMPTS = 3;
 /** If the server has lost a scenario, it gets it again after some seconds. */
 const MISSING_SCENARIO_WAIT_MS = 2_000;
 
-export async function worker(address: string, options: WorkerOptions, shell: Shell): Promise<ExitCode> {
+export async function worker(url: string, options: WorkerOptions, shell: Shell): Promise<ExitCode> {
   const workers = threadCount(options.workers);
-  const [server, code] = await Promise.all([QueueServer.connect(address, shell), codeHash(ownModule(shell))]);
+  const [server, code] = await Promise.all([QueueServer.connect(url, shell), codeHash(ownModule(shell))]);
   const other = await findOtherVersion(code, server);
   if (other !== null)
     throw new InputError(
@@ -32,13 +32,13 @@ export async function worker(address: string, options: WorkerOptions, shell: She
     );
   const { WaitingError } = await import('bullmq');
   const threads = studyThreads(workers, shell);
-  const texts = new ScenarioStore(server);
+  const scenarios = new ScenarioStore(server);
   const line = new StatusLine(shell, 5_000, 60_000);
   let ended = 0;
   const text = () => `${counted(ended, 'run')} for ${server.name}`;
   const run = async (job: Job<string, string>, token?: string) => {
     const { scenario, task } = JSON.parse(job.data) as QueuedRun;
-    const source = await texts.get(scenario);
+    const source = await scenarios.get(scenario);
     // The study will add its scenario again.
     if (source === null) await setTimeout(MISSING_SCENARIO_WAIT_MS, undefined, { ref: false });
     const make = () => (source === null ? null : threads.runOne({ text: source, task }));
@@ -60,7 +60,7 @@ export async function worker(address: string, options: WorkerOptions, shell: She
   shell.err.write(`Waits for runs at ${server.name}, with ${counted(workers, 'thread')}. Ctrl-C ends it.\n`);
   const signal = await new Promise<EndSignal>((resolve) => shell.onSignal(resolve));
   await threads.close();
-  await Promise.all([closeOrDisconnect(queue), texts.close()]);
+  await Promise.all([closeOrDisconnect(queue), scenarios.close()]);
   line.leave(text());
   return exitAfter(signal);
 }

@@ -26,10 +26,10 @@ export function dashboardFiles(
   const recordings: RecordingFiles = {
     origin: { engine: packageJson.version, ...origin },
     open(path, mayReplace) {
-      const place = outputs.resolve(path, 'recording');
-      if (place.holds === 'file' && !mayReplace) return null;
-      outputs.protect(place, 'recording');
-      const file = new RecordingFile(place, shell);
+      const target = outputs.resolve(path, 'recording');
+      if (target.holds === 'file' && !mayReplace) return null;
+      outputs.protect(target, 'recording');
+      const file = new RecordingFile(target, shell);
       files.push(file);
       return file;
     },
@@ -38,9 +38,9 @@ export function dashboardFiles(
     replay,
   };
   const save: SaveFile = (path, text, mayReplace) => {
-    const place = outputs.resolve(path, 'saved branch');
-    if (place.holds === 'file' && !mayReplace) return false;
-    tryOrExplain(path, () => writeTo(place, text), describeWriteFailure);
+    const target = outputs.resolve(path, 'saved branch');
+    if (target.holds === 'file' && !mayReplace) return false;
+    tryOrExplain(path, () => writeTo(target, text), describeWriteFailure);
     return true;
   };
   /** The recordings that could not be written completely. */
@@ -52,13 +52,13 @@ export function dashboardFiles(
 export function reportRecorded({ made, problem }: SessionResult, { out, env }: Pick<Shell, 'out' | 'env'>): void {
   if (problem !== null && !(problem instanceof InputError)) throw problem;
   if (made === null) return;
-  const { path, timeline: line, recording } = made;
+  const { path, timeline, recording } = made;
   const injections = counted(injectionsOf(recording).length, 'injection');
   const bookmarks = counted(bookmarksOf(recording).length, 'bookmark');
   const { event, us, fingerprint } = recording.ended;
   out.write(
     escapeText(
-      `\nRecorded the ${line} in ${path}: ${counted(event, 'event')} to ${formatDuration(us)}, ${injections}, ${bookmarks}, fingerprint ${fingerprint}\n  ${commandName(env)} replay ${path}\n`,
+      `\nRecorded the ${timeline} in ${path}: ${counted(event, 'event')} to ${formatDuration(us)}, ${injections}, ${bookmarks}, fingerprint ${fingerprint}\n  ${commandName(env)} replay ${path}\n`,
     ),
   );
 }

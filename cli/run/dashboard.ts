@@ -56,8 +56,8 @@ export async function showDashboard({ origin, replay, ...shown }: DashboardRun, 
   const reads = { 'the recording that is played': replay?.file, 'the scenario itself': file, 'the script': keys };
   const outputs = new Outputs(reads, options, shell);
   await outputs.reserve('--record', record, 'recording');
-  const castPlace = await outputs.reserve('--cast', options.cast, 'cast');
-  const cast = castPlace && new LineFile('--cast', castPlace);
+  const castTarget = await outputs.reserve('--cast', options.cast, 'cast');
+  const cast = castTarget && new LineFile('--cast', castTarget);
   const { recordings, save, incomplete } = dashboardFiles(origin, record, replay, outputs, shell);
   try {
     const result = await dashboard({

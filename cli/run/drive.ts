@@ -60,7 +60,8 @@ export function withRunErrors<T>(
     if (error instanceof SetupError) throw toInputError(error, file);
     const message = error instanceof Error ? error.message : String(error);
     if (error instanceof SimulationError) throw new InternalError(message, { cause: error });
-    const place = 'plan' in run ? `event ${run.events}, at ${run.nowUs} us, seed ${run.plan.seed}` : `seed ${run.seed}`;
-    throw new InternalError(`${message} (${place})`, { cause: error });
+    const location =
+      'plan' in run ? `event ${run.events}, at ${run.nowUs} us, seed ${run.plan.seed}` : `seed ${run.seed}`;
+    throw new InternalError(`${message} (${location})`, { cause: error });
   }
 }

@@ -36,19 +36,19 @@ export async function runAndReport(
   outputs: Outputs,
   shell: Shell,
 ): Promise<{ readonly report: Report; readonly code: ExitCode }> {
-  const tracePlace = await outputs.reserve('--trace', options.trace, 'trace');
-  const recordPlace = await outputs.reserve('--record', options.record, 'recording');
-  const pagePlace = await outputs.reserve('--page', options.page, 'page');
+  const traceTarget = await outputs.reserve('--trace', options.trace, 'trace');
+  const recordTarget = await outputs.reserve('--record', options.record, 'recording');
+  const pageTarget = await outputs.reserve('--page', options.page, 'page');
   const tables = {
     histogram: await outputs.reserve('--histogram', options.histogram, 'table of histograms'),
     requests: await outputs.reserve('--requests', options.requests, 'table of requests'),
     gauges: await outputs.reserve('--gauges', options.gauges, 'table of gauges'),
   };
-  const trace = tracePlace === null ? null : await openTrace(tracePlace, source);
+  const trace = traceTarget === null ? null : await openTrace(traceTarget, source);
   const log = options.log === undefined ? undefined : new NoteLog(options.log, shell);
   const readers = [trace?.writer, log].filter((reader) => reader !== undefined);
   const observer = readers.length === 0 ? null : new StepRecorder(...readers);
-  const played = play(source, options, recordPlace, observer, shell);
+  const played = play(source, options, recordTarget, observer, shell);
   const { simulation, signal, recording } = await played.catch((error: unknown) => {
     // The last line shows the event that threw.
     trace?.writer.flush();
@@ -63,14 +63,14 @@ export async function runAndReport(
   const cutShort = signal === null ? 'stopped' : 'interrupted';
   const about: RunMetadata = { ...source, title: source.shows, cutShort, transcript: transcriptChoice(options) };
   const report = withRunErrors(simulation, source.file, () => reportOf(simulation, about));
-  for (const [table, place] of Object.entries(tables))
-    if (place !== null) writeOutput(`--${table}`, place, await tableText(table, report, simulation));
+  for (const [table, target] of Object.entries(tables))
+    if (target !== null) writeOutput(`--${table}`, target, await tableText(table, report, simulation));
   if (options.log !== undefined) shell.out.write('\n');
   await print(report, incomplete, options, shell);
   // The page repeats the run in the browser, so it is whole also after Ctrl-C.
-  if (pagePlace !== null) {
+  if (pageTarget !== null) {
     const { writePage } = await import('../page/page.ts');
-    await writePage(source, pagePlace, shell);
+    await writePage(source, pageTarget, shell);
   }
   if (incomplete.length > 0) return { report, code: EXIT.wrongInput };
   return { report, code: signal === null ? exitFor(report.result) : exitAfter(signal) };
@@ -87,7 +87,7 @@ async function tableText(table: string, report: Report, simulation: Simulation):
 async function play(
   source: Source,
   options: RunOptions,
-  recordPlace: OutputTarget | null,
+  recordTarget: OutputTarget | null,
   observer: StepRecorder | null,
   shell: Shell,
 ) {
@@ -96,11 +96,11 @@ async function play(
   const isQuiet = options.quiet === true || options.log !== undefined;
   const progress = isQuiet ? null : new Progress(shell, limitUs);
   try {
-    const kept = retentionOptions(options, ownModule(shell) !== null);
+    const retention = retentionOptions(options, ownModule(shell) !== null);
     shell.beforeRun?.(plan);
-    const simulation = withRunErrors({ seed: plan.seed }, file, () => new Simulation(plan, { observer, ...kept }));
+    const simulation = withRunErrors({ seed: plan.seed }, file, () => new Simulation(plan, { observer, ...retention }));
     checkNames(options, simulation);
-    const session = recordPlace === null ? null : await openRecording(recordPlace, source, simulation, shell);
+    const session = recordTarget === null ? null : await openRecording(recordTarget, source, simulation, shell);
     const onTick = () => {
       progress?.tick(simulation);
       session?.tick();
@@ -128,13 +128,13 @@ function retentionOptions(options: RunOptions, hasOwnSystems: boolean): Simulati
   return hasOwnSystems ? {} : { gauges, keepFirst: SHORT_RUN };
 }
 
-async function openRecording(place: OutputTarget, source: Source, simulation: Simulation, shell: Shell) {
+async function openRecording(target: OutputTarget, source: Source, simulation: Simulation, shell: Shell) {
   const { Recorder } = await import('../../sim/recording/recorder.ts');
   const { RecordingFile } = await import('../files/recording-file.ts');
   const { file, text, overrides } = source;
   const { seed } = simulation.plan;
   const recorder = new Recorder(simulation, { engine: packageJson.version, scenario: { file, text }, seed, overrides });
-  const recordingFile = new RecordingFile(place, shell);
+  const recordingFile = new RecordingFile(target, shell);
   // Writes at once, so that a bad path is reported before the run, not after it.
   recordingFile.write(recorder.recording('unfinished'));
   return {
@@ -146,15 +146,15 @@ async function openRecording(place: OutputTarget, source: Source, simulation: Si
 }
 
 /** Adds the command that reproduces the bug. */
-async function withCommand(defect: InternalError, { plan, limitUs, ...source }: Source): Promise<InternalError> {
+async function withCommand(error: InternalError, { plan, limitUs, ...source }: Source): Promise<InternalError> {
   const { commandTo } = await import('../../sim/report/violations.ts');
   const command = commandTo(limitUs < plan.durationUs ? limitUs : null, { ...source, seed: plan.seed });
-  return new InternalError(`${defect.message}\n  with: ${command}`, { cause: defect.cause });
+  return new InternalError(`${error.message}\n  with: ${command}`, { cause: error.cause });
 }
 
-async function openTrace(place: OutputTarget, source: Source): Promise<{ file: LineFile; writer: TraceWriter }> {
+async function openTrace(target: OutputTarget, source: Source): Promise<{ file: LineFile; writer: TraceWriter }> {
   const { createManifest, TraceWriter } = await import('../../sim/trace/writer.ts');
-  const file = new LineFile('--trace', place);
+  const file = new LineFile('--trace', target);
   const manifest = createManifest({ ...source, engine: packageJson.version });
   return { file, writer: new TraceWriter(manifest, (line) => file.writeLine(line)) };
 }
@@ -181,11 +181,11 @@ export async function print(
     import('../text/report.ts'),
     import('../../sim/base/escape.ts'),
   ]);
-  const page = {
+  const layout = {
     ...layoutFor(shell, color),
     details: (details ?? definitions) === true,
     definitions: definitions === true,
   };
-  shell.out.write(reportText(escapeDeep(report), page));
-  for (const each of incomplete) printLines(shell, ['', ...incompleteLines(escapeDeep(each)).map(page.palette.bad)]);
+  shell.out.write(reportText(escapeDeep(report), layout));
+  for (const each of incomplete) printLines(shell, ['', ...incompleteLines(escapeDeep(each)).map(layout.palette.bad)]);
 }

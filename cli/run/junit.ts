@@ -20,13 +20,14 @@ export function junitText(all: readonly RunOutcome[]): string {
   return `<?xml version="1.0" encoding="UTF-8"?>\n<testsuites>\n${all.map(suiteText).join('')}</testsuites>\n`;
 }
 
-function suiteText(ran: RunOutcome): string {
-  const cases = 'problem' in ran ? [errorCase('the scenario is valid', ran.problem)] : toTestCases(ran.report);
+function suiteText(outcome: RunOutcome): string {
+  const cases =
+    'problem' in outcome ? [errorCase('the scenario is valid', outcome.problem)] : toTestCases(outcome.report);
   const count = (kind: 'failure' | 'error') => cases.filter(({ problem }) => problem?.kind === kind).length;
-  const seconds = 'problem' in ran ? 0 : ran.seconds;
-  const head = `  <testsuite name=${quoteAttribute(ran.file)} tests="${cases.length}" failures="${count('failure')}" errors="${count('error')}" time="${seconds.toFixed(3)}">`;
+  const seconds = 'problem' in outcome ? 0 : outcome.seconds;
+  const head = `  <testsuite name=${quoteAttribute(outcome.file)} tests="${cases.length}" failures="${count('failure')}" errors="${count('error')}" time="${seconds.toFixed(3)}">`;
   const body = cases.map(({ name, problem }) => {
-    const start = `    <testcase classname=${quoteAttribute(toClassName(ran.file))} name=${quoteAttribute(name)}`;
+    const start = `    <testcase classname=${quoteAttribute(toClassName(outcome.file))} name=${quoteAttribute(name)}`;
     if (problem === null) return `${start}/>`;
     const { kind, text } = problem;
     // Some readers show the attribute, others the content.
@@ -45,8 +46,8 @@ function toTestCases({ breakdown, expectations }: Report): readonly TestCase[] {
 
 /** An expectation that the run ended too early to decide has failed too, as in the exit code. */
 function toTestCase({ text, result, finding, line }: ExpectationResult): TestCase {
-  const place = line === null ? '' : ` (line ${line})`;
-  return { name: text, problem: result === 'passed' ? null : { kind: 'failure', text: `${finding}${place}` } };
+  const location = line === null ? '' : ` (line ${line})`;
+  return { name: text, problem: result === 'passed' ? null : { kind: 'failure', text: `${finding}${location}` } };
 }
 
 function errorCase(name: string, text: string): TestCase {

@@ -35,17 +35,17 @@ export async function runAll(files: readonly string[], options: RunOptions, shel
   };
   if (other !== undefined) return runInFull(files[0], options, outputs, keep, shell);
   const layout = layoutFor(shell, options.color, shell.out.isTerminal ? shell.out.columns : 100);
-  const page = { ...layout, details: false, definitions: false };
+  const reportLayout = { ...layout, details: false, definitions: false };
   const all: RunOutcome[] = [];
   // A short scenario may end before it notices the signal; the next ones must not run.
   const signal = await withSignalHandler(shell, async (goesOn) => {
     for (const file of files) {
-      const ran = goesOn() ? await run(file, options, shell) : { file, problem: `${file}: not run` };
-      all.push(ran);
-      if (options.json !== true && goesOn()) printLines(shell, outcomeLines(ran, page));
+      const outcome = goesOn() ? await run(file, options, shell) : { file, problem: `${file}: not run` };
+      all.push(outcome);
+      if (options.json !== true && goesOn()) printLines(shell, outcomeLines(outcome, reportLayout));
     }
   });
-  const results = all.map((ran) => ('problem' in ran ? ran : reportToJson(ran.report)));
+  const results = all.map((outcome) => ('problem' in outcome ? outcome : reportToJson(outcome.report)));
   if (options.json === true) printJson(shell, results);
   else if (all.length > 1 && signal === null) shell.out.write(`${totalText(all)}\n`);
   keep(all);
@@ -89,22 +89,22 @@ async function run(file: string, options: RunOptions, shell: Shell): Promise<Run
   }
 }
 
-function outcomeLines(ran: RunOutcome, page: ReportLayout): readonly string[] {
-  if ('problem' in ran) return [page.palette.bad(escapeText(ran.problem))];
-  const report = escapeDeep(ran.report);
-  const { good, bad } = page.palette;
+function outcomeLines(outcome: RunOutcome, reportLayout: ReportLayout): readonly string[] {
+  if ('problem' in outcome) return [reportLayout.palette.bad(escapeText(outcome.problem))];
+  const report = escapeDeep(outcome.report);
+  const { good, bad } = reportLayout.palette;
   const paint = report.result === 'passed' ? good : bad;
   const result = report.breakdown === null ? countLine(report) : 'The system broke a rule.';
   return [
-    `${escapeLine(ran.file)}: ${paint(result)}`,
-    ...contractViolationLines(report, page),
-    ...failureLines(report, page),
+    `${escapeLine(outcome.file)}: ${paint(result)}`,
+    ...contractViolationLines(report, reportLayout),
+    ...failureLines(report, reportLayout),
   ];
 }
 
 /** `4 scenarios: 2 passed, 1 failed, 1 cannot run.` */
 function totalText(all: readonly RunOutcome[]): string {
-  const results = all.map((ran) => ('problem' in ran ? 'cannot run' : ran.report.result));
+  const results = all.map((outcome) => ('problem' in outcome ? 'cannot run' : outcome.report.result));
   const counts = ['passed', 'failed', 'undecided', 'cannot run'].flatMap((result) => {
     const count = results.filter((each) => each === result).length;
     return count === 0 ? [] : [`${count} ${result}`];
@@ -113,6 +113,6 @@ function totalText(all: readonly RunOutcome[]): string {
 }
 
 function worstExitCode(all: readonly RunOutcome[]): ExitCode {
-  const codes = all.map((ran) => ('problem' in ran ? EXIT.wrongInput : exitFor(ran.report.result)));
+  const codes = all.map((outcome) => ('problem' in outcome ? EXIT.wrongInput : exitFor(outcome.report.result)));
   return Math.max(...codes) as ExitCode;
 }

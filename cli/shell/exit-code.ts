@@ -16,7 +16,7 @@ export const EXIT = {
   /** Runs of a study are missing. */
   incomplete: 4,
   /** A bug in Peerscope. */
-  defect: 70,
+  internalError: 70,
   /** Ended by the user (128 + SIGINT), after a report of the run so far. */
   interrupted: 130,
   /** Ended by another process (128 + SIGTERM), after the same report. */

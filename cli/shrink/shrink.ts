@@ -72,11 +72,11 @@ export async function shrink(file: string, options: ShrinkOptions, shell: Shell)
   const status = options.quiet === true ? null : new StatusLine(shell);
   let reached = `${counted(failing.failure.event, 'event')}: ${failing.failure.key}`;
   const hasTimeToSearch = within(SEARCH_SHARE);
-  const stories = new Map<FailingScenario, CausalTrace>();
+  const traces = new Map<FailingScenario, CausalTrace>();
   const measure = (smaller: FailingScenario) => {
-    const story = buildCausalTrace(planFromRaw(smaller.scenario, systems), smaller.failure, within(TRACE_SHARE));
-    stories.set(smaller, story);
-    return story.lines.length;
+    const trace = buildCausalTrace(planFromRaw(smaller.scenario, systems), smaller.failure, within(TRACE_SHARE));
+    traces.set(smaller, trace);
+    return trace.lines.length;
   };
   const shrinker = new Shrinker(failing, {
     systems,
@@ -97,17 +97,17 @@ export async function shrink(file: string, options: ShrinkOptions, shell: Shell)
   stopListening();
   status?.leave(escapeLine(reached));
   const isChecked = unlessOutOfTime(() => checkReproducible(best, { systems, hasTime })) ?? false;
-  const story = stories.get(best) ?? causalTraceWithin(planFromRaw(best.scenario, systems), best.failure, hasTime);
+  const trace = traces.get(best) ?? causalTraceWithin(planFromRaw(best.scenario, systems), best.failure, hasTime);
   const why = explainFailure(planFromRaw(best.scenario, systems), best.failure, hasTime);
   const origin = `Found: by shrinking ${file} (it failed after ${formatNumber(failing.failure.event)} events, this one after ${formatNumber(best.failure.event)}).`;
-  const text = `${counterexampleYaml(best.scenario, best.failure, origin)}${toYamlComment(formatCausalTrace(story))}`;
-  const place = named ?? unusedTarget(file, shell);
-  attempt(place, () => writeTo(place, text));
+  const text = `${counterexampleYaml(best.scenario, best.failure, origin)}${toYamlComment(formatCausalTrace(trace))}`;
+  const target = named ?? unusedTarget(file, shell);
+  attempt(target, () => writeTo(target, text));
   const { key, property, message } = best.failure;
   const events = { before: failing.failure.event, after: best.failure.event };
-  const found = { file, out: place.path, key, property, message, events, runs: shrinker.runs, checked: isChecked };
-  if (options.json === true) printJson(shell, { ...found, scenario: best.scenario, story, why });
-  else printLines(shell, resultLines({ ...found, story, why }, layoutFor(shell, options.color)));
+  const found = { file, out: target.path, key, property, message, events, runs: shrinker.runs, checked: isChecked };
+  if (options.json === true) printJson(shell, { ...found, scenario: best.scenario, story: trace, why });
+  else printLines(shell, resultLines({ ...found, story: trace, why }, layoutFor(shell, options.color)));
   return signal === null ? EXIT.ok : exitAfter(signal);
 }
 
@@ -163,16 +163,16 @@ function checkReproducible({ scenario, failure }: FailingScenario, { systems, ha
 function unusedTarget(file: string, { env }: Shell): OutputTarget {
   const [, base = file, ending = '.yaml'] = /^(.*?)(\.ya?ml)?$/s.exec(file) ?? [];
   for (let n = 1; ; n++) {
-    const place = resolveTarget(`${base}-small${n === 1 ? '' : `-${n}`}${ending}`, env);
-    if (place.holds === 'nothing') return place;
+    const target = resolveTarget(`${base}-small${n === 1 ? '' : `-${n}`}${ending}`, env);
+    if (target.holds === 'nothing') return target;
   }
 }
 
 /** Before the search starts. @throws InputError if no file can be written there. */
-function checkWritable(place: OutputTarget): void {
-  attempt(place, () => {
-    const draft = place.holds === 'other' ? place.file : createTempFile(place.file);
-    if (draft !== place.file) rmSync(draft);
+function checkWritable(target: OutputTarget): void {
+  attempt(target, () => {
+    const temporary = target.holds === 'other' ? target.file : createTempFile(target.file);
+    if (temporary !== target.file) rmSync(temporary);
   });
 }
 
@@ -198,8 +198,8 @@ interface ShrinkResult {
   readonly why: readonly string[];
 }
 
-function resultLines(shrunk: ShrinkResult, { palette, width }: Layout): readonly string[] {
-  const { out, property, message, events, runs, checked, story, why } = shrunk;
+function resultLines(result: ShrinkResult, { palette, width }: Layout): readonly string[] {
+  const { out, property, message, events, runs, checked, story: trace, why } = result;
   const size = `It fails after ${counted(events.after, 'event')}; the original after ${formatNumber(events.before)}. Found in ${counted(runs, 'run')}.`;
   return [
     palette.heading(property),
@@ -208,7 +208,7 @@ function resultLines(shrunk: ShrinkResult, { palette, width }: Layout): readonly
     ...(checked ? [] : paragraph('There was no time to check that it fails in every run.', 2, width)),
     '',
     palette.heading('What leads to it'),
-    ...causalTraceLines(story, palette, width),
+    ...causalTraceLines(trace, palette, width),
     '',
     palette.heading('Why'),
     ...why.flatMap((text) => paragraph(escapeLine(text), 2, width)),
@@ -217,8 +217,8 @@ function resultLines(shrunk: ShrinkResult, { palette, width }: Layout): readonly
   ];
 }
 
-function causalTraceLines(story: CausalTrace, palette: Palette, width: number): readonly string[] {
-  const lines = formatCausalTrace(story).map(escapeLine);
+function causalTraceLines(trace: CausalTrace, palette: Palette, width: number): readonly string[] {
+  const lines = formatCausalTrace(trace).map(escapeLine);
   return lines.flatMap((line, index) => {
     const [, time, text] = /^( *\S+ {2})(.*)$/.exec(line) ?? ['', '', line];
     const shown = hangingIndent(time, text, 2, width);

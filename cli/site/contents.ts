@@ -72,13 +72,10 @@ export function loadSiteRun(file: string, bytes: Uint8Array, systems: Systems): 
 }
 
 /** The lessons, as the first page lists them. */
-export function lessonEntries(
-  runs: readonly SiteRun[],
-  addressOf: (run: SiteRun) => string,
-): Omit<Contents, 'systems'> {
+export function lessonEntries(runs: readonly SiteRun[], pageUrl: (run: SiteRun) => string): Omit<Contents, 'systems'> {
   const lessons = runs.flatMap((run) => {
     const { lesson, system } = run;
-    return lesson === null ? [] : { ...lesson, name: basename(run.name), system, address: addressOf(run) };
+    return lesson === null ? [] : { ...lesson, name: basename(run.name), system, address: pageUrl(run) };
   });
   const entryOf = (parts: typeof lessons): LessonEntry => {
     const [{ name, title, system, details }] = parts;

@@ -31,8 +31,8 @@ export function docPages(root: string): readonly DocPage[] {
 const docLinks = (file: string): MarkedExtension => ({
   renderer: {
     link({ href, tokens }: Tokens.Link) {
-      const [address, text] = [rewriteLink(href, file), this.parser.parseInline(tokens)];
-      return address === null ? text : `<a href="${address}">${text}</a>`;
+      const [url, text] = [rewriteLink(href, file), this.parser.parseInline(tokens)];
+      return url === null ? text : `<a href="${url}">${text}</a>`;
     },
   },
 });
@@ -64,9 +64,9 @@ const slugify = (heading: string) =>
 
 /** Links lead to other pages of the site. The sources are not there: null. */
 function rewriteLink(href: string, from: string): string | null {
-  const [path, place] = href.split('#');
+  const [path, fragment] = href.split('#');
   if (/^\w+:/.test(href) || path === '') return href;
   const target = posix.join(posix.dirname(from), path);
   if (!/^(docs\/.*\.md|scenarios\/.*\.yaml)$/.test(target)) return null;
-  return path.replace(/\.\w+$/, '.html') + (place === undefined ? '' : `#${place}`);
+  return path.replace(/\.\w+$/, '.html') + (fragment === undefined ? '' : `#${fragment}`);
 }

@@ -36,10 +36,10 @@ export const encodePath = (path: string) => path.split('/').map(encodeURICompone
 /** @param hasPage whether the file is a run with a page. */
 export function followLinks(
   start: string | undefined,
-  reading: SiteContext,
+  context: SiteContext,
   hasPage: (name: string) => boolean,
 ): LinkedFiles {
-  const { folder, env, errors: mistakes } = reading;
+  const { folder, env, errors } = context;
   const linked: LinkedFiles = {
     pages: new Map(),
     files: new Map(),
@@ -63,11 +63,11 @@ export function followLinks(
       if (path === '' || /^([a-z][\w+.-]*:|\/\/)/i.test(href)) return href;
       const target = resolveLink(path, name, folder.names);
       if (target === undefined) {
-        mistakes.push(`${locateText(href, file, text)}: ${href}: ${NOT_PUBLIC}`);
+        errors.push(`${locateText(href, file, text)}: ${href}: ${NOT_PUBLIC}`);
         return null;
       }
       // A run with a mistake is reported already. A study has no page either, and is linked as a file.
-      if (isRun(target) && mistakes.some((each) => each.startsWith(`${folder.pathOf(target)}:`)) && !hasPage(target))
+      if (isRun(target) && errors.some((each) => each.startsWith(`${folder.pathOf(target)}:`)) && !hasPage(target))
         return null;
       linked.reached.add(target);
       return encodePath(posix.relative(posix.dirname(pathOf(name)), pathOf(target))) + rest;
@@ -79,8 +79,8 @@ export function followLinks(
 
 /** As on GitHub, `/` is the folder itself, and a link to a folder leads to its README. */
 function resolveLink(path: string, from: string, names: readonly string[]): string | undefined {
-  const plain = orNull(() => decodeURIComponent(path)) ?? path;
-  const target = posix.join(plain.startsWith('/') ? '.' : posix.dirname(from), plain);
+  const decoded = orNull(() => decodeURIComponent(path)) ?? path;
+  const target = posix.join(decoded.startsWith('/') ? '.' : posix.dirname(from), decoded);
   return [target, posix.join(target, 'README.md')].find((name) => names.includes(name));
 }
 
@@ -94,8 +94,8 @@ function redirect(token: Token, follow: (href: string) => string | null): void {
     token.text = (token.text as string)
       .replace(/<!--.*?-->/gs, '')
       .replace(/(\s(?:href|src)=)(["'])(.*?)\2/g, (_, key, quote, href) => {
-        const address = follow(href);
-        return address === null ? '' : `${key}${quote}${address.replaceAll("'", '%27')}${quote}`;
+        const url = follow(href);
+        return url === null ? '' : `${key}${quote}${url.replaceAll("'", '%27')}${quote}`;
       });
   }
 }

@@ -25,15 +25,15 @@ type Systems = ReadonlyMap<string, System>;
 export const isRun = (name: string) => /\.(ya?ml|recording)$/.test(name);
 
 /** By the names of their files. */
-export function ownRuns(reading: SiteContext, systems: Systems): ReadonlyMap<string, SiteRun> {
+export function ownRuns(context: SiteContext, systems: Systems): ReadonlyMap<string, SiteRun> {
   const runs = new Map<string, SiteRun>();
-  for (const name of reading.folder.names.filter(isRun)) {
+  for (const name of context.folder.names.filter(isRun)) {
     try {
-      const run = (name.endsWith('.recording') ? loadRecordingFile : loadScenarioFile)(name, reading, systems);
+      const run = (name.endsWith('.recording') ? loadRecordingFile : loadScenarioFile)(name, context, systems);
       if (run !== null) runs.set(name, run);
     } catch (error) {
       if (!(error instanceof InputError || error instanceof RecordingError)) throw error;
-      reading.errors.push(error.message);
+      context.errors.push(error.message);
     }
   }
   return runs;
@@ -52,7 +52,7 @@ function loadScenarioFile(name: string, { folder, env }: SiteContext, systems: S
   return loadSiteRun(file, new TextEncoder().encode(withDataFiles(text, file, [], env)), systems);
 }
 
-function loadRecordingFile(name: string, { folder, env, errors: mistakes }: SiteContext, systems: Systems): SiteRun {
+function loadRecordingFile(name: string, { folder, env, errors }: SiteContext, systems: Systems): SiteRun {
   const file = folder.pathOf(name);
   const bytes = readRecordingBytes(file, env);
   const text = decodeTextLossy(bytes);
@@ -61,7 +61,7 @@ function loadRecordingFile(name: string, { folder, env, errors: mistakes }: Site
     const next = run.lesson?.details.next?.name;
     if (next !== undefined && !folder.names.includes(posix.join(posix.dirname(name), `${next}.recording`))) {
       const what = `there is no ${next}.recording beside this lesson`;
-      mistakes.push(formatRecordingProblem(file, text, { path: ['lesson', 'next', 'name'], what }));
+      errors.push(formatRecordingProblem(file, text, { path: ['lesson', 'next', 'name'], what }));
     }
     return run;
   } catch (error) {

@@ -31,9 +31,9 @@ export async function ownSite(named: string, shell: Shell): Promise<OwnSite> {
     throw new InputError(`${named}: ${what}\n  hint: ${commandName(env)} new ${named} --for course`);
   }
   const own = (shell.systemsOption() === undefined ? findProjectModule(env, named) : null) ?? ownModule(shell);
-  const reading: SiteContext = { folder, env, errors: [] };
-  const runs = ownRuns(reading, await addOwnSystems(builtIn, own));
-  const { pages, files, reached } = followLinks(start, reading, (name) => runs.has(name));
+  const context: SiteContext = { folder, env, errors: [] };
+  const runs = ownRuns(context, await addOwnSystems(builtIn, own));
+  const { pages, files, reached } = followLinks(start, context, (name) => runs.has(name));
   const name = basename(resolveUserPath(named, env));
   const home = pages.get(start ?? '') ?? { title: name, html: `<h1>${escapeHtml(name)}</h1>` };
   const contents = buildContents([...runs].filter(([name]) => !reached.has(name)));
@@ -41,7 +41,7 @@ export async function ownSite(named: string, shell: Shell): Promise<OwnSite> {
   // The menu of languages leads there.
   const manual = docPages(PROJECT).filter((page) => page.name === 'docs/languages');
   return {
-    errors: reading.errors,
+    errors: context.errors,
     files: new Map([
       ...(await commonFiles(own)),
       ...manual.map((page) => text(`${page.name}.html`, page, false)),

@@ -47,8 +47,8 @@ export function respond(url: string, files: Files): HttpResponse {
   const content = name === null ? undefined : files.get(name);
   if (name !== null && content !== undefined)
     return { status: 200, type: TYPES[extname(name).toLowerCase()] ?? 'text/plain', content };
-  const said = path === null ? 'This is no address of a page.' : 'There is no such page.';
-  return { status: path === null ? 400 : 404, type: TYPES['.html'], content: `${said} <a href="/">Home</a>` };
+  const message = path === null ? 'This is no address of a page.' : 'There is no such page.';
+  return { status: path === null ? 400 : 404, type: TYPES['.html'], content: `${message} <a href="/">Home</a>` };
 }
 
 /** The path in a request, or null if it cannot be read, such as `/100%`. */

@@ -49,7 +49,7 @@ export async function commonFiles(...modules: readonly (string | null)[]): Promi
     // "Save as one page" puts a run into it.
     ['one-page.txt', renderHtmlFile('A run', null, { page, engine, style })],
     ...[...readTranslationFiles()].map(
-      ([code, catalogue]) => [`languages/${code}.json`, JSON.stringify(catalogue)] as const,
+      ([code, translations]) => [`languages/${code}.json`, JSON.stringify(translations)] as const,
     ),
     ['run.html', runPage('run.html', 'A run', null)],
     ['edit.html', editorPage()],

@@ -25,11 +25,11 @@ export async function web(source: string | undefined, options: WebOptions, shell
   }
   const folder = resolveUserPath(build, shell.env);
   if (force !== true) refuseIfUsed(folder, build);
-  const { files, errors: mistakes } = await buildSite(source, shell);
+  const { files, errors } = await buildSite(source, shell);
   tryOrExplain(`--build: ${build}`, () => write(files, folder));
   shell.err.write(`${escapeLine(build)}: ${files.size} files for any web host; the first page is index.html\n`);
   // A script that publishes the site must notice a missing lesson.
-  return mistakes.length === 0 ? EXIT.ok : EXIT.wrongInput;
+  return errors.length === 0 ? EXIT.ok : EXIT.wrongInput;
 }
 
 async function buildSite(source: string | undefined, shell: Shell): Promise<OwnSite> {
@@ -38,7 +38,7 @@ async function buildSite(source: string | undefined, shell: Shell): Promise<OwnS
     return { files: await siteFiles(await shell.systems(), ownModule(shell), leaveOut), errors: [] };
   }
   const site = await ownSite(source, shell);
-  for (const mistake of site.errors) shell.err.write(`${escapeText(mistake)}\n`);
+  for (const message of site.errors) shell.err.write(`${escapeText(message)}\n`);
   if (site.errors.length > 0)
     shell.err.write(`${escapeLine(source)} has ${counted(site.errors.length, 'mistake')}. All else is on the site.\n`);
   return site;

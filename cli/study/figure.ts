@@ -53,7 +53,7 @@ const SERIES_OFFSET = 7;
 const LOG_AXIS_RATIO = 20;
 
 /** @param links the address of a run for each cell; none for a plot without links. */
-export function renderFigure(panel: Panel, look: PlotStyle, links: readonly string[] = []): string {
+export function renderFigure(panel: Panel, style: PlotStyle, links: readonly string[] = []): string {
   const { name, scale, factors, rows } = panel;
   const factor = factors[panel.x] as Factor | undefined;
   const isSampled = factor?.levels.length === 0;
@@ -62,26 +62,26 @@ export function renderFigure(panel: Panel, look: PlotStyle, links: readonly stri
   const axis = verticalAxis(all, panel.isLogarithmic);
   const series = groupSeries(
     all.map((point) => clampToAxis(point, axis)),
-    look,
+    style,
   );
   const { document } = parseHTML('<html><body></body></html>');
   const svg = Plot.plot({
     document,
-    ...look.options,
+    ...style.options,
     x: {
       label: factor === undefined ? null : withUnit(factor.name, factor),
       labelAnchor: 'center',
       ...across,
-      ...look.x,
+      ...style.x,
     },
-    y: { label: heading(name, scale), grid: true, ...axis, ...look.y },
-    marks: [...series.flatMap((each) => seriesMarks(each, isSampled)), ...look.legend(series)],
+    y: { label: heading(name, scale), grid: true, ...axis, ...style.y },
+    marks: [...series.flatMap((each) => seriesMarks(each, isSampled)), ...style.legend(series)],
   });
   const element = svg as unknown as SvgElement;
   // Neither a page with a policy nor a program for drawings needs the styles of Plot.
   element.removeAttribute('style');
   element.removeAttribute('class');
-  for (const [key, value] of Object.entries(look.attributes)) element.setAttribute(key, value);
+  for (const [key, value] of Object.entries(style.attributes)) element.setAttribute(key, value);
   return element.outerHTML.replace(/<style>[^<]*<\/style>/, '');
 }
 
@@ -167,32 +167,32 @@ function verticalAxis(points: readonly Point[], isLogarithmic: boolean): Vertica
     .flatMap(({ value, low, high, published }) => [value, low, high, published])
     .filter(Number.isFinite);
   if (numbers.length === 0) return { type: 'linear', domain: [0, 1] };
-  const [least, most] = [Math.min(...numbers), Math.max(...numbers)];
-  if (isLogarithmic && most > 0) {
-    const leastAboveZero = Math.min(...numbers.filter((number) => number > 0));
-    return logarithmicAxis(least > 0 ? least : leastAboveZero / 2, most);
+  const [min, max] = [Math.min(...numbers), Math.max(...numbers)];
+  if (isLogarithmic && max > 0) {
+    const minPositive = Math.min(...numbers.filter((number) => number > 0));
+    return logarithmicAxis(min > 0 ? min : minPositive / 2, max);
   }
   // Values that are all alike would look the same on an axis from 0.
-  return { type: 'linear', domain: [least < most / 2 ? Math.min(0, least) : least, most], nice: true };
+  return { type: 'linear', domain: [min < max / 2 ? Math.min(0, min) : min, max], nice: true };
 }
 
 /** With a mark at 1, 2, 5, 10, …; over many powers of ten only at these. */
-function logarithmicAxis(least: number, most: number): VerticalAxis {
-  const digits = most / least < 2000 ? [1, 2, 5] : [1];
+function logarithmicAxis(min: number, max: number): VerticalAxis {
+  const digits = max / min < 2000 ? [1, 2, 5] : [1];
   const powers = Array.from({ length: 30 }, (_, index) => index - 15);
   const marks = powers.flatMap((power) => digits.map((digit) => Number(`${digit}e${power}`)));
-  const ticks = marks.filter((mark) => mark >= least && mark <= most);
-  return { type: 'log', domain: [least, most], ticks, tickFormat: (mark: number) => formatNumber(mark) };
+  const ticks = marks.filter((mark) => mark >= min && mark <= max);
+  return { type: 'log', domain: [min, max], ticks, tickFormat: (mark: number) => formatNumber(mark) };
 }
 
 /** An interval may go beyond the axis: up to a time that never ended, or on a logarithmic one down to 0. */
-function clampToAxis(point: Point, { domain: [least, most] }: VerticalAxis): Point {
+function clampToAxis(point: Point, { domain: [min, max] }: VerticalAxis): Point {
   const { value, low, high } = point;
   return {
     ...point,
-    value: value >= least && value <= most ? value : Number.NaN,
-    low: Math.min(most, Math.max(least, low)),
-    high: Math.min(most, high),
+    value: value >= min && value <= max ? value : Number.NaN,
+    low: Math.min(max, Math.max(min, low)),
+    high: Math.min(max, high),
   };
 }
 

@@ -30,15 +30,15 @@ export function journalName(shard: Shard | null): string {
  * @throws InputError if two lines disagree about one run.
  */
 export function readJournals(folders: readonly string[], env: Shell['env']): readonly JournalLine[] {
-  const lines = new Map<string, { readonly line: JournalLine; readonly place: string }>();
+  const lines = new Map<string, { readonly line: JournalLine; readonly location: string }>();
   for (const file of folders.flatMap((folder) => listJournals(folder, env))) {
     for (const [index, line] of ([...readJournal(file, env)] as JournalLine[]).entries()) {
-      const place = `${file}:${index + 1}`;
+      const location = `${file}:${index + 1}`;
       const key = `${line.code} ${line.run}`;
       const known = lines.get(key);
       if (known !== undefined && known.line.fingerprint !== line.fingerprint)
-        throw new InputError(`${place}: this run has another fingerprint than in ${known.place}`);
-      lines.set(key, known ?? { line, place });
+        throw new InputError(`${location}: this run has another fingerprint than in ${known.location}`);
+      lines.set(key, known ?? { line, location });
     }
   }
   return [...lines.values()].map(({ line }) => line);

@@ -75,8 +75,8 @@ function withOptions(root: Tree, { vary = [], set = [], measure, repeat }: Study
   if (root.kind !== 'map') return root;
   const entries = new Map(root.entries);
   const put = (key: string, option: string, value: unknown) => {
-    const spot: ValueSource = { kind: 'option', option };
-    entries.set(key, { keySource: spot, tree: treeFromRaw(value, spot) } satisfies MapEntry);
+    const source: ValueSource = { kind: 'option', option };
+    entries.set(key, { keySource: source, tree: treeFromRaw(value, source) } satisfies MapEntry);
   };
   if (vary.length > 0)
     put('vary', '--vary', Object.fromEntries(vary.map((text) => parseAssignment('--vary', text, parseLevels))));

@@ -26,9 +26,9 @@ export function panelLines({ name, scale, factors, rows }: Panel, palette: Palet
   ]);
   const lines = [head.map(palette.dim), ...texts];
   const used = Math.max(...table(lines, aligns, 2, width).map(widthOf));
-  const room = Math.max(10, Math.min(60, width - used - 2));
+  const axisWidth = Math.max(10, Math.min(60, width - used - 2));
   const ends = rows.flatMap((row) => axisValues(row, scale));
-  const axis = { low: Math.min(...ends), high: Math.max(...ends), width: room };
+  const axis = { low: Math.min(...ends), high: Math.max(...ends), width: axisWidth };
   const drawn = lines.map((line, index) =>
     index === 0 ? line : [...line, drawInterval(rows[index - 1], scale, axis)],
   );

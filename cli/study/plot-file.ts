@@ -30,14 +30,14 @@ export function plotFile(panel: Panel): string {
 }
 
 function paperStyle(panel: Panel): PlotStyle {
-  const room = Math.max(...panel.rows.map((row) => seriesName(row, panel).length)) * CHARACTER;
+  const legendWidth = Math.max(...panel.rows.map((row) => seriesName(row, panel).length)) * CHARACTER;
   const title = { labelAnchor: 'center', labelArrow: 'none' } as const;
   const caption = panel.scale.isMedian ? 'medians with 95 % intervals; ∞: it did not end' : 'means with 95 % intervals';
   return {
     attributes: ATTRIBUTES,
     options: {
-      ...{ width: 640 + room, height: 400, inset: 12 },
-      ...{ marginTop: 40, marginLeft: 70, marginRight: 50 + room, marginBottom: 50 },
+      ...{ width: 640 + legendWidth, height: 400, inset: 12 },
+      ...{ marginTop: 40, marginLeft: 70, marginRight: 50 + legendWidth, marginBottom: 50 },
     },
     x: { ...title, labelOffset: 42 },
     y: { ...title, labelOffset: 60 },
@@ -51,9 +51,9 @@ function paperStyle(panel: Panel): PlotStyle {
 }
 
 function legendEntry({ name, colour, symbol }: Series, index: number): readonly Plot.Markish[] {
-  const place = { frameAnchor: 'top-right', dy: index * LINE + 8 } as const;
+  const position = { frameAnchor: 'top-right', dy: index * LINE + 8 } as const;
   return [
-    Plot.dot([name], { ...place, dx: 24, r: 5, symbol, fill: colour }),
-    Plot.text([name], { ...place, dx: 36, textAnchor: 'start', lineAnchor: 'middle' }),
+    Plot.dot([name], { ...position, dx: 24, r: 5, symbol, fill: colour }),
+    Plot.text([name], { ...position, dx: 36, textAnchor: 'start', lineAnchor: 'middle' }),
   ];
 }

@@ -5,7 +5,7 @@ import type { Report } from '../../sim/report/report.ts';
 import { hangingIndent, type ReportLayout, table } from './layout.ts';
 
 /** The faults and what they changed, and all other actions that changed nothing. */
-export function faultLines({ faults, scenario }: Report, page: ReportLayout): readonly string[] {
+export function faultLines({ faults, scenario }: Report, layout: ReportLayout): readonly string[] {
   const shown = faults.filter(({ isFault, nothingBecause }) => isFault || nothingBecause !== null);
   if (shown.length === 0) return [];
   const real = shown.filter(({ nothingBecause }) => nothingBecause === null);
@@ -15,19 +15,19 @@ export function faultLines({ faults, scenario }: Report, page: ReportLayout): re
     formatNumber(struck),
     formatNumber(changed),
   ]);
-  const head = ['', 'line', 'struck', 'changed'].map((cell) => page.palette.dim(cell));
+  const head = ['', 'line', 'struck', 'changed'].map((cell) => layout.palette.dim(cell));
   return [
-    ...(rows.length === 0 ? [] : table([head, ...rows], ['left', 'right', 'right', 'right'], 2, page.width)),
+    ...(rows.length === 0 ? [] : table([head, ...rows], ['left', 'right', 'right', 'right'], 2, layout.width)),
     ...shown
       .filter(({ nothingBecause }) => nothingBecause !== null)
-      .flatMap((fault) => noEffectLines(fault, scenario.file, page)),
+      .flatMap((fault) => noEffectLines(fault, scenario.file, layout)),
   ];
 }
 
 /** Faults that never happened, although the run reached its end. The transcript has the others. */
-export function missedFaultLines({ faults, run, scenario }: Report, page: ReportLayout): readonly string[] {
+export function missedFaultLines({ faults, run, scenario }: Report, layout: ReportLayout): readonly string[] {
   const missed = run.ending === 'complete' ? faults.filter(({ struck }) => struck === 0) : [];
-  return missed.flatMap((fault) => noEffectLines(fault, scenario.file, page));
+  return missed.flatMap((fault) => noEffectLines(fault, scenario.file, layout));
 }
 
 /** For the last line of a report: without any change, the run has tested less than it seems. */
@@ -45,6 +45,6 @@ function noEffectLines(
   file: string,
   { palette, width }: ReportLayout,
 ): readonly string[] {
-  const place = line === null ? '' : ` (${file}:${line})`;
-  return hangingIndent('! ', `${label}${place} changed nothing: ${nothingBecause}`, 2, width).map(palette.warning);
+  const location = line === null ? '' : ` (${file}:${line})`;
+  return hangingIndent('! ', `${label}${location} changed nothing: ${nothingBecause}`, 2, width).map(palette.warning);
 }

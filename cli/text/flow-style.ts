@@ -10,9 +10,9 @@ export function formatFlow(value: unknown): string {
 }
 
 /** Like `flow`, but cut at the end of an entry after at most `most` characters. */
-export function formatFlowWithin(value: unknown, most: number): string {
+export function formatFlowWithin(value: unknown, maxLength: number): string {
   const text = formatFlow(value);
-  if (text.length <= most) return text;
-  const end = text.lastIndexOf(', ', most);
-  return `${text.slice(0, end < 0 ? most : end + 2)}…`;
+  if (text.length <= maxLength) return text;
+  const end = text.lastIndexOf(', ', maxLength);
+  return `${text.slice(0, end < 0 ? maxLength : end + 2)}…`;
 }

@@ -53,16 +53,16 @@ export function paragraph(text: string, indent: number, width: number): readonly
 }
 
 /** A paragraph that begins with a mark; its other lines are indented to the text. */
-export function hangingIndent(mark: string, text: string, indent: number, width: number): readonly string[] {
-  const inner = indent + widthOf(mark);
+export function hangingIndent(prefix: string, text: string, indent: number, width: number): readonly string[] {
+  const inner = indent + widthOf(prefix);
   const [first = '', ...rest] = wrapText(text, Math.max(20, width - inner));
-  return [`${' '.repeat(indent)}${mark}${first}`, ...rest.map((line) => ' '.repeat(inner) + line)];
+  return [`${' '.repeat(indent)}${prefix}${first}`, ...rest.map((line) => ' '.repeat(inner) + line)];
 }
 
 /** The definition of a name, if `--definitions` is set. */
-export function definitionLines(name: string, description: string, page: ReportLayout): readonly string[] {
-  if (!page.definitions || description === '') return [];
-  return hangingIndent(`${name}: `, description, 4, page.width).map(page.palette.dim);
+export function definitionLines(name: string, description: string, layout: ReportLayout): readonly string[] {
+  if (!layout.definitions || description === '') return [];
+  return hangingIndent(`${name}: `, description, 4, layout.width).map(layout.palette.dim);
 }
 
 export type Align = 'left' | 'right';
@@ -81,9 +81,9 @@ export function table(
 ): readonly string[] {
   const widths = aligns.map((_, column) => Math.max(0, ...rows.map((row) => widthOf(row[column] ?? ''))));
   const others = widths.slice(1).reduce((sum, each) => sum + GAP + each, 0);
-  const room = width - indent - others;
+  const available = width - indent - others;
   // The first column gets the space that the others leave.
-  const first = Math.min(widths[0], Math.max(room, 0));
+  const first = Math.min(widths[0], Math.max(available, 0));
   return rows.flatMap((row) => {
     const cells = row.slice(1).map((cell, index) => pad(cell, widths[index + 1], aligns[index + 1]));
     const tail = cells.map((cell) => ' '.repeat(GAP) + cell).join('');

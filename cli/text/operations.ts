@@ -11,36 +11,36 @@ import { formatBrief, unitSuffix } from './quantities.ts';
 const COLUMNS = ['completed', 'aborted', 'pending', 'skipped'] as const;
 
 /** Each kind of operation with its counts, then with its verdicts. */
-export function operationLines({ operations, measuredFromUs }: Report, page: ReportLayout): readonly string[] {
+export function operationLines({ operations, measuredFromUs }: Report, layout: ReportLayout): readonly string[] {
   if (operations.length === 0) return [];
   const columns = COLUMNS.filter((column) => column === 'completed' || operations.some((entry) => entry[column] > 0));
-  const head = ['', 'begun', ...columns].map((cell) => page.palette.dim(cell));
+  const head = ['', 'begun', ...columns].map((cell) => layout.palette.dim(cell));
   const rows = operations.map((entry) => [
     entry.plural,
     ...(['begun', ...columns] as const).map((column) => formatNumber(entry[column])),
   ]);
   return [
-    ...table([head, ...rows], ['left', 'right', ...columns.map(() => 'right' as const)], 2, page.width),
-    ...operations.flatMap((entry) => verdictLines(entry, page)),
-    ...operations.flatMap((entry) => warmUpLines(entry, formatDuration(measuredFromUs), page)),
+    ...table([head, ...rows], ['left', 'right', ...columns.map(() => 'right' as const)], 2, layout.width),
+    ...operations.flatMap((entry) => verdictLines(entry, layout)),
+    ...operations.flatMap((entry) => warmUpLines(entry, formatDuration(measuredFromUs), layout)),
   ];
 }
 
 /** Operations that began in the warm-up. */
-function warmUpLines({ plural, warmUp }: OperationsReport, end: string, page: ReportLayout): readonly string[] {
+function warmUpLines({ plural, warmUp }: OperationsReport, end: string, layout: ReportLayout): readonly string[] {
   if (warmUp === undefined) return [];
   const { begun, bad } = warmUp;
   const text = `${formatNumber(begun)} began before ${end} and are not counted${bad === 0 ? '' : `, ${formatNumber(bad)} of them with a bad verdict`}`;
-  return hangingIndent(`${plural}: `, text, 2, page.width);
+  return hangingIndent(`${plural}: `, text, 2, layout.width);
 }
 
-function verdictLines({ plural, verdicts }: OperationsReport, page: ReportLayout): readonly string[] {
+function verdictLines({ plural, verdicts }: OperationsReport, layout: ReportLayout): readonly string[] {
   if (verdicts.length === 0) return [];
   const counts = verdicts.map(
-    (verdict) => `${formatNumber(verdict.count)} ${colourVerdict(verdict, page)} (${formatShare(verdict.share, 2)})`,
+    (verdict) => `${formatNumber(verdict.count)} ${colourVerdict(verdict, layout)} (${formatShare(verdict.share, 2)})`,
   );
-  const defined = verdicts.flatMap(({ verdict, description }) => definitionLines(verdict, description, page));
-  return [...hangingIndent(`${plural}: `, counts.join(', '), 2, page.width), ...defined];
+  const defined = verdicts.flatMap(({ verdict, description }) => definitionLines(verdict, description, layout));
+  return [...hangingIndent(`${plural}: `, counts.join(', '), 2, layout.width), ...defined];
 }
 
 function colourVerdict({ verdict, good }: VerdictReport, { palette }: ReportLayout): string {
@@ -51,19 +51,19 @@ function colourVerdict({ verdict, good }: VerdictReport, { palette }: ReportLayo
 const STATISTICS = ['mean', 'p1', 'p50', 'p90', 'p99', 'max'] as const;
 
 /** One line each, then their histograms. */
-export function distributionLines(report: Report, page: ReportLayout): readonly string[] {
+export function distributionLines(report: Report, layout: ReportLayout): readonly string[] {
   const all = listDistributions(report);
   if (all.length === 0) return [];
-  const head = ['', 'count', ...STATISTICS].map((cell) => page.palette.dim(cell));
+  const head = ['', 'count', ...STATISTICS].map((cell) => layout.palette.dim(cell));
   const rows = all.map(({ name, unit, distribution }) => [
     name + unitSuffix(name, unit),
     formatNumber(distribution.count),
     ...STATISTICS.map((statistic) => formatBrief(distribution[statistic], unit)),
   ]);
   return [
-    ...table([head, ...rows], ['left', ...head.slice(1).map(() => 'right' as const)], 2, page.width),
-    ...table(all.flatMap(histogramRow), ['left', 'right', 'left', 'left'], 2, page.width),
-    ...report.measures.flatMap(({ name, description }) => definitionLines(name, description, page)),
+    ...table([head, ...rows], ['left', ...head.slice(1).map(() => 'right' as const)], 2, layout.width),
+    ...table(all.flatMap(histogramRow), ['left', 'right', 'left', 'left'], 2, layout.width),
+    ...report.measures.flatMap(({ name, description }) => definitionLines(name, description, layout)),
   ];
 }
 

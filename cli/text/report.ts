@@ -16,17 +16,17 @@ import { transcriptLines } from './transcript.ts';
 import { valueLines } from './values.ts';
 import { contractViolationLines, violationLines } from './violations.ts';
 
-export function reportText(report: Report, page: ReportLayout): string {
+export function reportText(report: Report, layout: ReportLayout): string {
   const sections = [
-    headLines(report, page),
-    section('What happened', overviewLines(report, page), page),
-    [...transcriptLines(report, page), ...missedFaultLines(report, page)],
-    section('Was it right?', [...verdictCountLines(report, page), ...warningLines(report, page)], page),
-    section('Expectations', expectationLines(report, page), page),
-    section('What broke', [...contractViolationLines(report, page), ...violationLines(report, page)], page),
-    section('How much', numberLines(report, page), page),
-    ...(page.details ? detailSections(report, page) : []),
-    [...resultLines(report, page), ...(report.why === null ? [] : [`Why? ${report.why}`])],
+    headLines(report, layout),
+    section('What happened', overviewLines(report, layout), layout),
+    [...transcriptLines(report, layout), ...missedFaultLines(report, layout)],
+    section('Was it right?', [...verdictCountLines(report, layout), ...warningLines(report, layout)], layout),
+    section('Expectations', expectationLines(report, layout), layout),
+    section('What broke', [...contractViolationLines(report, layout), ...violationLines(report, layout)], layout),
+    section('How much', numberLines(report, layout), layout),
+    ...(layout.details ? detailSections(report, layout) : []),
+    [...resultLines(report, layout), ...(report.why === null ? [] : [`Why? ${report.why}`])],
   ];
   return `${sections
     .filter((lines) => lines.length > 0)
@@ -34,15 +34,15 @@ export function reportText(report: Report, page: ReportLayout): string {
     .join('\n\n')}\n`;
 }
 
-function detailSections(report: Report, page: ReportLayout): readonly (readonly string[])[] {
+function detailSections(report: Report, layout: ReportLayout): readonly (readonly string[])[] {
   return [
-    section('The run', runLines(report, page), page),
-    section('Operations', operationLines(report, page), page),
-    section('Distributions', distributionLines(report, page), page),
-    section('Metrics', valueLines(report, page), page),
-    section('Messages', messageLines(report, page), page),
-    section('Churn', churnLines(report, page), page),
-    section('Faults', faultLines(report, page), page),
+    section('The run', runLines(report, layout), layout),
+    section('Operations', operationLines(report, layout), layout),
+    section('Distributions', distributionLines(report, layout), layout),
+    section('Metrics', valueLines(report, layout), layout),
+    section('Messages', messageLines(report, layout), layout),
+    section('Churn', churnLines(report, layout), layout),
+    section('Faults', faultLines(report, layout), layout),
   ];
 }
 
@@ -91,47 +91,47 @@ function warningLines({ warnings }: Report, { palette, width }: ReportLayout): r
 const LABELS = { passed: 'holds   ', failed: 'FAILED  ', undecided: 'OPEN    ' } as const;
 const COLOURS = { passed: 'good', failed: 'bad', undecided: 'warning' } as const;
 
-function expectationLines({ expectations, scenario, run }: Report, page: ReportLayout): readonly string[] {
+function expectationLines({ expectations, scenario, run }: Report, layout: ReportLayout): readonly string[] {
   // Why expectations are open is clear if the run ended early: the last line says so.
   const isClear = (result: ExpectationOutcome) =>
     result === 'passed' || (result === 'undecided' && run.ending !== 'complete');
   return expectations.flatMap((expectation) =>
-    isClear(expectation.result) && !page.details
-      ? shortExpectation(expectation, page)
-      : wholeExpectation(expectation, scenario.file, page),
+    isClear(expectation.result) && !layout.details
+      ? shortExpectation(expectation, layout)
+      : wholeExpectation(expectation, scenario.file, layout),
   );
 }
 
 /** The expectations that do not hold, with their reasons. */
-export function failureLines({ expectations, scenario }: Report, page: ReportLayout): readonly string[] {
+export function failureLines({ expectations, scenario }: Report, layout: ReportLayout): readonly string[] {
   return expectations.flatMap((expectation) =>
-    expectation.result === 'passed' ? [] : wholeExpectation(expectation, scenario.file, page),
+    expectation.result === 'passed' ? [] : wholeExpectation(expectation, scenario.file, layout),
   );
 }
 
-function shortExpectation(expectation: ExpectationResult, page: ReportLayout): readonly string[] {
+function shortExpectation(expectation: ExpectationResult, layout: ReportLayout): readonly string[] {
   const { text, result, brief } = expectation;
   return [
-    ...hangingIndent(resultLabel(result, page), `${text}${brief === '' ? '' : ` – ${brief}`}`, 2, page.width),
-    ...couldNotFailLines(expectation, page),
+    ...hangingIndent(resultLabel(result, layout), `${text}${brief === '' ? '' : ` – ${brief}`}`, 2, layout.width),
+    ...couldNotFailLines(expectation, layout),
   ];
 }
 
-function couldNotFailLines({ couldNotFail, result }: ExpectationResult, page: ReportLayout): readonly string[] {
+function couldNotFailLines({ couldNotFail, result }: ExpectationResult, layout: ReportLayout): readonly string[] {
   if (couldNotFail === null) return [];
   const text = `could not have failed: ${couldNotFail}`;
-  return paragraph(text, 2 + LABELS[result].length, page.width).map(page.palette.warning);
+  return paragraph(text, 2 + LABELS[result].length, layout.width).map(layout.palette.warning);
 }
 
-function wholeExpectation(expectation: ExpectationResult, file: string, page: ReportLayout): readonly string[] {
+function wholeExpectation(expectation: ExpectationResult, file: string, layout: ReportLayout): readonly string[] {
   const { text, line, result, finding } = expectation;
-  const place = result === 'passed' || line === null ? '' : ` (${file}:${line})`;
+  const location = result === 'passed' || line === null ? '' : ` (${file}:${line})`;
   return [
-    ...hangingIndent(resultLabel(result, page), text + place, 2, page.width),
+    ...hangingIndent(resultLabel(result, layout), text + location, 2, layout.width),
     ...(finding === expectation.couldNotFail
       ? []
-      : paragraph(finding, 2 + LABELS[result].length, page.width).map(page.palette.dim)),
-    ...couldNotFailLines(expectation, page),
+      : paragraph(finding, 2 + LABELS[result].length, layout.width).map(layout.palette.dim)),
+    ...couldNotFailLines(expectation, layout),
   ];
 }
 

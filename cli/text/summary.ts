@@ -27,8 +27,8 @@ function participantsText({ run, churn }: Report): string {
     ...countIfAny(sum('returns'), 'came back'),
     ...countIfAny(sum('notJoined'), 'could not join'),
   ];
-  const cast = Object.entries(run.roles).map(([role, count]) => counted(count, role));
-  return `In ${formatBrief(run.reachedUs, 'us')}, ${joinWithAnd(cast)} took part${changes.length === 0 ? '' : `: ${joinWithAnd(changes)}`}.`;
+  const roles = Object.entries(run.roles).map(([role, count]) => counted(count, role));
+  return `In ${formatBrief(run.reachedUs, 'us')}, ${joinWithAnd(roles)} took part${changes.length === 0 ? '' : `: ${joinWithAnd(changes)}`}.`;
 }
 
 /** `Clients asked 3,645 times: 2,979 lookups, …`. The transcript of a short run has everything. */
@@ -67,15 +67,15 @@ export function joinWithAnd(parts: readonly string[]): string {
 }
 
 /** How many answers had each verdict. Operations that never went wrong share a line. */
-export function verdictCountLines({ operations }: Report, page: ReportLayout): readonly string[] {
+export function verdictCountLines({ operations }: Report, layout: ReportLayout): readonly string[] {
   const judged = operations.filter(({ verdicts }) => verdicts.length > 0);
   const wentWrong = judged.filter(({ verdicts }) => verdicts.some(isWrong));
   const others = judged.filter((entry) => !wentWrong.includes(entry)).flatMap(({ verdicts }) => verdicts);
   const rows = [
-    ...wentWrong.map(({ plural, verdicts }) => [plural, countsText(verdicts, page)]),
-    ...(others.length === 0 ? [] : [[wentWrong.length === 0 ? 'answers' : 'others', countsText(others, page)]]),
+    ...wentWrong.map(({ plural, verdicts }) => [plural, countsText(verdicts, layout)]),
+    ...(others.length === 0 ? [] : [[wentWrong.length === 0 ? 'answers' : 'others', countsText(others, layout)]]),
   ];
-  return table(rows, ['left', 'left'], 2, page.width);
+  return table(rows, ['left', 'left'], 2, layout.width);
 }
 
 function isWrong({ verdict, good }: VerdictReport): boolean {

@@ -16,31 +16,31 @@ interface Columns {
 
 const GAP = 2;
 
-export function transcriptLines({ transcript }: Report, page: ReportLayout): readonly string[] {
+export function transcriptLines({ transcript }: Report, layout: ReportLayout): readonly string[] {
   const lines = withStepsJoined(transcript.lines);
   const answers = lines.filter((line) => line.kind === 'answer');
   const time = widest(lines.map(({ startUs }) => timeText(startUs)));
   const at = widest(answers.map((line) => line.at));
-  const verdict = widest(answers.map((line) => verdictLabel(line, page)));
-  const room = page.width - 2 - time - GAP - at - GAP - GAP - verdict;
-  const question = Math.min(widest(answers.map((line) => line.question)), Math.max(20, room));
+  const verdict = widest(answers.map((line) => verdictLabel(line, layout)));
+  const available = layout.width - 2 - time - GAP - at - GAP - GAP - verdict;
+  const question = Math.min(widest(answers.map((line) => line.question)), Math.max(20, available));
   const columns = { time, at, question };
   return [
     ...lines.flatMap((line) =>
-      line.kind === 'answer' ? answerLines(line, columns, page) : actionLines(line, columns, page),
+      line.kind === 'answer' ? answerLines(line, columns, layout) : actionLines(line, columns, layout),
     ),
-    ...leftOutLines(transcript, page),
+    ...leftOutLines(transcript, layout),
   ];
 }
 
-function leftOutLines({ leftOut, answers, only }: Report['transcript'], page: ReportLayout): readonly string[] {
+function leftOutLines({ leftOut, answers, only }: Report['transcript'], layout: ReportLayout): readonly string[] {
   if (leftOut === 0 || answers === 'none') return [];
   const hint = answers === 'some' && only.length === 0 ? ': --answers all, or --answers wrong' : '';
-  return paragraph(`${counted(leftOut, 'more answer')}${hint}`, 2, page.width).map(page.palette.dim);
+  return paragraph(`${counted(leftOut, 'more answer')}${hint}`, 2, layout.width).map(layout.palette.dim);
 }
 
 function widest(texts: readonly string[]): number {
-  return texts.reduce((most, text) => Math.max(most, widthOf(text)), 0);
+  return texts.reduce((max, text) => Math.max(max, widthOf(text)), 0);
 }
 
 /** Milliseconds are enough to find the place in the dashboard. */
@@ -67,23 +67,23 @@ function actionLines(
   { palette, width }: ReportLayout,
 ): readonly string[] {
   const text = nothingBecause === null ? what : `${what} (nothing happened: ${nothingBecause})`;
-  const mark = `${timeText(startUs).padStart(time)}${' '.repeat(GAP)}`;
-  return hangingIndent(palette.dim(mark), text, 2, width).map(
+  const prefix = `${timeText(startUs).padStart(time)}${' '.repeat(GAP)}`;
+  return hangingIndent(palette.dim(prefix), text, 2, width).map(
     nothingBecause === null ? palette.heading : palette.warning,
   );
 }
 
-function answerLines(line: AnswerLine, columns: Columns, page: ReportLayout): readonly string[] {
-  const { palette, width } = page;
+function answerLines(line: AnswerLine, columns: Columns, layout: ReportLayout): readonly string[] {
+  const { palette, width } = layout;
   const { startUs, at, question, answer, why } = line;
   const start = `${timeText(startUs).padStart(columns.time)}${' '.repeat(GAP)}${at.padEnd(columns.at)}${' '.repeat(GAP)}`;
   const indent = 2 + start.length;
   const [first, ...rest] = hangingIndent(start, question, 2, indent + columns.question);
   const space = ' '.repeat(Math.max(0, indent + columns.question - first.length) + GAP);
   return [
-    `${first}${space}${verdictLabel(line, page)}`,
+    `${first}${space}${verdictLabel(line, layout)}`,
     ...rest,
-    ...(answer === null ? [] : answerText(answer, indent, page)),
+    ...(answer === null ? [] : answerText(answer, indent, layout)),
     ...(why === null ? [] : paragraph(why, indent, width).map(palette.bad)),
   ];
 }
@@ -100,9 +100,9 @@ function answerText(
   indent: number,
   { palette, width }: ReportLayout,
 ): readonly string[] {
-  const said = text === '' ? [] : hangingIndent('→ ', text, indent, width);
-  if (cells === undefined) return said;
+  const lines = text === '' ? [] : hangingIndent('→ ', text, indent, width);
+  if (cells === undefined) return lines;
   const { columns, rows } = cells;
   const aligned = columns.map(() => 'left' as const);
-  return [...said, ...table([columns.map(palette.dim), ...rows], aligned, indent + 2, width)];
+  return [...lines, ...table([columns.map(palette.dim), ...rows], aligned, indent + 2, width)];
 }

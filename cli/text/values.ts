@@ -5,7 +5,7 @@ import { definitionLines, type ReportLayout, table } from './layout.ts';
 import { formatBrief, valueAndUnit } from './quantities.ts';
 
 /** Numbers of the whole run, numbers of the measured time, then the gauges. */
-export function valueLines({ values, measuredFromUs }: Report, page: ReportLayout): readonly string[] {
+export function valueLines({ values, measuredFromUs }: Report, layout: ReportLayout): readonly string[] {
   const summary = values.filter(({ kind }) => kind === 'summary');
   const gauges = values.filter(({ kind }) => kind === 'gauge');
   const from = `from ${formatDuration(measuredFromUs)} on`;
@@ -16,11 +16,11 @@ export function valueLines({ values, measuredFromUs }: Report, page: ReportLayou
   ].filter(({ members }) => members.length > 0);
   const indent = groups.length > 1 ? 4 : 2;
   return groups.flatMap(({ title, members }) => [
-    ...(groups.length > 1 ? [`  ${page.palette.dim(`${title}:`)}`] : []),
+    ...(groups.length > 1 ? [`  ${layout.palette.dim(`${title}:`)}`] : []),
     ...(members === gauges
-      ? gaugeTable(gauges, indent, page)
-      : table(members.map(valueRow), ALIGNS, indent, page.width)),
-    ...members.flatMap(({ name, description }) => definitionLines(name, description, page)),
+      ? gaugeTable(gauges, indent, layout)
+      : table(members.map(valueRow), ALIGNS, indent, layout.width)),
+    ...members.flatMap(({ name, description }) => definitionLines(name, description, layout)),
   ]);
 }
 

@@ -26,23 +26,23 @@ export function contractViolationLines({ breakdown }: Report, { palette, width }
 const STATES = { summary: 2, details: 4 };
 const STATE_CHARACTERS = { summary: 150, details: 400 };
 
-export function violationLines({ violations }: Report, page: ReportLayout): readonly string[] {
-  return violations.flatMap((violation) => oneViolation(violation, page));
+export function violationLines({ violations }: Report, layout: ReportLayout): readonly string[] {
+  return violations.flatMap((violation) => oneViolation(violation, layout));
 }
 
-function oneViolation(violation: ViolationReport, page: ReportLayout): readonly string[] {
+function oneViolation(violation: ViolationReport, layout: ReportLayout): readonly string[] {
   const { property, description, source, isFailure, timeUs, event, message, command } = violation;
-  const { palette, width } = page;
-  const after = event === null || !page.details ? '' : `, after event ${formatNumber(event)}`;
+  const { palette, width } = layout;
+  const after = event === null || !layout.details ? '' : `, after event ${formatNumber(event)}`;
   const expected = isFailure ? '' : ', as the scenario expects';
   const paint = isFailure ? palette.bad : palette.good;
   return [
     ...paragraph(`${property}: at ${formatDuration(timeUs)}${after}${expected}`, 2, width).map(paint),
     ...(message === null ? [] : message.split('\n').flatMap((line) => paragraph(line, 4, width))),
-    ...(page.definitions
+    ...(layout.definitions
       ? paragraph(source === null ? description : `${description} [${source}]`, 4, width).map(palette.dim)
       : []),
-    ...(isFailure || page.details ? stateLines(violation, page) : []),
+    ...(isFailure || layout.details ? stateLines(violation, layout) : []),
     '    to see it again:',
     `      ${escapeLine(command)}`,
   ];

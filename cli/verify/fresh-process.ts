@@ -10,7 +10,7 @@ import type { TrackRequest, TrackResponse } from './child.ts';
 export class FreshProcess {
   private readonly child: ChildProcess;
   private readonly ready: Promise<void>;
-  private onResponse: ((answer: TrackResponse) => void) | null = null;
+  private onResponse: ((response: TrackResponse) => void) | null = null;
 
   /** @param ownSystems the module of the user's own systems. */
   constructor(ownSystems: string | null) {
@@ -24,8 +24,8 @@ export class FreshProcess {
     this.child.on('exit', (code) => this.onResponse?.({ error: `the fresh process ended with code ${code}` }));
     this.child.on('error', ({ message }) => this.onResponse?.({ error: message }));
     void this.ready.then(() =>
-      this.child.on('message', (answer) => {
-        this.onResponse?.(answer as TrackResponse);
+      this.child.on('message', (response) => {
+        this.onResponse?.(response as TrackResponse);
       }),
     );
   }
@@ -37,10 +37,10 @@ export class FreshProcess {
     });
     await Promise.race([this.ready, exited]);
     this.child.send(request);
-    const answer = await exited;
+    const response = await exited;
     if (this.child.exitCode === EXIT.wrongInput) throw outOfMemory();
-    if ('error' in answer) throw new InternalError(`in a fresh process: ${answer.error}`);
-    return answer.track;
+    if ('error' in response) throw new InternalError(`in a fresh process: ${response.error}`);
+    return response.track;
   }
 
   close(): void {

@@ -88,15 +88,15 @@ interface VerifyContext {
 }
 
 /** All seeds of a scenario, with one new process for them. Stops at the first flaw. */
-async function verifySeeds(source: Source, seeds: number, verifying: VerifyContext): Promise<VerifyResult> {
-  const { shell, status, goesOn } = verifying;
+async function verifySeeds(source: Source, seeds: number, context: VerifyContext): Promise<VerifyResult> {
+  const { shell, status, goesOn } = context;
   const fresh = new FreshProcess(ownModule(shell));
   let events = 0;
   let runs = 0;
   try {
     for (const seed of chooseSeeds(source.plan.seed, seeds)) {
       if (!goesOn()) break;
-      const { flaw, track } = await verifySeed(source, seed, fresh, verifying);
+      const { flaw, track } = await verifySeed(source, seed, fresh, context);
       runs++;
       events += track.events;
       status?.show(() => escapeLine(`${source.file}: seed ${runs} of ${seeds}, ${counted(events, 'event')}`));
@@ -143,15 +143,15 @@ async function verifySeed(
   if (!goesOn()) return { track, flaw: null };
   const difference = firstDifference(track, await elsewhere);
   if (difference !== null) return { track, flaw: { kind: 'DIFFERENT', lines: differenceElsewhere(plan, difference) } };
-  const { breakdown } = lockstep.left.simulation;
-  return { track, flaw: breakdown === null ? null : { kind: 'BROKEN', lines: contractViolationLines(breakdown) } };
+  const { breakdown: violation } = lockstep.left.simulation;
+  return { track, flaw: violation === null ? null : { kind: 'BROKEN', lines: contractViolationLines(violation) } };
 }
 
-function contractViolationLines(breakdown: ContractViolation): readonly string[] {
-  const { rule, timeUs, event } = breakdown;
+function contractViolationLines(violation: ContractViolation): readonly string[] {
+  const { rule, timeUs, event } = violation;
   return [
     `  all runs end at event ${event}, at ${formatDuration(timeUs)}: the system breaks the rule "${rule}"`,
-    `    ${formatContractViolation(breakdown)}`,
+    `    ${formatContractViolation(violation)}`,
   ];
 }
 

@@ -3,7 +3,7 @@ import type { CheckResult, Property, ProtocolTypes, World } from '../../sim/prot
 import type { AnySystem } from './scenario.ts';
 
 /** Null or true if all is well; false, or a sentence that says what is wrong, if not. */
-export type Check<P extends ProtocolTypes> = (world: World<P>, judged: unknown) => CheckResult;
+export type Check<P extends ProtocolTypes> = (world: World<P>, judgeState: unknown) => CheckResult;
 
 /** Names of the system's own properties, or new ones with their names. */
 export type Checks<P extends ProtocolTypes> = readonly string[] | Readonly<Record<string, Check<P>>>;

@@ -56,8 +56,8 @@ export function fuzz<P extends ProtocolTypes, Settings>(
   });
 }
 
-function* seedsUpTo(most: number): Generator<number> {
-  for (let seed = 1; seed <= most; seed++) yield seed;
+function* seedsUpTo(count: number): Generator<number> {
+  for (let seed = 1; seed <= count; seed++) yield seed;
 }
 
 /** The command does not know the properties that the test adds, so the scenario does not name them. */
@@ -71,13 +71,13 @@ function scenarioText<P extends ProtocolTypes, Settings>(
   return counterexampleYaml(known, failure, `Found: by the test "${test}", with seed ${seed}.`);
 }
 
-function failureMessage({ seed, original, small, story, why }: FuzzFailure, toSeeIt: readonly string[]): string {
+function failureMessage({ seed, original, small, trace, why }: FuzzFailure, toSeeIt: readonly string[]): string {
   const { property, message, event, text } = small.failure;
   return [
     `${property}: ${message}`,
     '',
     'What leads to it',
-    ...formatCausalTrace(story).map((line) => `  ${line}`),
+    ...formatCausalTrace(trace).map((line) => `  ${line}`),
     '',
     'Why',
     ...why.map((line) => `  ${line}`),

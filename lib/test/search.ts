@@ -16,7 +16,7 @@ export interface FuzzFailure {
   /** As it was found, and after it was made small. */
   readonly original: FailingScenario;
   readonly small: FailingScenario;
-  readonly story: CausalTrace;
+  readonly trace: CausalTrace;
   readonly why: readonly string[];
 }
 
@@ -33,9 +33,9 @@ export async function findFailure(
   for (const seed of seeds) {
     if (!hasTime()) return null;
     const scenario = scenarioForSeed(base, String(seed), systems);
-    const trial = unlessOutOfTime(() => runScenario(scenario, { systems, strict: true, hasTime }));
-    if (trial === null) return null;
-    if (trial.failures.length > 0) return shrinkAndExplain(scenario, seed, systems);
+    const outcome = unlessOutOfTime(() => runScenario(scenario, { systems, strict: true, hasTime }));
+    if (outcome === null) return null;
+    if (outcome.failures.length > 0) return shrinkAndExplain(scenario, seed, systems);
     await yieldToRunner();
   }
   return null;
@@ -49,8 +49,8 @@ async function shrinkAndExplain(scenario: RawMap, seed: number, systems: Systems
   if (original === null) throw new Error(`seed ${seed} fails only sometimes, so the system is not deterministic`);
   const small = await new Shrinker(original, { systems, hasTime: budget(), turn: yieldToRunner }).run();
   const plan = planFromRaw(small.scenario, systems);
-  const story = causalTraceWithin(plan, small.failure, budget());
-  return { seed, original, small, story, why: explainFailure(plan, small.failure, budget()) };
+  const trace = causalTraceWithin(plan, small.failure, budget());
+  return { seed, original, small, trace, why: explainFailure(plan, small.failure, budget()) };
 }
 
 /** Events for all runs together. */

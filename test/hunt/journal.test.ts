@@ -29,7 +29,7 @@ describe('results of a hunt', () => {
       count: 3,
       onFound: () => {},
     });
-  const zombies = ({ findings }: HuntResults) =>
+  const zombies = ({ counterexamples: findings }: HuntResults) =>
     findings.filter(({ failure }) => failure.property === 'no zombie').map(({ firstSeed, file }) => [firstSeed, file]);
 
   test('leave the plain name of a finding to an earlier seed that was cut off', () => {

@@ -66,7 +66,7 @@ describe('the state of the page', () => {
     const run = ring();
     run.press('x', 'c', '>', 'left', 'x', 'j');
     expect(
-      stateOf(run).lines.map(({ parent, changes }) => [parent, changes.map(({ text }) => text.split(' ')[0])]),
+      stateOf(run).branches.map(({ parent, changes }) => [parent, changes.map(({ text }) => text.split(' ')[0])]),
     ).toEqual([
       [null, []],
       [0, ['crash']],

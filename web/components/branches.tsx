@@ -16,7 +16,7 @@ export function Branches({ page, act }: BranchesProps) {
   return (
     <section className="branches">
       <BranchList page={page} act={act} parent={null} />
-      {page.lines.length === 1 && (
+      {page.branches.length === 1 && (
         <p className="hint">
           {t('What if …? Change the world, and a branch starts here: select a process and crash it.')}
         </p>
@@ -26,22 +26,22 @@ export function Branches({ page, act }: BranchesProps) {
 }
 
 function BranchList({ page, act, parent }: BranchesProps & { readonly parent: number | null }) {
-  const lines = page.lines.filter((line) => line.parent === parent);
-  if (lines.length === 0) return null;
+  const children = page.branches.filter((branch) => branch.parent === parent);
+  if (children.length === 0) return null;
   return (
     <ul>
-      {lines.map((line) => (
-        <li key={line.id}>
-          <Branch line={line} act={act} />
-          <BranchList page={page} act={act} parent={line.id} />
+      {children.map((branch) => (
+        <li key={branch.id}>
+          <Branch branch={branch} act={act} />
+          <BranchList page={page} act={act} parent={branch.id} />
         </li>
       ))}
     </ul>
   );
 }
 
-function Branch({ line, act }: { readonly line: BranchView; readonly act: Act }) {
-  const { id, name, isCurrent, parent, changes, seenUpTo } = line;
+function Branch({ branch, act }: { readonly branch: BranchView; readonly act: Act }) {
+  const { id, name, isCurrent, parent, changes, seenUpTo } = branch;
   return (
     <div className={isCurrent ? 'branch current' : 'branch'}>
       <button type="button" aria-current={isCurrent} onClick={() => act({ kind: 'switchTo', timeline: id })}>
@@ -62,17 +62,17 @@ function Branch({ line, act }: { readonly line: BranchView; readonly act: Act })
 }
 
 /** What the last action has found: a comparison, or why the run stopped. */
-export function ResultDialog({ page: { finding }, act }: BranchesProps) {
+export function ResultDialog({ page: { alert }, act }: BranchesProps) {
   const onClose = () => act({ kind: 'dismiss' });
-  if (finding === null) return null;
-  if (finding.kind === 'difference') return <Comparison difference={finding.difference} onClose={onClose} />;
+  if (alert === null) return null;
+  if (alert.kind === 'difference') return <Comparison difference={alert.difference} onClose={onClose} />;
   const title =
-    finding.kind === 'divergence'
+    alert.kind === 'divergence'
       ? t('The run differs from the recording')
       : t('The run ends here: the system broke a rule');
   return (
     <Dialog title={title} onClose={onClose}>
-      <pre>{finding.lines.join('\n')}</pre>
+      <pre>{alert.lines.join('\n')}</pre>
     </Dialog>
   );
 }
@@ -86,15 +86,15 @@ function Comparison({ difference, onClose }: { readonly difference: Difference; 
           event: lastCommonEvent.toLocaleString(language()),
           time: formatClock(lastCommonUs, 3),
         })}{' '}
-        {lines.flatMap((line, index) => injected[index].map((label) => `${tRun(line)}: ${tRun(label)}. `))}
+        {lines.flatMap((branch, index) => injected[index].map((label) => `${tRun(branch)}: ${tRun(label)}. `))}
       </p>
       <p>{same}</p>
       {first !== null && (
         <table>
           <tbody>
-            {lines.map((line, index) => (
-              <tr key={line}>
-                <th>{tRun(line)}</th>
+            {lines.map((branch, index) => (
+              <tr key={branch}>
+                <th>{tRun(branch)}</th>
                 <th>{first[index] === null ? '' : formatClock(first[index].timeUs, 3)}</th>
                 <td>{first[index]?.text ?? t('no more events')}</td>
               </tr>
@@ -109,8 +109,8 @@ function Comparison({ difference, onClose }: { readonly difference: Difference; 
             <thead>
               <tr>
                 <th />
-                {lines.map((line) => (
-                  <th key={line}>{tRun(line)}</th>
+                {lines.map((branch) => (
+                  <th key={branch}>{tRun(branch)}</th>
                 ))}
               </tr>
             </thead>

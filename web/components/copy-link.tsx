@@ -9,7 +9,7 @@ import { classifyUrl } from '../url-scope.ts';
 import { Dialog } from './dialog.tsx';
 
 export interface SharedRun {
-  readonly address: string;
+  readonly url: string;
   /** The same as data, for a file. */
   readonly run: RunData;
   /** Of that file, without its ending. */
@@ -29,8 +29,8 @@ export function CopyLinkButton({ shared, isFrame = false, disabled, children }: 
   const [local, setLocal] = useState<SharedRun | null>(null);
   const onClick = async () => {
     const given = await shared();
-    if (classifyUrl(given.address) !== 'anywhere') return setLocal(given);
-    setResult(await copy(clipboardText(given.address, isFrame)));
+    if (classifyUrl(given.url) !== 'anywhere') return setLocal(given);
+    setResult(await copy(clipboardText(given.url, isFrame)));
     setTimeout(() => setResult(null), 2000);
   };
   return (
@@ -56,10 +56,10 @@ interface LocalLinkWarningProps {
   readonly onClose: () => void;
 }
 
-function LocalLinkWarning({ shared: { address, run, name }, isFrame, onClose }: LocalLinkWarningProps) {
+function LocalLinkWarning({ shared: { url, run, name }, isFrame, onClose }: LocalLinkWarningProps) {
   const [result, setResult] = useState('');
   const [showsLink, setShowsLink] = useState(false);
-  const text = clipboardText(address, isFrame);
+  const text = clipboardText(url, isFrame);
   const copyAnyway = async () => {
     setShowsLink(true);
     setResult(await copy(text));
@@ -72,7 +72,7 @@ function LocalLinkWarning({ shared: { address, run, name }, isFrame, onClose }: 
   return (
     <Dialog
       title={
-        classifyUrl(address) === 'this computer'
+        classifyUrl(url) === 'this computer'
           ? t('This link works only on this computer')
           : t('This link works only in this network')
       }
@@ -93,7 +93,7 @@ function LocalLinkWarning({ shared: { address, run, name }, isFrame, onClose }: 
         {isFrame && (
           <>
             <p>{t('Put the file beside your course page, and use this code:')}</p>
-            <code>{iframeHtml(`${encodeURIComponent(name)}.html${new URL(withLanguage(address)).search}`)}</code>
+            <code>{iframeHtml(`${encodeURIComponent(name)}.html${new URL(withLanguage(url)).search}`)}</code>
           </>
         )}
         <p className="hint">
@@ -120,8 +120,7 @@ async function copy(text: string): Promise<string> {
   }
 }
 
-const clipboardText = (address: string, isFrame: boolean) =>
-  isFrame ? iframeHtml(withLanguage(address)) : withLanguage(address);
+const clipboardText = (url: string, isFrame: boolean) => (isFrame ? iframeHtml(withLanguage(url)) : withLanguage(url));
 
-const iframeHtml = (address: string) =>
-  `<iframe src="${address}" width="800" height="560" title="${t('A run in Peerscope')}" allow="fullscreen"></iframe>`;
+const iframeHtml = (url: string) =>
+  `<iframe src="${url}" width="800" height="560" title="${t('A run in Peerscope')}" allow="fullscreen"></iframe>`;

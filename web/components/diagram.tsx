@@ -69,7 +69,7 @@ export function Diagram({ lanes, rows, rowHeight, selected, flights, onPoint, on
           )}
           {row.kind !== 'loss' && (
             <circle
-              className={row.mark === 'wrong' ? 'moment wrong' : `moment ${row.kind}`}
+              className={row.rating === 'wrong' ? 'moment wrong' : `moment ${row.kind}`}
               cx={`${laneOf.get(row.process) ?? -100}%`}
               cy={yOf(index)}
               r={row.kind === 'timer' ? 3 : 4.5}

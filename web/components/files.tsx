@@ -51,8 +51,8 @@ export function FileMenu({ session, page }: MenuProps) {
 export function FileOpener({ session, state }: { readonly session: RemoteSession; readonly state: RemoteState }) {
   const [waiting, setWaiting] = useState<RunData | null>(null);
   const [isOver, setOver] = useState(false);
-  const { openError: refusal, run, page } = state;
-  const isChanged = page?.lines.some(({ name }) => name.startsWith('branch')) ?? false;
+  const { openError, run, page } = state;
+  const isChanged = page?.branches.some(({ name }) => name.startsWith('branch')) ?? false;
   const take = useCallback(
     (file: File | undefined) => {
       setOver(false);
@@ -82,9 +82,9 @@ export function FileOpener({ session, state }: { readonly session: RemoteSession
         }}
       />
       {isOver && <p className="drop">{t('Drop a scenario, a recording or a page here to open it.')}</p>}
-      {refusal !== null && (
+      {openError !== null && (
         <Dialog title={t('This file cannot be opened')} onClose={() => session.setOpenError(null)}>
-          <pre>{refusal}</pre>
+          <pre>{openError}</pre>
         </Dialog>
       )}
       {waiting !== null && (

@@ -28,12 +28,12 @@ export function Gauges({ page, outline, act }: GaugesProps) {
       {gauges.map((gauge) => {
         const { name, definition } = gauge;
         const whole = outline?.gauges.find((each) => each.name === name) ?? gauge;
-        const most = Math.max(0, ...[...whole.values, ...gauge.values].filter(Number.isFinite));
+        const max = Math.max(0, ...[...whole.values, ...gauge.values].filter(Number.isFinite));
         const lineOf = ({ timesUs, values }: Gauge) =>
           values
             .flatMap((value, index) =>
               Number.isFinite(value)
-                ? [`${(1000 * timesUs[index]) / durationUs},${50 - (48 * value) / (most || 1)}`]
+                ? [`${(1000 * timesUs[index]) / durationUs},${50 - (48 * value) / (max || 1)}`]
                 : [],
             )
             .join(' ');
@@ -47,7 +47,7 @@ export function Gauges({ page, outline, act }: GaugesProps) {
             <b>{value === null ? '–' : text(value)}</b>
             <small>
               {pointedUs === null
-                ? t('0 to {most}', { most: text(most) })
+                ? t('0 to {most}', { most: text(max) })
                 : t('at {time}', { time: formatClock(pointedUs) })}
             </small>
             {/* biome-ignore lint/a11y/useKeyWithClickEvents: the timeline goes to a time by keys */}

@@ -24,13 +24,13 @@ interface HeaderProps {
 }
 
 export function Header({ page, session, play }: HeaderProps & { readonly play: PlayStore | null }) {
-  const { about, lines } = page;
+  const { about, branches } = page;
   return (
     <header>
       <HomeLink />
       <span className="system">{about.system}</span>
       <span className="title">{t(about.title)}</span>
-      {lines.some(({ id, name, isCurrent }) => id !== 0 && isCurrent && !(page.lesson && name === 'recording')) && (
+      {branches.some(({ id, name, isCurrent }) => id !== 0 && isCurrent && !(page.lesson && name === 'recording')) && (
         <button type="button" className="back" onClick={() => session.act({ kind: 'switchTo', timeline: 0 })}>
           {t('Back to the run without your change')}
         </button>
@@ -40,7 +40,7 @@ export function Header({ page, session, play }: HeaderProps & { readonly play: P
         <button
           type="button"
           className="wide"
-          onClick={async () => location.assign((await shareRun('edit.html', page, session)).address)}
+          onClick={async () => location.assign((await shareRun('edit.html', page, session)).url)}
         >
           {t('Edit')}
         </button>
@@ -87,17 +87,17 @@ export function EmbeddedHeader({ page }: { readonly page: PageState }) {
 
 /** The moment on the screen, with the reader's changes. */
 async function shareRun(path: string, page: PageState, session: RemoteSession): Promise<SharedRun> {
-  const { events, fingerprint, nowUs, lesson, lines } = page;
+  const { events, fingerprint, nowUs, lesson, branches } = page;
   const { run: opened } = session.getSnapshot();
-  const isChanged = lesson === null && lines.some(({ id, isCurrent }) => id !== 0 && isCurrent);
+  const isChanged = lesson === null && branches.some(({ id, isCurrent }) => id !== 0 && isCurrent);
   const recording = isChanged ? await session.recording() : opened.recording;
   const run = lesson === null ? { ...opened, recording, event: events, fingerprint } : opened;
   // A file that stands alone can only name a time in itself.
-  const address =
+  const url =
     site === undefined
       ? `${location.href.replace(/#.*$/, '')}#${formatClock(nowUs, 6)}`
       : `${siteUrl(path)}#${await encodeRun(run)}`;
-  return { address, run, name: fileName(page) };
+  return { url, run, name: fileName(page) };
 }
 
 function ShareMenu({ page, session }: HeaderProps) {

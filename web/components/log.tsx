@@ -67,9 +67,9 @@ export function Log({ page: { log }, act }: { readonly page: PageState; readonly
   if (log.length === 0) return <p className="hint">{t('No event passes the filter.')}</p>;
   return (
     <ol className="log">
-      {log.toReversed().map(({ event, us, at, from, text, mark }, index) => (
+      {log.toReversed().map(({ event, us, at, from, text, rating }, index) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: one event can have several equal entries
-        <li key={`${event} ${index}`} className={mark === 'wrong' ? 'wrong' : ''}>
+        <li key={`${event} ${index}`} className={rating === 'wrong' ? 'wrong' : ''}>
           <button type="button" onClick={() => act({ kind: 'goToEvent', event })}>
             <time>{formatClock(us)}</time>
             <span>

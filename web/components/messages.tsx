@@ -9,26 +9,26 @@ import type { PageState } from '../worker/page-state.ts';
 
 export interface PlacedMessage {
   readonly flight: Flight;
-  readonly place: Point;
+  readonly position: Point;
 }
 
 /** The message within reach of the pointer. A process that is as near comes first. */
 export function messageAt(page: PageState, pointer: Point, view: PictureView): PlacedMessage | null {
-  if (view.sheet.nodes.some((spot) => distance(view.pixel(spot), pointer) < 12)) return null;
-  return positionMessages(page, page.nowUs, view).find(({ place }) => distance(place, pointer) < 10) ?? null;
+  if (view.layout.nodes.some((placed) => distance(view.pixel(placed), pointer) < 12)) return null;
+  return positionMessages(page, page.nowUs, view).find(({ position }) => distance(position, pointer) < 10) ?? null;
 }
 
 /** While a request is held or explained, other messages step back. */
 function positionMessages(
   { flights, held, explanation }: PageState,
   nowUs: number,
-  { sheet, pixel }: PictureView,
+  { layout, pixel }: PictureView,
 ): readonly PlacedMessage[] {
   return flights.flatMap((flight) => {
     const { from, to, sentAtUs, arrivesAtUs, isFollowed } = flight;
-    const route = isFollowed || (held ?? explanation) === null ? sheet.route(from, to) : null;
+    const route = isFollowed || (held ?? explanation) === null ? layout.route(from, to) : null;
     const share = Math.min(1, Math.max(0, (nowUs - sentAtUs) / Math.max(1, arrivesAtUs - sentAtUs)));
-    return route === null ? [] : { flight, place: pixel(along(route, share)) };
+    return route === null ? [] : { flight, position: pixel(along(route, share)) };
   });
 }
 
@@ -71,16 +71,16 @@ function drawMessages(
   style: CSSStyleDeclaration,
 ): void {
   const [followed, other, lost] = ['--accent', '--message', '--bad'].map((name) => style.getPropertyValue(name));
-  for (const { flight, place } of positionMessages(page, nowUs, view)) {
+  for (const { flight, position } of positionMessages(page, nowUs, view)) {
     context.fillStyle = flight.isFollowed ? followed : other;
     context.beginPath();
-    context.arc(place.x, place.y, flight.isFollowed ? 7 : 3, 0, 2 * Math.PI);
+    context.arc(position.x, position.y, flight.isFollowed ? 7 : 3, 0, 2 * Math.PI);
     context.fill();
   }
   context.strokeStyle = lost;
   context.lineWidth = 2;
   for (const { from, to, isOnTheWay } of page.losses) {
-    const route = view.sheet.route(from, to);
+    const route = view.layout.route(from, to);
     if (route !== null) context.stroke(new Path2D(cross(view.pixel(along(route, isOnTheWay ? 0.5 : 0.85)), 5)));
   }
 }

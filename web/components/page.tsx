@@ -36,7 +36,7 @@ export function Page({ session }: { readonly session: RemoteSession }) {
 }
 
 function Run({ session, state }: { readonly session: RemoteSession; readonly state: RemoteState }) {
-  const { failure, outline, hasDiverged: isOther, run } = state;
+  const { failure, outline, hasDiverged, run } = state;
   const page = state.page && translateState(state.page);
   const { act } = session;
   useKeys(keyBindings(page, act));
@@ -50,7 +50,7 @@ function Run({ session, state }: { readonly session: RemoteSession; readonly sta
   return (
     <div
       className={`page ${layout}${isEmbedded ? ' embedded' : ''}${isLarge ? ' large' : ''}`}
-      aria-busy={page.travelling !== null}
+      aria-busy={page.seekProgress !== null}
       data-event={page.events}
       data-fingerprint={page.fingerprint}
     >
@@ -85,7 +85,7 @@ function Run({ session, state }: { readonly session: RemoteSession; readonly sta
           <Legend scene={scene} />
         </div>
       )}
-      {isOther && (
+      {hasDiverged && (
         <p className="notice warn" role="status">
           {t('This is not the run of the address: version {made} made it, and this is version {now}.', {
             made: run.engine,

@@ -87,14 +87,14 @@ function OperationList({ page, act }: SidePanelProps) {
 function OperationRow({ page, answer, act }: SidePanelProps & { readonly answer: OperationView }) {
   const { id, at, good, why, verdict, meaning } = answer;
   const [question, text] = [tRun(answer.question), tRun(answer.answer)];
-  const judged = verdict === null ? '' : `${tVerdict(verdict)}: ${tVerdict(meaning ?? '')}`;
+  const verdictLabel = verdict === null ? '' : `${tVerdict(verdict)}: ${tVerdict(meaning ?? '')}`;
   const { columns, rows } = page.scene.table ?? {};
   const values = good ? rows?.[id] : null;
   return (
     <li className={operationSymbol(answer)}>
       <button
         type="button"
-        title={`${at}: ${question}: ${text}\n${judged}`.trim()}
+        title={`${at}: ${question}: ${text}\n${verdictLabel}`.trim()}
         aria-pressed={page.held !== null && page.followedId === id}
         onClick={() => act({ kind: 'hold', answer: id })}
       >
@@ -103,7 +103,7 @@ function OperationRow({ page, answer, act }: SidePanelProps & { readonly answer:
           <span>
             {at}: {question} <i>{good ? text : ''}</i>
             {/* The judge gives its reason in English. */}
-            {!good && language() !== ENGLISH && <em>{judged}</em>}
+            {!good && language() !== ENGLISH && <em>{verdictLabel}</em>}
             {why !== null && <em lang={ENGLISH}>{why}</em>}
           </span>
         ) : (
@@ -130,26 +130,26 @@ function operationSymbol({ good, hasOutcome }: OperationView): 'good' | 'wrong' 
   return good ? 'good' : hasOutcome ? 'wrong' : 'ended';
 }
 
-function expectationSymbol(mark: ExpectationStatus['rating']): keyof typeof SYMBOLS {
-  return mark === 'right' ? 'good' : (mark ?? 'open');
+function expectationSymbol(rating: ExpectationStatus['rating']): keyof typeof SYMBOLS {
+  return rating === 'right' ? 'good' : (rating ?? 'open');
 }
 
 export function Expectations({ page, act }: SidePanelProps) {
   const { expectations } = page;
   if (expectations.length === 0) return null;
-  const held = expectations.filter(({ rating: mark }) => mark === 'right' || mark === 'shown').length;
+  const held = expectations.filter(({ rating }) => rating === 'right' || rating === 'shown').length;
   return (
     <section className="expected">
       <h2>
         {t('Expected')} <small>{t('{n} of {all} hold so far', { n: held, all: expectations.length })}</small>
       </h2>
       <ul>
-        {expectations.map(({ text, rating: mark, note, property }) => (
-          <li key={text} className={expectationSymbol(mark)}>
-            <b>{SYMBOLS[expectationSymbol(mark)]}</b>
+        {expectations.map(({ text, rating, note, property }) => (
+          <li key={text} className={expectationSymbol(rating)}>
+            <b>{SYMBOLS[expectationSymbol(rating)]}</b>
             <span>
               {text} {note !== '' && <i>– {note}</i>}{' '}
-              {property !== null && (mark === 'wrong' || mark === 'shown') && (
+              {property !== null && (rating === 'wrong' || rating === 'shown') && (
                 <button type="button" className="link" onClick={() => act({ kind: 'why', property })}>
                   {t('Why?')}
                 </button>

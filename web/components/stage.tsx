@@ -29,9 +29,9 @@ export interface StageProps {
 export function Stage({ state, page, act }: StageProps) {
   const box = useRef<HTMLDivElement>(null);
   const picture = useRef<SVGSVGElement>(null);
-  const room = useElementSize(box);
-  const { frame, zoomBy, showAll } = useZoom(picture, room);
-  const { width, height } = room;
+  const size = useElementSize(box);
+  const { frame, zoomBy, showAll } = useZoom(picture, size);
+  const { width, height } = size;
   const view = layOutView(page, frame);
   const [near, setNear] = useState<PlacedMessage | null>(null);
   const onMove = ({ nativeEvent: { offsetX, offsetY } }: PointerEvent) => {
@@ -73,7 +73,7 @@ export function Stage({ state, page, act }: StageProps) {
             <Picture page={page} view={view} onSelect={onSelect} />
           </svg>
           {near !== null && (
-            <p className="tip" style={{ left: near.place.x + 14, top: near.place.y - 14 }}>
+            <p className="tip" style={{ left: near.position.x + 14, top: near.position.y - 14 }}>
               {tRun(near.flight.text)}
               <small>{t('Click to lose it')}</small>
             </p>

@@ -199,9 +199,9 @@ function Track({ page, outline, act, durationUs }: TimelineProps & { readonly du
 function Metric({ outline, durationUs }: { readonly outline: Outline | null; readonly durationUs: number }) {
   const metric = outline?.gauges[0];
   if (metric === undefined) return null;
-  const most = Math.max(1e-9, ...metric.values.filter((value) => Number.isFinite(value)));
+  const max = Math.max(1e-9, ...metric.values.filter((value) => Number.isFinite(value)));
   const points = metric.values.flatMap((value, index) =>
-    Number.isFinite(value) ? [`${(1000 * metric.timesUs[index]) / durationUs},${20 - (18 * value) / most}`] : [],
+    Number.isFinite(value) ? [`${(1000 * metric.timesUs[index]) / durationUs},${20 - (18 * value) / max}`] : [],
   );
   return (
     <div className="metric">

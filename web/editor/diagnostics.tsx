@@ -2,21 +2,21 @@ import { t } from '../language/t.ts';
 import type { Diagnostic } from '../worker/editor/service.ts';
 
 interface DiagnosticsProps {
-  readonly mistakes: readonly Diagnostic[];
-  readonly onSelect: (mistake: Diagnostic) => void;
+  readonly diagnostics: readonly Diagnostic[];
+  readonly onSelect: (diagnostic: Diagnostic) => void;
 }
 
 /** The list under the text; a click goes to the place. */
-export function Diagnostics({ mistakes, onSelect }: DiagnosticsProps) {
+export function Diagnostics({ diagnostics, onSelect }: DiagnosticsProps) {
   return (
     <ol className="mistakes" aria-live="polite" aria-label={t('Mistakes')}>
-      {mistakes.map((mistake) => {
-        const { line, column, text, hint } = mistake;
-        const place = line === null ? '' : `${line}:${column}`;
+      {diagnostics.map((diagnostic) => {
+        const { line, column, text, hint } = diagnostic;
+        const location = line === null ? '' : `${line}:${column}`;
         return (
-          <li key={`${place} ${text}`}>
-            <button type="button" onClick={() => onSelect(mistake)}>
-              <b>{place}</b>
+          <li key={`${location} ${text}`}>
+            <button type="button" onClick={() => onSelect(diagnostic)}>
+              <b>{location}</b>
               <span>
                 {text}
                 {hint !== null && <em>{hint}</em>}

@@ -20,46 +20,46 @@ interface EditorProps {
 
 export function Editor({ initial, assistant }: EditorProps) {
   const [run, setRun] = useState(initial);
-  const [keptText, setKeptText] = useState(initial.scenario.text);
+  const [savedText, setSavedText] = useState(initial.scenario.text);
   /** The packed run on the screen. A higher number starts the same run again. */
-  const [shown, setShown] = useState({ address: '', number: 0 });
+  const [shown, setShown] = useState({ fragment: '', number: 0 });
   const [tab, setTab] = useState<'text' | 'run'>('text');
   const view = useRef<EditorView>(null);
-  const checked = useValidation(assistant, run);
-  const mistakes = checked?.mistakes ?? [];
+  const validation = useValidation(assistant, run);
+  const diagnostics = validation?.diagnostics ?? [];
   const { scenario } = run;
 
-  const show = useCallback((address: string) => setShown(({ number }) => ({ address, number: number + 1 })), []);
+  const show = useCallback((fragment: string) => setShown(({ number }) => ({ fragment, number: number + 1 })), []);
 
   const start = async () => {
-    const { mistakes, address } = await validate(assistant, run);
-    if (mistakes.length > 0) return;
-    show(address);
+    const { diagnostics, fragment } = await validate(assistant, run);
+    if (diagnostics.length > 0) return;
+    show(fragment);
     setTab('run');
   };
 
   useEffect(() => {
-    if (view.current !== null && checked !== null) underline(view.current, checked.mistakes);
-  }, [checked]);
+    if (view.current !== null && validation !== null) underline(view.current, validation.diagnostics);
+  }, [validation]);
 
   // The first correct text runs by itself.
   const isFirst = shown.number === 0;
   useEffect(() => {
-    if (isFirst && checked?.mistakes.length === 0) show(checked.address);
-  }, [checked, isFirst, show]);
+    if (isFirst && validation?.diagnostics.length === 0) show(validation.fragment);
+  }, [validation, isFirst, show]);
 
   const open = useCallback(
     async (file: File | undefined) => {
       if (file === undefined) return;
-      const isChanged = scenario.text !== keptText;
+      const isChanged = scenario.text !== savedText;
       if (isChanged && !confirm(t('Replace your text with {file}? Undo brings it back.', { file: file.name }))) return;
       const text = await readFileText(file);
       if (text === null) return;
       if (view.current !== null) replaceText(view.current, text);
       setRun((last) => ({ ...last, scenario: { file: file.name, text }, seed: null, overrides: [] }));
-      setKeptText(text);
+      setSavedText(text);
     },
-    [scenario, keptText],
+    [scenario, savedText],
   );
   useDrop(open);
 
@@ -82,17 +82,20 @@ export function Editor({ initial, assistant }: EditorProps) {
 
   return (
     <div className={`editor shows-${tab}`} onKeyDownCapture={onKeyDown}>
-      <Toolbar run={run} mistakes={mistakes.length} onOpen={open} onSave={setKeptText} onRun={start} />
+      <Toolbar run={run} diagnostics={diagnostics.length} onOpen={open} onSave={setSavedText} onRun={start} />
       <div className="source">
         <div className="text" ref={host} />
-        <Diagnostics mistakes={mistakes} onSelect={(mistake) => view.current !== null && goTo(view.current, mistake)} />
+        <Diagnostics
+          diagnostics={diagnostics}
+          onSelect={(diagnostic) => view.current !== null && goTo(view.current, diagnostic)}
+        />
         <Settings run={run} onChange={setRun} />
       </div>
-      <div className={mistakes.length > 0 ? 'result old' : 'result'}>
+      <div className={diagnostics.length > 0 ? 'result old' : 'result'}>
         {isFirst ? (
           <p className="hint">{t('The run will stand here.')}</p>
         ) : (
-          <iframe key={shown.number} title={t('The run')} src={`run.html?embed&lang=${language()}#${shown.address}`} />
+          <iframe key={shown.number} title={t('The run')} src={`run.html?embed&lang=${language()}#${shown.fragment}`} />
         )}
       </div>
       <div className="tabs" role="tablist">
@@ -103,8 +106,8 @@ export function Editor({ initial, assistant }: EditorProps) {
           type="button"
           role="tab"
           aria-selected={tab === 'run'}
-          disabled={mistakes.length > 0}
-          onClick={() => (checked?.address === shown.address ? setTab('run') : start())}
+          disabled={diagnostics.length > 0}
+          onClick={() => (validation?.fragment === shown.fragment ? setTab('run') : start())}
         >
           {t('Run')}
         </button>

@@ -13,8 +13,8 @@ import { starterRun } from './starter.ts';
 
 async function start(root: HTMLElement): Promise<void> {
   followTheme();
-  const address = location.hash.slice(1);
-  const run = address === '' ? starterRun : await decodeRun(address).catch(() => null);
+  const fragment = location.hash.slice(1);
+  const run = fragment === '' ? starterRun : await decodeRun(fragment).catch(() => null);
   const page = createRoot(root);
   const props = run === null ? null : { initial: keepScenarioOnly(run), assistant: new Assistant('engine.js') };
   await drawInLanguage(() => {

@@ -53,19 +53,19 @@ export function replaceText(view: EditorView, text: string): void {
 }
 
 /** Underlines the mistakes. */
-export function underline(view: EditorView, mistakes: readonly Diagnostic[]): void {
-  const diagnostics = mistakes.flatMap((mistake) => {
-    const from = diagnosticOffset(view, mistake);
+export function underline(view: EditorView, diagnostics: readonly Diagnostic[]): void {
+  const ranges = diagnostics.flatMap((diagnostic) => {
+    const from = diagnosticOffset(view, diagnostic);
     if (from === null) return [];
     const word = /^(?:[\w.%/-]+|.)?/.exec(view.state.doc.sliceString(from, from + 100))?.[0] ?? '';
-    const message = [mistake.text, mistake.hint].filter((each) => each !== null).join('\n');
+    const message = [diagnostic.text, diagnostic.hint].filter((each) => each !== null).join('\n');
     return { from, to: from + word.length, severity: 'error' as const, message };
   });
-  view.dispatch(setDiagnostics(view.state, diagnostics));
+  view.dispatch(setDiagnostics(view.state, ranges));
 }
 
-export function goTo(view: EditorView, mistake: Diagnostic): void {
-  const anchor = diagnosticOffset(view, mistake);
+export function goTo(view: EditorView, diagnostic: Diagnostic): void {
+  const anchor = diagnosticOffset(view, diagnostic);
   if (anchor !== null) view.dispatch({ selection: { anchor }, scrollIntoView: true });
   view.focus();
 }

@@ -10,17 +10,17 @@ import type { RunData } from '../run-data.ts';
 interface ToolbarProps {
   readonly run: RunData;
   /** The number of mistakes in the text. */
-  readonly mistakes: number;
+  readonly diagnostics: number;
   readonly onOpen: (file: File | undefined) => void;
   readonly onSave: (text: string) => void;
   readonly onRun: () => void;
 }
 
-export function Toolbar({ run, mistakes, onOpen, onSave, onRun }: ToolbarProps) {
+export function Toolbar({ run, diagnostics, onOpen, onSave, onRun }: ToolbarProps) {
   const { file, text } = run.scenario;
   const name = file.replace(/^.*[\\/]/, '');
   const shared = async () => ({
-    address: `${siteUrl('edit.html')}#${await encodeRun(run)}`,
+    url: `${siteUrl('edit.html')}#${await encodeRun(run)}`,
     run,
     name: name.replace(/\.\w+$/, ''),
   });
@@ -40,8 +40,8 @@ export function Toolbar({ run, mistakes, onOpen, onSave, onRun }: ToolbarProps) 
       </button>
       <CopyLinkButton shared={shared}>{t('Copy link')}</CopyLinkButton>
       <LanguageMenu />
-      <button type="button" className="main" disabled={mistakes > 0} onClick={onRun}>
-        {mistakes === 0 ? t('Run') : t('{n} mistake to correct|{n} mistakes to correct', { n: mistakes })}
+      <button type="button" className="main" disabled={diagnostics > 0} onClick={onRun}>
+        {diagnostics === 0 ? t('Run') : t('{n} mistake to correct|{n} mistakes to correct', { n: diagnostics })}
       </button>
     </header>
   );

@@ -8,35 +8,35 @@ import type { Assistant } from './assistant.ts';
 const DEBOUNCE_MS = 300;
 
 export interface Validation {
-  readonly mistakes: readonly Diagnostic[];
+  readonly diagnostics: readonly Diagnostic[];
   /** The run, packed for the end of an address. */
-  readonly address: string;
+  readonly fragment: string;
 }
 
 export async function validate(assistant: Assistant, run: RunData): Promise<Validation> {
   const failed = ({ message }: Error): readonly Diagnostic[] => [
     { line: null, column: null, text: message, hint: null },
   ];
-  const mistakes = await assistant.call({ kind: 'diagnose', run }).catch(failed);
-  return { mistakes, address: await encodeRun(run) };
+  const diagnostics = await assistant.call({ kind: 'diagnose', run }).catch(failed);
+  return { diagnostics, fragment: await encodeRun(run) };
 }
 
 /** @returns the last text that was checked; null until there is one. */
 export function useValidation(assistant: Assistant, run: RunData): Validation | null {
-  const [checked, setChecked] = useState<Validation | null>(null);
+  const [validation, setValidation] = useState<Validation | null>(null);
   useEffect(() => {
-    let isOld = false;
+    let isStale = false;
     const timer = setTimeout(async () => {
       const next = await validate(assistant, run);
-      if (isOld) return;
-      setChecked(next);
+      if (isStale) return;
+      setValidation(next);
       // A reload, and the way back to this page, keep the text.
-      history.replaceState(null, '', `#${next.address}`);
+      history.replaceState(null, '', `#${next.fragment}`);
     }, DEBOUNCE_MS);
     return () => {
-      isOld = true;
+      isStale = true;
       clearTimeout(timer);
     };
   }, [assistant, run]);
-  return checked;
+  return validation;
 }

@@ -26,35 +26,40 @@ export async function drawInLanguage(drawPage: () => void, isManual = false): Pr
   const named = new URLSearchParams(location.search).get('lang');
   // The language of a link also holds for the pages that the reader opens from there.
   if (named !== null) writeStorage('language', named, 'sessionStorage');
-  const wishes = [named, readStorage('language'), readStorage('language', 'sessionStorage'), ...navigator.languages];
-  await switchTo(negotiateLanguage(wishes, LANGUAGES) ?? ENGLISH);
+  const preferences = [
+    named,
+    readStorage('language'),
+    readStorage('language', 'sessionStorage'),
+    ...navigator.languages,
+  ];
+  await switchTo(negotiateLanguage(preferences, LANGUAGES) ?? ENGLISH);
 }
 
 /** The run stays as it is, with the reader's changes. @returns false if the catalogue cannot be read. */
 export async function chooseLanguage(code: string): Promise<boolean> {
   if (!(await switchTo(code))) return false;
   writeStorage('language', code);
-  const address = new URL(location.href);
+  const url = new URL(location.href);
   // Otherwise a reload would undo the choice.
-  if (address.searchParams.has('lang')) history.replaceState(null, '', withLanguage(address.href));
+  if (url.searchParams.has('lang')) history.replaceState(null, '', withLanguage(url.href));
   return true;
 }
 
 /** An address that opens in the language of this page. One from an English page leaves the choice to its reader. */
 export function withLanguage(href: string): string {
-  const address = new URL(href);
-  const others = address.search.slice(1).split('&');
-  const kept = others.filter((part) => part !== '' && !part.startsWith('lang='));
-  address.search = [...kept, ...(language() === ENGLISH ? [] : [`lang=${language()}`])].join('&');
-  return address.href;
+  const url = new URL(href);
+  const others = url.search.slice(1).split('&');
+  const parameters = others.filter((part) => part !== '' && !part.startsWith('lang='));
+  url.search = [...parameters, ...(language() === ENGLISH ? [] : [`lang=${language()}`])].join('&');
+  return url.href;
 }
 
 async function switchTo(code: string): Promise<boolean> {
   chosen = code;
   let isRead = true;
   try {
-    const catalogue = code === ENGLISH ? null : await loadTranslations(code);
-    if (chosen === code) setLanguage(code, catalogue);
+    const translations = code === ENGLISH ? null : await loadTranslations(code);
+    if (chosen === code) setLanguage(code, translations);
   } catch {
     isRead = false;
   }

@@ -15,8 +15,8 @@ let translator: Translator | null = null;
 
 export const language = () => code;
 
-export function setLanguage(next: string, catalogue: TranslationFile | null): void {
-  translator = catalogue === null ? null : new Translator(next, catalogue);
+export function setLanguage(next: string, translations: TranslationFile | null): void {
+  translator = translations === null ? null : new Translator(next, translations);
   code = next;
 }
 

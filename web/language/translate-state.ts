@@ -27,11 +27,11 @@ function translateScene(scene: ShownScene): ShownScene {
   const { marks, arrows, now, detail, axis, facts, card, hint, list, bars, table } = scene;
   return {
     ...scene,
-    marks: marks.map((mark) => ({
-      ...mark,
-      label: mark.process === undefined ? tRun(mark.label) : mark.label,
-      ...(mark.note && { note: tRun(mark.note) }),
-      ...(mark.lines && { lines: mark.lines.map(translateRichText) }),
+    marks: marks.map((node) => ({
+      ...node,
+      label: node.process === undefined ? tRun(node.label) : node.label,
+      ...(node.note && { note: tRun(node.note) }),
+      ...(node.lines && { lines: node.lines.map(translateRichText) }),
     })),
     arrows: arrows.map((arrow) => ({ ...arrow, words: arrow.words.map(tRun) })),
     now: translateRichText(now),

@@ -28,10 +28,10 @@ export class Translator {
   private readonly cache = new Map<string, string>();
 
   /** @param code as in `<html lang>`. */
-  constructor(code: string, catalogue: TranslationFile) {
-    this.translations = catalogue;
+  constructor(code: string, translations: TranslationFile) {
+    this.translations = translations;
     this.plurals = new Intl.PluralRules(code);
-    this.patterns = Object.entries(catalogue.run)
+    this.patterns = Object.entries(translations.run)
       .flatMap(([key, entry]) => splitPluralForms(key).map((form) => compilePattern(form, entry)))
       .sort((a, b) => b.fixed - a.fixed);
   }

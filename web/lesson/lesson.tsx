@@ -81,8 +81,8 @@ function useProgress({ id, work, leaves, next }: LessonView, isOwn: boolean): vo
     if (isOwn) saveWork(id, JSON.parse(text));
   }, [id, text, isOwn]);
   const leave = useEffectEvent(() => {
-    const address = nextLessonUrl(next);
-    if (address !== null) location.assign(address);
+    const url = nextLessonUrl(next);
+    if (url !== null) location.assign(url);
   });
   useEffect(() => {
     if (leaves > 0) leave();

@@ -12,11 +12,11 @@ export function nextLessonUrl(next: NextLesson | null): string | null {
 }
 
 export function NextLessonLink({ next }: { readonly next: NextLesson | null }) {
-  const address = nextLessonUrl(next);
+  const url = nextLessonUrl(next);
   const words = next === null ? null : t('Next: {title}', { title: t(next.title) });
   return (
     <p className="onward">
-      {address === null ? words : <a href={address}>{words}</a>}
+      {url === null ? words : <a href={url}>{words}</a>}
       {site !== undefined && <a href={`${site}index.html#lessons`}>{t('All lessons')}</a>}
     </p>
   );

@@ -6,11 +6,11 @@ import type { Act } from '../remote.ts';
 
 export function Question({ question, act }: { readonly question: Asked; readonly act: Act }) {
   const { text, choices, isOpen, feedback } = question;
-  const said = useRef<HTMLParagraphElement>(null);
+  const feedbackElement = useRef<HTMLParagraphElement>(null);
   const kind = feedback?.kind;
   // On a small screen the reason is below the edge.
   useEffect(() => {
-    if (kind !== undefined) said.current?.scrollIntoView({ block: 'nearest' });
+    if (kind !== undefined) feedbackElement.current?.scrollIntoView({ block: 'nearest' });
   }, [kind]);
   return (
     <>
@@ -33,7 +33,7 @@ export function Question({ question, act }: { readonly question: Asked; readonly
               </li>
             ))}
           </ul>
-          <p ref={said} role="status" className="feedback" data-kind={kind}>
+          <p ref={feedbackElement} role="status" className="feedback" data-kind={kind}>
             {feedback !== null && <FeedbackText {...feedback} />}
           </p>
         </>

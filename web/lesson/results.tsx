@@ -94,7 +94,7 @@ function WatchButton({
 }) {
   const watch = async () => {
     const { seed } = runs.find(({ passed }) => !passed) ?? runs[0];
-    const address = await encodeRun({
+    const fragment = await encodeRun({
       engine: version ?? '',
       scenario: { file: 'exercise.yaml', text: scenario },
       seed: String(seed),
@@ -103,7 +103,7 @@ function WatchButton({
       event: null,
       fingerprint: null,
     });
-    open(`${siteUrl('run.html')}#${address}`, '_blank', 'noopener');
+    open(`${siteUrl('run.html')}#${fragment}`, '_blank', 'noopener');
   };
   return (
     <button type="button" className="link" onClick={watch}>

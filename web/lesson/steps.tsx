@@ -57,17 +57,17 @@ function positionText({ part, stop, stops }: LessonView): string {
   return part !== null && stops === 1 ? t('Part {n}', { n: part }) : t('{n} of {all}', { n: stop + 1, all: stops });
 }
 
-function canContinue({ onward, isOnTheWay, isOver, exercise, next }: LessonView): boolean {
+function canContinue({ nextAction, isOnTheWay, isOver, exercise, next }: LessonView): boolean {
   if (isOnTheWay) return true;
-  if (onward === 'a try') return exercise?.trying === null && exercise.exceeds === null;
+  if (nextAction === 'a try') return exercise?.trying === null && exercise.exceeds === null;
   if (isOver) return nextLessonUrl(next) !== null;
-  return onward !== 'a guess';
+  return nextAction !== 'a guess';
 }
 
-function nextActionText({ onward, isOnTheWay, explains, question }: LessonView): string {
+function nextActionText({ nextAction, isOnTheWay, explains, question }: LessonView): string {
   if (isOnTheWay) return t('Skip');
-  if (explains && onward !== 'a guess') return t('Why?');
-  switch (onward) {
+  if (explains && nextAction !== 'a guess') return t('Why?');
+  switch (nextAction) {
     case 'a guess':
       return t('Guess first');
     case 'next stop':

@@ -5,7 +5,7 @@ import type { Scene, SceneCurve } from '../../sim/index.ts';
 import { StyledText } from './shapes.tsx';
 
 export function Aside({ scene: { bars = [], curve, list = [], hint, card } }: { readonly scene: Scene }) {
-  const most = Math.max(1, ...bars.map(({ value }) => value));
+  const max = Math.max(1, ...bars.map(({ value }) => value));
   return (
     <>
       {bars.length > 0 && (
@@ -16,7 +16,7 @@ export function Aside({ scene: { bars = [], curve, list = [], hint, card } }: { 
                 <tr key={label}>
                   <th>{label}</th>
                   <td>
-                    <span style={{ width: `${Math.max(2, (55 * value) / most)}%` }} />
+                    <span style={{ width: `${Math.max(2, (55 * value) / max)}%` }} />
                     {text}
                   </td>
                 </tr>
@@ -57,13 +57,13 @@ export function Card({ scene: { card = [] } }: { readonly scene: Scene }) {
 
 const [WIDTH, HEIGHT, LEFT] = [312, 170, 40];
 
-function Chart({ steps, most, nowUs, endUs }: SceneCurve) {
+function Chart({ steps, most: max, nowUs, endUs }: SceneCurve) {
   const x = (us: number) => LEFT + ((WIDTH - LEFT) * Math.min(us, endUs)) / endUs;
-  const y = (count: number) => HEIGHT - 24 - ((HEIGHT - 40) * count) / Math.max(1, most);
+  const y = (count: number) => HEIGHT - 24 - ((HEIGHT - 40) * count) / Math.max(1, max);
   const line = `M${x(0)},${y(0)}${steps.map(({ us, count }) => `H${x(us)}V${y(count)}`).join('')}H${x(nowUs)}`;
   return (
     <svg className="curve" viewBox={`0 0 ${WIDTH} ${HEIGHT}`} width={WIDTH} height={HEIGHT} aria-hidden="true">
-      {[...new Set([0, most >> 1, most])].map((count) => (
+      {[...new Set([0, max >> 1, max])].map((count) => (
         <g key={count}>
           <path className="grid" d={`M${LEFT},${y(count)}H${WIDTH}`} />
           <text className="axis" x={LEFT - 6} y={y(count) + 5} textAnchor="end">

@@ -13,7 +13,7 @@ export function GestureOverlay(props: GestureProps) {
   const { page, view } = props;
   const { drag: held, mouse, pointed, chosen, close } = useGestures(props);
   const drag = held !== null && distance(held.from, held.to) > 8 ? held : null;
-  const place = chosen ?? (pointed?.kind === 'place' ? pointed : null);
+  const ringPoint = chosen ?? (pointed?.kind === 'identifier' ? pointed : null);
   const cuts = findCutLinks(page, view);
   if (drag === null && pointed === null && chosen === null && cuts.length === 0) return null;
   return (
@@ -25,8 +25,8 @@ export function GestureOverlay(props: GestureProps) {
             <path d={cross(along(curve, 0.5), 7)} />
           </g>
         ))}
-        {pointed?.kind === 'line' && <path className="pointed" d={curvePath(pointed.curve)} />}
-        {place !== null && <circle cx={place.at.x} cy={place.at.y} r={8} />}
+        {pointed?.kind === 'link' && <path className="pointed" d={curvePath(pointed.curve)} />}
+        {ringPoint !== null && <circle cx={ringPoint.at.x} cy={ringPoint.at.y} r={8} />}
         {drag !== null && (
           <g className={isCrashDrag(drag) ? 'dragged off' : 'dragged'}>
             <path d={`M${point(drag.from)}L${point(drag.to)}`} />
@@ -44,12 +44,12 @@ export function GestureOverlay(props: GestureProps) {
       )}
       {mouse !== null && pointed !== null && (
         <p className="tip" style={beside(mouse, view)}>
-          {pointed.kind === 'place'
-            ? t('Click to add a peer or to ask for key {key}', { key: pointed.place })
+          {pointed.kind === 'identifier'
+            ? t('Click to add a peer or to ask for key {key}', { key: pointed.identifier })
             : t('Click to cut the line between {a} and {b}', { a: pointed.ends[0].name, b: pointed.ends[1].name })}
         </p>
       )}
-      {chosen !== null && <RingMenu {...props} place={chosen.place} at={chosen.at} close={close} />}
+      {chosen !== null && <RingMenu {...props} identifier={chosen.identifier} at={chosen.at} close={close} />}
     </>
   );
 }
@@ -63,13 +63,13 @@ function beside({ x, y }: Point, { width, height }: PictureView): CSSProperties 
 }
 
 interface RingMenuProps extends GestureProps {
-  readonly place: number;
+  readonly identifier: number;
   readonly at: Point;
   readonly close: () => void;
 }
 
 /** What can be done at a place of the ring. The selected peer asks, or else the first member. */
-function RingMenu({ page, view, act, place, at, close }: RingMenuProps) {
+function RingMenu({ page, view, act, identifier, at, close }: RingMenuProps) {
   const box = useRef<HTMLDivElement>(null);
   useEffect(() => box.current?.querySelector('button')?.focus(), []);
   // After a zoom, the place is somewhere else.
@@ -84,7 +84,8 @@ function RingMenu({ page, view, act, place, at, close }: RingMenuProps) {
   const members = marks.flatMap(({ process, state }) => (state === 'up' ? (page.peers[process ?? -1] ?? []) : []));
   const asker = members.find(({ address }) => address === page.selected) ?? members.at(0);
   const [operation, argument] = places.ask;
-  const join = () => act({ kind: 'whatIf', action: { kind: 'join', arguments: { [places.join]: place }, count: 1 } });
+  const join = () =>
+    act({ kind: 'whatIf', action: { kind: 'join', arguments: { [places.join]: identifier }, count: 1 } });
   return (
     <div
       ref={box}
@@ -95,16 +96,16 @@ function RingMenu({ page, view, act, place, at, close }: RingMenuProps) {
       onKeyDown={({ key }) => key === 'Escape' && close()}
     >
       <button type="button" onClick={join}>
-        {t('Add a peer at {place}', { place })}
+        {t('Add a peer at {place}', { place: identifier })}
       </button>
       {asker !== undefined && (
         <button
           type="button"
           onClick={() =>
-            act({ kind: 'operate', peer: asker.name, operation, arguments: { [argument]: place }, follows: true })
+            act({ kind: 'operate', peer: asker.name, operation, arguments: { [argument]: identifier }, follows: true })
           }
         >
-          {t('Let {peer} ask for key {key}', { peer: asker.name, key: place })}
+          {t('Let {peer} ask for key {key}', { peer: asker.name, key: identifier })}
         </button>
       )}
     </div>

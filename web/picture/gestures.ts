@@ -48,14 +48,14 @@ export function useGestures({ picture, page, view, act, isOnMessage }: GesturePr
   /** Where the mouse is, unless it is on a peer. */
   const [mouse, setMouse] = useState<Point | null>(null);
   /** The point of the ring that was clicked. */
-  const [chosen, setChosen] = useState<(Target & { readonly kind: 'place' }) | null>(null);
+  const [chosen, setChosen] = useState<(Target & { readonly kind: 'identifier' }) | null>(null);
   const cutting = useRef<ReturnType<typeof setTimeout>>(undefined);
   // A lesson and an explanation are about the run as it is.
   const isOn = page.lesson === null && page.explanation === null;
 
   const click = (target: Target | null) => {
-    if (target?.kind === 'place') setChosen(target);
-    if (target?.kind !== 'line') return;
+    if (target?.kind === 'identifier') setChosen(target);
+    if (target?.kind !== 'link') return;
     clearTimeout(cutting.current);
     cutting.current = setTimeout(act, DOUBLE_CLICK_MS, { kind: 'whatIf', action: cutLink(...target.ends) });
   };

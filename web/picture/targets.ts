@@ -7,40 +7,45 @@ import type { PictureView } from './viewport.ts';
 
 export type Target =
   /** `at` is its point on the ring, in pixels. */
-  | { readonly kind: 'place'; readonly place: number; readonly at: Point }
-  | { readonly kind: 'line'; readonly ends: readonly [Peer, Peer]; readonly curve: Curve };
+  | { readonly kind: 'identifier'; readonly identifier: number; readonly at: Point }
+  | { readonly kind: 'link'; readonly ends: readonly [Peer, Peer]; readonly curve: Curve };
 
 /** @param reach how far from the pointer it may be, in pixels. */
-export function targetAt(pointer: Point, page: PageState, view: PictureView, reach: number): Target | null {
-  return identifierAt(pointer, page, view, reach) ?? linkAt(pointer, page, view, reach);
+export function targetAt(pointer: Point, page: PageState, view: PictureView, tolerance: number): Target | null {
+  return identifierAt(pointer, page, view, tolerance) ?? linkAt(pointer, page, view, tolerance);
 }
 
 function identifierAt(
   pointer: Point,
   { scene }: PageState,
-  { sheet, unit, pixel }: PictureView,
-  reach: number,
+  { layout, unit, pixel }: PictureView,
+  tolerance: number,
 ): Target | null {
-  if (sheet.ring === null || scene.places === undefined) return null;
-  const [centre, radius] = [pixel(sheet.ring), sheet.ring.radius * unit];
-  if (Math.abs(distance(pointer, centre) - radius) > reach + 3) return null;
+  if (layout.ring === null || scene.places === undefined) return null;
+  const [centre, radius] = [pixel(layout.ring), layout.ring.radius * unit];
+  if (Math.abs(distance(pointer, centre) - radius) > tolerance + 3) return null;
   const { count } = scene.places;
   const turn = Math.atan2(pointer.x - centre.x, centre.y - pointer.y) / (2 * Math.PI);
-  const place = Math.round((turn < 0 ? turn + 1 : turn) * count) % count;
-  const { x, y } = heading(place / count);
-  return { kind: 'place', place, at: { x: centre.x + radius * x, y: centre.y + radius * y } };
+  const identifier = Math.round((turn < 0 ? turn + 1 : turn) * count) % count;
+  const { x, y } = heading(identifier / count);
+  return { kind: 'identifier', identifier, at: { x: centre.x + radius * x, y: centre.y + radius * y } };
 }
 
-function linkAt(pointer: Point, { peers }: PageState, { sheet, pixel }: PictureView, reach: number): Target | null {
+function linkAt(
+  pointer: Point,
+  { peers }: PageState,
+  { layout, pixel }: PictureView,
+  tolerance: number,
+): Target | null {
   let nearest: Target | null = null;
-  let least = reach;
-  for (const { ends, curve: places } of sheet.strokes) {
+  let least = tolerance;
+  for (const { ends, curve: points } of layout.strokes) {
     if (ends === undefined) continue;
-    const curve = inPixels(places, pixel);
+    const curve = inPixels(points, pixel);
     const gap = distanceTo(curve, pointer);
     if (gap >= least) continue;
     least = gap;
-    nearest = { kind: 'line', ends: [peers[ends[0]], peers[ends[1]]], curve };
+    nearest = { kind: 'link', ends: [peers[ends[0]], peers[ends[1]]], curve };
   }
   return nearest;
 }
@@ -58,13 +63,13 @@ function distanceTo(curve: Curve, pointer: Point): number {
 /** The lines that the user has cut up to this moment, in pixels. */
 export function findCutLinks(
   { injections, events, peers }: PageState,
-  { sheet, pixel }: PictureView,
+  { layout, pixel }: PictureView,
 ): readonly Curve[] {
   const actions = injections.filter(({ afterEvent }) => afterEvent <= events).map(({ action }) => action);
   return actions.slice(actions.findLastIndex(({ kind }) => kind === 'heal') + 1).flatMap((action) => {
     const ends = action.kind === 'partition' ? action.sides.flat() : [];
     const [a, b] = ends.map((end) => peers.findIndex(({ name }) => end.kind === 'name' && end.name === name));
-    const route = ends.length === 2 ? sheet.route(a, b) : null;
+    const route = ends.length === 2 ? layout.route(a, b) : null;
     return route === null ? [] : [inPixels(route, pixel)];
   });
 }

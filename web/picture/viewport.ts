@@ -14,10 +14,10 @@ export interface ZoomState {
 }
 
 export interface PictureView extends ZoomState {
-  readonly sheet: SceneLayout;
+  readonly layout: SceneLayout;
   /** Pixels for the width of a letter. */
   readonly unit: number;
-  readonly pixel: (place: Point) => Point;
+  readonly pixel: (position: Point) => Point;
 }
 
 const MARGIN = 12;
@@ -32,14 +32,18 @@ export function layOutView(page: PageState, frame: ZoomState): PictureView {
     7.6,
     Math.min(isFar ? 15 : scene.marks.length <= 48 ? 11.5 : 9, Math.min(width, 1.15 * height) / letters),
   );
-  const marks = scene.marks.map((mark) =>
-    findChoice(page, mark.process) === undefined ? mark : { ...mark, weight: 3, least: 1.5 },
+  const marks = scene.marks.map((node) =>
+    findChoice(page, node.process) === undefined ? node : { ...node, weight: 3, least: 1.5 },
   );
-  const room = { width: (width - 2 * MARGIN) / unit, height: (height - 2 * MARGIN) / unit };
-  const sheet = arrangeScene({ ...scene, marks }, { ...room, isGrid: false, widthOf: ({ length }) => length }, scale);
+  const viewport = { width: (width - 2 * MARGIN) / unit, height: (height - 2 * MARGIN) / unit };
+  const layout = arrangeScene(
+    { ...scene, marks },
+    { ...viewport, isGrid: false, widthOf: ({ length }) => length },
+    scale,
+  );
   return {
     ...frame,
-    sheet,
+    layout,
     unit,
     pixel: ({ x, y }) => ({ x: x * unit + left + MARGIN * scale, y: y * unit + top + MARGIN * scale }),
   };

@@ -4,9 +4,9 @@ import { type FinishedRun, isSolved, type PlayState } from './state.ts';
 import type { PlayStore } from './store.ts';
 
 export function Challenges({ store, state }: { readonly store: PlayStore; readonly state: PlayState }) {
-  const { play, challenge, solved, now, progress, refusal } = state;
+  const { play, challenge, solved, now, progress, error } = state;
   const { challenges } = play;
-  const isJudged = now !== null && now.challenge === challenge && progress === null && refusal === null;
+  const isJudged = now !== null && now.challenge === challenge && progress === null && error === null;
   return (
     <div className="challenges">
       <div className="choose">

@@ -9,7 +9,7 @@ export function labelAt({ positions }: Control, position: number | null): string
 }
 
 export function Comparison({ state }: { readonly state: PlayState }) {
-  const { play, before, now, progress, refusal } = state;
+  const { play, before, now, progress, error } = state;
   const row = (name: string, textOf: (run: FinishedRun) => string, className?: string) => (
     <tr key={name} className={className}>
       <th scope="row">{name}</th>
@@ -18,7 +18,7 @@ export function Comparison({ state }: { readonly state: PlayState }) {
     </tr>
   );
   return (
-    <div className={progress === null && refusal === null ? 'comparison' : 'comparison old'}>
+    <div className={progress === null && error === null ? 'comparison' : 'comparison old'}>
       <table>
         <thead>
           <tr>
@@ -41,7 +41,7 @@ export function Comparison({ state }: { readonly state: PlayState }) {
       <p role="status">
         <span className="unseen">{now && `${t('Right answers')}: ${formatMetric(now.right, 'ratio')}. `}</span>
         {now?.guess != null && <b>{t('You guessed {guess}%.', { guess: now.guess })} </b>}
-        {refusal === null ? (
+        {error === null ? (
           describeChanges(state)
         ) : (
           <span className="bad">{t('These values give no run. The reason stands below the controls.')}</span>

@@ -19,8 +19,8 @@ export function usePlay(session: RemoteSession, playable: Playable | null): Play
 export function PlayPanel({ store }: { readonly store: PlayStore }) {
   const state = useSyncExternalStore(store.subscribe, store.getSnapshot);
   const [isOpen, setOpen] = useState(true);
-  const { play, positions, challenge, guess, progress, isAhead, refusal } = state;
-  const isBusy = progress !== null || (isAhead && refusal === null);
+  const { play, positions, challenge, guess, progress, isAhead, error } = state;
+  const isBusy = progress !== null || (isAhead && error === null);
   return (
     <section className={isOpen ? 'play open' : 'play'} aria-label={t('Controls')} aria-busy={isBusy}>
       <div className="switch">
@@ -32,9 +32,9 @@ export function PlayPanel({ store }: { readonly store: PlayStore }) {
       {isOpen && (
         <>
           <Comparison state={state} />
-          {refusal !== null && (
+          {error !== null && (
             <p className="refusal" role="alert">
-              {refusal}
+              {error}
             </p>
           )}
           <label className="guess">

@@ -24,7 +24,7 @@ export interface PlayState {
   /** The controls have moved, and the picture has not followed yet. */
   readonly isAhead: boolean;
   /** Why the controls give no run. */
-  readonly refusal: string | null;
+  readonly error: string | null;
   /** For the next run, as it is typed. */
   readonly guess: string;
   readonly challenge: Challenge | null;
@@ -40,7 +40,7 @@ export function initialPlayState(play: Play): PlayState {
     now: null,
     progress: 0,
     isAhead: false,
-    refusal: null,
+    error: null,
     guess: '',
     challenge: null,
     solved: [],

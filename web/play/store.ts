@@ -104,9 +104,9 @@ export class PlayStore {
       'positions' in update ? this.show(update.positions) : this.change({ progress: update.progress });
     this.worker?.call({ kind: 'preview', run: { ...run, overrides }, injections }, ifLatest(onUpdate)).then(
       ifLatest((result) => result !== null && this.finish(result)),
-      ifLatest(({ message }: Error) => this.change({ progress: null, refusal: message })),
+      ifLatest(({ message }: Error) => this.change({ progress: null, error: message })),
     );
-    this.change({ progress: 0, refusal: null });
+    this.change({ progress: 0, error: null });
   }
 
   /** The loader has accepted the run. It knows where all controls stand: one may have moved another. */
@@ -133,7 +133,7 @@ export class PlayStore {
 
   private followPicture(): void {
     const { run, page, playable } = this.session.getSnapshot();
-    if (page?.travelling === null) this.timeUs = page.nowUs;
+    if (page?.seekProgress === null) this.timeUs = page.nowUs;
     if (run !== this.shown) {
       this.shown = run;
       if (run.overrides === this.run.overrides) this.change({ isAhead: false });
@@ -151,8 +151,8 @@ export class PlayStore {
   }
 
   private submittedChallenge({ challenges }: Play): Challenge | null {
-    const { submission: sheet } = this.session.getSnapshot();
-    return challenges.find(({ title }) => title === sheet?.challenge) ?? null;
+    const { submission } = this.session.getSnapshot();
+    return challenges.find(({ title }) => title === submission?.challenge) ?? null;
   }
 
   private change(changes: Partial<PlayState>): void {

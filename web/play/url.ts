@@ -19,8 +19,8 @@ export function applyUrlOverrides(run: RunData): RunData {
 
 export function writeUrlOverrides({ scenario, overrides }: RunData): void {
   if (pageRun === null || pageRun.recording !== null || pageRun.scenario.text !== scenario.text) return;
-  const address = new URL(location.href);
-  address.searchParams.delete('set');
-  for (const edit of overrides) address.searchParams.append('set', edit);
-  history.replaceState(null, '', address);
+  const url = new URL(location.href);
+  url.searchParams.delete('set');
+  for (const edit of overrides) url.searchParams.append('set', edit);
+  history.replaceState(null, '', url);
 }

@@ -12,21 +12,21 @@ export interface LessonStatus {
 }
 
 export function loadLessonStatuses(lessons: readonly LessonEntry[]): readonly LessonStatus[] {
-  const kept = loadWork();
+  const work = loadWork();
   return lessons.map((lesson) => {
     const { parts } = lesson;
-    const open = parts.find(({ id }) => kept[id]?.isDone !== true);
-    const hasBegun = parts.some(({ id }) => Object.keys(kept[id]?.answers ?? {}).length > 0);
+    const open = parts.find(({ id }) => work[id]?.isDone !== true);
+    const hasBegun = parts.some(({ id }) => Object.keys(work[id]?.answers ?? {}).length > 0);
     const progress = open === undefined ? 'done' : hasBegun ? 'begun' : 'new';
     return { lesson, address: (open ?? parts[0]).address, progress };
   });
 }
 
-export function LessonCards({ standings }: { readonly standings: readonly LessonStatus[] }) {
+export function LessonCards({ statuses }: { readonly statuses: readonly LessonStatus[] }) {
   return (
     <ol className="cards">
-      {standings.map((standing) => (
-        <LessonCard key={standing.address} {...standing} />
+      {statuses.map((status) => (
+        <LessonCard key={status.address} {...status} />
       ))}
     </ol>
   );

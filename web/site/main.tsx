@@ -28,10 +28,10 @@ const sortSystems = (systems: readonly SystemEntry[]) => {
 const FEATURED_LESSONS = 3;
 
 function Home({ course, extras, systems }: Contents) {
-  const standings = loadLessonStatuses(course);
-  const done = standings.filter(({ progress }) => progress === 'done').length;
-  const next = standings.find(({ progress }) => progress !== 'done');
-  const isNew = standings.every(({ progress }) => progress === 'new');
+  const statuses = loadLessonStatuses(course);
+  const done = statuses.filter(({ progress }) => progress === 'done').length;
+  const next = statuses.find(({ progress }) => progress !== 'done');
+  const isNew = statuses.every(({ progress }) => progress === 'new');
   return (
     <>
       <header className="top">
@@ -66,12 +66,12 @@ function Home({ course, extras, systems }: Contents) {
               <small className="done">{t('{n} of {all} lessons done', { n: done, all: course.length })}</small>
             )}
           </div>
-          <LessonCards standings={standings.slice(0, FEATURED_LESSONS)} />
+          <LessonCards statuses={statuses.slice(0, FEATURED_LESSONS)} />
         </section>
         <h2 id="lessons">{t('The course goes on')}</h2>
-        <LessonCards standings={standings.slice(FEATURED_LESSONS)} />
+        <LessonCards statuses={statuses.slice(FEATURED_LESSONS)} />
         <h2>{t('Extra lessons')}</h2>
-        <LessonCards standings={loadLessonStatuses(extras)} />
+        <LessonCards statuses={loadLessonStatuses(extras)} />
         <h2>{t('Famous bugs')}</h2>
         <p className="leads">
           {t(

@@ -30,7 +30,7 @@ export function toLessonView(progress: LessonProgress) {
     isOnTheWay: answered !== null,
     isOver: state.isOver,
     explains: explainsNext(progress),
-    onward: nextActionFor(lesson, state),
+    nextAction: nextActionFor(lesson, state),
     exercise: panel && exercise && { ...panel, scenario: exercise.scenario, goal, trying },
     next: details.next ?? null,
     leaves: state.leaves,

@@ -31,7 +31,7 @@ const DIAGRAM_LANES = 6;
 
 /** @param filter the text with which the user chooses events, as in the terminal. */
 export function toPageState(state: SessionState, filter: string) {
-  const { view, pace, selected, explanation, notice, alert: finding, seekProgress: travelling } = state;
+  const { view, pace, selected, explanation, notice, alert, seekProgress } = state;
   // These have functions, or more than the page needs. All the rest is sent as it is.
   const {
     texts,
@@ -50,9 +50,9 @@ export function toPageState(state: SessionState, filter: string) {
   return {
     ...same,
     selected,
-    travelling,
+    seekProgress,
     notice,
-    finding,
+    alert,
     about: { ...view.about, title: state.lesson?.lesson.details.title ?? headline(view.about) },
     playing: pace.playing,
     /** Virtual time over real time; null at full speed. */
@@ -70,7 +70,7 @@ export function toPageState(state: SessionState, filter: string) {
     log: lastMatching(chosen, entries, texts, LOG_ROWS).map((entry) => toLogRow(entry, texts)),
     filterError: 'error' in parsed ? parsed.error : null,
     spaceTime: toSpaceTimeView(view, chosen, selected),
-    lines: timelines.map((facts) => toBranchView(facts, view)),
+    branches: timelines.map((facts) => toBranchView(facts, view)),
     /** The changes by hand on the present line. */
     injections: view.timeline.injections,
     whatIf: whatIfChoices({ selected, marked: [], message: null }, view),
@@ -85,8 +85,8 @@ export function toMarkerView(marker: EventMarker, texts: Texts) {
 }
 
 function toLogRow(entry: LogEntry, texts: Texts) {
-  const { event, timeUs, kind, process, peer, rating: mark } = entry;
-  return { event, us: timeUs, kind, at: texts.name(process), from: texts.name(peer), text: texts.entry(entry), mark };
+  const { event, timeUs, kind, process, peer, rating } = entry;
+  return { event, us: timeUs, kind, at: texts.name(process), from: texts.name(peer), text: texts.entry(entry), rating };
 }
 
 function toSpaceTimeView(view: ViewModel, filter: Filter, selected: number | null) {

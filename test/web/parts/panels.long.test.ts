@@ -136,7 +136,7 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
       at: `n${process}`,
       from: '',
       text: `event ${event}`,
-      mark: null,
+      rating: null,
       sentAt: null,
       isOnTheWay: false,
       ...more,
@@ -146,7 +146,7 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
       row(2, 1, 'timer', 0, -1),
       row(3, 2, 'loss', 1, 0, { sentAt: 1, isOnTheWay: true }),
       row(4, 3, 'loss', 0, 1, { sentAt: 0 }),
-      row(5, 4, 'reply', 0, 0, { sentAt: 2, mark: 'wrong' }),
+      row(5, 4, 'reply', 0, 0, { sentAt: 2, rating: 'wrong' }),
       row(6, 5, 'request', 7, 0, { sentAt: 2 }),
       row(7, 6, 'request', 0, 7, { sentAt: 2 }),
       row(8, 7, 'failure', 0, 1),
@@ -259,7 +259,7 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
         ...page,
         log: [
           { ...entry, event: 1, from: 'n2' },
-          { ...entry, event: 2, from: '', mark: 'wrong' },
+          { ...entry, event: 2, from: '', rating: 'wrong' },
         ],
       },
       act,
@@ -378,7 +378,7 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
       changes: [{ text: 'crash n1', afterEvent: 1100 }],
     });
     await stand.look('a tree', 'components/branches Branches', {
-      page: { ...page, lines: [line(0, null), line(1, 0), line(2, 1, true), line(3, 0)] },
+      page: { ...page, branches: [line(0, null), line(1, 0), line(2, 1, true), line(3, 0)] },
       act,
     });
     await stand.clickAll();
@@ -392,14 +392,14 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
       numbers: [{ name: 'live', values: ['4', '3'] }],
       numbersAtUs: 3e6,
     };
-    const findings = [
+    const alerts = [
       { kind: 'difference', difference },
       { kind: 'difference', difference: { ...difference, first: null, numbers: [] } },
       { kind: 'divergence', lines: ['one', 'two'] },
       { kind: 'violation', lines: [] },
     ];
-    for (const finding of findings)
-      await stand.look(finding.kind, 'components/branches ResultDialog', { page: { ...page, finding }, act });
+    for (const alert of alerts)
+      await stand.look(alert.kind, 'components/branches ResultDialog', { page: { ...page, alert }, act });
     await stand.pin('branches');
     await stand.page.keyboard.press('Escape');
     await soon(async () => expect(await stand.run('calls')).toEqual([['act', { kind: 'dismiss' }]]));

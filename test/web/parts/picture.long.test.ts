@@ -38,9 +38,9 @@ describe.skipIf(executablePath === undefined)('the picture', () => {
     "web['picture/viewport'].layOutView(props.page, { width: 600, height: 500, scale: 1, left: 0, top: 0 })";
   /** The pixel of a process, of a share of the way between two, or of a share of the ring. */
   const pixelOf = (code: string) =>
-    stand.run<{ x: number; y: number }>(`{ const { sheet, pixel } = ${FRAMED};
+    stand.run<{ x: number; y: number }>(`{ const { layout, pixel } = ${FRAMED};
       const along = ([a, b, c], t) => Object.fromEntries(['x', 'y'].map((k) => [k, (1 - t) ** 2 * a[k] + 2 * t * (1 - t) * b[k] + t * t * c[k]]));
-      const around = (turn) => ({ x: sheet.ring.x + sheet.ring.radius * Math.sin(turn * 2 * Math.PI), y: sheet.ring.y - sheet.ring.radius * Math.cos(turn * 2 * Math.PI) });
+      const around = (turn) => ({ x: layout.ring.x + layout.ring.radius * Math.sin(turn * 2 * Math.PI), y: layout.ring.y - layout.ring.radius * Math.cos(turn * 2 * Math.PI) });
       const { x, y } = pixel(${code}); return { x: Math.round(x), y: Math.round(y) }; }`);
   const quiet = { flights: [], selected: null };
   const bare = { arrows: [], links: [], facts: [] };
@@ -205,21 +205,25 @@ describe.skipIf(executablePath === undefined)('the picture', () => {
     await stage({ nowUs: 100, flights }, { ...bare, links: [{ from: 0, to: 1, kind: 'normal' }] });
     const near = (code: string, call: string, steps: number[]) =>
       stand.run(
-        `{ const view = ${FRAMED}; const { sheet, pixel } = view; const at = ${code};
+        `{ const view = ${FRAMED}; const { layout, pixel } = view; const at = ${code};
         return given.map((by) => { const to = { x: at.x, y: at.y - by }; return ${call}; }); }`,
         steps,
       );
     const message = "web['components/messages'].messageAt(props.page, to, view)?.flight.sequence";
     const middle =
-      'pixel(((c) => ({ x: (c[0].x + 2 * c[1].x + c[2].x) / 4, y: (c[0].y + 2 * c[1].y + c[2].y) / 4 }))(sheet.route(0, 1)))';
+      'pixel(((c) => ({ x: (c[0].x + 2 * c[1].x + c[2].x) / 4, y: (c[0].y + 2 * c[1].y + c[2].y) / 4 }))(layout.route(0, 1)))';
     expect(await near(middle, message, [9.5, 10.5])).toEqual([5, undefined]);
     const target = "web['picture/targets'].targetAt(to, props.page, view, 6)";
     expect(
-      await near('pixel({ x: sheet.ring.x, y: sheet.ring.y - sheet.ring.radius })', `${target}?.place`, [8.5, 9.5]),
+      await near(
+        'pixel({ x: layout.ring.x, y: layout.ring.y - layout.ring.radius })',
+        `${target}?.identifier`,
+        [8.5, 9.5],
+      ),
     ).toEqual([0, undefined]);
     expect(await near(middle, `${target}?.ends.map(({ name }) => name)`, [0, 30])).toEqual([['n0', 'n1'], undefined]);
 
-    const { x, y } = await pixelOf('along(sheet.route(0, 1), 0.5)');
+    const { x, y } = await pixelOf('along(layout.route(0, 1), 0.5)');
     await stand.page.mouse.move(x, y);
     await stand.settle();
     await stand.page.mouse.click(x, y);
@@ -232,7 +236,7 @@ describe.skipIf(executablePath === undefined)('the picture', () => {
   it('a peer that is dragged 56 pixels crashes', async () => {
     const { mouse } = stand.page;
     await stage(quiet, bare);
-    const { x, y } = await pixelOf('sheet.findNode(2)');
+    const { x, y } = await pixelOf('layout.findNode(2)');
     for (const far of [8, 9, 55, 56]) {
       await mouse.move(x, y);
       await mouse.down();
@@ -249,7 +253,7 @@ describe.skipIf(executablePath === undefined)('the picture', () => {
       ['in an explanation', { explanation: {} }, 'left'],
     ] as const) {
       await stage({ ...quiet, ...changes }, bare);
-      const from = await pixelOf('sheet.findNode(2)');
+      const from = await pixelOf('layout.findNode(2)');
       await mouse.move(from.x, from.y);
       await mouse.down({ button });
       await mouse.move(300, 250, { steps: 8 });
@@ -289,7 +293,7 @@ describe.skipIf(executablePath === undefined)('the picture', () => {
     }
     const links = [{ from: 0, to: 2, kind: 'normal' }];
     await stage(quiet, { ...bare, links });
-    const { x, y } = await pixelOf('along(sheet.route(0, 2), 0.5)');
+    const { x, y } = await pixelOf('along(layout.route(0, 2), 0.5)');
     await mouse.move(x, y);
     await stand.page.locator('.tip').waitFor();
     stand.note('over a line', await stand.outline('.hands, .tip'));

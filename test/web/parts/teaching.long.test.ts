@@ -22,18 +22,18 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
     const cases: Record<string, object> = {
       'a guess': {},
       'a guess before why': { explains: true },
-      why: { explains: true, onward: 'next stop' },
+      why: { explains: true, nextAction: 'next stop' },
       'on the way': { isOnTheWay: true, stop: 1, work },
-      'after a question': { onward: 'next stop', work },
-      'after a note': { onward: 'next stop', question: null, part: 2 },
-      'a part': { onward: 'the exercise', part: 2, stops: 1 },
-      'one stop': { onward: 'the end', stops: 1, hasExercise: false },
+      'after a question': { nextAction: 'next stop', work },
+      'after a note': { nextAction: 'next stop', question: null, part: 2 },
+      'a part': { nextAction: 'the exercise', part: 2, stops: 1 },
+      'one stop': { nextAction: 'the end', stops: 1, hasExercise: false },
       'a try': exercise(),
       'a try that runs': { ...exercise({ trying: 1 }), work: { answers: {}, tries: [{}] } },
       'too many changes': exercise({ exceeds: 1 }),
-      'next part': { isOver: true, onward: 'next part', hasExercise: false },
-      'next lesson': { isOver: true, onward: 'next lesson' },
-      'the last': { isOver: true, onward: null, next: null },
+      'next part': { isOver: true, nextAction: 'next part', hasExercise: false },
+      'next lesson': { isOver: true, nextAction: 'next lesson' },
+      'the last': { isOver: true, nextAction: null, next: null },
     };
     for (const [name, changes] of Object.entries(cases)) {
       await stand.look(name, 'lesson/steps Steps', shown(changes), '.steps > :not(.dots), [aria-current=true]');
@@ -134,8 +134,8 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
       parts: ids.map((id) => ({ id, address: `${id}.html` })),
     });
     const entries = [entry(1, 'done'), entry(2, 'done', 'new'), entry(3, 'begun'), entry(null, 'seen', 'of-another')];
-    const standings = await stand.run("web['site/lessons'].loadLessonStatuses(given)", entries);
-    await stand.look('cards', 'site/lessons LessonCards', { standings }, 'a > :not(svg)');
+    const statuses = await stand.run("web['site/lessons'].loadLessonStatuses(given)", entries);
+    await stand.look('cards', 'site/lessons LessonCards', { statuses }, 'a > :not(svg)');
     stand.note(
       'links',
       await stand.run(
@@ -184,7 +184,7 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
       now: null,
       progress: null,
       isAhead: false,
-      refusal: null,
+      error: null,
       guess: '5',
       challenge: null,
       solved: [],
@@ -219,7 +219,7 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
     await panel('without the hand', { before: tried(), now: tried() }, status);
     await panel(
       'refused',
-      { now: tried(), refusal: 'Too many.', isAhead: true, play: { ...play, challenges: [] } },
+      { now: tried(), error: 'Too many.', isAhead: true, play: { ...play, challenges: [] } },
       `${status}, .old progress, .choose, [aria-busy=true] h2`,
     );
     await panel('ahead', { isAhead: true }, '[aria-busy=true] h2');
@@ -227,7 +227,7 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
     for (const changes of [{ hasPassed: true }, { hasPassed: true, changes: 1 }, {}])
       await panel(JSON.stringify(changes), { now: tried(changes) }, '.challenges, :disabled, .try', taken);
     await stand.clickAll('.challenges button');
-    for (const changes of [{ progress: 0 }, { refusal: 'No.' }])
+    for (const changes of [{ progress: 0 }, { error: 'No.' }])
       await panel(`not judged: ${JSON.stringify(changes)}`, { now: tried(), ...changes }, '.verdict', taken);
     await panel('the run of another challenge', { now: tried() }, '.verdict', `${taken}; state.now.challenge = null`);
     stand.note('guesses', await stand.run("['-1', '0', '100', '101', '', '7.5'].map(web['play/state'].parseGuess)"));
@@ -259,7 +259,7 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
       submission: '=(details) => (calls.push(details), Promise.resolve("text"))',
     });
     const reading = (changes: object) => ({
-      sheet: { ...sheet, ...changes },
+      submission: { ...sheet, ...changes },
       session: session(null),
       onAgain: '$again',
       onClose: '$close',
@@ -278,7 +278,7 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
       '.sheet',
     );
     const play = (state: object) => ({
-      getSnapshot: `=() => (${JSON.stringify({ challenge: { title: 'Mend it' }, refusal: null, ...state })})`,
+      getSnapshot: `=() => (${JSON.stringify({ challenge: { title: 'Mend it' }, error: null, ...state })})`,
     });
     const form = (own: object | null, more = {}) => ({
       page,
@@ -299,22 +299,22 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
       await stand.calls(),
       await stand.page.getByRole('status').textContent(),
     ]);
-    const lines = [
+    const branches = [
       { name: 'trunk', isCurrent: false },
       { name: 'branch 1', isCurrent: true },
     ];
     await stand.look(
       'of a sheet, with play',
       'lesson/submission/form SubmissionForm',
-      form(sheet, { page: { ...page, lesson: null, lines }, play: play({ isAhead: true }) }),
+      form(sheet, { page: { ...page, lesson: null, branches }, play: play({ isAhead: true }) }),
     );
     await stand.page.getByLabel('Your name').fill('Cleo');
     await stand.look(
       'again',
       'lesson/submission/form SubmissionForm',
       form(null, {
-        play: play({ isAhead: true, refusal: 'No.' }),
-        page: { ...page, lines: lines.map((line) => ({ ...line, isCurrent: !line.isCurrent })) },
+        play: play({ isAhead: true, error: 'No.' }),
+        page: { ...page, branches: branches.map((line) => ({ ...line, isCurrent: !line.isCurrent })) },
       }),
     );
     await stand.page.getByText('Copy link').click();
@@ -325,7 +325,7 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
 
   it('the choices of an author are added, marked and removed', async () => {
     const choice = (text: string, more = {}) => ({ text, isPeer: false, right: false, because: '', ...more });
-    const fields = (choices: object[], mistakes: object[] = []) => ({ page, choices, mistakes, onChange: '$change' });
+    const fields = (choices: object[], errors: object[] = []) => ({ page, choices, errors, onChange: '$change' });
     await stand.look('none', 'lesson/author/choices ChoiceFields', fields([]));
     await stand.clickAll();
     const choices = [choice('a', { right: true, isPeer: true }), choice(` ${page.peers[0].name} `)];
@@ -350,7 +350,7 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
       await stand.look(
         rule,
         'lesson/author/field Field',
-        { label: 'Note', value: '', isLong: true, broken: rule },
+        { label: 'Note', value: '', isLong: true, failedRule: rule },
         'textarea, p',
       );
     await stand.pin('choices');
@@ -361,20 +361,26 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
       { line: 2, column: 3, text: 'A mistake.', hint: 'A hint.' },
       { line: null, column: null, text: 'Another.', hint: null },
     ];
-    await stand.look('mistakes', 'editor/diagnostics Diagnostics', { mistakes, onSelect: '$select' });
+    await stand.look('mistakes', 'editor/diagnostics Diagnostics', { diagnostics: mistakes, onSelect: '$select' });
     await stand.clickAll();
     const run = { ...RUN, scenario: { file: 'a/b.yaml', text: 'text' }, seed: '7', overrides: ['a=1'] };
     await stand.look('settings', 'editor/settings Settings', { run, onChange: '$change' });
     await stand.page.getByLabel('Seed').fill('');
     await stand.clickAll();
-    await stand.show('editor/toolbar Toolbar', { run, mistakes: 0, onOpen: '$open', onSave: '$save', onRun: '$run' });
+    await stand.show('editor/toolbar Toolbar', {
+      run,
+      diagnostics: 0,
+      onOpen: '$open',
+      onSave: '$save',
+      onRun: '$run',
+    });
     await stand.clickAll('header > button:nth-of-type(2), .main');
     await stand.pin('editor');
   });
 
   it('a copied link says so for a moment, and one in a local network warns first', async () => {
     const copy = (address: string, isFrame: boolean) => ({
-      shared: `=async () => (${JSON.stringify({ address, run: RUN, name: 'a b' })})`,
+      shared: `=async () => (${JSON.stringify({ url: address, run: RUN, name: 'a b' })})`,
       isFrame,
       children: 'Copy',
     });

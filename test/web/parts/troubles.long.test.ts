@@ -25,7 +25,7 @@ describe.skipIf(executablePath === undefined)('the page', () => {
       ...RUN,
       scenario: { file: 'ring.yaml', text },
     });
-    await until('page?.travelling === null');
+    await until('page?.seekProgress === null');
   }
 
   it('plays each position of the controls to its end, and keeps the run before', async () => {
@@ -39,9 +39,9 @@ describe.skipIf(executablePath === undefined)('the page', () => {
         `{ ${code}; const { positions, progress, isAhead } = store.getSnapshot(); return { positions, progress, isAhead }; }`,
       );
       await until(
-        'const now = store.getSnapshot(); now.progress === null && (now.refusal !== null || (!now.isAhead && page.travelling === null))',
+        'const now = store.getSnapshot(); now.progress === null && (now.error !== null || (!now.isAhead && page.seekProgress === null))',
       );
-      const facts = `{ const { positions, before, now, solved, guess, refusal, challenge } = store.getSnapshot(); const { run, page } = session.getSnapshot();
+      const facts = `{ const { positions, before, now, solved, guess, error: refusal, challenge } = store.getSnapshot(); const { run, page } = session.getSnapshot();
         const short = (tried) => tried && [tried.positions, tried.live, tried.changes, tried.guess, tried.expectations.length];
         return { positions, before: short(before), now: short(now), solved: solved.length, guess, refusal: refusal?.slice(0, 40), challenge: challenge?.title, overrides: run.overrides, us: page.nowUs, playing: page.playing }; }`;
       stand.note(name, `${JSON.stringify(first)}\n${JSON.stringify(await stand.run(facts))}`);
@@ -50,7 +50,7 @@ describe.skipIf(executablePath === undefined)('the page', () => {
       `await new Promise((resolve) => { const stop = store.subscribe(() => (stop(), resolve())); ${code} })`;
     await step('the start', '');
     await stand.run("session.act({ kind: 'goTo', timeUs: 3e6 })");
-    await until('page.nowUs === 3e6 && page.travelling === null');
+    await until('page.nowUs === 3e6 && page.seekProgress === null');
     await step('a guess and two moves', "store.setGuess('75'); store.move(1, 1); store.move(0, 1)");
     await step('the same again', 'store.move(0, 1)');
     await step(
@@ -83,7 +83,7 @@ describe.skipIf(executablePath === undefined)('the page', () => {
     await reads('notes.txt has no run in it.');
     await stand.page.locator('dialog button').click();
     await stand.run("session.act({ kind: 'whatIf', action: { kind: 'join', arguments: {}, count: 1 } })");
-    await until('page.lines.length === 2');
+    await until('page.branches.length === 2');
     await choose('other.YML', RING.replace('small', 'second'));
     await reads('Open other.YML?');
     const [download] = await Promise.all([stand.page.waitForEvent('download'), click('Save a recording first')]);
@@ -152,7 +152,7 @@ describe.skipIf(executablePath === undefined)('the page', () => {
     await until("state.failure?.endsWith('broken')");
     await stand.page.route('**/one-page.txt', (route) => route.fulfill({ status: 404 }));
     await stand.run("{ navigator.clipboard.writeText = () => Promise.reject(new Error('no')) }");
-    const shared = `=async () => (${JSON.stringify({ address: 'http://localhost/run.html#x', run: RUN, name: 'a' })})`;
+    const shared = `=async () => (${JSON.stringify({ url: 'http://localhost/run.html#x', run: RUN, name: 'a' })})`;
     await stand.show('components/copy-link CopyLinkButton', { shared, children: 'Copy' });
     await click('Copy');
     await click('Copy anyway');
@@ -175,10 +175,10 @@ describe.skipIf(executablePath === undefined)('the page', () => {
       window.setTimeout = (call, ms) => (waits.push(ms), real(call, 0));
       const first = web['editor/validation'].validate(assistant, given);
       window.setTimeout = (call) => real(call, 3e5);
-      const { mistakes } = await first;
+      const { diagnostics } = await first;
       const second = await web['editor/validation'].validate(assistant, given);
       window.setTimeout = real;
-      return [waits, mistakes, second.mistakes]; }`;
+      return [waits, diagnostics, second.diagnostics]; }`;
     const mistake = { line: null, column: null, text: 'this scenario is too large for a browser', hint: null };
     expect(await stand.run(code, RUN)).toEqual([[10_000], [mistake], []]);
   });

@@ -17,7 +17,7 @@ describe.skipIf(executablePath === undefined)('the page and its workers', () => 
       ...changes,
     });
     await stand.show('components/page Page', { session: '=session' });
-    await until('state.failure !== null || page?.travelling === null');
+    await until('state.failure !== null || page?.seekProgress === null');
   }
   const scenario = (text: string) => ({ scenario: { file: 'other.yaml', text } });
 
@@ -137,9 +137,9 @@ describe.skipIf(executablePath === undefined)('the page and its workers', () => 
     await stand.page.locator('dialog .choices button').click();
 
     await stand.run("session.act({ kind: 'goTo', timeUs: 0 })");
-    await until('page.nowUs === 0 && page.travelling === null');
+    await until('page.nowUs === 0 && page.seekProgress === null');
     await stand.run("session.act({ kind: 'whatIf', action: { kind: 'join', arguments: {}, count: 1 } })");
-    await until('page.lines.length === 2');
+    await until('page.branches.length === 2');
     await click('Add a stop here');
     await stand.page.locator('.author .mistake').waitFor();
     await look('in another run', '.author .mistake, header .back');

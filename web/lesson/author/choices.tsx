@@ -11,13 +11,13 @@ import { Field, FieldError } from './field.tsx';
 interface ChoicesProps {
   readonly page: PageState;
   readonly choices: readonly DraftChoice[];
-  readonly mistakes: readonly DraftError[];
+  readonly errors: readonly DraftError[];
   readonly onChange: (choices: readonly DraftChoice[]) => void;
 }
 
 const EMPTY: DraftChoice = { text: '', isPeer: false, right: false, because: '' };
 
-export function ChoiceFields({ page, choices, mistakes, onChange }: ChoicesProps) {
+export function ChoiceFields({ page, choices, errors, onChange }: ChoicesProps) {
   const all = useRef<HTMLDivElement>(null);
   /** Changes the list, and gives the focus to the choice at this index. */
   const change = (next: readonly DraftChoice[], index: number) => {
@@ -27,8 +27,8 @@ export function ChoiceFields({ page, choices, mistakes, onChange }: ChoicesProps
   };
   // A question needs two, and authors write the right one first.
   const add = () => change([...(choices.length === 0 ? [{ ...EMPTY, right: true }] : choices), EMPTY], choices.length);
-  const broken = (choice: number | null, ...rules: readonly DraftRule[]) =>
-    mistakes.find((mistake) => mistake.choice === choice && rules.includes(mistake.rule))?.rule;
+  const failedRule = (choice: number | null, ...rules: readonly DraftRule[]) =>
+    errors.find((error) => error.choice === choice && rules.includes(error.rule))?.rule;
   return (
     <div className="options" ref={all}>
       {choices.map((choice, index) => {
@@ -41,13 +41,13 @@ export function ChoiceFields({ page, choices, mistakes, onChange }: ChoicesProps
             <Field
               label={name}
               value={text}
-              broken={broken(index, 'text', 'process')}
+              failedRule={failedRule(index, 'text', 'process')}
               onChange={(text) => edit({ text })}
             />
             <Field
               label={right ? t('Why it is right (optional)') : t('Why it is wrong')}
               value={because}
-              broken={broken(index, 'reason')}
+              failedRule={failedRule(index, 'reason')}
               onChange={(because) => edit({ because })}
             />
             <p className="marks-of-choice">
@@ -73,7 +73,7 @@ export function ChoiceFields({ page, choices, mistakes, onChange }: ChoicesProps
           </fieldset>
         );
       })}
-      <FieldError rule={broken(null, 'count', 'one right', 'different', 'process')} />
+      <FieldError rule={failedRule(null, 'count', 'one right', 'different', 'process')} />
       {choices.length < LETTERS.length && (
         <button type="button" className="more" onClick={add}>
           {choices.length === 0 ? t('Add choices') : t('Add a choice')}

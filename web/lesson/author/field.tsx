@@ -9,24 +9,24 @@ interface FieldProps {
   readonly onChange: (value: string) => void;
   readonly placeholder?: string;
   readonly isLong?: boolean;
-  readonly broken?: DraftRule | undefined;
+  readonly failedRule?: DraftRule | undefined;
 }
 
-export function Field({ label, value, onChange, placeholder, isLong = false, broken }: FieldProps) {
+export function Field({ label, value, onChange, placeholder, isLong = false, failedRule }: FieldProps) {
   const id = useId();
   const input = {
     id,
     value,
     placeholder,
-    'aria-invalid': broken !== undefined,
-    'aria-describedby': broken && `${id}-mistake`,
+    'aria-invalid': failedRule !== undefined,
+    'aria-describedby': failedRule && `${id}-mistake`,
     onChange: ({ target }: ChangeEvent<HTMLInputElement | HTMLTextAreaElement>) => onChange(target.value),
   };
   return (
     <div className="field">
       <label htmlFor={id}>{label}</label>
       {isLong ? <textarea rows={3} {...input} /> : <input autoComplete="off" {...input} />}
-      <FieldError rule={broken} id={`${id}-mistake`} />
+      <FieldError rule={failedRule} id={`${id}-mistake`} />
     </div>
   );
 }

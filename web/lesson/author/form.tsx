@@ -22,9 +22,9 @@ interface FormProps {
 const SPOILERS: readonly HiddenPart[] = ['owner', 'way'];
 
 export function StopForm({ page, draft, stop, children }: FormProps) {
-  const [{ mistakes: all, isBusy }, author] = useAuthor();
-  const mistakes = all.filter((mistake) => mistake.stop === stop.id);
-  const broken = (rule: DraftRule) => mistakes.find((mistake) => mistake.rule === rule)?.rule;
+  const [{ errors: all, isBusy }, author] = useAuthor();
+  const errors = all.filter((error) => error.stop === stop.id);
+  const failedRule = (rule: DraftRule) => errors.find((error) => error.rule === rule)?.rule;
   const edit = (changes: Partial<DraftStop>) => author.editStop(draft, { ...stop, ...changes });
   const form = useRef<HTMLFormElement>(null);
   useEffect(() => form.current?.querySelector('input')?.focus(), []);
@@ -54,10 +54,20 @@ export function StopForm({ page, draft, stop, children }: FormProps) {
         </button>
       </p>
       {children}
-      <Field label={t('Title')} value={stop.title} broken={broken('title')} onChange={(title) => edit({ title })} />
+      <Field
+        label={t('Title')}
+        value={stop.title}
+        failedRule={failedRule('title')}
+        onChange={(title) => edit({ title })}
+      />
       <Field label={t('Note')} value={stop.note} isLong onChange={(note) => edit({ note })} />
-      <Field label={t('Question')} value={stop.ask} broken={broken('question')} onChange={(ask) => edit({ ask })} />
-      <ChoiceFields page={page} choices={stop.choices} mistakes={mistakes} onChange={(choices) => edit({ choices })} />
+      <Field
+        label={t('Question')}
+        value={stop.ask}
+        failedRule={failedRule('question')}
+        onChange={(ask) => edit({ ask })}
+      />
+      <ChoiceFields page={page} choices={stop.choices} errors={errors} onChange={(choices) => edit({ choices })} />
       {stop.choices.length > 0 && (
         <label className="tick">
           <input

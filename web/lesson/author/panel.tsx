@@ -16,7 +16,7 @@ interface Props {
 }
 
 export function AuthorPanel({ page }: Pick<Props, 'page'>) {
-  const [{ draft, mode, open, saving, isBusy, isStored: isKept }, author] = useAuthor();
+  const [{ draft, mode, open, saving, isBusy, isStored }, author] = useAuthor();
   if (draft === null || mode !== 'writing') return null;
   const stop = draft.stops.find(({ id }) => id === open);
   return (
@@ -28,7 +28,9 @@ export function AuthorPanel({ page }: Pick<Props, 'page'>) {
           <ActionNotice />
         </StopForm>
       )}
-      {!isKept && <p className="bad">{t('This browser does not keep the draft. Save the lesson before you leave.')}</p>}
+      {!isStored && (
+        <p className="bad">{t('This browser does not keep the draft. Save the lesson before you leave.')}</p>
+      )}
       {saving !== null && (
         <SaveDialog run={saving} title={draft.details.title || page.about.title} onClose={author.endSaving} />
       )}
@@ -94,12 +96,12 @@ function StopList({ page, draft }: Props) {
 const stopTitle = ({ title }: DraftStop) => title.trim() || t('No title yet');
 
 function StopRow({ draft, stop, index }: { readonly draft: Draft; readonly stop: DraftStop; readonly index: number }) {
-  const [{ mistakes }, author] = useAuthor();
+  const [{ errors }, author] = useAuthor();
   return (
     <li>
       <button type="button" onClick={() => author.resume(stop.id)}>
         <time>{formatClock(stop.place.timeUs)}</time> <span>{stopTitle(stop)}</span>
-        {mistakes.some((mistake) => mistake.stop === stop.id) && <small className="bad"> {t('not finished')}</small>}
+        {errors.some((error) => error.stop === stop.id) && <small className="bad"> {t('not finished')}</small>}
       </button>
       {canSwapWithPrevious(draft, index) && (
         <button
@@ -115,13 +117,13 @@ function StopRow({ draft, stop, index }: { readonly draft: Draft; readonly stop:
 }
 
 function ActionNotice() {
-  const [{ notice: note }, author] = useAuthor();
-  if (note === null) return null;
-  if (note.kind === 'deleted') {
+  const [{ notice }, author] = useAuthor();
+  if (notice === null) return null;
+  if (notice.kind === 'deleted') {
     return (
       <p role="status">
         {t('The stop is deleted.')}{' '}
-        <button type="button" className="link" onClick={() => author.edit(note.before)}>
+        <button type="button" className="link" onClick={() => author.edit(notice.before)}>
           {t('Undo')}
         </button>
       </p>
@@ -129,11 +131,11 @@ function ActionNotice() {
   }
   return (
     <p role="alert" className="mistake">
-      {note.kind === 'failed'
-        ? note.text
+      {notice.kind === 'failed'
+        ? notice.text
         : t(
             'A lesson has one run, and “{title}” is in a run with other changes. Open that stop to return to its run, or delete it.',
-            { title: stopTitle(note.stop) },
+            { title: stopTitle(notice.stop) },
           )}
     </p>
   );

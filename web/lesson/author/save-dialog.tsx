@@ -30,7 +30,7 @@ export function SaveDialog({ run, title, onClose }: SaveDialogProps) {
   };
   const shared = async () => {
     const opener = site === undefined ? location.href.replace(/[?#].*$/, '') : siteUrl('run.html');
-    return { address: `${opener}#${await encodeRun(run)}`, run, name };
+    return { url: `${opener}#${await encodeRun(run)}`, run, name };
   };
   return (
     <Dialog title={t('Save the lesson')} onClose={onClose}>

@@ -10,7 +10,7 @@ export interface AuthorState {
   /** The id of the stop whose form is open; null for the list. */
   readonly open: number | null;
   /** From the last check. Mistakes are not shown before the author is done with a stop. */
-  readonly mistakes: readonly DraftError[];
+  readonly errors: readonly DraftError[];
   readonly notice: AuthorNotice | null;
   /** The finished lesson, while the author chooses how to save it. */
   readonly saving: RunData | null;
@@ -31,7 +31,7 @@ export const CLOSED: AuthorState = {
   draft: null,
   mode: 'closed',
   open: null,
-  mistakes: [],
+  errors: [],
   notice: null,
   saving: null,
   isBusy: false,

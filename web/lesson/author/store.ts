@@ -95,7 +95,7 @@ export class AuthorStore {
   /** A mistake that is shown goes away while the author corrects it. */
   readonly editStop = (draft: Draft, stop: DraftStop) => {
     this.edit(withStop(draft, stop));
-    if (this.state.mistakes.some((mistake) => mistake.stop === stop.id)) this.check(stop).catch(() => {});
+    if (this.state.errors.some((error) => error.stop === stop.id)) this.check(stop).catch(() => {});
   };
 
   /** Closes the form, unless the stop has a mistake. */
@@ -106,13 +106,13 @@ export class AuthorStore {
 
   private async check(stop: DraftStop): Promise<boolean> {
     const found = await this.session.call({ kind: 'validateDraftStop', stop });
-    this.change({ mistakes: [...this.state.mistakes.filter((mistake) => mistake.stop !== stop.id), ...found] });
+    this.change({ errors: [...this.state.errors.filter((error) => error.stop !== stop.id), ...found] });
     return found.length === 0;
   }
 
   readonly remove = (before: Draft, id: number) => {
-    const mistakes = this.state.mistakes.filter(({ stop }) => stop !== id);
-    this.change({ draft: withoutStop(before, id), open: null, mistakes, notice: { kind: 'deleted', before } });
+    const errors = this.state.errors.filter(({ stop }) => stop !== id);
+    this.change({ draft: withoutStop(before, id), open: null, errors, notice: { kind: 'deleted', before } });
   };
 
   readonly tryOut = (draft: Draft) =>
@@ -140,7 +140,7 @@ export class AuthorStore {
     if (typeof result === 'string') return draftRunData(draft.origin, result);
     const stop = draft.stops.find(({ id }) => id === result[0].stop);
     await this.show(draft, stop);
-    this.change({ mistakes: result, open: stop?.id ?? null });
+    this.change({ errors: result, open: stop?.id ?? null });
     return null;
   }
 
@@ -169,10 +169,10 @@ export class AuthorStore {
 
   private change(changes: Partial<AuthorState>): void {
     const { draft, mode, open } = { ...this.state, ...changes };
-    const isKept = draft === this.state.draft ? this.state.isStored : saveDraft(this.key, draft);
+    const isStored = draft === this.state.draft ? this.state.isStored : saveDraft(this.key, draft);
     if (changes.mode !== undefined || changes.open !== undefined)
       saveOpenPanel(this.key, mode === 'closed' ? null : (open ?? 0));
-    this.state = { ...this.state, ...changes, isStored: isKept };
+    this.state = { ...this.state, ...changes, isStored };
     for (const listener of this.listeners) listener();
   }
 }

@@ -10,25 +10,25 @@ import { SubmissionViewer } from './viewer.tsx';
 export const openSubmissionDialog = () => document.querySelector<HTMLElement>('#hand-in')?.click();
 
 export function SubmitButton({ page, session, play }: Omit<SubmissionFormProps, 'onClose'>) {
-  const { submission: sheet } = session.getSnapshot();
+  const { submission } = session.getSnapshot();
   const [shown, show] = useState<'form' | 'sheet' | null>(null);
   // A sheet shows itself once, so that the reader knows whose work this is.
-  const [known, setKnown] = useState<typeof sheet>(null);
-  if (sheet !== known) {
-    setKnown(sheet);
-    show(sheet === null ? null : 'sheet');
+  const [known, setKnown] = useState<typeof submission>(null);
+  if (submission !== known) {
+    setKnown(submission);
+    show(submission === null ? null : 'sheet');
   }
   const close = () => show(null);
   return (
     <>
-      <button type="button" id="hand-in" className="wide" onClick={() => show(sheet === null ? 'form' : 'sheet')}>
-        {sheet === null ? t('Hand in') : t('Sheet of {name}', { name: sheet.name })}
+      <button type="button" id="hand-in" className="wide" onClick={() => show(submission === null ? 'form' : 'sheet')}>
+        {submission === null ? t('Hand in') : t('Sheet of {name}', { name: submission.name })}
       </button>
       {createPortal(
         <>
           {shown === 'form' && <SubmissionForm page={page} session={session} play={play} onClose={close} />}
-          {shown === 'sheet' && sheet !== null && (
-            <SubmissionViewer sheet={sheet} session={session} onAgain={() => show('form')} onClose={close} />
+          {shown === 'sheet' && submission !== null && (
+            <SubmissionViewer submission={submission} session={session} onAgain={() => show('form')} onClose={close} />
           )}
         </>,
         rootElement(),

@@ -21,14 +21,14 @@ export interface SubmissionFormProps {
 }
 
 export function SubmissionForm({ page, session, play, onClose }: SubmissionFormProps) {
-  const { submission: sheet, run: opened } = session.getSnapshot();
-  const [name, setName] = useStoredText('name', sheet?.name);
-  const [notes, setNotes] = useStoredText(`notes.${page.about.title}`, sheet?.notes);
+  const { submission, run: opened } = session.getSnapshot();
+  const [name, setName] = useStoredText('name', submission?.name);
+  const [notes, setNotes] = useStoredText(`notes.${page.about.title}`, submission?.notes);
   const [result, setResult] = useState('');
   const controls = play?.getSnapshot();
   const challenge = controls?.challenge?.title;
   // The run of a control that has just moved may not be there yet.
-  const isReady = name.trim() !== '' && (controls?.isAhead !== true || controls.refusal !== null);
+  const isReady = name.trim() !== '' && (controls?.isAhead !== true || controls.error !== null);
   const file = toFileName(`${name} ${page.about.title}`);
   const recording = () => session.submission({ name: name.trim(), notes: notes.trim(), challenge });
   const run = async () => ({
@@ -39,7 +39,7 @@ export function SubmissionForm({ page, session, play, onClose }: SubmissionFormP
   });
   const link = async (): Promise<SharedRun> => {
     const data = await run();
-    return { address: `${siteUrl('run.html')}#${await encodeRun(data)}`, run: data, name: file };
+    return { url: `${siteUrl('run.html')}#${await encodeRun(data)}`, run: data, name: file };
   };
   const savePage = async () =>
     saveHtmlFile(await run(), file).then(
@@ -97,8 +97,8 @@ interface ContentsProps {
   readonly challenge: string | undefined;
 }
 
-function Contents({ page: { lesson, lines }, hasControls, challenge }: ContentsProps) {
-  const isChanged = lines.some(({ name, isCurrent }) => isCurrent && name.startsWith('branch'));
+function Contents({ page: { lesson, branches }, hasControls, challenge }: ContentsProps) {
+  const isChanged = branches.some(({ name, isCurrent }) => isCurrent && name.startsWith('branch'));
   return (
     <ul className="hint">
       {lesson !== null && <li>{t('Questions answered: {n}', { n: Object.keys(lesson.work.answers).length })}</li>}
@@ -111,11 +111,11 @@ function Contents({ page: { lesson, lines }, hasControls, challenge }: ContentsP
 }
 
 /** A text that the browser keeps. One that comes from a sheet is not kept: it may not be the reader's. */
-function useStoredText(key: string, ofSheet: string | undefined) {
-  const [text, setText] = useState(ofSheet ?? readStorage(key) ?? '');
+function useStoredText(key: string, submitted: string | undefined) {
+  const [text, setText] = useState(submitted ?? readStorage(key) ?? '');
   const change = (next: string) => {
     setText(next);
-    if (ofSheet === undefined) writeStorage(key, next);
+    if (submitted === undefined) writeStorage(key, next);
   };
   return [text, change] as const;
 }

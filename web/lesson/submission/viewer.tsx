@@ -7,14 +7,14 @@ import type { RemoteSession } from '../../remote.ts';
 import type { SubmissionView } from '../../worker/submission.ts';
 
 interface SubmissionViewerProps {
-  readonly sheet: SubmissionView;
+  readonly submission: SubmissionView;
   readonly session: RemoteSession;
   readonly onAgain: () => void;
   readonly onClose: () => void;
 }
 
-export function SubmissionViewer({ sheet, session, onAgain, onClose }: SubmissionViewerProps) {
-  const { name, notes, challenge, answers, tries, changes, branch } = sheet;
+export function SubmissionViewer({ submission, session, onAgain, onClose }: SubmissionViewerProps) {
+  const { name, notes, challenge, answers, tries, changes, branch } = submission;
   const openBranch = () => session.open({ ...session.getSnapshot().run, recording: branch, event: null });
   return (
     <Dialog
@@ -40,13 +40,13 @@ export function SubmissionViewer({ sheet, session, onAgain, onClose }: Submissio
         {notes !== '' && <blockquote>{notes}</blockquote>}
         {answers.length > 0 && (
           <ol>
-            {answers.map(({ stop, ask, grade: mark, chosen }) => (
+            {answers.map(({ stop, ask, grade, chosen }) => (
               <li key={stop}>
                 <span>
                   {t(ask)}
                   <small>{chosen.map((text) => t(text)).join(' → ')}</small>
                 </span>
-                <span data-mark={mark}>{gradeText(mark)}</span>
+                <span data-mark={grade}>{gradeText(grade)}</span>
               </li>
             ))}
           </ol>
@@ -64,8 +64,8 @@ export function SubmissionViewer({ sheet, session, onAgain, onClose }: Submissio
   );
 }
 
-function gradeText(mark: AnswerGrade): string {
-  switch (mark) {
+function gradeText(grade: AnswerGrade): string {
+  switch (grade) {
     case 'first try':
       return t('first try');
     case 'second try':

@@ -19,10 +19,10 @@ export interface CompletionOption {
 }
 
 export function completionsAt(text: string, cursor: number, schema: Schema): Completions | null {
-  const place = cursorContextAt(text, cursor);
-  if (place === null) return null;
-  const options = [...keyOptions(place, schema), ...(place.isValue ? valueOptions(place, schema) : [])];
-  return { from: place.from, to: place.to, options };
+  const context = cursorContextAt(text, cursor);
+  if (context === null) return null;
+  const options = [...keyOptions(context, schema), ...(context.isValue ? valueOptions(context, schema) : [])];
+  return { from: context.from, to: context.to, options };
 }
 
 function keyOptions({ system, path, siblings, hasColon }: CursorContext, schema: Schema): readonly CompletionOption[] {

@@ -38,12 +38,12 @@ export function cursorContextAt(text: string, cursor: number): CursorContext | n
   // At the start of a line the word can be a key, and the lines below would not fit to a bare word.
   const word = before.index === 0 && !hasColon ? `${MARKER}:` : MARKER;
   const document = parseDocument(text.slice(0, from) + word + text.slice(to), { prettyErrors: false });
-  const place = findMarker(document);
-  return place === null ? null : { ...place, system: declaredSystem(document), from, to, hasColon };
+  const context = findMarker(document);
+  return context === null ? null : { ...context, system: declaredSystem(document), from, to, hasColon };
 }
 
 function findMarker(document: Document): Pick<CursorContext, 'path' | 'siblings' | 'isValue'> | null {
-  let place: ReturnType<typeof findMarker> = null;
+  let context: ReturnType<typeof findMarker> = null;
   visit(document, {
     Scalar(role, node, ancestors) {
       if (node.value !== MARKER) return undefined;
@@ -52,15 +52,19 @@ function findMarker(document: Document): Pick<CursorContext, 'path' | 'siblings'
       if (role === 'key' && isMap(map)) {
         const siblings = siblingEntries(map);
         // Alone on its line, the word can be the first key or the whole value.
-        place = { path: yamlPath(ancestors.slice(0, -1)), siblings, isValue: siblings.size === 0 && map.flow !== true };
+        context = {
+          path: yamlPath(ancestors.slice(0, -1)),
+          siblings,
+          isValue: siblings.size === 0 && map.flow !== true,
+        };
       } else {
         const path = yamlPath([...ancestors, node]);
-        place = { path, siblings: isSeq(parent) ? new Map() : null, isValue: true };
+        context = { path, siblings: isSeq(parent) ? new Map() : null, isValue: true };
       }
       return visit.BREAK;
     },
   });
-  return place;
+  return context;
 }
 
 function siblingEntries(map: YAMLMap): Map<string, unknown> {
