@@ -11,9 +11,9 @@ export interface Benchmark {
 /** The result of a row. */
 export interface Outcome {
   readonly value: string;
-  /** The target of the first version, or ''. If a figure misses it, the benchmark fails. */
+  /** The threshold, or ''. If the value misses it, the benchmark fails. */
   readonly threshold: string;
-  /** Whether the figure is as good as the mark. */
+  /** Whether the value meets the threshold. */
   readonly reached: boolean;
   /** A target that may be missed; '' if there is none. */
   readonly goal?: string;
@@ -26,13 +26,13 @@ export interface Outcome {
 
 export type Measurement = { readonly name: string; readonly outcome: Outcome };
 
-/** The targets for a figure. */
+/** The targets for a measured value. */
 export interface Targets {
-  /** Which figures are better. */
+  /** Whether higher or lower values are better. */
   readonly better: 'more' | 'less';
   readonly threshold?: number | undefined;
   readonly goal?: number;
-  /** How a figure is written. */
+  /** Formats a value. */
   format(value: number): string;
 }
 
@@ -56,7 +56,7 @@ export function compareWithTargets(
   };
 }
 
-// How figures are written.
+// Formats of values.
 
 export const asRatio = (value: number): string => value.toFixed(3);
 export const asPercent = (value: number): string => `${(value * 100).toFixed(1)} %`;

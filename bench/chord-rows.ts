@@ -13,7 +13,7 @@ function speedRow(nodes: number, sliceUs: number, threshold?: number): Benchmark
     name: `Chord, ${asCount(nodes)} nodes`,
     run() {
       const simulation = chordRun(nodes);
-      // Warms up the compiler, and lets the routines come round.
+      // Warms up the compiler, and lets the periodic maintenance run once.
       simulation.runUntil((nodes > 10_000 ? 30 : 200) * SECOND);
       const slice = () => {
         const before = simulation.counters.sent;
@@ -68,7 +68,7 @@ const memoryRow: Benchmark = {
 
 /**
  * The peak memory and the time of a large run.
- * @param heapGiB the goal minus buffers and program. The collector would use any more room.
+ * @param heapGiB the goal minus buffers and program. The collector would fill a larger heap.
  */
 function largeRow(name: string, nodes: number, seconds: number, goalGiB: number, heapGiB: number): Benchmark {
   return {

@@ -57,7 +57,7 @@ function mount(controls: Controls): () => void {
   return () => ink.rerender(screen());
 }
 
-/** Compares the median or the worst of these times with the mark, and also shows the other one. */
+/** Compares the median or the worst of these times with the threshold, and also shows the other. */
 function rateTimes(statistic: 'median' | 'worst', timesMs: readonly number[], thresholdMs: number): Outcome {
   const ms = { median: median(timesMs), worst: Math.max(...timesMs) };
   const other = statistic === 'median' ? 'worst' : 'median';

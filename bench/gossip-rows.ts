@@ -22,7 +22,7 @@ export const rumorRow: Benchmark = {
   run() {
     const started = threadUs();
     const durationUs = MAX_ROUNDS * SECOND;
-    // Every peer compares notes with a random other once a second; n0 has news at time 0.
+    // Every peer does anti-entropy with a random other once a second; n0 has an update at time 0.
     const plan = planOf(gossip, {
       nodes: PEERS,
       durationUs,

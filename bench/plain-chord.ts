@@ -127,7 +127,7 @@ function handle(state: Node, event: Event): Node {
   }
 }
 
-/** Answers if the key belongs to the successor, else passes the question on to the closest finger before the key. */
+/** Replies if the successor owns the key, else forwards to the closest preceding finger. */
 function lookUp(state: Node, question: LookupRequest): void {
   const { key, origin, finger } = question;
   const toKey = distance(state.id, key);
@@ -194,7 +194,7 @@ console.log(`${sent} messages, ${correct} lookups correct, ${wrong} wrong`);
 function takeFirst(): Event {
   const message = messages[firstMessage];
   if (message === undefined || isBefore(timers[0], message)) return takeTimer();
-  // From time to time, it frees the places of messages that have arrived.
+  // From time to time, it frees the slots of delivered messages.
   if (++firstMessage === 100_000) {
     messages = messages.slice(firstMessage);
     firstMessage = 0;

@@ -6,7 +6,7 @@ const NAME_WIDTH = 42;
 const VALUE_WIDTH = 10;
 const TARGET_WIDTH = 13;
 
-/** The machine, on which the figures depend. */
+/** The host, on which the results depend. */
 export function machineLines(): string[] {
   const cores = cpus();
   const lines = [
@@ -25,7 +25,7 @@ export function headLine(): string {
   return line('', 'measured', 'first mark', 'goal');
 }
 
-/** One line, or two where the second part has no room on the first. */
+/** One line, or two if the details do not fit on the first. */
 export function outcomeLine(name: string, outcome: Outcome, columns: number): string {
   const { value, threshold, reached, goal = '', goalReached = true, details } = outcome;
   const start = line(name, value, formatTarget(threshold, reached), formatTarget(goal, goalReached));
@@ -45,7 +45,7 @@ function line(name: string, value: string, threshold: string, goal: string): str
   return `${name.padEnd(NAME_WIDTH)} ${value.padStart(VALUE_WIDTH)} ${threshold.padStart(TARGET_WIDTH)} ${goal.padStart(TARGET_WIDTH)}`;
 }
 
-/** The marks and goals that were missed. */
+/** The thresholds and goals that were missed. */
 export function closingLines(outcomes: readonly Measurement[]): string[] {
   const missed = outcomes.filter(({ outcome }) => !outcome.reached);
   const short = outcomes.filter(({ outcome }) => outcome.goalReached === false);

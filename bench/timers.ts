@@ -1,6 +1,6 @@
 /**
- * The cost of a timer that is cancelled, and of one that fires. In a ring, each process asks the
- * next one and waits for its answer, again and again. With each question it may set a timer.
+ * The cost of a timer that is cancelled, and of one that fires. In a ring, each process repeatedly
+ * pings the next one and waits for its reply. With each ping it may set a timer.
  */
 import {
   type Context,
@@ -15,13 +15,13 @@ import {
 import { asRatio, type Benchmark, compareWithTargets } from './benchmark.ts';
 import { measureInterleaved, median } from './measure.ts';
 
-/** With each question: no timer; one that its answer cancels; or one that fires. */
+/** With each ping: no timer; one that the reply cancels; or one that fires. */
 export type TimerUse = 'none' | 'cancelled' | 'fired';
 
 interface RingTypes extends ProtocolTypes {
   Config: { readonly nodes: number; readonly use: TimerUse };
   Boot: null;
-  /** Answers so far. */
+  /** Replies so far. */
   State: number;
   Message: { readonly kind: 'question' } | { readonly kind: 'answer' };
   Timer: { readonly kind: 'overdue' };
@@ -32,10 +32,10 @@ const PING = { kind: 'question' } as const;
 const PONG = { kind: 'answer' } as const;
 const OVERDUE = { kind: 'overdue' } as const;
 const LATENCY_US = 50 * MILLISECOND;
-/** The first never fires, like most time-outs. The second fires while the answer is on its way. */
+/** The first never fires, like most timeouts. The second fires while the reply is in flight. */
 const WAITS_US = { cancelled: SECOND, fired: 1.5 * LATENCY_US } as const;
 
-/** Asks the next process, and sets or cancels the timer. */
+/** Pings the next process, and sets or cancels the timer. */
 function ask(ctx: Context<RingTypes>, isFirst: boolean): void {
   const { nodes, use } = ctx.config;
   if (use === 'cancelled' && !isFirst) ctx.cancelTimer('overdue');
@@ -79,7 +79,7 @@ const PROCESSES = 10_000;
 const SLICE_US = 8 * SECOND;
 /** Rounds are many, because the timer is only a tenth of what is timed. */
 const ROUNDS = 21;
-/** In a slice, each process asks once in two latencies. */
+/** In a slice, each process pings once in two latencies. */
 const PINGS = (PROCESSES * SLICE_US) / (2 * LATENCY_US);
 
 export const timerRow: Benchmark = {

@@ -1,4 +1,4 @@
-/** The command itself. */
+/** The entry of the `peerscope` command. */
 
 import { reportError, runProgram } from './program.ts';
 import { onOutOfMemory } from './shell/memory.ts';
@@ -10,7 +10,7 @@ const shell = processShell();
 // Errors in streams and timers reach no `await`, so they are reported here.
 process.on('uncaughtException', end);
 
-/** The guard takes a twentieth of a second, so only commands that run a system have it. */
+/** The out-of-memory guard takes 50 ms to install, so only commands that run a system have it. */
 let guard: Promise<void> | undefined;
 const systems = async () => {
   guard ??= onOutOfMemory(end);
@@ -20,7 +20,7 @@ const systems = async () => {
 
 // Unlike process.exit, this lets the output be written completely.
 process.exitCode = await runProgram(process.argv.slice(2), { ...shell, systems, beforeRun: tuneCompiler });
-// The driver of a queue tries for ever to reach a server that is away.
+// A queue's driver retries an unreachable server forever, which would keep the process alive.
 setTimeout(() => process.stdout.write('', () => process.stderr.write('', () => process.exit())), 1_000).unref();
 
 /** The message comes last, after a dashboard has given the terminal back. */

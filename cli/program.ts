@@ -97,7 +97,7 @@ export function createProgram(outside: Shell, done: (code: ExitCode) => void): C
   const study = studyCommand(add).action(lazily(async () => (await import('./study/study.ts')).study));
   mergeCommand(commandFactory(study, shell.env)).action(async (folders, _, merge) => {
     const { mergeStudy } = await import('./study/merge.ts');
-    // `study` takes the options that it has too.
+    // `study` consumes the options that it shares with `merge`.
     done(await mergeStudy(folders, merge.optsWithGlobals(), shell));
   });
   workerCommand(add).action(lazily(async () => (await import('./queue/worker.ts')).worker));

@@ -1,4 +1,4 @@
-/** Files that the user takes away. */
+/** Downloads, and exports of the picture as SVG and PNG. */
 
 export function download(name: string, content: Blob): void {
   const link = document.createElement('a');
@@ -14,7 +14,7 @@ interface Drawing {
   readonly height: number;
 }
 
-/** A drawing of the page with its colours and its font, so that it needs nothing else. */
+/** A self-contained copy of an SVG element, with the colours and the font. */
 function serializeDrawing(selector: string): Drawing | null {
   const drawing = document.querySelector<SVGSVGElement>(selector);
   if (drawing === null) return null;
@@ -32,7 +32,7 @@ svg{background:var(--ground);font-family:${getComputedStyle(drawing).fontFamily}
   return { text: new XMLSerializer().serializeToString(copy), width, height };
 }
 
-/** Messages that travel are on a canvas above the picture. */
+/** Messages in flight are on a canvas above the picture. */
 function addMessages(drawing: SVGSVGElement, copy: SVGSVGElement): void {
   const canvas = drawing.parentElement?.querySelector('canvas');
   if (canvas == null) return;

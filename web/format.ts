@@ -9,14 +9,14 @@ export function formatClock(us: number, decimals = 1): string {
     : `${Math.floor(minutes / 60)}:${String(minutes % 60).padStart(2, '0')}:${rest}`;
 }
 
-/** Reads what `clock` writes; null for anything else. */
+/** The inverse of `formatClock`; null for any other text. */
 export function parseClock(text: string): number | null {
   const [, hours = '0', minutes, seconds] = /^(?:(\d+):)?(\d+):(\d\d(?:\.\d+)?)$/.exec(text) ?? [];
   if (minutes === undefined || seconds === undefined) return null;
   return Math.round((Number(hours) * 3600 + Number(minutes) * 60 + Number(seconds)) * 1e6);
 }
 
-/** A name for what is saved at this moment, without its ending: `chord-ring-1204`. */
+/** A file name for the current position, without an extension: `chord-ring-1204`. */
 export function fileName({ about, events }: { readonly about: { readonly file: string }; readonly events: number }) {
   return `${about.file.replace(/^.*[\\/]/, '').replace(/\.\w+$/, '')}-${events}`;
 }

@@ -1,14 +1,14 @@
-/** Where this page stands: alone in one file, or on a site with an editor and other runs. */
+/** How the UI is hosted: as a standalone HTML file, or on a site with an editor and other runs. */
 
 const { site, version } = document.documentElement.dataset;
 
-/** The way to the first folder of the site; undefined for a file that stands alone. */
+/** `site` is the relative URL of the site's root; undefined for a standalone HTML file. */
 export { site, version };
 
-/** `?embed`: a small view, for a frame in a course page. */
+/** `?embed`: a compact view, for an iframe in a course page. */
 export const isEmbedded = new URLSearchParams(location.search).has('embed');
 
-/** An address on the site, complete, so that it can be passed on. */
+/** The absolute URL of a path on the site. */
 export function siteUrl(path: string): string {
   return new URL((site ?? './') + path, location.href.replace(/[?#].*$/, '')).href;
 }

@@ -15,7 +15,7 @@ export async function saveHtmlFile(run: RunData, name: string): Promise<void> {
   download(`${name}.html`, new Blob([html], { type: 'text/html' }));
 }
 
-/** Script and style stay letter for letter, because the page's policy names their hashes. */
+/** Script and style must not change, because the content security policy names their hashes. */
 function templateFromDocument(): string {
   const copy = document.documentElement.cloneNode(true) as HTMLElement;
   copy.querySelector('#root')?.replaceChildren();

@@ -1,4 +1,4 @@
-/** Puts a whole run into the end of an address, and reads it back. It works in browsers and in Node. */
+/** Encodes a whole run as a URL fragment, and decodes it. It works in browsers and in Node. */
 import type { RunData } from './run-data.ts';
 
 export async function encodeRun(run: RunData): Promise<string> {
@@ -7,7 +7,7 @@ export async function encodeRun(run: RunData): Promise<string> {
   return btoa(binary).replaceAll('+', '-').replaceAll('/', '_').replace(/=+$/, '');
 }
 
-/** @throws if the text is no such run: an address can be cut when it is copied. */
+/** @throws if the text is not an encoded run: a URL can be truncated when it is copied. */
 export async function decodeRun(text: string): Promise<RunData> {
   const binary = atob(text.replaceAll('-', '+').replaceAll('_', '/'));
   const bytes = await pipeBytes(

@@ -1,6 +1,6 @@
 /**
- * Starts the page. The run stands in the page itself, or in its address. So does the worker's code
- * in a file that stands alone; on a site, all pages share one file with it.
+ * The entry of the web UI. The run is embedded in the HTML, or encoded in the URL. A standalone
+ * HTML file also embeds the worker's script; the pages of a site share one.
  */
 import type { ReactNode } from 'react';
 import { createRoot } from 'react-dom/client';
@@ -23,13 +23,15 @@ const workerUrl =
     ? URL.createObjectURL(new Blob([elementText('engine') ?? ''], { type: 'text/javascript' }))
     : `${site}engine.js`;
 
-/** An address that ends in `#1:43.6` opens the page at that time. */
+/** A URL that ends in `#1:43.6` opens the run at that time. */
 function goToTimeInUrl(session: RemoteSession): void {
   const timeUs = parseClock(location.hash.slice(1));
   if (timeUs !== null) session.act({ kind: 'goTo', timeUs });
 }
 
-/** A link to a lesson that was made on this page. It wins over the page's own run. */
+/**
+ * A link to a lesson that was written in this HTML file. It takes precedence over the embedded run.
+ */
 const hasRunInUrl = () => /^#[\w-]{100,}$/.test(location.hash);
 
 async function start(): Promise<void> {

@@ -1,4 +1,4 @@
-/** Files that the user brings: a scenario, a recording, or a page with another run. */
+/** Reads a file that the user opens: a scenario, a recording, or an HTML file with a run. */
 
 import { extractEmbeddedRun } from '../session/recording/html-file.ts';
 import { decodeText, decodeTextLossy } from '../sim/files/text.ts';

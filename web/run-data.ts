@@ -1,6 +1,6 @@
-/** A run to open, as a page carries it. */
+/** A run to open, as an HTML file or a URL stores it. */
 export interface RunData {
-  /** The version that made the page. */
+  /** The version that wrote this data. */
   readonly engine: string;
   readonly scenario: { readonly file: string; readonly text: string };
   readonly seed: string | null;
@@ -9,6 +9,6 @@ export interface RunData {
   readonly recording: string | null;
   /** The event to open at; null for the start, or the first stop of a lesson. */
   readonly event: number | null;
-  /** After that event, in the version that made the page. Null if it was not looked at. */
+  /** The fingerprint after that event, in the version that wrote this data; null if unknown. */
   readonly fingerprint: string | null;
 }

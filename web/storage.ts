@@ -1,4 +1,4 @@
-/** What the browser keeps for the next page. It may refuse, as in a frame of another site; then nothing is kept. */
+/** Web storage. A browser may forbid it, as in a cross-site iframe; then nothing is stored. */
 
 /** `localStorage` lasts; `sessionStorage` ends with the tab. */
 type StorageArea = 'localStorage' | 'sessionStorage';

@@ -1,4 +1,4 @@
-/** From where an address can be opened, as far as the address itself tells. */
+/** From where a URL can be opened, judging by its host name alone. */
 export type UrlScope = 'this computer' | 'this network' | 'anywhere';
 
 const THIS_COMPUTER = /^((.+\.)?localhost|127(\.\d+){3}|0\.0\.0\.0|\[::1?\])$/;

@@ -77,7 +77,7 @@ function withInputErrors<T>(file: string, make: () => T): T {
   }
 }
 
-/** The longest time between two looks for a signal, not counting the current move. */
+/** The maximum time between two checks for a signal, not counting the current move. */
 const SLICE_MS = 30;
 
 async function explore(search: Search, file: string, { quiet }: CheckOptions, shell: Shell): Promise<EndSignal | null> {

@@ -1,6 +1,7 @@
 /**
- * How a command is declared. This folder has only words and options, so `--help` loads no simulator.
- * `program.ts` says which function does the work, and that function gets the type of its options from here.
+ * How a command is declared. This folder has only help texts and options, so `--help` loads no
+ * simulator. `program.ts` connects each command to its function, which gets the type of its options
+ * from here.
  */
 import type { Command, CommandUnknownOpts } from '@commander-js/extra-typings';
 import type { Shell } from '../shell/shell.ts';

@@ -1,6 +1,6 @@
 /**
- * Runs tasks in worker threads. If a thread dies, another one tries its task again; a task that
- * ends three threads has a result of its own. Results do not depend on the number or speed of
+ * Runs tasks in worker threads. If a thread crashes, another one retries its task; a task that
+ * crashes three threads gets the result of `fatal`. Results do not depend on the number or speed of
  * threads.
  */
 
@@ -10,7 +10,7 @@ import { parseInteger } from '../commands/options.ts';
 import { MODULE_OPTIONS } from '../shell/modules.ts';
 import { type EndSignal, type Shell, withSignalHandler } from '../shell/shell.ts';
 
-/** How often a task is tried if its thread dies. */
+/** How often a task is attempted if its thread crashes. */
 const MAX_ATTEMPTS = 3;
 
 export interface PoolOptions<Task, Result> {
@@ -19,12 +19,12 @@ export interface PoolOptions<Task, Result> {
   readonly worker: string;
   /** What all tasks need. */
   readonly data: unknown;
-  /** The result of a task that ends each thread. */
+  /** The result of a task that crashes every thread. */
   readonly fatal: (task: Task, message: string) => Result;
 }
 
 export class Pool<Task, Result> {
-  /** Threads that died and were replaced. */
+  /** Threads that crashed and were replaced. */
   crashes = 0;
   private readonly piscina: Piscina<Task, Result>;
   private readonly workers: number;
@@ -94,7 +94,7 @@ export function withPool(
   return withSignalHandler(shell, work, () => void pool.close()).finally(() => pool.close());
 }
 
-/** Whether the thread ended, and not the run in it. */
+/** Whether the thread itself crashed, as opposed to an exception in its task. */
 function isThreadCrash(error: unknown): boolean {
   const { name, message } = error as Error;
   return (

@@ -15,7 +15,9 @@ const HEADER_LINES = 1;
  */
 export class LineFile {
   private readonly target: OutputTarget;
-  /** The file that is written: the final one, or a draft next to the one that it will replace. */
+  /**
+   * The file that is written: the final one, or a temporary file next to the one it will replace.
+   */
   private readonly file: string;
   private readonly descriptor: number;
   private readonly isOurs: boolean;
@@ -48,7 +50,7 @@ export class LineFile {
     if (this.characters > BUFFERED_CHARACTERS) this.flush();
   }
 
-  /** Writes the buffer, and moves a draft to its final name. */
+  /** Flushes the buffer, and renames a temporary file to its final name. */
   close(): void {
     this.flush();
     try {

@@ -15,7 +15,7 @@ export interface OutputTarget {
   readonly path: string;
   /** The file after following links. */
   readonly file: string;
-  /** What is there now. `other` is what no file can replace: a device, a pipe, a folder. */
+  /** What is there now. `other` cannot be replaced by a file: a device, a pipe, a folder. */
   readonly holds: 'nothing' | 'file' | 'other';
 }
 
@@ -54,8 +54,9 @@ export class Outputs {
   }
 
   /**
-   * The place that an option names, or null without one. Asks before it replaces a file.
-   * @param kind what will be written: `trace`. @throws InputError if it may not be written there.
+   * The target that an option names, or null without one. Asks before it replaces a file.
+   * @param kind what will be written: `trace`.
+   * @throws InputError if it may not be written there.
    */
   async reserve(option: string, path: string | undefined, kind: string): Promise<OutputTarget | null> {
     if (path === undefined) return null;

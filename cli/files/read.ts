@@ -11,8 +11,8 @@ import type { Shell } from '../shell/shell.ts';
 import { commandName, resolveUserPath } from '../shell/user.ts';
 
 /**
- * Reads any file: also a pipe, a device without an end, or a file larger than the memory.
- * @param most the largest number of bytes. @throws the system's error, or that it is too large.
+ * Reads a file with a size limit, so it is safe for pipes, endless devices and huge files.
+ * @throws the operating system's error, or an Error if there are more than `maxBytes`.
  */
 export function readBytes(path: string, maxBytes: number): Buffer {
   const file = openSync(path, 'r');

@@ -24,7 +24,7 @@ export class RecordingFile {
   private readonly target: OutputTarget;
   private readonly nowMs: () => number;
   private nextMs: number;
-  /** The file that is written: the final one, or a draft next to an existing one. */
+  /** The file that is written: the final one, or a temporary file next to an existing one. */
   private file: string | null = null;
   /** The end of the recording that was written last. */
   private reached: RecordingEnd | null = null;
@@ -102,7 +102,7 @@ function describeWriteError(error: unknown): string {
   return code === 'ENOENT' || code === 'ENOTDIR' ? 'there is no such folder' : describeError(error);
 }
 
-/** Room for a scenario of 1 MiB with its data, and a long session. */
+/** Enough for a scenario of 1 MiB with its data, and a long session. */
 export const MAX_RECORDING_BYTES = 4 * 1_048_576 + MAX_DATA_LENGTH;
 
 /** Whether the file begins like a recording; false if it cannot be read. */
@@ -110,7 +110,10 @@ export function isRecording(file: string, env: Shell['env']): boolean {
   return orNull(() => looksLikeRecording(readBytes(resolveUserPath(file, env), MAX_RECORDING_BYTES))) ?? false;
 }
 
-/** The recording in a page that `page` wrote; null for other files. @throws InputError for a page without one. */
+/**
+ * The recording in an HTML file that `page` wrote; null for other files.
+ * @throws InputError for such a file without a recording.
+ */
 export function extractRecording(bytes: Uint8Array, file: string): Uint8Array | null {
   const run = tryOrExplain(
     `${file}: the run in this page cannot be read`,
@@ -126,7 +129,7 @@ export function readRecordingBytes(file: string, env: Shell['env']): Uint8Array 
   return tryOrExplain(file, () => readBytes(resolveUserPath(file, env), MAX_RECORDING_BYTES));
 }
 
-/** Also reads the recording in a page. @throws InputError if the file is not a valid recording. */
+/** Also reads the recording in an HTML file. @throws InputError if it is not a valid recording. */
 export function loadRecording(file: string, env: Shell['env'], options: ReadOptions = {}): Recording {
   const bytes = readRecordingBytes(file, env);
   try {

@@ -1,6 +1,6 @@
 /**
- * Writes complete files only. Each file is written as a draft next to its final place and then
- * renamed. Until then the old file stays, and a killed process never leaves half a file.
+ * Atomic writes. Each file is written under a temporary name in its folder, and then renamed. Until
+ * then the old file stays, and a killed process never leaves half a file.
  */
 import {
   accessSync,
@@ -20,7 +20,10 @@ import { join } from 'node:path';
 import { describeWriteFailure, orNull, tryOrExplain } from '../shell/errors.ts';
 import { type OutputTarget, parseDescriptor } from './outputs.ts';
 
-/** Creates an empty draft next to a file; returns the file itself if its folder is read-only. */
+/**
+ * Creates an empty temporary file next to a file; returns the file itself if its folder is
+ * read-only.
+ */
 export function createTempFile(file: string): string {
   for (let n = 0; ; n++) {
     const temporary = `${file}.${process.pid}-${n}.part`;
@@ -36,7 +39,7 @@ export function createTempFile(file: string): string {
   }
 }
 
-/** Moves a draft to its final name. */
+/** Renames a temporary file to its final name. */
 export function commitTempFile(temporary: string, file: string): void {
   if (temporary === file) return;
   try {
@@ -49,7 +52,7 @@ export function commitTempFile(temporary: string, file: string): void {
   }
 }
 
-/** Writes a text to the place that the user chose. */
+/** Writes a text to the target that the user chose. */
 export function writeTo({ file, holds }: OutputTarget, text: string): void {
   // `writeAtomically` would replace a device with a file.
   if (holds === 'other') writeFileSync(parseDescriptor(file) ?? file, text);

@@ -82,7 +82,7 @@ export async function hunt(
       await pool.run(results.missing(), () => results.problem === null, done);
     } finally {
       clearTimeout(limit);
-      // Prints the findings even after an error.
+      // Prints the counterexamples even after an error.
       results.end();
       line?.leave(progress());
       print({ file, count, base, system }, results, options, shell);
@@ -107,7 +107,7 @@ async function explainAll({ counterexamples }: HuntResults, { color }: HuntOptio
 async function writePages({ counterexamples }: HuntResults, shell: Shell): Promise<void> {
   const { page } = await import('../page/page.ts');
   for (const { file } of counterexamples) {
-    // A scenario keeps its name only if it is the same, so a page with that name is the same, too.
+    // A scenario's name is reused only for the same text, so its HTML file can be overwritten.
     if (file !== null) await page(file, { out: file.replace(/\.yaml$/, '.html'), force: true }, shell);
   }
 }
@@ -129,7 +129,7 @@ function assertRunsUnchanged(
     );
 }
 
-/** A seed that ends each thread is a finding. */
+/** A seed that crashes every thread counts as a failure. */
 function crashResult(seed: number, message: string): SeedResult {
   const failure = {
     property: ENGINE_BUG,
@@ -161,7 +161,7 @@ async function loadHunt(file: string, set: readonly string[], shell: Shell) {
   const problems = validateFaultTemplates(base, text, { file, systems, overrides: set });
   if (problems.length > 0) throw new InputError(formatProblems(problems, text));
   try {
-    // Other mistakes in `hunt:` show only when it is used, so a few seeds use it.
+    // Other errors in `hunt:` appear only in generated scenarios, so this generates a few.
     for (let seed = 0; seed < 8; seed++) planFromRaw(scenarioForSeed(base, `probe ${seed}`, systems), systems);
   } catch (error) {
     if (error instanceof Error && error.name === 'ScenarioError')

@@ -1,4 +1,7 @@
-/** The journal of a hunt. Its first line, the head, says what is run; each other line is the result of a seed. */
+/**
+ * The journal of a hunt. Its first line, the header, says what is run; each other line is the
+ * result of a seed.
+ */
 import { mkdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import packageJson from '../../package.json' with { type: 'json' };
@@ -13,7 +16,7 @@ import { resolveUserPath } from '../shell/user.ts';
 const FORMAT = 1;
 const NAME = /^journal(-\d+)?\.ndjson$/;
 
-/** What all runs of a journal have in common. Only a hunt with the same head can resume it. */
+/** What all runs of a journal have in common. Only a hunt with the same header can resume it. */
 export type JournalHeader = Readonly<Record<string, unknown>>;
 
 export interface OpenJournal {
@@ -40,7 +43,7 @@ export function createJournal(folder: string, header: JournalHeader, env: Shell[
 }
 
 /**
- * Opens the newest journal in the folder that has this head.
+ * Opens the newest journal in the folder that has this header.
  * @throws InputError if there is none, with the differences to the newest.
  */
 export function resumeJournal(folder: string, header: JournalHeader, env: Shell['env']): OpenJournal {
@@ -48,7 +51,7 @@ export function resumeJournal(folder: string, header: JournalHeader, env: Shell[
   for (const [index, name] of newestFirst(resolveUserPath(folder, env)).entries()) {
     const file = join(folder, name);
     const lines = readJournal(file, env);
-    // Older journals do not name their code. The hunt then relies on making one of their runs again.
+    // Older journals have no code hash. The hunt then relies on repeating one of their runs.
     const different = differences(
       { code: header.code, ...(lines.next().value as JournalHeader) },
       completeHeader(header),

@@ -1,4 +1,4 @@
-/** A hunt in words: its progress, and what it found or tried. */
+/** The text output of a hunt: its progress, and what it found or tried. */
 
 import { escapeDeep, escapeLine } from '../../sim/base/escape.ts';
 import { counted, formatNumber } from '../../sim/base/format.ts';

@@ -1,8 +1,9 @@
 /**
- * The findings of a hunt, on the disk and for its report.
+ * The counterexamples of a hunt, on the disk and for its report.
  *
  * Threads finish seeds in any order. Each result goes to the journal at once, but is counted in the
- * order of seeds, so that the first finding of a kind and its file name do not depend on threads.
+ * order of seeds, so that the first counterexample of a kind and its file name do not depend on
+ * threads.
  */
 import { join } from 'node:path';
 import {
@@ -21,7 +22,7 @@ import type { Shell } from '../shell/shell.ts';
 import { resolveUserPath } from '../shell/user.ts';
 import type { OpenJournal } from './journal.ts';
 
-/** A finding with its file; null if that could not be written. */
+/** A counterexample with its file; null if that could not be written. */
 export interface SavedCounterexample extends Counterexample {
   readonly file: string | null;
 }
@@ -31,7 +32,7 @@ export interface HuntResultsOptions extends OpenJournal {
   readonly system: System;
   /** The scenario's path, as the user wrote it. */
   readonly file: string;
-  /** The folder for findings, as the user wrote it. */
+  /** The folder for counterexamples, as the user wrote it. */
   readonly out: string;
   readonly env: Shell['env'];
   /** The first seed, and how many there are. */
@@ -42,7 +43,7 @@ export interface HuntResultsOptions extends OpenJournal {
 
 export class HuntResults {
   readonly tally = new HuntTally();
-  /** Why the folder cannot be written any more. Later findings are only reported. */
+  /** Why the folder cannot be written any more. Later counterexamples are only reported. */
   problem: InputError | null = null;
   private readonly options: HuntResultsOptions;
   private readonly files = new Map<string, string | null>();
@@ -92,8 +93,8 @@ export class HuntResults {
   }
 
   /**
-   * Counts the results after an unfinished seed too. A resumed hunt may find the same failure with
-   * that seed, so these findings have the seed in their file name and leave the plain name free.
+   * Also counts the results after an unfinished seed. A resumed hunt may find the same failure with
+   * that seed, so these files have the seed in their name and leave the plain name free.
    */
   end(): void {
     const rest = [...this.waiting.values()].sort((a, b) => a.seed - b.seed);

@@ -13,7 +13,7 @@ import { printLines, type Shell } from '../shell/shell.ts';
 import { ask, type Palette, paletteFor } from '../shell/terminal.ts';
 import { commandName, resolveUserPath } from '../shell/user.ts';
 
-/** After a system's own demonstration, `originals/<system>`. */
+/** The scenario that the menu lists after a system's demonstration, `originals/<system>`. */
 const SECOND_SCENARIO: Readonly<Record<string, string>> = {
   chord: 'chord-churn',
   supernode: 'supernode-crossed-answers',

@@ -37,7 +37,7 @@ export function similarNames(name: string): readonly string[] {
   return nearestFew(name.replace(ENDING, ''), [...scenarioNames(), ...famousScenarios().keys()]);
 }
 
-/** Below the folder, without their ending: `originals/chord`. */
+/** Relative to the folder, without an extension: `originals/chord`. */
 function scenarioNames(): readonly string[] {
   if (!existsSync(FOLDER)) return [];
   return readdirSync(FOLDER, { recursive: true, encoding: 'utf8' })

@@ -17,7 +17,7 @@ export interface Edits {
   readonly until?: string | undefined;
 }
 
-/** A scenario that can be run. Its file is named from the user's folder. */
+/** A scenario that can be run. Its path is relative to the user's working directory. */
 export interface Source extends Scenario {
   readonly plan: Plan;
   /** `--seed`, if it was given. */
@@ -72,7 +72,7 @@ export async function loadSource(name: string, { seed, set = [], until }: Edits,
   return { ...scenario, plan, seed, overrides: set, systemsOption: shell.systemsOption(), program, limitUs };
 }
 
-/** The user may have forgotten where the system is. */
+/** An unknown system may be the user's own, with `--systems` forgotten. */
 function withHint(problem: Problem): Problem {
   if (problem.path !== 'system' || problem.hint !== null) return problem;
   return { ...problem, hint: '--systems names a module with your own' };

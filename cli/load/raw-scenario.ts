@@ -1,4 +1,6 @@
-/** For `hunt` and `shrink`, which vary a scenario as plain data. Mistakes keep their places in the file. */
+/**
+ * For `hunt` and `shrink`, which vary a scenario as raw data. Errors keep their source locations.
+ */
 import { runPlan, ScenarioError } from '../../sim/hunt/run.ts';
 import { formatProblems, parseRawScenario } from '../../sim/scenario/load.ts';
 import type { RawMap } from '../../sim/scenario/raw.ts';
@@ -8,7 +10,7 @@ import type { Source } from './load.ts';
 export function toRawScenario({ file, text, overrides }: Source): RawMap {
   const raw = parseRawScenario(text, { file, overrides });
   if (!raw.ok) throw new InputError(formatProblems(raw.problems, text));
-  // Its controls would not fit a varied scenario.
+  // The controls of `play:` would not fit a varied scenario.
   const { play: _, ...scenario } = raw.scenario as RawMap;
   return scenario;
 }
@@ -16,7 +18,9 @@ export function toRawScenario({ file, text, overrides }: Source): RawMap {
 /** Takes about a second. */
 const MAX_EVENTS = 300_000;
 
-/** Runs the beginning, because a system reports some mistakes only then. Null if it accepts the scenario. */
+/**
+ * Runs the beginning, because a system reports some setup errors only then. Null if there is none.
+ */
 export function findSetupError({ file, plan, text }: Source): InputError | null {
   try {
     runPlan(plan, { atMost: MAX_EVENTS });

@@ -14,7 +14,9 @@ export interface LoadedRecording {
   readonly scenario: Scenario;
 }
 
-/** @throws InputError if it is no recording, or if this version cannot read the scenario in it. */
+/**
+ * @throws InputError if it is not a recording, or if this version cannot read the scenario in it.
+ */
 export async function loadPlayableRecording(
   file: string,
   shell: Shell,

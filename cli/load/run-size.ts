@@ -12,14 +12,14 @@ const [SMALL, LARGER] = [500, 1_500];
 const PLENTY_BYTES = 64 * 1024;
 
 /**
- * Starts the same scenario with few nodes and with some more, and measures what a node takes. So it
- * works for any system. A run grows after its start, so it needs at least the estimate.
+ * Estimates the memory for each node from two small starts of the same scenario, so it works for
+ * any system. A run grows after its start, so the estimate is a lower bound.
  */
 export const fitsInMemory: SizeCheck = (nodes, planWith) => {
   const limit = limitBytes();
   if (nodes <= LARGER || nodes * PLENTY_BYTES < limit) return null;
-  // The first start also compiles code and fills caches.
-  // If one throws, the real run has the same mistake, and reports it.
+  // The first start also compiles code and fills caches. If one throws, the real run has the same
+  // error, and reports it.
   const [, small, larger] = [SMALL, SMALL, LARGER].map((size) => orNull(() => bytesAtStart(planWith(size))));
   if (small === null || larger === null) return null;
   const needed = (nodes * (larger - small)) / (LARGER - SMALL);
@@ -37,7 +37,7 @@ function bytesAtStart(plan: Plan | null): number | null {
   return simulation?.breakdown === null ? bytes : null;
 }
 
-/** Without garbage. */
+/** The heap in use after a garbage collection. */
 export function bytesInUse(): number {
   setFlagsFromString('--expose-gc');
   runInNewContext('gc()');

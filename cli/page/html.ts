@@ -1,7 +1,7 @@
 /**
- * HTML documents with a strict content policy. A page of one run has everything in it and opens from
- * a disk, offline: its policy names the hash of its script and its style. Pages of a site share their
- * script, style and engine.
+ * HTML documents with a strict content security policy. A standalone HTML file embeds everything
+ * and opens from a disk, offline: its policy names the hashes of its script and its style. The
+ * pages of a site share their script, style and worker.
  */
 
 import { createHash } from 'node:crypto';
@@ -11,7 +11,9 @@ import type { RunData } from '../../web/run-data.ts';
 import type { Bundle } from './bundle.ts';
 import { languagesAttribute, readTranslationFiles } from './languages.ts';
 
-/** One file with the run and the simulator in it. Without a run, it opens the one in its address. */
+/**
+ * One HTML file with the run and the simulator in it. Without a run, it opens the one in its URL.
+ */
 export function renderHtmlFile(title: string, run: RunData | null, { page, engine, style }: Bundle): string {
   const script = escapeScript(page);
   const languages = [...readTranslationFiles()]
@@ -28,7 +30,7 @@ export function renderHtmlFile(title: string, run: RunData | null, { page, engin
     ],
     attributes: languagesAttribute(),
     head: `<style>${style}</style>`,
-    // The catalogues come last, so that an English page does not wait for them.
+    // The translations come last, so that an English UI does not wait for them.
     body: `${ROOT}
 ${run === null ? '' : jsonScriptTag(run)}
 <script type="text/plain" id="engine">${escapeScript(engine)}</script>
@@ -37,7 +39,7 @@ ${run === null ? languages : pruneTranslations(languages, run)}`,
   });
 }
 
-/** Where React draws. */
+/** Where React renders. */
 export const ROOT = `<div id="root"></div>
 <noscript>This page runs a simulation, and needs JavaScript.</noscript>`;
 
@@ -86,5 +88,7 @@ export function cspHash(text: string): string {
 
 export const escapeHtml = (text: string) => text.replace(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`);
 
-/** No part of a script may look like its end. In strings, also those of JSON, `\u003c` is a `<`. */
+/**
+ * Escapes what would end a `<script>` element. In strings, also those of JSON, `\u003c` is a `<`.
+ */
 const escapeScript = (code: string) => code.replace(/<(?=\/script|script|!--)/gi, '\\u003c');

@@ -1,4 +1,4 @@
-/** The catalogues of the page. Each JSON file in `web/language/` is a language. */
+/** The translation files of the web UI. Each JSON file in `web/language/` is a language. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { TranslationFile } from '../../web/language/translation-file.ts';
@@ -28,5 +28,5 @@ function readTranslationFile(file: string): TranslationFile {
   }
 }
 
-/** For `<html>`: tells the page what it can offer. */
+/** For `<html>`: tells the UI which languages are available. */
 export const languagesAttribute = () => ` data-languages="${listLanguages(LANGUAGE_FOLDER).join(' ')}"`;

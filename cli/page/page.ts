@@ -29,7 +29,7 @@ export async function page(file: string, options: PageOptions, shell: Shell): Pr
   return EXIT.ok;
 }
 
-/** Writes a page of a scenario that is run by another command. */
+/** Writes the HTML file for a scenario that another command runs. */
 export async function writePage(source: Source, target: OutputTarget, shell: Shell): Promise<void> {
   await write(await scenarioRun(source, shell), target, shell);
 }
@@ -45,7 +45,7 @@ interface TitledRun {
   readonly run: RunData;
 }
 
-/** A page would need too long to open at a later event. */
+/** An HTML file would take too long to open at a later event. */
 const MAX_EVENTS = 1_000_000;
 
 async function scenarioRun({ plan, title, file, text, seed, overrides }: Source, shell: Shell): Promise<TitledRun> {

@@ -1,4 +1,4 @@
-/** Lets the workers of a queue make the runs of a study. */
+/** Distributes the runs of a study to the workers of a queue. */
 import { setTimeout } from 'node:timers/promises';
 import type { QueueEvents } from 'bullmq';
 import type { RunResult, RunTask } from '../../sim/study/run.ts';
@@ -20,10 +20,10 @@ export interface QueuedRun {
   readonly task: RunTask;
 }
 
-/** After this time a run is offered again, in case the server has lost it. */
+/** After this time a run is submitted again, in case the server has lost it. */
 const RESUBMIT_MS = 5_000;
 const RETRY_MS = 1_000;
-/** Tells workers so often that the study is still there. */
+/** The interval of the heartbeat that tells workers that the study is still running. */
 const HEARTBEAT_MS = 10_000;
 
 export class QueuePool implements RunPool {
@@ -34,7 +34,7 @@ export class QueuePool implements RunPool {
   private readonly code: string;
   /** The text of the scenario. */
   private readonly text: string;
-  /** By the hash of the run. They get the result as JSON, or null if the pool closes. */
+  /** Callbacks by the hash of the run. They get the result as JSON, or null if the pool closes. */
   private readonly waiting = new Map<string, (result: string | null) => void>();
   private closing: Promise<void> | null = null;
   private heartbeat: NodeJS.Timeout | undefined;
@@ -82,7 +82,7 @@ export class QueuePool implements RunPool {
     await Promise.all(tasks.map(one));
   }
 
-  /** Takes the open runs out of the queue. Workers end those that they have begun. */
+  /** Removes the pending runs from the queue. Workers finish those that they have begun. */
   close(): Promise<void> {
     this.closing ??= this.end();
     return this.closing;
@@ -107,7 +107,10 @@ export class QueuePool implements RunPool {
     return result;
   }
 
-  /** Adds a run to the queue, unless it is there. @returns an earlier result; undefined after a while. */
+  /**
+   * Adds a run to the queue, unless it is there.
+   * @returns an earlier result, or undefined after a delay.
+   */
   private async submit(run: string, data: string): Promise<string | undefined> {
     try {
       await this.queue.add('run', data, { ...OPTIONS, jobId: run });

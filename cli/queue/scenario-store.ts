@@ -31,7 +31,7 @@ export class ScenarioStore {
     return job.data;
   }
 
-  /** Removes those that are older than this. A study adds its own again. */
+  /** Removes scenarios older than this. A running study adds its own again. */
   async clean(ageMs: number): Promise<void> {
     await this.list.clean(ageMs, 1_000, 'wait');
   }

@@ -1,18 +1,18 @@
 /**
- * Each version of the code has a queue of its own, so a run never comes from another version than
- * the study. This list of versions lets a worker say why it gets no run.
+ * Each version of the code has its own queue, so a study never gets a result from another version.
+ * This registry of versions lets a worker explain why it gets no runs.
  */
 import type { QueueServer, TextQueue } from './server.ts';
 
 const LIST = 'peerscope';
-/** A study gives a sign of life more often than that. Without one, it was killed. */
+/** A study without a heartbeat for this long is considered dead. */
 const HEARTBEAT_TIMEOUT_MS = 60_000;
 
 export function queueName(code: string): string {
   return `${LIST}-${code}`;
 }
 
-/** Says that a study with this code is there now. */
+/** The heartbeat of a study with this code hash. */
 export async function registerVersion(code: string, server: QueueServer): Promise<void> {
   const list = server.queue(LIST);
   const now = String(Date.now());
@@ -21,7 +21,9 @@ export async function registerVersion(code: string, server: QueueServer): Promis
   await list.close();
 }
 
-/** Another code whose study waits for workers, if there is none with this code. */
+/**
+ * The code hash of another study that waits for workers; null if one with this hash does, or none.
+ */
 export async function findOtherVersion(code: string, server: QueueServer): Promise<string | null> {
   const list = server.queue(LIST);
   const known = (await list.getWaiting()).filter(({ data }) => Number(data) > Date.now() - HEARTBEAT_TIMEOUT_MS);

@@ -1,4 +1,4 @@
-/** `worker`: makes runs for the studies of a queue, until it is stopped. */
+/** `worker`: executes the runs of a queue's studies, until it is stopped. */
 import { setTimeout } from 'node:timers/promises';
 import type { Job } from 'bullmq';
 import { counted } from '../../sim/base/format.ts';
@@ -17,9 +17,9 @@ import { ScenarioStore } from './scenario-store.ts';
 import { closeOrDisconnect, QueueServer } from './server.ts';
 import { findOtherVersion, queueName } from './versions.ts';
 
-/** A run that ends this many workers has a result of its own. */
+/** A run that crashes this many workers is reported as failed. */
 const MAX_ATTEMPTS = 3;
-/** If the server has lost a scenario, it gets it again after some seconds. */
+/** If the server has lost a scenario, the study's next heartbeat adds it again. */
 const MISSING_SCENARIO_WAIT_MS = 2_000;
 
 export async function worker(url: string, options: WorkerOptions, shell: Shell): Promise<ExitCode> {
@@ -47,7 +47,7 @@ export async function worker(url: string, options: WorkerOptions, shell: Shell):
         ? await make()
         : abortedResult(task, `${MAX_ATTEMPTS} workers died with this run`);
     if (result === null) {
-      // Or this worker stops: another one gets the run at once.
+      // The scenario is missing, or this worker is stopping: another one gets the run at once.
       await job.moveToWait(token);
       throw new WaitingError();
     }

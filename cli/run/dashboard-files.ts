@@ -48,7 +48,10 @@ export function dashboardFiles(
   return { recordings, save, incomplete };
 }
 
-/** Prints what was recorded. @throws its problem, except a file error: the report has those. */
+/**
+ * Prints what was recorded.
+ * @throws the recorder's error, except a file error: the report has those.
+ */
 export function reportRecorded({ made, problem }: SessionResult, { out, env }: Pick<Shell, 'out' | 'env'>): void {
   if (problem !== null && !(problem instanceof InputError)) throw problem;
   if (made === null) return;

@@ -48,7 +48,7 @@ export function playAll(parts: readonly (() => boolean)[], shell: Shell): Promis
   });
 }
 
-/** Does something with the run. Errors become an InputError, or a Defect that says where it was. */
+/** Converts errors of a run to an InputError, or to an InternalError with the run's position. */
 export function withRunErrors<T>(
   run: Pick<Simulation, 'nowUs' | 'events' | 'plan'> | { seed: string },
   file: string,

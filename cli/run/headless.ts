@@ -67,7 +67,7 @@ export async function runAndReport(
     if (target !== null) writeOutput(`--${table}`, target, await tableText(table, report, simulation));
   if (options.log !== undefined) shell.out.write('\n');
   await print(report, incomplete, options, shell);
-  // The page repeats the run in the browser, so it is whole also after Ctrl-C.
+  // The HTML file repeats the run in the browser, so it is complete even after Ctrl-C.
   if (pageTarget !== null) {
     const { writePage } = await import('../page/page.ts');
     await writePage(source, pageTarget, shell);
@@ -118,7 +118,8 @@ async function play(
 
 /**
  * A run computes and keeps only what its report and tables will show.
- * @param hasOwnSystems their gauges may break a rule, and their checks may read old operations.
+ * @param hasOwnSystems their gauges may violate the contract, and their checks may read old
+ * operations.
  */
 function retentionOptions(options: RunOptions, hasOwnSystems: boolean): SimulationOptions {
   const gauges =

@@ -67,7 +67,7 @@ function quoteAttribute(text: string): string {
   return `"${escapeXml(text).replaceAll('\n', '&#10;')}"`;
 }
 
-/** XML allows no control characters, and not the last two of the first 65,536. */
+/** XML allows neither control characters nor U+FFFE and U+FFFF. */
 function escapeXml(text: string): string {
   return escapeHtml(escapeText(text)).replace(/[\ufffe\uffff]/g, '\ufffd');
 }

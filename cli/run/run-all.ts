@@ -19,7 +19,7 @@ import { drive, withRunErrors } from './drive.ts';
 import { reportToJson, runAndReport } from './headless.ts';
 import { junitText, type RunOutcome } from './junit.ts';
 
-/** What also works with several scenarios. */
+/** The options that also work with several scenarios. */
 const MULTI_RUN_OPTIONS = ['seed', 'set', 'strict', 'until', 'junit', 'force', 'json', 'quiet', 'tui', 'color'];
 
 export async function runAll(files: readonly string[], options: RunOptions, shell: Shell): Promise<ExitCode> {

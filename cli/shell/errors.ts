@@ -1,17 +1,20 @@
-/** The errors of a command, and those of the operating system in words. */
+/** The errors of a command, and messages for those of the operating system. */
 import type { SetupError } from '../../sim/index.ts';
 
-/** A mistake that the user can correct. The message explains it; no stack is shown. */
+/** An error that the user can fix. The message explains it; no stack is shown. */
 export class InputError extends Error {
   override readonly name = 'InputError';
 }
 
-/** A bug in Peerscope, with the place in the run where it happened. */
+/** A bug in Peerscope, with the position in the run where it happened. */
 export class InternalError extends Error {
   override readonly name = 'Defect';
 }
 
-/** A system's SetupError as an InputError with its place. @param file the scenario that was run. */
+/**
+ * A system's SetupError as an InputError with its source location.
+ * @param file the scenario that was run.
+ */
 export function toInputError({ message, place }: SetupError, file: string): InputError {
   return new InputError(`${file}${place === null ? '' : `:${place.line}:${place.column}`}: ${message}`);
 }
@@ -21,7 +24,7 @@ export function invalidOption(option: string, found: string | undefined, expecte
   return new InputError(`${option}: found ${JSON.stringify(found)}, expected ${expected}`);
 }
 
-/** Does something with a file. @throws InputError that says `what: reason` if it fails. */
+/** Runs a file operation. @throws InputError that says `what: reason` if it fails. */
 export function tryOrExplain<T>(what: string, act: () => T, reason = describeError): T {
   try {
     return act();
@@ -58,7 +61,7 @@ const REASONS: Readonly<Record<string, string>> = {
   EAI_AGAIN: 'the name of the host cannot be looked up',
 };
 
-/** An error of the operating system in words. */
+/** A readable message for an error of the operating system. */
 export function describeError(error: unknown): string {
   const { code, message } = error as NodeJS.ErrnoException;
   return REASONS[code ?? ''] ?? message;

@@ -6,14 +6,15 @@ import { InputError } from './errors.ts';
 const MIB = 1024 * 1024;
 
 /**
- * No `catch` sees that the heap is full: V8 prints its own stack, and aborts. But it tells a debugger
- * just before, and makes some room for it. This debugger is inside the process, and opens no port.
- * @param end must end the process.
+ * No `catch` sees that the heap is full: V8 prints its own stack, and aborts. But just before, it
+ * raises the limit and pauses in an attached debugger. This debugger is in-process, and opens no
+ * port.
+ * @param end must exit the process.
  */
 export async function onOutOfMemory(end: (error: InputError) => void): Promise<void> {
   if (!process.features.inspector) return;
   const { Session } = await import('node:inspector');
-  // Made now: the limit will be another one then.
+  // Created now, because V8 will have raised the heap limit by then.
   const error = outOfMemory();
   const session = new Session();
   session.connect();
@@ -29,7 +30,7 @@ export function outOfMemory(): InputError {
   );
 }
 
-/** A container may have less than its machine. */
+/** A container may have less memory than its host. */
 const machineBytes = (): number => Math.min(totalmem(), process.constrainedMemory() || Infinity);
 
 export const limitBytes = (): number => getHeapStatistics().heap_size_limit;

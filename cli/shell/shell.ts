@@ -18,7 +18,7 @@ export interface Shell {
   readonly beforeRun?: (plan: Plan) => void;
   /** The wall clock in milliseconds, for progress only. */
   readonly nowMs: () => number;
-  /** Lets signals and output happen between two parts of a long run. */
+  /** Yields to the event loop, so that signals and output are handled during a long run. */
   readonly turn: () => Promise<void>;
   /**
    * Calls the handler on the first signal. Another signal more than a second later ends the
@@ -103,7 +103,7 @@ function createSink(stream: NodeJS.WriteStream): Sink {
 
 /** People press Ctrl-C twice: the second signal must not end the process before its report. */
 const SAME_SIGNAL_MS = 1_000;
-/** Codes that the command itself writes: colours, and clearing a line before an update. */
+/** The escape sequences that the command itself writes: colours, and clearing a line. */
 // biome-ignore lint/suspicious/noControlCharactersInRegex: codes begin with one
 const OWN_ESCAPES = /(^\r|\u001b\[[\d;]*[mK])/;
 

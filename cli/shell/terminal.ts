@@ -1,4 +1,4 @@
-/** What a terminal can do: colours, a screen that is drawn again, and questions. */
+/** The terminal's capabilities: colours, interactive redrawing, and prompts. */
 import { createInterface } from 'node:readline';
 import type { Shell, Sink } from './shell.ts';
 
@@ -39,8 +39,9 @@ export function paletteFor(sink: Sink, wanted: boolean, env: Shell['env']): Pale
 }
 
 /**
- * The terminal for what redraws itself, or null: CI systems keep every frame in a log, a dumb terminal cannot move its
- * cursor, and a screen reader reads everything again. Questions can still be asked there.
+ * The terminal for output that redraws itself, or null: CI systems keep every frame in a log, a
+ * dumb terminal cannot move its cursor, and a screen reader reads everything again. Prompts still
+ * work there.
  */
 export function interactiveTerminal({ terminal, env }: Pick<Shell, 'terminal' | 'env'>): Shell['terminal'] {
   const isSet = (value: string | undefined) => value !== undefined && !['', '0', 'false'].includes(value);

@@ -1,4 +1,4 @@
-/** Makes a failing scenario small, and explains how it fails. */
+/** Shrinks a failing scenario, and explains how it fails. */
 import { rmSync } from 'node:fs';
 import { escapeLine, escapeText } from '../../sim/base/escape.ts';
 import { counted, formatNumber } from '../../sim/base/format.ts';
@@ -32,13 +32,16 @@ import type { Palette } from '../shell/terminal.ts';
 import { hangingIndent, type Layout, layoutFor, paragraph } from '../text/layout.ts';
 import { explainNoFailure } from './why-not.ts';
 
-/** The parts of the time at which the search and the last story of it end. The rest is for checking the result. */
+/**
+ * The fractions of the time budget at which the search and its last causal trace must end. The rest
+ * is for verifying the result.
+ */
 const SEARCH_SHARE = 0.8;
 const TRACE_SHARE = 0.9;
-/** The time to check and tell the result after a signal. */
+/** The time to verify and print the result after a signal. */
 const CLOSING_MS = 1_000;
 
-/** A story with this many lines is short enough. Its first and last line are not counted. */
+/** A causal trace with this many lines is short enough. Its first and last line are not counted. */
 const SHORT_TRACE_LINES = 13;
 
 export async function shrink(file: string, options: ShrinkOptions, shell: Shell): Promise<ExitCode> {
@@ -186,7 +189,7 @@ function toYamlComment(lines: readonly string[]): string {
 }
 
 interface ShrinkResult {
-  /** The file of the small scenario. */
+  /** The file of the shrunk scenario. */
   readonly out: string;
   readonly property: string;
   readonly message: string;

@@ -15,7 +15,7 @@ import { describeError, InputError } from '../shell/errors.ts';
 
 /** A run that has a page of its own. */
 export interface SiteRun {
-  /** In `scenarios/`, without its ending. */
+  /** Its path in `scenarios/`, without an extension. */
   readonly name: string;
   readonly title: string;
   readonly system: string;
@@ -71,7 +71,7 @@ export function loadSiteRun(file: string, bytes: Uint8Array, systems: Systems): 
   };
 }
 
-/** The lessons, as the first page lists them. */
+/** The lessons, as the home page lists them. */
 export function lessonEntries(runs: readonly SiteRun[], pageUrl: (run: SiteRun) => string): Omit<Contents, 'systems'> {
   const lessons = runs.flatMap((run) => {
     const { lesson, system } = run;

@@ -4,7 +4,7 @@ import { join, posix } from 'node:path';
 import { Marked, type MarkedExtension, type Tokens } from 'marked';
 
 export interface DocPage {
-  /** `docs/systems/chord`, without an ending. */
+  /** `docs/systems/chord`, without an extension. */
   readonly name: string;
   readonly title: string;
   readonly html: string;
@@ -17,7 +17,7 @@ export function docPages(root: string): readonly DocPage[] {
     .filter((file) => file.endsWith('.md'))
     .sort()
     .map((file) => renderMarkdown(file, readFileSync(join(root, file), 'utf8')));
-  // Each line has a former page, and the one that has its content now.
+  // Each line has a page's old path and its new one.
   const list = join(root, 'docs/moved.txt');
   const moved = existsSync(list) ? [...readFileSync(list, 'utf8').matchAll(/^(\S+) (\S+)/gm)] : [];
   const hints = moved
@@ -55,14 +55,14 @@ export function renderMarkdown(file: string, text: string, links = docLinks(file
   };
 }
 
-/** As GitHub names the places of headings. */
+/** The anchor that GitHub gives a heading. */
 const slugify = (heading: string) =>
   heading
     .toLowerCase()
     .replace(/[^\p{L}\p{N}\s-]/gu, '')
     .replaceAll(' ', '-');
 
-/** Links lead to other pages of the site. The sources are not there: null. */
+/** Rewrites a link to another page of the site; null for source files, which the site lacks. */
 function rewriteLink(href: string, from: string): string | null {
   const [path, fragment] = href.split('#');
   if (/^\w+:/.test(href) || path === '') return href;

@@ -66,7 +66,7 @@ export function followLinks(
         errors.push(`${locateText(href, file, text)}: ${href}: ${NOT_PUBLIC}`);
         return null;
       }
-      // A run with a mistake is reported already. A study has no page either, and is linked as a file.
+      // An invalid run is reported already. A study has no page either, and is linked as a file.
       if (isRun(target) && errors.some((each) => each.startsWith(`${folder.pathOf(target)}:`)) && !hasPage(target))
         return null;
       linked.reached.add(target);
@@ -84,7 +84,7 @@ function resolveLink(path: string, from: string, names: readonly string[]): stri
   return [target, posix.join(target, 'README.md')].find((name) => names.includes(name));
 }
 
-/** Changes the addresses in a token. A link that leads nowhere becomes its text. */
+/** Rewrites the URLs in a token. A link without a target becomes its text. */
 function redirect(token: Token, follow: (href: string) => string | null): void {
   if (token.type === 'link' || token.type === 'image') {
     const href = follow(token.href);

@@ -1,4 +1,4 @@
-/** The lessons and scenarios in a user's folder. A mistake is named with its file and line. */
+/** The lessons and scenarios in a user's folder. Each error names its file and line. */
 import { posix } from 'node:path';
 import { decodeTextLossy } from '../../sim/files/text.ts';
 import type { System } from '../../sim/index.ts';
@@ -16,7 +16,7 @@ import { NOT_PUBLIC, type OwnFolder } from './own-folder.ts';
 export interface SiteContext {
   readonly folder: OwnFolder;
   readonly env: Shell['env'];
-  /** What is wrong so far; each reader adds to it. */
+  /** The errors so far; each loader appends to it. */
   readonly errors: string[];
 }
 
@@ -44,7 +44,7 @@ function loadScenarioFile(name: string, { folder, env }: SiteContext, systems: S
   const file = folder.pathOf(name);
   const text = readText(file, env);
   if (findStudyQuestion(text) !== null) return null;
-  // A page has the data of its scenario in it.
+  // A page embeds its scenario's data files, so they must be public.
   for (const data of listDataFiles(text, file, [])) {
     if (!posix.isAbsolute(data) && folder.names.includes(posix.join(posix.dirname(name), data))) continue;
     throw new InputError(`${locateText(data, file, text)}: ${data}: ${NOT_PUBLIC}`);
@@ -71,13 +71,13 @@ function loadRecordingFile(name: string, { folder, env, errors }: SiteContext, s
       throw new InputError(`${file}:${line}:${column}: the scenario in it cannot be read\n${inside}`);
     }
     if (!(error instanceof RecordingError) || !['cut', 'changed'].includes(error.kind)) throw error;
-    // A person wrote it. If it has a mistake, this throws it with its line.
+    // It was edited by hand. If it has an error, this throws it with its line.
     readRecording(bytes, file, { draft: true });
     throw new InputError(`${error.message}\n  hint: ${commandName(env)} replay --rewrite ${file}`);
   }
 }
 
-/** `README.md:3:12`: where these words first stand. */
+/** `README.md:3:12`: the first occurrence of these words. */
 export function locateText(words: string, file: string, text: string): string {
   const lines = text.slice(0, Math.max(0, text.indexOf(words))).split('\n');
   return `${file}:${lines.length}:${lines[lines.length - 1].length + 1}`;

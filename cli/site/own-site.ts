@@ -38,7 +38,7 @@ export async function ownSite(named: string, shell: Shell): Promise<OwnSite> {
   const home = pages.get(start ?? '') ?? { title: name, html: `<h1>${escapeHtml(name)}</h1>` };
   const contents = buildContents([...runs].filter(([name]) => !reached.has(name)));
   const lists = `<div class="own-lists"></div>${jsonScriptTag(contents, 'own-contents')}`;
-  // The menu of languages leads there.
+  // The language menu links to this page.
   const manual = docPages(PROJECT).filter((page) => page.name === 'docs/languages');
   return {
     errors: context.errors,

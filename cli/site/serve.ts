@@ -33,14 +33,14 @@ export async function serve(files: Files, port: number): Promise<Server> {
     response.writeHead(status, { 'content-type': type, 'cache-control': 'no-cache' }).end(content);
   });
   await new Promise<void>((resolve, reject) => {
-    // Stays: a later error, such as too many open files, concerns one visitor only.
+    // The listener stays: a later error, such as too many open files, must not stop the server.
     server.on('error', reject);
     server.listen(port, '127.0.0.1', resolve);
   });
   return server;
 }
 
-/** Never throws: one visitor's wrong address would end the site for all others. */
+/** Never throws: one invalid URL would otherwise stop the server for all visitors. */
 export function respond(url: string, files: Files): HttpResponse {
   const path = parsePath(url);
   const name = path === '' || path?.endsWith('/') ? `${path}index.html` : path;

@@ -88,7 +88,7 @@ export async function siteFiles(
 
 const runPath = (name: string) => (name.startsWith('lessons/') ? name : `scenarios/${name}`);
 
-/** The way from a page to the first folder of the site. */
+/** The relative URL from a page to the site's root. */
 const rootFrom = (path: string) => posix.relative(posix.dirname(path), '.') || '.';
 
 function sitePage(path: string, title: string, body: string, styles: readonly string[], policy = POLICY): string {
@@ -102,7 +102,7 @@ function sitePage(path: string, title: string, body: string, styles: readonly st
   });
 }
 
-/** Without a run, the page opens the one in its address. */
+/** Without a run, the page opens the one in its URL. */
 export function runPage(path: string, title: string, run: SiteRun['run'] | null): string {
   const root = rootFrom(path);
   const body = `${REACT_ROOT}

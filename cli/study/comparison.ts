@@ -1,11 +1,11 @@
-/** What a study says of its figures and the published ones. */
+/** Compares a study's results with published values. */
 import { type Comparison, compareWithPublished } from '../../sim/study/comparison.ts';
 import { bandText, chooseScales, intervalText, numberText, type Scale } from '../../sim/study/format.ts';
 import type { Results } from '../../sim/study/results.ts';
 import type { Palette } from '../shell/terminal.ts';
 import { hangingIndent, paragraph } from '../text/layout.ts';
 
-/** The source, and each figure outside its band. Empty for a study without published values. */
+/** The source, and each result outside its band. Empty for a study without published values. */
 export function comparisonLines(results: Results, palette: Palette, width: number): readonly string[] {
   const { source } = results.study;
   const comparisons = compareWithPublished(results);

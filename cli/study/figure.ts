@@ -9,11 +9,11 @@ import type { Factor, Level } from '../../sim/study/factors.ts';
 import { displayEstimate, heading, intervalText, numberText, withUnit } from '../../sim/study/format.ts';
 import type { Panel, PanelRow } from '../../sim/study/panels.ts';
 
-/** NaN stands for what is not there. Plot leaves it out. */
+/** NaN stands for a missing value, which Plot leaves out. */
 interface Point {
   readonly x: number | string;
   readonly value: number;
-  /** Whether the median time did not end. */
+  /** Whether the median is a time that never ended (censored). */
   readonly isEndless: boolean;
   readonly low: number;
   readonly high: number;
@@ -43,16 +43,16 @@ export interface Series {
   readonly colour: string;
   readonly symbol: Plot.SymbolType;
   readonly points: readonly Point[];
-  /** How far it stands to the right of its place. */
+  /** Its horizontal offset, in pixels. */
   readonly dx: number;
 }
 
-/** Intervals at one place stand side by side. */
+/** Intervals at the same x value are drawn this many pixels apart. */
 const SERIES_OFFSET = 7;
 /** From this ratio on, an axis is logarithmic. */
 const LOG_AXIS_RATIO = 20;
 
-/** @param links the address of a run for each cell; none for a plot without links. */
+/** @param links the URL of a run for each cell; none for a plot without links. */
 export function renderFigure(panel: Panel, style: PlotStyle, links: readonly string[] = []): string {
   const { name, scale, factors, rows } = panel;
   const factor = factors[panel.x] as Factor | undefined;
@@ -78,14 +78,14 @@ export function renderFigure(panel: Panel, style: PlotStyle, links: readonly str
     marks: [...series.flatMap((each) => seriesMarks(each, isSampled)), ...style.legend(series)],
   });
   const element = svg as unknown as SvgElement;
-  // Neither a page with a policy nor a program for drawings needs the styles of Plot.
+  // A content security policy would refuse Plot's own styles, and an SVG editor does not need them.
   element.removeAttribute('style');
   element.removeAttribute('class');
   for (const [key, value] of Object.entries(style.attributes)) element.setAttribute(key, value);
   return element.outerHTML.replace(/<style>[^<]*<\/style>/, '');
 }
 
-/** What linkedom has of it. */
+/** The part of `SVGElement` that linkedom implements. */
 interface SvgElement {
   readonly outerHTML: string;
   setAttribute(key: string, value: string): void;
@@ -121,7 +121,7 @@ function seriesMarks({ points, colour: stroke, symbol, dx }: Series, isSampled: 
 
 /** `churn low`. */
 export function seriesName({ levels }: PanelRow, { factors, x, lines }: Panel): string {
-  // Numbers that a design has drawn are all different. The title of the point has them.
+  // Sampled factors have a different value in each cell, so only the point's title shows them.
   const shown = levels.flatMap(({ label }, index) =>
     index === x || factors[index].levels.length === 0 ? [] : [{ index, label }],
   );
@@ -131,7 +131,7 @@ export function seriesName({ levels }: PanelRow, { factors, x, lines }: Panel): 
   ].join(', ');
 }
 
-/** @param hasWords whether the horizontal axis has. Then a level that is a number stands at its label too. */
+/** @param hasWords the horizontal axis is categorical, so numeric levels go by their labels too. */
 function toPoint(row: PanelRow, panel: Panel, hasWords: boolean, href: string | undefined): readonly Point[] {
   const { result, levels, estimate, published } = row;
   const { scale } = panel;
@@ -176,7 +176,7 @@ function verticalAxis(points: readonly Point[], isLogarithmic: boolean): Vertica
   return { type: 'linear', domain: [min < max / 2 ? Math.min(0, min) : min, max], nice: true };
 }
 
-/** With a mark at 1, 2, 5, 10, …; over many powers of ten only at these. */
+/** With ticks at 1, 2, 5, 10, …; over a wide range, only at powers of ten. */
 function logarithmicAxis(min: number, max: number): VerticalAxis {
   const digits = max / min < 2000 ? [1, 2, 5] : [1];
   const powers = Array.from({ length: 30 }, (_, index) => index - 15);
@@ -196,7 +196,7 @@ function clampToAxis(point: Point, { domain: [min, max] }: VerticalAxis): Point 
   };
 }
 
-/** Numbers have a place on the axis, words stand one after the other. */
+/** A numeric axis if all levels are numbers, else a categorical one. */
 function horizontalAxis(rows: readonly PanelRow[], factor: number, isSampled: boolean): Plot.ScaleOptions {
   if (isSampled) return { type: 'linear' };
   const levels = [...new Set(rows.flatMap(({ levels }) => levels[factor] ?? []))];

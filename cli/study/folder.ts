@@ -34,7 +34,7 @@ export function defaultFolder(file: string): string {
   return `out/studies/${basename(file).replace(/\.ya?ml$/, '')}`;
 }
 
-/** Before the first run: the study itself, so that a journal is never alone. */
+/** Written before the first run, so that a journal always has its study beside it. */
 export function writeStudy(folder: string, { plain, source }: LoadedStudy, { env }: Shell): void {
   write(folder, { [STUDY]: stringify({ ...plain, scenario: SCENARIO }), [SCENARIO]: source.text }, env);
 }
@@ -62,7 +62,7 @@ function write(folder: string, files: Readonly<Record<string, string | Uint8Arra
   }
 }
 
-/** The address of the run in the middle: half of the runs of this cell have a smaller value. */
+/** The URL of the cell's median run. */
 async function linkTo({ cell, runs }: CellResult, { results, source }: FinishedStudy): Promise<string> {
   const { y } = results.study.plot;
   const rank = (run: RunResult) => rankedValue(toObservation(run, y)) ?? 0;

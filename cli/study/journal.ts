@@ -1,7 +1,7 @@
 /**
- * The runs of a study on the disk: one line of JSON for each. A line says all about its run: with
- * which code, scenario, edits and seed it was made, and what came out. So journals can be joined by
- * writing one after the other, and a line from another study, or from older code, does no harm.
+ * The journal of a study: one line of JSON for each run. A line is self-contained: it has the code
+ * hash, scenario, overrides, seed and result. So journals can be concatenated, and a line from
+ * another study, or from older code, does no harm.
  */
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -20,7 +20,9 @@ export interface JournalLine extends RunResult {
 export const JOURNAL = 'journal.ndjson';
 const JOURNALS = /^journal(-\d+-of-\d+)?\.ndjson$/;
 
-/** Each shard has a journal of its own: a network disk would mix what several machines append. */
+/**
+ * Each shard has its own journal: a network file system would interleave appends of several hosts.
+ */
 export function journalName(shard: Shard | null): string {
   return shard === null ? JOURNAL : `journal-${shard.part}-of-${shard.parts}.ndjson`;
 }

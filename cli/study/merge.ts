@@ -17,7 +17,7 @@ import { loadStudy } from './load.ts';
 import { finishStudy, sortJournal } from './study.ts';
 import { resultLines } from './text.ts';
 
-/** Cells with missing runs that are named. */
+/** The maximum number of listed cells with missing runs. */
 const MAX_LISTED = 20;
 
 export async function mergeStudy(

@@ -51,7 +51,7 @@ export function runsText(estimate: Estimate | null): string {
   return unended === 0 ? String(all) : `${all - unended} of ${all}`;
 }
 
-/** All that must have a place on the axis. */
+/** The values that the axis must cover. */
 function axisValues({ estimate, published }: PanelRow, scale: Scale): readonly number[] {
   return [
     ...(estimate === null ? [] : finiteValues(displayEstimate(estimate, scale))),
@@ -67,7 +67,7 @@ interface Axis {
 
 /** `  ├──●─○┤`: our value with its interval, and the published one. */
 function drawInterval({ estimate, published }: PanelRow, scale: Scale, { low, high, width }: Axis): string {
-  // What did not end is beyond the axis.
+  // A time that never ended is beyond the axis.
   const columnOf = (value: number) =>
     value > high ? width : Math.round(((value - low) / (high - low || 1)) * (width - 1));
   const marks = Array.from({ length: width }, () => ' ');

@@ -1,6 +1,6 @@
 /**
- * A plot as a file that stands alone, for a paper: it brings its colours, its legend, and names of fonts
- * that every machine has. Its lines differ in shape too, for readers who see no colours.
+ * A plot as a standalone SVG file for a paper, with its own colours, a legend, and common fonts.
+ * Its series also differ in shape, for colour-blind readers.
  */
 import * as Plot from '@observablehq/plot';
 import type { Panel } from '../../sim/study/panels.ts';
@@ -15,7 +15,7 @@ const ATTRIBUTES = {
   'font-family': 'Helvetica, Arial, sans-serif',
   'font-size': '13',
 };
-/** The usual width of a character, and the distance of lines. */
+/** The average width of a character, and the line height, in pixels. */
 const CHARACTER = 7;
 const LINE = 20;
 

@@ -1,4 +1,4 @@
-/** The results of a study as one HTML file: plots, tables, and how to get the same again. */
+/** The results of a study as one HTML file: plots, tables, and how to reproduce them. */
 import * as Plot from '@observablehq/plot';
 import packageJson from '../../package.json' with { type: 'json' };
 import { compareWithPublished } from '../../sim/study/comparison.ts';
@@ -14,10 +14,10 @@ import { methodText } from './text.ts';
 
 export interface ReportData {
   readonly results: Results;
-  /** The address of a run for each cell. */
+  /** The URL of a run for each cell. */
   readonly links: readonly string[];
   readonly code: string;
-  /** The style of the page of a run. */
+  /** The style sheet of the web UI. */
   readonly style: string;
 }
 
@@ -38,7 +38,7 @@ td:first-child a { color: var(--accent); }
 pre { overflow-x: auto; padding: 12px 16px; background: var(--panel); }
 `;
 
-/** The colours of a dark page depend on an attribute. */
+/** The dark theme is selected by an attribute. */
 const SCRIPT =
   "document.documentElement.dataset.ground = matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : 'light';";
 

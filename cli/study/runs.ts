@@ -1,4 +1,4 @@
-/** Makes the missing runs of a study, here or elsewhere. */
+/** Executes the missing runs of a study, in threads or through a queue. */
 import { abortedResult, type RunResult, type RunTask } from '../../sim/study/run.ts';
 import { Pool, withPool } from '../cores/pool.ts';
 import { ownModule } from '../load/own-systems.ts';
@@ -14,14 +14,17 @@ export interface Runs {
   readonly open: () => RunPool | Promise<RunPool>;
 }
 
-/** What makes the runs. */
+/** Executes runs. */
 export interface RunPool {
   readonly run: (tasks: readonly RunTask[], done: (result: RunResult) => void) => Promise<void>;
   /** Ends unfinished runs too. */
   readonly close: () => Promise<void>;
 }
 
-/** A run came back, but still counts as missing. Without this error the study would make it for ever. */
+/**
+ * A run has ended, but still counts as missing. Without this error the study would repeat it
+ * forever.
+ */
 export class RepeatedRunError extends Error {
   override readonly name = 'RepeatedRunError';
 
@@ -31,7 +34,7 @@ export class RepeatedRunError extends Error {
 }
 
 /**
- * Runs until none is missing. Each is made once, so there is an end.
+ * Runs until none is missing. Each run is executed once, so this terminates.
  * @returns the signal that ended it earlier.
  * @throws RepeatedRunError
  */

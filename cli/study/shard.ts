@@ -1,4 +1,4 @@
-/** `--shard 3/10`: one of ten parts of a study, for machines that share nothing. */
+/** `--shard 3/10`: one of ten parts of a study, for hosts that share nothing. */
 import type { Results } from '../../sim/study/results.ts';
 import type { RunTask } from '../../sim/study/run.ts';
 import { invalidOption } from '../shell/errors.ts';
@@ -15,7 +15,7 @@ export function parseShard(text: string): Shard {
   throw invalidOption('--shard', text, 'a part like 1/10, 2/10, … 10/10');
 }
 
-/** What one command has to run. */
+/** The part of a study that one command has to run. */
 export interface Share {
   readonly missing: () => readonly RunTask[];
   /** The number of all its runs, as far as is known. */
@@ -30,9 +30,8 @@ export function wholeStudy(results: Results): Share {
 }
 
 /**
- * The order of their hashes deals out the runs, so each shard has as many as the others, and of all
- * cells. A shard does not know the results of the others, so it only has the runs that each cell
- * needs at least.
+ * Assigns runs round-robin in the order of their hashes, so shards are equally large and cover all
+ * cells. A shard does not know the others' results, so it has only each cell's minimum of runs.
  *
  * @param results without any run.
  */

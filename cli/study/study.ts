@@ -78,7 +78,7 @@ export async function finishStudy(
   return exitCodeFor(results);
 }
 
-/** A study fails if a run broke, or if a figure is outside its published band. */
+/** A study fails on a contract violation, or if a result is outside its published band. */
 export function exitCodeFor(results: Results): ExitCode {
   const isOutside = compareWithPublished(results).some(({ isSame }) => isSame === false);
   return isOutside || isBroken(results) ? EXIT.expectationFailed : EXIT.ok;

@@ -1,6 +1,7 @@
 /**
- * `verify --sample 20 STUDY`: makes some runs of a study again. Those of this code must be the same in
- * every number. Later code may measure more, or give another run, so older lines are only counted.
+ * `verify --sample 20 STUDY`: repeats some runs of a study. Those of this version must give exactly
+ * the same numbers. A later version may measure more, or give another run, so differences in older
+ * lines are only counted.
  */
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -45,7 +46,7 @@ export async function verifyStudy(file: string, sample: number, shell: Shell): P
   return different.length === 0 ? EXIT.ok : EXIT.diverged;
 }
 
-/** Other code may count and rate the same events otherwise. */
+/** Another version may count and judge the same events differently. */
 function isSame(line: JournalLine, again: RunResult | undefined, code: string): boolean {
   if (line.fingerprint !== again?.fingerprint) return false;
   return line.code !== code || JSON.stringify(line.values) === JSON.stringify(again.values);

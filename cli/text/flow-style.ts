@@ -9,7 +9,9 @@ export function formatFlow(value: unknown): string {
   return `{${entries.join(', ')}}`;
 }
 
-/** Like `flow`, but cut at the end of an entry after at most `most` characters. */
+/**
+ * Like `formatFlow`, but truncated at the end of an entry, after at most `maxLength` characters.
+ */
 export function formatFlowWithin(value: unknown, maxLength: number): string {
   const text = formatFlow(value);
   if (text.length <= maxLength) return text;

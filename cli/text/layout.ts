@@ -52,7 +52,7 @@ export function paragraph(text: string, indent: number, width: number): readonly
   return wrapText(text, Math.max(20, width - indent)).map((line) => ' '.repeat(indent) + line);
 }
 
-/** A paragraph that begins with a mark; its other lines are indented to the text. */
+/** A paragraph that begins with a prefix; its other lines are indented to the text. */
 export function hangingIndent(prefix: string, text: string, indent: number, width: number): readonly string[] {
   const inner = indent + widthOf(prefix);
   const [first = '', ...rest] = wrapText(text, Math.max(20, width - inner));

@@ -66,7 +66,7 @@ export function joinWithAnd(parts: readonly string[]): string {
   return parts.length < 2 ? (parts[0] ?? '') : `${parts.slice(0, -1).join(', ')} and ${parts.at(-1)}`;
 }
 
-/** How many answers had each verdict. Operations that never went wrong share a line. */
+/** How many operations had each verdict. Kinds of operation that never failed share a line. */
 export function verdictCountLines({ operations }: Report, layout: ReportLayout): readonly string[] {
   const judged = operations.filter(({ verdicts }) => verdicts.length > 0);
   const wentWrong = judged.filter(({ verdicts }) => verdicts.some(isWrong));
@@ -119,7 +119,7 @@ function convergenceLines({ values }: Report, width: number): readonly string[] 
   );
 }
 
-/** How long answers took, and what the judge measured. */
+/** The latencies, and what the judge measured. */
 function averageLines({ operations, measures }: Report, width: number): readonly string[] {
   const latencies = mostFrequent(operations).flatMap(({ plural, latency, correctLatency }) => {
     if (latency === null || latency.p50 === 0) return [];

@@ -1,4 +1,4 @@
-/** What happened: each question with its answer in full, and the faults between them. */
+/** The transcript: each operation with its full response, and the faults between them. */
 
 import { counted } from '../../sim/base/format.ts';
 import type { ResponseText } from '../../sim/contract/system.ts';
@@ -7,7 +7,7 @@ import type { Report } from '../../sim/report/report.ts';
 import type { ActionLine, AnswerLine, TranscriptLine } from '../../sim/report/transcript.ts';
 import { hangingIndent, paragraph, type ReportLayout, table, widthOf } from './layout.ts';
 
-/** Widths of the columns: when, which process, the question. The verdict is on the right. */
+/** The widths of the columns for time, process and operation. The verdict is on the right. */
 interface Columns {
   readonly time: number;
   readonly at: number;
@@ -43,7 +43,7 @@ function widest(texts: readonly string[]): number {
   return texts.reduce((max, text) => Math.max(max, widthOf(text)), 0);
 }
 
-/** Milliseconds are enough to find the place in the dashboard. */
+/** Milliseconds are enough to find the event in the dashboard. */
 function timeText(us: number): string {
   return formatDuration(us < 1_000 ? us : Math.round(us / 1_000) * 1_000);
 }

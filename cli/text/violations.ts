@@ -1,4 +1,4 @@
-/** The rule or the properties that broke, with a command that shows each one again. */
+/** The contract violation or the violated properties, each with a command that reproduces it. */
 
 import { escapeLine } from '../../sim/base/escape.ts';
 import { formatNumber } from '../../sim/base/format.ts';

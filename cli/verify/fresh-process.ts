@@ -30,7 +30,7 @@ export class FreshProcess {
     );
   }
 
-  /** @throws Defect if the run broke there. */
+  /** @throws InternalError if the run threw in the child process. */
   async track(request: TrackRequest): Promise<RunDigest> {
     const exited = new Promise<TrackResponse>((resolve) => {
       this.onResponse = resolve;

@@ -19,7 +19,7 @@ import { paletteFor } from '../shell/terminal.ts';
 import { eventWithOrigin } from '../text/event-origin.ts';
 import { FreshProcess } from './fresh-process.ts';
 
-/** The first difference between two runs, or the rule that the system broke in all of them. */
+/** The first difference between two runs, or the contract violation that ended all of them. */
 interface VerifyFailure {
   readonly kind: 'DIFFERENT' | 'BROKEN';
   readonly seed: string;
@@ -87,7 +87,7 @@ interface VerifyContext {
   readonly goesOn: () => boolean;
 }
 
-/** All seeds of a scenario, with one new process for them. Stops at the first flaw. */
+/** All seeds of a scenario, with one new process for them. Stops at the first failure. */
 async function verifySeeds(source: Source, seeds: number, context: VerifyContext): Promise<VerifyResult> {
   const { shell, status, goesOn } = context;
   const fresh = new FreshProcess(ownModule(shell));

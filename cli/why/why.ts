@@ -1,4 +1,4 @@
-/** `why`: the reason for a wrong answer or a broken property, and the events that led there. */
+/** `why`: the cause of a wrong response or a violated property, and its causal trace. */
 
 import type { EventMarker, PropertyMarker } from '../../session/playback/event-markers.ts';
 import { findFirstFailure, findFirstViolation } from '../../session/playback/first-failure.ts';
@@ -62,7 +62,7 @@ export async function why(
 
 interface ResolvedQuestion {
   readonly plan: Plan;
-  /** Only its words, if there is no moment to explain. */
+  /** Only the question's text, if there is no event to explain. */
   readonly question: WhyQuestion | string;
   /** What only the whole run can tell. */
   readonly more: readonly string[];
@@ -92,7 +92,7 @@ async function resolveQuestion(given: Plan, what: string | undefined, { turn }: 
   return { plan, question, more: describeAftermath(marker, after, results) };
 }
 
-/** What failed comes before a flaw that the scenario expects. */
+/** A failure takes precedence over a violation that the scenario expects. */
 async function findFirstProblem(player: Player, turn: Shell['turn']): Promise<EventMarker | null> {
   const { failed, any } = await findFirstFailure(player, turn);
   return failed ?? any;
@@ -136,7 +136,7 @@ function describeAftermath(
 
 const EXPECTS_NOTHING = 'The scenario expects nothing of this property.';
 
-/** A bound that was missed, or a `sometimes` that never came true, has no moment to explain. */
+/** A missed bound, or a `sometimes` that never came true, has no single event to explain. */
 function whyFailed(results: readonly ExpectationResult[], plan: Plan): ResolvedQuestion {
   const { system } = plan;
   const failed = results.find(({ result }) => result !== 'passed');
@@ -162,7 +162,7 @@ function findOperation(plan: Plan, number: number): WhyQuestion {
 }
 
 const STEP = 2000;
-/** Re-runs wait this long for an answer that never came. */
+/** Counterfactual runs wait this long for a response that never came. */
 const RESPONSE_TIMEOUT_US = 2 * MINUTE;
 
 function toJson({ question, sentences, steps }: Explanation) {

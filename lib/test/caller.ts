@@ -1,4 +1,4 @@
-/** Makes an error for a mistake or a failure in the line that called us: test runners show that line. */
+/** Creates an error whose stack points at the caller's line, which test runners then show. */
 export type ErrorFactory = (message: string) => Error;
 
 /** @param entry the function that the test called. */

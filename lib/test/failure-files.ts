@@ -1,4 +1,7 @@
-/** The files of a failure, in `__failures__/` next to the test: a small scenario, and its page. */
+/**
+ * The files of a failure, in `__failures__/` next to the test: the shrunk scenario and its HTML
+ * file.
+ */
 import { existsSync, mkdirSync, readdirSync, rmdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { commandName } from '../../cli/shell/user.ts';

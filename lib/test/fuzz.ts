@@ -25,8 +25,8 @@ export interface FuzzOptions<P extends ProtocolTypes = ProtocolTypes, Settings =
 
 /**
  * Defines a test that runs the system many times. Each run has another network, other faults and
- * other operations, within the options. If a property breaks, or the system breaks a rule, the test
- * makes the run as small as it can, and fails with the story of what happened.
+ * other operations, within the options. If a property or the contract is violated, the test shrinks
+ * the run, and fails with its causal trace.
  *
  * ```ts
  * fuzz('the ring heals', ring, { nodes: [3, 12], faults: ['crash', 'partition'], eventually: ['one ring'] });
@@ -46,7 +46,7 @@ export function fuzz<P extends ProtocolTypes, Settings>(
     const own = withChecks(system, [variations.always ?? [], variations.eventually ?? []]);
     const base = loadVariations(own, variations, errorHere);
     const seeds = seed === undefined ? seedsUpTo(runs ?? (seconds === undefined ? 100 : Infinity)) : [seed];
-    // A single seed that was cut off would pass.
+    // A single seed gets no time limit: a run that is cut short would pass.
     const endMs = performance.now() + (seed === undefined ? (seconds ?? Infinity) : Infinity) * 1000;
     const found = await findFailure(base, seeds, systemsWith(own), () => performance.now() < endMs);
     const files = new FailureFiles(findTestFile(context), name);

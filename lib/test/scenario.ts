@@ -80,7 +80,7 @@ export function systemsWith<P extends ProtocolTypes, Settings>(
 
 /**
  * @param scenario an object, or the text of a scenario file.
- * @throws Error with all mistakes.
+ * @throws Error with all problems of the scenario.
  */
 export function loadPlan<P extends ProtocolTypes, Settings>(
   system: AnySystem<P, Settings>,

@@ -1,4 +1,4 @@
-/** Looks for a run that fails, and makes it small. The same seed gives the same result on any machine. */
+/** Searches for a failing run, and shrinks it. The same seed gives the same result on any host. */
 
 import { planFromRaw, runScenario } from '../../sim/hunt/run.ts';
 import { type HuntBase, scenarioForSeed } from '../../sim/hunt/swarm.ts';
@@ -13,17 +13,14 @@ type Systems = ReadonlyMap<string, System>;
 
 export interface FuzzFailure {
   readonly seed: number;
-  /** As it was found, and after it was made small. */
+  /** Before and after shrinking. */
   readonly original: FailingScenario;
   readonly small: FailingScenario;
   readonly trace: CausalTrace;
   readonly why: readonly string[];
 }
 
-/**
- * @param hasTime for the search; to make the run small there is always enough.
- * @returns null if no seed fails.
- */
+/** @param hasTime limits only the search, not the shrinking. @returns null if no seed fails. */
 export async function findFailure(
   base: HuntBase,
   seeds: Iterable<number>,

@@ -34,9 +34,11 @@ export function simulate<P extends ProtocolTypes, Settings>(
   );
 }
 
-/** A run inside a test. It throws if the system breaks a rule, for example if a machine throws. */
+/**
+ * A run inside a test. It throws on a contract violation, for example if a state machine throws.
+ */
 export class Run<P extends ProtocolTypes = ProtocolTypes> {
-  /** The run itself, for all other questions. */
+  /** The underlying simulation, for everything else. */
   readonly simulation: Simulation<P>;
 
   constructor(simulation: Simulation<P>) {

@@ -1,4 +1,4 @@
-/** Makes the options of `fuzz` a scenario that varies with each seed, as in `hunt`. */
+/** Turns the options of `fuzz` into a scenario that varies with each seed, as in `hunt`. */
 import { createHuntBase, type HuntBase } from '../../sim/hunt/swarm.ts';
 import type { ProtocolTypes } from '../../sim/protocol.ts';
 import { formatProblems, loadRawScenario, type Problem } from '../../sim/scenario/load.ts';
@@ -52,7 +52,7 @@ const NAMED_FAULTS = {
   partition: { partition: { between: ['any 2', 'rest'], for: '10s' } },
 } as const;
 
-/** @throws Error with all mistakes in the options. */
+/** @throws Error with all problems of the options. */
 export function loadVariations<P extends ProtocolTypes, Settings>(
   system: AnySystem<P, Settings>,
   options: Variations<P, Settings>,
@@ -64,7 +64,7 @@ export function loadVariations<P extends ProtocolTypes, Settings>(
   throw errorHere(formatProblems(loaded.problems.map(relocateProblem)));
 }
 
-/** The same problem with the place in the options of `fuzz`, not in the scenario made from them. */
+/** The same problem with its path in the options of `fuzz`, not in the generated scenario. */
 function relocateProblem(problem: Problem): Problem {
   const path = problem.path.replace(/^hunt\./, '').replace(/^workload\.\d+/, 'operations');
   const isOption = !path.includes('.') && problem.found?.startsWith('unknown key');

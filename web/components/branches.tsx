@@ -1,4 +1,4 @@
-/** The run and its branches as a tree, and what two of them have different. */
+/** The tree of the run's branches, and the comparison of two of them. */
 
 import type { Difference } from '../../session/view/compare.ts';
 import { formatClock } from '../format.ts';
@@ -61,7 +61,7 @@ function Branch({ branch, act }: { readonly branch: BranchView; readonly act: Ac
   );
 }
 
-/** What the last action has found: a comparison, or why the run stopped. */
+/** The result of the last action: a comparison, a divergence or a contract violation. */
 export function ResultDialog({ page: { alert }, act }: BranchesProps) {
   const onClose = () => act({ kind: 'dismiss' });
   if (alert === null) return null;

@@ -1,4 +1,4 @@
-/** Buttons that pass a run on. An address that others cannot open is copied only after a warning. */
+/** Buttons that share a run. A URL that others cannot open is copied only after a warning. */
 import { useState } from 'react';
 import { createPortal } from 'react-dom';
 import { saveHtmlFile } from '../html-file.ts';
@@ -10,15 +10,15 @@ import { Dialog } from './dialog.tsx';
 
 export interface SharedRun {
   readonly url: string;
-  /** The same as data, for a file. */
+  /** The same run as data, for an HTML file. */
   readonly run: RunData;
-  /** Of that file, without its ending. */
+  /** The name of that file, without its extension. */
   readonly name: string;
 }
 
 interface CopyLinkProps {
   readonly shared: () => Promise<SharedRun>;
-  /** Copies the code of a frame with the address in it. */
+  /** Copies the HTML of an iframe instead of the bare URL. */
   readonly isFrame?: boolean;
   readonly disabled?: boolean;
   readonly children: string;
@@ -100,7 +100,7 @@ function LocalLinkWarning({ shared: { url, run, name }, isFrame, onClose }: Loca
           {t('For links that work everywhere, put the site on a web host. This command writes it:')}
         </p>
         <code>./peerscope web --build public</code>
-        {/* A browser has no clipboard for a page from a private address, but the reader can copy from here. */}
+        {/* The clipboard API needs a secure context, but the user can copy from this field. */}
         {showsLink && (
           <input readOnly aria-label={t('The link')} value={text} onFocus={({ target }) => target.select()} />
         )}
@@ -110,7 +110,7 @@ function LocalLinkWarning({ shared: { url, run, name }, isFrame, onClose }: Loca
   );
 }
 
-/** @returns what to tell the reader. */
+/** @returns the status message for the user. */
 async function copy(text: string): Promise<string> {
   try {
     await navigator.clipboard.writeText(text);

@@ -12,13 +12,13 @@ interface DiagramProps extends DiagramView {
   readonly id?: string;
   readonly rowHeight: number;
   readonly selected: number | null;
-  /** Messages on their way. With them the diagram has times, and ends at the present. */
+  /** Messages in flight. If given, the diagram has a time axis and ends at the current time. */
   readonly flights?: readonly Flight[];
   readonly onPoint?: (row: DiagramRow | null) => void;
   readonly onClick?: (row: DiagramRow) => void;
 }
 
-/** The height of the names. Those of neighbours stand at two heights, because they can be long. */
+/** The height of the lane names. They alternate between two rows, because they can be long. */
 const TOP = 46;
 
 /** Where a lane is, in percent of the width. Times have a column of their own. */

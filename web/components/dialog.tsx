@@ -1,4 +1,4 @@
-/** Something to read or to decide before going on. Escape closes it. */
+/** A modal dialog. Escape closes it. */
 
 import type { ReactNode } from 'react';
 import { t } from '../language/t.ts';
@@ -19,7 +19,7 @@ export function Dialog({ title, onClose, children, choices, close = t('Close') }
         if (dialog?.open === false) dialog.showModal();
       }}
       aria-label={title}
-      // React passes on the event of a dialog that was opened from this one.
+      // React also bubbles the event of a dialog that was opened from this one.
       onClose={({ target, currentTarget }) => target === currentTarget && onClose()}
       onKeyDown={(event) => event.stopPropagation()}
     >

@@ -1,4 +1,4 @@
-/** Files: opens another run, from the menu or dropped on the page, and saves what one takes away. */
+/** The file menu, and opening a run from a chosen or dropped file. */
 
 import { type ReactNode, useCallback, useEffect, useState } from 'react';
 import { copyPicture, savePng, saveSvg } from '../download.ts';
@@ -47,7 +47,7 @@ export function FileMenu({ session, page }: MenuProps) {
   );
 }
 
-/** Takes files that are dropped anywhere. A changed run is closed only if the user agrees. */
+/** Opens chosen and dropped files. Asks before it discards a run that the user has changed. */
 export function FileOpener({ session, state }: { readonly session: RemoteSession; readonly state: RemoteState }) {
   const [waiting, setWaiting] = useState<RunData | null>(null);
   const [isOver, setOver] = useState(false);
@@ -140,14 +140,14 @@ export function OpenFilePage({ engine, onOpen }: { readonly engine: string; read
 
 const ignore = () => {};
 
-/** Takes files that are dropped anywhere on the page, before a part of the page does. */
+/** Handles files that are dropped anywhere in the window, before any element does. */
 export function useDrop(take: (file: File | undefined) => void, setOver: (isOver: boolean) => void = ignore): void {
   useEffect(() => {
     const hasFile = ({ dataTransfer }: DragEvent) => dataTransfer?.types.includes('Files') === true;
     const onDrag = (event: DragEvent) => {
       if (!hasFile(event)) return;
       event.preventDefault();
-      // The pointer leaves the page when nothing comes after it.
+      // A `dragleave` without a related target means that the pointer has left the window.
       setOver(event.type === 'dragover' || event.relatedTarget !== null);
     };
     const onDrop = (event: DragEvent) => {

@@ -1,4 +1,4 @@
-/** Full screen is for a lecture hall: `large.css` makes what the class must read large. */
+/** Full screen is meant for a lecture hall: `large.css` enlarges the text. */
 import { useSyncExternalStore } from 'react';
 import { t } from '../language/t.ts';
 import { Icon } from './icon.tsx';

@@ -1,4 +1,4 @@
-/** Each gauge over time. What the first run has beyond this moment, or beside a branch, is grey. */
+/** A plot of each gauge over time. The outline's values, from the unchanged run, are grey. */
 
 import { type PointerEvent, useState } from 'react';
 import type { Gauge } from '../../session/view/view-model.ts';
@@ -38,7 +38,7 @@ export function Gauges({ page, outline, act }: GaugesProps) {
             )
             .join(' ');
         const at = pointedUs ?? nowUs;
-        // What lies ahead is known only from the first run.
+        // Future values are known only from the outline.
         const value = valueAt(at > nowUs ? whole : gauge, at);
         const text = (number: number) => formatValue(number, definition.unit, 3);
         return (

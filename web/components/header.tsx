@@ -1,4 +1,4 @@
-/** The top of the page: what runs here, and what the reader can take away or pass on. */
+/** The header: the run's title, and the menus for sharing and saving. */
 
 import { fileName, formatClock } from '../format.ts';
 import { site, siteUrl } from '../hosting.ts';
@@ -72,7 +72,7 @@ export function HomeLink() {
   );
 }
 
-/** For a frame in another page: what runs, and the way to all the rest. */
+/** The header inside an iframe: the title, and a link to the full UI. */
 export function EmbeddedHeader({ page }: { readonly page: PageState }) {
   return (
     <header>
@@ -85,14 +85,14 @@ export function EmbeddedHeader({ page }: { readonly page: PageState }) {
   );
 }
 
-/** The moment on the screen, with the reader's changes. */
+/** A URL for the current position, with the user's injections. */
 async function shareRun(path: string, page: PageState, session: RemoteSession): Promise<SharedRun> {
   const { events, fingerprint, nowUs, lesson, branches } = page;
   const { run: opened } = session.getSnapshot();
   const isChanged = lesson === null && branches.some(({ id, isCurrent }) => id !== 0 && isCurrent);
   const recording = isChanged ? await session.recording() : opened.recording;
   const run = lesson === null ? { ...opened, recording, event: events, fingerprint } : opened;
-  // A file that stands alone can only name a time in itself.
+  // A standalone HTML file can link only to a time in its own run.
   const url =
     site === undefined
       ? `${location.href.replace(/#.*$/, '')}#${formatClock(nowUs, 6)}`

@@ -1,4 +1,4 @@
-/** A sign on a button, drawn with one path on a square of 18 units. */
+/** An icon: one path in a square of 18 units. */
 export function Icon({ d, isFilled = false }: { readonly d: string; readonly isFilled?: boolean }) {
   return (
     <svg viewBox="0 0 18 18" width="18" height="18" aria-hidden="true" className={isFilled ? 'icon filled' : 'icon'}>

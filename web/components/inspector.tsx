@@ -1,4 +1,4 @@
-/** The selected process: what it knows, what it waits for, and what can be done to it. */
+/** The selected process: its state, its pending requests and timers, and the faults to inject. */
 
 import { type SyntheticEvent, useState } from 'react';
 import { t, tRun } from '../language/t.ts';
@@ -76,7 +76,7 @@ function StateTable({ value }: { readonly value: unknown }) {
   );
 }
 
-/** Asks the selected process something: an operation of the system, with its arguments. */
+/** Starts a client operation at the selected process. */
 function OperationForm({ page: { operations, inspected }, act }: InspectorProps) {
   const [name, setName] = useState(operations[0]?.name ?? '');
   const operation = operations.find((each) => each.name === name);

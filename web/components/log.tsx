@@ -1,4 +1,4 @@
-/** What happened, the latest first, and the filter that chooses the events. */
+/** The event log, latest first, and its filter. */
 
 import { formatClock } from '../format.ts';
 import { t, tRun } from '../language/t.ts';
@@ -11,7 +11,7 @@ interface FilterProps {
   readonly onFilter: (text: string) => void;
 }
 
-/** Kinds that a student looks for; the text can name all others. */
+/** The most useful kinds of event; the filter text can name all others. */
 const kinds = () =>
   [
     ['', t('all events')],
@@ -22,7 +22,7 @@ const kinds = () =>
     ['timer', t('timers')],
   ] as const;
 
-/** The text is a filter as in the terminal. The other two fields write a part of it. */
+/** The filter text has the dashboard's syntax. The other two fields edit parts of it. */
 export function Filter({ page, filter, onFilter }: FilterProps) {
   const { filterError, inspected } = page;
   const part = (name: string) => new RegExp(`(?:^|\\s)${name}:(\\S*)`).exec(filter)?.[1] ?? '';

@@ -3,7 +3,7 @@ import { type ReactNode, useEffect, useRef } from 'react';
 
 interface MenuProps {
   readonly name: ReactNode;
-  /** For a name that is a sign. */
+  /** The accessible name, if `name` is an icon. */
   readonly label?: string;
   readonly className?: string;
   readonly children: ReactNode;
@@ -14,7 +14,7 @@ export function Menu({ name, label, className = '', children }: MenuProps) {
   useEffect(() => {
     const onKey = (event: KeyboardEvent) => {
       if (event.key !== 'Escape' || menu.current?.open !== true || document.querySelector('dialog[open]')) return;
-      // Escape also ends an explanation, which the reader does not mean now.
+      // Otherwise the same Escape would also close an open explanation.
       event.stopPropagation();
       closeMenu(menu.current);
     };

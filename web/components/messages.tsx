@@ -1,4 +1,4 @@
-/** The messages that travel over the picture, on a canvas: they move in each frame. */
+/** The messages in flight. They move in every frame, so they are drawn on a canvas. */
 import { useEffect, useRef } from 'react';
 import { along, distance, type Point } from '../../session/picture/scene-layout.ts';
 import type { Flight } from '../../session/view/view-model.ts';
@@ -12,13 +12,13 @@ export interface PlacedMessage {
   readonly position: Point;
 }
 
-/** The message within reach of the pointer. A process that is as near comes first. */
+/** The message near the pointer. A process near the pointer takes precedence. */
 export function messageAt(page: PageState, pointer: Point, view: PictureView): PlacedMessage | null {
   if (view.layout.nodes.some((placed) => distance(view.pixel(placed), pointer) < 12)) return null;
   return positionMessages(page, page.nowUs, view).find(({ position }) => distance(position, pointer) < 10) ?? null;
 }
 
-/** While a request is held or explained, other messages step back. */
+/** While a request is followed or explained, other messages are hidden. */
 function positionMessages(
   { flights, held, explanation }: PageState,
   nowUs: number,
@@ -38,7 +38,9 @@ interface MessagesProps {
   readonly view: PictureView;
 }
 
-/** While the run plays, messages move on by the clock between two of its states. */
+/**
+ * During playback, positions are extrapolated from the wall clock between two frames of the worker.
+ */
 export function Messages({ state, page, view }: MessagesProps) {
   const { width, height } = view;
   const canvas = useRef<HTMLCanvasElement>(null);

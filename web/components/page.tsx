@@ -28,7 +28,7 @@ export function Page({ session }: { readonly session: RemoteSession }) {
   const state = useSyncExternalStore(session.subscribe, session.getSnapshot);
   return (
     <AuthorProvider session={session}>
-      {/* Another run begins with nothing chosen. */}
+      {/* Another scenario resets the state of all components. */}
       <Run key={state.run.scenario.text} session={session} state={state} />
       <FileOpener session={session} state={state} />
     </AuthorProvider>
@@ -104,7 +104,7 @@ function Run({ session, state }: { readonly session: RemoteSession; readonly sta
   );
 }
 
-/** The keys of the terminal's dashboard, as far as the page has what they do, and the letters of a lesson. */
+/** The dashboard's keys that also apply to the web UI, and the letters of a lesson's choices. */
 function keyBindings(page: PageState | null, act: Act): Readonly<Record<string, () => void>> {
   const letters = (page?.lesson?.letters ?? []).flatMap(({ letter, step }) => {
     const choose = () => act({ kind: 'lesson', step });

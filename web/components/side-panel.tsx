@@ -1,4 +1,4 @@
-/** Beside the picture: the sentence of the moment, tabs, expectations, the legend. */
+/** The panels beside the picture: the tabs, the list of operations, and the expectations. */
 
 import { useState } from 'react';
 import type { ExpectationStatus } from '../../session/view/expectations.ts';
@@ -125,7 +125,7 @@ function OperationRow({ page, answer, act }: SidePanelProps & { readonly answer:
 
 const SYMBOLS = { good: '✓', wrong: '✕', shown: '✕', open: '◷', ended: '–' } as const;
 
-/** A process that ended first has given no wrong answer. */
+/** An operation whose process ended first has no outcome, so it does not count as wrong. */
 function operationSymbol({ good, hasOutcome }: OperationView): 'good' | 'wrong' | 'ended' {
   return good ? 'good' : hasOutcome ? 'wrong' : 'ended';
 }

@@ -1,4 +1,4 @@
-/** The picture with the messages that travel over it. */
+/** The picture, with its overlays and zoom buttons. */
 
 import {
   type FocusEvent,
@@ -186,7 +186,7 @@ function leaveKeysToRun({ target }: FocusEvent<SVGSVGElement, Element>): void {
   if (target instanceof SVGElement && !target.matches(':focus-visible')) target.blur();
 }
 
-/** The heads of arrows, which lines refer to by name. */
+/** SVG markers for arrowheads, which paths refer to by id. */
 export function ArrowMarkers() {
   return (
     <defs>

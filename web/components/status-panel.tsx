@@ -1,4 +1,4 @@
-/** What happens now, the request that the user holds, and what the scenario is about. */
+/** The current event in a sentence, the followed request, and the scenario's description. */
 import { plainText } from '../../session/picture/legend.ts';
 import { capitalize } from '../../sim/base/format.ts';
 import { t, tRun } from '../language/t.ts';
@@ -14,7 +14,7 @@ interface StatusPanelProps {
   readonly introduces: boolean;
 }
 
-/** A sentence with more letters is set smaller, to fit its place. */
+/** A sentence with more characters gets a smaller font. */
 const LONG_SENTENCE = 52;
 
 export function StatusPanel({ page, act, introduces }: StatusPanelProps) {

@@ -1,4 +1,4 @@
-/** Dark or light: as the reader has chosen on any page, or else as the system is set. */
+/** The colour theme, dark or light: the user's stored choice, or else the system setting. */
 import { t } from '../language/t.ts';
 import { readStorage, writeStorage } from '../storage.ts';
 import { Icon } from './icon.tsx';
@@ -10,7 +10,7 @@ export function followTheme(): void {
     dataset.ground = readStorage('ground') ?? dataset.ground ?? ofSystem;
   };
   follow();
-  // The reader has chosen in another tab, or on a later page and has come back.
+  // The user may switch it in another tab, or on a later page and then navigate back.
   addEventListener('storage', follow);
   addEventListener('pageshow', follow);
 }

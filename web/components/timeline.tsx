@@ -91,7 +91,7 @@ const speeds = () =>
     [null, t('full speed')],
   ] as const;
 
-/** Shares of the whole run. */
+/** How far each key seeks, as a fraction of the run's duration. */
 const JUMPS: Readonly<Record<string, number>> = { PageUp: 0.05, PageDown: -0.05, Home: -1, End: 1 };
 
 function Track({ page, outline, act, durationUs }: TimelineProps & { readonly durationUs: number }) {
@@ -104,7 +104,7 @@ function Track({ page, outline, act, durationUs }: TimelineProps & { readonly du
   const goTo = (timeUs: number) => act({ kind: 'goTo', timeUs });
   const markers = (outline?.markers ?? page.markers).filter(({ kind }) => kind === 'fault' || kind === 'bookmark');
   const wrong = outline?.wrong ?? [];
-  // Marks that would cover each other are left out; the first one stays.
+  // Markers that would overlap are left out; the first one stays.
   const apart = <T extends { readonly us: number }>(marks: readonly T[], least: number) => {
     let last = Number.NEGATIVE_INFINITY;
     return marks.filter(({ us }) => {
@@ -115,7 +115,7 @@ function Track({ page, outline, act, durationUs }: TimelineProps & { readonly du
   };
   const shown = apart(markers, 0.035);
   const named = apart(shown, 0.013 * Math.max(0, ...shown.map(({ text }) => extractProcessName(text).length)));
-  // Their words need an eighth of the track each.
+  // Each label needs an eighth of the track.
   const isFew = apart(wrong, 0.13).length === wrong.length;
   return (
     <div className="track">
@@ -236,7 +236,7 @@ function MarkerIcon({ marker: { kind, text } }: { readonly marker: MarkerView })
   );
 }
 
-/** While some property is false after the first fault: the system mends itself. */
+/** The intervals after the first fault in which some property is violated: the recovery times. */
 function violationSpans(outline: Outline | null, durationUs: number): readonly (readonly [number, number])[] {
   const spans: [number, number][] = [];
   const broken = new Set<string>();

@@ -1,4 +1,4 @@
-/** An explanation: the reason, then the events that led there, beside a diagram of those concerned. */
+/** An explanation: the cause, then the causal trace beside its space-time diagram. */
 
 import { formatClock } from '../format.ts';
 import { ENGLISH, language, t } from '../language/t.ts';

@@ -39,7 +39,7 @@ export function useZoom(picture: RefObject<SVGSVGElement | null>, { width, heigh
       .on('zoom', ({ transform }: { readonly transform: ZoomTransform }) => setTransform(transform));
     const svg = select(picture.current).call(behaviour.current);
     svg.on('dblclick.zoom', () => behaviour.current?.transform(svg, zoomIdentity));
-    // A picture of another size is shown whole.
+    // A resize resets the zoom.
     behaviour.current.transform(svg, zoomIdentity);
   }, [picture, width, height]);
   useKeys({ '+': () => zoomBy(1.5), '=': () => zoomBy(1.5), '-': () => zoomBy(1 / 1.5), 0: showAll });

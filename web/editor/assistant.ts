@@ -1,4 +1,4 @@
-/** The editor's worker, for diagnostics, completion and hover. It is replaced if a call times out. */
+/** The editor's worker, for diagnostics, completion and hover. A timeout replaces it. */
 import { type Call, WorkerClient } from '../worker-client.ts';
 
 /** The loader needs minutes for some scenarios with a million processes. */

@@ -6,7 +6,7 @@ interface DiagnosticsProps {
   readonly onSelect: (diagnostic: Diagnostic) => void;
 }
 
-/** The list under the text; a click goes to the place. */
+/** The list of errors under the text; a click moves the cursor there. */
 export function Diagnostics({ diagnostics, onSelect }: DiagnosticsProps) {
   return (
     <ol className="mistakes" aria-live="polite" aria-label={t('Mistakes')}>

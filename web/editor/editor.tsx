@@ -1,4 +1,4 @@
-/** The page that edits a scenario: its text with the mistakes, and its run beside it. */
+/** The scenario editor: the text with its diagnostics, and its run beside it. */
 
 import type { EditorView } from '@codemirror/view';
 import { type KeyboardEvent, useCallback, useEffect, useRef, useState } from 'react';
@@ -21,7 +21,7 @@ interface EditorProps {
 export function Editor({ initial, assistant }: EditorProps) {
   const [run, setRun] = useState(initial);
   const [savedText, setSavedText] = useState(initial.scenario.text);
-  /** The packed run on the screen. A higher number starts the same run again. */
+  /** The URL fragment of the run on the screen. A higher number restarts the same run. */
   const [shown, setShown] = useState({ fragment: '', number: 0 });
   const [tab, setTab] = useState<'text' | 'run'>('text');
   const view = useRef<EditorView>(null);
@@ -42,7 +42,7 @@ export function Editor({ initial, assistant }: EditorProps) {
     if (view.current !== null && validation !== null) underline(view.current, validation.diagnostics);
   }, [validation]);
 
-  // The first correct text runs by itself.
+  // The first valid text runs automatically.
   const isFirst = shown.number === 0;
   useEffect(() => {
     if (isFirst && validation?.diagnostics.length === 0) show(validation.fragment);

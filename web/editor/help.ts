@@ -1,4 +1,4 @@
-/** What helps to write a scenario: completion while typing, and the meaning of a key under the pointer. */
+/** Completion and hover help for the scenario editor. */
 import {
   type Completion,
   type CompletionContext,
@@ -13,7 +13,7 @@ import type { Assistant } from './assistant.ts';
 export function completionSource(assistant: Assistant): CompletionSource {
   return async ({ state, pos, explicit }: CompletionContext) => {
     const found = await assistant.call({ kind: 'complete', text: state.doc.toString(), offset: pos });
-    // An empty line offers nothing by itself: there Enter must begin the next line.
+    // No automatic completion on an empty line, so that Enter still inserts a line break.
     if (found === null || (found.from === pos && !explicit)) return null;
     return { from: found.from, to: found.to, options: found.options.map(toCompletion), validFor: /^[\w -]*$/ };
   };

@@ -1,4 +1,4 @@
-/** Starts the editor with the run in its address, or with a small scenario. */
+/** Starts the editor with the run in the URL, or with a starter scenario. */
 
 import { createRoot } from 'react-dom/client';
 import { followTheme } from '../components/theme.tsx';
@@ -32,7 +32,7 @@ function IncompleteUrl() {
   );
 }
 
-/** A changed text is another run: what belongs to the moment of the old one has no meaning there. */
+/** The text is about to change, so the recording, position and fingerprint no longer apply. */
 const keepScenarioOnly = (run: RunData): RunData => ({
   ...run,
   engine: version ?? '',
@@ -41,7 +41,7 @@ const keepScenarioOnly = (run: RunData): RunData => ({
   fingerprint: null,
 });
 
-// Another address in the same tab is another scenario.
+// Another URL fragment in the same tab is another scenario.
 addEventListener('hashchange', () => location.reload());
 const root = document.getElementById('root');
 if (root !== null) void start(root);

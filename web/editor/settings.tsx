@@ -6,7 +6,7 @@ interface SettingsProps {
   readonly onChange: (run: RunData) => void;
 }
 
-/** What belongs to the run, but not to the text. */
+/** The seed and the overrides, which belong to the run but not to the scenario's text. */
 export function Settings({ run, onChange }: SettingsProps) {
   return (
     <div className="settings">

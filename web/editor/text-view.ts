@@ -1,6 +1,6 @@
 /**
- * The text of the scenario, in CodeMirror. It stands in a shadow root: there CodeMirror adds its
- * style without a `<style>` element, which the policy of the site refuses.
+ * The scenario's text in CodeMirror. It is in a shadow root, where CodeMirror adds its styles
+ * without a `<style>` element, which the site's content security policy forbids.
  */
 
 import { acceptCompletion, autocompletion, closeBrackets, closeBracketsKeymap } from '@codemirror/autocomplete';
@@ -52,7 +52,7 @@ export function replaceText(view: EditorView, text: string): void {
   });
 }
 
-/** Underlines the mistakes. */
+/** Underlines the errors. */
 export function underline(view: EditorView, diagnostics: readonly Diagnostic[]): void {
   const ranges = diagnostics.flatMap((diagnostic) => {
     const from = diagnosticOffset(view, diagnostic);
@@ -70,7 +70,7 @@ export function goTo(view: EditorView, diagnostic: Diagnostic): void {
   view.focus();
 }
 
-/** The text may be newer than the list of its mistakes. */
+/** The text may be newer than its diagnostics. */
 function diagnosticOffset({ state: { doc } }: EditorView, { line, column }: Diagnostic): number | null {
   if (line === null || column === null || line > doc.lines) return null;
   const { from, to } = doc.line(line);

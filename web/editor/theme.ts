@@ -1,4 +1,4 @@
-/** The colours of the page, for CodeMirror: custom properties reach into its shadow root. */
+/** The UI's colours for CodeMirror. CSS custom properties are inherited by its shadow root. */
 import { HighlightStyle, syntaxHighlighting } from '@codemirror/language';
 import { EditorView } from '@codemirror/view';
 import { tags } from '@lezer/highlight';

@@ -9,7 +9,7 @@ import type { RunData } from '../run-data.ts';
 
 interface ToolbarProps {
   readonly run: RunData;
-  /** The number of mistakes in the text. */
+  /** The number of errors in the text. */
   readonly diagnostics: number;
   readonly onOpen: (file: File | undefined) => void;
   readonly onSave: (text: string) => void;

@@ -1,4 +1,4 @@
-/** Checks the scenario after each pause in typing, and keeps the page's address up to date. */
+/** Validates the scenario after each pause in typing, and keeps the URL up to date. */
 import { useEffect, useState } from 'react';
 import { encodeRun } from '../link.ts';
 import type { RunData } from '../run-data.ts';
@@ -9,7 +9,7 @@ const DEBOUNCE_MS = 300;
 
 export interface Validation {
   readonly diagnostics: readonly Diagnostic[];
-  /** The run, packed for the end of an address. */
+  /** The run, encoded as a URL fragment. */
   readonly fragment: string;
 }
 
@@ -21,7 +21,7 @@ export async function validate(assistant: Assistant, run: RunData): Promise<Vali
   return { diagnostics, fragment: await encodeRun(run) };
 }
 
-/** @returns the last text that was checked; null until there is one. */
+/** @returns the result for the last validated text; null until there is one. */
 export function useValidation(assistant: Assistant, run: RunData): Validation | null {
   const [validation, setValidation] = useState<Validation | null>(null);
   useEffect(() => {
@@ -30,7 +30,7 @@ export function useValidation(assistant: Assistant, run: RunData): Validation | 
       const next = await validate(assistant, run);
       if (isStale) return;
       setValidation(next);
-      // A reload, and the way back to this page, keep the text.
+      // The text then survives a reload and back navigation.
       history.replaceState(null, '', `#${next.fragment}`);
     }, DEBOUNCE_MS);
     return () => {

@@ -1,6 +1,6 @@
 /**
- * Which language the page has, and where its catalogue comes from. An English page reads none. A site
- * has a file for each; a page that stands alone has them all at its end, as text that is not parsed.
+ * Chooses the UI's language and loads its translation file. English needs none. A site serves one
+ * file for each language; a standalone HTML file embeds them all, and parses only the chosen one.
  */
 import { site } from '../hosting.ts';
 import { readStorage, writeStorage } from '../storage.ts';
@@ -11,12 +11,12 @@ import type { TranslationFile } from './translation-file.ts';
 export const LANGUAGES = [ENGLISH, ...(document.documentElement.dataset.languages?.match(/\S+/g) ?? [])];
 
 let draw = () => {};
-/** The last choice. A slow catalogue must not replace a later one. */
+/** The latest choice. A translation file that loads slowly must not replace a later one. */
 let chosen = ENGLISH;
 
 /**
- * Draws the page in the reader's language, now and after each choice.
- * @param isManual its text stays English, and so does `<html lang>`.
+ * Renders the UI in the user's language, now and after each change of language.
+ * @param isManual the manual's text stays English, and so does `<html lang>`.
  */
 export async function drawInLanguage(drawPage: () => void, isManual = false): Promise<void> {
   draw = () => {
@@ -24,7 +24,7 @@ export async function drawInLanguage(drawPage: () => void, isManual = false): Pr
     drawPage();
   };
   const named = new URLSearchParams(location.search).get('lang');
-  // The language of a link also holds for the pages that the reader opens from there.
+  // The language of a link also applies to the pages that the user opens from there.
   if (named !== null) writeStorage('language', named, 'sessionStorage');
   const preferences = [
     named,
@@ -35,7 +35,7 @@ export async function drawInLanguage(drawPage: () => void, isManual = false): Pr
   await switchTo(negotiateLanguage(preferences, LANGUAGES) ?? ENGLISH);
 }
 
-/** The run stays as it is, with the reader's changes. @returns false if the catalogue cannot be read. */
+/** Keeps the run and its branches. @returns false if the translation file cannot be read. */
 export async function chooseLanguage(code: string): Promise<boolean> {
   if (!(await switchTo(code))) return false;
   writeStorage('language', code);
@@ -45,7 +45,9 @@ export async function chooseLanguage(code: string): Promise<boolean> {
   return true;
 }
 
-/** An address that opens in the language of this page. One from an English page leaves the choice to its reader. */
+/**
+ * A URL that opens in the current language. For English it names none, so the recipient's applies.
+ */
 export function withLanguage(href: string): string {
   const url = new URL(href);
   const others = url.search.slice(1).split('&');

@@ -53,7 +53,7 @@ export function TranslationNote() {
   );
 }
 
-/** As its speakers call it. */
+/** The name of a language in that language. */
 function nativeName(code: string): string {
   const name = new Intl.DisplayNames(code, { type: 'language' }).of(code) ?? code;
   return name[0].toUpperCase() + name.slice(1);

@@ -1,6 +1,6 @@
 /**
- * The first of the wishes that the page can fulfil. `pt-BR` is fulfilled by `pt`, and `pt` by `pt-BR`.
- * @param wishes the strongest first; null where the reader has none.
+ * The first preferred language that is offered. `pt-BR` matches `pt`, and `pt` matches `pt-BR`.
+ * @param preferences the strongest first; null entries are skipped.
  */
 export function negotiateLanguage(
   preferences: readonly (string | null)[],

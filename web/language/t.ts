@@ -1,8 +1,8 @@
 /**
- * The page's words in the reader's language. The English text is the key of a catalogue.
+ * Translates the UI's texts. The English text is the key in a translation file.
  *
- * Call these functions while the page is drawn, not when a module is loaded: the catalogue comes later,
- * and the reader can choose another.
+ * Call these functions during rendering, not when a module is loaded: the translation file arrives
+ * later, and the user can switch languages.
  */
 import { interpolate, splitPluralForms, type TranslationFile, type Values } from './translation-file.ts';
 import { Translator } from './translator.ts';
@@ -10,7 +10,7 @@ import { Translator } from './translator.ts';
 export const ENGLISH = 'en';
 
 let code = ENGLISH;
-/** Null for English, which needs no catalogue. */
+/** Null for English, which needs no translation file. */
 let translator: Translator | null = null;
 
 export const language = () => code;
@@ -30,7 +30,7 @@ export function t(english: string, values: Values = {}): string {
   return translator?.translateUi(english, values) ?? interpolate(Number(values.n) === 1 ? one : other, values);
 }
 
-/** For what a system or the session says about a run: `8 members`. */
+/** Translates a text that a system or the session has generated about a run: `8 members`. */
 export const tRun = (english: string) => translator?.translateRun(english) ?? english;
 
 /** For the name and the description of a verdict. */

@@ -1,6 +1,6 @@
 /**
- * A frame of the run in the reader's language. The worker knows no language: it sends English, and the
- * page translates that before it lays out the picture. Names of processes and files stay.
+ * Translates a frame. The worker sends English, and the UI translates it before it lays out the
+ * picture. Names of processes and files stay.
  */
 
 import { plainText } from '../../session/picture/legend.ts';
@@ -22,7 +22,7 @@ export function translateState(page: PageState): PageState {
   };
 }
 
-/** The `word` of a mark or a link stays: it tells them apart, and the legend translates it. */
+/** The `word` of a node or a link stays English: it is a key, and the legend translates it. */
 function translateScene(scene: ShownScene): ShownScene {
   const { marks, arrows, now, detail, axis, facts, card, hint, list, bars, table } = scene;
   return {
@@ -47,8 +47,8 @@ function translateScene(scene: ShownScene): ShownScene {
 }
 
 /**
- * Translates the whole sentence, and gives its coloured parts their colours again. A question with its
- * answer is no sentence: there, and in an unknown sentence, each part is translated by itself.
+ * Translates the whole sentence, then restores the colours of its parts. An operation with its
+ * response (`a → b`), or a sentence without a translation, is translated part by part.
  */
 export function translateRichText(words: RichText): RichText {
   const parts = words.map((each) => (typeof each === 'string' ? tRun(each) : ([tRun(each[0]), each[1]] as const)));
@@ -58,7 +58,7 @@ export function translateRichText(words: RichText): RichText {
   return parts.reduce<RichText>((so, part) => (typeof part === 'string' ? so : applyColour(so, part)), [whole]);
 }
 
-/** Colours the first place where the part stands as whole words. */
+/** Colours the first occurrence of the part as whole words. */
 function applyColour(words: RichText, part: Exclude<RichText[number], string>): RichText {
   const [text] = part;
   const alone = new RegExp(`(?<![\\p{L}\\d-])${text.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&')}(?![\\p{L}\\d-])`, 'u');

@@ -1,6 +1,6 @@
 /**
- * A catalogue is one language in one file: `es.json`. The English text is the key of each entry.
- * `docs/languages.md` explains the format.
+ * The format of a translation file, such as `es.json`. The English text is the key of each entry.
+ * `docs/languages.md` explains it.
  */
 
 /** A text, or one text for each plural form of the language. An empty text is not translated yet. */
@@ -26,7 +26,7 @@ export const PLACEHOLDER = /\{(\w+)(\.\.\.)?\}/g;
 /** A key with a plural has both forms: `{n} step|{n} steps`. */
 export const splitPluralForms = (key: string): readonly string[] => key.split(/(?<=\S)\|(?=\S)/);
 
-/** Line breaks in a note mean nothing, so keys have none. */
+/** Line breaks in a note are insignificant, so keys have none. */
 export const asKey = (text: string) => text.replace(/\s+/g, ' ').trim();
 
 export function interpolate(text: string, values: Values): string {

@@ -1,4 +1,4 @@
-/** Finds the texts of one language in its catalogue. What the catalogue lacks stays English. */
+/** Looks up texts in one translation file. What the file lacks stays English. */
 import {
   asKey,
   type Entry,
@@ -9,16 +9,20 @@ import {
   type Values,
 } from './translation-file.ts';
 
-/** A key of `run`, ready to be compared with a sentence. */
+/** A key of `run`, compiled for matching. */
 interface Pattern {
   readonly matches: RegExp;
-  /** Letters outside its values. The pattern with most is tried first. */
+  /**
+   * The number of characters outside its placeholders. The most specific pattern is tried first.
+   */
   readonly fixed: number;
   readonly phrases: ReadonlySet<string>;
   readonly entry: Entry;
 }
 
-/** Each frame says nearly the same again. But a long run says ever new things, so the cache has an end. */
+/**
+ * Frames mostly repeat the same texts. A long run keeps adding new ones, so the cache is bounded.
+ */
 const MAX_CACHED = 5000;
 
 export class Translator {
@@ -36,7 +40,7 @@ export class Translator {
       .sort((a, b) => b.fixed - a.fixed);
   }
 
-  /** Words of the page, a text of a lesson, or a title; null if it is not translated. */
+  /** A text of the UI or of a lesson, or a title; null if it is not translated. */
   translateUi(text: string, values: Values): string | null {
     const { page, lessons, titles } = this.translations;
     return this.format(getOwn(page, text) || getOwn(lessons, asKey(text)) || getOwn(titles, text), values);
@@ -47,7 +51,7 @@ export class Translator {
     return this.format(getOwn(this.translations.verdicts, text), {}) ?? text;
   }
 
-  /** What a system or the session has said. Spaces around it stay. */
+  /** A text that a system or the session has generated. Surrounding whitespace stays. */
   translateRun(text: string): string {
     let known = this.cache.get(text);
     if (known === undefined) {
@@ -81,11 +85,11 @@ export class Translator {
   }
 }
 
-/** A text may be `constructor`, which every object has. */
+/** A key such as `constructor` must not be found on the prototype. */
 const getOwn = (section: TranslationFile['page'], key: string) =>
   Object.hasOwn(section, key) ? section[key] : undefined;
 
-/** What a value with one of these names matches. Any other is one word. */
+/** What placeholders with these names match. Any other matches one word. */
 const SPECIAL: Readonly<Record<string, string>> = { n: '\\d[\\d,.]*', verdict: '[a-z]+(?: [a-z]+)?' };
 
 function compilePattern(form: string, entry: Entry): Pattern {

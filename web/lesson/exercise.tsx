@@ -1,4 +1,4 @@
-/** The exercise of a lesson: the task, and what the reader may change. */
+/** The exercise of a lesson: the task, and the settings that the student may change. */
 import { formatSettingValue, type SettingView } from '../../sim/lesson/exercise.ts';
 import { t } from '../language/t.ts';
 import type { Act } from '../remote.ts';

@@ -20,7 +20,7 @@ interface LessonProps {
   readonly act: Act;
 }
 
-/** `isOwn` is false for a sheet that a student has handed in. */
+/** `isOwn` is false for a student's submission, which must not overwrite the stored progress. */
 export function Lesson({ page, lesson, act, isOwn }: LessonProps & { readonly isOwn: boolean }) {
   const { stop, isOver, exercise, next } = lesson;
   useProgress(lesson, isOwn);
@@ -73,9 +73,9 @@ function Caption({ page: { nowUs, scene } }: Pick<LessonProps, 'page'>) {
   );
 }
 
-/** Keeps the reader's work, and opens the next lesson when the reader asks for it. */
+/** Stores the student's progress, and navigates to the next lesson on request. */
 function useProgress({ id, work, leaves, next }: LessonView, isOwn: boolean): void {
-  // Each frame brings a new object, so the text says whether it has changed.
+  // Each frame has a new object, so its JSON is compared instead.
   const text = JSON.stringify(work);
   useEffect(() => {
     if (isOwn) saveWork(id, JSON.parse(text));
@@ -94,7 +94,7 @@ function leaveSpaceToButtons(event: KeyboardEvent): void {
   if (event.key === ' ') event.stopPropagation();
 }
 
-/** Whether the reader can choose this process now. */
+/** Whether this process is a choice of the open question. */
 export function isOpenChoice(lesson: LessonView | null, peer: string): boolean {
   return lesson?.question?.isOpen === true && lesson.choices.some((choice) => choice.peer === peer);
 }

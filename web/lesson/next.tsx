@@ -1,4 +1,4 @@
-/** The way from the end of a lesson to the next one. */
+/** The link from the end of a lesson to the next one. */
 import type { NextLesson } from '../../sim/lesson/course.ts';
 import { site, siteUrl } from '../hosting.ts';
 import { t } from '../language/t.ts';

@@ -1,4 +1,7 @@
-/** Keeps the reader's work on all lessons in the browser, by the lessons' ids. It never leaves the device. */
+/**
+ * Stores the student's progress in all lessons in local storage, by lesson id. It is never
+ * uploaded.
+ */
 import type { StudentProgress } from '../../sim/lesson/progress.ts';
 
 const KEY = 'peerscope.lessons';
@@ -16,6 +19,6 @@ export function saveWork(id: string, work: StudentProgress): void {
   try {
     localStorage.setItem(KEY, JSON.stringify({ ...loadWork(), [id]: work }));
   } catch {
-    // A browser may forbid it, as in a frame of another site. The lesson works all the same.
+    // A browser may forbid storage, as in a cross-site iframe. The lesson still works.
   }
 }

@@ -1,4 +1,4 @@
-/** A question, its choices, and what the lesson says to the reader's choice. */
+/** A question, its choices, and the feedback on the student's choice. */
 import { useEffect, useRef } from 'react';
 import type { QuestionView as Asked, Feedback } from '../../sim/lesson/question.ts';
 import { t } from '../language/t.ts';
@@ -8,7 +8,7 @@ export function Question({ question, act }: { readonly question: Asked; readonly
   const { text, choices, isOpen, feedback } = question;
   const feedbackElement = useRef<HTMLParagraphElement>(null);
   const kind = feedback?.kind;
-  // On a small screen the reason is below the edge.
+  // On a small screen the feedback is out of view.
   useEffect(() => {
     if (kind !== undefined) feedbackElement.current?.scrollIntoView({ block: 'nearest' });
   }, [kind]);

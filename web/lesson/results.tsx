@@ -1,4 +1,4 @@
-/** In place of the picture: the goal of the exercise, and what the reader's tries gave. */
+/** Replaces the picture: the goal of the exercise, and the results of the student's attempts. */
 import { type AttemptView, toOverrides } from '../../sim/lesson/exercise.ts';
 import { site, siteUrl, version } from '../hosting.ts';
 import { t, tRun } from '../language/t.ts';
@@ -84,7 +84,7 @@ function Attempts({ tries, scenario }: Pick<ExerciseView, 'tries' | 'scenario'>)
   );
 }
 
-/** Opens a run of this try: the first one that missed the goal, if there is one. */
+/** Opens a run of this attempt: the first one that missed the goal, if there is one. */
 function WatchButton({
   attempt: { values, runs },
   scenario,

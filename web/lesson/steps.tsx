@@ -12,7 +12,7 @@ export function Steps({ lesson, act }: { readonly lesson: LessonView; readonly a
   const here = isOver && hasExercise ? stops : stop;
   const main = useRef<HTMLButtonElement>(null);
   const isAnswered = question?.feedback != null && !question.isOpen;
-  // After an answer, Enter goes on.
+  // After an answer, Enter continues.
   useEffect(() => {
     if (isAnswered) main.current?.focus({ preventScroll: true });
   }, [isAnswered]);

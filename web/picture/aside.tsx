@@ -1,4 +1,4 @@
-/** The parts of a scene that stand beside its picture. */
+/** The parts of a scene that are shown beside its picture. */
 
 import { formatDuration } from '../../sim/base/time.ts';
 import type { Scene, SceneCurve } from '../../sim/index.ts';

@@ -1,4 +1,4 @@
-/** Hands on the picture: shows what a gesture will do, and the lines that were cut. */
+/** An overlay on the picture: a preview of what a gesture will do, and the links that were cut. */
 import { type CSSProperties, useEffect, useEffectEvent, useRef } from 'react';
 import { along, type Curve, distance, type Point } from '../../session/picture/scene-layout.ts';
 import { t } from '../language/t.ts';
@@ -54,7 +54,7 @@ export function GestureOverlay(props: GestureProps) {
   );
 }
 
-/** Beside a point, on the side that has more room. */
+/** A position beside a point, on the side that has more space. */
 function beside({ x, y }: Point, { width, height }: PictureView): CSSProperties {
   return {
     ...(x < width / 2 ? { left: x + 16 } : { right: width - x + 16 }),
@@ -68,11 +68,14 @@ interface RingMenuProps extends GestureProps {
   readonly close: () => void;
 }
 
-/** What can be done at a place of the ring. The selected peer asks, or else the first member. */
+/**
+ * The actions at an identifier of the ring. The selected peer is the client, or else the first live
+ * one.
+ */
 function RingMenu({ page, view, act, identifier, at, close }: RingMenuProps) {
   const box = useRef<HTMLDivElement>(null);
   useEffect(() => box.current?.querySelector('button')?.focus(), []);
-  // After a zoom, the place is somewhere else.
+  // A zoom moves the identifier, so the menu closes.
   const frame = `${view.scale} ${view.left} ${view.top} ${view.width}`;
   const onNewFrame = useEffectEvent(close);
   const first = useRef(frame);

@@ -1,5 +1,5 @@
 /**
- * Tells the gestures on the picture apart. Selecting, zooming and panning come first: a short move
+ * Recognizes gestures on the picture. Selecting, zooming and panning take precedence: a short move
  * is a click, and in a zoomed picture every drag pans.
  */
 import { type RefObject, useEffect, useEffectEvent, useRef, useState } from 'react';
@@ -16,7 +16,7 @@ export interface GestureProps {
   readonly page: PageState;
   readonly view: PictureView;
   readonly act: Act;
-  /** A click would lose a message. */
+  /** The pointer is on a message, which a click would drop. */
   readonly isOnMessage: boolean;
 }
 
@@ -30,7 +30,7 @@ export interface Drag {
 const CRASH_DISTANCE = 56;
 export const isCrashDrag = ({ from, to }: Drag) => distance(from, to) >= CRASH_DISTANCE;
 
-/** A double click shows the whole picture, so a cut waits for the second click. */
+/** A double click resets the zoom, so cutting a link waits this long for a second click. */
 const DOUBLE_CLICK_MS = 300;
 const MOUSE_TOLERANCE = 6;
 const EVENTS = [
@@ -50,7 +50,7 @@ export function useGestures({ picture, page, view, act, isOnMessage }: GesturePr
   /** The point of the ring that was clicked. */
   const [chosen, setChosen] = useState<(Target & { readonly kind: 'identifier' }) | null>(null);
   const cutting = useRef<ReturnType<typeof setTimeout>>(undefined);
-  // A lesson and an explanation are about the run as it is.
+  // No faults can be injected during a lesson or an explanation.
   const isOn = page.lesson === null && page.explanation === null;
 
   const click = (target: Target | null) => {

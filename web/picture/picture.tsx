@@ -1,4 +1,4 @@
-/** Paints a sheet as SVG. */
+/** Renders a scene's layout as SVG. */
 
 import { heading, type PlacedNode, type Point } from '../../session/picture/scene-layout.ts';
 import { tRun } from '../language/t.ts';
@@ -19,7 +19,7 @@ const HEADS: Readonly<Record<string, string>> = {
   misleading: 'url(#wrong)',
 };
 const ANCHORS = ['start', 'middle', 'end'] as const;
-/** Smaller marks cannot be chosen without zoom. */
+/** Smaller nodes cannot be selected without zooming. */
 const TINY = 0.14;
 
 export function Picture(props: PictureProps) {
@@ -60,7 +60,7 @@ export function Picture(props: PictureProps) {
             <Process key={placed.node.process} {...props} spot={placed} address={placed.node.process} />
           ),
       )}
-      {/* In a crowd, neighbours would cover them. The order above is that of the arrow keys. */}
+      {/* Important nodes again, on top of their neighbours. The order above is for the arrow keys. */}
       {placedNodes.length > 32 &&
         placedNodes.map(
           (placed, index) =>
@@ -85,7 +85,10 @@ export function Picture(props: PictureProps) {
   );
 }
 
-/** The ring, with a tick at 0. The piece that holds the sought key is amber: the peer at its end keeps the key. */
+/**
+ * The ring, with a tick at 0. The arc that contains the key is amber: the peer at its end owns the
+ * key.
+ */
 function Band({ view: { layout, unit, pixel } }: Pick<PictureProps, 'view'>) {
   if (layout.ring === null) return null;
   const [{ x, y }, radius] = [pixel(layout.ring), layout.ring.radius * unit];

@@ -1,4 +1,4 @@
-/** How the page shows the signs and tones of a scene. `picture.css` has their colours. */
+/** The shapes and tones of a scene in SVG. `picture.css` has their colours. */
 
 import { buildLegend, CELLS, toneOf } from '../../session/picture/legend.ts';
 import type { Point } from '../../session/picture/scene-layout.ts';

@@ -1,4 +1,4 @@
-/** What a hand can change at a point of the picture. */
+/** Hit testing: the identifier or the link at a point of the picture. */
 
 import { along, type Curve, distance, heading, type Point } from '../../session/picture/scene-layout.ts';
 import type { Peer } from '../../session/view/view-model.ts';
@@ -10,7 +10,7 @@ export type Target =
   | { readonly kind: 'identifier'; readonly identifier: number; readonly at: Point }
   | { readonly kind: 'link'; readonly ends: readonly [Peer, Peer]; readonly curve: Curve };
 
-/** @param reach how far from the pointer it may be, in pixels. */
+/** @param tolerance the maximum distance from the pointer, in pixels. */
 export function targetAt(pointer: Point, page: PageState, view: PictureView, tolerance: number): Target | null {
   return identifierAt(pointer, page, view, tolerance) ?? linkAt(pointer, page, view, tolerance);
 }
@@ -52,7 +52,7 @@ function linkAt(
 
 const inPixels = ([a, b, c]: Curve, pixel: PictureView['pixel']): Curve => [pixel(a), pixel(b), pixel(c)];
 
-/** Tries a point of the curve every few pixels. */
+/** Samples the curve every few pixels. */
 function distanceTo(curve: Curve, pointer: Point): number {
   const steps = Math.ceil(Math.min(2000, distance(curve[0], curve[2]) / 4 + 1));
   let least = Infinity;
@@ -60,7 +60,7 @@ function distanceTo(curve: Curve, pointer: Point): number {
   return least;
 }
 
-/** The lines that the user has cut up to this moment, in pixels. */
+/** The links that the user has cut so far, in pixels. */
 export function findCutLinks(
   { injections, events, peers }: PageState,
   { layout, pixel }: PictureView,

@@ -1,4 +1,4 @@
-/** From the places of a sheet to pixels. Zoom moves places apart; signs and words keep their size. */
+/** Maps layout coordinates to pixels. Zoom moves nodes apart; shapes and labels keep their size. */
 import { arrangeScene } from '../../session/picture/arrange.ts';
 import type { Point, SceneLayout } from '../../session/picture/scene-layout.ts';
 import type { PageState } from '../worker/page-state.ts';
@@ -8,14 +8,14 @@ export interface ZoomState {
   readonly height: number;
   /** 1 shows the whole picture. */
   readonly scale: number;
-  /** Where the corner of the whole picture is. */
+  /** The offset of the picture's top left corner, in pixels. */
   readonly left: number;
   readonly top: number;
 }
 
 export interface PictureView extends ZoomState {
   readonly layout: SceneLayout;
-  /** Pixels for the width of a letter. */
+  /** Pixels for one layout unit, the width of a character. */
   readonly unit: number;
   readonly pixel: (position: Point) => Point;
 }
@@ -25,7 +25,7 @@ const MARGIN = 12;
 export function layOutView(page: PageState, frame: ZoomState): PictureView {
   const { scene, lesson } = page;
   const { width, height, scale, left, top } = frame;
-  // A lesson and a full screen are read from afar, and a few marks can be large.
+  // A lesson and a full screen are read from a distance, and a few nodes can be drawn large.
   const isFar = lesson !== null || document.fullscreenElement !== null;
   const letters = scene.form === 'ring' || scene.marks.length <= 6 ? 48 : 62;
   const unit = Math.max(
@@ -49,7 +49,7 @@ export function layOutView(page: PageState, frame: ZoomState): PictureView {
   };
 }
 
-/** What the reader of a lesson can choose this process as. */
+/** The choice of the lesson's question that names this process, if any. */
 export function findChoice({ lesson, peers }: PageState, address = -1) {
   return lesson?.choices.find(({ peer }) => peer === peers[address]?.name);
 }

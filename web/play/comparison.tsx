@@ -1,4 +1,4 @@
-/** The new run beside the old one: the share of right answers, and what it hides. */
+/** The metrics of the new run beside those of the previous one. */
 import { capitalize, formatNumber, formatShare, formatValue } from '../../sim/base/format.ts';
 import type { Control } from '../../sim/scenario/play.ts';
 import { t, tRun } from '../language/t.ts';

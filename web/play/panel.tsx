@@ -1,4 +1,4 @@
-/** The panel of play: the figures of two runs, the controls, and the challenges. */
+/** The panel of play mode: the metrics of two runs, the controls, and the challenges. */
 import { useEffect, useId, useState, useSyncExternalStore } from 'react';
 import type { Control } from '../../sim/scenario/play.ts';
 import { t } from '../language/t.ts';
@@ -82,7 +82,7 @@ function Slider({ control, position, isLocked, onMove }: SliderProps) {
     <div className="slider">
       <label htmlFor={id}>{t(control.name)}</label>
       <b aria-hidden="true">{label}</b>
-      {/* A value that the control does not have stands left of all others, until the control moves. */}
+      {/* A value that the control does not have is shown left of all others, until the control moves. */}
       <input
         id={id}
         type="range"

@@ -1,4 +1,4 @@
-/** What the panel of play shows. */
+/** The state of play mode. */
 import type { PreviewResult } from '../../session/lesson/preview.ts';
 import type { Challenge, Play } from '../../sim/scenario/play.ts';
 
@@ -6,11 +6,11 @@ import type { Challenge, Play } from '../../sim/scenario/play.ts';
 export interface FinishedRun extends PreviewResult {
   /** For each control, as in `Control.at`. */
   readonly positions: readonly (number | null)[];
-  /** The number of changes by hand. */
+  /** The number of the user's injections. */
   readonly changes: number;
-  /** Of 100 answers; null without one. */
+  /** The predicted percentage of correct responses; null if the user made no guess. */
   readonly guess: number | null;
-  /** Whose goal its expectations are. */
+  /** The challenge whose goal was added to the expectations. */
   readonly challenge: Challenge | null;
 }
 
@@ -19,13 +19,13 @@ export interface PlayState {
   readonly positions: readonly (number | null)[];
   readonly before: FinishedRun | null;
   readonly now: FinishedRun | null;
-  /** How much of the next run is done, from 0 to 1; null if none is being made. */
+  /** The progress of the current preview, from 0 to 1; null if none is running. */
   readonly progress: number | null;
   /** The controls have moved, and the picture has not followed yet. */
   readonly isAhead: boolean;
-  /** Why the controls give no run. */
+  /** Why the controls' values give no valid scenario. */
   readonly error: string | null;
-  /** For the next run, as it is typed. */
+  /** The user's guess for the next run, as typed. */
   readonly guess: string;
   readonly challenge: Challenge | null;
   readonly solved: readonly Challenge[];

@@ -1,6 +1,6 @@
 /**
- * The state of play on a page. A control opens another run in the picture. A worker of its own plays
- * the same run to its end for the figures, so the page never waits.
+ * The actions of play mode. Moving a control opens another run in the picture. A separate worker
+ * previews the same run to its end for the metrics, so the UI never blocks.
  */
 
 import type { PreviewResult } from '../../session/lesson/preview.ts';
@@ -14,18 +14,18 @@ import { WorkerClient } from '../worker-client.ts';
 import { initialPlayState, isSolved, type PlayState, parseGuess } from './state.ts';
 import { writeUrlOverrides } from './url.ts';
 
-/** A control that still moves opens no run. */
+/** No run is opened while a control is still moving. */
 const DEBOUNCE_MS = 250;
 
 export class PlayStore {
   private readonly session: RemoteSession;
   private readonly listeners = new Set<() => void>();
   private state: PlayState;
-  /** The run that the controls stand for. */
+  /** The run for the controls' current values. */
   private run: RunData;
   /** The run in the picture. */
   private shown: RunData;
-  /** Where the picture last stood, or was while it played. The next run opens there. */
+  /** The picture's last time outside a seek. The next run opens there. */
   private timeUs = 0;
   private injections: readonly Injection[] = [];
   private worker: WorkerClient | null = null;
@@ -47,7 +47,10 @@ export class PlayStore {
 
   readonly getSnapshot = (): PlayState => this.state;
 
-  /** Makes the first figures, and new ones after each change by hand. @returns a function that ends this. */
+  /**
+   * Starts the first preview, and another after each injection.
+   * @returns a function that stops all this.
+   */
   start(): () => void {
     this.worker = new WorkerClient(this.session.workerUrl);
     this.injections = this.session.getSnapshot().page?.injections ?? [];
@@ -71,13 +74,13 @@ export class PlayStore {
     this.change({ guess });
   }
 
-  /** Puts the controls at its start. Null leaves them where they are, and frees them all. */
+  /** Sets the controls to the challenge's start. Null keeps their values, and unlocks them all. */
   choose(challenge: Challenge | null): void {
     this.change({ challenge });
     if (challenge !== null) this.restart(challenge.start);
   }
 
-  /** Puts the controls as in the file, and then makes these edits. */
+  /** Resets the controls to the scenario's values, and then applies these overrides. */
   restart(edits: readonly string[]): void {
     this.open(resetControls(this.run.overrides, this.state.play, edits));
   }
@@ -109,7 +112,9 @@ export class PlayStore {
     this.change({ progress: 0, error: null });
   }
 
-  /** The loader has accepted the run. It knows where all controls stand: one may have moved another. */
+  /**
+   * The scenario is valid. The loader reports all positions, because one control may move another.
+   */
   private show(positions: PlayState['positions']): void {
     this.change({ positions });
     if (!this.state.isAhead) return;
@@ -138,7 +143,7 @@ export class PlayStore {
       this.shown = run;
       if (run.overrides === this.run.overrides) this.change({ isAhead: false });
       else if (!this.state.isAhead && playable !== null) {
-        // The reader has opened a file with the same scenario.
+        // The user has opened a file with the same scenario.
         this.run = restartRun(run, playable);
         this.change({ challenge: this.submittedChallenge(this.state.play) });
         this.startPreview();

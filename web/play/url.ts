@@ -1,10 +1,12 @@
-/** The controls' values in the page's address, as `?set=config.replicas=3`. So a reload and a copied link keep them. */
+/**
+ * Keeps the controls' values in the URL, as `?set=config.replicas=3`, for reloads and copied links.
+ */
 import type { RunData } from '../run-data.ts';
 
-/** The run that the address stands for. Another one may be dropped on the page later. */
+/** The run that the URL refers to. The user may open another one later. */
 let pageRun: RunData | null = null;
 
-/** The page's run with the values in its address. */
+/** The page's run with the overrides in its URL. */
 export function applyUrlOverrides(run: RunData): RunData {
   pageRun = run;
   const edits = new URLSearchParams(location.search).getAll('set');

@@ -1,6 +1,6 @@
-/** What the first page of the site lists. */
+/** What the home page of the site lists. It is embedded there as JSON. */
 export interface Contents {
-  /** In its order. */
+  /** In the order of the course. */
   readonly course: readonly LessonEntry[];
   readonly extras: readonly LessonEntry[];
   readonly systems: readonly SystemEntry[];
@@ -19,15 +19,15 @@ export interface ScenarioEntry {
 
 export interface LessonEntry {
   readonly title: string;
-  /** Its place in the course. */
+  /** Its position in the course. */
   readonly number: number | null;
-  /** Null if its parts have different ones. */
+  /** Null if its parts have different systems. */
   readonly system: string | null;
   readonly stops: number;
   readonly minutes: number | null;
-  /** Names for its drawing, the most fitting first. */
+  /** Names of drawings for its card, the best match first. */
   readonly sketches: readonly string[];
-  /** The reader's work on a part is kept under its id. */
+  /** The student's progress in a part is stored under its id. */
   readonly parts: readonly { readonly id: string; readonly address: string }[];
 }
 

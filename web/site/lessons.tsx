@@ -1,4 +1,4 @@
-/** The cards of lessons on the first page, with what the reader has done on this device. */
+/** The lesson cards on the home page, with the student's progress on this device. */
 import { t, tRun } from '../language/t.ts';
 import { loadWork } from '../lesson/progress.ts';
 import type { LessonEntry } from './contents.ts';
@@ -6,7 +6,7 @@ import { NamedSketch } from './sketches.tsx';
 
 export interface LessonStatus {
   readonly lesson: LessonEntry;
-  /** That of the first part that is not done. */
+  /** The URL of the first unfinished part. */
   readonly address: string;
   readonly progress: 'new' | 'begun' | 'done';
 }

@@ -1,4 +1,4 @@
-/** The first page of the site: lessons, the five systems, and all their scenarios. */
+/** The home page of the site: lessons, the five systems, and all their scenarios. */
 
 import { createRoot } from 'react-dom/client';
 import { Logo } from '../components/icon.tsx';
@@ -24,7 +24,7 @@ const sortSystems = (systems: readonly SystemEntry[]) => {
   return systems.toSorted((a, b) => order.indexOf(a.name) - order.indexOf(b.name));
 };
 
-/** The lessons beside the first words. */
+/** The number of lessons beside the introduction. */
 const FEATURED_LESSONS = 3;
 
 function Home({ course, extras, systems }: Contents) {

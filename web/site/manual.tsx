@@ -1,4 +1,7 @@
-/** A page of the manual, or of a user's folder. Its text stays as it is; its header has the reader's language and ground. */
+/**
+ * A page of the manual, or of a user's folder. Only its header follows the language choice; the
+ * whole page follows the theme.
+ */
 import { createRoot } from 'react-dom/client';
 import { followTheme, ThemeButton } from '../components/theme.tsx';
 import { drawInLanguage, whenDocumentParsed } from '../language/choice.ts';
@@ -18,7 +21,7 @@ function Tools({ isOwn }: { readonly isOwn: boolean }) {
 }
 
 async function start(): Promise<void> {
-  // This script stands before the text, so that a dark page is never light.
+  // This script precedes the text, so that a dark page never flashes light.
   followTheme();
   await whenDocumentParsed();
   const element = document.getElementById('tools');

@@ -1,4 +1,4 @@
-/** Small drawings of the five systems, with the signs of the large pictures. */
+/** Small drawings of the five systems, with the shapes of the real pictures. */
 import type { ReactNode } from 'react';
 import type { SceneNode, SceneTone } from '../../sim/index.ts';
 import { ArrowMarkers } from '../components/stage.tsx';
@@ -39,7 +39,7 @@ const Link = ({ from, to }: { readonly from: Point; readonly to: Point }) => (
   <path className="stroke normal" d={`M${from}L${to}`} />
 );
 
-/** An arrow that leaves room for the signs at its ends. */
+/** An arrow that leaves space for the shapes at its ends. */
 function Arrow({
   from: [ax, ay],
   to: [bx, by],
@@ -200,7 +200,7 @@ function Joining() {
   );
 }
 
-/** How many know of it, over time. */
+/** The number of peers that know a rumor, over time. */
 function Spreading() {
   const known = [1, 1, 2, 3, 5, 8, 13, 19, 25, 29, 31, 32, 32].map(
     (count, index): Point => [36 + index * 14, 126 - count * 3],

@@ -1,4 +1,4 @@
-/** A lesson as plain data, which the worker sends to the page. */
+/** The serializable state of a lesson, which the worker sends to the UI. */
 import { explainsNext, type LessonProgress, stopBeingAnswered } from '../../session/lesson/progress.ts';
 import { actionForLetter, currentExercise, lessonPanel, nextActionFor } from '../../sim/lesson/lesson.ts';
 import { LETTERS } from '../../sim/recording/recording.ts';
@@ -7,7 +7,7 @@ export function toLessonView(progress: LessonProgress) {
   const { lesson, state, from, goal, trying, agreed } = progress;
   const { id, stops, details, exercise } = lesson;
   const answered = stopBeingAnswered(progress);
-  // While the run shows the answer, the question stays on the page.
+  // The question stays visible while the run plays to its answer.
   const stop = answered ?? state.stop;
   const { title, paragraphs, question } = lessonPanel(lesson, { ...state, stop });
   const panel = currentExercise(lesson, state);
@@ -20,7 +20,7 @@ export function toLessonView(progress: LessonProgress) {
     heading: title,
     paragraphs,
     question,
-    /** Those that have their letters in the picture. */
+    /** The choices whose letters appear in the picture. */
     choices: state.isOver || answered !== null ? [] : (question?.choices ?? []),
     letters: [...LETTERS].flatMap((letter) => {
       const step = actionForLetter(lesson, state, letter);

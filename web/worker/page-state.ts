@@ -1,6 +1,6 @@
 /**
- * What the page shows, as plain data. The run is in a worker; this is what the worker sends for each
- * frame. It is made from the same state that the terminal shows.
+ * The serializable state that the worker sends to the UI for each frame. It is derived from the
+ * same session state that the dashboard shows.
  */
 
 import { type EntryKind, isLostInTransit, type LogEntry } from '../../session/playback/event-log.ts';
@@ -29,10 +29,10 @@ const LOG_ROWS = 120;
 const DIAGRAM_ROWS = 40;
 const DIAGRAM_LANES = 6;
 
-/** @param filter the text with which the user chooses events, as in the terminal. */
+/** @param filter selects the events of the log and the diagram, in the dashboard's syntax. */
 export function toPageState(state: SessionState, filter: string) {
   const { view, pace, selected, explanation, notice, alert, seekProgress } = state;
-  // These have functions, or more than the page needs. All the rest is sent as it is.
+  // These contain functions, or more than the UI needs. The rest is sent unchanged.
   const {
     texts,
     isGood: _,
@@ -71,7 +71,7 @@ export function toPageState(state: SessionState, filter: string) {
     filterError: 'error' in parsed ? parsed.error : null,
     spaceTime: toSpaceTimeView(view, chosen, selected),
     branches: timelines.map((facts) => toBranchView(facts, view)),
-    /** The changes by hand on the present line. */
+    /** The user's injections on the current timeline. */
     injections: view.timeline.injections,
     whatIf: whatIfChoices({ selected, marked: [], message: null }, view),
     explanation: explanation && toExplanationView(explanation, texts),
@@ -134,7 +134,7 @@ function toBranchView({ timeline, frontier, isCurrent }: TimelineInfo, { timelin
     parent: timeline.parent,
     isCurrent,
     seenUpTo: frontier,
-    /** What the user changed on this line, and not on its parent. */
+    /** The injections of this timeline that its parent does not have. */
     changes: own.map(({ label, afterEvent }) => ({ text: label, afterEvent })),
   };
 }

@@ -1,4 +1,4 @@
-/** The ways to the author's panel: a button in the header, an entry in the menu, and the dashboard's key `b`. */
+/** Opens the author's panel: a button in the header, a menu item, and the dashboard's key `b`. */
 import { useKeys } from '../../components/keys.ts';
 import { closeMenu } from '../../components/menu.tsx';
 import { t } from '../../language/t.ts';
@@ -17,7 +17,7 @@ function useAuthorAction({ lesson }: PageState): { readonly text: string; readon
   return { text: t('Add a stop here'), does: author.add };
 }
 
-/** The reader of a lesson has no button: it would lead to the answers. */
+/** Hidden during a lesson, because the panel shows the correct answers. */
 export function AuthorButton({ page }: Props) {
   const [{ mode }, author] = useAuthor();
   const { text, does } = useAuthorAction(page);

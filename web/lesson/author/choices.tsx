@@ -25,7 +25,7 @@ export function ChoiceFields({ page, choices, errors, onChange }: ChoicesProps) 
     const fields = all.current?.querySelectorAll<HTMLElement>('fieldset > .field:first-of-type input, .more');
     fields?.[index]?.focus();
   };
-  // A question needs two, and authors write the right one first.
+  // A question needs two choices, and authors write the correct one first.
   const add = () => change([...(choices.length === 0 ? [{ ...EMPTY, right: true }] : choices), EMPTY], choices.length);
   const failedRule = (choice: number | null, ...rules: readonly DraftRule[]) =>
     errors.find((error) => error.choice === choice && rules.includes(error.rule))?.rule;

@@ -1,4 +1,4 @@
-/** One author for the whole page: it outlives the runs that it opens. */
+/** One store for the whole UI: it outlives the runs that it opens. */
 import { createContext, type ReactNode, use, useEffect, useState, useSyncExternalStore } from 'react';
 import type { RemoteSession } from '../../remote.ts';
 import type { AuthorState } from './state.ts';

@@ -1,4 +1,4 @@
-/** A text field with its label, and its mistake under it. */
+/** A text field with its label, and its validation error under it. */
 import { type ChangeEvent, useId } from 'react';
 import type { DraftRule } from '../../../session/lesson/draft-file.ts';
 import { t } from '../../language/t.ts';

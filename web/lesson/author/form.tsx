@@ -1,4 +1,4 @@
-/** The form of one stop. The run beside it stays in the author's hands. */
+/** The form of one stop. The author can still move through the run beside it. */
 import { type ReactNode, useEffect, useRef } from 'react';
 import type { Draft, DraftStop } from '../../../session/lesson/draft.ts';
 import type { DraftRule } from '../../../session/lesson/draft-file.ts';
@@ -14,7 +14,7 @@ interface FormProps {
   readonly page: PageState;
   readonly draft: Draft;
   readonly stop: DraftStop;
-  /** What became of the author's last step. */
+  /** The notice about the author's last action. */
   readonly children: ReactNode;
 }
 

@@ -46,7 +46,7 @@ function leaveSpaceToButtons(event: KeyboardEvent): void {
 function StopList({ page, draft }: Props) {
   const [, author] = useAuthor();
   const heading = useRef<HTMLHeadingElement>(null);
-  // The form had the focus, and is gone.
+  // The form that had the focus was unmounted.
   useEffect(() => {
     heading.current?.focus();
     heading.current?.scrollIntoView({ block: 'nearest' });

@@ -1,4 +1,4 @@
-/** The three ways to pass a finished lesson on. All have the same recording in them. */
+/** Saves a finished lesson as an HTML file, a link or a recording. */
 import { useState } from 'react';
 import { CopyLinkButton } from '../../components/copy-link.tsx';
 import { Dialog } from '../../components/dialog.tsx';

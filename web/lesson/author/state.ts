@@ -1,4 +1,4 @@
-/** What the page knows about the lesson that is being written. */
+/** The state of the author's panel. */
 import type { Draft, DraftStop } from '../../../session/lesson/draft.ts';
 import type { DraftError } from '../../../session/lesson/draft-file.ts';
 import type { RunData } from '../../run-data.ts';
@@ -9,20 +9,20 @@ export interface AuthorState {
   readonly mode: 'closed' | 'writing' | 'trying';
   /** The id of the stop whose form is open; null for the list. */
   readonly open: number | null;
-  /** From the last check. Mistakes are not shown before the author is done with a stop. */
+  /** From the last validation. Errors are not shown before the author closes a stop. */
   readonly errors: readonly DraftError[];
   readonly notice: AuthorNotice | null;
   /** The finished lesson, while the author chooses how to save it. */
   readonly saving: RunData | null;
-  /** The worker has not answered yet. */
+  /** A call to the worker is pending. */
   readonly isBusy: boolean;
   /** False if the browser refuses to store the draft. */
   readonly isStored: boolean;
 }
 
-/** About the author's last step. */
+/** The result of the author's last action. */
 export type AuthorNotice =
-  /** The moment on the screen is in another run than this stop. */
+  /** The current position is on another branch than this stop. */
   | { readonly kind: 'other run'; readonly stop: DraftStop }
   | { readonly kind: 'deleted'; readonly before: Draft }
   | { readonly kind: 'failed'; readonly text: string };

@@ -1,4 +1,4 @@
-/** The browser keeps one draft for each run. The tab remembers whether its panel was open, for a reload. */
+/** Local storage has one draft for each run. Session storage has the open panel, for a reload. */
 import type { Draft } from '../../../session/lesson/draft.ts';
 import { sha256Hex } from '../../../sim/base/hash.ts';
 import type { RunData } from '../../run-data.ts';

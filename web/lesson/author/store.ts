@@ -1,4 +1,4 @@
-/** What the author of a lesson can do. Each change of the draft is stored at once, so there is nothing to lose. */
+/** The actions of a lesson's author. Each change of the draft is stored at once. */
 import {
   type CurrentLocation,
   type Draft,
@@ -21,7 +21,7 @@ export class AuthorStore {
   private readonly session: RemoteSession;
   private readonly listeners = new Set<() => void>();
   private state = CLOSED;
-  /** Of the run that the reader opened. The draft is kept under it. */
+  /** The storage key of the draft, derived from the run that the user opened. */
   private key = '';
   /** The lesson on the screen before the author began, or null. */
   private lesson: RunData | null = null;
@@ -39,7 +39,10 @@ export class AuthorStore {
 
   readonly getSnapshot = (): AuthorState => this.state;
 
-  /** Finds the draft of this run, and of each one that the reader opens. @returns a function that ends this. */
+  /**
+   * Restores the draft of this run, and of each run that the user opens later.
+   * @returns a function that unsubscribes.
+   */
   start(): () => void {
     let last: RunData | null = null;
     const follow = () => {
@@ -92,13 +95,13 @@ export class AuthorStore {
 
   readonly edit = (draft: Draft) => this.change({ draft, notice: null });
 
-  /** A mistake that is shown goes away while the author corrects it. */
+  /** Validates again while a stop shows errors, so that they disappear as the author fixes them. */
   readonly editStop = (draft: Draft, stop: DraftStop) => {
     this.edit(withStop(draft, stop));
     if (this.state.errors.some((error) => error.stop === stop.id)) this.check(stop).catch(() => {});
   };
 
-  /** Closes the form, unless the stop has a mistake. */
+  /** Closes the form, unless the stop has an error. */
   readonly closeStop = (stop: DraftStop) =>
     this.whileBusy(async () => (await this.check(stop)) && this.change({ open: null }));
 
@@ -134,7 +137,9 @@ export class AuthorStore {
     if (lesson !== null) this.whileBusy(() => this.open(lesson));
   };
 
-  /** The lesson as a run; null if it has a mistake. Then the form of that stop opens. */
+  /**
+   * The lesson as a run. If the draft has an error, opens the form of that stop and returns null.
+   */
   private async buildLesson(draft: Draft): Promise<RunData | null> {
     const result = await this.session.call({ kind: 'writeLesson', draft });
     if (typeof result === 'string') return draftRunData(draft.origin, result);

@@ -1,4 +1,4 @@
-/** The button "Hand in". On a sheet that was handed in, it has the student's name and shows the sheet. */
+/** The submit button. If the open run is a submission, it has the student's name and shows it. */
 import { useState } from 'react';
 import { createPortal } from 'react-dom';
 import { rootElement } from '../../components/copy-link.tsx';
@@ -12,7 +12,7 @@ export const openSubmissionDialog = () => document.querySelector<HTMLElement>('#
 export function SubmitButton({ page, session, play }: Omit<SubmissionFormProps, 'onClose'>) {
   const { submission } = session.getSnapshot();
   const [shown, show] = useState<'form' | 'sheet' | null>(null);
-  // A sheet shows itself once, so that the reader knows whose work this is.
+  // A submission opens its dialog once, so that the user knows whose work this is.
   const [known, setKnown] = useState<typeof submission>(null);
   if (submission !== known) {
     setKnown(submission);

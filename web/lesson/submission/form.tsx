@@ -1,4 +1,4 @@
-/** Asks for a name and notes, and gives the answer sheet as a file or a link. */
+/** Asks for a name and notes, and saves the submission as a file or a link. */
 import { useState } from 'react';
 import { MAX_NAME_LENGTH, MAX_NOTES_LENGTH } from '../../../sim/lesson/submission.ts';
 import { CopyLinkButton, type SharedRun } from '../../components/copy-link.tsx';
@@ -27,7 +27,7 @@ export function SubmissionForm({ page, session, play, onClose }: SubmissionFormP
   const [result, setResult] = useState('');
   const controls = play?.getSnapshot();
   const challenge = controls?.challenge?.title;
-  // The run of a control that has just moved may not be there yet.
+  // After a control has moved, its run may not be open yet.
   const isReady = name.trim() !== '' && (controls?.isAhead !== true || controls.error !== null);
   const file = toFileName(`${name} ${page.about.title}`);
   const recording = () => session.submission({ name: name.trim(), notes: notes.trim(), challenge });
@@ -110,7 +110,10 @@ function Contents({ page: { lesson, branches }, hasControls, challenge }: Conten
   );
 }
 
-/** A text that the browser keeps. One that comes from a sheet is not kept: it may not be the reader's. */
+/**
+ * A text field's value in local storage. One from a submission may be another student's, so it is
+ * not stored.
+ */
 function useStoredText(key: string, submitted: string | undefined) {
   const [text, setText] = useState(submitted ?? readStorage(key) ?? '');
   const change = (next: string) => {

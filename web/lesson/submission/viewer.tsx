@@ -1,4 +1,4 @@
-/** Shows a sheet that was handed in, as its file has it. */
+/** Shows the contents of a submission. */
 import type { AnswerGrade } from '../../../sim/lesson/grade-answers.ts';
 import { Dialog } from '../../components/dialog.tsx';
 import { formatClock } from '../../format.ts';

@@ -1,4 +1,4 @@
-/** What can stand at the cursor, and what a key means. */
+/** Completions at the cursor, and hover help for keys. */
 import { parseDocument, stringify, visit } from 'yaml';
 import { type CursorContext, cursorContextAt, declaredSystem, yamlPath } from './cursor.ts';
 import { allowedKeys, findDescription, type Schema, schemasAt, suggestValues } from './schema.ts';
@@ -40,7 +40,7 @@ function keyOptions({ system, path, siblings, hasColon }: CursorContext, schema:
   });
 }
 
-/** Lists and maps at the top have a line for each entry, others stand in brackets. */
+/** Top-level lists and maps use block style; nested ones use flow style. */
 function valueSnippet(schemas: readonly Schema[], isTop: boolean): string {
   const types = new Set(schemas.flatMap(({ type = [] }) => type));
   const [isList, isMap] = [types.delete('array'), types.delete('object')];

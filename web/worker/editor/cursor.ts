@@ -1,7 +1,7 @@
 /**
- * Finds out where in a scenario the cursor stands. While the user types, the text is seldom correct
- * YAML. So a marker takes the place of the word at the cursor, and the parser, which reads on after
- * errors, says where the marker is.
+ * Finds the cursor's position in the structure of a scenario. While the user types, the text is
+ * seldom valid YAML. So a marker replaces the word at the cursor, and the parser, which recovers
+ * from errors, locates the marker.
  */
 import { type Document, isMap, isPair, isScalar, isSeq, parseDocument, visit, type YAMLMap } from 'yaml';
 
@@ -15,9 +15,9 @@ export interface CursorContext {
   readonly to: number;
   /** The value that the word belongs to: the map of a key, the list of an item, or the value itself. */
   readonly path: Path;
-  /** The other keys of the same map, with their values if they are plain; null if a key cannot stand here. */
+  /** The other keys of the same map, with their scalar values; null if no key is allowed here. */
   readonly siblings: ReadonlyMap<string, unknown> | null;
-  /** Whether a value can stand here. */
+  /** Whether a value is allowed here. */
   readonly isValue: boolean;
   /** Whether a colon follows, so that the word is the key of an existing entry. */
   readonly hasColon: boolean;
@@ -35,7 +35,8 @@ export function cursorContextAt(text: string, cursor: number): CursorContext | n
   const from = cursor - (before.groups?.word ?? '').length;
   const to = cursor + (/^[\w-]*/.exec(text.slice(cursor))?.[0].length ?? 0);
   const hasColon = /^ *:(\s|$)/.test(text.slice(to));
-  // At the start of a line the word can be a key, and the lines below would not fit to a bare word.
+  // At the start of a line the word can be a key, and a bare scalar would invalidate the lines
+  // below.
   const word = before.index === 0 && !hasColon ? `${MARKER}:` : MARKER;
   const document = parseDocument(text.slice(0, from) + word + text.slice(to), { prettyErrors: false });
   const context = findMarker(document);
@@ -80,7 +81,7 @@ export function yamlPath(nodes: readonly unknown[]): Path {
   });
 }
 
-/** The value of `system:`, which decides what else can stand in the scenario. */
+/** The value of `system:`, which decides what other keys are allowed. */
 export function declaredSystem(document: Document): unknown {
   return isMap(document.contents) ? document.contents.get('system') : undefined;
 }

@@ -1,4 +1,4 @@
-/** Reads our JSON Schema: which keys and values can stand at a path of a scenario. */
+/** Reads our JSON Schema: which keys and values are allowed at a path of a scenario. */
 import type { Path } from './cursor.ts';
 
 export interface Schema {
@@ -48,7 +48,7 @@ export function findDescription(schemas: readonly Schema[]): string {
   return schemas.find(({ description }) => description !== undefined)?.description ?? '';
 }
 
-/** The keys that can join the others in a map. */
+/** The keys that may be added to a map with these entries. */
 export function allowedKeys(schemas: readonly Schema[], siblings: ReadonlyMap<string, unknown>): readonly string[] {
   const fitting = schemas.filter((schema) => fits(schema, siblings));
   const keys = fitting.flatMap(({ properties = {} }) => Object.keys(properties));

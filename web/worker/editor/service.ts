@@ -1,4 +1,4 @@
-/** The requests of the scenario editor. They run in the worker, which has the loader and the schema. */
+/** The requests of the scenario editor. The worker has the loader and the schema. */
 import { scenarioJsonSchema } from '../../../sim/scenario/json-schema.ts';
 import { loadScenario } from '../../../sim/scenario/load.ts';
 import { shortProblemText } from '../../../sim/scenario/problem.ts';
