@@ -76,7 +76,10 @@ describe('after a check gave up', () => {
     [{ kind: 'violated for good' }, '0+ 4-', 'open'],
     [{ kind: 'stable', withinUs: 3, since: FROM_3 }, '0+', 'open'],
   ])('only what was seen counts: %j, %s', (requirement, story, standing) => {
-    expect(decide(requirement, gaveUp(story), runAt(10))).toEqual({ standing, atUs: standing === 'open' ? null : 4 });
+    expect(decide(requirement, gaveUp(story), runAt(10))).toEqual({
+      status: standing,
+      atUs: standing === 'open' ? null : 4,
+    });
   });
 
   test('an open expectation says so, and a decided one does not', () => {

@@ -53,7 +53,7 @@ describe('a requirement', () => {
       ...looks.split(' ').map((look): [number, boolean] => [Number.parseInt(look, 10), look.endsWith('+')]),
     );
     const ruling = decide(requirement, watch, { nowUs, finished: nowUs === 100, lastDisturbanceUs: 5 });
-    expect(ruling).toEqual({ standing, atUs });
+    expect(ruling).toEqual({ status: standing, atUs });
   });
 });
 

@@ -83,8 +83,8 @@ test('the counts of a system are its whole numbers that cannot be negative', () 
     share: z.number().min(0).default(1),
   });
   expect([...integerSettings({ settings } as unknown as System)]).toEqual([
-    ['copies', { least: 1, usual: 3 }],
-    ['spares', { least: 0, usual: null }],
+    ['copies', { min: 1, fallback: 3 }],
+    ['spares', { min: 0, fallback: null }],
   ]);
   expect(integerSettings({ settings: z.unknown() } as unknown as System).size).toBe(0);
 });
