@@ -24,8 +24,8 @@ import {
 } from './database/statements.ts';
 import { type CallResult, call, continueServing, onCallFailure, onCallReply, serve } from './database-client.ts';
 import { type AgentRequest, type Message, NOT_EXECUTED } from './messages.ts';
-import type { AgentState } from './state.ts';
-import type { ActiveRequest, AgentBoot, AgentContext, AgentTypes, Purpose } from './types.ts';
+import type { AgentBoot, AgentState } from './state.ts';
+import type { ActiveRequest, AgentContext, AgentTypes, Purpose } from './types.ts';
 
 function start(boot: AgentBoot, _durable: null, ctx: AgentContext): AgentState {
   ctx.setTimer({ kind: 'health' }, 0);

@@ -14,8 +14,8 @@ import { type Address, defineMachine, type OperationId } from '../../sim/protoco
 import { isAreaOperation, type Operation, type Outcome, type StatementResult } from './database/statements.ts';
 import { tryNextAgent } from './gateway.ts';
 import { mayBeExecuted } from './messages.ts';
-import type { ClientState } from './state.ts';
-import type { Attempt, ClientBoot, ClientContext, ClientDurable, ClientTag, ClientTypes } from './types.ts';
+import type { ClientBoot, ClientDurable, ClientState } from './state.ts';
+import type { Attempt, ClientContext, ClientTag, ClientTypes } from './types.ts';
 
 /** The id for operations of the client itself: its login or registration. */
 export const OWN: OperationId = -1;

@@ -15,8 +15,8 @@ import {
 } from '../../sim/protocol.ts';
 import { reply } from '../common/replies.ts';
 import { type GatewayRequest, mayBeExecuted } from './messages.ts';
-import type { ClientState, GatewayState } from './state.ts';
-import type { Forward, GatewayBoot, GatewayContext, GatewayTypes, NewsTypes } from './types.ts';
+import type { ClientState, GatewayBoot, GatewayState } from './state.ts';
+import type { Forward, GatewayContext, GatewayTypes, NewsTypes } from './types.ts';
 
 function start(boot: GatewayBoot, _durable: null, ctx: GatewayContext): GatewayState {
   return register({ ...boot, agent: 0, registered: false, replicas: [], turn: 0, forwarding: 0 }, ctx);

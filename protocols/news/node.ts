@@ -10,8 +10,8 @@ import { reply } from '../common/replies.ts';
 import { isAreaOperation } from './database/statements.ts';
 import { type CallResult, continueServing, onCallFailure, onCallReply, serve } from './database-client.ts';
 import { type Message, NOT_EXECUTED, type NodeRequest, type UserRequest } from './messages.ts';
-import type { NodeState } from './state.ts';
-import type { ActiveRequest, NodeBoot, NodeContext, NodeTypes } from './types.ts';
+import type { NodeBoot, NodeState } from './state.ts';
+import type { ActiveRequest, NodeContext, NodeTypes } from './types.ts';
 
 function start(boot: NodeBoot, _durable: null, ctx: NodeContext): NodeState {
   const primary = boot.databases[0];

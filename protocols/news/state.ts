@@ -1,12 +1,27 @@
-/** The states of the six roles. */
+/**
+ * The data of each of the six roles: what it gets at its start (boot), what survives a crash
+ * (durable), and its state.
+ */
 import type { Address, RequestId } from '../../sim/protocol.ts';
-import type { Position } from './database/log.ts';
+import type { Log, Position } from './database/log.ts';
 import type { Overview, StatementResult, Transaction } from './database/statements.ts';
 import type { Tables } from './database/tables.ts';
 import type { Configuration, UserRequest } from './messages.ts';
-import type { AgentBoot, ClientBoot, DatabaseBoot, DatabaseDurable, GatewayBoot, NodeBoot } from './types.ts';
 
 export type State = ClientState | GatewayState | NodeState | AgentState | DatabaseState | ArbiterState;
+
+export interface ClientBoot {
+  readonly role: 'client';
+  readonly user: string;
+  /** What the client does by itself when it starts, or null for nothing. */
+  readonly opening: 'register' | 'login' | null;
+  readonly agents: readonly Address[];
+}
+
+/** The incarnation distinguishes requests from before and after a crash. */
+export interface ClientDurable {
+  readonly incarnation: number;
+}
 
 export interface ClientState extends Omit<ClientBoot, 'opening'> {
   /** Null while not logged in. */
@@ -19,6 +34,12 @@ export interface ClientState extends Omit<ClientBoot, 'opening'> {
   readonly open: readonly number[];
   /** How many operations have ended here. */
   readonly ended: number;
+}
+
+export interface GatewayBoot {
+  readonly role: 'gateway';
+  readonly commission: string;
+  readonly agents: readonly Address[];
 }
 
 export interface GatewayState extends GatewayBoot {
@@ -34,6 +55,13 @@ export interface GatewayState extends GatewayBoot {
   readonly forwarding: number;
 }
 
+export interface NodeBoot {
+  readonly role: 'node';
+  readonly commission: string;
+  readonly gateway: Address;
+  readonly databases: readonly Address[];
+}
+
 export interface NodeState extends NodeBoot {
   /** The last known primary database. */
   readonly primary: Address;
@@ -46,6 +74,11 @@ export interface NodeState extends NodeBoot {
   readonly leaving: boolean;
 }
 
+export interface AgentBoot {
+  readonly role: 'agent';
+  readonly databases: readonly Address[];
+}
+
 export interface AgentState extends AgentBoot {
   /** The last known primary database. */
   readonly primary: Address;
@@ -53,6 +86,24 @@ export interface AgentState extends AgentBoot {
   readonly view: Overview | null;
   /** Services with a health check in flight. */
   readonly checking: readonly string[];
+}
+
+export interface DatabaseBoot {
+  readonly role: 'database';
+  /** Null without a standby. */
+  readonly arbiter: Address | null;
+  /** All databases. The first one is primary at the start. */
+  readonly databases: readonly Address[];
+  /** The tables at the start. */
+  readonly seed: Tables;
+}
+
+export interface DatabaseDurable {
+  readonly log: Log;
+  /** The latest configuration that it knows. */
+  readonly configuration: Configuration;
+  /** The term of the last primary whose log it has copied; 0 for none. */
+  readonly joined: number;
 }
 
 export interface DatabaseState extends Omit<DatabaseBoot, 'seed'> {
@@ -93,6 +144,11 @@ export interface Replication {
   readonly changing: boolean;
   /** The epoch in which it became primary. It ignores replies to earlier messages. */
   readonly term: number;
+}
+
+export interface ArbiterBoot {
+  readonly role: 'arbiter';
+  readonly databases: readonly Address[];
 }
 
 export interface ArbiterState {

@@ -1,14 +1,26 @@
-/**
- * The types of each role, apart from its messages and its state: what it gets at its start (boot),
- * what survives a crash (durable), its timers, and the tags of its requests.
- */
+/** The types of each role, apart from its messages and its state: timers, tags and notes. */
 import type { Address, Context, OfKind, OperationId, ProtocolTypes, RequestId, World } from '../../sim/protocol.ts';
-import type { Log } from './database/log.ts';
 import type { Operation, Outcome, ServiceRow, StatementResult, Transaction } from './database/statements.ts';
 import type { Tables } from './database/tables.ts';
 import type { Configuration, Message, UserRequest } from './messages.ts';
 import type { NewsConfig } from './setup/config.ts';
-import type { AgentState, ArbiterState, ClientState, DatabaseState, GatewayState, NodeState, State } from './state.ts';
+import type {
+  AgentBoot,
+  AgentState,
+  ArbiterBoot,
+  ArbiterState,
+  ClientBoot,
+  ClientDurable,
+  ClientState,
+  DatabaseBoot,
+  DatabaseDurable,
+  DatabaseState,
+  GatewayBoot,
+  GatewayState,
+  NodeBoot,
+  NodeState,
+  State,
+} from './state.ts';
 
 interface Common extends ProtocolTypes {
   Config: NewsConfig;
@@ -55,19 +67,6 @@ export interface ClientTypes extends Common {
 }
 export type ClientContext = Context<ClientTypes>;
 
-export interface ClientBoot {
-  readonly role: 'client';
-  readonly user: string;
-  /** What the client does by itself when it starts, or null for nothing. */
-  readonly opening: 'register' | 'login' | null;
-  readonly agents: readonly Address[];
-}
-
-/** The incarnation distinguishes requests from before and after a crash. */
-export interface ClientDurable {
-  readonly incarnation: number;
-}
-
 /** An operation that a client tries. */
 export interface Attempt {
   readonly id: OperationId;
@@ -104,12 +103,6 @@ export interface GatewayTypes extends Common {
 }
 export type GatewayContext = Context<GatewayTypes>;
 
-export interface GatewayBoot {
-  readonly role: 'gateway';
-  readonly commission: string;
-  readonly agents: readonly Address[];
-}
-
 /** A forwarded request. */
 export interface Forward {
   readonly kind: 'forward';
@@ -130,13 +123,6 @@ export interface NodeTypes extends Common {
   Tag: { readonly kind: 'enrol' | 'withdraw' } | CallTag;
 }
 export type NodeContext = Context<NodeTypes>;
-
-export interface NodeBoot {
-  readonly role: 'node';
-  readonly commission: string;
-  readonly gateway: Address;
-  readonly databases: readonly Address[];
-}
 
 // --- Calls of the database, by nodes and agents ---
 
@@ -185,11 +171,6 @@ interface ConfirmTag {
 }
 export type AgentContext = Context<AgentTypes>;
 
-export interface AgentBoot {
-  readonly role: 'agent';
-  readonly databases: readonly Address[];
-}
-
 // --- Database ---
 
 export interface DatabaseTypes extends Common {
@@ -200,24 +181,6 @@ export interface DatabaseTypes extends Common {
   Tag: { readonly kind: 'configuration' | 'change' | 'follow' } | ShipTag;
 }
 export type DatabaseContext = Context<DatabaseTypes>;
-
-export interface DatabaseBoot {
-  readonly role: 'database';
-  /** Null without a standby. */
-  readonly arbiter: Address | null;
-  /** All databases. The first one is primary at the start. */
-  readonly databases: readonly Address[];
-  /** The tables at the start. */
-  readonly seed: Tables;
-}
-
-export interface DatabaseDurable {
-  readonly log: Log;
-  /** The latest configuration that it knows. */
-  readonly configuration: Configuration;
-  /** The term of the last primary whose log it has copied; 0 for none. */
-  readonly joined: number;
-}
 
 /** What the follower confirms with its reply. */
 export interface ShipTag {
@@ -239,9 +202,4 @@ export interface ArbiterTypes extends Common {
   State: ArbiterState;
   Timer: never;
   Tag: null;
-}
-
-export interface ArbiterBoot {
-  readonly role: 'arbiter';
-  readonly databases: readonly Address[];
 }

@@ -6,8 +6,8 @@
 import { byMessage, defineMachine, type RequestHandlers } from '../../../sim/protocol.ts';
 import { reply } from '../../common/replies.ts';
 import type { ArbiterRequest, Configuration } from '../messages.ts';
-import type { ArbiterState } from '../state.ts';
-import type { ArbiterBoot, ArbiterTypes } from '../types.ts';
+import type { ArbiterBoot, ArbiterState } from '../state.ts';
+import type { ArbiterTypes } from '../types.ts';
 
 function start({ databases }: ArbiterBoot, durable: Configuration | null): ArbiterState {
   return { role: 'arbiter', configuration: durable ?? { epoch: 0, primary: databases[0], inSync: databases } };

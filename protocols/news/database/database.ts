@@ -8,8 +8,8 @@
 import { byMessage, defineMachine, type RequestHandlers, type RequestId } from '../../../sim/protocol.ts';
 import { reply } from '../../common/replies.ts';
 import type { DatabaseRequest } from '../messages.ts';
-import type { DatabaseState } from '../state.ts';
-import type { DatabaseBoot, DatabaseContext, DatabaseDurable, DatabaseTypes } from '../types.ts';
+import type { DatabaseBoot, DatabaseDurable, DatabaseState } from '../state.ts';
+import type { DatabaseContext, DatabaseTypes } from '../types.ts';
 import { append, endOf, newLog, replay } from './log.ts';
 import {
   ALONE,

@@ -4,7 +4,8 @@ import { type OperationDraw, type OperationSpec, SetupError, settings } from '..
 import type { NewsRow, Operation } from '../database/statements.ts';
 import { get, has, keysOf, memberKey, newsOf } from '../database/tables.ts';
 import type { JudgeState } from '../judge/state.ts';
-import type { ClientBoot, NewsTypes } from '../types.ts';
+import type { ClientBoot } from '../state.ts';
+import type { NewsTypes } from '../types.ts';
 import { zArea } from './participants.ts';
 
 type Spec = OperationSpec<NewsTypes, JudgeState>;
