@@ -125,7 +125,7 @@ describe('the worked changes', () => {
         expect(text).toMatch(part);
         return text.replace(part, '');
       }, all[path]);
-    const parts = ['schema', 'label', 'entry', 'strike'];
+    const parts = ['schema', 'label', 'entry', 'inject'];
     const errors = compileWith({
       ...all,
       ...Object.fromEntries(
