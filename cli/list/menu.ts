@@ -102,15 +102,15 @@ function createItem(name: string, env: Shell['env']): MenuItem | null {
 /** The lines of the menu, from long to short: with all titles, with a row for each item, and with names only. */
 function menuLayouts(groups: readonly Group[], width: number, palette: Palette, program: string): readonly string[][] {
   const items = groups.flatMap(({ entries }) => entries);
-  const startOf = (item: MenuItem, among: readonly MenuItem[]) =>
+  const itemPrefix = (item: MenuItem, among: readonly MenuItem[]) =>
     `${String(items.indexOf(item) + 1).padStart(4)}  ${item.name.padEnd(Math.max(...among.map(({ name }) => name.length)))}  `;
   const described = (among: readonly MenuItem[]) =>
     among.map((item) => {
-      const start = startOf(item, among);
+      const start = itemPrefix(item, among);
       return start + palette.dim(truncate(escapeLine(item.shows), width - start.length));
     });
   const inColumns = (among: readonly MenuItem[]) => {
-    const cells = among.map((item) => startOf(item, items));
+    const cells = among.map((item) => itemPrefix(item, items));
     const rows = Math.ceil(cells.length / Math.max(1, Math.floor(width / (cells[0]?.length ?? width))));
     return Array.from({ length: rows }, (_, row) => cells.filter((_, index) => index % rows === row).join(''));
   };

@@ -77,7 +77,7 @@ export function lessonEntries(runs: readonly SiteRun[], pageUrl: (run: SiteRun) 
     const { lesson, system } = run;
     return lesson === null ? [] : { ...lesson, name: basename(run.name), system, address: pageUrl(run) };
   });
-  const entryOf = (parts: typeof lessons): LessonEntry => {
+  const toEntry = (parts: typeof lessons): LessonEntry => {
     const [{ name, title, system, details }] = parts;
     const sum = (of: (part: Lesson) => number) => parts.reduce((total, part) => total + of(part), 0);
     return {
@@ -91,5 +91,5 @@ export function lessonEntries(runs: readonly SiteRun[], pageUrl: (run: SiteRun) 
     };
   };
   const { course, extras } = arrangeCourse(lessons);
-  return { course: course.map(entryOf), extras: extras.map((lesson) => entryOf([lesson])) };
+  return { course: course.map(toEntry), extras: extras.map((lesson) => toEntry([lesson])) };
 }

@@ -45,7 +45,7 @@ export function followLinks(
     files: new Map(),
     reached: new Set(start === undefined ? [] : [start]),
   };
-  const pathOf = (name: string) => (hasPage(name) ? runPath : name.endsWith('.md') ? pagePath : filePath)(name);
+  const sitePath = (name: string) => (hasPage(name) ? runPath : name.endsWith('.md') ? pagePath : filePath)(name);
   // The loop also gets the names that are added on the way.
   for (const name of linked.reached) {
     const file = folder.pathOf(name);
@@ -70,7 +70,7 @@ export function followLinks(
       if (isRun(target) && errors.some((each) => each.startsWith(`${folder.pathOf(target)}:`)) && !hasPage(target))
         return null;
       linked.reached.add(target);
-      return encodePath(posix.relative(posix.dirname(pathOf(name)), pathOf(target))) + rest;
+      return encodePath(posix.relative(posix.dirname(sitePath(name)), sitePath(target))) + rest;
     };
     linked.pages.set(name, renderMarkdown(name, text, { walkTokens: (token) => redirect(token, follow) }));
   }

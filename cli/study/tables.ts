@@ -34,7 +34,7 @@ export function estimateRows(results: Results): readonly CsvRow[] {
 /** One row for each cell, measure, and factor that has its first level in the other cell. */
 export function differenceRows(results: Results): readonly CsvRow[] {
   const { factors, measures } = results.study;
-  const rowsOf = ({ factor, cell, against, estimates }: CellDifference) =>
+  const toRows = ({ factor, cell, against, estimates }: CellDifference) =>
     measures.map(({ name, unit }, index) => [
       ...cell.levels.map(({ label }) => label),
       factors[factor].name,
@@ -44,7 +44,7 @@ export function differenceRows(results: Results): readonly CsvRow[] {
       ...intervalCells(estimates[index]),
     ]);
   const head = [...factors.map(({ name }) => name), 'factor', 'instead of', 'measure', 'unit', ...INTERVAL];
-  return [head, ...factors.flatMap((_, factor) => results.differences(factor).flatMap(rowsOf))];
+  return [head, ...factors.flatMap((_, factor) => results.differences(factor).flatMap(toRows))];
 }
 
 const INTERVAL = ['runs', 'mean', 'low (95 %)', 'high (95 %)'];

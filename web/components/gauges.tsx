@@ -29,7 +29,7 @@ export function Gauges({ page, outline, act }: GaugesProps) {
         const { name, definition } = gauge;
         const whole = outline?.gauges.find((each) => each.name === name) ?? gauge;
         const max = Math.max(0, ...[...whole.values, ...gauge.values].filter(Number.isFinite));
-        const lineOf = ({ timesUs, values }: Gauge) =>
+        const toPoints = ({ timesUs, values }: Gauge) =>
           values
             .flatMap((value, index) =>
               Number.isFinite(value)
@@ -60,8 +60,8 @@ export function Gauges({ page, outline, act }: GaugesProps) {
               onPointerLeave={() => setPointed(null)}
               onClick={(event) => act({ kind: 'goTo', timeUs: timeAt(event) })}
             >
-              <polyline className="plot ahead" points={lineOf(whole)} />
-              <polyline className="plot" points={lineOf(gauge)} />
+              <polyline className="plot ahead" points={toPoints(whole)} />
+              <polyline className="plot" points={toPoints(gauge)} />
               <path className="cursor" d={`M${(1000 * nowUs) / durationUs},0v50`} />
               {pointedUs !== null && <path className="pointed" d={`M${(1000 * pointedUs) / durationUs},0v50`} />}
             </svg>
