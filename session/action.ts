@@ -1,4 +1,4 @@
-/** What a user can do in a session, as data. A screen turns keys and clicks into these actions. */
+/** What a user can do in a session, as data. A UI turns keys and clicks into these actions. */
 import type { Action, Address, OperationId } from '../sim/index.ts';
 import type { LessonAction } from '../sim/lesson/lesson.ts';
 import type { MarkerFilter } from './playback/event-markers.ts';
@@ -16,13 +16,13 @@ export type SessionAction =
   | { readonly kind: 'goToEvent'; readonly event: number }
   /** To the next (1) or previous (−1) marker. `which` chooses among them. */
   | { readonly kind: 'goToMarker'; readonly direction: 1 | -1; readonly which: MarkerFilter }
-  /** Stops a search or a jump at the moment that it has reached. */
+  /** Stops a search or a seek where it is. */
   | { readonly kind: 'halt' }
   // View
   | { readonly kind: 'select'; readonly peer: Address | null }
   /** Follows the next operation. */
   | { readonly kind: 'follow' }
-  /** Goes to an answer, and stays with its request. Null lets go. */
+  /** Goes to the end of an operation, and keeps following it. Null releases it. */
   | { readonly kind: 'hold'; readonly answer: OperationId | null }
   /** Holds the followed request, and goes to its next (1) or previous (−1) message. */
   | { readonly kind: 'stepRequest'; readonly direction: 1 | -1 }
@@ -33,10 +33,10 @@ export type SessionAction =
   | { readonly kind: 'why'; readonly answer?: OperationId; readonly message?: number; readonly property?: string }
   /** Starts a branch without a cause of the explanation, counted from 0. Default: the next one. */
   | { readonly kind: 'without'; readonly cause?: number }
-  /** Removes the notice and the finding of the last action. */
+  /** Removes the notice and the alert of the last action, and closes the explanation. */
   | { readonly kind: 'dismiss' }
   // Branches
-  /** Changes the world at this moment. On the trunk this starts a branch. */
+  /** Injects an action now. On the trunk this starts a branch. */
   | { readonly kind: 'whatIf'; readonly action: Action }
   /** Starts an operation at a peer. The arguments have the form that they have in a scenario. */
   | {
@@ -47,14 +47,14 @@ export type SessionAction =
       /** Whether the picture follows it. */
       readonly follows?: boolean;
     }
-  /** `line` is the id of a line: 0 is the trunk. */
+  /** `timeline` is an id: 0 is the trunk. */
   | { readonly kind: 'switchTo'; readonly timeline: number }
-  /** Compares the current line with another one, or with its parent if `line` is its own id. */
+  /** Compares the current timeline with another one; with its parent if the id is its own. */
   | { readonly kind: 'compare'; readonly timeline: number }
   /** Saves the current branch as a scenario. */
   | { readonly kind: 'save'; readonly path: string; readonly mayReplace: boolean }
   // Recordings and lessons
-  /** Keeps the selected process too. `panel` is the one that the screen shows; null for the picture. */
+  /** Stores the selected process too. `panel` is the visible one; null for the picture. */
   | {
       readonly kind: 'bookmark';
       readonly title: string;

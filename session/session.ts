@@ -75,7 +75,10 @@ export class Session {
     this.lesson = new LessonController(this.context, (action) => this.act(action));
   }
 
-  /** Calls back for each new frame, about 15 times a second. @returns a function that unsubscribes. */
+  /**
+   * Calls back for each new frame, about 15 times a second.
+   * @returns a function that unsubscribes.
+   */
   readonly subscribe = (listener: () => void): (() => void) => {
     this.listeners.add(listener);
     return () => {
@@ -105,7 +108,10 @@ export class Session {
     return this.state;
   };
 
-  /** Performs an action. @returns why it was refused, if the user can correct that; otherwise null. */
+  /**
+   * Performs an action.
+   * @returns why it was refused, if the user can correct that; otherwise null.
+   */
   act(action: SessionAction): Refusal | null {
     this.context.feedback.clear();
     this.lesson.beforeAction(action);

@@ -1,4 +1,4 @@
-/** The state of a session: everything that a screen needs. */
+/** The state of a session: everything that a UI needs. */
 import type { Address, Simulation } from '../sim/index.ts';
 import type { Recording } from '../sim/recording/recording.ts';
 import type { Replay } from '../sim/recording/replay.ts';
@@ -13,19 +13,19 @@ import type { ViewModel } from './view/view-model.ts';
 export interface Notice {
   readonly text: string;
   readonly tone: 'info' | 'good' | 'warn' | 'bad';
-  /** An action that the user may want next. Each screen shows its own key or button for it. */
+  /** An action that the user may want next. Each UI shows its own key or button for it. */
   readonly next?: SessionAction;
 }
 
 /** Something for the user to read before going on. */
 export type Alert =
   | { readonly kind: 'difference'; readonly difference: Difference }
-  /** The run differs from its recording, or the system broke a rule. */
+  /** The run differs from its recording, or the system violated the contract. */
   | { readonly kind: 'divergence' | 'violation'; readonly lines: readonly string[] };
 
 /** Work in progress. */
 export interface Activity {
-  /** How much of a long jump is done, from 0 to 1; null if there is none. */
+  /** How much of a long seek is done, from 0 to 1; null if there is none. */
   readonly seekProgress: number | null;
   readonly searching: boolean;
   /** The run is slower than the chosen speed. */
@@ -36,7 +36,7 @@ export interface Activity {
   readonly differs: boolean;
 }
 
-/** Everything that a screen shows. It is the same object until something changes. */
+/** Everything that a UI shows. It is the same object until something changes. */
 export interface SessionState extends Activity {
   readonly view: ViewModel;
   readonly pace: Pace;
@@ -53,7 +53,7 @@ export interface SessionState extends Activity {
 export interface SessionResult {
   /** The trunk, up to the furthest event that was executed. The caller can play it to its end. */
   readonly simulation: Simulation;
-  /** The recording that was made, and the name of its line, such as `branch 1`. */
+  /** The recording that was made, and the name of its timeline, such as `branch 1`. */
   readonly made: { readonly path: string; readonly timeline: string; readonly recording: Recording } | null;
   /** The error if the recording could not be completed; otherwise null. */
   readonly problem: unknown;

@@ -47,7 +47,7 @@ export class Controls {
   private screen: Screen;
   private last: Snapshot & { readonly screen: Screen };
   private readonly listeners = new Set<() => void>();
-  /** The branches that a file has. A further change makes another line of one. */
+  /** The branches that are saved in a file. Extending a branch makes a new `Timeline` object. */
   private readonly saved = new Set<Timeline | null | undefined>();
 
   constructor(options: ControlsOptions) {
@@ -109,7 +109,7 @@ export class Controls {
 
   private warn(): void {
     this.screen = { ...this.screen, overlay: null, notice: NOT_SAVED };
-    // News of a run that plays would replace the warning.
+    // Otherwise a notice from the running simulation would replace the warning.
     this.session.act({ kind: 'pause' });
   }
 
@@ -171,7 +171,7 @@ function mergeUi(screen: Screen, { pace, selected, lesson, explanation }: Sessio
   return { ...screen, pace, selected, lesson, explanation };
 }
 
-/** The screen, with the session's latest notice or finding. */
+/** Takes over the session's latest notice or alert, and the panel that a lesson opens. */
 function applySessionChanges(screen: Screen, before: SessionState, now: SessionState): Screen {
   const { notice, alert, lesson } = now;
   const isElsewhere =
@@ -188,7 +188,7 @@ function applySessionChanges(screen: Screen, before: SessionState, now: SessionS
   };
 }
 
-/** The picture, if this version has no such panel. An explanation stands beside it. */
+/** Falls back to the picture for an unknown panel, and for "why", which opens beside it. */
 function mainPanel(name: string | null): PanelName {
   return name !== null && name !== 'why' && Object.hasOwn(PANELS, name) ? name : 'picture';
 }

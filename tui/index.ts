@@ -1,5 +1,6 @@
 /**
- * The entry point of the dashboard. The command imports it late, because Ink and React are slow to load:
+ * The entry point of the dashboard. The command imports it late, because Ink and React are slow to
+ * load:
  *
  *     const { dashboard } = await import('../tui/index.ts');
  *     const { simulation, ending } = await dashboard({ plan, scenario, edits, terminal, … });
@@ -37,7 +38,7 @@ export interface DashboardFlags {
   readonly paused?: boolean | undefined;
   /** `--at 3m20s`: starts there, paused. */
   readonly at?: string | undefined;
-  /** `--view`: what fills the main place. */
+  /** `--view`: the main panel. */
   readonly view?: string | undefined;
   /** `--large`: large type, for projectors. */
   readonly large?: boolean | undefined;
@@ -61,7 +62,7 @@ export interface DashboardOptions extends Pick<SessionOptions, 'plan' | 'scenari
 
 export interface DashboardResult extends SessionResult {
   readonly ending: Ending;
-  /** The line that was on the screen at the end. */
+  /** The timeline that was visible at the end. */
   readonly timeline: Timeline;
 }
 
@@ -70,7 +71,10 @@ export class DashboardError extends Error {
   override readonly name = 'DashboardError';
 }
 
-/** Shows the dashboard until the user quits. It always restores the screen. @throws DashboardError */
+/**
+ * Shows the dashboard until the user quits. It always restores the screen.
+ * @throws DashboardError
+ */
 export async function dashboard(options: DashboardOptions): Promise<DashboardResult> {
   const settings = parseFlags(options);
   const { terminal } = options;
@@ -98,7 +102,10 @@ function finishSession(session: Session, ending: Ending): DashboardResult {
   return { ...session.finish(ending === 'quit' ? 'stopped' : 'interrupted'), ending, timeline };
 }
 
-/** One frame as text, without a terminal: what the screen shows at `flags.at`, after the keys of `flags.script`. For documents. */
+/**
+ * One frame as text, without a terminal: what the screen shows at `flags.at`, after the keys of
+ * `flags.script`. For documents.
+ */
 export function frameText(options: Omit<DashboardOptions, 'terminal' | 'colour'>, size: Size): string {
   const settings = parseFlags(options);
   const clock = new CastClock();
@@ -160,7 +167,9 @@ function parseFlags({
   };
 }
 
-/** Shortly before peers begin to come and go, if the scenario does nothing else for a long time; otherwise null. */
+/**
+ * Shortly before churn begins, if the scenario does nothing else for a long time; otherwise null.
+ */
 function openingUs({ actions, churn }: DashboardOptions['plan'], limitUs: number): number | null {
   const firstUs = Math.min(...churn.map(({ fromUs }) => fromUs));
   const isQuiet = firstUs >= 20e6 && firstUs < limitUs && actions.every(({ atUs }) => atUs >= firstUs);
@@ -225,7 +234,10 @@ function writeCast(
 
 type Files = Pick<DashboardOptions, 'save' | 'recordings'>;
 
-/** The files of a session, and stand-ins for its cast, which give the same results but write nothing. */
+/**
+ * The file functions of a session, and stubs for its cast, which give the same results but write
+ * nothing.
+ */
 function captureFileAccess({ save, recordings }: Files): { readonly now: Files; readonly again: Files } {
   const saved = save && captureResults(save, true);
   if (recordings === undefined) return { now: { save: saved?.now }, again: { save: saved?.again } };
@@ -246,7 +258,10 @@ function captureFileAccess({ save, recordings }: Files): { readonly now: Files; 
 
 const NO_FILE: RecordingTarget = { write: () => {} };
 
-/** Records the results of a function, to repeat them later. @param otherwise the result when none is left. */
+/**
+ * Records the results of a function, to repeat them later.
+ * @param otherwise the result when none is left.
+ */
 function captureResults<Given extends readonly unknown[], Answer>(
   act: (...given: Given) => Answer,
   otherwise: Answer,

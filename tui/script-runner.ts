@@ -1,4 +1,6 @@
-/** Sends the keys of a script to a dashboard. Each key waits until the previous one has finished. */
+/**
+ * Sends the keys of a script to a dashboard. Each key waits until the previous one has finished.
+ */
 
 import type { Controls } from './controls.ts';
 import type { ScriptStep } from './keys/script.ts';

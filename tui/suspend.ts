@@ -3,12 +3,15 @@ import type { SuspendTerminal } from 'ink';
 
 const [SHOW_CURSOR, HIDE_CURSOR] = ['\u001b[?25h', '\u001b[?25l'];
 
-/** Gives the screen back to the shell. Returns after `fg`, or at once where nothing can be stopped. */
+/**
+ * Gives the screen back to the shell. Returns after `fg`, or at once where nothing can be stopped.
+ */
 export async function suspend(handOver: SuspendTerminal | null, stdout: NodeJS.WriteStream): Promise<void> {
   if (process.platform === 'win32') return;
   await handOver?.(() => {
     stdout.write(SHOW_CURSOR);
-    // To the whole job, as a terminal does: the shell may be waiting for npm, and not for this process.
+    // To the whole job, as a terminal does: the shell may be waiting for npm, and not for this
+    // process.
     process.kill(0, 'SIGTSTP');
     stdout.write(HIDE_CURSOR);
   });

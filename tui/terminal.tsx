@@ -37,7 +37,7 @@ interface Start {
 
 const SIGNALS: readonly Exclude<Ending, 'quit'>[] = ['SIGINT', 'SIGTERM', 'SIGHUP'];
 
-/** How often a script looks whether something is due. */
+/** How often a script checks whether a step is due. */
 const SCRIPT_MS = 15;
 
 export const INK: RenderOptions = {
@@ -95,7 +95,8 @@ export async function runOnTerminal(
   let ink: Instance | null = null;
   let stopScript = () => {};
   try {
-    // Ink does this after its first frame. A key that comes earlier would be written into the picture.
+    // Ink does this after its first frame. A key that comes earlier would be written into the
+    // picture.
     stdin.setRawMode?.(true);
     ink = render(screen, { ...INK, stdin, stdout: frames.stdout });
     stdout.on('resize', onResize);
@@ -150,7 +151,7 @@ function finishQuietly({ recordings }: Session): void {
   }
 }
 
-/** An error in a key's handler would vanish in the stream's event; it ends the session like any other. */
+/** An error in a key's handler would be lost in the stream's event. This passes it to `fail`. */
 function catchErrors<T extends readonly unknown[]>(
   act: (...args: T) => void,
   fail: (error: unknown) => void,
@@ -185,7 +186,9 @@ function terminalSize({ columns, rows }: NodeJS.WriteStream): Size {
 /** The longest wait in a cast. A presenter may talk for much longer. */
 const LONGEST_WAIT_MS = 2000;
 
-/** Records keys with their times: virtual time while the run plays, real time while it is paused. */
+/**
+ * Records keys with their times: virtual time while the run plays, real time while it is paused.
+ */
 class KeyRecorder {
   readonly steps: ScriptStep[] = [];
   private readonly session: Session;

@@ -1,4 +1,4 @@
-/** Runs a try at an exercise in short slices, so that the screen handles keys meanwhile. */
+/** Runs an attempt at an exercise in short slices, so that the UI stays responsive. */
 import type { Attempt } from '../../sim/lesson/progress.ts';
 import type { Clock } from '../clock.ts';
 

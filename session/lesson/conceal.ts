@@ -1,11 +1,11 @@
-/** Takes out of a moment what would give away the answer to a lesson's question. */
+/** Removes from the view what would give away the answer to a lesson's question. */
 import type { Address, OperationRecord, Simulation } from '../../sim/index.ts';
 import type { HiddenPart } from '../../sim/recording/recording.ts';
 import { plainText, toneOf } from '../picture/legend.ts';
 import type { ShownNode, ShownScene } from '../picture/scene.ts';
 import type { ViewModel } from '../view/view-model.ts';
 
-/** @param viewer the process that the stop looks at. */
+/** @param viewer the process from whose point of view the stop is shown. */
 export function concealAnswer(
   view: ViewModel,
   hidden: readonly HiddenPart[],
@@ -22,12 +22,15 @@ export function concealAnswer(
   return { ...view, ...messages, scene, sentence: plainText(scene.now) };
 }
 
-/** A ring shows who keeps a key only if the key is named. It keeps its label, which depends on its weight. */
+/**
+ * A ring shows the owner of a key only if the key `isNamed`. The key's label stays, because that
+ * depends on its weight.
+ */
 function withoutOwner(node: ShownNode): ShownNode {
   return node.process === undefined ? { ...node, isNamed: false } : node;
 }
 
-/** An open request keeps its question, and the process that asks. */
+/** Of a pending request, only its description and its issuer stay visible. */
 function withoutRoute(scene: ShownScene, followed: OperationRecord | null): ShownScene {
   const issuer = followed?.endUs === null ? followed.issuer : null;
   const plain = (node: ShownNode) =>

@@ -1,4 +1,4 @@
-/** From a recording to a draft, and back. The rules and the writer are those of every recording. */
+/** Converts a recording to a draft, and back. It uses the validation and writer of recordings. */
 import type { Plan } from '../../sim/index.ts';
 import { choiceText, listChoices } from '../../sim/lesson/question.ts';
 import { zChoices } from '../../sim/lesson/schema.ts';
@@ -19,7 +19,10 @@ export interface DraftError {
   readonly choice: number | null;
 }
 
-/** A screen has its own words for each rule: the file's words name keys that the author never sees. */
+/**
+ * A UI has its own message for each rule, because the schema's messages name keys of the file,
+ * which the author never sees.
+ */
 export type DraftRule = keyof typeof CHOICE_RULES | 'count' | 'title' | 'question' | 'process';
 
 /** A part of each message of `zChoices`. */
@@ -76,7 +79,7 @@ function toChoices({ choices, isShort }: DraftStop): Choices | null {
   }));
 }
 
-/** The mistakes that show without a run. */
+/** The errors that can be found without a run. */
 export function validateStop(stop: DraftStop): readonly DraftError[] {
   const { title, ask = null, choices = null } = toBookmarkText(stop);
   const at = (rule: DraftRule, choice: unknown = null): DraftError => ({

@@ -1,6 +1,7 @@
 /**
- * A lesson while its author writes it, as plain data. It has one run: a scenario, and the author's
- * changes. A lesson plays forward, so its stops are always in the order of their moments.
+ * A lesson while its author writes it. It has one run: a scenario, and the author's injections. A
+ * lesson plays forward, so its stops are always sorted by time. The web UI stores drafts as JSON,
+ * so their keys must not change.
  */
 import type { LessonDetails } from '../../sim/lesson/course.ts';
 import type { HiddenPart, RecordingEnd, RecordingOrigin } from '../../sim/recording/recording.ts';
@@ -10,7 +11,7 @@ export interface Draft {
   readonly origin: RecordingOrigin;
   /** The "what if" changes of its run, in order. */
   readonly changes: readonly Injection[];
-  /** Where the recording ended that it was made from. Null: it ends with its last stop or change. */
+  /** The end of the recording that it was made from. Null: it ends with its last stop or change. */
   readonly ended: RecordingEnd | null;
   /** The title, and what a lesson had besides, such as its exercise. */
   readonly details: LessonDetails;
@@ -46,7 +47,7 @@ export interface DraftChoice {
   readonly because: string;
 }
 
-/** The moment on the screen, and the run that it belongs to. */
+/** The location that the UI shows, and the run that it belongs to. */
 export interface CurrentLocation extends Pick<Draft, 'origin' | 'changes'> {
   readonly place: StopLocation;
 }
@@ -67,7 +68,10 @@ export function emptyStop({ stops }: Draft, place: StopLocation): DraftStop {
 export const compareLocations = (a: StopLocation, b: StopLocation): number =>
   comparePositions(a, b) || a.timeUs - b.timeUs;
 
-/** The draft with a new or changed stop. It comes after others of the same moment, unless it was among them. */
+/**
+ * The draft with a new or changed stop. A stop that is new at its location comes after the others
+ * there.
+ */
 export function withStop(draft: Draft, stop: DraftStop): Draft {
   const stays = draft.stops.some(({ id, place }) => id === stop.id && compareLocations(place, stop.place) === 0);
   const stops = stays
@@ -81,7 +85,7 @@ export const withoutStop = (draft: Draft, id: number): Draft => ({
   stops: draft.stops.filter((stop) => stop.id !== id),
 });
 
-/** Whether the stop has the moment of the one before it. Only then can the two change places. */
+/** Two stops can be swapped only if they have the same location. */
 export const canSwapWithPrevious = ({ stops }: Draft, index: number): boolean =>
   index > 0 && compareLocations(stops[index - 1].place, stops[index].place) === 0;
 
@@ -92,8 +96,9 @@ export function swapWithPrevious(draft: Draft, index: number): Draft {
 }
 
 /**
- * Puts a stop at the moment on the screen. If that is on a branch, the lesson takes the branch's changes.
- * @returns a stop that is `inTheWay`, if no single run has both.
+ * Puts a stop at the current location. If that is on a branch, the lesson takes over the branch's
+ * changes.
+ * @returns the stop that is `inTheWay`, if no single run contains both.
  */
 export function placeStop(
   draft: Draft,
@@ -109,7 +114,9 @@ export function placeStop(
 
 type Run = Pick<Draft, 'origin' | 'changes'>;
 
-/** Whether a moment of one run is in the other one too: up to there, both have the same changes. */
+/**
+ * Whether a position of one run is in the other one too: up to there, both have the same changes.
+ */
 export function isOnCommonPrefix(own: Run, { event, injections }: Position, other: Run): boolean {
   const upToThere = ({ origin: { scenario, seed, overrides }, changes }: Run) =>
     JSON.stringify([scenario.text, seed, overrides, changes.slice(0, injections).map(injectionKey)]);

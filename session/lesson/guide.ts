@@ -10,7 +10,7 @@ import type { Bookmark } from '../recording/cues.ts';
 export interface GuideOptions {
   readonly player: Player;
   readonly driver: Driver;
-  /** The line of the recording. */
+  /** The timeline of the recording. */
   readonly timeline: Timeline;
   readonly onArrival: (stop: Bookmark) => void;
   readonly onEnd: () => void;
@@ -75,7 +75,7 @@ export class Guide {
     driver.redraw();
   }
 
-  /** The user goes somewhere else. @returns whether the run was on its way to a stop. */
+  /** Call this when the user goes elsewhere. @returns whether there was a trip to cancel. */
   cancelTrip(): boolean {
     if (this.trip === null) return false;
     this.endTrip(this.trip);

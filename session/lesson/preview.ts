@@ -1,4 +1,7 @@
-/** A trial: one run from its start to its end, for the figures beside the controls and for a challenge. */
+/**
+ * A preview: one whole run, for the metrics beside the controls of "play" and for grading a
+ * challenge.
+ */
 import { formatContractViolation, type Plan, Simulation } from '../../sim/index.ts';
 import { collectStatistics } from '../../sim/report/metrics.ts';
 import { type ExpectationResult, evaluateExpectations, overallOutcome } from '../../sim/report/results.ts';
@@ -9,9 +12,9 @@ import { countAnswers } from '../view/statistics.ts';
 
 export interface PreviewResult {
   readonly fingerprint: string;
-  /** The share of right answers, of all that were given; null without any. */
+  /** The share of correct results among all results; null if there are none. */
   readonly right: number | null;
-  /** Questions that no process could answer. The share hides them. */
+  /** Requests that no process could serve. `right` does not count them. */
   readonly unserved: number;
   /** Processes that run at the end. */
   readonly live: number;
@@ -29,7 +32,7 @@ const SLICE = 5_000;
 /**
  * Yields the share of the run that is done, so that the caller can show it or give up.
  * @param injections changes by hand. @param show names of measures.
- * @throws Error if the system breaks a rule.
+ * @throws Error if the system violates the contract.
  */
 export function* runPreview(
   plan: Plan,

@@ -1,4 +1,7 @@
-/** The user's progress in a lesson. Its rules are in `sim/lesson/lesson.ts`; this adds the way between two stops. */
+/**
+ * The student's progress in a lesson. The rules are in `sim/lesson/lesson.ts`; this file adds the
+ * trip, during which the run plays from one stop to the next.
+ */
 import type { Address, World } from '../../sim/index.ts';
 import {
   hiddenAt,
@@ -16,7 +19,7 @@ import type { HiddenPart } from '../../sim/recording/recording.ts';
 export interface LessonProgress {
   readonly lesson: Lesson;
   readonly state: LessonState;
-  /** While the run is on its way: the stop that it comes from. When the lesson opens, the one that it goes to. */
+  /** During a trip: the stop that it started at (when the lesson opens, its target). Else null. */
   readonly from: number | null;
   /** What the last stop opened: a new object at each arrival. Null before the first. */
   readonly opened: OpenedPanel | null;
@@ -24,7 +27,7 @@ export interface LessonProgress {
   readonly agreed: number | null;
   /** The expectations that the exercise must meet, in words. */
   readonly goal: readonly string[];
-  /** While a try at the exercise runs: the number of seeds that are done. */
+  /** While an attempt at the exercise runs: the number of seeds that are done. */
   readonly trying: number | null;
 }
 
@@ -45,22 +48,25 @@ export interface LessonTransition {
   readonly notice?: string;
 }
 
-/** The run is on its way to the first stop, or to the one at which the user has left. */
+/** Starts with a trip to the first stop, or to the one where the student left off. */
 export function initialProgress(lesson: Lesson, work?: StudentProgress, goal: readonly string[] = []): LessonProgress {
   const state = initialLessonState(lesson, work);
   return { lesson, state, from: state.stop, opened: null, agreed: null, goal, trying: null };
 }
 
-/** The stop whose question the run answers on its way; null if the screen shows the present stop. */
+/**
+ * During a trip to the next stop, the run reveals the answer to the question of the previous one.
+ * @returns that previous stop; null at all other times.
+ */
 export function stopBeingAnswered({ from, state }: LessonProgress): number | null {
   return from === state.stop - 1 && !state.isOver ? from : null;
 }
 
-/** An explanation takes the place of the note, so it opens when the reader goes on from that stop. */
+/** An explanation replaces the note, so it opens only when the student continues from that stop. */
 export const explainsNext = ({ from, opened, state }: LessonProgress): boolean =>
   from === null && opened?.panel === 'why' && !state.isOver;
 
-/** What the picture leaves out now. On the way to a stop the run shows what happens, but keeps the point of view. */
+/** What the picture hides now. A trip reveals the answer, but keeps the point of view. */
 export function hiddenParts(progress: LessonProgress): readonly HiddenPart[] {
   const hidden = hiddenAt(progress.lesson, progress.state);
   return stopBeingAnswered(progress) === null ? hidden : hidden.filter((part) => part === 'unknown');
@@ -76,7 +82,7 @@ export function advanceLesson(at: LessonProgress, action: LessonAction): LessonT
   const { lesson, state: before } = at;
   const { kind } = action;
   const isOnTheWay = stopBeingAnswered(at) !== null;
-  // If the user goes on while the run is on its way, it jumps to the stop.
+  // "Next" during a trip skips the rest of it.
   if (kind === 'next' && isOnTheWay) return { progress: at, target: { stop: before.stop, plays: false } };
   if (kind === 'choose' && isOnTheWay) return { progress: at };
   if (at.trying !== null && (kind === 'next' || kind === 'set' || kind === 'again')) return { progress: at };

@@ -1,4 +1,7 @@
-/** Gives a scene its places. The form places the marks; lines and labels are the same for all forms. */
+/**
+ * Computes the layout of a scene. Its form places the nodes; links, arrows and labels are then
+ * added in the same way for all forms.
+ */
 import type { Arrow, RichText } from '../../sim/index.ts';
 import { circle, columns, lanes, plot } from './forms.ts';
 import { matrix } from './matrix.ts';
@@ -63,7 +66,7 @@ function writeFacts({ facts = [], stepsBack }: ShownScene, layout: SceneLayout):
     layout.write({ words: lines.flatMap((words, index) => [index > 0 ? ' · ' : '', ...words]), x: 1, y: 1, align: 0 });
 }
 
-/** From the edge of one mark to the edge of the other. */
+/** From the edge of one node to the edge of the other. */
 function routeBetweenEdges(from: number, to: number, layout: SceneLayout) {
   const curve = layout.route(from, to);
   if (curve === null) return null;
@@ -75,7 +78,10 @@ function routeBetweenEdges(from: number, to: number, layout: SceneLayout) {
   return subcurve(curve, gap(from, curve[0]), 1 - gap(to, curve[2]));
 }
 
-/** Arrows between the same two share a line. @returns for each line where its numbers and words could stand, the best first. */
+/**
+ * Arrows with the same sender and receiver share one curve.
+ * @returns for each curve the candidate positions of its text, the best first.
+ */
 function drawArrows(arrows: readonly Arrow[], layout: SceneLayout): readonly (readonly PlacedText[])[] {
   return arrows.map((arrow) => {
     const same = arrows.filter(({ from, to }) => from === arrow.from && to === arrow.to);
@@ -102,7 +108,10 @@ function drawArrows(arrows: readonly Arrow[], layout: SceneLayout): readonly (re
 
 const AROUND = [0.25, 0.75, 0.5, 0, 0.125, 0.375, 0.625, 0.875].map(heading);
 
-/** A label has one place or none. Only one that must be there looks further, and gets a line if it is far. */
+/**
+ * An optional label is dropped if its position is taken. A required one searches further away, and
+ * gets a leader line if it ends up far from its node.
+ */
 function writeLabel(placed: PlacedNode, layout: SceneLayout): PlacedText | null {
   const { node, side, size } = placed;
   const isNeeded = node.weight >= 2;

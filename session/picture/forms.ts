@@ -1,4 +1,4 @@
-/** Where each form puts the marks of a scene. */
+/** The forms of a scene (circle, columns, lanes, plot), and where each one places the nodes. */
 import type { Arrow } from '../../sim/index.ts';
 import { clipText } from './legend.ts';
 import type { ShownNode, ShownScene } from './scene.ts';
@@ -40,9 +40,9 @@ export function circle({ form, marks: nodes, arrows }: ShownScene, layout: Scene
       space,
     );
   }
-  // Long lines are nearly straight. Short ones bow inwards, past the marks in between.
+  // Long lines are nearly straight. Short ones bow inwards, past the nodes in between.
   if (inner === 0) layout.bend = (a, b) => between(between(a, b, 0.5), centre, distance(a, b) < down ? 0.35 : 0.2);
-  // Otherwise a line across the middle would seem to pass through the mark there.
+  // Otherwise a line across the middle would seem to pass through the node there.
   else
     layout.bend = (a, b) => {
       const middle = between(a, b, 0.5);
@@ -79,7 +79,7 @@ export function columns({ marks: nodes, axis = [], arrows }: ShownScene, layout:
   return arrows;
 }
 
-/** A row for each mark, or a block of dots if they are too many. */
+/** A row for each node, or a block of dots if they are too many. */
 function placeBlock(nodes: readonly ShownNode[], corner: Point, size: Point, layout: SceneLayout): void {
   const isList = nodes.length * 2 <= size.y;
   const space = Math.max(
@@ -93,7 +93,10 @@ function placeBlock(nodes: readonly ShownNode[], corner: Point, size: Point, lay
   }
 }
 
-/** From the top: the members of each lane, its head, the messages between heads, and what each head holds. */
+/**
+ * From the top: the members of each lane, its head, the messages between heads, and what each head
+ * holds.
+ */
 export function lanes({ marks: nodes, arrows }: ShownScene, layout: SceneLayout): readonly Arrow[] {
   const { width, height, isGrid } = layout.viewport;
   const heads = nodes.filter(({ shape }) => shape === 'square');
@@ -101,7 +104,8 @@ export function lanes({ marks: nodes, arrows }: ShownScene, layout: SceneLayout)
   const each = width / heads.length;
   const pitch = isGrid ? 2 : 2.6;
   const top = Math.min(2 * Math.floor(height * 0.18), pitch * Math.max(0, ...members.map(({ length }) => length)));
-  // On the page, heads without members have more room: each stands in the middle of its lane, below its label.
+  // In the web UI, heads without members have more space: each is centred in its lane, below its
+  // label.
   const isWide = !isGrid && heads.length === nodes.length && heads.length <= 6;
   const headY = top + (isWide ? 6 : isGrid ? 1 : 3);
   const usualHeight = height < 44 ? 2 : isGrid ? 4 : height / 14;
@@ -144,7 +148,7 @@ export function lanes({ marks: nodes, arrows }: ShownScene, layout: SceneLayout)
   return arrows.filter((arrow) => !isAcross(arrow));
 }
 
-/** The copies of one multicast, with its words above the longest line, or on it. */
+/** Draws the copies of one multicast, with their text above or on the longest arrow. */
 function drawRow(arrows: readonly Arrow[], y: number, rowHeight: number, layout: SceneLayout): void {
   const [{ from, words, isWrong }] = arrows;
   const xOf = (process: number) => layout.findNode(process)?.x ?? 0;

@@ -1,4 +1,4 @@
-/** What the signs and words of a scene mean, for both screens. */
+/** The legend and the tones of a scene, and helpers for rich text. Both UIs use them. */
 import type { RichText, Scene, SceneCell, SceneLink, SceneNode, SceneTone } from '../../sim/index.ts';
 
 export const plainText = (words: RichText) => words.map((each) => (typeof each === 'string' ? each : each[0])).join('');
@@ -46,7 +46,7 @@ export type LegendEntry = { readonly word: string } & (
   | { readonly text: string }
 );
 
-/** The signs that the scene has now. Unusual ones come first, because a narrow screen cuts the list. */
+/** The symbols that the scene uses now. Rare ones come first, because a narrow UI cuts the list. */
 export function buildLegend({ marks: nodes, links = [] }: Scene): readonly LegendEntry[] {
   const kinds = new Set(nodes.flatMap(({ cells = [] }) => cells.map(({ kind }) => kind)));
   const different = [...new Map(nodes.map((node) => [node.word ?? '', node]))].map(([word, node]) => ({ word, node }));

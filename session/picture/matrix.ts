@@ -1,4 +1,4 @@
-/** A row of cells for each mark. Where there is no room for all, a cell stands for several. */
+/** A row of cells for each node. Where there is no room for all, a cell stands for several. */
 import type { Arrow, SceneCell } from '../../sim/index.ts';
 import { CELLS } from './legend.ts';
 import type { ShownScene } from './scene.ts';
@@ -53,7 +53,7 @@ export function matrix({ marks: nodes, axis = [], arrows }: ShownScene, layout: 
   return arrows;
 }
 
-/** Groups of neighbours, at most `most`. Important items stay alone. */
+/** Forms at most `limit` groups of neighbours. Important items get a group of their own. */
 function groupNeighbours<T>(
   items: readonly T[],
   limit: number,

@@ -1,4 +1,7 @@
-/** A scene with places: what a painter draws. A letter is 1 wide and 2 high, on both screens. */
+/**
+ * A scene with coordinates, ready to be painted. In both UIs, a character is 1 unit wide and 2
+ * units high.
+ */
 import type { Address, RichText, SceneCell, SceneTone } from '../../sim/index.ts';
 import { plainText } from './legend.ts';
 import type { ShownNode } from './scene.ts';
@@ -11,7 +14,7 @@ export interface Point {
 export interface Viewport {
   readonly width: number;
   readonly height: number;
-  /** A terminal: signs and letters fill whole cells. */
+  /** True in a terminal, where symbols and characters fill whole cells. */
   readonly isGrid: boolean;
   readonly widthOf: (text: string) => number;
 }
@@ -22,7 +25,7 @@ export interface PlacedNode extends Point {
   readonly size: number;
   /** The distance to its neighbours. */
   readonly space: number;
-  /** The direction in which its label stands. */
+  /** The direction from the node to its label. */
   readonly side: Point;
 }
 
@@ -37,7 +40,7 @@ export interface Stroke {
   readonly ends?: readonly [Address, Address];
 }
 
-/** `align`: the share of its width that lies left of its place. */
+/** `align`: the share of its width that lies left of `x`. */
 export interface PlacedText extends Point {
   readonly words: RichText;
   readonly align: number;
@@ -51,7 +54,7 @@ export class SceneLayout {
   readonly texts: PlacedText[] = [];
   readonly cells: (Point & SceneCell & { readonly size: number; readonly tone: SceneTone })[] = [];
   ring: (Point & { readonly radius: number }) | null = null;
-  /** Where a line between two marks bends. */
+  /** Where a line between two nodes bends. */
   bend = (from: PlacedNode, to: PlacedNode): Point => between(from, to, 0.5);
   private readonly byProcess = new Map<Address | undefined, PlacedNode>();
   private readonly taken = new Set<number>();
@@ -76,7 +79,7 @@ export class SceneLayout {
     this.reserve(this.snap(at), Math.max(0.5, size));
   }
 
-  /** The same with all places further apart. Signs and words keep their size. */
+  /** A copy with scaled coordinates. Symbols and texts keep their size. */
   zoom(scale: number): SceneLayout {
     const { viewport, ring } = this;
     const layout = new SceneLayout({ ...viewport, width: viewport.width * scale, height: viewport.height * scale });
@@ -98,21 +101,23 @@ export class SceneLayout {
     return this.byProcess.get(process);
   }
 
-  /** The way of a message; null if one of the two is not drawn. */
+  /** The path of a message; null if the sender or the receiver is not drawn. */
   route(from: Address, to: Address): Curve | null {
     const [a, b] = [this.findNode(from), this.findNode(to)];
     return a === undefined || b === undefined || a === b ? null : [a, this.bend(a, b), b];
   }
 
-  /** No text will cover this place. */
+  /** Keeps texts away from this area. */
   reserve({ x, y }: Point, radius: number): void {
     for (const key of coveredCells(x - radius, x + radius, y - radius, y + radius)) this.taken.add(key);
   }
 
-  /** Writes it if its place is free. @returns where it stands, or null. */
+  /**
+   * Adds a text unless it would overlap something. @returns it with its final position, or null.
+   */
   write(text: PlacedText): PlacedText | null {
     const { width, height, isGrid, widthOf } = this.viewport;
-    // The page writes all but labels in smaller type.
+    // The web UI uses a smaller font for everything except labels.
     const length = widthOf(plainText(text.words)) * (isGrid || text.isLabel ? 1 : 0.9);
     const wanted = Math.max(0, Math.min(width - length, text.x - text.align * length));
     const left = isGrid ? Math.round(wanted) : wanted;

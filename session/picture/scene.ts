@@ -1,4 +1,4 @@
-/** The scene of a moment: what the system says, completed by what is the same for all systems. */
+/** Builds the current scene: the system's own scene, plus what is the same for all systems. */
 
 import {
   type Address,
@@ -24,16 +24,19 @@ export interface ShownNode extends SceneNode {
   readonly word: string;
   readonly label: string;
   readonly tone: SceneTone;
-  /** Who gets a label first. 3: selected or explained; 2: on the way; 1: unusual; 0: if there is room. */
+  /**
+   * The priority of its label. 3: selected or explained; 2: on the route of the followed request;
+   * 1: not in its normal state; 0: only if there is space.
+   */
   readonly weight: number;
-  /** Its least radius, if a screen writes into it. */
+  /** Its minimum radius, if a UI writes inside it. */
   readonly least?: number;
 }
 
 export interface ShownScene extends Scene {
   readonly marks: readonly ShownNode[];
   readonly arrows: readonly Arrow[];
-  /** Empty before the first question. */
+  /** Empty before the first operation. */
   readonly now: RichText;
   readonly detail: RichText;
   /** A request is held or something is explained, so all else is faded. */
@@ -42,7 +45,7 @@ export interface ShownScene extends Scene {
 
 export interface SceneOptions extends Pick<SceneFocus, 'selected' | 'followed' | 'isHeld' | 'answers'> {
   readonly trace: readonly TracedMessage[];
-  /** About the property that has just broken; or empty. */
+  /** The text about a property that the latest event violated; or empty. */
   readonly violation: RichText;
   /** The processes in an open explanation; null without one. */
   readonly explained: readonly Address[] | null;
@@ -103,11 +106,14 @@ function withDefaults(
 ): { -readonly [Key in keyof ShownNode]: ShownNode[Key] } {
   const { name = '', role = '', status = 'up' } = process ?? {};
   const defaults = { shape: 'dot', state: 'up', word: role, label: name, tone: 'plain', weight: 0 } as const;
-  // For a thousand marks in each frame, this is much faster than spreading.
+  // For a thousand nodes in each frame, this is much faster than spreading.
   return Object.assign(defaults, node, node.state === 'stale' ? null : STATUS[status]);
 }
 
-/** The scene of a system without one. If its `view` is a `CircleView`, that gives the order and the links. */
+/**
+ * The scene of a system without one. If its `view` is a `CircleView`, that gives the order and the
+ * links.
+ */
 function defaultScene({ world, plan, judged }: Simulation, focus: SceneFocus, trace: readonly TracedMessage[]): Scene {
   const legs = trace.flatMap(({ from, to, kind, message: subject, event }) =>
     kind === 'loss' || event === Infinity ? [] : { from, to, kind, message: subject.kind, subject },
@@ -138,7 +144,10 @@ function describeOperation(followed: OperationRecord, isWrong: boolean, texts: T
   ];
 }
 
-/** `ana → agent, gateway ×2; gateway → node`: ana asked the agent, and twice the gateway, which asked a node. */
+/**
+ * `ana → agent, gateway ×2; gateway → node`: ana asked the agent, and twice the gateway, which
+ * asked a node.
+ */
 function describeRoute(arrows: readonly Arrow[], texts: Texts): RichText {
   const parts: { readonly from: Address; readonly text: string; readonly isBad: boolean; times: number }[] = [];
   for (const { from, to, fate, isWrong } of arrows) {

@@ -61,7 +61,9 @@ export function halt({ driver, player, feedback }: SessionContext): void {
   feedback.notify('Stopped here.');
 }
 
-/** At the target of a seek, the run is paused, and the picture follows an operation of that time. */
+/**
+ * At the target of a seek, the run is paused, and the picture follows an operation of that time.
+ */
 export function prepareSeek({ driver, follower }: SessionContext): void {
   driver.pauseIfPlaying();
   follower.release();

@@ -1,8 +1,8 @@
 /**
- * The checkpoints of one line. There are few enough to cost only a few percent of a run at full
- * speed, and enough for quick steps back. Some are spread over the whole line; when there are too
- * many, every second one of these is dropped. The most recent ones are kept as well, wherever they
- * are.
+ * The checkpoints of one timeline. There are few enough to cost only a few percent of a run at full
+ * speed, and enough for quick steps back. Some are spread over the whole timeline; when there are
+ * too many, every second one of these is dropped. The most recent ones are kept as well, wherever
+ * they are.
  */
 import type { Checkpoint } from '../../sim/index.ts';
 import { comparePositions, type Position } from './timeline.ts';
@@ -11,16 +11,16 @@ import { comparePositions, type Position } from './timeline.ts';
 const MAX_RECENT = 24;
 /** Working time between two checkpoints, at least. */
 const FIRST_INTERVAL_MS = 25;
-/** The cost limit: one part in 30 of the time, unless that would put checkpoints too far apart. */
+/** Checkpoints may cost 1/30 of the working time, unless they would be too far apart. */
 const WORK_PER_COST = 30;
 const MAX_COST_INTERVAL_MS = 200;
 
 export class Checkpoints {
-  /** Spread over the whole line. */
+  /** Spread over the whole timeline. */
   private spread: Checkpoint[] = [];
-  /** The most recently made ones, at any moment of the line. */
+  /** The most recently taken ones, wherever they are on the timeline. */
   private recent: Checkpoint[] = [];
-  /** Working time between two checkpoints that are spread over the line. */
+  /** Working time between two checkpoints that are spread over the timeline. */
   private intervalMs = FIRST_INTERVAL_MS;
   private readonly capacity: number;
   /** Working time since the last checkpoint, and since the last in `kept`. */
@@ -49,7 +49,7 @@ export class Checkpoints {
     this.costMs = this.costMs === 0 ? costMs : Math.min(costMs, 1.5 * this.costMs);
     this.keepRecent(checkpoint);
     const last = this.spread.at(-1);
-    // This part of the line was executed before, and has its checkpoints.
+    // This part of the timeline was executed before, and has its checkpoints.
     if (last !== undefined && comparePositions(positionOf(checkpoint), positionOf(last)) <= 0) return;
     if (last !== undefined && this.sinceKeptMs < this.intervalMs) return;
     this.sinceKeptMs = 0;

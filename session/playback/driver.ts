@@ -1,7 +1,6 @@
 /**
- * Plays the run by the user's clock, in slices short enough that keys are handled at once. Frames
- * come at a fixed rate, however many events there are. While the run is paused, the driver does no
- * work.
+ * Plays the run in real time, in slices short enough that input is handled at once. Frames come at
+ * a fixed rate, however many events there are. While the run is paused, the driver does no work.
  */
 import type { Clock } from '../clock.ts';
 import { type EventMarker, earliest, latest, type MarkerFilter } from './event-markers.ts';
@@ -20,7 +19,7 @@ export interface Pace {
 export type DriverReport =
   /** The run reached its end (or its beginning, when it was played backwards), and was paused. */
   | { readonly kind: 'stopped'; readonly at: 'end' | 'beginning' }
-  /** Other markers of the same event may be such as the user looks for, too. */
+  /** `which` is the filter of the search. Other markers of the same event may match it too. */
   | { readonly kind: 'found'; readonly marker: EventMarker; readonly which: MarkerFilter }
   | { readonly kind: 'nothing found'; readonly direction: 1 | -1 };
 
@@ -39,11 +38,11 @@ interface Search {
   readonly direction: 1 | -1;
   readonly which: MarkerFilter;
   readonly from: number;
-  /** Bookmarks are moments to stop at too; in order. */
+  /** The search stops at these too. They are sorted. */
   readonly bookmarks: readonly EventMarker[];
 }
 
-/** A slice of work. Waiting keys are handled after it. */
+/** The length of a slice of work. Pending input is handled after it. */
 const SLICE_MS = 8;
 const FRAME_MS = 66;
 const MAX_FRAME_MS = 400;
@@ -65,7 +64,7 @@ export class Driver {
   private frameCostMs = 0;
   private pending: (() => void) | null = null;
   private isFrameDue = false;
-  /** The next frame answers a key: it is drawn soon, whatever it costs. */
+  /** The next frame responds to input, so it is drawn soon, whatever it costs. */
   private isFrameAwaited = false;
   /** The part of a microsecond, or of an event, that is left over for the next slice. */
   private remainder = 0;
@@ -95,7 +94,9 @@ export class Driver {
     return this.pace.playing || this.player.isSeeking || this.search !== null;
   }
 
-  /** The event to which the keys so far lead. The next step counts from there. */
+  /**
+   * The target of the seek in progress, or else the current event. The next step counts from it.
+   */
   private get destinationEvent(): number {
     return this.player.destination ?? this.player.simulation.events;
   }
@@ -179,19 +180,22 @@ export class Driver {
     this.wake();
   }
 
-  /** Stops a search or a jump at the moment that it has reached. */
+  /** Stops a search or a seek where it is. */
   halt(): void {
     this.search = null;
     this.player.cancelSeek();
   }
 
-  /** Asks for a frame soon: the user waits for the answer to a key. */
+  /** Requests a frame soon, because the user waits for a response. */
   redraw(): void {
     this.isFrameAwaited = true;
     this.wake();
   }
 
-  /** Does other work after waiting keys, unless the session has ended by then. @returns what cancels it. */
+  /**
+   * Does other work after pending input, unless the session has ended by then.
+   * @returns a function that cancels it.
+   */
   defer(work: () => void): () => void {
     return this.options.clock.soon(() => {
       try {

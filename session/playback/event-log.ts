@@ -1,7 +1,7 @@
 /**
  * The latest events of a run, for the log, the space-time diagram and the inspector, and the
- * markers of the whole line. It observes the run and changes nothing. When the run goes back, later
- * entries go.
+ * markers of the whole timeline. It observes the run and changes nothing. When the run goes back,
+ * later entries go.
  */
 
 import {
@@ -40,7 +40,7 @@ export const ENTRY_KINDS = [
 
 export type EntryKind = (typeof ENTRY_KINDS)[number];
 
-/** `shown`: a flaw that the scenario expects. */
+/** `shown`: a violation that the scenario expects. */
 export type Rating = 'right' | 'wrong' | 'shown';
 
 /** One thing that happened. An event may add several entries. */
@@ -56,7 +56,7 @@ export interface LogEntry extends Position {
   /** Text from the engine or the judge. */
   readonly detail: string;
   readonly bad: boolean;
-  /** For answers and properties: ✓ or ✗; null if there is nothing to say for or against it. */
+  /** For results and properties: ✓ or ✗; null if the entry is neutral. */
   readonly rating: Rating | null;
   readonly sequence: number;
   /** Sequence number of the event that caused it, −1 for the scenario. */
@@ -86,7 +86,7 @@ export function notTrueText({ timeUs }: { readonly timeUs: number }): string {
 const NETWORK_EVENTS = new Set(['connect', 'accept', 'retransmit', 'timeout', 'held', 'failure']);
 
 export class EventLog implements StepReader {
-  /** The markers of the current line. */
+  /** The markers of the current timeline. */
   markers: EventMarkers;
   /** For the engine. */
   readonly recorder = new StepRecorder(this);
@@ -118,7 +118,7 @@ export class EventLog implements StepReader {
     return this.kept;
   }
 
-  /** The entry of a property that the latest event broke, if that is wrong or a flaw to be shown. */
+  /** The entry of a property that the latest event violated, unless that is allowed for now. */
   get justViolated(): LogEntry | undefined {
     const { event } = this.position();
     const latest = this.kept.slice(this.kept.findLastIndex((entry) => entry.event !== event) + 1);
@@ -146,8 +146,8 @@ export class EventLog implements StepReader {
   }
 
   /**
-   * Called when the run goes to another moment.
-   * @param shared up to here, the entries belong to the past of the new moment too.
+   * Called when a checkpoint is restored.
+   * @param shared up to here, the entries are valid for the new position too.
    */
   moveTo(position: Position, shared: Position): void {
     const { kept } = this;
@@ -222,7 +222,7 @@ export class EventLog implements StepReader {
   }
 
   private onProperty({ name, holds, message }: FactOf<'property'>): void {
-    // A property that holds at its first check is no news.
+    // A property that holds at its first check gets no marker.
     const isFirst = this.simulation === null || this.simulation.events === 0;
     const now = this.now();
     if (!(isFirst && holds)) {

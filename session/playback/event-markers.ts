@@ -1,4 +1,4 @@
-/** The moments that a user may want to go to: faults, violations, bookmarks, operations. */
+/** The events that a user may want to go to: faults, violations, bookmarks, operations. */
 import type { Expectation, OperationRecord } from '../../sim/index.ts';
 import { classifyGap, type GapMeaning, type RunSoFar } from '../../sim/report/requirement.ts';
 import { comparePositions, type Position } from './timeline.ts';
@@ -12,7 +12,7 @@ export type EventMarker =
   | (At<'begun'> & { readonly process: number; readonly operation: unknown })
   | (At<'ended'> & { readonly record: OperationRecord; readonly good: boolean });
 
-/** A property has become false or true, or the system broke a rule. */
+/** A property has become false or true, or the system violated the contract. */
 export type PropertyMarker = At<'violated' | 'restored'> & {
   readonly label: string;
   readonly why: string | null;
@@ -34,7 +34,7 @@ const MIN_KEPT = 4096;
 const START: RunSoFar = { nowUs: 0, finished: false, lastDisturbanceUs: null };
 
 /**
- * The markers of a line, in order, up to the furthest event that was executed. Events that are
+ * The markers of a timeline, in order, up to the furthest event that was executed. Events that are
  * executed again add none. Chapters and operations are kept apart, so that many operations drop no
  * fault.
  *
@@ -46,7 +46,7 @@ export class EventMarkers {
   private readonly added: EventMarker[] = [];
   private readonly operations: EventMarker[] = [];
   private completeUpTo: Position = { event: -1, injections: 0 };
-  /** The line as far as it was executed. */
+  /** The timeline as far as it was executed. */
   private run = START;
 
   constructor(expect: readonly Expectation[] = []) {
@@ -58,7 +58,7 @@ export class EventMarkers {
     if (comparePositions(upTo, this.completeUpTo) > 0) this.completeUpTo = upTo;
   }
 
-  /** Call this when the run has come to a moment, which the line may already know. */
+  /** Call this when the run has advanced. Times that were observed before are ignored. */
   observe({ nowUs, finished, lastDisturbanceUs }: RunSoFar): void {
     if (!this.run.finished && nowUs >= this.run.nowUs) this.run = { nowUs, finished, lastDisturbanceUs };
   }
@@ -133,7 +133,10 @@ export class EventMarkers {
     return found;
   }
 
-  /** All markers of an event. A wrong answer comes before the property that it breaks: it says more. */
+  /**
+   * All markers of an event. A wrong result comes before the property that it violates, because it
+   * is more specific.
+   */
   at(event: number, filter: MarkerFilter): readonly EventMarker[] {
     return [...this.operations, ...this.chapters].filter(
       (marker) => marker.event === event && matchesFilter(marker, filter),
@@ -153,7 +156,7 @@ export class EventMarkers {
   }
 }
 
-/** `failed`: as `wrong`, without the flaws that the scenario expects. */
+/** `failed`: as `wrong`, without the violations that the scenario expects. */
 export type MarkerFilter = 'all' | 'chapters' | 'faults' | 'wrong' | 'failed';
 
 function matchesFilter(marker: EventMarker, filter: MarkerFilter): boolean {
@@ -163,18 +166,18 @@ function matchesFilter(marker: EventMarker, filter: MarkerFilter): boolean {
   return isWrong(marker) && (filter === 'wrong' || !('meaning' in marker) || marker.meaning === 'wrong');
 }
 
-/** Whether it is a wrong answer, or a property that should not break, or that breaks as expected. */
+/** Whether it is a wrong result, or a violation of a property, whether expected or not. */
 export function isWrong(marker: EventMarker): boolean {
   if (marker.kind === 'ended') return !marker.good && marker.record.judgement?.verdict !== 'aborted';
   return 'meaning' in marker && marker.meaning !== 'allowed';
 }
 
-/** The earlier of two markers; the first one if both are at the same moment. */
+/** The earlier of two markers; the first one if both are at the same position. */
 export function earliest(a: EventMarker | null | undefined, b: EventMarker | null | undefined): EventMarker | null {
   return a && b ? (comparePositions(b, a) < 0 ? b : a) : (a ?? b ?? null);
 }
 
-/** The later of two markers; the first one if both are at the same moment. */
+/** The later of two markers; the first one if both are at the same position. */
 export function latest(a: EventMarker | null | undefined, b: EventMarker | null | undefined): EventMarker | null {
   return a && b ? (comparePositions(b, a) > 0 ? b : a) : (a ?? b ?? null);
 }

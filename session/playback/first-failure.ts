@@ -11,13 +11,13 @@ const SLICE = 10_000;
 type YieldControl = () => Promise<void>;
 
 export interface FirstFailure {
-  /** A wrong answer, or a property that made an expectation fail. */
+  /** A wrong result, or a property that made an expectation fail. */
   readonly failed: EventMarker | null;
-  /** The same, or an earlier flaw that the scenario expects. */
+  /** The same, or an earlier violation that the scenario expects. */
   readonly any: EventMarker | null;
 }
 
-/** It stops at a wrong answer, which so comes before deadlines that are missed later. */
+/** Stops at the first wrong result, so a deadline that is missed later does not count. */
 export async function findFirstFailure(
   player: Player,
   turn: YieldControl,
@@ -34,8 +34,8 @@ export async function findFirstFailure(
 }
 
 /**
- * Where a property broke: where an expectation failed because of it, or else where it first became
- * false. A property that has not become true yet has not broken, but it may stay so.
+ * Where a property was violated: where an expectation failed because of it, or else where it first
+ * became false. That it is false at time 0 counts only if nothing else is found.
  */
 export async function findFirstViolation(
   player: Player,
@@ -55,7 +55,7 @@ export async function findFirstViolation(
   return objected ?? first;
 }
 
-/** @param look says whether that is enough. */
+/** @param isDone called after each slice; true ends the run early. */
 async function playToEnd(player: Player, turn: YieldControl, look: () => boolean): Promise<void> {
   for (let isOver = false; !isOver; await turn()) {
     const isAtEnd = player.forward(Infinity, SLICE) < SLICE;

@@ -10,9 +10,10 @@ export interface Edits {
 }
 
 /**
- * The text of a scenario that gives this line of the run. Comments and order of the file are kept.
+ * The text of a scenario that gives this timeline of the run. Comments and order of the file are
+ * kept.
  * @param edits the run's changes to the file; they become part of the text.
- * @param between injections that struck between two events.
+ * @param between injections that were applied between two events.
  * @throws Error for an injection that a scenario cannot express.
  */
 export function branchScenario(
@@ -45,7 +46,7 @@ export function branchScenario(
   return document.toString({ lineWidth: 0 });
 }
 
-/** An edit of a text that an alias repeats must not change the other places. */
+/** Replaces YAML aliases by copies, so that an override changes only one occurrence. */
 function writeOutAliases(document: Document): void {
   visit(document, {
     Alias: (_, alias) => alias.resolve(document)?.clone() as Node | undefined,

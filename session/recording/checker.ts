@@ -3,7 +3,7 @@ import type { Plan } from '../../sim/index.ts';
 import type { Recording } from '../../sim/recording/recording.ts';
 import { type Divergence, divergenceLines, Replay } from '../../sim/recording/replay.ts';
 
-/** Events between two looks at the clock. */
+/** The clock is read after this many events. */
 const BATCH = 64;
 
 export class ReplayChecker {

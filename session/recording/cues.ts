@@ -1,22 +1,22 @@
-/** What a recording keeps of a line: the user's changes and bookmarks, in order. */
+/** What a recording keeps of a timeline: the user's changes and bookmarks, in order. */
 import type { BookmarkText, Cue } from '../../sim/recording/recorder.ts';
 import type { EventMarker } from '../playback/event-markers.ts';
 import { comparePositions, lastCommonPosition, type Position, type Timeline } from '../playback/timeline.ts';
 
-/** A moment that the user has marked. */
+/** A position that the user has marked. */
 export type Bookmark = EventMarker & {
   readonly kind: 'bookmark';
   /** Cues are compared by the identity of this object. */
   readonly text: BookmarkText;
 };
 
-/** A bookmark and the line that it was set on. */
+/** A bookmark and the timeline that it was set on. */
 export interface PlacedBookmark {
   readonly timeline: Timeline;
   readonly marker: Bookmark;
 }
 
-/** The bookmarks on a line, in order, including those from before it branched off. */
+/** The bookmarks on a timeline, in order, including those from before it branched off. */
 export function bookmarksOn(timeline: Timeline, bookmarks: readonly PlacedBookmark[]): readonly Bookmark[] {
   return bookmarks
     .filter(({ timeline: own, marker }) => comparePositions(marker, lastCommonPosition(own, timeline)) <= 0)
@@ -27,12 +27,13 @@ export function bookmarksOn(timeline: Timeline, bookmarks: readonly PlacedBookma
 /** @param seen the furthest position that was executed. Nothing after it is recorded. */
 export function collectCues(timeline: Timeline, bookmarks: readonly Bookmark[], seen: Position): readonly Cue[] {
   const injections = timeline.injections.map(({ afterEvent, action, label, atUs = 0 }, index): PositionedCue => {
-    // After the previous injection, and before the next moment.
+    // The half sorts it between the positions before and after the injection.
     const position = { event: afterEvent, injections: index + 0.5 };
     return { position, cue: { event: afterEvent, us: atUs, inject: action, label } };
   });
   const remarks = bookmarks.map((marker): PositionedCue => {
-    // An injection strikes at the time of the last event, so a bookmark before it has that time too.
+    // An injection is applied at the time of the last event, so a bookmark before it has that time
+    // too.
     const isFollowed = timeline.injections
       .slice(marker.injections)
       .some(({ afterEvent, atUs }) => afterEvent === marker.event && atUs === undefined);

@@ -1,4 +1,4 @@
-/** The data of the run in a page that `page` wrote; null for any other text. */
+/** The data of the run in an HTML file from the command `page`; null for any other text. */
 export function extractEmbeddedRun(text: string): unknown {
   if (!text.startsWith('<!doctype html>')) return null;
   const [, run] = /<script type="application\/json" id="run">(.*?)<\/script>/s.exec(text) ?? [];

@@ -1,6 +1,6 @@
 /**
- * A page that stands alone has one run. So its catalogues need only that run's titles and lessons.
- * The command `page` and the page's own "save" both use this.
+ * An exported HTML file has one run, so its translations need only that run's titles and lessons.
+ * The command `page` and "save" in the web UI both use this.
  */
 
 interface Run {
@@ -10,7 +10,7 @@ interface Run {
 
 const TRANSLATION_SCRIPT = /(<script type="application\/json" id="language-[\w-]+">)(.*?)(?=<\/script>)/g;
 
-/** @param html a page, or the part of it with the catalogues. */
+/** @param html an HTML file, or the part of it with the translations. */
 export function pruneTranslations(html: string, { scenario, recording }: Run): string {
   const source = normalize(`${scenario.text} ${recording ?? ''}`);
   const used = (section: object) =>

@@ -1,6 +1,6 @@
 /**
- * The recordings of a session: the one that is made and the one that is played. Each has its own
- * simulation, which follows the run on the screen in slices short enough that keys are handled at
+ * The recordings of a session: the one that is written and the one that is replayed. Each has its
+ * own simulation, which follows the visible run in slices short enough that input is handled at
  * once.
  */
 import type { Plan } from '../../sim/index.ts';
@@ -55,7 +55,7 @@ export interface RecordingSessionOptions {
   readonly player: Player;
   readonly clock: Clock;
   readonly bookmarks: () => readonly PlacedBookmark[];
-  /** Whether the run on the screen needs all the time it can get. */
+  /** Whether the visible run needs all the processor time that it can get. */
   readonly isBusy: () => boolean;
   readonly onEvent: (event: RecordingEvent) => void;
   readonly fail: (error: unknown) => void;
@@ -67,7 +67,7 @@ const BUSY_GAP_MS = 12;
 
 export class RecordingSession {
   readonly files: RecordingFiles;
-  /** The line of the recording that is played, or null. */
+  /** The timeline of the recording that is played, or null. */
   readonly timeline: Timeline | null;
   /** The bookmarks of the recording that is played, in order. */
   readonly stops: readonly Bookmark[];
@@ -115,7 +115,9 @@ export class RecordingSession {
     return this.checker?.replay ?? null;
   }
 
-  /** A file for a recording of the current line: the one that is written now, or a free name. */
+  /**
+   * A file for a recording of the current timeline: the one that is written now, or a free name.
+   */
   freeName(scenarioFile: string): string {
     if (this.writer !== null) return this.writer.path;
     const { timeline } = this.options.player;
@@ -127,7 +129,7 @@ export class RecordingSession {
     }
   }
 
-  /** Records the current line into a file, from the start of the run. */
+  /** Records the current timeline into a file, from the start of the run. */
   record(path: string, mayReplace: boolean): Refusal | null {
     if (this.writer?.path === path) return null;
     try {
@@ -145,7 +147,7 @@ export class RecordingSession {
     return null;
   }
 
-  /** A recording of the current line, as far as it was shown. */
+  /** A recording of the current timeline, as far as it was shown. */
   recordingSoFar(): Recording {
     const { cues, seen } = this.executedPart();
     const recorder = new BranchRecorder(this.options.plan, this.files.origin);
@@ -178,7 +180,7 @@ export class RecordingSession {
    */
   finish(how: EndReason): Recording | null {
     if (this.isOver) return null;
-    // A script may quit before the frame of its last jump.
+    // A script may quit before the frame of its last seek.
     this.update();
     this.isOver = true;
     this.pending?.cancel();
@@ -207,7 +209,7 @@ export class RecordingSession {
     return how === 'stopped' && player.hasRunToEnd(player.timeline) ? 'complete' : how;
   }
 
-  /** The furthest position on the current line, and what the user did up to there. */
+  /** The furthest position on the current timeline, and what the user did up to there. */
   private executedPart(): { readonly cues: readonly Cue[]; readonly seen: ReturnType<Player['furthestPosition']> } {
     const { player, bookmarks } = this.options;
     const { timeline } = player;
@@ -274,7 +276,7 @@ export class RecordingSession {
 
 const NO_CUES = { injections: [], bookmarks: [] };
 
-/** Converts the injections and bookmarks of a recording to those of a line. */
+/** Converts the injections and bookmarks of a recording to those of a timeline. */
 export function readCues(
   { moments }: Recording,
   plan: Plan,

@@ -1,7 +1,8 @@
 /**
- * Writes the recording of a session while the session goes on. A second simulation, the retake,
- * follows the run on the screen. The file is written every few seconds, and at once after the user
- * did something. So it is always a valid recording of nearly the whole session, however that ends.
+ * Writes the recording of a session while the session goes on. A second simulation, in a
+ * `BranchRecorder`, follows the visible run. The file is written every few seconds, and at once
+ * after the user did something. So it is always a valid recording of nearly the whole session,
+ * however that ends.
  */
 import type { Plan } from '../../sim/index.ts';
 import { BranchRecorder } from '../../sim/recording/branch-recorder.ts';
@@ -23,7 +24,7 @@ export interface RecordingWriterOptions {
 
 /** If the process is killed, at most the last two seconds are lost. */
 const FLUSH_MS = 2_000;
-/** Events between two looks at the clock. */
+/** The clock is read after this many events. */
 const BATCH = 64;
 
 export class RecordingWriter {
@@ -32,7 +33,7 @@ export class RecordingWriter {
   problem: string | null = null;
   private readonly options: RecordingWriterOptions;
   private recorder: BranchRecorder;
-  /** The retake has reached at least the end of the file, so writing it loses nothing. */
+  /** The recorder has reached at least the end of the file, so writing loses nothing. */
   private isAhead = true;
   private isChanged = false;
   /** The user did something that is not in the file yet. */
@@ -49,7 +50,7 @@ export class RecordingWriter {
     options.target.write(this.recorder.recording('unfinished'));
   }
 
-  /** Sets what the recording must contain: a line, up to the last event that was shown. */
+  /** Sets what the recording must contain: a timeline, up to the last event that was shown. */
   setTarget(cues: readonly Cue[], event: number): void {
     if (event === this.target.event && isSameList(cues, this.target.cues)) return;
     if (!isSameList(cues, this.target.cues)) this.isUrgent = true;
@@ -78,7 +79,7 @@ export class RecordingWriter {
     const isNow = nowMs >= this.nextMs || (this.isUrgent && !this.isBehind);
     if (!this.isChanged || !this.isAhead || !isNow) return;
     this.nextMs = nowMs + FLUSH_MS;
-    // A failed write is tried again at the usual time.
+    // A failed write is retried after the normal interval.
     this.isUrgent &&= this.isBehind;
     this.write(this.recorder.recording('unfinished'));
     this.isChanged = this.isBehind || this.problem !== null;

@@ -1,4 +1,4 @@
-/** Finds where two lines of a run first differ. */
+/** Finds where two timelines of a run first differ. */
 
 import { formatNumber, formatValue } from '../../sim/base/format.ts';
 import type { ObservedEvent } from '../../sim/index.ts';
@@ -10,14 +10,14 @@ import type { Texts } from './texts.ts';
 
 export interface Difference {
   readonly lines: readonly [string, string];
-  /** The last event that both lines have. */
+  /** The last event that both timelines have. */
   readonly lastCommonEvent: number;
   readonly lastCommonUs: number;
-  /** For each line, the user's changes after that event. */
+  /** For each timeline, the user's changes after that event. */
   readonly injected: readonly [readonly string[], readonly string[]];
-  /** How many events after it are the same in both lines, as a sentence. */
+  /** How many events after it are the same in both timelines, as a sentence. */
   readonly same: string;
-  /** The first event that differs, on each line; null if all compared events are the same. */
+  /** The first event that differs, on each timeline; null if all compared events are the same. */
   readonly first: readonly [EventText | null, EventText | null] | null;
   /** The numbers that differ at the end of the compared part. */
   readonly numbers: readonly { readonly name: string; readonly values: readonly [string, string] }[];
@@ -33,7 +33,9 @@ export interface EventText {
 /** The comparison stops after this many events, so that the user hardly has to wait. */
 const MAX_EVENTS = 20_000;
 
-/** Executes both lines from their last common event. The player then returns to where it was. */
+/**
+ * Executes both timelines from their last common event. The player then returns to where it was.
+ */
 export function compareTimelines(player: Player, a: Timeline, b: Timeline, texts: Texts): Difference {
   const here = player.currentTarget();
   const shared = lastCommonPosition(a, b);

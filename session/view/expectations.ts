@@ -1,4 +1,4 @@
-/** What the screens show of the expectations: the results of the report, as they are now. */
+/** What the UIs show of the expectations: the results of the report, as they are now. */
 import { type Expectation, formatDuration, type Simulation } from '../../sim/index.ts';
 import type { RunStatistics } from '../../sim/report/metrics.ts';
 import { expectsViolation, type RequirementStatus } from '../../sim/report/requirement.ts';
@@ -7,11 +7,11 @@ import type { Rating } from '../playback/event-log.ts';
 
 export interface ExpectationStatus {
   readonly text: string;
-  /** `shown`: a flaw that the scenario expects. Null while it is open. */
+  /** `shown`: a violation that the scenario expects. Null while it is open. */
   readonly rating: Rating | null;
   /** A few words: since when it holds, or what is missing. */
   readonly note: string;
-  /** The property or rule whose break "why?" can explain, if it is about one. */
+  /** The property or contract rule whose violation "why?" can explain, if it is about one. */
   readonly property: string | null;
 }
 
@@ -21,7 +21,7 @@ export function listExpectationStatuses(simulation: Simulation, numbers: RunStat
     ({ text, subject, requirement, standing, brief, couldNotFail }, index) => {
       const isShown = expectsViolation(requirement);
       return {
-        // "no zombie: violated" would read like a mistake.
+        // "no zombie: violated" would read like a failure.
         text: isShown ? text.replace(/: .*$/, '') : describeExpectation(simulation.plan.expect[index]),
         rating: isShown && RATINGS[standing] === 'right' ? 'shown' : RATINGS[standing],
         property: requirement === 'bounds' || requirement === 'sometimes' ? null : subject,
@@ -41,7 +41,10 @@ export function listExpectationStatuses(simulation: Simulation, numbers: RunStat
   ];
 }
 
-/** A deadline as a time of the run: "stable within 1m30s of 1m10s" is for those who write scenarios. */
+/**
+ * States a deadline as a time of the run. The scenario's "stable within 1m30s of 1m10s" is hard to
+ * read.
+ */
 function describeExpectation({ text, subject, requirement }: Expectation): string {
   if (!('since' in requirement)) return text;
   const { kind, since, withinUs } = requirement;

@@ -1,4 +1,7 @@
-/** "Why?" in a session: which question a marker asks, and an explanation that grows while the user reads it. */
+/**
+ * "Why?" in a session. The explanation is computed in the background, and grows while the user
+ * reads it.
+ */
 
 import { eventBudget } from '../../sim/hunt/time-limit.ts';
 import type { Address } from '../../sim/index.ts';
@@ -18,7 +21,7 @@ import type { Player } from '../playback/player.ts';
 
 export interface ExplanationView extends Omit<Found, 'steps'> {
   readonly steps: readonly { readonly entry: LogEntry; readonly text: string }[];
-  /** Those concerned; a screen can hide the others. Those of the sentences come first. */
+  /** The processes involved; a UI can hide the others. Those named in the sentences come first. */
   readonly processes: readonly Address[];
 }
 
@@ -33,7 +36,7 @@ export function questionAt(marker: EventMarker): WhyQuestion | null {
 
 /** Events for all re-runs together. */
 const BUDGET = 1_500_000;
-/** Pauses of the work, a millisecond or two apart, before the screen gets its turn. */
+/** Steps of the search, of a millisecond or two each, before the UI gets its turn. */
 const SLICE = 20;
 
 export class Explainer {
@@ -51,7 +54,7 @@ export class Explainer {
     this.driver = driver;
   }
 
-  /** Explains the player's moment. The opening needs no re-run, so it is there at once; the rest comes meanwhile. */
+  /** Explains the current event. The first sentences need no replay, so they are there at once. */
   ask(question: WhyQuestion): void {
     const { simulation, timeline } = this.player;
     this.dismiss();
@@ -65,7 +68,7 @@ export class Explainer {
       if (found !== undefined) this.driver.wake();
       if (found?.isFinal !== true) this.stop = this.driver.defer(turn);
     };
-    // The session asks for its frame after this call. So the work lets one turn pass, and the frame comes first.
+    // The session requests its frame after this call. Deferring twice lets that frame come first.
     this.stop = this.driver.defer(() => {
       this.stop = this.driver.defer(turn);
     });
@@ -78,14 +81,17 @@ export class Explainer {
     this.tried = 0;
   }
 
-  /** Whether the run stands at the moment that is explained. */
+  /** Whether the run is at the event that is explained. */
   get isAtExplained(): boolean {
     return (
       this.asked?.timeline === this.player.timeline.id && this.asked.question.event === this.player.simulation.events
     );
   }
 
-  /** Goes to the moment before a cause, by default the next one. @returns the change that leaves it out. */
+  /**
+   * Seeks to just before a cause, by default the next one.
+   * @returns the intervention that removes it.
+   */
   goBefore(cause: number | undefined): Sentence['without'] {
     const { player } = this;
     const changes = this.explanation?.sentences.flatMap(({ without }) => without ?? []) ?? [];

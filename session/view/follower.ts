@@ -1,6 +1,6 @@
 /**
- * The operation that the screen follows: from the question to the answer, and until there is
- * another one to look at.
+ * Chooses the operation that the picture follows: from its start to its result, and then until
+ * there is another one.
  */
 
 import type { OperationId, OperationRecord } from '../../sim/index.ts';
@@ -10,9 +10,9 @@ import type { Player } from '../playback/player.ts';
 import { type TracedMessage, traceRequest } from './request-trace.ts';
 import type { Texts } from './texts.ts';
 
-/** An answer stays at least this long while the run plays. */
+/** A result stays visible at least this long while the run plays. */
 const ANSWER_MS = 1500;
-/** Among the last answers it looks for the followed one. */
+/** The followed operation is searched among this many ended ones. */
 const KNOWN_ANSWERS = 500;
 
 /** A request is traced through at most this many entries of the log. */
@@ -23,12 +23,15 @@ interface TracedRequest {
   readonly record: OperationRecord;
   readonly timeline: Player['timeline'];
   readonly messages: readonly TracedMessage[];
-  /** The events of its question, of each message, and of its answer. */
+  /** The events of its start, of each message, and of its end. */
   readonly events: readonly number[];
 }
 
 export class Follower {
-  /** The user holds the request. The list of answers stays as it was after this event, so that the cursor stays on it. */
+  /**
+   * Non-null while the user holds the request: the event at which the list of results is frozen, so
+   * that the cursor stays on the request.
+   */
   heldAt: number | null = null;
   private traced: TracedRequest | null = null;
   private readonly player: Player;
@@ -45,14 +48,14 @@ export class Follower {
   }
 
   /**
-   * The operation as it is now; null if there was none yet.
-   * @param isOnTheWay the run jumps to another moment, and what is on the way does not matter.
+   * The followed operation in its current state; null if there was none yet.
+   * @param isSeeking whether the run only passes through the current event.
    */
   current(isPlaying: boolean, isOnTheWay: boolean): OperationRecord | null {
     const pending = this.player.simulation.world.pending();
     const known = this.find(pending);
     if (this.heldAt !== null && (isOnTheWay || (known === null && !isPlaying))) return known;
-    // Another request would only distract from a property that has just broken.
+    // Another request would only distract from a property that was just violated.
     if (known === null && !isPlaying && this.player.log.justViolated !== undefined)
       return this.setFollowed(this.justAnswered());
     if (known === null || isOnTheWay) {
@@ -67,18 +70,18 @@ export class Follower {
     this.answeredMs ??= this.clock.now();
     const isOver = isPlaying && !this.isChosen && this.clock.now() - this.answeredMs >= ANSWER_MS;
     if (!isOver) return known;
-    // A fast answer can come between two frames, so the next operation may have ended already.
+    // A fast operation can begin and end between two frames.
     const next = pending.at(-1) ?? this.lastAnswered();
     return next === null || next.id === known.id ? known : this.setFollowed(next);
   }
 
-  /** The run jumps to another moment, so the next call of `current` looks for another operation. */
+  /** Makes the next call of `current` choose another operation. Call this before a seek. */
   release(): void {
     this.id = null;
     this.heldAt = null;
   }
 
-  /** Follows the next operation that is under way, or goes back to the last answered one. */
+  /** Follows the next pending operation, or else the one that ended last. */
   next(): OperationRecord | null {
     const pending = this.player.simulation.world.pending();
     const next = pending.find(({ id }) => this.id !== null && id > this.id) ?? pending[0] ?? this.lastAnswered();
@@ -98,7 +101,7 @@ export class Follower {
     this.setFollowed(pending !== undefined && pending.id > (answered?.id ?? -1) ? pending : answered);
   }
 
-  /** Shows this one until the user lets go, or plays beyond its answer. */
+  /** Shows this one until the user releases it, or plays beyond its end. */
   hold(record: OperationRecord, listedUpTo: number): void {
     const heldAt = this.heldAt ?? listedUpTo;
     this.setFollowed(record);
@@ -106,7 +109,7 @@ export class Follower {
     this.trace(record);
   }
 
-  /** The event of the held request's next or previous message. After the answer comes the first message again. */
+  /** The event of the held request's next or previous message. It wraps around at the end. */
   adjacentEvent(direction: 1 | -1): number {
     const now = this.player.destination ?? this.player.simulation.events;
     const { events: stops = [now] } = this.traced ?? {};
@@ -127,7 +130,10 @@ export class Follower {
     return `${index + 1} of ${trace.length}: ${texts.name(from)} → ${texts.name(to)}${kind === 'loss' ? ', lost' : ''}: ${texts.message(message)}`;
   }
 
-  /** Its messages so far. @param mayTravel whether the run may go back for those that the log does not have any more. */
+  /**
+   * The messages of an operation so far.
+   * @param maySeek whether the run may seek back for those that are no longer in the log.
+   */
   messagesSoFar(record: OperationRecord, mayTravel: boolean): readonly TracedMessage[] {
     const { log, simulation } = this.player;
     if (mayTravel && record.endUs !== null && !(log.entries[0]?.timeUs < record.startUs)) this.trace(record);
@@ -143,7 +149,7 @@ export class Follower {
     return this.traced?.record.id === id && this.traced.timeline === this.player.timeline;
   }
 
-  /** Plays the request from its question to its answer, and comes back. */
+  /** Replays the request from its start to its end, and returns to the current position. */
   private trace(record: OperationRecord): void {
     const { player } = this;
     if (this.isTraced(record)) return;

@@ -26,7 +26,10 @@ export function filterText({ nodes, kinds, words }: Filter): string {
   return parts.filter((part) => part !== '').join(' ');
 }
 
-/** Reads a filter from text, or says what is wrong with the text. Quotes keep a name with spaces together. */
+/**
+ * Reads a filter from text, or says what is wrong with the text. Quotes keep a name with spaces
+ * together.
+ */
 export function parseFilter(text: string): Filter | { readonly error: string } {
   const nodes: string[] = [];
   const kinds: EntryKind[] = [];

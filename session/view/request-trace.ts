@@ -1,4 +1,7 @@
-/** The messages of one request. They come from the log, so each arrow of a picture is a message of the run. */
+/**
+ * The messages of one request. They come from the log, so each arrow of a picture is a message of
+ * the run.
+ */
 import type { Address, Arrow, InFlight, Kinded, OperationRecord } from '../../sim/index.ts';
 import type { LogEntry } from '../playback/event-log.ts';
 
@@ -10,7 +13,7 @@ export interface TracedMessage {
   /** The event in which it arrived or was lost; Infinity while it is in flight. */
   readonly event: number;
   readonly sequence: number;
-  /** The step of its sender, by its sequence number and its place in the run. */
+  /** The event that sent it: its sequence number, and its number in the run. */
   readonly cause: number;
   readonly sentIn: number;
   /** It belongs to another request, but the answer came from it. */
@@ -87,7 +90,8 @@ function causedBy(
   const hasGap = entries[0]?.timeUs > startUs;
   for (const entry of entries) {
     const { kind, cause, sequence, operation } = entry;
-    // The first event may also set periodic timers. And a timer that another timer set is about the next in a queue.
+    // Timers of the first event may be periodic, and a timer that a timer set serves the next
+    // request in a queue. Neither belongs to this request.
     const isTimer = kind === 'timer' && own.has(cause) && own.get(cause)?.kind !== 'timer';
     const isCaused = own.has(cause) || (operation === id && (cause === startSequence || hasGap));
     if (isTimer || (isCaused && (isMessage(entry) || kind === 'network' || kind === 'failure')))
@@ -96,7 +100,10 @@ function causedBy(
   return own;
 }
 
-/** Messages that led to the answer although the request did not cause them: it waited in a queue, or answers were crossed. */
+/**
+ * Messages that led to the result although the request did not cause them: it waited in a queue, or
+ * replies were mixed up.
+ */
 function findStrays(
   end: LogEntry,
   events: ReadonlyMap<number, LogEntry>,
@@ -116,7 +123,7 @@ function findStrays(
   return chain.slice(0, first + (chain[first].kind === 'message' || chain[first].peer === issuer ? 1 : 0));
 }
 
-/** The arrows of a trail, in order. A message that was sent again has one arrow. */
+/** The arrows of a trace, in order. A message that was sent again has one arrow. */
 export function toArrows(
   trace: readonly TracedMessage[],
   isWrong: boolean,

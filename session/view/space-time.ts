@@ -1,4 +1,7 @@
-/** What a space-time diagram shows: a lane for each process, and a row for each event, the latest last. */
+/**
+ * What a space-time diagram shows: a lane for each process, and a row for each event, the latest
+ * last.
+ */
 import type { Address } from '../../sim/index.ts';
 import type { LogEntry } from '../playback/event-log.ts';
 import { type Filter, lastMatching } from './log-filter.ts';
@@ -10,7 +13,10 @@ export function latestRows(filter: Filter, { entries, texts }: ViewModel, count:
   return candidates.filter(({ process, kind }) => process >= 0 && kind !== 'network').slice(-count);
 }
 
-/** The chosen processes, then those that they talk with, then those of the latest rows. In order of address. */
+/**
+ * The chosen processes, then those that they talk with, then those of the latest rows. In order of
+ * address.
+ */
 export function chooseLanes(rows: readonly LogEntry[], chosen: readonly Address[], limit: number): readonly Address[] {
   const lanes = new Set(chosen);
   const latest = rows.toReversed();
@@ -36,8 +42,8 @@ export function busiestProcesses(
 }
 
 /**
- * Where a message was sent: the row of the event that sent it. If that has no row, it is between the
- * rows before and after.
+ * Where a message was sent: the row of the event that sent it. If that has no row, it is between
+ * the rows before and after.
  */
 export function senderRows(rows: readonly LogEntry[]): (message: Pick<LogEntry, 'cause' | 'bornUs'>) => number {
   const rowOf = new Map<number, number>();

@@ -2,7 +2,7 @@
 
 const BARS = '▁▂▃▄▅▆▇█';
 
-/** The last values as one row of bars, scaled from the least to the greatest of them; a gap where there is no number. */
+/** The values as one row of bars, scaled from their minimum to their maximum. NaN is a gap. */
 export function sparkline(values: readonly number[], columns: number): string {
   const shown = downsample(values, columns);
   const known = shown.filter((value) => !Number.isNaN(value));
@@ -17,7 +17,7 @@ export function sparkline(values: readonly number[], columns: number): string {
     .join('');
 }
 
-/** Fewer values that stand for all: the mean of each stretch. */
+/** Reduces the values to `count` means of consecutive ones. */
 export function downsample(values: readonly number[], count: number): readonly number[] {
   if (values.length <= count) return values;
   return Array.from({ length: count }, (_, i) => {

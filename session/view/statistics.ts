@@ -6,7 +6,7 @@ import { collectStatistics, type RunStatistics } from '../../sim/report/metrics.
 import type { Clock } from '../clock.ts';
 import type { Player } from '../playback/player.ts';
 
-/** The numbers of the report, at a moment of the run. */
+/** The metrics of the report, at one event of the run. */
 export interface Statistics extends RunStatistics {
   /** The number of events at which they were computed. */
   readonly event: number;
@@ -33,7 +33,7 @@ export function countAnswers({ operations }: Pick<Statistics, 'operations'>): An
   return counts;
 }
 
-/** While the run plays: how often figures are computed, and for what share of time. */
+/** While the run plays: how often statistics are computed, and for what share of time. */
 const REFRESH_MS = 400;
 const REFRESH_SHARE = 0.004;
 
@@ -52,7 +52,9 @@ export class StatisticsCache {
     this.timeline = player.timeline;
   }
 
-  /** @param isMoving whether the run plays: then figures that are a little old are good enough. */
+  /**
+   * @param isMoving whether the run plays: then statistics that are a little old are good enough.
+   */
   read(isMoving: boolean): Statistics {
     const { simulation, timeline } = this.player;
     if (this.statistics.event === simulation.events && this.timeline === timeline) return this.statistics;

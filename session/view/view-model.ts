@@ -1,4 +1,4 @@
-/** Everything that a screen shows of the run, collected at one moment. */
+/** Everything that a UI shows of the run at its current position. */
 import {
   type Address,
   formatDuration,
@@ -42,7 +42,7 @@ export interface ViewModel {
   readonly scene: ShownScene;
   /** The latest answers, the last one first. */
   readonly answers: readonly OperationRecord[];
-  /** The operation that the screen follows. */
+  /** The operation that the UI follows. */
   readonly followed: OperationRecord | null;
   /** If the user holds it: which of its messages this is. */
   readonly held: string | null;
@@ -158,7 +158,7 @@ export interface Focus extends Omit<SceneOptions, 'answers' | 'isHeld' | 'violat
   readonly listedUpTo: number;
 }
 
-/** More messages than this are counted, but not shown: no screen has room for them. */
+/** More messages than this are counted, but not shown: no UI has room for them. */
 const MAX_FLIGHTS = 600;
 const MAX_ANSWERS = 60;
 

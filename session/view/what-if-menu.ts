@@ -21,7 +21,7 @@ export interface WhatIfChoice {
   readonly does: Action | 'cut' | 'operate';
 }
 
-/** Obstacles that a selection removes. Each screen can add how to select. */
+/** Obstacles that a selection removes. Each UI can add a hint on how to select. */
 export const SELECT_NODE = 'select a node first';
 export const SELECT_MESSAGE = 'select a message first';
 

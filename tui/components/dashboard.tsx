@@ -1,4 +1,7 @@
-/** The whole screen. It depends on its props alone: the terminal, casts, documents and tests draw the same tree. */
+/**
+ * The whole screen. It depends on its props alone: the terminal, casts, documents and tests draw
+ * the same tree.
+ */
 import { Box } from 'ink';
 import { useSyncExternalStore } from 'react';
 import type { Controls } from '../controls.ts';

@@ -22,7 +22,7 @@ export interface Lane {
 /** For the time at the left. */
 const GUTTER = 11;
 const LANE_WIDTH = 8;
-/** From this width on, the rows also have words. */
+/** From this width on, each row also has a text. */
 const MIN_COLUMNS_FOR_TEXT = 60;
 
 function splitColumns({ columns }: Size): { readonly lanes: number; readonly words: number } {
@@ -178,7 +178,7 @@ export class Diagram {
     const { view } = this.props;
     const [, style] = entrySymbol(entry);
     const x = this.surface.columns - words;
-    // If the node has no column, the words must name it.
+    // If the node has no lane, the text must name it.
     const whose = this.lanes.has(entry.process) ? '' : `${view.texts.name(entry.process)}: `;
     this.surface.text(x, y, clip(whose + view.texts.entry(entry), words), entry.bad ? style : MUTED);
   }

@@ -1,4 +1,6 @@
-/** Dialogs in which the user answers or reads: a line of text, "what if?", a comparison, a message. */
+/**
+ * Dialogs in which the user answers or reads: a line of text, "what if?", a comparison, a message.
+ */
 import type { Difference } from '../../session/view/compare.ts';
 import { clockText, type ViewModel } from '../../session/view/view-model.ts';
 import { whatIfChoices } from '../../session/view/what-if-menu.ts';
@@ -137,7 +139,7 @@ export function Comparison({ difference, view, size }: OverlayProps & { readonly
   return <TextDialog title={names.join(' and ')} lines={lines} keys={CLOSE} size={size} />;
 }
 
-/** Why the run stopped: it differs from its recording, or the system broke a rule. */
+/** Why the run stopped: it differs from its recording, or the system violated the contract. */
 export function Message({ title, lines, size }: { title: string; lines: readonly string[]; size: Size }) {
   const columns = Math.max(30, Math.min(96, size.columns - 4));
   const spans = lines.flatMap((line) => {

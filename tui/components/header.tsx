@@ -1,4 +1,6 @@
-/** The top of the screen: the scenario, what happens now, the time, and how the expectations stand. */
+/**
+ * The top of the screen: the scenario, what happens now, the time, and how the expectations stand.
+ */
 
 import { Box } from 'ink';
 import type { EventMarker } from '../../session/playback/event-markers.ts';
@@ -48,7 +50,9 @@ function Title({ view, activity }: Pick<HeaderProps, 'view' | 'activity'>) {
   return <SplitRow left={left} right={[...badgeSpans(view, activity), [`seed ${seed} `, MUTED]]} />;
 }
 
-/** Which line this is, whether it is recorded, and whether it differs from what was recorded. */
+/**
+ * Which timeline this is, whether it is recorded, and whether it differs from what was recorded.
+ */
 function badgeSpans({ timeline }: ViewModel, { recording, differs }: Activity): readonly Span[] {
   const badge = (text: string, tone: 'warn' | 'bad'): Span[] => [
     [` ${text} `, inverted(style(tone))],

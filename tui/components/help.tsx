@@ -1,4 +1,6 @@
-/** Pages over the whole screen: all keys with the signs of the picture, and what the numbers mean. */
+/**
+ * Pages over the whole screen: all keys with the symbols of the picture, and what the numbers mean.
+ */
 
 import { buildLegend } from '../../session/picture/legend.ts';
 import type { ViewModel } from '../../session/view/view-model.ts';

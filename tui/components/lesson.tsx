@@ -33,7 +33,8 @@ export function Lesson(props: PanelProps) {
   const columns = Math.max(1, size.columns - 2);
   const { note: told, question: asked } = buildPage(lesson, view);
   const [above, below] = [told, asked].map((lines) => lines.flatMap((line) => wrapLine(line, columns)));
-  // The question stays in view while the note is scrolled. If it has no room itself, both are scrolled together.
+  // The question stays in view while the note is scrolled. If it has no room itself, both are
+  // scrolled together.
   const fits = below.length <= size.rows - 4;
   const [note, question] = fits ? [above, below] : [[...above, [], ...below], []];
   const rows = Math.max(1, size.rows - 1 - (question.length === 0 ? 0 : question.length + 1));

@@ -1,4 +1,6 @@
-/** All panels, by the names that `--view` takes. A new one is a file in this folder and a line here. */
+/**
+ * All panels, by the names that `--view` takes. A new one is a file in this folder and a line here.
+ */
 
 import type { ComponentType } from 'react';
 import { About } from './about.tsx';
@@ -22,7 +24,7 @@ export const PANELS: Readonly<Record<string, ComponentType<PanelProps>>> = {
   metrics: Metrics,
   inspector: Inspector,
   branches: Branches,
-  // These two stand beside the picture while there is something to tell.
+  // These two appear beside the picture while there is an explanation or a lesson.
   why: Why,
   lesson: Lesson,
 };

@@ -1,4 +1,4 @@
-/** Signs for what is right or wrong. Red is only for what is wrong. */
+/** Symbols for what is right or wrong. Red is only for what is wrong. */
 import type { Rating } from '../../session/playback/event-log.ts';
 import { BAD, GOOD, MUTED, type Style, WARN } from '../screen/style.ts';
 
@@ -7,7 +7,7 @@ export type StyledSymbol = readonly [glyph: string, style: Style];
 export const RATING_SYMBOLS: Readonly<Record<Rating, StyledSymbol>> = {
   right: ['✓', GOOD],
   wrong: ['✗', BAD],
-  // A flaw that the scenario shows is no success.
+  // A violation that the scenario expects is not shown as a success.
   shown: ['✗', WARN],
 };
 

@@ -12,7 +12,9 @@ function useTheme(): Theme {
   return useContext(ThemeContext);
 }
 
-/** One row, cut at the edge. Colours come from our theme, because those of Ink ignore `NO_COLOR`. */
+/**
+ * One row, cut at the edge. Colours come from our theme, because those of Ink ignore `NO_COLOR`.
+ */
 export function TextRow({ spans }: { readonly spans: readonly Span[] }) {
   const theme = useTheme();
   // A text without characters would have no height.
@@ -22,7 +24,7 @@ export function TextRow({ spans }: { readonly spans: readonly Span[] }) {
 interface LinesProps {
   readonly lines: readonly (readonly Span[])[];
   readonly columns: number;
-  /** The line that is reversed up to the edge, as the cursor of a list. */
+  /** The line that is shown in inverse video, as the cursor of a list. */
   readonly cursor?: number;
 }
 
@@ -55,7 +57,10 @@ export function spansWidth(spans: readonly Span[]): number {
   return spans.reduce((sum, [text]) => sum + widthOf(text), 0);
 }
 
-/** A drawing. Ink lays out empty lines and then puts the rows in their place, so it does not measure each row. */
+/**
+ * Shows a surface. Ink lays out empty lines, which are then replaced by the rows, so it does not
+ * have to measure each row.
+ */
 export function Drawing({ surface }: { readonly surface: Surface }) {
   const rows = surface.styledRows(useTheme());
   if (rows.length === 0) return null;

@@ -144,7 +144,10 @@ export function findAction(key: string): ActionName | null {
   return BY_KEY.get(key)?.action ?? null;
 }
 
-/** The same in a lesson; 'lesson stop' for its digits, and 'lesson letter' for the letters of choices. */
+/**
+ * The same in a lesson; 'lesson stop' for its digits, and 'lesson letter' for the letters of
+ * choices.
+ */
 export function findLessonAction(key: string): ActionName | null {
   if (/^[1-9]$/.test(key)) return 'lesson stop';
   if (/^[a-fA-F]$/.test(key)) return 'lesson letter';

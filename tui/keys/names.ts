@@ -1,6 +1,8 @@
 import type { Key } from 'ink';
 
-/** The names of the pressed keys. Several arrive together if a key is held down or text is pasted. */
+/**
+ * The names of the pressed keys. Several arrive together if a key is held down or text is pasted.
+ */
 export function keyNames(input: string, key: Key): readonly string[] {
   if (key.eventType === 'release') return [];
   const special = specialKey(key);

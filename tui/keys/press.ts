@@ -18,7 +18,7 @@ const EDITS: Readonly<Record<string, Edit>> = {
   'ctrl+c': 'cancel',
 };
 
-/** What acts while a page is open. */
+/** The actions that work while a help page is open. */
 const PAGE_KEYS: ReadonlySet<string> = new Set([
   'up',
   'down',
@@ -37,7 +37,10 @@ export function isReading({ overlay }: Ui): boolean {
   return overlay?.kind === 'help' || overlay?.kind === 'definitions';
 }
 
-/** What a key does now; null for nothing. @param key its name (`space`, `left`, `ctrl+c`), or the character itself. */
+/**
+ * What a key does now; null for nothing.
+ * @param key its name (`space`, `left`, `ctrl+c`), or the character itself.
+ */
 export function interpretKey(key: string, ui: Ui): UiAction | null {
   const { overlay } = ui;
   if (findAction(key) === 'suspend') return { type: 'named', name: 'suspend' };

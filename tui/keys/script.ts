@@ -5,7 +5,7 @@
  *     type node:n3    the rest of the line, character by character
  *     wait 500ms      in real time, or in the time of the cast
  *     at 10s          until the run has come to that virtual time
- *     # a remark
+ *     # a comment
  */
 import { parseDuration } from '../../sim/index.ts';
 import { nearest } from '../../sim/scenario/nearest.ts';
@@ -18,7 +18,7 @@ export type ScriptStep =
 
 export type ParsedScript =
   | { readonly ok: true; readonly steps: readonly ScriptStep[] }
-  /** One line for each mistake: `keys.txt:3: …`. */
+  /** One line for each error: `keys.txt:3: …`. */
   | { readonly ok: false; readonly problems: readonly string[] };
 
 export function parseScript(text: string, file: string): ParsedScript {

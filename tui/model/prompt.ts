@@ -1,4 +1,4 @@
-/** One line of text that the user types: editing it, and what an answer means. */
+/** A prompt for one line of text: editing it, and interpreting the input. */
 import { parse } from 'yaml';
 import type { Refusal } from '../../session/action.ts';
 import { timelineText } from '../../session/playback/timeline.ts';
@@ -94,7 +94,7 @@ export function insertText({ isProposal, ...prompt }: Prompt, text: string): Pro
   };
 }
 
-/** The result of an answer: a new state with commands, or the reason for a refusal. */
+/** The result of submitting: a new state with commands, or the reason for a refusal. */
 export type PromptResult =
   | { readonly ok: true; readonly ui: Screen; readonly commands: readonly Command[] }
   | { readonly ok: false; readonly error: string };
@@ -150,7 +150,7 @@ export function submitPrompt({ purpose, text, confirms }: Prompt, ui: Ui, view: 
   }
 }
 
-/** Shows the prompt again with the mistake. Repeating the answer may replace a file. */
+/** Shows the prompt again with the error. Submitting the same text again may replace a file. */
 export function withRefusal(prompt: Prompt, { why, fileExists = false }: Refusal): Prompt {
   const error = fileExists ? `${why}; ⏎ again replaces it` : why;
   return { ...prompt, error, confirms: prompt.text.trim() };

@@ -21,7 +21,7 @@ export interface Environment {
   readonly page: number;
   /** The path that the cursor of the inspector is on, if it can be opened or closed. */
   readonly pathAtCursor: string | null;
-  /** Whether a long jump or a search is in progress. */
+  /** Whether a long seek or a search is in progress. */
   readonly isSeeking: boolean;
   /** What the terminal can show. */
   readonly colours: Colours;
@@ -249,7 +249,7 @@ function showPanel(ui: Ui, panel: PanelName): Screen {
   return { ...ui, main, focus: main === panel ? main : home(ui), overlay: null };
 }
 
-/** The panel that has the focus while the picture is in the main place. */
+/** The panel that has the focus while the picture is the main panel. */
 function home({ lesson }: Ui): PanelName {
   return lesson === null ? 'picture' : 'lesson';
 }
@@ -272,7 +272,7 @@ function moveCursor(ui: Ui, by: number, { order, view }: Environment): Transitio
     case 'branches':
       return withoutCommands({ ...ui, branch: Math.max(0, ui.branch + Math.sign(by)) });
     case 'answers': {
-      // The run stands, or the list would move under the cursor.
+      // Pauses the run, because the list would otherwise move under the cursor.
       const answers = Math.max(0, Math.min(view.answers.length - 1, scrollOf(ui, 'answers') + by));
       return withCommands({ ...ui, scroll: { ...ui.scroll, answers } }, { kind: 'pause' });
     }
@@ -343,7 +343,7 @@ function switchTimeline(ui: Ui, timeline: number, view: ViewModel): Transition {
   return withCommands({ ...ui, message }, { kind: 'switchTo', timeline });
 }
 
-/** The line under the cursor, or the present one. */
+/** Compares with the timeline under the cursor, or else with the parent of the current one. */
 function compareWithCursor(ui: Ui, { timelines, timeline }: ViewModel): Transition {
   const isListed = ui.main === 'branches' || ui.focus === 'branches';
   const pointed = isListed ? timelines[Math.min(ui.branch, timelines.length - 1)].timeline : timeline;

@@ -1,4 +1,6 @@
-/** The terminal's own state: open panels, cursors and scroll positions. The session has the rest. */
+/**
+ * The terminal's own state: open panels, cursors and scroll positions. The session has the rest.
+ */
 
 import type { Alert, Notice, SessionState } from '../../session/state.ts';
 import { type Filter, NO_FILTER } from '../../session/view/log-filter.ts';
@@ -6,12 +8,15 @@ import type { Address } from '../../sim/index.ts';
 import type { Size } from '../screen/surface.ts';
 import type { Colours } from '../screen/theme.ts';
 
-/** A panel's name in `tui/components/panels.ts`. Each can fill the main place; those beside it depend on the size of the screen. */
+/**
+ * A panel's name in `tui/components/panels.ts`. Each can be the main panel; which are shown beside
+ * it depends on the size of the screen.
+ */
 export type PanelName = string;
 
 export interface Screen {
   readonly size: Size;
-  /** What fills the main place. */
+  /** The main panel. */
   readonly main: PanelName;
   /** Where the arrow keys go. */
   readonly focus: PanelName;
@@ -23,7 +28,7 @@ export interface Screen {
   readonly scroll: Readonly<Partial<Record<PanelName, number>>>;
   /** Paths in the inspector's tree that the user has opened or closed. */
   readonly toggled: readonly string[];
-  /** The line of the branches' list that the cursor is on. */
+  /** The cursor's index in the list of branches. */
   readonly branch: number;
   readonly overlay: Overlay | null;
   /** A short message in the footer. The next key removes it. */
@@ -35,7 +40,7 @@ export interface Screen {
   readonly isQuitting: boolean;
 }
 
-/** What panels and keys depend on, besides the moment of the run. */
+/** What panels and keys depend on, besides the view model. */
 export type Ui = Screen & Pick<SessionState, 'pace' | 'selected' | 'lesson' | 'explanation'>;
 
 export type Overlay =
@@ -52,9 +57,9 @@ export interface Prompt {
   readonly cursor: number;
   /** The text is only proposed: typing replaces it, and a space or an edit keeps it. */
   readonly isProposal?: boolean;
-  /** What was wrong with the last answer. */
+  /** What was wrong with the last input. */
   readonly error: string | null;
-  /** An answer that would replace a file. It is accepted when the user repeats it. */
+  /** An input that would replace a file. It is accepted when the user repeats it. */
   readonly confirms?: string;
 }
 

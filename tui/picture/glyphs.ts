@@ -1,4 +1,7 @@
-/** How the terminal shows the signs and tones of a scene. Without colours, the glyphs tell the same. */
+/**
+ * How the terminal shows the symbols and tones of a scene. Without colours, the glyphs tell the
+ * same.
+ */
 import { CELLS, type LegendEntry, toneOf } from '../../session/picture/legend.ts';
 import type { RichText, SceneNode } from '../../sim/index.ts';
 import { ACCENT, BAD, FAINT, GOOD, MUTED, PLAIN, type Span, WARN } from '../screen/style.ts';

@@ -1,4 +1,4 @@
-/** Paints a sheet with characters and Braille dots. */
+/** Paints the layout of a scene with characters and Braille dots. */
 
 import { plainText } from '../../session/picture/legend.ts';
 import {
@@ -50,7 +50,7 @@ export function paint(layout: SceneLayout, { flights, losses, held }: ViewModel,
   }
   for (const loss of held === null ? losses : [])
     travel(loss, loss.isOnTheWay ? 0.5 : 0.85, (at) => put(at, '×', bold(WARN)));
-  // Important marks lie on top, and keys under processes.
+  // Important nodes are painted last, and so on top. Processes cover keys.
   for (const placed of layout.nodes.toSorted(
     (a, b) => a.node.weight - b.node.weight || a.node.label.length - b.node.label.length,
   )) {
@@ -65,7 +65,7 @@ export function paint(layout: SceneLayout, { flights, losses, held }: ViewModel,
   return surface;
 }
 
-/** Lines, and the marks of a crowd. A unit of the sheet has two dots. */
+/** Draws the curves, and the nodes that are smaller than a cell. A layout unit is two dots. */
 function drawDots({ viewport, ring, strokes, nodes: placedNodes }: SceneLayout): Canvas {
   const canvas = new Canvas(viewport.width, viewport.height / 2);
   const trace = (length: number, at: (share: number) => Point, { look: style, rank, every }: typeof STROKES.normal) => {

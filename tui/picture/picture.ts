@@ -1,4 +1,4 @@
-/** The picture of any system: its scene, what stands beside it, the way of the request, and the legend. */
+/** The picture of any system: its scene, a sidebar, the route of the request, and the legend. */
 
 import { arrangeScene } from '../../session/picture/arrange.ts';
 import { buildLegend } from '../../session/picture/legend.ts';
@@ -44,7 +44,7 @@ export function drawPicture(view: ViewModel, { selected, marked, message, large 
   return surface;
 }
 
-/** Columns for what stands beside the scene. */
+/** The sidebar shows the scene's curve, list or card. 0 if there is no space for it. */
 function sidebarWidth({ scene: { form, curve, list, card } }: ViewModel, columns: number, isLarge: boolean): number {
   if (curve !== undefined) return columns < 44 ? 0 : Math.max(16, columns >> 2);
   if (list !== undefined) return columns < 104 ? 0 : 42;

@@ -1,6 +1,6 @@
 /**
- * Braille graphics: each cell has 2 × 4 dots, so that lines and circles come out fine. Dots of one cell share its colour;
- * the dot that was set last with the highest rank gives it.
+ * Braille graphics: each cell has 2 × 4 dots, so that lines and circles come out fine. Dots of one
+ * cell share its colour; the dot that was set last with the highest rank gives it.
  */
 import type { Style } from './style.ts';
 import type { Surface } from './surface.ts';
@@ -36,7 +36,10 @@ export class Canvas {
     this.styles = new Array<Style | null>(this.columns * this.rows).fill(null);
   }
 
-  /** Sets a dot; outside nothing happens. @param rank what gives its cell the colour when several share it. */
+  /**
+   * Sets a dot; outside nothing happens.
+   * @param rank what gives its cell the colour when several share it.
+   */
   dot(x: number, y: number, style: Style, rank = 0): void {
     const column = Math.floor(x);
     const row = Math.floor(y);

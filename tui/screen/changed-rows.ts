@@ -1,6 +1,9 @@
 /** Frames reach a terminal or a cast as the rows that changed. */
 
-/** Each row goes to its place. It is erased first: after a full row, that would take its last letter. */
+/**
+ * Moves the cursor to each changed row. The row is erased before it is written: erasing after a
+ * full row would remove its last character.
+ */
 export function changedRows(before: readonly string[], rows: readonly string[]): string {
   return rows.map((row, y) => (row === before[y] ? '' : `\u001b[${y + 1};1H\u001b[K${row}`)).join('');
 }
@@ -10,9 +13,9 @@ const [BEGIN, END] = ['\u001b[?2026h', '\u001b[?2026l'];
 const ERASE_SCREEN = '\u001b[2J';
 
 /**
- * A terminal for Ink with its option `debug`, which writes every frame whole. Ink can compare frames
- * itself (`incrementalRendering`), but looks for the first letter that changed in each row. That
- * takes almost as long as everything else in a frame.
+ * A terminal for Ink with its option `debug`, which writes every frame whole. Ink can compare
+ * frames itself (`incrementalRendering`), but looks for the first letter that changed in each row.
+ * That takes almost as long as everything else in a frame.
  */
 export class FrameTerminal {
   readonly stdout: NodeJS.WriteStream;

@@ -1,6 +1,6 @@
 /**
- * How a cell looks, by what it means. A picture says `bad` or `muted`, never a colour: the theme decides, and without colours
- * the glyph beside it says the same.
+ * Semantic styles. A picture says `bad` or `muted`, never a colour: the theme decides, and without
+ * colours the glyph beside it says the same.
  */
 export const TONES = [
   /** The terminal's own foreground. */
@@ -13,7 +13,7 @@ export const TONES = [
   'warn',
   'bad',
   'info',
-  /** What travels. */
+  /** Messages. */
   'message',
 ] as const;
 
@@ -31,7 +31,7 @@ export type Span = readonly [text: string, style: Style];
 
 const interned = new Map<string, Style>();
 
-/** The same look is the same object, so that neighbouring cells compare by reference. */
+/** Equal styles are the same object, so that neighbouring cells compare by reference. */
 function intern(style: Style): Style {
   const key = `${style.tone} ${style.bold} ${style.inverse}`;
   if (!interned.has(key)) interned.set(key, style);

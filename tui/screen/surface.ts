@@ -33,7 +33,10 @@ export class Surface {
     return { columns: this.columns, rows: this.rows };
   }
 
-  /** Writes a text from that cell to the right, cut at `limit` columns and at the edge; returns the column after it. */
+  /**
+   * Writes a text from that cell to the right, cut at `limit` columns and at the edge; returns the
+   * column after it.
+   */
   text(x: number, y: number, text: string, style: Style = PLAIN, limit = Infinity): number {
     const fitting = limit === Infinity ? text : clip(text, limit);
     let at = Math.floor(x);
@@ -52,7 +55,10 @@ export class Surface {
     return start;
   }
 
-  /** Writes pieces one after the other, cut together at `limit` columns or at the edge; returns the column after them. */
+  /**
+   * Writes pieces one after the other, cut together at `limit` columns or at the edge; returns the
+   * column after them.
+   */
   spans(x: number, y: number, spans: readonly Span[], limit = this.columns - x): number {
     const end = x + limit;
     let at = x;

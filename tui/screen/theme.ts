@@ -4,7 +4,7 @@ import { printable } from './width.ts';
 
 /**
  * `none` is what `NO_COLOR` asks for. `16` uses the terminal's own palette. The other two have 256
- * colours, for a dark and for a light ground.
+ * colours, for a dark and for a light background.
  */
 export type Colours = 'none' | '16' | 'dark' | 'light';
 
@@ -108,7 +108,7 @@ interface Code {
   readonly off: string;
 }
 
-/** Written as Ink writes it: Ink reads each text again, and knows one that it has written itself. */
+/** Uses the same sequences as Ink, which parses each text again and recognizes its own. */
 function escapeSequence(from: readonly Code[], to: readonly Code[]): string {
   const ended = from.filter(({ off }) => !to.some((code) => code.off === off)).reverse();
   const begun = to.filter(({ on }) => !from.some((code) => code.on === on));
