@@ -156,12 +156,12 @@ function parseFlags({
   const speed = flags.speed === undefined ? REAL_TIME : parseSpeed(flags.speed);
   if (speed === null)
     throw new DashboardError(`--speed ${flags.speed}: expected 0.1, x10, 4/s (events a second) or max`);
-  const isPlain = [flags.paused, flags.speed, flags.script, recordings?.replay].every((wish) => !wish);
+  const usesDefaults = [flags.paused, flags.speed, flags.script, recordings?.replay].every((flag) => !flag);
   return {
     introduces: atUs === null && flags.view === undefined && headerSections(scenario.head).length > 0,
     speed,
     playing: flags.paused !== true && atUs === null,
-    atUs: atUs ?? (isPlain ? openingUs(plan, limitUs) : null),
+    atUs: atUs ?? (usesDefaults ? openingUs(plan, limitUs) : null),
     main: parseMainPanel(flags.view),
     steps: parseKeyScript(flags.script),
   };
@@ -260,26 +260,26 @@ const NO_FILE: RecordingTarget = { write: () => {} };
 
 /**
  * Records the results of a function, to repeat them later.
- * @param otherwise the result when none is left.
+ * @param fallback the result when none is left.
  */
-function captureResults<Given extends readonly unknown[], Answer>(
-  act: (...given: Given) => Answer,
-  otherwise: Answer,
-): { readonly now: (...given: Given) => Answer; readonly again: (...given: Given) => Answer } {
-  const answers: (() => Answer)[] = [];
+function captureResults<Args extends readonly unknown[], Result>(
+  act: (...args: Args) => Result,
+  fallback: Result,
+): { readonly now: (...args: Args) => Result; readonly again: (...args: Args) => Result } {
+  const results: (() => Result)[] = [];
   return {
-    now(...given) {
+    now(...args) {
       try {
-        const answer = act(...given);
-        answers.push(() => answer);
-        return answer;
+        const result = act(...args);
+        results.push(() => result);
+        return result;
       } catch (error) {
-        answers.push(() => {
+        results.push(() => {
           throw error;
         });
         throw error;
       }
     },
-    again: () => (answers.shift() ?? (() => otherwise))(),
+    again: () => (results.shift() ?? (() => fallback))(),
   };
 }

@@ -57,10 +57,10 @@ export async function runOnTerminal(
   const { stdin, stdout } = terminal;
   const frames = new FrameTerminal(stdout);
   let leave: (ending: Ending) => void = () => {};
-  let breakOff: (error: unknown) => void = () => {};
+  let abort: (error: unknown) => void = () => {};
   const left = new Promise<Ending>((resolve, reject) => {
     leave = resolve;
-    breakOff = reject;
+    abort = reject;
   });
   const handOver = createRef<SuspendTerminal>();
   const controls = new Controls({
@@ -69,9 +69,9 @@ export async function runOnTerminal(
     // React would draw a little later, and the driver could not measure how long a frame takes.
     changed: () => ink?.rerender(screen),
     // The window may have another size after it.
-    suspend: () => void suspend(handOver.current, stdout).then(onResize, breakOff),
+    suspend: () => void suspend(handOver.current, stdout).then(onResize, abort),
     quit: () => leave('quit'),
-    fail: breakOff,
+    fail: abort,
   });
   const { session } = controls;
   const keyRecorder = new KeyRecorder(session, () => options.clock.now());
@@ -91,7 +91,7 @@ export async function runOnTerminal(
     finishQuietly(session);
     ink?.unmount();
   };
-  const screen = <Screen controls={controls} onKey={catchErrors(onKey, breakOff)} handOver={handOver} />;
+  const screen = <Screen controls={controls} onKey={catchErrors(onKey, abort)} handOver={handOver} />;
   let ink: Instance | null = null;
   let stopScript = () => {};
   try {
@@ -103,9 +103,9 @@ export async function runOnTerminal(
     for (const stream of [stdout, stdin]) stream.on('error', onHangUp);
     for (const [signal, handler] of handlers) process.on(signal, handler);
     process.on('exit', onExit);
-    ink.waitUntilExit().then(() => leave('quit'), breakOff);
+    ink.waitUntilExit().then(() => leave('quit'), abort);
     if (start.atUs !== null) session.driver.seekTime(start.atUs);
-    if (start.steps !== null) stopScript = runScript(new ScriptRunner(start.steps, controls), options, breakOff);
+    if (start.steps !== null) stopScript = runScript(new ScriptRunner(start.steps, controls), options, abort);
     session.driver.redraw();
     const ending = await left;
     return { session, ending, keys: start.steps ?? keyRecorder.steps };
@@ -184,7 +184,7 @@ function terminalSize({ columns, rows }: NodeJS.WriteStream): Size {
 }
 
 /** The longest wait in a cast. A presenter may talk for much longer. */
-const LONGEST_WAIT_MS = 2000;
+const MAX_WAIT_MS = 2000;
 
 /**
  * Records keys with their times: virtual time while the run plays, real time while it is paused.
@@ -207,7 +207,7 @@ class KeyRecorder {
     if (pace.playing && pace.direction === 1) {
       this.steps.push({ kind: 'at', timeUs: this.session.player.simulation.nowUs });
     } else {
-      const waitedMs = Math.min(LONGEST_WAIT_MS, Math.round((nowMs - this.lastMs) / 100) * 100);
+      const waitedMs = Math.min(MAX_WAIT_MS, Math.round((nowMs - this.lastMs) / 100) * 100);
       if (waitedMs > 0) this.steps.push({ kind: 'wait', ms: waitedMs });
     }
     this.lastMs = nowMs;

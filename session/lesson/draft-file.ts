@@ -105,23 +105,23 @@ function findRule(message: string): DraftRule {
 export function serializeDraft(draft: Draft, plan: Plan): string | readonly DraftError[] {
   const errors = draft.stops.flatMap(validateStop);
   if (errors.length > 0) return errors;
-  const remarks = draft.stops.map(toBookmarkText);
+  const texts = draft.stops.map(toBookmarkText);
   try {
-    const text = recordingText(recordDraft(draft, remarks, plan));
+    const text = recordingText(recordDraft(draft, texts, plan));
     // Throws if a reader could not open it.
     readRecording(new TextEncoder().encode(text), draft.origin.scenario.file);
     return text;
   } catch (error) {
     if (!(error instanceof UnknownProcess)) throw error;
-    const { id, choices } = draft.stops[remarks.indexOf(error.bookmark)];
+    const { id, choices } = draft.stops[texts.indexOf(error.bookmark)];
     const choice = choices.findIndex(({ text, isPeer }) => isPeer && text.trim() === error.process);
     return [{ stop: id, rule: 'process', choice: choice < 0 ? null : choice }];
   }
 }
 
-function recordDraft({ origin, changes, ended, details, stops }: Draft, remarks: readonly BookmarkText[], plan: Plan) {
+function recordDraft({ origin, changes, ended, details, stops }: Draft, texts: readonly BookmarkText[], plan: Plan) {
   const bookmarks = stops.map(
-    ({ place, title }, index): Bookmark => ({ kind: 'bookmark', ...place, label: title, text: remarks[index] }),
+    ({ place, title }, index): Bookmark => ({ kind: 'bookmark', ...place, label: title, text: texts[index] }),
   );
   const cues = collectCues({ ...TRUNK, injections: changes }, bookmarks, { event: Infinity, injections: Infinity });
   // An end before the last cue is passed already, and changes nothing.

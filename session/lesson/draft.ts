@@ -112,13 +112,13 @@ export function placeStop(
   return withStop({ ...draft, origin: current.origin, changes: current.changes, ended: null }, moved);
 }
 
-type Run = Pick<Draft, 'origin' | 'changes'>;
+type DraftRun = Pick<Draft, 'origin' | 'changes'>;
 
 /**
  * Whether a position of one run is in the other one too: up to there, both have the same changes.
  */
-export function isOnCommonPrefix(own: Run, { event, injections }: Position, other: Run): boolean {
-  const upToThere = ({ origin: { scenario, seed, overrides }, changes }: Run) =>
+export function isOnCommonPrefix(own: DraftRun, { event, injections }: Position, other: DraftRun): boolean {
+  const upToThere = ({ origin: { scenario, seed, overrides }, changes }: DraftRun) =>
     JSON.stringify([scenario.text, seed, overrides, changes.slice(0, injections).map(injectionKey)]);
   return upToThere(own) === upToThere(other) && (other.changes[injections]?.afterEvent ?? event) >= event;
 }

@@ -104,11 +104,11 @@ export class Guide {
   }
 
   private arriveAtStop(trip: Trip): void {
-    const { player, onArrival: arrived } = this.options;
+    const { player, onArrival } = this.options;
     const { stop, jumps } = trip;
     if (jumps || this.isAt(stop)) {
       this.endTrip(trip);
-      arrived(stop);
+      onArrival(stop);
     } else if (player.simulation.nowUs >= stop.timeUs) {
       // The run has already handled more events of the same instant than the stop allows.
       this.goTo(stop, false);
@@ -122,13 +122,13 @@ export class Guide {
   }
 
   private arriveAtEnd({ event, us }: RecordingEnd): void {
-    const { player, driver, timeline, onEnd: ended } = this.options;
+    const { player, driver, timeline, onEnd } = this.options;
     const { simulation } = player;
     if (player.timeline !== timeline || simulation.nowUs < us || simulation.events < event) return;
     this.end = null;
     player.bound = null;
     // A user who went there by hand needs no notice.
-    if (driver.pace.playing) ended();
+    if (driver.pace.playing) onEnd();
     driver.setPace({ ...driver.pace, playing: false });
     if (simulation.events > event) {
       player.goTo({ timeline, event, timeUs: null, thenUs: us });

@@ -108,8 +108,8 @@ export function lanes({ marks: nodes, arrows }: ShownScene, layout: SceneLayout)
   // label.
   const isWide = !isGrid && heads.length === nodes.length && heads.length <= 6;
   const headY = top + (isWide ? 6 : isGrid ? 1 : 3);
-  const usualHeight = height < 44 ? 2 : isGrid ? 4 : height / 14;
-  const [rowHeight, rows] = [isWide ? Math.max(2, (height - 18) / 4.5) : usualHeight, height < 28 ? 3 : 4];
+  const defaultHeight = height < 44 ? 2 : isGrid ? 4 : height / 14;
+  const [rowHeight, rows] = [isWide ? Math.max(2, (height - 18) / 4.5) : defaultHeight, height < 28 ? 3 : 4];
   const firstY = headY + rowHeight + (isGrid ? 0 : 1.5);
   const bottom = firstY + rowHeight * (rows - 1) + 1;
   heads.forEach((head, lane) => {

@@ -10,10 +10,10 @@ const TOP = 4;
 export function matrix({ marks: nodes, axis = [], arrows }: ShownScene, layout: SceneLayout): readonly Arrow[] {
   const { width, height, isGrid, widthOf } = layout.viewport;
   const names = Math.min(width / 3, Math.max(3, ...nodes.map(({ label }) => widthOf(label)))) + (isGrid ? 1.5 : 4);
-  const room = { x: width - names - 4, y: height - TOP - 2 };
-  const rows = groupNeighbours(nodes, room.y / (isGrid ? 2 : 0.8), ({ weight }) => weight >= 2);
-  const columns = groupNeighbours(axis, room.x / (isGrid ? 1 : 0.8), ({ isFollowed }) => isFollowed === true);
-  const fitting = { x: Math.min(7, room.x / Math.max(1, columns.length)), y: Math.min(5, room.y / rows.length) };
+  const area = { x: width - names - 4, y: height - TOP - 2 };
+  const rows = groupNeighbours(nodes, area.y / (isGrid ? 2 : 0.8), ({ weight }) => weight >= 2);
+  const columns = groupNeighbours(axis, area.x / (isGrid ? 1 : 0.8), ({ isFollowed }) => isFollowed === true);
+  const fitting = { x: Math.min(7, area.x / Math.max(1, columns.length)), y: Math.min(5, area.y / rows.length) };
   const cell = isGrid ? { x: Math.max(1, Math.floor(fitting.x)), y: fitting.y < 4 ? 2 : 4 } : fitting;
   const xOf = (column: number) => names + 3.5 + cell.x * (column + (isGrid ? 0 : 0.5));
   for (const isFirst of [true, false]) {

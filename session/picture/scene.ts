@@ -58,9 +58,9 @@ export function buildScene(simulation: Simulation, options: SceneOptions, texts:
   const { selected, followed, explained, recentUs } = options;
   const isWrong = followed?.judgement != null && plan.system.judge.verdicts[followed.judgement.verdict]?.good !== true;
   const sent = toArrows(options.trace, isWrong, (message) => texts.message(message));
-  const way = new Set(followed === null ? [] : [followed.issuer, ...sent.flatMap(({ from, to }) => [from, to])]);
+  const route = new Set(followed === null ? [] : [followed.issuer, ...sent.flatMap(({ from, to }) => [from, to])]);
   const first = new Set([...(explained ?? []), ...(selected === null ? [] : [selected])]);
-  const named = new Set([...first, ...way].filter((address) => address < world.size));
+  const named = new Set([...first, ...route].filter((address) => address < world.size));
   const isShown = ({ address, stoppedAtUs }: ProcessView) =>
     world.alive(address) || named.has(address) || (stoppedAtUs !== null && world.nowUs - stoppedAtUs < recentUs);
   const shown = Array.from({ length: world.size }, (_, address) => world.process(address)).filter(isShown);
@@ -77,8 +77,8 @@ export function buildScene(simulation: Simulation, options: SceneOptions, texts:
     const process = address < 0 ? null : world.process(address);
     if (process !== null && !isShown(process) && !isNamed && given.state !== 'stale') return [];
     const node = withDefaults(given, process);
-    node.weight = first.has(address) ? 3 : way.has(address) || isNamed ? 2 : node.state === 'up' ? 0 : 1;
-    const isFollowed = address === selected || (way.has(address) && node.state === 'up');
+    node.weight = first.has(address) ? 3 : route.has(address) || isNamed ? 2 : node.state === 'up' ? 0 : 1;
+    const isFollowed = address === selected || (route.has(address) && node.state === 'up');
     node.tone = stepsBack && node.weight < 2 ? 'faded' : isFollowed ? 'followed' : toneOf(node);
     return [node];
   });

@@ -20,11 +20,11 @@ export interface FirstFailure {
 /** Stops at the first wrong result, so a deadline that is missed later does not count. */
 export async function findFirstFailure(
   player: Player,
-  turn: YieldControl,
+  yieldControl: YieldControl,
   maxEvents = Infinity,
 ): Promise<FirstFailure> {
   let found: FirstFailure = { failed: null, any: null };
-  await playToEnd(player, turn, () => {
+  await playToEnd(player, yieldControl, () => {
     const { markers } = player.log;
     const failed = earliest(found.failed, markers.after(-1, 'failed'));
     found = { failed, any: earliest(found.any, markers.after(-1, 'wrong')) };
@@ -40,25 +40,25 @@ export async function findFirstFailure(
 export async function findFirstViolation(
   player: Player,
   property: string,
-  turn: YieldControl,
+  yieldControl: YieldControl,
 ): Promise<PropertyMarker | null> {
   let first: PropertyMarker | null = null;
-  let objected: PropertyMarker | null = null;
-  await playToEnd(player, turn, () => {
+  let failed: PropertyMarker | null = null;
+  await playToEnd(player, yieldControl, () => {
     const all = player.log.markers.chapters.filter((marker) => isOfProperty(marker, property));
-    const broken = all.filter(({ kind }) => kind === 'violated');
-    first ??= broken.find(({ timeUs }) => timeUs > 0) ?? null;
-    objected = all.find(({ meaning }) => meaning === 'wrong') ?? all.find(({ meaning }) => meaning === 'shown') ?? null;
-    if (player.isAtEnd) first ??= broken[0] ?? null;
+    const violations = all.filter(({ kind }) => kind === 'violated');
+    first ??= violations.find(({ timeUs }) => timeUs > 0) ?? null;
+    failed = all.find(({ meaning }) => meaning === 'wrong') ?? all.find(({ meaning }) => meaning === 'shown') ?? null;
+    if (player.isAtEnd) first ??= violations[0] ?? null;
     return false;
   });
-  return objected ?? first;
+  return failed ?? first;
 }
 
 /** @param isDone called after each slice; true ends the run early. */
-async function playToEnd(player: Player, turn: YieldControl, look: () => boolean): Promise<void> {
-  for (let isOver = false; !isOver; await turn()) {
+async function playToEnd(player: Player, yieldControl: YieldControl, isDone: () => boolean): Promise<void> {
+  for (let isOver = false; !isOver; await yieldControl()) {
     const isAtEnd = player.forward(Infinity, SLICE) < SLICE;
-    isOver = look() || isAtEnd;
+    isOver = isDone() || isAtEnd;
   }
 }

@@ -8,7 +8,7 @@ const BATCH = 64;
 
 export class ReplayChecker {
   readonly replay: Replay;
-  private seen = 0;
+  private target = 0;
   /** Whether everything that was seen so far is checked. */
   private isDone = false;
 
@@ -18,8 +18,8 @@ export class ReplayChecker {
 
   /** Checks up to an event; Infinity for the end. */
   setTarget(event: number): void {
-    if (event <= this.seen) return;
-    this.seen = event;
+    if (event <= this.target) return;
+    this.target = event;
     this.isDone = false;
   }
 
@@ -33,7 +33,7 @@ export class ReplayChecker {
 
   work(isTimeUp: () => boolean): void {
     while (this.isBehind && !isTimeUp()) {
-      if (this.replay.play(BATCH, false, this.seen) < BATCH) this.isDone = true;
+      if (this.replay.play(BATCH, false, this.target) < BATCH) this.isDone = true;
     }
   }
 

@@ -24,8 +24,8 @@ export function bookmarksOn(timeline: Timeline, bookmarks: readonly PlacedBookma
     .sort((a, b) => comparePositions(a, b) || a.timeUs - b.timeUs);
 }
 
-/** @param seen the furthest position that was executed. Nothing after it is recorded. */
-export function collectCues(timeline: Timeline, bookmarks: readonly Bookmark[], seen: Position): readonly Cue[] {
+/** @param frontier the furthest position that was executed. Nothing after it is recorded. */
+export function collectCues(timeline: Timeline, bookmarks: readonly Bookmark[], frontier: Position): readonly Cue[] {
   const injections = timeline.injections.map(({ afterEvent, action, label, atUs = 0 }, index): PositionedCue => {
     // The half sorts it between the positions before and after the injection.
     const position = { event: afterEvent, injections: index + 0.5 };
@@ -43,7 +43,7 @@ export function collectCues(timeline: Timeline, bookmarks: readonly Bookmark[], 
     };
   });
   return [...injections, ...remarks]
-    .filter(({ position }) => comparePositions(position, seen) <= 0)
+    .filter(({ position }) => comparePositions(position, frontier) <= 0)
     .sort((a, b) => comparePositions(a.position, b.position))
     .map(({ cue }) => cue);
 }

@@ -3,7 +3,7 @@
  * The command `page` and "save" in the web UI both use this.
  */
 
-interface Run {
+interface EmbeddedRun {
   readonly scenario: { readonly text: string };
   readonly recording: string | null;
 }
@@ -11,7 +11,7 @@ interface Run {
 const TRANSLATION_SCRIPT = /(<script type="application\/json" id="language-[\w-]+">)(.*?)(?=<\/script>)/g;
 
 /** @param html an HTML file, or the part of it with the translations. */
-export function pruneTranslations(html: string, { scenario, recording }: Run): string {
+export function pruneTranslations(html: string, { scenario, recording }: EmbeddedRun): string {
   const source = normalize(`${scenario.text} ${recording ?? ''}`);
   const used = (section: object) =>
     Object.fromEntries(Object.entries(section).filter(([key]) => source.includes(normalize(key))));

@@ -149,11 +149,11 @@ export class RecordingSession {
 
   /** A recording of the current timeline, as far as it was shown. */
   recordingSoFar(): Recording {
-    const { cues, seen } = this.executedPart();
+    const { cues, frontier } = this.executedPart();
     const recorder = new BranchRecorder(this.options.plan, this.files.origin);
-    recorder.setTarget(cues, seen);
+    recorder.setTarget(cues, frontier);
     recorder.play(Number.POSITIVE_INFINITY);
-    return recorder.recording(this.howEnded('stopped'));
+    return recorder.recording(this.endReason('stopped'));
   }
 
   /** Called when the run has moved, or the user did something. */
@@ -161,8 +161,8 @@ export class RecordingSession {
     if (this.isOver) return;
     if (this.timeline !== null) this.checker?.setTarget(this.options.player.frontierOf(this.timeline));
     if (this.writer !== null) {
-      const { cues, seen } = this.executedPart();
-      this.writer.setTarget(cues, seen.event);
+      const { cues, frontier } = this.executedPart();
+      this.writer.setTarget(cues, frontier.event);
     }
     this.schedule();
   }
@@ -191,12 +191,12 @@ export class RecordingSession {
   private finishRecording(how: EndReason): Recording | null {
     if (this.writer === null) return null;
     const { timeline, simulation } = this.options.player;
-    const { cues, seen } = this.executedPart();
-    const recording = this.writer.finish(cues, seen, this.howEnded(how));
+    const { cues, frontier } = this.executedPart();
+    const recording = this.writer.finish(cues, frontier, this.endReason(how));
     const { ended } = recording;
-    const isSameMoment =
+    const isSamePosition =
       ended.event === simulation.events && timeline.injections.length === simulation.injections.length;
-    if (isSameMoment && ended.fingerprint !== simulation.fingerprint) {
+    if (isSamePosition && ended.fingerprint !== simulation.fingerprint) {
       throw new Error(
         `the recording differs from the run that was shown: fingerprint ${ended.fingerprint} after event ${ended.event}, expected ${simulation.fingerprint}`,
       );
@@ -204,17 +204,17 @@ export class RecordingSession {
     return recording;
   }
 
-  private howEnded(how: EndReason): EndReason {
+  private endReason(how: EndReason): EndReason {
     const { player } = this.options;
     return how === 'stopped' && player.hasRunToEnd(player.timeline) ? 'complete' : how;
   }
 
   /** The furthest position on the current timeline, and what the user did up to there. */
-  private executedPart(): { readonly cues: readonly Cue[]; readonly seen: ReturnType<Player['furthestPosition']> } {
+  private executedPart(): { readonly cues: readonly Cue[]; readonly frontier: ReturnType<Player['furthestPosition']> } {
     const { player, bookmarks } = this.options;
     const { timeline } = player;
-    const seen = player.furthestPosition(timeline);
-    return { seen, cues: collectCues(timeline, bookmarksOn(timeline, bookmarks()), seen) };
+    const frontier = player.furthestPosition(timeline);
+    return { frontier, cues: collectCues(timeline, bookmarksOn(timeline, bookmarks()), frontier) };
   }
 
   /** Null if the file exists and may not be replaced. */
@@ -255,18 +255,18 @@ export class RecordingSession {
   };
 
   private writeAndReport(nowMs: number): void {
-    const { onEvent: event } = this.options;
+    const { onEvent } = this.options;
     const { writer, checker } = this;
     const before = writer?.problem ?? null;
     writer?.writeIfDue(nowMs);
     const why = writer?.problem ?? null;
-    if (why !== null && why !== before) event({ kind: 'not written', why });
+    if (why !== null && why !== before) onEvent({ kind: 'not written', why });
     if (checker === null || this.isReported || !checker.replay.finished) return;
     this.isReported = true;
     const { divergence } = checker;
-    if (divergence === null) event({ kind: 'agreed', checks: checker.checks });
+    if (divergence === null) onEvent({ kind: 'agreed', checks: checker.checks });
     else
-      event({
+      onEvent({
         kind: 'diverged',
         lines: checker.describeDivergence(this.files.origin.engine),
         event: divergence.differs,

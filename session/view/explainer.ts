@@ -45,7 +45,7 @@ export class Explainer {
   private readonly player: Player;
   private readonly driver: Driver;
   private asked: { readonly question: WhyQuestion; readonly timeline: number } | null = null;
-  private stop = () => {};
+  private cancel = () => {};
   /** How many of its causes were tried in turn. */
   private tried = 0;
 
@@ -61,21 +61,21 @@ export class Explainer {
     this.asked = { question, timeline: timeline.id };
     this.explanation = toExplanationView({ ...openingSentences(question, simulation), steps: [], isFinal: false });
     const work = explain(planWithInjections(simulation), question, eventBudget(question.event + BUDGET));
-    const turn = () => {
+    const runSlice = () => {
       let found: Found | undefined;
       for (let left = SLICE; left > 0 && found === undefined; left--) found = work.next().value;
       if (found !== undefined) this.explanation = toExplanationView(found);
       if (found !== undefined) this.driver.wake();
-      if (found?.isFinal !== true) this.stop = this.driver.defer(turn);
+      if (found?.isFinal !== true) this.cancel = this.driver.defer(runSlice);
     };
     // The session requests its frame after this call. Deferring twice lets that frame come first.
-    this.stop = this.driver.defer(() => {
-      this.stop = this.driver.defer(turn);
+    this.cancel = this.driver.defer(() => {
+      this.cancel = this.driver.defer(runSlice);
     });
   }
 
   dismiss(): void {
-    this.stop();
+    this.cancel();
     this.explanation = null;
     this.asked = null;
     this.tried = 0;

@@ -11,9 +11,9 @@ import { type TracedMessage, traceRequest } from './request-trace.ts';
 import type { Texts } from './texts.ts';
 
 /** A result stays visible at least this long while the run plays. */
-const ANSWER_MS = 1500;
+const RESULT_VISIBLE_MS = 1500;
 /** The followed operation is searched among this many ended ones. */
-const KNOWN_ANSWERS = 500;
+const MAX_SEARCHED = 500;
 
 /** A request is traced through at most this many entries of the log. */
 const MAX_ENTRIES = 200_000;
@@ -51,16 +51,16 @@ export class Follower {
    * The followed operation in its current state; null if there was none yet.
    * @param isSeeking whether the run only passes through the current event.
    */
-  current(isPlaying: boolean, isOnTheWay: boolean): OperationRecord | null {
+  current(isPlaying: boolean, isSeeking: boolean): OperationRecord | null {
     const pending = this.player.simulation.world.pending();
     const known = this.find(pending);
-    if (this.heldAt !== null && (isOnTheWay || (known === null && !isPlaying))) return known;
+    if (this.heldAt !== null && (isSeeking || (known === null && !isPlaying))) return known;
     // Another request would only distract from a property that was just violated.
     if (known === null && !isPlaying && this.player.log.justViolated !== undefined)
       return this.setFollowed(this.justAnswered());
-    if (known === null || isOnTheWay) {
+    if (known === null || isSeeking) {
       const found = this.setFollowed(this.justAnswered() ?? pending.at(-1) ?? this.lastAnswered());
-      if (isOnTheWay) this.release();
+      if (isSeeking) this.release();
       return found;
     }
     if (known.endUs === null) {
@@ -68,7 +68,7 @@ export class Follower {
       return known;
     }
     this.answeredMs ??= this.clock.now();
-    const isOver = isPlaying && !this.isChosen && this.clock.now() - this.answeredMs >= ANSWER_MS;
+    const isOver = isPlaying && !this.isChosen && this.clock.now() - this.answeredMs >= RESULT_VISIBLE_MS;
     if (!isOver) return known;
     // A fast operation can begin and end between two frames.
     const next = pending.at(-1) ?? this.lastAnswered();
@@ -112,10 +112,11 @@ export class Follower {
   /** The event of the held request's next or previous message. It wraps around at the end. */
   adjacentEvent(direction: 1 | -1): number {
     const now = this.player.destination ?? this.player.simulation.events;
-    const { events: stops = [now] } = this.traced ?? {};
+    const { events = [now] } = this.traced ?? {};
     return (
-      (direction === 1 ? (stops.find((event) => event > now) ?? stops[1]) : stops.findLast((event) => event < now)) ??
-      stops[0]
+      (direction === 1
+        ? (events.find((event) => event > now) ?? events[1])
+        : events.findLast((event) => event < now)) ?? events[0]
     );
   }
 
@@ -134,9 +135,9 @@ export class Follower {
    * The messages of an operation so far.
    * @param maySeek whether the run may seek back for those that are no longer in the log.
    */
-  messagesSoFar(record: OperationRecord, mayTravel: boolean): readonly TracedMessage[] {
+  messagesSoFar(record: OperationRecord, maySeek: boolean): readonly TracedMessage[] {
     const { log, simulation } = this.player;
-    if (mayTravel && record.endUs !== null && !(log.entries[0]?.timeUs < record.startUs)) this.trace(record);
+    if (maySeek && record.endUs !== null && !(log.entries[0]?.timeUs < record.startUs)) this.trace(record);
     const flying = record.endUs === null ? simulation.world.inFlight() : [];
     if (this.traced === null || !this.isTraced(record)) return traceRequest(record, log.entries, flying);
     return this.traced.messages.flatMap((sent) => {
@@ -167,13 +168,13 @@ export class Follower {
       isOver ||= added.some(isEnd);
     }
     const trace = traceRequest(record, entries);
-    const question = entries.find(({ sequence }) => sequence === record.startSequence);
-    const stops = [question, ...trace, entries.find(isEnd)].flatMap((each) => each?.event ?? []);
+    const start = entries.find(({ sequence }) => sequence === record.startSequence);
+    const events = [start, ...trace, entries.find(isEnd)].flatMap((each) => each?.event ?? []);
     this.traced = {
       record,
       timeline: player.timeline,
       messages: trace,
-      events: stops.length > 0 ? stops : [player.simulation.events],
+      events: events.length > 0 ? events : [player.simulation.events],
     };
     player.goTo(here);
     player.finishSeek();
@@ -190,7 +191,7 @@ export class Follower {
   private find(pending: readonly OperationRecord[]): OperationRecord | null {
     if (this.id === null) return null;
     const isIt = ({ id }: OperationRecord) => id === this.id;
-    return pending.find(isIt) ?? this.answers(KNOWN_ANSWERS).find(isIt) ?? null;
+    return pending.find(isIt) ?? this.answers(MAX_SEARCHED).find(isIt) ?? null;
   }
 
   private justAnswered(): OperationRecord | null {

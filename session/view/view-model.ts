@@ -180,9 +180,9 @@ export function buildViewModel(
   // An answer that lies ahead may name processes that do not exist yet.
   const past = answers.filter(({ endUs }) => (endUs ?? 0) <= simulation.nowUs);
   const { detail } = log.justViolated ?? {};
-  const broken: RichText =
+  const violation: RichText =
     detail === undefined ? [] : clipText([['✗ ', 'wrong'], detail.replace(/^.*?(?= is violated)/, '"$&"')], 100);
-  const scene = buildScene(simulation, { ...focus, answers: past, violation: broken, isHeld: held !== null }, texts);
+  const scene = buildScene(simulation, { ...focus, answers: past, violation, isHeld: held !== null }, texts);
   return {
     about: {
       title: scenario.title,
@@ -282,7 +282,7 @@ function collectFlights(world: World, texts: Texts, followed: ReadonlySet<number
     .filter(({ sequence }, index) => index < MAX_FLIGHTS || followed.has(sequence))
     .map((sent) => {
       const { sequence, transport, from, to, sentAtUs, arrivesAtUs, message } = sent;
-      const way = arrivesAtUs - sentAtUs;
+      const durationUs = arrivesAtUs - sentAtUs;
       return {
         sequence,
         transport,
@@ -292,7 +292,7 @@ function collectFlights(world: World, texts: Texts, followed: ReadonlySet<number
         sentAtUs,
         isFollowed: followed.has(sequence),
         arrivesAtUs,
-        progress: way === 0 ? 1 : (world.nowUs - sentAtUs) / way,
+        progress: durationUs === 0 ? 1 : (world.nowUs - sentAtUs) / durationUs,
         get text() {
           return texts.message(message);
         },

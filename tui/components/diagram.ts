@@ -25,9 +25,9 @@ const LANE_WIDTH = 8;
 /** From this width on, each row also has a text. */
 const MIN_COLUMNS_FOR_TEXT = 60;
 
-function splitColumns({ columns }: Size): { readonly lanes: number; readonly words: number } {
-  const words = columns >= MIN_COLUMNS_FOR_TEXT ? Math.min(40, Math.floor((columns - GUTTER) * 0.26)) : 0;
-  return { lanes: columns - GUTTER - words, words };
+function splitColumns({ columns }: Size): { readonly lanes: number; readonly text: number } {
+  const text = columns >= MIN_COLUMNS_FOR_TEXT ? Math.min(40, Math.floor((columns - GUTTER) * 0.26)) : 0;
+  return { lanes: columns - GUTTER - text, text };
 }
 
 /** How many columns there is room for. */
@@ -173,14 +173,14 @@ export class Diagram {
   }
 
   private drawText(entry: LogEntry, y: number): void {
-    const { words } = splitColumns(this.surface);
-    if (words === 0) return;
+    const { text } = splitColumns(this.surface);
+    if (text === 0) return;
     const { view } = this.props;
     const [, style] = entrySymbol(entry);
-    const x = this.surface.columns - words;
+    const x = this.surface.columns - text;
     // If the node has no lane, the text must name it.
     const whose = this.lanes.has(entry.process) ? '' : `${view.texts.name(entry.process)}: `;
-    this.surface.text(x, y, clip(whose + view.texts.entry(entry), words), entry.bad ? style : MUTED);
+    this.surface.text(x, y, clip(whose + view.texts.entry(entry), text), entry.bad ? style : MUTED);
   }
 }
 

@@ -94,10 +94,10 @@ function track(view: ViewModel, columns: number): readonly Span[] {
   const cells = Array.from({ length: columns }, (_, cell): Span => (cell <= now ? ['━', ACCENT] : ['─', FAINT]));
   const rankOf = ([glyph]: Span) => ['━', '─', '◇', '▾', '⚑', '✗'].indexOf(glyph);
   for (const marker of view.chapters) {
-    const sign = markerSpan(marker);
+    const symbol = markerSpan(marker);
     const cell = cellOf(marker.timeUs);
-    if (sign === null || columns === 0 || rankOf(cells[cell]) > rankOf(sign)) continue;
-    cells[cell] = marker.event > events ? [sign[0], FAINT] : sign;
+    if (symbol === null || columns === 0 || rankOf(cells[cell]) > rankOf(symbol)) continue;
+    cells[cell] = marker.event > events ? [symbol[0], FAINT] : symbol;
   }
   if (columns > 0) cells[now] = [finished ? '┫' : '●', bold(ACCENT)];
   return cells;

@@ -38,13 +38,15 @@ const EXTRA_LEGEND = [
 export function Help({ view, ui, size, scroll }: PageProps) {
   const columns = size.columns - 6;
   const groups = ui.lesson === null ? BINDINGS : [LESSON_BINDINGS, ...BINDINGS];
-  const signs = [...buildLegend(view.scene), ...EXTRA_LEGEND].map(
-    (sign): Spans => [legendSpan(sign), [sign.word, PLAIN]],
+  const legend = [...buildLegend(view.scene), ...EXTRA_LEGEND].map(
+    (entry): Spans => [legendSpan(entry), [entry.word, PLAIN]],
   );
   const lines = [
     ...groups.flatMap((group) => groupLines(group, columns)),
     [['Signs in the picture', bold(ACCENT)]] satisfies Spans,
-    ...signs.map(([sign, ...words]): Spans => [[pad(sign[0], KEY_WIDTH, 'right'), sign[1]], ['  ', PLAIN], ...words]),
+    ...legend.map(
+      ([symbol, ...words]): Spans => [[pad(symbol[0], KEY_WIDTH, 'right'), symbol[1]], ['  ', PLAIN], ...words],
+    ),
   ];
   return (
     <Dialog title="Keys" keys={KEYS} size={size}>

@@ -31,8 +31,8 @@ export function Lesson(props: PanelProps) {
       </Panel>
     );
   const columns = Math.max(1, size.columns - 2);
-  const { note: told, question: asked } = buildPage(lesson, view);
-  const [above, below] = [told, asked].map((lines) => lines.flatMap((line) => wrapLine(line, columns)));
+  const page = buildPage(lesson, view);
+  const [above, below] = [page.note, page.question].map((lines) => lines.flatMap((line) => wrapLine(line, columns)));
   // The question stays in view while the note is scrolled. If it has no room itself, both are
   // scrolled together.
   const fits = below.length <= size.rows - 4;
@@ -75,10 +75,10 @@ const STYLES: Readonly<Record<LessonLine['tone'], Style>> = {
   bad: BAD,
 };
 
-function wrapLine({ text, tone, prefix: mark = '' }: LessonLine, columns: number): readonly (readonly Span[])[] {
-  const indent = ' '.repeat(widthOf(mark));
+function wrapLine({ text, tone, prefix = '' }: LessonLine, columns: number): readonly (readonly Span[])[] {
+  const indent = ' '.repeat(widthOf(prefix));
   return wrap(text, Math.max(1, columns - indent.length)).map((line, index) => [
-    [(index === 0 ? mark : indent) + line, STYLES[tone]],
+    [(index === 0 ? prefix : indent) + line, STYLES[tone]],
   ]);
 }
 
@@ -117,13 +117,13 @@ function exercisePage(exercise: ExercisePanel, progress: LessonProgress): Page {
 
 function endPage(progress: LessonProgress): Page {
   const { agreed } = progress;
-  const told: readonly LessonLine[] = [
+  const note: readonly LessonLine[] = [
     { text: 'The end of the lesson.', tone: 'heading' },
     GAP,
     { text: 'You can go on with this run: step back, play it further, or ask "what if?".', tone: 'plain' },
   ];
   const checked: LessonLine = { text: `All ${agreed} fingerprints of the recording agree.`, tone: 'good' };
-  return { note: agreed === null ? told : [...told, GAP, checked], question: nextLines(progress) };
+  return { note: agreed === null ? note : [...note, GAP, checked], question: nextLines(progress) };
 }
 
 function nextLines({ lesson: { details } }: LessonProgress): readonly LessonLine[] {
@@ -134,15 +134,15 @@ function availableKeys(progress: LessonProgress): readonly (readonly [string, st
   const { lesson, state } = progress;
   const back = [keyLabel('lesson back'), 'back'] as const;
   if (stopBeingAnswered(progress) !== null) return [[keyLabel('lesson on'), 'jump there'], back];
-  const onward = nextActionFor(lesson, state);
+  const nextAction = nextActionFor(lesson, state);
   const { question } = lessonPanel(lesson, state);
   const choices = !state.isOver && question?.isOpen ? question.choices : [];
   const letters = (currentExercise(lesson, state)?.settings ?? choices).map(({ letter }) => letter.toLowerCase());
   const keys = [
     letters.length > 0 && ([letters.join(' '), state.isOver ? 'next value' : 'choose'] as const),
-    onward !== null &&
-      onward !== 'a guess' &&
-      ([keyLabel('lesson on'), onward === 'a try' ? 'run it' : onward] as const),
+    nextAction !== null &&
+      nextAction !== 'a guess' &&
+      ([keyLabel('lesson on'), nextAction === 'a try' ? 'run it' : nextAction] as const),
     back,
     state.isOver
       ? ([keyLabel('lesson again'), 'start again'] as const)

@@ -23,9 +23,9 @@ export function Why(props: PanelProps) {
   const tries = sentences.some(({ without }) => without !== undefined) ? ['Y shows the run without a cause.'] : [];
   const texts = [...sentences.map(({ text }) => text), ...(isFinal ? tries : ['Looking for more…'])];
   const apart = texts.flatMap((text) => wrap(text, columns));
-  const told = asked.length + apart.length > size.rows ? wrap(texts.join(' '), columns) : apart;
+  const body = asked.length + apart.length > size.rows ? wrap(texts.join(' '), columns) : apart;
 
-  const rows = Math.max(0, Math.min(steps.length + 3, size.rows - asked.length - told.length - 1));
+  const rows = Math.max(0, Math.min(steps.length + 3, size.rows - asked.length - body.length - 1));
   const surface = new Surface({ columns: size.columns, rows });
   const entries = steps.map(({ entry }) => entry).slice(-Math.max(0, rows - 2));
   const shown = busiestProcesses(entries, processes, maxLanes(size));
@@ -35,7 +35,7 @@ export function Why(props: PanelProps) {
       <Lines
         lines={[
           ...asked.map((line) => [[` ${line}`, bold(ACCENT)]] satisfies Span[]),
-          ...told.map((line, row) => [[` ${line}`, row === 0 ? STRONG : PLAIN]] satisfies Span[]),
+          ...body.map((line, row) => [[` ${line}`, row === 0 ? STRONG : PLAIN]] satisfies Span[]),
         ]}
         columns={size.columns}
       />

@@ -154,7 +154,7 @@ function reduceNamed(ui: Ui, name: ActionName, environment: Environment): Transi
         ...showPanel(ui, 'branches'),
         branch: Math.max(
           0,
-          view.timelines.findIndex((line) => line.isCurrent),
+          view.timelines.findIndex(({ isCurrent }) => isCurrent),
         ),
       });
     case 'next panel':

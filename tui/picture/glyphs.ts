@@ -35,8 +35,8 @@ export function toSpans(words: RichText): readonly Span[] {
   return words.map((each) => (typeof each === 'string' ? [each, PLAIN] : [each[0], TONE_STYLES[each[1]]]));
 }
 
-export function legendSpan(sign: LegendEntry): Span {
-  if ('node' in sign) return [nodeGlyph(sign.node), TONE_STYLES[toneOf(sign.node)]];
-  if ('cell' in sign) return [CELL_GLYPHS[sign.cell], TONE_STYLES[CELLS[sign.cell].tone]];
-  return 'link' in sign ? (sign.link === 'wrong' ? ['┄', BAD] : ['┈', MUTED]) : [sign.text, WARN];
+export function legendSpan(entry: LegendEntry): Span {
+  if ('node' in entry) return [nodeGlyph(entry.node), TONE_STYLES[toneOf(entry.node)]];
+  if ('cell' in entry) return [CELL_GLYPHS[entry.cell], TONE_STYLES[CELLS[entry.cell].tone]];
+  return 'link' in entry ? (entry.link === 'wrong' ? ['┄', BAD] : ['┈', MUTED]) : [entry.text, WARN];
 }

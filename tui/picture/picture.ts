@@ -19,8 +19,8 @@ export function drawPicture(view: ViewModel, { selected, marked, message, large 
   const beside = sidebarWidth(view, columns, large);
   const below = beside === 0 && curve === undefined && list.length > 0 && rows >= 12 ? Math.floor(rows / 4) : 0;
   const nodes = scene.marks.map((node) => {
-    const sign = node.process === selected ? '▸' : marked.includes(node.process ?? -1) ? '◆' : '';
-    return sign === '' ? node : { ...node, label: sign + node.label, weight: 4 };
+    const prefix = node.process === selected ? '▸' : marked.includes(node.process ?? -1) ? '◆' : '';
+    return prefix === '' ? node : { ...node, label: prefix + node.label, weight: 4 };
   });
   const layout = arrangeScene(
     { ...scene, marks: nodes },
@@ -39,7 +39,7 @@ export function drawPicture(view: ViewModel, { selected, marked, message, large 
   surface.spans(
     1,
     rows + 1,
-    buildLegend(scene).flatMap((sign): Span[] => [legendSpan(sign), [` ${sign.word}  `, MUTED]]),
+    buildLegend(scene).flatMap((entry): Span[] => [legendSpan(entry), [` ${entry.word}  `, MUTED]]),
   );
   return surface;
 }
