@@ -1,4 +1,4 @@
-/** Each command, flag and exit code of version 0.2.0 still exists. */
+/** Each command, flag and exit code of earlier versions still exists. */
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { createProgram, reportError } from '../../cli/program.ts';
@@ -19,6 +19,27 @@ test('each command takes the same arguments and flags', async () => {
     const found = differences(JSON.parse(textOf('commands.json')), now);
     // A first argument that may be left out is an addition.
     expect(found.filter((each) => !each.endsWith('.arguments: was "", is "optional"'))).toEqual([]);
+    return 0;
+  });
+});
+
+test('each command takes the options of version 0.4.0', async () => {
+  await inShell(async (shell) => {
+    const now = commandsIn(programFor(shell, () => {}));
+    // Lines such as `run: --seed <seed>` and `hidden, old: run|replay --script <file>`.
+    const lines = textOf('../0.4.0/lists/options.txt')
+      .replace(/^hidden, old: (\S+)/gm, '$1:')
+      .trimEnd()
+      .split('\n');
+    const missing = lines.filter((line) => {
+      const [, commands, option, value] = /^(.*): (?:-\w, )?(\S+) ?(.*)$/.exec(line) ?? [];
+      if (option === '--help') return false; // Commander adds it to each command.
+      return commands.split('|').some((command) => {
+        const takes = now[command === 'global' ? 'peerscope' : `peerscope ${command}`]?.options[option];
+        return takes === undefined || (takes === 'switch') !== (value === '');
+      });
+    });
+    expect(missing).toEqual([]);
     return 0;
   });
 });

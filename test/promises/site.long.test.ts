@@ -1,4 +1,4 @@
-/** Each address of version 0.2.0 still opens, also with a run or a time at its end. */
+/** Each URL of earlier versions still opens, also with a run or a time at its end. */
 import type { Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Browser } from 'playwright-core';
@@ -18,7 +18,8 @@ beforeAll(async () => {
 afterAll(() => server.close());
 
 test('the site has each page and picture', async () => {
-  const addresses = textOf('addresses.txt').trimEnd().split('\n');
+  const lists = [textOf('addresses.txt'), textOf('../0.4.0/lists/addresses.txt').replace(/^(?=.)/gm, '/')];
+  const addresses = lists.flatMap((list) => list.trimEnd().split('\n'));
   const answers = await Promise.all(addresses.map(async (address) => (await fetch(root + address)).status));
   expect(addresses.filter((_, index) => answers[index] !== 200)).toEqual([]);
 });
@@ -38,6 +39,11 @@ describe.skipIf(executablePath === undefined)('in a browser', () => {
     ['a run in a frame', `run.html?embed${small}`, '[data-event="40"] #picture'],
     ['a time in a run', 'scenarios/chord-ring.html#0:02', '[data-event="9"] #picture'],
     ['a scenario in the editor', `edit.html${small}`, 'text=duration: 20s'],
+    [
+      'a link of version 0.4.0',
+      `run.html${new URL(textOf('../0.4.0/link/disk.txt')).hash}`,
+      '[data-event="382"] #picture',
+    ],
     // Last, because this run of ten hours keeps the browser busy.
     ['the link to a run', `run.html${shared}`, '[data-event="16"] #picture'],
   ])('%s opens', async (_, address, shown) => {
