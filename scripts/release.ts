@@ -1,8 +1,8 @@
-// `npm run release 0.4.0`: sets the version, packs the file that users install, and adds a tag. It sends nothing: the last
+// `npm run release 0.5.0`: sets the version, packs the file that users install, and adds a tag. It sends nothing: the last
 // lines say what is left to do.
 
-import { execFileSync } from 'node:child_process';
-import { readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { execFileSync, execSync } from 'node:child_process';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { pack } from '../cli/new/pack.ts';
 
 /** Files that name the version, besides npm's own. */
@@ -31,7 +31,8 @@ function problemWith(wanted: string): string | undefined {
 function release(): void {
   try {
     if (version !== before) writeVersion();
-    renameSync(pack('dist'), file);
+    mkdirSync('dist', { recursive: true });
+    writeFileSync(file, pack().content);
   } catch (error) {
     git('checkout', '--', '.');
     throw error;
@@ -43,7 +44,7 @@ function release(): void {
 }
 
 function writeVersion(): void {
-  execFileSync('npm', ['version', version, '--no-git-tag-version'], { shell: process.platform === 'win32' });
+  execSync(`npm version ${version} --no-git-tag-version`);
   for (const name of FILES) writeFileSync(name, readFileSync(name, 'utf8').replaceAll(before, version));
 }
 

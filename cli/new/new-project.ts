@@ -1,6 +1,12 @@
-/** `new`: writes a project from `docs/examples`, for a protocol, a course or a study. */
-import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
-import { basename, join, resolve } from 'node:path';
+/**
+ * `new`: writes a project from `docs/examples`, for a protocol, a course or a study.
+ *
+ * The project has its own copy of Peerscope in `vendor/`, so it installs on any machine. A version
+ * number would not do: the name `peerscope` on the npm registry is not ours.
+ */
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import packageJson from '../../package.json' with { type: 'json' };
 import type { NewOptions } from '../commands/tools.ts';
 import { describeError, InputError } from '../shell/errors.ts';
 import { EXIT, type ExitCode } from '../shell/exit-code.ts';
@@ -10,37 +16,48 @@ import { resolveUserPath } from '../shell/user.ts';
 import { pack } from './pack.ts';
 import { type Template, templateFor } from './purpose.ts';
 
-/** Each example is a folder in it, except for these files. */
-const FOLDER = join(PROJECT, 'docs/examples');
-const PING = ['README.md', 'ping.ts', 'ping.yaml', 'ping.test.ts'];
+/** Contents by relative path. */
+type Files = Readonly<Record<string, string | Uint8Array>>;
 
-/** Version 5 cannot report a failed test on Node 20. */
-const VITEST = '^4.1.12';
+/** Each example is a folder in it, except for these files. */
+const EXAMPLES = join(PROJECT, 'docs/examples');
+const PING = ['README.md', 'ping.ts', 'ping.yaml', 'ping.test.ts'];
 
 /** From the new project. */
 const DOCS = 'node_modules/peerscope/build/docs';
 
-const TYPES = {
+/** A project with code gets these packages, in the versions that Peerscope is tested with. */
+const TOOLS = ['@types/node', 'typescript', 'vitest'] as const;
+
+const TSCONFIG = {
   compilerOptions: {
     target: 'es2023',
     module: 'nodenext',
     strict: true,
     noEmit: true,
     allowImportingTsExtensions: true,
+    skipLibCheck: true,
+    types: ['node'],
   },
 };
+
+const GITIGNORE = `node_modules/
+# What commands and tests write.
+/out/
+/public/
+/results/
+__failures__/
+`;
 
 export async function newProject(named: string, options: NewOptions, shell: Shell): Promise<ExitCode> {
   const folder = resolveUserPath(named, shell.env);
   try {
-    if (statSync(folder, { throwIfNoEntry: false })?.isDirectory() && readdirSync(folder).length > 0)
+    if (existsSync(folder) && !statSync(folder).isDirectory()) throw new InputError(`${named}: it is not a folder`);
+    if (existsSync(folder) && readdirSync(folder).length > 0)
       throw new InputError(`${named}: this folder has files already`);
     const template = await templateFor(options, shell);
-    mkdirSync(folder, { recursive: true });
-    copyExample(template.example, folder);
-    if (isClone) shell.err.write('Packs this Peerscope for the project: this takes some seconds.\n');
-    writeFileSync(join(folder, 'package.json'), jsonText(manifestFor(basename(folder), template, sourceFor(folder))));
-    if (template.systems !== null) writeFileSync(join(folder, 'tsconfig.json'), jsonText(TYPES));
+    if (isClone) shell.err.write('Packing Peerscope for the project. The first time, this can take a minute.\n');
+    writeAllOrNothing(folder, createFiles(basename(folder), template));
     shell.out.write(`${named} has ${template.contents}. Next:\n  cd ${named}\n  npm install\n  npm start\n`);
     return EXIT.ok;
   } catch (error) {
@@ -48,37 +65,55 @@ export async function newProject(named: string, options: NewOptions, shell: Shel
   }
 }
 
-function copyExample(example: string, folder: string): void {
-  if (example === 'ping') for (const file of PING) cpSync(join(FOLDER, file), join(folder, file));
-  else cpSync(join(FOLDER, example), folder, { recursive: true });
-  const readme = join(folder, 'README.md');
-  if (existsSync(readme)) writeFileSync(readme, readFileSync(readme, 'utf8').replace(/\]\((\.\.\/)+/g, `](${DOCS}/`));
+function createFiles(name: string, template: Template): Files {
+  const tarball = pack();
+  const path = `vendor/${tarball.name}`;
+  return {
+    ...readExample(template.example),
+    '.gitignore': GITIGNORE,
+    'package.json': jsonText(createManifest(name, template, path)),
+    ...(template.systems === null ? {} : { 'tsconfig.json': jsonText(TSCONFIG) }),
+    [path]: tarball.content,
+  };
+}
+
+function readExample(example: string): Files {
+  const folder = example === 'ping' ? EXAMPLES : join(EXAMPLES, example);
+  const names = example === 'ping' ? PING : readdirSync(folder, { recursive: true, encoding: 'utf8' });
+  const read = (name: string) => {
+    const text = readFileSync(join(folder, name), 'utf8');
+    if (name !== 'README.md') return text;
+    return text.replace(/\]\((\.\.\/)+/g, `](${DOCS}/`);
+  };
+  const files = names.filter((name) => statSync(join(folder, name)).isFile());
+  return Object.fromEntries(files.map((name) => [name, read(name)]));
 }
 
 const jsonText = (value: object) => `${JSON.stringify(value, null, 2)}\n`;
 
-function manifestFor(name: string, { scripts, systems }: Template, source: string) {
+function createManifest(name: string, { scripts, systems }: Template, tarball: string) {
+  const tools = Object.fromEntries(TOOLS.map((tool) => [tool, `^${packageJson.devDependencies[tool]}`]));
   return {
     name: name.toLowerCase().replace(/[^a-z0-9-]+/g, '-'),
     private: true,
     type: 'module',
     scripts,
     ...(systems === null ? {} : { peerscope: { systems } }),
-    devDependencies: { peerscope: source, ...(systems === null ? {} : { vitest: VITEST }) },
+    devDependencies: { peerscope: `file:${tarball}`, ...(systems === null ? {} : tools) },
   };
 }
 
-/**
- * Where the project gets this very Peerscope: the file or the address that it was installed from, or a
- * new file. A link to a clone would not do, because Node looks for Vitest from where a file really is.
- */
-function sourceFor(project: string): string {
-  if (isClone) return `file:${pack(join(PROJECT, 'dist'))}`;
-  const lock = resolve(PROJECT, '../../.package-lock.json');
-  // A global install does not say where it came from.
-  if (!existsSync(lock)) return `file:${basename(pack(project))}`;
-  const { resolved = '', version } = JSON.parse(readFileSync(lock, 'utf8')).packages['node_modules/peerscope'] ?? {};
-  if (resolved.startsWith('file:')) return `file:${resolve(lock, '../..', resolved.slice(5))}`;
-  // A registry has its files in folders named `-`, or npm left the address out.
-  return resolved === '' || resolved.includes('/-/') ? version : resolved;
+/** Half a project would block the next attempt, so an error removes what was written. */
+function writeAllOrNothing(folder: string, files: Files): void {
+  const created: string[] = [];
+  try {
+    for (const [name, content] of Object.entries(files)) {
+      const file = join(folder, name);
+      created.push(mkdirSync(dirname(file), { recursive: true }) ?? file);
+      writeFileSync(file, content);
+    }
+  } catch (error) {
+    for (const path of created) rmSync(path, { recursive: true, force: true });
+    throw error;
+  }
 }

@@ -29,7 +29,7 @@ export async function templateFor(options: NewOptions, shell: Shell): Promise<Te
   const contents = CONTENTS[purpose];
   if (purpose === 'protocol') {
     const { example = 'ping' } = options;
-    const scripts = { start: `peerscope run ${example}.yaml`, test: 'vitest run' };
+    const scripts = { start: `peerscope run ${example}.yaml`, test: 'vitest run', types: 'tsc' };
     return { example, contents, scripts, systems: `${example}.ts` };
   }
   if (options.example !== undefined)

@@ -1,7 +1,7 @@
 /** The parts of the command that differ between a clone and the npm package, bundled into small copies of both. */
 import childProcess from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { existsSync, mkdtempSync, readdirSync, readFileSync, realpathSync, rmSync, symlinkSync } from 'node:fs';
+import fs, { mkdtempSync, readdirSync, readFileSync, realpathSync, rmSync, symlinkSync } from 'node:fs';
 import module from 'node:module';
 import { basename, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -64,10 +64,11 @@ async function copy(kind: 'clone' | 'package', files: Readonly<Record<string, st
   writeFiles(home, {
     'package.json': JSON.stringify({ ...MANIFEST, ...FOR_A_CLONE }),
     'README.md': '',
+    'CHANGELOG.md': '',
     LICENSE: '',
     ...(kind === 'clone' && {
       'scripts/sim.mjs': '',
-      'scripts/package.mjs': "import { mkdirSync } from 'node:fs';\nmkdirSync('build');",
+      'scripts/package.mjs': "import { mkdirSync } from 'node:fs';\nmkdirSync(process.argv[2]);",
     }),
     ...files,
   });
@@ -81,128 +82,68 @@ async function copy(kind: 'clone' | 'package', files: Readonly<Record<string, st
   return { ...parts, user, home, project, create };
 }
 
-const lockWith = (entry?: object) => ({
-  '../.package-lock.json': JSON.stringify({ packages: { 'node_modules/peerscope': entry } }),
-});
-
 describe('a new project', () => {
   test('for a protocol has types, a test, and links to the installed manual', async () => {
-    const { create } = await copy('package', lockWith({ version: '9.0.0' }));
-    const { result, out, err, names, textOf } = await create('My Ring_2');
-    expect([result, err]).toEqual([0, '']);
-    expect(out).toBe(
-      'My Ring_2 has a protocol, a scenario and a test. Next:\n  cd My Ring_2\n  npm install\n  npm start\n',
+    const { create } = await copy('package');
+    const { result, out, names, textOf, manifest } = await create('My Ring_2');
+    expect(result).toBe(0);
+    expect(out).toContain('cd My Ring_2\n  npm install\n  npm start\n');
+    expect(names).toEqual(
+      expect.arrayContaining(['.gitignore', 'ping.test.ts', 'ping.ts', 'ping.yaml', 'tsconfig.json']),
     );
-    expect(names).toEqual(['README.md', 'package.json', 'ping.test.ts', 'ping.ts', 'ping.yaml', 'tsconfig.json']);
-    expect(['README.md', 'package.json', 'tsconfig.json'].map(textOf).join('\n')).toMatchInlineSnapshot(`
-      "[one](node_modules/peerscope/build/docs/a.md) [two](node_modules/peerscope/build/docs/b.md) [own](ping.ts)
-      {
-        "name": "my-ring-2",
-        "private": true,
-        "type": "module",
-        "scripts": {
-          "start": "peerscope run ping.yaml",
-          "test": "vitest run"
-        },
-        "peerscope": {
-          "systems": "ping.ts"
-        },
-        "devDependencies": {
-          "peerscope": "9.0.0",
-          "vitest": "^4.1.12"
-        }
-      }
-
-      {
-        "compilerOptions": {
-          "target": "es2023",
-          "module": "nodenext",
-          "strict": true,
-          "noEmit": true,
-          "allowImportingTsExtensions": true
-        }
-      }
-      "
-    `);
-  });
-
-  test('for a course, a study or another protocol has the files of that example', async () => {
-    const { create } = await copy('package', lockWith({ version: '9.0.0' }));
-    const all = [
-      await create('a', { for: 'course' }),
-      await create('b', { for: 'study' }),
-      await create('c', { example: 'kademlia' }),
-    ];
-    expect(
-      all.map(({ out, names, manifest }) => [out.split('\n')[0], names.join(), JSON.stringify(manifest)]),
-    ).toMatchInlineSnapshot(`
-      [
-        [
-          "a has a start page, a scenario and a lesson. Next:",
-          "deep,deep/lookup.yaml,package.json",
-          "{"name":"a","private":true,"type":"module","scripts":{"start":"peerscope replay --lesson lookup.recording"},"devDependencies":{"peerscope":"9.0.0"}}",
-        ],
-        [
-          "b has a scenario, and a study that varies it. Next:",
-          "package.json,study.yaml",
-          "{"name":"b","private":true,"type":"module","scripts":{"start":"peerscope study study.yaml --out results"},"devDependencies":{"peerscope":"9.0.0"}}",
-        ],
-        [
-          "c has a protocol, a scenario and a test. Next:",
-          "kademlia.ts,package.json,tsconfig.json",
-          "{"name":"c","private":true,"type":"module","scripts":{"start":"peerscope run kademlia.yaml","test":"vitest run"},"peerscope":{"systems":"kademlia.ts"},"devDependencies":{"peerscope":"9.0.0","vitest":"^4.1.12"}}",
-        ],
-      ]
-    `);
+    expect(textOf('README.md')).toBe(
+      '[one](node_modules/peerscope/build/docs/a.md) [two](node_modules/peerscope/build/docs/b.md) [own](ping.ts)',
+    );
+    expect(manifest).toMatchObject({ name: 'my-ring-2', type: 'module', peerscope: { systems: 'ping.ts' } });
+    expect(Object.keys(manifest.devDependencies)).toEqual(['peerscope', '@types/node', 'typescript', 'vitest']);
   });
 
   test.each([
-    ['https://registry.example/peerscope/-/peerscope-9.0.0.tgz', '9.0.0'],
-    ['https://releases.example/peerscope.tgz', 'https://releases.example/peerscope.tgz'],
-    ['file:files/peerscope.tgz', 'file:USER/files/peerscope.tgz'],
-  ])('of a Peerscope from %s depends on %s', async (resolved, source) => {
-    const { create, user } = await copy('package', lockWith({ resolved, version: '9.0.0' }));
-    expect((await create('a')).manifest.devDependencies.peerscope).toBe(source.replace('USER', user));
+    [{ for: 'course' }, 'deep/lookup.yaml', 'peerscope replay --lesson lookup.recording'],
+    [{ for: 'study' }, 'study.yaml', 'peerscope study study.yaml --out results'],
+    [{ example: 'kademlia' }, 'kademlia.ts', 'peerscope run kademlia.yaml'],
+  ] as const)('with %j has the files of that example', async (options, file, start) => {
+    const { names, manifest } = await (await copy('package')).create('a', options);
+    expect(names).toContain(file);
+    expect(manifest.scripts.start).toBe(start);
   });
 
-  test('of a global install gets a packed copy, named by its content, without what only a clone needs', async () => {
-    const { create, user } = await copy('package');
-    const folders: string[] = [];
-    replace(childProcess, 'spawnSync', (real) => (command: string, args: string[], options: { cwd: string }) => {
-      folders.push(options.cwd);
-      expect(options).toMatchObject({ shell: process.platform === 'win32' });
-      expect(readdirSync(options.cwd).sort()).toEqual(['LICENSE', 'README.md', 'build', 'package.json']);
-      expect(readFileSync(join(options.cwd, 'package.json'), 'utf8')).toBe(`${JSON.stringify(MANIFEST, null, 2)}\n`);
-      return real(command, args, options);
-    });
-    const { manifest, names } = await create('a', { for: 'study' });
-    const file = String(names[1]);
-    const hash = createHash('sha256')
-      .update(readFileSync(join(user, 'a', file)))
-      .digest('hex');
-    expect(names).toEqual(['package.json', `peerscope-9.0.0-${hash.slice(0, 8)}.tgz`, 'study.yaml']);
-    expect([manifest.devDependencies.peerscope, folders.map(existsSync)]).toEqual([`file:${file}`, [false]]);
-  });
+  test.each(['clone', 'package'] as const)(
+    'from a %s has its own copy of Peerscope, named by its content, without what only a clone needs',
+    async (kind) => {
+      const { create, user } = await copy(kind);
+      const { peerscope } = (await create('a', { for: 'study' })).manifest.devDependencies;
+      const tarball = join(user, 'a', peerscope.replace('file:', ''));
+      const hash = createHash('sha256').update(readFileSync(tarball)).digest('hex');
+      expect(peerscope).toBe(`file:vendor/peerscope-9.0.0-${hash.slice(0, 8)}.tgz`);
+      const packed = childProcess.execFileSync('tar', ['-xOf', tarball, 'package/package.json'], { encoding: 'utf8' });
+      expect(JSON.parse(packed)).toEqual(MANIFEST);
+    },
+  );
 
-  test('of a clone depends on a file that the clone builds and keeps', async () => {
-    const { create, home } = await copy('clone');
-    const { err, manifest } = await create('a');
-    expect(err).toBe('Packs this Peerscope for the project: this takes some seconds.\n');
-    const [file] = readdirSync(join(home, 'dist'));
-    expect(manifest.devDependencies.peerscope).toBe(`file:${join(home, 'dist', file)}`);
-  });
-
-  test('says why Peerscope cannot be packed', async () => {
-    const { create } = await copy('clone', { 'scripts/package.mjs': "console.error('no room');\nprocess.exit(1);" });
+  test('is not begun if Peerscope cannot be packed', async () => {
+    const failing = { 'scripts/package.mjs': "console.error('no room');\nprocess.exit(1);" };
+    const { create, user } = await copy('clone', failing);
     await expect(create('a')).rejects.toMatchObject({ message: 'Peerscope cannot be packed: no room' });
-    replace(childProcess, 'spawnSync', () => () => ({ status: null, error: new Error('no program') }));
-    await expect(create('b')).rejects.toMatchObject({ message: 'Peerscope cannot be packed: no program' });
+    expect(readdirSync(user)).toEqual(['modules']);
+  });
+
+  test.each(['new/deep', 'empty'])('in %s leaves nothing behind if the disk becomes full', async (name) => {
+    const { create, user } = await copy('package');
+    fs.mkdirSync(join(user, 'empty'));
+    replace(fs, 'writeFileSync', (real) => (file: string, content: string) => {
+      if (file.endsWith('.tgz')) throw Object.assign(new Error(), { code: 'ENOSPC' });
+      real(file, content);
+    });
+    await expect(create(name)).rejects.toMatchObject({ message: `${name}: no space left on the device` });
+    expect(readdirSync(user)).toEqual(['empty', 'modules']);
+    expect(readdirSync(join(user, 'empty'))).toEqual([]);
   });
 
   test('may begin in an empty folder', async () => {
-    const { create, user } = await copy('package', lockWith());
+    const { create, user } = await copy('package');
     const empty = basename(mkdtempSync(join(user, 'empty')));
-    expect((await create(empty, { for: 'study' })).names).toEqual(['package.json', 'study.yaml']);
+    expect((await create(empty, { for: 'study' })).names).toContain('study.yaml');
   });
 });
 

@@ -30,10 +30,11 @@ beforeAll(() => {
   mkdirSync(installed, { recursive: true });
   mkdirSync(project);
   spawnSync(`npm pack --silent --pack-destination "${folder}"`, { cwd: root, shell: true });
-  const { name, version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
+  const { name, version, dependencies } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
   spawnSync('tar', ['-xf', `${name}-${version}.tgz`, '-C', installed, '--strip-components=1'], { cwd: folder });
-  // The package needs no other one, and the tests of users need Vitest.
-  symlinkSync(join(root, 'node_modules/vitest'), join(folder, 'node_modules/vitest'), 'junction');
+  // npm would install the package's dependencies, and a project has Vitest and the types of Node.
+  for (const lent of [...Object.keys(dependencies), 'vitest', '@types'])
+    symlinkSync(join(root, 'node_modules', lent), join(folder, 'node_modules', lent), 'junction');
   addCommand(join(folder, 'node_modules'), 'peerscope', 'peerscope/build/peerscope.js');
 });
 
@@ -69,13 +70,7 @@ test('the manual leads from an empty folder to a red test, its page, and the cur
   reader.follow(untilRed);
   const page = join(reader.folder, '__failures__/tickets.html');
   expect(readFileSync(page, 'utf8')).toContain('two clients have ticket');
-  const types = run(
-    process.execPath,
-    join(root, 'node_modules/typescript/bin/tsc'),
-    '-p',
-    reader.folder,
-    '--skipLibCheck',
-  );
+  const types = run(process.execPath, join(root, 'node_modules/typescript/bin/tsc'), '-p', reader.folder);
   expect(types.out).toBe('');
   reader.follow(cure);
   expect(reader.printed).toMatch(/Tests +2 passed/);
@@ -128,8 +123,6 @@ test('a larger protocol needs nothing but the package', () => {
 });
 
 test('old programs compile, and print the same', () => {
-  // One of them imports it, and must list it now.
-  symlinkSync(join(root, 'node_modules/zod'), join(folder, 'node_modules/zod'), 'junction');
   const program = join(root, 'test/promises/old/0.2.0/program');
   cpSync(program, join(folder, 'old'), { recursive: true });
   expect(run(process.execPath, join(root, 'node_modules/typescript/bin/tsc'), '-p', '../old')).toMatchObject({
@@ -142,4 +135,17 @@ test('old programs compile, and print the same', () => {
     const { out } = run(process.execPath, '--import', tsx, join(folder, 'old', name));
     expect(differences(tableIn(readFileSync(join(program, expected), 'utf8')), tableIn(out))).toEqual([]);
   }
+});
+
+test('a system of version 0.4.0 compiles, and each of its exports still has a type', () => {
+  const [release, old] = [join(root, 'test/promises/old/0.4.0'), join(folder, 'old-0.4.0')];
+  cpSync(join(release, 'own-system'), old, { recursive: true });
+  for (const name of ['package.json', 'tsconfig.json']) cpSync(join(project, name), join(old, name));
+  const entries = Object.entries<Record<string, string[]>>(
+    JSON.parse(readFileSync(join(release, 'lists/exports.json'), 'utf8')),
+  );
+  for (const [index, [entry, { values, types }]] of entries.entries())
+    writeFileSync(join(old, `exports-${index}.ts`), `export type { ${[...values, ...types]} } from '${entry}';`);
+  const compiled = run(process.execPath, join(root, 'node_modules/typescript/bin/tsc'), '-p', old);
+  expect(compiled).toMatchObject({ status: 0, out: '' });
 });

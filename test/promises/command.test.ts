@@ -25,7 +25,7 @@ test('each command takes the same arguments and flags', async () => {
 
 test('each command takes the options of version 0.4.0', async () => {
   await inShell(async (shell) => {
-    const now = commandsIn(programFor(shell, () => {}));
+    const now = commandsIn(createProgram(shell, () => {}));
     // Lines such as `run: --seed <seed>` and `hidden, old: run|replay --script <file>`.
     const lines = textOf('../0.4.0/lists/options.txt')
       .replace(/^hidden, old: (\S+)/gm, '$1:')

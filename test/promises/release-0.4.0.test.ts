@@ -114,9 +114,12 @@ describe('an output keeps its form', () => {
   test('the trace', async () => {
     await succeed('scenarios/disk.yaml --until 14s --trace trace.ndjson');
     const [old, now] = [readPacked('outputs/disk.trace.ndjson.gz'), read('trace.ndjson')].map((text) =>
-      text.match(/.+/g)?.map((line) => JSON.parse(line)),
+      text
+        .trimEnd()
+        .split('\n')
+        .map((line) => JSON.parse(line)),
     );
-    const byKind = (lines = []) => lines.map((line) => ({ [`${line.type} ${line.kind}`]: line }));
+    const byKind = (lines: typeof old) => lines.map((line) => ({ [`${line.type} ${line.kind}`]: line }));
     expectKeys(byKind(old), byKind(now), [old[0].format, now[0].format]);
   });
 
@@ -139,7 +142,7 @@ describe('an output keeps its form', () => {
   });
 });
 
-test.each(Object.entries(JSON.parse(read('lists/exports.json'))))(
+test.each(Object.entries<{ values: string[] }>(JSON.parse(read('lists/exports.json'))))(
   '%s exports each value',
   async (entry, { values }) => {
     const exported = await import(`../../lib/${entry.split('/')[1] ?? 'index'}.ts`);

@@ -1,6 +1,6 @@
 // What the scripts that run before `npm run sim` and `npm test` take for installed.
 
-import { spawn } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
 import fs, { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import { join } from 'node:path';
@@ -103,6 +103,36 @@ test('two commands at the same moment install one after the other, and the secon
   expect(await Promise.all([command(), command()])).toEqual([0, 0]);
   expect(readFileSync(join(path, 'log'), 'utf8')).toBe('begins ends ');
   remove();
+});
+
+test('under Yarn, pnpm or Bun, the install is still done by npm', () => {
+  const { path, remove } = smallRepository(['scripts'], {
+    'package.json': '{}',
+    'package-lock.json': '{ "lockfileVersion": 3, "packages": {} }',
+    'yarn.js': "console.error('Yarn was started');",
+  });
+  const env = { ...process.env, npm_execpath: join(path, 'yarn.js') };
+  const { stderr } = spawnSync(process.execPath, ['scripts/ensure-installed.mjs'], {
+    cwd: path,
+    env,
+    encoding: 'utf8',
+  });
+  remove();
+  expect(stderr).toMatch(/up to date|npm error/);
+  expect(stderr).not.toContain('Yarn');
+});
+
+test.each([
+  ['18.20.5', 2, true],
+  ['20.11.0', 0, true],
+  ['20.20.0', 0, false],
+  ['22.0.0', 0, false],
+])('Node %s gives exit code %i, with a message: %s', (version, code, hasMessage) => {
+  const pretend = `data:text/javascript,Object.defineProperty(process.versions,'node',{value:'${version}'})`;
+  const args = ['--import', pretend, 'scripts/ensure-installed.mjs'];
+  const { status, stderr } = spawnSync(process.execPath, args, { cwd: root, encoding: 'utf8' });
+  expect(status).toBe(code);
+  expect(stderr.includes(`needs Node 20.20 or newer, and this is Node ${version}`)).toBe(hasMessage);
 });
 
 test('this repository is installed, which costs each run of a user two files and one look at each package', () => {

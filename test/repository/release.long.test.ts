@@ -59,8 +59,14 @@ test('a release installs from a web address', async () => {
   mkdirSync(project);
   writeFileSync(join(project, 'package.json'), '{ "private": true }');
   const { port } = server.address() as AddressInfo;
-  const installed = await run(project, 'npm', 'install', `http://127.0.0.1:${port}/peerscope-9.8.7.tgz`);
-  expect(installed).toMatchObject({ code: 0, stdout: expect.stringContaining('added 1 package') });
+  const installed = await run(
+    project,
+    'npm',
+    'install',
+    '--allow-remote=root',
+    `http://127.0.0.1:${port}/peerscope-9.8.7.tgz`,
+  );
+  expect(installed).toMatchObject({ code: 0, stdout: expect.stringContaining('added 2 packages') });
   const command = join(project, 'node_modules/peerscope/build/peerscope.js');
   expect((await run(project, process.execPath, command, '--version')).stdout).toBe('9.8.7\n');
   expect(await run(project, process.execPath, command, 'chord-ring', '--quiet')).toMatchObject({ code: 0 });
