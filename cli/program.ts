@@ -9,6 +9,7 @@ import { optionsOfAll, takenByNpm } from './commands/npm-flags.ts';
 import { replayCommand, runCommand } from './commands/running.ts';
 import { mergeCommand, studyCommand, workerCommand } from './commands/studies.ts';
 import { exportCommand, listCommand, newCommand, pageCommand, schemaCommand, webCommand } from './commands/tools.ts';
+import { expandWildcards } from './files/wildcards.ts';
 import { withOwnSystems } from './load/own-systems.ts';
 import { InputError, InternalError } from './shell/errors.ts';
 import { EXIT, type ExitCode } from './shell/exit-code.ts';
@@ -67,7 +68,10 @@ export function createProgram(outside: Shell, done: (code: ExitCode) => void): C
     .version(packageJson.version)
     .option('--systems <module>', 'a module with your own systems (docs/package.md)')
     .hook('preAction', (_, command) => {
-      named = command.args;
+      const expand = (names: readonly string[]) => names.flatMap((name) => expandWildcards(name, shell.env));
+      // Only arguments that take any number of files are lists.
+      for (const list of command.processedArgs.filter(Array.isArray)) list.splice(0, list.length, ...expand(list));
+      named = expand(command.args);
     })
     .exitOverride()
     .showHelpAfterError('(--help lists the commands and options)')

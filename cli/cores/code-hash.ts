@@ -22,8 +22,8 @@ export function codeHash(own: string | null): Promise<string> {
 async function hash(own: string | null): Promise<string> {
   const known = await knownHash();
   if (own === null) return known;
-  const { ownScript } = await import('../page/own-script.ts');
-  return shortHash(known + ownScript(own));
+  const { readOwnSources } = await import('./own-sources.ts');
+  return shortHash([known, ...readOwnSources(own)].join('\0'));
 }
 
 const shortHash = (code: string | Uint8Array) => createHash('sha256').update(code).digest('hex').slice(0, 20);

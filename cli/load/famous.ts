@@ -4,9 +4,12 @@
  */
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import { orNull } from '../shell/errors.ts';
 import { PROJECT } from '../shell/modules.ts';
 
 export const FAMOUS = join(PROJECT, 'docs/examples/famous');
+
+const RUN_FILE = /\.(ya?ml|rec|recording)$/;
 
 /** A larger file has measured data in it, or is something else. */
 const MAX_BYTES = 8_000_000;
@@ -30,11 +33,25 @@ export function famousModules(): readonly string[] {
     .filter(definesIt);
 }
 
-/** The module of the famous system that this scenario, study, recording or page names; else null. */
-export function famousModuleFor(file: string): string | null {
-  const system = /(?:^|\\n|[{,])\s*"?system"?: *["']?([\w-]+)/m.exec(readRunText(file))?.[1];
-  if (listGalleryFiles(`/${system}.ts`).length === 0) return null;
-  return famousModules().find((module) => basename(module) === `${system}.ts`) ?? null;
+/**
+ * The module with the famous systems that are named in these files (scenarios, studies, recordings, HTML)
+ * and in the scenarios and recordings of these folders; null if there are none.
+ */
+export function famousModuleFor(paths: readonly string[]): string | null {
+  const systemIn = (file: string) => /(?:^|\\n|[{,])\s*"?system"?: *["']?([\w-]+)/m.exec(readRunText(file))?.[1];
+  const names = new Set(paths.flatMap((path) => listRuns(path)).map((file) => `${systemIn(file)}.ts`));
+  const isNamed = (module: string) => names.has(basename(module));
+  const modules = listGalleryFiles('.ts').some(isNamed) ? famousModules().filter(isNamed) : [];
+  return modules.length > 1 ? join(FAMOUS, 'index.ts') : (modules[0] ?? null);
+}
+
+/** The path itself, unless it is a folder. */
+function listRuns(path: string): readonly string[] {
+  const entries = orNull(() => readdirSync(path, { withFileTypes: true }));
+  if (entries === null) return [path];
+  return entries
+    .filter((entry) => (entry.isDirectory() ? !/^(\.|node_modules$)/.test(entry.name) : RUN_FILE.test(entry.name)))
+    .flatMap(({ name }) => listRuns(join(path, name)));
 }
 
 /** The command itself says what is wrong with a file that cannot be read. */

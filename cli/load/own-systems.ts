@@ -30,16 +30,19 @@ export function ownModule({
   named,
   env,
 }: Pick<Shell, 'systemsOption' | 'named' | 'env'>): string | null {
+  const findFile = (name: string) =>
+    existsSync(resolveUserPath(name, env)) ? resolveUserPath(name, env) : findFamousScenario(name);
   const option = systemsOption();
-  if (option !== undefined) return requireFile(resolveUserPath(option, env), `--systems: ${option}`);
-  const [first] = named?.() ?? [];
-  if (first === undefined) return findProjectModule(env);
-  const file = existsSync(resolveUserPath(first, env))
-    ? resolve(resolveUserPath(first, env))
-    : findFamousScenario(first);
+  if (option !== undefined) {
+    // `worker` has no file that could tell it: `--systems famous/paid-twice`.
+    const scenario = option.startsWith('famous/') ? findFamousScenario(option) : undefined;
+    const famous = scenario === undefined ? null : famousModuleFor([scenario]);
+    return famous ?? requireFile(resolveUserPath(option, env), `--systems: ${option}`);
+  }
+  const files = (named?.() ?? []).flatMap((name) => findFile(name) ?? []);
   // A project may have a system with the name of a famous one.
-  const ofProject = file?.startsWith(FAMOUS) ? null : findProjectModule(env);
-  return ofProject ?? (file === undefined ? null : famousModuleFor(file));
+  const ofProject = files[0]?.startsWith(FAMOUS) ? null : findProjectModule(env);
+  return ofProject ?? (files.length === 0 ? null : famousModuleFor(files));
 }
 
 /** The module that the nearest `package.json` names, in this folder or above it. */

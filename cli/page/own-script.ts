@@ -3,12 +3,16 @@
  * function, and imports of Peerscope get what the engine has.
  */
 import { readFileSync } from 'node:fs';
-import module from 'node:module';
-import { fileURLToPath, pathToFileURL } from 'node:url';
-import { fileMeant } from '../typescript/meaning.ts';
-import { scriptOf } from '../typescript/script.ts';
+import { isBuiltin } from 'node:module';
+import { relative } from 'node:path';
+import { InputError } from '../shell/errors.ts';
+import { resolveImport } from '../typescript/packages.ts';
+import { PEERSCOPE_MODULE, REQUIRE, scriptOf } from '../typescript/script.ts';
 
-/** @param entry the path of the module that exports the systems. */
+/**
+ * @param entry the path of the module that exports the systems.
+ * @throws InputError if they import what a browser cannot have.
+ */
 export function ownScript(entry: string): string {
   const numbers = new Map<string, number>();
   const functions: string[] = [];
@@ -19,10 +23,10 @@ export function ownScript(entry: string): string {
     numbers.set(file, number);
     const text = readFileSync(file, 'utf8');
     const code = file.endsWith('.json') ? `module.exports = ${text}` : scriptOf(text, file, true);
-    functions[number] = code.replace(/\brequire\((['"])([^'"]+)\1\)/g, (_, __, specifier: string) => {
-      const own = /^(?:peerscope(?:\/(.*))?|(zod))$/.exec(specifier);
+    functions[number] = code.replace(REQUIRE, (_, __, specifier: string) => {
+      const own = PEERSCOPE_MODULE.exec(specifier);
       if (own !== null) return `$peerscope.modules[${JSON.stringify(own[1] ?? own[2] ?? 'index')}]`;
-      return `$load(${add(fileOf(specifier, file))})`;
+      return `$load(${add(resolveForBrowser(specifier, file))})`;
     });
     return number;
   };
@@ -35,8 +39,16 @@ $peerscope.add($load(0));
 })();`;
 }
 
-function fileOf(specifier: string, importer: string): string {
-  if (module.isBuiltin(specifier)) throw new Error(`${importer}: a page has no module ${specifier}`);
-  const meant = fileMeant(specifier, pathToFileURL(importer).href);
-  return meant === null ? module.createRequire(importer).resolve(specifier) : fileURLToPath(meant);
+function resolveForBrowser(specifier: string, importer: string): string {
+  const refuse = (reason: string) =>
+    new InputError(
+      `${relative('.', importer)}: the web UI cannot run this system: it imports ${specifier}, ${reason}\n` +
+        '  hint: the dashboard and the commands without HTML output work for it',
+    );
+  if (isBuiltin(specifier)) throw refuse('which only Node has');
+  try {
+    return resolveImport(specifier, importer);
+  } catch {
+    throw refuse('which was not found');
+  }
 }

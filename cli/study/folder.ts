@@ -12,8 +12,9 @@ import { encodeRun } from '../../web/link.ts';
 import { tryWrite } from '../cores/journal.ts';
 import { writeAtomically } from '../files/write.ts';
 import { ownModule } from '../load/own-systems.ts';
-import { bundle } from '../page/bundle.ts';
-import { renderHtmlFile, runData } from '../page/html.ts';
+import { bundle, bundled } from '../page/bundle.ts';
+import { escapeHtml, renderDocument, renderHtmlFile, runData } from '../page/html.ts';
+import { InputError } from '../shell/errors.ts';
 import type { Shell } from '../shell/shell.ts';
 import { resolveUserPath } from '../shell/user.ts';
 import type { LoadedStudy } from './load.ts';
@@ -41,7 +42,6 @@ export function writeStudy(folder: string, { plain, source }: LoadedStudy, { env
 
 export async function writeResults(folder: string, finished: FinishedStudy, shell: Shell): Promise<void> {
   const { results, code } = finished;
-  const pages = await bundle(ownModule(shell));
   const links = await Promise.all(results.cells().map((cell) => linkTo(cell, finished)));
   const files = {
     'results.csv': csvText(estimateRows(results)),
@@ -49,10 +49,20 @@ export async function writeResults(folder: string, finished: FinishedStudy, shel
     'runs.parquet': runsParquet(results),
     ...Object.fromEntries(buildPanels(results).map((panel) => [plotName(panel), plotFile(panel)])),
     'CITATION.cff': citation(finished),
-    'run.html': renderHtmlFile('A run', null, pages),
-    'report.html': reportHtml({ results, links, code, style: pages.style }),
+    'run.html': await renderRunViewer(shell),
+    'report.html': reportHtml({ results, links, code, style: await bundled('./web/page.css') }),
   };
   write(folder, files, shell.env);
+}
+
+/** The HTML file that the points of the plots link to. A system that needs Node still gets its results. */
+async function renderRunViewer(shell: Shell): Promise<string> {
+  try {
+    return renderHtmlFile('A run', null, await bundle(ownModule(shell)));
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    return renderDocument({ title: 'A run', policy: [], head: '', body: `<pre>${escapeHtml(error.message)}</pre>` });
+  }
 }
 
 function write(folder: string, files: Readonly<Record<string, string | Uint8Array>>, env: Shell['env']): void {

@@ -7,28 +7,29 @@ import module, { type LoadHook, type ResolveHook } from 'node:module';
 import { basename } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { fileMeant, ownModuleNamed } from './meaning.ts';
-import { scriptOf } from './script.ts';
+import { scriptOf, TYPESCRIPT } from './script.ts';
 
 export const resolve: ResolveHook = (specifier, context, next) => {
   const own = ownModuleNamed(specifier, context.parentURL);
   if (own !== null) return next(own, context);
   const { parentURL } = context;
-  if (parentURL === undefined || !isOfUser(parentURL) || module.isBuiltin(specifier)) return next(specifier, context);
+  if (parentURL === undefined || !needsHooks(parentURL) || module.isBuiltin(specifier)) return next(specifier, context);
   return next(fileMeant(specifier, parentURL) ?? specifier, context);
 };
 
 export const load: LoadHook = (url, context, next) => {
-  if (!isOfUser(url)) return next(url, context);
+  if (!needsHooks(url)) return next(url, context);
   const file = fileURLToPath(url);
   const source = () => readFileSync(file, 'utf8');
-  if (/\.[cm]?tsx?$/.test(file)) return { format: 'module', source: scriptOf(source(), file), shortCircuit: true };
+  if (TYPESCRIPT.test(file)) return { format: 'module', source: scriptOf(source(), file), shortCircuit: true };
   // TypeScript needs no `with { type: 'json' }`.
   const isPlain = file.endsWith('.json') && context.importAttributes?.type !== 'json';
   return isPlain ? { format: 'module', source: `export default ${source()}`, shortCircuit: true } : next(url, context);
 };
 
-function isOfUser(url: string): boolean {
-  return url.startsWith('file:') && !url.includes('/node_modules/');
+/** Packages are left to Node, except for TypeScript in them, such as the famous bugs in our own. */
+function needsHooks(url: string): boolean {
+  return url.startsWith('file:') && (!url.includes('/node_modules/') || TYPESCRIPT.test(url));
 }
 
 let isRegistered = false;

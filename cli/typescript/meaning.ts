@@ -1,8 +1,10 @@
 /** Which file an import in a user's module means: TypeScript allows more ways to write it than Node. */
-import { existsSync, readFileSync, statSync } from 'node:fs';
+import { readFileSync, statSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { basename, dirname, join, resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
+import { createPathsMatcher, findTsconfig, type PathsMatcher, parseTsconfig } from 'get-tsconfig';
+import { orNull } from '../shell/errors.ts';
 
 /** In the bundle, this file is part of another one, and all modules of Peerscope lie beside it. */
 const isBundled = !basename(import.meta.url).startsWith('meaning.');
@@ -34,7 +36,7 @@ export function fileMeant(specifier: string, importer: string): string | null {
   if (/^(?:\.{0,2}\/|file:)/.test(specifier)) {
     return fileAt(specifier.startsWith('file:') ? fileURLToPath(specifier) : resolve(from, specifier));
   }
-  return aliased(specifier, from);
+  return resolveAlias(specifier, from);
 }
 
 /** A module may leave out the ending, or have that of the file after compilation. */
@@ -44,51 +46,29 @@ function fileAt(path: string): string | null {
   return found === undefined ? null : pathToFileURL(found).href;
 }
 
-// --- `paths` of tsconfig.json ---
+/** By folder: what gives the paths that the nearest tsconfig.json has for a specifier. */
+const matchers = new Map<string, PathsMatcher | null>();
 
-interface Aliases {
-  readonly base: string;
-  readonly paths: readonly (readonly [pattern: string, targets: readonly string[]])[];
+function resolveAlias(specifier: string, folder: string): string | null {
+  if (!matchers.has(folder)) matchers.set(folder, readAliases(folder));
+  const paths = matchers.get(folder)?.(specifier) ?? [];
+  return paths.map(fileAt).find((file) => file !== null) ?? null;
 }
 
-const known = new Map<string, Aliases | null>();
-
-function aliased(specifier: string, folder: string): string | null {
-  const aliases = aliasesFor(folder);
-  for (const [pattern, targets] of aliases?.paths ?? []) {
-    const [start, end] = pattern.split('*');
-    const isMatch = end === undefined ? specifier === start : specifier.startsWith(start) && specifier.endsWith(end);
-    if (!isMatch) continue;
-    const rest = end === undefined ? '' : specifier.slice(start.length, specifier.length - end.length);
-    for (const target of targets) {
-      const found = fileAt(resolve(aliases?.base ?? '', target.replace('*', rest)));
-      if (found !== null) return found;
-    }
-  }
-  return null;
+/** A tsconfig.json that the compiler would refuse must not stop a run, so this reads as much as it can. */
+function readAliases(folder: string): PathsMatcher | null {
+  const path = findTsconfig(folder);
+  if (path === undefined) return null;
+  const whole = () => createPathsMatcher({ path, config: parseTsconfig(path) });
+  // It may extend a package that is not installed, or have targets without `./`.
+  const alone = () => {
+    const { baseUrl = '.', paths } = parseJsonWithComments(readFileSync(path, 'utf8')).compilerOptions;
+    return paths ? createPathsMatcher({ path, config: { compilerOptions: { baseUrl, paths } } }) : null;
+  };
+  return orNull(whole) ?? orNull(alone);
 }
 
-/** Those of the nearest tsconfig.json. */
-function aliasesFor(folder: string): Aliases | null {
-  let found = known.get(folder);
-  if (found === undefined) {
-    const file = join(folder, 'tsconfig.json');
-    const above = dirname(folder);
-    found = existsSync(file) ? aliasesIn(file) : above === folder ? null : aliasesFor(above);
-    known.set(folder, found);
-  }
-  return found;
-}
-
-/** The file may have comments, and commas before a closing bracket. */
-function aliasesIn(file: string): Aliases | null {
-  const plain = readFileSync(file, 'utf8')
-    .replace(/("(?:\\.|[^"\\])*")|\/\/.*|\/\*[\s\S]*?\*\//g, '$1')
-    .replace(/("(?:\\.|[^"\\])*")|,(?=\s*[}\]])/g, '$1');
-  try {
-    const { baseUrl = '.', paths = {} } = JSON.parse(plain).compilerOptions ?? {};
-    return { base: resolve(dirname(file), baseUrl), paths: Object.entries(paths) };
-  } catch {
-    return null;
-  }
+function parseJsonWithComments(text: string) {
+  const withoutComments = text.replace(/("(?:\\.|[^"\\])*")|\/\/.*|\/\*[\s\S]*?\*\//g, '$1');
+  return JSON.parse(withoutComments.replace(/("(?:\\.|[^"\\])*")|,(?=\s*[}\]])/g, '$1'));
 }

@@ -116,7 +116,7 @@ describe('the module with own systems', () => {
     ['project/other', [], 'none'],
     ['.', ['no such scenario'], 'none'],
     ['.', ['raft.yaml', 'few.yaml'], 'raft'],
-    ['.', ['few.yaml', 'raft.yaml'], 'none'],
+    ['.', ['few.yaml', 'raft.yaml'], 'raft'],
     ['.', ['raft/disk'], 'raft'],
   ] as const)('is found from the folder %s (%#)', (name, named, expected) => {
     expect(moduleIn(name, named)).toBe({ own, raft, none: null }[expected]);
@@ -134,7 +134,7 @@ describe('the module with own systems', () => {
   });
 
   test('is not a file of the gallery that only has the name of the system', () => {
-    expect(famousModuleFor(at('words.yaml'))).toBeNull();
+    expect(famousModuleFor([at('words.yaml')])).toBeNull();
   });
 });
 

@@ -4,7 +4,7 @@ import { basename, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { FAMOUS, famousModuleFor, famousModules, famousScenarios, findFamousScenario } from '../../cli/load/famous.ts';
 import { resolveScenario, similarNames } from '../../cli/load/find.ts';
-import { ownModule } from '../../cli/load/own-systems.ts';
+import { addOwnSystems, ownModule } from '../../cli/load/own-systems.ts';
 import { renderHtmlFile, runData } from '../../cli/page/html.ts';
 import { EMPTY_TRANSLATIONS, readTranslationFiles } from '../../cli/page/languages.ts';
 import { ownScript } from '../../cli/page/own-script.ts';
@@ -132,12 +132,22 @@ describe('the famous bugs', () => {
       join(folder, 'famous.html'),
       join(folder, 'large.yaml'),
     ];
-    expect(files.map(famousModuleFor)).toEqual(files.map(() => module));
+    expect(files.map((file) => famousModuleFor([file]))).toEqual(files.map(() => module));
     fs.truncateSync(files[3], 7_999_999);
-    expect(famousModuleFor(files[3])).toBe(module);
+    expect(famousModuleFor([files[3]])).toBe(module);
     fs.truncateSync(files[3], 8_000_000);
-    expect([files[3], folder, join(folder, 'none')].map(famousModuleFor)).toEqual([null, null, null]);
+    expect(famousModuleFor([files[3], join(folder, 'none')])).toBeNull();
     expect(famousModules().filter((file) => basename(file).endsWith('.test.ts'))).toEqual([]);
+  });
+
+  test('bring their systems to a folder, and all of them if several are named', async () => {
+    expect(famousModuleFor([join(scenario, '..')])).toBe(module);
+    const all = await addOwnSystems(new Map(), famousModuleFor([FAMOUS]));
+    expect([...all.keys()].sort()).toEqual(
+      famousModules()
+        .map((file) => basename(file, '.ts'))
+        .sort(),
+    );
   });
 
   test("yield to a project's own systems, except for the files of the gallery", () => {

@@ -102,5 +102,7 @@ test('a page gets one script with all modules, in which imports of Peerscope are
   const modules = { zod: { z: 'zod' }, protocol: { defineSystem: 'defined' } };
   new Function('$peerscope', ownScript(join(folder, 'main.ts')))({ modules, add: (all: unknown) => added.push(all) });
   expect(added).toEqual([{ all: [['zod', 'defined'], { a: 1 }] }]);
-  expect(() => ownScript(join(folder, 'builtin.ts'))).toThrow('builtin.ts: a page has no module node:fs');
+  expect(() => ownScript(join(folder, 'builtin.ts'))).toThrow(
+    'builtin.ts: the web UI cannot run this system: it imports node:fs',
+  );
 });

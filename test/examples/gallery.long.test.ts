@@ -18,7 +18,7 @@ test('the README lists each entry', () => {
 
 test('the examples import only the package, and no file has more than 250 lines', () => {
   for (const file of readdirSync(FAMOUS, { recursive: true, encoding: 'utf8' }).filter((name) =>
-    /(?<!test)\.ts$/.test(name),
+    /(?<!test|^index)\.ts$/.test(name),
   )) {
     const text = readFileSync(join(FAMOUS, file), 'utf8');
     const foreign = [...text.matchAll(/from '(.+)';/g)].filter(

@@ -1,0 +1,40 @@
+import { mkdtempSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { readOwnSources } from '../../../cli/cores/own-sources.ts';
+import { temporaryFolder } from '../fake-shell.ts';
+import { writeFiles } from '../outside.ts';
+
+const folder = temporaryFolder();
+
+const PROJECT: Readonly<Record<string, string>> = {
+  'main.ts': "import 'node:assert';\nimport 'peerscope/protocol';\nimport './ring';\nimport '@some/library/part';",
+  'ring.ts': "import './main';\nimport './data.json';\nimport('not-installed');",
+  'data.json': '{ "size": 1 }',
+  'unused.ts': '',
+  'node_modules/@some/library/package.json': '{ "dependencies": { "below": "1" } }',
+  'node_modules/@some/library/deep/part.js': "require('fs');",
+  'node_modules/@some/library/README.md': '',
+  'node_modules/below/package.json': '{}',
+  'node_modules/below/index.js': '',
+};
+
+function readWith(changes: Readonly<Record<string, string>>): readonly string[] {
+  const project = mkdtempSync(join(folder, 'project-'));
+  writeFiles(project, { ...PROJECT, ...changes });
+  return readOwnSources(join(project, 'main.ts'));
+}
+
+test.each([
+  'main.ts',
+  'ring.ts',
+  'data.json',
+  'node_modules/@some/library/deep/part.js',
+  'node_modules/below/index.js',
+])('a change of %s changes the sources', (file) => {
+  expect(readWith({ [file]: `${PROJECT[file]}\n2` })).not.toEqual(readWith({}));
+});
+
+test('the folder of the project, and files that are not its code, change nothing', () => {
+  expect(readWith({ 'unused.ts': '2', 'node_modules/@some/library/README.md': '2' })).toEqual(readWith({}));
+});
