@@ -10,10 +10,17 @@ const read = (path: string): string => readFileSync(join(root, path), 'utf8');
 describe('the packages', () => {
   const { dependencies, devDependencies } = JSON.parse(read('package.json'));
   const tools = JSON.parse(read('scripts/tools/package.json'));
-  const declared: Record<string, string> = { ...devDependencies, ...tools.dependencies };
+  const declared: Record<string, string> = { ...dependencies, ...devDependencies, ...tools.dependencies };
 
-  test('come with the program, so that users install no others', () => {
-    expect(dependencies, 'write it under devDependencies: the bundle has its code').toBeUndefined();
+  test('come with the program, so that users install only zod, which their code may import', () => {
+    expect(Object.keys(dependencies), 'write it under devDependencies: the bundle has its code').toEqual(['zod']);
+  });
+
+  test('are installed by each script that needs them', () => {
+    const { scripts } = JSON.parse(read('package.json'));
+    const installsItself = (name: string) => /scripts\/(sim|package|prepare|ensure-installed)\.mjs/.test(scripts[name]);
+    const lacking = Object.keys(scripts).filter((name) => !installsItself(name) && !installsItself(`pre${name}`));
+    expect(lacking, 'add a script "preNAME": "node scripts/ensure-installed.mjs"').toEqual([]);
   });
 
   test('of a run are named in scripts/run, without a version of their own', () => {
@@ -61,4 +68,12 @@ describe('the packages', () => {
 
 test('CITATION.cff has the version of package.json', () => {
   expect(read('CITATION.cff')).toContain(`\nversion: ${JSON.parse(read('package.json')).version}\n`);
+});
+
+test('CHANGELOG.md has the version of package.json', () => {
+  expect(read('CHANGELOG.md')).toContain(`\n## ${JSON.parse(read('package.json')).version}\n`);
+});
+
+test('the README shows the scenario whose output it quotes', () => {
+  expect(read('README.md')).toContain(`\`\`\`yaml\n${read('docs/examples/crash.yaml')}\`\`\``);
 });
