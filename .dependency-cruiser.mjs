@@ -182,7 +182,7 @@ export default {
     },
     {
       name: 'screens-know-no-protocol',
-      comment: 'A screen draws scenes, so it works for any protocol. Put what it needs into protocols/<name>/scene.ts.',
+      comment: 'A screen draws scenes, so it works for any protocol. Put what it needs into protocols/<name>/show/scene.ts.',
       severity: 'error',
       from: { path: '^(session|tui|web)/', pathNot: '^web/worker/(main|own-systems)\\.ts$' },
       to: { path: '^protocols/' },

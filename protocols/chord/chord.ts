@@ -249,4 +249,4 @@ const onSuccessorList: ResponseHandlers['reconcile'] = (state, { head, round }, 
   return round ? dropHead(state, ctx) : state;
 };
 
-export const answers = { checkPredecessor: onPredecessorChecked, reconcile: onSuccessorList };
+export const responses = { checkPredecessor: onPredecessorChecked, reconcile: onSuccessorList };

@@ -46,13 +46,13 @@ const requests: Requests = {
   leaving: withAcknowledgement(leave.onLeaving),
 };
 
-const answers: ResponseHandlers = {
-  ...routing.answers,
-  ...variant.answers,
-  ...options.answers,
-  ...leave.answers,
-  ...storage.answers,
-  ...repair.answers,
+const responses: ResponseHandlers = {
+  ...routing.responses,
+  ...variant.responses,
+  ...options.responses,
+  ...leave.responses,
+  ...storage.responses,
+  ...repair.responses,
   update: onUpdateResponse,
 };
 
@@ -143,7 +143,7 @@ const steps = defineMachine<ChordTypes>({
 
 function onResponse(state: PeerState, tag: Tag, answer: Response, ctx: ChordContext): PeerState {
   // The compiler cannot see that the handler of a kind takes the tag of that kind.
-  return answers[tag.kind](state, tag as never, answer, ctx);
+  return responses[tag.kind](state, tag as never, answer, ctx);
 }
 
 function reportTable(state: PeerState, kind: 'fingerTable' | 'info' | 'files', size: number): Outcome {

@@ -134,4 +134,4 @@ export const datagrams = {
   fingerFound: onSuccessorFound,
 };
 export const requests = { nextHop: onNextHop, nextFingerHop: onNextHop };
-export const answers = { search: onHopResponse, verify: onVerified };
+export const responses = { search: onHopResponse, verify: onVerified };

@@ -50,7 +50,7 @@ function sendLeaveNotices(state: PeerState, [first, ...next]: readonly LeaveNoti
   return state;
 }
 
-export const answers = {
+export const responses = {
   handOver: (state, { next }, answer, ctx) =>
     answer.kind === 'stored' ? announceLeave(state, ctx) : handOver(state, next, ctx),
   farewell: (state, { next }, _answer, ctx) => sendLeaveNotices(state, next, ctx),

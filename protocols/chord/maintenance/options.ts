@@ -70,4 +70,4 @@ const onEntry: ResponseHandlers['entry'] = (state, { of }, answer, ctx) => {
   return setSuccessors(state, [...successors.slice(0, at + 1), next, ...behind].slice(0, length), ctx);
 };
 
-export const answers = { copyFingers: onFingers, entry: onEntry };
+export const responses = { copyFingers: onFingers, entry: onEntry };

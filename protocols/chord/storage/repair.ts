@@ -77,7 +77,7 @@ export const requests = {
   },
 } satisfies Partial<Requests>;
 
-export const answers = {
+export const responses = {
   compare(state, { to, drop: foreign }, answer, ctx) {
     if (answer.kind !== 'missing') return state;
     const drop = answer.keep ? NONE : foreign;

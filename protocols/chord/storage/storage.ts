@@ -267,7 +267,7 @@ export const requests = {
 /** This peer, and the rest of the chain if that has answered. */
 const countHolders = (answer: Response) => 1 + (answer.kind === 'stored' ? answer.holders : 0);
 
-export const answers = {
+export const responses = {
   store(state, { found, at, redirects }, answer, ctx) {
     if (answer.kind === 'stored') return completeStore(state, found, at, answer.holders, ctx);
     if (answer.kind === 'elsewhere' && redirects > 0) return sendToOwner(state, answer.peer, found, redirects - 1, ctx);

@@ -107,7 +107,7 @@ const onRectifyResponse: ResponseHandlers['rectify'] = (state, { predecessor, ne
     : rectify(state, newcomer, ctx);
 };
 
-export const answers = {
+export const responses = {
   joinAt: onJoinResponse,
   adopt: onCandidateResponse,
   probe: onHeadProbed,

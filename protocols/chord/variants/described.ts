@@ -132,7 +132,7 @@ export const requests = {
   ),
 } satisfies Partial<Requests>;
 
-export const answers = {
+export const responses = {
   insert: onInserted,
   tell: onUpdateSent,
   pingSuccessor: onPinged,

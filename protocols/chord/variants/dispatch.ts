@@ -49,10 +49,10 @@ export const requests = {
     state.busy ? correct.delayQuery(state, id) : paper.replyWithNeighbours(state, id, ctx),
 } satisfies Partial<Requests>;
 
-export const answers = {
-  ...paper.answers,
-  ...described.answers,
-  ...correct.answers,
+export const responses = {
+  ...paper.responses,
+  ...described.responses,
+  ...correct.responses,
   stabilize: (state, tag, answer, ctx) =>
     (stabilizesAsPaper(ctx) ? paper.onStabilizeResponse : correct.onStabilizeResponse)(state, tag, answer, ctx),
 } satisfies Partial<ResponseHandlers>;
