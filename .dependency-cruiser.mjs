@@ -9,7 +9,7 @@
 //   lib       → what users of the npm package may import
 //   test, bench, scripts → everything;  no other folder imports lib, tui, web, cli, test, bench or scripts
 //
-// `test/repository/arrows.test.ts` breaks each rule once, to show that it bites.
+// `test/e2e/repository/arrows.test.ts` breaks each rule once, to show that it bites.
 
 import { readFileSync } from 'node:fs';
 
@@ -182,7 +182,8 @@ export default {
     },
     {
       name: 'screens-know-no-protocol',
-      comment: 'A screen draws scenes, so it works for any protocol. Put what it needs into protocols/<name>/show/scene.ts.',
+      comment:
+        'A screen draws scenes, so it works for any protocol. Put what it needs into protocols/<name>/show/scene.ts.',
       severity: 'error',
       from: { path: '^(session|tui|web)/', pathNot: '^web/worker/(main|own-systems)\\.ts$' },
       to: { path: '^protocols/' },
@@ -295,7 +296,7 @@ export default {
     parser: 'swc',
     doNotFollow: { path: 'node_modules' },
     // Old programs of users import the npm package.
-    exclude: { path: '(^|/)node_modules/[^@]+/node_modules/|^test/promises/old/' },
+    exclude: { path: '(^|/)node_modules/[^@]+/node_modules/|^test/compatibility/old/' },
     enhancedResolveOptions: {
       exportsFields: ['exports'],
       conditionNames: ['import', 'node', 'default', 'types'],

@@ -1,20 +1,28 @@
+import { readdirSync, readFileSync } from 'node:fs';
 import { defineConfig } from 'vitest/config';
 
 /** These count what the engine executes, which depends on what ran before in the same process. */
 const ALONE = ['test/engine/work.test.ts', 'test/engine/cost.test.ts'];
 
-/** What takes long and changes seldom, such as packing a release, runs with `npm run test:long`. */
-const LONG = 'test/**/*.long.test.ts';
+/** `test/README.md` explains the modes. */
+const hasLongTests = (mode: string) => ['long', 'all', 'random'].includes(mode);
+
+function listTests(mode: string): readonly string[] {
+  const files = readdirSync('test', { recursive: true, encoding: 'utf8' })
+    .map((name) => `test/${name.replaceAll('\\', '/')}`)
+    .filter((file) => /\.test\.tsx?$/.test(file));
+  const isLong = (file: string) => file.includes('.long.test.');
+  // Such a file runs with `npm test` too, but with fewer cases.
+  const hasLongCases = (file: string) => readFileSync(file, 'utf8').includes("/support/long.ts'");
+  if (mode === 'long') return files.filter((file) => isLong(file) || hasLongCases(file));
+  return hasLongTests(mode) ? files : files.filter((file) => !isLong(file));
+}
 
 /** For each project on its own: a project reads this file again, but always in the usual mode. */
-const modeOf = (mode: string) => ({
-  PEERSCOPE_LONG: isLong(mode) ? '1' : '0',
+const envFor = (mode: string) => ({
+  PEERSCOPE_LONG: hasLongTests(mode) ? '1' : '0',
   PEERSCOPE_RANDOM: mode === 'random' ? '1' : '0',
 });
-
-function isLong(mode: string): boolean {
-  return mode === 'long' || mode === 'random';
-}
 
 export default defineConfig(({ mode }) => ({
   // What users of the npm package import. A project in a folder here may have a `tsconfig.json` of its own.
@@ -27,21 +35,30 @@ export default defineConfig(({ mode }) => ({
   oxc: { jsx: { runtime: 'automatic', development: false } },
   test: {
     watch: false,
+    // Failures and a summary. `--reporter=verbose` lists each test.
+    reporters: ['minimal'],
     pool: 'forks',
-    setupFiles: ['test/seed.ts'],
+    setupFiles: ['test/support/seed.ts'],
     projects: [
       // Files share the modules that a worker has loaded, which saves a minute. So no module may keep what a test did.
       {
         extends: true,
         test: {
           name: 'all',
-          env: modeOf(mode),
+          env: envFor(mode),
           isolate: false,
-          include: ['test/**/*.test.{ts,tsx}'],
-          exclude: isLong(mode) ? ALONE : [...ALONE, LONG],
+          include: listTests(mode).filter((file) => !ALONE.includes(file)),
         },
       },
-      { extends: true, test: { name: 'alone', env: modeOf(mode), isolate: true, include: ALONE } },
+      {
+        extends: true,
+        test: {
+          name: 'alone',
+          env: envFor(mode),
+          isolate: true,
+          include: listTests(mode).filter((file) => ALONE.includes(file)),
+        },
+      },
     ],
     // The suite is planned for two cores. More workers than that make it no faster.
     maxWorkers: 2,

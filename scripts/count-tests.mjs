@@ -1,25 +1,31 @@
-// Prints `N passed, N failed` from the JSON report of a test run. Fails if a test failed or none
-// ran. A file that could not be loaded has no tests, so it counts as one failure.
+// Prints `N passed, N failed` from the JSON reports of test runs. Fails if a test failed or none ran.
+// A file that is in several reports counts once, with its last run, unless it failed in an earlier one.
+// A file that could not be loaded, and a run that wrote no report, count as one failure each.
 
 import { readFileSync } from 'node:fs';
 
-const report = read(process.argv[2] ?? '');
-const passed = report.numPassedTests ?? 0;
-const brokenFiles = (report.testResults ?? []).filter(
-  (/** @type {{ status: string, assertionResults: unknown[] }} */ file) =>
-    file.status === 'failed' && file.assertionResults.length === 0,
-).length;
-const failed = (report.numFailedTests ?? 0) + brokenFiles;
-const skipped = (report.numPendingTests ?? 0) + (report.numTodoTests ?? 0);
+/** @typedef {{ name: string, status: string, assertionResults: { status: string }[] }} TestFile */
+
+/** @type {Map<string, TestFile>} */
+const files = new Map();
+for (const file of process.argv.slice(2).flatMap(readReport))
+  if (files.get(file.name)?.status !== 'failed') files.set(file.name, file);
+
+const statuses = [...files.values()].flatMap(({ status, assertionResults }) => {
+  const own = assertionResults.map((test) => test.status);
+  return status === 'failed' && !own.includes('failed') ? [...own, 'failed'] : own;
+});
+const [passed, failed] = ['passed', 'failed'].map((wanted) => statuses.filter((status) => status === wanted).length);
+const skipped = statuses.length - passed - failed;
 
 console.log(`${passed} passed, ${failed} failed${skipped > 0 ? `, ${skipped} skipped` : ''}`);
 process.exitCode = failed > 0 || passed === 0 ? 1 : 0;
 
-/** @param {string} path */
-function read(path) {
+/** @param {string} path @returns {TestFile[]} */
+function readReport(path) {
   try {
-    return JSON.parse(readFileSync(path, 'utf8'));
+    return JSON.parse(readFileSync(path, 'utf8')).testResults;
   } catch {
-    return {}; // the run ended before it wrote a report
+    return [{ name: path, status: 'failed', assertionResults: [] }];
   }
 }

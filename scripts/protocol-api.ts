@@ -46,7 +46,7 @@ Most protocols need only \`defineMachine\`, \`defineSystem\` and \`ProtocolTypes
 In each group, functions and constants come before types. Your editor shows the whole comment of each name, and so does
 \`build/docs/api/\` in [the package](package.md).
 
-<!-- Made from the comments in the code, by: npm test -- test/docs/protocol-api.test.ts -u -->
+<!-- Made from the comments in the code, by: npm test -- test/e2e/docs/protocol-api.test.ts -u -->
 `;
 
 export function pageOf(entries: readonly Entry[]): string {

@@ -7,7 +7,7 @@ import { operationsReport } from '../sim/report/operations.ts';
 import { withData } from '../sim/scenario/data.ts';
 import { formatProblems, loadScenario } from '../sim/scenario/load.ts';
 import { caseNamed } from './files/support.ts';
-import { isLong } from './long.ts';
+import { isLong } from './support/long.ts';
 
 /** The variant that promises it, and what clients ask. `correct` Chord never has so few peers as here. */
 const PROMISED = {

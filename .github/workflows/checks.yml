@@ -45,4 +45,4 @@ jobs:
       - run: npm install && npm test
         working-directory: out/project
       - name: The pinned fingerprints
-        run: npm test test/scenarios.test.ts
+        run: npm test test/e2e/scenarios/shipped.test.ts

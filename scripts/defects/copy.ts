@@ -29,7 +29,7 @@ export function runTests(
   const vitest = join(copy, 'node_modules/vitest/vitest.mjs');
   const child = spawn(
     process.execPath,
-    [vitest, 'run', '--mode=long', '--config=scripts/defects/vitest.config.ts', ...args],
+    [vitest, 'run', '--mode=all', '--config=scripts/defects/vitest.config.ts', ...args],
     {
       cwd: copy,
       env: { ...process.env, ...env },

@@ -104,12 +104,13 @@ export function testsOf(
   const file = sources.files.get(path);
   const index = file === undefined ? 0 : blockAt(place, blocksOf(file));
   const distances = distancesTo(path, sources);
-  const likely = [...path.split('/'), 'docs'];
+  const likely = [...path.split('/').slice(1), 'docs'];
   const distanceOf = ({ blocks, ms, path: test }: TestFile): number => {
     if (blocks.includes(`${path} ${index}`)) return 0;
     if (blocks.includes(`${path} ${ANY}`)) return 1;
     // What a module makes while it loads, such as a description, is compared by its own tests and by those of the docs.
-    if (index === 0 && ms <= QUICK_MS && (blocks.length === 0 || likely.includes(test.split('/')[1]))) return 1;
+    if (index === 0 && ms <= QUICK_MS && (blocks.length === 0 || likely.some((name) => test.includes(`/${name}/`))))
+      return 1;
     const near = blocks.map((name) => distances.get(name.slice(0, name.lastIndexOf(' '))) ?? Infinity);
     return 2 + near.reduce((a, b) => Math.min(a, b), Infinity);
   };

@@ -19,7 +19,8 @@ export default defineConfig((env) => {
     ...rest,
     test: {
       ...test,
-      setupFiles: order === undefined ? ['scripts/defects/note-test-file.ts', 'test/seed.ts'] : ['test/seed.ts'],
+      setupFiles:
+        order === undefined ? ['scripts/defects/note-test-file.ts', 'test/support/seed.ts'] : ['test/support/seed.ts'],
       // Probes and a busy machine make tests slower, and a test that fails for that reason would count.
       testTimeout: 120_000,
       hookTimeout: 120_000,

@@ -9,9 +9,9 @@ import type { Shell } from '../../cli/shell/shell.ts';
 import { verify } from '../../cli/verify/verify.ts';
 import { type Plan, planOf, Simulation } from '../../sim/index.ts';
 import type { Report } from '../../sim/report/report.ts';
-import { inShell, sim, temporaryFolder } from '../cli/fake-shell.ts';
-import { isLong } from '../long.ts';
-import { keysOf, sit } from '../tui/support/sitting.ts';
+import { inShell, sim, temporaryFolder } from '../support/cli/fake-shell.ts';
+import { isLong } from '../support/long.ts';
+import { keysOf, sit } from '../support/ui/dashboard.ts';
 import { breakers, systems } from './breakers.ts';
 
 const BREAKERS = fileURLToPath(new URL('./breakers.ts', import.meta.url));

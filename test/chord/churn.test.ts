@@ -6,7 +6,7 @@ import { chord } from '../../protocols/chord/index.ts';
 import type { JudgeState } from '../../protocols/chord/judge/state.ts';
 import type { ChordTypes } from '../../protocols/chord/types.ts';
 import { type Expectation, MINUTE, type NetworkPlan, planOf, SECOND, Simulation } from '../../sim/index.ts';
-import { runs } from '../long.ts';
+import { runs } from '../support/long.ts';
 
 const CHURN_US = 2 * MINUTE;
 const QUIET_US = 4 * MINUTE;

@@ -11,7 +11,7 @@ import { blankState, type Peer, type PeerState, type SharedFile } from '../../pr
 import type { Boot, ChordTypes, Operation, Timer } from '../../protocols/chord/types.ts';
 import { type Effect, type Input, planOf, type Random, startOf, stepOf } from '../../sim/index.ts';
 import { type Distribution, NO_PROCESS } from '../../sim/protocol.ts';
-import { frozen, type Parts } from '../common/runs.ts';
+import { frozen, type Parts } from '../support/protocols/runs.ts';
 
 const PEERS: readonly Peer[] = Array.from({ length: 64 }, (_, id) => ({ id, address: id }));
 

@@ -6,7 +6,7 @@ import { firstMember } from '../../protocols/chord/setup/ideal.ts';
 import { blankState, EMPTY_DIRECTORY, type PeerState } from '../../protocols/chord/state.ts';
 import type { Boot, ChordTypes, ChordWorld, Operation, Outcome, Route } from '../../protocols/chord/types.ts';
 import { type OperationRecord, type ProcessView, planOf, SECOND } from '../../sim/index.ts';
-import type { Parts } from '../common/runs.ts';
+import type { Parts } from '../support/protocols/runs.ts';
 import { files, p, type Tables, withTables } from './conversation.ts';
 
 type Process = ProcessView<ChordTypes>;

@@ -3,7 +3,7 @@
 
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { runs } from '../long.ts';
+import { runs } from '../support/long.ts';
 import { Script } from './script.ts';
 
 const KEPT = [

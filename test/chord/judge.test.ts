@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { chord } from '../../protocols/chord/index.ts';
 import { SECOND } from '../../sim/index.ts';
-import { at, crash, operation, type Parts, run } from '../common/runs.ts';
+import { at, crash, operation, type Parts, run } from '../support/protocols/runs.ts';
 
 /** A ring of four. It checks predecessors every ten seconds, but successors and fingers only once an hour. */
 const base: Parts = {

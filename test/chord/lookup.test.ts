@@ -1,7 +1,7 @@
 // What lookups do about peers that do not answer.
 import { describe, expect, test } from 'vitest';
 import { MILLISECOND, SECOND } from '../../sim/index.ts';
-import { checkRest } from '../rest.ts';
+import { checkRest } from '../support/rest.ts';
 import { Script } from './script.ts';
 
 const IDS = [1, 8, 14, 21, 32, 38, 42, 48, 51, 56];

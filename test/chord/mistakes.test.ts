@@ -1,7 +1,7 @@
 /** Chord's errors for bad settings, next to settings at the limit that it accepts. `-u` writes the new text. */
 import { expect, test } from 'vitest';
 import { chord } from '../../protocols/chord/index.ts';
-import { problemsIn } from '../common/problems.ts';
+import { problemsIn } from '../support/protocols/problems.ts';
 
 const SCENARIOS = [
   'config: { successors: 2, replicas: 3 }',

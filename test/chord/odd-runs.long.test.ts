@@ -4,8 +4,8 @@ import { chord } from '../../protocols/chord/index.ts';
 import { MILLISECOND, type Observer, SECOND } from '../../sim/index.ts';
 import { NO_PROCESS } from '../../sim/protocol.ts';
 import { Stream } from '../../sim/random/stream.ts';
-import { at, crashAny, named, type Parts, partition, run } from '../common/runs.ts';
-import { allOperations } from '../common/story.ts';
+import { at, crashAny, named, type Parts, partition, run } from '../support/protocols/runs.ts';
+import { allOperations } from '../support/protocols/story.ts';
 
 const VARIANTS = ['described', 'paper', 'correct'];
 

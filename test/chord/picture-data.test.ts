@@ -4,7 +4,7 @@ import { chord } from '../../protocols/chord/index.ts';
 import type { Message } from '../../protocols/chord/messages.ts';
 import type { ChordTypes, Operation } from '../../protocols/chord/types.ts';
 import type { Arrow, Scene, SceneFocus, ViewFocus } from '../../sim/protocol.ts';
-import { sections } from '../common/words.ts';
+import { sections } from '../support/protocols/words.ts';
 import { file, files, p } from './conversation.ts';
 import { DOWN, found, type Moment, recordOf, routeTo, worldOf } from './given-world.ts';
 

@@ -7,8 +7,8 @@ import type { ChordTypes } from '../../protocols/chord/types.ts';
 import { planOf, type Random } from '../../sim/index.ts';
 import type { Participant, ProcessSpec } from '../../sim/protocol.ts';
 import { Stream } from '../../sim/random/stream.ts';
-import type { Parts } from '../common/runs.ts';
-import { sections } from '../common/words.ts';
+import type { Parts } from '../support/protocols/runs.ts';
+import { sections } from '../support/protocols/words.ts';
 import { file, files, p, show } from './conversation.ts';
 import { DOWN, type Moment, worldOf } from './given-world.ts';
 

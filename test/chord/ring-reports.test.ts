@@ -6,7 +6,7 @@ import type { JudgeState } from '../../protocols/chord/judge/state.ts';
 import { blankState, type PeerState } from '../../protocols/chord/state.ts';
 import type { ChordTypes } from '../../protocols/chord/types.ts';
 import { formatNumber, type RunSummary, SECOND } from '../../sim/index.ts';
-import { sections } from '../common/words.ts';
+import { sections } from '../support/protocols/words.ts';
 import { files, p } from './conversation.ts';
 import { DOWN, type GivenPeer, type Moment, worldOf } from './given-world.ts';
 

@@ -4,7 +4,7 @@ import type { PeerState } from '../../protocols/chord/state.ts';
 import type { ChordTypes } from '../../protocols/chord/types.ts';
 import { type Action, type OperationRecord, planOf, SECOND, Simulation } from '../../sim/index.ts';
 import type { PlanParts } from '../../sim/scenario/plan-of.ts';
-import { checkRest } from '../rest.ts';
+import { checkRest } from '../support/rest.ts';
 
 /** Everything takes no time, so that a query and its update are done before the next step of a script. */
 export const INSTANTLY: NonNullable<PlanParts['network']> = { latency: { kind: 'constant', us: 0 } };

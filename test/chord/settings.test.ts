@@ -4,9 +4,9 @@ import type { ZodObject, ZodType } from 'zod';
 import { chord } from '../../protocols/chord/index.ts';
 import { chordSettings, transferUs } from '../../protocols/chord/setup/config.ts';
 import { planOf, SECOND } from '../../sim/index.ts';
-import { problemsIn } from '../common/problems.ts';
-import type { Parts } from '../common/runs.ts';
-import { sections } from '../common/words.ts';
+import { problemsIn } from '../support/protocols/problems.ts';
+import type { Parts } from '../support/protocols/runs.ts';
+import { sections } from '../support/protocols/words.ts';
 
 const configOf = (parts: Parts) => planOf(chord, parts).config;
 const every = (seconds: number) => ({ kind: 'constant', us: seconds * SECOND });

@@ -13,8 +13,8 @@ import { describe as texts } from '../../protocols/chord/show/describe.ts';
 import { blankState } from '../../protocols/chord/state.ts';
 import type { ChordTypes } from '../../protocols/chord/types.ts';
 import { SECOND, stepOf } from '../../sim/index.ts';
-import { momentOf } from '../common/rough-runs.ts';
-import { contextOf } from '../common/runs.ts';
+import { momentOf } from '../support/protocols/random-runs.ts';
+import { contextOf } from '../support/protocols/runs.ts';
 import { files, p } from './conversation.ts';
 import { DOWN, worldOf } from './given-world.ts';
 

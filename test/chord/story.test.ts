@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { chord } from '../../protocols/chord/index.ts';
 import { MILLISECOND, SECOND } from '../../sim/index.ts';
-import { at, crash, named, partition } from '../common/runs.ts';
-import { allOperations, storyOf } from '../common/story.ts';
+import { at, crash, named, partition } from '../support/protocols/runs.ts';
+import { allOperations, storyOf } from '../support/protocols/story.ts';
 
 /** Settings of the published experiments, with a partition. */
 const EXPERIMENTS = {

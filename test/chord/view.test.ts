@@ -6,7 +6,7 @@ import { MESSAGES } from '../../protocols/chord/messages.ts';
 import type { ChordView } from '../../protocols/chord/show/view.ts';
 import { type Observer, planOf, SECOND, Simulation } from '../../sim/index.ts';
 import { byAddress, messageText } from '../../sim/protocol.ts';
-import { checkRest } from '../rest.ts';
+import { checkRest } from '../support/rest.ts';
 import { Script } from './script.ts';
 
 const IDS = [1, 8, 14, 21, 32, 38, 42, 48, 51, 56];

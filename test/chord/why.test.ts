@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { chord } from '../../protocols/chord/index.ts';
 import { SECOND } from '../../sim/index.ts';
-import { at, crash, operation } from '../common/runs.ts';
-import { type Case, whyInAll } from '../common/why.ts';
+import { at, crash, operation } from '../support/protocols/runs.ts';
+import { type Case, whyInAll } from '../support/protocols/why.ts';
 
 /** Peer 10 is asked for the successor of 15. It believes in 20. */
 const asked = at(7 * SECOND, operation('lookup', '10', { key: 15 }));

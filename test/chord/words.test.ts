@@ -5,7 +5,7 @@ import { describe } from '../../protocols/chord/show/describe.ts';
 import { blankState, type Peer, type PeerState } from '../../protocols/chord/state.ts';
 import type { ChordTypes, Note, Operation, Outcome, Route, Timer } from '../../protocols/chord/types.ts';
 import { NO_PROCESS } from '../../sim/index.ts';
-import { letterOf, messageLines, type Samples, sections, textLines } from '../common/words.ts';
+import { letterOf, messageLines, type Samples, sections, textLines } from '../support/protocols/words.ts';
 
 const peer = (address: number): Peer => ({ id: 10 * address, address });
 const [a, b, c] = [peer(0), peer(1), peer(2)];

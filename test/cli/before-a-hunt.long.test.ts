@@ -6,10 +6,10 @@ import { loadSource } from '../../cli/load/load.ts';
 import { findSetupError } from '../../cli/load/raw-scenario.ts';
 import { bytesInUse } from '../../cli/load/run-size.ts';
 import { built } from '../../cli/page/bundle.ts';
-import { greeters } from '../report/greeters.ts';
-import { sim, temporaryFolder } from './fake-shell.ts';
+import { sim, temporaryFolder } from '../support/cli/fake-shell.ts';
+import { withShell, writeFiles } from '../support/cli/outside.ts';
+import { greeters } from '../support/systems/greeters.ts';
 import { oddGreeters } from './odd-greeters.ts';
-import { withShell, writeFiles } from './outside.ts';
 
 const env = { INIT_CWD: temporaryFolder(), PEERSCOPE_COMMAND: 'ps' };
 const FEW = 'system: greeters\nnodes: 1\nduration: 2s\n';

@@ -1,9 +1,9 @@
 /** How `check` divides its search into slices, and what it shows between them. */
 import { expect, test } from 'vitest';
 import { runProgram } from '../../cli/program.ts';
-import { inShell, type Setting, sim, temporaryFolder } from './fake-shell.ts';
+import { inShell, type Setting, sim, temporaryFolder } from '../support/cli/fake-shell.ts';
+import { writeFiles } from '../support/cli/outside.ts';
 import { oddGreeters } from './odd-greeters.ts';
-import { writeFiles } from './outside.ts';
 import { answerTo } from './sessions.ts';
 
 const env = { INIT_CWD: temporaryFolder() };

@@ -6,8 +6,8 @@ import v8 from 'node:v8';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { optionsOfAll, takenByNpm } from '../../cli/commands/npm-flags.ts';
 import { createProgram } from '../../cli/program.ts';
-import { sim, temporaryFolder } from './fake-shell.ts';
-import { replace, withShell, writeFiles } from './outside.ts';
+import { sim, temporaryFolder } from '../support/cli/fake-shell.ts';
+import { replace, withShell, writeFiles } from '../support/cli/outside.ts';
 
 const folder = temporaryFolder();
 

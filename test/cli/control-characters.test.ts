@@ -9,8 +9,8 @@ import { afterAll, expect, test } from 'vitest';
 import { escapeControls } from '../../cli/shell/shell.ts';
 import { systems } from '../../protocols/registry.ts';
 import { escapeLine, escapeText } from '../../sim/base/escape.ts';
-import { hasTmux, TmuxTerminal } from '../tui/support/tmux.ts';
-import { sim } from './fake-shell.ts';
+import { sim } from '../support/cli/fake-shell.ts';
+import { hasTmux, TmuxTerminal } from '../support/ui/tmux.ts';
 
 /** Window title, clipboard, a colour that is none of ours, the same by an 8-bit code, and an order that runs from right to left. */
 const EVIL = '\u001b]0;OWNED\u0007\u001b]52;c;aGk=\u0007\u001b[35mpink\u009b35m\u202etxt';

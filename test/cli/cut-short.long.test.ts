@@ -5,10 +5,10 @@ import { describe, expect, test } from 'vitest';
 import { runProgram } from '../../cli/program.ts';
 import type { Shell } from '../../cli/shell/shell.ts';
 import { readRecording } from '../../sim/recording/read.ts';
+import { inShell, type Setting, sim } from '../support/cli/fake-shell.ts';
+import { failing, replace } from '../support/cli/outside.ts';
 import { onScreen } from './fake-screen.ts';
-import { inShell, type Setting, sim } from './fake-shell.ts';
 import { defectiveGreeters, oddGreeters } from './odd-greeters.ts';
-import { failing, replace } from './outside.ts';
 import { answerTo } from './sessions.ts';
 import { copiedFolder } from './transcript.ts';
 

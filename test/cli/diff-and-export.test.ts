@@ -6,10 +6,10 @@ import { describeStateDifference } from '../../cli/diff/version-difference.ts';
 import { type MakeRun, StateComparison } from '../../sim/compare/states.ts';
 import { planFromRaw } from '../../sim/hunt/run.ts';
 import { Simulation } from '../../sim/index.ts';
-import { greeter, greeters } from '../report/greeters.ts';
-import { sim, temporaryFolder } from './fake-shell.ts';
+import { sim, temporaryFolder } from '../support/cli/fake-shell.ts';
+import { writeFiles } from '../support/cli/outside.ts';
+import { greeter, greeters } from '../support/systems/greeters.ts';
 import { oddGreeters } from './odd-greeters.ts';
-import { writeFiles } from './outside.ts';
 import { answerTo } from './sessions.ts';
 
 const env = { INIT_CWD: temporaryFolder() };

@@ -17,10 +17,10 @@ import { commitTempFile, createTempFile, writeAtomically, writeNew, writeTo } fr
 import { Simulation } from '../../sim/index.ts';
 import { Recorder } from '../../sim/recording/recorder.ts';
 import { MAX_DATA_LENGTH, MAX_TEXT_LENGTH } from '../../sim/scenario/bounds.ts';
-import { GOSSIP, originOf, planFrom } from '../recording/support.ts';
+import { temporaryFolder } from '../support/cli/fake-shell.ts';
+import { failing, messageOf, replace, withShell, writeFiles } from '../support/cli/outside.ts';
+import { GOSSIP, originOf, planFrom } from '../support/sim/recordings.ts';
 import { answering } from './answering.ts';
-import { temporaryFolder } from './fake-shell.ts';
-import { failing, messageOf, replace, withShell, writeFiles } from './outside.ts';
 
 const root = realpathSync(temporaryFolder());
 const MIB = 1_048_576;

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { systems } from '../../protocols/registry.ts';
 import type { Report } from '../../sim/report/report.ts';
 import { createTask, executeTask, PlanCache } from '../../sim/study/run.ts';
-import { sim } from './fake-shell.ts';
+import { sim } from '../support/cli/fake-shell.ts';
 
 const FOLDER = new URL('./expectations', import.meta.url).pathname;
 const SHIPPED = new URL('../..', import.meta.url).pathname;

@@ -1,7 +1,7 @@
 /** The command with a terminal that can show the dashboard. What it draws is dropped. */
 import { PassThrough } from 'node:stream';
 import { runProgram } from '../../cli/program.ts';
-import { inShell, type Setting } from './fake-shell.ts';
+import { inShell, type Setting } from '../support/cli/fake-shell.ts';
 import { shown } from './sessions.ts';
 
 /** @param isClosed the user closes the window as soon as the dashboard is there. */

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { createProgram } from '../../cli/program.ts';
 import { processShell } from '../../cli/shell/shell.ts';
-import { sim } from './fake-shell.ts';
+import { sim } from '../support/cli/fake-shell.ts';
 import { compareTranscript } from './transcript.ts';
 
 test('the help of each command', () => compareTranscript('help.txt'));

@@ -10,9 +10,9 @@ import type { SeedResult } from '../../sim/hunt/counterexamples.ts';
 import { planFromRaw } from '../../sim/hunt/run.ts';
 import { createHuntBase } from '../../sim/hunt/swarm.ts';
 import type { RawMap } from '../../sim/scenario/raw.ts';
-import { systems } from '../report/greeters.ts';
-import { temporaryFolder } from './fake-shell.ts';
-import { withShell } from './outside.ts';
+import { temporaryFolder } from '../support/cli/fake-shell.ts';
+import { withShell } from '../support/cli/outside.ts';
+import { systems } from '../support/systems/greeters.ts';
 
 const root = temporaryFolder();
 const SCENARIO = { system: 'greeters', duration: '10s', nodes: 3, network: { latency: '0s' } };

@@ -10,10 +10,10 @@ import { planFromRaw } from '../../sim/hunt/run.ts';
 import { createHuntBase } from '../../sim/hunt/swarm.ts';
 import type { System } from '../../sim/index.ts';
 import type { RawMap } from '../../sim/scenario/raw.ts';
-import { systems } from '../report/greeters.ts';
-import { withColourNames } from './colours.ts';
-import { temporaryFolder } from './fake-shell.ts';
-import { failing, messageOf, replace, withShell } from './outside.ts';
+import { withColourNames } from '../support/cli/colours.ts';
+import { temporaryFolder } from '../support/cli/fake-shell.ts';
+import { failing, messageOf, replace, withShell } from '../support/cli/outside.ts';
+import { systems } from '../support/systems/greeters.ts';
 
 const root = temporaryFolder();
 const newEnv = () => ({ PEERSCOPE_COMMAND: 'ps', INIT_CWD: mkdtempSync(join(root, 'hunt-')) });

@@ -8,7 +8,7 @@ import { runScenario } from '../../sim/hunt/run.ts';
 import { createHuntBase, scenarioForSeed } from '../../sim/hunt/swarm.ts';
 import { formatProblems, loadScenario, parseRawScenario } from '../../sim/scenario/load.ts';
 import type { RawMap } from '../../sim/scenario/raw.ts';
-import { systems } from '../report/greeters.ts';
+import { systems } from '../support/systems/greeters.ts';
 import { compareTranscript, copiedFolder } from './transcript.ts';
 
 const START = 'system: greeters\nduration: 10s\nnodes: 3\n';

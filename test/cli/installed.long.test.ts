@@ -10,8 +10,8 @@ import { buildSync } from 'esbuild';
 import { describe, expect, test } from 'vitest';
 import type { NewOptions } from '../../cli/commands/tools.ts';
 import { PROJECT } from '../../cli/shell/modules.ts';
-import { temporaryFolder } from './fake-shell.ts';
-import { replace, withShell, writeFiles } from './outside.ts';
+import { temporaryFolder } from '../support/cli/fake-shell.ts';
+import { replace, withShell, writeFiles } from '../support/cli/outside.ts';
 
 type Parts = typeof import('../../cli/new/new-project.ts') &
   typeof import('../../cli/shell/user.ts') &

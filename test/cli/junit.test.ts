@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { DOMParser } from 'linkedom';
 import { expect, test } from 'vitest';
 import { junitText } from '../../cli/run/junit.ts';
-import { sim, temporaryFolder } from './fake-shell.ts';
+import { sim, temporaryFolder } from '../support/cli/fake-shell.ts';
 
 test('each expectation is a test case, and a scenario that cannot run is an error', async () => {
   const file = join(temporaryFolder(), 'results.xml');

@@ -8,8 +8,8 @@ import { RecordingFile } from '../../cli/files/recording-file.ts';
 import { Simulation } from '../../sim/index.ts';
 import { readRecording } from '../../sim/recording/read.ts';
 import { Recorder } from '../../sim/recording/recorder.ts';
-import { GOSSIP, originOf, planFrom } from '../recording/support.ts';
-import { temporaryFolder } from './fake-shell.ts';
+import { temporaryFolder } from '../support/cli/fake-shell.ts';
+import { GOSSIP, originOf, planFrom } from '../support/sim/recordings.ts';
 
 const folder = temporaryFolder();
 const at = (name: string) => join(folder, name);

@@ -4,10 +4,10 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { type ListedLesson, lessonLines, listLessons, orderLessons } from '../../cli/lesson/list.ts';
 import { templateFor } from '../../cli/new/purpose.ts';
 import { paletteFor } from '../../cli/shell/terminal.ts';
+import { withColourNames } from '../support/cli/colours.ts';
+import { sim, temporaryFolder } from '../support/cli/fake-shell.ts';
+import { withShell, writeFiles } from '../support/cli/outside.ts';
 import { answering } from './answering.ts';
-import { withColourNames } from './colours.ts';
-import { sim, temporaryFolder } from './fake-shell.ts';
-import { withShell, writeFiles } from './outside.ts';
 import { answerTo } from './sessions.ts';
 import { draft, SCENARIO, writeCourse } from './small-course.ts';
 

@@ -18,8 +18,8 @@ import { loadPlayableRecording } from '../../cli/load/recording.ts';
 import { loadRun } from '../../cli/load/run.ts';
 import { PROJECT } from '../../cli/shell/modules.ts';
 import type { Recording } from '../../sim/recording/recording.ts';
-import { sim, temporaryFolder } from './fake-shell.ts';
-import { messageOf, replace, withShell, writeFiles } from './outside.ts';
+import { sim, temporaryFolder } from '../support/cli/fake-shell.ts';
+import { messageOf, replace, withShell, writeFiles } from '../support/cli/outside.ts';
 
 const folder = realpathSync(temporaryFolder());
 const at = (name: string) => join(folder, name);

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { gossip } from '../../protocols/gossip/index.ts';
 import { type Context, defineMachine, defineSystem, type ProtocolTypes, type System } from '../../sim/index.ts';
-import { sim as simulate, temporaryFolder } from './fake-shell.ts';
+import { sim as simulate, temporaryFolder } from '../support/cli/fake-shell.ts';
 
 const SCENARIO = join(import.meta.dirname, '../../scenarios/originals/gossip.yaml');
 const folder = temporaryFolder();

@@ -17,8 +17,8 @@ import { StatusLine } from '../../cli/shell/status-line.ts';
 import { ask } from '../../cli/shell/terminal.ts';
 import { tuneCollector, tuneCompiler } from '../../cli/shell/v8.ts';
 import type { Plan, Simulation } from '../../sim/index.ts';
-import { planFrom } from '../recording/support.ts';
-import { failing, replace, withShell } from './outside.ts';
+import { failing, replace, withShell } from '../support/cli/outside.ts';
+import { planFrom } from '../support/sim/recordings.ts';
 
 const MIB = 1024 * 1024;
 const SECOND = 1_000_000;

@@ -10,8 +10,8 @@ import { withDigest, withoutDigest } from '../../sim/recording/digest.ts';
 import { BY_TIME, recordRun } from '../../sim/recording/recorder.ts';
 import { recordingText } from '../../sim/recording/write.ts';
 import { loadScenario } from '../../sim/scenario/load.ts';
-import { fileOf, lessonNamed, recordingNamed } from '../recording/course.ts';
-import { sim, temporaryFolder } from './fake-shell.ts';
+import { sim, temporaryFolder } from '../support/cli/fake-shell.ts';
+import { fileOf, lessonNamed, recordingNamed } from '../support/sim/course.ts';
 
 const root = temporaryFolder();
 const env = { INIT_CWD: root, XDG_STATE_HOME: root };

@@ -2,8 +2,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { simProcess } from './as-process.ts';
-import { temporaryFolder } from './fake-shell.ts';
+import { simProcess } from '../support/cli/as-process.ts';
+import { temporaryFolder } from '../support/cli/fake-shell.ts';
 
 const folder = temporaryFolder();
 const written = (name: string, text: string) => {

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { memoryHint, sizeText } from '../../cli/shell/memory.ts';
 import { systems } from '../../protocols/registry.ts';
-import { sim, temporaryFolder } from './fake-shell.ts';
+import { sim, temporaryFolder } from '../support/cli/fake-shell.ts';
 
 const file = join(temporaryFolder(), 'large.yaml');
 const MIB = 1024 * 1024;

@@ -4,10 +4,10 @@ import { lessonLines } from '../../cli/lesson/list.ts';
 import { menu } from '../../cli/list/menu.ts';
 import { paletteFor } from '../../cli/shell/terminal.ts';
 import { systems as shipped } from '../../protocols/registry.ts';
-import { systems as greeters } from '../report/greeters.ts';
+import { withColourNames } from '../support/cli/colours.ts';
+import { withShell } from '../support/cli/outside.ts';
+import { systems as greeters } from '../support/systems/greeters.ts';
 import { answering } from './answering.ts';
-import { withColourNames } from './colours.ts';
-import { withShell } from './outside.ts';
 
 const env = { INIT_CWD: process.cwd(), PEERSCOPE_COMMAND: 'ps' };
 /** The greeters have no scenario that ships. */

@@ -2,8 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import { runProgram } from '../../cli/program.ts';
 import { systems } from '../../protocols/registry.ts';
+import { inShell, type Setting, sim } from '../support/cli/fake-shell.ts';
 import { answering } from './answering.ts';
-import { inShell, type Setting, sim } from './fake-shell.ts';
 import { compareTranscript } from './transcript.ts';
 
 const setting: Setting = { systems, env: { INIT_CWD: new URL('../..', import.meta.url).pathname } };

@@ -1,12 +1,12 @@
-/** What `new` asks, and what it begins with. `test/package/` runs the projects that it writes. */
+/** What `new` asks, and what it begins with. `test/e2e/package/` runs the projects that it writes. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import type { NewOptions } from '../../cli/commands/tools.ts';
 import { templateFor } from '../../cli/new/purpose.ts';
 import { systems } from '../../protocols/registry.ts';
+import { inShell, sim, temporaryFolder } from '../support/cli/fake-shell.ts';
 import { answering } from './answering.ts';
-import { inShell, sim, temporaryFolder } from './fake-shell.ts';
 
 const folder = temporaryFolder();
 

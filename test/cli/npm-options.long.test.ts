@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { optionsOfAll, takenByNpm } from '../../cli/commands/npm-flags.ts';
 import { createProgram } from '../../cli/program.ts';
 import { processShell } from '../../cli/shell/shell.ts';
-import { temporaryFolder } from './fake-shell.ts';
+import { temporaryFolder } from '../support/cli/fake-shell.ts';
 
 const options = optionsOfAll(createProgram(processShell(), () => {}));
 

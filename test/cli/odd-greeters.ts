@@ -1,7 +1,7 @@
 /** The greeters with another behaviour, for what the usual ones never do. */
 import { type Machine, SimulationError, type System } from '../../sim/index.ts';
 import type { Context } from '../../sim/protocol.ts';
-import { type GreeterTypes, greeter, greeters } from '../report/greeters.ts';
+import { type GreeterTypes, greeter, greeters } from '../support/systems/greeters.ts';
 
 type State = GreeterTypes['State'];
 

@@ -3,10 +3,10 @@ import { describe, expect, test, vi } from 'vitest';
 import { createProgram, runProgram } from '../../cli/program.ts';
 import { checkNames } from '../../cli/run/answers.ts';
 import { systems as shipped } from '../../protocols/registry.ts';
-import { greeters } from '../report/greeters.ts';
-import { inShell, sim } from './fake-shell.ts';
+import { inShell, sim } from '../support/cli/fake-shell.ts';
+import { messageOf, withShell } from '../support/cli/outside.ts';
+import { greeters } from '../support/systems/greeters.ts';
 import { oddGreeters } from './odd-greeters.ts';
-import { messageOf, withShell } from './outside.ts';
 import { answerTo } from './sessions.ts';
 import { compareTranscript, copiedFolder } from './transcript.ts';
 

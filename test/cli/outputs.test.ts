@@ -16,9 +16,9 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { systems } from '../../protocols/registry.ts';
 import { readRecording } from '../../sim/recording/read.ts';
-import { eventually } from '../eventually.ts';
-import { isLong } from '../long.ts';
-import { sim } from './fake-shell.ts';
+import { sim } from '../support/cli/fake-shell.ts';
+import { eventually } from '../support/eventually.ts';
+import { isLong } from '../support/long.ts';
 
 const ROOT = new URL('../..', import.meta.url).pathname;
 const NODE = `'${process.execPath}' scripts/sim.mjs`;

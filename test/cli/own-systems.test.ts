@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { sim, temporaryFolder } from './fake-shell.ts';
+import { sim, temporaryFolder } from '../support/cli/fake-shell.ts';
 
 const folder = temporaryFolder();
 const write = (name: string, text: string) => writeFileSync(join(folder, name), text);

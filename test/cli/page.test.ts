@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { renderHtmlFile } from '../../cli/page/html.ts';
 import packageJson from '../../package.json' with { type: 'json' };
-import { sim } from './fake-shell.ts';
+import { sim } from '../support/cli/fake-shell.ts';
 import { copiedFolder } from './transcript.ts';
 
 const env = copiedFolder();

@@ -15,8 +15,8 @@ import { processShell } from '../../cli/shell/shell.ts';
 import { JOURNAL, readJournals, studyJournal } from '../../cli/study/journal.ts';
 import { SetupError, Simulation, SimulationError } from '../../sim/index.ts';
 import { Recorder } from '../../sim/recording/recorder.ts';
-import { GOSSIP, originOf, planFrom } from '../recording/support.ts';
-import { inShell, sim, temporaryFolder } from './fake-shell.ts';
+import { inShell, sim, temporaryFolder } from '../support/cli/fake-shell.ts';
+import { GOSSIP, originOf, planFrom } from '../support/sim/recordings.ts';
 
 const folder = temporaryFolder();
 const at = (name: string) => join(folder, name);

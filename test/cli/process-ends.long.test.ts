@@ -4,9 +4,9 @@ import { once } from 'node:events';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { MODULE_OPTIONS, VERIFY_CHILD } from '../../cli/shell/modules.ts';
-import { simProcess } from './as-process.ts';
-import { temporaryFolder } from './fake-shell.ts';
-import { writeFiles } from './outside.ts';
+import { simProcess } from '../support/cli/as-process.ts';
+import { temporaryFolder } from '../support/cli/fake-shell.ts';
+import { writeFiles } from '../support/cli/outside.ts';
 
 const folder = temporaryFolder();
 const SYSTEM = `import { defineMachine, defineSystem } from 'peerscope/protocol';

@@ -12,10 +12,10 @@ import { worker } from '../../cli/queue/worker.ts';
 import { PROJECT } from '../../cli/shell/modules.ts';
 import type { Shell } from '../../cli/shell/shell.ts';
 import { abortedResult, createTask, type RunResult } from '../../sim/study/run.ts';
-import { closedPort } from '../closed-port.ts';
-import { eventually } from '../eventually.ts';
-import { inShell, temporaryFolder } from './fake-shell.ts';
-import { replace, withShell } from './outside.ts';
+import { inShell, temporaryFolder } from '../support/cli/fake-shell.ts';
+import { replace, withShell } from '../support/cli/outside.ts';
+import { closedPort } from '../support/closed-port.ts';
+import { eventually } from '../support/eventually.ts';
 
 const HOUR_MS = 3_600_000;
 const [TASK, OTHER_TASK] = ['1', '2'].map((seed) => createTask({ hash: 'h', set: [] }, seed));

@@ -14,7 +14,7 @@ import { transcriptLines } from '../../cli/text/transcript.ts';
 import { valueLines } from '../../cli/text/values.ts';
 import { contractViolationLines, violationLines } from '../../cli/text/violations.ts';
 import type { Report } from '../../sim/report/report.ts';
-import { withColourNames } from './colours.ts';
+import { withColourNames } from '../support/cli/colours.ts';
 
 const terminal = { write: () => {}, isTerminal: true, columns: 80 };
 const PAGE: ReportLayout = { palette: paletteFor(terminal, true, {}), width: 80, details: false, definitions: false };

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { systems } from '../../protocols/registry.ts';
-import { sim } from './fake-shell.ts';
+import { sim } from '../support/cli/fake-shell.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'peerscope-'));
 afterAll(() => rmSync(folder, { recursive: true }));

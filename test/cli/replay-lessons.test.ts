@@ -7,8 +7,8 @@ import { loadPlayableRecording } from '../../cli/load/recording.ts';
 import { paletteFor } from '../../cli/shell/terminal.ts';
 import { createLesson } from '../../sim/lesson/lesson.ts';
 import { recordingText } from '../../sim/recording/write.ts';
-import { sim, temporaryFolder } from './fake-shell.ts';
-import { withShell, writeFiles } from './outside.ts';
+import { sim, temporaryFolder } from '../support/cli/fake-shell.ts';
+import { withShell, writeFiles } from '../support/cli/outside.ts';
 import { answerTo } from './sessions.ts';
 import { draft, PLAY, SCENARIO, writeCourse } from './small-course.ts';
 

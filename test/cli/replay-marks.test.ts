@@ -13,9 +13,9 @@ import { gradeExercise } from '../../sim/lesson/grade-goal.ts';
 import { createLesson } from '../../sim/lesson/lesson.ts';
 import type { Recording, Submission } from '../../sim/recording/recording.ts';
 import { recordingText } from '../../sim/recording/write.ts';
-import { systems } from '../report/greeters.ts';
-import { inShell, sim, temporaryFolder } from './fake-shell.ts';
-import { messageOf, withShell, writeFiles } from './outside.ts';
+import { inShell, sim, temporaryFolder } from '../support/cli/fake-shell.ts';
+import { messageOf, withShell, writeFiles } from '../support/cli/outside.ts';
+import { systems } from '../support/systems/greeters.ts';
 import { answerTo } from './sessions.ts';
 import { draft, PLAY, SCENARIO, writeCourse } from './small-course.ts';
 

@@ -2,7 +2,7 @@ import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { it } from 'vitest';
 import { withDigest, withoutDigest } from '../../sim/recording/digest.ts';
-import { sim } from './fake-shell.ts';
+import { sim } from '../support/cli/fake-shell.ts';
 import { compareTranscript, copiedFolder } from './transcript.ts';
 
 const LESSON = `peerscope-recording: 1

@@ -10,11 +10,11 @@ import { drive } from '../../cli/run/drive.ts';
 import { Simulation } from '../../sim/index.ts';
 import { readRecording } from '../../sim/recording/read.ts';
 import { Recorder } from '../../sim/recording/recorder.ts';
-import { isLong } from '../long.ts';
-import { GOSSIP, originOf, planFrom } from '../recording/support.ts';
-import { inShell, type Setting, sim, temporaryFolder } from './fake-shell.ts';
+import { inShell, type Setting, sim, temporaryFolder } from '../support/cli/fake-shell.ts';
+import { failing, replace, withShell, writeFiles } from '../support/cli/outside.ts';
+import { isLong } from '../support/long.ts';
+import { GOSSIP, originOf, planFrom } from '../support/sim/recordings.ts';
 import { oddGreeters } from './odd-greeters.ts';
-import { failing, replace, withShell, writeFiles } from './outside.ts';
 import { answerTo } from './sessions.ts';
 
 const env = { INIT_CWD: temporaryFolder() };

@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { SimulationError, type System } from '../../sim/index.ts';
 import type { Report } from '../../sim/report/report.ts';
-import { systems } from '../report/greeters.ts';
-import { readTrace } from '../trace/reader.ts';
-import { sim } from './fake-shell.ts';
+import { sim } from '../support/cli/fake-shell.ts';
+import { readTrace } from '../support/sim/trace-reader.ts';
+import { systems } from '../support/systems/greeters.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'peerscope-'));
 afterAll(() => rmSync(folder, { recursive: true }));

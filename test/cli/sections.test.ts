@@ -9,7 +9,7 @@ import { transcriptLines } from '../../cli/text/transcript.ts';
 import type { ExpectationOutcome } from '../../sim/report/expectation.ts';
 import type { Report } from '../../sim/report/report.ts';
 import type { ExpectationResult } from '../../sim/report/results.ts';
-import { withColourNames } from './colours.ts';
+import { withColourNames } from '../support/cli/colours.ts';
 
 const terminal = { write: () => {}, isTerminal: true, columns: 80 };
 const page = { palette: paletteFor(terminal, true, {}), width: 80, details: true, definitions: false };

@@ -1,8 +1,8 @@
 /** For commands that need a setting of their own, such as a signal. */
 import packageJson from '../../package.json' with { type: 'json' };
 import { wordsOf } from '../../scripts/quoted-outputs.ts';
-import { withColourNames } from './colours.ts';
-import { type Outcome, type Setting, sim } from './fake-shell.ts';
+import { withColourNames } from '../support/cli/colours.ts';
+import { type Outcome, type Setting, sim } from '../support/cli/fake-shell.ts';
 
 /** As in a transcript: standard output, standard error behind `!`, and the exit code. */
 export function shown({ out, err, code }: Outcome): string {

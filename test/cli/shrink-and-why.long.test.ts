@@ -3,10 +3,10 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test, vi } from 'vitest';
 import { runProgram } from '../../cli/program.ts';
-import { greeters } from '../report/greeters.ts';
-import { inShell, sim, temporaryFolder } from './fake-shell.ts';
+import { inShell, sim, temporaryFolder } from '../support/cli/fake-shell.ts';
+import { writeFiles } from '../support/cli/outside.ts';
+import { greeters } from '../support/systems/greeters.ts';
 import { oddGreeters } from './odd-greeters.ts';
-import { writeFiles } from './outside.ts';
 import { answerTo } from './sessions.ts';
 
 const env = { INIT_CWD: temporaryFolder() };

@@ -9,9 +9,9 @@ import { followLinks, pagePath, runPath } from '../../cli/site/own-pages.ts';
 import { locateText, ownRuns } from '../../cli/site/own-runs.ts';
 import { respond as answerToVisitor } from '../../cli/site/serve.ts';
 import { textPage } from '../../cli/site/site.ts';
-import { systems } from '../report/greeters.ts';
-import { temporaryFolder } from './fake-shell.ts';
-import { failing, replace, writeFiles } from './outside.ts';
+import { temporaryFolder } from '../support/cli/fake-shell.ts';
+import { failing, replace, writeFiles } from '../support/cli/outside.ts';
+import { systems } from '../support/systems/greeters.ts';
 import { answerTo } from './sessions.ts';
 import { SCENARIO, writeCourse } from './small-course.ts';
 

@@ -17,9 +17,9 @@ import { ownRuns } from '../../cli/site/own-runs.ts';
 import { resolve } from '../../cli/typescript/hooks.ts';
 import { fileMeant } from '../../cli/typescript/meaning.ts';
 import { recordingText } from '../../sim/recording/write.ts';
-import { systems } from '../report/greeters.ts';
-import { temporaryFolder } from './fake-shell.ts';
-import { failing, messageOf, replace, writeFiles } from './outside.ts';
+import { temporaryFolder } from '../support/cli/fake-shell.ts';
+import { failing, messageOf, replace, writeFiles } from '../support/cli/outside.ts';
+import { systems } from '../support/systems/greeters.ts';
 import { draft, SCENARIO, writeCourse } from './small-course.ts';
 
 const folder = temporaryFolder();

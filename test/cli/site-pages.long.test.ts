@@ -9,10 +9,10 @@ import { siteFiles } from '../../cli/site/site.ts';
 import packageJson from '../../package.json' with { type: 'json' };
 import { systems } from '../../protocols/registry.ts';
 import type { Contents } from '../../web/site/contents.ts';
-import { eventually } from '../eventually.ts';
-import { systems as greeters } from '../report/greeters.ts';
-import { inShell, sim, temporaryFolder } from './fake-shell.ts';
-import { replace, writeFiles } from './outside.ts';
+import { inShell, sim, temporaryFolder } from '../support/cli/fake-shell.ts';
+import { replace, writeFiles } from '../support/cli/outside.ts';
+import { eventually } from '../support/eventually.ts';
+import { systems as greeters } from '../support/systems/greeters.ts';
 
 const folder = temporaryFolder();
 const env = { INIT_CWD: folder };

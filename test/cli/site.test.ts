@@ -6,8 +6,8 @@ import { expect, test } from 'vitest';
 import { listRuns } from '../../cli/site/contents.ts';
 import { docPages } from '../../cli/site/docs.ts';
 import { serve } from '../../cli/site/serve.ts';
-import { systems } from '../report/greeters.ts';
-import { temporaryFolder } from './fake-shell.ts';
+import { temporaryFolder } from '../support/cli/fake-shell.ts';
+import { systems } from '../support/systems/greeters.ts';
 
 const folder = temporaryFolder();
 

@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { readRecording } from '../../sim/recording/read.ts';
-import { sim } from './fake-shell.ts';
-import { writeFiles } from './outside.ts';
+import { sim } from '../support/cli/fake-shell.ts';
+import { writeFiles } from '../support/cli/outside.ts';
 
 export const SCENARIO = `# Shows: greetings that time out.
 title: Patience

@@ -3,8 +3,8 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { root } from '../repository/small-repository.ts';
-import { sim, temporaryFolder } from './fake-shell.ts';
+import { sim, temporaryFolder } from '../support/cli/fake-shell.ts';
+import { root } from '../support/repository.ts';
 
 const folder = temporaryFolder();
 mkdirSync(join(folder, 'homework'));

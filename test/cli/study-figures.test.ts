@@ -7,7 +7,7 @@ import { panelLines, runsText } from '../../cli/study/panel.ts';
 import { estimateRows, runColumns } from '../../cli/study/tables.ts';
 import { buildPanels, type Panel } from '../../sim/study/panels.ts';
 import type { Estimate } from '../../sim/study/statistics.ts';
-import { resultsOf } from '../study/results.ts';
+import { resultsOf } from '../support/sim/study-results.ts';
 
 const palette = paletteFor({ write: () => {}, isTerminal: false, columns: 80 }, false, {});
 const [USUAL] = buildPanels(

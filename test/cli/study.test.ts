@@ -6,8 +6,8 @@ import { codeHash } from '../../cli/cores/code-hash.ts';
 import { loadStudy } from '../../cli/study/load.ts';
 import { Results } from '../../sim/study/results.ts';
 import { executeTask, PlanCache } from '../../sim/study/run.ts';
-import { systems } from '../report/greeters.ts';
-import { inShell } from './fake-shell.ts';
+import { inShell } from '../support/cli/fake-shell.ts';
+import { systems } from '../support/systems/greeters.ts';
 import { compareTranscript, copiedFolder } from './transcript.ts';
 
 const STUDY = `study: Do more greeters answer better?

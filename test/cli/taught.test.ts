@@ -10,12 +10,12 @@ import type { Shell } from '../../cli/shell/shell.ts';
 import { createLesson } from '../../sim/lesson/lesson.ts';
 import { NO_PROGRESS } from '../../sim/lesson/progress.ts';
 import { recordingText } from '../../sim/recording/write.ts';
-import { isLong } from '../long.ts';
-import { greeters } from '../report/greeters.ts';
+import { inShell, temporaryFolder } from '../support/cli/fake-shell.ts';
+import { withShell, writeFiles } from '../support/cli/outside.ts';
+import { isLong } from '../support/long.ts';
+import { greeters } from '../support/systems/greeters.ts';
 import { onScreen } from './fake-screen.ts';
-import { inShell, temporaryFolder } from './fake-shell.ts';
 import { oddGreeters } from './odd-greeters.ts';
-import { withShell, writeFiles } from './outside.ts';
 import { answerTo, shown } from './sessions.ts';
 import { draft, SCENARIO, writeCourse } from './small-course.ts';
 

@@ -13,9 +13,9 @@ import { transcriptLines } from '../../cli/text/transcript.ts';
 import { eventsBetween } from '../../sim/compare/run-digest.ts';
 import type { Report } from '../../sim/report/report.ts';
 import { textContextOf } from '../../sim/steps/text.ts';
-import { GOSSIP, planFrom } from '../recording/support.ts';
-import { withColourNames } from './colours.ts';
-import { sim } from './fake-shell.ts';
+import { withColourNames } from '../support/cli/colours.ts';
+import { sim } from '../support/cli/fake-shell.ts';
+import { GOSSIP, planFrom } from '../support/sim/recordings.ts';
 
 const palette = paletteFor({ write: () => {}, isTerminal: true, columns: 80 }, true, {});
 const PAGE: ReportLayout = { palette, width: 80, details: false, definitions: false };

@@ -7,8 +7,8 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { QueueServer } from '../../cli/queue/server.ts';
 import { findOtherVersion, queueName, registerVersion } from '../../cli/queue/versions.ts';
 import type { JournalLine } from '../../cli/study/journal.ts';
-import { eventually } from '../eventually.ts';
-import { inShell, type Setting, sim, temporaryFolder } from './fake-shell.ts';
+import { inShell, type Setting, sim, temporaryFolder } from '../support/cli/fake-shell.ts';
+import { eventually } from '../support/eventually.ts';
 import { ownGreeters } from './own-greeters.ts';
 import { copiedFolder } from './transcript.ts';
 

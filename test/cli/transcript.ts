@@ -8,8 +8,8 @@ import { dirname, join } from 'node:path';
 import { expect } from 'vitest';
 import packageJson from '../../package.json' with { type: 'json' };
 import { wordsOf } from '../../scripts/quoted-outputs.ts';
-import { withColourNames } from './colours.ts';
-import { FOLDER, type Setting, sim, temporaryFolder } from './fake-shell.ts';
+import { withColourNames } from '../support/cli/colours.ts';
+import { FOLDER, type Setting, sim, temporaryFolder } from '../support/cli/fake-shell.ts';
 
 /**
  * Compares a file in `transcripts/` with what the commands in it answer now.

@@ -10,10 +10,10 @@ import { digestRun } from '../../sim/compare/run-digest.ts';
 import { SetupError, Simulation, type System } from '../../sim/index.ts';
 import { reportOf } from '../../sim/report/report.ts';
 import { formatProblems, loadScenario } from '../../sim/scenario/load.ts';
-import { greeters, systems as usual } from '../report/greeters.ts';
-import { inShell, type Setting, sim, temporaryFolder } from './fake-shell.ts';
+import { inShell, type Setting, sim, temporaryFolder } from '../support/cli/fake-shell.ts';
+import { replace, writeFiles } from '../support/cli/outside.ts';
+import { greeters, systems as usual } from '../support/systems/greeters.ts';
 import { oddGreeters } from './odd-greeters.ts';
-import { replace, writeFiles } from './outside.ts';
 import { answerTo, shown } from './sessions.ts';
 import { copiedFolder } from './transcript.ts';
 

@@ -6,8 +6,8 @@ import { expect, test } from 'vitest';
 import { load, resolve } from '../../cli/typescript/hooks.ts';
 import { fileMeant } from '../../cli/typescript/meaning.ts';
 import { scriptOf } from '../../cli/typescript/script.ts';
-import { temporaryFolder } from './fake-shell.ts';
-import { writeFiles } from './outside.ts';
+import { temporaryFolder } from '../support/cli/fake-shell.ts';
+import { writeFiles } from '../support/cli/outside.ts';
 
 const folder = temporaryFolder();
 const urlOf = (name: string) => pathToFileURL(join(folder, name)).href;

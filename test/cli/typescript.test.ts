@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { ownScript } from '../../cli/page/own-script.ts';
 import { load, resolve } from '../../cli/typescript/hooks.ts';
 import { fileMeant, ownModuleNamed } from '../../cli/typescript/meaning.ts';
-import { temporaryFolder } from './fake-shell.ts';
+import { temporaryFolder } from '../support/cli/fake-shell.ts';
 
 const folder = temporaryFolder();
 const urlOf = (name: string) => pathToFileURL(join(folder, name)).href;

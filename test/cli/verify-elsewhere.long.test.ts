@@ -8,10 +8,10 @@ import { systems } from '../../protocols/registry.ts';
 import { digestRun } from '../../sim/compare/run-digest.ts';
 import { Results } from '../../sim/study/results.ts';
 import { executeTask, PlanCache } from '../../sim/study/run.ts';
-import { planFrom } from '../recording/support.ts';
-import { SCENARIO, studyWith } from '../study/read.ts';
-import { temporaryFolder } from './fake-shell.ts';
-import { replace, writeFiles } from './outside.ts';
+import { temporaryFolder } from '../support/cli/fake-shell.ts';
+import { replace, writeFiles } from '../support/cli/outside.ts';
+import { planFrom } from '../support/sim/recordings.ts';
+import { SCENARIO, studyWith } from '../support/sim/studies.ts';
 import { answerTo } from './sessions.ts';
 
 const env = { INIT_CWD: temporaryFolder() };

@@ -10,10 +10,10 @@ import { FreshProcess } from '../../cli/verify/fresh-process.ts';
 import { digestRun, type RunDigest } from '../../sim/compare/run-digest.ts';
 import type { System } from '../../sim/index.ts';
 import { formatProblems, loadScenario } from '../../sim/scenario/load.ts';
-import { systems as greeters } from '../report/greeters.ts';
-import { inShell, sim, temporaryFolder } from './fake-shell.ts';
+import { inShell, sim, temporaryFolder } from '../support/cli/fake-shell.ts';
+import { replace, writeFiles } from '../support/cli/outside.ts';
+import { systems as greeters } from '../support/systems/greeters.ts';
 import { oddGreeters } from './odd-greeters.ts';
-import { replace, writeFiles } from './outside.ts';
 import { answerTo } from './sessions.ts';
 
 const env = { INIT_CWD: temporaryFolder() };

@@ -10,8 +10,8 @@ import { bytesInUse } from '../../cli/load/run-size.ts';
 import { listRuns } from '../../cli/site/contents.ts';
 import { serve } from '../../cli/site/serve.ts';
 import { systems } from '../../protocols/registry.ts';
-import { eventually } from '../eventually.ts';
-import { temporaryFolder } from './fake-shell.ts';
+import { temporaryFolder } from '../support/cli/fake-shell.ts';
+import { eventually } from '../support/eventually.ts';
 
 const files = new Map([
   ['index.html', 'home'],

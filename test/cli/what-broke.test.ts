@@ -1,7 +1,7 @@
 // What a student reads under "What broke": the part of a state that the lesson is about, in the system's own words.
 import { describe, expect, test } from 'vitest';
 import { systems } from '../../protocols/registry.ts';
-import { sim } from './fake-shell.ts';
+import { sim } from '../support/cli/fake-shell.ts';
 
 const ROOT = new URL('../..', import.meta.url).pathname;
 

@@ -12,7 +12,7 @@ import { commandName, resolveUserPath } from '../../cli/shell/user.ts';
 import { formatFlow, formatFlowWithin } from '../../cli/text/flow-style.ts';
 import { hangingIndent, paragraph, table, widthFor } from '../../cli/text/layout.ts';
 import { SetupError } from '../../sim/index.ts';
-import { withColourNames } from './colours.ts';
+import { withColourNames } from '../support/cli/colours.ts';
 
 const sink = (isTerminal: boolean, columns = 80) => ({ write: () => {}, isTerminal, columns });
 

@@ -9,10 +9,10 @@ import { QueueServer } from '../../cli/queue/server.ts';
 import { queueName } from '../../cli/queue/versions.ts';
 import { worker } from '../../cli/queue/worker.ts';
 import { createTask } from '../../sim/study/run.ts';
-import { closedPort } from '../closed-port.ts';
-import { eventually } from '../eventually.ts';
-import { inShell, temporaryFolder } from './fake-shell.ts';
-import { withShell } from './outside.ts';
+import { inShell, temporaryFolder } from '../support/cli/fake-shell.ts';
+import { withShell } from '../support/cli/outside.ts';
+import { closedPort } from '../support/closed-port.ts';
+import { eventually } from '../support/eventually.ts';
 
 describe.skipIf(spawnSync('redis-server', ['--version']).status !== 0)('on Redis', () => {
   const folder = temporaryFolder();

@@ -3,7 +3,7 @@ import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { writeNew } from '../../cli/files/write.ts';
-import { temporaryFolder } from './fake-shell.ts';
+import { temporaryFolder } from '../support/cli/fake-shell.ts';
 
 test('a new file takes the next free name, unless its text is already there', () => {
   const folder = temporaryFolder();

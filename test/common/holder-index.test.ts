@@ -12,7 +12,7 @@ import {
   setItemsExclusively,
 } from '../../protocols/common/holder-index.ts';
 import { entriesOf } from '../../protocols/common/trie.ts';
-import { frozen } from './runs.ts';
+import { frozen } from '../support/protocols/runs.ts';
 
 interface Thing {
   readonly key: string;

@@ -24,7 +24,7 @@ import { readTraits } from '../../protocols/common/traits.ts';
 import { systems, systemsIn } from '../../protocols/registry.ts';
 import { type ProtocolTypes, type Random, stepOf } from '../../sim/index.ts';
 import { byAddress, type Context, type Participant, type SetupError } from '../../sim/protocol.ts';
-import { contextOf } from './runs.ts';
+import { contextOf } from '../support/protocols/runs.ts';
 
 /** The message of the mistake, and its place. */
 function mistakeOf(check: () => unknown): readonly unknown[] | null {

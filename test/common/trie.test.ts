@@ -15,7 +15,7 @@ import {
   sizeOf,
   type Trie,
 } from '../../protocols/common/trie.ts';
-import { frozen } from './runs.ts';
+import { frozen } from '../support/protocols/runs.ts';
 
 const key: fc.Arbitrary<Key> = fc.oneof(fc.integer({ min: 0, max: 300 }), fc.string({ maxLength: 3 }));
 const change = fc.oneof(

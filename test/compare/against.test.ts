@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { diffAgainst } from '../../cli/diff/against.ts';
 import { systems } from '../../protocols/registry.ts';
-import { inShell } from '../cli/fake-shell.ts';
-import { root, type SmallRepository, smallRepository } from '../repository/small-repository.ts';
+import { inShell } from '../support/cli/fake-shell.ts';
+import { root, type SmallRepository, smallRepository } from '../support/repository.ts';
 
 const SCENARIO = join(root, 'scenarios/supernode-search.yaml');
 

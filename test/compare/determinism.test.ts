@@ -7,8 +7,8 @@ import { afterAll, describe, expect, test } from 'vitest';
 import { FreshProcess } from '../../cli/verify/fresh-process.ts';
 import { Lockstep, playableFromPlan } from '../../sim/compare/lockstep.ts';
 import { firstDifference } from '../../sim/compare/run-digest.ts';
-import { isLong } from '../long.ts';
-import { planFrom } from '../recording/support.ts';
+import { isLong } from '../support/long.ts';
+import { planFrom } from '../support/sim/recordings.ts';
 
 const files = readdirSync('scenarios').filter((name) => name.endsWith('.yaml'));
 const SEEDS = isLong ? 6 : 1;

@@ -10,9 +10,9 @@ import { findDifferences } from '../../sim/compare/differences.ts';
 import { Simulation } from '../../sim/index.ts';
 import { Recorder } from '../../sim/recording/recorder.ts';
 import { recordingText } from '../../sim/recording/write.ts';
-import { sim, temporaryFolder } from '../cli/fake-shell.ts';
-import { runs } from '../long.ts';
-import { GOSSIP, originOf, planFrom } from '../recording/support.ts';
+import { sim, temporaryFolder } from '../support/cli/fake-shell.ts';
+import { runs } from '../support/long.ts';
+import { GOSSIP, originOf, planFrom } from '../support/sim/recordings.ts';
 
 const folder = temporaryFolder();
 beforeAll(() => {

@@ -2,7 +2,7 @@
 import { expect, test, vi } from 'vitest';
 import { StateComparison } from '../../sim/compare/states.ts';
 import { type Observer, SECOND, Simulation } from '../../sim/index.ts';
-import { loadText } from '../load-text.ts';
+import { loadText } from '../support/load-text.ts';
 
 function comparisonOf(keys: string): StateComparison {
   const { plan } = loadText(`{ system: greeters, duration: 3s, nodes: 3, ${keys} }`);

@@ -5,8 +5,8 @@ import { digestRun, eventsBetween, firstDifference, type RunDigest } from '../..
 import { StateComparison } from '../../sim/compare/states.ts';
 import { type Plan, Simulation } from '../../sim/index.ts';
 import { factText, textContextOf } from '../../sim/steps/text.ts';
-import { inLine } from '../lines-of.ts';
-import { loadText } from '../load-text.ts';
+import { inLine } from '../support/lines-of.ts';
+import { loadText } from '../support/load-text.ts';
 
 const planWith = (rest: string): Plan =>
   loadText(`system: greeters\nduration: 10s\nnodes: 3\nnetwork: { latency: 20ms }\n${rest}\n`).plan;

@@ -7,7 +7,7 @@ import { leafLines, sideBySide } from '../../cli/diff/columns.ts';
 import { loadRevision } from '../../cli/diff/revision.ts';
 import { summarizeReport, versionDifferenceLines } from '../../cli/diff/version-difference.ts';
 import type { Report } from '../../sim/report/report.ts';
-import { inShell, temporaryFolder } from '../cli/fake-shell.ts';
+import { inShell, temporaryFolder } from '../support/cli/fake-shell.ts';
 
 test('two texts stand side by side, with a mark where they differ', () => {
   expect(sideBySide('the same', 'the same', 41)).toEqual(['  the same             the same']);

@@ -9,9 +9,9 @@ import { verify } from '../../cli/verify/verify.ts';
 import { Lockstep, playableFromPlan } from '../../sim/compare/lockstep.ts';
 import { digestRun, firstDifference } from '../../sim/compare/run-digest.ts';
 import type { System } from '../../sim/index.ts';
-import { inShell, temporaryFolder } from '../cli/fake-shell.ts';
-import { isLong } from '../long.ts';
-import { CHORD, GOSSIP, planFrom } from '../recording/support.ts';
+import { inShell, temporaryFolder } from '../support/cli/fake-shell.ts';
+import { isLong } from '../support/long.ts';
+import { CHORD, GOSSIP, planFrom } from '../support/sim/recordings.ts';
 import { systems as planted } from './planted.ts';
 
 const PLANTED = fileURLToPath(new URL('./planted.ts', import.meta.url));

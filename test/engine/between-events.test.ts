@@ -12,8 +12,8 @@ import {
   type World,
 } from '../../sim/index.ts';
 import { createInitialProcesses } from '../../sim/scenario/initial-processes.ts';
+import { echo, puppets, tell } from '../support/engine/scripted-system.ts';
 import { who } from './support/names.ts';
-import { echo, puppets, tell } from './support/puppet.ts';
 import { at, constant, does, fault, joins, MS, planFor, type Story } from './support/stories.ts';
 
 const expectSure = [

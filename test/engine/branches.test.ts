@@ -1,9 +1,18 @@
 /** After a return to a checkpoint, nothing is left of a process that joined on another branch. */
 import { expect, test } from 'vitest';
 import { type Action, planOf, Simulation } from '../../sim/index.ts';
-import { digest } from './support/digest.ts';
+import { digest } from '../support/digest.ts';
+import {
+  alarm,
+  ask,
+  doing,
+  echo,
+  enter,
+  type PuppetTypes,
+  puppets,
+  tellGroup,
+} from '../support/engine/scripted-system.ts';
 import { who } from './support/names.ts';
-import { alarm, ask, doing, echo, enter, type PuppetTypes, puppets, tellGroup } from './support/puppet.ts';
 
 const S = 1_000_000;
 const join: Action = { kind: 'join', arguments: {}, count: 1 };

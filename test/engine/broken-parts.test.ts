@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { type Machine, passOn, planOf, Simulation, type System } from '../../sim/index.ts';
 import type { PlanParts } from '../../sim/scenario/plan-of.ts';
-import { alarm, ask, doing, echo, type PuppetTypes, puppets } from './support/puppet.ts';
+import { alarm, ask, doing, echo, type PuppetTypes, puppets } from '../support/engine/scripted-system.ts';
 
 const S = 1_000_000;
 const lost = () => {

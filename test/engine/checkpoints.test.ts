@@ -2,10 +2,10 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type Checkpoint, Simulation } from '../../sim/index.ts';
 import type { PlanParts } from '../../sim/scenario/plan-of.ts';
-import { runs } from '../long.ts';
-import type { BabbleTypes } from './support/babble.ts';
-import { digest } from './support/digest.ts';
-import { anyAction, anyParts, babblePlan } from './support/plans.ts';
+import { digest } from '../support/digest.ts';
+import type { BabbleTypes } from '../support/engine/babble.ts';
+import { anyAction, anyParts, babblePlan } from '../support/engine/plans.ts';
+import { runs } from '../support/long.ts';
 
 const fresh = (parts: PlanParts): Simulation<BabbleTypes> => new Simulation(babblePlan(parts));
 

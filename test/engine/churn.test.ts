@@ -3,8 +3,8 @@ import { systems } from '../../protocols/registry.ts';
 import { type ChurnPlan, type ProcessView, planOf, Simulation } from '../../sim/index.ts';
 import { loadScenario } from '../../sim/scenario/load.ts';
 import type { PlanParts } from '../../sim/scenario/plan-of.ts';
+import { type PuppetTypes, puppets } from '../support/engine/scripted-system.ts';
 import { who } from './support/names.ts';
-import { type PuppetTypes, puppets } from './support/puppet.ts';
 import { mean } from './support/statistics.ts';
 
 const MS = 1_000;

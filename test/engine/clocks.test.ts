@@ -1,7 +1,17 @@
 import { describe, expect, test } from 'vitest';
 import { type Action, planOf, Simulation, type TimedAction } from '../../sim/index.ts';
+import {
+  alarm,
+  ask,
+  doing,
+  echo,
+  logOf,
+  type PuppetTypes,
+  puppets,
+  storyOf,
+  tell,
+} from '../support/engine/scripted-system.ts';
 import { who } from './support/names.ts';
-import { alarm, ask, doing, echo, logOf, type PuppetTypes, puppets, storyOf, tell } from './support/puppet.ts';
 
 const MS = 1_000;
 const S = 1_000_000;

@@ -2,9 +2,9 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { Simulation } from '../../sim/index.ts';
 import type { PlanParts } from '../../sim/scenario/plan-of.ts';
-import { runs } from '../long.ts';
-import type { BabbleTypes } from './support/babble.ts';
-import { anyParts, babblePlan } from './support/plans.ts';
+import type { BabbleTypes } from '../support/engine/babble.ts';
+import { anyParts, babblePlan } from '../support/engine/plans.ts';
+import { runs } from '../support/long.ts';
 
 /** Runs the plan, takes a message off the wire now and then, and looks around after each event. */
 function walk(parts: PlanParts, look: (simulation: Simulation<BabbleTypes>) => void): Simulation<BabbleTypes> {

@@ -19,8 +19,8 @@ import {
   Simulation,
   withAddresses,
 } from '../../sim/index.ts';
-import { effect } from './support/effects.ts';
-import { doing } from './support/puppet.ts';
+import { effect } from '../support/engine/effects.ts';
+import { doing } from '../support/engine/scripted-system.ts';
 import { planFor } from './support/stories.ts';
 
 const peer = defineMachine({ start: () => null });

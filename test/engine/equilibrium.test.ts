@@ -4,7 +4,7 @@ import { type Distribution, planOf, Simulation } from '../../sim/index.ts';
 import { meanUs, residualUs } from '../../sim/random/equilibrium.ts';
 import { Stream } from '../../sim/random/stream.ts';
 import { seedOf } from '../../sim/random/streams.ts';
-import { type PuppetTypes, puppets } from './support/puppet.ts';
+import { type PuppetTypes, puppets } from '../support/engine/scripted-system.ts';
 import { confidence, mean } from './support/statistics.ts';
 
 const S = 1_000_000;

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { DATAGRAM } from '../../sim/engine/event-kind.ts';
 import { EventQueue, ScheduledEvent } from '../../sim/engine/event-queue.ts';
 import { Stream } from '../../sim/random/stream.ts';
-import { runs } from '../long.ts';
+import { runs } from '../support/long.ts';
 
 /** The obvious event list: an array that is sorted whenever it is read. */
 class SortedArray {

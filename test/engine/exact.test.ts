@@ -5,7 +5,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { erfc, exp, gamma, ln, studentT95 } from '../../sim/random/exact.ts';
 import { Stream } from '../../sim/random/stream.ts';
-import { runs } from '../long.ts';
+import { runs } from '../support/long.ts';
 
 type Table = readonly (readonly [x: number, result: number])[];
 

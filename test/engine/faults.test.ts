@@ -8,8 +8,17 @@ import {
   type TimedAction,
 } from '../../sim/index.ts';
 import type { PlanParts } from '../../sim/scenario/plan-of.ts';
+import {
+  ask,
+  doing,
+  echo,
+  logOf,
+  type PuppetTypes,
+  puppets,
+  storyOf,
+  tell,
+} from '../support/engine/scripted-system.ts';
 import { any, who } from './support/names.ts';
-import { ask, doing, echo, logOf, type PuppetTypes, puppets, storyOf, tell } from './support/puppet.ts';
 import { mean } from './support/statistics.ts';
 
 const MS = 1_000;

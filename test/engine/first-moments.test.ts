@@ -4,9 +4,9 @@ import { Engine } from '../../sim/engine/engine.ts';
 import { pickAmong } from '../../sim/engine/environment/sampling.ts';
 import { type Context, type ProcessView, type ProtocolTypes, Simulation } from '../../sim/index.ts';
 import { Stream } from '../../sim/random/stream.ts';
-import { effect } from './support/effects.ts';
+import { effect } from '../support/engine/effects.ts';
+import { doing, puppets } from '../support/engine/scripted-system.ts';
 import { who } from './support/names.ts';
-import { doing, puppets } from './support/puppet.ts';
 import { at, constant, does, joins, MS, planFor, type Story } from './support/stories.ts';
 
 const allAreUp = [

@@ -11,7 +11,7 @@ import {
   Simulation,
 } from '../../sim/index.ts';
 import { Stream } from '../../sim/random/stream.ts';
-import { runs } from '../long.ts';
+import { runs } from '../support/long.ts';
 import { one, systemOf } from './support/single.ts';
 
 interface FloodTypes extends ProtocolTypes {

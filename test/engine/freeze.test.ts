@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { deepFreeze } from '../../sim/engine/processes/freeze.ts';
 import { type Machine, planOf, Simulation, type System, type TimedAction } from '../../sim/index.ts';
+import { ask, doing, echo, type PuppetTypes, puppets, remark, tell } from '../support/engine/scripted-system.ts';
 import { who } from './support/names.ts';
-import { ask, doing, echo, type PuppetTypes, puppets, remark, tell } from './support/puppet.ts';
 
 const S = 1_000_000;
 

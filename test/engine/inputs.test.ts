@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { planOf, Simulation, type TimedAction } from '../../sim/index.ts';
+import { doing, puppets, remark, tell } from '../support/engine/scripted-system.ts';
 import { who } from './support/names.ts';
-import { doing, puppets, remark, tell } from './support/puppet.ts';
 
 const S = 1_000_000;
 

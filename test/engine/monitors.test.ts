@@ -9,8 +9,8 @@ import {
   type World,
 } from '../../sim/index.ts';
 import type { PlanParts } from '../../sim/scenario/plan-of.ts';
+import { alarm, doing, type PuppetTypes, puppets, remark, tell } from '../support/engine/scripted-system.ts';
 import { who } from './support/names.ts';
-import { alarm, doing, type PuppetTypes, puppets, remark, tell } from './support/puppet.ts';
 
 const S = 1_000_000;
 

@@ -8,8 +8,7 @@ import {
   Simulation,
   type TimedAction,
 } from '../../sim/index.ts';
-import { effect } from './support/effects.ts';
-import { any, who } from './support/names.ts';
+import { effect } from '../support/engine/effects.ts';
 import {
   alarm,
   ask,
@@ -22,7 +21,8 @@ import {
   storyOf,
   tell,
   tellGroup,
-} from './support/puppet.ts';
+} from '../support/engine/scripted-system.ts';
+import { any, who } from './support/names.ts';
 import { confidence, mean } from './support/statistics.ts';
 
 const MS = 1_000;

@@ -1,8 +1,8 @@
 /** What an observer is told of a run, and two of them of the same run. */
 import { expect, test } from 'vitest';
 import { type Observer, planOf, Simulation } from '../../sim/index.ts';
+import { alarm, ask, doing, echo, puppets, tell } from '../support/engine/scripted-system.ts';
 import { who } from './support/names.ts';
-import { alarm, ask, doing, echo, puppets, tell } from './support/puppet.ts';
 
 const S = 1_000_000;
 

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { type OperationRecord, planOf, Simulation, type TimedAction } from '../../sim/index.ts';
-import { effect } from './support/effects.ts';
+import { effect } from '../support/engine/effects.ts';
+import { alarm, doing, type PuppetTypes, puppets, remark, storyOf } from '../support/engine/scripted-system.ts';
 import { who } from './support/names.ts';
-import { alarm, doing, type PuppetTypes, puppets, remark, storyOf } from './support/puppet.ts';
 
 const S = 1_000_000;
 

@@ -5,9 +5,9 @@ import { Plane } from '../../sim/engine/network/path/distances.ts';
 import { type ObservedDrop, type ObservedEvent, Simulation } from '../../sim/index.ts';
 import { Stream } from '../../sim/random/stream.ts';
 import { Streams } from '../../sim/random/streams.ts';
-import { effect } from './support/effects.ts';
+import { effect } from '../support/engine/effects.ts';
+import { ask, echo, tell } from '../support/engine/scripted-system.ts';
 import { who } from './support/names.ts';
-import { ask, echo, tell } from './support/puppet.ts';
 import { at, constant, does, MS, planFor, type Story, UDP } from './support/stories.ts';
 
 const FAST = 8_000_000;

@@ -3,8 +3,8 @@ import { describe, expect, test } from 'vitest';
 import { Bursts } from '../../sim/engine/network/path/bursts.ts';
 import { type NetworkPlan, planOf, Simulation, type TimedAction } from '../../sim/index.ts';
 import { Streams } from '../../sim/random/streams.ts';
+import { ask, doing, echo, type PuppetTypes, puppets, storyOf, tell } from '../support/engine/scripted-system.ts';
 import { who } from './support/names.ts';
-import { ask, doing, echo, type PuppetTypes, puppets, storyOf, tell } from './support/puppet.ts';
 import { confidence, mean } from './support/statistics.ts';
 
 const MS = 1_000;

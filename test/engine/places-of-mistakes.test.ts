@@ -1,8 +1,8 @@
 /** A mistake that a system finds only during the run has the place of the scenario's entry. */
 import { expect, test } from 'vitest';
 import { type PlanParts, planOf, SetupError, Simulation, type System } from '../../sim/index.ts';
+import { puppets } from '../support/engine/scripted-system.ts';
 import { any } from './support/names.ts';
-import { puppets } from './support/puppet.ts';
 
 const refuse = () => {
   throw new SetupError('not today');

@@ -8,9 +8,20 @@ import {
   type SupervisePlan,
   type TimedAction,
 } from '../../sim/index.ts';
-import { effect } from './support/effects.ts';
+import { effect } from '../support/engine/effects.ts';
+import {
+  alarm,
+  ask,
+  doing,
+  echo,
+  logOf,
+  type PuppetTypes,
+  puppets,
+  remark,
+  storyOf,
+  tell,
+} from '../support/engine/scripted-system.ts';
 import { any, who } from './support/names.ts';
-import { alarm, ask, doing, echo, logOf, type PuppetTypes, puppets, remark, storyOf, tell } from './support/puppet.ts';
 
 const MS = 1_000;
 const S = 1_000_000;

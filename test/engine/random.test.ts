@@ -5,7 +5,7 @@ import { Zipf } from '../../sim/engine/environment/zipf.ts';
 import type { Distribution } from '../../sim/random/distributions.ts';
 import { Stream } from '../../sim/random/stream.ts';
 import { Streams, seedOf } from '../../sim/random/streams.ts';
-import { runs } from '../long.ts';
+import { runs } from '../support/long.ts';
 import {
   chiSquare,
   chiSquareBound,

@@ -5,8 +5,8 @@ import { scheduleArrival } from '../../sim/engine/environment/sampling.ts';
 import { FAULT_RATE } from '../../sim/engine/event-kind.ts';
 import { RecordedDraws } from '../../sim/engine/recorded-draws.ts';
 import { type OperationDraw, type ProcessView, type ProtocolTypes, Simulation, type World } from '../../sim/index.ts';
+import { ask, echo, puppets, tell } from '../support/engine/scripted-system.ts';
 import { who } from './support/names.ts';
-import { ask, echo, puppets, tell } from './support/puppet.ts';
 import { at, constant, does, joins, MS, planFor, type Story, UDP } from './support/stories.ts';
 
 function ran(story: Story, tape: RecordedDraws): Simulation {

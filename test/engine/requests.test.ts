@@ -7,9 +7,9 @@ import {
   Simulation,
   type TimedAction,
 } from '../../sim/index.ts';
-import { effect } from './support/effects.ts';
+import { effect } from '../support/engine/effects.ts';
+import { ask, doing, echo, logOf, type PuppetTypes, puppets, storyOf } from '../support/engine/scripted-system.ts';
 import { who } from './support/names.ts';
-import { ask, doing, echo, logOf, type PuppetTypes, puppets, storyOf } from './support/puppet.ts';
 
 const MS = 1_000;
 const S = 1_000_000;

@@ -1,8 +1,8 @@
 /** In some systems processes come back after they have left. */
 import { expect, test } from 'vitest';
 import { type Action, planOf, Simulation, type System } from '../../sim/index.ts';
+import { puppets } from '../support/engine/scripted-system.ts';
 import { who } from './support/names.ts';
-import { puppets } from './support/puppet.ts';
 
 const S = 1_000_000;
 const leave: Action = { kind: 'leave', who: who(0), guard: false };

@@ -3,7 +3,7 @@ import { describe, expect, test, vi } from 'vitest';
 import { errorText, systemFrames } from '../../sim/engine/contract-violation.ts';
 import { Engine } from '../../sim/engine/engine.ts';
 import { type Context, type ProtocolTypes, SetupError, Simulation, SimulationError } from '../../sim/index.ts';
-import { puppets } from './support/puppet.ts';
+import { puppets } from '../support/engine/scripted-system.ts';
 import { at, does, fault, joins, MS, planFor, type Story } from './support/stories.ts';
 
 type Ctx = Context<ProtocolTypes>;

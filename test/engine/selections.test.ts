@@ -4,8 +4,8 @@ import type { Engine } from '../../sim/engine/engine.ts';
 import { drawAny, matches, resolve, resolveSides } from '../../sim/engine/processes/selection.ts';
 import { planOf, type Selector, Simulation } from '../../sim/index.ts';
 import { Streams } from '../../sim/random/streams.ts';
+import { puppets } from '../support/engine/scripted-system.ts';
 import { any, who } from './support/names.ts';
-import { puppets } from './support/puppet.ts';
 
 /** Six puppets on three hosts; the last one is down. */
 const simulation = new Simulation(planOf(puppets, { nodes: 6, settings: { perHost: 2 } }));

@@ -6,8 +6,8 @@ import { expect, test } from 'vitest';
 import { formatDuration } from '../../sim/base/time.ts';
 import { concatValues } from '../../sim/engine/measure/columns.ts';
 import { type Plan, Simulation } from '../../sim/index.ts';
-import type { BabbleTypes } from './support/babble.ts';
-import { digest } from './support/digest.ts';
+import { digest } from '../support/digest.ts';
+import type { BabbleTypes } from '../support/engine/babble.ts';
 import { SMALL_PLANS } from './support/small-plans.ts';
 
 function ran(plan: Plan<BabbleTypes>): Simulation<BabbleTypes> {

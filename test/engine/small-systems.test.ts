@@ -17,7 +17,7 @@ import {
   stepOf,
 } from '../../sim/index.ts';
 import { Streams } from '../../sim/random/streams.ts';
-import { effect } from './support/effects.ts';
+import { effect } from '../support/engine/effects.ts';
 import { who } from './support/names.ts';
 
 const peer = defineMachine({ start: (boot) => ({ boot }) });

@@ -9,7 +9,7 @@ import { Counters } from '../../sim/engine/measure/counters.ts';
 import { IdMap } from '../../sim/engine/measure/id-map.ts';
 import { type OperationDraw, type ProtocolTypes, Simulation } from '../../sim/index.ts';
 import { Stream } from '../../sim/random/stream.ts';
-import { ask, echo, puppets, tell } from './support/puppet.ts';
+import { ask, echo, puppets, tell } from '../support/engine/scripted-system.ts';
 import { constant, does, MS, planFor, type Story } from './support/stories.ts';
 
 const expectSure = [

@@ -11,8 +11,8 @@ import {
   textContextOf,
   valueText,
 } from '../../sim/steps/text.ts';
-import { effect } from './support/effects.ts';
-import { alarm, doing, remark } from './support/puppet.ts';
+import { effect } from '../support/engine/effects.ts';
+import { alarm, doing, remark } from '../support/engine/scripted-system.ts';
 import { at, joins, MS, planFor, type Story } from './support/stories.ts';
 
 type NameOf = (address: number) => string;

@@ -6,9 +6,9 @@ import { systems } from '../../protocols/registry.ts';
 import { fairShares } from '../../sim/engine/network/path/fair-shares.ts';
 import { type NetworkPlan, planOf, Simulation, type TimedAction } from '../../sim/index.ts';
 import { loadScenario } from '../../sim/scenario/load.ts';
-import { runs } from '../long.ts';
+import { ask, doing, echo, type PuppetTypes, puppets, storyOf, tell } from '../support/engine/scripted-system.ts';
+import { runs } from '../support/long.ts';
 import { who } from './support/names.ts';
-import { ask, doing, echo, type PuppetTypes, puppets, storyOf, tell } from './support/puppet.ts';
 
 const S = 1_000_000;
 const Mbit = 1_000_000;

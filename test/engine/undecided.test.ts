@@ -1,7 +1,7 @@
 /** A property whose check gives up: only what was seen before is certain. */
 import { expect, test } from 'vitest';
 import { planOf, Simulation, type System, type World } from '../../sim/index.ts';
-import { alarm, doing, puppets } from './support/puppet.ts';
+import { alarm, doing, puppets } from '../support/engine/scripted-system.ts';
 
 const S = 1_000_000;
 

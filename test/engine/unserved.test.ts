@@ -8,9 +8,9 @@ import {
   type System,
   type WorkloadPlan,
 } from '../../sim/index.ts';
-import { effect } from './support/effects.ts';
+import { effect } from '../support/engine/effects.ts';
+import { doing, type PuppetTypes, puppets } from '../support/engine/scripted-system.ts';
 import { who } from './support/names.ts';
-import { doing, type PuppetTypes, puppets } from './support/puppet.ts';
 
 const S = 1_000_000;
 const every = (seconds: number) => ({ kind: 'every' as const, us: seconds * S });

@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { concatValues } from '../../sim/engine/measure/columns.ts';
 import { type Judgement, type PlanParts, planOf, Simulation, type System } from '../../sim/index.ts';
+import { doing, type PuppetTypes, puppets } from '../support/engine/scripted-system.ts';
 import { who } from './support/names.ts';
-import { doing, type PuppetTypes, puppets } from './support/puppet.ts';
 
 const S = 1_000_000;
 

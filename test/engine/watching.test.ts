@@ -6,8 +6,8 @@ import { History } from '../../sim/engine/measure/history.ts';
 import { violationAt } from '../../sim/engine/measure/monitors.ts';
 import { RecordedDraws } from '../../sim/engine/recorded-draws.ts';
 import { type Observer, Simulation, type SimulationOptions, type World } from '../../sim/index.ts';
+import { alarm, ask, doing, echo, remark, tell } from '../support/engine/scripted-system.ts';
 import { who } from './support/names.ts';
-import { alarm, ask, doing, echo, remark, tell } from './support/puppet.ts';
 import { at, constant, does, fault, MS, planFor, puppetsWith, type Story, UDP } from './support/stories.ts';
 
 const expecting = (name: string, kind: 'property' | 'metric' = 'property') =>

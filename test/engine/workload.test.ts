@@ -8,8 +8,8 @@ import {
   type WorkloadPlan,
 } from '../../sim/index.ts';
 import type { PlanParts } from '../../sim/scenario/plan-of.ts';
+import { type PuppetTypes, puppets } from '../support/engine/scripted-system.ts';
 import { any, who } from './support/names.ts';
-import { type PuppetTypes, puppets } from './support/puppet.ts';
 import { chiSquare, chiSquareBound, serialCorrelation } from './support/statistics.ts';
 
 const S = 1_000_000;

@@ -8,7 +8,7 @@ import { filterTimeline, type Timeline, TimelineWriter } from '../../sim/export/
 import { type OperationRecord, SECOND, Simulation } from '../../sim/index.ts';
 import { StepRecorder } from '../../sim/steps/recorder.ts';
 import { textContextOf } from '../../sim/steps/text.ts';
-import { loadText } from '../load-text.ts';
+import { loadText } from '../support/load-text.ts';
 
 function played(keys: string, fromUs = 0) {
   const timeline = new TimelineWriter(fromUs);

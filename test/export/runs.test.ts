@@ -9,9 +9,9 @@ import { Highlights } from '../../sim/lesson/highlights.ts';
 import { StepRecorder } from '../../sim/steps/recorder.ts';
 import { datedEventText, factText, textContextOf } from '../../sim/steps/text.ts';
 import { createManifest, TraceWriter } from '../../sim/trace/writer.ts';
-import { linesOf } from '../lines-of.ts';
-import { loadText } from '../load-text.ts';
-import { testTranscripts } from '../transcripts.ts';
+import { linesOf } from '../support/lines-of.ts';
+import { loadText } from '../support/load-text.ts';
+import { testTranscripts } from '../support/transcripts.ts';
 
 testTranscripts('test/export/runs', (text) => {
   const { plan } = loadText(text);

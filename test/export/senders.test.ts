@@ -5,7 +5,7 @@ import { type TimelineStep, TimelineWriter } from '../../sim/export/timeline.ts'
 import { Simulation } from '../../sim/index.ts';
 import type { Fact, RunStep } from '../../sim/steps/recorder.ts';
 import { textContextOf } from '../../sim/steps/text.ts';
-import { loadText } from '../load-text.ts';
+import { loadText } from '../support/load-text.ts';
 
 const run = new Simulation(loadText('{ system: greeters, duration: 1s, nodes: 3 }').plan);
 

@@ -5,11 +5,11 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { systems } from '../../protocols/registry.ts';
 import { decodeText } from '../../sim/files/text.ts';
-import { sim, temporaryFolder } from '../cli/fake-shell.ts';
-import { isLong } from '../long.ts';
+import { sim, temporaryFolder } from '../support/cli/fake-shell.ts';
+import { isLong } from '../support/long.ts';
 import { SAVED } from './support.ts';
 
-const pinned = JSON.parse(readFileSync('test/fingerprints.json', 'utf8'));
+const pinned = JSON.parse(readFileSync('test/e2e/scenarios/fingerprints.json', 'utf8'));
 
 const TEXT = 'a: päth\nb: 50 µs\n';
 

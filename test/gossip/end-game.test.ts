@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { gossip } from '../../protocols/gossip/index.ts';
 import { planOf, SECOND, Simulation } from '../../sim/index.ts';
-import { isLong } from '../long.ts';
+import { isLong } from '../support/long.ts';
 
 const SITES = 10_000;
 const CYCLES = 20;

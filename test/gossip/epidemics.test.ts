@@ -6,7 +6,7 @@ import type { JudgeState } from '../../protocols/gossip/judge/state.ts';
 import { type GossipMessage, MESSAGES } from '../../protocols/gossip/messages.ts';
 import type { GossipTypes } from '../../protocols/gossip/types.ts';
 import { planOf, type RunSummary, SECOND, Simulation } from '../../sim/index.ts';
-import { isLong } from '../long.ts';
+import { isLong } from '../support/long.ts';
 
 /** One update, made by n0 at time 0. */
 const ONE_UPDATE = { publishers: 1, t1: '1d', t2: '1s', phase: 'together', expiry: 'never', suspicion: 'never' };

@@ -4,7 +4,7 @@ import { fc, test as property } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
 import type { Action, Selector } from '../../sim/index.ts';
 import { MINUTE, SECOND } from '../../sim/index.ts';
-import { runs } from '../long.ts';
+import { runs } from '../support/long.ts';
 import { type PropertyName, run } from './runs.ts';
 
 type Parts = Parameters<typeof run>[0];

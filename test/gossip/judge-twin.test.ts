@@ -10,7 +10,7 @@ import type { JudgeState } from '../../protocols/gossip/judge/state.ts';
 import type { Metadata } from '../../protocols/gossip/metadata.ts';
 import type { GossipTypes } from '../../protocols/gossip/types.ts';
 import { type Address, MINUTE, planOf, SECOND, Simulation } from '../../sim/index.ts';
-import { runs } from '../long.ts';
+import { runs } from '../support/long.ts';
 
 interface TwinUpdate {
   readonly metadata: Metadata;

@@ -4,8 +4,8 @@ import { gossip } from '../../protocols/gossip/index.ts';
 import { peer } from '../../protocols/gossip/peer.ts';
 import type { GossipTypes } from '../../protocols/gossip/types.ts';
 import { type Machine, SECOND } from '../../sim/index.ts';
-import { withMachine } from '../common/runs.ts';
 import { withState } from '../judges/spoil.ts';
+import { withMachine } from '../support/protocols/runs.ts';
 import { run } from './runs.ts';
 
 function firstViolation(machine: Machine<GossipTypes>, property: 'version monotonic' | 'no fabrication') {

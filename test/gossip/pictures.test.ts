@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { gossip } from '../../protocols/gossip/index.ts';
 import type { GossipOperation, GossipOutcome, GossipTypes } from '../../protocols/gossip/types.ts';
 import { type Arrow, type InFlight, type OperationRecord, type SceneFocus, SECOND } from '../../sim/index.ts';
-import { focusOn, recordOf } from '../news/still-world.ts';
+import { focusOn, recordOf } from '../support/protocols/news/stub-world.ts';
 import { Village } from './village.ts';
 
 type Focus = Partial<SceneFocus<GossipTypes>>;

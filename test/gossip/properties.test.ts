@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { gossip } from '../../protocols/gossip/index.ts';
 import { MINUTE, SECOND } from '../../sim/index.ts';
-import { eachNth } from '../long.ts';
+import { eachNth } from '../support/long.ts';
 import { ALL_PROPERTIES, type PropertyName, run } from './runs.ts';
 import { pure } from './setting.ts';
 

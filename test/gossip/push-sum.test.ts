@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { TOPOLOGIES } from '../../protocols/gossip/setup/topology.ts';
 import type { GossipTypes } from '../../protocols/gossip/types.ts';
 import { SECOND } from '../../sim/index.ts';
-import { runs } from '../long.ts';
+import { runs } from '../support/long.ts';
 import { type Run, run } from './runs.ts';
 
 interface Options {

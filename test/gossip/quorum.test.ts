@@ -4,7 +4,7 @@ import { fc, test as property } from '@fast-check/vitest';
 import { expect, test } from 'vitest';
 import type { Action, Selector } from '../../sim/index.ts';
 import { SECOND } from '../../sim/index.ts';
-import { runs } from '../long.ts';
+import { runs } from '../support/long.ts';
 import { run } from './runs.ts';
 
 const only = (name: string): Selector => [{ kind: 'name', name }];

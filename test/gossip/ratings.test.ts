@@ -7,7 +7,7 @@ import type { JudgeState } from '../../protocols/gossip/judge/state.ts';
 import { carriedIn, type GossipMessage } from '../../protocols/gossip/messages.ts';
 import type { GossipOperation, GossipOutcome, GossipTypes } from '../../protocols/gossip/types.ts';
 import { type RunSummary, SECOND } from '../../sim/index.ts';
-import { recordOf } from '../news/still-world.ts';
+import { recordOf } from '../support/protocols/news/stub-world.ts';
 import { Village } from './village.ts';
 
 const WHO_HAS: GossipOperation = { kind: 'whoHas', file: 'a' };

@@ -4,7 +4,7 @@
  */
 import { expect, test } from 'vitest';
 import { gossip } from '../../protocols/gossip/index.ts';
-import { roughRun } from '../news/rough-run.ts';
+import { roughRun } from '../support/protocols/news/random-run.ts';
 
 const USUAL = {
   ...{ t1: '3s', t2: '500ms', t3: '700ms', t4: '1s', expiry: '7s', certificateFor: '4s', maxAge: '4s' },

@@ -16,8 +16,8 @@ import { drawOtherPeer, drawOtherPeers } from '../../protocols/gossip/partners.t
 import { ceilLog2, spreadByCyclesUs, spreadByHopsUs } from '../../protocols/gossip/setup/bounds.ts';
 import { buildTopology, chooseNeighbours, measureTopology } from '../../protocols/gossip/setup/topology.ts';
 import { NO_PROCESS, type Random, SECOND } from '../../sim/index.ts';
-import { problemsIn } from '../common/problems.ts';
-import { FIRST } from '../news/stage.ts';
+import { FIRST } from '../support/protocols/news/harness.ts';
+import { problemsIn } from '../support/protocols/problems.ts';
 import { configOf, contextOf } from './setting.ts';
 import { Village } from './village.ts';
 

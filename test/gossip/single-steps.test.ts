@@ -6,7 +6,7 @@ import { peer } from '../../protocols/gossip/peer.ts';
 import type { HotRumor, PeerState, PushSum, StoreEntry } from '../../protocols/gossip/state.ts';
 import type { Activity, GossipOperation, GossipTypes } from '../../protocols/gossip/types.ts';
 import { type Input, SECOND, startOf, stepOf } from '../../sim/index.ts';
-import { FIRST } from '../news/stage.ts';
+import { FIRST } from '../support/protocols/news/harness.ts';
 import { configOf, contextOf } from './setting.ts';
 
 const NOW = 100 * SECOND;

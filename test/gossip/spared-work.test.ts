@@ -1,7 +1,7 @@
 /** The judge follows every message of a large run. So it reads only what has changed, and copies nothing else. */
 import { expect, test } from 'vitest';
 import { holdersByIndex, moveHolder } from '../../protocols/gossip/judge/ground-truth.ts';
-import { watched } from '../news/watched.ts';
+import { watched } from '../support/protocols/news/watched.ts';
 import { Village } from './village.ts';
 
 const knowing = () => new Village().publish(0).publish(1).tell(0, 2).suspect(2, 0);

@@ -5,7 +5,7 @@ import { expect } from 'vitest';
 import type { Metadata } from '../../protocols/gossip/metadata.ts';
 import type { PeerState, StoreEntry } from '../../protocols/gossip/state.ts';
 import { SECOND, startOf, stepOf } from '../../sim/index.ts';
-import { runs } from '../long.ts';
+import { runs } from '../support/long.ts';
 import { configOf, contextOf, pure } from './setting.ts';
 
 const SELF = 1;

@@ -9,7 +9,7 @@ import type { Metadata } from '../../protocols/gossip/metadata.ts';
 import type { PeerState } from '../../protocols/gossip/state.ts';
 import type { GossipOperation, GossipOutcome, GossipTypes } from '../../protocols/gossip/types.ts';
 import { type Address, type Judgement, type Observation, SECOND, type Violation } from '../../sim/index.ts';
-import { recordOf, StillWorld } from '../news/still-world.ts';
+import { recordOf, StillWorld } from '../support/protocols/news/stub-world.ts';
 import type { PropertyName } from './runs.ts';
 import { configOf, type Options } from './setting.ts';
 

@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { gossip } from '../../protocols/gossip/index.ts';
 import { MILLISECOND, SECOND } from '../../sim/index.ts';
-import { at, crash, named, operation, partition } from '../common/runs.ts';
-import { type Case, whyInAll } from '../common/why.ts';
+import { at, crash, named, operation, partition } from '../support/protocols/runs.ts';
+import { type Case, whyInAll } from '../support/protocols/why.ts';
 
 const asks = (seconds: number, name: string, args: Readonly<Record<string, unknown>> = {}, node = 'n0') =>
   at(seconds * SECOND, operation(name, node, args));

@@ -6,7 +6,7 @@ import { describe } from '../../protocols/gossip/show/describe.ts';
 import type { PeerState } from '../../protocols/gossip/state.ts';
 import type { GossipNote, GossipOperation, GossipOutcome, GossipTimer } from '../../protocols/gossip/types.ts';
 import { SECOND } from '../../sim/index.ts';
-import { letterOf, messageLines, type Samples, sections, textLines } from '../common/words.ts';
+import { letterOf, messageLines, type Samples, sections, textLines } from '../support/protocols/words.ts';
 import { configOf } from './setting.ts';
 
 /** With an incarnation, and without. */

@@ -7,11 +7,11 @@ import type { HuntOptions } from '../../cli/commands/failures.ts';
 import { type HuntOverrides, hunt } from '../../cli/hunt/hunt.ts';
 import { systems } from '../../protocols/registry.ts';
 import { runScenario } from '../../sim/hunt/run.ts';
-import { simProcess } from '../cli/as-process.ts';
-import { inShell, type Setting, temporaryFolder } from '../cli/fake-shell.ts';
-import { eventually } from '../eventually.ts';
-import { isLong } from '../long.ts';
-import { command, plainOf, ROOT } from './support.ts';
+import { simProcess } from '../support/cli/as-process.ts';
+import { command, plainOf, ROOT } from '../support/cli/commands.ts';
+import { inShell, type Setting, temporaryFolder } from '../support/cli/fake-shell.ts';
+import { eventually } from '../support/eventually.ts';
+import { isLong } from '../support/long.ts';
 
 const folder = temporaryFolder();
 const endless = fileURLToPath(new URL('./endless-worker.ts', import.meta.url));

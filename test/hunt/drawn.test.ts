@@ -10,10 +10,10 @@ import { counterexampleName, counterexampleYaml } from '../../sim/hunt/counterex
 import { planFromRaw, runPlan } from '../../sim/hunt/run.ts';
 import { createHuntBase, scenarioForSeed } from '../../sim/hunt/swarm.ts';
 import { suggestFaults, summarizeVariation } from '../../sim/hunt/variation-summary.ts';
-import { inLine, linesOf } from '../lines-of.ts';
-import { SYSTEMS } from '../load-text.ts';
-import { testTranscripts } from '../transcripts.ts';
-import { plainOf } from './support.ts';
+import { plainOf } from '../support/cli/commands.ts';
+import { inLine, linesOf } from '../support/lines-of.ts';
+import { SYSTEMS } from '../support/load-text.ts';
+import { testTranscripts } from '../support/transcripts.ts';
 
 testTranscripts('test/hunt/transcripts', (text) => {
   const scenario = plainOf(text);

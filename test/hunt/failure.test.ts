@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { HuntTally } from '../../sim/hunt/counterexamples.ts';
 import { type NameSource, normalizeMessage } from '../../sim/hunt/failure.ts';
 import { runScenario } from '../../sim/hunt/run.ts';
-import { plainOf, systems } from './support.ts';
+import { plainOf, systems } from '../support/cli/commands.ts';
 
 const names: NameSource = {
   world: {

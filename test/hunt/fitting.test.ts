@@ -4,7 +4,7 @@ import { scenarioForSeed } from '../../sim/hunt/swarm.ts';
 import { validateFaultTemplates } from '../../sim/hunt/templates.ts';
 import { formatProblems } from '../../sim/scenario/problem.ts';
 import { entriesOf } from '../../sim/scenario/raw.ts';
-import { hunted, planOf, systems } from './support.ts';
+import { hunted, planOf, systems } from '../support/cli/commands.ts';
 
 const SEEDS = Array.from({ length: 40 }, (_, i) => String(i));
 

@@ -5,9 +5,9 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { systems } from '../../protocols/registry.ts';
 import { runScenario } from '../../sim/hunt/run.ts';
-import { simProcess } from '../cli/as-process.ts';
-import { temporaryFolder } from '../cli/fake-shell.ts';
-import { plainOf, ROOT } from './support.ts';
+import { simProcess } from '../support/cli/as-process.ts';
+import { plainOf, ROOT } from '../support/cli/commands.ts';
+import { temporaryFolder } from '../support/cli/fake-shell.ts';
 
 const GOSSIP = 'scenarios/hunt/gossip.yaml';
 

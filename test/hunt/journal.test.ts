@@ -6,8 +6,8 @@ import { createJournal, type OpenJournal, resumeJournal } from '../../cli/hunt/j
 import { HuntResults } from '../../cli/hunt/results.ts';
 import { runScenario } from '../../sim/hunt/run.ts';
 import { scenarioForSeed } from '../../sim/hunt/swarm.ts';
-import { temporaryFolder } from '../cli/fake-shell.ts';
-import { hunted, planOf, scenario, systems } from './support.ts';
+import { hunted, planOf, scenario, systems } from '../support/cli/commands.ts';
+import { temporaryFolder } from '../support/cli/fake-shell.ts';
 
 const folder = temporaryFolder();
 

@@ -4,8 +4,8 @@ import { planFromRaw } from '../../sim/hunt/run.ts';
 import { createHuntBase, scenarioForSeed } from '../../sim/hunt/swarm.ts';
 import { SetupError, type System } from '../../sim/protocol.ts';
 import type { RawMap } from '../../sim/scenario/raw.ts';
-import { indexSystem, systems } from '../scenario/index-system.ts';
-import { plainOf } from './support.ts';
+import { plainOf } from '../support/cli/commands.ts';
+import { indexSystem, systems } from '../support/systems/index-system.ts';
 
 const SCENARIO = plainOf(`
 system: index

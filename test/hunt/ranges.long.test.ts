@@ -12,10 +12,10 @@ import { planFromRaw } from '../../sim/hunt/run.ts';
 import { createHuntBase, scenarioForSeed } from '../../sim/hunt/swarm.ts';
 import { suggestFaults, summarizeVariation } from '../../sim/hunt/variation-summary.ts';
 import type { RawMap } from '../../sim/scenario/raw.ts';
-import { inLine } from '../lines-of.ts';
-import { SYSTEMS } from '../load-text.ts';
-import { systems as index } from '../scenario/index-system.ts';
-import { testTranscripts } from '../transcripts.ts';
+import { inLine } from '../support/lines-of.ts';
+import { SYSTEMS } from '../support/load-text.ts';
+import { systems as index } from '../support/systems/index-system.ts';
+import { testTranscripts } from '../support/transcripts.ts';
 
 const systems = new Map([...SYSTEMS, ...index]);
 

@@ -5,7 +5,7 @@ import { runScenario } from '../../sim/hunt/run.ts';
 import { scenarioForSeed } from '../../sim/hunt/swarm.ts';
 import { loadScenario } from '../../sim/scenario/load.ts';
 import { durationText, entriesOf, isRawMap, type RawMap, readDuration, scenarioYaml } from '../../sim/scenario/raw.ts';
-import { hunted, plainOf, planOf, scenario, systems } from './support.ts';
+import { hunted, plainOf, planOf, scenario, systems } from '../support/cli/commands.ts';
 
 const files = readdirSync(new URL('../../scenarios/hunt', import.meta.url)).map((name) => `hunt/${name}`);
 const SEEDS = Array.from({ length: 25 }, (_, i) => String(i));

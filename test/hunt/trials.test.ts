@@ -7,9 +7,9 @@ import { createHuntBase, latencyRange } from '../../sim/hunt/swarm.ts';
 import { validateFaultTemplates } from '../../sim/hunt/templates.ts';
 import { checkTime, eventBudget, OutOfTime, runWithin, unlessOutOfTime } from '../../sim/hunt/time-limit.ts';
 import { type Plan, SECOND, SetupError, Simulation } from '../../sim/index.ts';
-import { inLine } from '../lines-of.ts';
-import { loadText, SYSTEMS } from '../load-text.ts';
-import { plainOf } from './support.ts';
+import { plainOf } from '../support/cli/commands.ts';
+import { inLine } from '../support/lines-of.ts';
+import { loadText, SYSTEMS } from '../support/load-text.ts';
 
 const planWith = (keys: string): Plan => loadText(`{ system: greeters, duration: 40s, nodes: 2, ${keys} }`).plan;
 const trialOf = (keys: string, options: Omit<ScenarioRunOptions, 'systems'> = {}) => runPlan(planWith(keys), options);

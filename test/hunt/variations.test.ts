@@ -7,8 +7,8 @@ import { createHuntBase, scenarioForSeed } from '../../sim/hunt/swarm.ts';
 import { type Plan, SECOND, Simulation } from '../../sim/index.ts';
 import { enumerateChoices } from '../../sim/model-check/choices.ts';
 import { entriesOf, type RawMap } from '../../sim/scenario/raw.ts';
-import { SYSTEMS } from '../load-text.ts';
-import { plainOf } from './support.ts';
+import { plainOf } from '../support/cli/commands.ts';
+import { SYSTEMS } from '../support/load-text.ts';
 
 const scenarioOf = (keys: string) => plainOf(`{ system: greeters, duration: 10s, nodes: 2, ${keys} }`);
 

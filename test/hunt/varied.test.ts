@@ -9,8 +9,8 @@ import { isFault } from '../../sim/faults/kinds.ts';
 import { scenarioForSeed } from '../../sim/hunt/swarm.ts';
 import { validateFaultTemplates } from '../../sim/hunt/templates.ts';
 import { suggestFaults, summarizeVariation } from '../../sim/hunt/variation-summary.ts';
-import { isLong } from '../long.ts';
-import { command, hunted, planOf, scenario, systems } from './support.ts';
+import { command, hunted, planOf, scenario, systems } from '../support/cli/commands.ts';
+import { isLong } from '../support/long.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'peerscope-'));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { systems } from '../../protocols/registry.ts';
 import type { Report } from '../../sim/report/report.ts';
-import { sim } from '../cli/fake-shell.ts';
+import { sim } from '../support/cli/fake-shell.ts';
 
 async function reportOn(...args: readonly string[]): Promise<Report> {
   const { out } = await sim([...args, '--json', '--quiet'], { systems, env: { INIT_CWD: import.meta.dirname } });

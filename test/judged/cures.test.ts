@@ -2,8 +2,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { eachNth, isLong } from '../long.ts';
-import { rightAnswers } from './right-answers.ts';
+import { eachNth, isLong } from '../support/long.ts';
+import { rightAnswers } from '../support/protocols/right-answers.ts';
 
 /** These take several seconds each. */
 const LONG = ['chord-churn.yaml', 'supernode-hardened.yaml', 'superpeer-large.yaml'];

@@ -9,9 +9,9 @@ import { systems } from '../../protocols/registry.ts';
 import { supernode } from '../../protocols/supernode/index.ts';
 import { executablePath, launch } from '../../scripts/browser.ts';
 import type { Report } from '../../sim/report/report.ts';
-import { sim, temporaryFolder } from '../cli/fake-shell.ts';
-import { isLong } from '../long.ts';
-import { newTab, open } from '../web/browser.ts';
+import { sim, temporaryFolder } from '../support/cli/fake-shell.ts';
+import { isLong } from '../support/long.ts';
+import { newTab, open } from '../support/ui/browser.ts';
 
 const folder = temporaryFolder();
 const env = { INIT_CWD: folder };

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { register } from '../../docs/examples/register.ts';
 import type { System } from '../../sim/index.ts';
 import type { Report } from '../../sim/report/report.ts';
-import { type Outcome, sim } from '../cli/fake-shell.ts';
+import { type Outcome, sim } from '../support/cli/fake-shell.ts';
 import { liar } from './liar.ts';
 
 const systems = new Map([register, liar].map((system) => [system.name, system as unknown as System]));

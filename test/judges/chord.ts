@@ -5,7 +5,7 @@ import { peer } from '../../protocols/chord/peer.ts';
 import type { Peer, PeerState, SharedFile } from '../../protocols/chord/state.ts';
 import type { Outcome, Route } from '../../protocols/chord/types.ts';
 import { SECOND } from '../../sim/index.ts';
-import { at, crash, operation } from '../common/runs.ts';
+import { at, crash, operation } from '../support/protocols/runs.ts';
 import { answering, withState } from './spoil.ts';
 import type { Judges } from './table.ts';
 

@@ -6,7 +6,7 @@ import type { Metadata } from '../../protocols/gossip/metadata.ts';
 import { peer } from '../../protocols/gossip/peer.ts';
 import type { GossipOutcome, GossipTypes, Source } from '../../protocols/gossip/types.ts';
 import { type Machine, MILLISECOND, MINUTE, SECOND } from '../../sim/index.ts';
-import { at, crash, operation } from '../common/runs.ts';
+import { at, crash, operation } from '../support/protocols/runs.ts';
 import { answering, believing, ignoring, withState } from './spoil.ts';
 import type { Judges } from './table.ts';
 

@@ -12,7 +12,7 @@ import type { NewsTraits } from '../../protocols/news/setup/variants.ts';
 import type { NodeState } from '../../protocols/news/state.ts';
 import type { AgentTypes, DatabaseTypes } from '../../protocols/news/types.ts';
 import { type Machine, MILLISECOND, SECOND, stepOf } from '../../sim/index.ts';
-import { at, crash, named, operation } from '../common/runs.ts';
+import { at, crash, named, operation } from '../support/protocols/runs.ts';
 import { believing, ignoring, spoil, withEffects, withState } from './spoil.ts';
 import type { Judges } from './table.ts';
 

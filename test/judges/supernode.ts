@@ -6,8 +6,8 @@ import { node } from '../../protocols/supernode/node.ts';
 import { supernode } from '../../protocols/supernode/supernode.ts';
 import type { SupernodeOutcome } from '../../protocols/supernode/types.ts';
 import { MINUTE, passOn, SECOND, startOf } from '../../sim/index.ts';
-import { at, crash, operation } from '../common/runs.ts';
-import { DEMONSTRATION, idFor } from '../supernode/stage.ts';
+import { at, crash, operation } from '../support/protocols/runs.ts';
+import { DEMONSTRATION, idFor } from '../support/protocols/supernode/harness.ts';
 import { answering, believing, ignoring, withEffects, withState } from './spoil.ts';
 import type { Judges } from './table.ts';
 

@@ -7,8 +7,8 @@ import { peer } from '../../protocols/superpeer/peer.ts';
 import { superpeer } from '../../protocols/superpeer/superpeer.ts';
 import type { PeerRole, SuperpeerOutcome } from '../../protocols/superpeer/types.ts';
 import { type Machine, MINUTE, passOn, SECOND, startOf } from '../../sim/index.ts';
-import { at, crash, operation } from '../common/runs.ts';
-import { peers } from '../superpeer/stage.ts';
+import { at, crash, operation } from '../support/protocols/runs.ts';
+import { peers } from '../support/protocols/superpeer/harness.ts';
 import { answering, believing, ignoring, withEffects, withState } from './spoil.ts';
 import type { Judges } from './table.ts';
 

@@ -1,7 +1,7 @@
 // What the tables of this folder consist of: a check, and a spoiled machine that it must catch.
 
 import { formatDuration, type Machine, SECOND } from '../../sim/index.ts';
-import { type AnySystem, at, operation, type Parts, run, withMachine } from '../common/runs.ts';
+import { type AnySystem, at, operation, type Parts, run, withMachine } from '../support/protocols/runs.ts';
 
 export interface Spoiled {
   /** The spoiled machine in a few words: `a supernode that …`. */

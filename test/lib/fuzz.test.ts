@@ -7,7 +7,7 @@ import { type RegisterTypes, register } from '../../docs/examples/register.ts';
 import type { TestFunction } from '../../lib/test/runner.ts';
 import { type FuzzOptions, fuzz, simulate } from '../../lib/test.ts';
 import { readMeanUs } from '../../sim/scenario/raw.ts';
-import { temporaryFolder } from '../cli/fake-shell.ts';
+import { temporaryFolder } from '../support/cli/fake-shell.ts';
 
 const folder = temporaryFolder();
 // The file of the tests below. It imports only the register.

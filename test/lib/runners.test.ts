@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { describe, expect, test } from 'vitest';
-import { isLong } from '../long.ts';
+import { isLong } from '../support/long.ts';
 
 const RED = `
 import { fuzz } from '../lib/test.ts';

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { extendOrder, type IdentifiedEntry, type Order } from '../../sim/linearizability/incremental.ts';
 import { checkLinearizability, formatViolation } from '../../sim/linearizability/linearizability.ts';
 import type { HistoryEntry, SequentialModel } from '../../sim/linearizability/model.ts';
-import { runs } from '../long.ts';
+import { runs } from '../support/long.ts';
 import { isLinearizable } from './brute-force.ts';
 
 type Operation = { readonly kind: 'write' | 'add'; readonly value: number } | { readonly kind: 'read' };

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import type { OperationRecord, SequentialModel, World } from '../../sim/index.ts';
 import { linearizable } from '../../sim/linearizability/linearizable.ts';
-import { isLong } from '../long.ts';
+import { isLong } from '../support/long.ts';
 
 type Operation = { readonly kind: 'read' | 'write'; readonly key?: string; readonly value?: number };
 type Outcome = { readonly kind: 'done' | 'value'; readonly value?: number };

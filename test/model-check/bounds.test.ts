@@ -7,7 +7,7 @@ import { buildModel } from '../../sim/model-check/start.ts';
 import { type ModelState, stateHash } from '../../sim/model-check/state.ts';
 import { ModelWorld } from '../../sim/model-check/world.ts';
 import { MAX_JOINS } from '../../sim/scenario/bounds.ts';
-import { loadText, SYSTEMS } from '../load-text.ts';
+import { loadText, SYSTEMS } from '../support/load-text.ts';
 import { puppets } from './puppets.ts';
 
 const systems = new Map([...SYSTEMS, ['puppets', puppets]]);

@@ -4,7 +4,7 @@
  */
 import { z } from 'zod';
 import { type Context, defineSystem, type ProtocolTypes, SetupError, type System, settings } from '../../sim/index.ts';
-import { inLine } from '../lines-of.ts';
+import { inLine } from '../support/lines-of.ts';
 
 interface PuppetTypes extends ProtocolTypes {
   State: { readonly last: string; readonly request?: number };

@@ -9,9 +9,9 @@ import { moveText } from '../../sim/model-check/move-text.ts';
 import { Search } from '../../sim/model-check/search.ts';
 import { buildModel, type ModelOptions } from '../../sim/model-check/start.ts';
 import { SetupError } from '../../sim/protocol.ts';
-import { inLine } from '../lines-of.ts';
-import { loadText } from '../load-text.ts';
-import { testTranscripts } from '../transcripts.ts';
+import { inLine } from '../support/lines-of.ts';
+import { loadText } from '../support/load-text.ts';
+import { testTranscripts } from '../support/transcripts.ts';
 
 const USUAL: ModelOptions = { rounds: 1, losses: 0, duplicates: 0, timeouts: 0, afterUs: 0 };
 

@@ -6,7 +6,7 @@ import { compareTimers, StateBuilder } from '../../sim/model-check/machine.ts';
 import { enabledMoves, successorStates } from '../../sim/model-check/moves.ts';
 import { Search } from '../../sim/model-check/search.ts';
 import { buildModel } from '../../sim/model-check/start.ts';
-import { loadText } from '../load-text.ts';
+import { loadText } from '../support/load-text.ts';
 import { puppets } from './puppets.ts';
 
 const { puppet } = puppets.roles;

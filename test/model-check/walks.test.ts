@@ -18,9 +18,9 @@ import { enabledMoves, type Model, successorStates } from '../../sim/model-check
 import { buildModel } from '../../sim/model-check/start.ts';
 import type { ModelState } from '../../sim/model-check/state.ts';
 import { ModelWorld } from '../../sim/model-check/world.ts';
-import { inLine, linesOf } from '../lines-of.ts';
-import { loadText, SYSTEMS } from '../load-text.ts';
-import { testTranscripts } from '../transcripts.ts';
+import { inLine, linesOf } from '../support/lines-of.ts';
+import { loadText, SYSTEMS } from '../support/load-text.ts';
+import { testTranscripts } from '../support/transcripts.ts';
 import { puppets } from './puppets.ts';
 
 const systems = new Map([...SYSTEMS, ['puppets', puppets]]);

@@ -16,8 +16,8 @@ import type { JudgeState } from '../../protocols/news/judge/state.ts';
 import type { DatabaseState } from '../../protocols/news/state.ts';
 import type { NewsTypes } from '../../protocols/news/types.ts';
 import { type Judgement, type Observation, type OperationRecord, SECOND, type Violation } from '../../sim/index.ts';
-import { configOf } from './stage.ts';
-import { recordOf, StillWorld } from './still-world.ts';
+import { configOf } from '../support/protocols/news/harness.ts';
+import { recordOf, StillWorld } from '../support/protocols/news/stub-world.ts';
 
 /** An outcome without its retries and the process that answered. */
 type Given = { readonly kind: Outcome['kind'] } & Readonly<Record<string, unknown>>;

@@ -3,9 +3,9 @@ import { describe, expect, test } from 'vitest';
 import { news } from '../../protocols/news/index.ts';
 import type { NewsTypes } from '../../protocols/news/types.ts';
 import type { Participant, ProcessSpec } from '../../sim/index.ts';
-import { problemsIn } from '../common/problems.ts';
+import { configOf, FIRST } from '../support/protocols/news/harness.ts';
+import { problemsIn } from '../support/protocols/problems.ts';
 import { Court } from './court.ts';
-import { configOf, FIRST } from './stage.ts';
 
 const { membership } = news;
 const names = (specs: readonly { readonly name: string | null }[]) => specs.map(({ name }) => name);

@@ -3,7 +3,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { MILLISECOND, type PlanParts, SECOND } from '../../sim/index.ts';
-import { runs } from '../long.ts';
+import { runs } from '../support/long.ts';
 import { ask, at, crash, everything, firstViolation, often, pause, runNews, story, work } from './support.ts';
 
 /** One whole commission. */

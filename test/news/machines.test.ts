@@ -16,7 +16,7 @@ import type {
   GatewayTypes,
   NodeTypes,
 } from '../../protocols/news/types.ts';
-import { configOf, Stage } from './stage.ts';
+import { configOf, Stage } from '../support/protocols/news/harness.ts';
 
 const KEY: RequestKey = { client: 50, incarnation: 1, number: 1, below: 1 };
 const perform = (operation: Operation, key: RequestKey | null = null): Extract<Message, { kind: 'perform' }> => ({

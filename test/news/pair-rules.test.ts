@@ -21,7 +21,7 @@ import { execute } from '../../protocols/news/database/transactions.ts';
 import type { Configuration, Message, Ship } from '../../protocols/news/messages.ts';
 import type { DatabaseState, Replication } from '../../protocols/news/state.ts';
 import type { ArbiterTypes, DatabaseTypes, ShipTag } from '../../protocols/news/types.ts';
-import { configOf, Stage } from './stage.ts';
+import { configOf, Stage } from '../support/protocols/news/harness.ts';
 
 const [SELF, OTHER, ARBITER] = [0, 1, 2];
 const config = configOf('hardened', { users: 1, areas: 1, standby: true, queueLimit: 2, compactAfter: 2 });

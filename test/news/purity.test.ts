@@ -16,8 +16,8 @@ import {
   startOf,
   stepOf,
 } from '../../sim/index.ts';
-import { runs } from '../long.ts';
-import { configOf, FIRST } from './stage.ts';
+import { runs } from '../support/long.ts';
+import { configOf, FIRST } from '../support/protocols/news/harness.ts';
 import { crash, everything, isolate, often, runNews, withRoles } from './support.ts';
 
 const parts = {

@@ -23,7 +23,7 @@ import type {
   Purpose,
 } from '../../protocols/news/types.ts';
 import { MILLISECOND, SECOND } from '../../sim/index.ts';
-import { configOf, Stage } from './stage.ts';
+import { configOf, Stage } from '../support/protocols/news/harness.ts';
 
 type Variant = 'described' | 'hardened';
 

@@ -7,8 +7,8 @@ import { execute } from '../../protocols/news/database/transactions.ts';
 import { news } from '../../protocols/news/index.ts';
 import { checkArea } from '../../protocols/news/judge/area-history.ts';
 import type { AgentTypes } from '../../protocols/news/types.ts';
+import { configOf, Stage } from '../support/protocols/news/harness.ts';
 import { ALL, Court, failed, PUBLISH, shown, UNREAD } from './court.ts';
-import { configOf, Stage } from './stage.ts';
 
 test('a client that restarts numbers its requests from the beginning, and gets none of its old answers', () => {
   const config = configOf('hardened', { users: 1, areas: 1 });

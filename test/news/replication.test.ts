@@ -8,8 +8,8 @@ import type { Configuration, Message } from '../../protocols/news/messages.ts';
 import type { DatabaseState } from '../../protocols/news/state.ts';
 import type { ArbiterTypes, DatabaseTypes } from '../../protocols/news/types.ts';
 import { SECOND } from '../../sim/index.ts';
-import { runs } from '../long.ts';
-import { configOf, Stage } from './stage.ts';
+import { runs } from '../support/long.ts';
+import { configOf, Stage } from '../support/protocols/news/harness.ts';
 import { crash, everything, isolate, often, pause, runNews } from './support.ts';
 
 const PRIMARY = 0;

@@ -4,7 +4,7 @@
  */
 import { expect, test } from 'vitest';
 import { news } from '../../protocols/news/index.ts';
-import { roughRun } from './rough-run.ts';
+import { roughRun } from '../support/protocols/news/random-run.ts';
 
 const USUAL = {
   ...{ users: 3, administrators: 2, areas: 2, agents: 2, commissions: 2, replicas: 2, compactAfter: 3 },

@@ -6,8 +6,8 @@ import { news } from '../../protocols/news/index.ts';
 import type { JudgeState } from '../../protocols/news/judge/state.ts';
 import type { NewsTypes } from '../../protocols/news/types.ts';
 import { type Arrow, type RunSummary, type SceneFocus, SECOND } from '../../sim/index.ts';
+import { focusOn, recordOf } from '../support/protocols/news/stub-world.ts';
 import { ALL, Court, failed, PUBLISH, refused, shown, UNREAD } from './court.ts';
-import { focusOn, recordOf } from './still-world.ts';
 
 const viewOf = ({ world, judged }: Court) => news.view(world, judged, { selected: null });
 const sceneOf = ({ world, judged }: Court, some: Partial<SceneFocus<NewsTypes>> = {}) =>

@@ -14,10 +14,10 @@ import { execute } from '../../protocols/news/database/transactions.ts';
 import { news } from '../../protocols/news/index.ts';
 import { checkArea } from '../../protocols/news/judge/area-history.ts';
 import type { NewsTypes } from '../../protocols/news/types.ts';
+import { configOf } from '../support/protocols/news/harness.ts';
+import { recordOf } from '../support/protocols/news/stub-world.ts';
+import { watched } from '../support/protocols/news/watched.ts';
 import { ALL, Court, PUBLISH, shown, UNREAD } from './court.ts';
-import { configOf } from './stage.ts';
-import { recordOf } from './still-world.ts';
-import { watched } from './watched.ts';
 
 describe('a statement that comes a second time leaves the same tables, so it is not logged', () => {
   const config = configOf('described', { users: 1, areas: 2, subscriptions: 1 });

@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { news } from '../../protocols/news/index.ts';
 import { MILLISECOND, SECOND } from '../../sim/index.ts';
-import { at, crash, crashHost } from '../common/runs.ts';
-import { allOperations, storyOf } from '../common/story.ts';
+import { at, crash, crashHost } from '../support/protocols/runs.ts';
+import { allOperations, storyOf } from '../support/protocols/story.ts';
 
 test.each(['described', 'hardened'])('%s', async (variant) => {
   const parts = {

@@ -12,7 +12,7 @@ import {
   scan,
   type Table,
 } from '../../protocols/news/database/tables.ts';
-import { runs } from '../long.ts';
+import { runs } from '../support/long.ts';
 
 const key = fc
   .tuple(fc.constantFrom('a', 'b', 'ba', 'c'), fc.nat({ max: 60 }))

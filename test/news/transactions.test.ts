@@ -15,7 +15,7 @@ import { execute } from '../../protocols/news/database/transactions.ts';
 import { news } from '../../protocols/news/index.ts';
 import { type AreaEvent, type AreaOutcome, areaModel, NO_AREA } from '../../protocols/news/judge/area-model.ts';
 import { deepFreeze } from '../../sim/engine/processes/freeze.ts';
-import { runs } from '../long.ts';
+import { runs } from '../support/long.ts';
 import { DatabaseTwin } from './database-twin.ts';
 
 const configOf = (settings: object = {}) =>

@@ -4,8 +4,8 @@ import type { Operation } from '../../protocols/news/database/statements.ts';
 import { put, scan } from '../../protocols/news/database/tables.ts';
 import { news } from '../../protocols/news/index.ts';
 import type { NewsTypes } from '../../protocols/news/types.ts';
+import { recordOf } from '../support/protocols/news/stub-world.ts';
 import { ALL, Court, DONE, failed, listed, PUBLISH, refused, shown, UNREAD } from './court.ts';
-import { recordOf } from './still-world.ts';
 
 const NEVER_COMMITTED = 'lost: acknowledged, but never committed';
 const sport = { area: 'sport' };

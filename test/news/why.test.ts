@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { news } from '../../protocols/news/index.ts';
 import { MILLISECOND, SECOND } from '../../sim/index.ts';
-import { type Case, whyInAll } from '../common/why.ts';
+import { type Case, whyInAll } from '../support/protocols/why.ts';
 import { ask, at, crash, pause } from './support.ts';
 
 const publishes = ask(5, 'user1', 'publish', { area: 'sport', text: 'goal' });

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { plainText } from '../../session/picture/legend.ts';
 import { frameText } from '../../tui/index.ts';
-import { expectStyledFrame } from '../tui/support/golden.ts';
+import { expectStyledFrame } from '../support/ui/frames.ts';
 import { shipped } from '../tui/support/scenarios.ts';
 import { at, MIDDLE, opened, SMALL } from './support.ts';
 

@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs';
 import { formatProblems, loadScenario } from '../../sim/scenario/load.ts';
 import { drawPicture } from '../../tui/picture/picture.ts';
 import type { Size } from '../../tui/screen/surface.ts';
-import { keysOf, type Sitting, sit } from '../tui/support/sitting.ts';
-import { systems } from '../why/support.ts';
+import { systems } from '../support/sim/why.ts';
+import { keysOf, type Sitting, sit } from '../support/ui/dashboard.ts';
 
 export const SMALL = { columns: 80, rows: 24 };
 export const MIDDLE = { columns: 120, rows: 40 };

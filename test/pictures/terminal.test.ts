@@ -5,8 +5,8 @@ import { register } from '../../docs/examples/register.ts';
 import type { System } from '../../sim/index.ts';
 import { CELL_GLYPHS, nodeGlyph } from '../../tui/picture/glyphs.ts';
 import { widthOf } from '../../tui/screen/width.ts';
-import { runs } from '../long.ts';
-import { expectFrame, expectStyledFrame } from '../tui/support/golden.ts';
+import { runs } from '../support/long.ts';
+import { expectFrame, expectStyledFrame } from '../support/ui/frames.ts';
 import { at, BUSY, finishExplaining, MIDDLE, opened, SMALL } from './support.ts';
 
 const LOCK = 'docs/examples/lock/lock.yaml';

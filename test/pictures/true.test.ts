@@ -6,7 +6,7 @@ import { plainText } from '../../session/picture/legend.ts';
 import type { ShownScene } from '../../session/picture/scene.ts';
 import { type Plan, Simulation } from '../../sim/index.ts';
 import { arrangePanels } from '../../tui/screen/layout.ts';
-import { eachNth, isLong } from '../long.ts';
+import { eachNth, isLong } from '../support/long.ts';
 import { finishExplaining, MIDDLE, opened, SMALL } from './support.ts';
 
 const SCENARIOS = readdirSync('scenarios', { recursive: true, encoding: 'utf8' })

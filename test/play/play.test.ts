@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { Player } from '../../session/playback/player.ts';
 import { moveControl, resetControls } from '../../sim/scenario/play.ts';
-import { loaded, tried } from './tried.ts';
+import { loaded, tried } from '../support/sim/play.ts';
 
 const PLAIN = `system: chord
 duration: 30s

@@ -3,8 +3,8 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { systems } from '../../protocols/registry.ts';
-import { eachNth } from '../long.ts';
-import { loaded, tried } from './tried.ts';
+import { eachNth } from '../support/long.ts';
+import { loaded, tried } from '../support/sim/play.ts';
 
 describe.each(eachNth(3, [...systems.keys()]))('%s', (name) => {
   const text = readFileSync(`scenarios/play/${name}.yaml`, 'utf8');

@@ -6,8 +6,8 @@ import { recordRun } from '../../sim/recording/recorder.ts';
 import { divergenceLines, Replay } from '../../sim/recording/replay.ts';
 import { recordingText } from '../../sim/recording/write.ts';
 import { textContextOf } from '../../sim/steps/text.ts';
-import { clerks, clerksPlan, does, script } from '../report/clerks.ts';
-import { originOf } from './support.ts';
+import { originOf } from '../support/sim/recordings.ts';
+import { clerks, clerksPlan, does, script } from '../support/systems/clerks.ts';
 
 const ORIGIN = originOf('');
 const PLAN = clerksPlan(`nodes: 1\n${script(does('1s', 'shout'), does('2s', 'shout'))}`);

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { Action } from '../../sim/index.ts';
 import { BranchRecorder } from '../../sim/recording/branch-recorder.ts';
 import type { Cue } from '../../sim/recording/recorder.ts';
-import { GOSSIP, originOf, planFrom } from './support.ts';
+import { GOSSIP, originOf, planFrom } from '../support/sim/recordings.ts';
 
 const crash: Action = { kind: 'crash', who: [{ kind: 'name', name: 'n2' }], restartAfterUs: null, guard: false };
 const remark = { title: 'Here' };

@@ -5,8 +5,8 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { systems } from '../../protocols/registry.ts';
 import { withDigest, withoutDigest } from '../../sim/recording/digest.ts';
 import { readRecording } from '../../sim/recording/read.ts';
-import { type Setting, sim, temporaryFolder } from '../cli/fake-shell.ts';
-import { GOSSIP } from './support.ts';
+import { type Setting, sim, temporaryFolder } from '../support/cli/fake-shell.ts';
+import { GOSSIP } from '../support/sim/recordings.ts';
 
 const folder = temporaryFolder();
 const at = (name: string) => join(folder, name);

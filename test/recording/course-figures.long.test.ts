@@ -6,8 +6,8 @@ import { formatNumber } from '../../sim/base/format.ts';
 import { Simulation } from '../../sim/index.ts';
 import { messagesReport } from '../../sim/report/messages.ts';
 import { collectStatistics } from '../../sim/report/metrics.ts';
-import { COURSE, fileOf, lessonNamed, recordingNamed } from './course.ts';
-import { planFrom } from './support.ts';
+import { COURSE, fileOf, lessonNamed, recordingNamed } from '../support/sim/course.ts';
+import { planFrom } from '../support/sim/recordings.ts';
 
 function run(text: string, overrides: readonly string[], seed?: number) {
   const simulation = new Simulation(planFrom(text, overrides, seed?.toString()));

@@ -6,9 +6,9 @@ import { runAttemptToEnd } from '../../sim/lesson/exercise-runs.ts';
 import type { SettingValues } from '../../sim/lesson/progress.ts';
 import { presentQuestion } from '../../sim/lesson/question.ts';
 import { Replay } from '../../sim/recording/replay.ts';
-import { eachNth } from '../long.ts';
-import { COURSE, lessonNamed, REPAIRS, recordingNamed } from './course.ts';
-import { planOfRecording } from './support.ts';
+import { eachNth } from '../support/long.ts';
+import { COURSE, lessonNamed, REPAIRS, recordingNamed } from '../support/sim/course.ts';
+import { planOfRecording } from '../support/sim/recordings.ts';
 
 const lessons = COURSE.map(lessonNamed);
 

@@ -16,8 +16,8 @@ import {
   splitParagraphs,
 } from '../../sim/lesson/lesson.ts';
 import { NO_PROGRESS, parseProgress } from '../../sim/lesson/progress.ts';
-import { sim, temporaryFolder } from '../cli/fake-shell.ts';
-import { lessonNamed } from './course.ts';
+import { sim, temporaryFolder } from '../support/cli/fake-shell.ts';
+import { lessonNamed } from '../support/sim/course.ts';
 
 const lesson = lessonNamed('03-two-neighbours-crash');
 const moved = (state: LessonState, ...actions: readonly LessonAction[]) =>

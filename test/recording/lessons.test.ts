@@ -9,9 +9,9 @@ import { listChoices } from '../../sim/lesson/question.ts';
 import { readRecording } from '../../sim/recording/read.ts';
 import { bookmarksOf } from '../../sim/recording/recording.ts';
 import { parseHeader } from '../../sim/scenario/header.ts';
-import { sim, temporaryFolder } from '../cli/fake-shell.ts';
-import { COURSE } from './course.ts';
-import { planOfRecording } from './support.ts';
+import { sim, temporaryFolder } from '../support/cli/fake-shell.ts';
+import { COURSE } from '../support/sim/course.ts';
+import { planOfRecording } from '../support/sim/recordings.ts';
 
 const FOLDER = new URL('../../scenarios/lessons/', import.meta.url);
 /** Those outside the course. `course.test.ts` has the others. */

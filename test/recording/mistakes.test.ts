@@ -4,8 +4,8 @@ import { withDigest, withoutDigest } from '../../sim/recording/digest.ts';
 import { looksLikeRecording, readRecording } from '../../sim/recording/read.ts';
 import { recordRun } from '../../sim/recording/recorder.ts';
 import { recordingText } from '../../sim/recording/write.ts';
-import { linesOf } from '../lines-of.ts';
-import { GOSSIP, originOf, planFrom } from './support.ts';
+import { linesOf } from '../support/lines-of.ts';
+import { GOSSIP, originOf, planFrom } from '../support/sim/recordings.ts';
 
 const BOOKMARK = {
   title: 'Before',

@@ -11,8 +11,8 @@ import { bookmarksOf, injectionsOf, type RecordedEntry, type Recording } from '.
 import { Replay } from '../../sim/recording/replay.ts';
 import { recordingText } from '../../sim/recording/write.ts';
 import { loadScenario } from '../../sim/scenario/load.ts';
-import { runs } from '../long.ts';
-import { CHORD, GOSSIP, originOf, planFrom, planOfRecording } from './support.ts';
+import { runs } from '../support/long.ts';
+import { CHORD, GOSSIP, originOf, planFrom, planOfRecording } from '../support/sim/recordings.ts';
 
 const bytesOf = (text: string) => new TextEncoder().encode(text);
 const read = (text: string) => readRecording(bytesOf(text), 'a.recording');

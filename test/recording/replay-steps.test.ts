@@ -9,8 +9,8 @@ import type { Recording } from '../../sim/recording/recording.ts';
 import { divergenceLines, Replay } from '../../sim/recording/replay.ts';
 import { StepRecorder } from '../../sim/steps/recorder.ts';
 import { textContextOf } from '../../sim/steps/text.ts';
-import { ask, clerksPlan, does, script } from '../report/clerks.ts';
-import { originOf } from './support.ts';
+import { originOf } from '../support/sim/recordings.ts';
+import { ask, clerksPlan, does, script } from '../support/systems/clerks.ts';
 
 const SECOND = 1_000_000;
 const each = <T>(count: number, make: (number: number) => T) => Array.from({ length: count }, (_, i) => make(i + 1));

@@ -17,7 +17,7 @@ import {
   withSubmission,
 } from '../../sim/lesson/submission.ts';
 import type { Recording } from '../../sim/recording/recording.ts';
-import { ask, clerks, does, script } from '../report/clerks.ts';
+import { ask, clerks, does, script } from '../support/systems/clerks.ts';
 import { draftOf, EXERCISE, LIST, lessonWith, NOTE, PEERS, THINK, TWO } from './small-lessons.ts';
 
 describe('marks', () => {

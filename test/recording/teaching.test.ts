@@ -6,7 +6,7 @@ import { formatNumber } from '../../sim/base/format.ts';
 import { hasPassed, initialValues } from '../../sim/lesson/exercise.ts';
 import { runAttemptToEnd } from '../../sim/lesson/exercise-runs.ts';
 import { choiceText, listChoices } from '../../sim/lesson/question.ts';
-import { COURSE, lessonNamed } from './course.ts';
+import { COURSE, lessonNamed } from '../support/sim/course.ts';
 
 const page = readFileSync('docs/teaching.md', 'utf8');
 const rowsOf = (pattern: RegExp) => [...page.matchAll(pattern)].map((match) => match.slice(1));

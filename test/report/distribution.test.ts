@@ -2,7 +2,7 @@ import { fc, test } from '@fast-check/vitest';
 import { describe, expect, it } from 'vitest';
 import { PERCENTILES, type Percentile } from '../../sim/base/percentiles.ts';
 import { summarizeDistribution } from '../../sim/report/distribution.ts';
-import { runs } from '../long.ts';
+import { runs } from '../support/long.ts';
 
 /** The obvious way: sort, and take the value of that rank. */
 function twin(values: readonly number[], tenths: number): number {

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { type Evidence, type ExpectationOutcome, evaluate, type MetricValue } from '../../sim/report/expectation.ts';
 import type { RequirementStatus } from '../../sim/report/requirement.ts';
 import type { DeadlineStart, Expectation, Requirement } from '../../sim/scenario/plan.ts';
-import { runs } from '../long.ts';
+import { runs } from '../support/long.ts';
 import { type Look, looks, watchOf } from './looks.ts';
 
 const END = 100;

@@ -10,7 +10,7 @@ import {
   type PropertyRequirement,
   truthInEachState,
 } from '../../sim/report/requirement.ts';
-import { inLine } from '../lines-of.ts';
+import { inLine } from '../support/lines-of.ts';
 import { watchOf } from './looks.ts';
 
 /** `0+ 3-`: true at 0, false at 3. Times are microseconds, and a run ends at 10. */

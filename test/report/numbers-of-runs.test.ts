@@ -8,7 +8,7 @@ import { reportOf } from '../../sim/report/report.ts';
 import { measureMetric } from '../../sim/report/results.ts';
 import { gaugeRows, requestRows } from '../../sim/report/tables.ts';
 import type { Statistic } from '../../sim/scenario/plan.ts';
-import { ask, clerks, clerksPlan, clerksRun, does, script } from './clerks.ts';
+import { ask, clerks, clerksPlan, clerksRun, does, script } from '../support/systems/clerks.ts';
 
 const ABOUT = { title: 'A test', file: 'a.yaml', overrides: [] };
 const report = (lines: string, until?: string) => reportOf(clerksRun(lines, until), ABOUT);

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { type Expectation, planOf, Simulation } from '../../sim/index.ts';
 import { type RunMetadata, reportOf } from '../../sim/report/report.ts';
 import type { PlanParts } from '../../sim/scenario/plan-of.ts';
-import { greeters } from './greeters.ts';
+import { greeters } from '../support/systems/greeters.ts';
 
 const SECOND = 1_000_000;
 

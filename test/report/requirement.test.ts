@@ -8,7 +8,7 @@ import {
   type PropertyRequirement,
   trueSince,
 } from '../../sim/report/requirement.ts';
-import { runs } from '../long.ts';
+import { runs } from '../support/long.ts';
 import { type Look, looks, watchOf } from './looks.ts';
 
 const at = (...pairs: [number, boolean][]) => watchOf(pairs.map(([timeUs, holds]) => ({ timeUs, holds })));

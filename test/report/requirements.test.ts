@@ -3,8 +3,8 @@ import { expect, it } from 'vitest';
 import type { Expectation } from '../../sim/index.ts';
 import { evaluate } from '../../sim/report/expectation.ts';
 import { classifyGap, falseIntervals } from '../../sim/report/requirement.ts';
-import { inLine } from '../lines-of.ts';
-import { loadText } from '../load-text.ts';
+import { inLine } from '../support/lines-of.ts';
+import { loadText } from '../support/load-text.ts';
 import { type Look, watchOf } from './looks.ts';
 
 const SECOND = 1_000_000;

@@ -13,9 +13,9 @@ import { histogramRows } from '../../sim/report/histogram-table.ts';
 import { type Report, reportOf } from '../../sim/report/report.ts';
 import { gaugeRows, requestRows } from '../../sim/report/tables.ts';
 import type { TranscriptChoice } from '../../sim/report/transcript.ts';
-import { linesOf } from '../lines-of.ts';
-import { loadText } from '../load-text.ts';
-import { testTranscripts } from '../transcripts.ts';
+import { linesOf } from '../support/lines-of.ts';
+import { loadText } from '../support/load-text.ts';
+import { testTranscripts } from '../support/transcripts.ts';
 
 const ABOUT = { title: 'A test', file: 'a test.yaml', overrides: ["title=It's mine"], systemsOption: 'mine.ts' };
 

@@ -5,7 +5,7 @@ import { listDistributions } from '../../sim/report/histogram-table.ts';
 import { reportOf } from '../../sim/report/report.ts';
 import { classifyGap, falseIntervals } from '../../sim/report/requirement.ts';
 import { commandTo } from '../../sim/report/violations.ts';
-import { ask, clerksRun, does, script } from './clerks.ts';
+import { ask, clerksRun, does, script } from '../support/systems/clerks.ts';
 import { watchOf } from './looks.ts';
 
 const report = (lines: string) => reportOf(clerksRun(lines), { title: '', file: 'a.yaml', overrides: [] });

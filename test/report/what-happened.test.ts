@@ -6,7 +6,7 @@ import { faultsReport } from '../../sim/report/faults.ts';
 import { reportOf } from '../../sim/report/report.ts';
 import { buildTranscript, type TranscriptChoice } from '../../sim/report/transcript.ts';
 import { commandTo } from '../../sim/report/violations.ts';
-import { ask, clerks, clerksPlan, clerksRun, does, script } from './clerks.ts';
+import { ask, clerks, clerksPlan, clerksRun, does, script } from '../support/systems/clerks.ts';
 
 const ABOUT = { title: 'A test', file: 'a.yaml', overrides: [] };
 const report = (lines: string, until?: string) => reportOf(clerksRun(lines, until), ABOUT);

@@ -3,7 +3,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { formatProblems, loadScenario } from '../../sim/scenario/load.ts';
-import { runs } from '../long.ts';
+import { runs } from '../support/long.ts';
 import { systems } from './echo-system.ts';
 import { wholeScenario, yamlOf } from './whole-scenario.ts';
 

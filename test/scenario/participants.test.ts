@@ -4,7 +4,7 @@ import { Simulation } from '../../sim/index.ts';
 import { defineMachine, defineSystem, type Participant, type System } from '../../sim/protocol.ts';
 import { formatProblems, loadScenario } from '../../sim/scenario/load.ts';
 import { type Problem, problemText } from '../../sim/scenario/problem.ts';
-import { indexSystem, systems } from './index-system.ts';
+import { indexSystem, systems } from '../support/systems/index-system.ts';
 
 const PRELUDE = 'system: index\nduration: 1m\n';
 

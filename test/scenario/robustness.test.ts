@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { formatProblems, type LoadResult, loadScenario } from '../../sim/scenario/load.ts';
-import { isLong } from '../long.ts';
+import { isLong } from '../support/long.ts';
 import { systems } from './echo-system.ts';
 import { wholeScenario, yamlOf } from './whole-scenario.ts';
 

@@ -23,7 +23,7 @@ import {
   zSize,
 } from '../../sim/protocol.ts';
 import { nearest } from '../../sim/scenario/nearest.ts';
-import { runs } from '../long.ts';
+import { runs } from '../support/long.ts';
 
 /** What a schema makes of a value: the output, or the message of its first complaint. */
 function read(schema: z.ZodType, value: unknown): unknown {

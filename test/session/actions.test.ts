@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest';
 import { type SessionAction, toRefusal } from '../../session/action.ts';
 import { TRUNK } from '../../session/playback/timeline.ts';
 import { SetupError } from '../../sim/index.ts';
-import { loadText } from '../load-text.ts';
-import { diskWith } from '../tui/support/disk.ts';
+import { loadText } from '../support/load-text.ts';
+import { diskWith } from '../support/ui/memory-disk.ts';
 import { BEATS, bookmark, crashOf, GREETINGS, glance, open, QUIET } from './support/open.ts';
 
 const PLAY = { kind: 'play' } as const;

@@ -5,9 +5,9 @@ import { describe, expect, test } from 'vitest';
 import { Player } from '../../session/playback/player.ts';
 import { type Plan, Simulation } from '../../sim/index.ts';
 import type { PlanParts } from '../../sim/scenario/plan-of.ts';
-import { digest } from '../engine/support/digest.ts';
-import { anyParts, babblePlan } from '../engine/support/plans.ts';
-import { runs } from '../long.ts';
+import { digest } from '../support/digest.ts';
+import { anyParts, babblePlan } from '../support/engine/plans.ts';
+import { runs } from '../support/long.ts';
 
 const planOf = (parts: PlanParts): Plan => babblePlan(parts) as unknown as Plan;
 

@@ -16,7 +16,7 @@ import {
 import { parseDraft, serializeDraft, validateStop } from '../../session/lesson/draft-file.ts';
 import type { Injection } from '../../session/playback/timeline.ts';
 import { readRecording } from '../../sim/recording/read.ts';
-import { loadText } from '../load-text.ts';
+import { loadText } from '../support/load-text.ts';
 import { crashOf, GREETINGS } from './support/open.ts';
 
 const { plan } = loadText(GREETINGS);

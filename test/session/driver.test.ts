@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { Driver, type Pace } from '../../session/playback/driver.ts';
 import type { EventMarker } from '../../session/playback/event-markers.ts';
 import type { Speed } from '../../session/playback/speed.ts';
-import { TestClock } from './support/clock.ts';
+import { TestClock } from '../support/ui/clock.ts';
 import { BEATS, GREETINGS, playerOf } from './support/open.ts';
 
 const REAL_TIME: Speed = { kind: 'time', factor: 1 };

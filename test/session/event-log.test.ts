@@ -7,8 +7,8 @@ import { busiestProcesses, chooseLanes, latestRows, senderRows } from '../../ses
 import { Texts } from '../../session/view/texts.ts';
 import type { ObservedEvent } from '../../sim/index.ts';
 import type { Fact } from '../../sim/steps/recorder.ts';
-import { inLine } from '../lines-of.ts';
-import { loadText } from '../load-text.ts';
+import { inLine } from '../support/lines-of.ts';
+import { loadText } from '../support/load-text.ts';
 import { GREETINGS, playerOf, QUIET } from './support/open.ts';
 import { entryWith, recordWith, times } from './support/parts.ts';
 

@@ -8,7 +8,7 @@ import { nextSpeed, parseSpeed } from '../../session/playback/speed.ts';
 import { TRUNK } from '../../session/playback/timeline.ts';
 import { downsample, sparkline } from '../../session/view/sparkline.ts';
 import type { Fact } from '../../sim/steps/recorder.ts';
-import { TestClock } from './support/clock.ts';
+import { TestClock } from '../support/ui/clock.ts';
 import { BEATS, crashOf, GREETINGS, loaded, open, playerOf, QUIET } from './support/open.ts';
 import { recordWith } from './support/parts.ts';
 

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { findFirstFailure, findFirstViolation } from '../../session/playback/first-failure.ts';
 import { Player } from '../../session/playback/player.ts';
 import { Texts } from '../../session/view/texts.ts';
-import { loadText } from '../load-text.ts';
+import { loadText } from '../support/load-text.ts';
 
 const turn = async () => {};
 

@@ -5,7 +5,7 @@ import type { EventMarker } from '../../session/playback/event-markers.ts';
 import { questionAt, toExplanationView } from '../../session/view/explainer.ts';
 import { Follower } from '../../session/view/follower.ts';
 import { Texts } from '../../session/view/texts.ts';
-import { TestClock } from './support/clock.ts';
+import { TestClock } from '../support/ui/clock.ts';
 import { crashOf, GREETINGS, glance, open, playerOf, QUIET } from './support/open.ts';
 
 const greetings = (...all: readonly (readonly [at: string, from: number, to: number])[]) =>

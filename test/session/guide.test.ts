@@ -4,7 +4,7 @@ import { Guide } from '../../session/lesson/guide.ts';
 import { Driver } from '../../session/playback/driver.ts';
 import { TRUNK } from '../../session/playback/timeline.ts';
 import type { Bookmark } from '../../session/recording/cues.ts';
-import { TestClock } from './support/clock.ts';
+import { TestClock } from '../support/ui/clock.ts';
 import { BEATS, crashOf, GREETINGS, playerOf } from './support/open.ts';
 
 const stopAt = (event: number, timeUs: number): Bookmark => ({

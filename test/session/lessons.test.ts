@@ -13,7 +13,7 @@ import { TRUNK } from '../../session/playback/timeline.ts';
 import type { SessionState } from '../../session/state.ts';
 import { createLesson, type LessonAction } from '../../sim/lesson/lesson.ts';
 import { type Attempt, NO_PROGRESS } from '../../sim/lesson/progress.ts';
-import { TestClock } from './support/clock.ts';
+import { TestClock } from '../support/ui/clock.ts';
 import { BEATS, bookmark, crashOf, GREETINGS, glance } from './support/open.ts';
 import { crashAt, learning, recordingOf, replaying, stopAt } from './support/recorded.ts';
 

@@ -4,7 +4,7 @@ import { Driver } from '../../session/playback/driver.ts';
 import { TRUNK } from '../../session/playback/timeline.ts';
 import { compareTimelines } from '../../session/view/compare.ts';
 import { Texts } from '../../session/view/texts.ts';
-import { TestClock } from './support/clock.ts';
+import { TestClock } from '../support/ui/clock.ts';
 import { BEATS, crashOf, open, playerOf } from './support/open.ts';
 
 test('a comparison looks at 20,000 events', () => {

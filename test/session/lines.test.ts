@@ -6,7 +6,7 @@ import { earlier, type Injection, lastCommonPosition, TRUNK, timelineText } from
 import { compareTimelines } from '../../session/view/compare.ts';
 import { Texts } from '../../session/view/texts.ts';
 import { type Action, Simulation } from '../../sim/index.ts';
-import { loadText } from '../load-text.ts';
+import { loadText } from '../support/load-text.ts';
 import { BEATS, crashOf, GREETINGS, playerOf, QUIET } from './support/open.ts';
 
 const crash = (afterEvent: number, name: string, atUs?: number): Injection => ({

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type EventMarker, EventMarkers } from '../../session/playback/event-markers.ts';
 import type { OperationRecord } from '../../sim/index.ts';
-import { runs } from '../long.ts';
+import { runs } from '../support/long.ts';
 
 const record = (id: number): OperationRecord => ({
   id,

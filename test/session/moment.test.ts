@@ -7,9 +7,9 @@ import { clockText, collectGauges, shortDuration } from '../../session/view/view
 import { cutLink, selectedPeer, whatIfChoices } from '../../session/view/what-if-menu.ts';
 import { UNSERVED } from '../../sim/contract/engine-verdicts.ts';
 import { type Plan, planOf, type Scene, type SceneFocus, type Simulation, type System } from '../../sim/index.ts';
-import { alarm, doing, puppets } from '../engine/support/puppet.ts';
-import { loadText } from '../load-text.ts';
-import { TestClock } from './support/clock.ts';
+import { alarm, doing, puppets } from '../support/engine/scripted-system.ts';
+import { loadText } from '../support/load-text.ts';
+import { TestClock } from '../support/ui/clock.ts';
 import { BEATS, crashOf, GREETINGS, open, playerOf, QUIET } from './support/open.ts';
 
 const at = (text: string, seconds: number) => open(text).goTo(seconds).view;

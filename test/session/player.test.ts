@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import { Player } from '../../session/playback/player.ts';
 import { type Action, planOf, Simulation } from '../../sim/index.ts';
-import { runs } from '../long.ts';
+import { runs } from '../support/long.ts';
 import { livelyPlan, quietPlan } from '../tui/support/plans.ts';
 import { relay } from '../tui/support/relay.ts';
 

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { readRecording } from '../../sim/recording/read.ts';
-import { teaching } from '../tui/support/disk.ts';
+import { sit } from '../support/ui/dashboard.ts';
+import { teaching } from '../support/ui/memory-disk.ts';
 import { planFromText } from '../tui/support/scenarios.ts';
-import { sit } from '../tui/support/sitting.ts';
 
 test('a jump is checked against the recording, also if the session ends before its frame', () => {
   const recording = readRecording(readFileSync('scenarios/lessons/chord-adjacent-crash.recording'), 'a.recording');

@@ -11,8 +11,8 @@ import {
 import { RecordingWriter } from '../../session/recording/writer.ts';
 import type { Cue } from '../../sim/recording/recorder.ts';
 import type { Recording } from '../../sim/recording/recording.ts';
-import { diskWith } from '../tui/support/disk.ts';
-import { TestClock } from './support/clock.ts';
+import { TestClock } from '../support/ui/clock.ts';
+import { diskWith } from '../support/ui/memory-disk.ts';
 import { BEATS, crashOf, GREETINGS, loaded, playerOf } from './support/open.ts';
 import { crashAt, recordingOf, stopAt } from './support/recorded.ts';
 

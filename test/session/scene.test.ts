@@ -8,7 +8,7 @@ import { Texts } from '../../session/view/texts.ts';
 import type { ViewModel } from '../../session/view/view-model.ts';
 import { type Scene, type SceneFocus, Simulation, type System } from '../../sim/index.ts';
 import type { HiddenPart } from '../../sim/recording/recording.ts';
-import { loadText } from '../load-text.ts';
+import { loadText } from '../support/load-text.ts';
 import { arrowWith, markWith, recordWith, sceneWith } from './support/parts.ts';
 
 const { plan } = loadText(`system: greeters

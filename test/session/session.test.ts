@@ -5,9 +5,9 @@ import type { SessionAction } from '../../session/action.ts';
 import { Session, type SessionOptions } from '../../session/session.ts';
 import { Simulation } from '../../sim/index.ts';
 import { readRecording } from '../../sim/recording/read.ts';
-import { teaching } from '../tui/support/disk.ts';
+import { TestClock } from '../support/ui/clock.ts';
+import { teaching } from '../support/ui/memory-disk.ts';
 import { planFromText } from '../tui/support/scenarios.ts';
-import { TestClock } from './support/clock.ts';
 
 const RING = `# Shows: a small ring.
 system: chord

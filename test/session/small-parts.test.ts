@@ -10,8 +10,8 @@ import { busiestProcesses, chooseLanes, latestRows, senderRows } from '../../ses
 import { downsample, sparkline } from '../../session/view/sparkline.ts';
 import { Texts } from '../../session/view/texts.ts';
 import { clockText, shortDuration } from '../../session/view/view-model.ts';
-import { loadText } from '../load-text.ts';
-import { TestClock } from './support/clock.ts';
+import { loadText } from '../support/load-text.ts';
+import { TestClock } from '../support/ui/clock.ts';
 
 describe('a speed', () => {
   it('can be faster and slower, up to the ends', () => {

@@ -7,7 +7,7 @@ import { expect, test, vi } from 'vitest';
 import type { SessionAction } from '../../session/action.ts';
 import type { SessionState } from '../../session/state.ts';
 import { sha256Hex } from '../../sim/base/hash.ts';
-import { diskWith } from '../tui/support/disk.ts';
+import { diskWith } from '../support/ui/memory-disk.ts';
 import { type Draws, drawsOf } from './support/draws.ts';
 import { BEATS, bookmark, crashOf, GREETINGS, glance, loaded, open } from './support/open.ts';
 import { times } from './support/parts.ts';

@@ -8,7 +8,7 @@ import { type Injection, TRUNK } from '../../session/playback/timeline.ts';
 import { branchScenario } from '../../session/recording/branch-scenario.ts';
 import { pruneTranslations } from '../../session/recording/prune-translations.ts';
 import type { Checkpoint } from '../../sim/index.ts';
-import { loadText } from '../load-text.ts';
+import { loadText } from '../support/load-text.ts';
 import { BEATS, crashOf, GREETINGS, playerOf, QUIET } from './support/open.ts';
 import { times } from './support/parts.ts';
 

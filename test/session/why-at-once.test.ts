@@ -3,8 +3,8 @@ import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { Session } from '../../session/session.ts';
 import type { ExplanationView } from '../../session/view/explainer.ts';
+import { TestClock } from '../support/ui/clock.ts';
 import { planFromText } from '../tui/support/scenarios.ts';
-import { TestClock } from './support/clock.ts';
 
 it('draws the question and the reason first, and the steps later', () => {
   const clock = new TestClock();

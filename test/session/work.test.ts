@@ -8,8 +8,8 @@ import { Driver, type Pace } from '../../session/playback/driver.ts';
 import { Player } from '../../session/playback/player.ts';
 import { parseSpeed, speedText } from '../../session/playback/speed.ts';
 import type { Plan } from '../../sim/index.ts';
+import { TestClock } from '../support/ui/clock.ts';
 import { quietPlan } from '../tui/support/plans.ts';
-import { TestClock } from './support/clock.ts';
 
 /** About 25,000 events. */
 const LONG: Plan = { ...quietPlan(), durationUs: 250_000_000 };

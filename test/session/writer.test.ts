@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { RecordingWriter } from '../../session/recording/writer.ts';
 import type { Cue } from '../../sim/recording/recorder.ts';
 import type { Recording } from '../../sim/recording/recording.ts';
-import { GOSSIP, originOf, planFrom } from '../recording/support.ts';
+import { GOSSIP, originOf, planFrom } from '../support/sim/recordings.ts';
 
 const remarkAt = (event: number, title: string): Cue => ({ event, us: 0, remark: { title } });
 

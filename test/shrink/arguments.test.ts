@@ -13,7 +13,7 @@ import {
 } from '../../sim/index.ts';
 import { entriesOf } from '../../sim/scenario/raw.ts';
 import { materializeFrom, materializeOperations, recordChurn } from '../../sim/shrink/materialize.ts';
-import { plainOf, planOf } from '../hunt/support.ts';
+import { plainOf, planOf } from '../support/cli/commands.ts';
 
 type Make = OperationSpec<ProtocolTypes>['make'];
 

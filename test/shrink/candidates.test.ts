@@ -5,7 +5,7 @@ import type { Failure } from '../../sim/hunt/failure.ts';
 import type { RawMap } from '../../sim/scenario/raw.ts';
 import { explicitChurn, fewerFaults, fewerMembers } from '../../sim/shrink/members.ts';
 import { smallRuns } from '../../sim/shrink/small-runs.ts';
-import { plainOf } from '../hunt/support.ts';
+import { plainOf } from '../support/cli/commands.ts';
 
 const failure = {
   kind: 'safety',

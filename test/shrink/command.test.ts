@@ -6,9 +6,9 @@ import { counterexampleYaml } from '../../sim/hunt/counterexamples.ts';
 import { runScenario } from '../../sim/hunt/run.ts';
 import { scenarioForSeed } from '../../sim/hunt/swarm.ts';
 import { entriesOf, type RawMap } from '../../sim/scenario/raw.ts';
-import { temporaryFolder } from '../cli/fake-shell.ts';
-import { command, hunted, plainOf, scenario, systems } from '../hunt/support.ts';
-import { isLong } from '../long.ts';
+import { command, hunted, plainOf, scenario, systems } from '../support/cli/commands.ts';
+import { temporaryFolder } from '../support/cli/fake-shell.ts';
+import { isLong } from '../support/long.ts';
 
 const folder = temporaryFolder();
 

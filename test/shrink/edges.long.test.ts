@@ -11,9 +11,9 @@ import { findDifferences } from '../../sim/compare/differences.ts';
 import type { Failure } from '../../sim/hunt/failure.ts';
 import { type RawMap, readDuration } from '../../sim/scenario/raw.ts';
 import { stepsFor } from '../../sim/shrink/steps.ts';
-import { inLine } from '../lines-of.ts';
-import { SYSTEMS } from '../load-text.ts';
-import { testTranscripts } from '../transcripts.ts';
+import { inLine } from '../support/lines-of.ts';
+import { SYSTEMS } from '../support/load-text.ts';
+import { testTranscripts } from '../support/transcripts.ts';
 
 /** More candidates are only counted. */
 const MOST = 32;

@@ -5,9 +5,9 @@ import type { System } from '../../sim/index.ts';
 import type { FailingScenario } from '../../sim/shrink/candidate.ts';
 import { Limits } from '../../sim/shrink/limits.ts';
 import { firstFailure, Shrinker } from '../../sim/shrink/shrinker.ts';
-import { plainOf } from '../hunt/support.ts';
-import { inLine } from '../lines-of.ts';
-import { SYSTEMS } from '../load-text.ts';
+import { plainOf } from '../support/cli/commands.ts';
+import { inLine } from '../support/lines-of.ts';
+import { SYSTEMS } from '../support/load-text.ts';
 
 const greeters = SYSTEMS.get('greeters') as System;
 const { greeter } = greeters.roles;

@@ -5,7 +5,7 @@ import { runScenario } from '../../sim/hunt/run.ts';
 import { scenarioForSeed } from '../../sim/hunt/swarm.ts';
 import type { System } from '../../sim/index.ts';
 import { firstFailure, Shrinker } from '../../sim/shrink/shrinker.ts';
-import { hunted, scenario, systems } from '../hunt/support.ts';
+import { hunted, scenario, systems } from '../support/cli/commands.ts';
 
 /** Chord, and the number of inputs that its peers have handled. */
 function countingChord() {

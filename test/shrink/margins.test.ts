@@ -6,8 +6,8 @@ import { SECOND, type System } from '../../sim/index.ts';
 import { integerSettings, Limits } from '../../sim/shrink/limits.ts';
 import { readingCost } from '../../sim/shrink/shrinker.ts';
 import { roundTo, smallerThan, sublists } from '../../sim/shrink/smaller.ts';
-import { plainOf } from '../hunt/support.ts';
-import { SYSTEMS } from '../load-text.ts';
+import { plainOf } from '../support/cli/commands.ts';
+import { SYSTEMS } from '../support/load-text.ts';
 
 const scenarioOf = (keys: string, system = 'chord') => plainOf(`{ system: ${system}, duration: 9s, ${keys} }`);
 

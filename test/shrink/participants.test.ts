@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { firstFailure, Shrinker } from '../../sim/shrink/shrinker.ts';
-import { plainOf } from '../hunt/support.ts';
-import { systems } from '../scenario/index-system.ts';
+import { plainOf } from '../support/cli/commands.ts';
+import { systems } from '../support/systems/index-system.ts';
 
 test('only the participants that cause the failure are left, with the keys that matter', async () => {
   const scenario = plainOf(`

@@ -4,9 +4,9 @@ import { expect, test } from 'vitest';
 import { OutOfTime } from '../../sim/hunt/time-limit.ts';
 import type { FailingScenario } from '../../sim/shrink/candidate.ts';
 import { firstFailure, Shrinker } from '../../sim/shrink/shrinker.ts';
-import { plainOf } from '../hunt/support.ts';
-import { inLine } from '../lines-of.ts';
-import { SYSTEMS } from '../load-text.ts';
+import { plainOf } from '../support/cli/commands.ts';
+import { inLine } from '../support/lines-of.ts';
+import { SYSTEMS } from '../support/load-text.ts';
 
 interface Asked {
   /** The time ends after this number of runs. */

@@ -16,10 +16,10 @@ import type { FailingScenario } from '../../sim/shrink/candidate.ts';
 import { integerSettings, Limits } from '../../sim/shrink/limits.ts';
 import { readingCost } from '../../sim/shrink/shrinker.ts';
 import { stepsFor } from '../../sim/shrink/steps.ts';
-import { plainOf } from '../hunt/support.ts';
-import { inLine } from '../lines-of.ts';
-import { SYSTEMS } from '../load-text.ts';
-import { testTranscripts } from '../transcripts.ts';
+import { plainOf } from '../support/cli/commands.ts';
+import { inLine } from '../support/lines-of.ts';
+import { SYSTEMS } from '../support/load-text.ts';
+import { testTranscripts } from '../support/transcripts.ts';
 
 /** More candidates of a step are only counted. */
 const MOST = 60;

@@ -5,8 +5,8 @@
 
 import { runPlan } from '../../sim/hunt/run.ts';
 import { buildCausalTrace, causalTraceWithin, formatCausalTrace } from '../../sim/why/causal-trace.ts';
-import { loadText } from '../load-text.ts';
-import { testTranscripts } from '../transcripts.ts';
+import { loadText } from '../support/load-text.ts';
+import { testTranscripts } from '../support/transcripts.ts';
 
 testTranscripts('test/shrink/stories', (text) => {
   const { plan } = loadText(text);

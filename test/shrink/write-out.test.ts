@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { type Plan, Simulation } from '../../sim/index.ts';
 import { materializeChurn, recordChurn } from '../../sim/shrink/materialize.ts';
-import { plainOf, planOf } from '../hunt/support.ts';
+import { plainOf, planOf } from '../support/cli/commands.ts';
 
 /** When each peer was last started, and how often. */
 function lives(plan: Plan): unknown {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { runColumns, runsParquet } from '../../cli/study/tables.ts';
-import { resultsOf } from './results.ts';
+import { resultsOf } from '../support/sim/study-results.ts';
 
 test('a factor may have the name of a measure', () => {
   const results = resultsOf('vary: { time-outs: { network.loss: [0, 0.1] } }\nrepeat: 2\nmeasure: time-outs', () => ({

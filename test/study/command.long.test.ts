@@ -18,10 +18,10 @@ import { Simulation } from '../../sim/index.ts';
 import { formatProblems, loadScenario } from '../../sim/scenario/load.ts';
 import { Results } from '../../sim/study/results.ts';
 import { decodeRun } from '../../web/link.ts';
-import { simProcess } from '../cli/as-process.ts';
-import { inShell, sim, temporaryFolder } from '../cli/fake-shell.ts';
-import { closedPort } from '../closed-port.ts';
-import { eventually } from '../eventually.ts';
+import { simProcess } from '../support/cli/as-process.ts';
+import { inShell, sim, temporaryFolder } from '../support/cli/fake-shell.ts';
+import { closedPort } from '../support/closed-port.ts';
+import { eventually } from '../support/eventually.ts';
 
 const folder = temporaryFolder();
 const file = join(folder, 'small.yaml');

@@ -14,10 +14,10 @@ import type { Level } from '../../sim/study/factors.ts';
 import { buildPanels, type Panel } from '../../sim/study/panels.ts';
 import { Results } from '../../sim/study/results.ts';
 import { computeEstimate } from '../../sim/study/statistics.ts';
-import { withColourNames } from '../cli/colours.ts';
+import { withColourNames } from '../support/cli/colours.ts';
+import { studyWith } from '../support/sim/studies.ts';
+import { resultsOf } from '../support/sim/study-results.ts';
 import { ofValues } from './outcomes.ts';
-import { studyWith } from './read.ts';
-import { resultsOf } from './results.ts';
 
 const terminal = { write: () => {}, isTerminal: true, columns: 80 };
 const [coloured, plain] = [true, false].map((color) => paletteFor(terminal, color, {}));

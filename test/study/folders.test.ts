@@ -12,10 +12,10 @@ import { parseShard, selectShare, wholeStudy } from '../../cli/study/shard.ts';
 import { sortJournal } from '../../cli/study/study.ts';
 import { Results } from '../../sim/study/results.ts';
 import type { RunTask } from '../../sim/study/run.ts';
-import { inShell, type Setting, sim, temporaryFolder } from '../cli/fake-shell.ts';
-import { isLong } from '../long.ts';
-import { studyWith } from './read.ts';
-import { resultsOf } from './results.ts';
+import { inShell, type Setting, sim, temporaryFolder } from '../support/cli/fake-shell.ts';
+import { isLong } from '../support/long.ts';
+import { studyWith } from '../support/sim/studies.ts';
+import { resultsOf } from '../support/sim/study-results.ts';
 
 const env = { npm_lifecycle_event: 'sim', INIT_CWD: temporaryFolder() };
 

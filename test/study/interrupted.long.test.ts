@@ -8,8 +8,8 @@ import { systems } from '../../protocols/registry.ts';
 import { Results } from '../../sim/study/results.ts';
 import { executeTask, PlanCache } from '../../sim/study/run.ts';
 import { decodeRun } from '../../web/link.ts';
-import { type Setting, sim, temporaryFolder } from '../cli/fake-shell.ts';
-import { HEAD, SCENARIO, studyWith } from './read.ts';
+import { type Setting, sim, temporaryFolder } from '../support/cli/fake-shell.ts';
+import { HEAD, SCENARIO, studyWith } from '../support/sim/studies.ts';
 
 const env = { INIT_CWD: temporaryFolder() };
 const pathOf = (...parts: string[]) => join(env.INIT_CWD, ...parts);

@@ -1,6 +1,6 @@
 /** What a study file may say, and what is said about its mistakes. */
 import { describe, expect, test } from 'vitest';
-import { HEAD, read, studyWith } from './read.ts';
+import { HEAD, read, studyWith } from '../support/sim/studies.ts';
 
 const cellNames = (rest: string) => studyWith(rest).cells.map(({ name }) => name);
 

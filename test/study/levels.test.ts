@@ -6,9 +6,9 @@ import { displayEstimate, finiteValues } from '../../sim/study/format.ts';
 import { buildPanels } from '../../sim/study/panels.ts';
 import { Results } from '../../sim/study/results.ts';
 import { computeEstimate } from '../../sim/study/statistics.ts';
+import { HEAD, read, studyWith } from '../support/sim/studies.ts';
+import { resultsOf } from '../support/sim/study-results.ts';
 import { ofValues } from './outcomes.ts';
-import { HEAD, read, studyWith } from './read.ts';
-import { resultsOf } from './results.ts';
 
 const factorFor = (written: unknown) => parseFactor('a', written, { kind: 'random', cells: 1 }, new Problems('a.yaml'));
 

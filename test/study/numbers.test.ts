@@ -11,9 +11,9 @@ import { expandRange, isRange, valueAt } from '../../sim/study/range.ts';
 import { runsNeeded } from '../../sim/study/repeat.ts';
 import { Results } from '../../sim/study/results.ts';
 import { computeEstimate, type Estimate } from '../../sim/study/statistics.ts';
+import { studyWith } from '../support/sim/studies.ts';
+import { resultsOf } from '../support/sim/study-results.ts';
 import { never, ofShares, ofValues } from './outcomes.ts';
-import { studyWith } from './read.ts';
-import { resultsOf } from './results.ts';
 
 const SHARE = { isShare: true, isSequential: false };
 const close = (...numbers: readonly number[]) => numbers.map((number) => expect.closeTo(number, 4));

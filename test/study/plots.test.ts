@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { plotFile, plotName } from '../../cli/study/plot-file.ts';
 import { estimateRows } from '../../cli/study/tables.ts';
 import { buildPanels } from '../../sim/study/panels.ts';
-import { type Numbers, resultsOf } from './results.ts';
+import { type Numbers, resultsOf } from '../support/sim/study-results.ts';
 
 const VARY = 'vary: { nodes: [8, 16], loss: { network.loss: [0%, 5%] } }\nrepeat: 8\n';
 const shares = (set: string): Numbers => ({

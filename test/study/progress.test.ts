@@ -9,7 +9,7 @@ import { wholeStudy } from '../../cli/study/shard.ts';
 import { buildPanels } from '../../sim/study/panels.ts';
 import { Results } from '../../sim/study/results.ts';
 import { LiveText } from '../../tui/live-text.tsx';
-import { studyWith } from './read.ts';
+import { studyWith } from '../support/sim/studies.ts';
 
 const palette = paletteFor({ write: () => {}, isTerminal: false, columns: 80 }, false, {});
 

@@ -10,8 +10,8 @@ import { resultLines } from '../../cli/study/text.ts';
 import { systems } from '../../protocols/registry.ts';
 import { Results } from '../../sim/study/results.ts';
 import { executeTask, PlanCache } from '../../sim/study/run.ts';
-import { inShell } from '../cli/fake-shell.ts';
-import { SCENARIO, studyWith } from './read.ts';
+import { inShell } from '../support/cli/fake-shell.ts';
+import { SCENARIO, studyWith } from '../support/sim/studies.ts';
 
 /** On a full ring of eight peers, lookups need one and a half forwardings in the mean. */
 function resultsWith(published: string): Results {

@@ -2,9 +2,9 @@
  * What a study makes of its file. A question has the keys of the file behind `study:` and `scenario:`, in
  * one line; the answer has the cells, or what is wrong.
  */
-import { inLine } from '../lines-of.ts';
-import { testTranscripts } from '../transcripts.ts';
-import { read } from './read.ts';
+import { inLine } from '../support/lines-of.ts';
+import { read } from '../support/sim/studies.ts';
+import { testTranscripts } from '../support/transcripts.ts';
 
 testTranscripts('test/study/transcripts', () => (question) => {
   const study = read(`{ study: Why?, scenario: ring.yaml, ${question} }`);

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { RepeatedRunError, runMissing } from '../../cli/study/runs.ts';
 import type { RunTask } from '../../sim/study/run.ts';
-import { inShell } from '../cli/fake-shell.ts';
+import { inShell } from '../support/cli/fake-shell.ts';
 
 test('a run that is still missing after it was made ends the study with an error', async () => {
   const task: RunTask = { run: 'a', seed: '1', set: ['nodes=8'] };

@@ -10,9 +10,9 @@ import { describe, expect, test, vi } from 'vitest';
 import { QueuePool } from '../../cli/queue/pool.ts';
 import { QueueServer } from '../../cli/queue/server.ts';
 import { queueName } from '../../cli/queue/versions.ts';
-import { simProcess } from '../cli/as-process.ts';
-import { inShell, temporaryFolder } from '../cli/fake-shell.ts';
-import { eventually } from '../eventually.ts';
+import { simProcess } from '../support/cli/as-process.ts';
+import { inShell, temporaryFolder } from '../support/cli/fake-shell.ts';
+import { eventually } from '../support/eventually.ts';
 
 const { PEERSCOPE_REDIS: redis, PEERSCOPE_POSTGRES: postgres } = process.env;
 const HOUR_MS = 3_600_000;

@@ -13,8 +13,8 @@ import { resultLines } from '../../cli/study/text.ts';
 import packageJson from '../../package.json' with { type: 'json' };
 import { csvText } from '../../sim/report/csv.ts';
 import { buildPanels } from '../../sim/study/panels.ts';
-import { withColourNames } from '../cli/colours.ts';
-import { type NumbersOf, resultsOf } from './results.ts';
+import { withColourNames } from '../support/cli/colours.ts';
+import { type NumbersOf, resultsOf } from '../support/sim/study-results.ts';
 
 const SHOWN = join(import.meta.dirname, 'shown');
 const terminal = { write: () => {}, isTerminal: true, columns: 80 };

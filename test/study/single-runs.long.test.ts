@@ -10,8 +10,8 @@ import { studySchema } from '../../sim/study/language.ts';
 import { shareNamed } from '../../sim/study/measures.ts';
 import { abortedResult, createTask, executeTask, hashOfScenario, PlanCache } from '../../sim/study/run.ts';
 import { buildStudy, parseStudySettings } from '../../sim/study/study.ts';
-import { inLine } from '../lines-of.ts';
-import { loadText, SYSTEMS } from '../load-text.ts';
+import { inLine } from '../support/lines-of.ts';
+import { loadText, SYSTEMS } from '../support/load-text.ts';
 
 const SCENARIO = 'system: greeters\nduration: 3s\nnodes: 2\nexpect: { all are up: always }\n';
 const greeters = SYSTEMS.get('greeters') as System;

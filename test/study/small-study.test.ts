@@ -15,8 +15,8 @@ import { buildPanels } from '../../sim/study/panels.ts';
 import { Results } from '../../sim/study/results.ts';
 import { executeTask, PlanCache } from '../../sim/study/run.ts';
 import type { Estimate } from '../../sim/study/statistics.ts';
-import { inLine } from '../lines-of.ts';
-import { SCENARIO, studyWith } from './read.ts';
+import { inLine } from '../support/lines-of.ts';
+import { SCENARIO, studyWith } from '../support/sim/studies.ts';
 
 const STUDY = `\
 set: { duration: 25s, config.idBits: 8 }

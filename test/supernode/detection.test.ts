@@ -6,8 +6,8 @@ import { supernode } from '../../protocols/supernode/index.ts';
 import { detectionBoundUs } from '../../protocols/supernode/setup/config.ts';
 import type { SupernodeNote, SupernodeTypes } from '../../protocols/supernode/types.ts';
 import { HOUR, MILLISECOND, MINUTE, type NetworkPlan, planOf, SECOND, Simulation } from '../../sim/index.ts';
-import { at, crash } from '../common/runs.ts';
-import { configOf, run } from './stage.ts';
+import { at, crash } from '../support/protocols/runs.ts';
+import { configOf, run } from '../support/protocols/supernode/harness.ts';
 
 const T = 5 * SECOND;
 const TIMEOUT = SECOND;

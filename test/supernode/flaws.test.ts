@@ -3,10 +3,10 @@
 import { fc, test as property } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
 import { MILLISECOND, MINUTE, type NetworkPlan, SECOND } from '../../sim/index.ts';
-import { at, crash, crashAny, crashHost, named, operation, type Parts, partition } from '../common/runs.ts';
-import { lastWordOn } from '../common/why.ts';
-import { runs } from '../long.ts';
-import { nodesWith, participant, run } from './stage.ts';
+import { runs } from '../support/long.ts';
+import { at, crash, crashAny, crashHost, named, operation, type Parts, partition } from '../support/protocols/runs.ts';
+import { nodesWith, participant, run } from '../support/protocols/supernode/harness.ts';
+import { lastWordOn } from '../support/protocols/why.ts';
 
 const jitter = { kind: 'uniform', lowUs: 10 * MILLISECOND, highUs: 200 * MILLISECOND } as const;
 const steady: Partial<NetworkPlan> = { latency: { kind: 'constant', us: 50 * MILLISECOND } };

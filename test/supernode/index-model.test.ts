@@ -4,7 +4,7 @@ import { fc, test as property } from '@fast-check/vitest';
 import { expect } from 'vitest';
 import { holdersOf } from '../../protocols/common/holder-index.ts';
 import { addressesIn, get } from '../../protocols/common/trie.ts';
-import { idFor, supernodeAt } from './stage.ts';
+import { idFor, supernodeAt } from '../support/protocols/supernode/harness.ts';
 
 const NAMES = ['a', 'b', 'c', 'd'];
 const node = fc.integer({ min: 2, max: 5 });

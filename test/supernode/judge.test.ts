@@ -2,8 +2,8 @@
 
 import { expect, test } from 'vitest';
 import { SECOND } from '../../sim/index.ts';
-import { at, crash, named, operation, type Parts, partition } from '../common/runs.ts';
-import { nodesWith, run } from './stage.ts';
+import { at, crash, named, operation, type Parts, partition } from '../support/protocols/runs.ts';
+import { nodesWith, run } from '../support/protocols/supernode/harness.ts';
 
 /** Nodes 1 and 3 belong to the first supernode, nodes 2 and 4 to the second. */
 const base: Parts = {

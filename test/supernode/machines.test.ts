@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import type { PendingSearch } from '../../protocols/supernode/state.ts';
-import { idFor, linesOf, nodeAt, supernodeAt } from './stage.ts';
+import { idFor, linesOf, nodeAt, supernodeAt } from '../support/protocols/supernode/harness.ts';
 
 const a = idFor('a');
 const b = idFor('b');

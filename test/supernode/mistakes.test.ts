@@ -1,7 +1,7 @@
 /** What supernode says about settings that it cannot take, next to those that it just takes. `-u` writes the new text. */
 import { expect, test } from 'vitest';
 import { supernode } from '../../protocols/supernode/index.ts';
-import { problemsIn } from '../common/problems.ts';
+import { problemsIn } from '../support/protocols/problems.ts';
 
 const SCENARIOS = [
   'config: { healthEvery: 2s, healthTimeout: 1999ms }',

@@ -1,6 +1,6 @@
 // Short names for the files and locations of transcripts.
 
-import { idFor } from './stage.ts';
+import { idFor } from '../support/protocols/supernode/harness.ts';
 
 export const sought = (name: string) => ({ id: idFor(name), name });
 

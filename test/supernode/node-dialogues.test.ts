@@ -5,9 +5,9 @@ import { defaultContent } from '../../protocols/supernode/resources.ts';
 import { describe } from '../../protocols/supernode/show/describe.ts';
 import type { NodeDisk, NodeRole } from '../../protocols/supernode/types.ts';
 import type { Traits } from '../../sim/index.ts';
-import { Dialogue, dialogues } from '../common/dialogue.ts';
+import { Dialogue, dialogues } from '../support/protocols/dialogue.ts';
+import { configOf, idFor, type Variant } from '../support/protocols/supernode/harness.ts';
 import { at3, at4, sought, withNames } from './names.ts';
-import { configOf, idFor, type Variant } from './stage.ts';
 
 const TIMES = { requestTimeout: '700ms', searchTimeout: '300ms', forgottenAfter: '9s', retryEvery: '4s' };
 const fileOf = (name: string) => ({ name, content: defaultContent(name) });

@@ -6,9 +6,9 @@ import { decode, MESSAGES } from '../../protocols/supernode/messages.ts';
 import { hashContent } from '../../protocols/supernode/resources.ts';
 import { describe as texts } from '../../protocols/supernode/show/describe.ts';
 import { byAddress, messageText, type Random, SECOND } from '../../sim/index.ts';
-import { momentOf } from '../common/rough-runs.ts';
+import { momentOf } from '../support/protocols/random-runs.ts';
+import { configOf, idFor } from '../support/protocols/supernode/harness.ts';
 import { sought } from './names.ts';
-import { configOf, idFor } from './stage.ts';
 
 /** The catalogue has a, b and c. Node 3 gets files that have other contents than their names give. */
 const FILES = `duration: 5s, config: { wanted: [c] }, participants: { ana: { files: [a, b] }, eva: {} }, script: [

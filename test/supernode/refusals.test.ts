@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { defaultContent } from '../../protocols/supernode/resources.ts';
 import type { SupernodeOperation, SupernodeTypes } from '../../protocols/supernode/types.ts';
 import type { Effect } from '../../sim/index.ts';
-import { idFor, nodeAt, supernodeAt } from './stage.ts';
+import { idFor, nodeAt, supernodeAt } from '../support/protocols/supernode/harness.ts';
 
 const sought = { id: idFor('a'), name: 'a' };
 const reasonsOf = (effects: readonly Effect<SupernodeTypes>[]) =>

@@ -5,7 +5,7 @@ import { supernode } from '../../protocols/supernode/index.ts';
 import type { JudgeState } from '../../protocols/supernode/judge/state.ts';
 import { formatLocation } from '../../protocols/supernode/locations.ts';
 import type { SupernodeTypes } from '../../protocols/supernode/types.ts';
-import { recordOf, type Subject, troubleFor } from '../common/rough-runs.ts';
+import { recordOf, type Subject, troubleFor } from '../support/protocols/random-runs.ts';
 
 export const SUBJECT: Subject<SupernodeTypes, JudgeState> = {
   system: supernode,

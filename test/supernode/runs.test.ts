@@ -5,9 +5,18 @@ import { describe, expect, test } from 'vitest';
 import { supernode } from '../../protocols/supernode/index.ts';
 import { hashContent } from '../../protocols/supernode/resources.ts';
 import { MILLISECOND, MINUTE, SECOND } from '../../sim/index.ts';
-import { at, crash, crashAny, crashHost, doubled, operation, type Parts, run as runSystem } from '../common/runs.ts';
-import { runs } from '../long.ts';
-import { DEMONSTRATION, idFor, run } from './stage.ts';
+import { runs } from '../support/long.ts';
+import {
+  at,
+  crash,
+  crashAny,
+  crashHost,
+  doubled,
+  operation,
+  type Parts,
+  run as runSystem,
+} from '../support/protocols/runs.ts';
+import { DEMONSTRATION, idFor, run } from '../support/protocols/supernode/harness.ts';
 
 describe("the original's demonstration", () => {
   const quiet: Parts = { ...DEMONSTRATION, durationUs: 20 * SECOND };

@@ -4,8 +4,8 @@ import { describe, expect, test } from 'vitest';
 import { supernode } from '../../protocols/supernode/index.ts';
 import { guestHost, parseLocation, resolve } from '../../protocols/supernode/locations.ts';
 import { type Action, MINUTE, planOf, SECOND, SetupError } from '../../sim/index.ts';
-import { at, operation, type Parts } from '../common/runs.ts';
-import { configOf, DEMONSTRATION, nodesWith, run } from './stage.ts';
+import { at, operation, type Parts } from '../support/protocols/runs.ts';
+import { configOf, DEMONSTRATION, nodesWith, run } from '../support/protocols/supernode/harness.ts';
 
 const planned = (parts: Parts) => planOf(supernode, parts).config;
 

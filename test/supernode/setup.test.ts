@@ -13,10 +13,10 @@ import { defaultResource, fileIn, fileNames } from '../../protocols/supernode/re
 import { detectionBoundUs, othersInGroup, searchAnswerTimeoutUs } from '../../protocols/supernode/setup/config.ts';
 import type { NodeBoot } from '../../protocols/supernode/types.ts';
 import { MILLISECOND, planOf, type Random, SECOND } from '../../sim/index.ts';
-import { problemsIn } from '../common/problems.ts';
-import { momentOf } from '../common/rough-runs.ts';
-import type { Parts } from '../common/runs.ts';
-import { configOf, nodesWith, participant } from './stage.ts';
+import { problemsIn } from '../support/protocols/problems.ts';
+import { momentOf } from '../support/protocols/random-runs.ts';
+import type { Parts } from '../support/protocols/runs.ts';
+import { configOf, nodesWith, participant } from '../support/protocols/supernode/harness.ts';
 
 const configWith = (parts: Parts) => planOf(supernode, parts).config;
 const namesOf = (all: readonly { readonly name: string }[]) => all.map(({ name }) => name);

@@ -5,9 +5,9 @@ import { describe } from '../../protocols/supernode/show/describe.ts';
 import { supernode as machine } from '../../protocols/supernode/supernode.ts';
 import type { SupernodeRole } from '../../protocols/supernode/types.ts';
 import { planOf, type Traits } from '../../sim/index.ts';
-import { Dialogue, dialogues } from '../common/dialogue.ts';
+import { Dialogue, dialogues } from '../support/protocols/dialogue.ts';
+import { idFor, type Variant } from '../support/protocols/supernode/harness.ts';
 import { sought, withNames } from './names.ts';
-import { idFor, type Variant } from './stage.ts';
 
 const SETTINGS = { supernodes: 3, catalogue: 5, healthEvery: '4s', healthTimeout: '600ms', searchTimeout: '300ms' };
 const EVALUATE = { kind: 'evaluate' } as const;

@@ -4,8 +4,8 @@ import { describe, expect, test } from 'vitest';
 import { supernode } from '../../protocols/supernode/index.ts';
 import { MESSAGES } from '../../protocols/supernode/messages.ts';
 import { byAddress, messageText, planOf, SECOND, Simulation } from '../../sim/index.ts';
-import { at, crash, operation } from '../common/runs.ts';
-import { DEMONSTRATION, idFor, nodesWith } from './stage.ts';
+import { at, crash, operation } from '../support/protocols/runs.ts';
+import { DEMONSTRATION, idFor, nodesWith } from '../support/protocols/supernode/harness.ts';
 
 function pictureAt(us: number, selected: number | null = null) {
   const plan = planOf(supernode, {

@@ -2,9 +2,9 @@
 import { expect, test } from 'vitest';
 import { supernode } from '../../protocols/supernode/index.ts';
 import { type Action, MILLISECOND, SECOND } from '../../sim/index.ts';
-import { at, crash, crashHost, named, operation } from '../common/runs.ts';
-import { type Case, whyInAll } from '../common/why.ts';
-import { nodesWith } from './stage.ts';
+import { at, crash, crashHost, named, operation } from '../support/protocols/runs.ts';
+import { nodesWith } from '../support/protocols/supernode/harness.ts';
+import { type Case, whyInAll } from '../support/protocols/why.ts';
 
 const finds = (atUs: number, resource: string, node = 'node-1') => at(atUs, operation('find', node, { resource }));
 

@@ -8,8 +8,8 @@ import type {
   SupernodeOutcome,
   SupernodeTypes,
 } from '../../protocols/supernode/types.ts';
-import { letterOf, messageLines, type Samples, sections, textLines } from '../common/words.ts';
-import { configOf, idFor, nodeAt, supernodeAt } from './stage.ts';
+import { configOf, idFor, nodeAt, supernodeAt } from '../support/protocols/supernode/harness.ts';
+import { letterOf, messageLines, type Samples, sections, textLines } from '../support/protocols/words.ts';
 
 const song = { id: idFor('song'), name: 'song' };
 const film = { id: idFor('film'), name: 'film' };

@@ -4,10 +4,10 @@ import { fc, test as property } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
 import { rehomingBoundUs } from '../../protocols/superpeer/setup/config.ts';
 import { MILLISECOND, MINUTE, type NetworkPlan, SECOND } from '../../sim/index.ts';
-import { at, crash, crashAny, crashHost, named, operation, type Parts, partition } from '../common/runs.ts';
-import { lastWordOn } from '../common/why.ts';
-import { runs } from '../long.ts';
-import { configOf, peers, run } from './stage.ts';
+import { runs } from '../support/long.ts';
+import { at, crash, crashAny, crashHost, named, operation, type Parts, partition } from '../support/protocols/runs.ts';
+import { configOf, peers, run } from '../support/protocols/superpeer/harness.ts';
+import { lastWordOn } from '../support/protocols/why.ts';
 
 const jitter = { kind: 'uniform', lowUs: 10 * MILLISECOND, highUs: 150 * MILLISECOND } as const;
 const steady: Partial<NetworkPlan> = { latency: { kind: 'constant', us: 50 * MILLISECOND } };

@@ -6,9 +6,9 @@ import { superpeer } from '../../protocols/superpeer/index.ts';
 import type { Edge, Shape } from '../../protocols/superpeer/setup/config.ts';
 import { buildEdges, neighboursIn } from '../../protocols/superpeer/setup/membership.ts';
 import { MILLISECOND, MINUTE, type NetworkPlan, planOf, type Random, SECOND } from '../../sim/index.ts';
-import { at, operation, run as runSystem } from '../common/runs.ts';
-import { runs } from '../long.ts';
-import { peers } from './stage.ts';
+import { runs } from '../support/long.ts';
+import { at, operation, run as runSystem } from '../support/protocols/runs.ts';
+import { peers } from '../support/protocols/superpeer/harness.ts';
 
 const graph = fc.integer({ min: 2, max: 9 }).chain((size) => {
   const parents = fc.tuple(...Array.from({ length: size - 1 }, (_, i) => fc.integer({ min: 0, max: i })));

@@ -4,7 +4,7 @@ import { fc, test as property } from '@fast-check/vitest';
 import { expect } from 'vitest';
 import { holdersOf } from '../../protocols/common/holder-index.ts';
 import { addressesIn, get } from '../../protocols/common/trie.ts';
-import { superpeerAt } from './stage.ts';
+import { superpeerAt } from '../support/protocols/superpeer/harness.ts';
 
 const NAMES = ['a', 'b', 'c', 'd'];
 const peer = fc.integer({ min: 9, max: 12 });

@@ -2,8 +2,8 @@
 
 import { expect, test } from 'vitest';
 import { SECOND } from '../../sim/index.ts';
-import { at, crash, named, operation, type Parts, partition } from '../common/runs.ts';
-import { peers, run } from './stage.ts';
+import { at, crash, named, operation, type Parts, partition } from '../support/protocols/runs.ts';
+import { peers, run } from '../support/protocols/superpeer/harness.ts';
 
 /** Peers 1 and 5 belong to the first superpeer. They check it only every ten seconds. */
 const base: Parts = {

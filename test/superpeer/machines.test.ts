@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { holdersOf } from '../../protocols/common/holder-index.ts';
-import { balancerAt, linesOf, peerAt, superpeerAt } from './stage.ts';
+import { balancerAt, linesOf, peerAt, superpeerAt } from '../support/protocols/superpeer/harness.ts';
 
 describe('the balancer', () => {
   test('assigns peers to the live superpeers in turn', () => {

@@ -1,7 +1,7 @@
 /** What superpeer says about settings that it cannot take, next to those that it just takes. `-u` writes the new text. */
 import { expect, test } from 'vitest';
 import { superpeer } from '../../protocols/superpeer/index.ts';
-import { problemsIn } from '../common/problems.ts';
+import { problemsIn } from '../support/protocols/problems.ts';
 
 const SCENARIOS = [
   'config: { superpeers: 2 }, participants: { one: { role: superpeer } }',

@@ -5,8 +5,8 @@ import { describe } from '../../protocols/superpeer/show/describe.ts';
 import type { PeerState } from '../../protocols/superpeer/state.ts';
 import type { PeerBoot, PeerDisk, PeerRole } from '../../protocols/superpeer/types.ts';
 import { MILLISECOND, SECOND, type Traits } from '../../sim/index.ts';
-import { Dialogue, dialogues } from '../common/dialogue.ts';
-import { configOf, type Variant } from './stage.ts';
+import { Dialogue, dialogues } from '../support/protocols/dialogue.ts';
+import { configOf, type Variant } from '../support/protocols/superpeer/harness.ts';
 
 /** A superpeer removes a silent peer after 2 · 3s + 600ms + 800ms = 7.4s at the latest. */
 const TIMES = { pingTimeout: '600ms', requestTimeout: '800ms', peerPingEvery: '3s', fileSize: '2kB' };

@@ -1,7 +1,7 @@
 /** Runs with many faults, which reach the rare orders of events. `-u` writes the new text. */
 import { expect, test } from 'vitest';
-import { missedChanges, roughReport, roughRun } from '../common/rough-runs.ts';
-import { sections } from '../common/words.ts';
+import { missedChanges, roughReport, roughRun } from '../support/protocols/random-runs.ts';
+import { sections } from '../support/protocols/words.ts';
 import { SETUPS, SUBJECT, scenarioOf } from './rough.ts';
 
 const SEEDS = [2, 3, 4, 5, 6, 7];

@@ -4,7 +4,7 @@ import { entriesOf } from '../../protocols/common/trie.ts';
 import { superpeer } from '../../protocols/superpeer/index.ts';
 import type { JudgeState } from '../../protocols/superpeer/judge/state.ts';
 import type { SuperpeerTypes } from '../../protocols/superpeer/types.ts';
-import { recordOf, type Subject, troubleFor } from '../common/rough-runs.ts';
+import { recordOf, type Subject, troubleFor } from '../support/protocols/random-runs.ts';
 
 export const SUBJECT: Subject<SuperpeerTypes, JudgeState> = {
   system: superpeer,

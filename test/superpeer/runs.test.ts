@@ -5,6 +5,7 @@ import { describe, expect, test } from 'vitest';
 import { addressesIn } from '../../protocols/common/trie.ts';
 import { superpeer } from '../../protocols/superpeer/index.ts';
 import { type Action, MILLISECOND, MINUTE, SECOND } from '../../sim/index.ts';
+import { runs } from '../support/long.ts';
 import {
   at,
   crash,
@@ -15,9 +16,8 @@ import {
   operation,
   type Parts,
   run as runSystem,
-} from '../common/runs.ts';
-import { runs } from '../long.ts';
-import { peers, run } from './stage.ts';
+} from '../support/protocols/runs.ts';
+import { peers, run } from '../support/protocols/superpeer/harness.ts';
 
 const small: Parts = {
   participants: peers(8, { 'peer-1': ['song', 'book'], 'peer-2': ['film'], 'peer-5': ['song'] }),

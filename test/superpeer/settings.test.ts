@@ -13,8 +13,8 @@ import {
   searchAnswerTimeoutUs,
 } from '../../protocols/superpeer/setup/config.ts';
 import { type Action, MINUTE, planOf, SECOND, SetupError } from '../../sim/index.ts';
-import { at, operation, type Parts } from '../common/runs.ts';
-import { configOf, run } from './stage.ts';
+import { at, operation, type Parts } from '../support/protocols/runs.ts';
+import { configOf, run } from '../support/protocols/superpeer/harness.ts';
 
 describe('refused settings', () => {
   test.each<[Parts, RegExp]>([

@@ -14,9 +14,9 @@ import { buildEdges, neighboursIn } from '../../protocols/superpeer/setup/member
 import { describe as texts } from '../../protocols/superpeer/show/describe.ts';
 import type { PeerBoot, SuperpeerBoot } from '../../protocols/superpeer/types.ts';
 import { MILLISECOND, MINUTE, type Random, SECOND } from '../../sim/index.ts';
-import { problemsIn } from '../common/problems.ts';
-import { momentOf, planFrom } from '../common/rough-runs.ts';
-import { configOf } from './stage.ts';
+import { problemsIn } from '../support/protocols/problems.ts';
+import { momentOf, planFrom } from '../support/protocols/random-runs.ts';
+import { configOf } from '../support/protocols/superpeer/harness.ts';
 
 /** Draws the first of numbers and the last of a list, and shuffles nothing. */
 const PLAIN = {

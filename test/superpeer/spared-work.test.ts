@@ -3,9 +3,9 @@ import { describe, expect, test, vi } from 'vitest';
 import { superpeer } from '../../protocols/superpeer/index.ts';
 import { liveSuperpeers } from '../../protocols/superpeer/judge/ground-truth.ts';
 import type { BalancerState, PeerState, SuperpeerState } from '../../protocols/superpeer/state.ts';
-import { StillWorld } from '../news/still-world.ts';
-import { watched } from '../news/watched.ts';
-import { configOf, peerAt, superpeerAt } from './stage.ts';
+import { StillWorld } from '../support/protocols/news/stub-world.ts';
+import { watched } from '../support/protocols/news/watched.ts';
+import { configOf, peerAt, superpeerAt } from '../support/protocols/superpeer/harness.ts';
 
 /** The superpeers are 0 and 1, the balancer is 2, and the peers are 3 to 26. */
 const worldOf = () => new StillWorld(superpeer, configOf('described', { superpeers: 2, numFiles: 1 }));

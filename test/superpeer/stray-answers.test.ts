@@ -1,6 +1,6 @@
 /** A superpeer gets an answer of another kind than it asked for, or from one that it no longer waits for. */
 import { expect, test } from 'vitest';
-import { linesOf, superpeerAt } from './stage.ts';
+import { linesOf, superpeerAt } from '../support/protocols/superpeer/harness.ts';
 
 const STRAY = { kind: 'unknownPeer' } as const;
 

@@ -11,8 +11,8 @@ import type { BalancerState, SuperpeerState } from '../../protocols/superpeer/st
 import { superpeer as machine } from '../../protocols/superpeer/superpeer.ts';
 import type { BalancerRole, SuperpeerRole } from '../../protocols/superpeer/types.ts';
 import { planOf, SECOND, type Traits } from '../../sim/index.ts';
-import { Dialogue, dialogues } from '../common/dialogue.ts';
-import type { Variant } from './stage.ts';
+import { Dialogue, dialogues } from '../support/protocols/dialogue.ts';
+import type { Variant } from '../support/protocols/superpeer/harness.ts';
 
 const TIMES = {
   pingTimeout: '600ms',

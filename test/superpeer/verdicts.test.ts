@@ -10,7 +10,7 @@ import type { JudgeState } from '../../protocols/superpeer/judge/state.ts';
 import type { PeerState, State } from '../../protocols/superpeer/state.ts';
 import type { SuperpeerOperation, SuperpeerOutcome, SuperpeerTypes } from '../../protocols/superpeer/types.ts';
 import { MILLISECOND as MS, type RunSummary, SECOND } from '../../sim/index.ts';
-import { momentOf, recordOf } from '../common/rough-runs.ts';
+import { momentOf, recordOf } from '../support/protocols/random-runs.ts';
 
 /** The superpeers are 0 and 1, and the balancer is 2. */
 const [ZOE, ANA, EVA] = [3, 4, 5];

@@ -4,8 +4,8 @@ import { describe, expect, test } from 'vitest';
 import { superpeer } from '../../protocols/superpeer/index.ts';
 import { MESSAGES } from '../../protocols/superpeer/messages.ts';
 import { byAddress, messageText, planOf, SECOND, Simulation } from '../../sim/index.ts';
-import { at, crash, operation } from '../common/runs.ts';
-import { peers } from './stage.ts';
+import { at, crash, operation } from '../support/protocols/runs.ts';
+import { peers } from '../support/protocols/superpeer/harness.ts';
 
 function pictureAt(us: number, selected: number | null = null) {
   const simulation = new Simulation(

@@ -2,9 +2,9 @@
 import { expect, test } from 'vitest';
 import { superpeer } from '../../protocols/superpeer/index.ts';
 import { MILLISECOND, SECOND } from '../../sim/index.ts';
-import { at, crash, named, operation, partition } from '../common/runs.ts';
-import { type Case, whyInAll } from '../common/why.ts';
-import { peers } from './stage.ts';
+import { at, crash, named, operation, partition } from '../support/protocols/runs.ts';
+import { peers } from '../support/protocols/superpeer/harness.ts';
+import { type Case, whyInAll } from '../support/protocols/why.ts';
 
 const asks = (name: string, atUs: number, peer = 'peer-1') => at(atUs, operation(name, peer, { resource: 'song' }));
 const crashed = [

@@ -8,8 +8,8 @@ import type {
   SuperpeerOutcome,
   SuperpeerTypes,
 } from '../../protocols/superpeer/types.ts';
-import { letterOf, messageLines, type Samples, sections, textLines } from '../common/words.ts';
-import { balancerAt, configOf, peerAt, superpeerAt } from './stage.ts';
+import { balancerAt, configOf, peerAt, superpeerAt } from '../support/protocols/superpeer/harness.ts';
+import { letterOf, messageLines, type Samples, sections, textLines } from '../support/protocols/words.ts';
 
 const query = { origin: 0, startedAtUs: 0, number: 1 };
 const entries = [

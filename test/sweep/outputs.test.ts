@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { createProgram } from '../../cli/program.ts';
 import type { Shell } from '../../cli/shell/shell.ts';
 import { systems } from '../../protocols/registry.ts';
-import { inShell, sim, temporaryFolder } from '../cli/fake-shell.ts';
+import { inShell, sim, temporaryFolder } from '../support/cli/fake-shell.ts';
 
 const folder = temporaryFolder();
 const scenario = join(folder, 'sweep.yaml');

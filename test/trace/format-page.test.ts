@@ -9,7 +9,7 @@ import { loadScenario } from '../../sim/scenario/load.ts';
 import { StepRecorder } from '../../sim/steps/recorder.ts';
 import { endLine, eventLine, manifestLine } from '../../sim/trace/lines.ts';
 import { createManifest, TraceWriter } from '../../sim/trace/writer.ts';
-import { readTrace } from './reader.ts';
+import { readTrace } from '../support/sim/trace-reader.ts';
 
 const PAGE = new URL('../../docs/trace-format.md', import.meta.url);
 const page = readFileSync(PAGE, 'utf8');

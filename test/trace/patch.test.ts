@@ -1,7 +1,7 @@
 import { fc, test } from '@fast-check/vitest';
 import { describe, expect, it } from 'vitest';
 import { applyPatch, createPatch } from '../../sim/trace/patch.ts';
-import { runs } from '../long.ts';
+import { runs } from '../support/long.ts';
 
 describe('a patch', () => {
   it.each([

@@ -5,9 +5,9 @@ import type { PlanParts } from '../../sim/scenario/plan-of.ts';
 import { StepRecorder } from '../../sim/steps/recorder.ts';
 import type { Consequence, EndLine, EventLine, Manifest } from '../../sim/trace/lines.ts';
 import { createManifest, TraceWriter } from '../../sim/trace/writer.ts';
-import { runs } from '../long.ts';
-import { greeters } from '../report/greeters.ts';
-import { readTrace, TraceError, TraceValidator } from './reader.ts';
+import { runs } from '../support/long.ts';
+import { readTrace, TraceError, TraceValidator } from '../support/sim/trace-reader.ts';
+import { greeters } from '../support/systems/greeters.ts';
 
 const SECOND = 1_000_000;
 const named = (name: string) => [{ kind: 'name', name } as const];

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { Simulation } from '../../sim/index.ts';
 import { type DashboardFlags, type DashboardOptions, dashboard, frameText } from '../../tui/index.ts';
-import { isLong } from '../long.ts';
+import { isLong } from '../support/long.ts';
+import { RELAY_SCENARIO } from '../support/ui/panel-props.ts';
 import { livelyPlan } from './support/plans.ts';
-import { RELAY_SCENARIO } from './support/shown.ts';
 
 /** No terminal at all: both ends are pipes. */
 function options(flags: DashboardFlags): DashboardOptions {

@@ -3,8 +3,8 @@ import { expect, it } from 'vitest';
 import { style, TONES } from '../../tui/screen/style.ts';
 import { getTheme } from '../../tui/screen/theme.ts';
 import { at, finishExplaining, opened } from '../pictures/support.ts';
-import { expectStyledFrame } from './support/golden.ts';
-import { keysOf } from './support/sitting.ts';
+import { keysOf } from '../support/ui/dashboard.ts';
+import { expectStyledFrame } from '../support/ui/frames.ts';
 
 const typed = (text: string) => [...keysOf(text), 'enter'];
 

@@ -5,10 +5,10 @@ import type { LessonProgress } from '../../session/lesson/progress.ts';
 import { readRecording } from '../../sim/recording/read.ts';
 import { Lesson } from '../../tui/components/lesson.tsx';
 import type { Ui } from '../../tui/model/ui.ts';
-import { teaching } from './support/disk.ts';
+import { sit } from '../support/ui/dashboard.ts';
+import { teaching } from '../support/ui/memory-disk.ts';
 import { drawn, gallery, sweep, unstyled } from './support/drawn.ts';
 import { planFromText } from './support/scenarios.ts';
-import { sit } from './support/sitting.ts';
 
 function attend(name: string) {
   const recording = readRecording(readFileSync(`scenarios/lessons/${name}.recording`), name);

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { Simulation } from '../../sim/index.ts';
+import { keysOf, sit } from '../support/ui/dashboard.ts';
 import { livelyPlan, quietPlan } from './support/plans.ts';
 import { planFromText, shipped } from './support/scenarios.ts';
-import { keysOf, sit } from './support/sitting.ts';
 import { WHAT_IFS, type WhatIf } from './support/what-ifs.ts';
 
 describe('a sitting', () => {

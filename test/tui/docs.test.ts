@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest';
 import { PANELS } from '../../tui/components/panels.ts';
 import { BINDINGS, keyText } from '../../tui/keys/bindings.ts';
 import { parseScript } from '../../tui/keys/script.ts';
+import { sit } from '../support/ui/dashboard.ts';
 import { quietPlan } from './support/plans.ts';
-import { sit } from './support/sitting.ts';
 
 const page = readFileSync('docs/dashboard.md', 'utf8');
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { Simulation } from '../../sim/index.ts';
+import { sit } from '../support/ui/dashboard.ts';
 import { livelyPlan, quietPlan } from './support/plans.ts';
-import { sit } from './support/sitting.ts';
 
 describe('the clock on the wall', () => {
   it('does nothing while nothing moves', () => {

@@ -8,8 +8,8 @@ import { describe, expect, it } from 'vitest';
 import { type Plan, Simulation, type World } from '../../sim/index.ts';
 import type { Size } from '../../tui/screen/surface.ts';
 import { widthOf } from '../../tui/screen/width.ts';
+import { hasTmux, TmuxTerminal } from '../support/ui/tmux.ts';
 import { shipped } from './support/scenarios.ts';
-import { hasTmux, TmuxTerminal } from './support/tmux.ts';
 
 if (!hasTmux) console.warn('SKIPPED: every scenario on a real terminal. These tests need tmux: apt-get install tmux');
 
@@ -23,7 +23,7 @@ const WELL_INTO = 500;
 /** Runs of up to this many events are also shown to their end. */
 const SHOWN_TO_THE_END = 20_000;
 
-const pinned = JSON.parse(readFileSync('test/fingerprints.json', 'utf8')) as Readonly<
+const pinned = JSON.parse(readFileSync('test/e2e/scenarios/fingerprints.json', 'utf8')) as Readonly<
   Record<string, { readonly events: number; readonly fingerprint: string }>
 >;
 

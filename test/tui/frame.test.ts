@@ -4,11 +4,11 @@ import type { Plan } from '../../sim/index.ts';
 import { renderFrame } from '../../tui/frame.tsx';
 import { BINDINGS } from '../../tui/keys/bindings.ts';
 import { widthOf } from '../../tui/screen/width.ts';
-import { runs } from '../long.ts';
-import { expectFrame, expectStyledFrame, plainRows } from './support/golden.ts';
+import { runs } from '../support/long.ts';
+import { keysOf, type Sitting, sit } from '../support/ui/dashboard.ts';
+import { expectFrame, expectStyledFrame, plainRows } from '../support/ui/frames.ts';
 import { livelyPlan, quietPlan } from './support/plans.ts';
 import { planFromText } from './support/scenarios.ts';
-import { keysOf, type Sitting, sit } from './support/sitting.ts';
 
 const SIZES = [
   { columns: 80, rows: 24 },

@@ -3,7 +3,7 @@ import { BINDINGS, findAction, keyLabel } from '../../tui/keys/bindings.ts';
 import { interpretKey } from '../../tui/keys/press.ts';
 import { parseScript } from '../../tui/keys/script.ts';
 import { promptFor } from '../../tui/model/prompt.ts';
-import { uiOf } from './support/shown.ts';
+import { uiOf } from '../support/ui/panel-props.ts';
 
 const SIZE = { columns: 80, rows: 24 };
 const bindings = BINDINGS.flatMap((group) => group.bindings);

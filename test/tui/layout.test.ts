@@ -3,8 +3,8 @@ import { expect, test } from 'vitest';
 import type { ViewModel } from '../../session/view/view-model.ts';
 import type { Ui } from '../../tui/model/ui.ts';
 import { arrangePanels } from '../../tui/screen/layout.ts';
+import { uiOf } from '../support/ui/panel-props.ts';
 import { gallery, sweep } from './support/drawn.ts';
-import { uiOf } from './support/shown.ts';
 
 const lesson = (isOver: boolean, exercise: object | null) =>
   ({ lesson: { state: { isOver }, lesson: { exercise } } }) as Ui;

@@ -1,6 +1,6 @@
 /** Leaving the dashboard on a real terminal: for a while, and from a branch. */
 import { describe, expect, it } from 'vitest';
-import { hasTmux, onTerminal, SIM } from './support/tmux.ts';
+import { hasTmux, onTerminal, SIM } from '../support/ui/tmux.ts';
 
 const SMALL = { columns: 80, rows: 24 };
 

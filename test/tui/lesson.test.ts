@@ -12,12 +12,12 @@ import { interpretKey } from '../../tui/keys/press.ts';
 import { promptFor } from '../../tui/model/prompt.ts';
 import type { Ui } from '../../tui/model/ui.ts';
 import type { Size } from '../../tui/screen/surface.ts';
-import { eachNth } from '../long.ts';
-import { teaching } from './support/disk.ts';
-import { expectFrame, expectStyledFrame } from './support/golden.ts';
+import { eachNth } from '../support/long.ts';
+import { keysOf, sit } from '../support/ui/dashboard.ts';
+import { expectFrame, expectStyledFrame } from '../support/ui/frames.ts';
+import { teaching } from '../support/ui/memory-disk.ts';
+import { uiOf } from '../support/ui/panel-props.ts';
 import { planFromText } from './support/scenarios.ts';
-import { uiOf } from './support/shown.ts';
-import { keysOf, sit } from './support/sitting.ts';
 
 const FOLDER = new URL('../../scenarios/lessons/', import.meta.url);
 /** Those outside the course: their questions do not wait. */

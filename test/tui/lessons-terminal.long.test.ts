@@ -1,9 +1,9 @@
 /** A lesson of the course in the dashboard on a real terminal. `lesson.test.ts` has all of them without a terminal. */
 import { describe, expect, it } from 'vitest';
 import { choiceText, listChoices, presentQuestion } from '../../sim/lesson/question.ts';
-import { temporaryFolder } from '../cli/fake-shell.ts';
-import { fileOf, lessonNamed } from '../recording/course.ts';
-import { hasTmux, TmuxTerminal } from './support/tmux.ts';
+import { temporaryFolder } from '../support/cli/fake-shell.ts';
+import { fileOf, lessonNamed } from '../support/sim/course.ts';
+import { hasTmux, TmuxTerminal } from '../support/ui/tmux.ts';
 
 if (!hasTmux) console.warn('SKIPPED: lessons on a real terminal. These tests need tmux: apt-get install tmux');
 

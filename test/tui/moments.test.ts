@@ -1,10 +1,10 @@
 /** A run of each system at its start, at its first fault and at its end, as it is seen on three terminals. */
 
 import { describe, expect, it } from 'vitest';
-import { isLong } from '../long.ts';
-import { screenText } from './support/golden.ts';
+import { isLong } from '../support/long.ts';
+import { sit } from '../support/ui/dashboard.ts';
+import { screenText } from '../support/ui/frames.ts';
 import { shipped } from './support/scenarios.ts';
-import { sit } from './support/sitting.ts';
 
 const SIZES = [
   { columns: 80, rows: 24 },

@@ -3,8 +3,8 @@ import { expect, it } from 'vitest';
 import type { Edit } from '../../tui/model/action.ts';
 import { applyEdit, initialText, insertText, promptFor, promptLabels, submitPrompt } from '../../tui/model/prompt.ts';
 import type { PromptPurpose } from '../../tui/model/ui.ts';
-import { inLine } from '../lines-of.ts';
 import { at, opened } from '../pictures/support.ts';
+import { inLine } from '../support/lines-of.ts';
 
 const ANSWERS: Readonly<Record<PromptPurpose, readonly string[]>> = {
   seek: ['start', 'end', '#1,200', '+#3', '-#3', '5s', '+1s', '-1s', '-1h', '5m', '5m1s', 'stop 1', 'soon'],

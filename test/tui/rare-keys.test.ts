@@ -2,8 +2,8 @@
 import { expect, it } from 'vitest';
 import { promptFor, submitPrompt } from '../../tui/model/prompt.ts';
 import { at, opened } from '../pictures/support.ts';
+import { keysOf, sit } from '../support/ui/dashboard.ts';
 import { quietPlan } from './support/plans.ts';
-import { keysOf, sit } from './support/sitting.ts';
 
 it.each([
   ['w', 'warn', 'The trunk is the scenario itself. Change something first (x).'],

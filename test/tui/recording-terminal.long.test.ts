@@ -8,7 +8,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { withDigest, withoutDigest } from '../../sim/recording/digest.ts';
 import { readRecording } from '../../sim/recording/read.ts';
 import { bookmarksOf, injectionsOf, type Recording } from '../../sim/recording/recording.ts';
-import { hasTmux, onTerminal, SIM, type TmuxTerminal } from './support/tmux.ts';
+import { hasTmux, onTerminal, SIM, type TmuxTerminal } from '../support/ui/tmux.ts';
 
 if (!hasTmux) console.warn('SKIPPED: recordings on a real terminal. These tests need tmux: apt-get install tmux');
 

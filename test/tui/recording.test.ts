@@ -5,12 +5,12 @@ import { describe, expect, it } from 'vitest';
 import type { Plan } from '../../sim/index.ts';
 import { bookmarksOf, injectionsOf, type Recording } from '../../sim/recording/recording.ts';
 import { Replay } from '../../sim/recording/replay.ts';
-import { runs } from '../long.ts';
-import { diskWith, playing, type TestDisk } from './support/disk.ts';
-import { expectFrame, expectStyledFrame } from './support/golden.ts';
+import { runs } from '../support/long.ts';
+import { keysOf, type Sitting, sit } from '../support/ui/dashboard.ts';
+import { expectFrame, expectStyledFrame } from '../support/ui/frames.ts';
+import { diskWith, playing, type TestDisk } from '../support/ui/memory-disk.ts';
 import { livelyPlan, quietPlan } from './support/plans.ts';
 import { planFromText } from './support/scenarios.ts';
-import { keysOf, type Sitting, sit } from './support/sitting.ts';
 import { WHAT_IFS, type WhatIf } from './support/what-ifs.ts';
 
 const FILE = 'a.recording';

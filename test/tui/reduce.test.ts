@@ -9,9 +9,9 @@ import type { Command, Transition, UiAction } from '../../tui/model/action.ts';
 import { applyEdit, insertText, promptFor } from '../../tui/model/prompt.ts';
 import { type Environment, reduce } from '../../tui/model/reduce.ts';
 import type { Ui } from '../../tui/model/ui.ts';
+import { momentAt, playedTo, uiOf } from '../support/ui/panel-props.ts';
 import { livelyPlan, quietPlan } from './support/plans.ts';
 import { relay } from './support/relay.ts';
-import { momentAt, playedTo, uiOf } from './support/shown.ts';
 
 const SIZE = { columns: 120, rows: 40 };
 const player = playedTo(quietPlan(), 2_000_000);

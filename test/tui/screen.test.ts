@@ -8,7 +8,7 @@ import { bold, inverted, MUTED, PLAIN, style } from '../../tui/screen/style.ts';
 import { Surface } from '../../tui/screen/surface.ts';
 import { getTheme } from '../../tui/screen/theme.ts';
 import { clip, pad, widthOf, wrap } from '../../tui/screen/width.ts';
-import { runs } from '../long.ts';
+import { runs } from '../support/long.ts';
 
 const anyText = fc.oneof(
   fc.string({ maxLength: 30 }),

@@ -3,10 +3,10 @@ import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { Simulation } from '../../sim/index.ts';
 import { widthOf } from '../../tui/screen/width.ts';
-import { eachNth } from '../long.ts';
-import { plainRows } from './support/golden.ts';
+import { eachNth } from '../support/long.ts';
+import { keysOf, type Sitting, sit } from '../support/ui/dashboard.ts';
+import { plainRows } from '../support/ui/frames.ts';
 import { shipped } from './support/scenarios.ts';
-import { keysOf, type Sitting, sit } from './support/sitting.ts';
 
 const SIZES = [
   { columns: 80, rows: 24 },

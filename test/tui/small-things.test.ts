@@ -1,7 +1,7 @@
 /** Keys that must not surprise: `q`, typing over a proposal, and Ctrl-Z. */
 import { describe, expect, it } from 'vitest';
+import { keysOf, sit } from '../support/ui/dashboard.ts';
 import { quietPlan } from './support/plans.ts';
-import { keysOf, sit } from './support/sitting.ts';
 
 describe('q', () => {
   it.each(['?', 'd'])('closes the page of %s, and quits only after that', (key) => {

@@ -7,12 +7,12 @@ import { type DashboardFlags, type DashboardOptions, dashboard, frameText } from
 import type { ScriptStep } from '../../tui/keys/script.ts';
 import { LiveText } from '../../tui/live-text.tsx';
 import { runOnTerminal, type Terminal } from '../../tui/terminal.tsx';
-import { eventually } from '../eventually.ts';
-import { TestClock } from '../session/support/clock.ts';
-import { diskWith } from './support/disk.ts';
+import { eventually } from '../support/eventually.ts';
+import { TestClock } from '../support/ui/clock.ts';
+import { diskWith } from '../support/ui/memory-disk.ts';
+import { RELAY_SCENARIO } from '../support/ui/panel-props.ts';
 import { quietPlan } from './support/plans.ts';
 import { planFromText } from './support/scenarios.ts';
-import { RELAY_SCENARIO } from './support/shown.ts';
 
 function terminalOf(more: object = {}) {
   const modes: boolean[] = [];

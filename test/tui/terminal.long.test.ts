@@ -4,10 +4,10 @@ import { join } from 'node:path';
 import { PassThrough, Writable } from 'node:stream';
 import { describe, expect, it } from 'vitest';
 import { dashboard, type Terminal } from '../../tui/index.ts';
-import { temporaryFolder } from '../cli/fake-shell.ts';
+import { temporaryFolder } from '../support/cli/fake-shell.ts';
+import { RELAY_SCENARIO } from '../support/ui/panel-props.ts';
+import { hasTmux, onTerminal, SIM } from '../support/ui/tmux.ts';
 import { quietPlan } from './support/plans.ts';
-import { RELAY_SCENARIO } from './support/shown.ts';
-import { hasTmux, onTerminal, SIM } from './support/tmux.ts';
 
 if (!hasTmux) console.warn('SKIPPED: the dashboard on a real terminal. These tests need tmux: apt-get install tmux');
 

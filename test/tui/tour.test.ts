@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { BINDINGS } from '../../tui/keys/bindings.ts';
 import { at, BUSY, finishExplaining, opened, SMALL } from '../pictures/support.ts';
-import { styledRows } from './support/golden.ts';
-import { keysOf } from './support/sitting.ts';
+import { keysOf } from '../support/ui/dashboard.ts';
+import { styledRows } from '../support/ui/frames.ts';
 
 type Run = ReturnType<typeof opened>;
 

@@ -11,8 +11,8 @@ import { systems } from '../../protocols/registry.ts';
 import { executablePath, launch } from '../../scripts/browser.ts';
 import { readRecording } from '../../sim/recording/read.ts';
 import { bookmarksOf } from '../../sim/recording/recording.ts';
-import { sim, temporaryFolder } from '../cli/fake-shell.ts';
-import { fingerprintOf, LOCAL, newTab, open, soon, written } from './browser.ts';
+import { sim, temporaryFolder } from '../support/cli/fake-shell.ts';
+import { fingerprintOf, LOCAL, newTab, open, soon, written } from '../support/ui/browser.ts';
 
 const folder = temporaryFolder();
 const COURSE = 'docs/examples/course';

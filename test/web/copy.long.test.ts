@@ -4,8 +4,8 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { respond } from '../../cli/site/serve.ts';
 import { executablePath, launch } from '../../scripts/browser.ts';
-import { temporaryFolder } from '../cli/fake-shell.ts';
-import { eventOf, fingerprintOf, newTab, open, site, written } from './browser.ts';
+import { temporaryFolder } from '../support/cli/fake-shell.ts';
+import { eventOf, fingerprintOf, newTab, open, site, written } from '../support/ui/browser.ts';
 
 const folder = temporaryFolder();
 const PERMISSIONS = ['clipboard-read', 'clipboard-write'];

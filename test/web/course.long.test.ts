@@ -10,8 +10,8 @@ import { initialValues } from '../../sim/lesson/exercise.ts';
 import type { Lesson } from '../../sim/lesson/lesson.ts';
 import { type ChoiceView, choiceText, listChoices, presentQuestion } from '../../sim/lesson/question.ts';
 import { LETTERS } from '../../sim/recording/recording.ts';
-import { COURSE, lessonNamed, REPAIRS } from '../recording/course.ts';
-import { LOCAL, newTab, site } from './browser.ts';
+import { COURSE, lessonNamed, REPAIRS } from '../support/sim/course.ts';
+import { LOCAL, newTab, site } from '../support/ui/browser.ts';
 
 interface Reader {
   begin(): Promise<void>;

@@ -8,7 +8,7 @@ import { serve } from '../../cli/site/serve.ts';
 import { executablePath, launch } from '../../scripts/browser.ts';
 import { starterRun } from '../../web/editor/starter.ts';
 import { decodeRun, encodeRun } from '../../web/link.ts';
-import { LOCAL, newTab, site, soon } from './browser.ts';
+import { LOCAL, newTab, site, soon } from '../support/ui/browser.ts';
 import { expectPinned } from './pinned.ts';
 
 let browser: Browser;

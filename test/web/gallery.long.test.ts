@@ -8,8 +8,8 @@ import { serve } from '../../cli/site/serve.ts';
 import { executablePath, launch } from '../../scripts/browser.ts';
 import { readRecording } from '../../sim/recording/read.ts';
 import { bookmarksOf } from '../../sim/recording/recording.ts';
-import { command } from '../hunt/support.ts';
-import { LOCAL, newTab, site, soon } from './browser.ts';
+import { command } from '../support/cli/commands.ts';
+import { LOCAL, newTab, site, soon } from '../support/ui/browser.ts';
 
 let browser: Browser;
 let server: Server;

@@ -8,8 +8,8 @@ import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { serve } from '../../cli/site/serve.ts';
 import { systems } from '../../protocols/registry.ts';
 import { executablePath, launch } from '../../scripts/browser.ts';
-import { sim, temporaryFolder } from '../cli/fake-shell.ts';
-import { LOCAL, newTab, open, site, soon, type Tab } from './browser.ts';
+import { sim, temporaryFolder } from '../support/cli/fake-shell.ts';
+import { LOCAL, newTab, open, site, soon, type Tab } from '../support/ui/browser.ts';
 
 const folder = temporaryFolder();
 const LESSON = 'lessons/02-a-peer-joins.html';

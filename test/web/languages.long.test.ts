@@ -8,8 +8,8 @@ import { serve } from '../../cli/site/serve.ts';
 import { executablePath, launch } from '../../scripts/browser.ts';
 import { shippedRuns } from '../../scripts/languages/texts.ts';
 import type { Choice } from '../../sim/recording/recording.ts';
-import { temporaryFolder } from '../cli/fake-shell.ts';
-import { fingerprintOf, LOCAL, newTab, open, site, soon, written } from './browser.ts';
+import { temporaryFolder } from '../support/cli/fake-shell.ts';
+import { fingerprintOf, LOCAL, newTab, open, site, soon, written } from '../support/ui/browser.ts';
 import { FIRST_LESSON } from './languages.ts';
 
 /** Runs in the page: all that a reader sees or hears, outside some parts. */

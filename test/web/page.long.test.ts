@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { executablePath, launch } from '../../scripts/browser.ts';
-import { temporaryFolder } from '../cli/fake-shell.ts';
-import { eventOf, fingerprintOf, newTab, open, pinned, soon, type Tab, written } from './browser.ts';
+import { temporaryFolder } from '../support/cli/fake-shell.ts';
+import { eventOf, fingerprintOf, newTab, open, pinned, soon, type Tab, written } from '../support/ui/browser.ts';
 
 /** Runs in the page: two workers take the scenarios in turn. */
 const endsInBrowser = `async (runs) => {

@@ -10,8 +10,8 @@ import { serve } from '../../cli/site/serve.ts';
 import { executablePath, launch } from '../../scripts/browser.ts';
 import { formatShare } from '../../sim/base/format.ts';
 import { Simulation } from '../../sim/index.ts';
-import { loaded, tried } from '../play/tried.ts';
-import { fingerprintOf, LOCAL, newTab, open, site, soon, type Tab, written } from './browser.ts';
+import { loaded, tried } from '../support/sim/play.ts';
+import { fingerprintOf, LOCAL, newTab, open, site, soon, type Tab, written } from '../support/ui/browser.ts';
 import { expectPinned } from './pinned.ts';
 
 /** A control to move from end to end, and a challenge with the keys that solve it. */

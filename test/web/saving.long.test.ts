@@ -6,8 +6,8 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { systems } from '../../protocols/registry.ts';
 import { executablePath, launch } from '../../scripts/browser.ts';
-import { sim, temporaryFolder } from '../cli/fake-shell.ts';
-import { eventOf, fingerprintOf, newTab, open, soon, type Tab, written } from './browser.ts';
+import { sim, temporaryFolder } from '../support/cli/fake-shell.ts';
+import { eventOf, fingerprintOf, newTab, open, soon, type Tab, written } from '../support/ui/browser.ts';
 import { expectPinned } from './pinned.ts';
 
 const folder = temporaryFolder();

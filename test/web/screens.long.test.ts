@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { executablePath, launch } from '../../scripts/browser.ts';
-import { temporaryFolder } from '../cli/fake-shell.ts';
-import { eventOf, newTab, open, soon, type Tab, written } from './browser.ts';
+import { temporaryFolder } from '../support/cli/fake-shell.ts';
+import { eventOf, newTab, open, soon, type Tab, written } from '../support/ui/browser.ts';
 import { expectPinned } from './pinned.ts';
 
 const folder = temporaryFolder();

@@ -8,7 +8,7 @@ import { serve } from '../../cli/site/serve.ts';
 import type { Files } from '../../cli/site/site.ts';
 import { executablePath, launch } from '../../scripts/browser.ts';
 import { decodeRun, encodeRun } from '../../web/link.ts';
-import { eventOf, fingerprintOf, LOCAL, newTab, site } from './browser.ts';
+import { eventOf, fingerprintOf, LOCAL, newTab, site } from '../support/ui/browser.ts';
 import { expectPinned } from './pinned.ts';
 
 let files: Files;

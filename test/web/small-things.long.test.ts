@@ -8,7 +8,7 @@ import { runData } from '../../cli/page/html.ts';
 import { serve } from '../../cli/site/serve.ts';
 import { executablePath, launch } from '../../scripts/browser.ts';
 import { encodeRun } from '../../web/link.ts';
-import { eventOf, LOCAL, newTab, site, soon } from './browser.ts';
+import { eventOf, LOCAL, newTab, site, soon } from '../support/ui/browser.ts';
 
 /** One lookup of several hops. */
 const FAR = `system: chord

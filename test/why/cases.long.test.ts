@@ -16,8 +16,8 @@ import type { RawMap } from '../../sim/scenario/raw.ts';
 import { buildCausalTrace, formatCausalTrace } from '../../sim/why/causal-trace.ts';
 import { explain } from '../../sim/why/explain.ts';
 import { failureQuestion, runToCompletion, type WhyQuestion } from '../../sim/why/question.ts';
-import { inLine } from '../lines-of.ts';
-import { testTranscripts } from '../transcripts.ts';
+import { inLine } from '../support/lines-of.ts';
+import { testTranscripts } from '../support/transcripts.ts';
 import { systems } from './relays.ts';
 
 function questionAbout(asked: string, plan: Plan): WhyQuestion {

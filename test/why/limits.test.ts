@@ -8,8 +8,8 @@ import { defineMachine, defineSystem, SECOND, Simulation, type System, settings 
 import { minimizeSubset } from '../../sim/why/causes.ts';
 import { explain } from '../../sim/why/explain.ts';
 import { runToCompletion } from '../../sim/why/question.ts';
-import { sim, temporaryFolder } from '../cli/fake-shell.ts';
-import { explained, LOCK, planIn, questionIn, systems } from './support.ts';
+import { sim, temporaryFolder } from '../support/cli/fake-shell.ts';
+import { explained, LOCK, planIn, questionIn, systems } from '../support/sim/why.ts';
 
 /** Tells its question to the next peer, waits for its echo without a time-out, and throws after a restart. */
 const echo = defineSystem({

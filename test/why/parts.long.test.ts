@@ -18,7 +18,7 @@ import {
   type WhyQuestion,
 } from '../../sim/why/question.ts';
 import { formatRoughTime, noCauseSentence, sentence } from '../../sim/why/sentences.ts';
-import { plainOf } from '../hunt/support.ts';
+import { plainOf } from '../support/cli/commands.ts';
 import { systems } from './relays.ts';
 
 const planWith = (keys: string): Plan =>

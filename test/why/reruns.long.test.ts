@@ -5,7 +5,7 @@ import { CauseSearch, undoInjection } from '../../sim/why/causes.ts';
 import { findFix } from '../../sim/why/fixes.ts';
 import { findNecessaryMessages } from '../../sim/why/messages.ts';
 import { type ExplainedStep, runToCompletion, type WhyQuestion } from '../../sim/why/question.ts';
-import { inLine } from '../lines-of.ts';
+import { inLine } from '../support/lines-of.ts';
 import { failureIn, labFor, type NotingLab, planWith } from './timed-relays.ts';
 
 const call = (at: string, node = 1, hops = 1) => `{ at: ${at}, call: { node: ${node}, hops: ${hops} } }`;

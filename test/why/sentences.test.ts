@@ -6,7 +6,7 @@ import { buildCausalTrace } from '../../sim/why/causal-trace.ts';
 import { CauseSearch } from '../../sim/why/causes.ts';
 import { causalChain, relevantMessages } from '../../sim/why/messages.ts';
 import { causeSentence, openingSentences, stepText } from '../../sim/why/sentences.ts';
-import { inLine } from '../lines-of.ts';
+import { inLine } from '../support/lines-of.ts';
 import { labFor, planWith } from './timed-relays.ts';
 
 const FEW_DOWN = 'expect: { few are down: always }';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { type Intervention, RecordedDraws } from '../../sim/engine/recorded-draws.ts';
 import { type Plan, SECOND, Simulation } from '../../sim/index.ts';
-import { planIn } from './support.ts';
+import { planIn } from '../support/sim/why.ts';
 
 function played(plan: Plan, tape: RecordedDraws | null, otherwise?: Intervention): Simulation {
   if (otherwise !== undefined) tape?.replayWith(otherwise);

@@ -11,8 +11,8 @@ import {
   type Sentence,
   type WhyQuestion,
 } from '../../sim/why/question.ts';
-import { plainOf } from '../hunt/support.ts';
-import { inLine } from '../lines-of.ts';
+import { plainOf } from '../support/cli/commands.ts';
+import { inLine } from '../support/lines-of.ts';
 import { relays } from './relays.ts';
 
 const { relay } = relays.roles;

@@ -12,9 +12,9 @@ import type { Report } from '../../sim/report/report.ts';
 import { toScriptEntry } from '../../sim/scenario/label.ts';
 import { textContextOf, valueText } from '../../sim/steps/text.ts';
 import type { Sentence, WhyQuestion } from '../../sim/why/question.ts';
-import { simProcess } from '../cli/as-process.ts';
-import { sim, temporaryFolder } from '../cli/fake-shell.ts';
-import { explained, LOCK, planIn, questionIn, systems } from './support.ts';
+import { simProcess } from '../support/cli/as-process.ts';
+import { sim, temporaryFolder } from '../support/cli/fake-shell.ts';
+import { explained, LOCK, planIn, questionIn, systems } from '../support/sim/why.ts';
 
 const SHIPPED = `chord-churn chord-adjacent-crash chord-broken-invariant chord-come-and-go chord-lonely-newcomer
   gossip-flicker gossip-restart gossip-stale-names gossip-zombie news-dead-agent news-dead-database news-dead-node

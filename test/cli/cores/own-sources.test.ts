@@ -2,8 +2,8 @@ import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { readOwnSources } from '../../../cli/cores/own-sources.ts';
-import { temporaryFolder } from '../fake-shell.ts';
-import { writeFiles } from '../outside.ts';
+import { temporaryFolder } from '../../support/cli/fake-shell.ts';
+import { writeFiles } from '../../support/cli/outside.ts';
 
 const folder = temporaryFolder();
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { expandWildcards } from '../../../cli/files/wildcards.ts';
-import { temporaryFolder } from '../fake-shell.ts';
-import { writeFiles } from '../outside.ts';
+import { temporaryFolder } from '../../support/cli/fake-shell.ts';
+import { writeFiles } from '../../support/cli/outside.ts';
 
 const folder = temporaryFolder();
 const names = ['b.yaml', 'a.yaml', 'a+yaml', '.hidden.yaml', 'what?', 'whats', 'one/x.yaml', 'two/x.yaml', 'two/y.txt'];

@@ -1,8 +1,8 @@
 /** Churn and workloads at their limits. `churn.txt` tells each story; write it again with `-u`. */
 import type { Machine, ProcessView, SessionsPlan, World } from '../../../sim/index.ts';
-import { effect } from '../support/effects.ts';
+import { effect } from '../../support/engine/effects.ts';
+import { type PuppetTypes, puppets } from '../../support/engine/scripted-system.ts';
 import { who } from '../support/names.ts';
-import { type PuppetTypes, puppets } from '../support/puppet.ts';
 import { at, constant, does, MS, testStories } from '../support/stories.ts';
 
 const sessions = (more: Partial<SessionsPlan> = {}) => ({

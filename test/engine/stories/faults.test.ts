@@ -1,8 +1,8 @@
 /** Faults and scripted actions at their limits. `faults.txt` tells each story; write it again with `-u`. */
 import type { OperationDraw, ProcessView, ProtocolTypes } from '../../../sim/index.ts';
-import { effect } from '../support/effects.ts';
+import { effect } from '../../support/engine/effects.ts';
+import { alarm, ask, doing, echo, puppets, tell } from '../../support/engine/scripted-system.ts';
 import { who } from '../support/names.ts';
-import { alarm, ask, doing, echo, puppets, tell } from '../support/puppet.ts';
 import { at, does, fault, joins, MS, testStories, UDP } from '../support/stories.ts';
 
 const scale = (ms: number, group: string, size: number) =>

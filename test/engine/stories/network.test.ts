@@ -1,7 +1,7 @@
 /** Messages and files at the limits of the network. `network.txt` tells each story; write it again with `-u`. */
-import { effect } from '../support/effects.ts';
+import { effect } from '../../support/engine/effects.ts';
+import { alarm, ask, echo, enter, tell, tellGroup } from '../../support/engine/scripted-system.ts';
 import { who } from '../support/names.ts';
-import { alarm, ask, echo, enter, tell, tellGroup } from '../support/puppet.ts';
 import { at, constant, does, joins, MS, testStories, UDP } from '../support/stories.ts';
 
 const TCP = { transport: 'tcp', rtoUs: 100 * MS, retries: 2 } as const;

@@ -16,7 +16,7 @@ import {
   type World,
 } from '../../../sim/index.ts';
 import { Streams } from '../../../sim/random/streams.ts';
-import { type BabbleTypes, babblers } from './babble.ts';
+import { type BabbleTypes, babblers } from '../../support/engine/babble.ts';
 import { any, who } from './names.ts';
 
 const STEP_US = 25_000;

@@ -1,9 +1,9 @@
 /** Small plans of the babbling system, each with another part of the engine at work. */
 import type { Action, Distribution, Plan, TimedAction } from '../../../sim/index.ts';
 import type { PlanParts } from '../../../sim/scenario/plan-of.ts';
-import type { BabbleTypes } from './babble.ts';
+import type { BabbleTypes } from '../../support/engine/babble.ts';
+import { babblePlan } from '../../support/engine/plans.ts';
 import { any, who } from './names.ts';
-import { babblePlan } from './plans.ts';
 
 const MS = 1_000;
 const constant = (ms: number): Distribution => ({ kind: 'constant', us: ms * MS });

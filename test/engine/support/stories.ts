@@ -5,8 +5,8 @@ import { FAULTS } from '../../../sim/faults/kinds.ts';
 import { type Action, type PlanParts, planOf, Simulation, type System } from '../../../sim/index.ts';
 import { type Fact, type RunStep, StepRecorder } from '../../../sim/steps/recorder.ts';
 import { factText, type TextContext, textContextOf } from '../../../sim/steps/text.ts';
-import { eachNth } from '../../long.ts';
-import { doing, puppets } from './puppet.ts';
+import { doing, puppets } from '../../support/engine/scripted-system.ts';
+import { eachNth } from '../../support/long.ts';
 import { totalsOf } from './totals.ts';
 
 export const MS = 1_000;

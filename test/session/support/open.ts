@@ -4,8 +4,8 @@ import { Player } from '../../../session/playback/player.ts';
 import { Session, type SessionOptions } from '../../../session/session.ts';
 import type { SessionState } from '../../../session/state.ts';
 import type { Action } from '../../../sim/index.ts';
-import { loadText } from '../../load-text.ts';
-import { TestClock } from './clock.ts';
+import { loadText } from '../../support/load-text.ts';
+import { TestClock } from '../../support/ui/clock.ts';
 
 /** Three starts, and then nothing. */
 export const QUIET = `system: greeters

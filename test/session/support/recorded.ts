@@ -4,7 +4,7 @@ import { createLesson } from '../../../sim/lesson/lesson.ts';
 import type { StudentProgress } from '../../../sim/lesson/progress.ts';
 import { type BookmarkText, type Cue, recordRun } from '../../../sim/recording/recorder.ts';
 import type { Recording, RunPosition } from '../../../sim/recording/recording.ts';
-import { diskWith } from '../../tui/support/disk.ts';
+import { diskWith } from '../../support/ui/memory-disk.ts';
 import { crashOf, GREETINGS, loaded, open } from './open.ts';
 
 export const stopAt = (event: number, seconds: number, remark: BookmarkText): Cue => ({

@@ -6,7 +6,7 @@ import type { ExplanationView } from '../../../session/view/explainer.ts';
 import type { ViewModel } from '../../../session/view/view-model.ts';
 import { whatIfChoices } from '../../../session/view/what-if-menu.ts';
 import { formatDuration } from '../../../sim/index.ts';
-import { inLine, linesOf } from '../../lines-of.ts';
+import { inLine, linesOf } from '../../support/lines-of.ts';
 
 /** What every screen shows, without the parts of `partLines`. */
 export function screenLines(state: SessionState): readonly string[] {

@@ -21,10 +21,10 @@ import { parseSpeed } from '../../../session/playback/speed.ts';
 import { Session } from '../../../session/session.ts';
 import { whatIfChoices } from '../../../session/view/what-if-menu.ts';
 import { createLesson } from '../../../sim/lesson/lesson.ts';
-import { inLine } from '../../lines-of.ts';
-import { loadText } from '../../load-text.ts';
-import { diskWith, type TestDisk } from '../../tui/support/disk.ts';
-import { TestClock } from './clock.ts';
+import { inLine } from '../../support/lines-of.ts';
+import { loadText } from '../../support/load-text.ts';
+import { TestClock } from '../../support/ui/clock.ts';
+import { diskWith, type TestDisk } from '../../support/ui/memory-disk.ts';
 import { partLines, screenLines } from './screen-text.ts';
 
 export function transcriptOf(scenario: string): (step: string) => readonly string[] {

@@ -1,8 +1,8 @@
 /** The dashboard with a machine that breaks down while it plays. */
 import type { Plan } from '../../../sim/index.ts';
 import { dashboard } from '../../../tui/index.ts';
+import { RELAY_SCENARIO } from '../../support/ui/panel-props.ts';
 import { quietPlan } from './plans.ts';
-import { RELAY_SCENARIO } from './shown.ts';
 
 const plan = quietPlan();
 const { node } = plan.system.roles;

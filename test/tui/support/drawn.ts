@@ -3,7 +3,7 @@ import { Box, renderToString } from 'ink';
 import { type ComponentType, createElement } from 'react';
 import { ThemeContext } from '../../../tui/components/text.tsx';
 import { getTheme } from '../../../tui/screen/theme.ts';
-import { withWords } from './golden.ts';
+import { withWords } from '../../support/ui/frames.ts';
 
 export function drawn<Props extends object>(part: ComponentType<Props>, props: Props, columns: number): string {
   const box = createElement(Box, { flexDirection: 'column', width: columns }, createElement(part, props));

@@ -1,4 +1,4 @@
-import { keysOf } from './sitting.ts';
+import { keysOf } from '../../support/ui/dashboard.ts';
 
 /** Its name and its keys. */
 export type WhatIf = readonly [string, readonly string[]];

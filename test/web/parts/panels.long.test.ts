@@ -1,7 +1,7 @@
 /** The panels beside the picture, and the timeline: what they show, and what a click asks for. */
 import { describe, expect, it } from 'vitest';
 import { executablePath } from '../../../scripts/browser.ts';
-import { soon } from '../browser.ts';
+import { soon } from '../../support/ui/browser.ts';
 import { Stand } from './stand.ts';
 import { ring, stateOf } from './states.ts';
 

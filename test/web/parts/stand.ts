@@ -7,7 +7,7 @@ import { build } from 'esbuild';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, expect } from 'vitest';
 import { launch } from '../../../scripts/browser.ts';
-import { newTab, type Tab } from '../browser.ts';
+import { newTab, type Tab } from '../../support/ui/browser.ts';
 import { OUTLINE } from '../pinned.ts';
 
 /** These start something when they are loaded. */

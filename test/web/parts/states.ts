@@ -3,9 +3,9 @@ import { readFileSync } from 'node:fs';
 import { readRecording } from '../../../sim/recording/read.ts';
 import { toPageState } from '../../../web/worker/page-state.ts';
 import { at, opened } from '../../pictures/support.ts';
-import { teaching } from '../../tui/support/disk.ts';
+import { type Sitting, sit } from '../../support/ui/dashboard.ts';
+import { teaching } from '../../support/ui/memory-disk.ts';
 import { planFromText } from '../../tui/support/scenarios.ts';
-import { type Sitting, sit } from '../../tui/support/sitting.ts';
 
 export const RING = `title: A small ring
 system: chord

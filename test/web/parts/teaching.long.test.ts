@@ -1,7 +1,7 @@
 /** The parts of lessons, play, answer sheets and the editor. */
 import { describe, expect, it } from 'vitest';
 import { executablePath } from '../../../scripts/browser.ts';
-import { soon } from '../browser.ts';
+import { soon } from '../../support/ui/browser.ts';
 import { Stand } from './stand.ts';
 import { lesson, RUN, stateOf } from './states.ts';
 

@@ -1,7 +1,7 @@
 /** The page when something is refused or goes wrong, and play with its real worker. */
 import { describe, expect, it } from 'vitest';
 import { executablePath } from '../../../scripts/browser.ts';
-import { soon } from '../browser.ts';
+import { soon } from '../../support/ui/browser.ts';
 import { Stand } from './stand.ts';
 import { RING, RUN, ring, stateOf } from './states.ts';
 

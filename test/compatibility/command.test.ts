@@ -1,0 +1,82 @@
+/** Each command, flag and exit code of earlier versions still exists. */
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { createProgram, reportError } from '../../cli/program.ts';
+import type { EndSignal } from '../../cli/shell/shell.ts';
+import packageJson from '../../package.json' with { type: 'json' };
+import { systems } from '../../protocols/registry.ts';
+import { inShell, sim, temporaryFolder } from '../support/cli/fake-shell.ts';
+import { commandsIn } from './commands.ts';
+import { differences } from './compare.ts';
+import { OLD, runIn, textOf } from './support.ts';
+
+const folder = temporaryFolder();
+const scenario = join(OLD, 'scenarios/supernode.yaml');
+
+test('each command takes the same arguments and flags', async () => {
+  await inShell(async (shell) => {
+    const now = commandsIn(createProgram(shell, () => {}));
+    const found = differences(JSON.parse(textOf('commands.json')), now);
+    // A first argument that may be left out is an addition.
+    expect(found.filter((each) => !each.endsWith('.arguments: was "", is "optional"'))).toEqual([]);
+    return 0;
+  });
+});
+
+test('each command takes the options of version 0.4.0', async () => {
+  await inShell(async (shell) => {
+    const now = commandsIn(createProgram(shell, () => {}));
+    // Lines such as `run: --seed <seed>` and `hidden, old: run|replay --script <file>`.
+    const lines = textOf('../0.4.0/lists/options.txt')
+      .replace(/^hidden, old: (\S+)/gm, '$1:')
+      .trimEnd()
+      .split('\n');
+    const missing = lines.filter((line) => {
+      const [, commands, option, value] = /^(.*): (?:-\w, )?(\S+) ?(.*)$/.exec(line) ?? [];
+      if (option === '--help') return false; // Commander adds it to each command.
+      return commands.split('|').some((command) => {
+        const takes = now[command === 'global' ? 'peerscope' : `peerscope ${command}`]?.options[option];
+        return takes === undefined || (takes === 'switch') !== (value === '');
+      });
+    });
+    expect(missing).toEqual([]);
+    return 0;
+  });
+});
+
+test('npm starts it by the same names', () => {
+  const names = ({ bin = {}, scripts = {}, exports = {} }) => [bin, scripts, exports].map((each) => Object.keys(each));
+  const old = [['peerscope'], ['sim', 'start', 'web', 'test', 'papers'], ['.', './protocol', './test', './systems']];
+  expect(differences(old, names(packageJson))).toEqual([]);
+});
+
+/** Code 4, for missing runs of a study, is in `test/study`: it takes a while. */
+describe('the exit code', () => {
+  const fails = 'expect=[{ finds wrong: { at least: 100% } }]';
+
+  test.each([
+    [0, 'all expectations hold', [scenario]],
+    [0, 'help', ['--help']],
+    [1, 'an expectation failed', [scenario, '--set', fails]],
+    [2, 'an unknown flag', [scenario, '--sed', '7']],
+    [2, 'no such file', ['none.yaml']],
+    [3, 'a run differs from its recording', ['replay', join(OLD, '../0.1.0/chord-churn.recording')]],
+  ])('%i: %s', async (expected, _, args) => {
+    expect((await runIn(folder, ...args)).code).toBe(expected);
+  });
+
+  test('70: a bug in Peerscope', async () => {
+    expect((await inShell(async (shell) => reportError(new Error('a bug'), shell))).code).toBe(70);
+  });
+
+  test.each<[number, EndSignal]>([
+    [130, 'SIGINT'],
+    [143, 'SIGTERM'],
+  ])('%i: ended by %s', async (expected, name) => {
+    const { code } = await sim([scenario, '--quiet', '--set', 'duration=10h'], {
+      systems,
+      signal: { name, afterTurns: 1 },
+    });
+    expect(code).toBe(expected);
+  });
+});

@@ -1,0 +1,151 @@
+/** What version 0.4.0 ran still runs, what it stored still opens, and its outputs keep their form. */
+import { cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
+import { describe, expect, test } from 'vitest';
+import { parse } from 'yaml';
+import { systems } from '../../protocols/registry.ts';
+import { sim, temporaryFolder } from '../support/cli/fake-shell.ts';
+import { differences, typesIn } from './compare.ts';
+import { copyOfRelease, parseCsv } from './support.ts';
+
+const folder = copyOfRelease('0.4.0', temporaryFolder());
+const read = (file: string) => readFileSync(join(folder, file), 'utf8');
+const readPacked = (file: string) => gunzipSync(readFileSync(join(folder, file))).toString();
+
+/** Runs a command that must succeed, and returns what it prints. */
+async function succeed(line: string, env: Readonly<Record<string, string>> = {}): Promise<string> {
+  const { code, out, err } = await sim(line.split(' '), { systems, env: { INIT_CWD: folder, ...env } });
+  expect(code, `${line}\n${err}`).toBe(0);
+  return out;
+}
+
+describe('a scenario', () => {
+  test.each(Object.entries(JSON.parse(read('expected.json'))))('%s gives the same run', async (file, expected) => {
+    const { code, out } = await sim([file, '--json'], { systems, env: { INIT_CWD: folder } });
+    const { events, fingerprint } = JSON.parse(out).run;
+    expect({ exit: code, events, fingerprint }).toEqual(expected);
+  });
+
+  const findings = readdirSync(join(folder, 'hunt/out')).filter((name) => name.endsWith('.yaml'));
+  test.each(findings)('%s, which a hunt found, still fails the property in its name', async (name) => {
+    const { out } = await sim([`hunt/out/${name}`, '--json'], { systems, env: { INIT_CWD: folder } });
+    const subject = name.replace(/^chord-|\.yaml$/g, '').replaceAll('-', ' ');
+    expect(JSON.parse(out).expectations).toMatchObject([{ subject, result: 'failed' }]);
+  });
+});
+
+describe('a recording', () => {
+  const names = readdirSync(join(folder, 'recordings')).map((name) => `recordings/${name}`);
+  test.each([...names, 'lesson/lesson.recording', 'course/lookup.recording'])('%s replays', async (file) => {
+    expect(await succeed(`replay ${file}`)).toContain(parse(read(file)).ended.fingerprint);
+  });
+
+  test('from a key script has the same branch and bookmark', async () => {
+    await succeed('scenarios/new-setting-chord.yaml --keys keys/branch.keys --cast a.cast --record a.recording');
+    const { moments, ended } = parse(read('recordings/branch.recording'));
+    expect(parse(read('a.recording'))).toMatchObject({ moments, ended });
+  });
+});
+
+describe('a lesson', () => {
+  test('has its question with three choices, and its exercise', async () => {
+    const out = await succeed('replay --lesson lesson/lesson.recording');
+    expect(out).toContain('Which peer is its new successor?');
+    expect(out.match(/^ +[A-Z] +\d+$/gm)).toHaveLength(3);
+    expect(out).toContain('Change the number of copies, until no file is lost.');
+  });
+
+  test('is made from its draft', async () => {
+    await succeed('replay --rewrite lesson/draft.recording');
+    expect(parse(read('lesson/draft.recording')).ended.fingerprint).toBe('854f888d44c702dc');
+  });
+
+  test.each([
+    ['of that version', 'sheets-task/02-a-peer-joins.recording'],
+    ['of today', join(process.cwd(), 'scenarios/lessons/02-a-peer-joins.recording')],
+  ])('%s has the saved progress: one answer and two attempts', async (name, lesson) => {
+    const state = join(folder, name.replaceAll(' ', '-'));
+    mkdirSync(join(state, 'peerscope'), { recursive: true });
+    cpSync(join(folder, 'lesson/progress-lessons.json'), join(state, 'peerscope/lessons.json'));
+    await succeed(`replay ${lesson} --hand-in ${state}/a.recording --name A`, { XDG_STATE_HOME: state });
+    await succeed(`replay ${state} --against ${lesson} --marks ${state}.csv`);
+    const grades = parseCsv(readFileSync(`${state}.csv`, 'utf8'));
+    expect(grades).toMatchObject([{ 'first try': '1', none: '4', tries: '2', goal: 'reached' }]);
+  });
+});
+
+describe('submissions', () => {
+  const expected = parseCsv(read('outputs/marks.csv'));
+
+  test("get the same grades against the teacher's files", async () => {
+    await succeed('replay sheets --against sheets-task --marks against.csv');
+    expect(parseCsv(read('against.csv'))).toMatchObject(expected);
+  });
+
+  test('of a shipped lesson get the same grades against the lesson of today', async () => {
+    await succeed('replay sheets --marks shipped.csv');
+    const isOfLesson = ({ student }: Readonly<Record<string, string>>) => student !== 'Cleo';
+    expect(parseCsv(read('shipped.csv')).filter(isOfLesson)).toMatchObject(expected.filter(isOfLesson));
+  });
+
+  test('in an HTML file replay, and get the same grade', async () => {
+    writeFileSync(join(folder, 'page/jose.html'), readPacked('page/jose-lesson.html.gz'));
+    await succeed('replay page/jose.html');
+    await succeed('replay page --against sheets-task --marks page.csv');
+    const jose = expected.find(({ file }) => file === 'jose-lesson.recording');
+    expect(parseCsv(read('page.csv'))).toMatchObject([{ ...jose, file: 'jose.html' }]);
+  });
+});
+
+describe('an output keeps its form', () => {
+  /** Programs that read the output look at `format` first: with a larger one, anything may differ. */
+  function expectKeys(old: unknown, now: unknown, [oldFormat, format]: readonly number[]): void {
+    if (format === oldFormat) expect(differences(typesIn(old), typesIn(now))).toEqual([]);
+    else expect(format).toBeGreaterThan(oldFormat);
+  }
+
+  test('the report', async () => {
+    const old = JSON.parse(read('outputs/play.report.json'));
+    const now = JSON.parse(await succeed('scenarios/play.yaml --json'));
+    expectKeys(old, now, [old.format, now.format]);
+  });
+
+  test('the trace', async () => {
+    await succeed('scenarios/disk.yaml --until 14s --trace trace.ndjson');
+    const [old, now] = [readPacked('outputs/disk.trace.ndjson.gz'), read('trace.ndjson')].map((text) =>
+      text
+        .trimEnd()
+        .split('\n')
+        .map((line) => JSON.parse(line)),
+    );
+    const byKind = (lines: typeof old) => lines.map((line) => ({ [`${line.type} ${line.kind}`]: line }));
+    expectKeys(byKind(old), byKind(now), [old[0].format, now[0].format]);
+  });
+
+  test.each(['requests', 'gauges', 'histogram'])('the table of --%s', async (name) => {
+    await succeed(`scenarios/play.yaml --${name} ${name}.csv`);
+    const [old, now] = [`outputs/${name}.csv`, `${name}.csv`].map((file) => Object.keys(parseCsv(read(file))[0]));
+    expect(now.slice(0, old.length)).toEqual(old);
+  });
+
+  test('JUnit XML', async () => {
+    await succeed('scenarios/play.yaml --junit junit.xml');
+    const markup = (file: string) => read(file).match(/<\w+|\w+(?==")/g);
+    expect(markup('junit.xml')).toEqual(markup('outputs/junit.xml'));
+  });
+
+  test('a Mermaid diagram', async () => {
+    await succeed('export scenarios/play.yaml --from 20s --until 21s --mermaid play.mmd');
+    const arrows = (file: string) => read(file).match(/^sequenceDiagram|participant .*|\w+-+>>\w+: \S+/g);
+    expect(arrows('play.mmd')).toEqual(arrows('outputs/play.mmd'));
+  });
+});
+
+test.each(Object.entries<{ values: string[] }>(JSON.parse(read('lists/exports.json'))))(
+  '%s exports each value',
+  async (entry, { values }) => {
+    const exported = await import(`../../lib/${entry.split('/')[1] ?? 'index'}.ts`);
+    expect(Object.keys(exported)).toEqual(expect.arrayContaining(values));
+  },
+);

@@ -1,0 +1,54 @@
+/** Each URL of earlier versions still opens, also with a run or a time at its end. */
+import type { Server } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import type { Browser } from 'playwright-core';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { serve } from '../../cli/site/serve.ts';
+import { executablePath, launch } from '../../scripts/browser.ts';
+import { LOCAL, newTab, site, type Tab } from '../support/ui/browser.ts';
+import { textOf } from './support.ts';
+
+let server: Server;
+let root: string;
+
+beforeAll(async () => {
+  server = await serve(await site(), 0);
+  root = `http://localhost:${(server.address() as AddressInfo).port}`;
+});
+afterAll(() => server.close());
+
+test('the site has each page and picture', async () => {
+  const lists = [textOf('addresses.txt'), textOf('../0.4.0/lists/addresses.txt').replace(/^(?=.)/gm, '/')];
+  const addresses = lists.flatMap((list) => list.trimEnd().split('\n'));
+  const answers = await Promise.all(addresses.map(async (address) => (await fetch(root + address)).status));
+  expect(addresses.filter((_, index) => answers[index] !== 200)).toEqual([]);
+});
+
+describe.skipIf(executablePath === undefined)('in a browser', () => {
+  let browser: Browser;
+  let tab: Tab;
+  beforeAll(async () => {
+    browser = await launch();
+    tab = await newTab(browser, {}, LOCAL);
+  });
+  afterAll(() => browser?.close());
+
+  const [shared, small] = ['share', 'small'].map((name) => textOf(`link/${name}.txt`).trim());
+
+  test.each([
+    ['a run in a frame', `run.html?embed${small}`, '[data-event="40"] #picture'],
+    ['a time in a run', 'scenarios/chord-ring.html#0:02', '[data-event="9"] #picture'],
+    ['a scenario in the editor', `edit.html${small}`, 'text=duration: 20s'],
+    [
+      'a link of version 0.4.0',
+      `run.html${new URL(textOf('../0.4.0/link/disk.txt')).hash}`,
+      '[data-event="382"] #picture',
+    ],
+    // Last, because this run of ten hours keeps the browser busy.
+    ['the link to a run', `run.html${shared}`, '[data-event="16"] #picture'],
+  ])('%s opens', async (_, address, shown) => {
+    await tab.page.goto(`${root}/${address}`);
+    await tab.page.locator(shown).first().waitFor();
+    expect(tab.problems).toEqual([]);
+  });
+});

@@ -1,0 +1,31 @@
+import { cpSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { systems } from '../../protocols/registry.ts';
+import { type Outcome, sim } from '../support/cli/fake-shell.ts';
+
+/** Has a folder for each earlier release, with what it read and wrote. */
+export const RELEASES = join(import.meta.dirname, 'old');
+
+/** What version 0.2.0 read and wrote. */
+export const OLD = join(RELEASES, '0.2.0');
+
+export const textOf = (...path: readonly string[]) => readFileSync(join(OLD, ...path), 'utf8');
+
+/** Runs the command as a user does in this folder. */
+export const runIn = (folder: string, ...args: readonly string[]): Promise<Outcome> =>
+  sim(args, { systems, env: { INIT_CWD: folder } });
+
+/** Copies the files of a release into the folder, since commands write beside them. @returns the folder. */
+export function copyOfRelease(version: string, folder: string): string {
+  cpSync(join(RELEASES, version), folder, { recursive: true });
+  return folder;
+}
+
+/** The rows of a CSV text, each with its cells by the names of the columns. */
+export function parseCsv(text: string): readonly Readonly<Record<string, string>>[] {
+  const lines = text.match(/(?:"[^"]*"|[^"\r\n])+/g) ?? [];
+  const [header, ...rows] = lines.map((line) =>
+    Array.from(`${line},`.matchAll(/((?:"[^"]*"|[^",])*),/g), ([, cell]) => cell),
+  );
+  return rows.map((cells) => Object.fromEntries(header.map((name, column) => [name, cells[column]])));
+}

@@ -1,0 +1,55 @@
+/** What users read about a system in the editor, in `--help` and in reports: whole sentences. */
+import { readFileSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { z } from 'zod';
+import { systems } from '../../../protocols/registry.ts';
+import { schemaText } from '../../../sim/scenario/json-schema.ts';
+
+/** All values of `description` in it, by their paths. */
+function descriptionsIn(part: unknown, path: string): readonly (readonly [string, string])[] {
+  if (typeof part !== 'object' || part === null) return [];
+  return Object.entries(part).flatMap(([key, value]) =>
+    key === 'description' && typeof value === 'string'
+      ? [[path, value] as const]
+      : descriptionsIn(value, `${path}.${key}`),
+  );
+}
+
+describe.each([...systems])('%s', (_name, system) => {
+  const { properties, metrics, operations, variants, judge } = system;
+  const settings = z.toJSONSchema(system.settings, { io: 'input', unrepresentable: 'any' }).properties;
+  const groups = { settings, properties, metrics, operations, variants, verdicts: judge.verdicts };
+
+  test.each(Object.entries(groups))('%s', (name, group) => {
+    const found = descriptionsIn(group, name);
+    expect(found.length).toBeGreaterThanOrEqual(Object.keys(group ?? {}).length);
+    expect(found.filter(([, text]) => !/^[\p{L}\d`"].{8,}[.…)]$/su.test(text))).toEqual([]);
+  });
+});
+
+/** All texts in it, by their paths. */
+function textsIn(part: unknown, path: string): readonly string[] {
+  if (typeof part === 'string') return [`${path}: ${part}`];
+  if (typeof part !== 'object' || part === null) return [];
+  return Object.entries(part).flatMap(([key, value]) => textsIn(value, path === '' ? key : `${path}.${key}`));
+}
+
+// Read the difference, then write it with `-u`.
+test.each([...systems])('the words of %s have not changed', async (name, system) => {
+  const { title, roles, variants, properties, metrics, judge } = system;
+  const operations = Object.entries(system.operations).map(([key, { arguments: _, ...rest }]) => [key, rest]);
+  const shown = {
+    title,
+    variants,
+    operations: Object.fromEntries(operations),
+    verdicts: judge.verdicts,
+    properties,
+    metrics,
+  };
+  const about = Object.entries(roles).map(([role, { description }]) => `roles.${role}: ${description}`);
+  await expect([...textsIn(shown, ''), ...about, ''].join('\n')).toMatchFileSnapshot(`./testdata/${name}.txt`);
+});
+
+test('the schema for editors has the settings, their limits and their descriptions as they are', () => {
+  expect(readFileSync('scenarios/scenario.schema.json', 'utf8'), 'npm run schema writes it').toBe(schemaText(systems));
+});

@@ -1,0 +1,104 @@
+/** No page names a file, a place, an option, a script or an export that does not exist. */
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { posix } from 'node:path';
+import { beforeAll, expect, test } from 'vitest';
+import { sim } from '../../support/cli/fake-shell.ts';
+
+const read = (file: string) => readFileSync(file, 'utf8');
+const all = (text: string, pattern: RegExp) => [...text.matchAll(pattern)].map((match) => match[1] ?? match[0]);
+
+const FOLDERS = [
+  'sim',
+  'protocols',
+  'session',
+  'tui',
+  'web',
+  'cli',
+  'lib',
+  'scripts',
+  'bench',
+  'test',
+  'docs',
+  'scenarios',
+];
+const FILES = [
+  ...readdirSync('.'),
+  ...FOLDERS.flatMap((folder) =>
+    readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((file) => `${folder}/${file.replaceAll('\\', '/')}`),
+  ),
+];
+const PAGES = FILES.filter((file) => file.endsWith('.md') && !file.startsWith('test/'));
+const SOURCES = FILES.filter((file) => /\.(tsx?|mjs)$/.test(file) && !file.startsWith('test/')).map(read);
+const WORDS = new Set(SOURCES.flatMap((text) => all(text, /\w+/g)));
+const SCRIPTS = Object.keys(JSON.parse(read('package.json')).scripts);
+
+/** Names that belong to other programs, or to the reader's own project. */
+const FOREIGN = new Set(['NA', '--workdir', 'ring.ts']);
+
+const options = new Set<string>();
+beforeAll(async () => {
+  const { out } = await sim(['--help']);
+  const commands = all(out.slice(out.indexOf('Commands:'), out.indexOf('Options of')), /^ {2}(\w+)/gm);
+  for (const args of [[], ['study', 'merge'], ...commands.map((name) => [name])])
+    for (const option of all((await sim([...args, '--help'])).out, /--[a-z][\w-]*/g)) options.add(option);
+});
+
+function hasLink(link: string, page: string): boolean {
+  const [path, place] = link.split('#');
+  const file = path === '' ? page : posix.join(posix.dirname(page), path);
+  if (!existsSync(file) || place === undefined) return existsSync(file);
+  const anchorOf = (heading: string) =>
+    heading
+      .toLowerCase()
+      .replace(/[^\w\s-]/g, '')
+      .replaceAll(' ', '-');
+  return all(read(file), /^#+ (.*)/gm)
+    .map(anchorOf)
+    .includes(place);
+}
+
+async function missingIn(text: string, page: string): Promise<readonly string[]> {
+  const quoted = all(text.replace(/^```[\s\S]*?^```/gm, ''), /`([^`]+)`/g);
+  const commands = [...quoted, ...all(text, /^```sh\n([\s\S]*?)^```/gm).flatMap((block) => block.split('\n'))];
+  // A worked change makes its file.
+  const files = [...FILES, ...all(text, /^```tsx? (\S+)/gm)];
+  const paths = commands.flatMap((each) => each.split(/\s+/)).filter(isPath);
+  const imports = [...text.matchAll(/import \{([^}]*)\} from 'peerscope\/?(\w*)'/g)].map(async ([, names, module]) => {
+    const exported = await import(`../../../lib/${module || 'index'}.ts`);
+    return all(names, /(?:type )?\w+/g).filter(
+      (name) => !(name.startsWith('type ') ? WORDS.has(name.slice(5)) : name in exported),
+    );
+  });
+  return [
+    ...all(text, /\]\((?!\w+:)([^)\s]+)\)/g).filter((link) => !hasLink(link, page)),
+    ...paths.filter((path) => !files.some((file) => `/${file}`.endsWith(`/${path.replace(/^\.\/|\/$/g, '')}`))),
+    ...commands
+      .filter((each) => /^--|peerscope |^npm run sim|^(run|hunt|shrink|check|study|replay|why|diff) /.test(each))
+      .flatMap((each) => all(each, /(?<![\w-])--[a-z][\w-]*/g))
+      .filter((option) => !options.has(option)),
+    ...all(text, /npm run ([a-z][\w:]*)/g).filter((script) => !SCRIPTS.includes(script)),
+    ...quoted
+      .flatMap((each) => (/^[\w.]+(\(.*\))?$/.test(each) ? all(each.replace(/\(.*/, ''), /\b[a-z]*[A-Z]\w+/g) : []))
+      .filter((name) => !WORDS.has(name)),
+    ...(await Promise.all(imports)).flat(),
+  ].filter((name) => !FOREIGN.has(name));
+}
+
+function isPath(word: string): boolean {
+  return (
+    /^[\w./-]+$/.test(word) && (/\w\.(tsx?|mjs)$/.test(word) || FOLDERS.some((folder) => word.startsWith(`${folder}/`)))
+  );
+}
+
+test.each(PAGES)('%s', async (page) => {
+  expect(await missingIn(read(page), page)).toEqual([]);
+});
+
+test('each kind of wrong name is found', async () => {
+  const text = `[a](gone.md) [b](why.md#gone) [c](why.md#limits) \`tui/views/view.ts\` \`gone.ts\` \`--gone\` \`--seed\`
+    \`npm run gone\` \`GONE_FOR_GOOD\` \`ctx.goneForGood()\` import { gone, simulate } from 'peerscope/test';`;
+  expect(await missingIn(text, 'docs/page.md')).toEqual([
+    ...['gone.md', 'why.md#gone', 'tui/views/view.ts', 'gone.ts', '--gone', 'gone'],
+    ...['GONE_FOR_GOOD', 'goneForGood', 'gone'],
+  ]);
+});

@@ -1,0 +1,58 @@
+/** The gallery by its commands: no option names a module. */
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { FAMOUS, famousModules } from '../../../cli/load/famous.ts';
+import { famousBugs } from '../../../cli/site/gallery.ts';
+import { command } from '../../support/cli/commands.ts';
+import { temporaryFolder } from '../../support/cli/fake-shell.ts';
+
+const folder = temporaryFolder();
+const names = famousBugs().map(({ name }) => name);
+
+test('the README lists each entry', () => {
+  const entries = readdirSync(FAMOUS).filter((name) => name !== 'raft' && !name.includes('.'));
+  expect(names.toSorted()).toEqual(entries.sort());
+  expect([names.length, famousModules().length]).toEqual([13, 9]);
+});
+
+test('the examples import only the package, and no file has more than 250 lines', () => {
+  for (const file of readdirSync(FAMOUS, { recursive: true, encoding: 'utf8' }).filter((name) =>
+    /(?<!test|^index)\.ts$/.test(name),
+  )) {
+    const text = readFileSync(join(FAMOUS, file), 'utf8');
+    const foreign = [...text.matchAll(/from '(.+)';/g)].filter(
+      ([, from]) => !/^(peerscope\/protocol|\.\/\w+\.ts)$/.test(from),
+    );
+    expect(foreign, file).toEqual([]);
+    expect(text.trimEnd().split('\n').length, file).toBeLessThanOrEqual(250);
+  }
+});
+
+test.each(names)('%s fails, is explained by a trait, is cured, and its lesson replays', async (name) => {
+  const cure = ['--set', 'variant=cured'];
+  expect((await command([`famous/${name}`])).code).toBe(1);
+  expect((await command(['why', `famous/${name}`])).out).toMatch(/traits\.\w+=true/);
+  expect((await command([`famous/${name}`, ...cure])).code).toBe(0);
+  expect((await command(['replay', join(FAMOUS, name, `${name}.recording`)])).code).toBe(0);
+});
+
+test('what a hunt has saved finds its system, wherever it lies', async () => {
+  expect((await command(['hunt', 'famous/paid-twice/hunt', '--seeds', '5', '--out', folder])).code).toBe(1);
+  const [found] = readdirSync(folder).filter((file) => file.endsWith('.yaml'));
+  expect((await command([join(folder, found)])).code).toBe(1);
+});
+
+test('Raft keeps its promises in 1,000 more storms', async () => {
+  const { code, out } = await command([
+    'hunt',
+    'famous/raft/storm',
+    '--from',
+    '10001',
+    '--seeds',
+    '1000',
+    '--out',
+    join(folder, 'storm'),
+  ]);
+  expect([code, out]).toEqual([0, expect.stringMatching(/1,000 seeds.*\n +No run failed/)]);
+});

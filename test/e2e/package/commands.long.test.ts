@@ -1,0 +1,238 @@
+/**
+ * Each command of `--help` and of the README's first screen works where users have it: in a fresh
+ * clone, and in an empty project with the packed file. Only the commands themselves install anything,
+ * so these tests need the npm registry, and their order matters: what installs more comes later.
+ */
+import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { beforeAll, describe, expect, test } from 'vitest';
+import packageJson from '../../../package.json' with { type: 'json' };
+import { temporaryFolder } from '../../support/cli/fake-shell.ts';
+import { writeFiles } from '../../support/cli/outside.ts';
+import { root } from '../../support/repository.ts';
+import { cloneInto, type, whileRunning } from './user.ts';
+
+const folder = temporaryFolder();
+const read = (...path: readonly string[]) => readFileSync(join(...path), 'utf8');
+const { PEERSCOPE_REDIS: redis } = process.env;
+
+/** A scenario of each kind of system. Each violates its expectation. */
+const SUBJECTS = [
+  { kind: 'a built-in system', system: 'chord', scenario: 'mine/ring.yaml', flags: '' },
+  { kind: 'a famous bug', system: 'payments', scenario: 'famous/paid-twice', flags: '' },
+  { kind: "a user's system", system: 'lock', scenario: 'mine/lock.yaml', flags: '--systems mine/systems.ts' },
+];
+
+/** The user's system has an alias from an extended tsconfig.json, and libraries of two kinds. */
+const OWN_FILES = {
+  'ring.yaml': `
+    system: chord
+    duration: 1m
+    config: { idBits: 6, ids: [2, 18, 34, 50], replicas: 1, files: { perPeer: 3 } }
+    faults: { at: 20s, crash: '18' }
+    expect: { no stored key lost: always }`,
+  'lock.yaml': read(root, 'docs/examples/lock/lock.yaml'),
+  'lib/lock.ts': read(root, 'docs/examples/lock/lock.ts'),
+  'systems.ts': "import 'only-esm';\nexport { lock } from '@/lock';",
+  'needs-node.ts': "import 'node:assert';\nimport 'needs-node';\nexport { lock } from '@/lock';",
+  'tsconfig.json': '{ "extends": "./base.json" }',
+  'base.json': '{ "compilerOptions": { "paths": { "@/*": ["./lib/*"] } } }',
+  'node_modules/only-esm/package.json': '{ "type": "module", "exports": { "import": "./main.js" } }',
+  'node_modules/only-esm/main.js': 'export const answer = 42;',
+  'node_modules/needs-node/package.json': '{}',
+  'node_modules/needs-node/index.js': "require('fs');",
+};
+
+interface User {
+  readonly scenario: string;
+  readonly system: string;
+  /** A folder for outputs, which the rows of one system share. */
+  readonly out: string;
+  run(args: string, expectedCode?: number | readonly number[]): Promise<string>;
+  serve(args: string, ready: RegExp, use: (match: readonly string[]) => Promise<unknown>): Promise<void>;
+}
+
+const STUDY = '--vary network.loss=0%,1% --measure "expectations met" --repeat 2';
+const SERVING = /http:\/\/localhost:\d+/;
+
+/** By command. A row may use the files of the rows above it. */
+const ROWS: Readonly<Record<string, (user: User) => Promise<void>>> = {
+  async help({ run }) {
+    expect(await run('help why')).toContain('why [options]');
+  },
+  async run({ run, scenario, out }) {
+    expect(await run(`run ${scenario} --record ${out}/run.recording`, 1)).toMatch(/fingerprint \w{16}/);
+  },
+  async replay({ run, out }) {
+    const [, fingerprint] = /fingerprint: (\w+)/.exec(read(out, 'run.recording')) ?? [];
+    expect(await run(`replay ${out}/run.recording`)).toContain(fingerprint);
+  },
+  async why({ run, scenario }) {
+    expect(await run(`why ${scenario} --seconds 60`)).toMatch(/^Why was[\s\S]*Without/m);
+  },
+  async page({ run, scenario, out }) {
+    await run(`page ${scenario} --out ${out}/run.html`);
+    expect(read(out, 'run.html')).toContain('<script');
+  },
+  async export({ run, scenario, out }) {
+    await run(`export ${scenario} --perfetto ${out}/perfetto.json`);
+    expect(JSON.parse(read(out, 'perfetto.json')).traceEvents).not.toHaveLength(0);
+  },
+  async verify({ run, scenario }) {
+    expect(await run(`verify ${scenario} --seeds 1`)).toContain('no difference');
+  },
+  async diff({ run, scenario }) {
+    expect(await run(`diff ${scenario} --set network.latency=77ms`, 1)).toContain('the same up to event');
+  },
+  async hunt({ run, scenario, out }) {
+    await run(`hunt ${scenario} --seeds 8 --out ${out}/hunt`, [0, 1]);
+    expect(read(out, 'hunt/journal.ndjson').match(/^\{"seed":\d.*"fingerprint"/gm)).toHaveLength(8);
+  },
+  async shrink({ run, scenario, system, out }) {
+    await run(`shrink ${scenario} --seconds 2 --out ${out}/small.yaml`);
+    expect(read(out, 'small.yaml')).toContain(`system: ${system}`);
+  },
+  async check({ run, system, out }) {
+    const participants = system === 'payments' ? 'participants: { shop: { role: shop }, bank: { role: bank } }' : '';
+    const property = { chord: 'at most one ring', payments: 'paid once', lock: 'one holder' }[system];
+    const lines = [`system: ${system}`, 'duration: 1s', participants || 'nodes: 2', `expect: { ${property}: always }`];
+    writeFileSync(join(out, 'check.yaml'), lines.join('\n'));
+    expect(await run(`check ${out}/check.yaml --rounds 1`)).toContain('never violated');
+  },
+  async study({ run, scenario, out }) {
+    await run(`study ${scenario} ${STUDY} --out ${out}/study`);
+    // Quoted, so that the program gets the wildcard, as on Windows.
+    await run(`study merge "${out}/stud*" --out ${out}/merged`);
+    expect(read(out, 'merged/results.csv')).toBe(read(out, 'study/results.csv'));
+  },
+  async list({ run, out }) {
+    expect(await run(`list ${out}`)).toContain('small');
+  },
+  async schema({ run, system }) {
+    expect(await run('schema')).toContain(system === 'payments' ? '"chord"' : `"${system}"`);
+  },
+  async web({ serve, out }) {
+    mkdirSync(join(out, 'course'));
+    cpSync(join(out, 'small.yaml'), join(out, 'course/small.yaml'));
+    await serve(`web ${out}/course --port 0`, SERVING, async ([url]) => {
+      expect((await fetch(`${url}/scenarios/small.html`)).status).toBe(200);
+    });
+  },
+};
+
+/** These install more in a clone, so they have tests of their own, after all rows. */
+const LAST = ['new', 'worker'];
+
+const [, FIRST_BLOCK] = /^```sh\n([\s\S]*?)\n```/m.exec(read(root, 'README.md')) ?? [];
+const README_COMMANDS = FIRST_BLOCK.split('\n').map((line) => line.replace(/ +#.*/, ''));
+
+async function installPackage(project: string): Promise<void> {
+  const source = join(folder, 'source');
+  await cloneInto(source);
+  await type(source, `npm pack --pack-destination "${folder}"`);
+  writeFiles(project, { 'package.json': '{ "type": "module" }' });
+  await type(project, `npm install --save-dev ../peerscope-${packageJson.version}.tgz`);
+}
+
+describe.each([
+  { place: 'clone', command: './peerscope', install: cloneInto },
+  { place: 'package', command: 'npx peerscope', install: installPackage },
+])('in a fresh $place', ({ place, command, install }) => {
+  const home = join(folder, place);
+  const isClone = place === 'clone';
+  const handedOn = join(folder, `handed-on-from-${place}`);
+  const userOf = ({ scenario, system, flags }: (typeof SUBJECTS)[number]): User => {
+    const out = join(home, 'out', system);
+    mkdirSync(out, { recursive: true });
+    return {
+      ...{ scenario, system, out },
+      run: (args, code) => type(home, `${command} ${args} ${flags}`, code),
+      serve: (args, ready, use) => whileRunning(home, `${command} ${args} ${flags}`, ready, use),
+    };
+  };
+
+  beforeAll(async () => {
+    await install(home);
+    writeFiles(join(home, 'mine'), OWN_FILES);
+  }, 600_000);
+
+  test.each(README_COMMANDS.filter((line) => line !== 'npm test'))('the README: %s', async (line) => {
+    const typed = isClone ? line : line.replace(/^(\.\/peerscope|npm run sim|npm run) (scenarios\/)?/, `${command} `);
+    if (!line.endsWith(' web')) return expect(await type(home, typed)).toMatch(/expectations hold|Why /);
+    await whileRunning(home, `${typed} ${isClone ? '-- ' : ''}--port 0`, SERVING, async ([url]) => {
+      expect((await fetch(`${url}/famous/raft-figure-8.html`)).status).toBe(200);
+    });
+  });
+
+  test('each command of --help has a row', async () => {
+    const [, list] = /^Commands:\n([\s\S]*?)\n\n/m.exec(await type(home, `${command} --help`)) ?? [];
+    expect(list.match(/(?<=^ {2})\w+/gm)?.sort()).toEqual([...Object.keys(ROWS), ...LAST].sort());
+  });
+
+  describe.each(SUBJECTS)('for $kind', (subject) => {
+    test.each(Object.keys(ROWS))('%s', (name) => ROWS[name](userOf(subject)));
+  });
+
+  test('a system that needs Node can be hunted and studied, and the web UI says why it cannot run it', async () => {
+    const user = userOf({ ...SUBJECTS[2], system: 'needs-node', flags: '--systems mine/needs-node.ts' });
+    await ROWS.hunt(user);
+    await ROWS.study(user);
+    expect(read(user.out, 'study/run.html')).toContain('it imports node:assert');
+    expect(await user.run(`page ${user.scenario} --out ${user.out}/run.html`, 2)).toContain('it imports node:assert');
+  });
+
+  test('one command takes several famous bugs', async () => {
+    const printed = await type(home, `${command} verify famous/paid-twice famous/two-holders --seeds 1`);
+    expect(printed).toContain('2 scenarios');
+  });
+
+  test('diff --against needs a clone', async () => {
+    const printed = await type(home, `${command} diff chord-ring --against HEAD`, isClone ? 0 : 2);
+    expect(printed).toContain(isClone ? 'same' : 'needs a clone');
+  });
+
+  test('new', async () => {
+    await type(home, `${command} new out/project --for protocol`);
+    cpSync(join(home, 'out/project'), handedOn, { recursive: true });
+    expect(read(handedOn, 'package.json')).not.toContain(folder);
+  });
+
+  test.skipIf(redis === undefined).each(SUBJECTS)('worker, for $kind', async (subject) => {
+    if (!isClone) await type(home, 'npm install bullmq ioredis');
+    const { run, serve, scenario, out } = userOf(subject);
+    // Other tests use the first databases of this server.
+    const queue = new URL('/15', redis).href;
+    const famous = scenario.startsWith('famous/') ? `--systems ${scenario}` : '';
+    await serve(`worker ${queue} --workers 1 ${famous}`, /Waits for runs/, () =>
+      run(`study ${scenario} ${STUDY} --out ${out}/queued --queue ${queue}`),
+    );
+    expect(read(out, 'queued/results.csv')).toBe(read(out, 'study/results.csv'));
+  });
+
+  // One file stands for the suite, which is running already.
+  test.runIf(isClone)('the README: npm test', async () => {
+    expect(README_COMMANDS).toContain('npm test');
+    expect(await type(home, 'npm test -- test/e2e/repository/tidy')).toMatch(/Tests +\d+ passed/);
+  });
+
+  test('the project from new works in another folder, after its origin was deleted', async () => {
+    rmSync(home, { recursive: true });
+    rmSync(join(folder, `peerscope-${packageJson.version}.tgz`), { force: true });
+    await type(handedOn, 'git init --quiet && npm install && npm run types');
+    expect(await type(handedOn, 'npm start')).toContain('expectations hold');
+    expect(await type(handedOn, 'npm test')).toMatch(/Tests +1 passed/);
+    expect(await type(handedOn, 'git status --short')).not.toContain('node_modules');
+    writeFileSync(join(handedOn, 'ping.ts'), read(handedOn, 'ping.ts').replace("'alive' }", "'silent' }"));
+    expect(await type(handedOn, 'npm test', 1)).toMatch(/1 failed/);
+  });
+});
+
+test('the package installs from a git URL, and brings zod', async () => {
+  const [source, project] = [join(folder, 'git-source'), join(folder, 'git-project')];
+  await cloneInto(source);
+  writeFiles(project, { 'package.json': '{}', 'main.mjs': "import 'peerscope/protocol';\nimport 'zod';" });
+  await type(project, `npm install --save-dev --allow-git=root git+file://${source}`);
+  await type(project, 'node main.mjs');
+  expect(await type(project, 'npx peerscope chord-ring')).toContain('expectations hold');
+  expect(existsSync(join(project, 'node_modules/peerscope/sim'))).toBe(false);
+});

@@ -1,0 +1,151 @@
+/** The npm package, as its users have it: packed, unpacked in another folder, and used from there. */
+import { spawnSync } from 'node:child_process';
+import { cpSync, existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { transformSync } from 'esbuild';
+import { beforeAll, expect, test } from 'vitest';
+import { differences, tableIn } from '../../compatibility/compare.ts';
+import { temporaryFolder } from '../../support/cli/fake-shell.ts';
+import { closedPort } from '../../support/closed-port.ts';
+import { root } from '../../support/repository.ts';
+import { addCommand, Reader } from './reader.ts';
+
+const folder = temporaryFolder();
+const project = join(folder, 'ring');
+const installed = join(folder, 'node_modules/peerscope');
+
+/** Runs a command in a folder. Its environment is a user's, not that of the tests. */
+function run(command: string, ...args: readonly string[]) {
+  const { NODE_ENV, VITEST, npm_lifecycle_event, ...env } = process.env;
+  const { status, stdout, stderr } = spawnSync(command, args, { cwd: project, encoding: 'utf8', env });
+  return { status, out: stdout, err: stderr };
+}
+
+// Node 20 does not run TypeScript by itself.
+const tsx = import.meta.resolve('tsx');
+const command = join(installed, 'build/peerscope.js');
+const peerscope = (...args: readonly string[]) => run(process.execPath, command, ...args);
+
+beforeAll(() => {
+  mkdirSync(installed, { recursive: true });
+  mkdirSync(project);
+  spawnSync(`npm pack --silent --pack-destination "${folder}"`, { cwd: root, shell: true });
+  const { name, version, dependencies } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
+  spawnSync('tar', ['-xf', `${name}-${version}.tgz`, '-C', installed, '--strip-components=1'], { cwd: folder });
+  // npm would install the package's dependencies, and a project has Vitest and the types of Node.
+  for (const lent of [...Object.keys(dependencies), 'vitest', '@types'])
+    symlinkSync(join(root, 'node_modules', lent), join(folder, 'node_modules', lent), 'junction');
+  addCommand(join(folder, 'node_modules'), 'peerscope', 'peerscope/build/peerscope.js');
+});
+
+test('a new project runs, fails where it should, and is tested', () => {
+  expect(peerscope('new', '.').out).toContain('npm start');
+  expect(peerscope('new', '.')).toMatchObject({ status: 2, err: '.: this folder has files already\n' });
+
+  const { status, out } = peerscope('ping.yaml', '--quiet');
+  expect([status, out]).toEqual([0, expect.stringContaining('All 2 expectations hold.')]);
+
+  const strict = ['--set', 'expect=[{ all in touch: always }]'];
+  const hunted = peerscope('hunt', 'ping.yaml', ...strict, '--seeds', '10', '--workers', '1', '--quiet');
+  expect([hunted.status, hunted.out]).toEqual([1, expect.stringContaining('peerscope shrink out/hunt/')]);
+  const shrunk = peerscope('shrink', 'out/hunt/ping-all-in-touch.yaml', '--seconds', '1', '--quiet');
+  expect([shrunk.status, shrunk.out]).toEqual([0, expect.stringContaining('What leads to it')]);
+
+  const green = readFileSync(join(project, 'ping.test.ts'), 'utf8');
+  const wrong = readFileSync(join(project, 'ping.ts'), 'utf8').replace("{ kind: 'alive' }", "{ kind: 'silent' }");
+  writeFileSync(join(project, 'wrong.ts'), wrong);
+  writeFileSync(join(project, 'wrong.test.ts'), green.replace('./ping.ts', './wrong.ts'));
+  const tested = run(process.execPath, join(root, 'node_modules/vitest/vitest.mjs'), 'run', '--reporter=tap-flat');
+  expect(tested.out.match(/^(not )?ok/gm)?.sort()).toEqual(['not ok', 'ok']);
+});
+
+function inEmptyFolder(name: string): Reader {
+  mkdirSync(join(folder, name));
+  return new Reader(join(folder, name));
+}
+
+test('the manual leads from an empty folder to a red test, its page, and the cure', () => {
+  const [untilRed, cure] = readFileSync(join(installed, 'build/docs/first-protocol.md'), 'utf8').split('## The cure');
+  const reader = inEmptyFolder('first');
+  reader.follow(untilRed);
+  const page = join(reader.folder, '__failures__/tickets.html');
+  expect(readFileSync(page, 'utf8')).toContain('two clients have ticket');
+  const types = run(process.execPath, join(root, 'node_modules/typescript/bin/tsc'), '-p', reader.folder);
+  expect(types.out).toBe('');
+  reader.follow(cure);
+  expect(reader.printed).toMatch(/Tests +2 passed/);
+  expect(existsSync(page)).toBe(false);
+});
+
+test.each([
+  ['course', 'The ring has healed', 'lesson.html'],
+  ['study', 'path length', 'results/report.html'],
+])('a new %s runs with the commands of its README', (purpose, printed, written) => {
+  const reader = inEmptyFolder(purpose);
+  for (const line of [`npx peerscope new mine --for ${purpose}`, 'cd mine', 'npm install', 'npm start'])
+    reader.type(line);
+  expect(reader.printed).toContain(printed);
+  const readme = readFileSync(join(reader.folder, 'README.md'), 'utf8');
+  reader.follow(readme);
+  const links = Array.from(readme.matchAll(/\]\((.*?)\)/g), ([, link]) => link);
+  expect([written, ...links].filter((file) => !existsSync(join(reader.folder, file)))).toEqual([]);
+});
+
+test('messages name the command that the user typed', () => {
+  expect(peerscope('--help').out).toContain('Usage: peerscope [options]');
+  const { out } = run('env', 'npm_lifecycle_event=npx', process.execPath, command, '--help');
+  expect(out).toContain('Usage: npx peerscope [options]');
+});
+
+test('what the package does not have is named', async () => {
+  expect(peerscope('worker', `redis://127.0.0.1:${await closedPort()}`)).toMatchObject({
+    status: 2,
+    err: 'a queue needs two packages: npm install bullmq ioredis\n',
+  });
+  expect(peerscope('diff', 'chord-ring', '--against', 'HEAD')).toMatchObject({
+    status: 2,
+    err: '--against needs a clone of Peerscope: the package has no earlier versions\n',
+  });
+});
+
+test('a system in plain JavaScript gives the same run', () => {
+  const { code } = transformSync(readFileSync(join(project, 'ping.ts'), 'utf8'), { loader: 'ts' });
+  writeFileSync(join(project, 'plain.js'), code);
+  const fingerprint = ({ out }: ReturnType<typeof run>) => JSON.parse(out).run.fingerprint;
+  const [typed, plain] = [peerscope('ping.yaml', '--json'), peerscope('ping.yaml', '--json', '--systems', 'plain.js')];
+  expect(fingerprint(plain)).toBe(fingerprint(typed));
+});
+
+test('a larger protocol needs nothing but the package', () => {
+  expect(peerscope('new', '../kademlia', '--example', 'kademlia').status).toBe(0);
+  const { status, out } = peerscope('../kademlia/partition.yaml', '--systems', '../kademlia/kademlia.ts', '--quiet');
+  expect([status, out]).toEqual([0, expect.stringContaining('The expectation holds.')]);
+});
+
+test('old programs compile, and print the same', () => {
+  const program = join(root, 'test/compatibility/old/0.2.0/program');
+  cpSync(program, join(folder, 'old'), { recursive: true });
+  expect(run(process.execPath, join(root, 'node_modules/typescript/bin/tsc'), '-p', '../old')).toMatchObject({
+    out: '',
+  });
+  for (const [name, expected] of [
+    ['values.mjs', 'values.expected.txt'],
+    ['simulation.ts', 'simulation.expected.txt'],
+  ]) {
+    const { out } = run(process.execPath, '--import', tsx, join(folder, 'old', name));
+    expect(differences(tableIn(readFileSync(join(program, expected), 'utf8')), tableIn(out))).toEqual([]);
+  }
+});
+
+test('a system of version 0.4.0 compiles, and each of its exports still has a type', () => {
+  const [release, old] = [join(root, 'test/compatibility/old/0.4.0'), join(folder, 'old-0.4.0')];
+  cpSync(join(release, 'own-system'), old, { recursive: true });
+  for (const name of ['package.json', 'tsconfig.json']) cpSync(join(project, name), join(old, name));
+  const entries = Object.entries<Record<string, string[]>>(
+    JSON.parse(readFileSync(join(release, 'lists/exports.json'), 'utf8')),
+  );
+  for (const [index, [entry, { values, types }]] of entries.entries())
+    writeFileSync(join(old, `exports-${index}.ts`), `export type { ${[...values, ...types]} } from '${entry}';`);
+  const compiled = run(process.execPath, join(root, 'node_modules/typescript/bin/tsc'), '-p', old);
+  expect(compiled).toMatchObject({ status: 0, out: '' });
+});

@@ -1,0 +1,73 @@
+/** A user's shell, for tests that install and run Peerscope as people do. */
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { cpSync, existsSync } from 'node:fs';
+import { delimiter, dirname, join } from 'node:path';
+import { expect } from 'vitest';
+import { eventually } from '../../support/eventually.ts';
+import { root } from '../../support/repository.ts';
+
+/** Without what npm and Vitest set, and without the tools of this repository. */
+const env = {
+  ...Object.fromEntries(
+    Object.entries(process.env).filter(([name]) => !/^(npm_|VITEST|NODE_ENV|INIT_CWD|PEERSCOPE)/.test(name)),
+  ),
+  PATH: [dirname(process.execPath), ...(process.env.PATH ?? '').split(delimiter)]
+    .filter((folder) => !folder.includes('node_modules'))
+    .join(delimiter),
+  NO_COLOR: '1',
+  // If the command is missing, npx must not download a stranger's package of the same name.
+  npm_config_yes: 'false',
+};
+
+function start(folder: string, line: string, detached = false) {
+  const child = spawn(line, { cwd: folder, env, shell: true, detached, stdio: ['ignore', 'pipe', 'pipe'] });
+  const command = { child, printed: '', closed: once(child, 'close') };
+  for (const stream of [child.stdout, child.stderr])
+    stream.setEncoding('utf8').on('data', (text) => {
+      command.printed += text;
+    });
+  return command;
+}
+
+/** Types a command line, and checks its exit code. @returns all that it printed. */
+export async function type(
+  folder: string,
+  line: string,
+  expectedCode: number | readonly number[] = 0,
+): Promise<string> {
+  const command = start(folder, line);
+  const [code] = await command.closed;
+  expect(code, `${line}\n${command.printed}`).toBeOneOf([expectedCode].flat());
+  return command.printed;
+}
+
+/** Starts a command that runs until Ctrl-C, waits until it prints `ready`, uses it, and stops it. */
+export async function whileRunning(
+  folder: string,
+  line: string,
+  ready: RegExp,
+  use: (match: readonly string[]) => Promise<unknown>,
+): Promise<void> {
+  const command = start(folder, line, true);
+  const isRunning = () => command.child.exitCode === null;
+  try {
+    await eventually(line, () => ready.test(command.printed) || !isRunning());
+    expect(command.printed).toMatch(ready);
+    await use(ready.exec(command.printed) ?? []);
+  } finally {
+    // As a terminal does, to the whole process group.
+    if (isRunning()) process.kill(-Number(command.child.pid), 'SIGINT');
+    await command.closed;
+  }
+}
+
+/** Clones this repository, and commits in the clone what is not committed here yet. Nothing is installed. */
+export async function cloneInto(folder: string): Promise<void> {
+  await type(root, `git clone --quiet . "${folder}"`);
+  await type(folder, 'git rm -r --quiet .');
+  const files = (await type(root, 'git ls-files -z --cached --others --exclude-standard')).split('\0').slice(0, -1);
+  for (const file of files.filter((name) => existsSync(join(root, name)))) cpSync(join(root, file), join(folder, file));
+  await type(folder, 'git add --all');
+  await type(folder, 'git -c user.name=Test -c user.email=test@localhost commit --quiet --allow-empty -m Changes');
+}

@@ -1,0 +1,157 @@
+// Every import arrow, broken once, and every allowed arrow, used once: a rule that has stopped to bite looks the same as
+// a clean repository.
+
+import { spawnSync } from 'node:child_process';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { lendPackages, type SmallRepository, smallRepository } from '../../support/repository.ts';
+
+const plain = 'export const x = 1;\n';
+
+/** What the imports below point at. */
+const targets: Readonly<Record<string, string>> = {
+  'sim/protocol.ts': plain,
+  'sim/engine.ts': plain,
+  'sim/base/time.ts': plain,
+  'sim/contract/world.ts': plain,
+  'sim/scenario/plan.ts': plain,
+  'sim/engine/engine.ts': plain,
+  'sim/engine/processes/process-record.ts': plain,
+  'sim/linearizability/model.ts': plain,
+  'sim/report/report.ts': plain,
+  'sim/recording/replay.ts': plain,
+  'sim/study/study.ts': plain,
+  'sim/j2.ts': "import type {} from './j1.ts';\n",
+  'protocols/registry.ts': plain,
+  'protocols/common/ring.ts': plain,
+  'protocols/chord/state.ts': plain,
+  'protocols/gossip/state.ts': plain,
+  'protocols/gossip/show/view.ts': plain,
+  'session/session.ts': plain,
+  'tui/app.tsx': plain,
+  'web/worker/main.ts': plain,
+  'lib/protocol.ts': plain,
+  'cli/main.ts': plain,
+  'test/helper.ts': plain,
+  'bench/main.ts': plain,
+  'scripts/tool.ts': plain,
+};
+
+/** A file, what it says, and the rules that must refuse it. */
+const refused: readonly (readonly [path: string, code: string, ...rules: string[]])[] = [
+  ['protocols/chord/a1.ts', "import '../../sim/engine.ts'", 'protocols-use-the-front-door'],
+  ['protocols/chord/a2.ts', "import type { x } from '../../sim/engine.ts'", 'protocols-use-the-front-door'],
+  ['protocols/common/a3.ts', "import '../../sim/engine.ts'", 'protocols-use-the-front-door'],
+  ['protocols/chord/b1.ts', "import '../gossip/state.ts'", 'protocols-stand-alone'],
+  ['protocols/chord/b2.ts', "import '../registry.ts'", 'protocols-stand-alone'],
+  ['protocols/common/b3.ts', "import '../chord/state.ts'", 'protocols-stand-alone'],
+  ['protocols/chord/c1.ts', "import '../../../cli/main.ts'", 'protocols-know-no-user', 'no-imports-of-cli'],
+  ['protocols/chord/c2.ts', "import '../../tui/app.tsx'", 'protocols-know-no-user', 'no-imports-of-tui'],
+  [
+    'protocols/chord/c3.ts',
+    "import '../../test/helper.ts'",
+    'protocols-know-no-user',
+    'no-imports-of-test-bench-or-scripts',
+  ],
+  ['protocols/chord/d1.ts', "import 'yaml'", 'protocols-use-few-packages'],
+  ['protocols/chord/d2.ts', "import 'seedrandom'", 'protocols-use-few-packages'],
+  ['protocols/chord/d3.ts', "import 'node:fs'", 'no-node-behind-the-screens'],
+  ['sim/e1.ts', "import '../protocols/registry.ts'", 'sim-knows-nothing-of-ours'],
+  ['sim/e2.ts', "import type { x } from '../protocols/chord/state.ts'", 'sim-knows-nothing-of-ours'],
+  ['sim/e3.ts', "export * from '../tui/app.tsx'", 'sim-knows-nothing-of-ours', 'no-imports-of-tui'],
+  ['sim/e4.ts', "await import('../cli/main.ts')", 'sim-knows-nothing-of-ours', 'no-imports-of-cli'],
+  ['sim/e5.ts', "import '../bench/main.ts'", 'sim-knows-nothing-of-ours', 'no-imports-of-test-bench-or-scripts'],
+  ['sim/random/m1.ts', "import '../contract/world.ts'", 'sim-layer-base'],
+  ['sim/contract/m2.ts', "import type { x } from '../scenario/plan.ts'", 'sim-layer-contract'],
+  ['sim/scenario/m3.ts', "import '../engine/engine.ts'", 'sim-layer-scenario'],
+  ['sim/faults/m4.ts', "import type { x } from '../engine/processes/process-record.ts'", 'sim-layer-scenario'],
+  ['sim/faults/fault.ts', "import type { x } from '../engine/engine.ts'", 'faults-know-only-the-process-record'],
+  ['sim/engine/network/m5.ts', "import '../../linearizability/model.ts'", 'sim-layer-engine'],
+  ['sim/linearizability/m6.ts', "import '../report/report.ts'", 'sim-layer-linearizability'],
+  ['sim/trace/m7.ts', "import '../recording/replay.ts'", 'sim-layer-output'],
+  ['sim/lesson/m8.ts', "import '../study/study.ts'", 'sim-layer-recording'],
+  ['sim/hunt/m9.ts', "import '../protocol.ts'", 'sim-layer-exploration'],
+  ['sim/unlisted/m10.ts', "import '../base/time.ts'", 'sim-folders-have-a-layer'],
+  ['sim/f1.ts', "import 'piscina'", 'sim-uses-few-packages'],
+  ['sim/f2.ts', "import 'react'", 'sim-uses-few-packages'],
+  ['sim/f3.ts', "import 'fast-check'", 'sim-uses-few-packages', 'no-development-packages-at-run-time'],
+  ['sim/g1.ts', "import 'node:fs'", 'no-node-behind-the-screens'],
+  ['sim/g2.ts', "import 'fs'", 'no-node-behind-the-screens'],
+  ['sim/g3.ts', "import type { Socket } from 'node:net'", 'no-node-behind-the-screens'],
+  ['sim/g4.ts', "import '../session/session.ts'", 'sim-knows-nothing-of-ours'],
+  ['protocols/chord/g5.ts', "import '../../../session/session.ts'", 'protocols-know-no-user'],
+  ['session/l1.ts', "import '../tui/app.tsx'", 'session-draws-nothing', 'no-imports-of-tui'],
+  ['session/l2.ts', "import 'react'", 'session-draws-nothing'],
+  ['session/l3.ts', "import 'node:fs'", 'no-node-behind-the-screens'],
+  ['session/l4.ts', "import '../protocols/gossip/state.ts'", 'screens-know-no-protocol'],
+  ['tui/h1.tsx', "import '../protocols/gossip/state.ts'; export const y = <b />", 'screens-know-no-protocol'],
+  ['tui/h2.ts', "import '../protocols/registry.ts'", 'screens-know-no-protocol'],
+  ['tui/h0.ts', "import '../lib/protocol.ts'", 'no-imports-of-lib'],
+  ['tui/h3.ts', "import '../cli/main.ts'", 'no-imports-of-cli'],
+  ['web/w1.ts', "import './worker/main.ts'", 'web-ui-calls-the-worker'],
+  ['cli/i1.ts', "import '../protocols/chord/state.ts'", 'cli-asks-the-registry'],
+  ['cli/i2.ts', "import '../tui/app.tsx'", 'cli-loads-the-dashboard-late'],
+  ['cli/i3.ts', "import 'ink'", 'cli-loads-the-dashboard-late'],
+  ['cli/i4.ts', "import '../test/helper.ts'", 'no-imports-of-test-bench-or-scripts'],
+  ['cli/i5.ts', "import '../scripts/tool.ts'", 'no-imports-of-test-bench-or-scripts'],
+  ['cli/i6.ts', "import { test } from 'vitest'", 'no-development-packages-at-run-time'],
+  ['sim/j1.ts', "import './j2.ts'", 'no-cycles'], // the way back is a type
+  ['cli/k1.ts', "import 'vite'", 'no-undeclared-packages', 'no-development-packages-at-run-time'],
+  ['cli/k2.ts', "import './nowhere.ts'", 'no-missing-modules'],
+];
+
+const allowed: readonly (readonly [path: string, code: string])[] = [
+  ['protocols/chord/p1.ts', "import '../../../sim/protocol.ts'"],
+  ['protocols/chord/p2.ts', "import '../common/ring.ts'"],
+  ['protocols/chord/p3.ts', "import './state.ts'"],
+  ['protocols/chord/p4.ts', "import { z } from 'zod'; import { sha1 } from '@noble/hashes/legacy.js'"],
+  ['protocols/all.ts', "import './chord/state.ts'; import './gossip/state.ts'"],
+  ['sim/q1.ts', "import './engine.ts'; import seedrandom from 'seedrandom'; import { parseDocument } from 'yaml'"],
+  ['sim/q3.ts', "import { distance } from 'fastest-levenshtein'; import { sha256 } from '@noble/hashes/sha2.js'"],
+  ['sim/faults/q4.ts', "import '../scenario/plan.ts'; import '../contract/world.ts'; import '../base/time.ts'"],
+  ['sim/why/q5.ts', "import '../study/study.ts'; import '../recording/replay.ts'; import '../engine/engine.ts'"],
+  ['session/r0.ts', "import '../sim/engine.ts'; import { parse } from 'yaml'"],
+  ['tui/r1.tsx', "import '../session/session.ts'; import { Text } from 'ink'"],
+  ['web/w2.ts', "import type { x } from './worker/main.ts'"],
+  ['cli/s1.ts', "import '../sim/engine.ts'; import '../protocols/registry.ts'; import 'node:fs'"],
+  ['cli/s2.ts', "await import('../tui/app.tsx')"],
+  ['cli/s3.ts', "import type { x } from '../tui/app.tsx'"],
+  ['test/t1.ts', "import '../cli/main.ts'; import '../tui/app.tsx'; import '../protocols/chord/state.ts'"],
+  ['bench/u1.ts', "import '../sim/engine.ts'; import '../protocols/registry.ts'; import '../protocols/chord/state.ts'"],
+];
+
+type Report = { summary: { violations: readonly { from: string; rule: { name: string } }[] } };
+
+const rulesBroken = new Map<string, string[]>();
+let repository: SmallRepository;
+
+describe('the import arrows', () => {
+  beforeAll(() => {
+    const cases = [...refused, ...allowed].map(([path, code]) => [path, `${code};\nexport {};\n`]);
+    repository = smallRepository(['.dependency-cruiser.mjs', 'package.json', 'scripts'], {
+      ...targets,
+      ...Object.fromEntries(cases),
+    });
+    lendPackages(repository);
+    const { stdout, stderr } = spawnSync('node', ['scripts/arrows.mjs', '--json'], {
+      cwd: repository.path,
+      encoding: 'utf8',
+      maxBuffer: 64 * 1024 * 1024,
+    });
+    if (!stdout.startsWith('{')) throw new Error(`the arrows were not checked: ${stderr}`);
+    for (const { from, rule } of (JSON.parse(stdout) as Report).summary.violations) {
+      rulesBroken.set(from, [...(rulesBroken.get(from) ?? []), rule.name]);
+    }
+  });
+  afterAll(() => repository.remove());
+
+  test.each(refused.map(([path, code, ...rules]) => ({ path, code, rules })))(
+    '$path may not $code',
+    ({ path, rules }) => {
+      expect(new Set(rulesBroken.get(path))).toEqual(new Set(rules));
+    },
+  );
+
+  test.each(allowed.map(([path, code]) => ({ path, code })))('$path may $code', ({ path }) => {
+    expect(rulesBroken.get(path) ?? []).toEqual([]);
+  });
+});

@@ -1,0 +1,87 @@
+// `npm run sim` starts from a bundle. None of this may be noticed, but for the speed.
+
+import { spawn } from 'node:child_process';
+import { existsSync, readdirSync, readFileSync, statSync, utimesSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, test } from 'vitest';
+import { lendPackages, type SmallRepository, smallRepository } from '../../support/repository.ts';
+
+const PROJECT = [
+  'cli',
+  'lib',
+  'protocols',
+  'session',
+  'sim',
+  'tui',
+  'web',
+  'scripts',
+  'package.json',
+  'package-lock.json',
+  'tsconfig.json',
+];
+
+let copy: SmallRepository;
+beforeEach(() => {
+  copy = smallRepository([...PROJECT, 'scenarios/supernode-search.yaml'], {});
+  lendPackages(copy);
+});
+afterEach(() => copy.remove());
+
+/** What the command prints, started as `npm run sim` does. */
+function sim(...args: string[]): Promise<string> {
+  const child = spawn(process.execPath, ['scripts/sim.mjs', ...args], { cwd: copy.path });
+  let printed = '';
+  for (const stream of [child.stdout, child.stderr])
+    stream.setEncoding('utf8').on('data', (text: string) => {
+      printed += text;
+    });
+  return new Promise((resolve) => child.on('close', () => resolve(printed)));
+}
+
+/** Changes a source, and sets its time back as some tools do. */
+function change(file: string, from: string, to: string): void {
+  const path = join(copy.path, file);
+  const { atime, mtime } = statSync(path);
+  const text = readFileSync(path, 'utf8');
+  expect(text).toContain(from);
+  writeFileSync(path, text.replace(from, to));
+  utimesSync(path, atime, mtime);
+}
+
+const bundles = () => readdirSync(join(copy.path, 'dist')).filter((name) => name !== 'newest.json');
+
+test('the first command after a change of a source runs the change', async () => {
+  expect(await sim('--help')).toContain('Peerscope simulates peer-to-peer systems');
+  await sim('--help');
+  expect(bundles(), 'the second command starts from the bundle of the first').toHaveLength(1);
+  change('cli/program.ts', 'Peerscope simulates', 'Peerscope imitates');
+  expect(await sim('--help')).toContain('Peerscope imitates peer-to-peer systems');
+  change('package.json', '"version": "', '"version": "9');
+  expect(await sim('--version')).toMatch(/^9/);
+  expect(bundles()).toHaveLength(3);
+});
+
+test('two first commands at the same moment both work', async () => {
+  const [one, other] = await Promise.all([sim('--help'), sim('--help')]);
+  expect(one).toContain('Peerscope simulates');
+  expect(other).toBe(one);
+});
+
+test('where no bundle can be written, the sources run', async () => {
+  writeFileSync(join(copy.path, 'dist'), 'a file in the place of the folder');
+  expect(await sim('--help')).toContain('Peerscope simulates');
+});
+
+test('what a protocol throws is told with the line of its source', async () => {
+  change(
+    'protocols/supernode/node.ts',
+    'ctx: SupernodeContext): NodeState {',
+    "ctx: SupernodeContext): NodeState { throw new Error('oh');",
+  );
+  const line = readFileSync(join(copy.path, 'protocols/supernode/node.ts'), 'utf8')
+    .split("throw new Error('oh')")[0]
+    .split('\n').length;
+  const report = await sim('scenarios/supernode-search.yaml', '--quiet');
+  expect(report).toContain(`protocols/supernode/node.ts:${line}:`);
+  expect(existsSync(join(copy.path, 'dist'))).toBe(true);
+});

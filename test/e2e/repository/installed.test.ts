@@ -1,0 +1,152 @@
+// What the scripts that run before `npm run sim` and `npm test` take for installed.
+
+import { spawn, spawnSync } from 'node:child_process';
+import fs, { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { syncBuiltinESMExports } from 'node:module';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { reasonToInstall } from '../../../scripts/installed.mjs';
+import { root, type SmallRepository, smallRepository } from '../../support/repository.ts';
+
+const a = { version: '1.0.0', integrity: 'sha512-a' };
+const b = { version: '2.0.0', integrity: 'sha512-b' };
+const pin = { version: '24.0.0', integrity: 'sha512-pin', optional: true };
+
+let repository: SmallRepository;
+beforeEach(() => {
+  repository = smallRepository([], {});
+});
+afterEach(() => repository.remove());
+
+/** Writes the lock, what npm says it installed, and the folders of that. */
+function write(wanted: Record<string, object>, installed: Record<string, object> | 'half written'): string | undefined {
+  const { path } = repository;
+  const prefixed = (packages: Record<string, object>) =>
+    Object.fromEntries(Object.entries(packages).map(([name, entry]) => [`node_modules/${name}`, entry]));
+  writeFileSync(
+    join(path, 'package-lock.json'),
+    JSON.stringify({ packages: { '': { name: 'peerscope' }, ...prefixed(wanted) } }),
+  );
+  mkdirSync(join(path, 'node_modules'), { recursive: true });
+  if (installed === 'half written') {
+    writeFileSync(join(path, 'node_modules', '.package-lock.json'), '{ "packages": { "node_mod');
+  } else {
+    for (const name of Object.keys(installed)) mkdirSync(join(path, 'node_modules', name), { recursive: true });
+    writeFileSync(join(path, 'node_modules', '.package-lock.json'), JSON.stringify({ packages: prefixed(installed) }));
+  }
+  return reasonToInstall(path);
+}
+
+test('nothing to do when everything is there', () => {
+  expect(write({ a, b }, { a, b })).toBeUndefined();
+});
+
+test('nothing installed', () => {
+  writeFileSync(join(repository.path, 'package-lock.json'), '{"packages":{}}');
+  expect(reasonToInstall(repository.path)).toBe('the packages are not installed yet');
+});
+
+test('an install that was interrupted', () => {
+  expect(write({ a }, 'half written')).toBe('the packages are not installed yet');
+});
+
+test('a package that the lock file has gained', () => {
+  expect(write({ a, b }, { a })).toBe('b 2.0.0 is not installed');
+});
+
+test('another version', () => {
+  expect(write({ a }, { a: { ...a, version: '0.9.0' } })).toBe('a 1.0.0 is needed, 0.9.0 is installed');
+});
+
+test('the same version with another content', () => {
+  expect(write({ a }, { a: { ...a, integrity: 'sha512-x' } })).toMatch('a 1.0.0 is needed');
+});
+
+test('a folder that someone has removed', () => {
+  expect(write({ a, '@scope/b': b }, { a, '@scope/b': b })).toBeUndefined();
+  rmSync(join(repository.path, 'node_modules', '@scope', 'b'), { recursive: true });
+  expect(reasonToInstall(repository.path)).toBe('@scope/b is missing from node_modules');
+});
+
+test('an optional package may be absent, but not of another version', () => {
+  expect(write({ a, pin }, { a })).toBeUndefined();
+  expect(write({ a, pin }, { a, pin: { ...pin, version: '22.0.0' } })).toMatch('pin 24.0.0 is needed');
+});
+
+test('a package beside what the lock asks for is left alone', () => {
+  expect(write({ a }, { a, b })).toBeUndefined();
+});
+
+test('without a lock file npm has the word', () => {
+  write({ a }, { a });
+  rmSync(join(repository.path, 'package-lock.json'));
+  expect(reasonToInstall(repository.path)).toBeUndefined();
+});
+
+test('two commands at the same moment install one after the other, and the second finds all there', async () => {
+  const { path, remove } = smallRepository(['scripts'], {
+    'package-lock.json': '{"packages":{}}',
+    'npm.mjs': `
+      import { appendFileSync, mkdirSync, writeFileSync } from 'node:fs';
+      import { setTimeout } from 'node:timers/promises';
+      appendFileSync('log', 'begins ');
+      await setTimeout(1000);
+      mkdirSync('node_modules', { recursive: true });
+      writeFileSync('node_modules/.package-lock.json', '{"packages":{}}');
+      appendFileSync('log', 'ends ');`,
+  });
+  const env = { ...process.env, npm_execpath: join(path, 'npm.mjs'), npm_node_execpath: process.execPath };
+  const command = () =>
+    new Promise((resolve) => {
+      spawn(process.execPath, ['scripts/ensure-installed.mjs'], { cwd: path, env }).on('close', resolve);
+    });
+  expect(await Promise.all([command(), command()])).toEqual([0, 0]);
+  expect(readFileSync(join(path, 'log'), 'utf8')).toBe('begins ends ');
+  remove();
+});
+
+test('under Yarn, pnpm or Bun, the install is still done by npm', () => {
+  const { path, remove } = smallRepository(['scripts'], {
+    'package.json': '{}',
+    'package-lock.json': '{ "lockfileVersion": 3, "packages": {} }',
+    'yarn.js': "console.error('Yarn was started');",
+  });
+  const env = { ...process.env, npm_execpath: join(path, 'yarn.js') };
+  const { stderr } = spawnSync(process.execPath, ['scripts/ensure-installed.mjs'], {
+    cwd: path,
+    env,
+    encoding: 'utf8',
+  });
+  remove();
+  expect(stderr).toMatch(/up to date|npm error/);
+  expect(stderr).not.toContain('Yarn');
+});
+
+test.each([
+  ['18.20.5', 2, true],
+  ['20.11.0', 0, true],
+  ['20.20.0', 0, false],
+  ['22.0.0', 0, false],
+])('Node %s gives exit code %i, with a message: %s', (version, code, hasMessage) => {
+  const pretend = `data:text/javascript,Object.defineProperty(process.versions,'node',{value:'${version}'})`;
+  const args = ['--import', pretend, 'scripts/ensure-installed.mjs'];
+  const { status, stderr } = spawnSync(process.execPath, args, { cwd: root, encoding: 'utf8' });
+  expect(status).toBe(code);
+  expect(stderr.includes(`needs Node 20.20 or newer, and this is Node ${version}`)).toBe(hasMessage);
+});
+
+test('this repository is installed, which costs each run of a user two files and one look at each package', () => {
+  const read = vi.spyOn(fs, 'readFileSync');
+  const looked = vi.spyOn(fs, 'existsSync');
+  syncBuiltinESMExports();
+  try {
+    expect(reasonToInstall(root)).toBeUndefined();
+    expect(read).toHaveBeenCalledTimes(2);
+    const paths = looked.mock.calls.map(([path]) => path);
+    expect(paths.length).toBeGreaterThan(50);
+    expect(new Set(paths).size).toBe(paths.length);
+  } finally {
+    vi.restoreAllMocks();
+    syncBuiltinESMExports();
+  }
+});

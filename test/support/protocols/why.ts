@@ -1,0 +1,63 @@
+// What a screen says about the bad answers and the broken properties of a run.
+
+import { Player } from '../../../session/playback/player.ts';
+import { type ExplanationView, questionAt, toExplanationView } from '../../../session/view/explainer.ts';
+import { Texts } from '../../../session/view/texts.ts';
+import { eventBudget } from '../../../sim/hunt/time-limit.ts';
+import { type Plan, type ProtocolTypes, planOf, type Simulation } from '../../../sim/index.ts';
+import { explain } from '../../../sim/why/explain.ts';
+import { runToCompletion } from '../../../sim/why/question.ts';
+import { type AnySystem, type Parts, watching } from './runs.ts';
+
+/** A run, and the properties whose last violation is explained. */
+export type Case = Parts & { readonly properties?: readonly string[] };
+
+/** Plays each run, and explains each answer that was not good. The result is a text with a title for each case. */
+export function whyInAll<P extends ProtocolTypes, J>(
+  system: AnySystem<P, J>,
+  common: Parts,
+  cases: Readonly<Record<string, Case>>,
+): string {
+  return Object.entries(cases)
+    .map(([title, { settings, ...parts }]) => {
+      const all = { ...common, ...parts, settings: { ...common.settings, ...settings } };
+      return `# ${title}\n\n${whyIn(system, all)}\n`;
+    })
+    .join('\n');
+}
+
+function whyIn<P extends ProtocolTypes, J>(system: AnySystem<P, J>, { properties = [], ...parts }: Case): string {
+  const plan = planOf(system, { check: 'event', ...parts, expect: properties.map(watching) }) as unknown as Plan;
+  const player = new Player(plan);
+  const texts = new Texts(plan.system, player.simulation.world);
+  player.forward(Infinity, Infinity);
+  const { markers } = player.log;
+  const answers = markers
+    .answers(Infinity, Infinity)
+    .filter(({ judgement }) => judgement !== null && !system.judge.verdicts[judgement.verdict].good)
+    .sort((a, b) => a.id - b.id);
+  const broken = properties.flatMap(
+    (name) => markers.chapters.findLast((each) => each.kind === 'violated' && each.label === name) ?? [],
+  );
+  const explained = [...answers.flatMap(({ id }) => markers.findAnswer(id) ?? []), ...broken]
+    .flatMap((marker) => questionAt(marker) ?? [])
+    .map((question) => toExplanationView(runToCompletion(explain(plan, question, eventBudget(100_000)))));
+  return explained.map((one) => textOf(one, (address) => texts.name(address))).join('\n\n');
+}
+
+/** With the last steps: the messages that matter are among them. */
+function textOf(
+  { question, sentences, processes, steps }: ExplanationView,
+  nameOf: (address: number) => string,
+): string {
+  const last = steps.slice(-3).map(({ text }) => `  ${text}`);
+  return [question, ...sentences.map(({ text }) => text), `about ${processes.map(nameOf).join(', ')}:`, ...last].join(
+    '\n',
+  );
+}
+
+/** The last sentence about an answer: its cure, if it has one. */
+export function lastWordOn<P extends ProtocolTypes>(id: number, { plan, history, events }: Simulation<P>) {
+  const question = { kind: 'answer', record: history[id], event: events, us: history[id].endUs ?? 0 } as const;
+  return runToCompletion(explain(plan as unknown as Plan, question, eventBudget(300_000))).sentences.at(-1)?.text;
+}

@@ -1,0 +1,21 @@
+import { systems } from '../../../protocols/registry.ts';
+import { type PreviewResult, runPreview } from '../../../session/lesson/preview.ts';
+import type { Injection } from '../../../session/playback/timeline.ts';
+import { formatProblems, loadScenario } from '../../../sim/scenario/load.ts';
+
+export function loaded(text: string, overrides: readonly string[] = []) {
+  const result = loadScenario(text, { file: 'play.yaml', systems, overrides });
+  if (!result.ok) throw new Error(formatProblems(result.problems));
+  const { plan, scenario } = result;
+  return { plan, scenario, play: scenario.play ?? { controls: [], show: [], challenges: [] } };
+}
+
+export function tried(
+  text: string,
+  overrides: readonly string[],
+  injections: readonly Injection[] = [],
+): PreviewResult {
+  const { plan, play } = loaded(text, overrides);
+  const steps = runPreview(plan, injections, play.show);
+  for (let step = steps.next(); ; step = steps.next()) if (step.done) return step.value;
+}

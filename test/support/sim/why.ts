@@ -1,0 +1,40 @@
+import { readFileSync } from 'node:fs';
+import { kademlia } from '../../../docs/examples/kademlia/kademlia.ts';
+import { lock } from '../../../docs/examples/lock/lock.ts';
+import { ping } from '../../../docs/examples/ping.ts';
+import { register } from '../../../docs/examples/register.ts';
+import { systems as shipped } from '../../../protocols/registry.ts';
+import { findFirstFailure, findFirstViolation } from '../../../session/playback/first-failure.ts';
+import { Player } from '../../../session/playback/player.ts';
+import { questionAt } from '../../../session/view/explainer.ts';
+import { eventBudget } from '../../../sim/hunt/time-limit.ts';
+import type { Plan, System } from '../../../sim/index.ts';
+import { formatProblems, loadScenario } from '../../../sim/scenario/load.ts';
+import { explain } from '../../../sim/why/explain.ts';
+import { runToCompletion, type WhyQuestion } from '../../../sim/why/question.ts';
+
+const own = [kademlia, lock, ping, register] as unknown as System[];
+export const systems = new Map([...shipped, ...own.map((system) => [system.name, system] as const)]);
+
+export const LOCK = 'docs/examples/lock/lock.yaml';
+
+export function planIn(file: string, overrides: readonly string[] = []): Plan {
+  const loaded = loadScenario(readFileSync(file, 'utf8'), { file, systems, overrides });
+  if (!loaded.ok) throw new Error(formatProblems(loaded.problems));
+  return loaded.plan;
+}
+
+/** What `why` would explain. */
+export async function questionIn(plan: Plan, property?: string): Promise<WhyQuestion> {
+  const player = new Player(plan);
+  player.log.mute(true);
+  const turn = async () => {};
+  const marker = await (property
+    ? findFirstViolation(player, property, turn)
+    : findFirstFailure(player, turn).then(({ failed, any }) => failed ?? any));
+  if (marker === null) throw new Error('nothing goes wrong');
+  return questionAt(marker) as WhyQuestion;
+}
+
+export const explained = (plan: Plan, question: WhyQuestion, events = 1_000_000) =>
+  runToCompletion(explain(plan, question, eventBudget(events)));

@@ -1,0 +1,89 @@
+/** A real browser for the tests of the page. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
+import { vi } from 'vitest';
+import { type Files, siteFiles } from '../../../cli/site/site.ts';
+import { systems } from '../../../protocols/registry.ts';
+import { executablePath } from '../../../scripts/browser.ts';
+import { sim } from '../cli/fake-shell.ts';
+
+if (executablePath === undefined) {
+  console.warn('SKIPPED: the page in a browser. These tests need Chromium: apt-get install chromium');
+}
+
+let built: Promise<Files> | undefined;
+
+/** The files of the site, built once for all tests. */
+export function site(): Promise<Files> {
+  built ??= siteFiles(systems, null, (reason) => {
+    throw new Error(reason);
+  });
+  return built;
+}
+
+/** Writes a page by the command. @returns its file. */
+export async function written(source: string, folder: string): Promise<string> {
+  const file = join(folder, `${source.replaceAll(/\W+/g, '-')}.html`);
+  const env = { INIT_CWD: process.cwd() };
+  const { code, err } = await sim(['page', source, '--out', file, '--force'], { systems, env });
+  if (code !== 0) throw new Error(err);
+  return file;
+}
+
+/** A tab that opens one page after the other: a new one for each would take longer than many a test. */
+export interface Tab {
+  readonly page: Page;
+  /** What went wrong in the last page: errors, and requests that leave the machine. */
+  readonly problems: string[];
+}
+
+/** @param near requests that do not leave the machine. */
+export async function newTab(
+  browser: Browser,
+  options: BrowserContextOptions = {},
+  near = /^(file|data|blob):/,
+): Promise<Tab> {
+  const context = await browser.newContext({ viewport: { width: 1280, height: 800 }, ...options });
+  const page = await context.newPage();
+  const problems: string[] = [];
+  page.on('pageerror', ({ message }) => problems.push(message));
+  page.on('console', (message) => {
+    if (message.type() === 'error') problems.push(message.text());
+    // For `npm run defects`: which code of the page this test executes.
+    if (message.type() === 'debug') Reflect.get(globalThis, '$reached')?.(Number(message.text()));
+  });
+  page.on('dialog', (dialog) => {
+    problems.push(`a dialog: ${dialog.message()}`);
+    void dialog.dismiss();
+  });
+  page.on('request', (request) => {
+    if (!near.test(request.url())) problems.push(`a request to ${request.url()}`);
+  });
+  return { page, problems };
+}
+
+export async function open({ page, problems }: Tab, file: string): Promise<void> {
+  problems.length = 0;
+  await page.goto(pathToFileURL(file).href);
+  await page.locator('[data-fingerprint][aria-busy=false] #picture').waitFor();
+}
+
+/** Requests to a site that a test serves. */
+export const LOCAL = /^(data|blob|http:\/\/localhost:\d+\/)/;
+
+/** Waits until a click or a key has had its effect. */
+export const soon = (check: () => Promise<void>) => vi.waitFor(check, { timeout: 120_000, interval: 30 });
+
+export async function fingerprintOf(page: Page): Promise<string | null> {
+  return page.locator('[data-fingerprint]').getAttribute('data-fingerprint');
+}
+
+export async function eventOf(page: Page): Promise<number> {
+  return Number(await page.locator('[data-event]').getAttribute('data-event'));
+}
+
+export const pinned: Readonly<Record<string, { readonly events: number; readonly fingerprint: string }>> = JSON.parse(
+  readFileSync(new URL('../../e2e/scenarios/fingerprints.json', import.meta.url), 'utf8'),
+);
