@@ -20,7 +20,7 @@ export interface TestFile {
 export const QUICK_MS = 1_000;
 
 /** These patch or quote the text of sources, so they may fail for a change that has no effect. */
-const READS_SOURCES = /^test\/(repository|package)\//;
+const READS_SOURCES = /^test\/e2e\/(repository|package)\//;
 
 /** Stands for any block of a file. */
 const ANY = '*';

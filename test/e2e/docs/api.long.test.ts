@@ -17,7 +17,7 @@ beforeAll(() => {
 test.each(modules)('the reference of %s has everything that the module exports', async (name) => {
   const described = new Set([...pageOf(name).matchAll(/^## (\w+)/gm)].map(([, heading]) => heading));
   // `z` has its own documentation.
-  const exported = Object.keys(await import(`../../lib/${name}.ts`)).filter((each) => each !== 'z');
+  const exported = Object.keys(await import(`../../../lib/${name}.ts`)).filter((each) => each !== 'z');
   expect(exported.filter((each) => !described.has(each))).toEqual([]);
 });
 
