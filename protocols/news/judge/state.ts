@@ -18,7 +18,7 @@ export type Anomaly =
   | 'needless failure'
   | 'late fail-over';
 
-interface Occurrences {
+export interface Occurrences {
   readonly count: number;
   readonly message: string;
   readonly processes: readonly Address[];
