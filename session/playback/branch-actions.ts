@@ -64,6 +64,7 @@ function inject(context: SessionContext, action: Action, entry: Injection['entry
   }
 }
 
+/** Continues on the trunk or on a branch, by the id of its timeline. */
 export function switchTo({ driver, player, follower, feedback }: SessionContext, id: number): void {
   const target = player.timelines.find((timeline) => timeline.id === id);
   if (target === undefined || target === player.timeline) {
