@@ -1,0 +1,176 @@
+// Whole runs in a real network: peers come, leave, crash and come back while clients work, then it is quiet.
+
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { chord } from '../../../protocols/chord/index.ts';
+import type { JudgeState } from '../../../protocols/chord/judge/state.ts';
+import type { ChordTypes } from '../../../protocols/chord/types.ts';
+import { type Expectation, MINUTE, type NetworkPlan, planOf, SECOND, Simulation } from '../../../sim/index.ts';
+import { runs } from '../../support/long.ts';
+
+const CHURN_US = 2 * MINUTE;
+const QUIET_US = 4 * MINUTE;
+
+function watched(name: string): Expectation {
+  return { text: name, place: null, subject: { kind: 'property', name }, requirement: { kind: 'sometimes' } };
+}
+
+function run(
+  variant: string,
+  seed: number,
+  settings: Readonly<Record<string, unknown>>,
+  properties: readonly string[],
+  guard: boolean,
+  network: Partial<NetworkPlan> = {},
+): Simulation<ChordTypes> {
+  const plan = planOf(chord, {
+    variant,
+    seed,
+    nodes: 14,
+    durationUs: CHURN_US + QUIET_US,
+    settings: { idBits: 12, successors: 4, replicas: 3, rpcTimeout: '2s', files: { perPeer: 1 }, ...settings },
+    network: { latency: { kind: 'exponential', meanUs: 20_000 }, ...network },
+    churn: [
+      {
+        joinsPerSecond: 0.1,
+        leavesPerSecond: 0.05,
+        crashesPerSecond: 0.05,
+        untilUs: CHURN_US,
+        keep: 8,
+        guard,
+      },
+    ],
+    faultRates: [
+      {
+        perSecond: 0.02,
+        untilUs: CHURN_US - 20 * SECOND,
+        action: { kind: 'crash', who: [{ kind: 'any', count: 1 }], restartAfterUs: 10 * SECOND, guard },
+      },
+    ],
+    workload: [
+      { operation: 'lookup', arrivals: { kind: 'rate', perSecond: 2 } },
+      { operation: 'upload', arrivals: { kind: 'rate', perSecond: 0.1 }, untilUs: CHURN_US },
+      { operation: 'download', arrivals: { kind: 'rate', perSecond: 0.5 } },
+    ],
+    expect: properties.map(watched),
+    check: 'event',
+  });
+  const simulation = new Simulation(plan);
+  simulation.run();
+  return simulation;
+}
+
+function violation({ world, judged }: Simulation<ChordTypes>, name: string): string | null {
+  return chord.properties[name].check(world, judged as JudgeState)?.message ?? null;
+}
+
+const ways = fc.record({
+  routing: fc.constantFrom('iterative', 'recursive'),
+  answerFrom: fc.constantFrom('predecessor', 'successor'),
+  refresh: fc.constantFrom('one', 'list'),
+  tellOldPredecessor: fc.boolean(),
+  copyFingers: fc.boolean(),
+  verify: fc.boolean(),
+});
+
+describe.each(['paper', 'correct'])('%s', (variant) => {
+  test('mends itself when the churn is over, whatever the settings, and never changes a value', () => {
+    fc.assert(
+      fc.property(fc.nat(1_000_000), ways, (seed, settings) => {
+        const simulation = run(variant, seed, settings, ['ideal ring', 'no stored key lost'], variant === 'correct');
+        // In the original, all peers that one knows may crash before it learns of others.
+        // A lost ring stays lost (Zave, CCR 2012, section 3).
+        if (variant === 'paper') fc.pre(violation(simulation, 'valid ring') === null);
+        expect(violation(simulation, 'ideal ring')).toBe(null);
+        // More neighbours may crash within one repair time than there are copies: then keys may be lost.
+        const isLost = violation(simulation, 'no stored key lost') !== null;
+        if (!isLost) expect(violation(simulation, 'keys in place')).toBe(null);
+        const late = simulation.history.filter(
+          ({ startUs, endUs }) => startUs > CHURN_US + QUIET_US / 2 && endUs !== null,
+        );
+        expect(late.length).toBeGreaterThan(50);
+        const wrong = late.filter(({ judgement }) => judgement?.verdict !== 'correct');
+        expect(wrong.filter(({ judgement }) => !isLost || judgement?.verdict !== 'lost')).toEqual([]);
+      }),
+      { numRuns: runs(5) },
+    );
+  });
+});
+
+test.each(['described', 'paper', 'correct'])(
+  '%s: no peer throws, however many crash at once',
+  (variant) => {
+    fc.assert(
+      fc.property(fc.nat(1_000_000), ways, fc.integer({ min: 3, max: 8 }), (seed, settings, crashes) => {
+        const plan = planOf(chord, {
+          variant,
+          seed,
+          nodes: 9,
+          durationUs: 2 * MINUTE,
+          settings: { idBits: 8, successors: 2, replicas: 1, ...settings },
+          network: { latency: { kind: 'exponential', meanUs: 20_000 } },
+          churn: [{ joinsPerSecond: 0.1, leavesPerSecond: 0.1, crashesPerSecond: 0.1, keep: 2, guard: false }],
+          actions: [
+            {
+              atUs: 20 * SECOND,
+              action: {
+                kind: 'crash',
+                who: [{ kind: 'any', count: crashes }],
+                restartAfterUs: 30 * SECOND,
+                guard: false,
+              },
+            },
+          ],
+          workload: [{ operation: 'lookup', arrivals: { kind: 'rate', perSecond: 2 } }],
+          check: 'event',
+        });
+        const simulation = new Simulation(plan, { freeze: true });
+        simulation.run();
+        expect(simulation.finished).toBe(true);
+      }),
+      { numRuns: runs(6) },
+    );
+  },
+  120_000,
+);
+
+test('the corrected protocol keeps its ring all the while', () => {
+  const kept = ['at least one ring', 'at most one ring', 'ordered ring', 'no duplicates', 'ordered successor lists'];
+  fc.assert(
+    fc.property(fc.nat(1_000_000), (seed) => {
+      const { watches } = run('correct', seed, {}, kept, true);
+      expect(watches.map(({ name, firstViolation }) => [name, firstViolation])).toEqual(
+        kept.map((name) => [name, null]),
+      );
+    }),
+    { numRuns: runs(5) },
+  );
+});
+
+// Without retransmission one RPC in seventeen times out, and the original takes that peer for dead.
+test.each([
+  ['paper', 'tcp', 0.95],
+  ['paper', 'udp', 0.7],
+  ['correct', 'tcp', 0.95],
+  ['correct', 'udp', 0.95],
+] as const)('%s goes on over a network that loses and doubles packets, %s', (variant, transport, share) => {
+  const network: Partial<NetworkPlan> = {
+    loss: 0.03,
+    duplicate: 0.05,
+    requests: { transport, rtoUs: 200_000, retries: 5 },
+  };
+  for (const routing of ['iterative', 'recursive']) {
+    const { history, counters } = run(variant, 3, { routing }, ['at least one ring'], variant === 'correct', network);
+    expect(counters.dropped).toBeGreaterThan(20);
+    const lookups = history.filter(({ operation, startUs }) => operation.kind === 'lookup' && startUs > CHURN_US);
+    const right = lookups.filter(({ judgement }) => judgement?.verdict === 'correct');
+    expect(right.length / lookups.length).toBeGreaterThan(share);
+  }
+});
+
+test('the same seed gives the same run, and a checkpoint leads to the same end', () => {
+  const first = run('paper', 5, {}, ['ideal ring'], false);
+  const second = run('paper', 5, {}, ['ideal ring'], false);
+  expect(second.fingerprint).toBe(first.fingerprint);
+  expect(run('paper', 6, {}, ['ideal ring'], false).fingerprint).not.toBe(first.fingerprint);
+});

@@ -1,0 +1,109 @@
+// How the judge explains a wrong result. `-u` rewrites the text.
+
+import { describe, expect, test } from 'vitest';
+import { chord } from '../../../../protocols/chord/index.ts';
+import type { Operation, Outcome } from '../../../../protocols/chord/types.ts';
+import { SECOND } from '../../../../sim/index.ts';
+import { at, crash, operation } from '../../../support/protocols/runs.ts';
+import { type Case, whyInAll } from '../../../support/protocols/why.ts';
+import { DOWN, found, type Moment, NOW_US, recordOf, worldOf } from '../stub-world.ts';
+
+const IDS = [8, 20, 40, 63];
+const ALL_DOWN = { 8: DOWN, 20: DOWN, 40: DOWN, 63: DOWN };
+const lookup = (key: number): Operation => ({ kind: 'lookup', key });
+
+describe('the reason for a wrong answer', () => {
+  const CHECK = 'Peers check their successor every 5s.';
+  const reason = (outcome: Outcome | null, moment: Moment = {}) => {
+    const { world, judged } = worldOf(IDS, moment);
+    return chord.explain?.(recordOf(8, lookup(30), outcome), world, judged);
+  };
+
+  test('is null if the answer is right, or if there is no answer or no member', () => {
+    expect([reason(found(30, 40)), reason(null), reason(found(30, 40), { peers: ALL_DOWN })]).toEqual([
+      null,
+      null,
+      null,
+    ]);
+  });
+
+  test.each([
+    ['is down', DOWN],
+    ['has started again, and is still joining', { ...DOWN, status: 'up', phase: 'joining' } as const],
+  ])('is a peer that %s', (_what, peer) => {
+    expect(reason(found(30, 40, 63, 20), { peers: { 40: peer } })).toEqual({
+      sentences: ['40 stopped 2s before, and 20 had not noticed.', CHECK],
+      processes: [20, 40, 63],
+    });
+  });
+
+  test('is a peer that is still leaving', () => {
+    expect(reason(found(30, 63), { peers: { 40: { phase: 'leaving' } } })).toEqual({
+      sentences: ['40 was leaving, but not gone yet, and 8 already named the peer behind it.'],
+      processes: [8, 63, 40],
+    });
+  });
+
+  test('is a peer that was not known; it is new for a minute', () => {
+    const started = (agoUs: number) =>
+      reason(found(30, 63, 20), { peers: { 40: { startedAtUs: NOW_US - agoUs }, 63: { stoppedAtUs: 1 } } })?.sentences;
+    expect(started(60 * SECOND)).toEqual(['20 did not know 40, and named the peer behind it.', CHECK]);
+    expect(started(59 * SECOND)).toEqual([
+      '20 did not know 40 yet, and named the peer behind it.',
+      '40 started to join only 59s before.',
+      CHECK,
+    ]);
+  });
+
+  test('never calls a member of the first ring new', () => {
+    const sentences = [0, 1].map((startedAtUs) => {
+      const { world, judged } = worldOf(IDS, { peers: { 40: { startedAtUs } } });
+      return chord.explain?.(recordOf(8, lookup(30), found(30, 63)), { ...world, nowUs: SECOND }, judged)?.sentences
+        .length;
+    });
+    expect(sentences).toEqual([2, 3]);
+  });
+
+  test.each<[Moment, string]>([
+    [{ settings: { maintenance: { until: '100s' } } }, 'do not check their successor here'],
+    [{ settings: { stabilize: 'off' } }, 'do not check their successor here'],
+    [{ variant: 'described', settings: { ping: '2s' } }, 'check their successor every 2s'],
+    [{ settings: { stabilize: { uniform: ['1s', '3s'] } } }, 'check their successor every 1s to 3s'],
+    [{ settings: { stabilize: { exponential: '3s' } } }, 'check their successor at random times'],
+  ])('says how often peers check: %j', (moment, text) => {
+    expect(reason(found(30, 63), moment)?.sentences.at(-1)).toBe(`Peers ${text}.`);
+  });
+});
+
+/** Peer 10 is asked for the successor of 15. It believes in 20. */
+const asked = at(7 * SECOND, operation('lookup', '10', { key: 15 }));
+const crashes = at(6 * SECOND, crash('20'));
+const joins = at(6 * SECOND, { kind: 'join', arguments: { id: 18 }, count: 1 });
+const checkedAs = (settings: NonNullable<Case['settings']>, variant = 'paper'): Case => ({
+  variant,
+  settings,
+  actions: [crashes, asked],
+});
+
+const CASES: Readonly<Record<string, Case>> = {
+  'a peer has crashed': { actions: [crashes, asked] },
+  'a peer has just crashed': { actions: [at(7 * SECOND, crash('20')), asked] },
+  'a peer has just joined': { actions: [joins, asked] },
+  'another peer named the answer': {
+    actions: [at(6 * SECOND, crash('40')), at(7 * SECOND, operation('lookup', '10', { key: 35 }))],
+  },
+  'peers check at random times': checkedAs({ stabilize: { exponential: '1m' } }),
+  'peers check within a range of times': checkedAs({ stabilize: { uniform: ['15s', '45s'] } }),
+  'peers do not check': checkedAs({ stabilize: 'off' }),
+  'peers check no more': checkedAs({ maintenance: { until: '7s' } }),
+  'peers only ping': checkedAs({ ping: '20s', replicas: 1 }, 'described'),
+};
+
+test('the reasons have not changed', async () => {
+  const common = {
+    variant: 'paper',
+    durationUs: 8 * SECOND,
+    settings: { idBits: 6, ids: [10, 20, 30, 40], successors: 2, replicas: 2 },
+  };
+  await expect(whyInAll(chord, common, CASES)).toMatchFileSnapshot('testdata/explain.txt');
+});

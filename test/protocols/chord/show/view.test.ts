@@ -1,0 +1,281 @@
+// The picture as plain data.
+
+import { describe, expect, test } from 'vitest';
+import { chord } from '../../../../protocols/chord/index.ts';
+import type { JudgeState } from '../../../../protocols/chord/judge/state.ts';
+import { MESSAGES, type Message } from '../../../../protocols/chord/messages.ts';
+import type { ChordView } from '../../../../protocols/chord/show/view.ts';
+import type { Operation } from '../../../../protocols/chord/types.ts';
+import { type Observer, planOf, SECOND, Simulation } from '../../../../sim/index.ts';
+import { byAddress, messageText, type ViewFocus } from '../../../../sim/protocol.ts';
+import { checkRest } from '../../../support/rest.ts';
+import { file, p } from '../conversation.ts';
+import { Script } from '../script.ts';
+import { DOWN, found, type Moment, recordOf, worldOf } from '../stub-world.ts';
+
+const IDS = [1, 8, 14, 21, 32, 38, 42, 48, 51, 56];
+const ring = (settings: Readonly<Record<string, unknown>> = {}) =>
+  Script.still('paper', 6, IDS, { successors: 2, replicas: 2, ...settings });
+
+function pictureOf({ simulation }: Script, selected: number | null = null): ChordView {
+  return chord.view(simulation.world, simulation.judged as JudgeState, { selected });
+}
+
+const peerAt = (view: ChordView, id: number) => view.peers.find((peer) => peer.id === id);
+
+describe('the ring', () => {
+  test('has the peers by identifier, with pointers that are right', () => {
+    const view = pictureOf(ring());
+    expect(view).toMatchObject({ idBits: 6, ringSize: 64, members: 10, rings: 1, selected: null });
+    expect(view.peers.map(({ id }) => id)).toEqual(IDS);
+    for (const { successor, predecessor, onRing } of view.peers) {
+      expect([successor?.state, predecessor?.state, onRing]).toEqual(['right', 'right', true]);
+    }
+  });
+
+  test('shows a pointer at a dead peer as broken, and one past a live peer as stale', () => {
+    const script = ring();
+    script.fail(14);
+    script.join(26, 8);
+    const view = pictureOf(script);
+    expect(peerAt(view, 14)).toMatchObject({ status: 'down', successor: null, onRing: false });
+    expect(peerAt(view, 8)?.successor).toEqual({ id: 14, state: 'broken' });
+    expect(peerAt(view, 21)).toMatchObject({
+      successor: { id: 32, state: 'stale' },
+      predecessor: { id: 14, state: 'broken' },
+    });
+    expect(peerAt(view, 26)).toMatchObject({ phase: 'member', onRing: false, predecessor: null });
+  });
+
+  test('keeps those that crashed and leaves out those that left', () => {
+    const script = ring().leave(14);
+    script.fail(21);
+    expect(pictureOf(script).peers.map(({ id }) => id)).toEqual(IDS.filter((id) => id !== 14));
+  });
+
+  test('has the keys as dots on the arc of the peer in charge', () => {
+    const view = pictureOf(ring().at(1, 'upload', { file: 'K24', key: 24 }));
+    expect(peerAt(view, 32)).toMatchObject({ keys: [24], files: 1 });
+    expect(peerAt(view, 38), 'a copy is no dot').toMatchObject({ keys: [], files: 1 });
+  });
+});
+
+describe.each(['iterative', 'recursive'])('lookups in flight, %s', (routing) => {
+  test('are shown hop by hop', () => {
+    const script = ring({ routing });
+    const { simulation } = script;
+    const action = {
+      kind: 'operation',
+      name: 'lookup',
+      node: [{ kind: 'name', name: '8' }],
+      arguments: { key: 54 },
+    } as const;
+    simulation.inject(action, 'lookup');
+    const paths: (readonly number[])[] = [];
+    const begun = simulation.events;
+    while (script.simulation.world.pending().length > 0) {
+      for (const { operation, key, path, isMaintenance } of pictureOf(script).lookups) {
+        expect([operation, key, isMaintenance]).toEqual([simulation.world.pending()[0].id, 54, false]);
+        if (paths.at(-1)?.length !== path.length) paths.push(path);
+      }
+      simulation.step();
+      checkRest(simulation, begun);
+    }
+    expect(paths).toEqual([
+      [8, 42],
+      [8, 42, 51],
+    ]);
+  });
+});
+
+describe('the selected peer', () => {
+  test('has its finger table, its list and its files', () => {
+    const script = ring().at(8, 'upload', { file: 'K7', key: 7 });
+    const { selected } = pictureOf(script, script.process(8).address);
+    expect(selected).toMatchObject({ name: '8', id: 8, predecessor: { id: 1, state: 'right' }, shared: ['K7'] });
+    expect(selected?.successors.map(({ id }) => id)).toEqual([14, 21]);
+    expect(selected?.fingers.map(({ start, to }) => [start, to?.id])).toEqual([
+      [9, 14],
+      [10, 14],
+      [12, 14],
+      [16, 21],
+      [24, 32],
+      [40, 42],
+    ]);
+    expect(selected?.files).toEqual([{ name: 'K7', key: 7, bytes: 1_000_000, own: true }]);
+  });
+
+  test('marks what is not as it should be', () => {
+    const script = ring();
+    script.fail(14);
+    script.fail(21);
+    const { selected } = pictureOf(script, script.process(8).address);
+    expect(selected?.successors).toEqual([
+      { id: 14, state: 'broken' },
+      { id: 21, state: 'broken' },
+    ]);
+    expect(selected?.fingers[5].to).toEqual({ id: 42, state: 'right' });
+    expect(selected?.fingers[3].to).toEqual({ id: 21, state: 'broken' });
+  });
+
+  test('may be one that is down', () => {
+    const script = ring();
+    script.fail(8);
+    expect(pictureOf(script, script.process(8).address).selected).toMatchObject({ id: 8 });
+  });
+});
+
+test('is JSON as it stands', () => {
+  const view = pictureOf(ring({ files: { perPeer: 1 } }), 0);
+  expect(JSON.parse(JSON.stringify(view))).toEqual(view);
+});
+
+describe.each(['described', 'paper', 'correct'])('texts, %s', (variant) => {
+  test('everything that is said, set, noted and answered has a line', () => {
+    const lines = new Map<string, string>();
+    const keep = (what: string, kind: string, line: string | undefined) => lines.set(`${what} ${kind}`, line ?? '');
+    const observer: Observer = {
+      effect(_process, { kind, value }) {
+        if (value === null) return;
+        const { kind: named } = value as { readonly kind: string };
+        if (kind === 'send' || kind === 'request' || kind === 'reply') {
+          keep('message', named, messageText(MESSAGES, value as never, byAddress));
+        } else if (kind === 'setTimer') {
+          keep('timer', named, chord.describe?.timer?.(value as never));
+        } else if (kind === 'note') {
+          keep('note', named, chord.describe?.note?.(value as never));
+        }
+      },
+      ended({ operation, outcome }) {
+        keep('operation', operation.kind, chord.describe?.operation?.(operation as never));
+        if (outcome !== null) keep('outcome', outcome.kind, chord.describe?.outcome?.(outcome as never));
+      },
+    };
+    const plan = planOf(chord, {
+      variant,
+      nodes: 12,
+      settings: {
+        idBits: 12,
+        successors: 3,
+        start: 'staggered',
+        joinEvery: '1s',
+        files: { perPeer: 2 },
+        bandwidth: '10Mbit/s',
+        tellOldPredecessor: true,
+        routing: variant === 'paper' ? 'recursive' : 'iterative',
+      },
+      durationUs: 200 * SECOND,
+      churn: [{ crashesPerSecond: 0.03, leavesPerSecond: 0.03, joinsPerSecond: 0.05, fromUs: 30 * SECOND, keep: 5 }],
+      workload: ['lookup', 'upload', 'download', 'fingerTable', 'info', 'files'].map((operation) => ({
+        operation,
+        arrivals: { kind: 'rate', perSecond: 1 },
+        fromUs: 20 * SECOND,
+      })),
+    });
+    new Simulation(plan, { observer }).run();
+    expect(lines.size).toBeGreaterThan(35);
+    for (const [what, line] of lines) {
+      expect(line, what).not.toBe('');
+      expect(line, what).not.toMatch(/undefined|NaN|\[object/);
+    }
+  });
+});
+
+const GIVEN_IDS = [0, 16, 17, 32, 48];
+const LOOKUP: Operation = { kind: 'lookup', key: 40 };
+const upTo = (count: number) => Array.from({ length: count }, (_, i) => i);
+
+function viewOf(moment: Moment, focus: Partial<ViewFocus> = {}, ids = GIVEN_IDS) {
+  const { world, judged } = worldOf(ids, moment);
+  return chord.view(world, judged, { selected: null, ...focus });
+}
+
+describe('a view', () => {
+  test('has at most 32 keys on an arc', () => {
+    expect(viewOf({ placed: upTo(40) }, {}, [63]).peers[0]).toMatchObject({ keys: upTo(32), files: 40 });
+  });
+
+  test('knows the operation that each lookup on its way serves', () => {
+    const hop = (kind: 'nextHop' | 'nextFingerHop', key: number): Message => ({
+      kind,
+      key,
+      avoid: [],
+      dead: -1,
+      initiator: p(0),
+      trail: { peer: p(16), before: null },
+    });
+    const find = (kind: 'findSuccessor' | 'findFinger', key: number): Message => ({
+      kind,
+      key,
+      initiator: p(0),
+      lookup: 0,
+      hops: 1,
+      predecessor: null,
+      trail: null,
+    });
+    const operations: Operation[] = [
+      { kind: 'info' },
+      { kind: 'upload', file: file(42) },
+      { kind: 'download', key: 41, name: 'f41' },
+      LOOKUP,
+    ];
+    const pending = [
+      recordOf(16, LOOKUP),
+      ...operations.map((operation, i) => recordOf(0, operation, null, null, i + 1)),
+    ];
+    const messages = [
+      hop('nextHop', 40),
+      find('findSuccessor', 41),
+      hop('nextHop', 42),
+      hop('nextHop', 43),
+      hop('nextFingerHop', 40),
+      find('findFinger', 40),
+      { kind: 'ping' } as const,
+    ];
+    expect(viewOf({ pending, flying: messages.map((message) => [0, 32, message]) }).lookups).toEqual([
+      { operation: 4, key: 40, path: [0, 16, 32], isMaintenance: false },
+      { operation: 3, key: 41, path: [0, 32], isMaintenance: false },
+      { operation: 2, key: 42, path: [0, 16, 32], isMaintenance: false },
+      { operation: null, key: 43, path: [0, 16, 32], isMaintenance: false },
+      { operation: null, key: 40, path: [0, 16, 32], isMaintenance: true },
+      { operation: null, key: 40, path: [0, 32], isMaintenance: true },
+    ]);
+  });
+
+  test('follows an operation by its messages, and then by its route', () => {
+    const legs = (
+      [
+        [16, 'nextHop'],
+        [16, 'nextHop'],
+        [17, 'ping'],
+        [32, 'findSuccessor'],
+      ] as const
+    ).map(([to, message]) => ({ from: 0, to, message, kind: 'request' as const, subject: null }));
+    const followed = [
+      recordOf(0, { kind: 'upload', file: file(40) }),
+      recordOf(0, LOOKUP, found(40, 48, 17), 'correct'),
+      recordOf(0, { kind: 'info' }),
+    ];
+    expect(followed.map((one) => viewOf({}, { followed: one, legs }).followed)).toEqual([
+      { key: 40, way: [0, 16, 32], verdict: null },
+      { key: 40, way: [0, 17, 48], verdict: 'correct' },
+      null,
+    ]);
+  });
+});
+
+test('a member without a list has no arc to a successor', () => {
+  const { world, judged } = worldOf([0, 16], { peers: { 0: { list: [] } } });
+  expect(chord.view(world, judged, { selected: null }).peers.map(({ successor }) => successor)).toEqual([
+    null,
+    { id: 0, state: 'right' },
+  ]);
+});
+
+test('the only member is the right successor of a peer that has crashed', () => {
+  const { world, judged } = worldOf([0, 16], { peers: { 0: DOWN } });
+  expect(chord.view(world, judged, { selected: 0 }).selected?.successors).toEqual([
+    { id: 16, state: 'right' },
+    { id: 0, state: 'broken' },
+  ]);
+});

@@ -1,0 +1,107 @@
+// What a judge remembers, against a list of all that happened.
+
+import { fc, test as property } from '@fast-check/vitest';
+import { describe, expect, test } from 'vitest';
+import { addDuration, meanUs, NO_DURATIONS } from '../../../protocols/common/durations.ts';
+import type { Item } from '../../../protocols/common/holder-index.ts';
+import {
+  EMPTY_TIMELINE,
+  everServed,
+  findPresentSince,
+  findServingSince,
+  type HolderStatus,
+  recordServed,
+  setServing,
+  type Timeline,
+  updateHolder,
+} from '../../../protocols/common/timeline.ts';
+
+const event = fc.record({
+  key: fc.constantFrom('a', 'b'),
+  holder: fc.integer({ min: 0, max: 3 }),
+  serves: fc.boolean(),
+});
+
+describe('a timeline', () => {
+  property.prop([fc.array(event, { maxLength: 40 }), fc.constantFrom('a', 'b'), fc.integer({ min: 0, max: 40 })])(
+    'knows whether a holder has served a key all the time since an instant',
+    (events, key, sinceUs) => {
+      let timeline: Timeline = EMPTY_TIMELINE;
+      events.forEach((one, i) => {
+        timeline = setServing(timeline, one.key, one.holder, one.serves, i);
+      });
+      // The obvious way: replay everything, and keep the holders that served at the instant and were never interrupted.
+      const serves = (holder: number, until: number) =>
+        events.slice(0, until).findLast((one) => one.key === key && one.holder === holder)?.serves === true;
+      const through = [0, 1, 2, 3].filter((holder) => {
+        for (let i = Math.min(sinceUs + 1, events.length); i <= events.length; i++)
+          if (!serves(holder, i)) return false;
+        return true;
+      });
+      const found = findServingSince(timeline, key, sinceUs);
+      expect(found !== null).toBe(through.length > 0);
+      if (found !== null) expect(through).toContain(found);
+    },
+  );
+
+  test('never forgets what a place has served', () => {
+    const timeline = recordServed(recordServed(EMPTY_TIMELINE, 'here', 'a'), 'here', 'b');
+    expect([everServed(timeline, 'here', 'a'), everServed(timeline, 'here', 'c')]).toEqual([true, false]);
+    expect(everServed(timeline, 'there', 'a')).toBe(false);
+    expect(recordServed(timeline, 'here', 'a')).toBe(timeline);
+  });
+});
+
+property.prop([fc.array(fc.integer({ min: 0, max: 1_000_000 }), { minLength: 1 })])('a tally sums up', (values) => {
+  const tally = values.reduce(addDuration, NO_DURATIONS);
+  expect(tally).toEqual({
+    count: values.length,
+    sumUs: values.reduce((sum, one) => sum + one, 0),
+    minUs: Math.min(...values),
+    maxUs: Math.max(...values),
+  });
+  expect(meanUs(tally)).toBe(tally.sumUs / values.length);
+  expect(meanUs(NO_DURATIONS)).toBe(0);
+});
+
+const items = (keys: string): readonly Item[] => [...keys].map((key) => ({ key }));
+
+describe('a holder', () => {
+  const live = (has: string, registeredNow = ''): HolderStatus => ({
+    isLive: true,
+    has: items(has),
+    registeredNow: items(registeredNow),
+  });
+  const dead = (has: string): HolderStatus => ({ isLive: false, has: items(has) });
+
+  test.each<[string, HolderStatus[], number, string, string]>([
+    ['has files before it serves them', [live('ab')], 0, '', 'ab'],
+    ['serves what it has and has registered', [live('ab'), live('ab', 'ac')], 1, 'a', 'ab'],
+    ['did not serve it before', [live('ab'), live('ab', 'a')], 0, '', 'ab'],
+    ['stops serving what it loses', [live('ab', 'ab'), live('b')], 1, 'b', 'b'],
+    ['must register a file that it gets back', [live('a', 'a'), live(''), live('a')], 2, '', 'a'],
+    ['has nothing while it is dead', [live('a', 'a'), dead('a')], 1, '', ''],
+    ['serves again when it is back', [live('a', 'a'), dead('a'), live('a')], 2, 'a', 'a'],
+    ['but with a break', [live('a', 'a'), dead('a'), live('a')], 1, '', ''],
+  ])('%s', (_what, history, sinceUs, served, present) => {
+    const timeline = history.reduce((before, status, us) => updateHolder(before, 1, status, us), EMPTY_TIMELINE);
+    const keys = (holderSince: typeof findServingSince) =>
+      [...'abc'].filter((key) => holderSince(timeline, key, sinceUs) === 1).join('');
+    expect([keys(findServingSince), keys(findPresentSince)]).toEqual([served, present]);
+  });
+
+  test('that goes on serving changes nothing, and one that stops leaves nothing behind', () => {
+    const timeline = setServing(EMPTY_TIMELINE, 'a', 1, true, 0);
+    expect(setServing(timeline, 'a', 1, true, 5)).toBe(timeline);
+    expect(setServing(timeline, 'a', 1, false, 5)).toEqual(EMPTY_TIMELINE);
+  });
+});
+
+test('a holder that registers the same items again leaves the registered ones as they are', () => {
+  const has = [{ key: 'a' }, { key: 'b' }];
+  const status = { isLive: true, has, registeredNow: has };
+  const first = updateHolder(EMPTY_TIMELINE, 1, status, 0);
+  const second = updateHolder(first, 1, status, 5);
+  expect(second.registered).toBe(first.registered);
+  expect(second.serving).toBe(first.serving);
+});

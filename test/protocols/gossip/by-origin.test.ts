@@ -1,0 +1,45 @@
+import { fc, test as property } from '@fast-check/vitest';
+import { expect, test } from 'vitest';
+import { find, put, retain, without } from '../../../protocols/gossip/by-origin.ts';
+import { deepFreeze } from '../../../sim/engine/processes/freeze.ts';
+
+const operation = fc.oneof(
+  fc.record({ kind: fc.constant('put' as const), origin: fc.nat(8), value: fc.nat() }),
+  fc.record({ kind: fc.constant('without' as const), origin: fc.nat(8) }),
+  fc.record({ kind: fc.constant('keep' as const), origin: fc.nat(8) }),
+);
+
+property.prop([fc.array(operation, { maxLength: 40 })])('a table by origin is a sorted map', (operations) => {
+  interface Row {
+    readonly origin: number;
+    readonly value: number;
+  }
+  let table: readonly Row[] = [];
+  const model = new Map<number, Row>();
+  for (const one of operations) {
+    const before = deepFreeze(table);
+    if (one.kind === 'put') {
+      const row = { origin: one.origin, value: one.value };
+      table = put(table, row);
+      model.set(one.origin, row);
+    } else if (one.kind === 'without') {
+      table = without(table, one.origin);
+      if (!model.delete(one.origin)) expect(table).toBe(before);
+    } else {
+      table = retain(table, ({ origin }) => origin < one.origin);
+      for (const origin of [...model.keys()]) if (origin >= one.origin) model.delete(origin);
+      if (table.length === before.length) expect(table).toBe(before);
+    }
+    expect(table).toEqual([...model.values()].sort((a, b) => a.origin - b.origin));
+    for (let origin = 0; origin <= 8; origin++) expect(find(table, origin)).toBe(model.get(origin));
+  }
+});
+
+test('tables that have not changed stay the same object', () => {
+  const one = [{ origin: 1 }];
+  expect([without(one, 0), without(one, 2), retain(one, () => true)].map((table) => table === one)).toEqual([
+    true,
+    true,
+    true,
+  ]);
+});

@@ -1,0 +1,187 @@
+// How the judge explains wrong results and violated properties. `-u` rewrites the texts.
+
+import { describe, expect, test } from 'vitest';
+import { gossip } from '../../../../protocols/gossip/index.ts';
+import { explainKnowledge } from '../../../../protocols/gossip/judge/explain.ts';
+import { carriedIn, type GossipMessage } from '../../../../protocols/gossip/messages.ts';
+import type { GossipOperation, GossipOutcome } from '../../../../protocols/gossip/types.ts';
+import { MILLISECOND, SECOND } from '../../../../sim/index.ts';
+import { recordOf } from '../../../support/protocols/news/stub-world.ts';
+import { at, crash, named, operation, partition } from '../../../support/protocols/runs.ts';
+import { type Case, whyInAll } from '../../../support/protocols/why.ts';
+import { JudgeFixture } from '../judge-fixture.ts';
+
+const WHO_HAS: GossipOperation = { kind: 'whoHas', file: 'a' };
+const WHO_IS_THERE: GossipOperation = { kind: 'whoIsThere' };
+const source = (origin: number, version = 0) => ({ origin, incarnation: 0, version, ageUs: null });
+const holders = (...all: ReturnType<typeof source>[]): GossipOutcome => ({ kind: 'holders', holders: all });
+const members = (...origins: number[]): GossipOutcome => ({
+  kind: 'members',
+  members: origins.map((origin) => ({ origin, incarnation: 0, version: 0, files: [] })),
+});
+
+describe('the reason', () => {
+  const EVERY = 'Peers read their folders every 30s.';
+  const said = (fixture: JudgeFixture, holder = 1) => explainKnowledge(holder, 0, fixture.world)?.sentences;
+
+  test('for what a peer knows of a dead one says when it last heard of it', () => {
+    const fixture = new JudgeFixture().publish(0).at(2).tell(0, 1).at(5).stop(0).at(9);
+    expect([said(fixture), said(fixture, 2)]).toEqual([
+      ['n0 stopped 4s before, and could not say so.', 'n1 last got its folder 7s before.'],
+      ['n0 stopped 4s before, and could not say so.'],
+    ]);
+  });
+
+  test('for a live one goes from the first version to the folder that is not published', () => {
+    const fixture = new JudgeFixture();
+    expect(said(fixture)).toEqual(['n0 had not read its folder yet, so no peer could know its files.', EVERY]);
+    expect(said(fixture.publish(0).at(1))).toEqual(['n1 had nothing of n0, which made version 0 1s before.']);
+    expect([said(fixture.tell(0, 1)), said(fixture, 0)]).toEqual([undefined, undefined]);
+    const unread = ['n0 had not published its latest files yet.', EVERY];
+    fixture.patch(0, { folder: ['a'] });
+    expect([said(fixture), said(fixture, 0)]).toEqual([unread, unread]);
+    fixture.publish(0).patch(0, { folder: [] }).world.isConnected = false;
+    expect(said(fixture)).toEqual([
+      'n1 still had version 0 of n0, which made version 1 just before.',
+      'The network did not connect n0 and n1.',
+      ...unread,
+    ]);
+    expect(said(fixture.tell(0, 1).at(3).restart(0).publish(0).at(5))).toEqual([
+      'n0 restarted 2s before.',
+      'n1 still has version 1 from before, so it takes version 0 for an old one.',
+    ]);
+  });
+
+  test('is about the first peer that an answer has wrong', () => {
+    const fixture = new JudgeFixture({ publishers: 3 }, { nodes: 4 }).publish(0, ['a']).publish(1).publish(2, ['a']);
+    const about = (operation: GossipOperation, outcome: GossipOutcome) =>
+      gossip.explain?.(recordOf(0, operation, outcome), fixture.world, fixture.judged)?.processes;
+    expect(about(WHO_HAS, holders(source(0)))).toEqual([0, 2]);
+    expect(about(WHO_HAS, holders(source(0), source(1)))).toEqual([0, 1]);
+    expect(about(WHO_IS_THERE, members(0, 1))).toEqual([0, 2]);
+    expect(about({ kind: 'filesOf', origin: 1, quorum: 2 }, { kind: 'noQuorum' })).toEqual([0, 1]);
+    expect([
+      about(WHO_HAS, holders(source(0), source(2))),
+      about(WHO_IS_THERE, members(0, 1, 2)),
+      about({ kind: 'publish', quorum: 2 }, { kind: 'noQuorum' }),
+    ]).toEqual([undefined, undefined, undefined]);
+    fixture.stop(1);
+    expect(about(WHO_IS_THERE, members(0, 1, 2))).toEqual([0, 1]);
+  });
+
+  test('of a property is that of its holder and origin, and there is none while it holds', () => {
+    const fixture = new JudgeFixture();
+    const explain = () => gossip.properties['all up to date'].explain?.(fixture.world, fixture.judged);
+    expect(explain()).toBeNull();
+    fixture.publish(2).tell(2, 0);
+    expect(explain()).toMatchObject({ sentences: [expect.stringMatching(/^n1 had nothing of n2/)], processes: [1, 2] });
+  });
+
+  test('includes each message that would have brought the metadata to the holder', () => {
+    const fixture = new JudgeFixture().publish(0).publish(2);
+    const [wanted, other] = [0, 2].map((peer) => ({ metadata: fixture.stateOf(peer).own, ageUs: null }));
+    const matters = (message: GossipMessage, to = 1) =>
+      explainKnowledge(1, 0, fixture.world)?.matters?.(message, 2, to);
+    const bringing: GossipMessage[] = [
+      { kind: 'metadata', carried: wanted },
+      { kind: 'entries', carried: [other, wanted] },
+      { kind: 'rumors', carried: [wanted], pull: false },
+    ];
+    expect(bringing.map((message) => matters(message))).toEqual([true, true, true]);
+    expect([matters(bringing[0], 2), matters({ kind: 'metadata', carried: other })]).toEqual([false, false]);
+    expect(carriedIn({ kind: 'pull' })).toEqual([]);
+  });
+
+  test('for each flaw has a sentence, and names verdicts and properties that exist', async () => {
+    const known = [...Object.keys(gossip.judge.verdicts), ...Object.keys(gossip.properties)];
+    const flaws = Object.entries(gossip.flaws ?? {});
+    expect(flaws.flatMap(([, { breaks }]) => breaks).filter((name) => !known.includes(name))).toEqual([]);
+    const lines = [
+      ...flaws.map(([trait, { sentence, breaks }]) => `${trait}: ${sentence}\n  ${breaks.join('; ')}\n`),
+      ...(gossip.corrections ?? []).map(({ since, what }) => `since ${since}: ${what}\n`),
+    ];
+    await expect(lines.join('')).toMatchFileSnapshot('testdata/flaw-sentences.txt');
+  });
+});
+
+const asks = (seconds: number, name: string, args: Readonly<Record<string, unknown>> = {}, node = 'n0') =>
+  at(seconds * SECOND, operation(name, node, args));
+const whoHas = (seconds: number) => asks(seconds, 'whoHas', { file: 'new' });
+const filesOf = (seconds: number) => asks(seconds, 'filesOf', { peer: 'n1' });
+const adds = (seconds: number) => asks(seconds, 'addFile', { file: 'new' }, 'n1');
+const removes = (seconds: number) => asks(seconds, 'removeFile', { file: 'new' }, 'n1');
+const away = (seconds: number, forUs: number) => at(seconds * SECOND, partition(named('n1'), forUs));
+const restart = at(9 * SECOND, crash('n1', SECOND));
+
+const CASES: Readonly<Record<string, Case>> = {
+  'nothing is published': { actions: [filesOf(0.1), asks(0.1, 'whoIsThere')] },
+  'a file is not published yet': { actions: [adds(9), whoHas(9.1), filesOf(9.1)] },
+  'a file is published as if it were there': { actions: [adds(6), removes(12), whoHas(12.1)] },
+  'the news is on its way': {
+    actions: [adds(6), whoHas(10.3), whoHas(11.3)],
+    network: { latency: { kind: 'constant', us: 400 * MILLISECOND } },
+  },
+  'the network does not connect the two': {
+    actions: [adds(6), away(7, 8 * SECOND), whoHas(12)],
+    properties: ['all up to date'],
+  },
+  'the data is too old': { actions: [away(5, 12 * SECOND), filesOf(16)], durationUs: 17 * SECOND },
+  'a peer is suspected': {
+    actions: [away(5, 12 * SECOND), asks(14, 'whoIsThere')],
+    durationUs: 15 * SECOND,
+    properties: ['no false suspicion'],
+  },
+  'a peer has old data of a live one': {
+    variant: 'described',
+    actions: [away(4, 12 * SECOND)],
+    settings: { t1: '2s', expiry: '5s', t4: '1s', maxAge: '4s' },
+    properties: ['no zombie', 'no stale names'],
+  },
+  'a peer publishes too seldom': {
+    variant: 'described',
+    settings: { t1: '9s', expiry: '2s', t4: '1s' },
+    properties: ['no zombie'],
+  },
+  'a peer has crashed': { actions: [at(9 * SECOND, crash('n1')), asks(10, 'whoIsThere')] },
+  'a peer has left': {
+    actions: [at(9 * SECOND, { kind: 'leave', who: named('n1'), guard: false }), asks(10, 'whoIsThere')],
+  },
+  'a peer has crashed, and nothing is forgotten': {
+    actions: [at(9 * SECOND, crash('n1')), asks(10, 'whoIsThere')],
+    settings: { expiry: 'never' },
+  },
+  'a peer has crashed, and the others keep it alive': {
+    variant: 'described',
+    actions: [at(5 * SECOND, crash('n1'))],
+    settings: { t1: '1s', expiry: '2s', t4: '500ms', slack: '2s' },
+    properties: ['no zombie'],
+  },
+  'a peer has restarted, and the others ignore it': {
+    variant: 'described',
+    actions: [restart, asks(10.1, 'addFile', { file: 'new' }, 'n1'), filesOf(16), asks(19, 'whoIsThere')],
+    settings: { t1: '1s', expiry: 'never' },
+    durationUs: 20 * SECOND,
+    properties: ['restarts heard', 'no false suspicion'],
+  },
+  'expired data comes back': {
+    variant: 'described',
+    actions: [at(4 * SECOND, crash('n1'))],
+    settings: { expiry: '4s', t4: '3s' },
+    durationUs: 15 * SECOND,
+    properties: ['no flicker'],
+  },
+};
+
+test('the reasons have not changed', async () => {
+  const common = {
+    variant: 'hardened',
+    nodes: 5,
+    durationUs: 13 * SECOND,
+    network: { latency: { kind: 'constant', us: 50 * MILLISECOND } },
+    settings: {
+      ...{ t1: '5s', t2: '1s', t3: '1s', t4: '5s', expiry: '30s' },
+      ...{ maxAge: '10s', suspicion: '8s', slack: '1s', files: 1 },
+    },
+  } as const;
+  await expect(whyInAll(gossip, common, CASES)).toMatchFileSnapshot('testdata/explain.txt');
+});

@@ -1,0 +1,64 @@
+import { fc, test as property } from '@fast-check/vitest';
+import { expect, test } from 'vitest';
+import {
+  append,
+  at,
+  EMPTY_SEQUENCE,
+  last,
+  replace,
+  type Sequence,
+  toArray,
+} from '../../../../protocols/gossip/judge/sequence.ts';
+import { deepFreeze } from '../../../../sim/engine/processes/freeze.ts';
+
+const growth = fc.oneof(
+  {
+    weight: 5,
+    arbitrary: fc.record({ kind: fc.constant('append' as const), times: fc.integer({ min: 1, max: 400 }) }),
+  },
+  {
+    weight: 3,
+    arbitrary: fc.record({
+      kind: fc.constant('replace' as const),
+      where: fc.double({ min: 0, max: 0.999, noNaN: true }),
+    }),
+  },
+);
+
+property.prop([fc.array(growth, { maxLength: 8 })])(
+  'a sequence is a list that shares what did not change',
+  (growths) => {
+    let sequence: Sequence<number> = EMPTY_SEQUENCE;
+    let model: readonly number[] = [];
+    let next = 0;
+    for (const one of growths) {
+      const before = deepFreeze(sequence);
+      const copy = model;
+      if (one.kind === 'append') {
+        for (let i = 0; i < one.times; i++) {
+          sequence = append(sequence, next);
+          model = [...model, next++];
+        }
+      } else if (model.length > 0) {
+        const index = Math.floor(one.where * model.length);
+        sequence = replace(sequence, index, -1);
+        model = model.with(index, -1);
+      }
+      expect(toArray(sequence)).toEqual(model);
+      expect(last(sequence)).toBe(model.at(-1));
+      expect(toArray(before)).toEqual(copy);
+    }
+  },
+);
+
+test('a sequence of many elements keeps them all, and its earlier versions', () => {
+  const all: Sequence<number>[] = [EMPTY_SEQUENCE];
+  for (let i = 0; i < 1025; i++) all.push(append(all[i], i));
+  expect(toArray(all[1025])).toEqual([...Array(1025).keys()]);
+  expect([last(all[0]), last(all[33]), at(replace(all[1025], 40, -1), 40), at(all[1025], 40)]).toEqual([
+    undefined,
+    32,
+    -1,
+    40,
+  ]);
+});

@@ -1,0 +1,82 @@
+import { fc, test as property } from '@fast-check/vitest';
+import { describe, expect, test } from 'vitest';
+import { drawOtherPeer, drawOtherPeers } from '../../../protocols/gossip/partners.ts';
+import type { Random } from '../../../sim/index.ts';
+import { NO_PROCESS } from '../../../sim/protocol.ts';
+import { Stream } from '../../../sim/random/stream.ts';
+import { FIRST } from '../../support/protocols/news/harness.ts';
+import { configOf, contextOf } from './context.ts';
+
+describe('partners', () => {
+  const config = configOf({ nodes: 5 });
+
+  test('are drawn evenly from all others, never the peer itself or the excluded one', () => {
+    const random = new Stream(7);
+    for (const except of [NO_PROCESS, 0, 2, 4]) {
+      const ctx = contextOf(config, 2, 0, random);
+      const counts = [0, 0, 0, 0, 0];
+      const draws = 4000;
+      for (let i = 0; i < draws; i++) counts[drawOtherPeer(ctx, except)]++;
+      const eligible = [0, 1, 3, 4].filter((address) => address !== except);
+      for (const address of [0, 1, 2, 3, 4]) {
+        const share = counts[address] / draws;
+        if (eligible.includes(address)) expect(share).toBeCloseTo(1 / eligible.length, 1);
+        else expect(share).toBe(0);
+      }
+    }
+  });
+
+  test('a peer that is not in the file draws from all peers in it', () => {
+    const ctx = contextOf(config, 9, 0, new Stream(7));
+    for (let i = 0; i < 50; i++) expect(drawOtherPeer(ctx)).toBeLessThan(5);
+  });
+
+  test('with two peers there is one partner, and none if it is excluded', () => {
+    const ctx = contextOf(configOf({ nodes: 2 }), 1, 0, new Stream(7));
+    expect(drawOtherPeer(ctx)).toBe(0);
+    expect(drawOtherPeer(ctx, 0)).toBe(NO_PROCESS);
+    expect(drawOtherPeers(ctx, 3)).toEqual([0]);
+    expect(drawOtherPeers(ctx, 1, 0)).toEqual([]);
+  });
+
+  property.prop([fc.nat(9), fc.integer({ min: -1, max: 9 }), fc.integer({ min: 1, max: 12 }), fc.nat()])(
+    'several are different ones',
+    (self, except, count, seed) => {
+      const ctx = contextOf(configOf({ nodes: 10 }), self, 0, new Stream(seed));
+      const drawn = drawOtherPeers(ctx, count, except);
+      const eligible = 10 - 1 - (except >= 0 && except !== self ? 1 : 0);
+      expect(drawn).toHaveLength(Math.min(count, eligible));
+      expect(new Set(drawn).size).toBe(drawn.length);
+      expect(drawn).not.toContain(self);
+      expect(drawn).not.toContain(except);
+    },
+  );
+});
+
+/** Draws these numbers, and notes the ranges that were asked for. */
+function drawing(...numbers: number[]): Random & { readonly ranges: number[] } {
+  const ranges: number[] = [];
+  return { ...FIRST, ranges, int: (count) => numbers[ranges.push(count) - 1] ?? 0 };
+}
+
+describe('partners, with given draws', () => {
+  const contextAt = (self: number, nodes: number, random: Random) => contextOf(configOf({ nodes }), self, 0, random);
+
+  test.each([
+    [2, NO_PROCESS, [0, 1, 3, 4]],
+    [2, 2, [0, 1, 3, 4]],
+    [2, 0, [1, 3, 4]],
+    [0, 4, [1, 2, 3]],
+    [2, 5, [0, 1, 3, 4]],
+    [5, NO_PROCESS, [0, 1, 2, 3, 4]],
+  ])('of peer %i among five, without %i, are %j', (self, except, partners) => {
+    const random = drawing(...partners.keys());
+    expect(partners.map(() => drawOtherPeer(contextAt(self, 5, random), except))).toEqual(partners);
+    expect(new Set(random.ranges)).toEqual(new Set([partners.length]));
+  });
+
+  test('need no draw if only one is left', () => {
+    const random = drawing();
+    expect([drawOtherPeer(contextAt(0, 3, random), 1), random.ranges]).toEqual([2, []]);
+  });
+});

@@ -1,0 +1,78 @@
+/** By when all peers should know an update, for each strategy and shape of the network. */
+import { describe, expect, test } from 'vitest';
+import {
+  ceilLog2,
+  lnAtMost,
+  spreadByCyclesUs,
+  spreadByForwardingUs,
+} from '../../../../protocols/gossip/setup/bounds.ts';
+import { formatDuration } from '../../../../sim/index.ts';
+import { SECOND } from '../../../../sim/protocol.ts';
+import { configOf } from '../context.ts';
+
+const STRATEGIES = ['described', 'push', 'pull', 'push-pull', 'rumor'];
+
+test('the bounds have not changed', () => {
+  const rows = ['full', 'ring', 'line'].flatMap((topology) =>
+    STRATEGIES.map((strategy) => {
+      const settings = { strategy, topology, t2: '1s', t3: '2s', slack: '0s' };
+      return `${topology} ${strategy}: ${formatDuration(configOf({ nodes: 9, settings }).spreadBoundUs)}`;
+    }),
+  );
+  expect(rows).toMatchInlineSnapshot(`
+    [
+      "full described: 2m9.457s",
+      "full push: 39.95s",
+      "full pull: 39.95s",
+      "full push-pull: 39.95s",
+      "full rumor: 39.95s",
+      "ring described: 1h31m8.467s",
+      "ring push: 5m41.779s",
+      "ring pull: 5m41.779s",
+      "ring push-pull: 5m41.779s",
+      "ring rumor: 5m41.779s",
+      "line described: 1h31m8.467s",
+      "line push: 5m41.779s",
+      "line pull: 5m41.779s",
+      "line push-pull: 5m41.779s",
+      "line rumor: 5m41.779s",
+    ]
+  `);
+});
+
+describe('bounds', () => {
+  test.each([
+    [1, 0],
+    [2, 1],
+    [3, 2],
+    [4, 2],
+    [5, 3],
+    [1000, 10],
+    [1024, 10],
+    [1025, 11],
+  ])('ceilLog2(%i) = %i', (n, log) => {
+    expect(ceilLog2(n)).toBe(log);
+    expect(lnAtMost(n)).toBeGreaterThanOrEqual(Math.log(n));
+  });
+
+  const base = { peers: 16, t2Us: 2 * SECOND, t3Us: 2 * SECOND, fanout: 1, loss: 0 };
+  // (n − 1) (t2 ln 2 + (2 ln n + ln 10⁶)/(1/t2 + 1/(2 t3))) with ln 16 = 4 · 0.6932: 15 · (1.3864 + 19.3612 / 0.75) s.
+  test('of forwarding, by hand', () => {
+    expect(spreadByForwardingUs(base) / SECOND).toBeCloseTo(408.02, 1);
+  });
+
+  // t2 (log2 n + ln n + 2 (ln n + ln 10⁶)) = 2 · (4 + 2.7728 + 2 · (2.7728 + 13.8156)) s.
+  test('of cycles, by hand', () => {
+    expect(spreadByCyclesUs(base, 1) / SECOND).toBeCloseTo(79.9, 1);
+  });
+
+  test('grow with peers, periods and loss, and shrink with the fanout', () => {
+    for (const bound of [spreadByForwardingUs, (setting: typeof base) => spreadByCyclesUs(setting, 3)]) {
+      expect(bound({ ...base, peers: 64 })).toBeGreaterThan(bound(base));
+      expect(bound({ ...base, t2Us: 3 * SECOND })).toBeGreaterThan(bound(base));
+      expect(bound({ ...base, loss: 0.3 })).toBeGreaterThan(bound(base));
+    }
+    expect(spreadByForwardingUs({ ...base, t3Us: 3 * SECOND })).toBeGreaterThan(spreadByForwardingUs(base));
+    expect(spreadByForwardingUs({ ...base, fanout: 2 })).toBeLessThan(spreadByForwardingUs(base));
+  });
+});
