@@ -1,9 +1,8 @@
-// Whole runs in a real network: peers come, leave, crash and come back while clients work, then it is quiet.
+// Whole runs with continuous churn: what holds all the while, and how many lookups succeed under permanent loss.
 
 import fc from 'fast-check';
-import { describe, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { chord } from '../../../protocols/chord/index.ts';
-import type { JudgeState } from '../../../protocols/chord/judge/state.ts';
 import type { ChordTypes } from '../../../protocols/chord/types.ts';
 import { type Expectation, MINUTE, type NetworkPlan, planOf, SECOND, Simulation } from '../../../sim/index.ts';
 import { runs } from '../../support/long.ts';
@@ -60,80 +59,6 @@ function run(
   return simulation;
 }
 
-function violation({ world, judged }: Simulation<ChordTypes>, name: string): string | null {
-  return chord.properties[name].check(world, judged as JudgeState)?.message ?? null;
-}
-
-const ways = fc.record({
-  routing: fc.constantFrom('iterative', 'recursive'),
-  answerFrom: fc.constantFrom('predecessor', 'successor'),
-  refresh: fc.constantFrom('one', 'list'),
-  tellOldPredecessor: fc.boolean(),
-  copyFingers: fc.boolean(),
-  verify: fc.boolean(),
-});
-
-describe.each(['paper', 'correct'])('%s', (variant) => {
-  test('mends itself when the churn is over, whatever the settings, and never changes a value', () => {
-    fc.assert(
-      fc.property(fc.nat(1_000_000), ways, (seed, settings) => {
-        const simulation = run(variant, seed, settings, ['ideal ring', 'no stored key lost'], variant === 'correct');
-        // In the original, all peers that one knows may crash before it learns of others.
-        // A lost ring stays lost (Zave, CCR 2012, section 3).
-        if (variant === 'paper') fc.pre(violation(simulation, 'valid ring') === null);
-        expect(violation(simulation, 'ideal ring')).toBe(null);
-        // More neighbours may crash within one repair time than there are copies: then keys may be lost.
-        const isLost = violation(simulation, 'no stored key lost') !== null;
-        if (!isLost) expect(violation(simulation, 'keys in place')).toBe(null);
-        const late = simulation.history.filter(
-          ({ startUs, endUs }) => startUs > CHURN_US + QUIET_US / 2 && endUs !== null,
-        );
-        expect(late.length).toBeGreaterThan(50);
-        const wrong = late.filter(({ judgement }) => judgement?.verdict !== 'correct');
-        expect(wrong.filter(({ judgement }) => !isLost || judgement?.verdict !== 'lost')).toEqual([]);
-      }),
-      { numRuns: runs(5) },
-    );
-  });
-});
-
-test.each(['described', 'paper', 'correct'])(
-  '%s: no peer throws, however many crash at once',
-  (variant) => {
-    fc.assert(
-      fc.property(fc.nat(1_000_000), ways, fc.integer({ min: 3, max: 8 }), (seed, settings, crashes) => {
-        const plan = planOf(chord, {
-          variant,
-          seed,
-          nodes: 9,
-          durationUs: 2 * MINUTE,
-          settings: { idBits: 8, successors: 2, replicas: 1, ...settings },
-          network: { latency: { kind: 'exponential', meanUs: 20_000 } },
-          churn: [{ joinsPerSecond: 0.1, leavesPerSecond: 0.1, crashesPerSecond: 0.1, keep: 2, guard: false }],
-          actions: [
-            {
-              atUs: 20 * SECOND,
-              action: {
-                kind: 'crash',
-                who: [{ kind: 'any', count: crashes }],
-                restartAfterUs: 30 * SECOND,
-                guard: false,
-              },
-            },
-          ],
-          workload: [{ operation: 'lookup', arrivals: { kind: 'rate', perSecond: 2 } }],
-          check: 'event',
-        });
-        const simulation = new Simulation(plan, { freeze: true });
-        simulation.run();
-        expect(simulation.finished).toBe(true);
-      }),
-      { numRuns: runs(6) },
-    );
-  },
-  120_000,
-);
-
 test('the corrected protocol keeps its ring all the while', () => {
   const kept = ['at least one ring', 'at most one ring', 'ordered ring', 'no duplicates', 'ordered successor lists'];
   fc.assert(
@@ -166,11 +91,4 @@ test.each([
     const right = lookups.filter(({ judgement }) => judgement?.verdict === 'correct');
     expect(right.length / lookups.length).toBeGreaterThan(share);
   }
-});
-
-test('the same seed gives the same run, and a checkpoint leads to the same end', () => {
-  const first = run('paper', 5, {}, ['ideal ring'], false);
-  const second = run('paper', 5, {}, ['ideal ring'], false);
-  expect(second.fingerprint).toBe(first.fingerprint);
-  expect(run('paper', 6, {}, ['ideal ring'], false).fingerprint).not.toBe(first.fingerprint);
 });

@@ -1,0 +1,116 @@
+// Gossip converges. First come faults, while users change their folders: churn, packet loss and
+// partitions. Then the faults end. After a quiet phase every live peer knows the files of every other
+// one, and queries return the right peers. The test reads the folders itself, and does not rely on the judge.
+
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { gossip } from '../../../protocols/gossip/index.ts';
+import type { GossipWorld } from '../../../protocols/gossip/types.ts';
+import { MILLISECOND, SECOND } from '../../../sim/index.ts';
+import { runs } from '../../support/long.ts';
+import { run } from '../../support/protocols/runs.ts';
+import { churn, type Fault, packetLoss, partition, some } from '../fault-arbitraries.ts';
+
+const FAULTS = { nodes: 6, endUs: 150 * SECOND };
+/** Long enough for the last update to spread, and for the metadata of dead peers to expire. */
+const QUIET_US = 120 * SECOND;
+const CONVERGED_US = FAULTS.endUs + QUIET_US;
+
+/** These hold at every moment, also during the faults. */
+const INVARIANTS = [
+  'version monotonic',
+  'no fabrication',
+  'dead metadata gone',
+  'no zombie',
+  'no flicker',
+  'no stale names',
+];
+/** These hold in the end. */
+const LIVENESS = ['convergence', 'all up to date', 'restarts heard', 'dead suspected'];
+
+const anyFaults = fc
+  .tuple(some(churn(FAULTS), 4), some(packetLoss(FAULTS), 2), some(partition(FAULTS), 2))
+  .map((lists) => lists.flat());
+
+function simulate(strategy: string, seed: number, faults: readonly Fault[]) {
+  const rate = (perSecond: number) => ({ kind: 'rate', perSecond }) as const;
+  const parts = {
+    variant: 'hardened',
+    seed,
+    nodes: FAULTS.nodes,
+    durationUs: CONVERGED_US + 10 * SECOND,
+    settings: {
+      ...{ strategy, listed: FAULTS.nodes + 2, catalogue: 10 },
+      ...{
+        t1: '10s',
+        t2: '1s',
+        t3: '1s',
+        t4: '2s',
+        expiry: '90s',
+        certificateFor: '90s',
+        maxAge: '80s',
+        suspicion: '70s',
+      },
+    },
+    network: {
+      latency: { kind: 'uniform', lowUs: MILLISECOND, highUs: 100 * MILLISECOND },
+      loss: 0.05,
+      duplicate: 0.05,
+    },
+    actions: faults,
+    workload: [
+      { operation: 'addFile', arrivals: rate(0.2), untilUs: FAULTS.endUs },
+      { operation: 'removeFile', arrivals: rate(0.2), untilUs: FAULTS.endUs },
+      { operation: 'whoHas', arrivals: rate(0.5), untilUs: CONVERGED_US },
+      { operation: 'whoHas', arrivals: rate(5), fromUs: CONVERGED_US },
+    ],
+  } as const;
+  return run(gossip, parts, { watch: [...INVARIANTS, ...LIVENESS] });
+}
+
+function livePeers(world: GossipWorld) {
+  return Array.from({ length: world.size }, (_, address) => world.process(address)).filter(({ address }) =>
+    world.alive(address),
+  );
+}
+
+// Rumor mongering is left out: by design, a rumor may die before it has reached all peers.
+test.each(['described', 'push', 'pull', 'push-pull'])(
+  'gossip, strategy %s: after churn, loss and partitions all peers know all files, and queries are correct',
+  (strategy) => {
+    let wrongDuringFaults = 0;
+    fc.assert(
+      fc.property(fc.nat(), anyFaults, (seed, faults) => {
+        const { simulation, watch } = simulate(strategy, seed, faults);
+        const live = livePeers(simulation.world);
+
+        // Each peer knows the folders of the other live peers, and has forgotten the dead ones.
+        for (const peer of live) {
+          const known = peer.state.store.map(({ origin, metadata }) => ({ origin, files: metadata.files }));
+          const others = live.filter((other) => other !== peer);
+          expect(known, peer.name).toEqual(
+            others.map(({ address, state }) => ({ origin: address, files: state.folder })),
+          );
+        }
+
+        // A query returns exactly the live peers that have the file.
+        const queries = simulation.history.filter(({ startUs }) => startUs >= CONVERGED_US);
+        expect(queries.length).toBeGreaterThan(10);
+        for (const { operation, outcome } of queries) {
+          const holders = live.filter(({ state }) => state.folder.includes(operation.file));
+          expect(outcome.holders.map(({ origin }) => origin)).toEqual(holders.map(({ address }) => address));
+        }
+
+        // The judge agrees.
+        for (const name of INVARIANTS) expect(watch(name).firstViolation, name).toBe(null);
+        for (const name of LIVENESS)
+          expect(watch(name).holds, `${name}: ${watch(name).lastViolation?.message}`).toBe(true);
+
+        wrongDuringFaults += simulation.history.filter(({ judgement }) => judgement?.verdict === 'ghost').length;
+      }),
+      { numRuns: runs(9) },
+    );
+    // Not vacuous: there was something to recover from.
+    expect(wrongDuringFaults).toBeGreaterThan(0);
+  },
+);
