@@ -1,4 +1,4 @@
-// Scenarios that show a flaw of gossip no longer show it hardened. That they hold as they are is tested in `scenarios.test.ts`.
+// Scenarios that show a flaw of gossip no longer show it hardened. That they hold as they are is tested in `test/e2e/`.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -99,7 +99,7 @@ const CASES: Readonly<Record<string, Case>> = {
   'peers only ping': checkedAs({ ping: '20s', replicas: 1 }, 'described'),
 };
 
-test('the reasons have not changed', async () => {
+test('the explanation of each kind of wrong result', async () => {
   const common = {
     variant: 'paper',
     durationUs: 8 * SECOND,

@@ -137,6 +137,6 @@ const SCENARIOS = [
   'script: [{ at: 1s, step: { node: n1, do: rectify, peer: nobody } }]',
 ];
 
-test('the problems have not changed', async () => {
+test('each bad setting has an error that says what is wrong', async () => {
   await expect(problemsIn(chord, SCENARIOS)).toMatchFileSnapshot('testdata/errors.txt');
 });

@@ -178,7 +178,7 @@ const state: PeerState = {
   store: [song],
 };
 
-test('the words have not changed', async () => {
+test('each message, note, timer, operation and result has a text', async () => {
   const config = { ringSize: 8, participants: { a: { address: 'host:80' } } } as unknown as ChordTypes['Config'];
   const asked = { operation: { kind: 'info' } as const, config, nameOf: letterOf };
   const text = sections({

@@ -61,7 +61,7 @@ const TROUBLE: Moment = {
   },
 };
 
-test('scenes and views have not changed', async () => {
+test('the scenes and views of given rings', async () => {
   const answers = [recordOf(48, LOOKUP, found(40, 48), 'correct', 3), recordOf(0, LOOKUP, null, 'aborted', 4)];
   const text = sections({
     'scene: an ideal ring': linesOf(sceneOf({ placed: [8] }, { selected: 16, answers })),

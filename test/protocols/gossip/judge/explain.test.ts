@@ -172,7 +172,7 @@ const CASES: Readonly<Record<string, Case>> = {
   },
 };
 
-test('the reasons have not changed', async () => {
+test('the explanation of each kind of wrong result', async () => {
   const common = {
     variant: 'hardened',
     nodes: 5,

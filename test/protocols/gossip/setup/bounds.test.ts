@@ -12,7 +12,7 @@ import { configOf } from '../context.ts';
 
 const STRATEGIES = ['described', 'push', 'pull', 'push-pull', 'rumor'];
 
-test('the bounds have not changed', () => {
+test('the time limit for each topology and strategy', () => {
   const rows = ['full', 'ring', 'line'].flatMap((topology) =>
     STRATEGIES.map((strategy) => {
       const settings = { strategy, topology, t2: '1s', t3: '2s', slack: '0s' };

@@ -159,6 +159,6 @@ const SCENARIOS = [
   'nodes: 3, script: [{ at: 1s, scale: { users: 2 } }]',
 ];
 
-test('the problems have not changed', async () => {
+test('each bad setting has an error that says what is wrong', async () => {
   await expect(problemsIn(gossip, SCENARIOS)).toMatchFileSnapshot('testdata/errors.txt');
 });

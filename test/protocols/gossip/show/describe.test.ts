@@ -146,7 +146,7 @@ const busy: PeerState = {
   quorums: [{ operation: 5, about: 1, missing: 2 }],
 };
 
-test('the words have not changed', async () => {
+test('each message, note, timer, operation and result has a text', async () => {
   const asked = { operation: { kind: 'whoIsThere' } as const, config: configOf(), nameOf: letterOf };
   const text = sections({
     messages: messageLines(MESSAGES, messages),
