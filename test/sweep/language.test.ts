@@ -114,21 +114,21 @@ const SCENARIOS: readonly Json[] = [
 /** Words that are not in SCENARIOS, or that change nothing. */
 const ELSEWHERE: Readonly<Record<string, string>> = {
   play: 'test/play',
-  'faults.disk': 'test/engine/disks.test.ts',
+  'faults.disk': 'test/sim/faults/disk.test.ts',
   'faults.deliver': 'test/why',
   'faults.skip': 'test/why',
   title: 'only the report shows it',
-  strict: 'the run is the same, with more checks: test/breakdown',
+  strict: 'the run is the same, with more checks: test/cli/contract-violations.test.ts',
   hunt: 'for another command: test/hunt',
   config: 'settings.test.ts',
-  'network.transfers': 'for files: test/engine/transfers.test.ts',
+  'network.transfers': 'for files: test/sim/engine/network/path/transfers.test.ts',
   traits: 'the tests of each system',
   participants: 'the tests of each system',
   script: 'operations.test.ts',
   expect: 'expectations.test.ts',
   'faults.join': 'its arguments: operations.test.ts',
-  'workload.lookup.with': 'for arguments with a name of the language: test/scenario/plans.test.ts',
-  'faults.lose': 'its number comes from another run: test/engine/conservation.test.ts',
+  'workload.lookup.with': 'for arguments with a name of the language: test/sim/scenario/planning/plan.test.ts',
+  'faults.lose': 'its number comes from another run: test/sim/engine/network/conservation.test.ts',
 };
 
 /** `network.loss`, and the place in the scenario where it stands. */
@@ -171,7 +171,7 @@ test.each(SCENARIOS)('%j: each word changes the run', (scenario) => {
   expect(idle.map(({ name }) => name)).toEqual([]);
 });
 
-/** Kinds of values: their own words are in test/scenario/units.test.ts. */
+/** Kinds of values: their own words are in test/sim/scenario/units.test.ts. */
 const VALUES = ['distribution', 'duration', 'period', 'selector', 'sides'];
 
 /** The words of a part of the language, with those inside it: `network.bursts.loss`. */

@@ -5,8 +5,8 @@ import { Simulation } from '../../sim/index.ts';
 import { StepRecorder } from '../../sim/steps/recorder.ts';
 import { applyPatch, createPatch } from '../../sim/trace/patch.ts';
 import { createManifest, TraceWriter } from '../../sim/trace/writer.ts';
-import { at, does, joins, MS, planFor, type Story, UDP } from '../engine/support/stories.ts';
 import { effect } from '../support/engine/effects.ts';
+import { at, does, joins, MS, planFor, type Story, UDP } from '../support/engine/scripted-runs.ts';
 import { alarm, ask, doing, echo, enter, remark, tell, tellGroup } from '../support/engine/scripted-system.ts';
 import { readTrace, TraceValidator } from '../support/sim/trace-reader.ts';
 

@@ -121,7 +121,7 @@ describe.skipIf(executablePath === undefined)('a page', () => {
     await drop(page, 'docs/pictures/why.png');
     expect(await page.getByRole('dialog').textContent()).toContain('why.png has no run in it');
     await page.keyboard.press('Escape');
-    await drop(page, 'test/files/cases/windows-1252.yaml');
+    await drop(page, 'test/sim/files/testdata/windows-1252.yaml');
     expect(await page.getByRole('dialog', { name: 'This file cannot be opened' }).textContent()).toContain(
       'it is not UTF-8',
     );

@@ -1,0 +1,414 @@
+/** What a run says when a system breaks a rule of the contract, and what it keeps from being changed. */
+import { describe, expect, test, vi } from 'vitest';
+import {
+  errorText,
+  formatContractViolation,
+  ruleViolatedBy,
+  systemFrames,
+} from '../../../sim/engine/contract-violation.ts';
+import { Engine } from '../../../sim/engine/engine.ts';
+import {
+  type Context,
+  type Machine,
+  type ProtocolTypes,
+  passOn,
+  planOf,
+  SetupError,
+  Simulation,
+  SimulationError,
+  type System,
+} from '../../../sim/index.ts';
+import type { PlanParts } from '../../../sim/scenario/plan-of.ts';
+import { at, does, fault, joins, MS, planFor, type Story } from '../../support/engine/scripted-runs.ts';
+import { alarm, ask, doing, echo, type PuppetTypes, puppets } from '../../support/engine/scripted-system.ts';
+
+type Ctx = Context<ProtocolTypes>;
+type Act = (ctx: Ctx, input?: unknown) => unknown;
+
+const nothing = () => null;
+const thrower = (error: unknown) => () => {
+  throw error;
+};
+
+/** Machines that start and handle inputs like this. The role `extra` is that of newcomers. */
+function acting(handle: Act, start: Act = nothing, startExtra = start) {
+  const role = (begin: Act) => ({
+    description: '',
+    machine: {
+      start: (_: unknown, __: unknown, ctx: Ctx) => begin(ctx),
+      handle: (_: unknown, input: unknown, ctx: Ctx) => handle(ctx, input),
+    },
+  });
+  return { roles: { puppet: role(start), extra: role(startExtra) }, gauges: () => ({}), judge: { watches: undefined } };
+}
+
+function ran(story: Story): Simulation {
+  const run = new Simulation(planFor(story));
+  run.runUntil(Infinity);
+  return run;
+}
+
+const only = (act: (ctx: Ctx) => unknown) => (ctx: Ctx) => {
+  act(ctx);
+  return null;
+};
+
+describe('a machine', () => {
+  const ASYNC = 'a handler cannot be async; to wait, set a timer or send a request';
+  const [ping, tick] = [{ kind: 'ping' }, { kind: 'tick' }];
+
+  test.each<[string, string, Act]>([
+    ['no exception', 'threw on operation: lost', thrower('lost')],
+    ['step returns a state', 'returned no state on operation', () => undefined],
+    ['step returns a state', `returned a promise on operation: ${ASYNC}`, () => Promise.reject(new Error('later'))],
+    ['plain data', 'returned a state that is not plain data: state.seen is a Set', () => ({ seen: new Set() })],
+    ['plain data', 'returned a save that is not plain data: save is NaN', only((ctx) => ctx.save(Number.NaN))],
+    ['valid effects', 'set the timer tick to -0.1 us', only((ctx) => ctx.setTimer(tick, -0.1))],
+    ['valid effects', 'set the timer tick to Infinity us', only((ctx) => ctx.setTimer(tick, Infinity))],
+    [
+      'valid effects',
+      'sent a request with a time-out of Infinity us',
+      only((ctx) => ctx.request(0, ping, 0, Infinity)),
+    ],
+    ['valid effects', 'tried to send a message without a kind', only((ctx) => ctx.send(0, {} as never))],
+  ])('breaks the rule "%s": %s', (rule, what, handle) => {
+    const { breakdown } = ran({ system: acting(handle), strict: true, actions: [does(1, 1)] });
+    expect(breakdown).toMatchObject({ rule, message: `p1 ${what}`, process: 1, timeUs: MS, event: 3 });
+  });
+
+  test('may not end the operation of another process', () => {
+    const system = acting(only((ctx) => ctx.self === 1 && ctx.complete(0, { kind: 'done' })));
+    expect(ran({ system, actions: [does(1, 0), does(2, 1)] }).breakdown?.message).toBe(
+      'p1 completed operation 0, which was issued at another process',
+    );
+  });
+
+  test('that has no first state ends the run at its start, and an observer is told', () => {
+    const brokeDown = vi.fn();
+    const run = new Simulation(planFor({ system: acting(nothing, () => undefined) }), { observer: { brokeDown } });
+    expect(brokeDown.mock.calls).toMatchObject([
+      [{ message: 'p0 returned no state on start', input: null, stack: [] }],
+    ]);
+    expect(run.step()).toBe(false);
+    expect(() => run.run()).toThrow(new SimulationError('p0 returned no state on start (event 1, at 0 us, seed 1)'));
+  });
+
+  test('learns from `save` whether the disk is full', () => {
+    const disk = (ms: number, writes: string) => at(ms, 'disk', { nodes: 'p0', writes });
+    const stateAfter = (...actions: NonNullable<Story['actions']>) =>
+      ran({ system: acting((ctx) => ctx.save(1)), actions: [...actions, does(2, 0)] }).world.process(0).state;
+    expect([stateAfter(), stateAfter(disk(1, 'lost')), stateAfter(disk(1, 'refused'))]).toEqual([true, true, false]);
+  });
+
+  test('can move a timer whose id is not a number', () => {
+    const start = only((ctx) => [5, 7].map((us) => ctx.setTimer(tick, us, Number.NaN)));
+    const run = new Simulation(planFor({ system: acting(nothing, start) }));
+    expect(run.timersOf(0)).toEqual([{ timer: tick, id: Number.NaN, firesAtUs: 7 }]);
+  });
+
+  test('that exits at each start gets no workload', () => {
+    const exits = acting(
+      nothing,
+      only((ctx) => ctx.exit()),
+    );
+    const system = { ...exits, membership: { returns: true } };
+    const workload = [{ operation: 'do', arrivals: { kind: 'every', us: MS }, perNode: true }] as const;
+    // Two starts; then a join and a restart, each with a start.
+    expect(ran({ system, workload, actions: [joins(1), at(2, 'restart', 'p0')] }).events).toBe(6);
+  });
+});
+
+describe('another part of a system', () => {
+  const watching = (name: string) =>
+    [{ text: '', place: null, subject: { kind: 'property', name }, requirement: { kind: 'never' } }] as const;
+
+  test.each<[string, string, Story]>([
+    [
+      'declared verdicts',
+      'there is a verdict "odd", but the system declares only: correct, wrong',
+      { system: { judge: { verdict: () => ({ verdict: 'odd' }) } }, actions: [does(1, 0)] },
+    ],
+    [
+      'declared gauges',
+      'there is a gauge "odd", but the system declares only: lines',
+      { system: { gauges: () => ({ odd: 1 }) } },
+    ],
+    [
+      'no exception',
+      'the selector odd threw: lost',
+      { system: { selectors: { odd: thrower('lost') } }, actions: [at(1, 'crash', 'odd')] },
+    ],
+    [
+      'no exception',
+      'the property "odd" threw: found a promise: a check cannot be async',
+      { system: { properties: { odd: { check: async () => null } } }, expect: watching('odd') },
+    ],
+  ])('breaks the rule "%s": %s', (rule, message, story) => {
+    expect(ran(story).breakdown).toMatchObject({ rule, message, process: null, input: null });
+  });
+
+  test('that describes no processes breaks the run before any starts, and an observer is told', () => {
+    const observer = { brokeDown: vi.fn(), event: vi.fn() };
+    const run = new Simulation(planFor({ system: { membership: { populate: thrower('lost') } } }), { observer });
+    expect([observer.brokeDown.mock.calls, observer.event.mock.calls]).toEqual([[[run.breakdown]], []]);
+    expect(run.judged).toBeNull();
+  });
+
+  test('can refuse an entry of the scenario, and the error gets its place', () => {
+    const placeOf = (story: Story) => {
+      const error = new SetupError('no');
+      const operations = { do: { ...puppets.operations.do, make: thrower(error) } };
+      expect(() => ran({ system: { operations, membership: { join: thrower(error) } }, ...story })).toThrow(error);
+      return error.place?.line ?? null;
+    };
+    const place = (line: number) => ({ line, column: 1 });
+    const workload = [{ operation: 'do', arrivals: { kind: 'every', us: MS }, place: place(3) }] as const;
+    expect([
+      placeOf({ actions: [{ ...joins(1), place: place(1) }] }),
+      placeOf({ faultRates: [{ action: joins(0).action, perSecond: 9, place: place(2) }] }),
+      placeOf({ workload }),
+      placeOf({ churn: [{ joinsPerSecond: 9 }], workload: [{ ...workload[0], untilUs: -1 }] }),
+    ]).toEqual([1, 2, 3, null]);
+  });
+});
+
+describe('a process that cannot start', () => {
+  const system = acting(nothing, nothing, thrower('lost'));
+
+  test.each([
+    ['own', undefined],
+    ['p0', [0]],
+  ])('leaves nothing on the host %s', (host, processes) => {
+    const engine = new Engine(planFor({ system, actions: [joins(1, { host })] }), {});
+    engine.begin();
+    engine.advance(MS, Infinity);
+    expect([engine.members.hosts.get(host)?.processes, engine.processes.length]).toEqual([processes, 2]);
+    expect(engine.members.named('extra-2')).toBeUndefined();
+  });
+
+  test('stays if only its first effect was wrong', () => {
+    const wrong = acting(
+      nothing,
+      nothing,
+      only((ctx) => ctx.setTimer({ kind: 'tick' }, -1)),
+    );
+    expect(ran({ system: wrong, actions: [joins(1)] }).world.named('extra-2')?.status).toBe('up');
+  });
+
+  test('ends the run if it joins by hand, which counts as a change', () => {
+    const run = new Simulation(planFor({ system }));
+    run.inject(fault('heal', 'all'), 'heal');
+    expect(run.inject(joins(0).action, 'join')).toEqual({
+      ...{ label: 'join', line: null, isFault: true },
+      ...{ struck: 1, changed: 1, lasts: false, why: null },
+    });
+    expect(run.breakdown?.message).toBe('extra-2 threw on start: lost');
+  });
+});
+
+test.each([
+  [{ strict: false }, {}, false],
+  [{ strict: true }, {}, true],
+  [{ strict: false }, { freeze: true }, true],
+  [{ strict: true }, { freeze: false }, false],
+])('with %j and the options %j, all that a system gets is frozen: %s', (parts, options, isFrozen) => {
+  const got: Record<string, unknown> = {};
+  const tag = {};
+  const handle: Act = (ctx, input) => {
+    got.input = input;
+    ctx.request(0, { kind: 'ping' }, tag, MS);
+    return {};
+  };
+  const membership = { join: () => ({ role: 'extra', name: null, host: null, boot: {} }), reboot: () => ({}) };
+  const actions = [joins(1), at(1, 'crash', { nodes: 'p0', restart: '0s' }), does(2, 1)];
+  const run = new Simulation(planFor({ ...parts, system: { ...acting(handle), membership }, actions }), options);
+  got.firstJudged = run.judged;
+  run.runUntil(2 * MS);
+  const { world, judged, history } = run;
+  const { config } = world;
+  const boots = { boot: world.process(2).boot, reboot: world.process(0).boot };
+  const all = { ...got, ...boots, config, tag, judged, state: world.process(1).state, asked: history[0].operation };
+  expect(Object.entries(all).filter(([, value]) => Object.isFrozen(value) !== isFrozen)).toEqual([]);
+});
+
+test('the world refuses an address without a process', () => {
+  const { world } = new Simulation(planFor({ seed: 5 }));
+  expect(() => world.process(2)).toThrow(new RangeError('there is no process 2'));
+  expect([world.alive(2), world.alive(-1), world.named('p2'), world.seed]).toEqual([false, false, undefined, '5']);
+});
+
+describe('the frames of an exception', () => {
+  /** As if the simulator itself were at this place. */
+  function framesAt(own: string, ...places: readonly string[]): readonly string[] {
+    const error = Object.assign(new Error(), { stack: places.map((place) => `    at ${place}:1:2`).join('\n') });
+    const usual = Error.prepareStackTrace;
+    Error.prepareStackTrace = () => own && `Error\n    at ${own}:1:2`;
+    try {
+      return systemFrames(error);
+    } finally {
+      Error.prepareStackTrace = usual;
+    }
+  }
+
+  test('end at the folder of a bundle', () => {
+    const places = ['node:util', '/lib/a.js', '/lib/dist-own/b.js', '/lib/dist/c.js', '/home/d.js'];
+    expect(framesAt('/lib/dist/main.js', ...places)).toEqual(['/lib/a.js:1:2', '/lib/dist-own/b.js:1:2']);
+  });
+
+  test('are none if the simulator itself threw, or does not know its own place', () => {
+    expect(framesAt('/lib/dist/main.js', '/lib/dist/c.js', '/home/d.js')).toEqual([]);
+    expect(framesAt('', '/home/d.js')).toEqual([]);
+    expect(systemFrames(Object.assign(new Error(), { stack: undefined }))).toEqual([]);
+  });
+
+  test('have a text, whatever was thrown', () => {
+    expect([new Error('lost'), 'lost', 5].map(errorText)).toEqual(['lost', 'lost', '5']);
+  });
+});
+
+const S = 1_000_000;
+const lost = () => {
+  throw new RangeError('lost');
+};
+const { membership, judge, operations } = puppets;
+const join = { atUs: S, action: { kind: 'join', arguments: {}, count: 1 } } as const;
+const act = doing(S, 0, []);
+const watched = { text: '', place: null, requirement: { kind: 'never' } } as const;
+const spec = (role: string, name: string) => ({ role, name, host: null, boot: null });
+
+type Parts = { readonly [Key in keyof System]?: unknown };
+
+test.each<[string, Parts, PlanParts]>([
+  ['the membership threw: lost', { membership: { ...membership, populate: lost } }, {}],
+  ['the membership threw: lost', { membership: { ...membership, join: lost } }, { actions: [join] }],
+  ['the membership threw: lost', { membership: { ...membership, join: lost } }, { churn: [{ joinsPerSecond: 5 }] }],
+  ['the judge threw: lost', { judge: { ...judge, init: lost } }, {}],
+  ['the judge threw: lost', { judge: { ...judge, observe: lost } }, { actions: [join] }],
+  ['the judge threw: lost', { judge: { ...judge, verdict: lost } }, { actions: [doing(S, 0, [], 'done')] }],
+  ['a gauge threw: lost', { gauges: lost }, {}],
+  ['the operation do threw: lost', { operations: { do: { ...operations.do, make: lost } } }, { actions: [act] }],
+  [
+    'the operation do threw: lost',
+    { operations: { do: { ...operations.do, make: lost } } },
+    { workload: [{ operation: 'do', arrivals: { kind: 'rate', perSecond: 5 } }] },
+  ],
+  [
+    'the property "sure" threw: lost',
+    { properties: { sure: { description: '', check: lost } } },
+    { expect: [{ ...watched, subject: { kind: 'property', name: 'sure' } }] },
+  ],
+  [
+    'the property "sure" threw: found {"processes":[]}, expected null, a text, or an object with a message',
+    { properties: { sure: { description: '', check: () => ({ processes: [] }) } } },
+    { expect: [{ ...watched, subject: { kind: 'property', name: 'sure' } }] },
+  ],
+  ['the system puppets has no role boss', { membership: { ...membership, populate: () => [spec('boss', 'a')] } }, {}],
+  [
+    'two processes are named a',
+    { membership: { ...membership, populate: () => [spec('puppet', 'a'), spec('puppet', 'a')] } },
+    {},
+  ],
+])('%s', (message, parts, plan) => {
+  const simulation = new Simulation(
+    planOf({ ...puppets, ...parts } as unknown as System, { durationUs: 5 * S, ...plan }),
+  );
+  simulation.runUntil(5 * S);
+  expect(simulation.breakdown).toMatchObject({ message, process: null, input: null });
+});
+
+test.each([
+  [doing(S, 0, [ask(1, echo(1), 0)]), 'puppet-0 sent a request with a time-out of 0 us'],
+  [doing(S, 1, [{ ...ask(0, echo(1)), value: null }]), 'puppet-1 tried to request a message without a kind'],
+])('%#: a machine has a name, and its input is kept', (action, message) => {
+  const simulation = new Simulation(planOf(puppets, { durationUs: 5 * S, actions: [action] }));
+  simulation.runUntil(5 * S);
+  expect(simulation.breakdown).toMatchObject({ rule: 'valid effects', message, timeUs: S, event: 3 });
+  expect(simulation.breakdown?.input).toMatchObject({ kind: 'operation', id: 0 });
+  expect(() => simulation.run()).toThrow(`${message} (event 3, at 1000000 us, seed 1)`);
+});
+
+test('what happened to a process that could not start is forgotten', () => {
+  const shy = { ...puppets.roles.puppet, machine: { ...puppets.roles.puppet.machine, start: lost } };
+  const simulation = new Simulation(
+    planOf({ ...puppets, roles: { ...puppets.roles, extra: shy } } as unknown as System, {
+      durationUs: 5 * S,
+      actions: [join],
+    }),
+  );
+  simulation.runUntil(5 * S);
+  expect(simulation.breakdown).toMatchObject({ message: 'extra-2 threw on start: lost' });
+  expect([simulation.world.size, simulation.world.named('extra-2')]).toEqual([2, undefined]);
+});
+
+test('time that stands still because of a timer', () => {
+  const { puppet } = puppets.roles;
+  const busy: Machine<PuppetTypes> = {
+    ...puppet.machine,
+    handle(state, _input, ctx) {
+      passOn([alarm(1, 0)], ctx);
+      return state;
+    },
+  };
+  const system = { ...puppets, roles: { ...puppets.roles, puppet: { ...puppet, machine: busy } } } as unknown as System;
+  const simulation = new Simulation(planOf(system, { actions: [doing(S, 0, [])] }));
+  simulation.runUntil(5 * S);
+  // Two starts, the operation, 100,000 timers, and one too many.
+  expect(simulation.breakdown).toMatchObject({
+    rule: 'time advances',
+    message: 'the timer alarm of puppet-0 fires forever at one time: it is always set again without a delay',
+    timeUs: S,
+    event: 100_004,
+  });
+});
+
+/** An exception as another engine, or another place of the project, would write it. */
+function thrown(...lines: readonly string[]): Error {
+  const error = new Error('lost');
+  error.stack = ['Error: lost', ...lines].join('\n').replaceAll('~/', `${process.cwd()}/`);
+  return error;
+}
+
+test.each([
+  [
+    'V8, up to the run itself',
+    [
+      '    at Object.onTimer (~/protocols/chord/peer.ts:88:13)',
+      '    at ~/protocols/chord/ring.ts:7:1',
+      '    at async step (file://~/sim/engine/steps.ts:5:5)',
+      '    at Map.forEach (<anonymous>)',
+      '    at node:internal/timers:1:2',
+      '    at Simulation.run (~/sim/engine/simulation.ts:5:5)',
+      '    at test (~/test/a.test.ts:5:5)',
+    ],
+    ['onTimer (protocols/chord/peer.ts:88:13)', 'protocols/chord/ring.ts:7:1'],
+  ],
+  [
+    'Firefox and Safari',
+    ['onTimer@~/protocols/a.ts:8:1', '@~/protocols/b.ts:9:2'],
+    ['onTimer (protocols/a.ts:8:1)', 'protocols/b.ts:9:2'],
+  ],
+  ['a system elsewhere', ['    at start (/home/ana/own.ts:1:2)'], ['start (/home/ana/own.ts:1:2)']],
+  ['nothing', [], []],
+])('the frames of %s', (_, lines, frames) => {
+  expect(systemFrames(thrown(...lines))).toEqual(frames);
+});
+
+test('what is no error has no frames', () => {
+  expect(systemFrames('lost')).toEqual([]);
+});
+
+test.each([
+  ["Cannot assign to read only property 'a' of object", 'no mutation'],
+  ['Cannot add property 2, object is not extensible', 'no mutation'],
+  ['can\'t define property "x": Object is not extensible', 'no mutation'],
+  ['Unable to delete property.', 'no mutation'],
+  ['x is undefined', 'no exception'],
+])('%s: %s', (message, rule) => {
+  expect(ruleViolatedBy(new TypeError(message))).toBe(rule);
+  expect(ruleViolatedBy(new Error(message))).toBe('no exception');
+});
+
+test('the text has the first line of code', () => {
+  expect(formatContractViolation({ message: 'n1 threw', stack: [] })).toBe('n1 threw');
+  expect(formatContractViolation({ message: 'n1 threw', stack: ['a (b.ts:1:2)', 'c'] })).toBe('n1 threw (a b.ts:1:2)');
+});

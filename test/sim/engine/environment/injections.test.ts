@@ -1,0 +1,125 @@
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { Simulation, type World } from '../../../../sim/index.ts';
+import type { PlanParts } from '../../../../sim/scenario/plan-of.ts';
+import { digest } from '../../../support/digest.ts';
+import type { BabbleTypes } from '../../../support/engine/babble.ts';
+import { anyAction, anyParts, babblePlan } from '../../../support/engine/plans.ts';
+import { at, does, fault, MS, planFor, type Story } from '../../../support/engine/scripted-runs.ts';
+import { tell } from '../../../support/engine/scripted-system.ts';
+import { runs } from '../../../support/long.ts';
+
+const fresh = (parts: PlanParts): Simulation<BabbleTypes> => new Simulation(babblePlan(parts));
+
+describe('injections', () => {
+  const moment = fc.record({
+    aheadUs: fc.nat(250_000),
+    events: fc.option(fc.integer({ min: 1, max: 80 }), { nil: null }),
+    action: anyAction,
+  });
+
+  test('by hand give the same run as a plan that contains them', () => {
+    fc.assert(
+      fc.property(anyParts, fc.array(moment, { minLength: 1, maxLength: 5 }), (parts, moments) => {
+        const live = fresh({ ...parts, actions: [] });
+        for (const { aheadUs, events, action } of moments) {
+          // Right after an event, or some time after it.
+          if (events === null) live.runUntil(live.nowUs + aheadUs);
+          else live.runUntil(Infinity, events);
+          live.inject(action, action.kind);
+        }
+        live.run();
+        const planned = fresh({ ...parts, actions: live.injections });
+        planned.run();
+        const unordered = (simulation: Simulation<BabbleTypes>) => {
+          const { faults, injections, ...rest } = digest(simulation);
+          const tallies = (faults as { label: string }[]).map((tally) => JSON.stringify(tally));
+          return { ...rest, faults: tallies.toSorted() };
+        };
+        expect(unordered(planned)).toEqual(unordered(live));
+        expect(live.injections).toHaveLength(moments.length);
+      }),
+      { seed: 54, numRuns: runs(120) },
+    );
+  });
+
+  test('at the end of the run still take effect and are judged', () => {
+    const simulation = fresh({ nodes: 4, check: 100_000 });
+    simulation.run();
+    expect(simulation.watches[1]).toMatchObject({ name: 'half are up', holds: true });
+    const crash = {
+      kind: 'crash' as const,
+      who: [{ kind: 'range' as const, from: 0, to: 2 }],
+      restartAfterUs: 0,
+      guard: false,
+    };
+    simulation.inject(crash, 'crash');
+    expect(simulation.finished).toBe(false);
+    simulation.inject({ ...crash, restartAfterUs: null }, 'again');
+    simulation.run();
+    expect(simulation.finished).toBe(true);
+    // The second crash found no process running, and the restarts of the first came at that same last instant.
+    expect(simulation.nowUs).toBe(1_500_000);
+    const live = [0, 1, 2, 3].filter((address) => simulation.world.alive(address));
+    expect(live).toEqual([0, 1, 2, 3]);
+    simulation.inject({ ...crash, restartAfterUs: null }, 'for good');
+    simulation.run();
+    expect(simulation.watches[1]).toMatchObject({ holds: false, sinceUs: 1_500_000 });
+  });
+});
+
+const expectSure = [
+  { text: '', place: null, subject: { kind: 'property', name: 'sure' }, requirement: { kind: 'never' } },
+] as const;
+
+function watched(check: (world: World) => unknown, story: Story): Simulation {
+  const system = {
+    properties: { sure: { check, touchedBy: () => false } },
+    judge: { observe: (same: unknown) => same },
+  };
+  return new Simulation(planFor({ system, expect: expectSure, ...story }));
+}
+
+describe('a change by hand', () => {
+  const crash = fault('crash', 'p1');
+
+  test.each([
+    [1, 20 * MS],
+    [2, 10 * MS],
+  ])('comes after a check that is due, but only after the last event of the instant: %d', (events, sinceUs) => {
+    const actions = Array.from({ length: events }, () => at(10, 'pause', 'p0'));
+    const run = watched((world) => world.alive(1), { check: 10 * MS, actions });
+    run.step();
+    run.inject(crash, 'crash');
+    run.run();
+    expect(run.watches[0]).toMatchObject({ holds: false, sinceUs });
+  });
+
+  test.each([
+    [[10], false],
+    [[10, 10], true],
+    [[9], true],
+  ])('comes after the last check if the run has no more events: %j', (timesMs, holds) => {
+    const actions = timesMs.map((ms) => does(ms, 0));
+    const run = watched((world) => world.nowUs === 0, { durationUs: 10 * MS, check: 99 * MS, actions });
+    run.step();
+    run.inject(crash, 'crash');
+    expect(run.watches[0].holds).toBe(holds);
+  });
+
+  test('belongs to no operation, although it follows an event of one', () => {
+    const operations: (number | null)[] = [];
+    const { action } = does(0, 0, tell(1, 1));
+    const pending = { ...action, arguments: { effects: action.arguments.effects } };
+    const observer = { event: ({ operation }: { operation: number | null }) => operations.push(operation) };
+    const run = new Simulation(planFor({}), { observer });
+    const pause = (node: string) => run.inject(fault('pause', { nodes: node, for: '1s' }), 'pause');
+    run.inject(pending, 'ask');
+    pause('p0');
+    run.step();
+    pause('p1');
+    run.run();
+    // Two starts, the datagram, and the ends of both pauses.
+    expect(operations).toEqual([null, null, 0, null, null]);
+  });
+});

@@ -1,0 +1,163 @@
+/** Requests that no process took, because the processes that clients would use gave up or cannot respond. */
+import { describe, expect, test } from 'vitest';
+import {
+  type PlanParts,
+  type ProcessView,
+  planOf,
+  Simulation,
+  type System,
+  type WorkloadPlan,
+} from '../../../../sim/index.ts';
+import { effect } from '../../../support/engine/effects.ts';
+import { does, planFor, type Story } from '../../../support/engine/scripted-runs.ts';
+import { doing, type PuppetTypes, puppets } from '../../../support/engine/scripted-system.ts';
+import { who } from '../../../support/engine/selectors.ts';
+
+const S = 1_000_000;
+const every = (seconds: number) => ({ kind: 'every' as const, us: seconds * S });
+
+/** Puppets with clients. Those with other addresses can never be asked. */
+function asked(canAnswer: (address: number) => boolean, users = canAnswer): System<PuppetTypes> {
+  const { do: spec } = puppets.operations;
+  return {
+    ...puppets,
+    operations: {
+      do: {
+        ...spec,
+        issuable: ({ address }: ProcessView<PuppetTypes>) => canAnswer(address),
+        users: ({ address }: ProcessView<PuppetTypes>) => users(address),
+      },
+    },
+  } as System<PuppetTypes>;
+}
+
+/** Puppet 0 gives up after 5 of 20 seconds. */
+function run(load: Partial<WorkloadPlan>, parts: PlanParts = {}, system = asked(() => true)): Simulation<PuppetTypes> {
+  const simulation = new Simulation(
+    planOf(system, {
+      durationUs: 20 * S,
+      actions: [doing(5 * S, 0, [effect('exit')])],
+      workload: [{ operation: 'do', arrivals: every(1), ...load }],
+      ...parts,
+    }),
+  );
+  simulation.run();
+  return simulation;
+}
+
+describe('a process that gave up', () => {
+  test.each<[string, Partial<WorkloadPlan>, PlanParts, number | undefined]>([
+    ['until the end', {}, {}, 15],
+    ['at a rate', { arrivals: { kind: 'rate', perSecond: 2 } }, {}, 30],
+    ['in a window', { fromUs: 8 * S, untilUs: 18 * S }, {}, 10],
+    ['after the warm-up', {}, { measureFromUs: 11 * S }, 9],
+    ['before it gave up', { untilUs: 4 * S }, {}, undefined],
+    ['by other clients only', { issuers: who(1) }, {}, undefined],
+  ])('would have been asked %s', (_, load, parts, unserved) => {
+    expect(run({ perNode: true, ...load }, parts).unserved.do).toBe(unserved);
+  });
+
+  test('has clients that ask others after it, if all ask together', () => {
+    const simulation = run({});
+    // From 5 s on, half of the clients ask it in vain, so the mean is one for each of the last 15 questions.
+    expect(simulation.history).toHaveLength(21);
+    expect(simulation.unserved).toEqual({ do: 19 });
+    expect(simulation.skipped).toEqual({});
+  });
+});
+
+test('a process that is asked shows all that a system may want to know', () => {
+  const views: unknown[] = [];
+  const { do: spec } = puppets.operations;
+  const issuable = ({
+    address,
+    name,
+    role,
+    host,
+    status,
+    boot,
+    incarnation,
+    startedAtUs,
+    stoppedAtUs,
+    state,
+  }: ProcessView<PuppetTypes>) => {
+    views.push({
+      address,
+      name,
+      role,
+      host,
+      status,
+      boot,
+      incarnation,
+      startedAtUs,
+      stoppedAtUs,
+      lines: state.log.length,
+    });
+    return false;
+  };
+  const system = { ...puppets, operations: { do: { ...spec, issuable } } } as System<PuppetTypes>;
+  const crash = { kind: 'crash', who: who(1), restartAfterUs: S, guard: false } as const;
+  run({ perNode: true, issuers: who(1), fromUs: 18 * S }, { actions: [{ atUs: S, action: crash }] }, system);
+  const view = { address: 1, name: 'puppet-1', role: 'puppet', host: 'puppet-1', status: 'up', boot: null };
+  expect(views).toEqual([1, 2].map(() => ({ ...view, incarnation: 2, startedAtUs: 2 * S, stoppedAtUs: S, lines: 1 })));
+});
+
+describe('a process that cannot answer', () => {
+  const none = () => false;
+  const all = () => true;
+
+  test.each<[string, Partial<WorkloadPlan>, System<PuppetTypes>, object, object]>([
+    ['with clients', { perNode: true }, asked(none, all), { do: 40 }, {}],
+    ['without clients', { perNode: true }, asked(none, none), {}, { do: 40 }],
+    ['among all', {}, asked(none, all), { do: 20 }, {}],
+  ])('%s', (_, load, system, unserved, skipped) => {
+    const simulation = run(load, { actions: [] }, system);
+    expect([simulation.unserved, simulation.skipped]).toEqual([unserved, skipped]);
+  });
+
+  test('is only busy if nothing says who its clients are', () => {
+    const { do: spec } = puppets.operations;
+    const busy = { ...puppets, operations: { do: { ...spec, issuable: none } } } as System<PuppetTypes>;
+    expect(run({}, { actions: [] }, busy)).toMatchObject({ unserved: {}, skipped: { do: 20 } });
+    const crash = { kind: 'crash', who: who('all'), restartAfterUs: null, guard: false } as const;
+    expect(run({}, { actions: [{ atUs: 0, action: crash }] }, busy)).toMatchObject({
+      unserved: { do: 20 },
+      skipped: {},
+    });
+  });
+});
+
+function ran(story: Story): Simulation {
+  const run = new Simulation(planFor(story));
+  run.runUntil(Infinity);
+  return run;
+}
+
+describe('unserved questions', () => {
+  const eachUs = { operation: 'do', arrivals: { kind: 'every', us: 1 }, arguments: { outcome: 'done' } } as const;
+  const all = () => true;
+  const notFirst = ({ address }: ProcessView) => address > 0;
+  const withDo = (changes: object) => ({ operations: { do: { ...puppets.operations.do, ...changes } } });
+  const givesUp = [does(0, 0, effect('exit'))];
+
+  test.each([
+    [0, {}],
+    [1, { do: 1 }],
+  ])('of a process that gave up count from the first whole period: %d', (periods, unserved) => {
+    const workload = [{ ...eachUs, perNode: true, issuers: who(0), fromUs: 5, untilUs: 5 + periods }];
+    expect(ran({ system: withDo({ users: all }), workload, actions: givesUp }).unserved).toEqual(unserved);
+  });
+
+  test.each<[string, object, NonNullable<Story['actions']>, string, boolean]>([
+    ['gave up', { users: all }, givesUp, 'all', true],
+    ['gave up, but has no clients', { users: notFirst }, givesUp, 'all', false],
+    ['gave up, but is not asked', { users: all }, givesUp, 'p1', false],
+    ['cannot answer', { users: all, issuable: notFirst }, [], 'all', true],
+    ['cannot answer, but has no clients', { users: notFirst, issuable: notFirst }, [], 'all', false],
+    ['cannot answer, but is not asked', { users: all, issuable: notFirst }, [], 'p1', false],
+    ['can answer', { users: all }, [], 'all', false],
+  ])('come before those that another takes, or do not, if a process %s', (_, changes, actions, issuers, some) => {
+    const workload = [{ ...eachUs, issuers: who(issuers), fromUs: 5, count: 20 }];
+    expect('do' in ran({ system: withDo(changes), workload, actions }).unserved).toBe(some);
+  });
+});

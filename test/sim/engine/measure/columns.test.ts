@@ -1,0 +1,64 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { indices } from '../../../../sim/base/collections.ts';
+import { AppendLog } from '../../../../sim/engine/measure/append-log.ts';
+import { Columns, type ColumnsState, concatValues, countValues } from '../../../../sim/engine/measure/columns.ts';
+
+function listsIn(columns: Columns): Readonly<Record<string, readonly number[]>> {
+  return Object.fromEntries(columns.all.map((column) => [column.name, [...concatValues([column])]]));
+}
+
+test('columns and plain lists agree after any snapshots and restores', () => {
+  const command = fc.oneof(
+    fc.record({ push: fc.nat(1_500), to: fc.constantFrom('a', 'b', 'c') }),
+    fc.constant('save' as const),
+    fc.record({ restore: fc.nat(5) }),
+  );
+  fc.assert(
+    fc.property(fc.array(command, { maxLength: 20, size: 'max' }), (commands) => {
+      const columns = new Columns();
+      let lists: Readonly<Record<string, readonly number[]>> = {};
+      const saved: { state: ColumnsState; lists: typeof lists }[] = [];
+      for (const [i, each] of commands.entries()) {
+        if (each === 'save') saved.push({ state: columns.snapshot(), lists });
+        else if ('push' in each) {
+          const numbers = Array.from({ length: each.push + 1 }, (_, n) => n + i / 100);
+          for (const number of numbers) columns.push('buy', each.to, number);
+          lists = { ...lists, [each.to]: [...(lists[each.to] ?? []), ...numbers] };
+        } else if (saved.length > 0) {
+          const to = saved[each.restore % saved.length];
+          columns.restore(to.state);
+          lists = to.lists;
+        }
+        expect(Object.entries(listsIn(columns))).toEqual(Object.entries(lists));
+      }
+    }),
+  );
+});
+
+test.each([0, 1, 1_023, 1_024, 1_025])('a branch after %d numbers does not change those of another', (count) => {
+  const columns = new Columns();
+  const log = new AppendLog<number>();
+  const push = (...numbers: readonly number[]) => {
+    for (const number of numbers) {
+      columns.push('ask', 'hops', number);
+      log.push(number);
+    }
+    return [columns.snapshot(), log.snapshot()] as const;
+  };
+  const restore = (saved: ReturnType<typeof push>) => {
+    columns.restore(saved[0]);
+    log.restore(saved[1]);
+    expect([countValues(columns.all), [...concatValues(columns.all)].join()]).toEqual([
+      log.items.length,
+      log.items.join(),
+    ]);
+    return log.items.join();
+  };
+  const fork = push(...indices(count));
+  const first = push(-1, -2);
+  restore(fork);
+  const second = push(-3);
+  const withMore = (...more: readonly number[]) => [...indices(count), ...more].join();
+  expect([first, second, fork].map(restore)).toEqual([withMore(-1, -2), withMore(-3), withMore()]);
+});

@@ -1,0 +1,173 @@
+import { describe, expect, test } from 'vitest';
+import { deepFreeze, freezeAndCheck } from '../../../../sim/engine/processes/freeze.ts';
+import { type Machine, planOf, Simulation, type System, type TimedAction } from '../../../../sim/index.ts';
+import { ask, doing, echo, type PuppetTypes, puppets, remark, tell } from '../../../support/engine/scripted-system.ts';
+import { who } from '../../../support/engine/selectors.ts';
+
+const S = 1_000_000;
+
+type PuppetMachine = Machine<PuppetTypes>;
+type Mutable<T> = { -readonly [K in keyof T]: T[K] };
+
+const honest = puppets.roles.puppet.machine as PuppetMachine;
+
+/** The puppets with another machine. */
+function withMachine(machine: PuppetMachine): System<PuppetTypes> {
+  const role = { description: 'Breaks a rule.', machine };
+  return { ...puppets, roles: { puppet: role, extra: role } } as System<PuppetTypes>;
+}
+
+/** Made again for each run: one that freezes leaves them frozen. */
+const actions = (): readonly (Pick<TimedAction, 'action'> & Partial<TimedAction>)[] => [
+  doing(0, 0, [tell(1, 1), ask(1, echo(2)), remark(1)]),
+  { atUs: 1 * S, action: { kind: 'crash', who: who(1), restartAfterUs: S, guard: false } },
+  doing(3 * S, 0, [tell(1, 3)]),
+];
+
+function run(system: System<PuppetTypes>, freeze: boolean): Simulation<PuppetTypes> {
+  const simulation = new Simulation(planOf(system, { durationUs: 5 * S, actions: actions() }), { freeze });
+  simulation.run();
+  return simulation;
+}
+
+/** Steps that change what they were given; each breaks the rule on another argument. */
+const culprits: Readonly<Record<string, PuppetMachine>> = {
+  'its state': {
+    ...honest,
+    handle(state, input, ctx) {
+      (state.log as string[]).push('a line');
+      return honest.handle(state, input, ctx);
+    },
+  },
+  'what it sent': {
+    ...honest,
+    handle(state, input, ctx) {
+      if (input.kind === 'datagram') (input.message as Mutable<typeof input.message>).n++;
+      return honest.handle(state, input, ctx);
+    },
+  },
+  'what it was asked': {
+    ...honest,
+    handle(state, input, ctx) {
+      if (input.kind === 'operation') (input.operation.effects as unknown[]).pop();
+      return honest.handle(state, input, ctx);
+    },
+  },
+  'what it saved': {
+    ...honest,
+    start(boot, durable, ctx) {
+      if (durable !== null) (durable as Mutable<typeof durable>).boots = 0;
+      return honest.start(boot, durable, ctx);
+    },
+  },
+  'the configuration': {
+    ...honest,
+    handle(state, input, ctx) {
+      (ctx.config as Mutable<typeof ctx.config>).nodes = 0;
+      return honest.handle(state, input, ctx);
+    },
+  },
+  'a state that it froze itself, at its surface': {
+    start: (boot, durable, ctx) => {
+      const state = honest.start(boot, durable, ctx);
+      return Object.freeze({ ...state, log: [...state.log] });
+    },
+    handle(state, input, ctx) {
+      (state.log as string[])[0] = 'another beginning';
+      return honest.handle(state, input, ctx);
+    },
+  },
+};
+
+describe('a machine that changes', () => {
+  for (const [what, machine] of Object.entries(culprits)) {
+    test(`${what} is caught`, () => {
+      const system = withMachine(machine);
+      expect(() => run(system, true)).toThrow(/puppet-\d threw on \w+: Cannot .*event \d+/);
+      // Nothing is checked unless the run asks for it.
+      expect(() => run(system, false)).not.toThrow();
+    });
+  }
+
+  test('nothing is accepted', () => {
+    expect(run(withMachine(honest), true).fingerprint).toBe(run(puppets as System<PuppetTypes>, false).fingerprint);
+  });
+});
+
+test('a judge that changes its own past is caught', () => {
+  const system = {
+    ...puppets,
+    judge: {
+      ...puppets.judge,
+      observe: (seen: string[]) => {
+        seen.push('more');
+        return seen;
+      },
+    },
+  } as unknown as System<PuppetTypes>;
+  expect(() => run(system, true)).toThrow(/the judge threw: Cannot add property/);
+});
+
+test('freezing includes all parts, also of frozen objects and cycles', () => {
+  const cycle: { self?: unknown; inner: { list: number[] } } = Object.freeze({ inner: { list: [1] } });
+  const ring: { next?: unknown } = { next: cycle };
+  ring.next = { back: ring, cycle };
+  deepFreeze(ring);
+  expect(Object.isFrozen(cycle.inner.list)).toBe(true);
+  expect(Object.isFrozen(ring.next)).toBe(true);
+  expect(deepFreeze(7)).toBe(7);
+  expect(deepFreeze(null)).toBeNull();
+});
+
+class Ring {}
+const withoutConstructor = Object.create(Object.create(null));
+
+test.each<[unknown, string | null]>([
+  ['text', null],
+  [true, null],
+  [null, null],
+  [1.5, null],
+  [{ a: [1, { b: null }] }, null],
+  [Object.create(null), null],
+  [Number.NaN, ' is NaN'],
+  [Number.POSITIVE_INFINITY, ' is Infinity'],
+  [undefined, ' is undefined'],
+  [() => 1, ' is a function'],
+  [1n, ' is a bigint'],
+  [new Ring(), ' is a Ring'],
+  [withoutConstructor, ' is a class instance'],
+  [new Uint8Array(2), ' is a Uint8Array'],
+  [{ a: [1, new Map()], b: undefined }, '.a[1] is a Map'],
+  [{ a: 1, b: [0, { c: new Set() }] }, '.b[1].c is a Set'],
+])('%#: %s', (value, found) => {
+  expect(freezeAndCheck(value)).toBe(found);
+  // A second time, it is still wrong, or known to be right.
+  expect(freezeAndCheck(value)).toBe(found);
+});
+
+describe('plain data', () => {
+  const nameless = Object.create(Object.create(null));
+
+  test.each([
+    [{ a: ['x', true, null, 0, Object.create(null)] }, null],
+    [Number.NaN, ' is NaN'],
+    [[0, Infinity, Number.NaN], '[1] is Infinity'],
+    [{ a: { b: undefined }, c: 5n }, '.a.b is undefined'],
+    [{ a: 5n }, '.a is a bigint'],
+    [[() => 0], '[0] is a function'],
+    [{ a: new Float64Array(1) }, '.a is a Float64Array'],
+    [Object.assign(new Map(), { a: Number.NaN }), ' is a Map'],
+    [nameless, ' is a class instance'],
+    [Object.freeze({ a: new Set() }), '.a is a Set'],
+    [Object.freeze({ a: 1 }), null],
+  ])('%#: has the same first fault each time: %s', (value, found) => {
+    expect([freezeAndCheck(value), freezeAndCheck(value)]).toEqual([found, found]);
+  });
+
+  test.each([false, true])('is read only once, also if it came frozen: %s', (isFrozen) => {
+    let reads = 0;
+    const value = Object.defineProperty({}, 'a', { enumerable: true, get: () => ++reads });
+    if (isFrozen) Object.freeze(value);
+    expect([freezeAndCheck(value), freezeAndCheck([value]), reads]).toEqual([null, null, 1]);
+  });
+});

@@ -1,0 +1,274 @@
+/** Which packet or act of a re-run is which one on the tape, and what it then draws. */
+import { describe, expect, test } from 'vitest';
+import { indices } from '../../../sim/base/collections.ts';
+import { Engine } from '../../../sim/engine/engine.ts';
+import { scheduleArrival } from '../../../sim/engine/environment/sampling.ts';
+import { FAULT_RATE } from '../../../sim/engine/event-kind.ts';
+import { RecordedDraws } from '../../../sim/engine/recorded-draws.ts';
+import {
+  type OperationDraw,
+  type ProcessView,
+  type ProtocolTypes,
+  Simulation,
+  type World,
+} from '../../../sim/index.ts';
+import { hashed } from '../../support/engine/hash.ts';
+import { at, constant, does, fault, joins, MS, planFor, type Story, UDP } from '../../support/engine/scripted-runs.ts';
+import { ask, echo, puppets, tell } from '../../support/engine/scripted-system.ts';
+import { who } from '../../support/engine/selectors.ts';
+
+const ping = { kind: 'ping' };
+
+/** A tape with packets of one name at these times. */
+function recorded(...timesUs: readonly number[]) {
+  const engine = new Engine(planFor({}), {});
+  const tape = new RecordedDraws();
+  const send = (us: number, part = '', message: { kind: string } | null = ping) => {
+    engine.nowUs = us;
+    return tape.send(0, 1, message, part, engine) ? engine.streams.network.double() : 'gone';
+  };
+  const draws = timesUs.map((us) => send(us));
+  /** The index of the packet whose draw it repeats; −1 for none. */
+  const twinOf = (...args: Parameters<typeof send>) => draws.indexOf(send(...args));
+  return { engine, tape, send, twinOf };
+}
+
+describe('a packet of a re-run', () => {
+  test.each([
+    [499_999, -1],
+    [500_000, 0],
+    [1_000_000, 0],
+    [1_099_999, 0],
+    [1_100_000, 1],
+    [1_200_000, 1],
+    [1_700_000, 1],
+    [1_700_001, -1],
+    [4_999_999, 2],
+    [5_500_000, 2],
+    [5_500_001, -1],
+  ])('at %d us is the nearest one within half a second: %d', (us, twin) => {
+    const { tape, twinOf } = recorded(1_000_000, 1_200_000, 5_000_000);
+    tape.replayWith({});
+    expect(twinOf(us)).toBe(twin);
+  });
+
+  test('has the same number among those of its instant', () => {
+    const { tape, twinOf } = recorded(0, 0, 100, 100, 100, 200);
+    expect(tape.packets.map(({ number }) => number)).toEqual([0, 1, 0, 1, 2, 0]);
+    tape.replayWith({});
+    expect([200, 200].map((us) => twinOf(us))).toEqual([5, -1]);
+    tape.replayWith({});
+    expect([0, 0, 0].map((us) => twinOf(us))).toEqual([0, 1, -1]);
+    tape.replayWith({});
+    expect([0, 110, 110, 110, 110].map((us) => twinOf(us))).toEqual([0, 2, 3, 4, -1]);
+  });
+
+  test('has the same kind and part', () => {
+    const { tape, twinOf } = recorded(0);
+    tape.replayWith({});
+    expect([twinOf(0, 'again'), twinOf(0, '', null), twinOf(0, '', { kind: 'pong' }), twinOf(0)]).toEqual([
+      -1, -1, -1, 0,
+    ]);
+  });
+
+  test('that the tape does not have draws by its name, number and time', () => {
+    const { tape, send } = recorded();
+    tape.replayWith({ removed: new Set() });
+    const draws = [send(5), send(5), send(5, 'again'), send(6)];
+    expect(new Set(draws).size).toBe(4);
+    expect(hashed(draws)).toMatchInlineSnapshot(`"1a7c2a66"`);
+    tape.replayWith({});
+    expect(send(6)).toBe(draws[3]);
+  });
+
+  test('can be removed, or spared its loss', () => {
+    const { tape, send } = recorded(0, 10, 20);
+    expect(tape.loses(7)).toBe(true);
+    const [first, second] = tape.packets;
+    tape.replayWith({ removed: new Set([first]), without: new Set([second]) });
+    expect(send(0)).toBe('gone');
+    expect([10, 20].map((us) => send(us) !== 'gone' && tape.loses(9))).toEqual([false, true]);
+    expect(tape.packets.map(({ loss }) => loss)).toEqual([null, null, 7]);
+    tape.replayWith({ isLossless: true });
+    expect(tape.loses(1)).toBe(false);
+  });
+
+  test('takes between half and twice as long from the given time on', () => {
+    const { tape, send } = recorded(...indices(500));
+    tape.replayWith({ delays: { fromUs: 2, seed: 1 } });
+    const [first, second, ...later] = indices(500).map((us) => send(us) && tape.delayUs(1_024));
+    expect([first, second]).toEqual([1_024, 1_024]);
+    expect([later[0], Math.min(...later), Math.max(...later), hashed(later)].join(' ')).toMatchInlineSnapshot(
+      `"1976 513 2046 fa85c9ce"`,
+    );
+  });
+});
+
+describe('an act of a re-run', () => {
+  test('draws and chooses what it did on the tape; further choices are its own', () => {
+    const { engine, tape } = recorded();
+    const { workload, churn, faults } = engine.streams;
+    const draws = () => [workload, churn, faults].map((stream) => stream.double());
+    expect(tape.begin('crash', 0, engine)).toBe(true);
+    const first = draws();
+    expect([tape.choice('who', 1), tape.choice('who', null), tape.choice('what', 3)]).toEqual([1, null, 3]);
+    tape.replayWith({});
+    tape.begin('crash', 9, engine);
+    expect(draws()).toEqual(first);
+    expect(['what', 'who', 'who', 'who'].map((name) => tape.choice(name, 7))).toEqual([3, 1, null, 7]);
+  });
+
+  test('is another one at another time, unless it is a change by hand', () => {
+    const { engine, tape } = recorded();
+    engine.nowUs = 5;
+    tape.begin('crash', 0, engine);
+    const planned = tape.currentAction;
+    tape.begin('3', -1, engine);
+    expect(tape.currentAction).toMatchObject({ us: 5, sequence: -1, kind: '', forUs: null });
+    tape.replayWith({ without: new Set([planned, tape.currentAction]) });
+    expect(tape.begin('crash', 0, engine)).toBe(false);
+    engine.nowUs = 6;
+    expect([tape.begin('3', -1, engine), tape.begin('crash', 0, engine)]).toEqual([false, true]);
+    const heal = fault('heal', 'all');
+    expect([tape.currentAction, tape.choice('who', 7), tape.action(heal)]).toEqual([undefined, 7, heal]);
+    expect([tape.timeOf('3'), tape.timeOf('4')]).toEqual([5, Infinity]);
+  });
+
+  test('ends sooner if it is the shorter one', () => {
+    const { engine, tape } = recorded();
+    const [pause, heal] = [fault('pause', { nodes: 'p0', for: '9us' }), fault('heal', 'all')];
+    const acts = [pause, heal].flatMap((action) => {
+      tape.begin(action.kind, 0, engine);
+      expect(tape.action(action)).toBe(action);
+      return tape.currentAction ?? [];
+    });
+    expect(acts).toMatchObject([
+      { kind: 'pause', forUs: 9 },
+      { kind: 'heal', forUs: null },
+    ]);
+    tape.replayWith({ shorter: { act: acts[0], forUs: 4 } });
+    expect(tape.action(heal)).toBe(heal);
+    tape.begin('pause', 0, engine);
+    expect(tape.action(pause)).toEqual({ ...pause, forUs: 4 });
+  });
+});
+
+test.each<[string, Story]>([
+  ['a fault', { actions: [at(1, 'crash', '2')] }],
+  ['a question', { actions: [does(1, 2)] }],
+  ['churn', { churn: [{ crashesPerSecond: 1_000, fromUs: MS, untilUs: 9 * MS, keep: 0, guard: true }] }],
+])('%s leaves out a process that only the tape has', (_, story) => {
+  const tape = new RecordedDraws();
+  const ran = (newcomers: number) => {
+    const system = { membership: { churns: ({ address }: { address: number }) => address === 2 } };
+    const actions = [joins(0, {}, newcomers), ...(story.actions ?? [])];
+    const run = new Simulation(planFor({ ...story, system, actions }), { tape });
+    run.run();
+    return run.faults[1]?.changed ?? run.churn[0].crashes;
+  };
+  expect(ran(1)).toBe(1);
+  tape.replayWith({});
+  expect(ran(0)).toBe(0);
+});
+
+function ran(story: Story, tape: RecordedDraws): Simulation {
+  const run = new Simulation(planFor(story), { tape });
+  run.run();
+  return run;
+}
+
+/** A system whose questions begin with `word`, and in which only the processes `able` can answer. */
+function asking(word: string, ...able: readonly number[]) {
+  const issuable = ({ address }: ProcessView) => able.includes(address);
+  const make = (_: unknown, { issuer }: OperationDraw<ProtocolTypes, unknown>) => ({
+    kind: `${word} for ${issuer}`,
+    effects: [],
+    outcome: 'done',
+  });
+  return { operations: { do: { ...puppets.operations.do, issuable, make } } };
+}
+
+const questionsOf = ({ history }: Simulation) => history.map(({ issuer, operation }) => [issuer, operation.kind]);
+
+test('one of two faults of the same instant can be left out', () => {
+  const [story, tape] = [{ actions: [at(1, 'crash', 'p0'), at(1, 'crash', 'p1')] }, new RecordedDraws()];
+  const first = new Simulation(planFor(story), { tape });
+  first.step();
+  const { currentAction: act } = tape;
+  first.run();
+  tape.replayWith({ without: new Set([act]) });
+  const { world } = ran(story, tape);
+  expect([world.alive(0), world.alive(1)]).toEqual([true, false]);
+});
+
+const sessions = { length: constant(100), downtime: constant(10), crashes: 1 };
+
+test.each<[string, Story]>([
+  ['a script', { actions: [joins(1)] }],
+  ['churn', { churn: [{ sessions, keep: 0, untilUs: 100 * MS }] }],
+])('a newcomer of %s is that of the tape only if it gets the same address', (_, story) => {
+  const tape = new RecordedDraws();
+  const newcomer = (word: string, nodes: number) => {
+    const membership = {
+      churns: ({ address }: ProcessView) => address === 0,
+      join: ({ size }: World) => ({ role: 'extra', name: `${word}-${size}`, host: null, boot: null }),
+    };
+    return ran({ ...story, nodes, system: { membership } }, tape).world.process(nodes).name;
+  };
+  expect(newcomer('old', 2)).toBe('old-2');
+  tape.replayWith({});
+  expect([newcomer('new', 2), newcomer('new', 3)]).toEqual(['old-2', 'new-3']);
+});
+
+test('each process of a script gets its own question again, although an earlier one cannot answer', () => {
+  const tape = new RecordedDraws();
+  const actions = [{ atUs: MS, action: { ...does(1, 0).action, node: who('all') } }];
+  ran({ actions, system: asking('old', 0, 1) }, tape);
+  tape.replayWith({});
+  expect(questionsOf(ran({ actions, system: asking('new', 1) }, tape))).toEqual([[1, 'old for 1']]);
+});
+
+test.each<[string, Story, readonly unknown[]]>([
+  ['asks it the same question', { system: asking('new', 0, 1) }, [[0, 'old for 0']]],
+  ['asks no other if it cannot answer', { system: asking('new', 1) }, []],
+  ['asks no other if it is down', { system: asking('new', 0, 1), actions: [at(0, 'crash', 'p0')] }, []],
+])('a workload keeps to the process on the tape, and %s', (_, story, questions) => {
+  const tape = new RecordedDraws();
+  const workload = [{ operation: 'do', arrivals: { kind: 'every', us: 1 }, fromUs: 5, untilUs: 5 }] as const;
+  ran({ workload, system: asking('old', 0) }, tape);
+  tape.replayWith({});
+  const run = ran({ workload, ...story }, tape);
+  expect([questionsOf(run), run.skipped, run.unserved]).toEqual([questions, {}, {}]);
+});
+
+test('a Poisson process waits as long as on the tape, except for its first arrival', () => {
+  const tape = new RecordedDraws();
+  const waitUs = (nowUs: number, perSecond: number) => {
+    const engine = new Engine(planFor({}), { tape });
+    engine.nowUs = nowUs;
+    tape.begin('an act', -1, engine);
+    const what = { kind: FAULT_RATE, target: 0, extra: 0 };
+    scheduleArrival(engine, what, perSecond, nowUs, Infinity, engine.streams.faults);
+    return engine.queue.inOrder()[0].timeUs - nowUs;
+  };
+  const tapedUs = waitUs(5, 1);
+  tape.replayWith({});
+  expect([waitUs(1, 1_000), waitUs(0, 1_000)]).toEqual([tapedUs, Math.round(tapedUs / 1_000)]);
+});
+
+test('a connection and an acceptance of the same instant and link are each the first of their kind', () => {
+  const tape = new RecordedDraws();
+  ran({ actions: [does(0, 1, ask(0, echo(1))), does(50, 0, ask(1, echo(2)))] }, tape);
+  const sent = tape.packets.filter(({ us }) => us === 50 * MS);
+  expect(sent.map(({ from, to, number }) => `${from} to ${to}: ${number}`)).toEqual(['0 to 1: 0', '0 to 1: 0']);
+});
+
+test.each([
+  ['a datagram', tell(1, 1)],
+  ['a request', ask(1, echo(1))],
+])('%s can be removed from a network without any loss', (_, sends) => {
+  const [story, tape] = [{ network: { requests: UDP }, actions: [does(0, 0, sends)] }, new RecordedDraws()];
+  ran(story, tape);
+  tape.replayWith({ removed: new Set([tape.packets[0]]) });
+  expect(ran(story, tape).counters).toMatchObject({ sent: 1, delivered: 0, dropped: 1, droppedBy: { removed: 1 } });
+});

@@ -1,0 +1,78 @@
+import { describe, expect, test } from 'vitest';
+import { Engine } from '../../../sim/engine/engine.ts';
+import { RecordedDraws } from '../../../sim/engine/recorded-draws.ts';
+import { Simulation, type SimulationOptions, type World } from '../../../sim/index.ts';
+import { at, does, fault, MS, planFor, type Story } from '../../support/engine/scripted-runs.ts';
+import { alarm } from '../../support/engine/scripted-system.ts';
+
+const expecting = (name: string, kind: 'property' | 'metric' = 'property') =>
+  [{ text: '', place: null, subject: { kind, name, statistic: null }, requirement: { kind: 'never' } }] as const;
+
+function ran(story: Story, options: SimulationOptions = {}): Simulation {
+  const run = new Simulation(planFor(story), options);
+  run.run();
+  return run;
+}
+
+/** A property that no change of a state touches, with a judge that does not change. */
+function watching(check: (world: World) => unknown, story: Story = {}): Story {
+  const properties = { sure: { check, touchedBy: () => false } };
+  return {
+    ...story,
+    system: { properties, judge: { observe: (judged: unknown) => judged } },
+    expect: expecting('sure'),
+  };
+}
+
+describe('a run', () => {
+  test('is finished when it has reached its duration, and does not go back in time', () => {
+    const run = new Simulation(planFor({ durationUs: 10 * MS, actions: [does(5, 0), does(10, 0), does(11, 0)] }));
+    const seen = (handled: number) => [handled, run.nowUs, run.finished];
+    expect(seen(run.runUntil(10 * MS - 1))).toEqual([1, 10 * MS - 1, false]);
+    expect(seen(run.runUntil(0))).toEqual([0, 10 * MS - 1, false]);
+    expect(seen(run.runUntil(Infinity, 1))).toEqual([1, 10 * MS, false]);
+    expect(seen(run.runUntil(Infinity))).toEqual([0, 10 * MS, true]);
+  });
+
+  test('makes its last check once, and again after a change by hand at its end', () => {
+    let checks = 0;
+    const run = ran(watching((world) => world.nowUs >= 0 && ++checks > 0));
+    run.run();
+    expect(checks).toBe(2);
+    run.inject(fault('heal', 'all'), 'heal');
+    expect([checks, run.finished]).toEqual([2, false]);
+    run.run();
+    expect([checks, run.finished]).toEqual([3, true]);
+  });
+
+  test('has an arrival of a Poisson process exactly at the end of its window', () => {
+    const faultRates = [{ action: fault('heal', 'all'), perSecond: 5 }];
+    const firstUs = new Simulation(planFor({ faultRates })).nextEventUs;
+    const struck = (untilUs: number) => ran({ faultRates: [{ ...faultRates[0], untilUs }] }).faults[0].struck;
+    expect([struck(firstUs - 1), struck(firstUs)]).toEqual([0, 1]);
+  });
+
+  test('counts the events of an instant from 0 again when time has advanced', () => {
+    const engine = new Engine(planFor({ actions: [does(1, 0), does(1, 0), does(1, 0), does(2, 0)] }), {});
+    engine.begin();
+    const counts = [1, 2, 3, 4].map(() => engine.advance(Infinity, 1) && engine.eventsAtThisInstant);
+    expect(counts).toEqual([0, 1, 2, 0]);
+  });
+
+  test('repeats a change by hand at its time on the tape, also with fewer events before it', () => {
+    const actions = [does(1, 0, alarm(1, MS)), { ...at(0, 'crash', 'p1'), afterEvent: 4 }];
+    const [plan, tape] = [planFor({ actions }), new RecordedDraws()];
+    const first = new Simulation(plan, { tape });
+    first.step();
+    const { currentAction: act } = tape;
+    first.run();
+    const crashUs = (without: readonly unknown[]) => {
+      tape.replayWith({ without: new Set(without) });
+      const run = new Simulation(plan);
+      run.setTape(tape);
+      run.run();
+      return run.world.process(1).stoppedAtUs;
+    };
+    expect([crashUs([]), crashUs([act]), crashUs([tape.currentAction])]).toEqual([2 * MS, 2 * MS + 1, null]);
+  });
+});

@@ -1,0 +1,137 @@
+import fc from 'fast-check';
+import seedrandom from 'seedrandom';
+import { describe, expect, test } from 'vitest';
+import { indices } from '../../../sim/base/collections.ts';
+import { pickAmong } from '../../../sim/engine/environment/sampling.ts';
+import { Stream } from '../../../sim/random/stream.ts';
+import { Streams, seedOf } from '../../../sim/random/streams.ts';
+import { hashed } from '../../support/engine/hash.ts';
+import { chiSquare, chiSquareBound, confidence, mean, serialCorrelation } from '../../support/engine/statistics.ts';
+import { runs } from '../../support/long.ts';
+
+/** seedrandom's own generator; its types know only texts as seeds, itself takes integers as they are. */
+const reference = seedrandom.tychei as unknown as (seed: number) => seedrandom.PRNG;
+const seed = fc.integer({ min: 0, max: Number.MAX_SAFE_INTEGER });
+const draws = (stream: Stream, count: number): number[] => Array.from({ length: count }, () => stream.double());
+
+/** The first three, and a hash of all. */
+function drawn(count: number, draw: (random: Stream) => unknown): string {
+  const random = new Stream(7);
+  const all = indices(count).map(() => draw(random));
+  return `${all.slice(0, 3).join(' ')} … ${hashed(all)}`;
+}
+
+describe('a stream', () => {
+  test('draws what seedrandom’s tychei draws', () => {
+    fc.assert(
+      fc.property(seed, (value) => {
+        const theirs = reference(value);
+        const ours = new Stream(value);
+        for (let i = 0; i < 50; i++) expect(ours.double()).toBe(theirs.double());
+      }),
+      { seed: 21, numRuns: runs(300) },
+    );
+  });
+
+  test('continues from a snapshot with the same numbers', () => {
+    const stream = new Stream(4711);
+    draws(stream, 100);
+    const saved = stream.snapshot();
+    const first = draws(stream, 50);
+    stream.normal(0, 1);
+    stream.restore(saved);
+    expect(draws(stream, 50)).toEqual(first);
+    const other = new Stream(1);
+    other.restore(saved);
+    expect(draws(other, 50)).toEqual(first);
+  });
+
+  test('is uniform, and successive draws are independent', () => {
+    const values = draws(new Stream(seedOf('a', 'b')), 100_000);
+    const counts = new Array<number>(100).fill(0);
+    for (const value of values) counts[Math.floor(value * 100)]++;
+    expect(chiSquare(counts, new Array(100).fill(1000))).toBeLessThan(chiSquareBound(99));
+    expect(Math.abs(serialCorrelation(values))).toBeLessThan(3.29 / Math.sqrt(values.length));
+  });
+
+  test('int, pick and shuffle give each result with equal probability', () => {
+    const stream = new Stream(99);
+    const faces = new Array<number>(6).fill(0);
+    const orders = new Map<string, number>();
+    for (let i = 0; i < 24_000; i++) {
+      faces[stream.int(6)]++;
+      const order = stream.shuffle(['a', 'b', 'c', 'd']).join('');
+      orders.set(order, (orders.get(order) ?? 0) + 1);
+    }
+    expect(chiSquare(faces, new Array(6).fill(4000))).toBeLessThan(chiSquareBound(5));
+    expect(orders.size).toBe(24);
+    expect(chiSquare([...orders.values()], new Array(24).fill(1000))).toBeLessThan(chiSquareBound(23));
+    expect(() => stream.pick([])).toThrow(RangeError);
+  });
+
+  test('shuffle does not change its argument', () => {
+    const list = Object.freeze([1, 2, 3, 4, 5]);
+    expect(new Stream(3).shuffle(list).toSorted()).toEqual(list);
+  });
+
+  test('a chance of 0 or 1 needs no draw', () => {
+    const stream = new Stream(8);
+    const before = stream.snapshot();
+    expect([stream.chance(0), stream.chance(-1), stream.chance(1), stream.chance(2)]).toEqual([
+      false,
+      false,
+      true,
+      true,
+    ]);
+    expect(stream.sampleUs({ kind: 'constant', us: 250 })).toBe(250);
+    expect(stream.snapshot()).toEqual(before);
+  });
+
+  test('chance is true with the given probability', () => {
+    const stream = new Stream(8);
+    const hits = Array.from({ length: 50_000 }, () => (stream.chance(0.03) ? 1 : 0));
+    expect(Math.abs(mean(hits) - 0.03)).toBeLessThan(confidence(hits));
+  });
+
+  test('gives the same numbers in every version', () => {
+    expect({
+      // Enough for each layer of the ziggurat, its wedges and its tail.
+      exponential: drawn(10_000, (random) => random.exponential(3)),
+      normal: drawn(100, (random) => random.normal(5, 2)),
+      uniform: drawn(100, (random) => random.uniform(5, 7)),
+      shuffle: drawn(100, (random) => random.shuffle(['a', 'b', 'c', 'd']).join('')),
+      seeds: [
+        seedOf('1', 'setup'),
+        new Streams('1').ofProcess(0).int(1e9),
+        new Streams('1').ofProcess(77).int(1e9),
+      ].join(),
+    }).toMatchInlineSnapshot(`
+      {
+        "exponential": "4.589813684309155 1.5624143881939325 0.9642485980898596 … 5d103be4",
+        "normal": "7.243983557311578 5.317558345033949 4.379765846992741 … 368b0f4c",
+        "seeds": "2873716172973350,119346592,119650813",
+        "shuffle": "dbac cdba cdba … ee8ed2d5",
+        "uniform": "6.346445547026444 5.628285102986634 6.125274219513381 … c58157ed",
+      }
+    `);
+  });
+
+  test('has no luck if it draws exactly the probability', () => {
+    const next = new Stream(7).double();
+    expect([new Stream(7).chance(next), new Stream(7).chance(next + 1e-15)]).toEqual([false, true]);
+  });
+
+  test('cannot pick from nothing', () => {
+    expect(() => new Stream(7).pick([])).toThrow(new RangeError('pick from an empty list'));
+  });
+
+  test('tries sixteen addresses before it lists those that are wanted', () => {
+    const asked: number[] = [];
+    const random = new Stream(7);
+    const twin = new Stream(7);
+    expect(pickAmong([5, 6], random, (address) => asked.push(address) < 0, [7])).toBeNull();
+    expect(asked).toEqual([...indices(16).map(() => twin.pick([5, 6, 7])), 5, 6, 7]);
+    expect(pickAmong([], random, () => true)).toBeNull();
+    expect(random.snapshot()).toEqual(twin.snapshot());
+  });
+});

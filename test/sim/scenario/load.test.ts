@@ -1,0 +1,184 @@
+import { describe, expect, test } from 'vitest';
+import { defineMachine, defineSystem, type System, zLinks } from '../../../sim/protocol.ts';
+import { type LoadOptions, loadRawScenario, loadScenario, parseRawScenario } from '../../../sim/scenario/load.ts';
+import { systems } from '../../support/systems/echo-system.ts';
+import { loadLines, planOfLines, problemsOfLines, problemWithHint } from './load-lines.ts';
+
+/** A system of its own for each test, with what the loader has asked of it. */
+function counting() {
+  const asked: string[] = [];
+  const system = defineSystem({
+    name: 'own',
+    roles: { peer: defineMachine({ start: () => null }) },
+    configure() {
+      asked.push('configure');
+      return {};
+    },
+    membership: {
+      populate() {
+        asked.push('populate');
+        return [{ role: 'peer', name: 'ana', host: null, boot: null }];
+      },
+    },
+  }) as unknown as System;
+  const systems = new Map([['own', system]]);
+  const load = (lines: string, options: Partial<LoadOptions> = {}) =>
+    loadScenario(`system: own\nduration: 1m\n${lines}`, { file: 'a', systems, ...options });
+  return { asked, load };
+}
+
+describe('the loader', () => {
+  const CRASH = 'faults: { at: 1s, crash: ana }';
+  const PLAY = 'play: { controls: { size: { set: nodes, values: [ 2, 3 ] } } }';
+  const checkSize = () => ({ expected: 'fewer', hint: '' });
+
+  test.each<[string, string, Partial<LoadOptions>, string, readonly string[]]>([
+    ['needs no processes if none is named', 'faults: { at: 1s, crash: any }', {}, 'configure', []],
+    ['asks for the processes if one is named', CRASH, {}, 'configure populate', []],
+    ['checks no names in a stored run', CRASH, { stored: true }, 'configure', []],
+    ['checks no names after a contradiction', 'faults: { at: 2m, crash: bob }', {}, 'configure', ['faults.at']],
+    ['plans nothing for a size that is refused', `nodes: 9\n${CRASH}`, { checkSize }, '', ['nodes']],
+    ['reads nothing after a wrong edit', 'nodes: 0', { overrides: ['seed'] }, '', ['']],
+    [
+      'reads nothing after a missing graph',
+      'nodes: 0\nconfig: { topology: { file: g } }',
+      {},
+      '',
+      ['config.topology.file'],
+    ],
+    ['tries each position of a control', PLAY, {}, 'configure configure configure', []],
+    ['tries them also with no edits', PLAY, { overrides: [] }, 'configure configure configure', []],
+    ['tries no position after a mistake', `${PLAY}\nmeasure: { from: 2m }`, {}, 'configure', ['measure.from']],
+  ])('%s', (_, lines, options, calls, paths) => {
+    const { asked, load } = counting();
+    const loaded = load(lines, options);
+    expect([asked.join(' '), loaded.ok ? [] : loaded.problems.map(({ path }) => path)]).toEqual([calls, paths]);
+  });
+
+  test('reads a matrix once for all plans that have it, and again when its text changes', () => {
+    const { load } = counting();
+    const matrix = (delay: number, seed: number) => {
+      const loaded = load(`network: { matrix: { file: m } }\ndata: { m: "1,2 ${delay}" }`, { seed });
+      return loaded.ok && loaded.plan.network.distances;
+    };
+    const [first, second, other] = [matrix(7, 1), matrix(7, 2), matrix(0.0016, 2)];
+    expect(first).toEqual({ kind: 'matrix', size: 2, delaysUs: Uint32Array.of(0, 7_000, 7_000, 0) });
+    expect(second).toBe(first);
+    expect(other).toEqual({ kind: 'matrix', size: 2, delaysUs: Uint32Array.of(0, 2, 2, 0) });
+  });
+});
+
+describe('the settings of a system', () => {
+  test.each([
+    [
+      'pair: [ 1, { sise: 1, size: 1 } ]',
+      'config.pair.1.sise: found unknown key "sise", expected one of: size (did you mean "size"?)',
+    ],
+    ['byName: { ab: { size: 1, x: 1 } }', 'config.byName.ab.x: found unknown key "x", expected one of: size'],
+    [
+      'byName: { a: { size: 1 } }',
+      'config.byName.a: found a map with size, expected a text with a length of at least 2',
+    ],
+    ['either: 5', 'config.either: found 5, expected a map (key: value)'],
+    ['either: { a: 1, b: 2 }', 'config.either.b: "b" does not go together with the other keys here'],
+    ['topology: [ [ 1, 0 ] ]', 'config.topology.0.1: found 0, expected a number of at least 1'],
+    // The other spelling is no better, so the message has what the user wrote.
+    ['size: "0"', 'config.size: found "0", expected a number'],
+  ])('%s', (config, expected) => {
+    expect(problemsOfLines(`config: { ${config} }`, 'configurable')).toBe(expected);
+  });
+
+  test('may have other spellings, also within a list', () => {
+    const { config } = planOfLines('config: { pair: [ " -3", { size: "2" } ], on: Off }', 'configurable');
+    expect(config).toMatchObject({ pair: [-3, { size: 2 }], on: false });
+  });
+
+  test('may name a graph, which becomes pairs', () => {
+    const lines = (graph: string) => `config: { topology: { file: g } }\ndata: { g: "${graph}" }`;
+    expect(planOfLines(lines('a b\\nb c'), 'configurable')).toMatchObject({
+      config: {
+        topology: [
+          [1, 2],
+          [2, 3],
+        ],
+      },
+      files: [{ file: 'g', form: '3 nodes with 2 links' }],
+    });
+    expect(problemsOfLines(lines('<graphml>'), 'configurable')).toBe(
+      'config.topology.file: found no graph in g, expected two nodes in each line, GML, GraphML or BRITE',
+    );
+    expect(problemsOfLines('config: { topology: { file: g } }\ndata: 5', 'configurable')).toMatch(
+      /found "g", expected a file that exists/,
+    );
+    expect(zLinks.safeParse({ file: 'g' }).error?.message).toContain('expected a list of pairs');
+  });
+
+  test('do not hide a defect of the system', () => {
+    expect(() => loadLines('config: { defect: true }', 'configurable')).toThrow('a defect');
+  });
+});
+
+describe('a scenario of an earlier version', () => {
+  test.each([
+    ['', { size: 5, pace: 5 }],
+    ['version: 0.4.0', { size: 5, pace: 5 }],
+    ['version: 0.3', { size: 5, pace: 2 }],
+    ['version: 0.2.9', { size: 1, pace: 2 }],
+    ['version: 0.2.9\nconfig: { size: 7 }', { size: 7, pace: 2 }],
+  ])('has the former settings, unless it has its own: %s', (lines, config) => {
+    expect(planOfLines(lines, 'configurable').config).toMatchObject(config);
+  });
+
+  test.each([
+    ['version: 0.4.0', undefined, undefined],
+    ['version: 0.3.0', 'queued', true],
+    ['version: 0.3.0\nnetwork: { transfers: shared }', undefined, true],
+    ['network: { transfers: queued }', 'queued', undefined],
+  ])('has the former transfers and churn: %s', (lines, transfers, countsLeaving) => {
+    const { network, churn } = planOfLines(`churn: { joins: 1/s }\n${lines}`);
+    expect([network.transfers, churn[0].countsLeaving]).toEqual([transfers, countsLeaving]);
+  });
+});
+
+describe('options', () => {
+  test.each([
+    ['a.0.b.c=1', 'a.0.b: found 1, expected a map or a list with "c" in it (replace the complete value)'],
+    ['a.2=1', 'a: found "2", expected an index from 0 to 1 (which appends)'],
+    ['a.b=1', 'a: found "b", expected an index from 0 to 1 (which appends)'],
+    ['a..b=1', 'found "a..b=1", expected path=value, such as config.stabilize=2s or workload.0.lookup.rate=10/s'],
+  ])('a wrong edit has one problem: %s', (edit, expected) => {
+    const plain = parseRawScenario('a: [ { b: 1 } ]', { file: 'a.yaml', overrides: [edit] });
+    expect(plain.ok || plain.problems.map(problemWithHint)).toEqual([expected]);
+  });
+
+  test('an edit may go below a key without a value, and have spaces', () => {
+    expect(parseRawScenario('a:', { file: 'a.yaml', overrides: [' a . b = x=y'] })).toEqual({
+      ok: true,
+      scenario: { a: { b: 'x=y' } },
+    });
+    expect(parseRawScenario('a: [', { file: 'a.yaml' }).ok).toBe(false);
+  });
+
+  test('a seed does not make a scenario of a list', () => {
+    const loaded = loadRawScenario([1], { file: 'a', systems, seed: 1 });
+    expect(loaded.ok || loaded.problems.map(({ file, found }) => [file, found])).toEqual([['the scenario', 'a list']]);
+  });
+
+  test('a plain value with a contradiction has no plan', () => {
+    expect(
+      loadRawScenario({ system: 'echo', duration: '1s', measure: { from: '2s' } }, { file: 'a', systems }).ok,
+    ).toBe(false);
+  });
+
+  test('a check of the size gets plans with other sizes, if they are valid', () => {
+    const checkSize: LoadOptions['checkSize'] = (nodes, planWith) => ({
+      expected: `not ${nodes}`,
+      hint: [0, 1, 2].map((fewer) => planWith(fewer)?.nodes ?? 'none').join(),
+    });
+    expect(problemsOfLines('nodes: 9\nfaults: { at: 1s, crash: 8 }', 'echo', { checkSize })).toBe(
+      'nodes: found 9, expected not 9 (none,none,2)',
+    );
+    expect(problemsOfLines('', 'echo', { checkSize })).toBe('nodes: found 0, expected not 0 (none,none,2)');
+    expect(problemsOfLines('nodes: 9', 'echo', { checkSize: () => null })).toBe('ok');
+  });
+});

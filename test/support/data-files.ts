@@ -1,0 +1,28 @@
+/** Files as people's programs save them. */
+import { readFileSync } from 'node:fs';
+
+export const caseNamed = (name: string): string =>
+  readFileSync(new URL(`../sim/files/testdata/${name}`, import.meta.url), 'utf8');
+
+const crlf = (text: string) => text.replaceAll('\n', '\r\n');
+
+/** The same text, byte by byte, from the editors of several systems. */
+export const SAVED: Readonly<Record<string, (text: string) => Uint8Array>> = {
+  'with line ends of Windows': (text) => Buffer.from(crlf(text)),
+  'with line ends of old Macintosh systems': (text) => Buffer.from(text.replaceAll('\n', '\r')),
+  'with a byte order mark': (text) => Buffer.from(`\uFEFF${crlf(text)}`),
+  'without a last line end': (text) => Buffer.from(text.trimEnd()),
+  'as UTF-16': (text) => Buffer.from(`\uFEFF${crlf(text)}`, 'utf16le'),
+  'as UTF-16 without a mark': (text) => Buffer.from(text, 'utf16le'),
+  'as UTF-16 with the high byte first': (text) => Buffer.from(`\uFEFF${text}`, 'utf16le').swap16(),
+};
+
+/** The same table from other programs: its cells are separated by commas. */
+export const WRITTEN: Readonly<Record<string, (table: string) => string>> = {
+  'with semicolons and decimal commas': (table) => table.replaceAll(',', ';').replaceAll('.', ','),
+  'with tabs': (table) => table.replaceAll(',', '\t'),
+  'with spaces': (table) => table.replaceAll(',', '  '),
+  'with quotes': (table) => table.replace(/[^,\n]+/g, '"$&"'),
+  'with a title and empty rows': (table) => `Measured in 2026,,\n,,\n${table.replace('\n', '\n,,\n')},,\n`,
+  'with a comment': (table) => `# from the laboratory\n${table}`,
+};
