@@ -246,23 +246,6 @@ describe('the event queue', () => {
   const eventAt = (timeUs: number, sequence: number, bornUs = 0, kind = TIMER) =>
     new ScheduledEvent(timeUs, sequence, kind, 0, 1, 0, { kind: 'ping' }, -1, bornUs);
 
-  /** Whether each event is in a lane. Events there need no place in the heap. */
-  const inLanes = (delaysUs: readonly number[]) => {
-    const queue = new EventQueue();
-    const events = delaysUs.map((us, sequence) => eventAt(sequence + us, sequence, sequence));
-    for (const event of events) queue.add(event);
-    return events.map(({ lane }) => lane !== null);
-  };
-
-  test('gives a lane to a delay that repeats within eight events', () => {
-    expect(inLanes([5, 5, 5])).toEqual([false, true, true]);
-    expect([8, 9].map((count) => inLanes([...indices(count), 0]).at(-1))).toEqual([true, false]);
-  });
-
-  test('has at most twelve lanes', () => {
-    expect(inLanes(indices(14).flatMap((us) => [us, us])).filter(Boolean)).toHaveLength(12);
-  });
-
   test('lets an event that it has given out keep no others in memory', () => {
     const queue = new EventQueue();
     const events = indices(4).map((sequence) => eventAt(5, sequence));

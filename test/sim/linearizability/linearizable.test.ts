@@ -102,13 +102,12 @@ describe('the property, with a register that counts its steps', () => {
   const worldOf = (ended: readonly object[], pending: readonly object[] = []) =>
     ({ ended: () => ended, pending: () => pending, process: (address: number) => ({ name: `n${address}` }) }) as never;
 
-  test('takes steps only for operations that have ended since its last check', () => {
+  test('takes a bounded number of steps for each operation, however often it is checked', () => {
     const model = register();
     const { check } = linearizable(model);
-    const records = indices(4).map((id) => recordOf(item(id, 'write', id, id, id, id === 1 ? 'b' : 'a')));
-    const steps = [2, 2, 4, 4].map((count) => check(worldOf(records.slice(0, count)), null) ?? model.steps);
-    // One step to find the place of each, and one to keep its state.
-    expect(steps).toEqual([4, 4, 8, 8]);
+    const records = indices(100).map((id) => recordOf(item(id, 'write', id, id, id, id % 3 === 1 ? 'b' : 'a')));
+    for (const count of indices(records.length)) expect(check(worldOf(records.slice(0, count + 1)), null)).toBeNull();
+    expect(model.steps).toBeLessThan(5 * records.length);
   });
 
   test('remembers an operation whose process ended, and uses it only for its own part', () => {

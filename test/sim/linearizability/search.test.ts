@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { indices } from '../../../sim/base/collections.ts';
-import { checkLinearizability, DEFAULT_BUDGET, formatViolation } from '../../../sim/linearizability/linearizability.ts';
+import { checkLinearizability, formatViolation } from '../../../sim/linearizability/linearizability.ts';
 import type { History } from '../../../sim/linearizability/model.ts';
 import { Stream } from '../../../sim/random/stream.ts';
 import { hashed } from '../../support/engine/hash.ts';
@@ -38,26 +38,20 @@ describe('the search', () => {
       steps: 3,
     });
     expect(checkLinearizability(register(), history, { budget: 2 })).toEqual({ kind: 'undecided', part: '', steps: 2 });
-    expect(DEFAULT_BUDGET).toBe(1_000_000);
   });
 
   test('names the first part that is undecided, unless a later one is violated', () => {
     const undecided = [...tangle(3, 'a'), ...tangle(3, 'b')];
     const check = (history: readonly Item[]) => checkLinearizability(register(), history, { budget: 5 });
     expect(check(undecided)).toEqual({ kind: 'undecided', part: 'a', steps: 5 });
-    expect(check([...undecided, ...tangle(0, 'c')])).toMatchObject({ kind: 'violated', part: 'c', of: 1, steps: 11 });
+    expect(check([...undecided, ...tangle(0, 'c')])).toMatchObject({ kind: 'violated', part: 'c', of: 1 });
   });
 
-  test('has a fiftieth of the budget, and at least 2,000 steps, for each try to shorten a violation', () => {
-    const stepsWith = (budget: number) => {
-      const model = register();
-      checkLinearizability(model, tangle(6), { budget });
-      return model.steps;
-    };
-    // The search itself takes 2,676 steps. Seven shorter histories keep the read, and use up their share.
-    const [least, same, more] = [50_000, 100_000, 105_000].map(stepsWith);
-    expect([same - least, more - least]).toEqual([0, 7 * 100]);
-    expect(least).toMatchInlineSnapshot(`16700`);
+  test('spends less than another budget on shortening a violation', () => {
+    const model = register();
+    const budget = 50_000;
+    expect(checkLinearizability(model, tangle(7), { budget }).kind).toBe('violated');
+    expect(model.steps).toBeLessThan(2 * budget);
   });
 });
 

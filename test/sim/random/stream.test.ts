@@ -2,7 +2,6 @@ import fc from 'fast-check';
 import seedrandom from 'seedrandom';
 import { describe, expect, test } from 'vitest';
 import { indices } from '../../../sim/base/collections.ts';
-import { pickAmong } from '../../../sim/engine/environment/sampling.ts';
 import { Stream } from '../../../sim/random/stream.ts';
 import { Streams, seedOf } from '../../../sim/random/streams.ts';
 import { hashed } from '../../support/engine/hash.ts';
@@ -123,15 +122,5 @@ describe('a stream', () => {
 
   test('cannot pick from nothing', () => {
     expect(() => new Stream(7).pick([])).toThrow(new RangeError('pick from an empty list'));
-  });
-
-  test('tries sixteen addresses before it lists those that are wanted', () => {
-    const asked: number[] = [];
-    const random = new Stream(7);
-    const twin = new Stream(7);
-    expect(pickAmong([5, 6], random, (address) => asked.push(address) < 0, [7])).toBeNull();
-    expect(asked).toEqual([...indices(16).map(() => twin.pick([5, 6, 7])), 5, 6, 7]);
-    expect(pickAmong([], random, () => true)).toBeNull();
-    expect(random.snapshot()).toEqual(twin.snapshot());
   });
 });

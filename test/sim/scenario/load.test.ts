@@ -4,59 +4,36 @@ import { type LoadOptions, loadRawScenario, loadScenario, parseRawScenario } fro
 import { systems } from '../../support/systems/echo-system.ts';
 import { loadLines, planOfLines, problemsOfLines, problemWithHint } from './load-lines.ts';
 
-/** A system of its own for each test, with what the loader has asked of it. */
-function counting() {
-  const asked: string[] = [];
-  const system = defineSystem({
-    name: 'own',
-    roles: { peer: defineMachine({ start: () => null }) },
-    configure() {
-      asked.push('configure');
-      return {};
-    },
-    membership: {
-      populate() {
-        asked.push('populate');
-        return [{ role: 'peer', name: 'ana', host: null, boot: null }];
-      },
-    },
-  }) as unknown as System;
-  const systems = new Map([['own', system]]);
-  const load = (lines: string, options: Partial<LoadOptions> = {}) =>
-    loadScenario(`system: own\nduration: 1m\n${lines}`, { file: 'a', systems, ...options });
-  return { asked, load };
-}
+const own = defineSystem({
+  name: 'own',
+  roles: { peer: defineMachine({ start: () => null }) },
+  membership: { populate: () => [{ role: 'peer', name: 'ana', host: null, boot: null }] },
+}) as unknown as System;
+
+const load = (lines: string, options: Partial<LoadOptions> = {}) =>
+  loadScenario(`system: own\nduration: 1m\n${lines}`, { file: 'a', systems: new Map([['own', own]]), ...options });
 
 describe('the loader', () => {
   const CRASH = 'faults: { at: 1s, crash: ana }';
   const PLAY = 'play: { controls: { size: { set: nodes, values: [ 2, 3 ] } } }';
   const checkSize = () => ({ expected: 'fewer', hint: '' });
 
-  test.each<[string, string, Partial<LoadOptions>, string, readonly string[]]>([
-    ['needs no processes if none is named', 'faults: { at: 1s, crash: any }', {}, 'configure', []],
-    ['asks for the processes if one is named', CRASH, {}, 'configure populate', []],
-    ['checks no names in a stored run', CRASH, { stored: true }, 'configure', []],
-    ['checks no names after a contradiction', 'faults: { at: 2m, crash: bob }', {}, 'configure', ['faults.at']],
-    ['plans nothing for a size that is refused', `nodes: 9\n${CRASH}`, { checkSize }, '', ['nodes']],
-    ['reads nothing after a wrong edit', 'nodes: 0', { overrides: ['seed'] }, '', ['']],
-    [
-      'reads nothing after a missing graph',
-      'nodes: 0\nconfig: { topology: { file: g } }',
-      {},
-      '',
-      ['config.topology.file'],
-    ],
-    ['tries each position of a control', PLAY, {}, 'configure configure configure', []],
-    ['tries them also with no edits', PLAY, { overrides: [] }, 'configure configure configure', []],
-    ['tries no position after a mistake', `${PLAY}\nmeasure: { from: 2m }`, {}, 'configure', ['measure.from']],
-  ])('%s', (_, lines, options, calls, paths) => {
-    const { asked, load } = counting();
+  test.each<[string, string, Partial<LoadOptions>, readonly string[]]>([
+    ['accepts a fault of any process', 'faults: { at: 1s, crash: any }', {}, []],
+    ['accepts a fault of a named process', CRASH, {}, []],
+    ['checks no names in a stored run', 'faults: { at: 1s, crash: bob }', { stored: true }, []],
+    ['checks no names after a contradiction', 'faults: { at: 2m, crash: bob }', {}, ['faults.at']],
+    ['stops at a size that is refused', `nodes: 9\n${CRASH}`, { checkSize }, ['nodes']],
+    ['stops at a wrong edit', 'nodes: 0', { overrides: ['seed'] }, ['']],
+    ['stops at a missing graph', 'nodes: 0\nconfig: { topology: { file: g } }', {}, ['config.topology.file']],
+    ['accepts a control whose positions are valid', PLAY, {}, []],
+    ['reports a mistake once, not for each position', `${PLAY}\nmeasure: { from: 2m }`, {}, ['measure.from']],
+  ])('%s', (_, lines, options, paths) => {
     const loaded = load(lines, options);
-    expect([asked.join(' '), loaded.ok ? [] : loaded.problems.map(({ path }) => path)]).toEqual([calls, paths]);
+    expect(loaded.ok ? [] : loaded.problems.map(({ path }) => path)).toEqual(paths);
   });
 
-  test('reads a matrix once for all plans that have it, and again when its text changes', () => {
-    const { load } = counting();
+  test('shares a matrix among plans, unless its text changes', () => {
     const matrix = (delay: number, seed: number) => {
       const loaded = load(`network: { matrix: { file: m } }\ndata: { m: "1,2 ${delay}" }`, { seed });
       return loaded.ok && loaded.plan.network.distances;

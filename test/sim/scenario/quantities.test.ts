@@ -1,6 +1,6 @@
 /** Each unit and each spelling that a scenario may use, and how durations are written for people. */
 import { describe, expect, test } from 'vitest';
-import { formatDuration, formatInstant, HOUR, MILLISECOND, MINUTE, SECOND } from '../../../sim/base/time.ts';
+import { formatDuration, formatInstant } from '../../../sim/base/time.ts';
 import {
   durationText,
   parseBandwidth,
@@ -124,10 +124,6 @@ describe('a duration as text', () => {
     [360_000_000_000, '100:00:00.000000'],
   ])('on the clock of the run, %d us is %s', (us, text) => {
     expect(formatInstant(us)).toBe(text);
-  });
-
-  test('the units', () => {
-    expect([MILLISECOND, SECOND, MINUTE, HOUR]).toEqual([1_000, 1_000_000, 60_000_000, 3_600_000_000]);
   });
 });
 

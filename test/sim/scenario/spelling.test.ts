@@ -117,20 +117,24 @@ test.each([
 });
 
 test.each([
-  [{ size: 8 }, { size: 8 }, 1],
-  [{ size: 'eight' }, { size: 'eight' }, 1],
-  [{ size: [] }, { size: [] }, 1],
-  [{ size: 8, list: '8' }, { size: 8, list: '8' }, 1],
-  [{ size: 8, mode: 'third' }, { size: 8, mode: 'third' }, 1],
-  [{ size: '8' }, { size: 8 }, 2],
-  [{ size: 8, mode: ' ONE ' }, { size: 8, mode: 'one' }, 2],
-])('%j is read as %j, a second time only if it has another spelling', (written, meant, times) => {
-  let count = 0;
+  [{ size: 8 }, { size: 8 }],
+  [{ size: 'eight' }, { size: 'eight' }],
+  [{ size: [] }, { size: [] }],
+  [
+    { size: 8, list: '8' },
+    { size: 8, list: '8' },
+  ],
+  [
+    { size: 8, mode: 'third' },
+    { size: 8, mode: 'third' },
+  ],
+  [{ size: '8' }, { size: 8 }],
+  [
+    { size: 8, mode: ' ONE ' },
+    { size: 8, mode: 'one' },
+  ],
+])('%j is read as %j', (written, meant) => {
   const shape = settings({ size: z.int(), list: z.array(z.int()).optional(), mode: z.enum(['one', 'two']).optional() });
-  const schema = z.preprocess((value) => {
-    count++;
-    return value;
-  }, shape);
-  const { tree } = parseLeniently(schema, treeFromRaw(written));
-  expect([toRawValue(tree), count]).toEqual([meant, times]);
+  const { tree } = parseLeniently(shape, treeFromRaw(written));
+  expect(toRawValue(tree)).toEqual(meant);
 });

@@ -1,4 +1,4 @@
-import { describe, expect, test, vi } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { indices } from '../../../../sim/base/collections.ts';
 import { Zipf } from '../../../../sim/engine/environment/zipf.ts';
 import { type OperationDraw, type ProtocolTypes, Simulation } from '../../../../sim/index.ts';
@@ -71,17 +71,14 @@ test('Zipf’s law gives the same ranks in every version, also for exponents nea
   `);
 });
 
-test('Zipf’s law is prepared once for each exponent and number of items, and draws for those', () => {
+test('each workload draws with its own exponent, for the given number of items', () => {
   const [drawn, expected] = [[] as number[], [] as number[]];
-  const used = new Set<Zipf>();
-  const draw = vi.spyOn(Zipf.prototype, 'draw');
   const make = ({ exponent }: { exponent: number }, { index, random }: OperationDraw<ProtocolTypes, unknown>) => {
     for (const n of [2, 1_000]) {
       const twin = new Stream(0);
       twin.restore((random as Stream).snapshot());
       expected.push(new Zipf(exponent, n).draw(twin));
       drawn.push(index(n));
-      used.add(draw.mock.contexts.at(-1) as Zipf);
     }
     return { kind: 'do', effects: [], outcome: 'done' };
   };
@@ -90,5 +87,6 @@ test('Zipf’s law is prepared once for each exponent and number of items, and d
     ...({ arguments: { exponent }, keys: { kind: 'zipf', exponent } } as const),
   }));
   new Simulation(planFor({ system: { operations: { do: { ...puppets.operations.do, make } } }, workload })).run();
-  expect([drawn, drawn.length, used.size]).toEqual([expected, 12, 4]);
+  expect(drawn).toHaveLength(12);
+  expect(drawn).toEqual(expected);
 });

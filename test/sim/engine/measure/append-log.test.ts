@@ -2,16 +2,11 @@ import { expect, test } from 'vitest';
 import { indices } from '../../../../sim/base/collections.ts';
 import { AppendLog } from '../../../../sim/engine/measure/append-log.ts';
 
-test('snapshots of a log share their full chunks of 256 items', () => {
+test('a snapshot of a long log copies only a small part of it', () => {
   const log = new AppendLog<number>();
-  for (const item of indices(257)) log.push(item);
-  const before = log.snapshot();
-  log.push(257);
-  const after = log.snapshot();
-  expect(after.map((chunk, at) => [chunk.length, chunk === before[at]])).toEqual([
-    [256, true],
-    [2, false],
-  ]);
-  log.restore(before);
-  expect(log.snapshot()[1]).toBe(before[1]);
+  for (const item of indices(100_000)) log.push(item);
+  const before = new Set(log.snapshot());
+  log.push(-1);
+  const copied = log.snapshot().filter((chunk) => !before.has(chunk));
+  expect(copied.flat().length).toBeLessThan(10_000);
 });

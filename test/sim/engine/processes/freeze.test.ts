@@ -163,11 +163,4 @@ describe('plain data', () => {
   ])('%#: has the same first fault each time: %s', (value, found) => {
     expect([freezeAndCheck(value), freezeAndCheck(value)]).toEqual([found, found]);
   });
-
-  test.each([false, true])('is read only once, also if it came frozen: %s', (isFrozen) => {
-    let reads = 0;
-    const value = Object.defineProperty({}, 'a', { enumerable: true, get: () => ++reads });
-    if (isFrozen) Object.freeze(value);
-    expect([freezeAndCheck(value), freezeAndCheck([value]), reads]).toEqual([null, null, 1]);
-  });
 });

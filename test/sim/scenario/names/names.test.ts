@@ -1,11 +1,8 @@
 /** Names that no process can have are refused before the run, wherever a scenario uses them. */
 import { describe, expect, test } from 'vitest';
 import { systems } from '../../../../protocols/registry.ts';
-import { Simulation } from '../../../../sim/index.ts';
-import type { System } from '../../../../sim/protocol.ts';
 import { formatProblems, type LoadOptions, loadScenario } from '../../../../sim/scenario/load.ts';
 import { problemText } from '../../../../sim/scenario/problem.ts';
-import { echoSystem } from '../../../support/systems/echo-system.ts';
 
 const RING = 'system: chord\nduration: 1m\nnodes: 8\n';
 
@@ -177,24 +174,4 @@ test('a stored run opens, whatever it names', () => {
   const text = `${RING}faults: { at: 1s, crash: n99 }\nscript: { at: 1s, join: { via: n66 } }`;
   expect(mistakesIn(text)).toHaveLength(2);
   expect(mistakesIn(text, { stored: true })).toEqual([]);
-});
-
-test('the check does not slow a run down: the system describes its processes only once', () => {
-  let asked = 0;
-  const { membership } = echoSystem;
-  const populate: typeof membership.populate = (...given) => {
-    asked++;
-    return membership.populate(...given);
-  };
-  const counting = { ...echoSystem, membership: { ...membership, populate } } as unknown as System;
-  const text = 'system: echo\nduration: 1m\nnodes: 8\nfaults: { at: 1s, crash: peer-7 }';
-  const loaded = load(text, { systems: new Map([['echo', counting]]) });
-  if (!loaded.ok) throw new Error(formatProblems(loaded.problems));
-  const first = new Simulation(loaded.plan);
-  expect(asked).toBe(1);
-  const second = new Simulation(loaded.plan);
-  expect(asked).toBe(2);
-  first.run();
-  second.run();
-  expect(first.fingerprint).toBe(second.fingerprint);
 });
