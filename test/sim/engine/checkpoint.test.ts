@@ -1,6 +1,5 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { indices } from '../../../sim/base/collections.ts';
 import { ProcessRecord } from '../../../sim/engine/processes/process-record.ts';
 import { type Action, type Checkpoint, type NetworkPlan, planOf, Simulation, type World } from '../../../sim/index.ts';
 import type { PlanParts } from '../../../sim/scenario/plan-of.ts';
@@ -21,7 +20,7 @@ import {
 } from '../../support/engine/scripted-system.ts';
 import { who } from '../../support/engine/selectors.ts';
 import { runs } from '../../support/long.ts';
-import { oddPlan } from './harsh-plans.ts';
+import { anyHarshParts, harshPlan } from './harsh-plans.ts';
 
 const fresh = (parts: PlanParts): Simulation<BabbleTypes> => new Simulation(babblePlan(parts));
 
@@ -147,18 +146,23 @@ function contentOf(checkpoint: Checkpoint): Readonly<Record<string, string>> {
   return Object.fromEntries(Object.entries(parts).map(([name, part]) => [name, JSON.stringify(part, plain)]));
 }
 
-test.each(indices(10))('a checkpoint after a restore equals the one that was restored: plan %d', (number) => {
-  const plan = oddPlan(number);
-  const run = new Simulation(plan);
-  const saved = [0, 0.3, 0.6].map((part) => {
-    run.runUntil(part * plan.durationUs);
-    const checkpoint = run.snapshot();
-    return { checkpoint, content: contentOf(checkpoint) };
-  });
-  for (const { checkpoint, content } of [saved[0], saved[2], saved[1]]) {
-    run.restore(checkpoint);
-    expect(contentOf(run.snapshot())).toEqual(content);
-  }
+test('a checkpoint after a restore equals the one that was restored', () => {
+  fc.assert(
+    fc.property(anyHarshParts, (parts) => {
+      const plan = harshPlan(parts);
+      const run = new Simulation(plan);
+      const saved = [0, 0.3, 0.6].map((part) => {
+        run.runUntil(part * plan.durationUs);
+        const checkpoint = run.snapshot();
+        return { checkpoint, content: contentOf(checkpoint) };
+      });
+      for (const { checkpoint, content } of [saved[0], saved[2], saved[1]]) {
+        run.restore(checkpoint);
+        expect(contentOf(run.snapshot())).toEqual(content);
+      }
+    }),
+    { numRuns: runs(30) },
+  );
 });
 
 test('a host of another branch is unknown, and a newcomer that names it gets a host that is up', () => {

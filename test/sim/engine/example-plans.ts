@@ -137,6 +137,6 @@ const PARTS: Readonly<Record<string, PlanParts>> = {
 };
 
 /** By name. Each name is also the seed. */
-export const SMALL_PLANS: readonly (readonly [string, Plan<BabbleTypes>])[] = Object.entries(PARTS).map(
+export const EXAMPLE_PLANS: readonly (readonly [string, Plan<BabbleTypes>])[] = Object.entries(PARTS).map(
   ([name, parts]) => [name, babblePlan({ seed: name, sampleUs: 200 * MS, ...parts })],
 );

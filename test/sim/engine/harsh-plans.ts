@@ -1,210 +1,225 @@
 /**
- * Plans of the babbling system with odd settings and harsh faults, by number. Most times are multiples of 25 ms, so
- * that many things happen at the same instant.
+ * Random plans of the babbling system with extreme settings, harsh faults, and the optional parts of
+ * the contract. Most times are multiples of 25 ms, so that many things happen at the same instant.
  */
+import fc from 'fast-check';
 import {
   type Action,
-  type Distribution,
-  type NetworkPlan,
   type Plan,
   type PlanParts,
   type ProcessView,
   planOf,
-  type Random,
-  type Selector,
   type System,
   type World,
 } from '../../../sim/index.ts';
-import { Streams } from '../../../sim/random/streams.ts';
 import { type BabbleTypes, babblers } from '../../support/engine/babble.ts';
 import { any, who } from '../../support/engine/selectors.ts';
 
 const STEP_US = 25_000;
 const STEPS = 32;
 
-type Babbler = ProcessView<BabbleTypes>;
+const { array, boolean, constant, constantFrom, nat, oneof, record, tuple } = fc;
+const between = (min: number, max: number) => fc.integer({ min, max });
+const some = <T>(item: fc.Arbitrary<T>, maxLength: number) => array(item, { maxLength });
+const often = <T>(value: fc.Arbitrary<T>) => fc.option(value, { freq: 3 });
+const seldom = <T>(value: fc.Arbitrary<T>) => oneof({ weight: 3, arbitrary: constant(null) }, value);
+const kind = (name: string, fields = {}) => record({ kind: constant(name), ...fields });
 
-export function oddPlan(number: number): Plan {
-  const random = new Streams(`plan ${number}`).setup;
-  const system = systemOf(random);
-  const watched = Object.keys(system.properties).filter(() => random.chance(0.6));
+const stepsUs = (min: number, max: number) => between(min, max).map((steps) => steps * STEP_US);
+const forUs = often(stepsUs(1, 10));
+const timeWindow = { fromUs: stepsUs(0, 3), untilUs: stepsUs(STEPS - 7, STEPS) };
+const share = constantFrom(0, 0, 0.3, 1);
+const bandwidth = constantFrom(100_000, 400_000, 1_600_000);
+
+const selector = oneof(
+  { weight: 2, arbitrary: nat(5).map((address) => who(address)) },
+  {
+    weight: 5,
+    arbitrary: constantFrom(who('host-0'), who('all'), who('loud'), [{ kind: 'range', from: 1, to: 2 }], any(2)),
+  },
+);
+const side = oneof({ weight: 2, arbitrary: selector }, constant(who('rest')));
+const delay = oneof(
+  kind('constant', { us: stepsUs(0, 2) }),
+  kind('exponential', { meanUs: stepsUs(0, 2).map((us) => us + 1_000) }),
+);
+
+export const anyHarshAction = oneof(
+  kind('crash', { who: selector, restartAfterUs: forUs, guard: boolean() }),
+  kind('restart', { who: selector }),
+  kind('crashHost', { who: selector, restartAfterUs: forUs }),
+  kind('restartHost', { who: selector }),
+  kind('pause', { who: selector, forUs }),
+  kind('resume', { who: selector }),
+  kind('leave', { who: selector, guard: boolean() }),
+  kind('partition', { sides: tuple(selector, side), oneWay: boolean(), answers: boolean(), forUs }),
+  kind('isolate', { who: selector, answers: boolean(), forUs }),
+  kind('degrade', {
+    from: selector,
+    to: side,
+    bothWays: boolean(),
+    extraLatency: often(delay),
+    loss: share,
+    duplicate: share,
+    forUs,
+  }),
+  kind('heal'),
+  kind('skew', { who: selector, offsetUs: constantFrom(0, 7_000), driftPpm: constantFrom(0, 250_000), forUs }),
+  kind('disk', {
+    who: selector,
+    writes: constantFrom('lost', 'torn', 'refused'),
+    latencyUs: constantFrom(null, STEP_US),
+    forUs,
+  }),
+  kind('disk', { who: selector, writes: constant(null), latencyUs: constant(STEP_US), forUs }),
+  kind('join', { arguments: constant({}), count: between(1, 2) }),
+  kind('scale', { group: constant('babblers'), size: between(1, 7) }),
+  kind('operation', { name: constant('query'), node: selector, arguments: constant({}) }),
+  kind('lose', { sequence: nat(150) }),
+  kind('skip', { sequence: nat(30) }),
+  kind('deliver', { loss: between(1, 10) }),
+) as fc.Arbitrary<Action>;
+
+/** All fields of the first record, and those of one of the others. */
+const withOneOf = (common: fc.Arbitrary<object>, ...others: fc.Arbitrary<object>[]) =>
+  tuple(common, oneof(...others)).map(([first, second]) => ({ ...first, ...second }));
+
+const requests = record({ transport: constantFrom('tcp', 'udp'), rtoUs: constant(STEP_US), retries: nat(2) });
+const plainNetwork = record({ requests, latency: kind('constant', { us: stepsUs(0, 1) }) });
+const harshNetwork = record({
+  requests,
+  latency: delay,
+  localLatency: delay,
+  loss: constantFrom(0, 0.2),
+  duplicate: constantFrom(0, 0.2),
+  bandwidth: seldom(bandwidth),
+  transfers: constantFrom('shared', 'shared', 'queued'),
+  access: oneof(constant([]), some(record({ who: selector, up: often(bandwidth), down: often(bandwidth) }), 3)),
+  nat: seldom(record({ who: selector, share: constant(0.7), timeoutUs: constant(4 * STEP_US) })),
+  bursts: seldom(constant({ begin: 0.2, end: 0.4 })),
+  distances: seldom(
+    oneof(
+      kind('plane', {
+        sideUs: constant(STEP_US),
+        at: tuple(record({ who: selector, point: constant([3_000, 4_000]) })),
+      }),
+      constant({ kind: 'matrix', size: 2, delaysUs: new Uint32Array([0, 5_000, 20_000, 100]) }),
+    ),
+  ),
+  regions: seldom(
+    record({
+      names: constant(['here', 'there']),
+      placement: some(record({ region: nat(1), who: side }), 2),
+      latency: tuple(tuple(delay, delay), tuple(delay, delay)),
+    }),
+  ),
+  links: some(
+    withOneOf(
+      record({ from: side, to: side, bothWays: boolean() }),
+      record({ latency: delay }),
+      constantFrom({ loss: 0.5 }, { duplicate: 0.5 }, { bandwidth: 200_000 }),
+    ),
+    2,
+  ),
+  roundUs: seldom(constant(STEP_US)),
+});
+
+const tracedSessions = [0, 1].map((first) => ({
+  name: `user-${first}`,
+  changesUs: [first * 3, 8, 12, 20, 26].map((steps) => steps * STEP_US),
+}));
+
+const churn = withOneOf(
+  record({ ...timeWindow, keep: nat(3), guard: boolean() }),
+  record({ joinsPerSecond: nat(4), leavesPerSecond: nat(4), crashesPerSecond: nat(4) }),
+  record({
+    sessions: record({
+      length: kind('constant', { us: stepsUs(6, 13) }),
+      downtime: delay,
+      crashes: share,
+      return: constantFrom(undefined, true, false),
+      equilibrium: boolean(),
+    }),
+  }),
+  record({ trace: record({ file: constant('sessions.csv'), crashes: share, processes: constant(tracedSessions) }) }),
+);
+
+const workload = record({
+  operation: constant('query'),
+  arrivals: constantFrom({ kind: 'rate', perSecond: 10 }, { kind: 'every', us: 4 * STEP_US }),
+  perNode: boolean(),
+  issuers: selector,
+  keys: oneof(kind('uniform'), kind('zipf', { exponent: constantFrom(0.5, 1, 2) })),
+  count: seldom(nat(5)),
+  ...timeWindow,
+});
+
+type Babbler = ProcessView<BabbleTypes>;
+const hasHeard = ({ state }: Babbler) => state.heard > 0;
+
+/** Parts of the contract that a system may leave out. */
+const OPTIONAL = {
+  membership: {
+    churns: ({ address }: Babbler) => address !== 1,
+    hasJoined: hasHeard,
+    returns: true,
+    mayFail: (_: World, address: number) => address % 2 === 0,
+  },
+  query: { issuable: hasHeard, users: () => true },
+  judge: { stretch: { metric: 'stretch', found: () => 0 }, begins: () => false },
+};
+
+const PROPERTIES = {
+  ...babblers.properties,
+  'few wait': { description: '', touchedBy: () => false, check: (world: World) => world.pending().length < 2 },
+  'few fly': { description: '', touchedBy: () => false, check: (world: World) => world.inFlight().length < 6 },
+  'is early': { description: '', check: (world: World) => world.nowUs < STEPS * STEP_US },
+};
+
+/** Plain data, so that a counterexample can be read. */
+export interface HarshParts extends PlanParts {
+  /** Which keys of `OPTIONAL` the system has. */
+  readonly optional: readonly string[];
+  /** The names of the properties that the run watches. */
+  readonly watched: readonly string[];
+}
+
+export const anyHarshParts = record({
+  optional: fc.subarray(Object.values(OPTIONAL).flatMap(Object.keys)),
+  watched: fc.subarray(Object.keys(PROPERTIES)),
+  seed: nat(1_000_000),
+  nodes: between(2, 6),
+  settings: record({ perHost: constantFrom(1, 1, 2), tickUs: stepsUs(2, 3), exits: constantFrom(0, 0.05) }),
+  network: oneof(plainNetwork, { weight: 3, arbitrary: harshNetwork }),
+  actions: some(record({ atUs: stepsUs(0, STEPS), afterEvent: seldom(between(1, 100)), action: anyHarshAction }), 8),
+  faultRates: some(record({ perSecond: constant(4), action: anyHarshAction, ...timeWindow }), 1),
+  churn: some(churn, 2),
+  workload: some(workload, 2),
+  supervise: some(record({ who: selector, afterUs: stepsUs(0, 3) }), 1),
+  check: constantFrom('event', 'auto', 4 * STEP_US),
+  strict: constantFrom(false, false, false, true),
+  measureFromUs: constantFrom(0, 8 * STEP_US),
+}) as fc.Arbitrary<HarshParts>;
+
+export function harshPlan({ optional, watched, ...parts }: HarshParts): Plan {
+  const chosen = (all: object) => Object.fromEntries(Object.entries(all).filter(([key]) => optional.includes(key)));
+  const system = {
+    ...babblers,
+    selectors: { loud: hasHeard },
+    membership: { ...babblers.membership, ...chosen(OPTIONAL.membership) },
+    operations: { query: { ...babblers.operations.query, ...chosen(OPTIONAL.query) } },
+    judge: { ...babblers.judge, ...chosen(OPTIONAL.judge) },
+    properties: PROPERTIES,
+  } as unknown as System;
   return planOf(system, {
-    seed: number,
     durationUs: STEPS * STEP_US,
-    nodes: 2 + random.int(5),
-    settings: { perHost: random.pick([1, 1, 2]), tickUs: random.pick([50_000, 75_000]), exits: random.pick([0, 0.05]) },
-    network: networkOf(random),
-    actions: some(random, 8, () => ({
-      atUs: timeUs(random, STEPS + 1),
-      afterEvent: maybe(random, 0.15, () => 1 + random.int(100)),
-      action: actionOf(random),
-    })),
-    faultRates: some(random, 1, () => ({ perSecond: 4, action: actionOf(random), ...windowOf(random) })),
-    churn: some(random, 2, () => churnOf(random)),
-    workload: some(random, 2, () => workloadOf(random)),
-    supervise: some(random, 1, () => ({ who: selectorOf(random), afterUs: timeUs(random, 4) })),
+    sampleUs: 8 * STEP_US,
     expect: watched.map((name) => ({
       text: name,
       place: null,
       subject: { kind: 'property', name },
       requirement: { kind: 'sometimes' },
     })),
-    check: random.pick(['event', 'auto', 4 * STEP_US] as const),
-    strict: random.chance(0.2),
-    sampleUs: 8 * STEP_US,
-    measureFromUs: random.pick([0, 8 * STEP_US]),
+    ...parts,
   });
-}
-
-const timeUs = (random: Random, steps: number) => random.int(steps) * STEP_US;
-const lastingUs = (random: Random) => maybe(random, 0.7, () => STEP_US + timeUs(random, 10));
-const windowOf = (random: Random) => ({ fromUs: timeUs(random, 4), untilUs: STEPS * STEP_US - timeUs(random, 8) });
-const share = (random: Random) => random.pick([0, 0, 0.3, 1]);
-const bandwidth = (random: Random) => random.pick([100_000, 400_000, 1_600_000]);
-
-function some<T>(random: Random, most: number, make: () => T): T[] {
-  return Array.from({ length: random.int(most + 1) }, make);
-}
-
-function maybe<T>(random: Random, probability: number, make: () => T): T | null {
-  return random.chance(probability) ? make() : null;
-}
-
-function selectorOf(random: Random): Selector {
-  const range = [{ kind: 'range', from: 1, to: 2 }] as const;
-  return random.pick([who(random.int(6)), who(random.int(3)), who('host-0'), who('all'), who('loud'), range, any(2)]);
-}
-
-function delayOf(random: Random): Distribution {
-  const us = timeUs(random, 3);
-  return random.chance(0.6) ? { kind: 'constant', us } : { kind: 'exponential', meanUs: us + 1_000 };
-}
-
-/** The babblers, with the optional parts of the contract that the engine asks for. */
-function systemOf(random: Random): System {
-  const optional = (parts: object) => Object.fromEntries(Object.entries(parts).filter(() => random.chance(0.4)));
-  const hasHeard = ({ state }: Babbler) => state.heard > 0;
-  return {
-    ...babblers,
-    selectors: { loud: hasHeard },
-    membership: {
-      ...babblers.membership,
-      ...optional({
-        churns: ({ address }: Babbler) => address !== 1,
-        hasJoined: hasHeard,
-        returns: true,
-        mayFail: (_: World, address: number) => address % 2 === 0,
-      }),
-    },
-    operations: { query: { ...babblers.operations.query, ...optional({ issuable: hasHeard, users: () => true }) } },
-    judge: { ...babblers.judge, ...optional({ stretch: { metric: 'stretch', found: () => 0 }, begins: () => false }) },
-    properties: {
-      ...babblers.properties,
-      'few wait': { description: '', touchedBy: () => false, check: (world: World) => world.pending().length < 2 },
-      'few fly': { description: '', touchedBy: () => false, check: (world: World) => world.inFlight().length < 6 },
-      'is early': { description: '', check: (world: World) => world.nowUs < STEPS * STEP_US },
-    },
-  } as unknown as System;
-}
-
-function networkOf(random: Random): Partial<NetworkPlan> {
-  const requests = { transport: random.pick(['tcp', 'udp'] as const), rtoUs: STEP_US, retries: random.int(3) };
-  if (random.chance(0.25)) return { requests, latency: { kind: 'constant', us: timeUs(random, 2) } };
-  const rate = () => maybe(random, 0.6, () => bandwidth(random));
-  const row = () => [delayOf(random), delayOf(random)];
-  return {
-    requests,
-    latency: delayOf(random),
-    localLatency: delayOf(random),
-    loss: random.pick([0, 0.2]),
-    duplicate: random.pick([0, 0.2]),
-    bandwidth: maybe(random, 0.4, () => bandwidth(random)),
-    transfers: random.pick(['shared', 'shared', 'queued'] as const),
-    access: random.chance(0.4) ? some(random, 3, () => ({ who: selectorOf(random), up: rate(), down: rate() })) : [],
-    nat: maybe(random, 0.2, () => ({ who: selectorOf(random), share: 0.7, timeoutUs: 4 * STEP_US })),
-    bursts: maybe(random, 0.2, () => ({ begin: 0.2, end: 0.4 })),
-    distances: maybe(random, 0.3, () =>
-      random.chance(0.5)
-        ? { kind: 'plane', sideUs: STEP_US, at: [{ who: selectorOf(random), point: [3_000, 4_000] }] }
-        : { kind: 'matrix', size: 2, delaysUs: new Uint32Array([0, 5_000, 20_000, 100]) },
-    ),
-    regions: maybe(random, 0.25, () => ({
-      names: ['here', 'there'],
-      placement: some(random, 2, () => ({ region: random.int(2), who: sideOf(random) })),
-      latency: [row(), row()],
-    })),
-    links: some(random, 2, () => ({
-      ...{ from: sideOf(random), to: sideOf(random), bothWays: random.chance(0.5) },
-      ...random.pick([{ latency: delayOf(random) }, { loss: 0.5 }, { duplicate: 0.5 }, { bandwidth: 200_000 }]),
-    })),
-    roundUs: maybe(random, 0.15, () => STEP_US),
-  };
-}
-
-function sideOf(random: Random): Selector {
-  return random.chance(0.3) ? who('rest') : selectorOf(random);
-}
-
-export function actionOf(random: Random): Action {
-  const [chosen, forUs, flag] = [selectorOf(random), lastingUs(random), random.chance(0.5)];
-  const writes = random.pick(['lost', 'torn', 'refused', null] as const);
-  const worse = {
-    extraLatency: maybe(random, 0.5, () => delayOf(random)),
-    loss: share(random),
-    duplicate: share(random),
-  };
-  return random.pick<Action>([
-    { kind: 'crash', who: chosen, restartAfterUs: forUs, guard: flag },
-    { kind: 'restart', who: chosen },
-    { kind: 'crashHost', who: chosen, restartAfterUs: forUs },
-    { kind: 'restartHost', who: chosen },
-    { kind: 'pause', who: chosen, forUs },
-    { kind: 'resume', who: chosen },
-    { kind: 'leave', who: chosen, guard: flag },
-    { kind: 'partition', sides: [chosen, sideOf(random)], oneWay: random.chance(0.3), answers: flag, forUs },
-    { kind: 'isolate', who: chosen, answers: flag, forUs },
-    { kind: 'degrade', from: chosen, to: sideOf(random), bothWays: flag, ...worse, forUs },
-    { kind: 'heal' },
-    { kind: 'skew', who: chosen, offsetUs: flag ? 0 : 7_000, driftPpm: random.pick([0, 250_000]), forUs },
-    { kind: 'disk', who: chosen, writes, latencyUs: writes === null || flag ? STEP_US : null, forUs },
-    { kind: 'join', arguments: {}, count: 1 + random.int(2) },
-    { kind: 'scale', group: 'babblers', size: 1 + random.int(7) },
-    { kind: 'operation', name: 'query', node: chosen, arguments: {} },
-    { kind: 'lose', sequence: random.int(150) },
-    { kind: 'skip', sequence: random.int(30) },
-    { kind: 'deliver', loss: 1 + random.int(10) },
-  ]);
-}
-
-function churnOf(random: Random): NonNullable<PlanParts['churn']>[number] {
-  const sessions = {
-    length: { kind: 'constant', us: 6 * STEP_US + timeUs(random, 8) },
-    downtime: delayOf(random),
-    crashes: share(random),
-    return: random.pick([undefined, true, false]),
-    equilibrium: random.chance(0.5),
-  } as const;
-  const processes = [0, 1].map((first) => ({
-    name: `user-${first}`,
-    changesUs: [first * 3, 8, 12, 20, 26].map((steps) => steps * STEP_US),
-  }));
-  const rates = { joinsPerSecond: random.int(5), leavesPerSecond: random.int(5), crashesPerSecond: random.int(5) };
-  return {
-    ...random.pick([rates, { sessions }, { trace: { file: 'sessions.csv', crashes: share(random), processes } }]),
-    ...windowOf(random),
-    keep: random.int(4),
-    guard: random.chance(0.3),
-  };
-}
-
-function workloadOf(random: Random): NonNullable<PlanParts['workload']>[number] {
-  return {
-    operation: 'query',
-    arrivals: random.chance(0.5) ? { kind: 'rate', perSecond: 10 } : { kind: 'every', us: 4 * STEP_US },
-    perNode: random.chance(0.4),
-    issuers: selectorOf(random),
-    keys: random.chance(0.5) ? { kind: 'uniform' } : { kind: 'zipf', exponent: random.pick([0.5, 1, 2]) },
-    count: maybe(random, 0.3, () => random.int(6)),
-    ...windowOf(random),
-  };
 }

@@ -1,4 +1,6 @@
 /** Which packet or act of a re-run is which one on the tape, and what it then draws. */
+
+import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { indices } from '../../../sim/base/collections.ts';
 import { Engine } from '../../../sim/engine/engine.ts';
@@ -12,7 +14,6 @@ import {
   Simulation,
   type World,
 } from '../../../sim/index.ts';
-import { hashed } from '../../support/engine/hash.ts';
 import { at, constant, does, fault, joins, MS, planFor, type Story, UDP } from '../../support/engine/scripted-runs.ts';
 import { ask, echo, puppets, tell } from '../../support/engine/scripted-system.ts';
 import { who } from '../../support/engine/selectors.ts';
@@ -76,7 +77,6 @@ describe('a packet of a re-run', () => {
     tape.replayWith({ removed: new Set() });
     const draws = [send(5), send(5), send(5, 'again'), send(6)];
     expect(new Set(draws).size).toBe(4);
-    expect(hashed(draws)).toMatchInlineSnapshot(`"1a7c2a66"`);
     tape.replayWith({});
     expect(send(6)).toBe(draws[3]);
   });
@@ -94,12 +94,19 @@ describe('a packet of a re-run', () => {
   });
 
   test('takes between half and twice as long from the given time on', () => {
-    const { tape, send } = recorded(...indices(500));
-    tape.replayWith({ delays: { fromUs: 2, seed: 1 } });
-    const [first, second, ...later] = indices(500).map((us) => send(us) && tape.delayUs(1_024));
-    expect([first, second]).toEqual([1_024, 1_024]);
-    expect([later[0], Math.min(...later), Math.max(...later), hashed(later)].join(' ')).toMatchInlineSnapshot(
-      `"1976 513 2046 fa85c9ce"`,
+    const { tape, send } = recorded(...indices(200));
+    fc.assert(
+      fc.property(fc.nat(), fc.nat(20), (seed, fromUs) => {
+        tape.replayWith({ delays: { fromUs, seed } });
+        const factors = indices(200).map((us) => send(us) && tape.delayUs(1_000_000) / 1_000_000);
+        expect(factors.slice(0, fromUs).filter((factor) => factor !== 1)).toEqual([]);
+        const [least, most] = [Math.min(...factors), Math.max(...factors)];
+        expect(least).toBeGreaterThanOrEqual(0.5);
+        expect(least).toBeLessThan(0.75);
+        expect(most).toBeGreaterThan(1.5);
+        expect(most).toBeLessThanOrEqual(2);
+      }),
+      { numRuns: 20 },
     );
   });
 });

@@ -1,4 +1,4 @@
-/** Faults and scripted actions at their limits. `faults.txt` tells each story; write it again with `-u`. */
+/** Faults and scripted actions at their limits. `testdata/faults.txt` has the transcripts; `-u` rewrites it. */
 import type { OperationDraw, ProcessView, ProtocolTypes } from '../../../sim/index.ts';
 import { effect } from '../../support/engine/effects.ts';
 import { at, does, fault, joins, MS, testStories, UDP } from '../../support/engine/scripted-runs.ts';

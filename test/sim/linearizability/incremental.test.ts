@@ -1,45 +1,46 @@
+import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { indices } from '../../../sim/base/collections.ts';
 import { extendOrder, type Order } from '../../../sim/linearizability/incremental.ts';
-import { Stream } from '../../../sim/random/stream.ts';
-import { hashed } from '../../support/engine/hash.ts';
-import { type Item, item, type Operation, type Outcome, register, tangle } from './register.ts';
-
-function randomHistory(random: Stream, keys: readonly string[]): readonly Item[] {
-  return indices(2 + random.int(12)).map((id) => {
-    const start = random.int(12);
-    const end = random.chance(0.25) ? null : start + random.int(8);
-    const made = item(id, random.pick(['read', 'write', 'write']), random.int(3), start, end, random.pick(keys));
-    return { ...made, guess: random.chance(0.3) ? start + 1 : null };
-  });
-}
+import { checkLinearizability } from '../../../sim/linearizability/linearizability.ts';
+import {
+  anyHistory,
+  type Item,
+  isValidOrder,
+  item,
+  type Operation,
+  type Outcome,
+  register,
+  tangle,
+} from './register.ts';
 
 describe('an order that grows', () => {
   type Found = Order<number, Operation, Outcome>;
-  const idsOf = (order: Found): number[] => (order === null ? [] : [...idsOf(order.before), order.recorded.id]);
+  const entriesOf = (order: Found): Item[] => (order === null ? [] : [...entriesOf(order.before), order.recorded]);
   const orderIn = (found: ReturnType<typeof extendOrder<number, Operation, Outcome>>) =>
     typeof found === 'string' ? null : found.order;
 
-  test('is the same, with the same steps, in every version', () => {
-    const random = new Stream(12);
-    const model = register();
-    const results = indices(200).map(() => {
-      const history = randomHistory(random, ['']);
-      let order: Found = null;
-      return indices(20).map((now) => {
-        const ended = history.filter(({ end }) => end === now);
-        const running = history.filter(({ start, end }) => start <= now && (end ?? Infinity) > now);
-        const found = extendOrder(
-          model,
-          order,
-          ended,
-          running.map((each) => ({ ...each, end: null, outcome: null })),
-        );
-        order = orderIn(found) ?? order;
-        return typeof found === 'string' ? found : idsOf(order);
-      });
-    });
-    expect(`${model.steps} steps, ${hashed(results)}`).toMatchInlineSnapshot(`"10981 steps, 9b6957c0"`);
+  test('is valid after each instant, until a full search finds a violation too', () => {
+    fc.assert(
+      fc.property(anyHistory(['']), (history) => {
+        let order: Found = null;
+        for (const now of indices(20)) {
+          const past = history.filter(({ end }) => end !== null && end <= now);
+          const ended = past.filter(({ end }) => end === now);
+          const running = history
+            .filter(({ start, end }) => start <= now && (end ?? Infinity) > now)
+            .map((each) => ({ ...each, end: null, outcome: null }));
+          const found = extendOrder(register(), order, ended, running);
+          if (typeof found === 'string') {
+            expect(found).toBe(checkLinearizability(register(), [...past, ...running]).kind);
+            return;
+          }
+          order = found.order;
+          expect(isValidOrder(entriesOf(order), past)).toBe(true);
+        }
+      }),
+      { numRuns: 200 },
+    );
   });
 
   test('finds a violation after a long order in a linear number of steps', () => {

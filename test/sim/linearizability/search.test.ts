@@ -1,32 +1,40 @@
+import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { indices } from '../../../sim/base/collections.ts';
 import { checkLinearizability, formatViolation } from '../../../sim/linearizability/linearizability.ts';
 import type { History } from '../../../sim/linearizability/model.ts';
-import { Stream } from '../../../sim/random/stream.ts';
-import { hashed } from '../../support/engine/hash.ts';
-import { type Item, item, type Operation, type Outcome, register, tangle } from './register.ts';
-
-function randomHistory(random: Stream, keys: readonly string[]): readonly Item[] {
-  return indices(2 + random.int(12)).map((id) => {
-    const start = random.int(12);
-    const end = random.chance(0.25) ? null : start + random.int(8);
-    const made = item(id, random.pick(['read', 'write', 'write']), random.int(3), start, end, random.pick(keys));
-    return { ...made, guess: random.chance(0.3) ? start + 1 : null };
-  });
-}
+import {
+  anyHistory,
+  type Item,
+  isValidOrder,
+  item,
+  type Operation,
+  type Outcome,
+  register,
+  tangle,
+} from './register.ts';
 
 describe('the search', () => {
-  test('finds the same orders and cores with the same steps in every version', () => {
-    const random = new Stream(11);
+  test('finds a valid order for each part, or a core that is violated by itself, with guesses and narrowings', () => {
     const ofValue = (wanted: number) => (history: History<Operation, Outcome>) =>
       history.filter(({ operation }) => operation.kind !== 'read' || operation.value === wanted);
     const model = register({ narrowings: () => [0, 1, 2].map(ofValue) });
-    const results = indices(400).map((i) =>
-      checkLinearizability(model, randomHistory(random, i % 4 ? [''] : ['a', 'b'])),
-    );
-    const violated = results.filter(({ kind }) => kind === 'violated').length;
-    expect(`${violated} violated, ${model.steps} steps, ${hashed(results)}`).toMatchInlineSnapshot(
-      `"159 violated, 37041 steps, ae667fcd"`,
+    fc.assert(
+      fc.property(fc.oneof(anyHistory(['a']), anyHistory(['a', 'b'])), (history) => {
+        const found = checkLinearizability(model, history);
+        const withoutGuesses = history.map((each) => ({ ...each, guess: null }));
+        expect(found.kind).toBe(checkLinearizability(register(), withoutGuesses).kind);
+        if (found.kind === 'violated') {
+          expect(checkLinearizability(register(), [...found.core, ...found.others]).kind).toBe('violated');
+          return;
+        }
+        const order = found.order.map((index) => history[index]);
+        for (const key of ['a', 'b']) {
+          const isInPart = ({ operation }: Item) => operation.key === key;
+          expect(isValidOrder(order.filter(isInPart), history.filter(isInPart))).toBe(true);
+        }
+      }),
+      { numRuns: 400 },
     );
   });
 

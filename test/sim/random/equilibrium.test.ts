@@ -1,13 +1,12 @@
 /** Means and residual times of distributions, and runs that start in equilibrium, by renewal theory. */
 import { describe, expect, test } from 'vitest';
-import { indices } from '../../../sim/base/collections.ts';
 import { type Distribution, planOf, Simulation } from '../../../sim/index.ts';
 import { meanUs, residualUs } from '../../../sim/random/equilibrium.ts';
 import { Stream } from '../../../sim/random/stream.ts';
 import { seedOf } from '../../../sim/random/streams.ts';
-import { hashed } from '../../support/engine/hash.ts';
 import { type PuppetTypes, puppets } from '../../support/engine/scripted-system.ts';
 import { confidence, mean } from '../../support/engine/statistics.ts';
+import { testVector } from './test-vector.ts';
 
 const S = 1_000_000;
 
@@ -75,13 +74,6 @@ describe('a start in equilibrium', () => {
 });
 
 describe('a distribution', () => {
-  /** The first three, and a hash of all. */
-  function drawn(count: number, draw: (random: Stream) => unknown): string {
-    const random = new Stream(7);
-    const all = indices(count).map(() => draw(random));
-    return `${all.slice(0, 3).join(' ')} … ${hashed(all)}`;
-  }
-
   const DISTRIBUTIONS: readonly (readonly [Distribution, meanUs: number])[] = [
     [{ kind: 'constant', us: 1_000 }, 1_000],
     [{ kind: 'uniform', lowUs: 1_000, highUs: 5_000 }, 3_000],
@@ -111,20 +103,20 @@ describe('a distribution', () => {
   test('gives the same durations, and the same rests of them, in every version', () => {
     const lines = DISTRIBUTIONS.map(
       ([of]) =>
-        `${of.kind}: ${drawn(500, (each) => each.sampleUs(of))}; ${drawn(1_000, (each) => residualUs(of, each))}`,
+        `${of.kind}: ${testVector(500, (each) => each.sampleUs(of))}; ${testVector(1_000, (each) => residualUs(of, each))}`,
     );
     expect(lines).toMatchInlineSnapshot(`
       [
-        "constant: 1000 1000 1000 … b8f07445; 673 314 563 … 7c05bb23",
-        "uniform: 3693 2257 3251 … 5a61a487; 1967 1087 822 … 0d84302d",
-        "exponential: 1530 521 321 … 14b3f693; 567 69 15 … 6152f1f2",
-        "normal: 1000 1000 1000 … b8f07445; 673 392 885 … 6d1f7613",
-        "normal: 2122 1159 690 … f3056088; 464 270 1428 … bc8dcd26",
-        "lognormal: 1752 1083 856 … f786c04e; 346 125 51 … 7fdb7adb",
-        "pareto: 1302 2164 1467 … fd78b747; 6822 43317 19557 … 0e47ae45",
-        "weibull: 2341 271 103 … 7ecc16be; 287 3052 4234 … 90bed6b6",
-        "weibull: 1043 937 893 … bb56f8e4; 458 385 830 … 9b2f2218",
-        "empirical: 5000 0 1000 … f9e78d65; 673 2386 4171 … a3687acb",
+        "constant: 1000 1000 1000 … 1000; 673 314 563 … 192",
+        "uniform: 3693 2257 3251 … 4424; 1967 1087 822 … 1900",
+        "exponential: 1530 521 321 … 304; 567 69 15 … 410",
+        "normal: 1000 1000 1000 … 1000; 673 392 885 … 765",
+        "normal: 2122 1159 690 … 2102; 464 270 1428 … 1096",
+        "lognormal: 1752 1083 856 … 1735; 346 125 51 … 346",
+        "pareto: 1302 2164 1467 … 1109; 6822 43317 19557 … 982",
+        "weibull: 2341 271 103 … 93; 287 3052 4234 … 11082",
+        "weibull: 1043 937 893 … 888; 458 385 830 … 232",
+        "empirical: 5000 0 1000 … 5000; 673 2386 4171 … 1268",
       ]
     `);
   });

@@ -3,10 +3,8 @@
 import { createHash } from 'node:crypto';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { indices } from '../../../sim/base/collections.ts';
 import { erfc, exp, gamma, ln, studentT95 } from '../../../sim/random/exact.ts';
 import { Stream } from '../../../sim/random/stream.ts';
-import { hashed } from '../../support/engine/hash.ts';
 import { runs } from '../../support/long.ts';
 
 type Table = readonly (readonly [x: number, result: number])[];
@@ -150,50 +148,39 @@ describe('95 % of Student’s distribution', () => {
 });
 
 describe('an exact function', () => {
-  /** Without `**`, whose results differ between engines for the least numbers. */
-  const twoTo = (power: number): number => (power < 0 ? twoTo(power + 1) / 2 : 1 << power);
-  /** Forty numbers between each two powers of two, with both signs. */
-  const scales = (from: number, to: number) =>
-    indices(to - from).flatMap((step) =>
-      indices(40).map((i) => (i % 2 === 0 ? 1 : -1) * twoTo(from + step) * (1 + i / 41)),
-    );
-  const around = (limits: readonly number[]) =>
-    limits.flatMap((limit) => indices(9).map((i) => limit * (1 + (i - 4) * Number.EPSILON)));
+  /** Numbers within a few units in the last place of one of these. */
+  const around = (...limits: readonly number[]) =>
+    fc
+      .tuple(fc.constantFrom(...limits), fc.integer({ min: -4, max: 4 }))
+      .map(([x, ulps]) => x * (1 + ulps * Number.EPSILON));
+  /** Numbers of both signs whose size is between two powers of two. */
+  const sized = (from: number, to: number) =>
+    fc
+      .tuple(fc.constantFrom(1, -1), fc.integer({ min: from, max: to - 1 }), fc.nat(999))
+      .map(([sign, power, part]) => sign * 2 ** power * (1 + part / 1_000));
+  const significands = [1.4142112731933594, 1.3799991607666016, 1.4200000762939453, 1 + 2 ** -20, 1 - 2 ** -20];
 
-  test('has the same bits near 0 or 1, and at the limits of its formulas', () => {
-    const significands = around([
-      1.4142112731933594,
-      1.3799991607666016,
-      1.4200000762939453,
-      1 + twoTo(-20),
-      1 - twoTo(-20),
-    ]);
-    const sizes = around([0.25, 0.84375, 1.25, 2.857142857142857]);
-    expect({
-      exp: hashed(
-        [...scales(-32, -10), ...around([twoTo(-28), -twoTo(-28)]), ...indices(999).map((i) => i * twoTo(-37))].map(
-          exp,
-        ),
-      ),
-      ln: hashed(
-        [...scales(-26, -6).map((f) => 1 + f), ...[0.5, 1, 2, 8].flatMap((k) => significands.map((x) => k * x))].map(
-          ln,
-        ),
-      ),
-      subnormal: hashed(scales(-1_030, -1_018).map(ln)),
-      erfc: hashed([...scales(-6, 2), ...sizes, ...sizes.map((size) => -size)].map(erfc)),
-      gamma: hashed(around([2, 3, 4, 171.61447887182297]).map(gamma)),
-      student: hashed(indices(60).map((i) => studentT95(i + 1))),
-    }).toMatchInlineSnapshot(`
-      {
-        "erfc": "8f8179b3",
-        "exp": "103dfc16",
-        "gamma": "b7f5eb2f",
-        "ln": "535a3906",
-        "student": "184f1716",
-        "subnormal": "9613fe0c",
-      }
-    `);
+  test.each([
+    ['exp near 0', exp, Math.exp, fc.oneof(sized(-32, -10), around(2 ** -28, -(2 ** -28)))],
+    ['ln near 1', ln, Math.log, sized(-26, -6).map((x) => 1 + x)],
+    ['ln between two formulas', ln, Math.log, around(...[0.5, 1, 2, 8].flatMap((k) => significands.map((x) => k * x)))],
+    ['ln of subnormal numbers', ln, Math.log, sized(-1_030, -1_018).map(Math.abs)],
+  ])('agrees with that of JavaScript, but for rounding: %s', (_, ours, theirs, argument) => {
+    fc.assert(
+      fc.property(argument, (x) => Math.abs(ours(x) - theirs(x)) <= 2 * Number.EPSILON * Math.abs(theirs(x))),
+      { numRuns: 500 },
+    );
+  });
+
+  test.each([
+    ['erfc', erfc, [0.25, 0.84375, 1.25, 2.857142857142857].flatMap((x) => [x, -x])],
+    ['gamma', gamma, [2, 3, 4]],
+  ])('has no jump where its formula changes: %s', (_, of, limits) => {
+    for (const limit of limits) fc.assert(fc.property(around(limit), (x) => Math.abs(of(x) / of(limit) - 1) < 1e-13));
+  });
+
+  test('has Student’s quantiles that fall with each degree of freedom', () => {
+    for (let degrees = 1; degrees < 60; degrees++) expect(studentT95(degrees + 1)).toBeLessThan(studentT95(degrees));
   });
 
   test('is infinite or 0 far outside its range', () => {

@@ -1,24 +1,16 @@
 import fc from 'fast-check';
 import seedrandom from 'seedrandom';
 import { describe, expect, test } from 'vitest';
-import { indices } from '../../../sim/base/collections.ts';
 import { Stream } from '../../../sim/random/stream.ts';
 import { Streams, seedOf } from '../../../sim/random/streams.ts';
-import { hashed } from '../../support/engine/hash.ts';
 import { chiSquare, chiSquareBound, confidence, mean, serialCorrelation } from '../../support/engine/statistics.ts';
 import { runs } from '../../support/long.ts';
+import { testVector } from './test-vector.ts';
 
 /** seedrandom's own generator; its types know only texts as seeds, itself takes integers as they are. */
 const reference = seedrandom.tychei as unknown as (seed: number) => seedrandom.PRNG;
 const seed = fc.integer({ min: 0, max: Number.MAX_SAFE_INTEGER });
 const draws = (stream: Stream, count: number): number[] => Array.from({ length: count }, () => stream.double());
-
-/** The first three, and a hash of all. */
-function drawn(count: number, draw: (random: Stream) => unknown): string {
-  const random = new Stream(7);
-  const all = indices(count).map(() => draw(random));
-  return `${all.slice(0, 3).join(' ')} … ${hashed(all)}`;
-}
 
 describe('a stream', () => {
   test('draws what seedrandom’s tychei draws', () => {
@@ -95,10 +87,10 @@ describe('a stream', () => {
   test('gives the same numbers in every version', () => {
     expect({
       // Enough for each layer of the ziggurat, its wedges and its tail.
-      exponential: drawn(10_000, (random) => random.exponential(3)),
-      normal: drawn(100, (random) => random.normal(5, 2)),
-      uniform: drawn(100, (random) => random.uniform(5, 7)),
-      shuffle: drawn(100, (random) => random.shuffle(['a', 'b', 'c', 'd']).join('')),
+      exponential: testVector(10_000, (random) => random.exponential(3)),
+      normal: testVector(100, (random) => random.normal(5, 2)),
+      uniform: testVector(100, (random) => random.uniform(5, 7)),
+      shuffle: testVector(100, (random) => random.shuffle(['a', 'b', 'c', 'd']).join('')),
       seeds: [
         seedOf('1', 'setup'),
         new Streams('1').ofProcess(0).int(1e9),
@@ -106,11 +98,11 @@ describe('a stream', () => {
       ].join(),
     }).toMatchInlineSnapshot(`
       {
-        "exponential": "4.589813684309155 1.5624143881939325 0.9642485980898596 … 5d103be4",
-        "normal": "7.243983557311578 5.317558345033949 4.379765846992741 … 368b0f4c",
+        "exponential": "4.589813684309155 1.5624143881939325 0.9642485980898596 … 6.563584727717066",
+        "normal": "7.243983557311578 5.317558345033949 4.379765846992741 … 7.367777846356191",
         "seeds": "2873716172973350,119346592,119650813",
-        "shuffle": "dbac cdba cdba … ee8ed2d5",
-        "uniform": "6.346445547026444 5.628285102986634 6.125274219513381 … c58157ed",
+        "shuffle": "dbac cdba cdba … dcba",
+        "uniform": "6.346445547026444 5.628285102986634 6.125274219513381 … 6.478161623784939",
       }
     `);
   });

@@ -10,7 +10,6 @@ import {
   type Address,
   type Context,
   defineMachine,
-  type Input,
   type ProtocolTypes,
   type RequestId,
   type RequestInput,
@@ -263,5 +262,3 @@ function babbler(host: string | null, generation: number) {
 function hostOf(config: BabbleConfig, address: Address): string | null {
   return config.perHost === 1 ? null : `host-${Math.floor(address / config.perHost)}`;
 }
-
-export type BabbleInput = Input<BabbleTypes>;

@@ -1,4 +1,4 @@
-/** Churn and workloads at their limits. `churn.txt` tells each story; write it again with `-u`. */
+/** Churn and workloads at their limits. `testdata/churn.txt` has the transcripts; `-u` rewrites it. */
 import type { Machine, ProcessView, SessionsPlan, World } from '../../../../sim/index.ts';
 import { effect } from '../../../support/engine/effects.ts';
 import { at, constant, does, MS, testStories } from '../../../support/engine/scripted-runs.ts';

@@ -1,13 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { indices } from '../../../../sim/base/collections.ts';
 import { Zipf } from '../../../../sim/engine/environment/zipf.ts';
 import { type OperationDraw, type ProtocolTypes, Simulation } from '../../../../sim/index.ts';
 import { Stream } from '../../../../sim/random/stream.ts';
 import { seedOf } from '../../../../sim/random/streams.ts';
-import { hashed } from '../../../support/engine/hash.ts';
 import { MS, planFor } from '../../../support/engine/scripted-runs.ts';
 import { puppets } from '../../../support/engine/scripted-system.ts';
 import { chiSquare, chiSquareBound } from '../../../support/engine/statistics.ts';
+import { testVector } from '../../random/test-vector.ts';
 
 describe('Zipf', () => {
   for (const [exponent, n] of [
@@ -42,31 +41,24 @@ describe('Zipf', () => {
   });
 });
 
-/** The first three, and a hash of all. */
-function drawn(count: number, draw: (random: Stream) => unknown): string {
-  const random = new Stream(7);
-  const all = indices(count).map(() => draw(random));
-  return `${all.slice(0, 3).join(' ')} … ${hashed(all)}`;
-}
-
 test('Zipf’s law gives the same ranks in every version, also for exponents near 1', () => {
   const ranks = (exponent: number, n: number) => {
     const zipf = new Zipf(exponent, n);
-    return `${exponent} of ${n}: ${drawn(500, (random) => zipf.draw(random))}`;
+    return `${exponent} of ${n}: ${testVector(500, (random) => zipf.draw(random))}`;
   };
   const large = [0.5, 1, 1 - 1e-10, 1 + 1e-10, 1 + 1e-7].map((exponent) => ranks(exponent, 1e12));
   expect([ranks(1, 2), ranks(1, 10), ranks(2, 10), ranks(5, 10), ranks(60, 10), ...large]).toMatchInlineSnapshot(`
     [
-      "1 of 2: 0 1 0 … ea1d246b",
-      "1 of 10: 0 3 1 … ba15eb99",
-      "2 of 10: 0 1 0 … 84dc8be6",
-      "5 of 10: 0 0 0 … 8c04eb36",
-      "60 of 10: 0 0 0 … 542d11a2",
-      "0.5 of 1000000000000: 106783674629 470400751974 191286654447 … 14535f43",
-      "1 of 1000000000000: 5590 140986250 126788 … 22323186",
-      "0.9999999999 of 1000000000000: 5590 140986251 126788 … e48e5690",
-      "1.0000000001 of 1000000000000: 5590 140986249 126788 … cc3937c8",
-      "1.0000001 of 1000000000000: 5590 140985041 126786 … 9e2f99b0",
+      "1 of 2: 0 1 0 … 1",
+      "1 of 10: 0 3 1 … 3",
+      "2 of 10: 0 1 0 … 1",
+      "5 of 10: 0 0 0 … 0",
+      "60 of 10: 0 0 0 … 0",
+      "0.5 of 1000000000000: 106783674629 470400751974 191286654447 … 20731476613",
+      "1 of 1000000000000: 5590 140986250 126788 … 31",
+      "0.9999999999 of 1000000000000: 5590 140986251 126788 … 31",
+      "1.0000000001 of 1000000000000: 5590 140986249 126788 … 31",
+      "1.0000001 of 1000000000000: 5590 140985041 126786 … 31",
     ]
   `);
 });

@@ -1,4 +1,4 @@
-/** Messages and files at the limits of the network. `network.txt` tells each story; write it again with `-u`. */
+/** Messages and files at the limits of the network. `testdata/network.txt` has the transcripts; `-u` rewrites it. */
 import { effect } from '../../../support/engine/effects.ts';
 import { at, constant, does, joins, MS, testStories, UDP } from '../../../support/engine/scripted-runs.ts';
 import { alarm, ask, echo, enter, tell, tellGroup } from '../../../support/engine/scripted-system.ts';
