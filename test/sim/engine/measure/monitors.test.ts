@@ -289,7 +289,7 @@ describe('a property', () => {
   }
 
   /** A property that no change of a state touches, with a judge that does not change. */
-  function watching(check: (world: World) => unknown, story: Story = {}): Story {
+  function withProperty(check: (world: World) => unknown, story: Story = {}): Story {
     const properties = { sure: { check, touchedBy: () => false } };
     return {
       ...story,
@@ -301,7 +301,7 @@ describe('a property', () => {
   const periods = (run: Simulation) => run.watches[0].trueIntervals.map(({ fromUs, untilUs }) => [fromUs, untilUs]);
 
   test('that reads the messages in flight is checked after each event', () => {
-    const run = ran(watching((world) => world.inFlight().length === 0, { actions: [does(1, 0, tell(1, 1))] }));
+    const run = ran(withProperty((world) => world.inFlight().length === 0, { actions: [does(1, 0, tell(1, 1))] }));
     expect(periods(run)).toEqual([
       [0, MS],
       [51 * MS, null],
@@ -310,7 +310,7 @@ describe('a property', () => {
 
   test('that reads operations is checked when one begins, and when it ends', () => {
     const actions = [at(0, 'disk', { nodes: 'p0', latency: '5ms' }), does(1, 0, { ...remark(1), kind: 'save' })];
-    expect(periods(ran(watching((world) => world.pending().length === 0, { actions })))).toEqual([
+    expect(periods(ran(withProperty((world) => world.pending().length === 0, { actions })))).toEqual([
       [0, MS],
       [6 * MS, null],
     ]);
@@ -331,11 +331,11 @@ describe('a property', () => {
 
   test('is checked when a process stops or starts by itself', () => {
     const exit = { ...remark(1), kind: 'exit' } as const;
-    expect(periods(ran(watching((world) => world.alive(0), { actions: [does(1, 0, exit)] })))).toEqual([[0, MS]]);
+    expect(periods(ran(withProperty((world) => world.alive(0), { actions: [does(1, 0, exit)] })))).toEqual([[0, MS]]);
   });
 
   test('gives up if it first reads the operations after some were forgotten', () => {
-    const story = watching((world) => world.alive(1) || world.ended().length > 0, {
+    const story = withProperty((world) => world.alive(1) || world.ended().length > 0, {
       workload: [{ operation: 'do', arrivals: { kind: 'every', us: 1 }, count: 2, arguments: { outcome: 'done' } }],
       actions: [at(3, 'crash', 'p1')],
     });
@@ -348,17 +348,17 @@ describe('a property', () => {
 
   test('that gives up counts as true at first, and stays false if it was', () => {
     const gaveUp = { message: 'too hard', processes: [], gaveUp: true };
-    expect(ran(watching(() => gaveUp)).watches).toMatchObject([
+    expect(ran(withProperty(() => gaveUp)).watches).toMatchObject([
       { holds: true, everHeld: false, checks: 1, sinceUs: 0 },
     ]);
-    const later = watching((world) => (world.alive(1) ? 'no' : gaveUp), { actions: [at(1, 'crash', 'p1')] });
+    const later = withProperty((world) => (world.alive(1) ? 'no' : gaveUp), { actions: [at(1, 'crash', 'p1')] });
     expect(ran(later).watches).toMatchObject([{ holds: false, checks: 2, checkedUs: MS }]);
   });
 
   test('keeps its first violation, its first break and its last one', () => {
     const crashes = [10, 20, 30].map((ms) => at(ms, 'crash', { nodes: 'p1', restart: '1ms' }));
     const check = (world: World) => (world.nowUs > 0 && world.alive(1)) || `at ${world.nowUs}`;
-    const run = ran(watching(check, { actions: [at(5, 'pause', 'p0'), ...crashes] }));
+    const run = ran(withProperty(check, { actions: [at(5, 'pause', 'p0'), ...crashes] }));
     const found = [0, 10, 20, 30].map((ms) => violationAt(run.watches[0], ms * MS)?.violation.message ?? null);
     expect(found).toEqual(['at 0', 'at 10000', null, 'at 30000']);
     expect(run.summary().holdsSinceUs).toEqual({ sure: 31 * MS });
