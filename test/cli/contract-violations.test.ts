@@ -105,7 +105,7 @@ describe('a broken rule is reported by name', () => {
     expect((await reportOf(variant, '--strict')).breakdown).toMatchObject({ rule, message });
   });
 
-  test('messages that go round forever without latency', () => {
+  test.runIf(isLong)('messages that go round forever without latency', () => {
     const network = { latency: { kind: 'constant', us: 0 } } as const;
     const simulation = new Simulation(planOf(breakers, { variant: 'round and round', network }));
     simulation.runUntil(Number.POSITIVE_INFINITY);
@@ -169,7 +169,7 @@ describe('a rule that only --strict checks is found', () => {
   });
 });
 
-test('shrink reduces a scenario in which a machine throws, also with churn', async () => {
+test.runIf(isLong)('shrink reduces a scenario in which a machine throws, also with churn', async () => {
   const churn = 'churn=[{ joins: 1/s, leaves: 0.5/s }]';
   const args = ['--set', 'variant=throws', '--set', churn, '--seconds', '5', '--out', join(folder, 'small.yaml')];
   const { out, code } = await command('shrink', 'rule.yaml', ...args, '--quiet', '--json');

@@ -51,7 +51,7 @@ function answersIn(simulation: Simulation, asks: string) {
 }
 
 for (const [system, { variant, asks }] of Object.entries(PROMISED)) {
-  test.prop(cases, { numRuns: isLong ? 100 : 6 })(`${system}, ${variant}`, ({ nodes, seed, faults }) => {
+  test.prop(cases, { numRuns: isLong ? 100 : 2 })(`${system}, ${variant}`, ({ nodes, seed, faults }) => {
     const scenario = {
       ...{ system, variant, nodes, seed, duration: '14m' },
       network: { latency: '20ms' },

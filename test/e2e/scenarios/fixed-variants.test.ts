@@ -9,6 +9,7 @@ import { Simulation } from '../../../sim/index.ts';
 import { reportOf } from '../../../sim/report/report.ts';
 import { expectsViolation } from '../../../sim/report/requirement.ts';
 import { formatProblems, loadScenario } from '../../../sim/scenario/load.ts';
+import { eachNth } from '../../support/long.ts';
 
 function planOf(file: string, overrides: readonly string[]) {
   const text = readFileSync(`scenarios/${file}`, 'utf8');
@@ -52,7 +53,7 @@ describe('with its flaw mended, no scenario shows the flaw', () => {
     expect(flawed.length).toBeGreaterThan(10);
   });
 
-  test.each(flawed)('%s', (file) => {
+  test.each(eachNth(10, flawed))('%s', (file) => {
     const still = expectationsWith(editOf(file), file).filter(
       ({ requirement, result }) => expectsViolation(requirement) && result !== 'failed',
     );
@@ -60,7 +61,7 @@ describe('with its flaw mended, no scenario shows the flaw', () => {
   });
 });
 
-test.each(others)('%s fails as its head says', (file) => {
+test.each(eachNth(10, others))('%s fails as its head says', (file) => {
   const results = expectationsWith(editOf(file), file).map(({ result }) => result);
   expect(results).toContain('failed');
 });

@@ -65,7 +65,7 @@ describe('files that try to use up the memory', () => {
     expect(complaint(`${PRELUDE}config: [ &a x, ${'*a, '.repeat(150_000)} ]`)).toMatch(/^with its aliases expanded/);
   });
 
-  test('a file just within the bounds is read', () => {
+  test.runIf(isLong)('a file just within the bounds is read', () => {
     const values = Array.from({ length: 20_000 }, (_, i) => `${i}us`).join(', ');
     const loaded = load(`${PRELUDE}network: { latency: { empirical: [ ${values} ] } }`);
     expect(loaded.ok && loaded.plan.network.latency).toMatchObject({ kind: 'empirical', valuesUs: { length: 20_000 } });
@@ -73,7 +73,7 @@ describe('files that try to use up the memory', () => {
 });
 
 /** All in the long tests. */
-const fewer = (runs: number) => (isLong ? runs : runs / 5);
+const fewer = (runs: number) => (isLong ? runs : Math.ceil(runs / 20));
 
 describe('at random', () => {
   const good = `# Shows: all.\n${yamlOf(wholeScenario)}\n`;

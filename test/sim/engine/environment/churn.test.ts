@@ -7,6 +7,7 @@ import { constant, planFor } from '../../../support/engine/scripted-runs.ts';
 import { type PuppetTypes, puppets } from '../../../support/engine/scripted-system.ts';
 import { who } from '../../../support/engine/selectors.ts';
 import { mean } from '../../../support/engine/statistics.ts';
+import { eachNth } from '../../../support/long.ts';
 
 const MS = 1_000;
 const MINUTE = 60_000_000;
@@ -226,42 +227,47 @@ describe('sessions in every system', () => {
     crashes: 0.5,
   };
 
-  test.each(
-    [...systems].flatMap(([name, system]) => Object.keys(system.variants).map((variant) => [name, variant] as const)),
-  )('%s, %s: each one that comes has one too, so churn goes on to the end', (name, variant) => {
-    const system = systems.get(name)!;
-    // Without `return`, new processes replace most of them.
-    const returns = variant !== system.defaultVariant || undefined;
-    const nodes = name === 'news' ? null : 20;
-    const simulation = new Simulation(
-      // A quiet minute at the end, in which the last ones leave.
-      planOf(system, {
-        variant,
-        nodes,
-        durationUs: 21 * MINUTE,
-        sampleUs: 21 * MINUTE,
-        churn: [{ sessions: { ...sessions, return: returns }, untilUs: 20 * MINUTE }],
-      }),
-    );
-    const { world } = simulation;
-    const addresses = () => Array.from({ length: world.size }, (_, address) => address);
-    const rolesUp = () =>
-      addresses()
-        .filter((address) => world.alive(address))
-        .map((address) => world.process(address).role)
-        .sort();
-    const population = rolesUp();
-    simulation.run();
+  const variants = [...systems].flatMap(([name, system]) =>
+    Object.keys(system.variants).map((variant) => [name, variant] as const),
+  );
 
-    const starts = addresses().reduce((sum, address) => sum + world.process(address).incarnation, 0);
-    const newcomers = starts - population.length;
-    const expected = 10 * population.filter((role) => ['peer', 'node', 'client'].includes(role)).length;
-    expect(near(newcomers, expected), `${newcomers} newcomers, expected about ${expected}`).toBe(true);
-    expect(rolesUp()).toEqual(population);
-    const [{ joins, returns: cameBack, leaves, crashes, notJoined }] = simulation.churn;
-    expect([joins + cameBack, leaves + crashes, notJoined]).toEqual([newcomers, newcomers, 0]);
-    if (returns === true) expect(joins).toBe(0);
-  });
+  test.each(eachNth(7, variants))(
+    '%s, %s: each one that comes has one too, so churn goes on to the end',
+    (name, variant) => {
+      const system = systems.get(name)!;
+      // Without `return`, new processes replace most of them.
+      const returns = variant !== system.defaultVariant || undefined;
+      const nodes = name === 'news' ? null : 20;
+      const simulation = new Simulation(
+        // A quiet minute at the end, in which the last ones leave.
+        planOf(system, {
+          variant,
+          nodes,
+          durationUs: 21 * MINUTE,
+          sampleUs: 21 * MINUTE,
+          churn: [{ sessions: { ...sessions, return: returns }, untilUs: 20 * MINUTE }],
+        }),
+      );
+      const { world } = simulation;
+      const addresses = () => Array.from({ length: world.size }, (_, address) => address);
+      const rolesUp = () =>
+        addresses()
+          .filter((address) => world.alive(address))
+          .map((address) => world.process(address).role)
+          .sort();
+      const population = rolesUp();
+      simulation.run();
+
+      const starts = addresses().reduce((sum, address) => sum + world.process(address).incarnation, 0);
+      const newcomers = starts - population.length;
+      const expected = 10 * population.filter((role) => ['peer', 'node', 'client'].includes(role)).length;
+      expect(near(newcomers, expected), `${newcomers} newcomers, expected about ${expected}`).toBe(true);
+      expect(rolesUp()).toEqual(population);
+      const [{ joins, returns: cameBack, leaves, crashes, notJoined }] = simulation.churn;
+      expect([joins + cameBack, leaves + crashes, notJoined]).toEqual([newcomers, newcomers, 0]);
+      if (returns === true) expect(joins).toBe(0);
+    },
+  );
 
   test('of a paused peer: it leaves when it is resumed, and then returns', () => {
     const ended = { ...sessions, length: { kind: 'constant' as const, us: 10 * S }, crashes: 0 };
