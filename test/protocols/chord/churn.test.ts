@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { chord } from '../../../protocols/chord/index.ts';
 import type { ChordTypes } from '../../../protocols/chord/types.ts';
 import { type Expectation, MINUTE, type NetworkPlan, planOf, SECOND, Simulation } from '../../../sim/index.ts';
-import { runs } from '../../support/long.ts';
+import { eachNth, isLong } from '../../support/long.ts';
 
 const CHURN_US = 2 * MINUTE;
 const QUIET_US = 4 * MINUTE;
@@ -68,23 +68,25 @@ test('the corrected protocol keeps its ring all the while', () => {
         kept.map((name) => [name, null]),
       );
     }),
-    { numRuns: runs(5) },
+    { numRuns: isLong ? 5 : 1 },
   );
 });
 
 // Without retransmission one RPC in seventeen times out, and the original takes that peer for dead.
-test.each([
-  ['paper', 'tcp', 0.95],
-  ['paper', 'udp', 0.7],
-  ['correct', 'tcp', 0.95],
-  ['correct', 'udp', 0.95],
-] as const)('%s goes on over a network that loses and doubles packets, %s', (variant, transport, share) => {
+test.each(
+  eachNth(3, [
+    ['paper', 'tcp', 0.95],
+    ['paper', 'udp', 0.7],
+    ['correct', 'tcp', 0.95],
+    ['correct', 'udp', 0.95],
+  ] as const),
+)('%s goes on over a network that loses and doubles packets, %s', (variant, transport, share) => {
   const network: Partial<NetworkPlan> = {
     loss: 0.03,
     duplicate: 0.05,
     requests: { transport, rtoUs: 200_000, retries: 5 },
   };
-  for (const routing of ['iterative', 'recursive']) {
+  for (const routing of isLong ? ['iterative', 'recursive'] : ['recursive']) {
     const { history, counters } = run(variant, 3, { routing }, ['at least one ring'], variant === 'correct', network);
     expect(counters.dropped).toBeGreaterThan(20);
     const lookups = history.filter(({ operation, startUs }) => operation.kind === 'lookup' && startUs > CHURN_US);

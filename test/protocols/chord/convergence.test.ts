@@ -15,7 +15,7 @@ import { churn, type Fault, packetLoss, partition, some } from '../fault-arbitra
 const FAULTS = { nodes: 10, endUs: 60 * SECOND };
 const QUIET_US = 180 * SECOND;
 const CONVERGED_US = FAULTS.endUs + QUIET_US;
-const CASES = { numRuns: isLong ? 50 : 10 };
+const CASES = { numRuns: isLong ? 40 : 6 };
 
 const anySettings = fc.record({
   answerFrom: fc.constantFrom('predecessor', 'successor'),

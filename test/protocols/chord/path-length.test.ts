@@ -2,6 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { ringSize } from '../../../protocols/chord/identifiers.ts';
+import { isLong } from '../../support/long.ts';
 import { Script } from './script.ts';
 
 /**
@@ -49,7 +50,7 @@ describe.each([
     expect((sum / nodes).toFixed(3)).toBe(expected);
   });
 
-  test.each(['iterative', 'recursive'])('so does the machine, %s', (routing) => {
+  test.runIf(isLong || listed > 1).each(['iterative', 'recursive'])('so does the machine, %s', (routing) => {
     expect(measured(nodes, idBits, listed, routing).toFixed(3)).toBe(expected);
   });
 });

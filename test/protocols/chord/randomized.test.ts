@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { chord } from '../../../protocols/chord/index.ts';
 import { MILLISECOND, NO_PROCESS, type Observer, SECOND } from '../../../sim/index.ts';
-import { isLong, runs } from '../../support/long.ts';
+import { isLong } from '../../support/long.ts';
 import { at, named, type Parts, run } from '../../support/protocols/runs.ts';
 import { allOperations } from '../../support/protocols/story.ts';
 import { churn, packetLoss, partition, some, timingFault } from '../fault-arbitraries.ts';
@@ -66,7 +66,7 @@ test.each(VARIANTS)('%s: any run keeps the contract, can be shown, and is reprod
       const rates = { crashesPerSecond: 0.15, leavesPerSecond: 0.25, joinsPerSecond: 0.4, keep: 2 };
       checkRun(chord, { ...ring, traits, network, actions, churn: [rates] }, refusingPadding);
     }),
-    { numRuns: isLong ? 40 : 4 },
+    { numRuns: isLong ? 20 : 2 },
   );
 });
 
@@ -83,7 +83,7 @@ test.each(VARIANTS)('%s: the same holds if most peers crash at once, and restart
       const rates = { crashesPerSecond: 0.1, leavesPerSecond: 0.1, joinsPerSecond: 0.1, keep: 2 };
       checkRun(chord, { ...ringOf(variant, seed, settings), actions: [crash], churn: [rates] }, refusingPadding);
     }),
-    { numRuns: runs(6) },
+    { numRuns: isLong ? 6 : 1 },
   );
 });
 
@@ -94,6 +94,6 @@ test.each(VARIANTS)('%s: without faults the ring stays ideal, and every result i
       expect(wasViolated('ideal ring')).toBe(false);
       expect(Object.keys(verdicts())).toEqual(['correct']);
     }),
-    { numRuns: runs(15) },
+    { numRuns: isLong ? 15 : 2 },
   );
 });

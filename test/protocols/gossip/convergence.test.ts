@@ -7,7 +7,7 @@ import { expect, test } from 'vitest';
 import { gossip } from '../../../protocols/gossip/index.ts';
 import type { GossipWorld } from '../../../protocols/gossip/types.ts';
 import { MILLISECOND, SECOND } from '../../../sim/index.ts';
-import { runs } from '../../support/long.ts';
+import { isLong } from '../../support/long.ts';
 import { run } from '../../support/protocols/runs.ts';
 import { churn, type Fault, packetLoss, partition, some } from '../fault-arbitraries.ts';
 
@@ -108,7 +108,7 @@ test.each(['described', 'push', 'pull', 'push-pull'])(
 
         wrongDuringFaults += simulation.history.filter(({ judgement }) => judgement?.verdict === 'ghost').length;
       }),
-      { numRuns: runs(9) },
+      { numRuns: isLong ? 10 : 2 },
     );
     // Not vacuous: there was something to recover from.
     expect(wrongDuringFaults).toBeGreaterThan(0);

@@ -92,7 +92,7 @@ describe.runIf(isLong)('rumor mongering', () => {
 
 // Doerr and Künnemann 2014: between ⌊log2 n⌋ + ln n − 1.116 and ⌈log2 n⌉ + ln n + 2.765 rounds, for n = 1000.
 test('push reaches all in about log2 n + ln n rounds', () => {
-  const ours = means({ strategy: 'push' }, 10, 40);
+  const ours = means({ strategy: 'push' }, isLong ? 10 : 1, 40);
   expect(ours.residue).toBe(0);
   expect(ours['rounds to 100%']).toBeGreaterThan(9 + 6.9 - 1.116);
   expect(ours['rounds to 100%']).toBeLessThan(10 + 6.9 + 2.765);
@@ -142,7 +142,7 @@ test('the curve of coverage is an S: slow, steep, slow', () => {
   expect(end).toBeGreaterThan(3 * SECOND);
 });
 
-test('twenty thousand peers can share one rumor', () => {
+test.runIf(isLong)('twenty thousand peers can share one rumor', () => {
   const { summary, simulation } = epidemic({ strategy: 'rumor', rumor: { k: 1 } }, { nodes: 20_000, seconds: 60 });
   expect(summary.residue).toBeCloseTo(0.2, 1);
   expect(simulation.events).toBeLessThan(200_000);

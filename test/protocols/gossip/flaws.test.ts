@@ -2,6 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { type Action, MINUTE, SECOND, type Selector } from '../../../sim/index.ts';
+import { isLong } from '../../support/long.ts';
 import { type PropertyName, run } from './runs.ts';
 
 type Parts = Parameters<typeof run>[0];
@@ -68,7 +69,7 @@ describe.each([
     for (const name of breaks) expect(described.watch(name).firstViolation, name).not.toBeNull();
   });
 
-  test(`shows without ${trait} alone`, () => {
+  test.runIf(isLong)(`shows without ${trait} alone`, () => {
     const almost = run({ ...parts, traits: { [trait]: false } }, { watch });
     expect(breaks.some((name) => almost.watch(name).firstViolation !== null)).toBe(true);
   });

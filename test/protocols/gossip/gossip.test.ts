@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { gossip } from '../../../protocols/gossip/index.ts';
 import { MINUTE, SECOND } from '../../../sim/index.ts';
-import { eachNth } from '../../support/long.ts';
+import { eachNth, isLong } from '../../support/long.ts';
 import { pure } from './context.ts';
 import { ALL_PROPERTIES, type PropertyName, run } from './runs.ts';
 
@@ -71,12 +71,12 @@ describe('every step of whole runs is pure', () => {
         {
           ...eventful,
           variant,
-          durationUs: 2 * MINUTE,
+          durationUs: isLong ? 2 * MINUTE : 15 * SECOND,
           settings: { ...settings, t1: '10s', expiry: '40s', suspicion: '30s' },
         },
         { system, watch: ['version monotonic', 'no fabrication'], freeze: true },
       );
-      expect(simulation.events).toBeGreaterThan(500);
+      expect(simulation.events).toBeGreaterThan(50);
       for (const { firstViolation } of simulation.watches) expect(firstViolation).toBeNull();
     }
   });

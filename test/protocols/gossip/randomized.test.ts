@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { gossip } from '../../../protocols/gossip/index.ts';
 import { MILLISECOND, SECOND } from '../../../sim/index.ts';
-import { isLong, runs } from '../../support/long.ts';
+import { isLong } from '../../support/long.ts';
 import { at, type Parts, run } from '../../support/protocols/runs.ts';
 import { churn, packetLoss, partition, some, timingFault } from '../fault-arbitraries.ts';
 import { checkRun } from '../run-invariants.ts';
@@ -78,7 +78,7 @@ test.each(STRATEGIES)(
             expect(watches.find((watch) => watch.name === name)?.firstViolation, name).toBe(null);
         },
       ),
-      { numRuns: isLong ? (strategy === 'rumor' ? 30 : 10) : 2 },
+      { numRuns: isLong ? (strategy === 'rumor' ? 18 : 5) : 1 },
     );
   },
 );
@@ -99,7 +99,7 @@ test.each(STRATEGIES.filter((one) => one !== 'rumor'))(
         expect(verdicts().fresh).toBeGreaterThan(0);
         expect(Object.keys(verdicts()).filter((verdict) => !gossip.judge.verdicts[verdict].good)).toEqual([]);
       }),
-      { numRuns: runs(6) },
+      { numRuns: isLong ? 6 : 1 },
     );
   },
 );

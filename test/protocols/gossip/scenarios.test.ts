@@ -7,6 +7,7 @@ import { gossip } from '../../../protocols/gossip/index.ts';
 import { Simulation, type System } from '../../../sim/index.ts';
 import { reportOf } from '../../../sim/report/report.ts';
 import { formatProblems, loadScenario } from '../../../sim/scenario/load.ts';
+import { isLong } from '../../support/long.ts';
 
 const root = join(import.meta.dirname, '../../../scenarios');
 const systems = new Map([[gossip.name, gossip as unknown as System]]);
@@ -22,7 +23,7 @@ function expectationsOf(file: string, overrides: readonly string[] = []) {
 }
 
 test.each(['gossip', 'gossip-as-it-was'])('the demonstration %s holds with any seed', (name) => {
-  for (let seed = 1; seed <= 12; seed++) {
+  for (let seed = 1; seed <= (isLong ? 12 : 1); seed++) {
     const failed = expectationsOf(`originals/${name}.yaml`, [`seed=${seed}`]).filter(
       ({ result }) => result !== 'passed',
     );
@@ -31,7 +32,7 @@ test.each(['gossip', 'gossip-as-it-was'])('the demonstration %s holds with any s
 });
 
 describe('hardened, the flaw does not show', () => {
-  test.each([
+  test.runIf(isLong).each([
     ['gossip-zombie.yaml', ['no zombie: violated', 'dead metadata gone: violated']],
     ['gossip-restart.yaml', ['restarts heard: violated', 'no false suspicion: violated']],
     ['gossip-flicker.yaml', ['no flicker: violated', 'flickers: at least 1']],

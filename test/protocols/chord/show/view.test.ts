@@ -8,6 +8,7 @@ import type { ChordView } from '../../../../protocols/chord/show/view.ts';
 import type { Operation } from '../../../../protocols/chord/types.ts';
 import { type Observer, planOf, SECOND, Simulation } from '../../../../sim/index.ts';
 import { byAddress, messageText, type ViewFocus } from '../../../../sim/protocol.ts';
+import { isLong } from '../../../support/long.ts';
 import { checkRest } from '../../../support/rest.ts';
 import { file, p } from '../conversation.ts';
 import { Script } from '../script.ts';
@@ -130,7 +131,7 @@ test('is JSON as it stands', () => {
   expect(JSON.parse(JSON.stringify(view))).toEqual(view);
 });
 
-describe.each(['described', 'paper', 'correct'])('texts, %s', (variant) => {
+describe.each(isLong ? ['described', 'paper', 'correct'] : ['paper'])('texts, %s', (variant) => {
   test('everything that is said, set, noted and answered has a line', () => {
     const lines = new Map<string, string>();
     const keep = (what: string, kind: string, line: string | undefined) => lines.set(`${what} ${kind}`, line ?? '');

@@ -3,7 +3,7 @@
 
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { runs } from '../../../support/long.ts';
+import { isLong, runs } from '../../../support/long.ts';
 import {
   ALONE,
   asked,
@@ -123,7 +123,7 @@ describe('the corrected protocol', () => {
         script.each(members(script), 'stabilize');
         expect(script.violation('ideal pointers'), 'and it stays so').toBe(null);
       }),
-      { numRuns: runs(120) },
+      { numRuns: isLong ? 120 : 10 },
     );
   });
 

@@ -6,6 +6,7 @@ import { explainKnowledge } from '../../../../protocols/gossip/judge/explain.ts'
 import { carriedIn, type GossipMessage } from '../../../../protocols/gossip/messages.ts';
 import type { GossipOperation, GossipOutcome } from '../../../../protocols/gossip/types.ts';
 import { MILLISECOND, SECOND } from '../../../../sim/index.ts';
+import { isLong } from '../../../support/long.ts';
 import { recordOf } from '../../../support/protocols/news/stub-world.ts';
 import { at, crash, named, operation, partition } from '../../../support/protocols/runs.ts';
 import { type Case, whyInAll } from '../../../support/protocols/why.ts';
@@ -172,7 +173,7 @@ const CASES: Readonly<Record<string, Case>> = {
   },
 };
 
-test('the explanation of each kind of wrong result', async () => {
+test.runIf(isLong)('the explanation of each kind of wrong result', async () => {
   const common = {
     variant: 'hardened',
     nodes: 5,

@@ -10,6 +10,7 @@ import {
   toArray,
 } from '../../../../protocols/gossip/judge/sequence.ts';
 import { deepFreeze } from '../../../../sim/engine/processes/freeze.ts';
+import { runs } from '../../../support/long.ts';
 
 const growth = fc.oneof(
   {
@@ -25,7 +26,7 @@ const growth = fc.oneof(
   },
 );
 
-property.prop([fc.array(growth, { maxLength: 8 })])(
+property.prop([fc.array(growth, { maxLength: 8 })], { numRuns: runs(100) })(
   'a sequence is a list that shares what did not change',
   (growths) => {
     let sequence: Sequence<number> = EMPTY_SEQUENCE;

@@ -10,6 +10,7 @@ import {
 } from '../../../../protocols/gossip/setup/topology.ts';
 import type { Random } from '../../../../sim/index.ts';
 import { Stream } from '../../../../sim/random/stream.ts';
+import { isLong } from '../../../support/long.ts';
 import { FIRST } from '../../../support/protocols/news/harness.ts';
 
 const shape = fc.constantFrom(...TOPOLOGIES.filter((topology) => topology !== 'full'));
@@ -33,7 +34,7 @@ function hopsFrom(start: number, network: readonly (readonly number[])[]): numbe
   return hops;
 }
 
-property.prop([shape, fc.integer({ min: 2, max: 70 }), fc.nat()])(
+property.prop([shape, fc.integer({ min: 2, max: 70 }), fc.nat()], { numRuns: isLong ? 100 : 20 })(
   'any peer reaches all others, within the hops and with the neighbours that the bound assumes',
   (topology, peers, seed) => {
     const network = networkOf(topology, peers, seed);
