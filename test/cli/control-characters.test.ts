@@ -2,22 +2,21 @@
  * Scenarios and recordings from strangers: whatever stands in them, the terminal shows it and does not obey it. Each command is run on a file whose
  * name, title, names and notes would set the window's title, write to the clipboard, change colours and turn lines round.
  */
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { escapeControls } from '../../cli/shell/shell.ts';
 import { systems } from '../../protocols/registry.ts';
 import { escapeLine, escapeText } from '../../sim/base/escape.ts';
-import { sim } from '../support/cli/fake-shell.ts';
+import { sim, temporaryFolder } from '../support/cli/fake-shell.ts';
 import { hasTmux, TmuxTerminal } from '../support/ui/tmux.ts';
 
 /** Window title, clipboard, a colour that is none of ours, the same by an 8-bit code, and an order that runs from right to left. */
 const EVIL = '\u001b]0;OWNED\u0007\u001b]52;c;aGk=\u0007\u001b[35mpink\u009b35m\u202etxt';
 const SHOWN = '\\u001b]0;OWNED\\u0007\\u001b]52;c;aGk=\\u0007\\u001b[35mpink\\u009b35m\\u202etxt';
 
-const folder = mkdtempSync(join(tmpdir(), 'peerscope-'));
-afterAll(() => rmSync(folder, { recursive: true }));
+const folder = temporaryFolder();
 
 function written(name: string, parts: object): string {
   const path = join(folder, `${name}${EVIL}.yaml`);

@@ -1,4 +1,5 @@
 /** The parts of the command that differ between a clone and the npm package, bundled into small copies of both. */
+
 import childProcess from 'node:child_process';
 import { createHash } from 'node:crypto';
 import fs, { mkdtempSync, readdirSync, readFileSync, realpathSync, rmSync, symlinkSync } from 'node:fs';

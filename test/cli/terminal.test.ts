@@ -4,4 +4,5 @@ import { compareTranscript, copiedFolder } from './transcript.ts';
 
 const terminal = { isTerminal: true, columns: 100, tickMs: 60 };
 
-it('in colours, with progress', () => compareTranscript('terminal.txt', { env: copiedFolder(), ...terminal }));
+it('in colours, with progress', () =>
+  compareTranscript(`${import.meta.dirname}/testdata/terminal.txt`, { env: copiedFolder(), ...terminal }));

@@ -12,11 +12,10 @@ import { withColourNames } from '../support/cli/colours.ts';
 import { FOLDER, type Setting, sim, temporaryFolder } from '../support/cli/fake-shell.ts';
 
 /**
- * Compares a file in `transcripts/` with what the commands in it answer now.
+ * Compares a transcript with what the commands in it answer now.
  * @param named names for texts that are not always the same.
  */
-export async function compareTranscript(name: string, setting: Setting = {}, named: Named = {}): Promise<void> {
-  const path = join(import.meta.dirname, 'transcripts', name);
+export async function compareTranscript(path: string, setting: Setting = {}, named: Named = {}): Promise<void> {
   let text = await answered(readFileSync(path, 'utf8'), setting);
   // A new version changes no transcript.
   for (const [what, found] of Object.entries({ VERSION: packageJson.version, ...named }))

@@ -1,0 +1,43 @@
+/** Threads that die, throw, or are ended. */
+
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { Pool } from '../../../cli/cores/pool.ts';
+
+const worker = join(import.meta.dirname, 'echo-worker.ts');
+const poolOf = (workers: number) =>
+  new Pool<string, string>({ workers, worker, data: null, fatal: (task, message) => `${task}: ${message}` });
+
+test('a task that ends three threads has a result of its own, and the others are done', async () => {
+  const pool = poolOf(1);
+  const results: string[] = [];
+  await pool.run(
+    ['a', 'dies', 'b'],
+    () => true,
+    (result) => void results.push(result),
+  );
+  expect(results.sort()).toEqual([
+    expect.stringMatching(/^dies: the thread that runs it dies: .*exit/),
+    'done: a',
+    'done: b',
+  ]);
+  expect(pool.crashes).toBe(3);
+  await expect(pool.runOne('throws')).rejects.toThrow('as asked');
+  const ended = pool.runOne('endless');
+  await pool.close();
+  expect(await ended).toBeNull();
+});
+
+test('no further task begins when no more are wanted', async () => {
+  const pool = poolOf(1);
+  const results: string[] = [];
+  const tasks = Array.from({ length: 20 }, (_, index) => String(index));
+  await pool.run(
+    tasks,
+    () => results.length === 0,
+    (result) => void results.push(result),
+  );
+  await pool.close();
+  // Each thread has two tasks.
+  expect(results).toEqual(['done: 0', 'done: 1']);
+});

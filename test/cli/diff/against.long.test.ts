@@ -1,0 +1,133 @@
+import { execFileSync } from 'node:child_process';
+import { join } from 'node:path';
+import { describe, expect, test, vi } from 'vitest';
+import { diffAgainst } from '../../../cli/diff/against.ts';
+import { loadRevision } from '../../../cli/diff/revision.ts';
+import { SetupError, Simulation, type System } from '../../../sim/index.ts';
+import { reportOf } from '../../../sim/report/report.ts';
+import { formatProblems, loadScenario } from '../../../sim/scenario/load.ts';
+import { inShell, type Setting, sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
+import { replace, writeFiles } from '../../support/cli/outside.ts';
+import { greeters, systems as usual } from '../../support/systems/greeters.ts';
+import { customGreeters } from '../custom-greeters.ts';
+import { shown } from '../sessions.ts';
+import { copiedFolder } from '../transcript.ts';
+
+type Systems = ReadonlyMap<string, System>;
+
+const FEW = 'system: greeters\nnodes: 2\nduration: 3s\nnetwork: { latency: 10ms }\n';
+const env = copiedFolder({ 'few.yaml': FEW, 'long.yaml': FEW.replace('3s', '30m') });
+
+describe('diff --against', () => {
+  function repositoryWith(files: Readonly<Record<string, string>>): string {
+    const folder = temporaryFolder();
+    writeFiles(folder, files);
+    for (const command of ['init --quiet', 'add .', 'commit --quiet --message=Earlier'])
+      execFileSync('git', ['-c', 'user.name=test', '-c', 'user.email=test@localhost', ...command.split(' ')], {
+        cwd: folder,
+      });
+    return folder;
+  }
+  /** Its modules take their parts from the test, which saves bundling the whole simulator. */
+  const repository = repositoryWith({
+    'package.json': '{ "version": "0.0.1" }',
+    'protocols/registry.ts':
+      "import { version } from '../package.json';\nexport const systems = [version, require('node:path').sep];",
+    'sim/index.ts': 'export function Simulation(...args) { return new globalThis.earlier.Simulation(...args); }',
+    'sim/report/report.ts': 'export const reportOf = (...args) => globalThis.earlier.reportOf(...args);',
+    'sim/scenario/load.ts': `export const loadScenario = (text, options) => globalThis.earlier.load(text, options);
+export const formatProblems = (...args) => globalThis.earlier.formatProblems(...args);`,
+  });
+  const broken = repositoryWith({ 'sim/index.ts': [1, 2, 3].map((number) => `import './${number}.ts';`).join('\n') });
+
+  async function against(
+    systems: Systems,
+    options: object = {},
+    setting: Setting = {},
+    file = 'few.yaml',
+    parts: object = {},
+  ) {
+    const load = (text: string, given: object) => loadScenario(text, { file, ...given, systems });
+    vi.stubGlobal('earlier', { Simulation, reportOf, formatProblems, load, ...parts });
+    const run = inShell((shell) => diffAgainst(file, 'HEAD', { color: false, ...options }, shell, repository), {
+      env,
+      ...setting,
+    });
+    return run.then(shown, (error: Error) => error.message);
+  }
+
+  test('bundles JSON and modules of Node, and names the revision in a stack', async () => {
+    const earlier = await loadRevision('HEAD', repository);
+    expect(earlier.systems).toEqual(['0.0.1', join('a', 'b')[1]]);
+    // Vitest writes stacks in a way of its own.
+    replace(Error, 'prepareStackTrace', () => undefined as never);
+    vi.stubGlobal('earlier', { reportOf: () => new Error().stack });
+    expect(earlier.reportOf(null as never, null as never)).toMatch(/\(HEAD:\d+:\d+\)/);
+  });
+
+  test('finds nothing in the same code, with the same seed, and shows its progress', async () => {
+    const options = { json: true, seed: '5', set: ['duration=200s', 'network.latency={ exponential: 10ms }'] };
+    expect(await against(usual, options, { isTerminal: true, tickMs: 100 })).toMatchInlineSnapshot(`
+      "{
+        "against": "HEAD",
+        "state": null,
+        "notCompared": [],
+        "outcomes": [],
+        "events": 1198
+      }
+      ! <again>comparing states: 0us of 3m20s<again>outcome of HEAD: 0us of 3m20s<again>outcome of HEAD: 2m47s of 3m20s<again>outcome of now: 0us of 3m20s<again>outcome of now: 2m47s of 3m20s<again>
+      [exit 0]"
+    `);
+  });
+
+  test('shows the raw state if the readable one hides what differs', async () => {
+    const describe = { ...greeters.describe, state: () => ({}) };
+    const [earlier, now] = [1, 2].map((step) =>
+      customGreeters((state) => ({ ...state, heard: state.heard + step }), { describe }),
+    );
+    expect(await against(earlier, {}, { systems: now })).toMatchInlineSnapshot(`
+      "  HEAD                                            | now
+
+      The first state that differs: greeter-0, at 1s
+        heard: 1                                        | heard: 2
+
+      What led to it
+        event 3: timer of greeter-0: beat                 event 3: timer of greeter-0: beat
+
+      The outcomes are the same.
+      [exit 1]"
+    `);
+  });
+
+  test('fails if only the outcomes differ', async () => {
+    const failed = (...args: Parameters<typeof reportOf>) => ({ ...reportOf(...args), result: 'failed' });
+    expect(await against(usual, {}, {}, 'few.yaml', { reportOf: failed })).toMatch(
+      /All states are the same.*\n {2}result: failed +\| result: passed\n\[exit 1\]$/s,
+    );
+  });
+
+  test('ends at a signal', async () => {
+    expect(await against(usual, {}, { signal: { name: 'SIGINT', afterTurns: 1 } }, 'long.yaml')).toBe('[exit 130]');
+  });
+
+  test('says what it cannot run', async () => {
+    await sim(['few.yaml', '--quiet', '--record', 'few.recording'], { env });
+    expect(await against(usual, {}, {}, 'few.recording')).toBe(
+      '--against works with scenarios; few.recording is a recording',
+    );
+    expect(await against(new Map())).toMatch(/^HEAD cannot run this scenario:\nfew\.yaml:1:9: system: /);
+    function Refusing(): never {
+      throw new SetupError('too many');
+    }
+    expect(await against(usual, {}, {}, 'few.yaml', { Simulation: Refusing })).toBe(
+      'HEAD cannot run this scenario: too many',
+    );
+  });
+
+  test('names five problems of a version that does not build, and needs git', async () => {
+    const message = await loadRevision('HEAD', broken).catch((error: Error) => error.message);
+    expect(`${message}`.split('\n')).toHaveLength(6);
+    vi.stubEnv('PATH', broken);
+    await expect(loadRevision('HEAD', repository)).rejects.toThrow('--against needs git, which is not installed');
+  });
+});

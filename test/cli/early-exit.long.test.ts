@@ -1,0 +1,142 @@
+/** Commands that a signal, the clock, a full disk or a bug ends early. */
+
+import fs, { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { runProgram } from '../../cli/program.ts';
+import type { Shell } from '../../cli/shell/shell.ts';
+import { readRecording } from '../../sim/recording/read.ts';
+import { inShell, type Setting, sim } from '../support/cli/fake-shell.ts';
+import { failing, replace } from '../support/cli/outside.ts';
+import { defectiveGreeters } from './custom-greeters.ts';
+import { answerTo } from './sessions.ts';
+import { copiedFolder } from './transcript.ts';
+
+const FEW = 'system: greeters\nnodes: 2\nduration: 10s\nexpect: [{ all are up: always }]\n';
+const env = copiedFolder({
+  'few.yaml': FEW,
+  'long.yaml': FEW.replace('10s', '1000h'),
+  quit: 'at 1s\nq\n',
+});
+const at = (name: string) => join(env.INIT_CWD, name);
+const interruptedAfter = (afterTurns: number, more: Setting = {}): Setting => ({
+  env,
+  signal: { name: 'SIGINT', afterTurns },
+  ...more,
+});
+
+describe('a signal', () => {
+  test('ends a search with what it has explored', async () => {
+    expect(
+      await answerTo('check few.yaml --rounds 5', interruptedAfter(6, { isTerminal: true, tickMs: 10 })),
+    ).toMatchInlineSnapshot(`
+      "<heading>few.yaml: 12 states, 12 moves, depth 2: interrupted</>
+      <good>  all are up: never violated</>
+      ! <again>depth 1, 4 states, 3 moves, 33 states/s<again>depth 1, 9 states, 8 moves, 38 states/s<again>depth 2, 12 states, 12 moves, 33 states/s<again>depth 2, 12 states, 12 moves, 32 states/s
+      [exit 130]"
+    `);
+  });
+
+  test('ends a replay after a batch of 20,000 events, unless that was the last', async () => {
+    await sim(['long.yaml', '--until', '90m', '--quiet', '--record', 'long.recording'], { env });
+    expect(
+      await answerTo('replay long.recording', interruptedAfter(1, { isTerminal: true, tickMs: 100 })),
+    ).toMatchInlineSnapshot(`
+      "! <again>55m34s of 1h30m0s (61%), 20,002 events, 66,700/s, about 1 s left<again>55m34s of virtual time in 400 ms: 20,002 events, 50,000/s
+      ! long.recording: stopped at event 20002; the same run so far
+      [exit 130]"
+    `);
+    await sim(['few.yaml', '--quiet', '--record', 'few.recording'], { env });
+    expect((await sim(['replay', 'few.recording'], interruptedAfter(1))).code).toBe(0);
+  });
+
+  test('names the scenario that it has interrupted, and those that did not run', async () => {
+    const { out, code } = await sim(['long.yaml', 'few.yaml', '--json', '--quiet'], interruptedAfter(1));
+    expect([code, JSON.parse(out)]).toEqual([
+      130,
+      [
+        { file: 'long.yaml', problem: 'long.yaml: interrupted' },
+        { file: 'few.yaml', problem: 'few.yaml: not run' },
+      ],
+    ]);
+  });
+});
+
+describe('the clock', () => {
+  test('ends the search for causes', async () => {
+    const causesIn = async (seconds: string) =>
+      JSON.parse((await sim(['why', 'fails.yaml', '--json', '--seconds', seconds], { env, tickMs: 0 })).out).causes
+        .length;
+    expect([await causesIn('0'), await causesIn('1')]).toEqual([0, 1]);
+  });
+
+  test('lets a long run write its recording on the way', async () => {
+    const states: string[] = [];
+    const watching = (shell: Shell): Shell => ({
+      ...shell,
+      turn: () => {
+        const { how, event } = readRecording(readFileSync(at('way.recording')), '').ended;
+        states.push(`${how} ${event > 10}`);
+        return shell.turn();
+      },
+    });
+    const args = ['long.yaml', '--quiet', '--record', 'way.recording'];
+    await inShell((shell) => runProgram(args, watching(shell)), interruptedAfter(2, { tickMs: 2_000 }));
+    expect(states).toEqual(['unfinished false', 'unfinished true']);
+  });
+});
+
+describe('a full disk', () => {
+  /** Files of lines take this number of lines. */
+  function fillAfter(lines: number): void {
+    let isFull = false;
+    replace(fs, 'writeSync', (real) => (descriptor: number, data: Buffer) => {
+      if (isFull) failing('ENOSPC')();
+      isFull = true;
+      return real(descriptor, `${data.toString().split('\n').slice(0, lines).join('\n')}\n`);
+    });
+  }
+  const endOf = (text: string) => text.slice(text.lastIndexOf('\n\n') + 2);
+
+  test.each([
+    [
+      'few.yaml --quiet --trace 1.txt',
+      1,
+      /^1\.txt is incomplete: no space left on the device\.\nThere is nothing in it\./,
+    ],
+    ['few.yaml --quiet --trace 2.txt', 9, /\nIt is good up to event \d+, at 1\S*s\./],
+    ['few.yaml --keys quit --cast 3.txt', 1, /\nThere is nothing in it\./],
+    ['few.yaml --keys quit --cast 4.txt', 2, /\nIt is good for its first 0 s\./],
+    ['export few.yaml --shiviz 5.txt', 2, /--shiviz: 5\.txt is incomplete: no space left on the device/],
+  ])('is told by: %s', async (line, lines, end) => {
+    fillAfter(lines);
+    const text = await answerTo(line, { env });
+    expect(endOf(text)).toMatch(end);
+    expect(text).toMatch(/\n\[exit 2\]$/);
+  });
+});
+
+describe('a bug in Peerscope', () => {
+  const setting = { env, systems: defectiveGreeters() };
+  const SLOW = '--set network.bandwidth=1Mbit/s';
+
+  test.each([
+    ['', ''],
+    ['--until 2s', ' --until 2s'],
+  ])('has the command that shows it again, and a trace up to its event: "%s"', async (until, same) => {
+    const text = await answerTo(`few.yaml ${SLOW} ${until} --trace bug.ndjson --force`, {
+      ...setting,
+      isTerminal: true,
+    });
+    expect(text).toContain(`\n!   with: npm run sim -- few.yaml --seed 1 ${SLOW}${same}\n`);
+    expect(JSON.parse(readFileSync(at('bug.ndjson'), 'utf8').trimEnd().split('\n').at(-1) ?? '')).toMatchObject({
+      type: 'event',
+      us: 1e6,
+    });
+    expect(readdirSync(env.INIT_CWD).filter((name) => name.endsWith('.part'))).toEqual([]);
+  });
+
+  test.each(['few.yaml few.yaml', 'shrink few.yaml'])('is no mistake of the scenario: %s', async (line) => {
+    expect(await answerTo(`${line} ${SLOW}`, setting)).toMatch(/^! This is a bug in Peerscope.*\[exit 70\]$/s);
+  });
+});

@@ -1,0 +1,67 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
+import { writeFiles } from '../../support/cli/outside.ts';
+import { greeter, greeters } from '../../support/systems/greeters.ts';
+import { customGreeters } from '../custom-greeters.ts';
+import { answerTo } from '../sessions.ts';
+
+const env = { INIT_CWD: temporaryFolder() };
+const FEW = 'system: greeters\nnodes: 2\nduration: 3s\nnetwork: { latency: 10ms }\n';
+writeFiles(env.INIT_CWD, { 'few.yaml': FEW, 'long.yaml': 'system: greeters\nnodes: 1\nduration: 10h\n' });
+const signal = { name: 'SIGTERM', afterTurns: 1 } as const;
+
+/** Greeters whose first state has more in it, and that count their inputs. */
+function greetersWith(more: (patienceUs: number, self: number) => object = () => ({}), others: object = {}) {
+  const seen = { inputs: 0 };
+  const machine: typeof greeter = {
+    start: (boot, durable, ctx) => ({ ...greeter.start(boot, durable, ctx), ...more(ctx.config.patienceUs, ctx.self) }),
+    handle(state, input, ctx) {
+      seen.inputs++;
+      return greeter.handle(state, input, ctx);
+    },
+  };
+  const roles = { greeter: { ...greeters.roles.greeter, machine } };
+  return { seen, systems: customGreeters(() => undefined, { roles, ...others }) };
+}
+
+describe('export', () => {
+  test('ends at a signal after a batch of 5,000 events, and writes nothing', async () => {
+    const { seen, systems } = greetersWith();
+    const answer = await answerTo('export long.yaml --from 9h --shiviz never.log', { env, systems, signal });
+    expect([answer, seen.inputs, existsSync(join(env.INIT_CWD, 'never.log'))]).toEqual(['[exit 143]', 5_000, false]);
+  });
+
+  test('refuses an unknown process before it runs', async () => {
+    const { seen, systems } = greetersWith();
+    const { code } = await sim(['export', 'few.yaml', '--who', 'absent', '--shiviz', 'never.log'], { env, systems });
+    expect([code, seen.inputs]).toEqual([2, 0]);
+  });
+
+  test('writes no two formats into one file', async () => {
+    expect(await answerTo('export few.yaml --perfetto both --mermaid both', { env })).toBe(
+      '! --mermaid: both is the perfetto file of this run\n[exit 2]',
+    );
+  });
+
+  test('names the option whose file cannot be written', async () => {
+    expect(await answerTo('export few.yaml --shiviz none/a.log', { env })).toBe(
+      '! --shiviz: none/a.log cannot be written: there is no such directory\n[exit 2]',
+    );
+  });
+
+  test.skipIf(!existsSync('/dev/full'))('fails if a file is incomplete', async () => {
+    expect(await answerTo('export few.yaml --shiviz /dev/full', { env })).toBe(
+      '! --shiviz: /dev/full is incomplete: no space left on the device\n[exit 2]',
+    );
+  });
+
+  test('has the steps of all processes that are named, and by default those of all', async () => {
+    const steps = async (who: string) =>
+      Number(/(\d+) steps/.exec(await answerTo(`export few.yaml --shiviz /dev/null ${who}`, { env }))?.[1]);
+    expect([await steps(''), await steps('--who greeter-1'), await steps('--who greeter-0,greeter-1')]).toEqual([
+      16, 8, 16,
+    ]);
+  });
+});

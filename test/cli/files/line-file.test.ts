@@ -1,0 +1,181 @@
+import fs, {
+  closeSync,
+  existsSync,
+  openSync,
+  readdirSync,
+  readFileSync,
+  realpathSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
+import { join } from 'node:path';
+import { beforeEach, describe, expect, test, vi } from 'vitest';
+import { LineFile } from '../../../cli/files/line-file.ts';
+import { resolveTarget } from '../../../cli/files/outputs.ts';
+import { temporaryFolder } from '../../support/cli/fake-shell.ts';
+import { failing, messageOf, replace, writeFiles } from '../../support/cli/outside.ts';
+
+const root = realpathSync(temporaryFolder());
+let folder = '';
+beforeEach(() => {
+  folder = fs.mkdtempSync(join(root, 'disk-'));
+  writeFiles(folder, { old: 'old' });
+});
+const at = (name: string) => join(folder, name);
+const draftOf = (name: string, number = 0) => at(`${name}.${process.pid}-${number}.part`);
+const contents = () => Object.fromEntries(readdirSync(folder).map((name) => [name, readFileSync(at(name), 'utf8')]));
+
+describe('a file of lines on a disk that fails', () => {
+  const LARGE = 'x'.repeat((1 << 18) + 1);
+  const lastLine = (line: string) => ({ seconds: line.length });
+  const fileAt = (path: string, ...lines: readonly string[]) => {
+    const file = new LineFile('--trace', resolveTarget(path, {}));
+    for (const line of lines) file.writeLine(line);
+    return file;
+  };
+  /** The disk takes three bytes at a time, until it has this many. */
+  const fillAfter = (bytes: number) => {
+    let room = bytes;
+    replace(fs, 'writeSync', (real) => (descriptor: number, data: Uint8Array, from: number) => {
+      if (room === 0) failing('ENOSPC')();
+      const written = real(descriptor, data, from, Math.min(room, data.length - from, room > 20 ? Infinity : 3));
+      room -= written;
+      return written;
+    });
+  };
+  const why = 'no space left on the device';
+
+  test.each([
+    [0, '', null],
+    [2, '', null],
+    [5, 'head\n', { seconds: 4 }],
+    [8, 'head\n', { seconds: 4 }],
+    [9, 'head\none\n', { seconds: 3 }],
+    [11, 'head\none\n', { seconds: 3 }],
+  ])('with room for %i bytes ends with its last whole line', (room, text, reached) => {
+    const file = fileAt(at('new'), 'head', 'one', 'another');
+    fillAfter(room);
+    file.close();
+    expect(contents()).toEqual({ old: 'old', new: text });
+    expect(file.incomplete(lastLine)).toEqual({ file: at('new'), why, reached, toReplace: null });
+  });
+
+  test('keeps the pieces before the error, takes no line after it, and leaves the old file', () => {
+    const file = fileAt(at('old'), 'head', LARGE);
+    fillAfter(2);
+    file.writeLine(LARGE);
+    replace(fs, 'writeSync', () => failing('EIO'));
+    file.writeLine('more');
+    file.close();
+    expect([readFileSync(at('old'), 'utf8'), statSync(draftOf('old')).size]).toEqual(['old', LARGE.length + 6]);
+    const reached = { seconds: LARGE.length };
+    expect(file.incomplete(lastLine)).toEqual({ file: draftOf('old'), why, reached, toReplace: at('old') });
+  });
+
+  test('begins each piece empty', () => {
+    const file = fileAt(at('new'), LARGE, LARGE.slice(1));
+    expect(statSync(at('new')).size).toBe(LARGE.length + 1);
+    file.close();
+    expect(statSync(at('new')).size).toBe(2 * LARGE.length + 1);
+  });
+
+  test('is never cut if the shell has opened it', () => {
+    const descriptor = fs.openSync(at('old'), 'a');
+    const file = fileAt(`/dev/fd/${descriptor}`, 'head');
+    fillAfter(2);
+    file.close();
+    fs.closeSync(descriptor);
+    expect(contents()).toEqual({ old: 'oldhe' });
+  });
+
+  test('waits for the slow reader of a pipe, and is closed at its end', () => {
+    const file = fileAt(at('new'), 'head', 'one');
+    const wait = vi.spyOn(Atomics, 'wait');
+    let descriptor = -1;
+    replace(fs, 'writeSync', (real) => (to: number, data: Uint8Array, from: number) => {
+      descriptor = to;
+      return wait.mock.calls.length === 0 ? failing('EAGAIN')() : real(to, data, from);
+    });
+    file.close();
+    expect(() => fs.fstatSync(descriptor)).toThrow('EBADF');
+    expect(wait.mock.results).toEqual([{ type: 'return', value: 'timed-out' }]);
+    expect([contents().new, file.incomplete(lastLine)]).toEqual(['head\none\n', null]);
+  });
+
+  test('that cannot be put in place says where it is', () => {
+    const file = fileAt(at('old'), 'head', 'one');
+    replace(fs, 'renameSync', () => failing('EACCES'));
+    file.close();
+    expect(file.incomplete(lastLine)).toMatchObject({ file: draftOf('old'), why: 'permission denied' });
+  });
+
+  test('does not replace one that has appeared since its place was settled', () => {
+    expect(messageOf(() => new LineFile('--trace', { path: 'a', file: at('old'), holds: 'nothing' }))).toBe(
+      '--trace: a cannot be written: a file with this name exists now',
+    );
+  });
+});
+
+describe('a file of lines', () => {
+  const folder = temporaryFolder();
+  const at = (name: string) => join(folder, name);
+  const textOf = (name: string) => readFileSync(at(name), 'utf8');
+  const filesLike = (name: string) => readdirSync(folder).filter((file) => file.startsWith(name));
+  const never = () => null;
+
+  function written(path: string, lines: readonly string[]): LineFile {
+    const file = new LineFile('--trace', resolveTarget(path, {}));
+    for (const line of lines) file.writeLine(line);
+    file.close();
+    return file;
+  }
+
+  test('is new, or replaces an old one when it is complete', () => {
+    expect(written(at('new'), ['head', 'one']).incomplete(never)).toBeNull();
+    const second = new LineFile('--trace', resolveTarget(at('new'), {}));
+    second.writeLine('head');
+    second.writeLine('two');
+    expect([textOf('new'), filesLike('new').length]).toEqual(['head\none\n', 2]);
+    second.close();
+    expect([textOf('new'), filesLike('new').length]).toEqual(['head\ntwo\n', 1]);
+  });
+
+  test('with only its head is none: an old one stays', () => {
+    written(at('empty'), ['head']);
+    expect(filesLike('empty')).toEqual([]);
+    writeFileSync(at('kept'), 'old');
+    written(at('kept'), ['head']);
+    expect([textOf('kept'), filesLike('kept')]).toEqual(['old', ['kept']]);
+  });
+
+  test('is written in large pieces', () => {
+    const file = new LineFile('--trace', resolveTarget(at('large'), {}));
+    const line = 'x'.repeat(1 << 16);
+    for (let count = 0; count < 4; count++) file.writeLine(line);
+    expect(textOf('large')).toBe('');
+    file.writeLine('y');
+    expect(textOf('large')).toBe(`${line}\n`.repeat(4).concat('y\n'));
+    file.close();
+  });
+
+  test('may be open already, and then has other content too', () => {
+    writeFileSync(at('open'), 'before\n');
+    const descriptor = openSync(at('open'), 'a');
+    written(`/dev/fd/${descriptor}`, ['head']);
+    writeFileSync(descriptor, 'after\n');
+    closeSync(descriptor);
+    expect(textOf('open')).toBe('before\nhead\nafter\n');
+  });
+
+  test('that cannot be written is refused', () => {
+    expect(() => written(at('none/file'), [])).toThrow(
+      `--trace: ${at('none/file')} cannot be written: there is no such directory`,
+    );
+  });
+
+  test.skipIf(!existsSync('/dev/full'))('on a full device says so', () => {
+    expect(written('/dev/full', ['head', 'one']).incomplete(never)).toEqual({
+      ...{ file: '/dev/full', why: 'no space left on the device', reached: null, toReplace: null },
+    });
+  });
+});

@@ -1,0 +1,70 @@
+import fs, { mkdirSync, readdirSync, readFileSync, realpathSync, symlinkSync } from 'node:fs';
+import { join } from 'node:path';
+import { beforeEach, describe, expect, test } from 'vitest';
+import { Outputs, parseDescriptor, resolveTarget } from '../../../cli/files/outputs.ts';
+import { writeTo } from '../../../cli/files/write.ts';
+import { temporaryFolder } from '../../support/cli/fake-shell.ts';
+import { messageOf, withShell, writeFiles } from '../../support/cli/outside.ts';
+import { answering } from '../answering.ts';
+
+const root = realpathSync(temporaryFolder());
+let folder = '';
+beforeEach(() => {
+  folder = fs.mkdtempSync(join(root, 'disk-'));
+  writeFiles(folder, { old: 'old' });
+});
+const at = (name: string) => join(folder, name);
+const contents = () => Object.fromEntries(readdirSync(folder).map((name) => [name, readFileSync(at(name), 'utf8')]));
+
+describe('the place of an output', () => {
+  test('may be an open file', () => {
+    const paths = ['/dev/stdout', '/dev/stderr', '/dev/fd/12', '/dev/null', '/dev/fd/x'];
+    expect(paths.map(parseDescriptor)).toEqual([1, 2, 12, null, null]);
+    const descriptor = fs.openSync(at('old'), 'a');
+    const path = `/dev/fd/${descriptor}`;
+    expect(resolveTarget(path, {})).toEqual({ path, file: path, holds: 'other' });
+    writeTo(resolveTarget(path, {}), ' and new');
+    fs.closeSync(descriptor);
+    expect(contents()).toEqual({ old: 'old and new' });
+  });
+
+  test('is where its links lead', () => {
+    mkdirSync(at('real'));
+    symlinkSync('real', at('link'));
+    symlinkSync('link/new', at('loose'));
+    symlinkSync('circle', at('circle'));
+    const places = ['old', 'link', 'link/new', 'loose', 'circle', 'old/below'].map((name) =>
+      resolveTarget(at(name), {}),
+    );
+    expect(places.map(({ file, holds }) => [file, holds])).toEqual([
+      [at('old'), 'file'],
+      [at('real'), 'other'],
+      [at('real/new'), 'nothing'],
+      [at('real/new'), 'nothing'],
+      [at('circle'), 'nothing'],
+      [at('old/below'), 'nothing'],
+    ]);
+  });
+
+  test('may be a device twice, and an earlier file of the same kind', async () => {
+    await withShell(async (shell) => {
+      const outputs = new Outputs({ 'the input': at('old'), 'no input': undefined }, {}, shell);
+      for (const kind of ['trace', 'table']) await outputs.reserve('--out', '/dev/null', kind);
+      await outputs.reserve('--out', at('new'), 'recording');
+      expect(outputs.resolve(at('new'), 'recording').holds).toBe('nothing');
+      expect(messageOf(() => outputs.resolve(at('new'), 'trace'))).toBe(`${at('new')} is the recording of this run`);
+    });
+  });
+
+  test.each([
+    [' YES ', true],
+    ['y', true],
+    ['yeah', false],
+    ['', false],
+  ])('is replaced after the answer "%s": %s', async (answer, agrees) => {
+    const { result } = await withShell((shell) =>
+      new Outputs({}, {}, answering(shell, [answer])).reserve('--out', at('old'), 'page').catch(() => null),
+    );
+    expect(result !== null).toBe(agrees);
+  });
+});

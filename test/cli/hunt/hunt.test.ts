@@ -1,0 +1,52 @@
+/** What a hunt says. The journals have its runs already, so no thread makes any. */
+
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { it } from 'vitest';
+import { createJournal } from '../../../cli/hunt/journal.ts';
+import { runScenario } from '../../../sim/hunt/run.ts';
+import { createHuntBase, scenarioForSeed } from '../../../sim/hunt/swarm.ts';
+import { formatProblems, loadScenario, parseRawScenario } from '../../../sim/scenario/load.ts';
+import type { RawMap } from '../../../sim/scenario/raw.ts';
+import { systems } from '../../support/systems/greeters.ts';
+import { compareTranscript, copiedFolder } from '../transcript.ts';
+
+const START = 'system: greeters\nduration: 10s\nnodes: 3\n';
+const env = copiedFolder({
+  'crashes.yaml': `${START}network: { latency: 20ms, loss: 5% }
+churn: { crashes: 0.2/s }
+workload: [{ greet: { rate: 2/s } }]
+expect: [{ all are up: always }, { greeter-0 has heard a beat: sometimes }]
+hunt:
+  nodes: [2, 4]
+  duplicate: 10%
+  faults: [{ up to: 2, crash: any }, { isolate: any }]
+  vary: { config.beat: [1s, 2s], config.patience: [100ms] }
+`,
+  'quiet.yaml': START,
+  'hopeful.yaml': `${START}expect: [{ greeter-0 has heard a beat: sometimes }]\n`,
+  'expecting.yaml': `${START}expect: [{ all are up: always }]\nhunt: { nodes: [2, 3] }\n`,
+});
+
+function makeSeeds(file: string, out: string, seeds: readonly number[], events = 2_000_000): void {
+  const text = readFileSync(join(env.INIT_CWD, file), 'utf8');
+  const [plain, loaded] = [parseRawScenario(text, { file }), loadScenario(text, { file, systems })];
+  if (!loaded.ok || !plain.ok) throw new Error(loaded.ok ? file : formatProblems(loaded.problems, text));
+  const base = createHuntBase(plain.scenario as RawMap, loaded.plan);
+  const head = { command: 'hunt', scenario: text, overrides: [], events };
+  const { journal } = createJournal(out, head, { npm_lifecycle_event: 'sim', ...env });
+  for (const seed of seeds) {
+    const scenario = scenarioForSeed(base, String(seed), systems);
+    const { us: _, ...result } = runScenario(scenario, { systems, atMost: events, strict: true });
+    journal.append({ seed, ...result });
+  }
+}
+
+it('hunt', async () => {
+  makeSeeds('crashes.yaml', 'found', [1, 2, 3, 4]);
+  makeSeeds('crashes.yaml', 'short', [1, 2], 20);
+  makeSeeds('quiet.yaml', 'quiet', [1]);
+  makeSeeds('hopeful.yaml', 'hopeful', [1]);
+  makeSeeds('expecting.yaml', 'expecting', [1, 2]);
+  await compareTranscript(`${import.meta.dirname}/testdata/hunt.txt`, { env });
+});

@@ -1,0 +1,97 @@
+import { copyFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test, vi } from 'vitest';
+import { runProgram } from '../../../cli/program.ts';
+import { systems as shipped } from '../../../protocols/registry.ts';
+import type { Recording, Submission } from '../../../sim/recording/recording.ts';
+import { recordingText } from '../../../sim/recording/write.ts';
+import { inShell, sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
+import { writeFiles } from '../../support/cli/outside.ts';
+import { draft, SCENARIO, writeCourse } from '../../support/cli/small-course.ts';
+import { root } from '../../support/repository.ts';
+
+const folder = temporaryFolder();
+const env = { INIT_CWD: folder, npm_lifecycle_event: 'sim' };
+const run = (scenario: string, more = '') => draft('{}', '  []\n', scenario).replace('lesson:\n  {}\n', more);
+const read = await writeCourse(folder, {
+  plain: run(SCENARIO),
+});
+const plain = read('plain');
+const sheetOf = (of: Recording, more: Partial<Submission> = {}) =>
+  recordingText({ ...of, sheet: { name: 'Ana', notes: '', ...more } });
+
+describe('a folder', () => {
+  test('has the exit code of its first file that is not good', async () => {
+    const differs = recordingText({
+      ...plain,
+      scenario: { ...plain.scenario, text: SCENARIO.replace('1500ms', '2s') },
+    });
+    writeFiles(folder, {
+      'first/a.recording': recordingText(plain),
+      'first/b.recording': differs,
+      'first/c.recording': '',
+      'last/a.recording': '',
+      'last/b.recording': differs,
+    });
+    const codeOf = async (name: string) => (await sim(['replay', name], { env })).code;
+    expect([await codeOf('first'), await codeOf('last')]).toEqual([3, 2]);
+  });
+
+  test('is not marked if the systems cannot be loaded', async () => {
+    writeFiles(folder, { 'alone/a.recording': recordingText(plain) });
+    const { code, out, err } = await sim(['replay', 'alone', '--systems', 'nowhere.ts'], { env });
+    expect([code, out, err]).toEqual([2, '', expect.stringContaining('nowhere.ts')]);
+  });
+
+  test('lets signals through after 20,000 events of a recording, and after 2,000 of a sheet', async () => {
+    const recorded = async (seconds: number) => {
+      writeFiles(folder, { 'beats.yaml': `system: greeters\nnodes: 10\nduration: ${seconds}s\n` });
+      await sim(['beats.yaml', '--quiet', '--force', '--record', 'beats.recording'], { env });
+      return read('beats');
+    };
+    const [long, short] = [await recorded(200), await recorded(45)];
+    writeFiles(folder, { 'long/a.recording': recordingText(long), 'short/a.recording': sheetOf(short) });
+    const turnsOf = async (name: string) => {
+      const turn = vi.fn(async () => {});
+      await inShell((shell) => runProgram(['replay', name, '--against', 'beats.yaml'], { ...shell, turn }), { env });
+      return turn.mock.calls.length;
+    };
+    expect([await turnsOf('long'), await turnsOf('short')]).toEqual([
+      Math.ceil(long.ended.event / 20_000),
+      Math.ceil(short.ended.event / 2_000),
+    ]);
+    expect(long.ended.event).toBeGreaterThan(20_100);
+  });
+});
+
+describe('a folder of shipped runs', () => {
+  const setting = { systems: shipped, env: { INIT_CWD: root } };
+
+  test('a folder of recordings and pages gets a line for each', async () => {
+    const folder = temporaryFolder();
+    const at = (name: string) => join(folder, name);
+    copyFileSync('scenarios/lessons/a-peer-joins.recording', at('ana.recording'));
+    const args = ['chord-ring', '--until', '20s', '--quiet', '--record', at('bob.recording')];
+    expect((await sim(args, setting)).code).toBeLessThan(2);
+    await sim(['page', 'scenarios/lessons/chord-adjacent-crash.recording', '--out', at('carla.html')], setting);
+    await sim(['page', 'chord-ring', '--out', at('dora.html')], setting);
+    writeFileSync(at('emil.recording'), 'my homework');
+    writeFileSync(at('notes.txt'), 'not looked at');
+
+    const { code, out } = await sim(['replay', folder], setting);
+    expect(out.split('\n')).toEqual([
+      expect.stringMatching(/^ana\.recording: the same run, nothing changed; noted: /),
+      'bob.recording: the same run, nothing changed',
+      expect.stringMatching(/^carla\.html: the same run, .*; noted: A ring of eight, /),
+      'dora.html: this page has no recording in it',
+      expect.stringMatching(/^emil\.recording: /),
+      '',
+    ]);
+    expect(code).toBe(2);
+  });
+
+  test('a folder without any is refused', async () => {
+    const { code, err } = await sim(['replay', 'docs/decisions'], setting);
+    expect([code, err]).toEqual([2, 'docs/decisions: there is no recording or page in this folder\n']);
+  });
+});

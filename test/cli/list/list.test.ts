@@ -1,0 +1,56 @@
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
+import { writeFiles } from '../../support/cli/outside.ts';
+import { answerTo } from '../sessions.ts';
+
+const folder = temporaryFolder();
+const envIn = (name: string) => ({ INIT_CWD: join(folder, name), PEERSCOPE_COMMAND: 'ps' });
+const GOOD = '# Shows: a quiet minute.\nsystem: greeters\nduration: 1m\n';
+writeFiles(folder, {
+  'project/scenarios/b.yaml': GOOD,
+  'project/scenarios/a/deep.yml': GOOD,
+  'project/scenarios/study.yaml': 'study: how many?\n',
+  'project/outside.yaml': GOOD,
+  'wrong/one.yaml': `${GOOD}nodes: many\n`,
+  'wrong/two.yaml': `${GOOD}nodes: many\nseed: [1]\n`,
+  'wrong/unread.yaml': `${GOOD}network: { matrix: . }\n`,
+  'empty/notes.txt': '',
+});
+
+describe('list', () => {
+  test('looks in the folder "scenarios" by default, and in the folders below it', async () => {
+    const { code, out } = await sim(['list', '--json'], { env: envIn('project') });
+    const good = { system: 'greeters', shows: 'a quiet minute.', broken: null };
+    expect([code, JSON.parse(out)]).toEqual([
+      0,
+      {
+        lessons: [],
+        scenarios: [
+          { file: 'scenarios/a/deep.yml', ...good },
+          { file: 'scenarios/b.yaml', ...good },
+          { file: 'scenarios/study.yaml', system: 'study', shows: 'how many?', broken: null },
+        ],
+      },
+    ]);
+  });
+
+  test('names the first mistake of a scenario, and counts the others', async () => {
+    expect(await answerTo('list wrong', { env: envIn('.'), isTerminal: true })).toMatchInlineSnapshot(`
+      "<heading>wrong/one.yaml</>
+      <bad>  invalid: line 4: nodes: found "many"</>
+      <heading>wrong/two.yaml</>
+      <bad>  invalid: line 4: nodes: found "many" (and 1 more)</>
+      <heading>wrong/unread.yaml</>
+      <bad>  invalid: wrong/unread.yaml: . cannot be read: it is a directory</>
+      [exit 0]"
+    `);
+  });
+
+  test('says that a folder has no scenario, but not if it has one', async () => {
+    expect(await answerTo('list empty', { env: envIn('.') })).toBe('There is no scenario (*.yaml) in empty.\n[exit 0]');
+    expect(await answerTo('list project/scenarios/a', { env: envIn('.'), isTerminal: true })).toBe(
+      '<heading>project/scenarios/a/deep.yml</><dim> (greeters)</>\n  A quiet minute.\n[exit 0]',
+    );
+  });
+});

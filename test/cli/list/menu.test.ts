@@ -1,0 +1,101 @@
+import { describe, expect, test } from 'vitest';
+import { menu } from '../../../cli/list/menu.ts';
+import { runProgram } from '../../../cli/program.ts';
+import { systems } from '../../../protocols/registry.ts';
+import { withColourNames } from '../../support/cli/colours.ts';
+import { inShell, type Setting, sim } from '../../support/cli/fake-shell.ts';
+import { withShell } from '../../support/cli/outside.ts';
+import { root } from '../../support/repository.ts';
+import { systems as greeters } from '../../support/systems/greeters.ts';
+import { answering } from '../answering.ts';
+import { compareTranscript } from '../transcript.ts';
+
+const setting: Setting = { systems, env: { INIT_CWD: root } };
+
+/** The beginning of a run, without the dashboard. */
+const start = ['--until', '1s', '--no-tui'];
+
+describe('without arguments', () => {
+  test('shows a menu', () => compareTranscript(`${import.meta.dirname}/testdata/menu.txt`, setting));
+
+  test('lists a start for each system, and the lessons, each on a line', async () => {
+    const { code, out } = await sim([], setting);
+    expect(code).toBe(0);
+    for (const { title } of systems.values()) expect(out).toContain(`\n${title}\n`);
+    expect(out).toMatch(/^ +\d+ {2}chord-churn +Lookups stay correct/m);
+    expect(out).toMatch(/^ +\d+ {2}gossip-zombie +How peers keep/m);
+    expect(Math.max(...out.split('\n').map(({ length }) => length))).toBeLessThanOrEqual(80);
+  });
+
+  test.each([
+    ['chord-churn', /scenarios\/chord-churn\.yaml: chord/],
+    ['chord-broken-ring', /One ring becomes two/],
+  ])('on a terminal starts the one whose number the user types: %s', async (name, beginning) => {
+    const [, number] = new RegExp(`^ +(\\d+) {2}${name} `, 'm').exec((await sim([], setting)).out) ?? [];
+    const { out } = await sim(start, { ...setting, typed: `${number}\n` });
+    expect(out.slice(out.indexOf('Which one?'))).toMatch(beginning);
+  });
+
+  const onTerminal = (answers: readonly string[], rows?: number) =>
+    inShell((shell) => runProgram(start, answering(shell, answers, rows)), setting);
+
+  test.each([24, 16])('fits into %i rows with all its items', async (rows) => {
+    const itemsIn = (text: string) => text.match(/ \d+ {2}\S+/g)?.toSorted();
+    const { out } = await onTerminal([], rows);
+    const lines = out.trimEnd().split('\n');
+    expect(lines.length).toBeLessThanOrEqual(rows);
+    expect(Math.max(...lines.map(({ length }) => length))).toBeLessThanOrEqual(80);
+    expect(itemsIn(out)).toEqual(itemsIn((await sim([], setting)).out));
+  });
+
+  test('asks again after a typing mistake', async () => {
+    const { out, err } = await onTerminal(['chord-chrn', '99', 'chord-ring']);
+    expect(err).toMatch(
+      /^chord-chrn: expected a number .*\n {2}hint: did you mean chord-churn\?\n99: expected a number/,
+    );
+    expect(out).toContain('scenarios/chord-ring.yaml: chord,');
+  });
+
+  test('takes the name of a lesson', async () => {
+    expect((await onTerminal(['a-key-finds-its-peer'])).out).toContain('No server');
+  });
+
+  test('quits at an empty line', async () => {
+    const { code, out } = await sim(start, { ...setting, typed: '\n' });
+    expect([code, out.endsWith('Enter to quit: ')]).toEqual([0, true]);
+  });
+});
+
+const env = { INIT_CWD: process.cwd(), PEERSCOPE_COMMAND: 'ps' };
+/** The greeters have no scenario that ships. */
+const twoSystems = new Map([...greeters, ...[...systems].filter(([name]) => name === 'news')]);
+
+const opened = (answers: readonly string[], rows = 50, columns = 80) =>
+  withShell((shell) => menu(true, answering(shell, answers, rows)), {
+    env,
+    systems: twoSystems,
+    isTerminal: true,
+    columns,
+  });
+const heightOf = ({ out }: { readonly out: string }) => out.trimEnd().split('\n').length;
+
+test('the longest form that fits is shown, with a row for the question', async () => {
+  const whole = await opened(['q'], 0, 40);
+  const rows = heightOf(whole);
+  const [same, short, names] = [await opened([], rows, 60), await opened([], rows - 1, 70), await opened([], 3, 130)];
+  expect([whole.result, same.out]).toEqual([null, whole.out]);
+  const forms = [whole, short, names].map(({ out }) => withColourNames(out).replace(/ +$/gm, ''));
+  await expect(forms.join('\n')).toMatchFileSnapshot('testdata/menu-forms.txt');
+});
+
+test('a wrong answer gets a hint only if it is near a name', async () => {
+  const { result, err } = await opened(['0', 'chord-chrn', 'news-dai', 'what else', '02-a-peer-joins']);
+  expect(result).toMatchObject({ file: 'scenarios/lessons/02-a-peer-joins.recording', isLesson: true });
+  expect(err.replace(/from 1 to \d+/g, 'from 1 to N')).toBe(`0: expected a number from 1 to N, or the name of a scenario
+chord-chrn: expected a number from 1 to N, or the name of a scenario
+  hint: did you mean chord-churn?
+news-dai: expected a number from 1 to N, or the name of a scenario
+  hint: did you mean news-day?
+what else: expected a number from 1 to N, or the name of a scenario
+`);
+});

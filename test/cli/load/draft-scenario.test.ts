@@ -1,0 +1,86 @@
+import { mkdirSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { readDraftScenario } from '../../../cli/load/draft-scenario.ts';
+import { systems } from '../../../protocols/registry.ts';
+import type { Recording } from '../../../sim/recording/recording.ts';
+import { sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
+import { withShell, writeFiles } from '../../support/cli/outside.ts';
+
+const folder = realpathSync(temporaryFolder());
+const at = (name: string) => join(folder, name);
+const envIn = (path: string) => ({ INIT_CWD: path, PEERSCOPE_COMMAND: 'ps' });
+const env = envIn(folder);
+const FEW = 'system: greeters\nnodes: 2\nduration: 3s\nseed: 5\n';
+writeFiles(folder, {
+  'package.json': '{}',
+  'few.yaml': FEW,
+  'both.yaml': 'here: 1\n',
+  'course/both.yaml': 'beside: 1\n',
+  'course/delays.csv': '0\n',
+});
+
+describe('the scenario of a draft', () => {
+  const read = (lesson: string, file: string, overrides: readonly string[] = []) =>
+    withShell((shell) => readDraftScenario(lesson, { scenario: { file }, overrides } as Recording, shell), { env });
+
+  test.each([
+    ['course/a.recording', 'few.yaml', FEW, ''],
+    ['course/a.recording', at('both.yaml'), 'here: 1\n', ''],
+    ['a.recording', './both.yaml', 'here: 1\n', ''],
+    [
+      'course/a.recording',
+      'both.yaml',
+      'beside: 1\n',
+      'course/a.recording: its scenario is course/both.yaml, not both.yaml: paths are relative to the lesson\n',
+    ],
+  ])('is found for %s (%#)', async (lesson, file, result, err) => {
+    expect(await read(lesson, file)).toEqual({ result, out: '', err });
+  });
+
+  test('is looked for beside the lesson if there is none', async () => {
+    await expect(read('course/a.recording', 'zzzzzzzz.yaml')).rejects.toThrow(
+      /^course\/zzzzzzzz\.yaml: there is no such file/,
+    );
+    await expect(read('course/a.recording', at('zzzzzzzz.yaml'))).rejects.toThrow(
+      expect.objectContaining({ message: expect.stringMatching(/^\/.*zzzzzzzz\.yaml: there is no such file/) }),
+    );
+  });
+
+  test('gets the data that an edit names, from its own folder', async () => {
+    const { result } = await read('course/a.recording', 'both.yaml', ['network.matrix=delays.csv']);
+    expect(result).toMatch(/^beside: 1\n.*data:.*delays\.csv/s);
+  });
+});
+
+describe('a draft that is rewritten', () => {
+  const folder = temporaryFolder();
+  const run = (...args: string[]) =>
+    sim(args, { systems, env: { INIT_CWD: folder, PEERSCOPE_COMMAND: './peerscope' } });
+  const read = (name: string) => readFileSync(join(folder, name), 'utf8');
+
+  const SCENARIO = readFileSync('docs/examples/course/lookup.yaml', 'utf8');
+  const DRAFT = 'peerscope-recording: 1\nfile: ring.yaml\nmoments:\n  - { bookmark: One, at: 5s }\n';
+
+  function write(files: Readonly<Record<string, string>>): void {
+    for (const [name, text] of Object.entries(files)) {
+      mkdirSync(dirname(join(folder, name)), { recursive: true });
+      writeFileSync(join(folder, name), text);
+    }
+  }
+
+  test('the scenario of a draft is beside the lesson, or else in the current folder', async () => {
+    const titled = (title: string) => SCENARIO.replace('Who keeps the file?', title);
+    write({
+      'ring.yaml': titled('Here'),
+      'e/ring.yaml': titled('Beside'),
+      'e/a.recording': DRAFT,
+      'f/a.recording': DRAFT,
+    });
+    expect((await run('replay', '--rewrite', 'e/a.recording')).err).toContain(
+      'its scenario is e/ring.yaml, not ring.yaml',
+    );
+    expect((await run('replay', '--rewrite', 'f/a.recording')).err).toBe('');
+    expect(['e', 'f'].map((name) => /title: (.*)/.exec(read(`${name}/a.recording`))?.[1])).toEqual(['Beside', 'Here']);
+  });
+});

@@ -1,0 +1,90 @@
+import { realpathSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { FAMOUS, famousModuleFor } from '../../../cli/load/famous.ts';
+import { findProjectModule, ownModule } from '../../../cli/load/own-systems.ts';
+import { sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
+import { messageOf, writeFiles } from '../../support/cli/outside.ts';
+
+const folder = realpathSync(temporaryFolder());
+const at = (name: string) => join(folder, name);
+const envIn = (path: string) => ({ INIT_CWD: path, PEERSCOPE_COMMAND: 'ps' });
+const env = envIn(folder);
+const FEW = 'system: greeters\nnodes: 2\nduration: 3s\nseed: 5\n';
+const manifest = (systems: string) => JSON.stringify({ peerscope: { systems } });
+writeFiles(folder, {
+  'package.json': '{}',
+  'few.yaml': FEW,
+  'project/package.json': manifest('src/own.ts'),
+  'project/src/own.ts': '',
+  'project/deep/below/a.yaml': FEW,
+  'project/other/package.json': '{ "peerscope": {} }',
+  'damaged/package.json': '{',
+  'raft.yaml': 'system: raft\n',
+  'words.yaml': 'system: words\n',
+});
+
+describe('the module with own systems', () => {
+  const moduleIn = (name: string, named?: readonly string[], option?: string) =>
+    ownModule({ systemsOption: () => option, env: envIn(at(name)), ...(named && { named: () => named }) });
+  const [own, raft] = [at('project/src/own.ts'), join(FAMOUS, 'raft/raft.ts')];
+
+  test.each([
+    ['project', undefined, 'own'],
+    ['project', [], 'own'],
+    ['project', ['no such scenario'], 'own'],
+    ['project', ['../raft.yaml'], 'own'],
+    ['project', [join(FAMOUS, 'raft/disk.yaml')], 'raft'],
+    ['project/deep/below', ['a.yaml'], 'own'],
+    ['project/other', [], 'none'],
+    ['.', ['no such scenario'], 'none'],
+    ['.', ['raft.yaml', 'few.yaml'], 'raft'],
+    ['.', ['few.yaml', 'raft.yaml'], 'raft'],
+    ['.', ['raft/disk'], 'raft'],
+  ] as const)('is found from the folder %s (%#)', (name, named, expected) => {
+    expect(moduleIn(name, named)).toBe({ own, raft, none: null }[expected]);
+  });
+
+  test('is that of the option, whatever the project has', () => {
+    expect(moduleIn('project', ['../raft.yaml'], '../few.yaml')).toBe(at('few.yaml'));
+  });
+
+  test('may be that of another folder, and needs a package.json that is JSON', () => {
+    expect([findProjectModule(env), findProjectModule(env, 'project/deep')]).toEqual([null, own]);
+    expect(messageOf(() => findProjectModule(env, 'damaged'))).toBe(
+      `${at('damaged/package.json')}: found a damaged line, expected JSON`,
+    );
+  });
+
+  test('is not a file of the gallery that only has the name of the system', () => {
+    expect(famousModuleFor([at('words.yaml')])).toBeNull();
+  });
+});
+
+describe('--systems', () => {
+  const folder = temporaryFolder();
+  const write = (name: string, text: string) => writeFileSync(join(folder, name), text);
+  const run = (...args: readonly string[]) => sim(['quiet.yaml', '--quiet', ...args], { env: { INIT_CWD: folder } });
+
+  write('quiet.yaml', 'system: quiet\nduration: 1s\n');
+  write('twice.mjs', `export const greeters = { name: 'greeters', roles: {}, configure() {} };\n`);
+  write('none.mjs', 'export const quiet = 1;\n');
+  write('typo.mjs', 'export const quiet = {\n  name: ;\n};\n');
+  write('throws.mjs', 'export const quiet = nothing.at.all;\n');
+
+  test('a system that is unknown gets a hint', async () => {
+    expect((await run()).err).toContain('hint: --systems names a module with your own');
+  });
+
+  test.each([
+    ['missing.mjs', '--systems: missing.mjs: there is no such file'],
+    ['none.mjs', /none\.mjs: it exports no system\n {2}hint: export const ring = defineSystem/],
+    ['twice.mjs', /twice\.mjs: there is already a system with the name "greeters"/],
+    ['typo.mjs', /typo\.mjs: it cannot be loaded\n {2}Unexpected token\n {2}at .*typo\.mjs:2:9\n$/],
+    ['throws.mjs', /throws\.mjs: it cannot be loaded\n {2}nothing is not defined\n {2}at .*throws\.mjs:1:22/],
+  ])('%s is refused, with the reason', async (module, reason) => {
+    const { code, err } = await run('--systems', module);
+    expect(code).toBe(2);
+    expect(err).toMatch(reason);
+  });
+});

@@ -1,0 +1,32 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import packageJson from '../../../package.json' with { type: 'json' };
+import { sim } from '../../support/cli/fake-shell.ts';
+import { copiedFolder } from '../transcript.ts';
+
+const env = copiedFolder();
+const textOf = (name: string) => readFileSync(join(env.INIT_CWD, name), 'utf8');
+
+/** The run in a page that the command has written. */
+async function runIn(...args: readonly string[]): Promise<unknown> {
+  const { code, err } = await sim(['page', ...args, '--out', 'a.html', '--force'], { env });
+  expect([code, err]).toEqual([0, expect.stringMatching(/^a\.html: \d\.\d MB; open it in a browser\n$/)]);
+  return JSON.parse(/ id="run">(.*?)<\/script>/.exec(textOf('a.html'))?.[1] ?? '');
+}
+
+test('a page has all that its run needs, and opens where something goes wrong', async () => {
+  const common = { engine: packageJson.version, fingerprint: null };
+  const scenario = { file: 'greet.yaml', text: textOf('greet.yaml') };
+  const plain = { ...common, scenario, seed: null, overrides: [], recording: null };
+  expect(await runIn('greet.yaml')).toEqual({ ...plain, event: 177 });
+  expect(await runIn('greet.yaml', '--seed', '8', '--set', 'faults=[]', '--set', 'expect=[]')).toEqual({
+    ...plain,
+    ...{ seed: '8', overrides: ['faults=[]', 'expect=[]'], event: null },
+  });
+  await sim(['greet.yaml', '--quiet', '--record', 'a.recording'], { env });
+  expect(await runIn('a.recording')).toEqual({ ...plain, seed: '7', recording: textOf('a.recording'), event: 0 });
+  expect((await sim(['page', 'a.recording', '--out', 'b.html', '--seed', '3'], { env })).err).toBe(
+    'a.recording is a recording: its seed and its scenario stay as they are\n',
+  );
+});

@@ -1,0 +1,120 @@
+import { type AddressInfo, connect } from 'node:net';
+import { promisify } from 'node:util';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { bytesInUse } from '../../../cli/load/run-size.ts';
+import { respond as answerToVisitor, serve } from '../../../cli/site/serve.ts';
+import { eventually } from '../../support/eventually.ts';
+
+test('a browser gets each file with its type', async () => {
+  const names = ['index.html', 'a/index.html', 'a b.js', 'a.css', 'a.json', 'a.png', 'a.txt'];
+  const server = await serve(new Map(names.map((name) => [name, `the file ${name}`])), 0);
+  const { address, port } = server.address() as AddressInfo;
+  const answers = [];
+  for (const path of ['', 'a/', 'a%20b.js?x#y', 'a.css', 'a.json', 'a.png', 'a.txt', 'none']) {
+    const answer = await fetch(`http://${address}:${port}/${path}`);
+    const { status, headers } = answer;
+    answers.push([status, headers.get('content-type'), headers.get('cache-control'), await answer.text()].join(' | '));
+  }
+  server.close();
+  server.closeAllConnections();
+  expect(address).toBe('127.0.0.1');
+  expect(answers).toEqual([
+    '200 | text/html; charset=utf-8 | no-cache | the file index.html',
+    '200 | text/html; charset=utf-8 | no-cache | the file a/index.html',
+    '200 | text/javascript; charset=utf-8 | no-cache | the file a b.js',
+    '200 | text/css; charset=utf-8 | no-cache | the file a.css',
+    '200 | application/json | no-cache | the file a.json',
+    '200 | image/png | no-cache | the file a.png',
+    '200 | text/plain | no-cache | the file a.txt',
+    '404 | text/html; charset=utf-8 | no-cache | There is no such page. <a href="/">Home</a>',
+  ]);
+});
+
+const files = new Map([
+  ['index.html', 'home'],
+  ['docs/index.html', 'docs'],
+  ['a b.css', 'style'],
+  ['data.unknown', 'text'],
+]);
+
+describe('the server', () => {
+  let server: Awaited<ReturnType<typeof serve>>;
+  let port: number;
+  beforeAll(async () => {
+    server = await serve(files, 0);
+    port = (server.address() as AddressInfo).port;
+  });
+  afterAll(() => {
+    server.close();
+    server.closeAllConnections();
+  });
+
+  /** As it stands: `fetch` would mend an address. */
+  const ask = (request: string) =>
+    new Promise<string>((resolve) => {
+      let answer = '';
+      const socket = connect(port, '127.0.0.1', () => socket.end(request));
+      socket.on('data', (data) => {
+        answer += data;
+      });
+      socket.on('error', () => resolve(answer));
+      socket.on('close', () => resolve(answer));
+    });
+  const get = async (path: string) => {
+    const answer = await ask(`GET ${path} HTTP/1.0\r\n\r\n`);
+    return [answer.slice(9, 12), /content-type: (.*)\r/.exec(answer)?.[1], answer.split('\r\n').at(-1)];
+  };
+
+  test.each([
+    ['/', '200', 'text/html; charset=utf-8', 'home'],
+    ['/docs/', '200', 'text/html; charset=utf-8', 'docs'],
+    ['/a%20b.css?version=1', '200', 'text/css; charset=utf-8', 'style'],
+    ['/data.unknown', '200', 'text/plain', 'text'],
+    ['/docs', '404', 'text/html; charset=utf-8', 'There is no such page. <a href="/">Home</a>'],
+    ['/100%', '400', 'text/html; charset=utf-8', 'This is no address of a page. <a href="/">Home</a>'],
+    ['http://[', '400', 'text/html; charset=utf-8', 'This is no address of a page. <a href="/">Home</a>'],
+  ])('answers %s', async (path, ...answer) => {
+    expect(await get(path)).toEqual(answer);
+  });
+
+  const pieces = ['%', '%zz', '..', '//', '\\', '?', '#', '%00', 'é', '%E0%A4%A', ':', '@', '[', '*', '~'];
+  const odd = pieces.flatMap((one) => pieces.map((other) => `/${one}${other}`));
+
+  /** Asks, and breaks the connection off. */
+  const cut = () =>
+    new Promise((resolve) => {
+      const socket = connect(port, '127.0.0.1', () =>
+        socket.write('GET / HTTP/1.1\r\n', () => socket.resetAndDestroy()),
+      );
+      socket.on('close', resolve);
+    });
+
+  /** @returns the memory in use afterwards. */
+  async function visits(rounds: number): Promise<number> {
+    for (let round = 0; round < rounds; round++) {
+      for (const address of odd) await ask(`GET ${address} HTTP/1.0\r\n\r\n`);
+      await Promise.all([ask('GET / HT'), ask('\0\0\0'), ...Array.from({ length: 20 }, cut)]);
+      const answers = await Promise.all(Array.from({ length: 50 }, () => get('/')));
+      expect(new Set(answers.map(([status]) => status))).toEqual(new Set(['200']));
+    }
+    await eventually('no connection is left', async () => (await promisify(server.getConnections).call(server)) === 0);
+    return bytesInUse();
+  }
+
+  test('survives odd addresses, cut connections and many visitors, and keeps nothing of them', async () => {
+    const before = await visits(3);
+    // 3,000 requests that were kept would take several megabytes.
+    expect((await visits(10)) - before).toBeLessThan(2_000_000);
+  });
+});
+
+test('a picture has its type, however its ending is written', () => {
+  const names = ['a.JPG', 'a.jpeg', 'a.svg', 'a.pdf'];
+  const files = new Map(names.map((name) => [name, '']));
+  expect(names.map((name) => answerToVisitor(`/${name}`, files).type)).toEqual([
+    'image/jpeg',
+    'image/jpeg',
+    'image/svg+xml',
+    'application/pdf',
+  ]);
+});

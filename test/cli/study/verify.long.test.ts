@@ -1,0 +1,70 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import os from 'node:os';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { codeHash } from '../../../cli/cores/code-hash.ts';
+import type { JournalLine } from '../../../cli/study/journal.ts';
+import { systems } from '../../../protocols/registry.ts';
+import { Results } from '../../../sim/study/results.ts';
+import { executeTask, PlanCache } from '../../../sim/study/run.ts';
+import { type Setting, sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
+import { replace, writeFiles } from '../../support/cli/outside.ts';
+import { SCENARIO, studyWith } from '../../support/sim/studies.ts';
+import { ownGreeters } from '../own-greeters.ts';
+import { answerTo } from '../sessions.ts';
+import { copiedFolder } from '../transcript.ts';
+
+const STUDY = 'study: Do more greeters answer better?\nscenario: greet.yaml\nvary: { nodes: [3, 4] }\nrepeat: 2\n';
+const env = copiedFolder({ ...ownGreeters, 'few.yaml': STUDY });
+const setting: Setting = { env, systems: new Map() };
+const journalIn = (out: string) => join(env.INIT_CWD, out, 'journal.ndjson');
+
+test('threads make the runs, and `verify --sample` finds those that differ', async () => {
+  const { code, err } = await sim(['study', 'few.yaml', '--out', 'threads', '--workers', '1'], setting);
+  expect([code, err]).toEqual([
+    0,
+    expect.stringMatching(/^\[#{24}\] 4 of 4 runs, [\d,.]+\/s\nthreads\/report\.html has/),
+  ]);
+  const lines = readFileSync(journalIn('threads'), 'utf8').trimEnd().split('\n');
+  const [first, second, ...rest] = lines.map((line) => JSON.parse(line) as JournalLine);
+  const forged = [{ ...first, values: { a: 1 } }, { ...second, code: 'old', fingerprint: 'another' }, ...rest];
+  writeFileSync(journalIn('threads'), forged.map((line) => `${JSON.stringify(line)}\n`).join(''));
+  expect(await sim(['verify', 'threads', '--sample', '9'], setting)).toEqual({
+    code: 3,
+    out: `DIFFERENT: seed 1, expect=null, nodes=3
+4 of 4 runs made again: 1 difference, apart from 1 run of older code.
+`,
+    err: '',
+  });
+});
+
+describe('several studies', () => {
+  const env = { INIT_CWD: temporaryFolder() };
+
+  test('of several studies the first that differs gives the exit code; older code is only counted', async () => {
+    replace(os, 'availableParallelism', () => () => 1);
+    const code = await codeHash(null);
+    const plans = new PlanCache(SCENARIO, systems);
+    const [one, two, three, four] = new Results(studyWith('set: { duration: 1s, nodes: 2 }\nrepeat: 4'))
+      .missing()
+      .map((task) => ({ code, ...executeTask(task, plans) }));
+    const lines = [
+      { ...one, values: {} },
+      { ...two, code: 'old', fingerprint: 'another' },
+      { ...three, code: 'old', fingerprint: 'another' },
+      four,
+    ];
+    writeFiles(env.INIT_CWD, {
+      'good/scenario.yaml': SCENARIO,
+      'good/journal.ndjson': `${JSON.stringify(four)}\n`,
+      'odd/scenario.yaml': SCENARIO,
+      'odd/journal.ndjson': lines.map((line) => `${JSON.stringify(line)}\n`).join(''),
+    });
+    expect(await answerTo('verify good odd --sample 4', { env, systems })).toMatchInlineSnapshot(`
+    "1 of 1 run made again: no difference.
+    DIFFERENT: seed 1, duration=1s, nodes=2, expect=null
+    4 of 4 runs made again: 1 difference, apart from 2 runs of older code.
+    [exit 3]"
+  `);
+  });
+});

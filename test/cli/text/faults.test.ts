@@ -1,0 +1,70 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { faultLines, missedFaultLines, noEffectText } from '../../../cli/text/faults.ts';
+import { systems as shipped } from '../../../protocols/registry.ts';
+import type { Report } from '../../../sim/report/report.ts';
+import { sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
+import { REPORT, textOf } from './sections.ts';
+
+describe('faults', () => {
+  const fault = (nothingBecause: string | null, isFault = true, struck = 0) => ({
+    ...{ label: 'crash', line: 4, isFault, nothingBecause, struck },
+  });
+
+  test.each([
+    [[], ''],
+    [[fault('it is down', false)], ''],
+    [[fault('it is down'), fault(null)], ''],
+    [[fault('it is down'), fault(null, false)], ' But the fault changed nothing.'],
+    [[fault('it is down'), fault('it is gone')], ' But none of the 2 faults changed anything.'],
+  ])('%j end the report with "%s"', (faults, text) => {
+    expect(noEffectText({ ...REPORT, faults } as unknown as Report)).toBe(text);
+  });
+
+  test('that never struck are named with their line', () => {
+    expect(textOf(missedFaultLines, { faults: [fault('it is late'), fault('it is down', true, 1)] })).toBe(
+      '<warning>  ! crash (fails.yaml:4) changed nothing: it is late</>',
+    );
+  });
+});
+
+const fault = (label: string, parts: object = {}) => ({
+  ...{ label, line: null, isFault: true, isRandom: false, struck: 2, changed: 1, nothingBecause: null },
+  ...parts,
+});
+
+test('faults are in a table, and all actions that changed nothing below it', () => {
+  const idle = fault('join', { isFault: false, nothingBecause: 'it is full', struck: 0 });
+  const faults = [fault('crash'), fault('cut', { line: 12 }), fault('lookup', { isFault: false }), idle];
+  const report = { faults, scenario: { file: 'a.yaml' }, run: { ending: 'complete' } };
+  const warning = '<warning>  ! join changed nothing: it is full</>';
+  expect(textOf(faultLines, report)).toBe(`  <dim></>       <dim>line</>  <dim>struck</>  <dim>changed</>
+  crash             2        1
+  cut      12       2        1
+${warning}`);
+  expect([textOf(faultLines, { ...report, faults: [idle] }), textOf(missedFaultLines, report)]).toEqual([
+    warning,
+    warning,
+  ]);
+  const stopped = { ...report, faults: [{ ...idle, isFault: true }], run: { ending: 'stopped' } };
+  expect([textOf(missedFaultLines, stopped), noEffectText(stopped as unknown as Report)]).toEqual(['', '']);
+});
+
+describe('the last line of a report, if the faults changed nothing', () => {
+  const folder = temporaryFolder();
+
+  const RESTART = '{ at: 5s, restart: n1 }';
+
+  test.each([
+    [[RESTART], 'The expectation holds. But the fault changed nothing.'],
+    [[RESTART, '{ at: 6s, resume: n2 }'], 'The expectation holds. But none of the 2 faults changed anything.'],
+    [[RESTART, '{ at: 6s, pause: { nodes: n2, for: 1s } }'], 'The expectation holds.'],
+  ])('%j', async (faults, last) => {
+    const file = join(folder, 'idle.yaml');
+    const head = 'system: chord\nduration: 20s\nnodes: 8\nexpect: { at least one ring: always }\n';
+    writeFileSync(file, `${head}faults: [ ${faults.join(', ')} ]\n`);
+    const { code, out } = await sim([file, '--no-tui'], { systems: shipped });
+    expect([code, out.trimEnd().split('\n').at(-1)]).toEqual([0, last]);
+  });
+});

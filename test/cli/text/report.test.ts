@@ -1,0 +1,105 @@
+import { describe, expect, test } from 'vitest';
+import type { ReportLayout } from '../../../cli/text/layout.ts';
+import { countLine, reportText } from '../../../cli/text/report.ts';
+import type { ExpectationOutcome } from '../../../sim/report/expectation.ts';
+import type { ExpectationResult } from '../../../sim/report/results.ts';
+import { withColourNames } from '../../support/cli/colours.ts';
+import { compareTranscript } from '../transcript.ts';
+import { PAGE, REPORT } from './sections.ts';
+
+const sectionsOf = (parts: object, page: Partial<ReportLayout> = {}) =>
+  withColourNames(reportText({ ...REPORT, ...parts }, { ...PAGE, ...page })).split('\n\n');
+const sectionOf = (title: string, parts: object, page: Partial<ReportLayout> = {}) =>
+  sectionsOf(parts, page).find((section) => section.startsWith(`<heading>${title}</>`));
+
+test('the head names the files that were read, and how the run ended early', () => {
+  const scenario = { ...REPORT.scenario, title: 'a', nodes: null, files: [{ file: 'm.csv', form: 'a matrix' }] };
+  const run = { ...REPORT.run, ending: 'broken', reachedUs: 2e6 };
+  expect(sectionsOf({ scenario, run })[0]).toMatchInlineSnapshot(`
+    "<heading>A</>
+    <dim>fails.yaml: greeters, variant polite, seed 1</>
+    <dim>m.csv: a matrix</>
+    <warning>broke down at 2s of 10s</>"
+  `);
+});
+
+test('the details count the processes by their status, and name the end of the warm-up', () => {
+  const run = { ...REPORT.run, processes: { created: 1, up: 2, paused: 3, down: 0, gone: 4 } };
+  expect([0, 1].map((measuredFromUs) => sectionOf('The run', { run, measuredFromUs }, { details: true }))).toEqual([
+    '<heading>The run</>\n  1 process; at the end 2 up, 3 paused, 4 gone',
+    '<heading>The run</>\n  1 process; at the end 2 up, 3 paused, 4 gone\n  operations, rates and gauges are measured from 1us on',
+  ]);
+});
+
+test('a warning stands below the verdicts', () => {
+  expect(sectionOf('Was it right?', { operations: [], warnings: ['too short'] })).toBe(
+    '<heading>Was it right?</>\n<warning>  ! too short</>',
+  );
+});
+
+describe('expectations', () => {
+  const expectation = (text: string, result: string, parts: object = {}) => ({
+    ...{ text, result, line: 3, brief: '', finding: 'found', couldNotFail: null, ...parts },
+  });
+  const expectations = [
+    expectation('short', 'passed', { brief: '5ms' }),
+    expectation('empty', 'passed', { couldNotFail: 'no answers' }),
+    expectation('only empty', 'passed', { couldNotFail: 'no answers', finding: 'no answers' }),
+    expectation('open', 'undecided'),
+    expectation('nowhere', 'failed', { line: null }),
+  ];
+
+  test('have their findings if they do not hold, or with details', () => {
+    const texts = [false, true].map((details) => sectionOf('Expectations', { expectations }, { details }));
+    expect(texts.join('\n\n')).toMatchInlineSnapshot(`
+      "<heading>Expectations</>
+        <good>holds   </>short – 5ms
+        <good>holds   </>empty
+      <warning>          could not have failed: no answers</>
+        <good>holds   </>only empty
+      <warning>          could not have failed: no answers</>
+        <warning>OPEN    </>open (fails.yaml:3)
+      <dim>          found</>
+        <bad>FAILED  </>nowhere
+      <dim>          found</>
+
+      <heading>Expectations</>
+        <good>holds   </>short
+      <dim>          found</>
+        <good>holds   </>empty
+      <dim>          found</>
+      <warning>          could not have failed: no answers</>
+        <good>holds   </>only empty
+      <warning>          could not have failed: no answers</>
+        <warning>OPEN    </>open (fails.yaml:3)
+      <dim>          found</>
+        <bad>FAILED  </>nowhere
+      <dim>          found</>"
+    `);
+  });
+
+  test('lead to "What broke" only if a violation is a failure', () => {
+    const lastOf = (isFailure: boolean) =>
+      sectionsOf({ violations: [{ ...REPORT.violations[0], isFailure }], why: null }).at(-1);
+    expect([lastOf(true), lastOf(false)]).toEqual([
+      '<bad>2 of 3 expectations hold, 1 failed. See "What broke" to reproduce it.</>\n',
+      '<bad>2 of 3 expectations hold, 1 failed.</>\n',
+    ]);
+  });
+});
+
+test.each<[string, readonly ExpectationOutcome[]]>([
+  ['The scenario expects nothing.', []],
+  ['The expectation holds.', ['passed']],
+  ['All 2 expectations hold.', ['passed', 'passed']],
+  ['0 of 1 expectations hold, 1 failed.', ['failed']],
+  ['1 of 3 expectations hold, 2 are open.', ['undecided', 'passed', 'undecided']],
+  ['0 of 2 expectations hold, 1 failed, 1 is open.', ['undecided', 'failed']],
+])('%s', (line, results) => {
+  const expectations = results.map((result) => ({ result })) as unknown as readonly ExpectationResult[];
+  expect(countLine({ expectations })).toBe(line);
+});
+
+test.each(['runs', 'several', 'details'])('%s', (name) =>
+  compareTranscript(`${import.meta.dirname}/testdata/${name}.txt`),
+);

@@ -1,0 +1,91 @@
+import { expect, test } from 'vitest';
+import { joinWithAnd, numberLines, overviewLines, verdictCountLines } from '../../../cli/text/summary.ts';
+import { REPORT, textOf } from './sections.ts';
+
+test('the story adds up the churn of all entries', () => {
+  const churn = [1, 10].map((n) => ({ joins: n, leaves: 2 * n, crashes: 3 * n, returns: 4 * n, notJoined: 5 * n }));
+  const run = { ...REPORT.run, roles: { peer: 2, server: 1 } };
+  expect(textOf(overviewLines, { churn, run, operations: [] }, { width: 200 })).toBe(
+    '  In 10s, 2 peers and 1 server took part: 11 joined later, 22 left, 33 crashed, 44 came back and 55 could not join.',
+  );
+  const one = [{ joins: 0, leaves: 1, crashes: 0, returns: 0, notJoined: 0 }];
+  expect(textOf(overviewLines, { churn: one, operations: [] })).toBe('  In 10s, 2 greeters took part: 1 left.');
+});
+
+const fault = (label: string, parts: object = {}) => ({
+  ...{ label, line: null, isFault: true, isRandom: false, struck: 2, changed: 1, nothingBecause: null },
+  ...parts,
+});
+const verdict = (name: string, count: number, good = false) => ({
+  verdict: name,
+  count,
+  good,
+  share: count / 100,
+  description: '',
+});
+const operation = (plural: string, begun: number, parts: object = {}) => ({
+  ...{ plural, begun, completed: begun, aborted: 0, pending: 0, skipped: 0, unserved: 0 },
+  ...{ verdicts: [], latency: null, correctLatency: null, ...parts },
+});
+
+const story = (operations: readonly object[], faults: readonly object[] = []) =>
+  textOf(
+    overviewLines,
+    { run: { roles: { peer: 2 }, reachedUs: 1e6 }, churn: [], transcript: { leftOut: 1 }, operations, faults },
+    { width: 200 },
+  ).replace('  In 1s, 2 peers took part.', '');
+
+test('the story names the three most frequent operations, and faults at random times', () => {
+  const [a, b, c, d] = [1, 4, 2, 3].map((count, index) => operation(`${'abcd'[index]}s`, count));
+  expect([
+    story([operation('finds', 0)]),
+    story([operation('finds', 0), b]),
+    story([a, b]),
+    story([a, b, c, { ...d, unserved: 1 }]),
+  ]).toEqual([
+    '',
+    ' Clients asked for 4 bs.',
+    ' Clients asked 5 times: 4 bs and 1 as.',
+    ' Clients asked 10 times: 4 bs, 3 ds, 2 cs and 1 other. 1 more question found no process that could answer.',
+  ]);
+  const random = [0, 1].map((struck) => fault(`crash ${struck}`, { isRandom: true, struck }));
+  expect(story([], [...random, fault('cut')])).toBe(' At random times: crash 1 (1 time).');
+});
+
+test('verdicts are good ones, then bad ones, then aborted ones, each by their number', () => {
+  const verdicts = [
+    verdict('aborted', 9),
+    verdict('late', 5),
+    verdict('wrong', 7),
+    verdict('near', 1, true),
+    verdict('right', 2, true),
+  ];
+  const others = ['lists', 'joins'].map((name) =>
+    operation(name, 3, { verdicts: [verdict('aborted', 2), verdict('right', 1, true)] }),
+  );
+  expect(textOf(verdictCountLines, { operations: [operation('finds', 24, { verdicts }), ...others] })).toBe(
+    `  finds   <good>✓ 2 right</>  <good>✓ 1 near</>  <bad>✗ 7 wrong</>  <bad>✗ 5 late</>  9 aborted
+  others  <good>✓ 2 right</>  4 aborted`,
+  );
+});
+
+test('the numbers of a long run are its median times and its first two means', () => {
+  const timed = (name: string, p50: number, correct: number | null) =>
+    operation(name, 1, { latency: { p50 }, correctLatency: correct === null ? null : { p50: correct } });
+  const measures = [0, 2, 3, 4].map((mean) => ({ name: `m${mean}`, unit: 'hops', distribution: { mean } }));
+  const values = [null, 1e6].map((value) => ({ name: 'healing', property: 'ring', value, unit: 'us' }));
+  const run = { transcript: { leftOut: 1 }, messages: { sent: 1, dropped: 0 }, run: { events: 1, fingerprint: 'f' } };
+  const operations = [timed('finds', 2e3, 1e3), timed('lists', 2e3, null), timed('joins', 2e3, 2e3)];
+  expect(textOf(numberLines, { ...run, operations, measures, values })).toBe(
+    `  median time: finds 2ms (correct ones 1ms), lists 2ms, joins 2ms
+  on average: m2 2 hops, m3 3 hops
+  healing: 1s
+  1 event, 1 message; fingerprint f`,
+  );
+  const without = { ...run, operations: [timed('finds', 0, 0), operation('lists', 1)], measures: [], values: [] };
+  expect(textOf(numberLines, without)).toBe('  1 event, 1 message; fingerprint f');
+});
+
+test('lists of words', () => {
+  expect([[], ['a'], ['a', 'b'], ['a', 'b', 'c']].map(joinWithAnd)).toEqual(['', 'a', 'a and b', 'a, b and c']);
+});
