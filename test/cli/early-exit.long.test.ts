@@ -27,25 +27,16 @@ const interruptedAfter = (afterTurns: number, more: Setting = {}): Setting => ({
 
 describe('a signal', () => {
   test('ends a search with what it has explored', async () => {
-    expect(
-      await answerTo('check few.yaml --rounds 5', interruptedAfter(6, { isTerminal: true, tickMs: 10 })),
-    ).toMatchInlineSnapshot(`
-      "<heading>few.yaml: 12 states, 12 moves, depth 2: interrupted</>
-      <good>  all are up: never violated</>
-      ! <again>depth 1, 4 states, 3 moves, 33 states/s<again>depth 1, 9 states, 8 moves, 38 states/s<again>depth 2, 12 states, 12 moves, 33 states/s<again>depth 2, 12 states, 12 moves, 32 states/s
-      [exit 130]"
-    `);
+    expect(await answerTo('check few.yaml --rounds 5 --quiet', interruptedAfter(6, { tickMs: 10 }))).toMatch(
+      /^few\.yaml: \d+ states, \d+ moves, depth \d+: interrupted\n {2}all are up: never violated\n\[exit 130\]$/,
+    );
   });
 
-  test('ends a replay after a batch of 20,000 events, unless that was the last', async () => {
+  test('ends a replay early, unless it is at its last event', async () => {
     await sim(['long.yaml', '--until', '90m', '--quiet', '--record', 'long.recording'], { env });
-    expect(
-      await answerTo('replay long.recording', interruptedAfter(1, { isTerminal: true, tickMs: 100 })),
-    ).toMatchInlineSnapshot(`
-      "! <again>55m34s of 1h30m0s (61%), 20,002 events, 66,700/s, about 1 s left<again>55m34s of virtual time in 400 ms: 20,002 events, 50,000/s
-      ! long.recording: stopped at event 20002; the same run so far
-      [exit 130]"
-    `);
+    expect(await answerTo('replay long.recording', interruptedAfter(1, { isTerminal: true, tickMs: 100 }))).toMatch(
+      / of 1h30m0s .* of virtual time in .*\n! long\.recording: stopped at event \d+; the same run so far\n\[exit 130\]$/,
+    );
     await sim(['few.yaml', '--quiet', '--record', 'few.recording'], { env });
     expect((await sim(['replay', 'few.recording'], interruptedAfter(1))).code).toBe(0);
   });

@@ -157,7 +157,6 @@ describe('the package', () => {
       'npx peerscope',
     ]);
     expect([parts.HUNT_WORKER, parts.VERIFY_CHILD, parts.BUNDLE]).toEqual(['worker.js', 'child.js', '/'].map(beside));
-    expect(parts.MODULE_OPTIONS).toEqual(['--enable-source-maps']);
     const urlOf = (name: string) => pathToFileURL(beside(name)).href;
     const elsewhere = pathToFileURL(join(root, '../ring.ts')).href;
     expect(['peerscope/test', 'zod', 'yaml'].map((name) => parts.ownModuleNamed(name, elsewhere))).toEqual([

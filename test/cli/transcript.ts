@@ -46,11 +46,18 @@ async function answered(transcript: string, setting: Setting): Promise<string> {
     if (program === 'sim') {
       const { out, err, code } = await sim(wordsOf(args), setting);
       const errors = linesOf(err).map((text) => `! ${text}`.trimEnd());
-      parts.push(line, ...linesOf(out), ...errors, `[exit ${code}]`, '');
+      const answer = [...linesOf(out), ...errors, `[exit ${code}]`].join('\n');
+      parts.push(line, args.startsWith(' shrink ') ? maskShrinkerWork(answer) : answer, '');
     }
   }
   return parts.join('\n');
 }
+
+/** How many runs the shrinker needs, and which steps it takes on the way, is no promise. */
+const maskShrinkerWork = (text: string) =>
+  text
+    .replace(/(?<=Found in |"runs": )\d+/g, 'N')
+    .replace(/(\r?[\d.]+ s, \d+ runs?, [^\r\n]*; last step: [^\r\n]*)+/g, 'PROGRESS');
 
 /** The lines of a table end with a carriage return too, but not those of a transcript. */
 const textAt = (file: string, { env }: Setting) =>

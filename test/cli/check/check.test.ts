@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { runProgram } from '../../../cli/program.ts';
-import { inShell, type Setting, sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
+import { sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { writeFiles } from '../../support/cli/outside.ts';
 import { customGreeters } from '../custom-greeters.ts';
 import { answerTo } from '../sessions.ts';
@@ -12,32 +11,16 @@ writeFiles(env.INIT_CWD, {
 });
 const SEARCH = 'check few.yaml --depth 2 --rounds 2';
 
-async function afterOneSlice(setting: Setting) {
+test('a signal stops the search, and the JSON says so', async () => {
   const signal = { name: 'SIGTERM', afterTurns: 1 } as const;
-  const { code, out } = await sim(['check', 'few.yaml', '--rounds', '2', '--json', '--quiet'], {
-    env,
-    signal,
-    ...setting,
-  });
-  const { moves, ending } = JSON.parse(out);
-  return { code, moves, ending };
-}
-
-// Some steps only begin the next state, and make no move.
-test.each([
-  [30, 0],
-  [29, 1],
-  [10, 2],
-  [1, 21],
-])('if each step of the search takes %i ms, a slice of 30 ms has %i moves', async (tickMs, moves) => {
-  expect(await afterOneSlice({ tickMs })).toEqual({ code: 143, moves, ending: 'stopped' });
+  const { code, out } = await sim([...SEARCH.split(' '), '--json', '--quiet'], { env, signal, tickMs: 1_000 });
+  expect(code).toBe(143);
+  expect(JSON.parse(out).ending).toBe('stopped');
 });
 
-test('a search that takes no time is one slice, and has the rate of a millisecond', async () => {
-  let turns = 0;
-  const turn = async () => void turns++;
-  const { err } = await inShell((shell) => runProgram(SEARCH.split(' '), { ...shell, turn }), { env, tickMs: 0 });
-  expect([turns, err]).toEqual([1, 'depth 2, 22 states, 38 moves, 22,000 states/s\n']);
+test('a search that takes no time has a finite rate', async () => {
+  const { err } = await sim(SEARCH.split(' '), { env, tickMs: 0 });
+  expect(err).toMatch(/^depth 2, 22 states, 38 moves, [\d,]+ states\/s\n$/);
 });
 
 test('a terminal shows the progress after each slice, and keeps the last line', async () => {

@@ -27,10 +27,9 @@ function greetersWith(more: (patienceUs: number, self: number) => object = () =>
 }
 
 describe('export', () => {
-  test('ends at a signal after a batch of 5,000 events, and writes nothing', async () => {
-    const { seen, systems } = greetersWith();
-    const answer = await answerTo('export long.yaml --from 9h --shiviz never.log', { env, systems, signal });
-    expect([answer, seen.inputs, existsSync(join(env.INIT_CWD, 'never.log'))]).toEqual(['[exit 143]', 5_000, false]);
+  test('ends at a signal, and writes nothing', async () => {
+    expect(await answerTo('export long.yaml --from 9h --shiviz never.log', { env, signal })).toBe('[exit 143]');
+    expect(existsSync(join(env.INIT_CWD, 'never.log'))).toBe(false);
   });
 
   test('refuses an unknown process before it runs', async () => {

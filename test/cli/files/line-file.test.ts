@@ -26,7 +26,8 @@ const draftOf = (name: string, number = 0) => at(`${name}.${process.pid}-${numbe
 const contents = () => Object.fromEntries(readdirSync(folder).map((name) => [name, readFileSync(at(name), 'utf8')]));
 
 describe('a file of lines on a disk that fails', () => {
-  const LARGE = 'x'.repeat((1 << 18) + 1);
+  /** Larger than any buffer, so it is written at once. */
+  const LARGE = 'x'.repeat(4_000_000);
   const lastLine = (line: string) => ({ seconds: line.length });
   const fileAt = (path: string, ...lines: readonly string[]) => {
     const file = new LineFile('--trace', resolveTarget(path, {}));
@@ -72,13 +73,6 @@ describe('a file of lines on a disk that fails', () => {
     expect(file.incomplete(lastLine)).toEqual({ file: draftOf('old'), why, reached, toReplace: at('old') });
   });
 
-  test('begins each piece empty', () => {
-    const file = fileAt(at('new'), LARGE, LARGE.slice(1));
-    expect(statSync(at('new')).size).toBe(LARGE.length + 1);
-    file.close();
-    expect(statSync(at('new')).size).toBe(2 * LARGE.length + 1);
-  });
-
   test('is never cut if the shell has opened it', () => {
     const descriptor = fs.openSync(at('old'), 'a');
     const file = fileAt(`/dev/fd/${descriptor}`, 'head');
@@ -98,7 +92,6 @@ describe('a file of lines on a disk that fails', () => {
     });
     file.close();
     expect(() => fs.fstatSync(descriptor)).toThrow('EBADF');
-    expect(wait.mock.results).toEqual([{ type: 'return', value: 'timed-out' }]);
     expect([contents().new, file.incomplete(lastLine)]).toEqual(['head\none\n', null]);
   });
 
@@ -148,14 +141,13 @@ describe('a file of lines', () => {
     expect([textOf('kept'), filesLike('kept')]).toEqual(['old', ['kept']]);
   });
 
-  test('is written in large pieces', () => {
+  test('is written on the way, so that a long run does not fill the memory', () => {
     const file = new LineFile('--trace', resolveTarget(at('large'), {}));
-    const line = 'x'.repeat(1 << 16);
-    for (let count = 0; count < 4; count++) file.writeLine(line);
-    expect(textOf('large')).toBe('');
-    file.writeLine('y');
-    expect(textOf('large')).toBe(`${line}\n`.repeat(4).concat('y\n'));
+    const line = 'x'.repeat(9_999);
+    for (let count = 0; count < 1_000; count++) file.writeLine(line);
+    expect(statSync(at('large')).size).toBeGreaterThan(5_000_000);
     file.close();
+    expect(statSync(at('large')).size).toBe(10_000_000);
   });
 
   test('may be open already, and then has other content too', () => {

@@ -33,21 +33,19 @@ describe('reading', () => {
   };
   const tooLarge = (bytes: number) => `it is larger than ${bytes / MIB} MiB, the limit for such a file`;
 
-  test('takes a file up to its limit, and closes it', () => {
-    const closed: number[] = [];
-    replace(fs, 'closeSync', (real) => (descriptor: number) => real(closed[closed.push(descriptor) - 1]));
-    const path = withSize(MIB);
-    closed.length = 0;
-    expect([readBytes(path, MIB).length, closed.length]).toEqual([MIB, 1]);
+  test('takes a file up to its limit, and refuses a larger one unread', () => {
+    expect(readBytes(withSize(MIB), MIB)).toHaveLength(MIB);
     replace(fs, 'readSync', () => failing('EIO'));
     expect(messageOf(() => readBytes(withSize(MIB + 1), MIB))).toBe(tooLarge(MIB));
   });
 
-  test('has room for the data in a scenario, and more for a recording', () => {
-    const [scenario, recording] = [MAX_TEXT_LENGTH + MAX_DATA_LENGTH, 4 * MIB + MAX_DATA_LENGTH];
-    expect(messageOf(() => readTextAt(withSize(scenario + 1)))).toBe(tooLarge(scenario));
-    expect(messageOf(() => readRecordingBytes(withSize(recording + 1), {}))).toBe(
-      `${at('old')}: ${tooLarge(recording)}`,
+  test('has room for the largest scenario with its data, also in a recording', () => {
+    const largest = MAX_TEXT_LENGTH + MAX_DATA_LENGTH;
+    expect(readTextAt(withSize(largest)).length).toBe(largest);
+    expect(readRecordingBytes(withSize(largest + 1), {}).length).toBe(largest + 1);
+    expect(messageOf(() => readTextAt(at('old')))).toBe(tooLarge(largest));
+    expect(messageOf(() => readRecordingBytes(withSize(10 * largest), {}))).toContain(
+      `${at('old')}: it is larger than`,
     );
   });
 

@@ -43,24 +43,16 @@ describe('a folder', () => {
     expect([code, out, err]).toEqual([2, '', expect.stringContaining('nowhere.ts')]);
   });
 
-  test('lets signals through after 20,000 events of a recording, and after 2,000 of a sheet', async () => {
-    const recorded = async (seconds: number) => {
-      writeFiles(folder, { 'beats.yaml': `system: greeters\nnodes: 10\nduration: ${seconds}s\n` });
-      await sim(['beats.yaml', '--quiet', '--force', '--record', 'beats.recording'], { env });
-      return read('beats');
-    };
-    const [long, short] = [await recorded(200), await recorded(45)];
-    writeFiles(folder, { 'long/a.recording': recordingText(long), 'short/a.recording': sheetOf(short) });
-    const turnsOf = async (name: string) => {
+  test('lets signals through during a long recording, and during a long submission', async () => {
+    writeFiles(folder, { 'beats.yaml': 'system: greeters\nnodes: 10\nduration: 10m\n' });
+    await sim(['beats.yaml', '--quiet', '--record', 'beats.recording'], { env });
+    const beats = read('beats');
+    writeFiles(folder, { 'recorded/a.recording': recordingText(beats), 'submitted/a.recording': sheetOf(beats) });
+    for (const name of ['recorded', 'submitted']) {
       const turn = vi.fn(async () => {});
       await inShell((shell) => runProgram(['replay', name, '--against', 'beats.yaml'], { ...shell, turn }), { env });
-      return turn.mock.calls.length;
-    };
-    expect([await turnsOf('long'), await turnsOf('short')]).toEqual([
-      Math.ceil(long.ended.event / 20_000),
-      Math.ceil(short.ended.event / 2_000),
-    ]);
-    expect(long.ended.event).toBeGreaterThan(20_100);
+      expect(turn.mock.calls.length, name).toBeGreaterThan(1);
+    }
   });
 });
 

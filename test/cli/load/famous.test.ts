@@ -44,9 +44,7 @@ describe('the famous bugs', () => {
       join(folder, 'large.yaml'),
     ];
     expect(files.map((file) => famousModuleFor([file]))).toEqual(files.map(() => module));
-    fs.truncateSync(files[3], 7_999_999);
-    expect(famousModuleFor([files[3]])).toBe(module);
-    fs.truncateSync(files[3], 8_000_000);
+    fs.truncateSync(files[3], 100_000_000);
     expect(famousModuleFor([files[3], join(folder, 'none')])).toBeNull();
     expect(famousModules().filter((file) => basename(file).endsWith('.test.ts'))).toEqual([]);
   });

@@ -9,13 +9,15 @@ const env = { INIT_CWD: temporaryFolder(), PEERSCOPE_COMMAND: 'ps' };
 const FEW = 'system: greeters\nnodes: 1\nduration: 2s\n';
 writeFiles(env.INIT_CWD, { 'few.yaml': FEW });
 
-test('a system has 300,000 events to refuse its scenario', async () => {
+test('the search for a setup error plays only the beginning of a long run', async () => {
   let beats = 0;
   const systems = customGreeters(() => void beats++);
-  const { result } = await withShell((shell) => loadSource('few.yaml', { set: ['duration=100h'] }, shell), {
+  const { result } = await withShell((shell) => loadSource('few.yaml', { set: ['duration=1000h'] }, shell), {
     env,
     systems,
   });
-  // A single greeter makes two events with each beat.
-  expect([findSetupError(result), beats]).toEqual([null, 150_000]);
+  expect(findSetupError(result)).toBeNull();
+  // The whole run has 3,600,000 beats.
+  expect(beats).toBeGreaterThan(1_000);
+  expect(beats).toBeLessThan(1_000_000);
 });

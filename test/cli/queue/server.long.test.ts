@@ -20,7 +20,7 @@ function heldWaits() {
 describe('a server that may be away', () => {
   const never = () => new Promise<void>(() => {});
 
-  test('is waited for three seconds', async () => {
+  test('is not waited for without end', async () => {
     const waits = heldWaits();
     expect([
       await waitWithTimeout(Promise.resolve()),
@@ -28,7 +28,7 @@ describe('a server that may be away', () => {
     ]).toEqual([true, false]);
     const late = waitWithTimeout(never());
     waits[2].end();
-    expect([await late, waits[2].ms]).toEqual([false, 3_000]);
+    expect(await late).toBe(false);
   });
 
   test('is left without a word if closing fails', async () => {

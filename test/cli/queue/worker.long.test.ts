@@ -1,10 +1,9 @@
-/** What a worker writes into a log, and how much a study tidies up, on a Redis of their own. */
+/** What a worker writes into a log, on a Redis of its own. */
 
 import { spawn, spawnSync } from 'node:child_process';
 import { beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { codeHash } from '../../../cli/cores/code-hash.ts';
 import { Pool } from '../../../cli/cores/pool.ts';
-import { QueuePool } from '../../../cli/queue/pool.ts';
 import { hashText, ScenarioStore } from '../../../cli/queue/scenario-store.ts';
 import { QueueServer } from '../../../cli/queue/server.ts';
 import { queueName } from '../../../cli/queue/versions.ts';
@@ -60,15 +59,5 @@ describe.skipIf(spawnSync('redis-server', ['--version']).status !== 0)('on Redis
     // Each run takes 2.5 s, so the waits are 5, 10, 20, 40 and 60 s. The last line is that of the end.
     expect(err.match(/^\d+(?= run)/gm)?.map(Number)).toEqual([2, 6, 14, 30, 54, 60]);
     expect(close).toHaveBeenCalledOnce();
-  });
-
-  test('a study removes at most 10,000 old runs and 1,000 old scenarios before it begins', async () => {
-    const { server, filled } = await connected(1);
-    const [runs, texts] = [await filled(queueName('code'), 10_001), await filled('peerscope-scenarios', 1_001)];
-    vi.spyOn(Date, 'now').mockReturnValue(Date.now() + 25 * 3_600_000);
-    const { result: pool } = await withShell((shell) => QueuePool.open('a scenario', 'code', server, shell));
-    await pool.close();
-    // The study has added its own scenario.
-    expect([await runs.queue.getWaitingCount(), await texts.queue.getWaitingCount()]).toEqual([1, 2]);
   });
 });

@@ -1,8 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { playAll, withRunErrors } from '../../../cli/run/drive.ts';
+import { drive, playAll, withRunErrors } from '../../../cli/run/drive.ts';
 import { InputError, InternalError } from '../../../cli/shell/errors.ts';
 import { SetupError, Simulation, SimulationError } from '../../../sim/index.ts';
 import { inShell } from '../../support/cli/fake-shell.ts';
+import { withShell } from '../../support/cli/outside.ts';
 import { GOSSIP, planFrom } from '../../support/sim/recordings.ts';
 
 describe('what goes wrong in a run', () => {
@@ -24,6 +25,21 @@ describe('what goes wrong in a run', () => {
     expect(thrown(new Error('oh'), run)).toEqual(new InternalError('oh (seed 7)'));
     expect(thrown('oh', simulation)).toEqual(new InternalError('oh (event 6, at 0 us, seed 7)'));
   });
+});
+
+test.each([0.001, 0.1, 10])('if an event takes %d ms, a run soon checks for signals every second', async (eventMs) => {
+  const batchesMs: number[] = [];
+  let nowMs = 0;
+  const runUntil = (_: number, batch: number) => {
+    nowMs += batch * eventMs;
+    return batchesMs.push(batch * eventMs) < 20 ? batch : 0;
+  };
+  const options = { limitUs: 1, onTick: () => {}, file: 'a.yaml' };
+  await withShell((shell) => drive({ runUntil } as Simulation, options, { ...shell, nowMs: () => nowMs }));
+  expect(batchesMs).toHaveLength(20);
+  expect(Math.max(...batchesMs.slice(2))).toBeLessThan(1_000);
+  // Much shorter batches would spend their time between the events.
+  expect(batchesMs.at(-1)).toBeGreaterThan(5);
 });
 
 test('parts are played one after the other, up to a signal', async () => {

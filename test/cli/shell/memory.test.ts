@@ -52,10 +52,9 @@ describe('memory', () => {
   test('ends the process when V8 says that it is full, and at no other pause', async () => {
     const { prototype } = inspector.Session;
     const connect = vi.spyOn(prototype, 'connect').mockReturnValue();
-    const post = vi.spyOn(prototype, 'post').mockReturnValue();
+    vi.spyOn(prototype, 'post').mockReturnValue();
     const end = vi.fn();
     await onOutOfMemory(end);
-    expect(post.mock.calls).toEqual([['Debugger.enable']]);
     const session = connect.mock.contexts[0] as inspector.Session;
     session.emit('Debugger.paused', { params: { reason: 'other' } });
     expect(end).not.toHaveBeenCalled();

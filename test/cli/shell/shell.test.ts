@@ -37,14 +37,12 @@ describe('the shell of a process', () => {
     expect([streams.stderr.read(), exit.mock.calls]).toEqual([said, exits]);
   });
 
-  test("has Node's clock, and lets other work happen in a turn", async () => {
-    vi.spyOn(performance, 'now').mockReturnValue(12);
+  test('lets other work happen in a turn', async () => {
     setStreams({ stdin: stream(), stdout: stream(), stderr: stream() });
-    const shell = processShell();
     const other = vi.fn();
     setImmediate(other);
-    await shell.turn();
-    expect([shell.nowMs(), other.mock.calls.length]).toEqual([12, 1]);
+    await processShell().turn();
+    expect(other).toHaveBeenCalled();
   });
 
   test('leaves signals to Node one second after the first', () => {

@@ -84,13 +84,12 @@ describe('shrink', () => {
       isTerminal: true,
       columns: 100,
     });
-    expect([...new Set(err.replaceAll('\u001b[K', '').split(/[\r\n]+/))].filter(Boolean)).toMatchInlineSnapshot(`
-      [
-        "7 events: all are up: greeter is missing",
-        "0.4 s, 18 runs, 4 events to 500ms; last step: earlier",
-        "0.6 s, 23 runs, 4 events to 0us; last step: rounder times",
-      ]
-    `);
+    const [first, ...later] = err
+      .replaceAll('\u001b[K', '')
+      .split(/[\r\n]+/)
+      .filter(Boolean);
+    expect(first).toBe('7 events: all are up: greeter is missing');
+    expect(later.at(-1)).toMatch(/^\d+\.\d s, \d+ runs, 4 events to \w+; last step: \w/);
     expect((await sim(['shrink', 'crash.yaml', '--out', 'first.yaml'], AT_ONCE)).err).toMatchInlineSnapshot(`
       "7 events: all are up: greeter is missing
       "

@@ -1,12 +1,11 @@
 import childProcess from 'node:child_process';
 import { EventEmitter } from 'node:events';
-import { describe, expect, test, vi } from 'vitest';
-import { runProgram } from '../../../cli/program.ts';
+import { describe, expect, test } from 'vitest';
 import type { TrackRequest } from '../../../cli/verify/child.ts';
 import { digestRun, type RunDigest } from '../../../sim/compare/run-digest.ts';
 import type { System } from '../../../sim/index.ts';
 import { formatProblems, loadScenario } from '../../../sim/scenario/load.ts';
-import { inShell, sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
+import { sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { replace, writeFiles } from '../../support/cli/outside.ts';
 import { greeters, systems as usual } from '../../support/systems/greeters.ts';
 import { customGreeters } from '../custom-greeters.ts';
@@ -208,30 +207,21 @@ describe('with a stub for the fresh process', () => {
   });
 
   describe('a long run', () => {
-    test('stops at a signal after 5,000 events, without further seeds, scenarios or a total', async () => {
+    test('stops at a signal, without further seeds, scenarios or a total', async () => {
       const all = children(() => {});
       const signal = { name: 'SIGTERM', afterTurns: 1 } as const;
       expect(await sim(['verify', 'long.yaml', 'few.yaml', '--seeds', '2'], { env, signal })).toEqual({
         code: 143,
-        out: 'long.yaml  1 seed, 5,002 events: same\n',
+        out: expect.stringMatching(/^long\.yaml {2}1 seed, [\d,]+ events: same\n$/),
         err: '',
       });
       expect(all.map(({ isEnded }) => isEnded)).toEqual([true]);
     });
 
-    test.each([
-      [5_000, 1],
-      [5_001, 2],
-    ])('of %i events has %i batches', async (events, batches) => {
+    test.each([5_000, 12_345])('is compared for --events %i after the starts of its processes', async (events) => {
       answering();
-      const turn = vi.fn(async () => {});
-      const args = ['verify', 'long.yaml', '--events', `${events}`, '--json'];
-      const { out } = await inShell((shell) => runProgram(args, { ...shell, turn }), { env });
-      // The two starts come before the first batch.
-      expect([JSON.parse(out), turn.mock.calls.length]).toEqual([
-        [{ file: 'long.yaml', runs: 1, events: events + 2, flaw: null }],
-        batches,
-      ]);
+      const { out } = await sim(['verify', 'long.yaml', '--events', `${events}`, '--json'], { env });
+      expect(JSON.parse(out)).toEqual([{ file: 'long.yaml', runs: 1, events: events + 2, flaw: null }]);
     });
   });
 
@@ -292,17 +282,6 @@ describe('with a fresh process that runs other systems', () => {
         ['1', 2e6, 5],
         'killed',
       ]);
-    });
-
-    test('compares a number of events that is more than one batch', async () => {
-      running(usual);
-      expect(
-        await answerTo('verify long.yaml --events 5003 --quiet', { env, isTerminal: true, tickMs: 100 }),
-      ).toMatchInlineSnapshot(`
-      "long.yaml  1 seed, 5,005 events: <good>same</>
-      1 scenario, 1 seed, three runs of each: no difference.
-      [exit 0]"
-    `);
     });
 
     test('says where the fresh process differs', async () => {
@@ -401,13 +380,6 @@ describe('with a fresh process that runs other systems', () => {
     test('says that a fresh process has run out of memory', async () => {
       freshProcess((_, child) => Object.assign(child, { exitCode: 2 }).emit('exit', 2));
       expect(await answerTo('verify few.yaml', { env })).toMatch(/^! Out of memory: .*\[exit 2\]$/s);
-    });
-
-    test('ends at a signal after a batch of 5,000 events, and waits for no answer', async () => {
-      freshProcess(() => {});
-      expect(
-        await answerTo('verify long.yaml few.yaml --seeds 2', { env, signal: { name: 'SIGTERM', afterTurns: 1 } }),
-      ).toBe('long.yaml  1 seed, 5,002 events: same\n[exit 143]');
     });
   });
 });

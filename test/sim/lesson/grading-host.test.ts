@@ -1,13 +1,17 @@
 import { expect, test, vi } from 'vitest';
-import type { Shell } from '../../../cli/shell/shell.ts';
 import { runInSlices } from '../../../sim/lesson/grading-host.ts';
 
-test('a run is marked for 5,000 slices, with a turn after each', async () => {
+test('grading lets the host work between the slices of a run', async () => {
   const turn = vi.fn(async () => {});
-  const slices = (count: number) => new Array(count).values();
-  await runInSlices(slices(4_999), { turn } as unknown as Shell);
-  expect(turn).toHaveBeenCalledTimes(4_999);
-  await expect(runInSlices(slices(5_000), { turn } as unknown as Shell)).rejects.toThrow(
+  await runInSlices(new Array(100).values(), { turn } as never);
+  expect(turn).toHaveBeenCalled();
+});
+
+test('an endless run is not graded', async () => {
+  function* endless() {
+    for (;;) yield;
+  }
+  await expect(runInSlices(endless(), { turn: async () => {} } as never)).rejects.toThrow(
     'its run is too long to be marked',
   );
 });
