@@ -59,7 +59,7 @@ describe('saving', () => {
       open(at('new.recording'), false)?.write(recorder.recording('stopped'));
       expect([existsSync(at('new.recording')), files.incomplete()]).toEqual([true, []]);
       expect(() => files.save(at('new.recording'), '', true)).toThrow('is the recording of this run');
-      const made = { path: 'new.recording', line: 'trunk', recording: recorder.recording('stopped') };
+      const made = { path: 'new.recording', timeline: 'trunk', recording: recorder.recording('stopped') };
       expect(() => reportRecorded({ made, problem: new Error('oh') } as never, shell)).toThrow('oh');
       reportRecorded({ made: null, problem: new InputError('in the report') } as never, shell);
       reportRecorded({ made, problem: null } as never, shell);

@@ -1,18 +1,16 @@
-import { mkdirSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import { describe, expect, test } from 'vitest';
+import { mkdtempSync } from 'node:fs';
+import { join } from 'node:path';
+import { beforeEach, expect, test } from 'vitest';
 import { docPages } from '../../../cli/site/docs.ts';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { writeFiles } from '../../support/cli/outside.ts';
 
-const folder = temporaryFolder();
+const root = temporaryFolder();
+let folder = '';
+beforeEach(() => {
+  folder = mkdtempSync(join(root, 'docs-'));
+});
 
-function write(files: Readonly<Record<string, string>>): void {
-  for (const [name, text] of Object.entries(files)) {
-    mkdirSync(dirname(join(folder, name)), { recursive: true });
-    writeFileSync(join(folder, name), text);
-  }
-}
 
 test('the address of a former page leads to its content', () => {
   const pages = docPages('.');
@@ -21,7 +19,7 @@ test('the address of a former page leads to its content', () => {
 });
 
 test('links in the documentation lead to pages of the site', () => {
-  write({
+  writeFiles(folder, {
     'docs/b.md': 'No heading.',
     'docs/a/one.md': `# The *first* page!
 [below](#what-is-it) [other](../b.md#x) [run](../../scenarios/ring.yaml) [web](https://example.org) [code](../../cli/main.ts)
@@ -42,31 +40,27 @@ test('links in the documentation lead to pages of the site', () => {
   ]);
 });
 
-describe('moved pages', () => {
-  test('a page that has moved leads on, unless it is there again', () => {
-    writeFiles(folder, { 'docs/back.md': '# Back', 'docs/moved.txt': 'docs/old/a docs/back\ndocs/back docs/other\n' });
-    expect(docPages(folder).map(({ name, html }) => `${name}: ${html}`)).toEqual([
-      'docs/back: <h1 id="back">Back</h1>\n',
-      'docs/old/a: <h1 id="this-page-has-moved">This page has moved</h1>\n<p><a href="../back.html">Read on</a></p>\n',
-    ]);
-  });
+test('a page that has moved leads on, unless it is there again', () => {
+  writeFiles(folder, { 'docs/back.md': '# Back', 'docs/moved.txt': 'docs/old/a docs/back\ndocs/back docs/other\n' });
+  expect(docPages(folder).map(({ name, html }) => `${name}: ${html}`)).toEqual([
+    'docs/back: <h1 id="back">Back</h1>\n',
+    'docs/old/a: <h1 id="this-page-has-moved">This page has moved</h1>\n<p><a href="../back.html">Read on</a></p>\n',
+  ]);
 });
 
-describe('titles', () => {
-  test('a page has the first heading as its title, at any depth and after other text', () => {
-    writeFiles(folder, { 'docs/a.md': 'Text.\n\n## Two\n\n# One\n\n[top](#two) [mail](mailto:a@example.org)' });
-    expect(docPages(folder)).toMatchInlineSnapshot(`
-    [
-      {
-        "html": "<p>Text.</p>
-    <h2 id="two">Two</h2>
-    <h1 id="one">One</h1>
-    <p><a href="#two">top</a> <a href="mailto:a@example.org">mail</a></p>
-    ",
-        "name": "docs/a",
-        "title": "Two",
-      },
-    ]
-  `);
-  });
+test('a page has the first heading as its title, at any depth and after other text', () => {
+  writeFiles(folder, { 'docs/a.md': 'Text.\n\n## Two\n\n# One\n\n[top](#two) [mail](mailto:a@example.org)' });
+  expect(docPages(folder)).toMatchInlineSnapshot(`
+  [
+    {
+      "html": "<p>Text.</p>
+  <h2 id="two">Two</h2>
+  <h1 id="one">One</h1>
+  <p><a href="#two">top</a> <a href="mailto:a@example.org">mail</a></p>
+  ",
+      "name": "docs/a",
+      "title": "Two",
+    },
+  ]
+`);
 });
