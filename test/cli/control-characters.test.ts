@@ -10,6 +10,7 @@ import { escapeControls } from '../../cli/shell/shell.ts';
 import { systems } from '../../protocols/registry.ts';
 import { escapeLine, escapeText } from '../../sim/base/escape.ts';
 import { sim, temporaryFolder } from '../support/cli/fake-shell.ts';
+import { isLong } from '../support/long.ts';
 import { hasTmux, TmuxTerminal } from '../support/ui/tmux.ts';
 
 /** Window title, clipboard, a colour that is none of ours, the same by an 8-bit code, and an order that runs from right to left. */
@@ -71,6 +72,12 @@ mkdirSync(join(folder, 'out'));
 // biome-ignore lint/suspicious/noControlCharactersInRegex: codes begin with one
 const OURS = /\r|\u001b\[(?:1|2|22|31|32|33|39)m|\u001b\[K/g;
 
+/** These start a process or a thread. */
+const WITH_WORKERS = [
+  ['verify', ['verify', scenario, '--events', '100']],
+  ['hunt', ['hunt', scenario, '--seeds', '4', '--workers', '1', '--out', join(folder, 'out')]],
+];
+
 test.each([
   ['run', [scenario]],
   ['run --definitions', [scenario, '--definitions', '--set', `title=t${EVIL}`]],
@@ -80,13 +87,12 @@ test.each([
   ['a file that is not there', [`nowhere${EVIL}`]],
   ['list', ['list', folder]],
   ['diff', ['diff', scenario, other]],
-  ['verify', ['verify', scenario, '--events', '100']],
-  ['hunt', ['hunt', scenario, '--seeds', '4', '--workers', '1', '--out', join(folder, 'out')]],
   ['shrink', ['shrink', scenario, '--seconds', '2']],
   ['check', ['check', explored, '--depth', '3']],
   ['replay --rewrite', ['replay', recording, '--rewrite']],
   ['replay', ['replay', recording]],
   ['replay --lesson', ['replay', recording, '--lesson']],
+  ...(isLong ? WITH_WORKERS : []),
 ])(
   '%s shows control characters from files and passes none on',
   async (_name, args) => {
@@ -119,7 +125,7 @@ test('the outputs of the process allow colours and cleared lines, and no other c
   );
 });
 
-test.skipIf(!hasTmux)(
+test.runIf(isLong && hasTmux)(
   'the dashboard, and the report behind it, leave the title of a real terminal alone',
   async () => {
     // The shell of the test would read the file's own name.

@@ -1,31 +1,130 @@
-/** The command as a process of its own: streams, signals, and work that is left over at its end. */
+/** The command as a process of its own: streams, exit codes, and work that is left over at its end. */
 
+import { spawn } from 'node:child_process';
+import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { simProcess } from '../support/cli/as-process.ts';
 import { temporaryFolder } from '../support/cli/fake-shell.ts';
 import { writeFiles } from '../support/cli/outside.ts';
+import { root } from '../support/repository.ts';
+
+const NODE = [process.execPath, 'scripts/sim.mjs'];
 
 const folder = temporaryFolder();
-const SYSTEM = `import { defineMachine, defineSystem } from 'peerscope/protocol';
+
+/** A ring that runs for as long as one likes. */
+function scenario(name: string, duration: string): string {
+  const path = join(folder, name);
+  writeFileSync(
+    path,
+    `# Shows: a small ring.
+system: chord
+seed: 1
+nodes: 16
+duration: ${duration}
+config: { idBits: 16 }
+workload: [ { lookup: { rate: 5/s } } ]
+expect: [ { ideal ring: always } ]
+`,
+  );
+  return path;
+}
+
+interface Ended {
+  readonly code: number | null;
+  readonly signal: NodeJS.Signals | null;
+  readonly out: string;
+  readonly err: string;
+}
+
+/** Without what vitest and npm put into the environment. */
+function environment(extra: Readonly<Record<string, string>> = {}): NodeJS.ProcessEnv {
+  const kept = Object.entries(process.env).filter(
+    ([name]) => !/^(npm_|FORCE_COLOR|NODE_OPTIONS|VITEST|INIT_CWD)/i.test(name),
+  );
+  return { ...Object.fromEntries(kept), ...extra };
+}
+
+function run(
+  command: readonly string[],
+  during: (child: ReturnType<typeof spawn>) => unknown = () => {},
+  env = environment(),
+): Promise<Ended> {
+  const child = spawn(command[0], command.slice(1), { cwd: root, env, stdio: ['ignore', 'pipe', 'pipe'] });
+  let out = '';
+  let err = '';
+  child.stdout.setEncoding('utf8').on('data', (text: string) => {
+    out += text;
+  });
+  child.stderr.setEncoding('utf8').on('data', (text: string) => {
+    err += text;
+  });
+  during(child);
+  return new Promise((resolve) => {
+    child.on('close', (code, signal) => resolve({ code, signal, out, err }));
+  });
+}
+
+describe('as a process', () => {
+  test('returns 1 when an expectation failed', async () => {
+    const crash = 'faults=[{ at: 10s, crash: n3 }]';
+    const { code, out } = await run([...NODE, scenario('cut.yaml', '20s'), '--quiet', '--set', crash]);
+    expect([code, out.trimEnd().split('\n').at(-2)]).toEqual([
+      1,
+      expect.stringMatching(/^0 of 1 expectations hold, 1 failed\./),
+    ]);
+  });
+
+  test('returns 2 for a wrong input, without a stack', async () => {
+    const { code, out, err } = await run([...NODE, join(folder, 'nowhere.yaml')]);
+    expect([code, out]).toEqual([2, '']);
+    expect(err).toMatch(/nowhere\.yaml: there is no such file\n {2}hint: /);
+    expect(err).not.toContain('    at ');
+  });
+
+  test('prints no error when its reader stops early', async () => {
+    const script = `${NODE.map((word) => `'${word}'`).join(' ')} schema | head -c 10`;
+    const { code, out, err } = await run(['sh', '-c', script]);
+    expect([code, out.length, err]).toEqual([0, 10, '']);
+  });
+
+  test.skipIf(!existsSync('/dev/full'))('says in one line that its output cannot be written', async () => {
+    const script = `${NODE.map((word) => `'${word}'`).join(' ')} schema > /dev/full`;
+    const { code, err } = await run(['sh', '-c', script]);
+    expect([code, err]).toEqual([2, 'the output cannot be written: no space left on the device\n']);
+  });
+
+  test('reports options that npm takes for itself', async () => {
+    const { code, out, err } = await run(['npm', 'run', '--silent', 'sim', scenario('npm.yaml', '1m'), '--seed', '3']);
+    expect([code, out]).toEqual([2, '']);
+    expect(err).toContain('npm took --seed as its own option');
+    expect(err).toMatch(/npm run sim -- \S+npm\.yaml --seed 3/);
+  });
+});
+
+describe('with work that is left over', () => {
+  const folder = temporaryFolder();
+  const SYSTEM = `import { defineMachine, defineSystem } from 'peerscope/protocol';
 export const idle = defineSystem({ name: 'idle', roles: { node: defineMachine({ start: () => ({}) }) } });
 `;
-writeFiles(folder, {
-  'idle.yaml': 'system: idle\nduration: 1s\nnodes: 1\n',
-  'waits.mjs': `${SYSTEM}setInterval(() => {}, 1000);`,
-  'throws.mjs': `${SYSTEM}setImmediate(() => { throw new Error('in a timer'); });`,
-});
-const runWith = (module: string) =>
-  simProcess([join(folder, 'idle.yaml'), '--quiet', '--systems', join(folder, module)]);
+  writeFiles(folder, {
+    'idle.yaml': 'system: idle\nduration: 1s\nnodes: 1\n',
+    'waits.mjs': `${SYSTEM}setInterval(() => {}, 1000);`,
+    'throws.mjs': `${SYSTEM}setImmediate(() => { throw new Error('in a timer'); });`,
+  });
+  const runWith = (module: string) =>
+    simProcess([join(folder, 'idle.yaml'), '--quiet', '--systems', join(folder, module)]);
 
-test('a timer that never ends does not keep the command', async () => {
-  expect(await runWith('waits.mjs')).toMatchObject({ code: 0, out: expect.stringMatching(/expects nothing\.\n$/) });
-});
+  test('a timer that never ends does not keep the command', async () => {
+    expect(await runWith('waits.mjs')).toMatchObject({ code: 0, out: expect.stringMatching(/expects nothing\.\n$/) });
+  });
 
-test('an error in a timer ends the command at once, with its message', async () => {
-  expect(await runWith('throws.mjs')).toMatchObject({
-    code: 70,
-    out: '',
-    err: expect.stringContaining('\n  in a timer\n'),
+  test('an error in a timer ends the command at once, with its message', async () => {
+    expect(await runWith('throws.mjs')).toMatchObject({
+      code: 70,
+      out: '',
+      err: expect.stringContaining('\n  in a timer\n'),
+    });
   });
 });

@@ -1,7 +1,7 @@
 /** The command as a process of its own: streams, signals and exit codes. */
 
 import { spawn } from 'node:child_process';
-import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { temporaryFolder } from '../support/cli/fake-shell.ts';
@@ -73,22 +73,6 @@ describe('as a process', () => {
     expect(code).toBe(0);
   });
 
-  it('returns 1 when an expectation failed', async () => {
-    const crash = 'faults=[{ at: 10s, crash: n3 }]';
-    const { code, out } = await run([...NODE, scenario('cut.yaml', '20s'), '--quiet', '--set', crash]);
-    expect([code, out.trimEnd().split('\n').at(-2)]).toEqual([
-      1,
-      expect.stringMatching(/^0 of 1 expectations hold, 1 failed\./),
-    ]);
-  });
-
-  it('returns 2 for a wrong input, without a stack', async () => {
-    const { code, out, err } = await run([...NODE, join(folder, 'nowhere.yaml')]);
-    expect([code, out]).toEqual([2, '']);
-    expect(err).toMatch(/nowhere\.yaml: there is no such file\n {2}hint: /);
-    expect(err).not.toContain('    at ');
-  });
-
   it('ends at Ctrl-C with a report and exit code 130', async () => {
     const trace = join(folder, 'long.ndjson');
     const command = [...NODE, scenario('long.yaml', '1000h'), '--quiet', '--trace', trace];
@@ -101,24 +85,5 @@ describe('as a process', () => {
     expect(out).toMatch(/^interrupted at \S+ of 1000h0m/m);
     expect(out).toContain('OPEN    ideal ring: always');
     expect(readFileSync(trace, 'utf8')).toMatch(/\n\{"type":"end",.*"complete":false,.*\}\n$/);
-  });
-
-  it('prints no error when its reader stops early', async () => {
-    const script = `${NODE.map((word) => `'${word}'`).join(' ')} schema | head -c 10`;
-    const { code, out, err } = await run(['sh', '-c', script]);
-    expect([code, out.length, err]).toEqual([0, 10, '']);
-  });
-
-  it.skipIf(!existsSync('/dev/full'))('says in one line that its output cannot be written', async () => {
-    const script = `${NODE.map((word) => `'${word}'`).join(' ')} schema > /dev/full`;
-    const { code, err } = await run(['sh', '-c', script]);
-    expect([code, err]).toEqual([2, 'the output cannot be written: no space left on the device\n']);
-  });
-
-  it('reports options that npm takes for itself', async () => {
-    const { code, out, err } = await run(['npm', 'run', '--silent', 'sim', scenario('npm.yaml', '1m'), '--seed', '3']);
-    expect([code, out]).toEqual([2, '']);
-    expect(err).toContain('npm took --seed as its own option');
-    expect(err).toMatch(/npm run sim -- \S+npm\.yaml --seed 3/);
   });
 });

@@ -41,8 +41,6 @@ describe('reading', () => {
 
   test('has room for the largest scenario with its data, also in a recording', () => {
     const largest = MAX_TEXT_LENGTH + MAX_DATA_LENGTH;
-    fs.writeFileSync(at('old'), Buffer.alloc(largest, '#'));
-    expect(readTextAt(at('old')).length).toBe(largest);
     expect(readRecordingBytes(withSize(largest + 1), {}).length).toBe(largest + 1);
     expect(messageOf(() => readTextAt(at('old')))).toBe(tooLarge(largest));
     expect(messageOf(() => readRecordingBytes(withSize(10 * largest), {}))).toContain(

@@ -11,7 +11,6 @@ beforeEach(() => {
   folder = mkdtempSync(join(root, 'docs-'));
 });
 
-
 test('the address of a former page leads to its content', () => {
   const pages = docPages('.');
   expect(pages.find(({ name }) => name === 'docs/decisions/0004-biome')?.html).toContain('<a href="README.html">');

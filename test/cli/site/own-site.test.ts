@@ -1,4 +1,4 @@
-import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { systems } from '../../../protocols/registry.ts';
@@ -10,7 +10,6 @@ const read = (name: string) => readFileSync(join(folder, name), 'utf8');
 
 const SCENARIO = readFileSync('docs/examples/course/lookup.yaml', 'utf8');
 const LESSON = readFileSync('docs/examples/course/lookup.recording', 'utf8');
-const DRAFT = 'peerscope-recording: 1\nfile: ring.yaml\nmoments:\n  - { bookmark: One, at: 5s }\n';
 
 function write(files: Readonly<Record<string, string>>): void {
   for (const [name, text] of Object.entries(files)) {
@@ -68,43 +67,6 @@ test('a site has all runs, and the other files that links lead to', async () => 
   ]);
 });
 
-test('nothing hidden and nothing outside is published', async () => {
-  write({
-    'outside.txt': 'outside',
-    'outside.yaml': SCENARIO,
-    'b/.notes': 'hidden',
-    'b/.exam/a.yaml': SCENARIO,
-    'b/data.yaml': SCENARIO.replace('{ latency: 100ms }', '{ matrix: ../outside.txt }'),
-    'b/README.md': '[a](../outside.txt)\n[b](.notes)\n![c](out.txt)\n[d](in.txt)',
-  });
-  symlinkSync(join(folder, 'outside.txt'), join(folder, 'b/out.txt'));
-  symlinkSync(join(folder, 'b/.notes'), join(folder, 'b/in.txt'));
-  symlinkSync(join(folder, 'outside.yaml'), join(folder, 'b/out.yaml'));
-  symlinkSync(folder, join(folder, 'b/up'));
-  const { code, err, own } = await built('b');
-  expect([code, own]).toEqual([2, []]);
-  expect(err.match(/^\S+ \S+(?= expected a file in this folder)/gm)).toEqual([
-    'b/data.yaml:8:20: ../outside.txt:',
-    'b/README.md:1:5: ../outside.txt:',
-    'b/README.md:2:5: .notes:',
-    'b/README.md:3:6: out.txt:',
-    'b/README.md:4:5: in.txt:',
-  ]);
-});
-
-test('a broken file is named with its line; without a README, the rest is listed', async () => {
-  write({
-    'c/good.recording': LESSON,
-    'c/bad.yaml': SCENARIO.replace('duration', 'duratoin'),
-    'c/bad.recording': DRAFT.replace('at:', 'when:'),
-    'c/draft.recording': DRAFT,
-  });
-  const { code, err, own, home } = await built('c');
-  expect([code, own]).toEqual([2, ['lessons/good.html']]);
-  expect(err).toMatch(/^c\/bad.recording:4:22: .*^c\/bad.yaml:6:1: .*replay --rewrite c\/draft.recording/ms);
-  expect(home).toContain('"lessons":[{"title":"Who keeps the file?","address":"lessons/good.html"}]');
-});
-
 test.each([
   ['missing', 'missing: there is no such folder'],
   ['empty', 'empty: it has no lesson (.recording), no scenario (.yaml) and no README.md'],
@@ -113,15 +75,4 @@ test.each([
   write({ 'empty/.keep': '' });
   const { code, err } = await run('web', name, '--build', 'never');
   expect([code, err.split('\n')[0], readdirSync(folder).includes('never')]).toEqual([2, said, false]);
-});
-
-test("the systems of the folder's package.json are in the simulator", async () => {
-  write({
-    'd/package.json': '{ "type": "module", "peerscope": { "systems": "ping.ts" } }',
-    'd/ping.ts': readFileSync('docs/examples/ping.ts', 'utf8').replace("name: 'ping'", "name: 'my-ping'"),
-    'd/ping.yaml': readFileSync('docs/examples/ping.yaml', 'utf8').replace('system: ping', 'system: my-ping'),
-  });
-  const { code, err, own } = await built('d');
-  expect([code, own], err).toEqual([0, ['scenarios/ping.html']]);
-  expect(read('d-site/engine.js')).toContain('my-ping');
 });

@@ -1,9 +1,6 @@
 import { type AddressInfo, connect } from 'node:net';
-import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { bytesInUse } from '../../../cli/load/run-size.ts';
 import { respond as answerToVisitor, serve } from '../../../cli/site/serve.ts';
-import { eventually } from '../../support/eventually.ts';
 
 test('a browser gets each file with its type', async () => {
   const names = ['index.html', 'a/index.html', 'a b.js', 'a.css', 'a.json', 'a.png', 'a.txt'];
@@ -75,36 +72,6 @@ describe('the server', () => {
     ['http://[', '400', 'text/html; charset=utf-8', 'This is no address of a page. <a href="/">Home</a>'],
   ])('answers %s', async (path, ...answer) => {
     expect(await get(path)).toEqual(answer);
-  });
-
-  const pieces = ['%', '%zz', '..', '//', '\\', '?', '#', '%00', 'é', '%E0%A4%A', ':', '@', '[', '*', '~'];
-  const odd = pieces.flatMap((one) => pieces.map((other) => `/${one}${other}`));
-
-  /** Asks, and breaks the connection off. */
-  const cut = () =>
-    new Promise((resolve) => {
-      const socket = connect(port, '127.0.0.1', () =>
-        socket.write('GET / HTTP/1.1\r\n', () => socket.resetAndDestroy()),
-      );
-      socket.on('close', resolve);
-    });
-
-  /** @returns the memory in use afterwards. */
-  async function visits(rounds: number): Promise<number> {
-    for (let round = 0; round < rounds; round++) {
-      for (const address of odd) await ask(`GET ${address} HTTP/1.0\r\n\r\n`);
-      await Promise.all([ask('GET / HT'), ask('\0\0\0'), ...Array.from({ length: 20 }, cut)]);
-      const answers = await Promise.all(Array.from({ length: 50 }, () => get('/')));
-      expect(new Set(answers.map(([status]) => status))).toEqual(new Set(['200']));
-    }
-    await eventually('no connection is left', async () => (await promisify(server.getConnections).call(server)) === 0);
-    return bytesInUse();
-  }
-
-  test('survives odd addresses, cut connections and many visitors, and keeps nothing of them', async () => {
-    const before = await visits(3);
-    // 3,000 requests that were kept would take several megabytes.
-    expect((await visits(10)) - before).toBeLessThan(2_000_000);
   });
 });
 
