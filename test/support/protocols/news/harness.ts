@@ -1,4 +1,4 @@
-/** A stage on which one machine acts: inputs as literals, steps as lines to read. */
+/** Drives one state machine: inputs are literals, and steps are lines to read. */
 import { news } from '../../../../protocols/news/index.ts';
 import type { Message } from '../../../../protocols/news/messages.ts';
 import { deepFreeze } from '../../../../sim/engine/processes/freeze.ts';
@@ -38,7 +38,7 @@ export const FIRST: Random = {
   sampleUs: () => 0,
 };
 
-export class Stage<P extends ProtocolTypes> {
+export class MachineHarness<P extends ProtocolTypes> {
   state!: P['State'];
   durable: P['Durable'] | null = null;
   nowUs = 0;

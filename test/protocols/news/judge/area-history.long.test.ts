@@ -1,0 +1,33 @@
+/** A check of a history gives up after some steps: soon during the run, and ten times later at its end. */
+
+import { expect, test } from 'vitest';
+import { get } from '../../../../protocols/news/database/tables.ts';
+import { news } from '../../../../protocols/news/index.ts';
+import type { JudgeState } from '../../../../protocols/news/judge/state.ts';
+import type { NewsTypes } from '../../../../protocols/news/types.ts';
+import type { RunSummary } from '../../../../sim/index.ts';
+import { ALL, JudgeHarness, refused } from './harness.ts';
+
+/** A wrong refusal, while other users subscribe. The search must try each subset of them to be sure. */
+function withOpen(count: number): JudgeHarness {
+  const harness = new JudgeHarness({ users: count + 1, subscriptions: 0 });
+  for (let user = 2; user <= count + 1; user++) harness.begin(`user${user}`, { kind: 'subscribe', area: 'sport' });
+  harness.rate('user1', ALL, refused('no such area'));
+  return harness;
+}
+
+test.each([
+  [11, 'violated'],
+  [12, 'undecided'],
+])('during the run, a check with %i open operations ends as %s', (count, found) => {
+  expect(get(withOpen(count).judged.areas, 'sport')?.found).toBe(found);
+});
+
+test.each([
+  [14, 1, 0],
+  [15, 0, 1],
+])('at the end, %i open operations leave %i areas violated and %i undecided', (count, violated, undecided) => {
+  const { world, judged } = withOpen(count);
+  const run = { world, judged, measuredFromUs: 0, before: { judged } } as unknown as RunSummary<NewsTypes, JudgeState>;
+  expect(news.summary?.(run)).toMatchObject({ 'areas not linearizable': violated, 'areas undecided': undecided });
+});

@@ -1,0 +1,199 @@
+import { describe, expect, test } from 'vitest';
+import { get, put } from '../../../../protocols/news/database/tables.ts';
+import { news } from '../../../../protocols/news/index.ts';
+import type { JudgeState } from '../../../../protocols/news/judge/state.ts';
+import type { NewsTypes } from '../../../../protocols/news/types.ts';
+import { MILLISECOND, type RunSummary, SECOND } from '../../../../sim/index.ts';
+import { at, crash, runNews, work } from '../runs.ts';
+import { ALL, failed, JudgeHarness, refused, shown } from './harness.ts';
+
+const waiting = (count: number) => Array(count).fill({});
+
+describe('the numbers', () => {
+  const gaugesOf = ({ world, judged }: JudgeHarness) => news.gauges!(world, judged);
+  const summaryOf = ({ world, judged }: JudgeHarness, before: JudgeState, measuredFromUs = 0) =>
+    news.summary!({ world, judged, measuredFromUs, before: { judged: before } } as unknown as RunSummary<
+      NewsTypes,
+      JudgeState
+    >);
+
+  test('of queues count the processes that are up', () => {
+    const harness = new JudgeHarness({ replicas: 2, standby: true }).assign('commission1', 'sport');
+    const queues = { 'commission1-1': 2, 'commission1-2': 3, 'commission2-1': 9, 'commission2-2': 1 };
+    for (const [name, count] of Object.entries(queues)) harness.world.patch(name, { queue: waiting(count) });
+    harness.world.set('commission2-1', { status: 'paused' });
+    harness.world.patch('database', { queue: waiting(4), executed: waiting(2) });
+    harness.world.patch('standby', { queue: waiting(1) });
+    expect(gaugesOf(harness)).toEqual({
+      ...{ 'operations per second': 0, availability: 1, 'unserved areas': 1 },
+      ...{ 'database queue': 7, 'node queue': 3, 'live replicas': 3 },
+    });
+  });
+
+  test('of rates count the operations of the last ten seconds', () => {
+    const harness = new JudgeHarness();
+    const rates = (seconds: number) => {
+      const { availability, 'operations per second': rate } = gaugesOf(harness.at(seconds));
+      return [Number(rate.toFixed(3)), availability];
+    };
+    for (const outcome of [shown(), failed('no'), refused('not subscribed'), shown()])
+      harness.rate('user1', ALL, outcome);
+    expect([rates(0.5), rates(2)]).toEqual([
+      [3, 0.75],
+      [1.5, 0.75],
+    ]);
+    harness.at(9.5).rate('user1', ALL, shown());
+    expect([rates(9.999999), rates(10.999999)]).toEqual([
+      [0.4, 0.8],
+      [0.1, 1],
+    ]);
+    expect(harness.judged.recent.map(({ second }) => second)).toEqual([0, 9]);
+    harness.rate('user1', ALL, failed('no'));
+    expect(harness.judged.recent).toEqual([
+      { second: 9, answered: 1, failed: 0 },
+      { second: 10, answered: 0, failed: 1 },
+    ]);
+  });
+
+  test('of a run without operations and replicas leave out what does not exist', () => {
+    const harness = new JudgeHarness().stop('commission1-1', 'commission2-1');
+    expect(summaryOf(harness, harness.judged)).toEqual({
+      ...{ 'operations per second': 0, availability: 1, 'answered operations': 0, 'refused operations': 0 },
+      ...{ 'failed operations': 0, 'retried operations': 0, 'fail-overs': 0 },
+      ...{ 'areas checked': 2, 'areas not linearizable': 0, 'areas undecided': 0 },
+    });
+  });
+
+  test('of the summary leave out the warm-up', () => {
+    const harness = new JudgeHarness({ areas: 1 }).assign('commission1', 'sport');
+    const outage = (from: number, until: number) => harness.at(from).stop('commission1').at(until).start('commission1');
+    outage(1, 9).rate('user1', ALL, { ...failed('no'), retries: 4 });
+    const before = harness.at(10).judged;
+    outage(11, 14);
+    outage(15, 16);
+    const outcomes = [{ ...shown(), retries: 1 }, { ...failed('no'), retries: 2 }, refused('not logged in'), shown()];
+    for (const outcome of outcomes) harness.rate('user1', ALL, outcome);
+    harness.world.patch('commission1-1', { requests: 2 });
+    harness.world.patch('commission2-1', { requests: 5 });
+    expect(harness.judged.totals.retries).toBe(7);
+    expect(summaryOf(harness.at(16), before, 10 * SECOND)).toEqual({
+      ...{ 'operations per second': 0.5, availability: 0.75, 'answered operations': 3, 'refused operations': 1 },
+      ...{ 'failed operations': 1, 'retried operations': 2, 'fail-overs': 2 },
+      ...{ 'mean fail-over time': 2 * SECOND, 'longest fail-over time': 3 * SECOND },
+      ...{ 'fewest requests per replica': 2, 'mean requests per replica': 3.5, 'most requests per replica': 5 },
+      ...{ 'areas checked': 1, 'areas not linearizable': 0, 'areas undecided': 0 },
+    });
+    expect(summaryOf(harness.at(10.5), before, 10 * SECOND)['operations per second']).toBe(6);
+  });
+
+  test('of areas come from a last check, unless a violation is known', () => {
+    const harness = new JudgeHarness({ areas: 3 });
+    harness.rate('user1', { kind: 'listAreas' }, { kind: 'areas', areas: ['sport', 'politics'] });
+    const areas = put(harness.judged.areas, 'sport', {
+      ...get(harness.judged.areas, 'sport')!,
+      found: 'violated' as const,
+    });
+    harness.judged = { ...harness.judged, areas };
+    expect(summaryOf(harness, harness.judged)).toMatchObject({ 'areas checked': 3, 'areas not linearizable': 2 });
+  });
+});
+
+const QUICK = { latency: { kind: 'constant', us: MILLISECOND } } as const;
+
+describe('measures', () => {
+  test('all have a definition and a value', () => {
+    const run = runNews({
+      variant: 'hardened',
+      seed: 1,
+      network: QUICK,
+      settings: { users: 8, replicas: 2 },
+      workload: [work('publish', 4), work('login', 1)],
+      actions: [at(30, crash(['commission1']))],
+    });
+    const { simulation, judged, summary } = run;
+    const known = Object.keys(news.metrics);
+    const measures = simulation.history.flatMap(({ judgement }) => Object.keys(judgement?.measures ?? {}));
+    const gauges = news.gauges!(simulation.world, judged);
+    for (const name of [...Object.keys(summary), ...Object.keys(gauges), ...measures]) expect(known).toContain(name);
+    const ended = simulation.history.filter(({ status }) => status === 'completed');
+    expect(summary['answered operations']).toBe(ended.length);
+    expect(summary['operations per second']).toBeCloseTo(ended.length / 60, 5);
+    expect(summary.availability).toBe(1);
+    expect(summary['retried operations']).toBe(ended.filter(({ outcome }) => outcome!.retries > 0).length);
+    const requests = ['commission2-1', 'commission2-2', 'commission1-1', 'commission1-2'].map(
+      (name) => (simulation.world.named(name)!.state as { requests: number }).requests,
+    );
+    expect(summary['most requests per replica']).toBe(Math.max(...requests));
+    expect(summary['fail-overs']).toBeGreaterThan(0);
+    expect(summary['longest fail-over time']).toBeLessThan(7 * SECOND);
+    expect(gauges['live replicas']).toBe(4);
+  });
+
+  test('the queue of a slow database grows', () => {
+    const slow = runNews({
+      variant: 'hardened',
+      network: QUICK,
+      durationUs: 20 * SECOND,
+      settings: { users: 8, transactionTime: '100ms' },
+      workload: [work('publish', 20)],
+    });
+    expect(news.gauges!(slow.simulation.world, slow.judged)['database queue']).toBeGreaterThan(10);
+  });
+
+  test('more replicas shorten the queues of slow nodes', () => {
+    const latency = (replicas: number) => {
+      const run = runNews({
+        variant: 'hardened',
+        network: QUICK,
+        settings: { users: 20, commissions: 1, replicas, workTime: '80ms' },
+        workload: [work('publish', 11)],
+      });
+      const times = run.simulation.history.flatMap(({ startUs, endUs }) => (endUs === null ? [] : [endUs - startUs]));
+      return times.reduce((sum, us) => sum + us, 0) / times.length;
+    };
+    expect(latency(4)).toBeLessThan(0.7 * latency(1));
+  });
+
+  test('availability falls while the only database is down', () => {
+    const run = runNews({
+      variant: 'hardened',
+      settings: { users: 6, giveUpAfter: '2s' },
+      workload: [work('publish', 4)],
+      actions: [at(20, crash(['database'], 20 * SECOND))],
+    });
+    const { series } = run.simulation;
+    expect(series).toBeDefined();
+    expect(run.summary.availability).toBeLessThan(0.85);
+    expect(run.broken).toEqual([]);
+  });
+});
+
+describe('the numbers', () => {
+  type Run = Parameters<NonNullable<typeof news.summary>>[0];
+  const numbersOf = ({ world, judged }: JudgeHarness) => {
+    const run = { world, judged, measuredFromUs: 0, before: { judged: new JudgeHarness().judged } } as unknown as Run;
+    return { gauges: news.gauges!(world, judged), summary: news.summary!(run) };
+  };
+
+  test.each([
+    [1, 0, 1],
+    [0, 1, 0],
+    [1, 1, 0.5],
+  ])('of %i answers and %i failures have an availability of %d', (answers, failures, availability) => {
+    const harness = new JudgeHarness();
+    if (answers > 0) harness.rate('user1', ALL, shown());
+    if (failures > 0) harness.rate('user1', ALL, failed('no'));
+    expect(numbersOf(harness)).toMatchObject({ gauges: { availability }, summary: { availability } });
+  });
+
+  test('have no queue without a replica, and no time for a commission that is back at once', () => {
+    const harness = new JudgeHarness({ areas: 1 })
+      .assign('commission1', 'sport')
+      .stop('commission1')
+      .start('commission1');
+    expect(numbersOf(harness.stop('commission1-1', 'commission2-1'))).toMatchObject({
+      gauges: { 'node queue': 0, 'live replicas': 0 },
+      summary: { 'fail-overs': 1, 'mean fail-over time': 0, 'longest fail-over time': 0 },
+    });
+  });
+});

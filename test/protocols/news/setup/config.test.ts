@@ -1,0 +1,56 @@
+/** What news says about settings that it cannot take, next to those that it just takes. `-u` writes the new text. */
+
+import { describe, expect, test } from 'vitest';
+import { news } from '../../../../protocols/news/index.ts';
+import { configOf } from '../../../support/protocols/news/harness.ts';
+import { problemsIn } from '../../../support/protocols/problems.ts';
+
+const SCENARIOS = [
+  'config: { healthEvery: 2s, healthTimeout: 2s }',
+  'config: { healthEvery: 2s, healthTimeout: 2001ms }',
+  'config: { shipEvery: 1s, shipTimeout: 1s, takeoverAfter: 2001ms }',
+  'config: { shipEvery: 1s, shipTimeout: 1s, takeoverAfter: 2s }',
+  'config: { areas: [sport, art, sport] }',
+  'config: { users: 2, administrators: 2 }',
+  'config: { users: 2, administrators: 3 }',
+  'participants: { ana: { subscriptions: [chess] } }',
+  'participants: { ana: { registered: false, admin: true } }',
+  'participants: { ana: { registered: false, subscriptions: [sport] } }',
+  'participants: { ana: { registered: false } }',
+  'participants: { one: { role: database }, two: { role: database } }',
+  'participants: { one: { role: database }, two: { role: database }, three: { role: database } }',
+  'config: { standby: true }, participants: { one: { role: database } }',
+  'config: { standby: false }, participants: { one: { role: database }, two: { role: database } }',
+  'config: { agents: 2 }, participants: { one: { role: agent } }',
+  'participants: { user1: { role: agent } }',
+  'participants: { database: { role: client } }',
+  'script: [{ at: 1s, deleteNews: { node: user1, id: 1 } }]',
+  'script: [{ at: 1s, deleteNews: { node: user1, id: 1, area: sport } }]',
+  'script: [{ at: 1s, scale: { users: 3 } }]',
+  'script: [{ at: 1s, scale: { commission9: 1 } }]',
+  'script: [{ at: 1s, scale: { editors: 1 } }]',
+  'script: [{ at: 1s, join: { commission: commission1 } }]',
+  'script: [{ at: 1s, join: { commission: editors } }]',
+];
+
+test('invalid settings are refused with a reason, and those at the limit are accepted', async () => {
+  await expect(problemsIn(news, SCENARIOS)).toMatchFileSnapshot('testdata/mistakes.txt');
+});
+
+describe('settings', () => {
+  test('that contradict each other are refused with a reason', () => {
+    expect(() => configOf('hardened', { users: 2, administrators: 3 })).toThrow(
+      'administrators: 3 is more than users: 2',
+    );
+    expect(() => configOf('hardened', { healthEvery: '1s', healthTimeout: '2s' })).toThrow(
+      'healthTimeout: 2s is longer than healthEvery (1s)',
+    );
+    expect(() => configOf('hardened', { takeoverAfter: '500ms' })).toThrow('takeoverAfter');
+    expect(() => configOf('hardened', { healthEvry: '1s' })).toThrow(/did you mean \\?"healthEvery/);
+  });
+
+  test('all have a description', () => {
+    const { shape } = news.settings as unknown as { shape: Record<string, { description?: string }> };
+    for (const [name, setting] of Object.entries(shape)) expect(setting.description, name).toMatch(/\.$|log\.$/);
+  });
+});

@@ -1,0 +1,69 @@
+/** No dead service is 100 % correct, and no answer is right by luck. */
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { systems } from '../../protocols/registry.ts';
+import type { Report } from '../../sim/report/report.ts';
+import { sim } from '../support/cli/fake-shell.ts';
+
+async function reportOn(...args: readonly string[]): Promise<Report> {
+  const { out } = await sim([...args, '--json', '--quiet'], {
+    systems,
+    env: { INIT_CWD: join(import.meta.dirname, 'testdata') },
+  });
+  return JSON.parse(out);
+}
+
+/** `{ searches: { correct: 65, unserved: 210 } }`. */
+function verdictsIn({ operations }: Report) {
+  return Object.fromEntries(
+    operations.map(({ plural, verdicts }) => [
+      plural,
+      Object.fromEntries(verdicts.map(({ verdict, count }) => [verdict, count])),
+    ]),
+  );
+}
+
+describe('questions are unserved', () => {
+  test('if no node was ever registered, because the supernodes started later', async () => {
+    const report = await reportOn('supernodes-start-late.yaml');
+    expect(verdictsIn(report)).toEqual({
+      searches: { correct: 65, unserved: 210 },
+      'alive queries': { unserved: 59 },
+    });
+    expect([report.result, report.warnings]).toEqual(['failed', [expect.stringContaining('12 of 12 nodes')]]);
+  });
+
+  test('if their peers have given up, as 14 of 18 did', async () => {
+    const report = await reportOn('peers-go-dark.yaml');
+    const [{ begun, unserved }] = report.operations;
+    // 4 peers answered for 18, and each of them asks as often.
+    expect(unserved / begun).toBeCloseTo(14 / 4, 0);
+    expect(report.result).toBe('failed');
+  });
+
+  test('if no peer could join, because no answer came in time', async () => {
+    const report = await reportOn('ring-too-slow.yaml');
+    expect(verdictsIn(report).lookups).toEqual({ correct: 261, unserved: 1893 });
+    expect(report.warnings).toEqual([
+      '7 of 8 peers could not join: n1, n2, n3, n4, n5 and 2 more.',
+      expect.stringContaining('The time-out of nextHop (500ms) is shorter than the round trips that it covers (520ms)'),
+    ]);
+  });
+});
+
+test.each([
+  ['described', ['outdated']],
+  ['hardened', []],
+])('an answer that is older than gossip promises is not fresh: %s', async (variant, expected) => {
+  const report = await reportOn('../../../scenarios/gossip-stale-names.yaml', '--set', `variant=${variant}`);
+  expect(Object.keys(verdictsIn(report).queries).filter((verdict) => verdict === 'outdated')).toEqual(expected);
+});
+
+test.each(['described', 'hardened'])(
+  'lists of members name no peer from old metadata, if that is promised: %s',
+  async (variant) => {
+    const report = await reportOn('members-cut-off.yaml', '--set', `variant=${variant}`);
+    const { outdated = 0 } = verdictsIn(report)['member lists'];
+    expect(outdated > 0).toBe(variant === 'described');
+  },
+);

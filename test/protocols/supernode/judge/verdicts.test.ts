@@ -1,0 +1,122 @@
+/** The verdicts, at the exact moments where they change. */
+
+import { describe, expect, test } from 'vitest';
+import { findLocation, isServing, servesNow } from '../../../../protocols/supernode/judge/ground-truth.ts';
+import { MILLISECOND as MS, SECOND } from '../../../../sim/index.ts';
+import { idFor } from '../../../support/protocols/supernode/harness.ts';
+import { sought } from '../names.ts';
+import { at, EVA, find, found, moment, ZOE } from './fixture.ts';
+
+const CORRECT = { verdict: 'correct' };
+
+describe('a list of live nodes that is empty', () => {
+  const none = [{ kind: 'alive' }, { kind: 'aliveNodes', nodes: [] }] as const;
+
+  test('is wrong about the nodes that were registered when the question was asked', () => {
+    const { rate } = moment(SECOND);
+    const why = 'leaves out live, registered nodes: ana, zoe';
+    expect(rate(0, ...none, 200 * MS - 1)).toEqual(CORRECT);
+    expect(rate(0, ...none, 200 * MS)).toEqual({ verdict: 'false negative', why });
+    expect(rate(EVA, ...none)).toEqual({ verdict: 'false negative', why: 'leaves out live, registered nodes: eva' });
+  });
+
+  test('and about those that were running, but never got registered', () => {
+    const { rate } = moment(
+      3 * SECOND,
+      '{ at: 0s, crash: supernode-1 }, { at: 1s, crash: { nodes: ana, restart: after 1s } }',
+    );
+    const why = (names: string) => `leaves out live nodes that no supernode has registered: ${names}`;
+    expect(rate(0, ...none, 2 * SECOND - 1)).toEqual({ verdict: 'unserved', formerly: 'correct', why: why('zoe') });
+    expect(rate(0, ...none, 2 * SECOND)).toEqual({ verdict: 'unserved', formerly: 'correct', why: why('ana, zoe') });
+  });
+});
+
+describe('a location', () => {
+  test('is stale with the time since its node died, or without one if the node has only lost the file', () => {
+    const { rate } = moment(
+      3 * SECOND,
+      '{ at: 1s, crash: eva }, { at: 1s, removeResource: { node: ana, resource: c } }',
+    );
+    expect(rate(ZOE, find('b'), found('eva', 'b'))).toEqual({
+      verdict: 'stale',
+      why: `${at('eva', 'b')} no longer serves b`,
+      measures: { 'dead for': 2 * SECOND },
+    });
+    expect(rate(ZOE, find('c'), found('ana', 'c'))).toEqual({
+      verdict: 'stale',
+      why: `${at('ana', 'c')} no longer serves c`,
+    });
+  });
+
+  test('serves a file only under its own name, at a node that exists', () => {
+    const { world } = moment(SECOND, '{ at: 0s, join: { files: [a] } }');
+    const locations = [
+      at('zoe', 'a'),
+      at('zoe', 'b'),
+      at('guest-5', 'a'),
+      at('guest-6', 'a'),
+      'http://host-1:5000/files/a',
+      'a',
+    ];
+    expect(locations.map((one) => servesNow(one, idFor('a'), world))).toEqual([true, false, true, false, false, false]);
+    expect(locations.map((one) => findLocation(one, world)?.address)).toEqual([ZOE, ZOE, 5, undefined, 0, undefined]);
+  });
+});
+
+test('of several findings the worst one counts', () => {
+  const { rate } = moment(
+    3 * SECOND,
+    '{ at: 1s, crash: eva }, { at: 1s, crash: supernode-1 }, { at: 1s, addResource: { node: ana, resource: d } }',
+  );
+  const findings = [
+    { id: idFor('a'), location: at('zoe', 'a') },
+    { id: idFor('d'), location: null },
+    { id: idFor('b'), location: at('eva', 'b') },
+    { id: idFor('c'), location: null },
+    { id: idFor('c'), location: at('zoe', 'a') },
+  ];
+  const verdicts = findings.map(
+    (_, last) =>
+      rate(ZOE, { kind: 'findMany', files: [] }, { kind: 'foundMany', findings: findings.slice(0, last + 1) }).verdict,
+  );
+  expect(verdicts).toEqual(['correct', 'unserved', 'stale', 'false negative', 'wrong']);
+});
+
+describe('a change of the files', () => {
+  const removal = [
+    { kind: 'removeResource', name: 'a' },
+    { kind: 'removed', ...sought('a') },
+  ] as const;
+  const remove = '{ at: 1s, removeResource: { node: zoe, resource: a } }';
+  const copy = '{ at: 1s, addResource: { node: zoe, resource: copy, content: content of a } }';
+
+  test('a removal is stale until the index has it', () => {
+    const why = 'a live supernode still has it in its index for zoe';
+    expect(moment(1_150 * MS - 1, remove).rate(ZOE, ...removal)).toEqual({ verdict: 'stale', why });
+    expect(moment(1_150 * MS, remove).rate(ZOE, ...removal)).toEqual(CORRECT);
+  });
+
+  test('the index may keep the id if another file has the same content', () => {
+    const other = '{ at: 1s, addResource: { node: zoe, resource: other } }';
+    expect(moment(2 * SECOND, `${copy}, ${other}, ${remove}`).rate(ZOE, ...removal)).toEqual(CORRECT);
+  });
+
+  test('a file is served only by a live node, at the location that the index has', () => {
+    const serves = (us: number, script: string, node = ZOE) => isServing(node, idFor('a'), moment(us, script).world);
+    expect([serves(SECOND, ''), serves(SECOND, '', 0), serves(SECOND, '{ at: 1s, crash: zoe }')]).toEqual([
+      true,
+      false,
+      false,
+    ]);
+    expect([serves(SECOND, `${copy}, ${remove}`), serves(2 * SECOND, `${copy}, ${remove}`)]).toEqual([false, true]);
+  });
+});
+
+test('an operation without an outcome has failed', () => {
+  expect(moment(0).rate(ZOE, find('a'), null)).toEqual({ verdict: 'failed', why: 'there is no outcome' });
+});
+
+test('a supernode has no list of its own files', () => {
+  const why = 'this is not the list of resources of supernode-1';
+  expect(moment(0).rate(0, { kind: 'list' }, { kind: 'listed', files: [] })).toEqual({ verdict: 'wrong', why });
+});

@@ -1,0 +1,91 @@
+// The picture as plain data, and the texts of the log.
+
+import { describe, expect, test } from 'vitest';
+import { supernode } from '../../../../protocols/supernode/index.ts';
+import { MESSAGES } from '../../../../protocols/supernode/messages.ts';
+import { byAddress, messageText, planOf, SECOND, Simulation } from '../../../../sim/index.ts';
+import { at, crash, operation } from '../../../support/protocols/runs.ts';
+import { DEMONSTRATION, idFor, nodesWith } from '../../../support/protocols/supernode/harness.ts';
+
+function pictureAt(us: number, selected: number | null = null) {
+  const plan = planOf(supernode, {
+    participants: nodesWith({ 'node-1': [], 'node-2': ['film.avi'], 'node-3': ['film.avi'], 'node-4': [] }),
+    durationUs: 60 * SECOND,
+    actions: [at(8 * SECOND, operation('find', 'node-1', { resource: 'film.avi' })), at(12 * SECOND, crash('node-2'))],
+  });
+  const simulation = new Simulation(plan);
+  simulation.runUntil(us);
+  return supernode.view(simulation.world, simulation.judged as never, { selected });
+}
+
+describe('the picture', () => {
+  test('shows the indexes side by side, with strikes', () => {
+    const { supernodes, nodes } = pictureAt(16 * SECOND, 1);
+    expect(supernodes.map(({ name, selected, nodes }) => [name, selected, nodes.map((one) => one.name)])).toEqual([
+      ['supernode-1', false, ['node-1', 'node-3']],
+      ['supernode-2', true, ['node-2', 'node-4']],
+    ]);
+    expect(supernodes[1].nodes[0]).toMatchObject({ alive: false, strikes: 1 });
+    expect(supernodes[1].index).toEqual([
+      {
+        id: idFor('film.avi'),
+        name: 'film.avi',
+        locations: [{ node: 3, serves: false }],
+      },
+    ]);
+    expect(nodes.map(({ name, supernode: home, endpoint, status }) => [name, home, endpoint, status])).toEqual([
+      ['node-1', 0, 'node-1:8000', 'up'],
+      ['node-2', 1, 'node-2:8000', 'down'],
+      ['node-3', 0, 'node-3:8000', 'up'],
+      ['node-4', 1, 'node-4:8000', 'up'],
+    ]);
+  });
+
+  test('is plain data', () => {
+    const picture = pictureAt(8.2 * SECOND);
+    expect(JSON.parse(JSON.stringify(picture))).toEqual(picture);
+  });
+
+  test('shows the searches and the datagrams of the group', () => {
+    // Found in its own index, film.avi would not be asked of the group: so node 3 is asked for what only node 2 has.
+    const plan = planOf(supernode, {
+      ...DEMONSTRATION,
+      durationUs: 60 * SECOND,
+      network: { localLatency: { kind: 'constant', us: 20_000 } },
+      actions: [at(8 * SECOND, operation('find', 'node-1', { resource: 'missing.txt' }))],
+    });
+    const simulation = new Simulation(plan);
+    simulation.runUntil(8.16 * SECOND);
+    const { travelling, searches } = supernode.view(simulation.world, simulation.judged as never, { selected: null });
+    expect(searches).toEqual([
+      { supernode: 0, left: 0.99, files: [{ id: idFor('missing.txt'), name: 'missing.txt' }] },
+    ]);
+    expect(travelling.map(({ from, to, progress, wire }) => [from, to, progress, wire?.code])).toEqual([
+      [0, 0, 0.5, 20],
+      [0, 1, 0.5, 20],
+    ]);
+  });
+});
+
+test('the log shows texts, not JSON', () => {
+  const { describe: texts } = supernode;
+  const id = idFor('film.avi');
+  const location = 'http://host-3:8001/files/film.avi';
+  expect([
+    messageText(MESSAGES, { kind: 'wire', text: `supernode-1;20;${id}` }, byAddress),
+    messageText(MESSAGES, { kind: 'search', ids: [id], except: [] }, byAddress),
+    messageText(MESSAGES, { kind: 'searched', answers: [{ id, locations: [], via: 'group' }] }, byAddress),
+    texts?.operation?.({ kind: 'find', id, name: 'film.avi' }),
+    texts?.outcome?.({ kind: 'found', location, via: 'index' }),
+    texts?.timer?.({ kind: 'searchDeadline', search: 3 }),
+    texts?.note?.({ kind: 'missed', node: 3, inARow: 2 }),
+  ]).toEqual([
+    `supernode-1;20;${id.slice(0, 8)}…`,
+    `GET /supernode/search ${id.slice(0, 8)}`,
+    `${id.slice(0, 8)} not found`,
+    `where is film.avi?`,
+    `found at ${location}`,
+    'deadline of search 3',
+    'process 3 missed 2 health checks in a row',
+  ]);
+});

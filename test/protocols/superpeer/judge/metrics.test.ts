@@ -1,0 +1,26 @@
+import { describe, expect, test } from 'vitest';
+import { superpeer } from '../../../../protocols/superpeer/index.ts';
+import type { JudgeState } from '../../../../protocols/superpeer/judge/state.ts';
+import type { SuperpeerTypes } from '../../../../protocols/superpeer/types.ts';
+import { type RunSummary, SECOND } from '../../../../sim/index.ts';
+import { moment } from './fixture.ts';
+
+describe('numbers', () => {
+  test('the gauges count only live superpeers', () => {
+    const at = (script: string) => {
+      const { world, judged } = moment(SECOND, script);
+      return Object.values(superpeer.gauges!(world, judged));
+    };
+    // Live, orphaned and dark peers; stale entries; the mean and the most peers of a superpeer.
+    expect(at('{ at: 1s, crash: zoe }')).toEqual([2, 0, 0, 2, 1.5, 2]);
+    expect(at('{ at: 1s, crash: superpeer }')).toEqual([3, 3, 0, 0, 0, 0]);
+  });
+
+  test('a run without searches and superpeers has had no failure and no load', () => {
+    const run = moment(SECOND, '{ at: 1s, crash: superpeer }').simulation.summary() as RunSummary<
+      SuperpeerTypes,
+      JudgeState
+    >;
+    expect(Object.entries(superpeer.summary!(run)).filter(([, value]) => value !== 0)).toEqual([['success ratio', 1]]);
+  });
+});

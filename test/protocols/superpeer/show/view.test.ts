@@ -1,0 +1,82 @@
+// The picture as plain data, and the texts of the log.
+
+import { describe, expect, test } from 'vitest';
+import { superpeer } from '../../../../protocols/superpeer/index.ts';
+import { MESSAGES } from '../../../../protocols/superpeer/messages.ts';
+import { byAddress, messageText, planOf, SECOND, Simulation } from '../../../../sim/index.ts';
+import { at, crash, operation } from '../../../support/protocols/runs.ts';
+import { peers } from '../../../support/protocols/superpeer/harness.ts';
+
+function pictureAt(us: number, selected: number | null = null) {
+  const simulation = new Simulation(
+    planOf(superpeer, {
+      participants: peers(4, { 'peer-1': ['song'], 'peer-2': ['film'] }),
+      variant: 'hardened',
+      durationUs: 60 * SECOND,
+      settings: { numFiles: 0, keepAliveEvery: '5s' },
+      actions: [
+        at(8 * SECOND, operation('search', 'peer-1', { resource: 'film' })),
+        at(12 * SECOND, crash('superpeer-2')),
+      ],
+    }),
+  );
+  simulation.runUntil(us);
+  const picture = superpeer.view(simulation.world, simulation.judged as never, { selected });
+  expect(JSON.parse(JSON.stringify(picture))).toEqual(picture);
+  return picture;
+}
+
+describe('the picture', () => {
+  test('shows the mesh, and each superpeer with its peers around it', () => {
+    const { superpeers, balancer, peers, dark } = pictureAt(7 * SECOND, 1);
+    expect(superpeers.map(({ name, selected, others, peers }) => [name, selected, others.length, peers])).toEqual([
+      ['superpeer-1', false, 3, [5]],
+      ['superpeer-2', true, 3, [6]],
+      ['superpeer-3', false, 3, [7]],
+      ['superpeer-4', false, 3, [8]],
+    ]);
+    expect(balancer?.name).toBe('balancer');
+    expect(peers.map(({ superpeers, orphaned, phase }) => [superpeers, orphaned, phase])).toEqual([
+      [[0], false, 'home'],
+      [[1], false, 'home'],
+      [[2], false, 'home'],
+      [[3], false, 'home'],
+    ]);
+    expect(dark).toBe(0);
+  });
+
+  test('shows the index of the selected superpeer', () => {
+    const film = [{ resource: 'film', peers: [{ address: 6, name: 'peer-2', serves: true }] }];
+    expect(pictureAt(7 * SECOND, 1).index).toEqual({ superpeer: 1, name: 'superpeer-2', entries: film });
+    expect(pictureAt(7 * SECOND, 6).index).toBeNull();
+    expect(pictureAt(7 * SECOND).index).toBeNull();
+  });
+
+  test('marks a peer that has lost its superpeer', () => {
+    const { peers, superpeers } = pictureAt(12.5 * SECOND);
+    expect(peers.map((one) => one.orphaned)).toEqual([false, true, false, false]);
+    expect(superpeers[1].status).toBe('down');
+  });
+});
+
+test('the log shows texts, not JSON', () => {
+  const { describe: texts } = superpeer;
+  const query = { origin: 0, startedAtUs: 0, number: 1 };
+  expect([
+    messageText(MESSAGES, { kind: 'lookup', name: 'film', ttl: 2, query }, byAddress),
+    messageText(MESSAGES, { kind: 'miss', incomplete: true }, byAddress),
+    messageText(MESSAGES, { kind: 'notYours' }, byAddress),
+    texts?.operation?.({ kind: 'changeResource', from: 'a', to: 'b' }),
+    texts?.outcome?.({ kind: 'notFound', incomplete: true }),
+    texts?.timer?.({ kind: 'transferred', request: 1, name: 'film' }),
+    texts?.note?.({ kind: 'orphaned', superpeers: [1, 2] }, (address) => `superpeer-${address + 1}`),
+  ]).toEqual([
+    'lookup film, ttl 2',
+    'not found, but not all superpeers have answered',
+    'not your peer',
+    'change a to b',
+    'not found, but not all superpeers have answered',
+    'film has been sent',
+    'has lost superpeer-2, superpeer-3',
+  ]);
+});
