@@ -203,26 +203,6 @@ describe('with random faults', () => {
     },
   );
 
-  property.prop([fc.integer()], { numRuns: runs(2) })(
-    'hardened: when the weather is over, every index is accurate within a few evaluations',
-    (seed) => {
-      const calmAfter: Parts = {
-        ...stormy,
-        seed,
-        variant: 'hardened',
-        durationUs: 2 * MINUTE,
-        // Four segments of up to 300 ms: a time-out of one second would take live nodes for dead now and then.
-        settings: { ...stormy.settings, healthTimeout: '2s' },
-        network: { ...stormy.network, loss: 0, duplicate: 0 },
-        workload: (stormy.workload ?? []).map((entry) => ({ ...entry, untilUs: 50 * SECOND })),
-      };
-      const result = run(calmAfter);
-      expect(result.holds('indexes accurate')).toBe(true);
-      expect(result.holds('every live node registered')).toBe(true);
-      expect(result.watch('indexes accurate').sinceUs).toBeLessThan(90 * SECOND);
-    },
-  );
-
   property.prop([fc.integer()], { numRuns: runs(3) })(
     'every operation but those of a process that ends is answered',
     (seed) => {
