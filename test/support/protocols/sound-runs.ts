@@ -1,0 +1,99 @@
+// What must hold in every run of every system, whatever its settings and faults.
+
+import { expect } from 'vitest';
+import { type ProtocolTypes, type RunSummary, Simulation } from '../../../sim/index.ts';
+import { digest } from '../digest.ts';
+import { arrowOf, focusOn, planFrom } from './random-runs.ts';
+import { type AnySystem, watching } from './runs.ts';
+
+/** How often a run is looked at. */
+const MOMENTS = 12;
+
+/** What a missing value leaves in a text for people. */
+const HOLE = /undefined|NaN|\[object /;
+
+/** Runs a scenario in short YAML to its end, with all properties watched. @throws on a contract violation. */
+export function runScenario<P extends ProtocolTypes, J>(system: AnySystem<P, J>, scenario: string): Simulation<P> {
+  const simulation = start(system, scenario);
+  simulation.run();
+  return simulation;
+}
+
+function start<P extends ProtocolTypes, J>(system: AnySystem<P, J>, scenario: string): Simulation<P> {
+  const all = Object.keys(system.properties).map(watching);
+  return new Simulation<P>({ ...planFrom(system, scenario), check: 'event', expect: all });
+}
+
+/** The first violation of each of these properties, if it had one. */
+export function violationsOf<P extends ProtocolTypes>(simulation: Simulation<P>, names: readonly string[]): string[] {
+  return names.flatMap((name) => {
+    const { firstViolation } = simulation.watches.find((watch) => watch.name === name)!;
+    return firstViolation === null ? [] : `${name}: ${firstViolation.violation.message}`;
+  });
+}
+
+/** The operations that have ended with a bad verdict. */
+export function badVerdicts<P extends ProtocolTypes>({ history, plan }: Simulation<P>): string[] {
+  return history.flatMap(({ operation, judgement }) =>
+    judgement === null || plan.system.judge.verdicts[judgement.verdict]?.good
+      ? []
+      : `${operation.kind} is ${judgement.verdict}: ${judgement.why}`,
+  );
+}
+
+/**
+ * Checks that a run has no contract violation, that the UIs can show each moment of it, and that it is
+ * deterministic: the same when it is made again, and when it continues from a checkpoint.
+ */
+export function expectSoundRun<P extends ProtocolTypes, J>(system: AnySystem<P, J>, scenario: string): Simulation<P> {
+  const simulation = start(system, scenario);
+  let checkpoint = simulation.snapshot();
+  for (let moment = 1; moment < MOMENTS; moment++) {
+    simulation.runUntil(Math.round((simulation.plan.durationUs * moment) / MOMENTS));
+    expectPresentable(system, simulation, moment);
+    if (moment === MOMENTS / 2) checkpoint = simulation.snapshot();
+  }
+  simulation.run();
+  expectFinite(system.summary?.(simulation.summary() as RunSummary<P, J>));
+  const end = digest(simulation);
+  expect(runScenario(system, scenario).fingerprint, 'a second run').toBe(simulation.fingerprint);
+  simulation.restore(checkpoint);
+  simulation.run();
+  expect(digest(simulation), 'after a restore').toEqual(end);
+  return simulation;
+}
+
+/** Each moment has another selected process, and follows another operation. */
+function expectPresentable<P extends ProtocolTypes, J>(
+  system: AnySystem<P, J>,
+  simulation: Simulation<P>,
+  moment: number,
+): void {
+  const { world, history } = simulation;
+  const judged = simulation.judged as J;
+  const selected = moment % world.size;
+  const focus = focusOn(world, {
+    selected,
+    followed: history.at(-1 - (moment % 3)) ?? null,
+    isHeld: moment % 2 === 0,
+    arrows: world.inFlight().map(({ from, to, message }) => arrowOf(from, to, message)),
+  });
+  const shown = {
+    view: system.view(world, judged, focus as never),
+    scene: system.scene?.(world, judged, focus),
+    seenBy: system.seenBy?.(world, selected),
+    inspector: system.describe?.state?.(world.process(selected).state),
+    properties: Object.values(system.properties).map((one) => [one.check(world, judged), one.explain?.(world, judged)]),
+    answers: history
+      .filter(({ outcome }) => outcome !== null)
+      .slice(-10)
+      .map((record) => [record.judgement, system.explain?.(record, world, judged)]),
+  };
+  const text = JSON.stringify(shown, (_, value) => (Number.isNaN(value) ? 'NaN' : value));
+  expect(text).not.toMatch(HOLE);
+  expectFinite(system.gauges?.(world, judged));
+}
+
+function expectFinite(metrics: Readonly<Record<string, number>> = {}): void {
+  expect(Object.entries(metrics).filter(([, value]) => !Number.isFinite(value))).toEqual([]);
+}
